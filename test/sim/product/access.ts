@@ -51,7 +51,8 @@ export const ACCESS_OPERATIONS: Readonly<Record<string, Operation>> = {
 export async function* wrongAccess({ world }: { world: World }): AsyncIterable<string> {
   for (const witness of world.papers.size > 0 ? world.devices : [])
     for (const { name, access } of await apiOf(witness).members({})) {
-      const device = world.devices.find((one) => one.name === name)!;
+      const device = world.devices.find((one) => one.name === name);
+      if (device === undefined) continue;
       const isAdmin = device === world.devices[0] || world.recovered.has(device);
       const expected = isAdmin ? 'admin' : world.readers.has(device) ? 'reader' : 'editor';
       if (access !== expected) yield `${witness.name} lists ${name} as ${access}, not ${expected}`;

@@ -70,6 +70,14 @@ export class Choices {
     );
   }
 
+  /** A place that looks free, but to which somebody else has put a thing apart. */
+  unseenPlace(): string {
+    const { model, now } = this.person;
+    const placings = [...model.things.keys()].flatMap((thing) => model.events(thing, 'create', 'move'));
+    const places = placings.filter(({ step }) => !now.seen.has(step)).map(({ place }) => place);
+    return this.among(places.filter((place) => this.person.at(place).length === 0));
+  }
+
   /** A new title, another folder or a former place. */
   destination(thing: string): string {
     const { place } = this.person.find(thing);

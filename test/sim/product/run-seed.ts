@@ -3,13 +3,13 @@ import { ApiError } from '../../../main/contract/api-error.ts';
 import { replaceRandomness } from '../../members/randomness.ts';
 import { SeededRandom } from '../world/random.ts';
 import { demand, Violation } from '../checkers/violation.ts';
+import { ALL_OPERATIONS, TEXT_OPERATIONS } from './all-operations.ts';
 import { Choices } from './choices.ts';
 import { Consumers } from './consumers.ts';
 import { injectDefect } from './defects.ts';
 import { checkAtRest, checkBackup } from './laws.ts';
 import { operationsOf } from './mixes.ts';
 import { type Model, titleOf } from './model.ts';
-import { OPERATIONS } from './operations.ts';
 import { Person, Skip } from './person.ts';
 import { formatStep, type Step } from './step.ts';
 import { apiOf, describe, trashOf, viewOf } from './view.ts';
@@ -61,7 +61,7 @@ async function runOnce(plan: Plan): Promise<Run> {
   const world = new World(seed);
   const steps: Step[] = [];
   try {
-    await world.open();
+    await world.open(plan.steps?.some(({ operation }) => operation === 'join-older') ?? plan.mix === 'older');
     await world.team.run(play(world, plan, steps), RUN_MS_MAX);
     return { seed, steps };
   } catch (error) {
@@ -79,7 +79,7 @@ async function runOnce(plan: Plan): Promise<Run> {
 /** Appends each step to `done` before it runs. */
 async function play(world: World, { seed, steps, trace, only, mix, law }: Plan, done: Step[]): Promise<void> {
   const random = new SeededRandom(seed, 'product');
-  const operations = operationsOf(OPERATIONS, seed, mix, only);
+  const operations = operationsOf(ALL_OPERATIONS, seed, mix, only);
   const consumers = new Consumers();
   for (let number = 1; number <= (steps?.at(-1)?.number ?? STEPS); number += 1) {
     if (number === OLD_STEPS + 1) await raiseLevel(world);
@@ -89,13 +89,15 @@ async function play(world: World, { seed, steps, trace, only, mix, law }: Plan, 
     const canWrite = device.isRunning && !world.readers.has(device);
     const person = new Person(world, device, number, canWrite ? await viewOf(apiOf(device)) : []);
     for (let draws = given ? 1 : DRAWS_MAX; draws > 0; draws -= 1) {
-      const name = given?.operation ?? (number <= OLD_STEPS + 1 ? 'create' : random.pick(operations));
-      const operation = OPERATIONS[name];
+      const opening = number === 1 && mix === 'older' ? 'join-older' : 'create';
+      const name = given?.operation ?? (number <= OLD_STEPS + 1 ? opening : random.pick(operations));
+      const operation = ALL_OPERATIONS[name];
       if (operation === undefined) throw new Error(`there is no operation ${name}`);
       if (!canWrite && operation.isForAll !== true) continue;
       const { length } = done;
       try {
         const step = given ?? drawStep(name, person, random);
+        if (TEXT_OPERATIONS.has(name) && world.largeFiles.has(step.args[0]!)) continue;
         done.push(step);
         person.crash = step.crash;
         await operation.run(person, ...step.args);
@@ -125,12 +127,17 @@ async function raiseLevel(world: World): Promise<void> {
   await api.deleteRecord(name);
   await api.setBucket({ bucket: name.bucket, resolution: 'lww' });
   await world.settle();
+  const feature = world.devices.some(({ release }) => release) ? 'origins' : 'acts';
   for (const device of world.devices)
-    demand(device.member.backend.activeSession.level.isAt('acts'), 'level', () => `${device.name} is below level 3`);
+    demand(
+      device.member.backend.activeSession.level.isAt(feature),
+      'level',
+      () => `${device.name} cannot write ${feature}`,
+    );
 }
 
 function drawStep(operation: string, person: Person, random: SeededRandom): Step {
-  const { draw, isJob } = OPERATIONS[operation]!;
+  const { draw, isJob } = ALL_OPERATIONS[operation]!;
   const args = draw?.(new Choices(person, random)) ?? [];
   const crashes = isJob === true && random.chance(0.25);
   const crash = crashes ? { afterWrites: random.between(1, 5), isAlone: random.chance(0.3) } : undefined;

@@ -3,7 +3,8 @@ import { createHash } from 'node:crypto';
 import { generateKeyPairFromSeed } from '@libp2p/crypto/keys';
 import type { Parts } from '../../../main/base/engine/engine.ts';
 import { identityOf } from '../../../p2p/libp2p/keys/identity.ts';
-import { type Device, formTeam, type VirtualTeam } from '../../members/virtual-team.ts';
+import { loadRelease } from '../../members/releases.ts';
+import { type Device, formTeam, type Release, type VirtualTeam } from '../../members/virtual-team.ts';
 import { fakeSigner } from '../world/fake-signer.ts';
 import { demand } from '../checkers/violation.ts';
 import { Model, type Moment } from './model.ts';
@@ -22,6 +23,10 @@ const CONFIG = {
 /** Longer than the turns that all members take at a conflict. */
 const QUIET_MS = 18_000;
 const ROUNDS_MAX = 20;
+const MINUTE_MS = 60_000;
+const RETENTION_MS = 32 * 24 * 60 * MINUTE_MS;
+/** The commit of release 0.4. */
+const OLDER_RELEASE = 'd6e6b334';
 
 export interface Register {
   readonly read: (device: Device) => Promise<unknown>;
@@ -51,9 +56,11 @@ export class World {
   readonly readers = new Set<Device>();
   /** The time at the end of each step. */
   readonly times = new Map<number, string>();
-  /** The following six are listed by the step that made them. */
+  /** The following eight are listed by the step that made them. */
   readonly jobs = new Map<number, { readonly device: Device; readonly id: string }>();
+  readonly fills = new Map<number, { readonly device: Device; readonly id: string; readonly rows: View }>();
   readonly backups = new Map<number, Moment & { readonly file: string; readonly view: View }>();
+  readonly exports = new Map<number, Moment & { readonly bucket: string; readonly dir: string; readonly view: View }>();
   readonly imports = new Map<number, string>();
   readonly workingCopies = new Map<number, Moment & { readonly device: Device; readonly path: string }>();
   readonly comments = new Map<number, Comment>();
@@ -70,21 +77,28 @@ export class World {
   /** The steps in which things expired. */
   readonly expiries = new Set<number>();
   readonly registers = new Map<string, Register>();
+  /** The things that are stored in parts. */
+  readonly largeFiles = new Set<string>();
+  /** The laws that apply. Default: all. */
+  laws: readonly string[] | undefined;
   /** Called before a device stores a change of a key. */
   onWrite: ((device: string) => void) | undefined;
   readonly #seed: number;
   readonly #seen = new Map<Device, ReadonlySet<number>>();
   #groups: readonly (readonly Device[])[] = [];
   #writes = 0;
+  #older: Release | undefined;
   #close: (() => unknown) | undefined;
 
   constructor(seed: number) {
     this.#seed = seed;
   }
 
-  async open(): Promise<void> {
+  /** @param hasOlder Leaves room for a device with the older release. */
+  async open(hasOlder: boolean): Promise<void> {
+    if (hasOlder) this.#older = await loadRelease(OLDER_RELEASE);
     const after = (close: unknown): void => void (this.#close = close as () => unknown);
-    const names = ['ada', ...NAMES.slice(1, [3, 3, 4, 5][this.#seed % 4])] as const;
+    const names = ['ada', ...NAMES.slice(1, [3, 3, 4, 5][this.#seed % 4]! - Number(hasOlder))] as const;
     const adapt = (parts: Parts, name: string): Parts => this.#adapt(parts, name);
     this.team = (await formTeam({ after }, names, { partitions: PARTITIONS, config: CONFIG, adapt })).team;
     this.devices = [...this.team.devices];
@@ -96,7 +110,7 @@ export class World {
   }
 
   get isWhole(): boolean {
-    return this.#reachedBy(this.devices[0]!).length === this.devices.length;
+    return this.reachedBy(this.devices[0]!).length === this.devices.length;
   }
 
   seenBy(device: Device): ReadonlySet<number> {
@@ -105,7 +119,7 @@ export class World {
 
   /** Records that the device, and those that it reaches, have the effects of these steps. */
   spread(device: Device, steps: readonly number[]): void {
-    for (const one of this.#reachedBy(device)) this.#seen.set(one, new Set([...this.seenBy(one), ...steps]));
+    for (const one of this.reachedBy(device)) this.#seen.set(one, new Set([...this.seenBy(one), ...steps]));
   }
 
   /** Makes the devices a group of their own. */
@@ -134,6 +148,39 @@ export class World {
     await this.settle();
   }
 
+  /** Starts a device that reaches the founder, and is about to join. */
+  async add(name: string, isOlder: boolean): Promise<Device> {
+    const device = await this.team.add(name, isOlder ? this.#older : undefined);
+    this.devices = [...this.devices, device];
+    await this.regroup([...this.#groups.find((group) => group.includes(this.devices[0]!))!, device]);
+    return device;
+  }
+
+  /** Forgets a device that is off for good. */
+  remove(device: Device): void {
+    this.devices = this.devices.filter((one) => one !== device);
+    this.mirrors.delete(device);
+  }
+
+  /** Lets history expire, and gives the members time to collect tombstones. */
+  async passMonth(step: number): Promise<void> {
+    for (let round = 0; round < 8; round += 1) {
+      this.team.clock.jump(round === 0 ? RETENTION_MS : 20 * MINUTE_MS);
+      await this.team.pass(11_000);
+    }
+    await this.settle();
+    this.model.expiredAt = step;
+    this.jobs.clear();
+  }
+
+  /** Resolves when the device stores its n-th change of a key from now. */
+  nthWrite(device: Device, n: number): Promise<true> {
+    let writes = 0;
+    return new Promise((resolve) => {
+      this.onWrite = (name) => void (name === device.name && (writes += 1) === n && resolve(true));
+    });
+  }
+
   /** The only device of another team, which is founded on first use. */
   async otherTeam(name: string): Promise<Device> {
     const known = this.team.devices.find((device) => device.name === name);
@@ -143,7 +190,7 @@ export class World {
     return device;
   }
 
-  #reachedBy(device: Device): readonly Device[] {
+  reachedBy(device: Device): readonly Device[] {
     return this.#groups.find((group) => group.includes(device))!.filter(({ isRunning }) => isRunning);
   }
 

@@ -1,0 +1,32 @@
+/** The table of all operations. */
+import { CATCH_UP } from './catching-up.ts';
+import { COLLISION_OPERATIONS } from './collisions.ts';
+import { DEVICE_OPERATIONS } from './devices.ts';
+import { UPLOAD } from './large-files.ts';
+import type { Operation } from './operation.ts';
+import { OPERATIONS } from './operations.ts';
+import { ROUND_TRIP_OPERATIONS } from './round-trips.ts';
+import { STOPPING_OPERATIONS } from './stopping.ts';
+import { TABLE_OPERATIONS } from './tables.ts';
+
+export const ALL_OPERATIONS: Readonly<Record<string, Operation>> = {
+  ...OPERATIONS,
+  ...COLLISION_OPERATIONS,
+  ...DEVICE_OPERATIONS,
+  ...ROUND_TRIP_OPERATIONS,
+  ...STOPPING_OPERATIONS,
+  ...TABLE_OPERATIONS,
+  'catch-up': CATCH_UP,
+  upload: UPLOAD,
+};
+
+/** These write the text of the thing that they name first, so they do not apply to a large file. */
+export const TEXT_OPERATIONS = new Set([
+  'edit',
+  'edit-if-unchanged',
+  'resolve',
+  'keep-one',
+  'catch-up',
+  'save-in-mirror',
+  'open-file',
+]);

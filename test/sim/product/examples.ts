@@ -1,0 +1,30 @@
+/** Lists of steps that show the outcome of an operation. They run with seed 1. */
+export const EXAMPLES: Readonly<Record<string, string>> = {
+  'an edit during catching up follows a move':
+    '4 ada create shop/N4.md; 5 ben separate; 6 ada move t4 shop/A.md; 7 ben catch-up t4 edit 2',
+  'a rename during catching up keeps the edit that arrives':
+    '4 ada create shop/N4.md; 5 ben separate; 6 ada edit t4; 7 ben catch-up t4 rename 1',
+  'a deletion during catching up spares the edit that arrives':
+    '4 ada create shop/N4.md; 5 ben separate; 6 ada edit t4; 7 ben catch-up t4 delete 1',
+  'after a month apart, an edit follows a move and a deletion holds':
+    '4 ada create shop/N4.md; 5 ada create shop/N5.md; 6 ben separate; 7 ada move t4 shop/A.md; 8 ada delete t5; 9 ada month-apart; 10 ben edit t4',
+  'a taking applies to a stocktaking of the moved row':
+    '4 ada create shop/N4.json; 5 ben separate; 6 ada move t4 shop/A.json; 7 ada stocktake t4; 8 ben take t4',
+  'the undo of a filled column finds a moved row, and keeps its edit':
+    '4 ada create shop/N4.json; 5 ada create shop/N5.json; 6 ada fill-column shop/ crash=1; 7 ben edit t4; 8 ben move t4 shop/A.json; 9 ada undo-fill 6',
+  'deleted rows return with an undo': '4 ada create shop/N4.json; 5 ada delete-rows shop/; 6 ada undo 5',
+  'a stopped job reports what it has changed':
+    '4 ada create shop/a/N4.md; 5 ada create shop/a/N5.md; 6 ada link t4 t5; 7 ada stop-move shop/a/ shop/b/ 2; 8 ada stop-deletion shop/ 1',
+  'an imported export leaves a renamed row alone':
+    '4 ada create shop/N4.json; 5 ada export-folder shop; 6 ada move t4 shop/A.json; 7 ada edit t4; 8 ada import-export 5',
+  'keeping both gives two notes with one title a key each':
+    '4 ada create shop/N4.md; 5 ben separate; 6 ada create shop/X.md; 7 ben create-at-same shop/X.md; 8 ada heal; 9 ada keep-both t6',
+  'keeping one replaces the other note':
+    '4 ada create shop/N4.md; 5 ben separate; 6 ada create shop/X.md; 7 ben create-at-same shop/X.md; 8 ada heal; 9 ada keep-one t7',
+  'an edit follows the move of a removed device to a new one':
+    '4 ada create shop/N4.md; 5 ben separate; 6 cleo move t4 shop/A.md; 7 ben edit t4; 8 ada join; 9 cleo remove-device; 10 dan edit t4',
+  'rival moves of two releases keep both edits':
+    '1 ada join-older; 4 ada create shop/N4.md; 5 cleo separate; 6 ada move t4 shop/A.md; 7 cleo move t4 shop/B.md; 8 cleo edit t4; 9 ada edit t4; 10 ada heal; 11 cleo update; 12 cleo move t4 shop/C.md',
+  'a large file outlives the history of its former key':
+    '4 ada upload shop/a/N4.png; 5 ben separate; 6 ada delete t4; 7 ben move t4 shop/A.png; 8 ada empty-trash; 9 ada collect',
+};

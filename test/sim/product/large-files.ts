@@ -1,0 +1,55 @@
+/** Pictures that are stored in parts. A read returns the manifest, whose content type names the thing. */
+import { readKey } from '../../../main/shared/reads.ts';
+import { thingIn } from './content.ts';
+import type { Operation } from './operation.ts';
+import { apiOf, nameOf, textsOf, type View } from './view.ts';
+import type { World } from './world.ts';
+
+const SIZE = 2 ** 20 + 1;
+const READ_BYTES = 2 ** 19;
+
+export const UPLOAD: Operation = {
+  weight: 1,
+  draw: (choose) => [choose.newPlace('picture')],
+  async run(person, place) {
+    const { api, world, now } = person;
+    const thing = `t${now.step}`;
+    await person.create(place, async () => {
+      const upload = { ...nameOf(place), uploadId: `upload-of-step-${now.step}` };
+      const { fileId, partBytes } = await api.beginFile({ ...upload, size: SIZE });
+      const hashes: string[] = [];
+      for (let at = 0; at < SIZE; at += partBytes) {
+        const bytes = bytesOf(thing).toString('base64', at, at + partBytes);
+        hashes.push((await api.putPart({ ...upload, fileId, index: hashes.length, bytes, fallback: true })).hash);
+      }
+      await api.putFile({
+        ...upload,
+        fileId,
+        size: SIZE,
+        hashes,
+        contentType: `image/png; thing="${thing}"`,
+        fallback: true,
+      });
+    });
+    world.largeFiles.add(thing);
+  },
+};
+
+/** Every device reads every byte of each live file. */
+export async function* damagedFiles({ world, view }: { world: World; view: View }): AsyncIterable<string> {
+  for (const { thing, place } of view.filter((item) => world.largeFiles.has(item.thing)))
+    for (const device of world.devices) {
+      const [api, name, expected] = [apiOf(device), nameOf(place), bytesOf(thing)];
+      const { dot } = (await readKey(api, name)).siblings.find((one) => thingIn(textsOf([one]).join()) === thing)!;
+      for (let offset = 0; offset < SIZE; offset += READ_BYTES)
+        if (
+          (await api.readFile({ ...name, dot, offset })).bytes !==
+          expected.toString('base64', offset, offset + READ_BYTES)
+        )
+          yield `${device.name} reads other bytes of ${thing} from offset ${offset}`;
+    }
+}
+
+function bytesOf(thing: string): Buffer {
+  return Buffer.alloc(SIZE, `thing ${thing}`.padEnd(1_000));
+}
