@@ -82,7 +82,7 @@ export const DEFECTS: Readonly<Record<string, Defect>> = {
   'edits of different lines clash': [
     'merged',
     `${NOTE}; 5 ben separate; 6 ada edit t4; 7 ben edit t4`,
-    writes((text) => text.replace('end 3', `end ${text.indexOf('w')}`)),
+    writes((text) => text.replace(/end 3.*/, `end 3 ${text.indexOf('w')}`)),
   ],
   'a taking counts twice': ['counts', `${ROW}; 5 ada take t4`, after('patch', (api, params) => api.patch(params))],
   'a deletion skips the Trash': [

@@ -24,6 +24,7 @@ import {
   type Moment,
   saw,
 } from './model.ts';
+import { damagedFiles } from './large-files.ts';
 import { wrongPeople } from './people.ts';
 import {
   apiOf,
@@ -169,6 +170,7 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
   },
 
   labels: wrongLabels,
+  files: damagedFiles,
   expiry: disputedExpiries,
   comments: wrongThreads,
   erased: unerasedComments,
@@ -178,7 +180,10 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
   async *encryption({ world }) {
     for (const device of world.devices)
       for (const { name, encryption } of await apiOf(device).members({}))
-        if (encryption?.state !== (world.encrypted.has(name) ? 'on' : 'off'))
+        if (
+          world.devices.some((one) => one.name === name) &&
+          encryption?.state !== (world.encrypted.has(name) ? 'on' : 'off')
+        )
           yield `${device.name} shows the disk of ${name} as ${encryption?.state}`;
   },
   access: wrongAccess,
@@ -301,7 +306,7 @@ export async function checkAtRest(world: World): Promise<void> {
   const api = apiOf(world.devices[0]!);
   const state = { world, model: world.model, api, view: await viewOf(api), trash: await trashOf(api) };
   for (const [name, law] of Object.entries(LAWS))
-    for await (const message of law(state)) demand(false, name, () => message);
+    if (world.laws?.includes(name) ?? true) for await (const message of law(state)) demand(false, name, () => message);
 }
 
 /** A new team that restores an earlier backup and then a current one has the same things, labels and comments. */

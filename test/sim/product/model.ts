@@ -209,14 +209,12 @@ export class Model {
     });
   }
 
-  /** The titles that people chose last. There is one, unless two people chose apart. */
-  titles(thing: string): string[] {
-    return [...new Set(this.#choices(thing, titleOf).map(({ place }) => titleOf(place)))];
-  }
-
-  /** Each allowed title in each allowed folder. */
+  /** Only the creation and the thing's own moves choose a place. It has one title, unless two people moved it apart. */
   places(thing: string): Set<string> {
-    return new Set([...this.#folders(thing)].flatMap((folder) => this.titles(thing).map((title) => folder + title)));
+    const choices = latest(this.events(thing, 'create', 'move'));
+    return new Set(
+      choices.flatMap((choice) => [...this.#folders(thing, choice)].map((folder) => folder + titleOf(choice.place))),
+    );
   }
 
   /** A thing gets a number only if it has come to the place of another thing without a person seeing both. */
@@ -231,20 +229,12 @@ export class Model {
     });
   }
 
-  /** The creation or the moves that last set a part of the thing's place. */
-  #choices(thing: string, part: (place: string) => string): Event[] {
-    return latest(this.events(thing, 'create', 'move').filter((event) => sets(event, part)));
-  }
-
-  /**
-   * The folders where people last put the thing, and those to which moves of folders lead from there. A folder's move
-   * that has not seen the thing leave does not take it along.
-   */
-  #folders(thing: string): Set<string> {
-    const filings = this.#choices(thing, folderOf);
-    const placings = this.events(thing, 'create', 'move', 'carry', 'revive').filter((one) =>
-      filings.some((filing) => one.step === filing.step || saw(one, filing)),
-    );
+  /** The folder that a person chose, and those to which moves of folders lead from there. */
+  #folders(thing: string, choice: Event): Set<string> {
+    const placings = [
+      choice,
+      ...this.events(thing, 'carry', 'revive').filter((one) => one.step === choice.step || saw(one, choice)),
+    ];
     // Rival moves have one winner, and the loser's later moves may lose with it.
     const candidates = placings.filter(
       (one) => latest(placings).includes(one) || this.events(thing).some((other) => areConcurrent(one, other)),
@@ -289,7 +279,7 @@ export class Model {
       );
       const folderAtMove = (thing: string): string => {
         const placings = this.events(thing, 'create', 'move', 'carry');
-        if (isEnded || placings.some((one) => one.kind === 'move' && sets(one, folderOf) && !saw(move, one))) return '';
+        if (isEnded || placings.some((one) => isFiling(one) && !saw(move, one))) return '';
         // The undo of an earlier move takes back only the things of that move.
         const isUndo = (one: Event): boolean => !this.folderMoves.some(({ step }) => step === one.step);
         if (placings.some((one) => one.kind === 'carry' && isUndo(one) && saw(one, move))) return '';
@@ -345,8 +335,9 @@ export function formCycle(a: FolderMove, b: FolderMove): boolean {
   return areConcurrent(a, b) && !overlap(a.from, b.from) && enters(a, b) && enters(b, a);
 }
 
-function sets({ from, place }: Change, part: (place: string) => string): boolean {
-  return from === undefined || part(from) !== part(place);
+/** Whether a person has moved the thing to another folder. */
+function isFiling({ kind, from = '', place }: Change): boolean {
+  return kind === 'move' && folderOf(from) !== folderOf(place);
 }
 
 function adds({ before, after }: Change, token: string): boolean {

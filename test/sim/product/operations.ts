@@ -19,8 +19,6 @@ import { type Person, skip } from './person.ts';
 import { afterGoingBack, afterUndo, hasLeft, isAttached, placesAfterMove, placesAfterUndo } from './predictions.ts';
 import { apiOf, filesIn, type Item, itemOf, nameOf, placeOf, textsOf, threadsOf, trashOf, viewOf } from './view.ts';
 
-const MINUTE_MS = 60_000;
-const RETENTION_MS = 32 * 24 * 60 * MINUTE_MS;
 /** Covers the time for which a saved file must stay unchanged. */
 const SAVE_MS = 4_000;
 /** An amount has at most 15 digits. */
@@ -234,7 +232,10 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
       if (itemOf(person.view, thing) !== undefined) skip();
       const trash = await trashOf(person.api);
       const item = itemOf(trash, thing) ?? skip();
-      await person.api.undelete(nameOf(item.place));
+      await person.api.undelete({
+        ...nameOf(item.place),
+        ...(item.version !== undefined && { version: item.version }),
+      });
       await person.review((other, old) => {
         if (other === thing) return [item.content];
         return old === undefined && isAttached(person, other, [item]) ? [itemOf(trash, other)?.content] : undefined;
@@ -478,13 +479,7 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
     async run({ world, model, now }) {
       if (model.expiredAt > 0) skip();
       await checkAtRest(world);
-      for (let round = 0; round < 8; round += 1) {
-        world.team.clock.jump(round === 0 ? RETENTION_MS : 20 * MINUTE_MS);
-        await world.team.pass(11_000);
-      }
-      await world.settle();
-      model.expiredAt = now.step;
-      world.jobs.clear();
+      await world.passMonth(now.step);
     },
   },
 };

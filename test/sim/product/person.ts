@@ -108,11 +108,8 @@ export class Person {
   /** Waits for a job, through the crash that the step asks for. */
   async finish({ id }: { readonly id: string }): Promise<Job> {
     const { world, device, api, crash } = this;
-    const isDue = Promise.withResolvers<true>();
-    let writes = 0;
-    world.onWrite = (name) =>
-      void (name === device.name && (writes += 1) === crash?.afterWrites && isDue.resolve(true));
-    if ((await Promise.race([isDue.promise, api.awaitJob({ id })])) === true) {
+    const isDue = world.nthWrite(device, crash?.afterWrites ?? Infinity);
+    if ((await Promise.race([isDue, api.awaitJob({ id })])) === true) {
       await device.crash();
       if (crash?.isAlone === true) {
         this.model.torn.add(this.now.step);

@@ -30,7 +30,7 @@ export function nameOf(place: string): KeyName {
   return { bucket, key: path.join('/') };
 }
 
-export function itemOf(view: View, thing: string): Item | undefined {
+export function itemOf<T extends Item>(view: readonly T[], thing: string): T | undefined {
   return view.find((item) => item.thing === thing);
 }
 
@@ -42,18 +42,25 @@ export function apiOf(device: Device): Api {
 
 /** Reads the device's own copies, so that looking repairs nothing. */
 export async function viewOf(api: Api): Promise<View> {
-  const names = await namesOf(api, false);
+  const names = await namesOf(api);
   const reads = await Promise.all(names.map((name) => readKey(api, name, { here: true })));
   return reads.flatMap((read, at) => itemsOf(names[at]!, read));
 }
 
-/** The version that undeleting would restore, for each key in the Trash. */
-export async function trashOf(api: Api): Promise<View> {
-  const names = await namesOf(api, true);
-  const histories = await Promise.all(names.map((name) => readHistory(api, name)));
-  return histories.flatMap(({ context, versions }, at) =>
-    itemsOf(names[at]!, { context, siblings: versions.filter(({ deleted }) => !deleted).slice(0, 1) }),
-  );
+/** The version that undeleting would restore, for each record in the Trash. */
+export async function trashOf(api: Api): Promise<readonly (Item & { readonly version?: string })[]> {
+  const trash = [];
+  for (const bucket of (await api.buckets({})).buckets)
+    for (const { key, version, replaced } of (await api.trashItems({ bucket, limit: 1_000 })).items) {
+      const named = version === undefined ? {} : { version };
+      const { context, versions } = await readHistory(
+        { history: (params) => api.history({ ...params, ...(replaced && named) }) },
+        { bucket, key },
+      );
+      const siblings = versions.filter(({ deleted }) => !deleted).slice(0, 1);
+      trash.push(...itemsOf({ bucket, key }, { context, siblings }).map((item) => ({ ...item, ...named })));
+    }
+  return trash;
 }
 
 /** The comments on the things of a view. */
@@ -87,12 +94,11 @@ export function describe({ thing, place, content, isConflict }: Item): string {
   return [thing, place, ...content.tokens, content.count, isConflict && 'conflict'].filter(Boolean).join(' ');
 }
 
-async function namesOf(api: Api, deleted: boolean): Promise<KeyName[]> {
+async function namesOf(api: Api): Promise<KeyName[]> {
   const names: KeyName[] = [];
   for (const bucket of (await api.buckets({})).buckets) {
-    const { keys } = await api.keys({ bucket, deleted, here: true, limit: 1_000 });
-    for (const row of keys)
-      if ((row.deleted === true) === deleted && row.moved !== true) names.push({ bucket, key: row.key });
+    const { keys } = await api.keys({ bucket, here: true, limit: 1_000 });
+    for (const row of keys) if (row.deleted !== true && row.moved !== true) names.push({ bucket, key: row.key });
   }
   return names;
 }
