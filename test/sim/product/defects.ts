@@ -173,6 +173,7 @@ export const DEFECTS: Readonly<Record<string, Defect>> = {
     `${NOTE}; 5 ada export`,
     { startFolderExport: (api, params) => api.startFolderExport({ ...params, dir: `${params.dir}-2` }) },
   ],
+  'a large file reads as empty': ['files', '4 ada upload shop/N4.png', answers('readFile', { bytes: '' })],
   'a backup restores nothing': ['backup', NOTE, { restoreBackup: () => ({ failed: [] }) }],
 };
 

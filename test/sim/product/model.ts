@@ -22,7 +22,7 @@ export interface Change {
   readonly kind: 'create' | 'write' | 'count' | 'revive' | 'rewrite' | 'move' | 'carry' | 'delete' | 'depart' | 'purge';
   /** The place after the change. */
   readonly place: string;
-  /** The place before a move. */
+  /** The place before a move, or before a return to the place that a backup or an export names. */
   readonly from?: string | undefined;
   /** The fields of a row that have changed. */
   readonly fields?: readonly string[];
@@ -209,9 +209,11 @@ export class Model {
     });
   }
 
-  /** Only the creation and the thing's own moves choose a place. It has one title, unless two people moved it apart. */
+  /** The places that people chose last. A folder's move chooses no title, and loses to the thing's own move. */
   places(thing: string): Set<string> {
-    const choices = latest(this.events(thing, 'create', 'move'));
+    const moves = latest(this.events(thing, 'create', 'move'));
+    const returns = this.events(thing, 'revive').filter(({ from, place }) => (from ?? place) !== place);
+    const choices = [...moves, ...returns.filter((one) => !moves.some((move) => saw(move, one)))];
     return new Set(
       choices.flatMap((choice) => [...this.#folders(thing, choice)].map((folder) => folder + titleOf(choice.place))),
     );
@@ -279,7 +281,7 @@ export class Model {
       );
       const folderAtMove = (thing: string): string => {
         const placings = this.events(thing, 'create', 'move', 'carry');
-        if (isEnded || placings.some((one) => isFiling(one) && !saw(move, one))) return '';
+        if (isEnded || this.events(thing).some((one) => isFiling(one) && !saw(move, one))) return '';
         // The undo of an earlier move takes back only the things of that move.
         const isUndo = (one: Event): boolean => !this.folderMoves.some(({ step }) => step === one.step);
         if (placings.some((one) => one.kind === 'carry' && isUndo(one) && saw(one, move))) return '';
@@ -336,8 +338,8 @@ export function formCycle(a: FolderMove, b: FolderMove): boolean {
 }
 
 /** Whether a person has moved the thing to another folder. */
-function isFiling({ kind, from = '', place }: Change): boolean {
-  return kind === 'move' && folderOf(from) !== folderOf(place);
+function isFiling({ kind, from, place }: Change): boolean {
+  return kind !== 'carry' && folderOf(from ?? place) !== folderOf(place);
 }
 
 function adds({ before, after }: Change, token: string): boolean {

@@ -576,7 +576,7 @@ async function restore(person: Person, step: number, bringBack: boolean): Promis
       // Without its tombstone, a deleted thing is merely missing.
       if (item === undefined && step < model.expiredAt) return [saved.content, undefined];
       if (!bringBack || (item === undefined && hasLeft(person, thing))) return undefined;
-      return saved.isConflict || item?.isConflict === true ? 'any' : [saved.content];
+      return saved.isConflict ? 'any' : [saved.content];
     },
     {
       isRollback: bringBack,

@@ -164,8 +164,9 @@ export class Person {
         () => `${thing} is at ${item.place}, not ${[...(predicted ?? this.model.places(thing))].join(' or ')}`,
       );
       if (old === undefined) {
-        if (!hasStayed) record(move, { from: this.model.knownAt(this.now).events(thing).at(-1)?.place });
-        record('revive');
+        const from = isPut ? this.model.knownAt(this.now).events(thing).at(-1)?.place : undefined;
+        if (!hasStayed && !isRollback) record(move, { from });
+        record('revive', { from });
         continue;
       }
       if (isPut && old.place !== item.place) record(move, { from: old.place });

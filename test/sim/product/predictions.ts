@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { kindOf, linksIn } from './content.ts';
 import { afterUndoneMove } from './expiry.ts';
-import { CHANGES_KEPT, type Event, folderOf, latest, saw } from './model.ts';
+import { areConcurrent, CHANGES_KEPT, type Event, folderOf, latest, saw } from './model.ts';
 import type { Allowed, Person } from './person.ts';
 import { type Item, nameOf, type View } from './view.ts';
 
@@ -67,15 +67,25 @@ export function afterGoingBack(
   const { model, now, world, crash } = person;
   if (item === undefined ? hasLeft(person, thing) : nameOf(item.place).bucket !== bucket) return undefined;
   const known = model.knownAt(now);
-  if (model.isTorn(thing, now) || !known.isSequential(thing)) return 'any';
   const events = known.events(thing);
+  const state = events.findLast((event) => event.step <= step);
+  // While people worked apart, the thing had no single state.
+  if (model.isTorn(thing, now) || events.some((event) => state !== undefined && areConcurrent(state, event)))
+    return 'any';
   if (events.length === 0 || known.isEmptied(thing)) return undefined;
-  const then = events.findLast((event) => event.step <= step)?.after;
+  const then = state?.after;
   if (!known.isRetained(thing)) return [then, item?.content, undefined];
   const last = nameOf(item?.place ?? events.at(-1)!.place);
   const mayBeLeft =
-    !world.isWhole || crash !== undefined || events.length > CHANGES_KEPT || known.contenders(thing).length > 0;
-  const isDue = last.bucket === bucket && !(mayBeLeft && left.includes(last.key));
+    !world.isWhole ||
+    !known.isSequential(thing) ||
+    crash !== undefined ||
+    events.length > CHANGES_KEPT ||
+    known.contenders(thing).length > 0;
+  const isDue =
+    last.bucket === bucket &&
+    (item !== undefined || known.places(thing).size === 1) &&
+    !(mayBeLeft && left.includes(last.key));
   return isDue ? [then] : [then, item?.content];
 }
 

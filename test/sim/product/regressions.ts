@@ -414,4 +414,9 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     1,
     '4 ada create shop/a/N4.md; 5 ada create shop/b/N5.md; 6 ben separate; 7 ada move-folder shop/a/ shop/b/a/; 8 ben move-folder shop/b/ shop/a/b/',
   ],
+  [
+    'three rival moves leave one folder',
+    70029,
+    '2 ada create shop/a/N2.json; 3 ada create shop/a/N3.json; 4 ada create shop/a/N4.md; 5 ada create shop/a/N5.md; 13 ada separate; 19 ada move-folder shop/ yard/a/; 26 ben separate; 38 cleo move-folder shop/a/ shop/b/; 40 ben move-bucket shop/ attic/',
+  ],
 ];
