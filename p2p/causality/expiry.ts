@@ -10,10 +10,13 @@ export function isExpiry({ value, contentType }: Pick<StoredSibling, 'value' | '
   return value === undefined && contentType === EXPIRED_TYPE;
 }
 
+export function hidesExpiry(siblings: readonly StoredSibling[]): boolean {
+  return siblings.some(isExpiry) && siblings.some(({ value }) => value !== undefined);
+}
+
 /** Reads hide an expiry beside a value. It stays stored until a write replaces both. */
 export function withoutOverruledExpiries(siblings: readonly StoredSibling[]): readonly StoredSibling[] {
-  const isOverruled = siblings.some(isExpiry) && siblings.some(({ value }) => value !== undefined);
-  return isOverruled ? siblings.filter((sibling) => !isExpiry(sibling)) : siblings;
+  return hidesExpiry(siblings) ? siblings.filter((sibling) => !isExpiry(sibling)) : siblings;
 }
 
 /**

@@ -287,6 +287,8 @@ export interface KeyState {
   readonly withHidden?: CausalContext;
   /** The hidden expiries that deleted changes which no sibling has. The token does not cover them. */
   readonly expiries?: readonly ReadSibling[];
+  /** All expiries that a value hides. */
+  readonly overruled?: readonly ReadSibling[];
 }
 
 export interface ReadOutcome extends KeyState {
@@ -539,6 +541,8 @@ export type Notice =
       readonly isMove?: true;
       /** A read of the key has `expiries`. */
       readonly hasExpiredChanges?: true;
+      /** A read of the key has `overruled`. */
+      readonly hidesExpiry?: true;
       /** A rule of expiry deleted the key. */
       readonly isExpired?: true;
     }

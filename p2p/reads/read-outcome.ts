@@ -1,7 +1,7 @@
 /** Converts a reading to the outcome that clients receive. */
 import type { Base } from '../causality/common-base.ts';
 import { dotName } from '../causality/dot.ts';
-import { unmergedExpiries } from '../causality/expiry.ts';
+import { hidesExpiry, isExpiry, unmergedExpiries } from '../causality/expiry.ts';
 import { compacted } from '../causality/key-object.ts';
 import { withoutMarks } from '../causality/marks.ts';
 import { distinctWrites } from '../causality/replaced-writes.ts';
@@ -40,6 +40,7 @@ export function stateOf(object: KeyObject): KeyState {
   return {
     siblings: visible.map((sibling) => readSibling(compacted(object, sibling))),
     ...(visible.length < siblings.length && { withHidden: context }),
+    ...(hidesExpiry(siblings) && { overruled: siblings.filter(isExpiry).map(readSibling) }),
     ...(expiries.length > 0 && { expiries: expiries.map(readSibling) }),
   };
 }

@@ -3,7 +3,7 @@ import { COLUMNS_BUCKET, contextOfToken, covers, EMPTY_CONTEXT, union, withoutMa
 import type { CausalContext, KeyCommand, Outcome } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { declaresAnything } from '../columns/late-columns.ts';
-import { arrivalsIn, dotOf, hasMark, hasOpenDeletion } from '../moves/marks.ts';
+import { arrivalsIn, dotOf, hasMark, hasOpenDeletion, numberedMark } from '../moves/marks.ts';
 import { FOLLOWED, isLive, REVIVED } from '../moves/writes.ts';
 import { asContext, CARRIED, marksIn, type Routes } from './routes.ts';
 
@@ -49,7 +49,7 @@ export async function isCreation(
   seen: CausalContext,
 ): Promise<boolean> {
   const { bucket, key, batch, writeId = '', past = EMPTY_CONTEXT } = put;
-  if (writeId.startsWith(REVIVED) || writeId.startsWith(FOLLOWED)) return false;
+  if (writeId.startsWith(REVIVED) || writeId.startsWith(FOLLOWED) || hasMark(past, numberedMark())) return false;
   const isArrival = withoutMarks(past).upper.size === 0 && arrivalsIn(past).length > 0;
   if (isArrival) return !Object.values(marksIn(past)).includes(CARRIED);
   if (withoutMarks(seen).upper.size === 0) return true;

@@ -27,7 +27,15 @@ import {
   VACATED,
 } from './marks.ts';
 import { isFollowedIn, type MovePorts } from './move-log.ts';
-import { birthMarks, knownLineage, marksToDelete, marksToKeep, marksToRestore, originOf } from './origin.ts';
+import {
+  birthMarks,
+  knownLineage,
+  marksToDelete,
+  marksToKeep,
+  marksToRestore,
+  marksToRevive,
+  originOf,
+} from './origin.ts';
 import { movePortsOf } from './reads.ts';
 import { splitVersions } from './trail.ts';
 import { isDeparture, isLive, REVIVED } from './writes.ts';
@@ -146,11 +154,13 @@ async function restoringMarks(
   if (put.writeId?.startsWith(REVIVED) === true) {
     const other = own.some(isSame) ? undefined : others.find(isSame);
     const origin = other && (await originOf(ports, put, other));
-    return origin === undefined ? closingMarks(seen) : marksToRestore(ports, put, seen, origin, put.writeId);
+    return origin === undefined
+      ? marksToRevive(lineage, seen, own, isSame)
+      : marksToRestore(ports, put, seen, origin, put.writeId);
   }
   const last = own.filter(({ dot }) => !own.some(({ past }) => covers(past, dotOf(dot))));
   const sums = await alignedDeleted(ports, put, { siblings: [], versions: last });
-  return [...last, ...sums].some(isSame) ? closingMarks(seen) : undefined;
+  return [...last, ...sums].some(isSame) ? marksToRevive(lineage, seen, own, isSame) : undefined;
 }
 
 /** Without a history, a write over a deletion begins a new record. */

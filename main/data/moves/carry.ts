@@ -2,8 +2,8 @@
 import { covers, isExpiry, union, unionOf } from '../../../p2p/index.ts';
 import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
 import { isSameKey } from '../../shared/same-key.ts';
+import { Acts, writesOf } from './acts.ts';
 import { aligned, counted, type Counted, isSameRecord, marksIn } from './counted.ts';
-import { sharedVersions } from './deleted.ts';
 import { expiredBy, unexpire } from './expired.ts';
 import { homeAfter, type Home } from './lineage.ts';
 import {
@@ -17,10 +17,10 @@ import {
   originsIn,
   questionMark,
 } from './marks.ts';
-import { ancestryOf, baseOf, isRevivedApart, mergedOf } from './merge-base.ts';
+import { ancestryOf, baseOf, mergedOf } from './merge-base.ts';
 import { isFollowedIn, type Move, type MovePorts } from './move-log.ts';
 import { stayOf } from './origin.ts';
-import { DELETED, isLive, isSame, writeStep } from './writes.ts';
+import { DELETED, isByMember, isLive, writeStep } from './writes.ts';
 
 interface OldKey {
   /** The key's history, newest first. */
@@ -65,8 +65,12 @@ export async function carry(
       await writeStep(ports, home.name, DELETED, { id: [...id, context], context, past });
       return 'written';
     }
-    const isBeaten = beatsRival(deletion, move, home) && (await isUnchangedCopy(ports, move, edit, base));
-    if (isBeaten && !(await isRevivedApart(ports, move, 'from', deletion))) return 'there';
+    if (isByMember(edit)) {
+      const acts = await Acts.read(ports, [writesOf(move.from, edit)]);
+      if (acts === undefined) return 'waiting';
+      const hasLeft = hasLeftTeam(deletion.past, stayOf(home.arrival));
+      if (!acts.survives(move.from, edit, [{ ...writesOf(home.name, deletion), hasLeft }])) return 'there';
+    }
     if (isExpiry(deletion)) {
       const expired = expiredBy(deletion, (await ports.keys.history(home.name)).versions);
       // The next round merges the edit into that version.
@@ -140,21 +144,6 @@ async function mergeInto(
     return writeStep(ports, home.name, merged, step);
   }
   return undefined;
-}
-
-/** Whether a deletion also applies to the unchanged copy that a rival move has made. */
-function beatsRival({ past }: ReadSibling, { fork }: Move, { arrival }: Home): boolean {
-  return fork !== undefined && (fork.withFolder?.from === true || hasLeftTeam(past, stayOf(arrival)));
-}
-
-async function isUnchangedCopy(
-  ports: MovePorts,
-  move: Move,
-  edit: ReadSibling,
-  base: ReadSibling | undefined,
-): Promise<boolean> {
-  if (edit.origin !== 'moved') return false;
-  return (base === undefined ? await sharedVersions(ports, move) : [base]).some((one) => isSame(edit, one));
 }
 
 /** The note's siblings at its new key. If only some of them contain the base, the edit continues one of those. */

@@ -13,8 +13,9 @@ import { movementsIn } from '../../base/formats/movements.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { isSameKey } from '../../shared/same-key.ts';
+import { Acts, arrivalOf, isOwnMove, writesOf } from './acts.ts';
 import { aligned, counted, type Counted, deletedMovements, marksIn } from './counted.ts';
-import { homeAfter, type Lineage, lineageOf, losesToDeletion, partsOf } from './lineage.ts';
+import { homeAfter, type Lineage, lineageOf, partsOf } from './lineage.ts';
 import {
   arrivalMark,
   carriedMark,
@@ -31,11 +32,10 @@ import {
   logOf,
   otherTeamMark,
 } from './marks.ts';
-import { isRevivedApart } from './merge-base.ts';
-import { addMove, isFollowedIn, type Move, type MovePorts, readMoves } from './move-log.ts';
+import { addMove, isFollowedIn, type Move, type MovePorts } from './move-log.ts';
 import { hasDeleted, originsOf, sharesStay, stayOf, staysOf } from './origin.ts';
 import { unusedKey } from './unused-key.ts';
-import { DELETED, DEPARTED, FOLLOWED, isDeparture, isLive, RELINKED, writeStep } from './writes.ts';
+import { DELETED, DEPARTED, isByMember, isDeletion, isDeparture, isLive, writeStep } from './writes.ts';
 
 /**
  * Gives a deleted record a key of its own, where the Trash lists it. Its late edits follow it there.
@@ -65,8 +65,7 @@ export async function moveDeleted(
 }
 
 /**
- * Deletes the copies of a record that was deleted apart from its move. A deletion beats the move of a folder, and a
- * move to another team beats every move.
+ * Deletes the copies of a record that was deleted apart from its move.
  * @param earlier The history of the old key, newest first.
  * @returns False if a copy has not arrived yet.
  */
@@ -99,11 +98,12 @@ async function carryDeletion(
     (part) => hasDeleted(lineage, sibling, part) || (hasDeletedAll && sharesStay(lineage, past, part)),
   );
   const hasLeft = parts.some((part) => staysOf(lineage, part).some((stay) => hasLeftTeam(past, stay)));
-  if (parts.length > 0 && (losesToDeletion(move) || hasLeft)) {
+  if (parts.length > 0 && (!isOwnMove(move) || hasLeft)) {
     const seen = earlier.filter(
       (one) => covers(past, dotOf(one.dot)) && parts.some((part) => sharesStay(lineage, one.past, part)),
     );
-    return deleteCopy(ports, move, { sibling, seen, hasLeft });
+    const result = await deleteCopy(ports, move, { sibling, seen, hasLeft });
+    if (result !== 'survived') return result === 'deleted';
   }
   for (const part of unmoved) if (!(await carryMovements(ports, move, sibling, staysOf(lineage, part)))) return false;
   return true;
@@ -142,31 +142,25 @@ interface LateDeletion {
 }
 
 /** The deletion replaces only what its writer had seen. An edit at the new key conflicts with it, as at the old one. */
-async function deleteCopy(ports: MovePorts, move: Move, { sibling, seen, hasLeft }: LateDeletion): Promise<boolean> {
+async function deleteCopy(
+  ports: MovePorts,
+  move: Move,
+  { sibling, seen, hasLeft }: LateDeletion,
+): Promise<'deleted' | 'survived' | 'waiting'> {
   const history = await ports.keys.history(move.to);
   const lineage = await lineageOf(ports, move.to, history);
   const carried = carriedMark(move, { ...sibling, value: undefined });
-  if (hasMark(contextOf(history), carried)) return true;
-  if (!hasMark(contextOf(history), arrivalMark(move.arrival)) || !lineage.isComplete) return false;
+  if (hasMark(contextOf(history), carried)) return 'deleted';
+  if (!hasMark(contextOf(history), arrivalMark(move.arrival)) || !lineage.isComplete) return 'waiting';
   const own = [...history.siblings, ...history.versions].filter(
     (one) => isLive(one) && lineage.hasArrival(one.past, move.arrival),
   );
-  const shared = await sharedVersions(ports, move);
-  // A write of the same bytes renews a key, so an expiry must have seen the moved version itself.
-  const alike = isExpiry(sibling) ? shared : [...seen, ...shared];
-  const isCopy = (one: ReadSibling): boolean => {
-    const isSame = (other: ReadSibling): boolean => hasSameValue(one, other);
-    if (one.origin === 'moved') return hasSeenMoved(sibling, move) || alike.some(isSame);
-    const carriedHere = seen.filter((other) => hasMark(one.past, carriedMark(move, other)));
-    return one.writeId.startsWith(FOLLOWED)
-      ? [...(hasCarried(one.past) ? carriedHere : seen), ...shared].some(isSame)
-      : one.writeId.startsWith(RELINKED);
-  };
-  const edits = own.filter((one) => !isCopy(one));
-  const copies = own.filter((one) => !edits.some(({ dot }) => covers(covering([one]), dotOf(dot))));
-  if (copies.length === 0 || (await isRevivedApart(ports, move, 'to', sibling))) return true;
+  const acts = await Acts.read(ports, [arrivalOf(move), { name: move.from, context: move.context }]);
+  if (acts === undefined) return 'waiting';
+  const copies = own.filter((one) => !acts.survives(move.to, one, [{ ...writesOf(move.from, sibling), hasLeft }]));
+  if (copies.length === 0) return 'survived';
   // If rival copies have met at one key, the carried deletion lands beside its source, and must not be carried again.
-  if (isSameKey(move.from, move.to) && copies.every(({ dot }) => covers(sibling.past, dotOf(dot)))) return true;
+  if (isSameKey(move.from, move.to) && copies.every(({ dot }) => covers(sibling.past, dotOf(dot)))) return 'deleted';
   const id = [...carried.upper.keys(), ...copies.map(({ dot }) => dot).toSorted()];
   const past = covering(copies);
   const stay = stayOf(move.arrival);
@@ -181,35 +175,37 @@ async function deleteCopy(ports: MovePorts, move: Move, { sibling, seen, hasLeft
     : '';
   const marks = unionOf([past, carried, hasLeft ? otherTeamMark(past, stay) : EMPTY_CONTEXT]);
   await writeStep(ports, move.to, isExpiry(sibling) ? sibling : DELETED, { id, context, past: marks });
-  return true;
+  return 'deleted';
 }
 
 function hasSeenMoved({ past }: ReadSibling, { versions }: Move): boolean {
   return versions.length > 0 && versions.every((dot) => covers(past, dotOf(dot)));
 }
 
-/**
- * The versions that both copies of a record had before rival moves parted them. Emptying the Trash on one side erases
- * them at the old key. The copy that a rival move has made then stands in for the version that it moved.
- */
-export async function sharedVersions(ports: MovePorts, { fork }: Move): Promise<readonly ReadSibling[]> {
-  if (fork === undefined) return [];
-  const isShared = (dot: string): boolean => covers(fork.context, dotOf(dot));
-  const kept = (await ports.keys.history(fork.at)).versions.filter(({ dot }) => isShared(dot));
-  const isErased = (dot: string): boolean => isShared(dot) && !kept.some((one) => one.dot === dot);
-  const rivals = (await readMoves(ports, logOf(fork.at))).filter(
-    ({ id, versions }) => (id === fork.rivals?.from || id === fork.rivals?.to) && versions.every(isErased),
-  );
-  return [...kept, ...(await Promise.all(rivals.map((move) => copiesBy(ports, move)))).flat()];
-}
-
-async function copiesBy(ports: MovePorts, { to, arrival }: Move): Promise<readonly ReadSibling[]> {
-  const history = await ports.keys.history(to);
-  const lineage = await lineageOf(ports, to, history);
-  if (!lineage.isComplete) return [];
-  return [...history.siblings, ...history.versions].filter(
-    (one) => isLive(one) && one.origin === 'moved' && lineage.hasArrival(one.past, arrival),
-  );
+/** Deletes a value that conflicts with a deletion of its record, although nobody has done anything to keep it. */
+export async function deleteBeaten(
+  ports: MovePorts,
+  name: KeyName,
+  lineage: Lineage,
+  siblings: readonly ReadSibling[],
+): Promise<'changed' | 'waiting' | undefined> {
+  for (const value of siblings.filter((one) => isLive(one) && isByMember(one))) {
+    const deletions = siblings.filter((one) => isDeletion(one) && lineage.isSameNote(one.past, value.past));
+    // Siblings move one at a time, so a deletion may have seen their move without this one.
+    const isLateCopy = value.origin === 'moved' && hasCarried(difference(value.past, covering(deletions)));
+    if (deletions.length === 0 || isLateCopy) continue;
+    const acts = await Acts.read(ports, [writesOf(name, value)]);
+    if (acts === undefined) return 'waiting';
+    const ends = deletions.map((one) => ({
+      ...writesOf(name, one),
+      hasLeft: staysOf(lineage, one.past).some((stay) => hasLeftTeam(one.past, stay)),
+    }));
+    if (acts.survives(name, value, ends)) continue;
+    const replaced = [value, ...deletions];
+    await writeStep(ports, name, DELETED, { id: replaced.map(({ dot }) => dot), past: covering(replaced) });
+    return 'changed';
+  }
+  return undefined;
 }
 
 /** Whether `deletion` has ended another record than those that have a value at its key, so that it is no conflict. */

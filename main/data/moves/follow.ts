@@ -17,7 +17,7 @@ import type { KeyName } from '../../contract/index.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { carry, carryExpired } from './carry.ts';
 import { aligned, counted, marksFor } from './counted.ts';
-import { carryDeletions, isOtherDeletion, moveDeleted } from './deleted.ts';
+import { carryDeletions, deleteBeaten, isOtherDeletion, moveDeleted } from './deleted.ts';
 import { lineageOf, type Lineage } from './lineage.ts';
 import {
   arrivalsIn,
@@ -31,7 +31,7 @@ import {
 } from './marks.ts';
 import type { Move, MovePorts } from './move-log.ts';
 import { isDisplaced, marksToKeep } from './origin.ts';
-import { type Content, DEPARTED, isDeparture, isLive, writeStep } from './writes.ts';
+import { type Content, DEPARTED, isByMember, isDeletion, isDeparture, isLive, writeStep } from './writes.ts';
 
 export interface Followed {
   /**
@@ -52,7 +52,12 @@ const ROUNDS_MAX = 8;
 export function needsFollowing(read: ReadOutcome): boolean {
   const { siblings } = read;
   if (siblings.length < 2) return false;
-  if (!siblings.some(isLive)) return siblings.some(isDeparture) && siblings.some(({ past }) => hasOpenDeletion(past));
+  if (!siblings.some(isLive)) {
+    const hasMetMove =
+      siblings.some(isDeparture) || new Set(siblings.map(({ past }) => idsOf(departuresIn(past)))).size > 1;
+    return hasMetMove && siblings.some(({ past }) => hasOpenDeletion(past));
+  }
+  if (siblings.some(isDeletion) && siblings.some((one) => isLive(one) && isByMember(one))) return true;
   const moves = ({ past }: ReadSibling): string =>
     idsOf([...arrivalsIn(past).map((one) => `${one.id} ${isEnded(past, one)}`), ...departuresIn(past)]);
   return siblings.some(isDeparture) || new Set([...siblings, ...basesOf(read)].map(moves)).size > 1;
@@ -97,7 +102,10 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
   const live = siblings.filter((one) => isLive(one) && !late.has(one));
   const gone = siblings.filter((one) => isDeparture(one) || late.has(one) || isOtherDeletion(name, lineage, one, live));
   const staying = siblings.filter((sibling) => !gone.includes(sibling));
-  if (gone.length === 0) return isOneNote(lineage, read) ? 'one-note' : 'several-notes';
+  if (gone.length === 0)
+    return (
+      (await deleteBeaten(ports, name, lineage, siblings)) ?? (isOneNote(lineage, read) ? 'one-note' : 'several-notes')
+    );
   // A deletion beside a value would be a conflict, so a sibling that stays is written again to replace the others.
   const keeper = staying.find(isLive) ?? staying[0];
   const replaced = keeper === undefined ? gone : [keeper, ...gone];

@@ -11,8 +11,10 @@ import { savedRows } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { WorkQueue } from '../../base/runtime/work-queue.ts';
 import type { KeyName } from '../../contract/index.ts';
+import { carryDeletions } from './deleted.ts';
 import { mergeExpired } from './expired.ts';
 import { followMoves } from './follow.ts';
+import { lineageOf } from './lineage.ts';
 import { departuresIn, logOf } from './marks.ts';
 import { isFollowedIn, type MovePorts } from './move-log.ts';
 
@@ -46,10 +48,9 @@ export async function followLateDeletions(
   scope.onStop(
     engine.onNotice((notice) => {
       if (!('by' in notice && 'context' in notice)) return;
-      const { kind, bucket, key, isMove = false, hasExpiredChanges = false } = notice;
+      const { kind, bucket, key, isMove = false, hasExpiredChanges = false, hidesExpiry = false } = notice;
       const hasMetMove =
-        (kind === 'delete' || kind === 'resolved') &&
-        !isMove &&
+        (hidesExpiry || ((kind === 'delete' || kind === 'resolved') && !isMove)) &&
         isFollowedIn(moves, bucket) &&
         departuresIn(contextOfToken(bucket, key, notice.context())).length > 0;
       if (!hasMetMove && !hasExpiredChanges) return;
@@ -63,6 +64,11 @@ export async function followLateDeletions(
 /** Returns false if the key needs another attempt. */
 async function reconcile(ports: MovePorts, name: KeyName): Promise<boolean> {
   const first = await ports.keys.read(name);
+  if (first.overruled !== undefined && isFollowedIn(ports, name.bucket)) {
+    const { versions } = await ports.keys.history(name);
+    const lineage = await lineageOf(ports, name, first, versions);
+    if (!lineage.isComplete || !(await carryDeletions(ports, lineage, first.overruled, versions))) return false;
+  }
   const followed = isFollowedIn(ports, name.bucket) ? await followMoves(ports, name, first) : undefined;
   if (followed?.state === 'waiting') return false;
   return (followed?.read ?? first).expiries === undefined || mergeExpired(ports, name);

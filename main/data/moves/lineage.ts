@@ -140,7 +140,7 @@ function openArrivals(context: CausalContext): readonly Arrival[] {
 }
 
 /** Whether a concurrent deletion at the old key also deletes the copy at the new one. */
-export function losesToDeletion({ fork, folder }: Move): boolean {
+function losesToDeletion({ fork, folder }: Move): boolean {
   return fork === undefined ? folder !== undefined : fork.withFolder?.to === true;
 }
 

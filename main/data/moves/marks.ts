@@ -2,13 +2,14 @@
  * The marks that moves, creations and deletions leave in causal contexts. A version carries the marks of every write that its writer had seen,
  * so its context tells exactly which side of a move it is on. docs/design/identity.md explains the design.
  *
- *     @<  log id   arrival: the note came to this key. The counter is the note's number of moves. A *birth* is an
+ *     @<  log id   arrival: the note came to this key. The counter is the move's depth (`fate.ts`). A *birth* is an
  *                  arrival without a move, and has dots for its log.
  *     @>  id       departure: the note left this key
  *     @-  id       the note of this arrival was deleted, and another note has taken its key; while the counter is odd
  *     @x  stay     the record of this stay was deleted. The next value raises the odd counter to an even one.
  *     @/  stay     the record's nth deletion moved it to another team
  *     @+  hash     a move carried this version here
+ *     @&           a member numbered this key, because two records had met at another
  *     @?  log id   the note was also given another title
  *     @!  id       a user has chosen between the two titles
  *     @=  origin stay   the record of this stay began at `origin` (`origin.ts`)
@@ -133,6 +134,10 @@ export function hasLeftTeam(context: CausalContext, stay: string): boolean {
 /** Retries of a write have different dots but get the same mark. */
 export function carriedMark({ id }: Pick<MoveRef, 'id'>, { writeId, dot, value }: ReadSibling): CausalContext {
   return mark(CARRIED + hashOf(id, writeId === '' ? dot : writeId, value));
+}
+
+export function numberedMark(): CausalContext {
+  return mark(`${MARK_PREFIX}&`);
 }
 
 export function hasCarried(context: CausalContext): boolean {

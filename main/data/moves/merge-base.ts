@@ -13,10 +13,10 @@ import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
 import { mergeVersionOf } from '../../base/formats/values.ts';
 import { autoMerge } from '../../shared/merge/auto-merge.ts';
 import { isStocktaking } from '../../shared/merge/stocktakings.ts';
-import { type Home, homeAfter } from './lineage.ts';
+import type { Home } from './lineage.ts';
 import { carriedMark, covering, dotOf, hasMark, logOf } from './marks.ts';
 import { type Move, type MovePorts, readMoves } from './move-log.ts';
-import { type Content, isSame, REVIVED } from './writes.ts';
+import { type Content, isSame } from './writes.ts';
 
 /** Has the marks of a version at `home` and of its ancestors on the way, but not those of their siblings. */
 export async function ancestryOf(ports: MovePorts, { onward }: Home, { past }: ReadSibling): Promise<CausalContext> {
@@ -77,33 +77,6 @@ async function baseAtFork(
   const both = intersection(brought(rivals?.from, loser), brought(rivals?.to, winner));
   const shared = versions.filter(({ dot }) => covers(both, dotOf(dot)));
   return latestIn(union(context, covering(shared)), versions);
-}
-
-/**
- * Whether one of two rival copies descends from an undelete that the deletion of the other has not seen. Such a copy
- * counts as edited, although it may have the deleted bytes.
- * @param side The copy's end of the join.
- */
-export async function isRevivedApart(
-  ports: MovePorts,
-  { fork }: Move,
-  side: 'from' | 'to',
-  deletion: ReadSibling,
-): Promise<boolean> {
-  if (fork?.rivals === undefined) return false;
-  const { at, rivals } = fork;
-  const [{ versions }, moves] = await Promise.all([ports.keys.history(at), readMoves(ports, logOf(at))]);
-  const own = moves.find(({ id }) => id === rivals[side]);
-  const other = moves.find(({ id }) => id === rivals[side === 'to' ? 'from' : 'to']);
-  if (own === undefined || other === undefined) return false;
-  const revivals = versions
-    .filter(({ writeId }) => writeId.startsWith(REVIVED))
-    .map(({ dot }) => dotOf(dot))
-    .filter((dot) => covers(own.context, dot) && !covers(other.context, dot));
-  if (revivals.length === 0) return false;
-  const home = await homeAfter(ports, other);
-  const seen = broughtBy(other, home ? await ancestryOf(ports, home, deletion) : deletion.past, versions);
-  return revivals.some((dot) => !covers(seen, dot));
 }
 
 /** With an older ancestor than the latest, a change that one side reverted would look like no change. */

@@ -2,18 +2,21 @@
  * Moves one key in three writes: the log entry, the copy at the new key, and the deletion at the old key. Each can be
  * repeated. A move that was interrupted is recognized by its arrival mark and finished.
  */
-import { covers, EMPTY_CONTEXT, union, unionOf } from '../../../p2p/index.ts';
+import { covers, EMPTY_CONTEXT, intersection, union, unionOf } from '../../../p2p/index.ts';
 import type { CausalContext, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import { MOVED } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { t } from '../../shared/messages/errors.ts';
-import { aligned, counted, type Counted, marksIn } from './counted.ts';
-import { followMoves, needsFollowing } from './follow.ts';
+import { Acts, writesOf } from './acts.ts';
+import { aligned, counted, type Counted, isSameRecord, marksIn } from './counted.ts';
+import { depthAfter } from './fate.ts';
+import { type Followed, followMoves, needsFollowing } from './follow.ts';
 import { lineageOf } from './lineage.ts';
 import {
   arrivalMark,
   arrivalsIn,
+  byRank,
   carriedMark,
   contextOf,
   covering,
@@ -21,14 +24,19 @@ import {
   dotOf,
   endedMark,
   FOLDER_MOVE,
+  folderMarksIn,
   hashOf,
   hasMark,
+  isBirth,
   logOf,
+  numberedMark,
+  originsIn,
 } from './marks.ts';
-import { addMove, isFollowedIn, readMoves, type Move, type MovePorts } from './move-log.ts';
-import { stayOf } from './origin.ts';
-import { requireNoRivalDeletion } from './rival-deletions.ts';
-import { DEPARTED, isLive, writeStep, type Step } from './writes.ts';
+import { latestIn } from './merge-base.ts';
+import { addMove, isFollowedIn, NO_JOB, readMoves, type Move, type MovePorts } from './move-log.ts';
+import { lineageSeenBy, stayOf } from './origin.ts';
+import { unusedKey } from './unused-key.ts';
+import { DEPARTED, isDeletion, isLive, writeStep, type Step } from './writes.ts';
 
 export interface MoveOptions {
   /** The id of the move of a prefix. A concurrent deletion beats such a move, and rival moves ask no question. */
@@ -37,14 +45,21 @@ export interface MoveOptions {
   readonly marks?: CausalContext;
 }
 
+/** The siblings that move. */
+type Source = Pick<ReadOutcome, 'siblings' | 'withHidden' | 'context' | 'base' | 'isBaseOld' | 'away'>;
+
 /** @throws ApiError `NOT_FOUND`, `KEY_EXISTS`, `HAS_SIBLINGS`, or the error of a read or write. */
-export async function moveKey(
+export async function moveKey(ports: MovePorts, from: KeyName, to: KeyName, options: MoveOptions = {}): Promise<void> {
+  await moveSiblings(ports, from, to, await readEnds(ports, from, to, options.folder !== undefined), options);
+}
+
+async function moveSiblings(
   ports: MovePorts,
   from: KeyName,
   to: KeyName,
-  { folder, marks = EMPTY_CONTEXT }: MoveOptions = {},
+  [source, target]: readonly [Source, ReadOutcome],
+  { folder, marks = EMPTY_CONTEXT }: MoveOptions,
 ): Promise<void> {
-  const [source, target] = await readEnds(ports, from, to, folder !== undefined);
   const begun = await unfinished(ports, from, source, target);
   if (begun !== undefined) return finish(ports, begun, source, target);
   const live = source.siblings.filter(isLive);
@@ -54,12 +69,12 @@ export async function moveKey(
   if (target.siblings.some(isLive)) throw new ApiError('KEY_EXISTS', t.phrase('moveTargetTaken'));
   if (live.length > 1 && ports.bucketSettings(to.bucket).resolution === 'lww')
     throw new ApiError('HAS_SIBLINGS', t.phrase('moveWouldDropSiblings'));
-  if (folder !== undefined)
-    await requireNoRivalDeletion(
-      ports,
-      { name: from, siblings: source.siblings },
-      { name: to, siblings: target.siblings },
-    );
+  if (
+    folder !== undefined &&
+    ((await awaitsJoin(ports, from, live, from, source)) || (await awaitsJoin(ports, from, live, to, target)))
+  )
+    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+  const outranks = folder === undefined && isFollowedIn(ports, from.bucket) && (await ports.level?.reach('acts'));
   const context = covering(source.siblings);
   const log = logOf(from);
   const id = hashOf(
@@ -67,8 +82,10 @@ export async function moveKey(
     logOf(to),
     ...source.siblings.map(({ dot }) => dot),
     ...(folder === undefined ? [] : [FOLDER_MOVE]),
+    // One id must not get two depths.
+    ...(outranks === true ? ['move'] : []),
   );
-  const depth = 1 + Math.max(0, ...arrivalsIn(context).map((arrival) => arrival.depth));
+  const depth = depthAfter(arrivalsIn(context), outranks === true ? 'move' : 'forward');
   const versions = live.map(({ dot }) => dot);
   const parts = live.length > 1 && { parts: live.map((version) => covering([version])) };
   const by = ports.self !== undefined && { by: ports.self };
@@ -96,6 +113,82 @@ export async function moveKey(
     await copyOverwritten(ports, move, live[0]?.writtenAt ?? 0);
 }
 
+/** Whether `name` has the deletion of a rival copy of these values. A forward that replaced it would hide it from their join. */
+async function awaitsJoin(
+  ports: MovePorts,
+  from: KeyName,
+  live: readonly ReadSibling[],
+  name: KeyName,
+  { siblings }: Source,
+): Promise<boolean> {
+  for (const deletion of isFollowedIn(ports, name.bucket) ? siblings.filter(isDeletion) : [])
+    for (const value of live) {
+      const arrival = (await lineageSeenBy(ports, name, deletion.past)).lastArrivalOf(deletion.past);
+      if (arrival === undefined || hasMark(value.past, arrivalMark(arrival))) continue;
+      if (!isSameRecord(await counted(ports, from, value), await counted(ports, name, deletion))) continue;
+      const sides = [writesOf(from, value), writesOf(name, deletion)] as const;
+      if ((await Acts.read(ports, sides))?.mayBeRivals(...sides) !== false) return true;
+    }
+  return false;
+}
+
+/** Like `followMoves`. A record that was moved onto another one then gets a numbered key. */
+export async function followAndSeparate(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<Followed> {
+  let followed = await followMoves(ports, name, read);
+  for (let left = read.siblings.length; left > 0 && followed.state === 'several-notes'; left -= 1) {
+    if (!(await separateOne(ports, name, followed.read))) break;
+    followed = await followMoves(ports, name, await ports.keys.read(name));
+  }
+  return followed;
+}
+
+/**
+ * Moves away the record whose move has the lowest rank. A record that has yet to follow its folder goes first, because
+ * the record that stays inherits the folder marks of both.
+ * @returns False if all siblings stay.
+ */
+async function separateOne(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<boolean> {
+  const lineage = await lineageOf(ports, name, read);
+  // A put without a context beside a value has no arrival, and is no record of its own.
+  const values = read.siblings.filter((one) => isLive(one) && lineage.arrivalsOf(one.past).length > 0);
+  const records = await Promise.all(values.map((one) => counted(ports, name, one)));
+  const stays = records.flatMap(({ version: { past }, origins }) =>
+    lineage
+      .arrivalsOf(past)
+      .slice(0, 1)
+      .map((arrival) => ({ arrival, origins, marks: folderMarksIn(past).upper.size })),
+  );
+  if (stays.every(({ arrival }) => isBirth(arrival))) return false;
+  stays.sort(
+    (a, b) =>
+      a.marks - b.marks || Number(isBirth(a.arrival)) - Number(isBirth(b.arrival)) || byRank(b.arrival, a.arrival),
+  );
+  for (const { arrival, origins } of stays) {
+    const siblings = read.siblings.filter(({ past }) => lineage.hasArrival(past, arrival));
+    const context = covering(siblings);
+    const others = records.filter(({ version }) => !siblings.includes(version));
+    const isRelated = (other: Counted): boolean =>
+      isSameRecord(other, { origins }) || lineage.isSameNote(other.version.past, context);
+    if (origins.length === 0 || others.length === 0 || others.some(isRelated)) continue;
+    if ((await ports.level?.reach('acts')) !== true) return false;
+    const isBegun = (there: CausalContext): boolean =>
+      arrivalsIn(there).some(
+        (one) =>
+          one.log === logOf(name) &&
+          one.depth > arrival.depth &&
+          isSameRecord({ origins }, { origins: originsIn(there, stayOf(one)) }),
+      );
+    const to = await unusedKey(ports, name, (there) => there.length === 0 || isBegun(covering(there)));
+    const shared = siblings.reduce((all, { past }) => intersection(all, past), context);
+    const base = latestIn(shared, (await ports.keys.history(name)).versions);
+    const source = { siblings, withHidden: contextOf(read), context: '', base };
+    const marks = union(folderMarksIn(context), numberedMark());
+    await moveSiblings(ports, name, to, [source, await ports.keys.read(to)], { folder: NO_JOB, marks });
+    return true;
+  }
+  return false;
+}
+
 /** In a last-writer-wins bucket, the deletion also replaces a write that came after the move had read the key. */
 async function copyOverwritten(ports: MovePorts, move: Move, movedAt: number): Promise<void> {
   const [last] = (await ports.keys.history(move.from)).versions;
@@ -113,7 +206,7 @@ export async function finishIfArrived(ports: MovePorts, move: Move): Promise<voi
 }
 
 /** The context of the old key starts again when its deletion has been collected. */
-function descendsFrom(source: ReadOutcome, { versions }: Move): boolean {
+function descendsFrom(source: Source, { versions }: Move): boolean {
   return versions.some((dot) => covers(contextOf(source), dotOf(dot)));
 }
 
@@ -145,7 +238,7 @@ async function readFollowed(ports: MovePorts, name: KeyName): Promise<ReadOutcom
   const read = await ports.keys.read(name);
   if (!needsFollowing(read)) return read;
   if (!isFollowedIn(ports, name.bucket)) return { ...read, base: undefined };
-  const followed = await followMoves(ports, name, read);
+  const followed = await followAndSeparate(ports, name, read);
   if (followed.state === 'waiting') throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
   return followed.state === 'one-note' ? followed.read : { ...followed.read, base: undefined };
 }
@@ -154,7 +247,7 @@ async function readFollowed(ports: MovePorts, name: KeyName): Promise<ReadOutcom
 async function unfinished(
   ports: MovePorts,
   from: KeyName,
-  source: ReadOutcome,
+  source: Source,
   target: ReadOutcome,
 ): Promise<Move | undefined> {
   const here = contextOf(source);
@@ -168,7 +261,7 @@ async function unfinished(
   return moves.find((move) => descendsFrom(source, move));
 }
 
-async function finish(ports: MovePorts, move: Move, source: ReadOutcome, target: ReadOutcome): Promise<void> {
+async function finish(ports: MovePorts, move: Move, source: Source, target: ReadOutcome): Promise<void> {
   if (move.versions.length > 1) {
     const { versions } = await ports.keys.history(move.from);
     const moved = [...source.siblings, ...versions].filter(({ dot }) => move.versions.includes(dot));

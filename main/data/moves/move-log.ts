@@ -22,6 +22,8 @@ export interface MovePorts {
   readonly clock: Clock;
   /** The member that a move's log entry names. Ports that only read have none. */
   readonly self?: string;
+  /** Ports without it write as in a team below level 3. */
+  readonly level?: { readonly reach: (feature: 'acts') => Promise<boolean> };
 }
 
 export interface Move {
@@ -49,10 +51,10 @@ export interface Move {
     readonly context: CausalContext;
     /** The ids of the moves that took the two copies from the old key. */
     readonly rivals?: { readonly from: string; readonly to: string };
-    /** Which of the copies moved only with its folder, and therefore loses to a deletion of the other. */
+    /** Which of the copies moved only with its folder, which release 0.4 needs to settle a deletion. */
     readonly withFolder?: { readonly from: boolean; readonly to: boolean };
   };
-  /** The id of the move of a prefix that this move is part of. */
+  /** The id of the move of a prefix that this move is part of, or `NO_JOB`. Such a move asks no question. */
   readonly folder?: string;
   /** The note was deleted, and has left its key to another note. The move copies nothing itself. */
   readonly isDeleted?: true;
@@ -71,6 +73,9 @@ export interface MoveLog {
   /** False if a sibling is damaged or has a later format. */
   readonly isWhole: boolean;
 }
+
+/** The `folder` of a move that nobody chose and that belongs to no move of a prefix. */
+export const NO_JOB = '';
 
 export const EMPTY_LOG: MoveLog = { moves: [], lost: [], isOverwritten: false, isWhole: true };
 

@@ -20,6 +20,8 @@ import {
   endedMark,
   hashOf,
   hasMark,
+  hasOpenDeletion,
+  isBirth,
   logOf,
   type MoveRef,
   originMark,
@@ -109,7 +111,12 @@ export async function marksToRestore(
   const isOwn = (stay: string): boolean => originsOf(name, over, [stay]).includes(origin);
   // The member would take a write without any context for a new record.
   if (over.upper.size === 0) return birthMarks(name, seed, origin);
-  if (staysOf(lineage, over).some(isOwn)) return closingMarks(over);
+  if (staysOf(lineage, over).every(isOwn)) return closingMarks(over);
+  if (staysOf(lineage, over).some(isOwn)) {
+    const { siblings, versions } = await ports.keys.history(name);
+    const values = [...siblings, ...versions].filter(isLive);
+    return marksToRevive(lineage, over, values, ({ past }) => staysOf(lineage, past).some(isOwn));
+  }
   const ended = union(over, marksToDelete(lineage, over));
   // A record that was deleted here resumes its stay, and with it its history and its counts.
   const isResumable = (stay: string): boolean => isOwn(stay) && deletionsOf(over, stay) > 0;
@@ -123,6 +130,26 @@ export async function marksToRestore(
       .toSorted(),
   );
   return union(marksToKeep(lineage, ended, []), birthMarks(name, unused, origin));
+}
+
+/**
+ * The marks of a value that continues the chosen versions. A deletion does not join the records that it replaces, so
+ * those that a move had brought to one key stay apart, unless one of `values` has merged them.
+ */
+export function marksToRevive(
+  lineage: Lineage,
+  over: CausalContext,
+  values: readonly ReadSibling[],
+  isChosen: (version: ReadSibling) => boolean,
+): CausalContext {
+  const chosen = values.filter(isChosen);
+  const own = values.filter(({ past }) => chosen.some((one) => sharesStay(lineage, one.past, past)));
+  const all = lineage.arrivalsOf(over);
+  const kept = all.filter((arrival) => own.some(({ past }) => lineage.hasArrival(past, arrival)));
+  if (kept.length === 0 || all.every(isBirth) || !hasOpenDeletion(over)) return closingMarks(over);
+  const origins = kept.flatMap((arrival) => originsIn(over, stayOf(arrival)));
+  const rivals = all.filter((arrival) => originsIn(over, stayOf(arrival)).some((one) => origins.includes(one)));
+  return marksToKeep(lineage, over, [...kept, ...rivals]);
 }
 
 export function marksToDelete(lineage: Lineage, past: CausalContext): CausalContext {

@@ -1,13 +1,14 @@
 /**
  * Resolves a conflict in the move log. If two moves took the same note to different keys, the copy with the lower rank
- * is moved into the other, and the note then asks which title it should keep.
+ * is moved into the other, and the note asks which title it should keep if that overrules a person's choice.
  */
 import { EMPTY_CONTEXT, intersection, MOVES_BUCKET, union, type ReadOutcome } from '../../../p2p/index.ts';
+import { Acts, arrivalOf } from './acts.ts';
 import { carryDeletions } from './deleted.ts';
 import { homeAfter, Lineage, partsOf } from './lineage.ts';
-import { arrivalMark, byRank, contextOf, departureMark, hashOf } from './marks.ts';
+import { arrivalMark, contextOf, departureMark, hashOf } from './marks.ts';
 import { finishIfArrived } from './move-key.ts';
-import { ABANDONED_MS, addMove, isFollowedIn, logIn, writeLog, type Move, type MovePorts } from './move-log.ts';
+import { ABANDONED_MS, addMove, isFollowedIn, logIn, writeLog, type Move, type MovePorts, NO_JOB } from './move-log.ts';
 import { DEPARTED, isLive, writeStep } from './writes.ts';
 
 /** Returns false if the conflict has to remain until more writes have arrived. It is the only reminder to try again. */
@@ -48,7 +49,10 @@ async function join(ports: MovePorts, a: Move, b: Move): Promise<boolean> {
   if (![one, other].every(({ name }) => isFollowedIn(ports, name.bucket))) return true;
   // A join would take a late edit out of the Trash, or put a note into it.
   if ([one, other].some(({ isDeleted, read }) => isDeleted && !read.siblings.some(isLive))) return true;
-  const [winner, loser] = byRank(one.arrival, other.arrival) < 0 ? [one, other] : [other, one];
+  const sides = [one, other].map(({ name, arrival }) => arrivalOf({ to: name, arrival }));
+  const fate = (await Acts.read(ports, sides))?.fateOf(sides);
+  const [winner, loser] = fate?.place?.id === one.arrival.id ? [one, other] : [other, one];
+  if (fate?.place?.id !== winner.arrival.id) return false;
   const move: Move = {
     id: hashOf(loser.arrival.id, winner.arrival.id),
     from: loser.name,
@@ -63,7 +67,7 @@ async function join(ports: MovePorts, a: Move, b: Move): Promise<boolean> {
       rivals: winner === one ? { from: b.id, to: a.id } : { from: a.id, to: b.id },
       withFolder: { from: loser.isWithFolder, to: winner.isWithFolder },
     },
-    ...(a.folder !== undefined && b.folder !== undefined && { folder: a.folder }),
+    ...(fate.overruled.length === 0 && { folder: a.folder ?? b.folder ?? NO_JOB }),
   };
   await addMove(ports, move);
   // This deletion replaces nothing. It turns the versions at the key into late edits, which then follow.

@@ -3,8 +3,9 @@ import { MOVES_BUCKET, union, type ReadOutcome, type ReadSibling } from '../../.
 import { MOVED } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { alignedRead, isSameRecord, marksFor, needsAligning } from './counted.ts';
-import { followMoves, needsFollowing, type Followed } from './follow.ts';
+import { needsFollowing, type Followed } from './follow.ts';
 import { covering } from './marks.ts';
+import { followAndSeparate } from './move-key.ts';
 import type { MovePorts } from './move-log.ts';
 import { resolveLog } from './rivals.ts';
 import { FOLLOWED, isSame, RELINKED, writeStep } from './writes.ts';
@@ -14,7 +15,7 @@ export function settleMoves(ports: MovePorts, name: KeyName, read: ReadOutcome):
   if (name.bucket === MOVES_BUCKET)
     return resolveLog(ports, name.key, read).then((isDone) => ({ state: isDone ? 'several-notes' : 'waiting', read }));
   if (!needsFollowing(read) && !needsAligning(read) && !areEqualCopies(read)) return undefined;
-  return followMoves(ports, name, read).then((followed) =>
+  return followAndSeparate(ports, name, read).then((followed) =>
     needsAddingUp(followed) ? addUp(ports, name, followed) : followed,
   );
 }

@@ -1,6 +1,6 @@
 /** The writes of moves. Each id is derived from the write, so that members that repeat a step make one write. */
 import { contextOfToken, union, withLastChange, type CausalContext, type ReadSibling } from '../../../p2p/index.ts';
-import { APART, MOVED } from '../../../p2p/write-id.ts';
+import { APART, MERGED, MOVED } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { MOVED_TYPE } from '../../base/formats/values.ts';
 import { closingMarks, hashOf } from './marks.ts';
@@ -17,6 +17,8 @@ export const FOLLOWED = 'followed-';
 export const RELINKED = 'relinked-';
 /** Prefix of a write that brings back an earlier version, and with it that version's record. */
 export const REVIVED = 'revived-';
+/** Matches the hash too, because a client's id may begin with the same word. Only a last change adds a space. */
+const BY_MEMBER = new RegExp(`^(?:(?:${MOVED}|${FOLLOWED}|${RELINKED})(?:[\\w-]{14}$|[\\w-]+ )|${MERGED}[\\w-]{43}$)`);
 
 export interface Step {
   /** Names the step and its inputs. */
@@ -54,6 +56,15 @@ export function isMovedBy({ writeId, contentType, value, origin }: ReadSibling, 
   return (
     origin !== undefined && ((origin === 'apart' ? APART : MOVED) + hashOf(...id, contentType, value)).startsWith(own)
   );
+}
+
+/** Whether a member wrote the version by itself: as a copy, as a merge, or to rewrite links. */
+export function isByMember({ writeId }: ReadSibling): boolean {
+  return BY_MEMBER.test(writeId);
+}
+
+export function isDeletion(content: Content): boolean {
+  return !isLive(content) && !isDeparture(content);
 }
 
 export function isLive({ value }: Content): boolean {

@@ -181,7 +181,7 @@ test('after the update, old labels, links and counts survive reused titles, also
   await soon(async () => assert.deepEqual((await levelAt('ada')).behind, []));
   assert.equal((await levelAt('ada')).current, 1);
   await move('ada', 'Hall/Borer', 'Hall/Auger');
-  await soon(async () => assert.equal((await levelAt('ben')).current, 2));
+  await soon(async () => assert.equal((await levelAt('ben')).current, 3));
   await write('ben', 'Hall/Borer', 3);
   await take('ben', 'Hall/Borer', 1);
   await Promise.all(['ada', 'ben'].map((name) => take(name, 'Hall/Auger', 5)));

@@ -1,0 +1,214 @@
+/**
+ * Reads what people did to a record from the histories and move logs of its keys, and passes it to `fateOf`. A version
+ * that a member wrote stands for the acts behind its sources. A source that is no longer kept counts as an edit, so a
+ * gap in the history never deletes anything.
+ */
+import { asLastChanged, covers, difference, EMPTY_CONTEXT, only } from '../../../p2p/index.ts';
+import {
+  type CausalContext,
+  type EarlierVersion,
+  type ReadSibling,
+  unionOf,
+  withoutMarks,
+} from '../../../p2p/index.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { keyId } from '../../shared/same-key.ts';
+import { type Act, type Fate, fateOf } from './fate.ts';
+import { HOPS_MAX, type Lineage, lineageOf, partsOf } from './lineage.ts';
+import { arrivalMark, carriedMark, covering, dotOf, hasCarried, hasMark, isBirth, isImported } from './marks.ts';
+import { ABANDONED_MS, type Move, type MovePorts, readMoves } from './move-log.ts';
+import { FOLLOWED, isByMember, isLive, isSame } from './writes.ts';
+
+/** Writes at one key. */
+export interface Writes {
+  readonly name: KeyName;
+  readonly context: CausalContext;
+}
+
+export interface Deletion extends Writes {
+  /** The record went to another team. */
+  readonly hasLeft: boolean;
+}
+
+interface Site {
+  readonly name: KeyName;
+  readonly lineage: Lineage;
+  readonly values: readonly EarlierVersion[];
+  /** The values of this record. */
+  readonly own: Set<ReadSibling>;
+}
+
+export function writesOf(name: KeyName, version: ReadSibling): Writes {
+  return { name, context: covering([version]) };
+}
+
+export function isOwnMove({ fork, folder, isDeleted }: Move): boolean {
+  return fork === undefined && folder === undefined && isDeleted === undefined;
+}
+
+export class Acts {
+  readonly #sites = new Map<string, Site>();
+  readonly #moves = new Map<string, Move>();
+  /** Whoever has these writes has seen the act. */
+  readonly #acts = new Map<Act, Writes>();
+  /** The versions that a move may have carried, with the mark that shows it. */
+  readonly #carried: (Writes & { readonly mark: CausalContext })[] = [];
+  /** The arrivals whose moves the log lacks. Each counts as the record's own move. */
+  readonly #unlogged = new Map<string, Pick<Move, 'to' | 'arrival'>>();
+
+  /** Returns `undefined` while a move of the record is still arriving. */
+  static async read(ports: MovePorts, starts: readonly Writes[]): Promise<Acts | undefined> {
+    const acts = new Acts();
+    const queue = [...starts];
+    for (const { name, context } of queue) {
+      const { lineage, values, own } = await acts.#siteAt(ports, name);
+      if (!lineage.isComplete) return undefined;
+      for (const one of values) if (lineage.isSameNote(covering([one]), context)) own.add(one);
+      const moves = lineage.moves.filter((move) => lineage.hasTaken(move, context));
+      for (const arrival of lineage.arrivalsOf(context).filter((one) => !isBirth(one) && !acts.#moves.has(one.id))) {
+        const move = (await readMoves(ports, arrival.log)).find(({ id }) => id === arrival.id);
+        if (move === undefined) acts.#unlogged.set(arrival.id, { to: name, arrival });
+        else moves.push(move);
+      }
+      for (const move of moves) {
+        if (acts.#moves.has(move.id) || acts.#moves.size >= HOPS_MAX) continue;
+        acts.#moves.set(move.id, move);
+        queue.push(arrivalOf(move), ...partsOf(move).map((part) => ({ name: move.from, context: part })));
+      }
+    }
+    if (await acts.#awaitsRival(ports)) return undefined;
+    for (const move of acts.#moves.values()) acts.#addMove(move);
+    for (const move of acts.#unlogged.values()) acts.#add('move', arrivalOf(move), move);
+    for (const site of acts.#sites.values())
+      for (const version of site.own) acts.#add('edit', { name: site.name, context: acts.#editsIn(site, version) });
+    return acts;
+  }
+
+  /** The fate of the record if only the acts behind `sides` and these deletions had happened. */
+  fateOf(sides: readonly Writes[], deletions: readonly Deletion[] = []): Fate {
+    const ends = deletions.map((one): Act => ({ kind: one.hasLeft ? 'depart' : 'delete', hasSeen: this.#sees([one]) }));
+    return fateOf([...[...this.#acts.keys()].filter(this.#sees(sides)), ...ends]);
+  }
+
+  /** Whether a value outlives these deletions. */
+  survives(name: KeyName, version: ReadSibling, deletions: readonly Deletion[]): boolean {
+    const isKnown = [...(this.#sites.get(keyId(name))?.own ?? [])].some(({ dot }) => dot === version.dot);
+    return !isKnown || this.fateOf([writesOf(name, version)], deletions).isLive;
+  }
+
+  /** Whether concurrent moves have made these two copies, or the log has too few of their moves to tell. */
+  mayBeRivals(a: Writes, b: Writes): boolean {
+    const [ours = [], theirs = []] = [a, b].map((side) => {
+      const isBehind = this.#behind([side]);
+      return [...this.#moves.values()].filter((move) => move.fork === undefined && isBehind(arrivalOf(move)));
+    });
+    // A record that was moved while it was deleted is never joined.
+    if (theirs.some(({ isDeleted, to }) => isDeleted && keyId(to) === keyId(b.name))) return false;
+    const isRival = (one: Move, other: Move): boolean =>
+      one.arrival.log === other.arrival.log &&
+      !theirs.includes(one) &&
+      !ours.includes(other) &&
+      this.#sites.get(keyId(one.from))?.lineage.hasTaken(one, other.context) === true;
+    return this.#unlogged.size > 0 || ours.some((one) => theirs.some((other) => isRival(one, other)));
+  }
+
+  async #siteAt(ports: MovePorts, name: KeyName): Promise<Site> {
+    const known = this.#sites.get(keyId(name));
+    if (known !== undefined) return known;
+    const history = await ports.keys.history(name);
+    const lineage = await lineageOf(ports, name, history, history.versions);
+    const site: Site = {
+      name,
+      lineage,
+      values: [...history.siblings, ...history.versions].filter(isLive),
+      own: new Set(),
+    };
+    this.#sites.set(keyId(name), site);
+    return site;
+  }
+
+  /** A join can arrive before the moves that it joins. A log with a later entry may have dropped them instead. */
+  async #awaitsRival(ports: MovePorts): Promise<boolean> {
+    for (const { fork, at } of this.#moves.size < HOPS_MAX ? this.#moves.values() : []) {
+      if (fork?.rivals === undefined || ports.clock.wallMs() - at > ABANDONED_MS) continue;
+      if (this.#moves.has(fork.rivals.from) && this.#moves.has(fork.rivals.to)) continue;
+      const { moves, lost } = (await this.#siteAt(ports, fork.at)).lineage;
+      if (lost.length === 0 && moves.every((move) => move.at <= at)) return true;
+    }
+    return false;
+  }
+
+  #addMove(move: Move): void {
+    const own = [...(this.#sites.get(keyId(move.from))?.own ?? [])];
+    this.#carried.push(...own.map((one) => ({ ...writesOf(move.from, one), mark: carriedMark(move, one) })));
+    if (move.fork === undefined) this.#add(isOwnMove(move) ? 'move' : 'forward', arrivalOf(move), move);
+    for (const dot of move.versions.filter((moved) => !own.some((one) => one.dot === moved)))
+      this.#add('edit', { name: move.from, context: only(dotOf(dot)) });
+  }
+
+  #add(kind: Act['kind'], writes: Writes, move?: Pick<Move, 'arrival'>): void {
+    if (writes.context.upper.size > 0)
+      this.#acts.set({ kind, hasSeen: this.#sees([writes]), ...(move && { arrival: move.arrival }) }, writes);
+  }
+
+  /** The edits that a version adds to the known versions before it: itself, ancestors that are missing, or none. */
+  #editsIn({ name, lineage, own }: Site, version: ReadSibling): CausalContext {
+    const { past, dot, origin, writeId } = version;
+    const itself = only(dotOf(dot));
+    if (!isByMember(version)) return itself;
+    const ancestors = [...own].filter((one) => covers(past, dotOf(one.dot)));
+    const added = difference(past, covering(ancestors));
+    if (origin === 'moved')
+      return lineage.arrivalsOf(past).some(({ id }) => this.#moves.has(id)) ? EMPTY_CONTEXT : itself;
+    const isRepeated = ancestors.some((one) => isSameChange(one, version));
+    const missing = isRepeated ? EMPTY_CONTEXT : withoutMarks(added);
+    if (ancestors.length > 0 && !writeId.startsWith(FOLLOWED) && isImported(added)) return itself;
+    if (!writeId.startsWith(FOLLOWED)) return withoutMarks(past).upper.size === 0 ? itself : missing;
+    // A sibling that is written again to replace deletions inherits their marks, but has carried nothing.
+    if (hasCarried(added) && !(isRepeated && withoutMarks(added).upper.size > 0))
+      return hasCarried(difference(added, unionOf(this.#carried.map(({ mark }) => mark)))) ? itself : missing;
+    const isBehind = this.#behind([{ name, context: past }]);
+    const repeats = (site: Site): boolean =>
+      [...site.own].some((one) => isSame(one, version) && isBehind({ ...site, context: only(dotOf(one.dot)) }));
+    return [...this.#sites.values()].some(repeats) ? missing : itself;
+  }
+
+  #sees(starts: readonly Writes[]): Act['hasSeen'] {
+    let isBehind: ((writes: Writes) => boolean) | undefined;
+    return (act) => {
+      const writes = this.#acts.get(act);
+      isBehind ??= this.#behind(starts);
+      return writes !== undefined && isBehind(writes);
+    };
+  }
+
+  /** Returns a test for the writes, at any key of the record, from which `starts` descend. */
+  #behind(starts: readonly Writes[]): (writes: Writes) => boolean {
+    const seen = new Map<string, CausalContext>();
+    const at = (name: KeyName): CausalContext => seen.get(keyId(name)) ?? EMPTY_CONTEXT;
+    const moves = [...this.#moves.values()].filter(({ fork }) => fork === undefined);
+    const sources = new Set([
+      ...moves.map(({ from, context, arrival }) => ({ name: from, context, mark: arrivalMark(arrival) })),
+      ...this.#carried,
+    ]);
+    const queue = [...starts];
+    for (const { name, context } of queue) {
+      // A retry or a restore stores one write under several dots.
+      const retries = (this.#sites.get(keyId(name))?.values ?? []).flatMap(({ attempts = [] }) =>
+        attempts.some((dot) => covers(context, dot)) ? attempts.map(only) : [],
+      );
+      seen.set(keyId(name), unionOf([at(name), context, ...retries]));
+      for (const source of sources) if (hasMark(context, source.mark) && sources.delete(source)) queue.push(source);
+    }
+    return ({ name, context }) => difference(context, at(name)).upper.size === 0;
+  }
+}
+
+export function arrivalOf({ to, arrival }: Pick<Move, 'to' | 'arrival'>): Writes {
+  return { name: to, context: arrivalMark(arrival) };
+}
+
+function isSameChange(a: ReadSibling, b: ReadSibling): boolean {
+  const [one, other] = [asLastChanged(a), asLastChanged(b)];
+  return one.writtenBy === other.writtenBy && Math.floor(one.writtenAt) === Math.floor(other.writtenAt);
+}

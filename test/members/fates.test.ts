@@ -1,0 +1,139 @@
+/** What becomes of records that people move and delete apart. */
+import assert from 'node:assert/strict';
+import { test, type TestContext } from 'node:test';
+import { type Device, formTeam } from './virtual-team.ts';
+
+const bucket = 'shop';
+const read = (device: Device, key: string) => device.call('get', { bucket, key, r: 'one' });
+const remove = (device: Device, key: string) => device.call('deleteRecord', { bucket, key });
+const move = (device: Device, from: string, to: string) =>
+  device.call('move', { from: { bucket, key: from }, to: { bucket, key: to }, folder: from.endsWith('/') });
+
+async function save(device: Device, key: string, value: string): Promise<void> {
+  const { context } = await read(device, key);
+  const content = { value, encoding: 'utf8', contentType: 'text/markdown', fallback: true } as const;
+  await device.call('put', { bucket, key, ...content, ...(context !== '' && { context }) });
+}
+
+/** Each key's siblings, with `-` for a deletion and `?` for a question about the title. */
+async function notesAt(device: Device): Promise<Record<string, string>> {
+  const notes: Record<string, string> = {};
+  for (const { key } of (await device.call('keys', { bucket })).keys) {
+    const { siblings, otherTitle } = await read(device, key);
+    notes[key] =
+      siblings
+        .map(({ value }) => value ?? '-')
+        .toSorted()
+        .join('|') + (otherTitle ? '?' : '');
+  }
+  return notes;
+}
+
+/** A team that has these notes. Ben can part from it. */
+async function setUp(t: TestContext, notes: Record<string, string>, historyVersions?: number) {
+  const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo']);
+  await ada.call('beginBucket', { bucket });
+  if (historyVersions !== undefined) await ada.call('setBucket', { bucket, historyVersions });
+  await save(ada, 'Scrap', '');
+  await remove(ada, 'Scrap');
+  for (const [key, value] of Object.entries(notes)) await save(ada, key, value);
+  async function part(): Promise<void> {
+    await team.pass(5_000);
+    await team.separate([ada, cleo], [ben]);
+  }
+  async function meet(): Promise<Record<string, string>> {
+    await team.heal();
+    await team.pass(90_000);
+    const found = await notesAt(ada);
+    assert.deepEqual([await notesAt(ben), ada.errors, ben.errors], [found, [], []]);
+    return found;
+  }
+  return { team, ada, ben, part, meet };
+}
+
+test('two notes that are moved to one key stay two, each with its id', async (t) => {
+  const { ada, ben, part, meet } = await setUp(t, { 'A.md': 'a', 'B.md': 'b' });
+  const { ids } = await ada.call('recordIds', { bucket, keys: ['A.md', 'B.md'] });
+  await part();
+  await move(ada, 'A.md', 'X.md');
+  await move(ben, 'B.md', 'X.md');
+  await save(ada, 'B.md', 'b2');
+  await save(ben, 'A.md', 'a2');
+  const notes = await meet();
+  assert.deepEqual(Object.keys(notes), ['X 2.md', 'X.md']);
+  for (const [at, text] of ['a2', 'b2'].entries()) {
+    const key = Object.keys(notes).find((one) => notes[one] === text);
+    assert.deepEqual(await ben.call('findRecord', { id: ids[at]! }), { state: 'found', bucket, key });
+  }
+});
+
+test('a moved note yields its key to one created there, and two creations stay siblings', async (t) => {
+  const { ada, ben, part, meet } = await setUp(t, { 'A.md': 'a' });
+  await part();
+  await move(ada, 'A.md', 'X.md');
+  await save(ben, 'X.md', 'x');
+  await save(ada, 'Y.md', 'one');
+  await save(ben, 'Y.md', 'two');
+  assert.deepEqual(await meet(), { 'X 2.md': 'a', 'X.md': 'x', 'Y.md': 'one|two' });
+});
+
+test('a note’s own move beats those of its folder, without a question', async (t) => {
+  const titles = ['1.md', '2.md', '3.md'];
+  const within = (folder: string) => Object.fromEntries(titles.map((title) => [folder + title, title]));
+  const { ada, ben, part, meet } = await setUp(t, { ...within('a/'), 'a/Old.md': 'renamed' });
+  await part();
+  for (const title of titles) await move(ben, `a/${title}`, `done/${title}`);
+  await move(ben, 'a/Old.md', 'a/New.md');
+  await move(ada, 'a/', 'b/');
+  await move(ada, 'b/', 'c/');
+  assert.deepEqual(await meet(), { ...within('done/'), 'c/New.md': 'renamed' });
+});
+
+for (const historyVersions of [undefined, 0])
+  test(`a rewritten link revives no note and hides no edit, ${historyVersions === 0 ? 'without' : 'with'} a history`, async (t) => {
+    const notes = { 'A.md': 'a', 'Gone.md': '[[A]]', 'Edited.md': '[[A]]' };
+    const { ada, ben, part, meet } = await setUp(t, notes, historyVersions);
+    await part();
+    await save(ada, 'Edited.md', '[[A]] and more');
+    await move(ada, 'A.md', 'B.md');
+    await remove(ben, 'Gone.md');
+    await remove(ben, 'Edited.md');
+    assert.deepEqual(await meet(), { 'B.md': 'a', 'Edited.md': '-|[[B]] and more' });
+  });
+
+test('an undeleted note survives the deletion of its rival copy', async (t) => {
+  const { ada, ben, part, meet } = await setUp(t, { 'a/N.md': 'kept', 'a/Gone.md': 'gone' });
+  await part();
+  await remove(ada, 'a/N.md');
+  await save(ada, 'a/N.md', 'kept');
+  await move(ben, 'a/', 'b/');
+  await remove(ben, 'b/N.md');
+  await remove(ben, 'b/Gone.md');
+  await move(ada, 'a/', 'c/');
+  assert.match(Object.values(await meet()).join(), /^(-\|)?kept$/);
+});
+
+test('undeleting a note does not revive the one that had taken its title', async (t) => {
+  const { ada, ben, part, meet } = await setUp(t, { 'N.md': 'first' });
+  const { id } = await ada.call('startDeletion', { items: [{ bucket, key: 'N.md' }] });
+  await ada.call('awaitJob', { id });
+  await save(ada, 'N.md', 'second');
+  await part();
+  await ada.call('awaitJob', { id: (await ada.call('undoJob', { id })).id });
+  await remove(ben, 'N.md');
+  assert.deepEqual(await meet(), { 'N 2.md': 'first' });
+});
+
+test('a folder that moves away and back renews no expired note', async (t) => {
+  const { team, ada, ben, part, meet } = await setUp(t, { 'a/N.md': 'old' });
+  await part();
+  await ada.call('setExpiry', { bucket, afterS: 1 });
+  await team.until(async () => {
+    await ada.call('runExpiry', { bucket });
+    assert.deepEqual(await notesAt(ada), {});
+  });
+  await ada.call('removeExpiry', { bucket });
+  await move(ben, 'a/', 'b/');
+  await move(ben, 'b/', 'a/');
+  assert.deepEqual(await meet(), {});
+});
