@@ -167,3 +167,24 @@ test('in a plain bucket, a write over a deletion continues the record', TIMEOUT,
   await save(ada, 'Plan', 'a2');
   assert.equal((await ada.call('emptyTrash', {})).emptied.items, 0);
 });
+
+for (const isRenamed of [false, true])
+  test(
+    `the copy that a folder's move made apart is erased with its ${isRenamed ? 'renamed ' : ''}record`,
+    TIMEOUT,
+    async (t) => {
+      const { team, ada, ben, settle, assertStored } = await setUp(t);
+      for (const title of ['Plan', 'Edited']) await save(ada, `a/${title}`, title);
+      await settle();
+      await team.separate([ada], [ben]);
+      await ben.call('move', { from: { bucket, key: 'a/' }, to: { bucket, key: 'b/' }, folder: true });
+      await save(ben, 'b/Edited', 'late');
+      if (isRenamed) await move(ada, 'a/Plan', 'Goal');
+      for (const key of [isRenamed ? 'Goal' : 'a/Plan', 'a/Edited']) await remove(ada, key);
+      await ada.call('emptyTrash', {});
+      await settle();
+      await team.pass(30_000);
+      await assertStored(['a/Plan', 'b/Plan', 'Goal', 'b/Edited'], ['Edited', 'late']);
+      assert.deepEqual(await rowsOf(ben), []);
+    },
+  );

@@ -1,5 +1,5 @@
 /** Finds the deleted records of a key, and their versions at every key that they have had (docs/design/trash.md). */
-import { covers, difference, EMPTY_CONTEXT, intersection, only, union, unionOf } from '../../../p2p/index.ts';
+import { covers, difference, EMPTY_CONTEXT, intersection, only, unionOf } from '../../../p2p/index.ts';
 import type { CausalContext, EarlierVersion, HistoryOutcome, KeyState, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { groupBy } from '../../shared/group-by.ts';
@@ -19,9 +19,9 @@ import {
   hasMark,
 } from './marks.ts';
 import { isFollowedIn, type Move, type MovePorts } from './move-log.ts';
-import { marksToDelete, originsOf, stayOf, staysOf } from './origin.ts';
+import { marksToDelete, originsOf, sharesStay, stayOf, staysOf } from './origin.ts';
 import { findMove, splitVersions } from './trail.ts';
-import { isDeparture, isLive } from './writes.ts';
+import { isByMember, isDeletion, isLive } from './writes.ts';
 
 /** A deleted record's versions at one key. */
 export interface Remains extends KeyName {
@@ -34,6 +34,13 @@ export interface Remains extends KeyName {
 /** A deleted record whose key another record has taken. */
 export interface Replaced {
   readonly last: EarlierVersion;
+  readonly remains: readonly Remains[];
+}
+
+/** The copies of an erased record that a move has made apart from the emptying. */
+export interface LateCopies {
+  /** The keys to which members have carried the record's deletion. */
+  readonly deletions: readonly (KeyName & { readonly deletedAt: number })[];
   readonly remains: readonly Remains[];
 }
 
@@ -84,19 +91,53 @@ export async function replacedAt(
   if (!mayHaveReplaced(history)) return [];
   const key = await keyOf(ports, name, history);
   const { siblings } = history;
-  const holders = siblings.filter(siblings.some(isLive) ? isLive : (one) => !isDeparture(one));
+  const holders = siblings.filter(siblings.some(isLive) ? isLive : isDeletion);
   const held = holders.flatMap(({ past }) => originsAt(key, past));
   const versions = history.versions.filter((one) => isLive(one) && !key.strays.has(one));
   const replaced: Replaced[] = [];
-  for (const [origin, [last]] of groupBy(versions, ({ past }) => originsAt(key, past)[0])) {
+  for (const [origin, own] of groupBy(versions, ({ past }) => originsAt(key, past)[0])) {
+    const [last] = own;
     if (origin === undefined || last === undefined || held.includes(origin)) continue;
     held.push(...originsAt(key, last.past));
     const found = await locate(ports, { ...key.name, origin });
     if (found.state === 'live' || found.state === 'unknown' || !isSameKey(found.name, name)) continue;
-    const stays = await allStays(ports, staysAt(key, covering([last])));
+    const context = covering(own.filter(({ past }) => sharesStay(key.lineage, past, last.past)));
+    const stays = await allStays(ports, staysAt(key, context));
     if (stays !== undefined) replaced.push({ last, remains: stays.map((stay) => remainsIn(ports, stay, false)) });
   }
   return replaced;
+}
+
+/**
+ * Finds the copies of erased versions that have lost to the deletion, and that nobody has edited or deleted since.
+ * @param erased What an emptying has erased at one key.
+ * @returns `undefined` while a copy is live. Members may still carry the deletion to it.
+ */
+export async function lateCopiesOf(
+  ports: MovePorts,
+  erased: Omit<Remains, 'versions'>,
+): Promise<LateCopies | undefined> {
+  const none = { deletions: [], remains: [] };
+  const { context, ...name } = erased;
+  if (!isFollowedIn(ports, name.bucket)) return none;
+  const lineage = await lineageOf(ports, name, await ports.keys.read(name));
+  const isErased = (dot: string): boolean => covers(context, dotOf(dot));
+  const late = lineage.moves.find(
+    (move) => !hasMark(context, departureMark(move)) && move.versions.length > 0 && move.versions.every(isErased),
+  );
+  if (late === undefined) return lineage.isComplete ? none : undefined;
+  const stays = await allStays(ports, staysAt(await keyOf(ports, name, await ports.keys.history(name)), late.context));
+  if (stays === undefined) return undefined;
+  const remains = stays.map((stay) => remainsIn(ports, stay, false));
+  const last = stays.filter(({ moves, versions }) => moves.length === 0 && versions.length > 0);
+  const hasLost = ({ key, context: own }: Stay): boolean =>
+    key.history.siblings.every((one) => isDeletion(one) && isByMember(one) && key.lineage.isSameNote(one.past, own));
+  if (!last.every(hasLost) || !remains.every(({ versions }) => versions.every(isByMember))) return none;
+  const deletions = last.map(({ key }) => ({
+    ...key.name,
+    deletedAt: Math.max(...key.history.siblings.map(({ writtenAt }) => writtenAt)),
+  }));
+  return { deletions, remains };
 }
 
 /**

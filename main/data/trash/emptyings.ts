@@ -16,6 +16,7 @@ import type { Engine } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { WorkQueue } from '../../base/runtime/work-queue.ts';
 import { EmptiedRows, type IsEmptied } from './emptied-rows.ts';
+import { lateCopyEraser } from './late-copies.ts';
 import type { ReceivedMarkers } from './received-markers.ts';
 import { decodeMarker, EMPTIED, HEARD, MARKER, TrashRecords, type Marker } from './trash-records.ts';
 
@@ -51,6 +52,7 @@ export class Emptyings {
   readonly #finishing: WorkQueue;
   /** By swept marker, the peers for which hints have been queued ever since the sweep. */
   readonly #hinted = new WeakMap<Marker, readonly MemberId[]>();
+  readonly #eraseLateCopies: (id: string, marker: Marker) => void;
   #open: readonly Open[] = [];
   #published = JSON.stringify([[], null]);
 
@@ -61,6 +63,7 @@ export class Emptyings {
     this.#init = init;
     this.#records = new TrashRecords(engine, store);
     this.#emptied = new EmptiedRows(engine, this.#records);
+    this.#eraseLateCopies = lateCopyEraser(scope, engine, (markers) => this.start(markers));
     this.#passes = new WorkQueue(scope, { ...RETRIES, run: async () => ((await this.#advance()) ? 'done' : 'retry') });
     this.#finishing = new WorkQueue(scope, {
       ...RETRIES,
@@ -133,6 +136,7 @@ export class Emptyings {
     const isConfirmed = await this.#confirm(open.filter(({ heard }) => !heard.has(self)));
     if (!this.#isFinisher()) return isConfirmed;
     for (const { key, id } of confirmations) if (ended.has(id)) await this.#records.write(key, undefined);
+    for (const [id, marker] of received.all) if (ended.has(id)) this.#eraseLateCopies(id, marker);
     if (this.#ready().length > 0) this.#finishing.add();
     return isConfirmed;
   }

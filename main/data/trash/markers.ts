@@ -3,7 +3,8 @@ import { createHash, randomBytes } from 'node:crypto';
 import { EMPTY_CONTEXT, union } from '../../../p2p/index.ts';
 import type { TrashContents } from '../../contract/index.ts';
 import { keyId } from '../../shared/same-key.ts';
-import { SizeCount } from './size-count.ts';
+import type { LateCopies } from '../moves/deleted-records.ts';
+import { footprintOf, SizeCount } from './size-count.ts';
 import type { TrashItem } from './trash-items.ts';
 import { encodeRecord, FORMAT, type Marker } from './trash-records.ts';
 
@@ -40,7 +41,18 @@ export function markersOf(items: readonly TrashItem[]): ReadonlyMap<string, Mark
     files: [...new Set(group.flatMap(({ footprint }) => [...footprint.files]))],
     bytes: group.reduce((sum, { footprint }) => sum + count.add(footprint), 0),
   });
-  return new Map(groups.map((group) => [randomBytes(ID_BYTES).toString('hex'), markerOf(group)]));
+  return new Map(groups.map((group) => [newId(), markerOf(group)]));
+}
+
+/** The marker for late copies. It counts no bytes, because the first marker has counted those of the originals. */
+export function markersOfCopies({ deletions, remains }: LateCopies): ReadonlyMap<string, Marker> {
+  const files = [...footprintOf(remains.flatMap(({ versions }) => versions)).files];
+  const versions = onePerKey(remains.map(({ bucket, key, context }) => ({ bucket, key, context })));
+  return new Map([[newId(), { version: FORMAT, items: [...deletions], versions, files, bytes: 0 }]]);
+}
+
+function newId(): string {
+  return randomBytes(ID_BYTES).toString('hex');
 }
 
 /** Members look up one context for each key when they erase their undo journals. */

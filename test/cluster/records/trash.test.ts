@@ -143,6 +143,19 @@ test('a renamed item loses its versions at earlier keys, and other notes keep th
   assert.deepEqual(await versionsOf('moved/kept'), ['stays 2', 'stays 1']);
 });
 
+test('a file whose name was reused is freed without its successor', TIMEOUT, async () => {
+  await ada().ask('PUT', '/v1/buckets/reused', { body: JSON.stringify({ merging: 'auto' }) });
+  await write('reused/film', randomBytes(2 * MIB), 'video/mp4');
+  await remove('reused/film');
+  await write('reused/film', 'successor');
+  for (const member of members) await soon(async () => assert.equal(await partsOnDisk(member), 2));
+  const [{ version }] = JSON.parse(cli('trash', 'reused', '--list', '--json').stdout).items;
+  assert.equal(cli('empty-trash', 'reused', 'film', `--version=${version}`, '--yes').status, 0);
+  for (const member of members) await soon(async () => assert.equal(await partsOnDisk(member), 0));
+  await untilEmptied();
+  assert.equal((await read('reused/film')).text, 'successor');
+});
+
 test('the space is freed once an offline device has heard', TIMEOUT, async () => {
   const [film, manual] = [randomBytes(5 * MIB), randomBytes(2 * MIB)];
   await write('files/film', film, 'video/mp4');
