@@ -428,7 +428,7 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
       await person.finish(await api.undoJob({ id }));
       for (const ended of [step, now.step]) world.jobs.delete(ended);
       model.undone.add(step);
-      const isFolderMove = model.folderMoves.some((one) => one.step === step);
+      const isFolderMove = [...model.things.values()].flat().some((one) => one.step === step && one.kind === 'carry');
       await person.review((thing, item) => afterUndo(person, step, thing, item), {
         places: (thing, item) => placesAfterUndo(person, step, thing, item),
         move: isFolderMove ? 'carry' : 'move',

@@ -1,6 +1,6 @@
 /** A person at a device, during one step. */
 import type { Api, Job } from '../../../main/contract/index.ts';
-import { readKey } from '../../../main/shared/reads.ts';
+import { hasCode, readKey } from '../../../main/shared/reads.ts';
 import type { Device } from '../../members/virtual-team.ts';
 import { demand } from '../checkers/violation.ts';
 import { contentOf, differingFields, firstText, kindOf, valueOf } from './content.ts';
@@ -75,7 +75,7 @@ export class Person {
     const thing = `t${this.now.step}`;
     const text = firstText(kindOf(place), thing);
     await this.#prepareFolder(place);
-    await (write?.(text) ?? this.put(place, text, (await readKey(this.api, nameOf(place))).context));
+    await (write?.(text) ?? this.put(place, text, await this.#contextAt(place)));
     this.record(thing, { kind: 'create', place, after: contentOf([text]) });
     return thing;
   }
@@ -190,6 +190,16 @@ export class Person {
   #isHalfMoved(thing: string): boolean {
     const isTorn = [...this.model.torn].some((step) => !this.now.seen.has(step));
     return isTorn && this.view.filter((item) => item.thing === thing).length > 1;
+  }
+
+  /** Like the window, treats a key without a reachable owner as unused. */
+  async #contextAt(place: string): Promise<string> {
+    try {
+      return (await readKey(this.api, nameOf(place))).context;
+    } catch (error) {
+      if (hasCode(error, 'QUORUM_UNREACHABLE')) return '';
+      throw error;
+    }
   }
 
   async #prepareFolder(place: string): Promise<void> {

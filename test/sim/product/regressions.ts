@@ -419,4 +419,19 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     70029,
     '2 ada create shop/a/N2.json; 3 ada create shop/a/N3.json; 4 ada create shop/a/N4.md; 5 ada create shop/a/N5.md; 13 ada separate; 19 ada move-folder shop/ yard/a/; 26 ben separate; 38 cleo move-folder shop/a/ shop/b/; 40 ben move-bucket shop/ attic/',
   ],
+  [
+    'an undone move revives no row that left the team',
+    70228,
+    '4 ben create office/N4.json; 7 cleo separate ben; 8 cleo create shop/N8.json; 9 ada move t4 shop/N8.json; 12 cleo move-to-team t8; 13 ada undo 9; 18 ben move-to-team t4',
+  ],
+  [
+    'a row that returns from another team survives a deletion made apart',
+    70234,
+    '1 cleo create shop/a/N1.json; 2 ben create shop/a/N2.json; 3 cleo create shop/a/N3.json; 4 dan create shop/a/N4.json; 5 dan move-bucket shop/ yard/; 9 dan delete t2; 10 ada delete t1; 11 dan move-bucket yard/ office/; 13 ben separate; 14 cleo delete t4; 17 ben undelete t2; 18 ben create office/a/N18.md; 23 cleo create office/a/N23.md; 25 ben move-to-team t4; 26 ben move-bucket office/ shop/; 28 dan move-bucket office/ shop/; 29 cleo undelete t4; 33 ben undo 25; 34 ada empty-trash; 40 dan replace t4',
+  ],
+  [
+    'an expiry beats the undone move of its folder',
+    23,
+    '1 dan create shop/N1.json; 6 dan move t1 office/N1.json; 21 dan separate; 22 eve expire office; 23 dan move-bucket office/ shop/; 28 dan undo 23',
+  ],
 ];
