@@ -105,23 +105,27 @@ test('a link that somebody points back at its old title stays', TIMEOUT, async (
 });
 
 // @tier ci
-test('an export finds its renamed records', TIMEOUT, async (t) => {
+test('an export finds its renamed and deleted records', TIMEOUT, async (t) => {
   const { team, ada } = await formTeam(t, ['ada']);
   await ada.call('beginBucket', { bucket });
-  for (const key of ['A.json', 'B.json']) await save(ada, key, '{"n":1}');
+  for (const key of ['A.json', 'B.json', 'E.json']) await save(ada, key, '{"n":1}');
+  const label = await ada.call('recordIds', { bucket, keys: ['E.json'] });
   const dir = join(team.dir, 'export');
   await finish(ada, await ada.call('startFolderExport', { dir, bucket }));
   await move(ada, 'A.json', 'C.json');
   await move(ada, 'B.json', 'D.json');
   await save(ada, 'C.json', '{"n":2}');
   await save(ada, 'B.json', '{"n":3}');
+  await save(ada, 'E.json', '{"n":5}');
+  await ada.call('deleteRecord', { bucket, key: 'E.json' });
   writeFileSync(join(dir, 'B.json'), '{"n":4}');
   await importFiles(ada, dir);
   await importFiles(ada, dir, 'copy');
-  assert.deepEqual(await keysOf(ada), ['B.json', 'C.json', 'D.json']);
+  assert.deepEqual(await keysOf(ada), ['B.json', 'C.json', 'D.json', 'E.json']);
+  assert.deepEqual(await ada.call('recordIds', { bucket, keys: ['E.json'] }), label);
   for (const [key, n] of Object.entries({ B: 3, C: 2, D: 4 }))
     assert.equal(await textOf(ada, `${key}.json`), `{"n":${n}}`);
-  assert.equal((await ada.call('keys', { bucket: 'copy' })).keys.length, 2);
+  assert.equal((await ada.call('keys', { bucket: 'copy' })).keys.length, 3);
 });
 
 test('an exported row finds its renamed record, and another row takes a free title', TIMEOUT, async (t) => {

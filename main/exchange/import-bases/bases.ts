@@ -57,6 +57,8 @@ type Exported = KeyName & { readonly dot: string; readonly record?: string };
 
 export type Earlier =
   | { readonly state: 'live'; readonly base?: Base; readonly name: KeyName; readonly read: ReadOutcome }
+  /** The exported record is deleted at its key, and a write revives it. */
+  | { readonly state: 'returning'; readonly read: ReadOutcome }
   /** The source is unchanged. `gone`: the record has left the team, or was deleted and another has its key. */
   | { readonly state: 'deleted' | 'gone' };
 
@@ -126,6 +128,8 @@ export class ImportBases {
     if (exported?.record === undefined) return (await this.#imported(name, incoming)) ?? this.#byValue(name, incoming);
     const { origin, found } = (await locateExported(this.#ports, exported, exported.record)) ?? {};
     if (found?.state === 'unknown' && found.isArriving) throw stillArriving();
+    if (found?.state === 'deleted' && isSameKey(found.name, name) && isOnlyRecord(found))
+      return { state: 'returning', read: found.read };
     if (found?.state !== 'live') return this.#imported(name, incoming);
     const base = (await this.#of(name.bucket)).bases.get(name.key);
     return this.#live(found, base?.origin === origin ? base : undefined);
@@ -290,6 +294,10 @@ export async function undoImport(
     const value = { ...page.value, undone: [...undone, ...bases.filter((_, at) => found[at]?.state === 'deleted')] };
     if (kept.length < bases.length) await pages.write({ ...page, value }, kept);
   }
+}
+
+function isOnlyRecord({ read, siblings }: Extract<Located, { read: ReadOutcome }>): boolean {
+  return siblings.length > 0 && siblings.length === read.siblings.length;
 }
 
 function stillArriving(): ApiError {

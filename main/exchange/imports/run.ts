@@ -7,7 +7,7 @@
  */
 import * as v from 'valibot';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
-import { type ReadOutcome, type ReadSibling, withLastChange } from '../../../p2p/index.ts';
+import { type CausalContext, type ReadOutcome, type ReadSibling, withLastChange } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { fileDateOf } from '../../base/disk/dates.ts';
@@ -40,6 +40,7 @@ import { descendsFrom, historyAcrossMoves } from '../import-bases/ancestry.ts';
 import type { Base } from '../import-bases/base-pages.ts';
 import { ImportBases, type Sighting } from '../import-bases/bases.ts';
 import { type PreparedWrite, withHeldTargets } from '../import-bases/held-targets.ts';
+import { revivingMarks } from '../import-bases/returned-rows.ts';
 import { ImportedFile } from './imported-file.ts';
 import type { Plan, TableStep, ValueStep } from './plan.ts';
 import type { ImportTeam } from './ports.ts';
@@ -72,6 +73,8 @@ interface Target {
   readonly name: KeyName;
   readonly read: Pick<ReadOutcome, 'context' | 'siblings'>;
   readonly base?: Base;
+  /** Makes the write continue the key's deleted record. */
+  readonly marks?: CausalContext;
 }
 
 interface Write {
@@ -80,6 +83,7 @@ interface Write {
   readonly value: Buffer;
   readonly contentType: string;
   readonly context: string;
+  readonly marks: Target['marks'];
 }
 
 /** A write holds its value several times: as read from the plan, encoded, and in the store's batch. */
@@ -290,6 +294,10 @@ class Run {
       if (!this.#options.bringBack) return 'superseded';
     }
     const name = nameOf(step);
+    if (earlier?.state === 'returning' && !step.isSibling) {
+      const marks = await revivingMarks(this.#ports, name, earlier.read.siblings);
+      return this.#compare(file, { name, read: earlier.read, marks });
+    }
     const read = isNew ? NEVER_WRITTEN : await this.#keys.read(name);
     const former = read.siblings.some(isLive) ? undefined : await this.#formerTarget(step);
     return this.#compare(file, former ?? { name, read });
@@ -320,7 +328,7 @@ class Run {
     const value = this.#options.bringBack ? file.bytes : file.appliedTo(live, base);
     const version = value === undefined ? await this.#storeParts({ ...file.step, ...name }) : { value, contentType };
     const entry = { ...entryOf(name, read.siblings, version), at, ...(isSibling && { isSibling }) };
-    return { file, entry, ...version, context: isSibling ? '' : read.context };
+    return { file, entry, ...version, context: isSibling ? '' : read.context, marks: target.marks };
   }
 
   async #reasonToSkip(
@@ -354,7 +362,7 @@ class Run {
     return team.files.uploads.store({ ...file, ...(fallback && { w: 'any' }) }, plan.chunksOf(step, signal));
   }
 
-  async #write({ file, entry, value, contentType, context }: Write): Promise<Result> {
+  async #write({ file, entry, value, contentType, context, marks }: Write): Promise<Result> {
     const { bucket, key } = entry;
     const writeId = this.#writeIdOf(file.step, entry);
     try {
@@ -367,6 +375,7 @@ class Run {
         contentType,
         writeId,
         ...(context !== '' && { context }),
+        ...(marks && { past: marks }),
       });
       await this.#setBase(file, { bucket, key, past });
       return resultOf(entry);
