@@ -84,7 +84,8 @@ export async function prepareBuckets(
   for (const [bucket, settings] of wanted)
     await execute(engine, { kind: 'import-bucket', bucket, settings, dryRun: false }, 'bucket-imported');
   for (const bucket of emptyTargets) {
-    const from = items.find((item) => item.from.key === '' && item.to.bucket === bucket)?.from.bucket ?? bucket;
+    const from = items.find((item) => item.from.key === '' && item.to.bucket === bucket)?.from.bucket;
+    if (from === undefined) continue;
     const settings = engine.bucketSettings(from);
     // Only an administrator may change settings or lift a quota.
     const isReplaced = folderMoves.hasLeftoverSettings(bucket) && engine.standing().access === 'admin';

@@ -42,10 +42,12 @@ export interface Moved {
   readonly emptyTargets: readonly string[];
 }
 
-/** Lists the buckets that have no keys, and into which a whole bucket is to move. */
+/** Lists the buckets that have no keys, and into which a whole bucket is to move, or which a subfolder is to become. */
 export async function findEmptyTargets(engine: SchemaEngine, items: readonly MoveItem[]): Promise<readonly string[]> {
   const empty: string[] = [];
-  for (const bucket of new Set(items.filter(isWhole).map(({ to }) => to.bucket)))
+  for (const bucket of new Set(
+    items.filter((item) => isWhole(item) || becomesBucket(engine, item)).map(({ to }) => to.bucket),
+  ))
     if (await isEmpty(engine, bucket)) empty.push(bucket);
   return empty;
 }
@@ -53,7 +55,8 @@ export async function findEmptyTargets(engine: SchemaEngine, items: readonly Mov
 /**
  * The target gains the columns and views that it lacks. If it had no keys, those of the source also replace its own. If
  * the source is empty now, it loses its own, and link columns that name it name the target. Keys that move
- * without their whole bucket bring only the columns that they use.
+ * without their whole bucket bring only the columns that they use, but a subfolder of rows that becomes a bucket gets
+ * a copy of all columns and views.
  */
 export async function planCarry(engine: SchemaEngine, { items, keys, emptyTargets }: Moved): Promise<CarryPlan> {
   const left = new Set(keys.map(({ from }) => from.bucket));
@@ -64,7 +67,8 @@ export async function planCarry(engine: SchemaEngine, { items, keys, emptyTarget
   if (whole.length + rows.length === 0) return { steps: [], undo: [] };
   const before = new Map((await listSchemas(engine)).map(({ bucket, schema }) => [bucket, schema]));
   const carried: Carried[] = [];
-  for (const item of whole) {
+  const promoted = items.filter((item) => becomesBucket(engine, item) && emptyTargets.includes(item.to.bucket));
+  for (const item of [...whole, ...promoted]) {
     const from = item.from.bucket;
     const to = item.to.bucket;
     const source = before.get(from) ?? EMPTY_SCHEMA;
@@ -72,11 +76,12 @@ export async function planCarry(engine: SchemaEngine, { items, keys, emptyTarget
     const arrived = new Set(
       keys.filter((one) => one.from.bucket === from && one.to.bucket === to).map((one) => one.to.key),
     );
+    if (!isWhole(item) && (source === EMPTY_SCHEMA || (await fieldsAt(engine, to, [...arrived])).size === 0)) continue;
     const foreign = await storedFields(engine, to, coveringFields(source), (key) => !arrived.has(key));
     carried.push({
       from,
       to,
-      isEmptied: await isEmpty(engine, from),
+      isEmptied: isWhole(item) && (await isEmpty(engine, from)),
       schema: { ...source, columns: source.columns.filter(({ field }) => !foreign.has(field)) },
       ...(emptyTargets.includes(to) && { covered: await storedFields(engine, to, coveringFields(target)) }),
     });
@@ -292,6 +297,11 @@ function replacements(source: TableSchema, target: TableSchema, covered: Readonl
 /** The fields whose stored values a table does not show. */
 export function coveringFields({ columns }: TableSchema): readonly string[] {
   return columns.filter(({ deleted, kind }) => deleted === true || kind === 'formula').map(({ field }) => field);
+}
+
+function becomesBucket(engine: SchemaEngine, { from, to, folder }: MoveItem): boolean {
+  const isSubfolder = folder === true && from.key !== '' && engine.bucketSettings(from.bucket).merging === 'auto';
+  return isSubfolder && to.key === '' && from.bucket !== to.bucket;
 }
 
 function isWhole({ from, to, folder }: MoveItem): boolean {
