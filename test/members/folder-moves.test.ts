@@ -484,3 +484,74 @@ test('emptying the Trash erases earlier records of a title, but no live one', TI
   }
   assert.deepEqual(stored, ['alive 2', 'alive 1']);
 });
+
+const notesIn = (folder: string, name: string) =>
+  Object.fromEntries([0, 1, 2, 3].map((n) => [`${folder}${name}${n}`, `${name}${n}`]));
+
+// @tier full
+test('a subfolder that was renamed apart stays whole under rival moves of its folder', TIMEOUT, async (t) => {
+  const notes = (folder: string) => ({ ...notesIn(folder, 'x'), ...notesIn(folder, 'y') });
+  const { team, ada, ben, expect } = await setUp(t, notes('a/Jobs/Old/'));
+  const cleo = await team.join('cleo', ada);
+  await expect(notes('a/Jobs/Old/'));
+  await team.separate([ada], [ben], [cleo]);
+  await move(ada, 'a/Jobs/', 'a/Ada/');
+  await move(ben, 'a/Jobs/', 'a/Ben/');
+  await move(cleo, 'a/Jobs/Old/', 'a/Jobs/New/');
+  await expect(notes('a/Ada/New/'), notes('a/Ben/New/'));
+});
+
+for (const [kind, one, other] of [
+  ['subfolders', 'a/A/', 'a/B/'],
+  ['buckets', 'a/', 'b/'],
+] as const)
+  // @tier full
+  test(`of two ${kind} that are moved into each other apart, one stays`, TIMEOUT, async (t) => {
+    const notes = (x: string, y: string) => ({
+      ...notesIn(x, 'x'),
+      ...notesIn(y, 'y'),
+      [`${x}row`]: '{"price":1}',
+      [`${y}task`]: '{"due":"2020-01-01"}',
+      'home/x': `[[/${x}x0]]`,
+      'home/y': `[[/${y}y0]]`,
+    });
+    const { ada, ben, expect, separate } = await setUp(t, notes(one, other));
+    await declare(ada, one, PRICE);
+    await declare(ada, other, DUE);
+    await expect(notes(one, other));
+    await separate();
+    await move(ada, one, `${other}A/`);
+    await move(ben, other, `${one}B/`);
+    await save(ada, { [`${other}A/x1`]: 'ada', [`${other}late`]: 'ada' });
+    await save(ben, { [`${one}B/y1`]: 'ben', [`${one}late`]: 'ben' });
+    const edited = (x: string, y: string) => ({
+      ...notes(x, y),
+      [`${x}x1`]: 'ada',
+      [`${y}y1`]: 'ben',
+      [`${x}late`]: 'ben',
+      [`${y}late`]: 'ada',
+    });
+    await expect(edited(one, `${one}B/`), edited(`${other}A/`, other));
+    const outer = `${one}row` in (await contentsOf(ada)) ? one : other;
+    assert.deepEqual(new Set(await columnsOf(ada, outer)), new Set([PRICE, DUE]));
+  });
+
+test('a subfolder of rows that becomes a top-level folder takes the views along', TIMEOUT, async (t) => {
+  const row = '{"price":1}';
+  const { ada } = await setUp(t, { 'a/1/row': row, 'a/2/row': row, 'a/3/note': 'text', 'home/own': 'text' });
+  const schemaOf = (bucket: string) => ada.call('schema', { bucket });
+  await declare(ada, 'a/', PRICE, DUE);
+  await ada.call('changeSchema', { bucket: 'a', changes: [{ view: 'Month', set: { layout: 'calendar', by: 'due' } }] });
+  const [schema, empty] = [await schemaOf('a'), await schemaOf('b')];
+  const { job } = await move(ada, 'a/1/', 'b/');
+  assert.deepEqual([await schemaOf('a'), await schemaOf('b')], [schema, schema]);
+  await undo(ada, job);
+  await move(ada, 'a/2/', 'home/');
+  await move(ada, 'a/3/', 'c/');
+  assert.deepEqual(await Promise.all(['a', 'b', 'c', 'home'].map(schemaOf)), [
+    schema,
+    empty,
+    empty,
+    { ...empty, columns: [PRICE] },
+  ]);
+});

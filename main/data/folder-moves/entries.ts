@@ -34,6 +34,8 @@ export const FOLDER_MOVE = v.object({
   settings: v.string(),
   /** The job that this one undoes. Only the keys that it carried move back. */
   undoes: v.exactOptional(v.string()),
+  /** The move is void if concurrent moves would put its folder inside itself. Written from level 3 on. */
+  yields: v.exactOptional(v.literal(true)),
 });
 const DONE = v.object({
   /** The keys that the job reported as failed. */

@@ -64,16 +64,19 @@ export class FolderMoves {
     if (folders.length === 0 || !(await level.reach('folderMoves'))) return [];
     const seen = this.routes.latest;
     const moves: FolderMove[] = [];
-    for (const { from, to } of folders)
+    for (const { from, to } of folders) {
+      const forwards = isFollowedIn(movePortsOf(engine), from.bucket);
       moves.push({
         from,
         to,
         seen,
         isRename: await isEmpty(engine, to.bucket, to.key),
-        forwards: isFollowedIn(movePortsOf(engine), from.bucket),
+        forwards,
         settings: this.#settingsHash(from.bucket),
         ...(undoes !== undefined && { undoes }),
+        ...(forwards && undoes === undefined && (await level.reach('acts')) && { yields: true }),
       });
+    }
     return moves;
   }
 

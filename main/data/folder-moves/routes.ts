@@ -1,7 +1,8 @@
 /**
  * Computes where a key, a mirror or a kept place belongs after the known moves of prefixes. Each has marks that name
  * jobs, and follows every move that it does not name. A mark also names the jobs that its job had seen, so one mark
- * usually suffices. Following a move adds its mark, so every route ends.
+ * usually suffices. Following a move adds its mark, so every route ends. A key that has followed a losing move is traced
+ * back through the moves that it names, and then routed again, so its place does not depend on the order of arrival.
  *
  *     @~ job   counter 1: the key was created after this job.   counter 2: the job carried the key here.
  */
@@ -12,20 +13,21 @@ import { groupBy } from '../../shared/group-by.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { FOLDER_MOVE as MARK } from '../moves/marks.ts';
 import type { Entry } from './entries.ts';
+import { contains, moved, Ranking } from './ranking.ts';
+
+export { contains, moved };
 
 /** Counters by job. */
 export type Marks = Readonly<Record<string, number>>;
 export const storedMarks = v.record(v.string(), v.number());
 
-/** An entry's own move, or the move from its destination to that of a rival that has won. */
-export interface Rule extends Pick<Entry, 'id' | 'job' | 'from' | 'to' | 'done' | 'forwards' | 'isRename'> {
-  /** The rule applies only to what this job has carried. */
-  readonly carrier: string | undefined;
-  /** The entry whose destination this rule vacates. */
+/** An entry's own move, or a *correction*: the keys at `from` may have followed a move that loses to this entry. */
+export interface Rule extends Entry {
+  /** In a correction, the entry that took the keys to `from`. */
   readonly loser?: Entry;
-  /** Jobs that moved the same prefix apart. A key that names one of them is there on purpose. */
-  readonly rivals: readonly string[];
 }
+
+type Applies = (rule: Rule, at: KeyName) => boolean;
 
 export interface Route {
   readonly to: KeyName;
@@ -43,21 +45,25 @@ export class Routes {
   /** Every entry comes after those that it has seen. An entry is missing here until those have arrived. */
   readonly entries: readonly Entry[];
   readonly rules: readonly Rule[];
-  /** Each job has one bit. `past` has the bits of the jobs that it had seen. */
-  readonly #jobs = new Map<string, { readonly bit: bigint; readonly past: bigint }>();
+  readonly #ranking: Ranking;
   readonly #byBucket: ReadonlyMap<string, readonly Rule[]>;
-  readonly #byJob: ReadonlyMap<string, readonly Rule[]>;
+  readonly #byJob: ReadonlyMap<string, readonly Entry[]>;
+  /** The routes of only the moves that some marks name. */
+  readonly #earlier = new Map<string, Routes>();
+  readonly #folders = new Map<Entry, Route>();
 
   constructor(entries: readonly Entry[]) {
-    this.entries = this.#inCausalOrder(entries);
-    this.rules = this.#rulesOf(this.entries.filter(({ isEnded }) => !isEnded));
+    this.#ranking = new Ranking(entries);
+    this.entries = this.#ranking.entries;
+    const open = this.entries.filter(({ isEnded }) => !isEnded);
+    this.rules = [...open.flatMap((entry) => this.#correctionsOf(entry)), ...open];
     this.#byBucket = groupBy(this.rules, ({ from }) => from.bucket);
-    this.#byJob = groupBy(this.rules, ({ job }) => job);
+    this.#byJob = groupBy(open, ({ job }) => job);
   }
 
   /** The jobs that no other job has seen. */
   get latest(): string[] {
-    return Object.keys(this.#marksOf([...this.#jobs.keys()]));
+    return this.#ranking.latestOf(this.entries.map(({ job }) => job));
   }
 
   /** The rules whose source contains a key or a place. */
@@ -79,136 +85,153 @@ export class Routes {
     return this.#route(place, marks, ({ done }, { key }) => done?.stayed.some((one) => one.startsWith(key)) !== true);
   }
 
-  #route(from: KeyName, first: Marks, applies: (rule: Rule, at: KeyName) => boolean): Route {
-    let route: Route = { to: from, marks: first, rules: [] };
+  #route(at: KeyName, marks: Marks, applies: Applies): Route {
+    const stay: Route = { to: at, marks, rules: [] };
     // A job that has not arrived may have seen any of the others.
-    if (Object.keys(first).some((job) => !this.#jobs.has(job))) return route;
-    for (;;) {
+    if (Object.keys(marks).some((job) => !this.#ranking.has(job))) return stay;
+    const corrections = this.rulesAt(at).filter(
+      ({ loser, job }) => loser !== undefined && this.#names(marks, loser.job) && !this.#names(marks, job),
+    );
+    if (corrections.some(({ done }) => done === undefined)) return stay;
+    const onward = this.#follow(stay, applies);
+    // A key that names concurrent jobs may have to follow one of them after its next move.
+    const causes = [...corrections, ...(Object.keys(marks).length > 1 ? onward.rules.slice(0, 1) : [])];
+    const start = causes.length === 0 ? undefined : this.#startOf(at, marks, applies);
+    if (start === undefined) return onward;
+    const route = this.#follow(start.route, applies);
+    if (isSameKey(route.to, at)) return { ...route, ...stay };
+    const jobs = [...Object.keys({ ...marks, ...route.marks }), ...corrections.map(({ job }) => job)];
+    const carrier = route.rules.at(-1) ?? start.entry;
+    return { ...route, marks: this.#marksOf(jobs, carrier), rules: [...causes, ...route.rules] };
+  }
+
+  /** Follows the winning moves that the marks do not name. */
+  #follow(start: Route, applies: Applies): Route {
+    const ranking = this.#ranking;
+    for (let route = start; ;) {
       const { to: at, marks, rules } = route;
-      const isNamed = (job: string): boolean => Object.keys(marks).some((one) => this.#knows(one, job));
       // Rivals carry one folder. It would split if only the keys of one followed a move that the other had seen.
       const rivals = Object.keys(marks)
         .flatMap((job) => (marks[job] === CARRIED && this.#byJob.get(job)) || [])
-        .flatMap((one) => (contains(one.to, at) ? one.rivals : []));
-      const isPast = ({ job, carrier }: Rule): boolean =>
-        carrier === undefined && rivals.some((one) => this.#knows(one, job));
+        .flatMap((one) => (contains(one.to, at) ? ranking.rivalsOf(one) : []));
       const open = this.rulesAt(at).filter(
         (one) =>
-          (one.carrier === undefined || marks[one.carrier] === CARRIED) &&
-          ![one.job, ...one.rivals].some(isNamed) &&
-          !isPast(one) &&
+          one.loser === undefined &&
+          ranking.cycleOf(one).length === 0 &&
+          (one.undoes === undefined
+            ? !rivals.some(({ job }) => ranking.knows(job, one.job))
+            : marks[one.undoes] === CARRIED) &&
+          // A key that names a rival is here on purpose.
+          ![one, ...ranking.rivalsOf(one)].some(({ job }) => this.#names(marks, job)) &&
           applies(one, at),
       );
       // A job may never finish, and must not hold up a later move of the same prefix.
-      const rule = open.find(({ done }) => done !== undefined) ?? open[0];
-      if (rule === undefined) return route;
-      if (rule.done === undefined) return { ...route, next: moved(at, rule) };
-      const known = this.#marksOf([...Object.keys(marks), rule.job]);
-      route = { to: moved(at, rule), marks: { ...known, [rule.job]: CARRIED }, rules: [...rules, rule] };
+      const rule = ranking.first(open.filter(({ done }) => done !== undefined));
+      if (rule === undefined) return { ...route, ...(open[0] && { next: moved(at, open[0]) }) };
+      route = {
+        to: moved(at, rule),
+        marks: this.#marksOf([...Object.keys(marks), rule.job], rule),
+        rules: [...rules, rule],
+      };
     }
   }
 
-  #inCausalOrder(entries: readonly Entry[]): readonly Entry[] {
-    const sorted = entries.toSorted((a, b) => b.from.key.length - a.from.key.length || (a.id < b.id ? -1 : 1));
-    const later = groupBy(
-      sorted.flatMap((entry) => entry.seen.map((job) => ({ job, entry }))),
-      ({ job }) => job,
-    );
-    const ordered = new Set(sorted.filter(({ seen }) => seen.length === 0));
-    for (const { job, seen } of ordered) {
-      if (this.#jobs.has(job)) continue;
-      const past = seen.reduce((bits, one) => bits | this.#bitOf(one) | this.#pastOf(one), 0n);
-      this.#jobs.set(job, { bit: 1n << BigInt(this.#jobs.size), past });
-      for (const { entry } of later.get(job) ?? [])
-        if (entry.seen.every((one) => this.#jobs.has(one))) ordered.add(entry);
+  /** Traces a key back through the moves that it names, to the earliest one that had a concurrent move. */
+  #startOf(at: KeyName, marks: Marks, applies: Applies): { readonly entry: Entry; readonly route: Route } | undefined {
+    const named = this.#namedBy(marks);
+    const starts = named.entries.flatMap((entry) => {
+      if (entry.isEnded || this.#ranking.concurrentWith(entry).length === 0) return [];
+      const { to, rules } = named.#routeOf(entry);
+      // A void move counts as the carrier of the keys that have returned.
+      const path = named.#ranking.cycleOf(entry).length > 0 ? [entry, ...rules] : rules;
+      const carrier = path.findLastIndex(({ job }) => marks[job] === CARRIED);
+      if (path[0] !== entry || carrier < 0 || !contains(to, at)) return [];
+      // The move after a join also carried the keys that the destination had before.
+      if (!path.slice(0, carrier).every(({ job, isRename }) => isRename || job in marks)) return [];
+      const from = moved(at, { from: to, to: entry.from });
+      // A key that names the move of a subfolder, and has not followed it, was created there afterwards.
+      const inner = named.#ranking
+        .concurrentWith(entry)
+        .filter((one) => contains(one.from, from) && !contains(one.from, entry.from));
+      const before = this.rulesAt(from).filter(({ job }) => job !== entry.job && this.#ranking.knows(entry.job, job));
+      const route = { to: from, marks: this.#marksOf([...before, ...inner].map(({ job }) => job)), rules: [] };
+      return isSameKey(named.#follow(route, applies).to, at) ? { entry, route, moves: path.length } : [];
+    });
+    return starts.toSorted((a, b) => b.moves - a.moves)[0];
+  }
+
+  /** The route of an entry's whole folder. */
+  #routeOf(entry: Entry): Route {
+    const route =
+      this.#folders.get(entry) ??
+      this.#follow({ to: entry.from, marks: this.#marksOf(entry.seen), rules: [] }, () => true);
+    this.#folders.set(entry, route);
+    return route;
+  }
+
+  #namedBy(marks: Marks): Routes {
+    const id = Object.keys(marks).toSorted().join();
+    const routes = this.#earlier.get(id) ?? new Routes(this.entries.filter(({ job }) => this.#names(marks, job)));
+    this.#earlier.set(id, routes);
+    return routes;
+  }
+
+  #correctionsOf(loser: Entry): readonly Rule[] {
+    const ranking = this.#ranking;
+    const rules: Rule[] = ranking
+      .cycleOf(loser)
+      .map((one) => ({ ...one, from: loser.to, to: loser.from, done: loser.done && one.done }));
+    for (const winner of ranking.competes(loser) ? ranking.concurrentWith(loser) : []) {
+      if (!ranking.competes(winner) || !contains(loser.from, winner.from) || !ranking.beats(winner, loser)) continue;
+      const chain = ranking.chainOf(winner, loser);
+      rules.push({
+        ...(chain.at(-1) ?? winner),
+        from: moved(winner.from, loser),
+        to: chain.reduce(moved, winner.from),
+      });
     }
-    return [...ordered];
-  }
-
-  #rulesOf(entries: readonly Entry[]): readonly Rule[] {
-    const moves = entries.filter(({ done, undoes }) => done !== undefined && undoes === undefined);
-    const rivals = new Map<Entry, readonly string[]>();
-    const redirects: Rule[] = [];
-    for (const [at, a] of moves.entries()) {
-      const hasSeenAllBefore = this.#pastOf(a.job) === this.#bitOf(a.job) - 1n;
-      for (const b of hasSeenAllBefore ? [] : moves.slice(0, at)) {
-        if (this.#knows(a.job, b.job) || !(contains(a.from, b.from) || contains(b.from, a.from))) continue;
-        redirects.push(...redirectsOf(this.#chainOf(moves, a, b), this.#chainOf(moves, b, a)));
-        if (!isSameKey(a.from, b.from)) continue;
-        rivals.set(a, [...(rivals.get(a) ?? []), b.job]);
-        rivals.set(b, [...(rivals.get(b) ?? []), a.job]);
-      }
+    // The keys may have followed a move of their destination that came before a rival.
+    for (const rival of ranking.rivalsOf(loser))
+      for (const one of ranking.concurrentWith(loser))
+        if (one.job !== rival.job && ranking.knows(rival.job, one.job) && contains(one.from, loser.to))
+          rules.push({ ...rival, from: moved(loser.to, one), to: loser.to });
+    // The keys have returned if this move looked void before a third one arrived.
+    for (const other of loser.yields === true ? ranking.concurrentWith(loser) : []) {
+      if (!contains(other.from, loser.to) || !contains(loser.from, other.to)) continue;
+      for (const third of new Set([loser, other].flatMap((one) => ranking.concurrentWith(one))))
+        if (
+          third !== other &&
+          !ranking.knows(loser.job, third.job) &&
+          ranking.competes(third) &&
+          [loser, other].some(({ to }) => contains(third.from, to))
+        )
+          rules.push({ ...third, from: loser.from, to: loser.to });
     }
-    return [...redirects, ...entries.map((one) => ({ ...one, carrier: one.undoes, rivals: rivals.get(one) ?? [] }))];
+    return rules.flatMap((rule) => {
+      // The keys may have followed further moves before the winner was known.
+      const places = new Map([[loser, rule.from]]);
+      for (const [last, at] of places)
+        for (const one of this.entries)
+          if (
+            contains(one.from, at) &&
+            !places.has(one) &&
+            ranking.competes(one) &&
+            !ranking.knows(last.job, one.job) &&
+            !ranking.knows(one.job, rule.job)
+          )
+            places.set(one, moved(at, one));
+      return [...places].map(([last, from]) => ({ ...rule, id: `${last.id}>${rule.id}`, from, loser: last }));
+    });
   }
 
-  /** An entry, and the moves that took its keys further before anybody knew of the rival. */
-  #chainOf(moves: readonly Entry[], first: Entry, rival: Entry): Chain {
-    const chain: [Entry, ...Entry[]] = [first];
-    let { job, to } = first;
-    for (const one of moves) {
-      const isLater = one.job !== job && this.#knows(one.job, job) && !this.#knows(one.job, rival.job);
-      if (!isLater || !contains(one.from, to)) continue;
-      chain.push(one);
-      job = one.job;
-      to = moved(to, one);
-    }
-    return chain;
+  #marksOf(jobs: readonly string[], carrier?: Rule): Marks {
+    const known = Object.fromEntries(this.#ranking.latestOf(jobs).map((job) => [job, KNOWN]));
+    return { ...known, ...(carrier && { [carrier.job]: CARRIED }) };
   }
 
-  /** Leaves out the jobs that another one stands for. */
-  #marksOf(jobs: readonly string[]): Marks {
-    const seen = jobs.reduce((bits, job) => bits | this.#pastOf(job), 0n);
-    return Object.fromEntries(jobs.filter((job) => (seen & this.#bitOf(job)) === 0n).map((job) => [job, KNOWN]));
+  #names(marks: Marks, job: string): boolean {
+    return Object.keys(marks).some((one) => this.#ranking.knows(one, job));
   }
-
-  #knows(job: string, other: string): boolean {
-    return job === other || (this.#pastOf(job) & this.#bitOf(other)) !== 0n;
-  }
-
-  #bitOf(job: string): bigint {
-    return this.#jobs.get(job)?.bit ?? 0n;
-  }
-
-  #pastOf(job: string): bigint {
-    return this.#jobs.get(job)?.past ?? 0n;
-  }
-}
-
-type Chain = readonly [Entry, ...Entry[]];
-
-/** The move of the inner prefix wins, then the longer chain, as among the moves of one key, and then the higher id. */
-function redirectsOf(a: Chain, b: Chain): readonly Rule[] {
-  // The later moves of two chains may be rivals too, and must have the same winner.
-  const lead =
-    a[0].from.key.length - b[0].from.key.length || a.length - b.length || (lastOf(a).id > lastOf(b).id ? 1 : -1);
-  const [winners, losers] = lead > 0 ? [a, b] : [b, a];
-  const last = lastOf(winners);
-  let { from } = winners[0];
-  let to = winners.reduce(moved, from);
-  // A subfolder that was renamed inside its folder goes where that folder went.
-  if (!isSameKey(from, losers[0].from) && contains(losers[0].from, to)) to = losers.reduce(moved, to);
-  const rules: Rule[] = [];
-  for (const loser of losers) {
-    from = moved(from, loser);
-    if (!isSameKey(from, to))
-      rules.push({ ...last, id: `${loser.id}>${last.id}`, from, to, carrier: loser.job, loser, rivals: [] });
-    // The next move also carried the keys that this destination had before.
-    if (!loser.isRename) break;
-  }
-  return rules;
-}
-
-function lastOf(chain: Chain): Entry {
-  return chain.at(-1) ?? chain[0];
-}
-
-export function contains(place: KeyName, { bucket, key }: KeyName): boolean {
-  return place.bucket === bucket && key.startsWith(place.key);
-}
-
-export function moved({ key }: KeyName, { from, to }: Pick<Entry, 'from' | 'to'>): KeyName {
-  return { bucket: to.bucket, key: (to.key + key.slice(from.key.length)).normalize('NFC') };
 }
 
 export function marksIn(context: CausalContext): Marks {

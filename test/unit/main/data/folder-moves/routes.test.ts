@@ -84,3 +84,59 @@ for (const [name, [entries, copies, winner]] of Object.entries(RIVALS))
     for (const [job, key] of Object.entries(copies))
       assert.equal(destination(entries, key, { [job]: CARRIED }), winner);
   });
+
+const yielding = (one: Entry): Entry => ({ ...one, yields: true });
+const CYCLE = [yielding(entry('1', 'A/', 'B/A/')), yielding(entry('2', 'B/', 'A/B/'))] as const;
+
+test('a move that would put its folder inside itself is void', () => {
+  assert.equal(destination(CYCLE, 'B/A/x', { 1: CARRIED }), 'A/x');
+  assert.equal(destination(CYCLE, 'A/B/y', { 2: CARRIED }), 'A/B/y');
+  const ring = [entry('1', 'A/', 'B/A/'), entry('2', 'B/', 'C/B/'), entry('3', 'C/', 'A/C/')].map(yielding);
+  assert.equal(destination(ring, 'C/B/A/x', { 1: 1, 2: CARRIED }), 'A/x');
+  assert.equal(destination(ring, 'B/y'), 'A/C/B/y');
+});
+
+test('the keys of a void move wait until both jobs are done', () => {
+  for (const [index, one] of CYCLE.entries())
+    assert.equal(destination(CYCLE.with(index, { ...one, done: undefined }), 'B/A/x', { 1: CARRIED }), 'B/A/x');
+});
+
+test('a move stays void unless the winner was stopped, or undone apart', () => {
+  const [loser, ended] = [CYCLE[0], { ...CYCLE[1], isEnded: true }];
+  const undo = (...seen: string[]) => ({ ...entry('3', 'A/B/', 'B/', ...seen), undoes: '2' });
+  assert.equal(destination([loser, ended, undo('1', '2')], 'A/x'), 'A/x');
+  assert.equal(destination([loser, ended, undo('2')], 'A/x'), 'B/A/x');
+  assert.equal(destination([loser, { ...ended, done: undefined }], 'A/x'), 'B/A/x');
+});
+
+test('moves from below level 3 are never void', () => {
+  assert.equal(destination([entry('1', 'A/', 'B/A/'), entry('2', 'B/', 'A/B/')], 'A/x'), 'A/B/A/x');
+});
+
+test("a key follows no move of its destination that its carrier's rival had seen", () => {
+  const entries = [entry('1', 'B/', 'C/'), entry('2', 'A/', 'D/', '1'), entry('3', 'A/', 'B/s/')];
+  assert.equal(destination(entries, 'C/s/x', { 1: CARRIED, 3: 1 }), destination(entries, 'A/x'));
+});
+
+// @tier ci
+test('any three moves made apart take a key to one place, in every order of arrival', () => {
+  const moves = ['A/', 'A/s/', 'B/'].flatMap((from) =>
+    ['C/', 'D/', 'A/t/', 'A/u/', 'A/s/w/', 'B/', 'B/v/'].flatMap((to) => (to.startsWith(from) ? [] : { from, to })),
+  );
+  for (const three of moves.flatMap((a) => moves.flatMap((b) => moves.map((c) => [a, b, c])))) {
+    const entries = three.map(({ from, to }, n) => yielding({ ...entry(`${n}`, from, to), isRename: to !== 'B/' }));
+    const all = new Routes(entries);
+    for (const two of entries.map((_, last) => entries.toSpliced(last, 1)))
+      for (const first of two) {
+        const arrivals = [new Routes([first]), new Routes(two), all, all];
+        for (const key of ['A/x', 'A/s/y', 'B/z']) {
+          let now = { to: at(key), marks: {} };
+          for (const routes of arrivals) {
+            const next = routes.ofKey(now.to, now.marks);
+            if (next.to.key !== now.to.key) now = next;
+          }
+          assert.equal(now.to.key, all.ofKey(at(key), {}).to.key, JSON.stringify(three));
+        }
+      }
+  }
+});
