@@ -14,6 +14,8 @@ export interface RestoreReport {
    */
   readonly unknown: readonly string[];
   readonly unknowns: number;
+  /** The fields of the deleted columns that return. Absent if there are none. `undoAt` does not delete them again. */
+  readonly columns?: readonly string[];
   /** Restore to this time to undo the operation. Absent if nothing was written. */
   readonly undoAt?: string;
   /**
@@ -51,7 +53,7 @@ export interface RestoreChange {
 /** The progress of a restore to a time, or of its preview. `unknown` and `skipped` name the first 20 keys. */
 export interface RestoreDetails extends Pick<
   RestoreReport,
-  'at' | 'restored' | 'unchanged' | 'unknown' | 'unknowns' | 'away'
+  'at' | 'restored' | 'unchanged' | 'unknown' | 'unknowns' | 'columns' | 'away'
 > {
   readonly bucket: string;
   /** Keys that were written after the preview, or while the job was interrupted. `skips` counts all. */

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { test, type TestContext } from 'node:test';
 import type { Job } from '../../main/contract/index.ts';
+import { stateField } from '../../main/data/reminders/state-field.ts';
 import type { ExportLine } from '../../main/exchange/backup/backup-line.ts';
 import { exportLines } from '../../main/exchange/backup/transfer-export.ts';
 import { RESERVE_BYTES } from '../../p2p/bounds.ts';
@@ -226,4 +227,41 @@ test('a clock that runs ahead for a while does not end the time for an undo', TI
   ahead.mock.restore();
   await undo(ada, job);
   assert.deepEqual(await values(ada, [LAST]), { none: 1 });
+});
+
+test('a whole folder that goes back gets the columns that were deleted since', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada'], { partitions: 4 });
+  const bucket = BUCKET;
+  const remove = (...fields: string[]) =>
+    ada.call('changeSchema', { bucket, changes: fields.map((column) => ({ column, set: { deleted: true } })) });
+  const shown = async () =>
+    (await ada.call('schema', { bucket })).columns.filter(({ deleted }) => deleted !== true).map(({ field }) => field);
+  await ada.call('beginBucket', { bucket });
+  await write(ada, '{"price":1,"old":2}', ['row']);
+  await remove('old');
+  await team.pass(1_000);
+  const at = new Date(team.clock.wallMs()).toISOString();
+  await team.pass(1_000);
+  await remove('price', stateField('price'));
+  const goBack = async (range: { keys?: string[] }) => {
+    const { id } = await ada.call('previewRestore', { bucket, at, ...range });
+    await ada.call('awaitJob', { id });
+    assert.deepEqual(await shown(), []);
+    await ada.call('runRestore', { id });
+    return ada.call('awaitJob', { id });
+  };
+  await goBack({ keys: ['row'] });
+  await ada.call('restoreBucket', { bucket, at, prefix: 'r' });
+  const job = await goBack({});
+  assert.deepEqual(await shown(), ['price']);
+  await undo(ada, job);
+  assert.deepEqual((await ada.call('restoreBucket', { bucket, at, dryRun: true })).columns, ['price']);
+  assert.deepEqual(await shown(), []);
+  await write(ada, '{"old":2}', ['row']);
+  const report = await ada.call('restoreBucket', { bucket, at });
+  assert.deepEqual([await shown(), await values(ada, ['row'])], [['price'], { '{"price":1,"old":2}': 1 }]);
+  await undo(ada, { id: report.job! });
+  await ada.call('setBucket', { bucket, merging: 'people' });
+  await ada.call('restoreBucket', { bucket, at });
+  assert.deepEqual(await shown(), []);
 });

@@ -228,6 +228,7 @@ async function restoreBucket(call: Invocation, time: string): Promise<ExitCode> 
         [call.dryRun ? 'would be written' : 'written', report.restored],
         ['unchanged', report.unchanged],
         ['no longer known', report.unknowns],
+        ['returning columns', report.columns?.map(showName).join(', ')],
         ['job', report.job],
       ]),
     );

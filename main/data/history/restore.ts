@@ -33,6 +33,7 @@ import { isDeparture, REVIVED } from '../moves/writes.ts';
 import { UndoJournal } from '../undo/journal.ts';
 import { journaling } from '../undo/journaling.ts';
 import { revertJournal, type UndoPorts } from '../undo/revert.ts';
+import { columnsDeletedSince, restoreColumns } from './restore-columns.ts';
 import { KeyRestorer, type KeyRestored } from './restore-key.ts';
 
 export interface RestoreRequest {
@@ -61,6 +62,8 @@ const STATE = v.object({
   unknowns: v.number(),
   skipped: names,
   skips: v.number(),
+  /** The fields of the deleted columns that return. */
+  columns: v.exactOptional(names),
   away: v.pipe(names, v.readonly()),
   /** The time of the latest write before the job began. */
   undoAt: v.number(),
@@ -108,7 +111,9 @@ export class Restores {
       schema: STATE,
       // The released route has no limit.
       limits: { running: Infinity },
-      describe: ({ state: { bucket, prefix, at, restored, unchanged, unknown, unknowns, skipped, skips, away } }) => ({
+      describe: ({
+        state: { bucket, prefix, at, restored, unchanged, unknown, unknowns, skipped, skips, columns, away },
+      }) => ({
         kind: 'restore',
         items: [{ bucket, key: prefix, folder: true }],
         details: {
@@ -120,12 +125,14 @@ export class Restores {
           unknowns,
           skipped,
           skips,
+          ...(columns && { columns }),
           away,
         },
       }),
       // The keys after the last checkpoint may have been written.
-      hasChanged: ({ restored, isComplete }) => restored > 0 || !isComplete,
+      hasChanged: ({ restored, columns, isComplete }) => restored > 0 || columns !== undefined || !isComplete,
       async run(job) {
+        await restoreColumns(ports.engine, new UndoJournal(job.folder), job.state);
         await restoreSteps(ports, job, await planOf(job), false);
         job.report({ isComplete: true });
       },
@@ -140,7 +147,8 @@ export class Restores {
     if (dryRun) job.preview(async () => void (await restoreSteps(this.#ports, job, await this.#list(job), true)));
     else job.run(async () => savePlan(job, await this.#list(job)));
     try {
-      const { at, restored, unchanged, unknown, unknowns, undoAt, undoApart, undoneApart, away } = await job.result();
+      const { at, restored, unchanged, unknown, unknowns, columns, undoAt, undoApart, undoneApart, away } =
+        await job.result();
       return {
         dryRun,
         at: toIso(at),
@@ -148,6 +156,7 @@ export class Restores {
         unchanged,
         unknown,
         unknowns,
+        ...(columns && { columns }),
         ...(!dryRun && restored > 0 && { undoAt: toIso(undoAt), undoApart, undoneApart }),
         ...(away.length > 0 && { away }),
         ...(!dryRun && { job: job.id }),
@@ -204,6 +213,10 @@ export class Restores {
   /** Lists all keys before any is read, so that the plan still has the keys that leave the bucket meanwhile. */
   async #list(job: Job<State>): Promise<readonly Step[]> {
     const { bucket, prefix, at, fallback } = job.state;
+    if (prefix === '' && this.#ports.engine.bucketSettings(bucket).merging === 'auto') {
+      const columns = await columnsDeletedSince(this.#ports.engine, bucket, at);
+      if (columns.length > 0) job.report({ columns });
+    }
     const steps: Step[] = [];
     const walk = { bucket, prefix, withDeleted: true, acceptsStale: fallback, requiresAllOwners: false };
     const offline = new OfflineDevices();

@@ -74,10 +74,12 @@
     unknowns = 0,
     skipped = [],
     skips = 0,
+    columns = [],
     away,
   }: Partial<RestoreDetails> = $derived(back.details ?? {});
   const { done = 0, total = 0, failed = 0, kept = 0, canUndo = false }: Partial<Job> = $derived(back.job ?? {});
   const beside = $derived(notComparedText(away, (member) => app.nameOf(member)));
+  const columnNames = $derived(columns.map((field) => visibleText(labels.label(field))).join(', '));
   let most = $state(SHOWN_STEP);
   const shown = $derived([...back.found].sort((a, b) => compareNames(a.key, b.key)).slice(0, most));
   const counts = $derived(
@@ -94,8 +96,8 @@
 
   const summary = $derived.by(() => {
     const [time, count] = [wordsAt(back.at), back.found.length];
-    if (count === 0) return t.rich('nothingDifferent', { time });
-    if (counts.length === 1) return t.rich('wouldChange', { time, count });
+    if (count + columns.length === 0) return t.rich('nothingDifferent', { time });
+    if (counts.length <= 1) return t.rich('wouldChange', { time, count });
     return t.rich('wouldChangeInDetail', { time, count, detail: counts.join(', ') });
   });
 
@@ -200,6 +202,11 @@
     <p role="status" data-testid="back-done">{t('undoneRecords', { count: done - kept - failed })}</p>
     {#if kept > 0}<p data-testid="back-left">{t('changedSinceRestore', { count: kept })}</p>{/if}
   {/if}
+  {#if columns.length > 0 && (back.phase === 'review' || (back.phase === 'done' && back.error === null))}
+    <p data-testid="back-columns">
+      {t(back.phase === 'done' ? 'columnsReturned' : 'columnsReturn', { names: columnNames })}
+    </p>
+  {/if}
   {#if unknowns > 0 && (back.phase === 'review' || back.phase === 'done')}
     <p class="note small-print" data-testid="back-unknown">
       {t('unknownThen', { names: named(unknown, unknowns) })}
@@ -219,14 +226,14 @@
       <Button onclick={() => (back.phase = 'choose')}>{t('anotherTime')}</Button>
       <Button
         variant="primary"
-        disabled={back.found.length === 0}
+        disabled={back.found.length + columns.length === 0}
         data-testid="back-run"
         onclick={() => void back.run()}
       >
         {t('goBack')}
       </Button>
     {:else}
-      {#if canUndo && restored > 0}<Button data-testid="back-undo" onclick={() => void back.undo()}>
+      {#if canUndo && restored + columns.length > 0}<Button data-testid="back-undo" onclick={() => void back.undo()}>
           {t('undo')}
         </Button>{/if}
       <Button variant="primary" data-testid="back-close" onclick={close}>{t('close')}</Button>

@@ -82,6 +82,8 @@ export default {
      *[other] { $count } Einträge durchsucht
     }`,
     nothingDifferent: '<strong>{ $time }:</strong> Nichts war anders.',
+    columnsReturn: 'Gelöschte Spalten, die zurückkommen: { $names }',
+    columnsReturned: 'Spalten, die wieder da sind: { $names }',
     wouldChange: `{ $count ->
       [one] <strong>{ $time }:</strong> { $count } Eintrag würde sich ändern. Der jetzige Stand bleibt im Verlauf.
      *[other] <strong>{ $time }:</strong> { $count } Einträge würden sich ändern. Der jetzige Stand bleibt im Verlauf.

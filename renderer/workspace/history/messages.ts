@@ -77,6 +77,8 @@ export const t = translator('history', {
    *[other] { $count } records looked through
   }`,
   nothingDifferent: '<strong>{ $time }:</strong> nothing was different.',
+  columnsReturn: 'Deleted columns that come back: { $names }',
+  columnsReturned: 'Columns that are back: { $names }',
   wouldChange: `{ $count ->
     [one] <strong>{ $time }:</strong> { $count } record would change. What is there now stays in the history.
    *[other] <strong>{ $time }:</strong> { $count } records would change. What is there now stays in the history.
