@@ -555,3 +555,15 @@ test('a subfolder of rows that becomes a top-level folder takes the views along'
     { ...empty, columns: [PRICE] },
   ]);
 });
+
+// @tier full
+test('a folder that is moved on while its last move is undone stays whole', TIMEOUT, async (t) => {
+  const notes = (folder: string) => ({ ...notesIn(folder, 'x'), ...notesIn(folder, 'y') });
+  const { ada, ben, expect, separate } = await setUp(t, notes('a/1/'));
+  const { job } = await move(ada, 'a/1/', 'a/2/');
+  await expect(notes('a/2/'));
+  await separate();
+  await undo(ada, job);
+  await move(ben, 'a/2/', 'a/3/');
+  await expect(notes('a/3/'));
+});

@@ -34,7 +34,7 @@ export const FOLDER_MOVE = v.object({
   settings: v.string(),
   /** The job that this one undoes. Only the keys that it carried move back. */
   undoes: v.exactOptional(v.string()),
-  /** The move is void if concurrent moves would put its folder inside itself. Written from level 3 on. */
+  /** From level 3 on, a move is void if its folder would end inside itself, and an undo loses to a concurrent move. */
   yields: v.exactOptional(v.literal(true)),
 });
 const DONE = v.object({

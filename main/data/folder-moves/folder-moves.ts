@@ -74,7 +74,7 @@ export class FolderMoves {
         forwards,
         settings: this.#settingsHash(from.bucket),
         ...(undoes !== undefined && { undoes }),
-        ...(forwards && undoes === undefined && (await level.reach('acts')) && { yields: true }),
+        ...(forwards && (await level.reach('acts')) && { yields: true }),
       });
     }
     return moves;

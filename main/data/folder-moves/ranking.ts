@@ -21,7 +21,7 @@ export class Ranking {
       for (const b of earlier) this.#concurrent.get(b)?.push(a);
     }
     for (const entry of this.entries) {
-      const cycle = entry.yields === true && this.concurrentWith(entry).length > 0 ? this.#findCycle(entry) : [];
+      const cycle = mayBeVoid(entry) && this.concurrentWith(entry).length > 0 ? this.#findCycle(entry) : [];
       if (cycle.length > 0) this.#cycles.set(entry, cycle);
     }
   }
@@ -60,16 +60,46 @@ export class Ranking {
     return others.filter((one) => this.competes(one) && isSameKey(one.from, entry.from));
   }
 
+  /** The concurrent moves that take some or all of an entry's keys. An undo loses to those that saw the undone move. */
+  winnersOver(entry: Entry): readonly Entry[] {
+    const { undoes, yields, done } = entry;
+    if (undoes === undefined ? !this.competes(entry) : yields !== true || done === undefined) return [];
+    return this.concurrentWith(entry).filter(
+      (one) =>
+        this.competes(one) &&
+        contains(entry.from, one.from) &&
+        this.#beats(one, entry) &&
+        (undoes === undefined || this.knows(one.job, undoes)),
+    );
+  }
+
+  /** The moves that may break a cycle of an entry and one other move. */
+  cycleBreakersOf(entry: Entry): readonly Entry[] {
+    const others = mayBeVoid(entry) ? this.concurrentWith(entry) : [];
+    return others
+      .filter(({ from, to }) => contains(from, entry.to) && contains(entry.from, to))
+      .flatMap((other) =>
+        [...new Set([...others, ...this.concurrentWith(other)])].filter(
+          (one) =>
+            one !== other &&
+            !this.knows(entry.job, one.job) &&
+            this.competes(one) &&
+            [entry, other].some(({ to }) => contains(one.from, to)),
+        ),
+      );
+  }
+
   /** Chooses among the moves that contain a key. A move that has seen another of them came after the key had left. */
   first(moves: readonly Entry[]): Entry | undefined {
     const all = moves.reduce((bits, { job }) => bits | this.#bitOf(job), 0n);
     const [one, ...others] = moves.filter(({ job }) => (this.#pastOf(job) & all) === 0n);
-    return one && others.reduce((a, b) => (this.beats(a, b) ? a : b), one);
+    return one && others.reduce((a, b) => (this.#beats(a, b) ? a : b), one);
   }
 
-  /** The move of the inner prefix wins, then the longer chain, and then the higher id. */
-  beats(a: Entry, b: Entry): boolean {
+  /** The move of the inner prefix wins, then a move over an undo, then the longer chain, and then the higher id. */
+  #beats(a: Entry, b: Entry): boolean {
     if (a.from.key !== b.from.key) return a.from.key.length > b.from.key.length;
+    if ((a.undoes === undefined) !== (b.undoes === undefined)) return a.undoes === undefined;
     const [ours, theirs] = [this.chainOf(a, b), this.chainOf(b, a)];
     // The later moves of two chains may be rivals too, and must have the same winner.
     return ours.length === theirs.length
@@ -139,6 +169,10 @@ export class Ranking {
   #pastOf(job: string): bigint {
     return this.#jobs.get(job)?.past ?? 0n;
   }
+}
+
+function mayBeVoid({ yields, undoes }: Entry): boolean {
+  return yields === true && undoes === undefined;
 }
 
 export function contains(place: KeyName, { bucket, key }: KeyName): boolean {

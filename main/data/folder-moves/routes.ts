@@ -102,7 +102,7 @@ export class Routes {
     if (isSameKey(route.to, at)) return { ...route, ...stay };
     const jobs = [...Object.keys({ ...marks, ...route.marks }), ...corrections.map(({ job }) => job)];
     const carrier = route.rules.at(-1) ?? start.entry;
-    return { ...route, marks: this.#marksOf(jobs, carrier), rules: [...causes, ...route.rules] };
+    return { ...route, marks: this.#marksOf(jobs, carrier.job), rules: [...causes, ...route.rules] };
   }
 
   /** Follows the winning moves that the marks do not name. */
@@ -130,7 +130,7 @@ export class Routes {
       if (rule === undefined) return { ...route, ...(open[0] && { next: moved(at, open[0]) }) };
       route = {
         to: moved(at, rule),
-        marks: this.#marksOf([...Object.keys(marks), rule.job], rule),
+        marks: this.#marksOf([...Object.keys(marks), rule.job], rule.job),
         rules: [...rules, rule],
       };
     }
@@ -154,7 +154,14 @@ export class Routes {
         .concurrentWith(entry)
         .filter((one) => contains(one.from, from) && !contains(one.from, entry.from));
       const before = this.rulesAt(from).filter(({ job }) => job !== entry.job && this.#ranking.knows(entry.job, job));
-      const route = { to: from, marks: this.#marksOf([...before, ...inner].map(({ job }) => job)), rules: [] };
+      const route = {
+        to: from,
+        marks: this.#marksOf(
+          [...before, ...inner].map(({ job }) => job),
+          entry.undoes,
+        ),
+        rules: [],
+      };
       return isSameKey(named.#follow(route, applies).to, at) ? { entry, route, moves: path.length } : [];
     });
     return starts.toSorted((a, b) => b.moves - a.moves)[0];
@@ -164,7 +171,7 @@ export class Routes {
   #routeOf(entry: Entry): Route {
     const route =
       this.#folders.get(entry) ??
-      this.#follow({ to: entry.from, marks: this.#marksOf(entry.seen), rules: [] }, () => true);
+      this.#follow({ to: entry.from, marks: this.#marksOf(entry.seen, entry.undoes), rules: [] }, () => true);
     this.#folders.set(entry, route);
     return route;
   }
@@ -181,8 +188,7 @@ export class Routes {
     const rules: Rule[] = ranking
       .cycleOf(loser)
       .map((one) => ({ ...one, from: loser.to, to: loser.from, done: loser.done && one.done }));
-    for (const winner of ranking.competes(loser) ? ranking.concurrentWith(loser) : []) {
-      if (!ranking.competes(winner) || !contains(loser.from, winner.from) || !ranking.beats(winner, loser)) continue;
+    for (const winner of ranking.winnersOver(loser)) {
       const chain = ranking.chainOf(winner, loser);
       rules.push({
         ...(chain.at(-1) ?? winner),
@@ -196,17 +202,7 @@ export class Routes {
         if (one.job !== rival.job && ranking.knows(rival.job, one.job) && contains(one.from, loser.to))
           rules.push({ ...rival, from: moved(loser.to, one), to: loser.to });
     // The keys have returned if this move looked void before a third one arrived.
-    for (const other of loser.yields === true ? ranking.concurrentWith(loser) : []) {
-      if (!contains(other.from, loser.to) || !contains(loser.from, other.to)) continue;
-      for (const third of new Set([loser, other].flatMap((one) => ranking.concurrentWith(one))))
-        if (
-          third !== other &&
-          !ranking.knows(loser.job, third.job) &&
-          ranking.competes(third) &&
-          [loser, other].some(({ to }) => contains(third.from, to))
-        )
-          rules.push({ ...third, from: loser.from, to: loser.to });
-    }
+    for (const third of ranking.cycleBreakersOf(loser)) rules.push({ ...third, from: loser.from, to: loser.to });
     return rules.flatMap((rule) => {
       // The keys may have followed further moves before the winner was known.
       const places = new Map([[loser, rule.from]]);
@@ -224,9 +220,9 @@ export class Routes {
     });
   }
 
-  #marksOf(jobs: readonly string[], carrier?: Rule): Marks {
+  #marksOf(jobs: readonly string[], carrier?: string): Marks {
     const known = Object.fromEntries(this.#ranking.latestOf(jobs).map((job) => [job, KNOWN]));
-    return { ...known, ...(carrier && { [carrier.job]: CARRIED }) };
+    return { ...known, ...(carrier !== undefined && { [carrier]: CARRIED }) };
   }
 
   #names(marks: Marks, job: string): boolean {

@@ -118,6 +118,17 @@ test("a key follows no move of its destination that its carrier's rival had seen
   assert.equal(destination(entries, 'C/s/x', { 1: CARRIED, 3: 1 }), destination(entries, 'A/x'));
 });
 
+test('an undo loses to a concurrent move that had seen the undone one', () => {
+  const undone = [
+    { ...entry('1', 'A/', 'B/'), isEnded: true },
+    yielding({ ...entry('3', 'B/', 'A/', '1'), undoes: '1' }),
+  ];
+  const entries = [...undone, entry('2', 'B/', 'C/', '1')];
+  for (const [job, key] of Object.entries({ 1: 'B/x', 2: 'C/x', 3: 'A/x' }))
+    assert.equal(destination(entries, key, { [job]: CARRIED }), 'C/x');
+  assert.equal(destination([...undone, entry('2', 'B/', 'C/')], 'A/x', { 3: CARRIED }), 'A/x');
+});
+
 // @tier ci
 test('any three moves made apart take a key to one place, in every order of arrival', () => {
   const moves = ['A/', 'A/s/', 'B/'].flatMap((from) =>
@@ -130,11 +141,13 @@ test('any three moves made apart take a key to one place, in every order of arri
       for (const first of two) {
         const arrivals = [new Routes([first]), new Routes(two), all, all];
         for (const key of ['A/x', 'A/s/y', 'B/z']) {
-          let now = { to: at(key), marks: {} };
-          for (const routes of arrivals) {
-            const next = routes.ofKey(now.to, now.marks);
-            if (next.to.key !== now.to.key) now = next;
-          }
+          const now = arrivals.reduce(
+            (last, routes) => {
+              const next = routes.ofKey(last.to, last.marks);
+              return next.to.key === last.to.key ? last : next;
+            },
+            { to: at(key), marks: {} },
+          );
           assert.equal(now.to.key, all.ofKey(at(key), {}).to.key, JSON.stringify(three));
         }
       }
