@@ -124,6 +124,15 @@ test('undeleting a note does not revive the one that had taken its title', async
   assert.deepEqual(await meet(), { 'N 2.md': 'first' });
 });
 
+test('a note that is undeleted apart from the reuse of its title gets a number', async (t) => {
+  const { ada, ben, part, meet } = await setUp(t, { 'N.md': 'first' });
+  await remove(ada, 'N.md');
+  await part();
+  await save(ada, 'N.md', 'first');
+  await save(ben, 'N.md', 'second');
+  assert.deepEqual(await meet(), { 'N 2.md': 'first', 'N.md': 'second' });
+});
+
 test('a folder that moves away and back renews no expired note', async (t) => {
   const { team, ada, ben, part, meet } = await setUp(t, { 'a/N.md': 'old' });
   await part();

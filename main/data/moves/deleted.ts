@@ -7,6 +7,7 @@ import {
   union,
   unionOf,
   type CausalContext,
+  type EarlierVersion,
   type ReadSibling,
 } from '../../../p2p/index.ts';
 import { movementsIn } from '../../base/formats/movements.ts';
@@ -21,6 +22,7 @@ import {
   carriedMark,
   contextOf,
   covering,
+  deletionsOf,
   departureMark,
   dotOf,
   folderMarksIn,
@@ -152,18 +154,22 @@ async function deleteCopy(
   const carried = carriedMark(move, { ...sibling, value: undefined });
   if (hasMark(contextOf(history), carried)) return 'deleted';
   if (!hasMark(contextOf(history), arrivalMark(move.arrival)) || !lineage.isComplete) return 'waiting';
-  const own = [...history.siblings, ...history.versions].filter(
+  const stay = stayOf(move.arrival);
+  const own: readonly EarlierVersion[] = [...history.siblings, ...history.versions].filter(
     (one) => isLive(one) && lineage.hasArrival(one.past, move.arrival),
   );
   const acts = await Acts.read(ports, [arrivalOf(move), { name: move.from, context: move.context }]);
   if (acts === undefined) return 'waiting';
   const copies = own.filter((one) => !acts.survives(move.to, one, [{ ...writesOf(move.from, sibling), hasLeft }]));
-  if (copies.length === 0) return 'survived';
+  // Several writes at the old key can show one deletion. Carried again, it would conflict with its own undelete.
+  const isUndelete = (one: ReadSibling): boolean =>
+    deletionsOf(one.past, stay) > 0 &&
+    copies.every(({ dot, attempts = [dotOf(dot)] }) => attempts.some((attempt) => covers(one.past, attempt)));
+  if (copies.length === 0 || (!hasLeft && own.some(isUndelete))) return 'survived';
   // If rival copies have met at one key, the carried deletion lands beside its source, and must not be carried again.
   if (isSameKey(move.from, move.to) && copies.every(({ dot }) => covers(sibling.past, dotOf(dot)))) return 'deleted';
   const id = [...carried.upper.keys(), ...copies.map(({ dot }) => dot).toSorted()];
   const past = covering(copies);
-  const stay = stayOf(move.arrival);
   // The Trash offers the value that was deleted, which may be newer than the copy.
   const [last] = seen;
   const isNewer = last !== undefined && !hasLeft && !own.some((one) => hasSameValue(one, last));

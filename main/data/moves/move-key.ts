@@ -14,6 +14,7 @@ import { depthAfter } from './fate.ts';
 import { type Followed, followMoves, needsFollowing } from './follow.ts';
 import { lineageOf } from './lineage.ts';
 import {
+  type Arrival,
   arrivalMark,
   arrivalsIn,
   byRank,
@@ -28,6 +29,7 @@ import {
   hashOf,
   hasMark,
   isBirth,
+  isEnded,
   logOf,
   numberedMark,
   originsIn,
@@ -63,17 +65,7 @@ async function moveSiblings(
   const begun = await unfinished(ports, from, source, target);
   if (begun !== undefined) return finish(ports, begun, source, target);
   const live = source.siblings.filter(isLive);
-  if (source.context === '' && source.away !== undefined)
-    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveSourceOffline'));
-  if (live.length === 0) throw new ApiError('NOT_FOUND', t.phrase('moveSourceMissing'));
-  if (target.siblings.some(isLive)) throw new ApiError('KEY_EXISTS', t.phrase('moveTargetTaken'));
-  if (live.length > 1 && ports.bucketSettings(to.bucket).resolution === 'lww')
-    throw new ApiError('HAS_SIBLINGS', t.phrase('moveWouldDropSiblings'));
-  if (
-    folder !== undefined &&
-    ((await awaitsJoin(ports, from, live, from, source)) || (await awaitsJoin(ports, from, live, to, target)))
-  )
-    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+  await requireMovable(ports, from, to, [source, target], folder);
   const outranks = folder === undefined && isFollowedIn(ports, from.bucket) && (await ports.level?.reach('acts'));
   const context = covering(source.siblings);
   const log = logOf(from);
@@ -113,6 +105,27 @@ async function moveSiblings(
     await copyOverwritten(ports, move, live[0]?.writtenAt ?? 0);
 }
 
+async function requireMovable(
+  ports: MovePorts,
+  from: KeyName,
+  to: KeyName,
+  [source, target]: readonly [Source, ReadOutcome],
+  folder: string | undefined,
+): Promise<void> {
+  const live = source.siblings.filter(isLive);
+  if (source.context === '' && source.away !== undefined)
+    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveSourceOffline'));
+  if (live.length === 0) throw new ApiError('NOT_FOUND', t.phrase('moveSourceMissing'));
+  if (target.siblings.some(isLive)) throw new ApiError('KEY_EXISTS', t.phrase('moveTargetTaken'));
+  if (live.length > 1 && ports.bucketSettings(to.bucket).resolution === 'lww')
+    throw new ApiError('HAS_SIBLINGS', t.phrase('moveWouldDropSiblings'));
+  if (
+    folder !== undefined &&
+    ((await awaitsJoin(ports, from, live, from, source)) || (await awaitsJoin(ports, from, live, to, target)))
+  )
+    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+}
+
 /** Whether `name` has the deletion of a rival copy of these values. A forward that replaced it would hide it from their join. */
 async function awaitsJoin(
   ports: MovePorts,
@@ -132,7 +145,7 @@ async function awaitsJoin(
   return false;
 }
 
-/** Like `followMoves`. A record that was moved onto another one then gets a numbered key. */
+/** Like `followMoves`. A record that was moved or undeleted onto another one then gets a numbered key. */
 export async function followAndSeparate(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<Followed> {
   let followed = await followMoves(ports, name, read);
   for (let left = read.siblings.length; left > 0 && followed.state === 'several-notes'; left -= 1) {
@@ -158,10 +171,11 @@ async function separateOne(ports: MovePorts, name: KeyName, read: ReadOutcome): 
       .slice(0, 1)
       .map((arrival) => ({ arrival, origins, marks: folderMarksIn(past).upper.size })),
   );
-  if (stays.every(({ arrival }) => isBirth(arrival))) return false;
+  const hasCome = (arrival: Arrival): boolean => !isBirth(arrival) || values.some(({ past }) => isEnded(past, arrival));
+  if (!stays.some(({ arrival }) => hasCome(arrival))) return false;
   stays.sort(
     (a, b) =>
-      a.marks - b.marks || Number(isBirth(a.arrival)) - Number(isBirth(b.arrival)) || byRank(b.arrival, a.arrival),
+      a.marks - b.marks || Number(hasCome(b.arrival)) - Number(hasCome(a.arrival)) || byRank(b.arrival, a.arrival),
   );
   for (const { arrival, origins } of stays) {
     const siblings = read.siblings.filter(({ past }) => lineage.hasArrival(past, arrival));
