@@ -28,7 +28,9 @@ process.on('message', (request: CommandRequest) => {
 process.on('disconnect', () => process.exit());
 
 async function run({ argv, cwd, dataDir, stdin }: CommandRequest): Promise<CommandResult> {
-  const streams = { stdin: Readable.from([stdin]), stdout: new PassThrough(), stderr: new PassThrough() };
+  // Without a descriptor, `standardInput()` would bypass this stream.
+  const input = Object.assign(Readable.from([stdin]), { fd: 0 });
+  const streams = { stdin: input, stdout: new PassThrough(), stderr: new PassThrough() };
   for (const [name, value] of Object.entries(streams))
     Object.defineProperty(process, name, { value, configurable: true });
   const output = Promise.all([buffer(streams.stdout), buffer(streams.stderr)]);

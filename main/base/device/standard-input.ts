@@ -4,14 +4,14 @@ import type { Readable } from 'node:stream';
 import { isatty, ReadStream } from 'node:tty';
 import { codeOf } from '../disk/local-file.ts';
 
-let input: NodeJS.ReadStream | undefined;
+let reopened: NodeJS.ReadStream | undefined;
 
 /**
  * Use this instead of `process.stdin`. On Windows, Electron replaces that property with an empty stream that has no
  * descriptor, and makes it unchangeable. As in Node, the terminal methods exist only if `isTTY` is true.
  */
 export function standardInput(): NodeJS.ReadStream {
-  return (input ??= Reflect.has(process.stdin, 'fd') ? process.stdin : (openDescriptor(0) as NodeJS.ReadStream));
+  return Reflect.has(process.stdin, 'fd') ? process.stdin : (reopened ??= openDescriptor(0) as NodeJS.ReadStream);
 }
 
 function openDescriptor(fd: number): Readable {
