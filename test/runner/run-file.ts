@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
+import { TIMEOUT } from '../patience.ts';
 import { END_OF_FILE } from './groups.ts';
 import { CACHE, ROOT } from './project.ts';
 import { type Part, titlePattern, WHOLE } from './tiers.ts';
@@ -89,6 +90,7 @@ async function run(files: readonly string[], { part = WHOLE, lowPriority }: File
     ...(process.platform === 'win32' ? [] : [...TIMED, ...(lowPriority ? ['nice'] : [])]),
     process.execPath,
     '--test-reporter=spec',
+    `--test-timeout=${TIMEOUT.timeout}`,
     ...(lowPriority ? [LARGE_YOUNG_GENERATION] : []),
     ...(files.some((file) => readFileSync(file, 'utf8').includes('fast-check')) ? ['--import', SEED] : []),
     ...part.titles.map((title) => `--test-${isOnly ? 'name' : 'skip'}-pattern=^${titlePattern(title)}$`),
