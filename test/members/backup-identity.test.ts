@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { test, type TestContext } from 'node:test';
 import type { ImportReport, KeyName } from '../../main/contract/index.ts';
-import { contextOf } from '../../main/data/moves/marks.ts';
+import { contextOf } from '../../main/base/formats/versions.ts';
 import { marksToDepart, originOf } from '../../main/data/moves/origin.ts';
 import type { ExportLine } from '../../main/exchange/backup/backup-line.ts';
 import { exportLines } from '../../main/exchange/backup/transfer-export.ts';

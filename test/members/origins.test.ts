@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import { locate } from '../../main/data/moves/locate.ts';
-import { contextOf } from '../../main/data/moves/marks.ts';
+import { contextOf } from '../../main/base/formats/versions.ts';
 import { moveKey } from '../../main/data/moves/move-key.ts';
 import { marksToDepart, originOf } from '../../main/data/moves/origin.ts';
 import { TIMEOUT } from '../patience.ts';

@@ -29,11 +29,10 @@ import {
 import { alignedRead, counted, type Counted, isSameRecord, marksIn, textOf } from '../moves/counted.ts';
 import { type Followed, followMoves, needsFollowing } from '../moves/follow.ts';
 import { homeAfter, lineageOf, partsOf } from '../moves/lineage.ts';
-import { covering, hashOf } from '../moves/marks.ts';
-import { isFollowedIn, type MovePorts } from '../moves/move-log.ts';
+import { covering, hashOf, isLive } from '../../base/formats/versions.ts';
+import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
 import { lineageSeenBy, staysOf } from '../moves/origin.ts';
 import { movedTo } from '../moves/trail.ts';
-import { isLive } from '../moves/writes.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { type Attempt, attemptsIn, type Change, netMovements, writeEntry } from './ledger.ts';
 import { type LinePorts, reserve } from './lines.ts';

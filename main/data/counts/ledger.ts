@@ -12,8 +12,8 @@ import { COUNTS_BUCKET } from '../../../p2p/index.ts';
 import type { ReadOutcome } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { inverseOf, isLine, type Movement, type Movements, movementsOf } from '../../base/formats/movements.ts';
-import { hashOf } from '../moves/marks.ts';
-import type { MovePorts } from '../moves/move-log.ts';
+import { hashOf } from '../../base/formats/versions.ts';
+import type { MovePorts } from '../moves/ports.ts';
 
 export interface Change extends Movement {
   readonly field: string;

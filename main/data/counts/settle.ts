@@ -2,7 +2,7 @@
 import { COUNTS_BUCKET, type ReadOutcome } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import type { Followed } from '../moves/follow.ts';
-import type { MovePorts } from '../moves/move-log.ts';
+import type { MovePorts } from '../moves/ports.ts';
 import { settleMoves } from '../moves/settle.ts';
 import { settleEntry } from './add.ts';
 

@@ -3,8 +3,9 @@ import { EMPTY_CONTEXT, isExpiry, type KeyCommand, type Outcome, type ReadSiblin
 import type { KeyName } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
-import type { MovePorts } from '../moves/move-log.ts';
-import { type Content, isLive, REVIVED } from '../moves/writes.ts';
+import type { MovePorts } from '../moves/ports.ts';
+import { isLive } from '../../base/formats/versions.ts';
+import { type Content, REVIVED } from '../moves/writes.ts';
 import { keptMarks, timeIn } from './field-time.ts';
 import { mayHaveRules, readRule } from './rules.ts';
 

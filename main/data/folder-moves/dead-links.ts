@@ -13,10 +13,9 @@ import { exactNamesOf, splitsOf, titleKey } from '../../shared/links/resolve.ts'
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import type { Links } from '../links/links.ts';
 import { lineageOf } from '../moves/lineage.ts';
-import { covering } from '../moves/marks.ts';
-import { isFollowedIn, type MovePorts } from '../moves/move-log.ts';
+import { covering, isLive } from '../../base/formats/versions.ts';
+import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
 import { findMove, movedTo } from '../moves/trail.ts';
-import { isLive } from '../moves/writes.ts';
 import type { Search } from '../search/search.ts';
 import { relink } from '../links/relink.ts';
 import type { Routes } from './routes.ts';

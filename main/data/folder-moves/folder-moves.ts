@@ -5,9 +5,8 @@ import type { KeyName, MoveItem } from '../../contract/index.ts';
 import { FOLDER_MOVES_BUCKET } from '../../base/formats/internal-buckets.ts';
 import type { TeamLevel } from '../../team/level.ts';
 import { isEmpty } from '../columns/contents.ts';
-import { hashOf } from '../moves/marks.ts';
-import { isFollowedIn } from '../moves/move-log.ts';
-import { movePortsOf } from '../moves/reads.ts';
+import { hashOf } from '../../base/formats/versions.ts';
+import { isFollowedIn, movePortsOf } from '../moves/ports.ts';
 import { Entries, type EntriesInit, type FolderMove } from './entries.ts';
 import { CARRIED, contains, Routes } from './routes.ts';
 

@@ -9,10 +9,11 @@ import { folderOf } from '../../shared/links/resolve.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { carry, missingColumns, unlessSchemaRefused } from '../columns/carry.ts';
 import { homeAfter, lineageOf } from '../moves/lineage.ts';
-import { carriedMark, contextOf, departuresIn, dotOf, hasMark, logOf } from '../moves/marks.ts';
-import { isFollowedIn, type MovePorts, readMoves } from '../moves/move-log.ts';
+import { contextOf, dotOf, isLive } from '../../base/formats/versions.ts';
+import { carriedMark, departuresIn, hasMark, logOf } from '../moves/marks.ts';
+import { readMoves } from '../moves/move-log.ts';
+import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
 import { movedTo } from '../moves/trail.ts';
-import { isLive } from '../moves/writes.ts';
 import { type LinkPorts, repairLinks } from './dead-links.ts';
 import type { KnownMoves } from './folder-moves.ts';
 

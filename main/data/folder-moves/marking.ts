@@ -3,8 +3,9 @@ import { COLUMNS_BUCKET, contextOfToken, covers, EMPTY_CONTEXT, union, withoutMa
 import type { CausalContext, KeyCommand, Outcome } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { declaresAnything } from '../columns/late-columns.ts';
-import { arrivalsIn, dotOf, hasMark, hasOpenDeletion, numberedMark } from '../moves/marks.ts';
-import { FOLLOWED, isLive, REVIVED } from '../moves/writes.ts';
+import { dotOf, isLive } from '../../base/formats/versions.ts';
+import { arrivalsIn, hasMark, hasOpenDeletion, numberedMark } from '../moves/marks.ts';
+import { FOLLOWED, REVIVED } from '../moves/writes.ts';
 import { asContext, CARRIED, marksIn, type Routes } from './routes.ts';
 
 type Put = Extract<KeyCommand, { readonly kind: 'put' }>;

@@ -6,8 +6,7 @@ import type { KeyName } from '../../contract/index.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { homeAfter, lineageOf } from '../moves/lineage.ts';
 import { departureMark, hasMark } from '../moves/marks.ts';
-import { isFollowedIn } from '../moves/move-log.ts';
-import { movePortsOf } from '../moves/reads.ts';
+import { isFollowedIn, movePortsOf } from '../moves/ports.ts';
 import { isCreation } from './marking.ts';
 import { marksIn, type Routes } from './routes.ts';
 

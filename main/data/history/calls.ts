@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { historyWithin } from '../moves/hidden.ts';
 import { readHistory } from '../moves/reads.ts';
-import type { MovePorts } from '../moves/move-log.ts';
+import type { MovePorts } from '../moves/ports.ts';
 import type { UndeletedKey } from '../../contract/index.ts';
 import type { Forwarder } from '../folder-moves/forwarder.ts';
 import { isSameKey } from '../../shared/same-key.ts';

@@ -12,12 +12,12 @@ import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
 import { locate } from '../moves/locate.ts';
-import { closingMarks, contextOf } from '../moves/marks.ts';
-import { isFollowedIn } from '../moves/move-log.ts';
+import { contextOf, isLive } from '../../base/formats/versions.ts';
+import { closingMarks } from '../moves/marks.ts';
+import { isFollowedIn, movePortsOf } from '../moves/ports.ts';
 import { marksToRestore, originOf } from '../moves/origin.ts';
-import { movePortsOf } from '../moves/reads.ts';
 import { trailOf, type Trail, type TrailVersion } from '../moves/trail.ts';
-import { isDeparture, isLive, RELINKED } from '../moves/writes.ts';
+import { isDeparture, RELINKED } from '../moves/writes.ts';
 
 /** `skipped`: somebody wrote the key after it was planned. `restored`: the job wrote it before a restart. */
 export type KeyRestored =

@@ -1,8 +1,8 @@
 import { isAscii, isUtf8 } from 'node:buffer';
 import type { KeyName } from '../../contract/index.ts';
 import { relinked, type Rewrite } from '../../shared/links/rewrites.ts';
-import { covering } from '../moves/marks.ts';
-import type { MovePorts } from '../moves/move-log.ts';
+import { covering } from '../../base/formats/versions.ts';
+import type { MovePorts } from '../moves/ports.ts';
 import { RELINKED, writeStep } from '../moves/writes.ts';
 
 type Relinked = 'changed' | 'same' | 'skipped';

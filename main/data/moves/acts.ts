@@ -15,9 +15,11 @@ import type { KeyName } from '../../contract/index.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { type Act, type Fate, fateOf } from './fate.ts';
 import { HOPS_MAX, type Lineage, lineageOf, partsOf } from './lineage.ts';
-import { arrivalMark, carriedMark, covering, dotOf, hasCarried, hasMark, isBirth, isImported } from './marks.ts';
-import { ABANDONED_MS, type Move, type MovePorts, readMoves } from './move-log.ts';
-import { FOLLOWED, isByMember, isLive, isSame } from './writes.ts';
+import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
+import { arrivalMark, carriedMark, hasCarried, hasMark, isBirth, isImported } from './marks.ts';
+import { ABANDONED_MS, type Move, readMoves } from './move-log.ts';
+import type { MovePorts } from './ports.ts';
+import { FOLLOWED, isByMember, isSame } from './writes.ts';
 
 /** Writes at one key. */
 export interface Writes {

@@ -14,19 +14,18 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { TeamLevel } from '../../team/level.ts';
 import { alignedDeleted } from './counted.ts';
 import type { Lineage } from './lineage.ts';
+import { contextOf, dotOf, isLive } from '../../base/formats/versions.ts';
 import {
   arrivalsIn,
   closingMarks,
-  contextOf,
   deletionMark,
-  dotOf,
   hasMark,
   hasOpenDeletion,
   isBirth,
   isVacated,
   VACATED,
 } from './marks.ts';
-import { isFollowedIn, type MovePorts } from './move-log.ts';
+import { isFollowedIn, type MovePorts, movePortsOf } from './ports.ts';
 import {
   birthMarks,
   knownLineage,
@@ -36,9 +35,8 @@ import {
   marksToRevive,
   originOf,
 } from './origin.ts';
-import { movePortsOf } from './reads.ts';
 import { splitVersions } from './trail.ts';
-import { isDeparture, isLive, REVIVED } from './writes.ts';
+import { isDeparture, REVIVED } from './writes.ts';
 
 type Put = Extract<KeyCommand, { readonly kind: 'put' }>;
 type Executor = Pick<Engine, 'execute' | 'clock' | 'keyOrder' | 'bucketSettings'>;

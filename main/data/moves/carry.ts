@@ -6,21 +6,13 @@ import { Acts, writesOf } from './acts.ts';
 import { aligned, counted, type Counted, isSameRecord, marksIn } from './counted.ts';
 import { expiredBy, unexpire } from './expired.ts';
 import { homeAfter, type Home } from './lineage.ts';
-import {
-  arrivalMark,
-  carriedMark,
-  covering,
-  dotOf,
-  hasLeftTeam,
-  hasMark,
-  logOf,
-  originsIn,
-  questionMark,
-} from './marks.ts';
+import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
+import { arrivalMark, carriedMark, hasLeftTeam, hasMark, logOf, originsIn, questionMark } from './marks.ts';
 import { ancestryOf, baseOf, mergedOf } from './merge-base.ts';
-import { isFollowedIn, type Move, type MovePorts } from './move-log.ts';
+import type { Move } from './move-log.ts';
+import { isFollowedIn, type MovePorts } from './ports.ts';
 import { stayOf } from './origin.ts';
-import { DELETED, isByMember, isLive, writeStep } from './writes.ts';
+import { DELETED, isByMember, writeStep } from './writes.ts';
 
 interface OldKey {
   /** The key's history, newest first. */

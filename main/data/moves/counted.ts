@@ -19,10 +19,11 @@ import {
 import { encodeValue, mergeVersionOf } from '../../base/formats/values.ts';
 import { areRivalStocktakings } from '../../shared/merge/stocktakings.ts';
 import { groupEqual, kindOf } from '../../shared/merge/versions.ts';
-import { deletionsOf, dotOf, expiryMarksIn, originMark } from './marks.ts';
-import type { MovePorts } from './move-log.ts';
+import { dotOf, isLive } from '../../base/formats/versions.ts';
+import { deletionsOf, expiryMarksIn, originMark } from './marks.ts';
+import type { MovePorts } from './ports.ts';
 import { lineageSeenBy, originsOf, staysOf } from './origin.ts';
-import { type Content, isLive } from './writes.ts';
+import type { Content } from './writes.ts';
 
 export interface Counted<V extends Content = ReadSibling> {
   readonly version: V;

@@ -6,22 +6,13 @@ import { groupBy } from '../../shared/group-by.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { HOPS_MAX, lineageOf, partsOf, type Lineage } from './lineage.ts';
 import { endedStays, locate } from './locate.ts';
-import {
-  type Arrival,
-  arrivalMark,
-  arrivalsIn,
-  contextOf,
-  covering,
-  deletionsOf,
-  departureMark,
-  departuresIn,
-  dotOf,
-  hasMark,
-} from './marks.ts';
-import { isFollowedIn, type Move, type MovePorts } from './move-log.ts';
+import { contextOf, covering, dotOf, isLive } from '../../base/formats/versions.ts';
+import { type Arrival, arrivalMark, arrivalsIn, deletionsOf, departureMark, departuresIn, hasMark } from './marks.ts';
+import type { Move } from './move-log.ts';
+import { isFollowedIn, type MovePorts } from './ports.ts';
 import { marksToDelete, originsOf, sharesStay, stayOf, staysOf } from './origin.ts';
 import { findMove, splitVersions } from './trail.ts';
-import { isByMember, isDeletion, isLive } from './writes.ts';
+import { isByMember, isDeletion } from './writes.ts';
 
 /** A deleted record's versions at one key. */
 export interface Remains extends KeyName {

@@ -17,27 +17,25 @@ import { isSameKey } from '../../shared/same-key.ts';
 import { Acts, arrivalOf, isOwnMove, writesOf } from './acts.ts';
 import { aligned, counted, type Counted, deletedMovements, marksIn } from './counted.ts';
 import { homeAfter, type Lineage, lineageOf, partsOf } from './lineage.ts';
+import { contextOf, covering, dotOf, hashOf, isLive } from '../../base/formats/versions.ts';
 import {
   arrivalMark,
   carriedMark,
-  contextOf,
-  covering,
   deletionsOf,
   departureMark,
-  dotOf,
   folderMarksIn,
   hasCarried,
-  hashOf,
   hasLeftTeam,
   hasMark,
   hasOpenDeletion,
   logOf,
   otherTeamMark,
 } from './marks.ts';
-import { addMove, isFollowedIn, type Move, type MovePorts } from './move-log.ts';
+import { addMove, type Move } from './move-log.ts';
+import { isFollowedIn, type MovePorts } from './ports.ts';
 import { hasDeleted, originsOf, sharesStay, stayOf, staysOf } from './origin.ts';
 import { unusedKey } from './unused-key.ts';
-import { DELETED, DEPARTED, isByMember, isDeletion, isDeparture, isLive, writeStep } from './writes.ts';
+import { DELETED, DEPARTED, isByMember, isDeletion, isDeparture, writeStep } from './writes.ts';
 
 /**
  * Gives a deleted record a key of its own, where the Trash lists it. Its late edits follow it there.

@@ -3,7 +3,8 @@ import type { KeyMove, KeyName } from '../../contract/index.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 import { Lineage } from './lineage.ts';
 import { logOf } from './marks.ts';
-import { readLog, type MovePorts } from './move-log.ts';
+import { readLog } from './move-log.ts';
+import type { MovePorts } from './ports.ts';
 import { isDeparture } from './writes.ts';
 
 /** @returns `undefined` if the deletion is no longer kept, or the move's log entry has not arrived yet. */

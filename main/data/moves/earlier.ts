@@ -3,7 +3,8 @@ import { type CausalContext, type ReadSibling, union } from '../../../p2p/index.
 import type { KeyName } from '../../contract/index.ts';
 import { HOPS_MAX, Lineage } from './lineage.ts';
 import { type Arrival, departureMark } from './marks.ts';
-import type { Move, MoveLog, MovePorts } from './move-log.ts';
+import type { Move, MoveLog } from './move-log.ts';
+import type { MovePorts } from './ports.ts';
 import { trailOf } from './trail.ts';
 import { RELINKED } from './writes.ts';
 

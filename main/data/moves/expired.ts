@@ -3,10 +3,11 @@ import { covers, difference, intersection, union, unionOf, withoutMarks } from '
 import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { aligned, counted, isSameRecord } from './counted.ts';
-import { covering, dotOf, expiryMarksIn } from './marks.ts';
+import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
+import { expiryMarksIn } from './marks.ts';
 import { latestIn, mergedOf } from './merge-base.ts';
-import { isFollowedIn, type MovePorts } from './move-log.ts';
-import { type Content, isLive, writeStep } from './writes.ts';
+import { isFollowedIn, type MovePorts } from './ports.ts';
+import { type Content, writeStep } from './writes.ts';
 
 /** The newest of these versions that the expiry had seen. */
 export function expiredBy({ past }: ReadSibling, versions: readonly ReadSibling[]): ReadSibling | undefined {

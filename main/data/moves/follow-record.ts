@@ -4,8 +4,8 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { toReadResult, whoIn } from '../../base/engine/outcomes.ts';
 import type { Params, Result } from '../../contract/index.ts';
 import { locate } from './locate.ts';
-import { movePortsOf } from './reads.ts';
-import { isLive } from './writes.ts';
+import { movePortsOf } from './ports.ts';
+import { isLive } from '../../base/formats/versions.ts';
 
 export async function followRecord(
   engine: Engine,

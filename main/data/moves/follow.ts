@@ -19,19 +19,12 @@ import { carry, carryExpired } from './carry.ts';
 import { aligned, counted, marksFor } from './counted.ts';
 import { carryDeletions, deleteBeaten, isOtherDeletion, moveDeleted } from './deleted.ts';
 import { lineageOf, type Lineage } from './lineage.ts';
-import {
-  arrivalsIn,
-  closingMarks,
-  covering,
-  departureMark,
-  departuresIn,
-  dotOf,
-  hasOpenDeletion,
-  isEnded,
-} from './marks.ts';
-import type { Move, MovePorts } from './move-log.ts';
+import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
+import { arrivalsIn, closingMarks, departureMark, departuresIn, hasOpenDeletion, isEnded } from './marks.ts';
+import type { Move } from './move-log.ts';
+import type { MovePorts } from './ports.ts';
 import { isDisplaced, marksToKeep } from './origin.ts';
-import { type Content, DEPARTED, isByMember, isDeletion, isDeparture, isLive, writeStep } from './writes.ts';
+import { type Content, DEPARTED, isByMember, isDeletion, isDeparture, writeStep } from './writes.ts';
 
 export interface Followed {
   /**

@@ -10,19 +10,10 @@ import { mapLimit } from '../../shared/each-limit.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { movesUpTo } from './earlier.ts';
 import { homeAfter, type Lineage, lineageOf } from './lineage.ts';
-import {
-  arrivalsIn,
-  contextOf,
-  covering,
-  departureMark,
-  departuresIn,
-  dotOf,
-  hasCarried,
-  hasMark,
-  isBirth,
-} from './marks.ts';
-import { type Move, type MovePorts, readLog } from './move-log.ts';
-import { movePortsOf } from './reads.ts';
+import { contextOf, covering, dotOf } from '../../base/formats/versions.ts';
+import { arrivalsIn, departureMark, departuresIn, hasCarried, hasMark, isBirth } from './marks.ts';
+import { type Move, readLog } from './move-log.ts';
+import { type MovePorts, movePortsOf } from './ports.ts';
 import { FOLLOWED, isMovedBy } from './writes.ts';
 
 type VersionFilter = (version: Pick<Sibling, 'dot'>) => boolean;

@@ -16,7 +16,7 @@ import { mergeExpired } from './expired.ts';
 import { followMoves } from './follow.ts';
 import { lineageOf } from './lineage.ts';
 import { departuresIn, logOf } from './marks.ts';
-import { isFollowedIn, type MovePorts } from './move-log.ts';
+import { isFollowedIn, type MovePorts } from './ports.ts';
 
 export interface LateDeletionsInit {
   readonly engine: Engine;

@@ -2,7 +2,7 @@
 import type { IndexEntry, ReadOutcome } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
-import { isFollowedIn, type MovePorts } from './move-log.ts';
+import { isFollowedIn, type MovePorts } from './ports.ts';
 import { movedTo } from './trail.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 

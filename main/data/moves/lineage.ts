@@ -2,21 +2,21 @@
 import { covers, difference, intersection, unionOf, withoutMarks } from '../../../p2p/index.ts';
 import type { CausalContext, Dot, EarlierVersion, KeyState, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
+import { contextOf, dotOf } from '../../base/formats/versions.ts';
 import {
   arrivalMark,
   arrivalsIn,
   byRank,
-  contextOf,
   departureMark,
   departuresIn,
-  dotOf,
   hasMark,
   isBirth,
   isEnded,
   logOf,
-  type Arrival,
 } from './marks.ts';
-import { EMPTY_LOG, readLog, type Move, type MoveLog, type MovePorts } from './move-log.ts';
+import type { Arrival } from './marks.ts';
+import { EMPTY_LOG, type Move, type MoveLog, readLog } from './move-log.ts';
+import type { MovePorts } from './ports.ts';
 
 /** The longest chain of moves that is followed. */
 export const HOPS_MAX = 256;

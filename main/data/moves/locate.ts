@@ -3,25 +3,25 @@ import { contextOfToken, union, type CausalContext, type ReadOutcome } from '../
 import type { KeyName } from '../../contract/index.ts';
 import { movesUpTo } from './earlier.ts';
 import { HOPS_MAX, Lineage, partsOf } from './lineage.ts';
+import { contextOf, hashOf, isLive } from '../../base/formats/versions.ts';
 import {
   arrivalMark,
   arrivalsIn,
   byRank,
-  contextOf,
   deletionsOf,
   departureMark,
   departuresIn,
-  hashOf,
   hasLeftTeam,
   hasMark,
   isEnded,
   isImported,
   logOf,
 } from './marks.ts';
-import { ABANDONED_MS, EMPTY_LOG, isFollowedIn, readLog, type Move, type MoveLog, type MovePorts } from './move-log.ts';
+import { ABANDONED_MS, EMPTY_LOG, type Move, type MoveLog, readLog } from './move-log.ts';
+import { isFollowedIn, type MovePorts } from './ports.ts';
 import { isDisplaced, knownLineage, originOf, originsOf, stayOf, staysOf } from './origin.ts';
 import { ARRIVING, followSighting, type Located, NO_TRACE, type Sighted, sightingOf } from './sightings.ts';
-import { isDeparture, isLive } from './writes.ts';
+import { isDeparture } from './writes.ts';
 
 export type { Located };
 

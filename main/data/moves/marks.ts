@@ -17,9 +17,9 @@
  * Counts use `@#`, moves of prefixes `@~`, imports of backups `@i`, expiry `@e`, packed contexts `@s`, and
  * retries at another member `@w`.
  */
-import { createHash } from 'node:crypto';
-import { EMPTY_CONTEXT, MARK_PREFIX, markEntries, only, parseDot, union, unionOf } from '../../../p2p/index.ts';
-import type { CausalContext, Dot, KeyState, ReadSibling } from '../../../p2p/index.ts';
+import { EMPTY_CONTEXT, MARK_PREFIX, markEntries, union, unionOf } from '../../../p2p/index.ts';
+import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
+import { HASH_CHARS, hashOf } from '../../base/formats/versions.ts';
 import type { KeyName } from '../../contract/index.ts';
 
 /** Identifies a move. `log` is the key of its record in the bucket of moves. */
@@ -48,17 +48,9 @@ export const IMPORTED = `${MARK_PREFIX}i`;
 export const FOLDER_MOVE = `${MARK_PREFIX}~`;
 /** The prefix of the marks of expiry. */
 export const EXPIRED = `${MARK_PREFIX}e`;
-/** 84 bits. Two hashes and a prefix must fit into an actor's 32 bytes. */
-const HASH_CHARS = 14;
 const BIRTH_LOG = '.'.repeat(HASH_CHARS);
 /** Stands for the stay in the deletion mark of a move. */
 export const VACATED = '>';
-
-export function hashOf(...parts: readonly (string | Uint8Array | undefined)[]): string {
-  const hash = createHash('sha256');
-  for (const part of parts) hash.update(`${part?.length ?? -1}:`).update(part ?? '');
-  return hash.digest('base64url').slice(0, HASH_CHARS);
-}
 
 export function logOf({ bucket, key }: KeyName): string {
   return hashOf(bucket, key);
@@ -206,22 +198,6 @@ export function byRank(a: Arrival, b: Arrival): number {
   return b.depth - a.depth || Number(b.id > a.id) - Number(b.id < a.id);
 }
 
-/** A context that replaces exactly these versions. */
-export function covering(versions: readonly ReadSibling[]): CausalContext {
-  return unionOf(versions.map((version) => union(version.past, only(dotOf(version.dot)))));
-}
-
-/** Has every mark of the key. */
-export function contextOf({ siblings, withHidden }: KeyState): CausalContext {
-  return withHidden ?? covering(siblings);
-}
-
-export function dotOf(name: string): Dot {
-  const dot = parseDot(name);
-  if (dot === undefined) throw new Error(`"${name}" is not a dot`);
-  return dot;
-}
-
 function mark(actor: string, counter = 1): CausalContext {
   return { upper: new Map([[actor, counter]]), except: [] };
 }
@@ -252,3 +228,5 @@ function marksIn(context: CausalContext, prefix: string): readonly (readonly [st
 function refOf(name: string): MoveRef {
   return { log: name.slice(0, HASH_CHARS), id: name.slice(HASH_CHARS) };
 }
+
+export { contextOf, covering, dotOf, hashOf } from '../../base/formats/versions.ts';

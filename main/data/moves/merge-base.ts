@@ -14,8 +14,10 @@ import { mergeVersionOf } from '../../base/formats/values.ts';
 import { autoMerge } from '../../shared/merge/auto-merge.ts';
 import { isStocktaking } from '../../shared/merge/stocktakings.ts';
 import type { Home } from './lineage.ts';
-import { carriedMark, covering, dotOf, hasMark, logOf } from './marks.ts';
-import { type Move, type MovePorts, readMoves } from './move-log.ts';
+import { covering, dotOf } from '../../base/formats/versions.ts';
+import { carriedMark, hasMark, logOf } from './marks.ts';
+import { type Move, readMoves } from './move-log.ts';
+import type { MovePorts } from './ports.ts';
 import { type Content, isSame } from './writes.ts';
 
 /** Has the marks of a version at `home` and of its ancestors on the way, but not those of their siblings. */

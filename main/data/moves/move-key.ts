@@ -13,20 +13,16 @@ import { aligned, counted, type Counted, isSameRecord, marksIn } from './counted
 import { depthAfter } from './fate.ts';
 import { type Followed, followMoves, needsFollowing } from './follow.ts';
 import { lineageOf } from './lineage.ts';
+import { contextOf, covering, dotOf, hashOf, isLive } from '../../base/formats/versions.ts';
 import {
-  type Arrival,
   arrivalMark,
   arrivalsIn,
   byRank,
   carriedMark,
-  contextOf,
-  covering,
   departureMark,
-  dotOf,
   endedMark,
   FOLDER_MOVE,
   folderMarksIn,
-  hashOf,
   hasMark,
   isBirth,
   isEnded,
@@ -34,11 +30,13 @@ import {
   numberedMark,
   originsIn,
 } from './marks.ts';
+import type { Arrival } from './marks.ts';
 import { latestIn } from './merge-base.ts';
-import { addMove, isFollowedIn, NO_JOB, readMoves, type Move, type MovePorts } from './move-log.ts';
+import { addMove, type Move, NO_JOB, readMoves } from './move-log.ts';
+import { isFollowedIn, type MovePorts } from './ports.ts';
 import { lineageSeenBy, stayOf } from './origin.ts';
 import { unusedKey } from './unused-key.ts';
-import { DEPARTED, isDeletion, isLive, writeStep, type Step } from './writes.ts';
+import { DEPARTED, isDeletion, type Step, writeStep } from './writes.ts';
 
 export interface MoveOptions {
   /** The id of the move of a prefix. A concurrent deletion beats such a move, and rival moves ask no question. */

@@ -4,27 +4,13 @@
  * An entry has no effect until the old key's context carries its departure mark.
  */
 import * as v from 'valibot';
-import { MOVES_BUCKET, parseDot, sharedVector } from '../../../p2p/index.ts';
-import type { BucketSettings, CausalContext, ReadSibling } from '../../../p2p/index.ts';
+import { type CausalContext, MOVES_BUCKET, parseDot, type ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
-import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
-import type { KeyOrder } from '../../base/engine/key-order.ts';
 import { isSetUp } from '../../base/engine/internal-buckets.ts';
-import type { Clock } from '../../base/runtime/clock.ts';
-import { hashOf, logOf, type Arrival } from './marks.ts';
-
-/** Everything that moves need from the member. The simulator provides it on virtual time. */
-export interface MovePorts {
-  readonly keys: Pick<BulkAccess, 'read' | 'history' | 'write'>;
-  readonly keyOrder: KeyOrder;
-  readonly bucketSettings: (bucket: string) => BucketSettings;
-  readonly clock: Clock;
-  /** The member that a move's log entry names. Ports that only read have none. */
-  readonly self?: string;
-  /** Ports without it write as in a team below level 3. */
-  readonly level?: { readonly reach: (feature: 'acts') => Promise<boolean> };
-}
+import { hashOf, storedContext, withContexts } from '../../base/formats/versions.ts';
+import { type Arrival, logOf } from './marks.ts';
+import type { MovePorts } from './ports.ts';
 
 export interface Move {
   readonly id: string;
@@ -94,14 +80,6 @@ const OVERWRITE_ID = /^[0-9a-f]{32}$/;
 
 const name = v.object({ bucket: v.string(), key: v.string() });
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
-/** A causal context in JSON, as `withContexts` writes it. */
-export const storedContext = v.pipe(
-  v.object({
-    upper: v.array(v.tuple([v.string(), count])),
-    except: v.array(v.object({ actor: v.string(), from: count, to: count })),
-  }),
-  v.transform(({ upper, except }): CausalContext => ({ upper: sharedVector(upper), except })),
-);
 const dot = v.pipe(
   v.string(),
   v.check((text) => parseDot(text) !== undefined),
@@ -207,13 +185,5 @@ export async function writeLog(
   });
 }
 
-/** A replacer for `JSON.stringify` that writes causal contexts. */
-export function withContexts(_: string, value: unknown): unknown {
-  return value instanceof Map ? [...value] : value;
-}
-
-/** Edits follow a move only where members may merge by themselves. */
-export function isFollowedIn({ bucketSettings }: MovePorts, bucket: string): boolean {
-  const { merging, resolution } = bucketSettings(bucket);
-  return merging === 'auto' && resolution === 'siblings';
-}
+export { storedContext, withContexts } from '../../base/formats/versions.ts';
+export { isFollowedIn, type MovePorts } from './ports.ts';

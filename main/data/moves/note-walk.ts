@@ -21,21 +21,12 @@ import { t } from '../../shared/messages/errors.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { movesUpTo } from './earlier.ts';
 import { homeAfter, Lineage } from './lineage.ts';
-import {
-  arrivalMark,
-  arrivalsIn,
-  contextOf,
-  departureMark,
-  departuresIn,
-  dotOf,
-  hasMark,
-  isBirth,
-  logOf,
-} from './marks.ts';
-import { EMPTY_LOG, logIn, readLog, type Move, type MoveLog, type MovePorts } from './move-log.ts';
-import { movePortsOf } from './reads.ts';
+import { contextOf, dotOf, isLive } from '../../base/formats/versions.ts';
+import { arrivalMark, arrivalsIn, departureMark, departuresIn, hasMark, isBirth, logOf } from './marks.ts';
+import { EMPTY_LOG, logIn, type Move, type MoveLog, readLog } from './move-log.ts';
+import { type MovePorts, movePortsOf } from './ports.ts';
 import { ReturnedKeys } from './returned-keys.ts';
-import { isDeparture, isLive } from './writes.ts';
+import { isDeparture } from './writes.ts';
 
 type Found = ReadOutcome | ExportOutcome;
 

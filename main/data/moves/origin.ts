@@ -7,8 +7,8 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { Lineage } from './lineage.ts';
+import { hashOf, isLive } from '../../base/formats/versions.ts';
 import {
-  type Arrival,
   arrivalMark,
   arrivalsIn,
   birthOf,
@@ -18,19 +18,18 @@ import {
   departureMark,
   departuresIn,
   endedMark,
-  hashOf,
   hasMark,
   hasOpenDeletion,
   isBirth,
   logOf,
-  type MoveRef,
   originMark,
   originsIn,
   otherTeamMark,
   resumedMark,
 } from './marks.ts';
-import { EMPTY_LOG, isFollowedIn, readLog, type MovePorts } from './move-log.ts';
-import { isLive } from './writes.ts';
+import type { Arrival, MoveRef } from './marks.ts';
+import { EMPTY_LOG, readLog } from './move-log.ts';
+import { isFollowedIn, type MovePorts } from './ports.ts';
 
 const STAY_CHARS = 8;
 

@@ -2,29 +2,19 @@
 import type { HistoryOutcome, ReadOutcome } from '../../../p2p/index.ts';
 import type { HistoryResult, KeyName, Params, ReadResult } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { execute, readKey, toHistoryResult, toReadResult, unlessRefused, whoIn } from '../../base/engine/outcomes.ts';
 import { withTimeLimit } from '../../base/engine/time-limit.ts';
 import type { CountedRead } from '../../base/formats/entity-tags.ts';
 import { hasMovements } from '../../base/formats/movements.ts';
 import { aligned, alignedDeleted, alignedRead, counted, needsAligning } from './counted.ts';
 import { mergeExpired } from './expired.ts';
-import { contextOf, hasQuestions } from './marks.ts';
-import { isFollowedIn, type MovePorts } from './move-log.ts';
+import { contextOf } from '../../base/formats/versions.ts';
+import { hasQuestions } from './marks.ts';
+import { isFollowedIn, type MovePorts, movePortsOf } from './ports.ts';
 import { movedTo, otherTitleOf, trailOf } from './trail.ts';
 import { isDeparture } from './writes.ts';
 
 type Merge = NonNullable<HistoryOutcome['merge']>;
-
-/** Moves always use the offline fallback. */
-export function movePortsOf(engine: Pick<Engine, 'execute' | 'clock' | 'keyOrder' | 'bucketSettings'>): MovePorts {
-  return {
-    keys: new BulkAccess(engine, true),
-    keyOrder: engine.keyOrder,
-    bucketSettings: (bucket) => engine.bucketSettings(bucket),
-    clock: engine.clock,
-  };
-}
 
 /** Reads a key. Concurrent changes of counts are added up, before any member has merged them. */
 export async function readCounted(engine: Engine, params: Params<'get'>): Promise<CountedRead> {
@@ -78,3 +68,5 @@ async function withAlignedInputs(ports: MovePorts, name: KeyName, merge: Merge):
   const base = merge.base && aligned(await counted(ports, name, merge.base), inputs).version;
   return { ...merge, versions: inputs.map((one) => aligned(one, inputs).version), ...(base && { base }) };
 }
+
+export { movePortsOf } from './ports.ts';

@@ -4,11 +4,12 @@ import type { KeyName } from '../../contract/index.ts';
 import { counted } from './counted.ts';
 import { moveDeleted } from './deleted.ts';
 import { followMoves } from './follow.ts';
-import { arrivalMark, arrivalsIn, contextOf, covering, hasDeletion } from './marks.ts';
-import { isFollowedIn, type MovePorts } from './move-log.ts';
+import { contextOf, covering, isLive } from '../../base/formats/versions.ts';
+import { arrivalMark, arrivalsIn, hasDeletion } from './marks.ts';
+import { isFollowedIn, type MovePorts } from './ports.ts';
 import { marksToRestore, originsOf, stayOf } from './origin.ts';
 import { unusedKey } from './unused-key.ts';
-import { type Content, isLive, REVIVED, writeStep } from './writes.ts';
+import { type Content, REVIVED, writeStep } from './writes.ts';
 
 /**
  * Writes `contents` as siblings. If another record has the key, the deleted one moves to a free key first.

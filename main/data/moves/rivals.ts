@@ -6,10 +6,12 @@ import { EMPTY_CONTEXT, intersection, MOVES_BUCKET, union, type ReadOutcome } fr
 import { Acts, arrivalOf } from './acts.ts';
 import { carryDeletions } from './deleted.ts';
 import { homeAfter, Lineage, partsOf } from './lineage.ts';
-import { arrivalMark, contextOf, departureMark, hashOf } from './marks.ts';
+import { contextOf, hashOf, isLive } from '../../base/formats/versions.ts';
+import { arrivalMark, departureMark } from './marks.ts';
 import { finishIfArrived } from './move-key.ts';
-import { ABANDONED_MS, addMove, isFollowedIn, logIn, writeLog, type Move, type MovePorts, NO_JOB } from './move-log.ts';
-import { DEPARTED, isLive, writeStep } from './writes.ts';
+import { ABANDONED_MS, addMove, logIn, type Move, NO_JOB, writeLog } from './move-log.ts';
+import { isFollowedIn, type MovePorts } from './ports.ts';
+import { DEPARTED, writeStep } from './writes.ts';
 
 /** Returns false if the conflict has to remain until more writes have arrived. It is the only reminder to try again. */
 export async function resolveLog(ports: MovePorts, log: string, read: ReadOutcome): Promise<boolean> {

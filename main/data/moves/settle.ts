@@ -4,9 +4,9 @@ import { MOVED } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { alignedRead, isSameRecord, marksFor, needsAligning } from './counted.ts';
 import { needsFollowing, type Followed } from './follow.ts';
-import { covering } from './marks.ts';
+import { covering } from '../../base/formats/versions.ts';
 import { followAndSeparate } from './move-key.ts';
-import type { MovePorts } from './move-log.ts';
+import type { MovePorts } from './ports.ts';
 import { resolveLog } from './rivals.ts';
 import { FOLLOWED, isSame, RELINKED, writeStep } from './writes.ts';
 

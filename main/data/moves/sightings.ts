@@ -3,20 +3,12 @@ import { covers, EMPTY_CONTEXT, foreignActor, intersection, unionOf } from '../.
 import type { CausalContext, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { type Home, homeAfter, type Lineage, lineageOf } from './lineage.ts';
-import {
-  arrivalMark,
-  arrivalsIn,
-  contextOf,
-  covering,
-  departuresIn,
-  dotOf,
-  isEnded,
-  originMark,
-  originsIn,
-} from './marks.ts';
-import type { Move, MovePorts } from './move-log.ts';
+import { contextOf, covering, dotOf, isLive } from '../../base/formats/versions.ts';
+import { arrivalMark, arrivalsIn, departuresIn, isEnded, originMark, originsIn } from './marks.ts';
+import type { Move } from './move-log.ts';
+import type { MovePorts } from './ports.ts';
 import { hasDeleted, isDisplaced, stayOf } from './origin.ts';
-import { isDeparture, isLive } from './writes.ts';
+import { isDeparture } from './writes.ts';
 
 /** A record at a key. */
 export interface Sighting extends KeyName {

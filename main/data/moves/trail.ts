@@ -4,22 +4,13 @@ import type { CausalContext, EarlierVersion, HistoryOutcome, KeyState, ReadSibli
 import { hasSameValue } from '../../base/formats/values.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { homeAfter, HOPS_MAX, lineageOf, partsOf, type Lineage } from './lineage.ts';
-import {
-  answerMark,
-  arrivalsIn,
-  covering,
-  deletionsOf,
-  departuresIn,
-  dotOf,
-  isBirth,
-  logOf,
-  openQuestionsIn,
-  type Arrival,
-  type MoveRef,
-} from './marks.ts';
-import { isFollowedIn, readMoves, type Move, type MovePorts } from './move-log.ts';
+import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
+import { answerMark, arrivalsIn, deletionsOf, departuresIn, isBirth, logOf, openQuestionsIn } from './marks.ts';
+import type { Arrival, MoveRef } from './marks.ts';
+import { type Move, readMoves } from './move-log.ts';
+import { isFollowedIn, type MovePorts } from './ports.ts';
 import { originsOf, sharesStay, staysOf } from './origin.ts';
-import { isDeparture, isLive, writeStep } from './writes.ts';
+import { isDeparture, writeStep } from './writes.ts';
 
 /**
  * The key of the note that last left `name`. `undefined` if no note left, if another note has been there since, or if

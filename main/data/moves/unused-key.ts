@@ -4,7 +4,7 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { splitExtension } from '../../base/formats/name-type.ts';
 import { toKey } from '../../base/formats/names.ts';
-import type { MovePorts } from './move-log.ts';
+import type { MovePorts } from './ports.ts';
 import { t } from '../../shared/messages/errors.ts';
 
 const NUMBER_MAX = 1_000;

@@ -3,8 +3,9 @@ import { contextOfToken, union, withLastChange, type CausalContext, type ReadSib
 import { APART, MERGED, MOVED } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { MOVED_TYPE } from '../../base/formats/values.ts';
-import { closingMarks, hashOf } from './marks.ts';
-import type { MovePorts } from './move-log.ts';
+import { hashOf, isLive } from '../../base/formats/versions.ts';
+import { closingMarks } from './marks.ts';
+import type { MovePorts } from './ports.ts';
 
 export type Content = Pick<ReadSibling, 'value' | 'contentType' | 'origin'>;
 
@@ -67,10 +68,6 @@ export function isDeletion(content: Content): boolean {
   return !isLive(content) && !isDeparture(content);
 }
 
-export function isLive({ value }: Content): boolean {
-  return value !== undefined;
-}
-
 export function isDeparture({ value, contentType }: Content): boolean {
   return value === undefined && contentType === MOVED_TYPE;
 }
@@ -79,3 +76,5 @@ export function isSame(a: Content, b: Content | undefined): boolean {
   if (a.value === undefined || b?.value === undefined) return false;
   return a.contentType === b.contentType && Buffer.compare(a.value, b.value) === 0;
 }
+
+export { isLive } from '../../base/formats/versions.ts';

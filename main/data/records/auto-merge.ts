@@ -1,7 +1,7 @@
 /** Runs `MergeScheduler` with the member's clock and engine. */
 import type { MemberId } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
-import type { MovePorts } from '../moves/move-log.ts';
+import type { MovePorts } from '../moves/ports.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
 import { readSchema, type SchemaEngine } from '../columns/schemas.ts';
 import { settle } from '../counts/settle.ts';

@@ -3,7 +3,7 @@ import { COLUMNS_BUCKET, type Store } from '../../../p2p/index.ts';
 import { listSchemas } from '../columns/schemas.ts';
 import type { Engine, Ownership } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
-import type { MovePorts } from '../moves/move-log.ts';
+import type { MovePorts } from '../moves/ports.ts';
 import { movedTo } from '../moves/trail.ts';
 import type { People } from '../people/people.ts';
 import type { Search } from '../search/search.ts';

@@ -5,8 +5,8 @@ import { toIso } from '../../base/engine/outcomes.ts';
 import { fileFactsOf } from '../../base/formats/manifest.ts';
 import { findRecord } from '../ids/ids.ts';
 import type { IdEngine } from '../ids/registry.ts';
-import { movePortsOf } from '../moves/reads.ts';
-import { isLive } from '../moves/writes.ts';
+import { movePortsOf } from '../moves/ports.ts';
+import { isLive } from '../../base/formats/versions.ts';
 import type { Query } from './protocol.ts';
 
 /** Returns `undefined` unless the id names a record within the request's buckets and folder. */

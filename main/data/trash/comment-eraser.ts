@@ -14,9 +14,8 @@ import { keyId } from '../../shared/same-key.ts';
 import { hasComments, parseCommentKey } from '../comments/format.ts';
 import { idOfEntry, Registry } from '../ids/registry.ts';
 import { locate } from '../moves/locate.ts';
-import { contextOf, dotOf } from '../moves/marks.ts';
+import { contextOf, dotOf, isLive } from '../../base/formats/versions.ts';
 import { originOf } from '../moves/origin.ts';
-import { isLive } from '../moves/writes.ts';
 import { DELETION } from '../undo/journal.ts';
 import { decodeEmptied, EMPTIED, HEARD, MARKER, TrashRecords } from './trash-records.ts';
 

@@ -6,7 +6,7 @@ import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { WorkQueue } from '../../base/runtime/work-queue.ts';
 import { lateCopiesOf } from '../moves/deleted-records.ts';
-import { movePortsOf } from '../moves/reads.ts';
+import { movePortsOf } from '../moves/ports.ts';
 import { markersOfCopies } from './markers.ts';
 import type { Marker } from './trash-records.ts';
 

@@ -5,7 +5,7 @@ import { OfflineDevices } from '../../base/engine/away.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { everyKey } from '../../base/engine/every-key.ts';
 import { fileFactsOf } from '../../base/formats/manifest.ts';
-import { movePortsOf } from '../moves/reads.ts';
+import { movePortsOf } from '../moves/ports.ts';
 import { trailOf } from '../moves/trail.ts';
 import { isFile } from '../../shared/content-type.ts';
 import type { IsEmptied } from './emptied-rows.ts';

@@ -12,7 +12,7 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { storedRows } from '../../base/engine/every-key.ts';
 import { setUp } from '../../base/engine/internal-buckets.ts';
 import { parseJsonOrNull } from '../../base/formats/parse.ts';
-import { storedContext, withContexts } from '../moves/move-log.ts';
+import { storedContext, withContexts } from '../../base/formats/versions.ts';
 
 export type TrashEngine = Pick<Engine, 'execute' | 'clock' | 'earliestMs'>;
 

@@ -25,7 +25,8 @@ import { reported } from '../../base/runtime/job-progress.ts';
 import { JOBS_DIR } from '../../base/runtime/jobs.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
-import { isDeparture, isLive } from '../moves/writes.ts';
+import { isLive } from '../../base/formats/versions.ts';
+import { isDeparture } from '../moves/writes.ts';
 
 /** A `value` of `undefined` is a deletion. */
 export type Version = Pick<ReadSibling, 'value' | 'contentType'>;

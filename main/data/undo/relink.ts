@@ -4,7 +4,7 @@ import type { Move } from '../../shared/links/plan.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { relink } from '../links/relink.ts';
 import type { Links } from '../links/links.ts';
-import type { MovePorts } from '../moves/move-log.ts';
+import type { MovePorts } from '../moves/ports.ts';
 
 /**
  * Rewrites the links in texts that date from before these moves.

@@ -9,7 +9,7 @@
 import { contextOfToken, type ReadSibling, union, unionOf } from '../../../p2p/index.ts';
 import { APART } from '../../../p2p/write-id.ts';
 import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
-import { covering } from '../moves/marks.ts';
+import { covering } from '../../base/formats/versions.ts';
 import { DELETION, dotsOf, hashOfVersion, versionOf, versionsBefore, type WriteEntry } from './journal.ts';
 
 /** Versions that others have written beside the merge stay. If one has replaced it, the key is `kept`. */

@@ -25,9 +25,10 @@ import type { Files } from '../files/files.ts';
 import { keepingFiles } from '../files/keeping-files.ts';
 import type { Links } from '../links/links.ts';
 import { beforeRelinking } from '../moves/earlier.ts';
-import type { MovePorts } from '../moves/move-log.ts';
-import { movePortsOf, withCounts } from '../moves/reads.ts';
-import { DEPARTED, isDeparture, isLive } from '../moves/writes.ts';
+import { type MovePorts, movePortsOf } from '../moves/ports.ts';
+import { withCounts } from '../moves/reads.ts';
+import { isLive } from '../../base/formats/versions.ts';
+import { DEPARTED, isDeparture } from '../moves/writes.ts';
 import { recordOf } from '../records/patch.ts';
 import {
   DELETION,

@@ -14,19 +14,10 @@ import { t } from '../../shared/messages/errors.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { DEPARTING, hasDeparted } from '../moves/departing.ts';
 import { locate } from '../moves/locate.ts';
-import {
-  arrivalsIn,
-  contextOf,
-  covering,
-  departureMark,
-  departuresIn,
-  dotOf,
-  hashOf,
-  hasMark,
-  logOf,
-  folderMarksIn,
-} from '../moves/marks.ts';
-import { addMove, isFollowedIn, type Move, type MovePorts, readMoves } from '../moves/move-log.ts';
+import { contextOf, covering, dotOf, hashOf, isLive } from '../../base/formats/versions.ts';
+import { arrivalsIn, departureMark, departuresIn, folderMarksIn, hasMark, logOf } from '../moves/marks.ts';
+import { addMove, type Move, readMoves } from '../moves/move-log.ts';
+import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
 import {
   birthMarks,
   knownLineage,
@@ -37,7 +28,7 @@ import {
   sharesStay,
 } from '../moves/origin.ts';
 import { revive } from '../moves/revive.ts';
-import { DEPARTED, isLive, REVIVED } from '../moves/writes.ts';
+import { DEPARTED, REVIVED } from '../moves/writes.ts';
 import { DELETION, hashOfVersion, versionsBefore, type WriteEntry } from './journal.ts';
 
 interface Undo {

@@ -14,18 +14,10 @@ import { isSetUp } from '../../base/engine/internal-buckets.ts';
 import { movesUpTo } from '../../data/moves/earlier.ts';
 import { HOPS_MAX, Lineage } from '../../data/moves/lineage.ts';
 import { locate, type Located } from '../../data/moves/locate.ts';
-import {
-  arrivalMark,
-  arrivalsIn,
-  contextOf,
-  departuresIn,
-  dotOf,
-  hasLeftTeam,
-  hasMark,
-  logOf,
-} from '../../data/moves/marks.ts';
-import { EMPTY_LOG, isFollowedIn, logIn, readLog } from '../../data/moves/move-log.ts';
-import type { Move, MoveLog, MovePorts } from '../../data/moves/move-log.ts';
+import { contextOf, dotOf } from '../../base/formats/versions.ts';
+import { arrivalMark, arrivalsIn, departuresIn, hasLeftTeam, hasMark, logOf } from '../../data/moves/marks.ts';
+import { EMPTY_LOG, logIn, type Move, type MoveLog, readLog } from '../../data/moves/move-log.ts';
+import { isFollowedIn, type MovePorts } from '../../data/moves/ports.ts';
 import { originsOf, staysOf } from '../../data/moves/origin.ts';
 import { NO_TRACE } from '../../data/moves/sightings.ts';
 import { isSameKey } from '../../shared/same-key.ts';

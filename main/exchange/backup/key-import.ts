@@ -14,18 +14,10 @@ import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { marksOf } from '../../base/formats/movements.ts';
 import type { ImportedRecord, KeyName } from '../../contract/index.ts';
 import type { Located } from '../../data/moves/locate.ts';
-import {
-  contextOf,
-  covering,
-  deletionMark,
-  departuresIn,
-  dotOf,
-  hashOf,
-  hasMark,
-  VACATED,
-} from '../../data/moves/marks.ts';
+import { contextOf, covering, dotOf, hashOf, isLive } from '../../base/formats/versions.ts';
+import { deletionMark, departuresIn, hasMark, VACATED } from '../../data/moves/marks.ts';
 import { moveKey } from '../../data/moves/move-key.ts';
-import { isFollowedIn, type MovePorts } from '../../data/moves/move-log.ts';
+import { isFollowedIn, type MovePorts } from '../../data/moves/ports.ts';
 import {
   birthMarks,
   knownLineage,
@@ -38,7 +30,7 @@ import {
 } from '../../data/moves/origin.ts';
 import { NO_TRACE } from '../../data/moves/sightings.ts';
 import { trailOf } from '../../data/moves/trail.ts';
-import { DEPARTED, isDeparture, isLive } from '../../data/moves/writes.ts';
+import { DEPARTED, isDeparture } from '../../data/moves/writes.ts';
 import { entryOf, identityMarks, type UndoJournal, type WriteEntry } from '../../data/undo/journal.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import type { KeyLine } from './backup-line.ts';

@@ -10,9 +10,9 @@ import { COMMENTS_BUCKET, PEOPLE_BUCKET, TITLES_BUCKET } from '../../base/format
 import { Ids } from '../../data/ids/ids.ts';
 import { movesUpTo } from '../../data/moves/earlier.ts';
 import { departuresIn, logOf } from '../../data/moves/marks.ts';
-import { isFollowedIn, type MovePorts, readLog } from '../../data/moves/move-log.ts';
+import { readLog } from '../../data/moves/move-log.ts';
+import { isFollowedIn, type MovePorts, movePortsOf } from '../../data/moves/ports.ts';
 import { knownLineage, originOf } from '../../data/moves/origin.ts';
-import { movePortsOf } from '../../data/moves/reads.ts';
 import { isDeparture } from '../../data/moves/writes.ts';
 import { mapLimit } from '../../shared/each-limit.ts';
 import { isRecordId } from '../../shared/record-id.ts';

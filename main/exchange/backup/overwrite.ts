@@ -6,7 +6,7 @@
 import { type CausalContext, covers } from '../../../p2p/index.ts';
 import { isSameFile } from '../../data/files/returning-files.ts';
 import { manifestsIn } from '../../base/formats/manifest.ts';
-import { dotOf } from '../../data/moves/marks.ts';
+import { dotOf } from '../../base/formats/versions.ts';
 import type { KeyName } from '../../contract/index.ts';
 import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { hasSameValue } from '../../base/formats/values.ts';

@@ -6,7 +6,7 @@ import { Registry } from '../../data/ids/registry.ts';
 import { hasDeparted } from '../../data/moves/departing.ts';
 import { locate, type Located } from '../../data/moves/locate.ts';
 import { NO_TRACE } from '../../data/moves/sightings.ts';
-import { isLive } from '../../data/moves/writes.ts';
+import { isLive } from '../../base/formats/versions.ts';
 import { ERASED } from '../../data/trash/comment-eraser.ts';
 import type { ImportCommand, KeyLine } from './backup-line.ts';
 

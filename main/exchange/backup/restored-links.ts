@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { inBatches } from '../../base/engine/batches.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { keepingFiles } from '../../data/files/keeping-files.ts';
-import { movePortsOf } from '../../data/moves/reads.ts';
+import { movePortsOf } from '../../data/moves/ports.ts';
 import type { UndoJournal } from '../../data/undo/journal.ts';
 import { journaling } from '../../data/undo/journaling.ts';
 import { relinkRestored } from '../../data/undo/relink.ts';

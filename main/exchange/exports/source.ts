@@ -21,8 +21,9 @@ import { decodeManifest, fileFactsOf, type Manifest } from '../../base/formats/m
 import { everyId } from '../../data/ids/ids.ts';
 import { NoteWalk } from '../../data/moves/note-walk.ts';
 import { originOf } from '../../data/moves/origin.ts';
-import { movePortsOf, withCounts } from '../../data/moves/reads.ts';
-import { isLive } from '../../data/moves/writes.ts';
+import { movePortsOf } from '../../data/moves/ports.ts';
+import { withCounts } from '../../data/moves/reads.ts';
+import { isLive } from '../../base/formats/versions.ts';
 import { hasCode } from '../../shared/reads.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
 import { listTitles } from '../../data/folders/titles.ts';

@@ -2,8 +2,9 @@
 import { covers, type HistoryOutcome, type KeyState, parseDot } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { movesUpTo } from '../../data/moves/earlier.ts';
-import { contextOf } from '../../data/moves/marks.ts';
-import { type MovePorts, readLog } from '../../data/moves/move-log.ts';
+import { contextOf } from '../../base/formats/versions.ts';
+import { readLog } from '../../data/moves/move-log.ts';
+import type { MovePorts } from '../../data/moves/ports.ts';
 import { knownLineage } from '../../data/moves/origin.ts';
 import { trailOf } from '../../data/moves/trail.ts';
 import { isSameKey } from '../../shared/same-key.ts';

@@ -15,7 +15,7 @@ import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { isSetUp, setUp } from '../../base/engine/internal-buckets.ts';
 import { parseJsonOrNull } from '../../base/formats/parse.ts';
 import { IMPORTS_BUCKET } from '../../base/formats/internal-buckets.ts';
-import { hashOf } from '../../data/moves/marks.ts';
+import { hashOf } from '../../base/formats/versions.ts';
 
 /** Each source has its own bases, so that importing an export does not make the original files look changed. */
 export type Source = 'files' | 'exported-files' | 'sheet' | 'exported-sheet';

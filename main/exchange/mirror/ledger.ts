@@ -1,7 +1,7 @@
 /** The durable state of a mirror: for each file, the version that it continues. Memory changes only after a commit. */
 import * as v from 'valibot';
 import type { Mutation, Store } from '../../../p2p/index.ts';
-import { hashOf } from '../../data/moves/marks.ts';
+import { hashOf } from '../../base/formats/versions.ts';
 import { folded } from '../../base/disk/paths.ts';
 import { savedRows, type SavedRows } from '../../base/runtime/saved.ts';
 import { savedSettings, type MirrorSettings } from './settings.ts';

@@ -3,7 +3,8 @@ import { asLastChanged, covers, type IndexEntry, type ReadOutcome } from '../../
 import { ApiError } from '../../contract/api-error.ts';
 import { pathOfKey } from '../../base/disk/paths.ts';
 import { hashOfBytes } from '../../base/formats/content-hash.ts';
-import { arrivalsIn, byRank, dotOf } from '../../data/moves/marks.ts';
+import { dotOf } from '../../base/formats/versions.ts';
+import { arrivalsIn, byRank } from '../../data/moves/marks.ts';
 import { findMove } from '../../data/moves/trail.ts';
 import { t as errors } from '../../shared/messages/errors.ts';
 import { t } from '../../shared/messages/mirror.ts';

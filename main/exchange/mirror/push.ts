@@ -16,8 +16,7 @@ import { checkFileSize, type EncodedManifest } from '../../data/files/uploads.ts
 import { exactStat } from '../../base/disk/spelling.ts';
 import { typeOfName } from '../../base/formats/name-type.ts';
 import { toKey } from '../../base/formats/names.ts';
-import { covering, dotOf, hashOf } from '../../data/moves/marks.ts';
-import { isLive } from '../../data/moves/writes.ts';
+import { covering, dotOf, hashOf, isLive } from '../../base/formats/versions.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { HISTORY_KEYS } from '../../base/engine/groups.ts';
 import { hashed, hashOfBytes, hashOfChunks } from '../../base/formats/content-hash.ts';

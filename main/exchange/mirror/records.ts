@@ -3,8 +3,9 @@ import { EMPTY_CONTEXT, type CausalContext, type ReadSibling } from '../../../p2
 import { HISTORY_KEYS } from '../../base/engine/groups.ts';
 import { hashOfBytes } from '../../base/formats/content-hash.ts';
 import { locate, type Located } from '../../data/moves/locate.ts';
-import { closingMarks, contextOf } from '../../data/moves/marks.ts';
-import type { MovePorts } from '../../data/moves/move-log.ts';
+import { contextOf } from '../../base/formats/versions.ts';
+import { closingMarks } from '../../data/moves/marks.ts';
+import type { MovePorts } from '../../data/moves/ports.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { hasDeparted } from '../../data/moves/departing.ts';

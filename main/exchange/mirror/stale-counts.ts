@@ -7,7 +7,7 @@ import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
 import { fieldsOf, hasMovementsOf, parseDecimal } from '../../base/formats/movements.ts';
 import { textOf } from '../../data/moves/counted.ts';
-import { isFollowedIn } from '../../data/moves/move-log.ts';
+import { isFollowedIn } from '../../data/moves/ports.ts';
 import { withField } from '../../shared/fields/record.ts';
 import type { Entry } from './ledger.ts';
 import { seenBy, type Version } from './versions.ts';

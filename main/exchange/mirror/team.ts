@@ -7,7 +7,7 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { readSchema } from '../../data/columns/schemas.ts';
 import { pagesOf } from '../../data/files/local/pages.ts';
 import type { Bulk } from '../../data/bulk/bulk.ts';
-import type { MovePorts } from '../../data/moves/move-log.ts';
+import type { MovePorts } from '../../data/moves/ports.ts';
 import type { KnownMoves } from '../../data/folder-moves/folder-moves.ts';
 import { moved } from '../../data/folder-moves/routes.ts';
 import { isSameKey } from '../../shared/same-key.ts';

@@ -7,9 +7,9 @@ import { hashOfBytes, hashOfChunks } from '../../base/formats/content-hash.ts';
 import { decodeManifest } from '../../base/formats/manifest.ts';
 import { hasMovements } from '../../base/formats/movements.ts';
 import { alignedRead, marksFor, needsAligning } from '../../data/moves/counted.ts';
-import { contextOf, covering } from '../../data/moves/marks.ts';
-import { isFollowedIn, storedContext, withContexts, type MovePorts } from '../../data/moves/move-log.ts';
-import { isDeparture, isLive } from '../../data/moves/writes.ts';
+import { contextOf, covering, isLive, storedContext, withContexts } from '../../base/formats/versions.ts';
+import { isFollowedIn, type MovePorts } from '../../data/moves/ports.ts';
+import { isDeparture } from '../../data/moves/writes.ts';
 import type { Entry, Origin } from './ledger.ts';
 import type { Disk } from './ports.ts';
 

@@ -19,7 +19,7 @@ import { commentKey, encodeComment, hasComments } from '../../data/comments/form
 import { commentOf, commentsUnder, copiesOf, readThread, type StoredComment } from '../../data/comments/threads.ts';
 import { findRecord, Ids } from '../../data/ids/ids.ts';
 import { DEPARTING } from '../../data/moves/departing.ts';
-import { isLive } from '../../data/moves/writes.ts';
+import { isLive } from '../../base/formats/versions.ts';
 import { DELETION, UndoJournal } from '../../data/undo/journal.ts';
 import { mapLimit } from '../../shared/each-limit.ts';
 import { t } from '../../shared/messages/teams.ts';

@@ -14,17 +14,17 @@ import { encodeValue } from '../../base/formats/values.ts';
 import type { ReadOutcome } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
-import { isLive } from '../../data/moves/writes.ts';
+import { isLive } from '../../base/formats/versions.ts';
 import type { Hashes, ImportBases } from '../import-bases/bases.ts';
 import { type PreparedWrite, withHeldTargets } from '../import-bases/held-targets.ts';
 import { adoptLostIds, revivingMarks } from '../import-bases/returned-rows.ts';
 import { Registry } from '../../data/ids/registry.ts';
-import type { MovePorts } from '../../data/moves/move-log.ts';
+import { type MovePorts, movePortsOf } from '../../data/moves/ports.ts';
 import { ImportedRow } from './imported-row.ts';
 import { earlierValues, matchesDeleted } from './later-changes.ts';
 import { readNamed } from './padded-names.ts';
 import { LinkCells, type LinkOptions } from './columns/link-cells.ts';
-import { movePortsOf, withCounts } from '../../data/moves/reads.ts';
+import { withCounts } from '../../data/moves/reads.ts';
 import { cellToText, type Cell } from '../../shared/fields/cell.ts';
 import {
   withFieldNamesOf,

@@ -15,7 +15,7 @@ import type { HistoryOutcome, ReadSibling } from '../../../p2p/index.ts';
 import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { encodeValue } from '../../base/formats/values.ts';
-import type { MovePorts } from '../../data/moves/move-log.ts';
+import type { MovePorts } from '../../data/moves/ports.ts';
 import { historyAcrossMoves } from '../import-bases/ancestry.ts';
 import { differingColumns } from './record-row.ts';
 import type { Cell } from '../../shared/fields/cell.ts';

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
 import { dataBucket, dot, key, list, noParams, optional, timeoutMs } from '../../base/formats/schemas.ts';
 import { withoutPhrases } from '../../data/jobs/calls.ts';
-import type { MovePorts } from '../../data/moves/move-log.ts';
+import type { MovePorts } from '../../data/moves/ports.ts';
 import type { Editing } from './editing.ts';
 import { keepBoth } from './keep-both.ts';
 

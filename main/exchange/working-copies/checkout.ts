@@ -7,7 +7,7 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { hashed } from '../../base/formats/content-hash.ts';
 import { decodeManifest } from '../../base/formats/manifest.ts';
-import { covering } from '../../data/moves/marks.ts';
+import { covering } from '../../base/formats/versions.ts';
 import { t } from '../../shared/messages/editing.ts';
 import { fileNameOf } from './file-names.ts';
 import { journalOf, writeJournal, type CopyRecord, type Journal } from './journal.ts';

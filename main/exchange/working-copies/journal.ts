@@ -1,6 +1,6 @@
 /** The durable record of one folder of working copies. It is stored beside the folder, where programs do not see it. */
 import * as v from 'valibot';
-import { storedContext, withContexts } from '../../data/moves/move-log.ts';
+import { storedContext, withContexts } from '../../base/formats/versions.ts';
 import { savedFile, type SavedFile } from '../../base/runtime/saved.ts';
 
 const FORMAT = 1;

@@ -6,9 +6,9 @@ import { splitExtension } from '../../base/formats/name-type.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
 import { unusedKey } from '../../data/moves/unused-key.ts';
 import { alignedRead, needsAligning } from '../../data/moves/counted.ts';
-import { covering } from '../../data/moves/marks.ts';
-import { isFollowedIn, type MovePorts } from '../../data/moves/move-log.ts';
-import { isLive, writeStep } from '../../data/moves/writes.ts';
+import { covering, isLive } from '../../base/formats/versions.ts';
+import { isFollowedIn, type MovePorts } from '../../data/moves/ports.ts';
+import { writeStep } from '../../data/moves/writes.ts';
 import { t } from '../../shared/messages/errors.ts';
 
 export interface KeepBoth extends KeyName {

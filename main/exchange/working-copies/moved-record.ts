@@ -3,8 +3,9 @@ import { union, unionOf, type CausalContext, type ReadSibling } from '../../../p
 import type { KeyName } from '../../contract/index.ts';
 import { counted, marksFor } from '../../data/moves/counted.ts';
 import type { Located } from '../../data/moves/locate.ts';
-import { arrivalMark, contextOf, covering } from '../../data/moves/marks.ts';
-import type { MovePorts } from '../../data/moves/move-log.ts';
+import { contextOf, covering } from '../../base/formats/versions.ts';
+import { arrivalMark } from '../../data/moves/marks.ts';
+import type { MovePorts } from '../../data/moves/ports.ts';
 import { knownLineage, sharesStay } from '../../data/moves/origin.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 

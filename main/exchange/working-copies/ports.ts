@@ -2,7 +2,7 @@
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import type { Files } from '../../data/files/files.ts';
-import type { MovePorts } from '../../data/moves/move-log.ts';
+import type { MovePorts } from '../../data/moves/ports.ts';
 
 export interface EditingTeam {
   readonly id: string;

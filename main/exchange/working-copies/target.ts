@@ -10,8 +10,8 @@ import {
 } from '../../../p2p/index.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { locate } from '../../data/moves/locate.ts';
-import { covering, dotOf } from '../../data/moves/marks.ts';
-import type { MovePorts } from '../../data/moves/move-log.ts';
+import { covering, dotOf } from '../../base/formats/versions.ts';
+import type { MovePorts } from '../../data/moves/ports.ts';
 import { REVIVED } from '../../data/moves/writes.ts';
 import { hasDeparted } from '../../data/moves/departing.ts';
 import type { CopyRecord } from './journal.ts';

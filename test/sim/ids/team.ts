@@ -5,7 +5,7 @@ import { findRecord, recordIds, updateIdsAt } from '../../../main/data/ids/ids.t
 import { updateIds, type UpdaterInit } from '../../../main/data/ids/updater.ts';
 import { logOf } from '../../../main/data/moves/marks.ts';
 import { moveKey } from '../../../main/data/moves/move-key.ts';
-import { isLive } from '../../../main/data/moves/writes.ts';
+import { isLive } from '../../../main/base/formats/versions.ts';
 import { MOVES_BUCKET, type Notice } from '../../../p2p/index.ts';
 import { MoveTeam, textOf, type TeamOptions } from '../moves/team.ts';
 import { nameOf, TITLES } from '../moves/users.ts';

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { moveKey } from '../../../main/data/moves/move-key.ts';
 import { keepTitle, movedTo, otherTitleOf, trailOf } from '../../../main/data/moves/trail.ts';
-import { isLive } from '../../../main/data/moves/writes.ts';
+import { isLive } from '../../../main/base/formats/versions.ts';
 import type { ReadOutcome } from '../../../p2p/index.ts';
 import { FOLDER, MoveTeam, textOf, type TeamOptions } from './team.ts';
 import { nameOf, TITLES } from './users.ts';

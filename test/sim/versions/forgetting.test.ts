@@ -1,7 +1,7 @@
 /** The engine's part of emptying the Trash. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { covering } from '../../../main/data/moves/marks.ts';
+import { covering } from '../../../main/base/formats/versions.ts';
 import { keyRef, PARTS_BUCKET, TRASH_BUCKET, type CausalContext, type ReadOutcome } from '../../../p2p/index.ts';
 import { Lab, PARTITIONS } from '../world/lab.ts';
 

@@ -8,7 +8,7 @@ import type { KeyName } from '../../../contract/index.ts';
 import type { Ownership } from '../../../base/engine/engine.ts';
 import { type StoredPart, manifestsIn } from '../../../base/formats/manifest.ts';
 import { eachLimit } from '../../../shared/each-limit.ts';
-import { dotOf } from '../../moves/marks.ts';
+import { dotOf } from '../../../base/formats/versions.ts';
 import { Semaphore } from '../semaphore.ts';
 import type { Clock } from '../../../base/runtime/clock.ts';
 import { type CopyFolder, fileItem, isKeyItem, keyItem, partName, sizeOfPart, UPLOAD_MARK } from './copy-folder.ts';

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { execute } from '../../../../../main/base/engine/outcomes.ts';
-import { covering } from '../../../../../main/data/moves/marks.ts';
+import { covering } from '../../../../../main/base/formats/versions.ts';
 import { EARLIER_TOKEN_CHARS_MAX } from '../../../../../p2p/bounds.ts';
 import { contextToken } from '../../../../../p2p/causality/context-token.ts';
 import { type CausalContext, keyRef } from '../../../../../p2p/index.ts';

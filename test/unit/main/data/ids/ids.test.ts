@@ -13,7 +13,7 @@ import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { logOf } from '../../../../../main/data/moves/marks.ts';
 import { startMember, type Member } from '../../../../../main/server/member/member.ts';
 import { realParts } from '../../../../../main/server/member/parts.ts';
-import { movePortsOf } from '../../../../../main/data/moves/reads.ts';
+import { movePortsOf } from '../../../../../main/data/moves/ports.ts';
 import { isRecordId } from '../../../../../main/shared/record-id.ts';
 import { MOVES_BUCKET } from '../../../../../p2p/index.ts';
 

@@ -13,7 +13,7 @@ import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { KeyOrder } from '../../../../../main/base/engine/key-order.ts';
 import { plainExport } from '../../../../../main/exchange/exports/index.ts';
 import { moveKey } from '../../../../../main/data/moves/move-key.ts';
-import { movePortsOf } from '../../../../../main/data/moves/reads.ts';
+import { movePortsOf } from '../../../../../main/data/moves/ports.ts';
 import { exportTable } from '../../../../../main/exchange/sheets/index.ts';
 import type { CopyTeam } from '../../../../../main/exchange/other-teams/ports.ts';
 import { Selection } from '../../../../../main/exchange/other-teams/selection.ts';

@@ -5,7 +5,7 @@ import { AutoMerge } from '../../../../../main/data/records/auto-merge.ts';
 import type { Command, Outcome, ReadSibling } from '../../../../../p2p/index.ts';
 import { DEFAULT_SETTINGS } from '../../../../../p2p/index.ts';
 import { EMPTY_CONTEXT } from '../../../../../p2p/causality/causal-context.ts';
-import { movePortsOf } from '../../../../../main/data/moves/reads.ts';
+import { movePortsOf } from '../../../../../main/data/moves/ports.ts';
 import type { KeyName } from '../../../../../main/contract/index.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 import { KeyOrder } from '../../../../../main/base/engine/key-order.ts';

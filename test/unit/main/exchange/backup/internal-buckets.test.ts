@@ -7,7 +7,7 @@ import { BulkAccess } from '../../../../../main/base/engine/offline-fallback.ts'
 import { Lineage } from '../../../../../main/data/moves/lineage.ts';
 import { departureMark, logOf } from '../../../../../main/data/moves/marks.ts';
 import { readLog, writeLog } from '../../../../../main/data/moves/move-log.ts';
-import { movePortsOf } from '../../../../../main/data/moves/reads.ts';
+import { movePortsOf } from '../../../../../main/data/moves/ports.ts';
 import { MOVES_BUCKET } from '../../../../../p2p/index.ts';
 import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { backupOf, movingTeam, nameOf } from '../../data/moves/moving-team.ts';

@@ -4,7 +4,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
-import { movePortsOf } from '../../../../../main/data/moves/reads.ts';
+import { movePortsOf } from '../../../../../main/data/moves/ports.ts';
 import { Routes } from '../../../../../main/data/folder-moves/routes.ts';
 import { Mirrors } from '../../../../../main/exchange/mirror/mirrors.ts';
 import { soon } from '../../../../cluster/harness/member-harness.ts';

@@ -14,7 +14,7 @@ import { KeyOrder } from '../../../../../main/base/engine/key-order.ts';
 import { Files } from '../../../../../main/data/files/files.ts';
 import { keepingFiles } from '../../../../../main/data/files/keeping-files.ts';
 import { decodeManifest } from '../../../../../main/base/formats/manifest.ts';
-import { movePortsOf } from '../../../../../main/data/moves/reads.ts';
+import { movePortsOf } from '../../../../../main/data/moves/ports.ts';
 import { DEFAULT_SETTINGS, type BucketSettings, type Command, type Outcome } from '../../../../../p2p/index.ts';
 import { QUIET } from '../../../../sim/plans/options.ts';
 import { Simulator, UNWATCHED } from '../../../../sim/world/simulator.ts';

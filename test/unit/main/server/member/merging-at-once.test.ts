@@ -5,7 +5,7 @@ import { AutoMerge } from '../../../../../main/data/records/auto-merge.ts';
 import { DEFAULT_SETTINGS, type BucketSettings, type Command, type Outcome } from '../../../../../p2p/index.ts';
 import { QUIET, type SimOptions } from '../../../../sim/plans/options.ts';
 import { Simulator, UNWATCHED } from '../../../../sim/world/simulator.ts';
-import { movePortsOf } from '../../../../../main/data/moves/reads.ts';
+import { movePortsOf } from '../../../../../main/data/moves/ports.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 import { KeyOrder } from '../../../../../main/base/engine/key-order.ts';
 import { testScope, VirtualClock } from '../../../../virtual-time.ts';

@@ -1,0 +1,49 @@
+/** Helpers for the versions of a key and their causal contexts. */
+import { createHash } from 'node:crypto';
+import * as v from 'valibot';
+import { only, parseDot, sharedVector, union, unionOf } from '../../../p2p/index.ts';
+import type { CausalContext, Dot, KeyState, ReadSibling } from '../../../p2p/index.ts';
+
+/** 84 bits. Two hashes and a prefix must fit into an actor's 32 bytes. */
+export const HASH_CHARS = 14;
+
+const count = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
+/** A causal context in JSON, as `withContexts` writes it. */
+export const storedContext = v.pipe(
+  v.object({
+    upper: v.array(v.tuple([v.string(), count])),
+    except: v.array(v.object({ actor: v.string(), from: count, to: count })),
+  }),
+  v.transform(({ upper, except }): CausalContext => ({ upper: sharedVector(upper), except })),
+);
+
+/** A replacer for `JSON.stringify` that writes causal contexts. */
+export function withContexts(_: string, value: unknown): unknown {
+  return value instanceof Map ? [...value] : value;
+}
+
+export function hashOf(...parts: readonly (string | Uint8Array | undefined)[]): string {
+  const hash = createHash('sha256');
+  for (const part of parts) hash.update(`${part?.length ?? -1}:`).update(part ?? '');
+  return hash.digest('base64url').slice(0, HASH_CHARS);
+}
+
+/** A context that replaces exactly these versions. */
+export function covering(versions: readonly ReadSibling[]): CausalContext {
+  return unionOf(versions.map((version) => union(version.past, only(dotOf(version.dot)))));
+}
+
+/** Has every mark of the key. */
+export function contextOf({ siblings, withHidden }: KeyState): CausalContext {
+  return withHidden ?? covering(siblings);
+}
+
+export function dotOf(name: string): Dot {
+  const dot = parseDot(name);
+  if (dot === undefined) throw new Error(`"${name}" is not a dot`);
+  return dot;
+}
+
+export function isLive({ value }: Pick<ReadSibling, 'value'>): boolean {
+  return value !== undefined;
+}
