@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import * as v from 'valibot';
 import { only, parseDot, sharedVector, union, unionOf } from '../../../p2p/index.ts';
 import type { CausalContext, Dot, KeyState, ReadSibling } from '../../../p2p/index.ts';
+import type { KeyName } from '../../contract/index.ts';
 
 /** 84 bits. Two hashes and a prefix must fit into an actor's 32 bytes. */
 export const HASH_CHARS = 14;
@@ -26,6 +27,11 @@ export function hashOf(...parts: readonly (string | Uint8Array | undefined)[]): 
   const hash = createHash('sha256');
   for (const part of parts) hash.update(`${part?.length ?? -1}:`).update(part ?? '');
   return hash.digest('base64url').slice(0, HASH_CHARS);
+}
+
+/** A short name for a key. The move log and the registry of ids store their entries under it. */
+export function hashOfKey({ bucket, key }: KeyName): string {
+  return hashOf(bucket, key);
 }
 
 /** A context that replaces exactly these versions. */

@@ -10,7 +10,7 @@ import { choiceRenames } from '../columns/validation.ts';
 import type { ExpiryPorts } from '../expiry/scan.ts';
 import { expiryWarnings } from '../expiry/warnings.ts';
 import type { MovePorts } from '../moves/ports.ts';
-import { keepTitle } from '../moves/trail.ts';
+import { keepTitle } from '../moves/identity.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { withoutPaths, withoutPhrases } from '../jobs/calls.ts';

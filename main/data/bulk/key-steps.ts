@@ -5,14 +5,11 @@ import { expiredVersion } from '../expiry/brought-back.ts';
 import { updateIdsAt } from '../ids/ids.ts';
 import type { IdEngine } from '../ids/registry.ts';
 import { alignedDeleted } from '../moves/counted.ts';
-import { locate } from '../moves/locate.ts';
 import { contextOf, isLive } from '../../base/formats/versions.ts';
-import { logOf } from '../moves/marks.ts';
 import { hasArrived, moveKey, type MoveOptions } from '../moves/move-key.ts';
 import type { MovePorts } from '../moves/ports.ts';
-import { knownLineage, originOf } from '../moves/origin.ts';
+import { cameFrom, originOf, recordOf } from '../moves/identity.ts';
 import { revive } from '../moves/revive.ts';
-import { ARRIVING } from '../moves/sightings.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { DELETION, entryOf, hashOfVersion, type UndoJournal } from '../undo/journal.ts';
@@ -86,9 +83,8 @@ async function reviveExpired(ports: MovePorts, source: KeyName, name: KeyName): 
   if (source.bucket === name.bucket) return false;
   const version = await expiredVersion(ports, name, (await ports.keys.read(name)).siblings);
   if (version === undefined) return false;
-  const arrivals = (await knownLineage(ports, name, version.past)).arrivalsOf(version.past);
   const origin = await originOf(ports, name, version);
-  if (origin === undefined || !arrivals.some(({ log }) => log === logOf(source))) return false;
+  if (origin === undefined || !(await cameFrom(ports, name, version, source))) return false;
   await revive(ports, name, origin, [version]);
   return hasArrived(ports, source, name);
 }
@@ -128,10 +124,7 @@ export async function undelete(
   const history = await ports.keys.history(name);
   const versions = await alignedDeleted(ports, name, history);
   const deleted = versions.filter(({ dot }) => dots.includes(dot));
-  const origin = known ?? (await originOf(ports, name, deleted[0] ?? { past: contextOf(history) }));
-  const found = origin === undefined ? ARRIVING : await locate(ports, { ...name, origin });
-  if (origin === undefined || found === ARRIVING)
-    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+  const { origin, found } = await recordOf(ports, name, deleted[0] ?? { past: contextOf(history) }, known);
   if (found.state === 'live' && isResumed)
     return { from: found.name, restored: found.siblings.filter(isLive).map(hashOfVersion) };
   if (found.state === 'live' || (found.state === 'departed' && known !== undefined)) throw changed();

@@ -26,13 +26,11 @@ import {
   parseDecimal,
   withMovements,
 } from '../../base/formats/movements.ts';
-import { alignedRead, counted, type Counted, isSameRecord, marksIn, textOf } from '../moves/counted.ts';
+import { alignedRead, counted, type Counted, homeOf, isSameRecord, marksIn, stayAt, textOf } from '../moves/counted.ts';
 import { type Followed, followMoves, needsFollowing } from '../moves/follow.ts';
-import { homeAfter, lineageOf, partsOf } from '../moves/lineage.ts';
 import { covering, hashOf, isLive } from '../../base/formats/versions.ts';
 import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
-import { lineageSeenBy, staysOf } from '../moves/origin.ts';
-import { movedTo } from '../moves/trail.ts';
+import { movedTo } from '../moves/identity.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { type Attempt, attemptsIn, type Change, netMovements, writeEntry } from './ledger.ts';
 import { type LinePorts, reserve } from './lines.ts';
@@ -134,23 +132,6 @@ export async function settleEntry(ports: MovePorts, key: string, entry: ReadOutc
   return { state: 'several-notes', read: entry };
 }
 
-/** Finds the record of an attempt, which may have moved since. */
-async function homeOf(
-  ports: MovePorts,
-  { name, stay }: Attempt,
-  origin: string,
-): Promise<{ readonly name: KeyName; readonly read: ReadOutcome } | 'waiting' | 'deleted'> {
-  const read = await ports.keys.read(name);
-  const lineage = await lineageOf(ports, name, read);
-  const move = lineage.moves.find((one) => partsOf(one).some((part) => staysOf(lineage, part).includes(stay)));
-  const home = move === undefined ? { name, read } : await homeAfter(ports, move);
-  if (home === undefined || !lineage.isComplete) return 'waiting';
-  const siblings = await Promise.all(home.read.siblings.map((one) => counted(ports, home.name, one)));
-  const own = siblings.filter(({ origins }) => origins.includes(origin));
-  if (own.length === 0) return 'waiting';
-  return own.some(({ version }) => isLive(version)) ? home : 'deleted';
-}
-
 /**
  * Siblings that differ only in their movements are replaced together. In a real conflict the newest sibling gets the
  * movement, and readers see it in all of them. Taking turns would leave each context a gap for each change of the other.
@@ -178,7 +159,7 @@ async function targetIn(ports: MovePorts, name: KeyName, first: ReadOutcome, ori
     sum === undefined
       ? covering([record.version])
       : union(covering(read.siblings), read.withHidden ? EMPTY_CONTEXT : gapless);
-  return { ...record, text, past, stay: staysOf(await lineageSeenBy(ports, name, past), past)[0] };
+  return { ...record, text, past, stay: await stayAt(ports, name, past) };
 }
 
 /** Lets late edits follow their record first. @throws ApiError unless a record remains that can be added to. */

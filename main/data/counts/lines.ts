@@ -6,7 +6,7 @@ import * as v from 'valibot';
 import type { Store } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { type Decimal, kindOfLine, lineOf, type Movement, type Movements } from '../../base/formats/movements.ts';
-import { logOf } from '../moves/marks.ts';
+import { hashOfKey } from '../../base/formats/versions.ts';
 import { savedRows, valueOf } from '../../base/runtime/saved.ts';
 
 export interface LinePorts {
@@ -29,7 +29,7 @@ export async function reserve(
   seen: Movements,
 ): Promise<Movement> {
   const kind = kindOfLine(field, amount);
-  const rows = savedRows(store, `count-line/${logOf(name)}/`, { schema });
+  const rows = savedRows(store, `count-line/${hashOfKey(name)}/`, { schema });
   const size = Math.abs(Number(amount.units));
   const { restoredAt } = store.identity;
   const row = valueOf(await rows.read(kind));

@@ -6,7 +6,8 @@ import { unlessRefused } from '../../base/engine/outcomes.ts';
 import type { MovePorts } from '../moves/ports.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { type Content, REVIVED } from '../moves/writes.ts';
-import { keptMarks, timeIn } from './field-time.ts';
+import { timeIn } from './field-time.ts';
+import { keptMarks } from '../moves/expired.ts';
 import { mayHaveRules, readRule } from './rules.ts';
 
 /** Marks each undelete and restore of a record whose time has passed. Other writes pass unchanged. */

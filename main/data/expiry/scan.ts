@@ -18,11 +18,11 @@ import { type Read, savedRows, type SavedRows, valueOf } from '../../base/runtim
 import { isFile } from '../../shared/content-type.ts';
 import { readSchema } from '../columns/schemas.ts';
 import type { Links } from '../links/links.ts';
-import { mergeExpired } from '../moves/expired.ts';
+import { expiredMarks, mergeExpired } from '../moves/expired.ts';
 import { hashOf, isLive } from '../../base/formats/versions.ts';
 import { movePortsOf } from '../moves/ports.ts';
 import { confirmedTime, type Interval } from './confirmed-time.ts';
-import { expiredMarks, expiryOf, type Flaw, flawIn, FLAWS } from './field-time.ts';
+import { expiryOf, type Flaw, flawIn, FLAWS } from './field-time.ts';
 import { readRule, type Rule } from './rules.ts';
 
 export interface ExpiryPorts {

@@ -3,13 +3,11 @@ import { randomUUID } from 'node:crypto';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Api, KeyName, Params, ReadResult, Result, Sibling, UndeletedKey } from '../../contract/index.ts';
 import type { Links } from '../links/links.ts';
+import { recordOf } from '../moves/identity.ts';
 import { alignedDeleted } from '../moves/counted.ts';
 import { replacedAt } from '../moves/deleted-records.ts';
-import { locate } from '../moves/locate.ts';
 import { hashOf } from '../../base/formats/versions.ts';
 import { type MovePorts, movePortsOf } from '../moves/ports.ts';
-import { originOf } from '../moves/origin.ts';
-import { ARRIVING } from '../moves/sightings.ts';
 import { revive } from '../moves/revive.ts';
 import { REVIVED } from '../moves/writes.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -77,10 +75,7 @@ export async function undeleteVersion(
   const deleted = own === undefined ? history : { siblings: [], versions: own.versions };
   const version = (await alignedDeleted(ports, name, deleted)).find((one) => one.dot === dot);
   if (version?.value === undefined) throw new ApiError('NOT_FOUND', t.phrase('noEarlierVersion'));
-  const origin = await originOf(ports, name, version);
-  const found = origin === undefined ? ARRIVING : await locate(ports, { ...name, origin });
-  if (origin === undefined || found === ARRIVING)
-    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+  const { origin, found } = await recordOf(ports, name, version);
   if (found.state === 'live') return { undeleted: [] };
   const to = await revive(ports, found.state === 'unknown' ? name : found.name, origin, [version]);
   const { context } = await ports.keys.read(to);

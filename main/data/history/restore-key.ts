@@ -11,12 +11,10 @@ import { IMPORTED } from '../../base/engine/write-times.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
-import { locate } from '../moves/locate.ts';
+import { locate, originOf, type Trail, trailOf, type TrailVersion } from '../moves/identity.ts';
 import { contextOf, isLive } from '../../base/formats/versions.ts';
-import { closingMarks } from '../moves/marks.ts';
+import { closingMarks, marksToRestore } from '../moves/write-marks.ts';
 import { isFollowedIn, movePortsOf } from '../moves/ports.ts';
-import { marksToRestore, originOf } from '../moves/origin.ts';
-import { trailOf, type Trail, type TrailVersion } from '../moves/trail.ts';
 import { isDeparture, RELINKED } from '../moves/writes.ts';
 
 /** `skipped`: somebody wrote the key after it was planned. `restored`: the job wrote it before a restart. */

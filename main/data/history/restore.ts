@@ -26,8 +26,8 @@ import { keepingFiles } from '../files/keeping-files.ts';
 import type { FolderMoves } from '../folder-moves/folder-moves.ts';
 import type { Forwarder } from '../folder-moves/forwarder.ts';
 import { contains, marksIn } from '../folder-moves/routes.ts';
-import { contextOf } from '../../base/formats/versions.ts';
-import { readMoves } from '../moves/move-log.ts';
+import { contextOf, isLive } from '../../base/formats/versions.ts';
+import { movesFrom } from '../moves/identity.ts';
 import { movePortsOf } from '../moves/ports.ts';
 import { isDeparture, REVIVED } from '../moves/writes.ts';
 import { UndoJournal } from '../undo/journal.ts';
@@ -247,7 +247,7 @@ export class Restores {
       acceptsStale: true,
       requiresAllOwners: false,
       only: ({ writtenAt }) => writtenAt > at,
-      read: (log) => readMoves(ports, log),
+      read: (log) => movesFrom(ports, log),
     });
     for await (const { found } of logs) for (const { to } of found) if (to.bucket === bucket) arrived.add(to.key);
     return arrived;

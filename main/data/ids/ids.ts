@@ -2,14 +2,9 @@
 import { randomBytes } from 'node:crypto';
 import type { ReadSibling } from '../../../p2p/index.ts';
 import type { FoundRecord, KeyName, Result } from '../../contract/index.ts';
-import { hasDeparted } from '../moves/departing.ts';
+import { hasDeparted, locate, type Located, movedTo, originsAt, sightingOf } from '../moves/identity.ts';
 import { type MovePorts, movePortsOf } from '../moves/ports.ts';
-import { locate, type Located } from '../moves/locate.ts';
-import { sightingOf } from '../moves/sightings.ts';
-import { logOf } from '../moves/marks.ts';
-import { knownLineage, originsOf, staysOf } from '../moves/origin.ts';
-import { movedTo } from '../moves/trail.ts';
-import { isLive } from '../../base/formats/versions.ts';
+import { hashOfKey, isLive } from '../../base/formats/versions.ts';
 import { mapLimit } from '../../shared/each-limit.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { parseRecordId, RANDOM_LETTERS, spellRecordId } from '../../shared/record-id.ts';
@@ -47,7 +42,7 @@ export class Ids {
 
   /** Returns the key's id, and issues it if it is missing. `null` if the key has no value, or none can be issued. */
   idOf(name: KeyName): Promise<string | null> {
-    const slot = logOf(name);
+    const slot = hashOfKey(name);
     const id = this.#running.get(slot) ?? idOf(this.#registry, name).finally(() => this.#running.delete(slot));
     this.#running.set(slot, id);
     return id;
@@ -92,7 +87,7 @@ export class Ids {
   /** Finds the pinned and the listed ids of the key's record. Returns `undefined` if the key has no value. */
   async identify(name: KeyName): Promise<RecordIdentity | undefined> {
     const registry = this.#registry;
-    const origins = await originsAt(registry, name);
+    const origins = await originsAt(registry.ports, name);
     if (origins.length === 0) return undefined;
     const lists = await Promise.all([registry.idsAt(name), ...origins.map((origin) => registry.pinnedTo(origin))]);
     const ids: string[] = [];
@@ -198,13 +193,6 @@ async function find(registry: Registry, text: string): Promise<FoundRecord> {
 async function isAt(registry: Registry, id: string, name: KeyName): Promise<boolean> {
   const record = await find(registry, id);
   return record.state === 'found' && isSameKey(record, name);
-}
-
-async function originsAt({ ports }: Registry, name: KeyName): Promise<readonly string[]> {
-  const origins: string[] = [];
-  for (const { past } of (await ports.keys.read(name)).siblings.filter(isLive))
-    origins.push(...originsOf(name, past, staysOf(await knownLineage(ports, name, past), past)));
-  return [...new Set(origins)].sort();
 }
 
 async function idOf(registry: Registry, name: KeyName): Promise<string | null> {

@@ -12,10 +12,9 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { listPages } from '../../base/engine/every-key.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { isSetUp, setUp } from '../../base/engine/internal-buckets.ts';
-import { logOf } from '../moves/marks.ts';
-import { storedContext, withContexts } from '../../base/formats/versions.ts';
+import { hashOfKey, storedContext, withContexts } from '../../base/formats/versions.ts';
 import type { MovePorts } from '../moves/ports.ts';
-import type { Sighting } from '../moves/sightings.ts';
+import type { Sighting } from '../moves/identity.ts';
 import { isRecordId } from '../../shared/record-id.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 
@@ -89,7 +88,7 @@ export class Registry {
 
   /** The ids whose entries may name this key, in order. */
   async idsAt(name: KeyName): Promise<readonly string[]> {
-    return this.exists ? (await this.#text(LIST + logOf(name))).split(' ').filter(isRecordId) : [];
+    return this.exists ? (await this.#text(LIST + hashOfKey(name))).split(' ').filter(isRecordId) : [];
   }
 
   /** Adds an id to a key's list if it is missing, and then drops the ids of records that have left the key. */
@@ -98,7 +97,7 @@ export class Registry {
     if (listed.includes(id)) return;
     const ids = [id];
     for (const other of listed) if (isSameKey((await this.read(other)) ?? name, name)) ids.push(other);
-    await this.#put(LIST + logOf(name), ids.sort().join(' '), 'text/plain');
+    await this.#put(LIST + hashOfKey(name), ids.sort().join(' '), 'text/plain');
   }
 
   /** Unlike a key's list, a pin is neither outdated by a move nor lost in a concurrent write. */

@@ -4,7 +4,7 @@
  */
 import { IDS_BUCKET, MOVES_BUCKET } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { readMoves } from '../moves/move-log.ts';
+import { movesFrom } from '../moves/identity.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { repeat, WorkQueue } from '../../base/runtime/work-queue.ts';
 import { keyId } from '../../shared/same-key.ts';
@@ -118,6 +118,6 @@ class IdUpdater {
 
 /** A device that stores only part of a bucket receives no notice of the move itself. */
 async function idsMovedIn(registry: Registry, log: string): Promise<readonly string[]> {
-  const last = (await readMoves(registry.ports, log)).at(-1);
+  const last = (await movesFrom(registry.ports, log)).at(-1);
   return last === undefined ? [] : [...(await registry.idsAt(last.from)), ...(await registry.idsAt(last.to))];
 }

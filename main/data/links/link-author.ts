@@ -5,7 +5,7 @@ import { exactNamesOf, titleKey } from '../../shared/links/resolve.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { covering, dotOf } from '../../base/formats/versions.ts';
 import type { MovePorts } from '../moves/ports.ts';
-import { trailOf, type TrailVersion } from '../moves/trail.ts';
+import { trailOf, type TrailVersion } from '../moves/identity.ts';
 import { FOLLOWED, RELINKED } from '../moves/writes.ts';
 import type { Links } from './links.ts';
 

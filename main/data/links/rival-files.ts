@@ -21,7 +21,7 @@ import { isFile } from '../../shared/content-type.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { suffixedFile } from '../../shared/titles.ts';
 import { covering, isLive } from '../../base/formats/versions.ts';
-import { arrivalsIn } from '../moves/marks.ts';
+import { hasAnyArrived } from '../moves/identity.ts';
 import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
 import { isSame, RELINKED, writeStep } from '../moves/writes.ts';
 import { editsAddingLink, hasSeen, latestOf } from './link-author.ts';
@@ -156,7 +156,7 @@ function rivalsIn(versions: readonly ReadSibling[]): readonly Rival[] {
 function isCreation(version: ReadSibling, versions: readonly ReadSibling[]): boolean {
   const earlier = versions.filter((one) => hasSeen(version, one));
   if (earlier.length === 0) return version.isFirst === true;
-  return arrivalsIn(version.past).length > arrivalsIn(covering(earlier)).length;
+  return hasAnyArrived(version.past, covering(earlier));
 }
 
 /** The only rival whose author made all these edits while the file was under the key. */

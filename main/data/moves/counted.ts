@@ -20,6 +20,7 @@ import { encodeValue, mergeVersionOf } from '../../base/formats/values.ts';
 import { areRivalStocktakings } from '../../shared/merge/stocktakings.ts';
 import { groupEqual, kindOf } from '../../shared/merge/versions.ts';
 import { dotOf, isLive } from '../../base/formats/versions.ts';
+import { homeAfter, lineageOf, partsOf } from './lineage.ts';
 import { deletionsOf, expiryMarksIn, originMark } from './marks.ts';
 import type { MovePorts } from './ports.ts';
 import { lineageSeenBy, originsOf, staysOf } from './origin.ts';
@@ -83,7 +84,7 @@ export async function marksFor(
   record: Omit<Counted, 'version'>,
 ): Promise<CausalContext> {
   if (record.origins.length === 0) return EMPTY_CONTEXT;
-  return marksIn(staysOf(await lineageSeenBy(ports, name, past), past)[0], record);
+  return marksIn(await stayAt(ports, name, past), record);
 }
 
 export function isSameRecord(a: Pick<Counted, 'origins'>, b: Pick<Counted, 'origins'>): boolean {
@@ -171,4 +172,26 @@ function sumOf(siblings: readonly Counted[], bases: readonly Counted[]): Counted
 export function textOf({ value }: Content): string | undefined {
   const encoded = value && encodeValue(value);
   return encoded?.encoding === 'utf8' ? encoded.value : undefined;
+}
+
+/** Finds the record that was counted during a stay, which may have moved since. */
+export async function homeOf(
+  ports: MovePorts,
+  { name, stay }: { readonly name: KeyName; readonly stay: string },
+  origin: string,
+): Promise<{ readonly name: KeyName; readonly read: ReadOutcome } | 'waiting' | 'deleted'> {
+  const read = await ports.keys.read(name);
+  const lineage = await lineageOf(ports, name, read);
+  const move = lineage.moves.find((one) => partsOf(one).some((part) => staysOf(lineage, part).includes(stay)));
+  const home = move === undefined ? { name, read } : await homeAfter(ports, move);
+  if (home === undefined || !lineage.isComplete) return 'waiting';
+  const siblings = await Promise.all(home.read.siblings.map((one) => counted(ports, home.name, one)));
+  const own = siblings.filter(({ origins }) => origins.includes(origin));
+  if (own.length === 0) return 'waiting';
+  return own.some(({ version }) => isLive(version)) ? home : 'deleted';
+}
+
+/** The stay that the movements of a write with context `past` belong to. */
+export async function stayAt(ports: MovePorts, name: KeyName, past: CausalContext): Promise<string> {
+  return staysOf(await lineageSeenBy(ports, name, past), past)[0];
 }

@@ -4,10 +4,10 @@ import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { aligned, counted, isSameRecord } from './counted.ts';
 import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
-import { expiryMarksIn } from './marks.ts';
+import { EXPIRED, expiryMarksIn, hasMark } from './marks.ts';
 import { latestIn, mergedOf } from './merge-base.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
-import { type Content, writeStep } from './writes.ts';
+import { type Content, REVIVED, writeStep } from './writes.ts';
 
 /** The newest of these versions that the expiry had seen. */
 export function expiredBy({ past }: ReadSibling, versions: readonly ReadSibling[]): ReadSibling | undefined {
@@ -71,4 +71,34 @@ async function mergeOf(
 /** Omits the marks of expiry, with which the record would count as brought back and outlive its time. */
 function replacing(expiry: ReadSibling): CausalContext {
   return difference(covering([expiry]), expiryMarksIn(expiry.past));
+}
+
+/** A program that keeps writing old times to one key must not make its context grow without limit. */
+const MARKS_MAX = 32;
+
+/** Whether somebody has brought the version's record back after it expired at `ms`. */
+export function isBroughtBack({ past, writeId, writtenAt }: ReadSibling, ms: number): boolean {
+  if (past.upper.get(EXPIRED) === counterOf(ms) || hasMark(past, keptMarks(ms))) return true;
+  // A device with release 0.4, or without the rule, leaves no mark.
+  return writeId.startsWith(REVIVED) && writtenAt > ms;
+}
+
+/** Every write that has seen the deletion inherits these marks, so the same time does not expire the key again. */
+export function expiredMarks(over: CausalContext, ms: number): CausalContext {
+  const isEarlier = (over.upper.get(EXPIRED) ?? 0) > counterOf(ms);
+  return isEarlier && expiryMarksIn(over).upper.size < MARKS_MAX ? keptMarks(ms) : latestMark(ms);
+}
+
+/** A counter only rises, so a time that must outlast later ones gets an actor of its own. */
+export function keptMarks(ms: number): CausalContext {
+  return union(latestMark(ms), { upper: new Map([[EXPIRED + counterOf(ms).toString(36), 1]]), except: [] });
+}
+
+/** The counter is the latest time that no longer expires the key. Release 0.4 reads only this mark. */
+function latestMark(ms: number): CausalContext {
+  return { upper: new Map([[EXPIRED, counterOf(ms)]]), except: [] };
+}
+
+function counterOf(ms: number): number {
+  return Math.max(1, Math.ceil(ms));
 }

@@ -1,13 +1,15 @@
 /** Undeletes a record by its origin. */
-import { type CausalContext, union, unionOf } from '../../../p2p/index.ts';
+import { type CausalContext, EMPTY_CONTEXT, union, unionOf } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
+import { addMove } from './move-log.ts';
+import { isSameKey } from '../../shared/same-key.ts';
 import { counted } from './counted.ts';
 import { moveDeleted } from './deleted.ts';
 import { followMoves } from './follow.ts';
-import { contextOf, covering, isLive } from '../../base/formats/versions.ts';
-import { arrivalMark, arrivalsIn, hasDeletion } from './marks.ts';
+import { contextOf, covering, hashOf, isLive } from '../../base/formats/versions.ts';
+import { arrivalMark, arrivalsIn, hasDeletion, logOf } from './marks.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
-import { marksToRestore, originsOf, stayOf } from './origin.ts';
+import { birthMarks, marksToRestore, originsOf, stayOf } from './origin.ts';
 import { unusedKey } from './unused-key.ts';
 import { type Content, REVIVED, writeStep } from './writes.ts';
 
@@ -59,4 +61,28 @@ async function freeKey(ports: MovePorts, name: KeyName, origin: string): Promise
 function marksOfStay(name: KeyName, context: CausalContext, origin: string): CausalContext {
   const arrivals = arrivalsIn(context).filter((one) => originsOf(name, context, [stayOf(one)]).includes(origin));
   return unionOf(arrivals.map(arrivalMark));
+}
+
+/**
+ * Lets labels find a record that a restore had moved without the log, and that is back at `to`. The entry has no
+ * departure, so only `locate` follows it. Its time of 0 keeps members from waiting for one.
+ */
+export async function logReturn(
+  { ports, hasOrigins }: { readonly ports: MovePorts; readonly hasOrigins: () => Promise<boolean> },
+  origin: string,
+  from: KeyName,
+  to: KeyName,
+): Promise<void> {
+  if (isSameKey(from, to) || !isFollowedIn(ports, to.bucket) || !(await hasOrigins())) return;
+  const arrival = { log: logOf(from), id: hashOf(logOf(from), logOf(to), origin, 'undo'), depth: 1 };
+  const context = birthMarks(from, '', origin);
+  await addMove(ports, { id: arrival.id, from, to, arrival, context, versions: [], at: 0 });
+}
+
+/** Gives a free key to a record of which `name` has no trace. The log entry lets labels and later imports find it. */
+export async function moveUntraced(ports: MovePorts, name: KeyName, origin: string): Promise<KeyName> {
+  const record = { origins: [origin], movements: EMPTY_CONTEXT };
+  const to = await moveDeleted(ports, name, record, birthMarks(name, '', origin));
+  await followMoves(ports, name, await ports.keys.read(name));
+  return to;
 }

@@ -4,7 +4,7 @@ import { listSchemas } from '../columns/schemas.ts';
 import type { Engine, Ownership } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import type { MovePorts } from '../moves/ports.ts';
-import { movedTo } from '../moves/trail.ts';
+import { movedTo } from '../moves/identity.ts';
 import type { People } from '../people/people.ts';
 import type { Search } from '../search/search.ts';
 import { Reminders } from './reminders.ts';

@@ -13,9 +13,8 @@ import { mapLimit } from '../../shared/each-limit.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { hasComments, parseCommentKey } from '../comments/format.ts';
 import { idOfEntry, Registry } from '../ids/registry.ts';
-import { locate } from '../moves/locate.ts';
+import { locate, originOf } from '../moves/identity.ts';
 import { contextOf, dotOf, isLive } from '../../base/formats/versions.ts';
-import { originOf } from '../moves/origin.ts';
 import { DELETION } from '../undo/journal.ts';
 import { decodeEmptied, EMPTIED, HEARD, MARKER, TrashRecords } from './trash-records.ts';
 

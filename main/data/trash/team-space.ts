@@ -6,7 +6,7 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { everyKey } from '../../base/engine/every-key.ts';
 import { fileFactsOf } from '../../base/formats/manifest.ts';
 import { movePortsOf } from '../moves/ports.ts';
-import { trailOf } from '../moves/trail.ts';
+import { trailOf } from '../moves/identity.ts';
 import { isFile } from '../../shared/content-type.ts';
 import type { IsEmptied } from './emptied-rows.ts';
 import { footprintOf, SizeCount, type Footprint } from './size-count.ts';

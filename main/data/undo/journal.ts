@@ -9,23 +9,16 @@ import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import * as v from 'valibot';
-import {
-  type CausalContext,
-  covers,
-  EMPTY_CONTEXT,
-  markEntries,
-  parseDot,
-  type ReadSibling,
-} from '../../../p2p/index.ts';
+import { type CausalContext, covers, EMPTY_CONTEXT, parseDot, type ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName, TableSchema } from '../../contract/index.ts';
 import { syncFolder } from '../../base/disk/durable.ts';
 import { isMissing } from '../../base/disk/local-file.ts';
-import { hasMovements } from '../../base/formats/movements.ts';
 import { reported } from '../../base/runtime/job-progress.ts';
 import { JOBS_DIR } from '../../base/runtime/jobs.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import { isLive } from '../../base/formats/versions.ts';
+import { identityMarks } from '../moves/write-marks.ts';
 import { isDeparture } from '../moves/writes.ts';
 
 /** A `value` of `undefined` is a deletion. */
@@ -110,12 +103,6 @@ export function entryOf({ bucket, key }: KeyName, siblings: readonly ReadSibling
   // An undo writes the siblings in this order, so the newest one is the newest again.
   const before = storedOf(siblings.toSorted((a, b) => a.writtenAt - b.writtenAt));
   return { kind: 'write', bucket, key, hash, dots: dotsOf(siblings), before, marks };
-}
-
-/** The marks of a context, without the movements of counts. They say which record a version belongs to. */
-export function identityMarks(context: CausalContext): CausalContext {
-  const isKept = (mark: readonly [string, number]): boolean => !hasMovements({ upper: new Map([mark]), except: [] });
-  return { upper: new Map(markEntries(context).filter(isKept)), except: [] };
 }
 
 export function versionsBefore({ before }: WriteEntry): readonly Version[] {

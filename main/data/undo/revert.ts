@@ -24,7 +24,7 @@ import { expiredVersion, timeUnderRule } from '../expiry/brought-back.ts';
 import type { Files } from '../files/files.ts';
 import { keepingFiles } from '../files/keeping-files.ts';
 import type { Links } from '../links/links.ts';
-import { beforeRelinking } from '../moves/earlier.ts';
+import { beforeRelinking } from '../moves/identity.ts';
 import { type MovePorts, movePortsOf } from '../moves/ports.ts';
 import { withCounts } from '../moves/reads.ts';
 import { isLive } from '../../base/formats/versions.ts';
@@ -40,7 +40,8 @@ import {
   versionsBefore,
   type WriteEntry,
 } from './journal.ts';
-import { findTarget, logReturn, type Target, writeBack } from './target.ts';
+import { logReturn } from '../moves/revive.ts';
+import { findTarget, type Target, writeBack } from './target.ts';
 import { relinkRestored } from './relink.ts';
 import { revertMerge } from './revert-merge.ts';
 

@@ -12,21 +12,19 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { DEPARTING, hasDeparted } from '../moves/departing.ts';
-import { locate } from '../moves/locate.ts';
-import { contextOf, covering, dotOf, hashOf, isLive } from '../../base/formats/versions.ts';
-import { arrivalsIn, departureMark, departuresIn, folderMarksIn, hasMark, logOf } from '../moves/marks.ts';
-import { addMove, type Move, readMoves } from '../moves/move-log.ts';
-import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
 import {
-  birthMarks,
-  knownLineage,
-  marksToDelete,
-  marksToKeep,
-  marksToRestore,
+  DEPARTING,
+  hasAnyArrived,
+  hasAnyLeft,
+  hasDeparted,
+  isSharedOrigin,
+  locate,
+  movesFrom,
   originOf,
-  sharesStay,
-} from '../moves/origin.ts';
+} from '../moves/identity.ts';
+import { contextOf, covering, dotOf, isLive } from '../../base/formats/versions.ts';
+import { folderMarksIn, marksToRestore, marksToSeparate } from '../moves/write-marks.ts';
+import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
 import { revive } from '../moves/revive.ts';
 import { DEPARTED, REVIVED } from '../moves/writes.ts';
 import { DELETION, hashOfVersion, versionsBefore, type WriteEntry } from './journal.ts';
@@ -79,9 +77,10 @@ export async function findTarget(
   }
   if (!isSameKey(found.name, name)) {
     // The origin of a record without a birth is also that of an earlier one that had left the key before the job.
-    const hasLeft = (move: Move): boolean =>
-      entry.dots === '' ? hasMark(contextOf(read), departureMark(move)) : hasSeen(move.context, entry);
-    if (own === hashOf(logOf(name), '') && !(await readMoves(ports, logOf(name))).some(hasLeft)) return here;
+    if (isSharedOrigin(name, own)) {
+      const moves = await movesFrom(ports, name, entry.dots === '' ? contextOf(read) : undefined);
+      if (!moves.some(({ context }) => hasSeen(context, entry))) return here;
+    }
     // The job has replaced another record, whose values do not belong to this one.
     if (origin !== undefined && origin !== own) return undefined;
   }
@@ -103,7 +102,7 @@ async function createdOrigin(
   const name = { bucket: entry.bucket, key: entry.key };
   const context = contextOf(read);
   // Most keys still have their first version, and need no further read.
-  if (departuresIn(context).length === 0 && read.siblings.every((one) => one.isFirst === true)) return undefined;
+  if (!hasAnyLeft(context) && read.siblings.every((one) => one.isFirst === true)) return undefined;
   const { versions } = await ports.keys.history(name);
   const first = [...read.siblings, ...versions].findLast(
     (one) => written.includes(hashOfVersion(one)) && hasSeen(one.past, entry),
@@ -129,7 +128,8 @@ export async function writeBack(
   const id = isDeleted ? REVIVED + writeId : writeId;
   const over = isShared ? covering(siblings) : contextOf(read);
   const marks = keepsOrigin
-    ? ((await marksToSeparate(ports, entry, target)) ?? (await marksToRestore(ports, name, over, origin, writeId)))
+    ? ((await marksToSeparate(ports, target, entry.dots.split(','))) ??
+      (await marksToRestore(ports, name, over, origin, writeId)))
     : EMPTY_CONTEXT;
   const past = read.siblings.length === 0 ? union(marks, folderMarksIn(marksOf(entry))) : marks;
   const replacing = isShared ? { past: union(over, past) } : { context: read.context, past };
@@ -139,44 +139,6 @@ export async function writeBack(
     if (!done.includes(hashOfVersion(version)))
       await ports.keys.write({ ...name, ...version, ...causality, writeId: at === 0 ? id : `${id}-${at}` });
   return name;
-}
-
-/** Ends a record that the job has added beside another. A plain write over both would join the two. */
-async function marksToSeparate(
-  ports: MovePorts,
-  entry: WriteEntry,
-  { name, siblings }: Target,
-): Promise<CausalContext | undefined> {
-  const earlier = siblings.filter(({ dot }) => entry.dots.split(',').includes(dot));
-  if (earlier.length === 0) return undefined;
-  const over = covering(siblings);
-  const lineage = await knownLineage(ports, name, over);
-  const added = siblings.filter(({ past }) => !earlier.some((one) => sharesStay(lineage, past, one.past)));
-  const ended = unionOf([over, ...added.map(({ past }) => marksToDelete(lineage, past))]);
-  return marksToKeep(lineage, ended, lineage.arrivalsOf(covering(earlier)));
-}
-
-/**
- * Lets labels find a record that a restore had moved without the log, and that is back at `to`. The entry has no
- * departure, so only `locate` follows it. Its time of 0 keeps members from waiting for one.
- */
-export async function logReturn(
-  { ports, hasOrigins }: Undo,
-  origin: string,
-  from: KeyName,
-  to: KeyName,
-): Promise<void> {
-  if (isSameKey(from, to) || !isFollowedIn(ports, to.bucket) || !(await hasOrigins())) return;
-  const arrival = { log: logOf(from), id: hashOf(logOf(from), logOf(to), origin, 'undo'), depth: 1 };
-  await addMove(ports, {
-    id: arrival.id,
-    from,
-    to,
-    arrival,
-    context: birthMarks(from, '', origin),
-    versions: [],
-    at: 0,
-  });
 }
 
 function marksOf({ marks }: WriteEntry): CausalContext {
@@ -190,12 +152,10 @@ function hasSeen(context: CausalContext, { dots }: WriteEntry): boolean {
 
 /** Whether the key's record went to another team, and no record has moved from here to another key. */
 function hasOnlyLeftTeam(read: ReadOutcome): boolean {
-  return (
-    read.siblings.some(({ writeId }) => writeId.startsWith(DEPARTING)) && departuresIn(contextOf(read)).length === 0
-  );
+  return read.siblings.some(({ writeId }) => writeId.startsWith(DEPARTING)) && !hasAnyLeft(contextOf(read));
 }
 
 function hasHeldOneRecord(read: ReadOutcome): boolean {
   const context = contextOf(read);
-  return read.siblings.length > 0 && arrivalsIn(context).length + departuresIn(context).length === 0;
+  return read.siblings.length > 0 && !hasAnyArrived(context) && !hasAnyLeft(context);
 }

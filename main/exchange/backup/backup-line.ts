@@ -27,6 +27,7 @@ import { checkParams, SETTINGS } from '../../base/formats/schemas.ts';
 import type { FileLine } from '../../base/formats/json-lines.ts';
 import { parseLine } from '../../base/formats/json-lines.ts';
 import { ASKED_BUCKET } from '../../data/folders/everywhere.ts';
+import type { KeyLine, LineSibling } from '../../data/moves/backed-up.ts';
 import { decodeManifest } from '../../base/formats/manifest.ts';
 import { recordLine, type RecordLine } from './record-line.ts';
 import { decodeValue, encodeValue, MOVED_TYPE, toContentType } from '../../base/formats/values.ts';
@@ -41,10 +42,7 @@ export interface ExportLine {
   readonly isWithoutContents?: true;
 }
 
-type EngineImport = Extract<Command, { readonly kind: 'import' }>;
-
-export type LineSibling = EngineImport['siblings'][number] & { readonly record?: string };
-export type KeyLine = Omit<EngineImport, 'siblings'> & { readonly siblings: readonly LineSibling[] };
+export type { KeyLine };
 export type ImportCommand = KeyLine | Extract<Command, { readonly kind: 'import-bucket' }> | RecordLine;
 export type RelatedKey = KeyName & ExportOutcome;
 

@@ -3,21 +3,17 @@ import { EMPTY_CONTEXT, union, unionOf } from '../../../p2p/index.ts';
 import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { moveDeleted } from '../../data/moves/deleted.ts';
-import { beforeRelinking } from '../../data/moves/earlier.ts';
-import { followMoves } from '../../data/moves/follow.ts';
-import { locate, type Located } from '../../data/moves/locate.ts';
+import { beforeRelinking, locate, type Located } from '../../data/moves/identity.ts';
 import { covering, isLive } from '../../base/formats/versions.ts';
-import { folderMarksIn } from '../../data/moves/marks.ts';
+import { folderMarksIn } from '../../data/moves/write-marks.ts';
 import { isFollowedIn, type MovePorts } from '../../data/moves/ports.ts';
-import { birthMarks } from '../../data/moves/origin.ts';
-import { revive } from '../../data/moves/revive.ts';
+import { moveUntraced, revive } from '../../data/moves/revive.ts';
 import { unusedKey } from '../../data/moves/unused-key.ts';
 import { REVIVED } from '../../data/moves/writes.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { keyId } from '../../shared/same-key.ts';
 import type { KeyLine } from './backup-line.ts';
-import type { BackedUp } from './backup-records.ts';
+import type { BackedUp } from '../../data/moves/backed-up.ts';
 import type { KeyImportInit } from './key-import.ts';
 import { isSameContent, overwriteFromBackup } from './overwrite.ts';
 
@@ -110,12 +106,8 @@ async function reviveAt(
   isTaken: boolean,
   group: readonly Wanted[],
 ): Promise<KeyName> {
-  let to: KeyName = name;
-  if (isTaken && (await locate(ports, { ...name, origin })).state === 'unknown') {
-    // The log entry lets labels and later imports find a record of which the key has no marks.
-    to = await moveDeleted(ports, name, { origins: [origin], movements: EMPTY_CONTEXT }, birthMarks(name, '', origin));
-    await followMoves(ports, name, await ports.keys.read(name));
-  }
+  const isUntraced = isTaken && (await locate(ports, { ...name, origin })).state === 'unknown';
+  const to = isUntraced ? await moveUntraced(ports, name, origin) : name;
   const marks = unionOf(group.flatMap(({ version }) => (version.isForeign ? [] : folderMarksIn(version.past))));
   // An undo deletes the record again, and leaves the writes that gave it a free key.
   const write: MovePorts['keys']['write'] = (put) =>

@@ -7,35 +7,23 @@
  *     the team has edited or moved that record since           → written over their common ancestor, as a late edit
  *     otherwise                                                → written over the copies of its ancestors
  */
-import { contextOfToken, covers, EMPTY_CONTEXT, foreignContext, isInternalBucket, union } from '../../../p2p/index.ts';
-import type { CausalContext, ImportOutcome, KeyState, ReadSibling } from '../../../p2p/index.ts';
+import { contextOfToken, covers, foreignContext, isInternalBucket, union } from '../../../p2p/index.ts';
+import type { ImportOutcome, KeyState, ReadSibling } from '../../../p2p/index.ts';
 import { MOVED } from '../../../p2p/write-id.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
-import { marksOf } from '../../base/formats/movements.ts';
 import type { ImportedRecord, KeyName } from '../../contract/index.ts';
-import type { Located } from '../../data/moves/locate.ts';
+import { hasAnyLeft, type Located, NO_TRACE, originOf, trailOf } from '../../data/moves/identity.ts';
 import { contextOf, covering, dotOf, hashOf, isLive } from '../../base/formats/versions.ts';
-import { deletionMark, departuresIn, hasMark, VACATED } from '../../data/moves/marks.ts';
 import { moveKey } from '../../data/moves/move-key.ts';
 import { isFollowedIn, type MovePorts } from '../../data/moves/ports.ts';
-import {
-  birthMarks,
-  knownLineage,
-  marksToDelete,
-  marksToDepart,
-  marksToKeep,
-  marksToRestore,
-  originOf,
-  staysOf,
-} from '../../data/moves/origin.ts';
-import { NO_TRACE } from '../../data/moves/sightings.ts';
-import { trailOf } from '../../data/moves/trail.ts';
 import { DEPARTED, isDeparture } from '../../data/moves/writes.ts';
-import { entryOf, identityMarks, type UndoJournal, type WriteEntry } from '../../data/undo/journal.ts';
+import { identityMarks } from '../../data/moves/write-marks.ts';
+import { entryOf, type UndoJournal, type WriteEntry } from '../../data/undo/journal.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import type { KeyLine } from './backup-line.ts';
-import type { BackedUp, BackupRecords } from './backup-records.ts';
-import { copyMark, holdsUnmarkedCopy, originalOf } from './copies.ts';
+import { deletionMarks, originMarks, withMovements } from '../../data/moves/backed-up.ts';
+import type { BackedUp, BackupRecords } from '../../data/moves/backed-up.ts';
+import { copyMark, holdsUnmarkedCopy, originalOf } from '../../data/moves/copies.ts';
 import { isSameContent } from './overwrite.ts';
 
 export interface KeyImportInit {
@@ -186,7 +174,7 @@ async function planElsewhere(
   const isImported = found.siblings.every((one) => originalOf(found.name, one) !== undefined);
   if (!isLive(sibling) || isImported) return undefined;
   if (!version.isForeign) {
-    const isLate = departuresIn(contextOf(line.now)).some((id) => !departuresIn(version.past).includes(id));
+    const isLate = hasAnyLeft(contextOf(line.now), version.past);
     if (!isLate || !isFollowedIn(init.ports, name.bucket)) return undefined;
     // Members carry this late edit to the record, so an undo finds it there.
     init.onChange({ ...found.name, becomes: 'changed' });
@@ -293,43 +281,6 @@ async function copyOf(
   }
   const writeId = sibling.writeId || hashOf(sibling.dot, sibling.value);
   return { ...sibling, writeId, past: union(over, copyMark(name, writeId, version.dot)) };
-}
-
-/** The stay in the backup is the seed of the birth, so all imports of a record give it one stay at its key. */
-async function originMarks(
-  ports: MovePorts,
-  { siblings }: KeyLine,
-  { name, sibling, origin, stay }: BackedUp,
-  over: CausalContext,
-): Promise<CausalContext> {
-  if (origin === undefined || isDeparture(sibling)) return EMPTY_CONTEXT;
-  const birth = birthMarks(name, stay, origin);
-  // Another record of the line may end this record's earlier stay, which would send this version to the Trash.
-  const isShared = siblings.some(({ record }) => record !== sibling.record);
-  if (isShared && !hasMark(over, birth))
-    return union(marksToKeep(await knownLineage(ports, name, over), over, []), birth);
-  return marksToRestore(ports, name, over, origin, stay);
-}
-
-/** Siblings show each other's takings only if their contexts name them. */
-async function withMovements(
-  ports: MovePorts,
-  name: KeyName,
-  { movements }: BackedUp,
-  past: CausalContext,
-): Promise<CausalContext> {
-  if (movements.upper.size === 0) return past;
-  return union(past, marksOf(movements, staysOf(await knownLineage(ports, name, past), past)[0]));
-}
-
-async function deletionMarks(
-  ports: MovePorts,
-  { name, sibling, hasDeparted }: BackedUp,
-  past: CausalContext,
-): Promise<CausalContext> {
-  if (isLive(sibling)) return EMPTY_CONTEXT;
-  if (isDeparture(sibling)) return deletionMark(past, VACATED);
-  return hasDeparted ? marksToDepart(ports, name, past) : marksToDelete(await knownLineage(ports, name, past), past);
 }
 
 /** The key's siblings that earlier imports have written, and that the version has seen. */

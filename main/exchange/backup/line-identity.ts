@@ -8,11 +8,9 @@ import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { COMMENTS_BUCKET, PEOPLE_BUCKET, TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { Ids } from '../../data/ids/ids.ts';
-import { movesUpTo } from '../../data/moves/earlier.ts';
-import { departuresIn, logOf } from '../../data/moves/marks.ts';
-import { readLog } from '../../data/moves/move-log.ts';
+import { hashOfKey } from '../../base/formats/versions.ts';
 import { isFollowedIn, type MovePorts, movePortsOf } from '../../data/moves/ports.ts';
-import { knownLineage, originOf } from '../../data/moves/origin.ts';
+import { hasAnyLeft, movesTo, originOf } from '../../data/moves/identity.ts';
 import { isDeparture } from '../../data/moves/writes.ts';
 import { mapLimit } from '../../shared/each-limit.ts';
 import { isRecordId } from '../../shared/record-id.ts';
@@ -57,10 +55,9 @@ export class LineIdentity {
 
   async #related(name: KeyName, found: ExportOutcome, withIds: boolean): Promise<readonly RelatedKey[]> {
     const context = contextOfToken(name.bucket, name.key, found.context);
-    const arrival = (await knownLineage(this.#ports, name, context)).lastArrivalOf(context);
-    const moves = await movesUpTo(arrival, (log) => readLog(this.#ports, log));
-    const left = [...moves.map(({ from }) => from), ...(departuresIn(context).length > 0 ? [name] : [])];
-    const logs = await this.#read(MOVES_BUCKET, left.map(logOf));
+    const moves = await movesTo(this.#ports, name, context);
+    const left = [...moves.map(({ from }) => from), ...(hasAnyLeft(context) ? [name] : [])];
+    const logs = await this.#read(MOVES_BUCKET, left.map(hashOfKey));
     const identity = this.#settings.has(COMMENTS_BUCKET) ? await new Ids(this.#engine).identify(name) : undefined;
     const { ids: own = [], origins = [] } = identity ?? {};
     const comments = await this.#readAll(
@@ -69,7 +66,7 @@ export class LineIdentity {
     );
     if ((!withIds && comments.length === 0) || !this.#settings.has(IDS_BUCKET)) return logs;
     // `ids/registry.ts` describes these keys.
-    const lists = await this.#read(IDS_BUCKET, [`at/${logOf(name)}`]);
+    const lists = await this.#read(IDS_BUCKET, [`at/${hashOfKey(name)}`]);
     const ids = lists.flatMap(({ siblings }) =>
       siblings.flatMap(({ value = [] }) => Buffer.from(value).toString().split(' ')),
     );

@@ -20,7 +20,7 @@ import type { Files } from '../../data/files/files.ts';
 import { decodeManifest, fileFactsOf, type Manifest } from '../../base/formats/manifest.ts';
 import { everyId } from '../../data/ids/ids.ts';
 import { NoteWalk } from '../../data/moves/note-walk.ts';
-import { originOf } from '../../data/moves/origin.ts';
+import { originOf } from '../../data/moves/identity.ts';
 import { movePortsOf } from '../../data/moves/ports.ts';
 import { withCounts } from '../../data/moves/reads.ts';
 import { isLive } from '../../base/formats/versions.ts';

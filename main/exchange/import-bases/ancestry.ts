@@ -1,12 +1,9 @@
 /** Shows that a file or row without a base is older than a record, also after the record has moved. */
 import { covers, type HistoryOutcome, type KeyState, parseDot } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { movesUpTo } from '../../data/moves/earlier.ts';
 import { contextOf } from '../../base/formats/versions.ts';
-import { readLog } from '../../data/moves/move-log.ts';
 import type { MovePorts } from '../../data/moves/ports.ts';
-import { knownLineage } from '../../data/moves/origin.ts';
-import { trailOf } from '../../data/moves/trail.ts';
+import { movesTo, trailOf } from '../../data/moves/identity.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 
 /** The key's history, followed by the versions that its record had under earlier keys. */
@@ -27,7 +24,6 @@ export async function descendsFrom(
   if (dot === undefined) return false;
   const context = contextOf(state);
   if (isSameKey(name, version)) return covers(context, dot);
-  const arrival = (await knownLineage(ports, name, context)).lastArrivalOf(context);
-  const moves = await movesUpTo(arrival, (log) => readLog(ports, log));
+  const moves = await movesTo(ports, name, context);
   return moves.some((move) => isSameKey(move.from, version) && covers(move.context, dot));
 }

@@ -1,13 +1,6 @@
 /** A spreadsheet row that returns under the key of a deleted record is that record, so links and labels find it. */
 import * as v from 'valibot';
-import {
-  type CausalContext,
-  covers,
-  EMPTY_CONTEXT,
-  type ReadSibling,
-  type Store,
-  withoutMarks,
-} from '../../../p2p/index.ts';
+import { covers, type ReadSibling, type Store } from '../../../p2p/index.ts';
 import { isReader } from '../../base/engine/access.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -18,12 +11,8 @@ import type { Scope } from '../../base/runtime/scope.ts';
 import { repeat } from '../../base/runtime/work-queue.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { Registry } from '../../data/ids/registry.ts';
-import { locate } from '../../data/moves/locate.ts';
-import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
-import { closingMarks, hasLeftTeam, hasMark, isVacated } from '../../data/moves/marks.ts';
-import type { MovePorts } from '../../data/moves/ports.ts';
-import { birthMarks, knownLineage, originOf, staysOf } from '../../data/moves/origin.ts';
-import { sightingOf } from '../../data/moves/sightings.ts';
+import { isCreation, locate, originOf, sightingOf } from '../../data/moves/identity.ts';
+import { dotOf, isLive } from '../../base/formats/versions.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { BasePages, type Page } from './base-pages.ts';
@@ -31,18 +20,6 @@ import { BasePages, type Page } from './base-pages.ts';
 const REPAIR = { firstMs: 30_000, restMs: 24 * 3_600_000, failure: 'Links to imported rows could not be repaired.' };
 /** An import stores a page of bases within this time after it writes the page's rows. */
 const PAGE_DELAY_MS = 60_000;
-
-/** The marks that make a write continue a deleted record. A record that has left the key or the team gets none. */
-export async function revivingMarks(
-  ports: MovePorts,
-  name: KeyName,
-  deletions: readonly ReadSibling[],
-): Promise<CausalContext> {
-  const seen = covering(deletions);
-  if (isVacated(seen)) return EMPTY_CONTEXT;
-  const stays = staysOf(await knownLineage(ports, name, seen), seen);
-  return stays.some((stay) => hasLeftTeam(seen, stay)) ? EMPTY_CONTEXT : closingMarks(seen);
-}
 
 /** Gives a row that was written to a key without a tombstone the ids of the records that were deleted there. */
 export async function adoptLostIds(registry: Registry, name: KeyName): Promise<void> {
@@ -119,12 +96,6 @@ async function repairRow(registry: Registry, { name, origin, at, hasPredecessor 
       await registry.write(id, sightingOf(found.name, found.read, live));
 }
 
-/** A creation has seen no write, or has the birth that release 0.4 derives from the deletion that it replaces. */
-function isCreation(name: KeyName, { past }: ReadSibling): boolean {
-  const seen = [...withoutMarks(past).upper].map(String).toSorted().join();
-  return seen === '' || hasMark(past, birthMarks(name, seen));
-}
-
 /** The ids of the records that were deleted at this key, each with its sighted version. */
 async function lostIds(registry: Registry, name: KeyName): Promise<readonly { id: string; dot: string }[]> {
   const lost = [];
@@ -137,3 +108,5 @@ async function lostIds(registry: Registry, name: KeyName): Promise<readonly { id
   }
   return lost;
 }
+
+export { revivingMarks } from '../../data/moves/write-marks.ts';

@@ -2,10 +2,9 @@
 import { unionOf } from '../../../p2p/index.ts';
 import { GROUP_KEYS } from '../../base/engine/groups.ts';
 import { alignedDeleted } from '../../data/moves/counted.ts';
-import { locate } from '../../data/moves/locate.ts';
+import { hasDeparted, locate } from '../../data/moves/identity.ts';
 import { covering, isLive } from '../../base/formats/versions.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { hasDeparted } from '../../data/moves/departing.ts';
 import type { Change, Entry } from './ledger.ts';
 import { push } from './push.ts';
 import type { MirrorSettings } from './settings.ts';

@@ -4,11 +4,9 @@ import { ApiError } from '../../contract/api-error.ts';
 import { pathOfKey } from '../../base/disk/paths.ts';
 import { hashOfBytes } from '../../base/formats/content-hash.ts';
 import { dotOf } from '../../base/formats/versions.ts';
-import { arrivalsIn, byRank } from '../../data/moves/marks.ts';
-import { findMove } from '../../data/moves/trail.ts';
 import { t as errors } from '../../shared/messages/errors.ts';
 import { t } from '../../shared/messages/mirror.ts';
-import { hasDeparted } from '../../data/moves/departing.ts';
+import { hasDeparted, sourceOf } from '../../data/moves/identity.ts';
 import type { Entry } from './ledger.ts';
 import { copyPathOf, type Names } from './names.ts';
 import { isElsewhere, movedEntry, recordOf } from './records.ts';
@@ -170,8 +168,7 @@ function claim({ tree, withheld }: Workspace, names: Names, key: string, content
 
 async function comesFromFile({ bucket, team, ledger }: Workspace, { siblings }: ReadOutcome): Promise<boolean> {
   const arrived = siblings.find((one) => isVersion(one) && one.origin === 'moved');
-  const [arrival] = arrived === undefined ? [] : arrivalsIn(arrived.past).toSorted(byRank);
-  const from = arrival && (await findMove(team.moves, arrival))?.from;
+  const from = arrived && (await sourceOf(team.moves, arrived));
   return (
     from?.bucket === bucket &&
     ledger.of(from.key).some(({ base }) => base === hashOfBytes(arrived?.value ?? Buffer.of()))

@@ -21,7 +21,7 @@ import { eachLimit } from '../../shared/each-limit.ts';
 import { HISTORY_KEYS } from '../../base/engine/groups.ts';
 import { hashed, hashOfBytes, hashOfChunks } from '../../base/formats/content-hash.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
-import { hasDeparted } from '../../data/moves/departing.ts';
+import { hasDeparted } from '../../data/moves/identity.ts';
 import type { Change, Entry } from './ledger.ts';
 import type { Stat } from './ports.ts';
 import { departedError } from './problems.ts';

@@ -2,14 +2,12 @@
 import { EMPTY_CONTEXT, type CausalContext, type ReadSibling } from '../../../p2p/index.ts';
 import { HISTORY_KEYS } from '../../base/engine/groups.ts';
 import { hashOfBytes } from '../../base/formats/content-hash.ts';
-import { locate, type Located } from '../../data/moves/locate.ts';
+import { hasDeparted, locate, type Located } from '../../data/moves/identity.ts';
 import { contextOf } from '../../base/formats/versions.ts';
-import { closingMarks } from '../../data/moves/marks.ts';
+import { afterMove, closingMarks } from '../../data/moves/write-marks.ts';
 import type { MovePorts } from '../../data/moves/ports.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { hasDeparted } from '../../data/moves/departing.ts';
-import { afterMove } from '../working-copies/moved-record.ts';
 import type { Change, Entry, Gone, Ledger, Swap } from './ledger.ts';
 import type { MirrorSettings } from './settings.ts';
 import { encodePast, isBehind, isVersion, pastOf, seenBy } from './versions.ts';

@@ -18,7 +18,7 @@ import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { commentKey, encodeComment, hasComments } from '../../data/comments/format.ts';
 import { commentOf, commentsUnder, copiesOf, readThread, type StoredComment } from '../../data/comments/threads.ts';
 import { findRecord, Ids } from '../../data/ids/ids.ts';
-import { DEPARTING } from '../../data/moves/departing.ts';
+import { DEPARTING } from '../../data/moves/identity.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { DELETION, UndoJournal } from '../../data/undo/journal.ts';
 import { mapLimit } from '../../shared/each-limit.ts';

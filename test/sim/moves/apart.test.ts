@@ -11,7 +11,7 @@ import { nameOf, TITLES } from './users.ts';
 /** Each letter of a text is a paragraph, so that edits of different letters can be merged. */
 const spread = (letters: string): string => letters.replaceAll(/./g, '$&\n\n');
 const lettersOf = (version: { readonly value: Uint8Array | undefined }): string =>
-  isLive({ ...version, contentType: '' }) ? textOf(version).replaceAll('\n', '') : '-';
+  isLive(version) ? textOf(version).replaceAll('\n', '') : '-';
 
 class Desk {
   readonly #team: MoveTeam;

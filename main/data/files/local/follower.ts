@@ -9,7 +9,7 @@ import type { Engine, Ownership } from '../../../base/engine/engine.ts';
 import { isFileType } from '../../../base/formats/manifest.ts';
 import { contextOf, dotOf, isLive } from '../../../base/formats/versions.ts';
 import { movePortsOf } from '../../moves/ports.ts';
-import { movedTo } from '../../moves/trail.ts';
+import { movedTo } from '../../moves/identity.ts';
 import type { Scope } from '../../../base/runtime/scope.ts';
 import { keyId } from '../../../shared/same-key.ts';
 import { KeyQueue, type Progress } from './key-queue.ts';

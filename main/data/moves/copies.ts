@@ -8,7 +8,7 @@ import { difference } from '../../../p2p/index.ts';
 import type { CausalContext, Dot, KeyState, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { contextOf, dotOf, hashOf } from '../../base/formats/versions.ts';
-import { IMPORTED } from '../../data/moves/marks.ts';
+import { IMPORTED } from './marks.ts';
 
 const TAG_CHARS = 8;
 

@@ -2,27 +2,43 @@
 import {
   contextOfToken,
   covers,
+  EMPTY_CONTEXT,
   foreignActor,
   foreignContext,
   intersection,
   MOVES_BUCKET,
+  union,
 } from '../../../p2p/index.ts';
-import type { CausalContext, Dot, ReadOutcome } from '../../../p2p/index.ts';
-import { type Movements, movementsIn } from '../../base/formats/movements.ts';
+import type { CausalContext, Command, Dot, ReadOutcome } from '../../../p2p/index.ts';
+import { marksOf, type Movements, movementsIn } from '../../base/formats/movements.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { isSetUp } from '../../base/engine/internal-buckets.ts';
-import { movesUpTo } from '../../data/moves/earlier.ts';
-import { HOPS_MAX, Lineage } from '../../data/moves/lineage.ts';
-import { locate, type Located } from '../../data/moves/locate.ts';
-import { contextOf, dotOf } from '../../base/formats/versions.ts';
-import { arrivalMark, arrivalsIn, departuresIn, hasLeftTeam, hasMark, logOf } from '../../data/moves/marks.ts';
-import { EMPTY_LOG, logIn, type Move, type MoveLog, readLog } from '../../data/moves/move-log.ts';
-import { isFollowedIn, type MovePorts } from '../../data/moves/ports.ts';
-import { originsOf, staysOf } from '../../data/moves/origin.ts';
-import { NO_TRACE } from '../../data/moves/sightings.ts';
+import { hasAnyLeft } from './identity.ts';
+import { isDeparture } from './writes.ts';
+import { movesUpTo } from './earlier.ts';
+import { HOPS_MAX, Lineage, lineageOf } from './lineage.ts';
+import { locate, type Located } from './locate.ts';
+import { contextOf, dotOf, isLive } from '../../base/formats/versions.ts';
+import { arrivalMark, arrivalsIn, deletionMark, departuresIn, hasLeftTeam, hasMark, logOf, VACATED } from './marks.ts';
+import { EMPTY_LOG, logIn, type Move, type MoveLog, readLog } from './move-log.ts';
+import { isFollowedIn, type MovePorts } from './ports.ts';
+import {
+  birthMarks,
+  knownLineage,
+  marksToDelete,
+  marksToDepart,
+  marksToKeep,
+  marksToRestore,
+  originsOf,
+  staysOf,
+} from './origin.ts';
+import { NO_TRACE } from './sightings.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { hasDeparted } from '../../data/moves/departing.ts';
-import type { KeyLine, LineSibling } from './backup-line.ts';
+import { hasDeparted } from './departing.ts';
+
+type EngineImport = Extract<Command, { readonly kind: 'import' }>;
+export type LineSibling = EngineImport['siblings'][number] & { readonly record?: string };
+export type KeyLine = Omit<EngineImport, 'siblings'> & { readonly siblings: readonly LineSibling[] };
 
 /** A sibling of a line. Its contexts and moves name the actors of the team that made the backup. */
 export interface BackedUp {
@@ -124,7 +140,7 @@ export class BackupRecords {
       if (found === NO_TRACE) found = await locate(this.#ports, ref);
     const isElsewhere = found.state !== 'unknown' && !isSameKey(found.name, name);
     if (isElsewhere) {
-      const hasLeft = departuresIn(now).some((id) => !departuresIn(past).includes(id));
+      const hasLeft = hasAnyLeft(now, past);
       return isUnique || hasLeft || (await this.moveAfter(version)) !== undefined ? found : NO_TRACE;
     }
     const mayHaveMoved = found.state !== 'live' || !isFollowedIn(this.#ports, name.bucket);
@@ -169,4 +185,41 @@ export class BackupRecords {
   async #teamLog(log: string): Promise<MoveLog> {
     return isSetUp(this.#ports, MOVES_BUCKET) ? readLog(this.#ports, log) : EMPTY_LOG;
   }
+}
+
+/** The stay in the backup is the seed of the birth, so all imports of a record give it one stay at its key. */
+export async function originMarks(
+  ports: MovePorts,
+  { siblings }: KeyLine,
+  { name, sibling, origin, stay }: BackedUp,
+  over: CausalContext,
+): Promise<CausalContext> {
+  if (origin === undefined || isDeparture(sibling)) return EMPTY_CONTEXT;
+  const birth = birthMarks(name, stay, origin);
+  // Another record of the line may end this record's earlier stay, which would send this version to the Trash.
+  const isShared = siblings.some(({ record }) => record !== sibling.record);
+  if (isShared && !hasMark(over, birth))
+    return union(marksToKeep(await knownLineage(ports, name, over), over, []), birth);
+  return marksToRestore(ports, name, over, origin, stay);
+}
+
+/** Siblings show each other's takings only if their contexts name them. */
+export async function withMovements(
+  ports: MovePorts,
+  name: KeyName,
+  { movements }: BackedUp,
+  past: CausalContext,
+): Promise<CausalContext> {
+  if (movements.upper.size === 0) return past;
+  return union(past, marksOf(movements, staysOf(await knownLineage(ports, name, past), past)[0]));
+}
+
+export async function deletionMarks(
+  ports: MovePorts,
+  { name, sibling, hasDeparted }: BackedUp,
+  past: CausalContext,
+): Promise<CausalContext> {
+  if (isLive(sibling)) return EMPTY_CONTEXT;
+  if (isDeparture(sibling)) return deletionMark(past, VACATED);
+  return hasDeparted ? marksToDepart(ports, name, past) : marksToDelete(await knownLineage(ports, name, past), past);
 }

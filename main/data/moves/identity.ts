@@ -1,0 +1,95 @@
+/**
+ * Answers the questions that features have about records: which record, where it is, and where it has been.
+ * Callers store origins and contexts, and compare origins, but decode neither.
+ */
+import { type CausalContext, EMPTY_CONTEXT, type ReadSibling, withoutMarks } from '../../../p2p/index.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { t } from '../../shared/messages/errors.ts';
+import { isLive } from '../../base/formats/versions.ts';
+import { locate } from './locate.ts';
+import { arrivalsIn, byRank, departureMark, departuresIn, hasMark, logOf } from './marks.ts';
+import { type Move, readLog, readMoves } from './move-log.ts';
+import { birthMarks, knownLineage, originOf, originsOf, staysOf } from './origin.ts';
+import type { MovePorts } from './ports.ts';
+import { ARRIVING, type Located } from './sightings.ts';
+import { findMove } from './trail.ts';
+import { movesUpTo } from './earlier.ts';
+
+export { DEPARTING, hasDeparted } from './departing.ts';
+export { beforeRelinking } from './earlier.ts';
+export { NO_TRACE, type Sighting, sightingOf } from './sightings.ts';
+export { keepTitle, movedTo, type Trail, trailOf, type TrailVersion } from './trail.ts';
+export { locate, type Located, originOf };
+
+export type PastMove = Pick<Move, 'from' | 'to' | 'context' | 'isDeleted'>;
+
+/** The origins of the key's live records, sorted. */
+export async function originsAt(ports: MovePorts, name: KeyName): Promise<readonly string[]> {
+  const origins: string[] = [];
+  for (const { past } of (await ports.keys.read(name)).siblings.filter(isLive))
+    origins.push(...originsOf(name, past, staysOf(await knownLineage(ports, name, past), past)));
+  return [...new Set(origins)].sort();
+}
+
+/** Whether the origin derives from the key alone. Earlier records there, and those of other teams, share such an origin. */
+export function isSharedOrigin(name: KeyName, origin: string): boolean {
+  return originsOf(name, EMPTY_CONTEXT, ['']).includes(origin);
+}
+
+/** Finds the record of a version. @throws ApiError `QUORUM_UNREACHABLE` while one of its moves is arriving. */
+export async function recordOf(
+  ports: MovePorts,
+  name: KeyName,
+  version: Pick<ReadSibling, 'past'>,
+  knownOrigin?: string,
+): Promise<{ readonly origin: string; readonly found: Located }> {
+  const origin = knownOrigin ?? (await originOf(ports, name, version));
+  const found = origin === undefined ? ARRIVING : await locate(ports, { ...name, origin });
+  if (origin === undefined || found === ARRIVING)
+    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+  return { origin, found };
+}
+
+/** The moves that brought the record with this context to the key, newest first. */
+export async function movesTo(ports: MovePorts, name: KeyName, context: CausalContext): Promise<readonly PastMove[]> {
+  return movesUpTo((await knownLineage(ports, name, context)).lastArrivalOf(context), (log) => readLog(ports, log));
+}
+
+/** The moves away from a key or its `hashOfKey`, oldest first. With `seen`, only those that this context has seen. */
+export async function movesFrom(ports: MovePorts, key: KeyName | string, seen?: CausalContext): Promise<PastMove[]> {
+  const moves = await readMoves(ports, typeof key === 'string' ? key : logOf(key));
+  return moves.filter((move) => seen === undefined || hasMark(seen, departureMark(move)));
+}
+
+/** The key from which a move has copied this version. */
+export async function sourceOf(ports: MovePorts, { past }: ReadSibling): Promise<KeyName | undefined> {
+  const [arrival] = arrivalsIn(past).toSorted(byRank);
+  return arrival && (await findMove(ports, arrival))?.from;
+}
+
+/** Whether the version's record came to `name` directly from `from`. This needs no entry in the log of `from`. */
+export async function cameFrom(
+  ports: MovePorts,
+  name: KeyName,
+  { past }: ReadSibling,
+  from: KeyName,
+): Promise<boolean> {
+  return (await knownLineage(ports, name, past)).arrivalsOf(past).some(({ log }) => log === logOf(from));
+}
+
+/** Whether a record has moved away from a key between two of its contexts. */
+export function hasAnyLeft(now: CausalContext, since = EMPTY_CONTEXT): boolean {
+  return departuresIn(now).some((id) => !hasMark(since, departureMark({ id })));
+}
+
+/** Whether a record was created at a key, or moved there, between two of its contexts. */
+export function hasAnyArrived(now: CausalContext, since = EMPTY_CONTEXT): boolean {
+  return arrivalsIn(now).length > arrivalsIn(since).length;
+}
+
+/** A creation has seen no write, or has the birth that release 0.4 derives from the deletion that it replaces. */
+export function isCreation(name: KeyName, { past }: ReadSibling): boolean {
+  const seen = [...withoutMarks(past).upper].map(String).toSorted().join();
+  return seen === '' || hasMark(past, birthMarks(name, seen));
+}

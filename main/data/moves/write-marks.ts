@@ -1,0 +1,80 @@
+/** Computes the marks that make a write continue or end a record. Callers add them to `past` without reading them. */
+import { EMPTY_CONTEXT, markEntries, union, unionOf } from '../../../p2p/index.ts';
+import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { hasMovements } from '../../base/formats/movements.ts';
+import { counted, marksFor } from './counted.ts';
+import type { Located } from './locate.ts';
+import { contextOf, covering } from '../../base/formats/versions.ts';
+import { arrivalMark, closingMarks, hasLeftTeam, isVacated } from './marks.ts';
+import type { MovePorts } from './ports.ts';
+import { knownLineage, marksToDelete, marksToKeep, sharesStay, staysOf } from './origin.ts';
+import { isSameKey } from '../../shared/same-key.ts';
+
+export { folderMarksIn } from './marks.ts';
+export { marksToDepart, marksToRestore } from './origin.ts';
+export { closingMarks };
+
+/** The version that a file on disk continues. */
+export interface Continued extends KeyName {
+  readonly context: CausalContext;
+  readonly isBase: (version: ReadSibling) => boolean;
+}
+
+/**
+ * Returns the file's context at the record's new key. It covers only versions with the very value that the file
+ * continues, so a save replaces nothing that the disk has not shown. `undefined` if the record has not moved.
+ */
+export async function afterMove(
+  ports: MovePorts,
+  { context, isBase, ...from }: Continued,
+  found: Located,
+): Promise<{ readonly name: KeyName; readonly past: CausalContext } | undefined> {
+  if (found.state === 'unknown' || found.siblings[0] === undefined) return undefined;
+  const { name, read, siblings } = found;
+  const [current] = found.siblings;
+  const lineage = await knownLineage(ports, name, contextOf(read));
+  const isOwn = (past: CausalContext): boolean => sharesStay(lineage, past, current.past);
+  if (isSameKey(name, from) && isOwn(context)) return undefined;
+  const same = siblings.filter(isBase);
+  if (same.length > 0) return { name, past: covering(same) };
+  const { versions } = await ports.keys.history(name);
+  const copy = versions.find((one) => one.origin === 'moved' && isBase(one) && isOwn(one.past));
+  if (copy !== undefined) return { name, past: covering([copy]) };
+  const record = await counted(ports, from, { ...current, past: context });
+  const arrival = unionOf(lineage.arrivalsOf(current.past).map(arrivalMark));
+  return { name, past: union(arrival, await marksFor(ports, name, arrival, record)) };
+}
+
+/** The marks that make a write continue a deleted record. A record that has left the key or the team gets none. */
+export async function revivingMarks(
+  ports: MovePorts,
+  name: KeyName,
+  deletions: readonly ReadSibling[],
+): Promise<CausalContext> {
+  const seen = covering(deletions);
+  if (isVacated(seen)) return EMPTY_CONTEXT;
+  const stays = staysOf(await knownLineage(ports, name, seen), seen);
+  return stays.some((stay) => hasLeftTeam(seen, stay)) ? EMPTY_CONTEXT : closingMarks(seen);
+}
+
+/** The marks of a context, without the movements of counts. They say which record a version belongs to. */
+export function identityMarks(context: CausalContext): CausalContext {
+  const isKept = (mark: readonly [string, number]): boolean => !hasMovements({ upper: new Map([mark]), except: [] });
+  return { upper: new Map(markEntries(context).filter(isKept)), except: [] };
+}
+
+/** Ends the records that were added beside the siblings with these dots. A plain write over both would join the two. */
+export async function marksToSeparate(
+  ports: MovePorts,
+  { name, siblings }: { readonly name: KeyName; readonly siblings: readonly ReadSibling[] },
+  dots: readonly string[],
+): Promise<CausalContext | undefined> {
+  const earlier = siblings.filter(({ dot }) => dots.includes(dot));
+  if (earlier.length === 0) return undefined;
+  const over = covering(siblings);
+  const lineage = await knownLineage(ports, name, over);
+  const added = siblings.filter(({ past }) => !earlier.some((one) => sharesStay(lineage, past, one.past)));
+  const ended = unionOf([over, ...added.map(({ past }) => marksToDelete(lineage, past))]);
+  return marksToKeep(lineage, ended, lineage.arrivalsOf(covering(earlier)));
+}
