@@ -10,7 +10,7 @@ import { type Job, STOPPED } from '../../base/runtime/job.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import type { FolderMoves } from '../folder-moves/folder-moves.ts';
 import type { Forwarder } from '../folder-moves/forwarder.ts';
-import { asContext, CARRIED, contains, moved } from '../folder-moves/routes.ts';
+import { carriedBy, contains, moved } from '../folder-moves/routes.ts';
 import type { IdEngine } from '../ids/registry.ts';
 import type { Links } from '../links/links.ts';
 import { relink } from '../links/relink.ts';
@@ -61,7 +61,7 @@ export class JobRun {
         plan.folders?.some(
           (folder) => contains(folder.from, from) && isSameKey(moved(from, folder), to) && folder.forwards,
         ) === true
-          ? { folder: job.id, marks: asContext({ [job.id]: CARRIED }) }
+          ? carriedBy(job.id)
           : {},
       isResumed: job.isResumed,
       startedAt: plan.startedAt,

@@ -8,7 +8,8 @@ import { isEmpty } from '../columns/contents.ts';
 import { hashOf } from '../../base/formats/versions.ts';
 import { isFollowedIn, movePortsOf } from '../moves/ports.ts';
 import { Entries, type EntriesInit, type FolderMove } from './entries.ts';
-import { CARRIED, contains, Routes } from './routes.ts';
+import { CARRIED } from './marks.ts';
+import { contains, Routes } from './routes.ts';
 
 export interface FolderMovesInit extends EntriesInit {
   readonly level: Pick<TeamLevel, 'reach'>;

@@ -39,7 +39,8 @@ import { unusedKey } from '../moves/unused-key.ts';
 import { isDeparture, RELINKED, writeStep } from '../moves/writes.ts';
 import { type LinkPorts, notesLinkingTo, relinkMoved, repairLinks } from './dead-links.ts';
 import type { KnownMoves } from './folder-moves.ts';
-import { asContext, CARRIED, marksIn, moved, type Rule } from './routes.ts';
+import { asContext, CARRIED, marksIn } from './marks.ts';
+import { moved, type Rule } from './routes.ts';
 
 export interface ForwarderInit extends Pick<LinkPorts, 'links' | 'search'> {
   readonly engine: Engine;

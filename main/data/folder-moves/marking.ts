@@ -6,7 +6,8 @@ import { declaresAnything } from '../columns/late-columns.ts';
 import { dotOf, isLive } from '../../base/formats/versions.ts';
 import { arrivalsIn, hasMark, hasOpenDeletion, numberedMark } from '../moves/marks.ts';
 import { FOLLOWED, REVIVED } from '../moves/writes.ts';
-import { asContext, CARRIED, marksIn, type Routes } from './routes.ts';
+import { asContext, CARRIED, marksIn } from './marks.ts';
+import type { Routes } from './routes.ts';
 
 type Put = Extract<KeyCommand, { readonly kind: 'put' }>;
 type Import = Extract<KeyCommand, { readonly kind: 'import' }>;

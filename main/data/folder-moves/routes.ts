@@ -3,22 +3,18 @@
  * jobs, and follows every move that it does not name. A mark also names the jobs that its job had seen, so one mark
  * usually suffices. Following a move adds its mark, so every route ends. A key that has followed a losing move is traced
  * back through the moves that it names, and then routed again, so its place does not depend on the order of arrival.
- *
- *     @~ job   counter 1: the key was created after this job.   counter 2: the job carried the key here.
  */
 import * as v from 'valibot';
-import { type CausalContext, markEntries } from '../../../p2p/index.ts';
+import type { CausalContext } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { groupBy } from '../../shared/group-by.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { FOLDER_MOVE as MARK } from '../moves/marks.ts';
+import { asContext, CARRIED, KNOWN, type Marks, marksIn } from './marks.ts';
 import type { Entry } from './entries.ts';
 import { contains, moved, Ranking } from './ranking.ts';
 
-export { contains, moved };
+export { contains, type Marks, moved };
 
-/** Counters by job. */
-export type Marks = Readonly<Record<string, number>>;
 export const storedMarks = v.record(v.string(), v.number());
 
 /** An entry's own move, or a *correction*: the keys at `from` may have followed a move that loses to this entry. */
@@ -37,9 +33,6 @@ export interface Route {
   /** The next destination, if the job that leads there is still running. */
   readonly next?: KeyName;
 }
-
-const KNOWN = 1;
-export const CARRIED = 2;
 
 export class Routes {
   /** Every entry comes after those that it has seen. An entry is missing here until those have arrived. */
@@ -78,6 +71,11 @@ export class Routes {
 
   ofKey(name: KeyName, marks: Marks): Route {
     return this.#route(name, marks, ({ forwards, done }, { key }) => forwards && done?.stayed.includes(key) !== true);
+  }
+
+  /** Where the version with this context belongs. */
+  destinationOf(name: KeyName, context: CausalContext): KeyName {
+    return this.ofKey(name, marksIn(context)).to;
   }
 
   /** A place stays where it is if one of its keys has stayed. */
@@ -230,14 +228,7 @@ export class Routes {
   }
 }
 
-export function marksIn(context: CausalContext): Marks {
-  return Object.fromEntries(
-    markEntries(context).flatMap(([actor, counter]) =>
-      actor.startsWith(MARK) ? [[actor.slice(MARK.length), counter]] : [],
-    ),
-  );
-}
-
-export function asContext(marks: Marks): CausalContext {
-  return { upper: new Map(Object.entries(marks).map(([job, counter]) => [MARK + job, counter])), except: [] };
+/** The options for `moveKey` when a job moves the key with its folder. */
+export function carriedBy(job: string): { readonly folder: string; readonly marks: CausalContext } {
+  return { folder: job, marks: asContext({ [job]: CARRIED }) };
 }

@@ -8,7 +8,7 @@ import { homeAfter, lineageOf } from '../moves/lineage.ts';
 import { departureMark, hasMark } from '../moves/marks.ts';
 import { isFollowedIn, movePortsOf } from '../moves/ports.ts';
 import { isCreation } from './marking.ts';
-import { marksIn, type Routes } from './routes.ts';
+import type { Routes } from './routes.ts';
 
 interface Write extends KeyName {
   readonly context: string;
@@ -25,7 +25,7 @@ export async function forwardingTargets(
   // An offline write must not wait for the quorum of these reads.
   const ports = movePortsOf({ ...engine, execute: (command) => engine.execute({ ...command, ...ONE_REPLY }) });
   const seen = contextOfToken(name.bucket, name.key, context);
-  const { to } = routes.ofKey(name, marksIn(seen));
+  const to = routes.destinationOf(name, seen);
   const targets = isSameKey(to, name) || (await isCreation(engine, { ...name, writeId }, seen)) ? [] : [to];
   if (context === '' || !isFollowedIn(ports, name.bucket)) return targets;
   // If the read is refused, the write's own outcome tells the caller why.

@@ -25,7 +25,7 @@ import { t } from '../../shared/messages/errors.ts';
 import { keepingFiles } from '../files/keeping-files.ts';
 import type { FolderMoves } from '../folder-moves/folder-moves.ts';
 import type { Forwarder } from '../folder-moves/forwarder.ts';
-import { contains, marksIn } from '../folder-moves/routes.ts';
+import { contains } from '../folder-moves/routes.ts';
 import { contextOf, isLive } from '../../base/formats/versions.ts';
 import { movesFrom } from '../moves/identity.ts';
 import { movePortsOf } from '../moves/ports.ts';
@@ -274,7 +274,7 @@ export class Restores {
       });
       for await (const { key: old, found } of deleted) {
         const former = { ...source, key: old };
-        const { to } = folderMoves.routes.ofKey(former, marksIn(contextOf(found)));
+        const to = folderMoves.routes.destinationOf(former, contextOf(found));
         if (contains(range, former) || !contains(range, to) || found.siblings.some(isDeparture)) continue;
         // Previews and reports name each record once.
         const key = taken.has(to.key) ? `/${former.bucket}/${old}` : to.key;

@@ -116,7 +116,7 @@ async function itemsIn(host: TrashHost, params: TrashScope): Promise<readonly Tr
   for (const bucket of await folderMoves.formerBuckets(params.bucket)) {
     const former = await trashItems(engineOf(host), isEmptied, { bucket });
     items = items.concat(
-      former.filter((item) => folderMoves.routes.ofKey(item, item.marks).to.bucket === params.bucket),
+      former.filter((item) => folderMoves.routes.destinationOf(item, item.marks).bucket === params.bucket),
     );
   }
   return items;

@@ -1,11 +1,6 @@
 /** Lists the items in the Trash with their versions. */
-import {
-  EXPIRED_TYPE,
-  isInternalBucket,
-  type IndexEntry,
-  type ListOutcome,
-  type ReadSibling,
-} from '../../../p2p/index.ts';
+import { EXPIRED_TYPE, isInternalBucket } from '../../../p2p/index.ts';
+import type { CausalContext, IndexEntry, ListOutcome, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName, Params, TrashPage, TrashRow, TrashScope } from '../../contract/index.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -14,7 +9,7 @@ import { groupsOf, HISTORY_BYTES } from '../../base/engine/groups.ts';
 import { toIso, toKeyPage, unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { KEYS_LIMIT_MAX } from '../../base/formats/schemas.ts';
 import { MOVED_TYPE } from '../../base/formats/values.ts';
-import { type Marks, marksIn } from '../folder-moves/routes.ts';
+import { folderMarksIn } from '../moves/write-marks.ts';
 import { mayHaveReplaced, type Remains, remainsOf, replacedAt } from '../moves/deleted-records.ts';
 import { covering, isLive } from '../../base/formats/versions.ts';
 import { isFollowedIn, type MovePorts, movePortsOf } from '../moves/ports.ts';
@@ -28,7 +23,7 @@ export interface TrashItem extends KeyName {
   readonly deletedAt: number;
   /** The dots of the deletions, or of a replaced record's last version. */
   readonly dots: readonly string[];
-  readonly marks: Marks;
+  readonly marks: CausalContext;
   readonly versions: Marker['versions'];
   readonly footprint: Footprint;
 }
@@ -147,7 +142,7 @@ async function itemsAt(ports: MovePorts, { name, deletion }: Candidate): Promise
     ...name,
     deletedAt,
     dots: last.map(({ dot }) => dot),
-    marks: marksIn(covering(last)),
+    marks: folderMarksIn(covering(last)),
     versions: remains.map(({ bucket, key, context }) => ({ bucket, key, context })),
     footprint: footprintOf([...new Set(remains.flatMap(({ versions }) => versions))]),
   });

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Entry } from '../../../../../main/data/folder-moves/entries.ts';
-import { CARRIED, type Marks, Routes } from '../../../../../main/data/folder-moves/routes.ts';
+import { CARRIED } from '../../../../../main/data/folder-moves/marks.ts';
+import { type Marks, Routes } from '../../../../../main/data/folder-moves/routes.ts';
 
 const at = (key: string) => ({ bucket: 'b', key });
 
