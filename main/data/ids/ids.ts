@@ -97,7 +97,7 @@ export class Ids {
 
   /** Makes `identify` find this id of the key's record immediately after any move or separation. */
   async pin(id: string, name: KeyName): Promise<void> {
-    for (const origin of await originsAt(this.#registry, name)) await this.#registry.pin(id, origin);
+    for (const origin of await originsAt(this.#registry.ports, name)) await this.#registry.pin(id, origin);
   }
 
   /** The ids that may belong to the key's record. `resolve` decides. */
