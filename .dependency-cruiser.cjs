@@ -44,6 +44,21 @@ const LAYERS = {
   ],
 };
 
+const MOVE_CODE = '^main/data/(folder-)?moves/';
+/** The modules of the move code that other features may import. A new module is private until it is listed. */
+const MOVES_API = [
+  // Questions about records, and the marks for a write.
+  'moves/(identity|write-marks|ports)',
+  // Operations and reads that follow moves.
+  'moves/(move-key|revive|unused-key|writes|follow|follow-record|settle|reads|hidden|late-edits|note-walk)',
+  // The parts of backups, counts, expiry and the Trash that decode marks.
+  'moves/(backed-up|copies|counted|expired|deleted-records)',
+  'folder-moves/(entries|folder-moves|forwarder|routes|targets)',
+  // The engine's wrappers and background work, which the member starts.
+  'moves/(births|departures|late-deletions)',
+  'folder-moves/(late-edits|marking)',
+].map((modules) => `^main/data/${modules}\\.ts$`);
+
 const PRODUCT = '^(p2p|storage|main|renderer)/';
 const PURE = '^p2p/(?!libp2p/|index\\.ts$)';
 const DRIVER = '^p2p/node/driver\\.ts$';
@@ -169,6 +184,12 @@ module.exports = {
       'Modules outside the public API may change freely.',
       { path: '^main/' },
       { path: '^storage/', pathNot: '^storage/index\\.ts$' },
+    ),
+    forbid(
+      'identity-public-api',
+      'Only the move code decodes marks, lineage and origins. Ask main/data/moves/identity.ts about the record.',
+      { path: PRODUCT, pathNot: MOVE_CODE },
+      { path: MOVE_CODE, pathNot: MOVES_API },
     ),
     forbid(
       'disk-and-network',

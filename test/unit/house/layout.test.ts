@@ -30,3 +30,11 @@ test('no two features import each other, directly or through others', () => {
     [],
   );
 });
+
+test('only the move code and the format of counts use the engine’s decoder of marks', () => {
+  const users = globSync('main/**/*.ts', { cwd: ROOT })
+    .map((file) => file.replaceAll('\\', '/'))
+    .filter((file) => !/^main\/data\/(?:folder-)?moves\//.test(file))
+    .filter((file) => /\b(?:markEntries|MARK_PREFIX)\b/.test(readFileSync(join(ROOT, file), 'utf8')));
+  assert.deepEqual(users, ['main/base/formats/movements.ts']);
+});
