@@ -10,7 +10,7 @@ import { contextOf } from '../../main/base/formats/versions.ts';
 import { marksToDepart, originOf } from '../../main/data/moves/origin.ts';
 import type { ExportLine } from '../../main/exchange/backup/backup-line.ts';
 import { exportLines } from '../../main/exchange/backup/transfer-export.ts';
-import { DEPARTING } from '../../main/data/moves/departing.ts';
+import { DEPARTING } from '../../main/data/moves/identity.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam, VirtualTeam } from './virtual-team.ts';
 

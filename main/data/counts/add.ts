@@ -29,7 +29,7 @@ import {
 import { alignedRead, counted, type Counted, homeOf, isSameRecord, marksIn, stayAt, textOf } from '../moves/counted.ts';
 import { type Followed, followMoves, needsFollowing } from '../moves/follow.ts';
 import { covering, hashOf, isLive } from '../../base/formats/versions.ts';
-import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
+import { isFollowedIn, type MovePorts, stillArriving } from '../moves/ports.ts';
 import { movedTo } from '../moves/identity.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { type Attempt, attemptsIn, type Change, netMovements, writeEntry } from './ledger.ts';
@@ -151,8 +151,7 @@ async function targetIn(ports: MovePorts, name: KeyName, first: ReadOutcome, ori
     throw new ApiError('HAS_SIBLINGS', t.phrase('mergeFirst'));
   // Following a move reads the key again, and another record may have taken it by then.
   const seen = read === first ? [record] : await Promise.all(first.siblings.map((one) => counted(ports, name, one)));
-  if (!seen.some((one) => isLive(one.version) && isSameRecord(one, record)))
-    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+  if (!seen.some((one) => isLive(one.version) && isSameRecord(one, record))) throw stillArriving();
   // A gap below the replaced dot would later make this version look like an outdated merge base.
   const gapless = withoutMarks(contextOfToken(name.bucket, name.key, read.context));
   const past =
@@ -173,7 +172,7 @@ async function settledRead(ports: MovePorts, name: KeyName, first: ReadOutcome):
     throw new ApiError('QUORUM_UNREACHABLE', t.phrase('recordOffline'));
   if (live.length === 0 || to !== undefined)
     throw new ApiError('NOT_FOUND', t.phrase('noSuchRecord'), to && { movedTo: to });
-  if (state === 'waiting') throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+  if (state === 'waiting') throw stillArriving();
   if (read.siblings.length > 1 && !isMerged) throw new ApiError('HAS_SIBLINGS', t.phrase('mergeFirst'));
   return read;
 }

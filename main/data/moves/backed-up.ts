@@ -13,7 +13,7 @@ import type { CausalContext, Command, Dot, ReadOutcome } from '../../../p2p/inde
 import { marksOf, type Movements, movementsIn } from '../../base/formats/movements.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { isSetUp } from '../../base/engine/internal-buckets.ts';
-import { hasAnyLeft } from './identity.ts';
+import { hasAnyLeft, hasDeparted } from './identity.ts';
 import { isDeparture } from './writes.ts';
 import { movesUpTo } from './earlier.ts';
 import { HOPS_MAX, Lineage, lineageOf } from './lineage.ts';
@@ -34,7 +34,6 @@ import {
 } from './origin.ts';
 import { NO_TRACE } from './sightings.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { hasDeparted } from './departing.ts';
 
 type EngineImport = Extract<Command, { readonly kind: 'import' }>;
 export type LineSibling = EngineImport['siblings'][number] & { readonly record?: string };

@@ -1,9 +1,10 @@
 /** Looks back from a version: at the moves that brought its record, and at the versions that only moves have changed. */
 import { type CausalContext, type ReadSibling, union } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
+import { knownLineage } from './origin.ts';
 import { HOPS_MAX, Lineage } from './lineage.ts';
 import { type Arrival, departureMark } from './marks.ts';
-import type { Move, MoveLog } from './move-log.ts';
+import { type Move, type MoveLog, readLog } from './move-log.ts';
 import type { MovePorts } from './ports.ts';
 import { trailOf } from './trail.ts';
 import { RELINKED } from './writes.ts';
@@ -11,12 +12,12 @@ import { RELINKED } from './writes.ts';
 /** The move of an arrival and its record's earlier moves, newest first, as far as the log has them. */
 export async function movesUpTo(
   last: Arrival | undefined,
-  readLog: (log: string, departure: CausalContext) => Promise<MoveLog>,
+  read: (log: string, departure: CausalContext) => Promise<MoveLog>,
 ): Promise<readonly Move[]> {
   const moves: Move[] = [];
   for (let arrival = last; arrival !== undefined && moves.length < HOPS_MAX;) {
     const { id } = arrival;
-    const log = await readLog(arrival.log, departureMark(arrival));
+    const log = await read(arrival.log, departureMark(arrival));
     const move = log.moves.find((one) => one.id === id);
     if (move === undefined) break;
     moves.push(move);
@@ -40,4 +41,9 @@ export async function beforeRelinking(
     .slice(0, ports.bucketSettings(name.bucket).historyVersions);
   const edit = newest.findIndex(isEdit);
   return edit < 0 ? newest : newest.slice(0, edit + 1);
+}
+
+/** The moves that brought the record with this context to the key, newest first. */
+export async function movesTo(ports: MovePorts, name: KeyName, context: CausalContext): Promise<readonly Move[]> {
+  return movesUpTo((await knownLineage(ports, name, context)).lastArrivalOf(context), (log) => readLog(ports, log));
 }

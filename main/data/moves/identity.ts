@@ -3,26 +3,29 @@
  * Callers store origins and contexts, and compare origins, but decode neither.
  */
 import { type CausalContext, EMPTY_CONTEXT, type ReadSibling, withoutMarks } from '../../../p2p/index.ts';
-import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { t } from '../../shared/messages/errors.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { locate } from './locate.ts';
 import { arrivalsIn, byRank, departureMark, departuresIn, hasMark, logOf } from './marks.ts';
-import { type Move, readLog, readMoves } from './move-log.ts';
+import { type Move, readMoves } from './move-log.ts';
 import { birthMarks, knownLineage, originOf, originsOf, staysOf } from './origin.ts';
-import type { MovePorts } from './ports.ts';
+import { type MovePorts, stillArriving } from './ports.ts';
 import { ARRIVING, type Located } from './sightings.ts';
 import { findMove } from './trail.ts';
-import { movesUpTo } from './earlier.ts';
 
-export { DEPARTING, hasDeparted } from './departing.ts';
-export { beforeRelinking } from './earlier.ts';
+export { beforeRelinking, movesTo } from './earlier.ts';
 export { NO_TRACE, type Sighting, sightingOf } from './sightings.ts';
 export { keepTitle, movedTo, type Trail, trailOf, type TrailVersion } from './trail.ts';
 export { locate, type Located, originOf };
 
-export type PastMove = Pick<Move, 'from' | 'to' | 'context' | 'isDeleted'>;
+/** Prefix of the write id of a deletion that moves its record to another team. */
+export const DEPARTING = 'departing-';
+
+/** Also recognizes the deletion where it has no marks: below level 2, and in buckets that do not merge automatically. */
+export function hasDeparted(found: Located): boolean {
+  if (found.state !== 'deleted') return found.state === 'departed';
+  return found.siblings.some(({ writeId }) => writeId.startsWith(DEPARTING));
+}
 
 /** The origins of the key's live records, sorted. */
 export async function originsAt(ports: MovePorts, name: KeyName): Promise<readonly string[]> {
@@ -46,18 +49,12 @@ export async function recordOf(
 ): Promise<{ readonly origin: string; readonly found: Located }> {
   const origin = knownOrigin ?? (await originOf(ports, name, version));
   const found = origin === undefined ? ARRIVING : await locate(ports, { ...name, origin });
-  if (origin === undefined || found === ARRIVING)
-    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+  if (origin === undefined || found === ARRIVING) throw stillArriving();
   return { origin, found };
 }
 
-/** The moves that brought the record with this context to the key, newest first. */
-export async function movesTo(ports: MovePorts, name: KeyName, context: CausalContext): Promise<readonly PastMove[]> {
-  return movesUpTo((await knownLineage(ports, name, context)).lastArrivalOf(context), (log) => readLog(ports, log));
-}
-
 /** The moves away from a key or its `hashOfKey`, oldest first. With `seen`, only those that this context has seen. */
-export async function movesFrom(ports: MovePorts, key: KeyName | string, seen?: CausalContext): Promise<PastMove[]> {
+export async function movesFrom(ports: MovePorts, key: KeyName | string, seen?: CausalContext): Promise<Move[]> {
   const moves = await readMoves(ports, typeof key === 'string' ? key : logOf(key));
   return moves.filter((move) => seen === undefined || hasMark(seen, departureMark(move)));
 }

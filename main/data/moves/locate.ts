@@ -1,7 +1,7 @@
 /** Finds a record from any key that it has had. Every feature that remembers a record asks here. */
 import { contextOfToken, union, type CausalContext, type ReadOutcome } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { movesUpTo } from './earlier.ts';
+import { movesTo } from './earlier.ts';
 import { HOPS_MAX, Lineage, partsOf } from './lineage.ts';
 import { contextOf, hashOf, isLive } from '../../base/formats/versions.ts';
 import {
@@ -19,7 +19,7 @@ import {
 } from './marks.ts';
 import { ABANDONED_MS, EMPTY_LOG, type Move, type MoveLog, readLog } from './move-log.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
-import { isDisplaced, knownLineage, originOf, originsOf, stayOf, staysOf } from './origin.ts';
+import { isDisplaced, originOf, originsOf, stayOf, staysOf } from './origin.ts';
 import { ARRIVING, followSighting, type Located, NO_TRACE, type Sighted, sightingOf } from './sightings.ts';
 import { isDeparture } from './writes.ts';
 
@@ -52,8 +52,7 @@ export async function locate(ports: MovePorts, ref: RecordRef): Promise<Located>
 
 /** The sighted key and the record's earlier ones. A backup restores a record without a trace at the key that it knows. */
 async function keysUpTo(ports: MovePorts, { bucket, key, context }: Sighted): Promise<readonly KeyName[]> {
-  const arrival = (await knownLineage(ports, { bucket, key }, context)).lastArrivalOf(context);
-  const moves = await movesUpTo(arrival, (log) => readLog(ports, log));
+  const moves = await movesTo(ports, { bucket, key }, context);
   return [{ bucket, key }, ...moves.map(({ from }) => from)];
 }
 

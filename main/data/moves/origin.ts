@@ -3,9 +3,7 @@
  * first key and stay, and a mark names it in every later stay. docs/design/identity.md explains the design.
  */
 import { EMPTY_CONTEXT, union, unionOf, type CausalContext, type ReadSibling } from '../../../p2p/index.ts';
-import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { t } from '../../shared/messages/errors.ts';
 import { Lineage } from './lineage.ts';
 import { hashOf, isLive } from '../../base/formats/versions.ts';
 import {
@@ -29,7 +27,7 @@ import {
 } from './marks.ts';
 import type { Arrival, MoveRef } from './marks.ts';
 import { EMPTY_LOG, readLog } from './move-log.ts';
-import { isFollowedIn, type MovePorts } from './ports.ts';
+import { isFollowedIn, type MovePorts, stillArriving } from './ports.ts';
 
 const STAY_CHARS = 8;
 
@@ -74,7 +72,7 @@ export async function knownLineage(ports: MovePorts, name: KeyName, context: Cau
 /** Like `knownLineage`. @throws ApiError `QUORUM_UNREACHABLE` if an entry has not arrived. */
 export async function lineageSeenBy(ports: MovePorts, name: KeyName, context: CausalContext): Promise<Lineage> {
   const lineage = await knownLineage(ports, name, context);
-  if (!lineage.isComplete) throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+  if (!lineage.isComplete) throw stillArriving();
   return lineage;
 }
 

@@ -3,6 +3,8 @@ import type { Engine } from '../../base/engine/engine.ts';
 import type { KeyOrder } from '../../base/engine/key-order.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import { t } from '../../shared/messages/errors.ts';
 
 /** Everything that moves need from the member. The simulator provides it on virtual time. */
 export interface MovePorts {
@@ -30,4 +32,9 @@ export function movePortsOf(engine: Pick<Engine, 'execute' | 'clock' | 'keyOrder
 export function isFollowedIn({ bucketSettings }: MovePorts, bucket: string): boolean {
   const { merging, resolution } = bucketSettings(bucket);
   return merging === 'auto' && resolution === 'siblings';
+}
+
+/** The error of a request that must be repeated once all writes of a move have arrived. */
+export function stillArriving(): ApiError {
+  return new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
 }

@@ -8,9 +8,7 @@ import {
   union,
   unionOf,
 } from '../../../p2p/index.ts';
-import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { t } from '../../shared/messages/errors.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import {
   DEPARTING,
@@ -24,7 +22,7 @@ import {
 } from '../moves/identity.ts';
 import { contextOf, covering, dotOf, isLive } from '../../base/formats/versions.ts';
 import { folderMarksIn, marksToRestore, marksToSeparate } from '../moves/write-marks.ts';
-import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
+import { isFollowedIn, type MovePorts, stillArriving } from '../moves/ports.ts';
 import { revive } from '../moves/revive.ts';
 import { DEPARTED, REVIVED } from '../moves/writes.ts';
 import { DELETION, hashOfVersion, versionsBefore, type WriteEntry } from './journal.ts';
@@ -72,7 +70,7 @@ export async function findTarget(
   const found = await locate(ports, { ...name, origin: own });
   if (hasDeparted(found)) return undefined;
   if (found.state === 'unknown') {
-    if (found.isArriving) throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+    if (found.isArriving) throw stillArriving();
     return { ...here, siblings: [], isShared: siblings.some(isLive) };
   }
   if (!isSameKey(found.name, name)) {

@@ -1,16 +1,14 @@
 /** Gives each record of a line its backed-up values again, under the key that it has now. */
 import { EMPTY_CONTEXT, union, unionOf } from '../../../p2p/index.ts';
 import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
-import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { beforeRelinking, locate, type Located } from '../../data/moves/identity.ts';
 import { covering, isLive } from '../../base/formats/versions.ts';
 import { folderMarksIn } from '../../data/moves/write-marks.ts';
-import { isFollowedIn, type MovePorts } from '../../data/moves/ports.ts';
+import { isFollowedIn, type MovePorts, stillArriving } from '../../data/moves/ports.ts';
 import { moveUntraced, revive } from '../../data/moves/revive.ts';
 import { unusedKey } from '../../data/moves/unused-key.ts';
 import { REVIVED } from '../../data/moves/writes.ts';
-import { t } from '../../shared/messages/errors.ts';
 import { keyId } from '../../shared/same-key.ts';
 import type { KeyLine } from './backup-line.ts';
 import type { BackedUp } from '../../data/moves/backed-up.ts';
@@ -41,8 +39,7 @@ export async function bringBack(init: BringBackInit, line: KeyLine, isForeign: b
   for (const sibling of line.siblings.filter(isLive)) {
     const version = await records.identify(line, sibling, isForeign);
     const found = await records.find(version, now);
-    if (found.state === 'unknown' && found.isArriving)
-      throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+    if (found.state === 'unknown' && found.isArriving) throw stillArriving();
     const id = `${found.state === 'live'} ${keyId(nameOf({ version, found }))}`;
     if (found.state !== 'departed') wanted.set(id, [...(wanted.get(id) ?? []), { version, found }]);
   }

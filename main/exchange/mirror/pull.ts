@@ -4,8 +4,8 @@ import { ApiError } from '../../contract/api-error.ts';
 import { pathOfKey } from '../../base/disk/paths.ts';
 import { hashOfBytes } from '../../base/formats/content-hash.ts';
 import { dotOf } from '../../base/formats/versions.ts';
-import { t as errors } from '../../shared/messages/errors.ts';
 import { t } from '../../shared/messages/mirror.ts';
+import { stillArriving } from '../../data/moves/ports.ts';
 import { hasDeparted, sourceOf } from '../../data/moves/identity.ts';
 import type { Entry } from './ledger.ts';
 import { copyPathOf, type Names } from './names.ts';
@@ -80,7 +80,7 @@ async function planOf(space: Workspace, key: string, pulling: Pulling): Promise<
     throw new ApiError('QUORUM_UNREACHABLE', t.phrase('notReadable'));
   // A move writes its new key first. Waiting once for the old key's deletion lets the file be renamed.
   if (entries.length === 0 && !space.unfetched.all.has(key) && (await comesFromFile(space, read)))
-    throw new ApiError('QUORUM_UNREACHABLE', errors.phrase('moveStillArriving'));
+    throw stillArriving();
   const shown = shownIn(await withAllAdditions(team.moves, name, read));
   if (shown.length > 0) return planFiles(space, key, { read, shown, listed: listedAs(row, read) }, pulling.names);
   const swaps: Staged[] = [];
@@ -141,8 +141,7 @@ async function planFiles(
 async function planLeaving(space: Workspace, old: Entry, pulling: Pulling): Promise<Staged> {
   const { bucket, ledger, team, tree } = space;
   const found = await recordOf(space, old);
-  if (found.state === 'unknown' && found.isArriving)
-    throw new ApiError('QUORUM_UNREACHABLE', errors.phrase('moveStillArriving'));
+  if (found.state === 'unknown' && found.isArriving) throw stillArriving();
   const moved = old.role === 'main' && found.state === 'live' ? await movedEntry(space, old, found) : undefined;
   const folder = found.state === 'live' ? team.movedFolderOf({ bucket, key: old.key }, found.name) : undefined;
   const vacated = folder === undefined ? 0 : old.key.slice(folder.length).split('/').length;

@@ -9,13 +9,12 @@ import {
   type ReadSibling,
 } from '../../../p2p/index.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
-import { locate } from '../../data/moves/locate.ts';
+import { hasDeparted, locate } from '../../data/moves/identity.ts';
 import { covering, dotOf } from '../../base/formats/versions.ts';
 import type { MovePorts } from '../../data/moves/ports.ts';
 import { REVIVED } from '../../data/moves/writes.ts';
-import { hasDeparted } from '../../data/moves/departing.ts';
 import type { CopyRecord } from './journal.ts';
-import { afterMove } from './moved-record.ts';
+import { afterMove } from '../../data/moves/write-marks.ts';
 
 type Origin = Pick<CopyRecord, 'name' | 'context' | 'seen' | 'base'>;
 
