@@ -53,17 +53,19 @@ export async function* wrongThreads({ world, view }: { world: World; view: View 
   for (const device of world.comments.size > 0 ? world.devices : []) {
     const shown = await threadsOf(apiOf(device), view);
     for (const [step, { id, thing, writes }] of world.comments) {
-      if (model.hasTwin(thing)) continue;
-      const place = view.find((item) => item.thing === thing)?.place;
+      const twins = model.withTwins(thing);
+      const places = twins.map((twin) => view.find((item) => item.thing === twin)?.place);
       const texts = latest(writes).flatMap(({ text }) => text ?? []);
-      const expected = place === undefined || texts.length === 0 ? '' : `${place} ${texts.sort().join()}`;
+      const expected = places.map((place) =>
+        place === undefined || texts.length === 0 ? '' : `${place} ${texts.sort().join()}`,
+      );
       const copies = shown.filter((one) => one.id === id);
       // A thing that returns after its comments were erased has those of a backup or of the other team, or none.
-      const isRight =
-        model.events(thing, 'purge', 'depart').length > 0
-          ? copies.every((one) => one.place === place)
-          : copies.map((one) => `${one.place} ${one.texts}`).join() === expected;
-      if (!isRight) yield `${device.name} shows c${step} of ${thing} as ${JSON.stringify(copies)}, not [${expected}]`;
+      const isRight = twins.some((twin) => model.events(twin, 'purge', 'depart').length > 0)
+        ? copies.every((one) => places.includes(one.place))
+        : expected.includes(copies.map((one) => `${one.place} ${one.texts}`).join());
+      if (!isRight)
+        yield `${device.name} shows c${step} of ${thing} as ${JSON.stringify(copies)}, not [${expected.join(' or ')}]`;
     }
   }
 }

@@ -48,7 +48,8 @@ export const EXPIRY_OPERATIONS: Readonly<Record<string, Operation>> = {
 export function afterUndoneMove({ model, world, now, view }: Person, thing: string, move: Event): Allowed | undefined {
   const events = model.events(thing);
   const isExpiry = ({ kind, step }: Event): boolean => kind === 'delete' && world.expiries.has(step);
-  if (!model.isSequential(thing, now)) return events.some(isExpiry) ? 'any' : undefined;
+  if (!model.isSequential(thing, now))
+    return events.some(isExpiry) ? [undefined, { of: events.map(({ after }) => after) }] : undefined;
   const [source = move, last = move] = [events.findLast(({ step }) => step < move.step), events.at(-1)];
   // A thing follows a folder's move that was made apart without an event of its own.
   const mayHaveFollowed = model.folderMoves.some(({ step }) => step < move.step);

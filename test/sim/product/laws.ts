@@ -90,15 +90,16 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
 
   *distinct({ model, view }) {
     for (const [place, items] of groupBy(view, (item) => item.place))
-      if (items.length > 1 && !items.every(({ thing }) => model.hasTwin(thing)))
+      if (!items.every(({ thing }) => model.withTwins(thing).includes(items[0]!.thing)))
         yield `${items.map(({ thing }) => thing).join(' and ')} share ${place}`;
   },
 
   *place({ model, view }) {
-    for (const { thing, place, hasOtherTitle } of view.filter((item) => !model.hasTwin(item.thing))) {
-      if (!model.allowsPlace(thing, place))
+    for (const { thing, place, hasOtherTitle } of view) {
+      const twins = model.withTwins(thing);
+      if (!twins.some((twin) => model.allowsPlace(twin, place)))
         yield `${thing} is at ${place}, not ${[...model.places(thing)].join(' or ')}`;
-      const moves = model.events(thing, 'move');
+      const moves = twins.flatMap((twin) => model.events(twin, 'move'));
       if (hasOtherTitle && !moves.some((a) => moves.some((b) => areConcurrent(a, b))))
         yield `${thing} asks for its title, which no two people chose`;
     }
@@ -133,7 +134,9 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
   },
 
   *counts({ model, view }) {
-    for (const { thing, texts } of view.filter((item) => !model.hasTwin(item.thing))) {
+    const isCounted = (thing: string): boolean => model.events(thing).some(({ after }) => (after?.count ?? 0) !== 0);
+    for (const { thing, texts } of view) {
+      if (model.withTwins(thing).some((twin) => twin !== thing && isCounted(twin))) continue;
       const counts = texts.map((text) => contentOf([text]).count);
       const isRight =
         counts.some((count) => model.counts(thing, false).includes(count)) &&
@@ -156,7 +159,9 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
   },
 
   async *emptied({ world, model, view, trash }) {
-    const things = [...model.things.keys()].filter((thing) => model.isEmptied(thing) && !model.hasTwin(thing));
+    const things = [...model.things.keys()].filter((thing) =>
+      model.withTwins(thing).every((twin) => model.isEmptied(twin)),
+    );
     const places = new Set([
       ...[...view, ...trash, ...things.flatMap((thing) => model.events(thing))].map(({ place }) => place),
       ...things.flatMap((thing) => [...model.places(thing)]),
@@ -364,7 +369,7 @@ async function* wrongLabels({ world, api, view }: Pick<State, 'world' | 'api' | 
   for (const [id, thing] of world.labels) {
     const record = await api.findRecord({ id });
     const found = record.state === 'found' ? placeOf(record) : record.state;
-    const expected = itemOf(view, thing)?.place ?? 'deleted';
-    if (found !== expected && !world.model.hasTwin(thing)) yield `the label of ${thing} says ${found}, not ${expected}`;
+    const expected = world.model.withTwins(thing).map((twin) => itemOf(view, twin)?.place ?? 'deleted');
+    if (!expected.includes(found)) yield `the label of ${thing} says ${found}, not ${expected.join(' or ')}`;
   }
 }

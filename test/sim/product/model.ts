@@ -151,9 +151,18 @@ export class Model {
   }
 
   /** Things that are created apart at one place are versions of one record, which share their count and label. */
+  withTwins(thing: string): string[] {
+    const twins = new Set([thing]);
+    for (const twin of twins) {
+      const first = this.events(twin)[0]!;
+      for (const [other, [event]] of this.things)
+        if (event!.place === first.place && areConcurrent(first, event!)) twins.add(other);
+    }
+    return [...twins];
+  }
+
   hasTwin(thing: string): boolean {
-    const first = this.events(thing)[0]!;
-    return [...this.things.values()].some(([other]) => other!.place === first.place && areConcurrent(first, other!));
+    return this.withTwins(thing).length > 1;
   }
 
   /** The tokens that nobody has replaced or deleted. */

@@ -495,7 +495,7 @@ async function labelOf(person: Person, thing: string): Promise<string> {
   const [id] = (await person.api.recordIds({ bucket, keys: [key] })).ids;
   demand(typeof id === 'string', 'labels', () => `${thing} gets no label`);
   const owner = person.world.labels.get(id) ?? thing;
-  demand(owner === thing || person.model.hasTwin(thing), 'labels', () => `${thing} gets the label of ${owner}`);
+  demand(person.model.withTwins(thing).includes(owner), 'labels', () => `${thing} gets the label of ${owner}`);
   person.world.labels.set(id, thing);
   return id;
 }
@@ -576,7 +576,7 @@ async function restore(person: Person, step: number, bringBack: boolean): Promis
       // Without its tombstone, a deleted thing is merely missing.
       if (item === undefined && step < model.expiredAt) return [saved.content, undefined];
       if (!bringBack || (item === undefined && hasLeft(person, thing))) return undefined;
-      return saved.isConflict ? 'any' : [saved.content];
+      return saved.isConflict ? [item?.content, { of: [saved.content, item?.content] }] : [saved.content];
     },
     {
       isRollback: bringBack,

@@ -16,8 +16,13 @@ export function skip(): never {
   throw new Skip();
 }
 
+/** One of these versions, or a merge of some. */
+interface Blend {
+  readonly of: readonly (Content | undefined)[];
+}
+
 /** The states that a step may leave a thing in. `undefined` stands for deleted. */
-export type Allowed = readonly (Content | undefined)[] | 'any';
+export type Allowed = readonly (Content | Blend | undefined)[];
 
 interface Effects {
   /** The places to which the step may take a thing. By default, the step moves nothing. */
@@ -144,9 +149,9 @@ export class Person {
       demand(places.length <= 1, 'once', () => `${thing} is at ${places.join(' and ')}`);
       const states = allowed(thing, old) ?? [before];
       demand(
-        states === 'any' || states.some((state) => spell(state) === spell(after)),
+        states.some((state) => matches(state, after)),
         'effect',
-        () => `${thing} was ${spell(before)} and is ${spell(after)}, not ${[states].flat().map(spell).join(' or ')}`,
+        () => `${thing} was ${spell(before)} and is ${spell(after)}, not ${states.map(spell).join(' or ')}`,
       );
       const record = (kind: Change['kind'], details?: Pick<Change, 'from' | 'fields'>): void =>
         this.record(thing, { kind, place: (item ?? old)!.place, before, after, isRollback, ...details });
@@ -215,6 +220,12 @@ export class Person {
   }
 }
 
-function spell(state: Content | 'any' | undefined): string {
-  return typeof state === 'object' ? `[${[...state.tokens, state.count].join(' ')}]` : (state ?? 'absent');
+function matches(state: Allowed[number], content: Content | undefined): boolean {
+  if (state === undefined || !('of' in state)) return spell(state) === spell(content);
+  return content?.tokens.every((token) => state.of.some((one) => one?.tokens.includes(token))) ?? false;
+}
+
+function spell(state: Allowed[number]): string {
+  if (state === undefined) return 'absent';
+  return 'of' in state ? `a merge of ${state.of.map(spell).join()}` : `[${[...state.tokens, state.count].join(' ')}]`;
 }

@@ -53,7 +53,8 @@ export function afterUndo(person: Person, step: number, thing: string, item: Ite
   if (later.length === 0 && !mayStay && !person.model.isTorn(thing, person.now)) return [done.before];
   if (item !== undefined) return [done.before, item.content];
   // The Trash may hold a merge of late edits.
-  if (later.some((event) => event.after !== undefined && !saw(event, done))) return 'any';
+  if (later.some((event) => event.after !== undefined && !saw(event, done)))
+    return [undefined, { of: [done.before, ...later.flatMap(({ before, after }) => [before, after])] }];
   return [undefined, done.before, ...later.map(({ before }) => before)];
 }
 
@@ -71,12 +72,19 @@ export function afterGoingBack(
   const state = events.findLast((event) => event.step <= step);
   // While people worked apart, the thing had no single state.
   if (model.isTorn(thing, now) || events.some((event) => state !== undefined && areConcurrent(state, event)))
-    return 'any';
+    return [
+      item?.content,
+      undefined,
+      { of: model.events(thing).map((one) => (one.step <= step ? one.after : undefined)) },
+    ];
   if (events.length === 0 || known.isEmptied(thing)) return undefined;
   const then = state?.after;
   if (!known.isRetained(thing)) return [then, item?.content, undefined];
   const last = nameOf(item?.place ?? events.at(-1)!.place);
   const mayBeLeft =
+    step < model.expiredAt ||
+    // A history keeps no deletion that has been replaced.
+    (state !== undefined && then === undefined) ||
     !world.isWhole ||
     !known.isSequential(thing) ||
     crash !== undefined ||
