@@ -49,6 +49,7 @@ async function withNotes(t: TestContext, merging: 'auto' | 'people') {
   for (const bucket of ['open', 'pay']) await ada.call('setBucket', { bucket, merging });
   return {
     team,
+    ada,
     put: async (path: string, value: string, context?: string) => {
       const text = { value, encoding: 'utf8', contentType: 'text/plain' } as const;
       return (await ada.call('put', { ...nameOf(path), ...text, ...(context !== undefined && { context }) })).context;
@@ -118,4 +119,23 @@ test('a late edit that follows its note into the scope shows no earlier text', a
   await put('pay/a', 'late edit', context);
   await team.until(async () => assert.match(await shown('open/b', ['open', 'pay']), /"base":{"value":"secret/));
   assert.doesNotMatch(await shown('open/b'), /secret/);
+});
+
+// @tier ci
+test('a scope has no Trash, and a replaced record shows no text from outside it', async (t) => {
+  const { team, ada, put, move } = await withNotes(t, 'auto');
+  const name = nameOf('open/Plan');
+  await put('pay/Plan', 'public', await put('pay/Plan', 'secret'));
+  await move('pay/Plan', 'open/Plan');
+  await put('open/Plan', 'successor', (await ada.call('deleteRecord', name)).write.context);
+  const replaced = { ...name, version: (await ada.call('trashItems', name)).items[0]!.version! };
+  assert.match(JSON.stringify(await ada.call('history', replaced)), /secret/);
+  const scoped = scopedDispatch(ada.member.dispatch, grantOf(['open'], true));
+  const { versions } = await team.run(scoped.call('history', replaced));
+  assert.deepEqual(
+    versions.map(({ value }) => value),
+    ['public'],
+  );
+  for (const call of ['trashItems', 'trashContents', 'emptyTrash', 'undelete'] as const)
+    await assert.rejects(async () => team.run(scoped.call(call, name)), { code: 'FORBIDDEN' });
 });

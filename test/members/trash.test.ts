@@ -188,3 +188,64 @@ for (const isRenamed of [false, true])
       assert.deepEqual(await rowsOf(ben), []);
     },
   );
+
+for (const first of [0, 1])
+  test(
+    `two records that were deleted apart at one key have a row each, and row ${first} is erased alone`,
+    TIMEOUT,
+    async (t) => {
+      const { team, ada, ben, settle, assertStored } = await setUp(t);
+      await save(ben, 'Draft', 'moved');
+      await settle();
+      await team.separate([ada], [ben]);
+      await save(ada, 'Plan', 'created');
+      await remove(ada, 'Plan');
+      await team.pass(1_000);
+      await move(ben, 'Draft', 'Plan');
+      await remove(ben, 'Plan');
+      await settle();
+      const rows = await rowsOf(ada);
+      assert.equal(rows.length, 2);
+      await ada.call('emptyTrash', { ...PLAN, version: rows[first]!.version! });
+      const [row, ...others] = await rowsOf(ada);
+      assert.deepEqual(others, []);
+      const kept = first === 0 ? 'created' : 'moved';
+      await assertStored(['Draft', 'Plan'], [kept]);
+      await ada.call('undelete', { ...PLAN, ...(row!.version !== undefined && { version: row!.version }) });
+      await settle();
+      assert.deepEqual(
+        (await ben.call('get', PLAN)).siblings.map(({ value }) => value),
+        [kept],
+      );
+      assert.deepEqual(await rowsOf(ada), []);
+    },
+  );
+
+for (const isUndeleted of [false, true])
+  test(
+    `a record that was put at a vacated key before level 2 is ${isUndeleted ? 'undeleted' : 'listed'} and erased`,
+    TIMEOUT,
+    async (t) => {
+      const { ada, settle, assertStored } = await setUp(t, { hasOrigins: false });
+      await save(ada, 'Plan', 'a1');
+      await move(ada, 'Plan', 'Goal');
+      // A move raises the team's level, unless a member has an older release.
+      const isAt = t.mock.method(ada.member.backend.activeSession.level, 'isAt', () => false);
+      await ada.call('put', { ...PLAN, value: 'b1', ...TEXT });
+      isAt.mock.restore();
+      await remove(ada, 'Plan');
+      await save(ada, 'Plan', 'c1');
+      await settle();
+      const rows = await rowsOf(ada);
+      assert.equal(rows.length, 1);
+      if (isUndeleted) {
+        await ada.call('undelete', { ...PLAN, version: rows[0]!.version! });
+        await settle();
+        assert.equal((await ada.call('get', { bucket, key: 'Plan 2' })).siblings[0]?.value, 'b1');
+        assert.deepEqual(await rowsOf(ada), []);
+        await remove(ada, 'Plan 2');
+      }
+      await ada.call('emptyTrash', {});
+      await assertStored(['Plan', 'Plan 2'], ['a1', 'c1']);
+    },
+  );

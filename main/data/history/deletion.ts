@@ -1,11 +1,12 @@
 /** Deletes and undeletes records. Undeleting or restoring a note also undeletes the files that it links to. */
 import { randomUUID } from 'node:crypto';
+import type { HistoryOutcome } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Api, KeyName, Params, ReadResult, Result, Sibling, UndeletedKey } from '../../contract/index.ts';
 import type { Links } from '../links/links.ts';
 import { recordOf } from '../moves/identity.ts';
 import { alignedDeleted } from '../moves/counted.ts';
-import { replacedAt } from '../moves/deleted-records.ts';
+import { type Remains, replacedAt } from '../moves/deleted-records.ts';
 import { hashOf } from '../../base/formats/versions.ts';
 import { type MovePorts, movePortsOf } from '../moves/ports.ts';
 import { revive } from '../moves/revive.ts';
@@ -71,7 +72,7 @@ export async function undeleteVersion(
 ): Promise<Result<'undelete'>> {
   const history = await ports.keys.history(name);
   if (history.siblings.some((one) => one.dot === dot && one.value === undefined)) return undelete(api, name);
-  const own = (await replacedAt(ports, name, history)).find(({ last }) => last.dot === dot)?.remains[0];
+  const own = (await remainsWith(ports, name, history, dot))[0];
   const deleted = own === undefined ? history : { siblings: [], versions: own.versions };
   const version = (await alignedDeleted(ports, name, deleted)).find((one) => one.dot === dot);
   if (version?.value === undefined) throw new ApiError('NOT_FOUND', t.phrase('noEarlierVersion'));
@@ -92,10 +93,20 @@ export async function replacedHistory(
   const name = { bucket, key };
   const ports = movePortsOf(engine);
   const { merge: _, ...history } = await ports.keys.history(name);
-  const { remains = [] } = (await replacedAt(ports, name, history)).find(({ last }) => last.dot === dot) ?? {};
+  const remains = await remainsWith(ports, name, history, dot);
   const keys = new Map(remains.flatMap((at) => at.versions.map((one) => [one, { bucket: at.bucket, key: at.key }])));
   const versions = [...keys].map(([one, at]) => (isSameKey(at, name) ? one : { ...one, at }));
   return toHistoryResult({ ...history, versions, unbroken: versions.length }, whoIn(engine));
+}
+
+async function remainsWith(
+  ports: MovePorts,
+  name: KeyName,
+  history: HistoryOutcome,
+  dot: string,
+): Promise<readonly Remains[]> {
+  const records = await replacedAt(ports, name, history, { withLast: true });
+  return records.find(({ last }) => last.dot === dot)?.remains ?? [];
 }
 
 /** Writes an earlier version again, like `put`. */

@@ -10,7 +10,7 @@ import { contextOf, covering, dotOf, isLive } from '../../base/formats/versions.
 import { type Arrival, arrivalMark, arrivalsIn, deletionsOf, departureMark, departuresIn, hasMark } from './marks.ts';
 import type { Move } from './move-log.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
-import { marksToDelete, originsOf, sharesStay, stayOf, staysOf } from './origin.ts';
+import { marksToDelete, marksToRevive, originsOf, sharesStay, stayOf, staysOf } from './origin.ts';
 import { findMove, splitVersions } from './trail.ts';
 import { isByMember, isDeletion } from './writes.ts';
 
@@ -63,28 +63,41 @@ export function mayHaveReplaced(state: KeyState): boolean {
   return ended.length > 0 && new Set([...ended, ...arrivalsIn(context).map(stayOf), ...departuresIn(context)]).size > 1;
 }
 
-/** @param history The history of a key that has only deletions. */
-export async function remainsOf(ports: MovePorts, name: KeyName, history: HistoryOutcome): Promise<readonly Remains[]> {
+/**
+ * @param history The history of a key that has only deletions.
+ * @param others The records that are listed separately.
+ */
+export async function remainsOf(
+  ports: MovePorts,
+  name: KeyName,
+  history: HistoryOutcome,
+  others: readonly Replaced[],
+): Promise<readonly Remains[]> {
   const key = await keyOf(ports, name, history);
   // Without the whole move log, the record's versions cannot be told from those of another record.
   if (!key.lineage.isComplete) return [{ ...key.name, context: EMPTY_CONTEXT, versions: [] }];
-  const last = staysAt(key, covering(history.siblings));
+  const last = staysAt(key, covering(history.siblings)).filter(
+    ({ versions }) => !others.some((one) => versions.includes(one.last)),
+  );
   const stays = (await allStays(ports, last)) ?? last;
   return stays.map((stay) => remainsIn(ports, stay, last.includes(stay)));
 }
 
-/** Lists the replaced records of which the key's history has a version, newest first. */
+/**
+ * Lists the replaced records of which the key's history has a version, newest first.
+ * @param withLast Includes the record that undeleting the key would restore.
+ */
 export async function replacedAt(
   ports: MovePorts,
   name: KeyName,
   history: HistoryOutcome,
+  { withLast = false } = {},
 ): Promise<readonly Replaced[]> {
   if (!mayHaveReplaced(history)) return [];
   const key = await keyOf(ports, name, history);
-  const { siblings } = history;
-  const holders = siblings.filter(siblings.some(isLive) ? isLive : isDeletion);
-  const held = holders.flatMap(({ past }) => originsAt(key, past));
-  const versions = history.versions.filter((one) => isLive(one) && !key.strays.has(one));
+  const held = history.siblings.filter(isLive).flatMap(({ past }) => originsAt(key, past));
+  if (held.length === 0 && !withLast) held.push(...lastOrigins(key));
+  const versions = key.history.versions.filter((one) => isLive(one) && !key.strays.has(one));
   const replaced: Replaced[] = [];
   for (const [origin, own] of groupBy(versions, ({ past }) => originsAt(key, past)[0])) {
     const [last] = own;
@@ -97,6 +110,23 @@ export async function replacedAt(
     if (stays !== undefined) replaced.push({ last, remains: stays.map((stay) => remainsIn(ports, stay, false)) });
   }
   return replaced;
+}
+
+/** The origins of the record that undeleting the key would restore. Its deletions may have ended other records too. */
+function lastOrigins(key: Key): readonly string[] {
+  const { siblings, versions } = key.history;
+  const deleted = siblings.filter(isDeletion).flatMap(({ past }) => originsAt(key, past));
+  const over = covering(siblings);
+  const { own } = splitVersions(key.lineage, over, versions);
+  const [last] = own;
+  if (last === undefined || !key.isFollowed) return deleted;
+  const revived = unionOf([over, marksToRevive(key.lineage, over, own, (one) => one === last)]);
+  return [last.past, revived].flatMap((one) => originsAt(key, one)).filter((one) => deleted.includes(one));
+}
+
+/** Reads a key's history. The context of each version names its stay, also if its writer had not seen the key vacated. */
+export async function historyWithStays(ports: MovePorts, name: KeyName): Promise<HistoryOutcome> {
+  return (await keyOf(ports, name, await ports.keys.history(name))).history;
 }
 
 /**
@@ -172,16 +202,34 @@ async function keyOf(ports: MovePorts, { bucket, key }: KeyName, history: Histor
   const name = { bucket, key };
   const { siblings, versions } = history;
   const lineage = await lineageOf(ports, name, history, versions);
+  const endedWith = (version: ReadSibling, stay: string): boolean => {
+    const seen = deletionsOf(version.past, stay);
+    const later = [...siblings, ...versions].filter(({ past }) => deletionsOf(past, stay) > seen);
+    return later.length > 0 && (version.isFirst !== true || later.every(({ past }) => hasSeen(past, version)));
+  };
   const isStray = (version: ReadSibling): boolean => {
     if (!isLive(version) || lineage.arrivalsOf(version.past).length > 0) return false;
     const context = covering([version]);
     if (lineage.moves.some((move) => lineage.hasTaken(move, context))) return false;
     if (siblings.some((one) => isLive(one) && lineage.isSameNote(one.past, context))) return false;
-    const [stay] = staysOf(lineage, context);
-    const later = [...siblings, ...versions].filter(({ past }) => deletionsOf(past, stay) > deletionsOf(context, stay));
-    return later.length === 0 || (version.isFirst === true && !later.every(({ past }) => hasSeen(past, version)));
+    return !endedWith(version, staysOf(lineage, context)[0]);
   };
-  return { name, history, lineage, isFollowed: isFollowedIn(ports, bucket), strays: new Set(versions.filter(isStray)) };
+  const strays = new Set(versions.filter(isStray));
+  const isFollowed = isFollowedIn(ports, bucket);
+  // Below level 2, a put without a context at a vacated key has no mark. Only its deletion names its stay.
+  const withStay = (version: EarlierVersion): EarlierVersion => {
+    if (!isFollowed || version.isFirst !== true || !strays.has(version)) return version;
+    const move = lineage.moves.find((one) => !hasSeen(one.context, version) && endedWith(version, stayOf(one)));
+    return move ? { ...version, past: unionOf([version.past, move.context, departureMark(move)]) } : version;
+  };
+  const placed = versions.map(withStay);
+  return {
+    name,
+    history: { ...history, versions: placed },
+    lineage,
+    isFollowed,
+    strays: new Set(placed.filter((one) => strays.has(one))),
+  };
 }
 
 /** The stays of the record that has this context. Concurrent moves to one key give it several. */

@@ -5,6 +5,7 @@ import { addMove } from './move-log.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { counted } from './counted.ts';
 import { moveDeleted } from './deleted.ts';
+import { historyWithStays } from './deleted-records.ts';
 import { followMoves } from './follow.ts';
 import { contextOf, covering, hashOf, isLive } from '../../base/formats/versions.ts';
 import { arrivalMark, arrivalsIn, hasDeletion, logOf } from './marks.ts';
@@ -39,7 +40,7 @@ export async function revive(
 
 /** Returns `undefined` if the value at the key is the record itself. */
 async function freeKey(ports: MovePorts, name: KeyName, origin: string): Promise<KeyName | undefined> {
-  const { siblings, versions } = await ports.keys.history(name);
+  const { siblings, versions } = await historyWithStays(ports, name);
   const all = await Promise.all([...siblings.filter(isLive), ...versions].map((one) => counted(ports, name, one)));
   const own = all.filter(({ origins }) => origins.includes(origin));
   if (own.some(({ version }) => siblings.includes(version))) return undefined;

@@ -13,8 +13,10 @@ import { mapLimit } from '../../shared/each-limit.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { hasComments, parseCommentKey } from '../comments/format.ts';
 import { idOfEntry, Registry } from '../ids/registry.ts';
+import { historyWithStays, mayHaveReplaced } from '../moves/deleted-records.ts';
 import { locate, originOf } from '../moves/identity.ts';
 import { contextOf, dotOf, isLive } from '../../base/formats/versions.ts';
+import { isFollowedIn } from '../moves/ports.ts';
 import { DELETION } from '../undo/journal.ts';
 import { decodeEmptied, EMPTIED, HEARD, MARKER, TrashRecords } from './trash-records.ts';
 
@@ -105,11 +107,13 @@ async function eraseIfEmptied({ engine, store }: EraserInit, id: string, emptied
   const { name, read, siblings } = found;
   const times = emptied.get(keyId(name));
   if (times === undefined) return 'done';
-  if (siblings.length > 0 && !times.includes(Math.max(...siblings.map(({ writtenAt }) => writtenAt)))) return 'done';
-  if (siblings.length === 0) {
-    // Another record has replaced the deletion. While the history has a version of this record, it can be restored.
+  const isEmptied = (all: typeof siblings): boolean =>
+    times.includes(Math.max(...all.map(({ writtenAt }) => writtenAt)));
+  if (siblings.length > 0 && !isEmptied(siblings) && !isEmptied(read.siblings)) return 'done';
+  if (!isEmptied(siblings) || (isFollowedIn(ports, name.bucket) && mayHaveReplaced(read))) {
+    // The emptying may have been that of another record. This record can be restored while it has a version.
     const own = await originOf(ports, sighting, { past: sighting.context });
-    const { versions } = await ports.keys.history(name);
+    const { versions } = await historyWithStays(ports, name);
     const origins = await Promise.all(versions.filter(isLive).map((version) => originOf(ports, name, version)));
     if (own === undefined || origins.some((origin) => origin === undefined || origin === own)) return 'done';
   }

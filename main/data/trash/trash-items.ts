@@ -80,6 +80,8 @@ interface Candidate {
   /** The key's row, if its deletion is in the Trash. */
   readonly deletion: IndexEntry | undefined;
   readonly mayBeReused: boolean;
+  /** The key is emptied or vacated, so its row stands for none of its records. */
+  readonly withLast: boolean;
 }
 
 /** The index does not show that a key was reused, so each key of a bucket that merges automatically is read. */
@@ -94,7 +96,8 @@ async function candidatesIn(
     const isDeleted = entry.live === 0 && entry.contentType !== MOVED_TYPE && !isEmptied(bucket, entry);
     const read = isFollowedIn(ports, bucket) ? await unlessUnreachable(ports.keys.read(name)) : undefined;
     const mayBeReused = read !== undefined && mayHaveReplaced(read);
-    return isDeleted || mayBeReused ? [{ name, deletion: isDeleted ? entry : undefined, mayBeReused }] : [];
+    const withLast = entry.live === 0 && !isDeleted;
+    return isDeleted || mayBeReused ? [{ name, deletion: isDeleted ? entry : undefined, mayBeReused, withLast }] : [];
   };
   return readEach(entries, check, ({ live, size }) => live * size);
 }
@@ -109,10 +112,13 @@ async function readEach<T, Found>(
   return found;
 }
 
-async function rowsAt(ports: MovePorts, { name, deletion, mayBeReused }: Candidate): Promise<readonly TrashRow[]> {
+async function rowsAt(
+  ports: MovePorts,
+  { name, deletion, mayBeReused, withLast }: Candidate,
+): Promise<readonly TrashRow[]> {
   const { key } = name;
   const history = mayBeReused ? await ports.keys.history(name) : undefined;
-  const replaced = history && (await unlessUnreachable(replacedAt(ports, name, history)));
+  const replaced = history && (await unlessUnreachable(replacedAt(ports, name, history, { withLast })));
   const rows = (replaced ?? []).map(({ last }): TrashRow => ({
     key,
     writtenAt: toIso(last.until ?? last.writtenAt),
@@ -135,7 +141,7 @@ async function rowsAt(ports: MovePorts, { name, deletion, mayBeReused }: Candida
   ];
 }
 
-async function itemsAt(ports: MovePorts, { name, deletion }: Candidate): Promise<readonly TrashItem[]> {
+async function itemsAt(ports: MovePorts, { name, deletion, withLast }: Candidate): Promise<readonly TrashItem[]> {
   const history = await ports.keys.history(name);
   const { siblings } = history;
   const itemOf = (deletedAt: number, last: readonly ReadSibling[], remains: readonly Remains[]): TrashItem => ({
@@ -146,7 +152,7 @@ async function itemsAt(ports: MovePorts, { name, deletion }: Candidate): Promise
     versions: remains.map(({ bucket, key, context }) => ({ bucket, key, context })),
     footprint: footprintOf([...new Set(remains.flatMap(({ versions }) => versions))]),
   });
-  const replaced = await replacedAt(ports, name, history);
+  const replaced = await replacedAt(ports, name, history, { withLast });
   // In a plain bucket, a deleted record that a move has replaced is part of the key's item.
   const [listed, unlisted] = isFollowedIn(ports, name.bucket) ? [replaced, []] : [[], replaced];
   const items = listed.map(({ last, remains }) => itemOf(0, [last], remains));
@@ -157,6 +163,6 @@ async function itemsAt(ports: MovePorts, { name, deletion }: Candidate): Promise
     !siblings.some(({ writtenAt }) => writtenAt === deletion.writtenAt)
   )
     return items;
-  const remains = [...(await remainsOf(ports, name, history)), ...unlisted.flatMap((one) => one.remains)];
+  const remains = [...(await remainsOf(ports, name, history, listed)), ...unlisted.flatMap((one) => one.remains)];
   return [itemOf(deletion.writtenAt, siblings, remains), ...items];
 }
