@@ -277,14 +277,16 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
     for (const [device, started] of world.mirrors) {
       const [mirror] = (await apiOf(device).mirrors({})).mirrors;
       // A mirror cannot follow its folder into a subfolder. It keeps its files, and reports that.
-      const isStranded = model.folderMoves.some(
+      const stranding = model.folderMoves.find(
         ({ from, to }) => from === `${mirror?.bucket}/` && nameOf(to).key !== '',
       );
-      if (isStranded && mirror?.state === 'failed') continue;
+      if (stranding !== undefined && mirror?.state === 'failed') continue;
       if (mirror?.state !== 'synced')
         yield `the mirror of ${device.name} is ${mirror?.state}: ${mirror?.error?.message}`;
       const items = view.filter(({ place }) => nameOf(place).bucket === mirror?.bucket);
-      demandFiles('mirrors', started.dir, items);
+      // A stranded mirror misses the deletions that are collected meanwhile. It keeps their files, and reports each.
+      const hasMissed = stranding !== undefined && stranding.step < model.expiredAt;
+      demandFiles('mirrors', started.dir, items, hasMissed ? mirror?.problems.map(({ name }) => name) : []);
       const [move, ...others] = model.folderMoves.filter((one) => !saw(started, one));
       const isRenamed = move?.from === `${started.bucket}/` && move.isRename && !model.undone.has(move.step);
       if (
@@ -342,14 +344,15 @@ export async function backUp(world: World, device: Device, step: number): Promis
 }
 
 /** Demands one file for each version of each thing. Equal versions may share a file. */
-export function demandFiles(law: string, dir: string, view: View): void {
+export function demandFiles(law: string, dir: string, view: View, leftovers: readonly string[] = []): void {
+  const files = filesIn(dir).filter(({ path }) => !leftovers.some((one) => join(one) === path));
   const spell = (text: string): string => [thingIn(text), ...Object.values(contentOf([text])).flat()].join(' ');
-  for (const [thing, { length }] of groupBy(filesIn(dir), (file) => file.thing))
+  for (const [thing, { length }] of groupBy(files, (file) => file.thing))
     demand(length <= (itemOf(view, thing)?.texts.length ?? 0), law, () => `the disk has ${length} files of ${thing}`);
   demandSame(
     law,
     'the disk',
-    [...new Set(filesIn(dir).map(({ text }) => spell(text)))],
+    [...new Set(files.map(({ text }) => spell(text)))],
     [...new Set(view.flatMap(({ texts }) => texts.map(spell)))],
   );
 }
