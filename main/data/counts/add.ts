@@ -16,6 +16,7 @@ import {
 } from '../../../p2p/index.ts';
 import type { CausalContext, Command, ReadOutcome } from '../../../p2p/index.ts';
 import { APART, WRITE_ID_REUSED } from '../../../p2p/write-id.ts';
+import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import {
@@ -74,8 +75,10 @@ export async function prepareAddition(
   if (wanted.length === 0) return putOf(name, target, []);
 
   const key = entryKeyOf(target, writeId);
-  const entry = await ports.keys.read({ bucket: COUNTS_BUCKET, key });
-  const { attempts } = attemptsIn(entry);
+  const reading = ports.keys.read({ bucket: COUNTS_BUCKET, key });
+  // A joining device may reach no owner. If it misses an earlier attempt, `settleEntry` cancels the duplicate.
+  const entry = await (isFollowedIn(ports, name.bucket) ? unlessUnreachable(reading) : reading);
+  const attempts = entry === undefined ? [] : attemptsIn(entry).attempts;
   const [earlier] = attempts;
   if (earlier !== undefined) {
     const asked = wanted.map(({ field, amount }) => ({ field, amount: decimalText(amount) }));
@@ -88,7 +91,7 @@ export async function prepareAddition(
     changes.push({ field: addition.field, amount: decimalText(addition.amount), ...movement });
   }
   const attempt = { name, stay: target.stay, changes, by: ports.self, at: ports.clock.wallMs() };
-  await writeEntry(ports, key, [attempt], entry.context);
+  await writeEntry(ports, key, [attempt], entry?.context ?? '');
   return putOf(name, target, [attempt]);
 }
 
