@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { test, type TestContext } from 'node:test';
 import type { ColumnSpec, KeyName } from '../../main/contract/index.ts';
+import { FolderMoves } from '../../main/data/folder-moves/folder-moves.ts';
 import { writeStep } from '../../main/data/moves/writes.ts';
 import type { ExportLine } from '../../main/exchange/backup/backup-line.ts';
 import { exportLines } from '../../main/exchange/backup/transfer-export.ts';
@@ -566,4 +567,57 @@ test('a folder that is moved on while its last move is undone stays whole', TIME
   await undo(ada, job);
   await move(ben, 'a/2/', 'a/3/');
   await expect(notes('a/3/'));
+});
+
+// @tier full
+test('a note that is renamed at the losing destination follows its folder', TIMEOUT, async (t) => {
+  const { ada, ben, expect, separate } = await setUp(t, { 'a/1/x': 'x', 'a/1/y': 'y' });
+  await separate();
+  await move(ada, 'a/1/', 'a/2/');
+  await move(ada, 'a/2/x', 'a/2/ada');
+  await move(ben, 'a/1/', 'a/3/');
+  await move(ben, 'a/3/y', 'a/3/ben');
+  await expect({ 'a/2/ada': 'x', 'a/2/ben': 'y' }, { 'a/3/ada': 'x', 'a/3/ben': 'y' });
+});
+
+// @tier full
+test('an undo takes back a renamed note, but not one that was filed elsewhere', TIMEOUT, async (t) => {
+  const { ada, expect } = await setUp(t, { 'a/1/x': 'x', 'a/1/y': 'y', 'a/1/z': 'z' });
+  const { job } = await move(ada, 'a/1/', 'a/2/');
+  await move(ada, 'a/2/x', 'a/2/new');
+  await move(ada, 'a/2/y', 'a/2/done/y');
+  await undo(ada, job);
+  await expect({ 'a/1/new': 'x', 'a/2/done/y': 'y', 'a/1/z': 'z' });
+});
+
+// @tier full
+test('a key that a move has left behind stays when it is renamed', TIMEOUT, async (t) => {
+  const { ada, expect } = await setUp(t, { 'a/1/x': 'x', 'a/1/y': 'y', 'a/3/x': 'other' });
+  await move(ada, 'a/1/', 'a/2/');
+  await move(ada, 'a/2/', 'a/3/');
+  await move(ada, 'a/2/x', 'a/2/new');
+  await expect({ 'a/2/new': 'x', 'a/3/x': 'other', 'a/3/y': 'y' });
+});
+
+// @tier full
+test('a folder stays whole if it is moved while the device of a running move is offline', TIMEOUT, async (t) => {
+  const notes = (folder: string) => ({ ...notesIn(folder, 'x'), ...notesIn(folder, 'y') });
+  const { team, ada, ben, expect, separate } = await setUp(t, notes('a/1/'));
+  const held = Promise.withResolvers<void>();
+  const begin = t.mock.method(
+    FolderMoves.prototype,
+    'begin',
+    async function (this: FolderMoves, ...args: Parameters<FolderMoves['begin']>) {
+      begin.mock.restore();
+      await this.begin(...args);
+      await held.promise;
+    },
+  );
+  const { id } = await ada.call('startMove', { items: [{ from: at('a/1/'), to: at('a/2/'), folder: true }] });
+  await team.pass(5_000);
+  await separate();
+  held.resolve();
+  await ada.call('awaitJob', { id });
+  await move(ben, 'a/1/', 'a/3/');
+  await expect(notes('a/2/'), notes('a/3/'));
 });

@@ -91,7 +91,7 @@ export async function startBulk(scope: Scope, init: BulkInit): Promise<Bulk> {
         : { kind: request.kind === 'deletion' ? 'undeletion' : 'deletion', items: request.items };
     const { reverts = [], schemas } = await readPlan(job);
     const carried = schemas?.undo && { schemas: { steps: schemas.undo, undo: schemas.steps } };
-    const folders = reverse.kind === 'move' ? await folderMoves.plan(reverse.items, job.id) : [];
+    const folders = reverse.kind === 'move' ? await folderMoves.plan(reverse.items, reverts, job.id) : [];
     const undo = await start(reverse, { steps: reverts.toReversed(), folders, ...carried }, job.id);
     await job.checkpoint({ undoneBy: undo.id, isUnfinished: false });
     return undo;
@@ -136,7 +136,7 @@ export async function startBulk(scope: Scope, init: BulkInit): Promise<Bulk> {
       if (!isMissing) await prepareBuckets(init, items, emptyTargets);
       const { id } = await start(
         { kind: 'move', items },
-        { steps, emptyTargets, folders: await folderMoves.plan(items) },
+        { steps, emptyTargets, folders: await folderMoves.plan(items, steps) },
       );
       return items.length === 1 && items[0]?.folder !== true ? resultOf(id) : jobs.use(id);
     },

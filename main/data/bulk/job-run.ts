@@ -62,7 +62,7 @@ export class JobRun {
           (folder) => contains(folder.from, from) && isSameKey(moved(from, folder), to) && folder.forwards,
         ) === true
           ? carriedBy(job.id)
-          : {},
+          : { inherit: (source) => init.folderMoves.inheritedMarks(from, to, source) },
       isResumed: job.isResumed,
       startedAt: plan.startedAt,
       journal: new UndoJournal(request.kind === 'undeletion' ? join(dirname(job.folder), undoes ?? '') : job.folder),

@@ -1,14 +1,20 @@
 /** The moves of prefixes that this device knows, and the records that a job writes about its own. */
+import { type CausalContext, EMPTY_CONTEXT } from '../../../p2p/index.ts';
+import { readKeys } from '../../base/engine/every-key.ts';
+import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { unlessRefused } from '../../base/engine/outcomes.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { WorkQueue } from '../../base/runtime/work-queue.ts';
 import type { KeyName, MoveItem } from '../../contract/index.ts';
 import { FOLDER_MOVES_BUCKET } from '../../base/formats/internal-buckets.ts';
+import { folderOf } from '../../shared/links/resolve.ts';
+import { isSameKey } from '../../shared/same-key.ts';
 import type { TeamLevel } from '../../team/level.ts';
 import { isEmpty } from '../columns/contents.ts';
-import { hashOf } from '../../base/formats/versions.ts';
+import { covering, hashOf, isLive } from '../../base/formats/versions.ts';
 import { isFollowedIn, movePortsOf } from '../moves/ports.ts';
 import { Entries, type EntriesInit, type FolderMove } from './entries.ts';
-import { CARRIED } from './marks.ts';
+import { asContext, CARRIED, marksIn } from './marks.ts';
 import { contains, Routes } from './routes.ts';
 
 export interface FolderMovesInit extends EntriesInit {
@@ -17,6 +23,8 @@ export interface FolderMovesInit extends EntriesInit {
 
 export type KnownMoves = Pick<FolderMoves, 'routes' | 'onChange'>;
 
+type Steps = readonly { readonly from: KeyName }[];
+
 /** Keeps a record below the size of a value. A move that leaves more keys behind forwards nothing. */
 const STAYED_MAX = 400;
 
@@ -24,6 +32,8 @@ export class FolderMoves {
   readonly #init: FolderMovesInit;
   readonly #entries: Entries;
   readonly #handlers = new Set<() => void>();
+  /** The jobs that this device has run since it started. */
+  readonly #ownJobs = new Set<string>();
   #routes: Routes | undefined;
 
   private constructor(init: FolderMovesInit) {
@@ -58,11 +68,11 @@ export class FolderMoves {
   }
 
   /** Describes the folders among a job's items. Returns none while the team is below the level. */
-  async plan(items: readonly MoveItem[], undoes?: string): Promise<readonly FolderMove[]> {
+  async plan(items: readonly MoveItem[], steps: Steps, undoes?: string): Promise<readonly FolderMove[]> {
     const { engine, level } = this.#init;
     const folders = items.filter(({ folder }) => folder === true);
     if (folders.length === 0 || !(await level.reach('folderMoves'))) return [];
-    const seen = this.routes.latest;
+    const seen = this.routes.latest(await this.#runningRivals(steps, undoes));
     const moves: FolderMove[] = [];
     for (const { from, to } of folders) {
       const forwards = isFollowedIn(movePortsOf(engine), from.bucket);
@@ -80,7 +90,37 @@ export class FolderMoves {
     return moves;
   }
 
+  /**
+   * The unfinished jobs of other devices that have yet to take one of these keys. A new job must not count them as seen,
+   * or each key would choose between the two destinations by itself.
+   */
+  async #runningRivals(steps: Steps, undoes: string | undefined): Promise<ReadonlySet<string>> {
+    const { routes } = this;
+    const access = new BulkAccess(this.#init.engine, true);
+    const rivals = new Set<string>();
+    for (const { job, from, done, isEnded, yields } of routes.entries) {
+      if (done !== undefined || isEnded || yields !== true || job === undoes || this.#ownJobs.has(job)) continue;
+      const keys = steps.filter((step) => contains(from, step.from)).map((step) => step.from.key);
+      // The job reports the keys that cannot be read.
+      for await (const { found } of readKeys(keys, (key) => unlessRefused(access.read({ ...from, key })))) {
+        if (found?.siblings.some(isLive) !== true || routes.names(marksIn(covering(found.siblings)), job)) continue;
+        rivals.add(job);
+        break;
+      }
+    }
+    return rivals;
+  }
+
+  /** A rename chooses no folder, so the record keeps the marks by which it follows its neighbours. */
+  inheritedMarks(from: KeyName, to: KeyName, source: CausalContext): CausalContext {
+    if (from.bucket !== to.bucket || folderOf(from.key) !== folderOf(to.key)) return EMPTY_CONTEXT;
+    const marks = marksIn(source);
+    const isAtRest = isSameKey(this.routes.ofKey(from, marks).to, from);
+    return asContext({ ...(isAtRest && this.routes.marksAt(to)), ...marks });
+  }
+
   async begin(job: string, moves: readonly FolderMove[]): Promise<void> {
+    if (moves.length > 0) this.#ownJobs.add(job);
     for (const [at, move] of moves.entries()) await this.#entries.begin(`${job}/${at}`, move);
   }
 

@@ -54,9 +54,9 @@ export class Routes {
     this.#byJob = groupBy(open, ({ job }) => job);
   }
 
-  /** The jobs that no other job has seen. */
-  get latest(): string[] {
-    return this.#ranking.latestOf(this.entries.map(({ job }) => job));
+  /** The jobs that no other job has seen, as if the `omitted` ones had not arrived. */
+  latest(omitted: ReadonlySet<string>): string[] {
+    return this.#ranking.latestOf(this.entries.map(({ job }) => job).filter((job) => !omitted.has(job)));
   }
 
   /** The rules whose source contains a key or a place. */
@@ -88,7 +88,7 @@ export class Routes {
     // A job that has not arrived may have seen any of the others.
     if (Object.keys(marks).some((job) => !this.#ranking.has(job))) return stay;
     const corrections = this.rulesAt(at).filter(
-      ({ loser, job }) => loser !== undefined && this.#names(marks, loser.job) && !this.#names(marks, job),
+      ({ loser, job }) => loser !== undefined && this.names(marks, loser.job) && !this.names(marks, job),
     );
     if (corrections.some(({ done }) => done === undefined)) return stay;
     const onward = this.#follow(stay, applies);
@@ -118,9 +118,11 @@ export class Routes {
           ranking.cycleOf(one).length === 0 &&
           (one.undoes === undefined
             ? !rivals.some(({ job }) => ranking.knows(job, one.job))
-            : marks[one.undoes] === CARRIED) &&
+            : marks[one.undoes] === CARRIED &&
+              // A new record inherits that mark if it reuses a key that a winner has vacated.
+              !ranking.winnersOver(one).some(({ from, job }) => contains(from, at) && this.names(marks, job))) &&
           // A key that names a rival is here on purpose.
-          ![one, ...ranking.rivalsOf(one)].some(({ job }) => this.#names(marks, job)) &&
+          ![one, ...ranking.rivalsOf(one)].some(({ job }) => this.names(marks, job)) &&
           applies(one, at),
       );
       // A job may never finish, and must not hold up a later move of the same prefix.
@@ -176,7 +178,7 @@ export class Routes {
 
   #namedBy(marks: Marks): Routes {
     const id = Object.keys(marks).toSorted().join();
-    const routes = this.#earlier.get(id) ?? new Routes(this.entries.filter(({ job }) => this.#names(marks, job)));
+    const routes = this.#earlier.get(id) ?? new Routes(this.entries.filter(({ job }) => this.names(marks, job)));
     this.#earlier.set(id, routes);
     return routes;
   }
@@ -223,7 +225,8 @@ export class Routes {
     return { ...known, ...(carrier !== undefined && { [carrier]: CARRIED }) };
   }
 
-  #names(marks: Marks, job: string): boolean {
+  /** Whether the marks name a job, or one that had seen it. */
+  names(marks: Marks, job: string): boolean {
     return Object.keys(marks).some((one) => this.#ranking.knows(one, job));
   }
 }

@@ -43,6 +43,8 @@ export interface MoveOptions {
   readonly folder?: string;
   /** Further marks for the copy. */
   readonly marks?: CausalContext;
+  /** Derives further marks from the source's context. Applies only to a record's own move, from level 3 on. */
+  readonly inherit?: (source: CausalContext) => CausalContext;
 }
 
 /** The siblings that move. */
@@ -58,7 +60,7 @@ async function moveSiblings(
   from: KeyName,
   to: KeyName,
   [source, target]: readonly [Source, ReadOutcome],
-  { folder, marks = EMPTY_CONTEXT }: MoveOptions,
+  { folder, marks = EMPTY_CONTEXT, inherit }: MoveOptions,
 ): Promise<void> {
   const begun = await unfinished(ports, from, source, target);
   if (begun !== undefined) return finish(ports, begun, source, target);
@@ -95,7 +97,7 @@ async function moveSiblings(
   await arrive(ports, move, live, {
     base: source.isBaseOld === true ? undefined : source.base,
     target,
-    marks,
+    marks: outranks === true && inherit ? union(marks, inherit(context)) : marks,
     siblings: source.siblings,
   });
   await depart(ports, move, source.context);

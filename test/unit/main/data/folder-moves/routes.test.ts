@@ -127,6 +127,7 @@ test('an undo loses to a concurrent move that had seen the undone one', () => {
   const entries = [...undone, entry('2', 'B/', 'C/', '1')];
   for (const [job, key] of Object.entries({ 1: 'B/x', 2: 'C/x', 3: 'A/x' }))
     assert.equal(destination(entries, key, { [job]: CARRIED }), 'C/x');
+  assert.equal(destination(entries, 'B/reused', { 1: CARRIED, 2: 1 }), 'B/reused');
   assert.equal(destination([...undone, entry('2', 'B/', 'C/')], 'A/x', { 3: CARRIED }), 'A/x');
 });
 
