@@ -72,7 +72,8 @@ export class Model {
   readonly things = new Map<string, Event[]>();
   readonly folderMoves: FolderMove[] = [];
   readonly folderDeletions: (Moment & { readonly folder: string })[] = [];
-  readonly undone = new Set<number>();
+  /** The undo of each step that has one. */
+  readonly undone = new Map<number, Moment>();
   /** Jobs whose device crashed and came back alone. The others have received an unknown part of them. */
   readonly torn = new Set<number>();
   /** Tokens that were written after their thing had left the team. */
@@ -255,9 +256,17 @@ export class Model {
     const unaware = candidates.some(({ kind }) => kind === 'revive')
       ? [...candidates, ...latest(placings.filter(({ kind, after }) => kind !== 'revive' && after !== undefined))]
       : candidates;
-    const moves = this.folderMoves.filter((move) => unaware.some((one) => !knows(one, move)) || this.hasRival(move));
+    const moves = this.folderMoves.filter(
+      (move) => unaware.some((one) => !knows(one, move)) || this.hasRival(move) || this.#hasLosingUndo(move),
+    );
     /** A forwarded thing goes on with the things that the move has carried. */
     const carriers = new Map<string, FolderMove>();
+    for (const move of this.folderMoves)
+      for (const one of candidates)
+        for (const folder of this.#afterUndo(thing, one, move)) {
+          places.add(folder);
+          carriers.set(folder, move);
+        }
     for (let round = 0; round < 3; round += 1)
       for (const move of this.folderMoves)
         for (const place of Array.from(places)) {
@@ -272,6 +281,23 @@ export class Model {
           if (mayReturn && place.startsWith(to)) places.add(from + place.slice(to.length));
         }
     return places;
+  }
+
+  /** An undo also takes back the things that its move has forwarded, and those that were renamed since. */
+  #afterUndo(thing: string, placing: Event, move: FolderMove): string[] {
+    const undo = this.undone.get(move.step);
+    if (undo === undefined || (saw(placing, undo) && placing.kind !== 'move')) return [];
+    const filings = this.events(thing).filter((one) => one.kind === 'create' || isFiling(one));
+    if (latest(filings).every((one) => knows(one, move))) return [];
+    const place = placing.kind === 'carry' && areConcurrent(placing, undo) ? placing.from! : placing.place;
+    const isLeft = placing.step !== move.step && place.startsWith(move.to);
+    return isLeft ? [folderOf(move.from + place.slice(move.to.length))] : [];
+  }
+
+  /** Whether somebody moved the folder on while this move was undone. */
+  #hasLosingUndo({ step, to }: FolderMove): boolean {
+    const undo = this.undone.get(step);
+    return undo !== undefined && this.folderMoves.some((one) => areConcurrent(one, undo) && one.from.startsWith(to));
   }
 
   hasRival(move: FolderMove): boolean {

@@ -427,7 +427,7 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
       await api.teamCopies({});
       await person.finish(await api.undoJob({ id }));
       for (const ended of [step, now.step]) world.jobs.delete(ended);
-      model.undone.add(step);
+      model.undone.set(step, now);
       const isFolderMove = [...model.things.values()].flat().some((one) => one.step === step && one.kind === 'carry');
       await person.review((thing, item) => afterUndo(person, step, thing, item), {
         places: (thing, item) => placesAfterUndo(person, step, thing, item),
