@@ -1,6 +1,7 @@
 /** The Trash lists, undeletes and erases records, whichever keys they have had. */
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
+import { BulkAccess } from '../../main/base/engine/offline-fallback.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
@@ -158,6 +159,18 @@ test('a record that an offline device has brought back survives the emptying', T
   await assertStored(['Plan', 'Plan 2'], ['a1', 'b1', 'b2']);
   await team.pass(30_000);
   assert.equal((await ada.call('comments', { bucket, key: 'Plan 2' })).comments.length, 1);
+});
+
+test('listing the Trash requests only the keys that were deleted or reused', TIMEOUT, async (t) => {
+  const { ada, settle } = await setUp(t);
+  for (const key of ['Goal', 'Plan']) await save(ada, key, 'a1');
+  await remove(ada, 'Plan');
+  await save(ada, 'Plan', 'b1');
+  await settle();
+  const { mock } = t.mock.method(BulkAccess.prototype, 'read');
+  assert.equal((await rowsOf(ada)).length, 1);
+  const names = mock.calls.map((call) => call.arguments[0]).filter((name) => name.bucket === bucket);
+  assert.deepEqual(new Set(names.map(({ key }) => key)), new Set(['Plan']));
 });
 
 test('in a plain bucket, a write over a deletion continues the record', TIMEOUT, async (t) => {

@@ -1,6 +1,6 @@
 /** Finds the deleted records of a key, and their versions at every key that they have had (docs/design/trash.md). */
 import { covers, difference, EMPTY_CONTEXT, intersection, only, unionOf } from '../../../p2p/index.ts';
-import type { CausalContext, EarlierVersion, HistoryOutcome, KeyState, ReadSibling } from '../../../p2p/index.ts';
+import type { CausalContext, EarlierVersion, HistoryOutcome, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { groupBy } from '../../shared/group-by.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
@@ -55,9 +55,8 @@ interface Stay {
   readonly moves: readonly Move[];
 }
 
-/** False if `replacedAt` would find nothing. This needs no history. */
-export function mayHaveReplaced(state: KeyState): boolean {
-  const context = contextOf(state);
+/** False if `replacedAt` would find nothing at a key with this context. */
+export function mayHaveReplaced(context: CausalContext): boolean {
   const ended = endedStays(context);
   // A key that has seen only one stay has held only one record.
   return ended.length > 0 && new Set([...ended, ...arrivalsIn(context).map(stayOf), ...departuresIn(context)]).size > 1;
@@ -93,7 +92,7 @@ export async function replacedAt(
   history: HistoryOutcome,
   { withLast = false } = {},
 ): Promise<readonly Replaced[]> {
-  if (!mayHaveReplaced(history)) return [];
+  if (!mayHaveReplaced(contextOf(history))) return [];
   const key = await keyOf(ports, name, history);
   const held = history.siblings.filter(isLive).flatMap(({ past }) => originsAt(key, past));
   if (held.length === 0 && !withLast) held.push(...lastOrigins(key));

@@ -110,7 +110,7 @@ async function eraseIfEmptied({ engine, store }: EraserInit, id: string, emptied
   const isEmptied = (all: typeof siblings): boolean =>
     times.includes(Math.max(...all.map(({ writtenAt }) => writtenAt)));
   if (siblings.length > 0 && !isEmptied(siblings) && !isEmptied(read.siblings)) return 'done';
-  if (!isEmptied(siblings) || (isFollowedIn(ports, name.bucket) && mayHaveReplaced(read))) {
+  if (!isEmptied(siblings) || (isFollowedIn(ports, name.bucket) && mayHaveReplaced(contextOf(read)))) {
     // The emptying may have been that of another record. This record can be restored while it has a version.
     const own = await originOf(ports, sighting, { past: sighting.context });
     const { versions } = await historyWithStays(ports, name);

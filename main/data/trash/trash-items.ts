@@ -1,5 +1,5 @@
 /** Lists the items in the Trash with their versions. */
-import { EXPIRED_TYPE, isInternalBucket } from '../../../p2p/index.ts';
+import { contextOfToken, EXPIRED_TYPE, isInternalBucket } from '../../../p2p/index.ts';
 import type { CausalContext, IndexEntry, ListOutcome, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName, Params, TrashPage, TrashRow, TrashScope } from '../../contract/index.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
@@ -11,7 +11,7 @@ import { KEYS_LIMIT_MAX } from '../../base/formats/schemas.ts';
 import { MOVED_TYPE } from '../../base/formats/values.ts';
 import { folderMarksIn } from '../moves/write-marks.ts';
 import { mayHaveReplaced, type Remains, remainsOf, replacedAt } from '../moves/deleted-records.ts';
-import { covering, isLive } from '../../base/formats/versions.ts';
+import { contextOf, covering, isLive } from '../../base/formats/versions.ts';
 import { isFollowedIn, type MovePorts, movePortsOf } from '../moves/ports.ts';
 import type { IsEmptied } from './emptied-rows.ts';
 import { footprintOf, type Footprint } from './size-count.ts';
@@ -47,7 +47,9 @@ export async function trashItems(
     const walk = { bucket, prefix: scope.key ?? '', withDeleted: true, acceptsStale: true, requiresAllOwners: false };
     for await (const entries of pagesOf(engine, { ...walk, onAway, only }))
       items.push(
-        ...(await readEach(await candidatesIn(ports, isEmptied, bucket, entries), (one) => itemsAt(ports, one))),
+        ...(await readEach(await candidatesIn(engine, ports, isEmptied, bucket, entries), (one) =>
+          itemsAt(ports, one),
+        )),
       );
   }
   const { key, version } = scope;
@@ -67,7 +69,7 @@ export async function trashPage(
   const keys = key === undefined ? { prefix: '', limit } : { prefix: key, limit: 1 };
   const page = await expectWithRetry(engine, { kind: 'list', ...range, ...keys, withDeleted: true }, 'listed');
   const entries = page.entries.filter((entry) => key === undefined || entry.key === key);
-  const items = await readEach(await candidatesIn(ports, isEmptied, range.bucket, entries), (one) =>
+  const items = await readEach(await candidatesIn(engine, ports, isEmptied, range.bucket, entries), (one) =>
     rowsAt(ports, one),
   );
   const { keys: _, ...rest } = toKeyPage({ ...page, entries: [], next: key === undefined ? page.next : undefined });
@@ -84,8 +86,9 @@ interface Candidate {
   readonly withLast: boolean;
 }
 
-/** The index does not show that a key was reused, so each key of a bucket that merges automatically is read. */
+/** The index does not show that a key was reused, so each key of a bucket that merges automatically is scanned. */
 async function candidatesIn(
+  engine: Engine,
   ports: MovePorts,
   isEmptied: IsEmptied,
   bucket: string,
@@ -95,11 +98,37 @@ async function candidatesIn(
     const name = { bucket, key: entry.key };
     const isDeleted = entry.live === 0 && entry.contentType !== MOVED_TYPE && !isEmptied(bucket, entry);
     const read = isFollowedIn(ports, bucket) ? await unlessUnreachable(ports.keys.read(name)) : undefined;
-    const mayBeReused = read !== undefined && mayHaveReplaced(read);
+    const mayBeReused = read !== undefined && mayHaveReplaced(contextOf(read));
     const withLast = entry.live === 0 && !isDeleted;
     return isDeleted || mayBeReused ? [{ name, deletion: isDeleted ? entry : undefined, mayBeReused, withLast }] : [];
   };
-  return readEach(entries, check, ({ live, size }) => live * size);
+  return readEach(
+    isFollowedIn(ports, bucket) ? await withoutFirstRecords(engine, bucket, entries) : entries,
+    check,
+    sizeOf,
+  );
+}
+
+/** Omits the keys whose local copy shows that their live record has replaced none. This sends no request to a peer. */
+async function withoutFirstRecords(
+  engine: Engine,
+  bucket: string,
+  all: readonly IndexEntry[],
+): Promise<readonly IndexEntry[]> {
+  const rest = new Set(all);
+  const single = all.filter(({ live }) => live === 1);
+  for (const entries of groupsOf(single, sizeOf)) {
+    const { values } = await expectWithRetry(engine, { kind: 'scan', bucket, entries }, 'scanned');
+    for (const [at, entry] of entries.entries()) {
+      const token = values[at]?.token();
+      if (token !== undefined && !mayHaveReplaced(contextOfToken(bucket, entry.key, token))) rest.delete(entry);
+    }
+  }
+  return [...rest];
+}
+
+function sizeOf({ live, size }: IndexEntry): number {
+  return live * size;
 }
 
 async function readEach<T, Found>(
