@@ -27,7 +27,7 @@ import { t } from '../../shared/messages/errors.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import type { TeamLevel } from '../../team/level.ts';
 import { type Base, BasePages, type Page, readAll, type Source } from './base-pages.ts';
-import { locateByValue, locateExported } from './exported-records.ts';
+import { type ExportedRecord, locateByValue, locateExported } from './exported-records.ts';
 
 export type Hashes = Pick<Base, 'files' | 'fields'>;
 
@@ -53,12 +53,12 @@ interface Incoming {
 }
 
 /** What the manifest of an export says about a file. */
-type Exported = KeyName & { readonly dot: string; readonly record?: string };
+type Exported = KeyName & { readonly dot: string; readonly record?: string; isUnchanged(): Promise<boolean> };
 
 export type Earlier =
   | { readonly state: 'live'; readonly base?: Base; readonly name: KeyName; readonly read: ReadOutcome }
-  /** The exported record is deleted at its key, and a write revives it. */
-  | { readonly state: 'returning'; readonly read: ReadOutcome }
+  /** The exported record is deleted at this free key, and a write revives it. */
+  | { readonly state: 'returning'; readonly origin: string; readonly name: KeyName; readonly read: ReadOutcome }
   /** The source is unchanged. `gone`: the record has left the team, or was deleted and another has its key. */
   | { readonly state: 'deleted' | 'gone' };
 
@@ -82,6 +82,8 @@ export class ImportBases {
   readonly #ports: MovePorts;
   readonly #pages: BasePages;
   readonly #buckets = new Map<string, Promise<BucketBases>>();
+  /** The `keyId` of the file that revives a record, by that of the record's key. */
+  readonly #returning = new Map<string, string>();
   #names: Promise<ReadonlySet<string>> | undefined;
   #folderMoves: Promise<readonly FolderMove[]> | undefined;
 
@@ -126,13 +128,40 @@ export class ImportBases {
     // An import into another folder makes a copy.
     if (!this.isExport || !isSameKey(exported ?? name, name)) return this.#imported(name, incoming);
     if (exported?.record === undefined) return (await this.#imported(name, incoming)) ?? this.#byValue(name, incoming);
-    const { origin, found } = (await locateExported(this.#ports, exported, exported.record)) ?? {};
-    if (found?.state === 'unknown' && found.isArriving) throw stillArriving();
-    if (found?.state === 'deleted' && isSameKey(found.name, name) && isOnlyRecord(found))
-      return { state: 'returning', read: found.read };
-    if (found?.state !== 'live') return this.#imported(name, incoming);
-    const base = (await this.#of(name.bucket)).bases.get(name.key);
-    return this.#live(found, base?.origin === origin ? base : undefined);
+    const named = await locateExported(this.#ports, exported, exported.record);
+    if (named?.found.state === 'unknown' && named.found.isArriving) throw stillArriving();
+    const isInTeam = named?.found.state === 'live' || named?.found.state === 'deleted';
+    const record = isInTeam ? named : ((await this.#copyOf(name, incoming)) ?? named);
+    if (record === undefined || record.found.state === 'unknown') return this.#imported(name, incoming);
+    const { origin, found } = record;
+    if (found.state === 'live') {
+      const base = (await this.#of(name.bucket)).bases.get(name.key);
+      return this.#live(found, base?.origin === origin ? base : undefined);
+    }
+    const isFree = found.state === 'deleted' && !found.read.siblings.some(isLive);
+    if (isFree && (await this.#reserve(found.name, name, incoming)))
+      return { state: 'returning', origin, name: found.name, read: found.read };
+    const earlier = await this.#imported(name, incoming);
+    if (isFree || earlier?.state === 'live' || !(await exported.isUnchanged())) return earlier;
+    return (await incoming.matchesValue(await this.#valuesAt(name))) ? undefined : { state: 'gone' };
+  }
+
+  /** Finds the deleted record that an earlier import has made of the same file. */
+  async #copyOf(name: KeyName, incoming: Incoming): Promise<ExportedRecord | undefined> {
+    const copy = this.#pages.exist ? await this.#locate(name) : undefined;
+    if (copy?.found.state !== 'deleted' || !(await incoming.matchesBase(copy.base))) return undefined;
+    return { origin: copy.base.origin, found: copy.found };
+  }
+
+  /** Lets at most one file revive a record at `target`. A file that is stored under its own key revives none. */
+  async #reserve(target: KeyName, file: KeyName, incoming: Incoming): Promise<boolean> {
+    if (isSameKey(target, file)) return true;
+    const id = keyId(target);
+    if (!isFollowedIn(this.#ports, target.bucket) || (await (this.#names ??= this.#options.names())).has(id))
+      return false;
+    if (await incoming.matchesValue(await this.#valuesAt(file))) return false;
+    if (!this.#returning.has(id)) this.#returning.set(id, keyId(file));
+    return this.#returning.get(id) === keyId(file);
   }
 
   async #byValue({ bucket, key }: KeyName, incoming: Incoming): Promise<Earlier | undefined> {
@@ -294,10 +323,6 @@ export async function undoImport(
     const value = { ...page.value, undone: [...undone, ...bases.filter((_, at) => found[at]?.state === 'deleted')] };
     if (kept.length < bases.length) await pages.write({ ...page, value }, kept);
   }
-}
-
-function isOnlyRecord({ read, siblings }: Extract<Located, { read: ReadOutcome }>): boolean {
-  return siblings.length > 0 && siblings.length === read.siblings.length;
 }
 
 function stillArriving(): ApiError {

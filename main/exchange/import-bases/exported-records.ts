@@ -1,11 +1,18 @@
 /** Finds the records that the files and rows of an export were made of. */
-import { EMPTY_CONTEXT, MOVES_BUCKET, type ReadSibling } from '../../../p2p/index.ts';
+import {
+  type CausalContext,
+  EMPTY_CONTEXT,
+  MOVES_BUCKET,
+  type ReadOutcome,
+  type ReadSibling,
+  union,
+} from '../../../p2p/index.ts';
 import { isSetUp } from '../../base/engine/internal-buckets.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { locate, type Located } from '../../data/moves/locate.ts';
-import { logOf } from '../../data/moves/marks.ts';
+import { closingMarks, contextOf, logOf } from '../../data/moves/marks.ts';
 import { type MovePorts, readMoves } from '../../data/moves/move-log.ts';
-import { originOf } from '../../data/moves/origin.ts';
+import { marksToRestore, originOf } from '../../data/moves/origin.ts';
 import { isLive } from '../../data/moves/writes.ts';
 import { descendsFrom, historyAcrossMoves } from './ancestry.ts';
 
@@ -24,6 +31,22 @@ export async function locateExported(
   // An origin that derives from the key alone also names unrelated records, such as those of another team.
   const isShared = found.state !== 'unknown' && origin === (await originOf(ports, version, { past: EMPTY_CONTEXT }));
   return isShared && !(await descendsFrom(ports, found.name, found.read, version)) ? undefined : { origin, found };
+}
+
+/** The marks that make a write over a key's deletions a version of the record `origin`. */
+export async function returningMarks(
+  ports: MovePorts,
+  { name, read, origin }: { readonly name: KeyName; readonly read: ReadOutcome; readonly origin: string },
+): Promise<CausalContext> {
+  const over = contextOf(read);
+  const marks = await marksToRestore(
+    ports,
+    name,
+    over,
+    origin,
+    [origin, ...read.siblings.map(({ dot }) => dot)].join(),
+  );
+  return union(marks, closingMarks(union(over, marks)));
 }
 
 /** For an export without origins, finds the record that has vacated a key and has had the exported value. */

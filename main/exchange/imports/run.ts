@@ -40,7 +40,7 @@ import { descendsFrom, historyAcrossMoves } from '../import-bases/ancestry.ts';
 import type { Base } from '../import-bases/base-pages.ts';
 import { ImportBases, type Sighting } from '../import-bases/bases.ts';
 import { type PreparedWrite, withHeldTargets } from '../import-bases/held-targets.ts';
-import { revivingMarks } from '../import-bases/returned-rows.ts';
+import { returningMarks } from '../import-bases/exported-records.ts';
 import { ImportedFile } from './imported-file.ts';
 import type { Plan, TableStep, ValueStep } from './plan.ts';
 import type { ImportTeam } from './ports.ts';
@@ -284,20 +284,18 @@ class Run {
       await this.#bases?.setWritten(step, pending, (base) => file.hashesAfter(base));
       return resultOf(pending);
     }
-    const earlier = await this.#bases?.find(step, file, step.exported);
-    if (earlier?.state === 'live') {
+    const isUnchanged = async (): Promise<boolean> => step.exported?.hash === (await file.hash());
+    const earlier = await this.#bases?.find(step, file, step.exported && { ...step.exported, isUnchanged });
+    if (earlier?.state === 'live' || earlier?.state === 'returning') {
       if (!isSameKey(earlier.name, step)) this.#elsewhere.add(step);
-      return this.#compare(file, earlier);
+      if (earlier.state === 'live' || step.isSibling) return this.#compare(file, earlier);
+      return this.#compare(file, { ...earlier, marks: await returningMarks(this.#ports, earlier) });
     }
     if (earlier?.state === 'gone') {
       this.#elsewhere.add(step);
       if (!this.#options.bringBack) return 'superseded';
     }
     const name = nameOf(step);
-    if (earlier?.state === 'returning' && !step.isSibling) {
-      const marks = await revivingMarks(this.#ports, name, earlier.read.siblings);
-      return this.#compare(file, { name, read: earlier.read, marks });
-    }
     const read = isNew ? NEVER_WRITTEN : await this.#keys.read(name);
     const former = read.siblings.some(isLive) ? undefined : await this.#formerTarget(step);
     return this.#compare(file, former ?? { name, read });
