@@ -192,3 +192,50 @@ test('a move takes along the first comment of the team', TIMEOUT, async (t) => {
   await send(ada, home, 'Draft.md');
   assert.equal((await home.call('comments', { bucket, key: 'Draft.md' })).comments.length, 1);
 });
+
+test('an export revives a record where it was deleted, but not from another team', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada']);
+  await ada.call('beginBucket', { bucket });
+  for (const key of ['A.md', 'B.md', 'C.md']) await save(ada, key);
+  const label = await ada.call('recordIds', { bucket, keys: ['A.md'] });
+  const dir = join(team.dir, 'export');
+  await finish(ada, await ada.call('startFolderExport', { dir, bucket }));
+  await move(ada, 'A.md', 'X.md');
+  for (const key of ['X.md', 'B.md']) await ada.call('deleteRecord', { bucket, key });
+  await save(ada, 'B.md', 'another');
+  await move(ada, 'B.md', 'Y.md');
+  await send(ada, await otherTeam(team), 'C.md');
+  const job = await importFiles(ada, dir);
+  assert.deepEqual(await keysOf(ada), ['B.md', 'X.md', 'Y.md']);
+  assert.deepEqual(await ada.call('recordIds', { bucket, keys: ['X.md'] }), label);
+  await finish(ada, await ada.call('undoJob', job));
+  assert.deepEqual(await keysOf(ada), ['Y.md']);
+});
+
+test('a link returns to its undeleted note after it has followed the successor', TIMEOUT, async (t) => {
+  const { team, ada, ben, becomes } = await withNotes(t);
+  await save(ben, 'Index.md', 'a [[Draft#Costs]]\n');
+  await team.pass(5_000);
+  const deletion = await finish(ada, await ada.call('startDeletion', { items: [{ bucket, key: 'Draft.md' }] }));
+  await save(ada, 'Draft.md', 'another');
+  await save(ada, 'Index.md', 'a [[Draft#Costs]]\nb [[Draft#Costs]]');
+  await team.pass(5_000);
+  await move(ada, 'Draft.md', 'Roof.md');
+  await team.pass(10_000);
+  await finish(ada, await ada.call('undoJob', deletion));
+  await becomes('Index.md', 'a [[Draft#Costs]]\nb [[Roof#Costs]]');
+  const settled = await ada.call('get', { bucket, key: 'Index.md' });
+  await team.pass(30_000);
+  assert.deepEqual((await ada.call('get', { bucket, key: 'Index.md' })).siblings, settled.siblings);
+});
+
+test('the links of an undeleted note follow the moves that it has missed', TIMEOUT, async (t) => {
+  const { team, ada, becomes } = await withNotes(t);
+  await save(ada, 'Index.md', '[[Draft]]');
+  await team.pass(5_000);
+  await ada.call('deleteRecord', { bucket, key: 'Index.md' });
+  await move(ada, 'Draft.md', 'Roof.md');
+  await team.pass(10_000);
+  await ada.call('undelete', { bucket, key: 'Index.md' });
+  await becomes('Index.md', '[[Roof]]');
+});

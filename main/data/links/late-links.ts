@@ -13,7 +13,9 @@ import { savedRows, type SavedRows, valueOf } from '../../base/runtime/saved.ts'
 import type { Scope } from '../../base/runtime/scope.ts';
 import { type Progress, repeat, WorkQueue } from '../../base/runtime/work-queue.ts';
 import type { KeyName, WrittenTarget } from '../../contract/index.ts';
-import { languageOf } from '../../shared/content-type.ts';
+import { isFile, languageOf } from '../../shared/content-type.ts';
+import { distinctNames } from '../../shared/links/graph.ts';
+import { scanNote } from '../../shared/links/scan.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { locate } from '../moves/locate.ts';
 import { dotOf, hashOf, logOf } from '../moves/marks.ts';
@@ -21,7 +23,7 @@ import { isFollowedIn, type MovePorts, readMoves } from '../moves/move-log.ts';
 import { originOf } from '../moves/origin.ts';
 import { movePortsOf } from '../moves/reads.ts';
 import { trailOf, type TrailVersion } from '../moves/trail.ts';
-import { FOLLOWED, isLive, REVIVED } from '../moves/writes.ts';
+import { FOLLOWED, isLive, RELINKED, REVIVED } from '../moves/writes.ts';
 import { hasSeen, latestOf } from './link-author.ts';
 import type { Links } from './links.ts';
 import { type LineFilter, relink } from './relink.ts';
@@ -34,6 +36,8 @@ const WRITTEN_LINK = v.object({
   at: v.number(),
   link: v.object({ kind: v.picklist(['name', 'address']), target: v.string() }),
   target: RECORD,
+  /** A member has rewritten the link. It went by the title, so the link's writer may correct it. */
+  isRewrite: v.optional(v.boolean(), false),
 });
 type WrittenLink = v.InferOutput<typeof WRITTEN_LINK>;
 
@@ -90,6 +94,8 @@ class LateLinks {
   readonly #links = new Map<string, WrittenLink>();
   /** The ids of the links that a move away from a key concerns, by the `logOf` that key. */
   readonly #watched = new Map<string, Set<string>>();
+  /** The `logOf` the keys at which a note or target is deleted. This device's own write may undelete it. */
+  readonly #deleted = new Set<string>();
   readonly #checks: WorkQueue<string>;
 
   constructor(scope: Scope, init: LateLinksInit) {
@@ -118,16 +124,20 @@ class LateLinks {
       run: (write) => unlessRefused(this.#remember(write)).then(() => 'done'),
     });
     init.linkWrites.add((write) => writes.add(write));
-    const changed = (log: string): void => this.#watched.get(log)?.forEach((id) => this.#checks.add(id));
-    scope.onStop(engine.onKeyChange(MOVES_BUCKET, changed));
+    scope.onStop(engine.onKeyChange(MOVES_BUCKET, (log) => this.#changed(log)));
     // The deletion at the old key may arrive after the log's entry, and inside a later write.
     scope.onStop(
       engine.onNotice((notice) => {
         if (this.#links.size === 0 || !('writtenAt' in notice) || !isFollowedIn(ports, notice.bucket)) return;
-        if (notice.kind !== 'put' || notice.by !== init.self) changed(logOf(notice));
+        const log = logOf(notice);
+        if (this.#deleted.delete(log) || notice.kind !== 'put' || notice.by !== init.self) this.#changed(log);
       }),
     );
     repeat(scope, { ...QUEUE, firstMs: DELAY_MS, restMs: DAY_MS }, () => this.#checkAll());
+  }
+
+  #changed(log: string): void {
+    for (const id of this.#watched.get(log) ?? []) this.#checks.add(id);
   }
 
   async #remember({ hash, ...name }: Write): Promise<void> {
@@ -140,6 +150,8 @@ class LateLinks {
     };
     const { own, parents = [] } = (await find(true)) ?? (await find(false)) ?? {};
     if (own?.value === undefined) return;
+    const isRewrite = own.writeId.startsWith(RELINKED);
+    if (isRewrite) this.#changed(logOf(name));
     const scanned = await links.scan(name.bucket, [{ bytes: own.value, contentType: own.contentType }]);
     const [text, before] = [textOf(own), parents.map(textOf)];
     const targets = scanned.links.filter((link) => isAdded(link, text, before));
@@ -151,13 +163,14 @@ class LateLinks {
       const to = resolved[at];
       const [target, other] = to && isFollowedIn(ports, to.bucket) ? await this.#recordsAt(to) : [];
       if (target === undefined || other !== undefined) continue;
-      const id = hashOf(origin, kind, written, target.origin);
+      const id = hashOf(origin, kind, written, target.origin, String(isRewrite));
       const one = {
         note: { ...name, origin },
         dot: own.dot,
         at: own.writtenAt,
         link: { kind, target: written },
         target,
+        isRewrite,
       };
       this.#links.set(id, one);
       this.#checks.add(id);
@@ -186,6 +199,7 @@ class LateLinks {
       .filter(([, { at }], rank) => rank >= LINKS_MAX || at < oldestMs);
     for (const [id] of dropped) this.#links.delete(id);
     this.#watched.clear();
+    this.#deleted.clear();
     for (const id of this.#links.keys()) this.#checks.add(id, 0);
     if (dropped.length > 0) await store.commit(dropped.map(([id]) => this.#saved.mutation(id, undefined)));
   }
@@ -198,12 +212,16 @@ class LateLinks {
     if ([note, target].some((one) => one.state === 'unknown' && one.isArriving)) return 'retry';
     if (note.state !== 'live' || target.state === 'unknown' || target.siblings.length === 0) return 'done';
     const hasNoteMoved = !isSameKey(note.name, written.note);
-    if (!hasNoteMoved && isSameKey(target.name, written.target)) return 'done';
+    const hasMoved = hasNoteMoved || !isSameKey(target.name, written.target);
+    if (!hasMoved && hasLink(note.siblings, written.link)) return 'done';
     if (target.state !== 'live' && (await this.#wasReplaced(written.target, target.name))) return 'done';
     // The edit with the link has yet to follow its note.
     if (hasNoteMoved && isAtFirstKey) return 'retry';
-    const result = await this.#redirect(written, note.name, target.name);
+    // A deleted record leaves its links to its successor, and a rival file leaves them to its copy.
+    const mayCorrect = !written.isRewrite && target.siblings.some((one) => isLive(one) && !isFile(one.contentType));
+    const result = await this.#redirect(written, note.name, target.name, mayCorrect);
     if (result !== 'settled') return result;
+    if (!written.isRewrite) return 'done';
     if (this.#links.get(id) === written && this.#links.delete(id)) await this.#saved.remove(id);
     return 'done';
   }
@@ -218,31 +236,94 @@ class LateLinks {
     watch(logOf(record));
     const found = await locate(this.#local, record);
     if (found.state !== 'unknown') watch(logOf(found.name));
+    if (found.state === 'deleted' || found.state === 'departed') this.#deleted.add(logOf(found.name));
     return found;
   }
 
-  /** Returns `settled` if the link needs no further check. A rewritten link is remembered like any other. */
-  async #redirect(written: WrittenLink, note: KeyName, target: KeyName): Promise<Progress | 'settled'> {
+  /**
+   * Returns `settled` if the note no longer has the link as it was written.
+   * @param mayCorrect Whether to redirect the link even if members have rewritten it.
+   */
+  async #redirect(
+    written: WrittenLink,
+    note: KeyName,
+    target: KeyName,
+    mayCorrect: boolean,
+  ): Promise<Progress | 'settled'> {
     const { ports, links, self } = this.#init;
-    const { link } = written;
     const history = await ports.keys.history(note);
-    if (!history.siblings.some((one) => countOf(link, textOf(one)) > 0)) return 'settled';
-    const taken = [...this.#links.values()]
-      .filter((one) => one.note.origin === written.note.origin && one.target.origin !== written.target.origin)
-      .map((one) => one.link.target);
-    const moves = { note: { from: written.note, to: note }, target: { from: written.target, to: target } };
-    const plan = await links.planRedirect(link, moves, taken);
-    if (plan === undefined) return 'retry';
-    if (plan.rewrites.length === 0) return 'done';
+    if (!mayCorrect && !hasLink(history.siblings, written.link)) return 'settled';
     const { siblings, versions } = await trailOf(ports, note, history);
     const trail = [...siblings, ...versions].map((one) => ({ at: note, ...one }));
     // The trail lists a late edit only once if it has followed its note unchanged.
-    const first = isSameKey(note, written.note) ? [] : (await ports.keys.history(nameOf(written.note))).versions;
-    const late = first.filter(({ dot }) => dot === written.dot).map((one) => ({ ...one, at: written.note }));
-    const isOwn = ownLines(written, [...trail, ...late], self);
+    const histories = await Promise.all(
+      distinctNames([written.note, ...trail.map(({ at }) => at)]).map(async (at) => {
+        const found = isSameKey(at, note) ? history : await ports.keys.history(nameOf(at));
+        return [...found.siblings, ...found.versions].map((one) => ({ ...one, at }));
+      }),
+    );
+    const rewritten = mayCorrect ? findRewritten(written, histories, siblings) : undefined;
+    const { link } = rewritten ?? written;
+    if (!hasLink(siblings, link)) return 'settled';
+    const moves = { note: { from: written.note, to: note }, target: { from: written.target, to: target } };
+    if ((await links.planRedirect(written.link, link, moves, []))?.rewrites.length === 0) return 'done';
+    const taken = [...this.#links.values()]
+      .filter((one) => one.note.origin === written.note.origin && one.target.origin !== written.target.origin)
+      .flatMap((one) => (hasLink(siblings, one.link) ? one.link.target : []));
+    const plan = await links.planRedirect(written.link, link, moves, taken);
+    if (plan === undefined) return 'retry';
+    if (plan.rewrites.length === 0) return 'done';
+    const late = histories.flat().filter(({ at, dot }) => dot === written.dot && !isSameKey(at, note));
+    const isOwn = rewritten ? (line: string) => line === rewritten.line : ownLines(written, [...trail, ...late], self);
     if (isOwn !== undefined || plan.isDead) await relink(ports, note, plan.rewrites, isOwn);
     return 'settled';
   }
+}
+
+/**
+ * Finds a link on a line that only members have changed since it was written. A line that another edit has also
+ * written belongs to nobody, so two devices never correct each other.
+ * @param histories The versions at each key that the note has had.
+ */
+function findRewritten(
+  { note, dot, link }: WrittenLink,
+  histories: readonly (readonly (ReadSibling & { readonly at: KeyName })[])[],
+  siblings: readonly ReadSibling[],
+): { readonly line: string; readonly link: WrittenTarget } | undefined {
+  if (!histories.flat().some(({ writeId }) => writeId.startsWith(RELINKED))) return undefined;
+  const rewrites = new Map<string | undefined, readonly string[]>();
+  const foreign = new Set<string>();
+  /** The position of the link among the links of each line. */
+  const places = new Map<string, number>();
+  for (const versions of histories)
+    for (const one of versions.filter(({ writeId }) => !hasPrefix(writeId, COPIES))) {
+      const before = parentsOf(one, versions).map(textOf).flatMap(linesOf);
+      const [old, lines] = [new Set(before), linesOf(textOf(one))];
+      for (const [at, line] of lines.entries()) {
+        if (old.has(line)) continue;
+        if (one.writeId.startsWith(RELINKED)) {
+          if (lines.length === before.length) rewrites.set(before[at], [...(rewrites.get(before[at]) ?? []), line]);
+        } else if (one.dot !== dot || !isSameKey(one.at, note)) foreign.add(line);
+        else if (countOf(link, line) === 1)
+          places.set(
+            line,
+            scanNote(line).links.findIndex(({ target }) => target === link.target),
+          );
+      }
+    }
+  const present = new Set(siblings.map(textOf).flatMap(linesOf));
+  for (const [line, place] of places) {
+    if (foreign.has(line)) continue;
+    for (const next of rewrites.get(line) ?? []) places.set(next, place);
+    const found = present.has(line) ? scanNote(line).links[place] : undefined;
+    if (found?.kind === link.kind && found.target !== link.target && countOf(found, line) === 1)
+      return { line, link: { kind: found.kind, target: found.target } };
+  }
+  return undefined;
+}
+
+function hasLink(versions: readonly ReadSibling[], link: WrittenTarget): boolean {
+  return versions.some((one) => countOf(link, textOf(one)) > 0);
 }
 
 /**

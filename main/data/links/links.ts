@@ -160,9 +160,11 @@ export class Links {
 
   /**
    * Plans the change of one link, unless it leads to its target. Returns `undefined` while the index is catching up.
+   * @param written The link as it was written before `moves`. `link` is its present spelling.
    * @param taken Targets that mean other records in this note.
    */
   async planRedirect(
+    written: WrittenTarget,
     link: WrittenTarget,
     moves: LinkMoves,
     taken: readonly string[],
@@ -170,7 +172,10 @@ export class Links {
     if (!(await this.#search.linkIndex().catchUp(MOVE_WAIT_MS))) return undefined;
     const note = moves.note.to;
     const folders = await listTitles(this.#engine);
-    const options = redirectsOf(link, moves, folders).filter(({ to }) => !taken.includes(to));
+    const [before, now] = [written.target.trim(), link.target.trim()];
+    const options = redirectsOf(written, moves, folders)
+      .filter(({ to }) => !taken.includes(to))
+      .map((one) => ({ ...one, from: now.slice(0, now.length - before.length + one.from.length) }));
     const targets = options.map(({ kind, from, to, label }) => ({
       kind: label === undefined ? kind : 'address',
       target: to + link.target.trim().slice(from.length),
