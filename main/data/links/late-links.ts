@@ -17,13 +17,10 @@ import { isFile, languageOf } from '../../shared/content-type.ts';
 import { distinctNames } from '../../shared/links/graph.ts';
 import { scanNote } from '../../shared/links/scan.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
-import { locate } from '../moves/locate.ts';
-import { dotOf, hashOf, logOf } from '../moves/marks.ts';
-import { isFollowedIn, type MovePorts, readMoves } from '../moves/move-log.ts';
-import { originOf } from '../moves/origin.ts';
-import { movePortsOf } from '../moves/reads.ts';
-import { trailOf, type TrailVersion } from '../moves/trail.ts';
-import { FOLLOWED, isLive, RELINKED, REVIVED } from '../moves/writes.ts';
+import { locate, movesFrom, originOf, trailOf, type TrailVersion } from '../moves/identity.ts';
+import { dotOf, hashOf, hashOfKey, isLive } from '../../base/formats/versions.ts';
+import { isFollowedIn, type MovePorts, movePortsOf } from '../moves/ports.ts';
+import { FOLLOWED, RELINKED, REVIVED } from '../moves/writes.ts';
 import { hasSeen, latestOf } from './link-author.ts';
 import type { Links } from './links.ts';
 import { type LineFilter, relink } from './relink.ts';
@@ -92,9 +89,9 @@ class LateLinks {
   readonly #local: MovePorts;
   readonly #saved: SavedRows<WrittenLink>;
   readonly #links = new Map<string, WrittenLink>();
-  /** The ids of the links that a move away from a key concerns, by the `logOf` that key. */
+  /** The ids of the links that a move away from a key concerns, by the `hashOfKey` of that key. */
   readonly #watched = new Map<string, Set<string>>();
-  /** The `logOf` the keys at which a note or target is deleted. This device's own write may undelete it. */
+  /** The `hashOfKey` of the keys at which a note or target is deleted. This device's own write may undelete it. */
   readonly #deleted = new Set<string>();
   readonly #checks: WorkQueue<string>;
 
@@ -129,7 +126,7 @@ class LateLinks {
     scope.onStop(
       engine.onNotice((notice) => {
         if (this.#links.size === 0 || !('writtenAt' in notice) || !isFollowedIn(ports, notice.bucket)) return;
-        const log = logOf(notice);
+        const log = hashOfKey(notice);
         if (this.#deleted.delete(log) || notice.kind !== 'put' || notice.by !== init.self) this.#changed(log);
       }),
     );
@@ -151,7 +148,7 @@ class LateLinks {
     const { own, parents = [] } = (await find(true)) ?? (await find(false)) ?? {};
     if (own?.value === undefined) return;
     const isRewrite = own.writeId.startsWith(RELINKED);
-    if (isRewrite) this.#changed(logOf(name));
+    if (isRewrite) this.#changed(hashOfKey(name));
     const scanned = await links.scan(name.bucket, [{ bytes: own.value, contentType: own.contentType }]);
     const [text, before] = [textOf(own), parents.map(textOf)];
     const targets = scanned.links.filter((link) => isAdded(link, text, before));
@@ -228,15 +225,15 @@ class LateLinks {
 
   /** Whether a deleted record has only made room for a new one, which takes over its links. */
   async #wasReplaced(from: KeyName, now: KeyName): Promise<boolean> {
-    return (await readMoves(this.#local, logOf(from))).some(({ isDeleted, to }) => isDeleted && isSameKey(to, now));
+    return (await movesFrom(this.#local, from)).some(({ isDeleted, to }) => isDeleted && isSameKey(to, now));
   }
 
   async #locate(id: string, record: WrittenLink['target']): ReturnType<typeof locate> {
     const watch = (log: string): unknown => this.#watched.set(log, (this.#watched.get(log) ?? new Set()).add(id));
-    watch(logOf(record));
+    watch(hashOfKey(record));
     const found = await locate(this.#local, record);
-    if (found.state !== 'unknown') watch(logOf(found.name));
-    if (found.state === 'deleted' || found.state === 'departed') this.#deleted.add(logOf(found.name));
+    if (found.state !== 'unknown') watch(hashOfKey(found.name));
+    if (found.state === 'deleted' || found.state === 'departed') this.#deleted.add(hashOfKey(found.name));
     return found;
   }
 

@@ -184,6 +184,3 @@ export async function writeLog(
     writeId: `log-${hashOf(text, token)}`,
   });
 }
-
-export { storedContext, withContexts } from '../../base/formats/versions.ts';
-export { isFollowedIn, type MovePorts } from './ports.ts';

@@ -68,5 +68,3 @@ async function withAlignedInputs(ports: MovePorts, name: KeyName, merge: Merge):
   const base = merge.base && aligned(await counted(ports, name, merge.base), inputs).version;
   return { ...merge, versions: inputs.map((one) => aligned(one, inputs).version), ...(base && { base }) };
 }
-
-export { movePortsOf } from './ports.ts';

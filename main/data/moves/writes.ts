@@ -76,5 +76,3 @@ export function isSame(a: Content, b: Content | undefined): boolean {
   if (a.value === undefined || b?.value === undefined) return false;
   return a.contentType === b.contentType && Buffer.compare(a.value, b.value) === 0;
 }
-
-export { isLive } from '../../base/formats/versions.ts';

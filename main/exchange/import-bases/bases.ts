@@ -6,7 +6,6 @@ import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
 import { type CausalContext, contextOfToken } from '../../../p2p/index.ts';
 import type { ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
-import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -16,14 +15,12 @@ import { FOLDER_MOVES_BUCKET, IMPORTS_BUCKET } from '../../base/formats/internal
 import { isEmpty } from '../../data/columns/contents.ts';
 import { FOLDER_MOVE, type FolderMove } from '../../data/folder-moves/entries.ts';
 import { contains, moved } from '../../data/folder-moves/routes.ts';
-import { locate, type Located } from '../../data/moves/locate.ts';
-import { isFollowedIn, type MovePorts } from '../../data/moves/move-log.ts';
-import { originOf } from '../../data/moves/origin.ts';
-import { movePortsOf, withCounts } from '../../data/moves/reads.ts';
-import { isLive } from '../../data/moves/writes.ts';
+import { locate, type Located, originOf } from '../../data/moves/identity.ts';
+import { isFollowedIn, type MovePorts, movePortsOf, stillArriving } from '../../data/moves/ports.ts';
+import { withCounts } from '../../data/moves/reads.ts';
+import { isLive } from '../../base/formats/versions.ts';
 import { hashOfVersion, type WriteEntry } from '../../data/undo/journal.ts';
 import { revertJournal, type UndoOptions, type UndoPorts } from '../../data/undo/revert.ts';
-import { t } from '../../shared/messages/errors.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import type { TeamLevel } from '../../team/level.ts';
 import { type Base, BasePages, type Page, readAll, type Source } from './base-pages.ts';
@@ -323,10 +320,6 @@ export async function undoImport(
     const value = { ...page.value, undone: [...undone, ...bases.filter((_, at) => found[at]?.state === 'deleted')] };
     if (kept.length < bases.length) await pages.write({ ...page, value }, kept);
   }
-}
-
-function stillArriving(): ApiError {
-  return new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
 }
 
 function locateBase(ports: MovePorts, bucket: string, { key, movedTo, origin }: Base): Promise<Located> {

@@ -1,19 +1,11 @@
 /** Finds the records that the files and rows of an export were made of. */
-import {
-  type CausalContext,
-  EMPTY_CONTEXT,
-  MOVES_BUCKET,
-  type ReadOutcome,
-  type ReadSibling,
-  union,
-} from '../../../p2p/index.ts';
+import { type CausalContext, MOVES_BUCKET, type ReadOutcome, type ReadSibling, union } from '../../../p2p/index.ts';
 import { isSetUp } from '../../base/engine/internal-buckets.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { locate, type Located } from '../../data/moves/locate.ts';
-import { closingMarks, contextOf, logOf } from '../../data/moves/marks.ts';
-import { type MovePorts, readMoves } from '../../data/moves/move-log.ts';
-import { marksToRestore, originOf } from '../../data/moves/origin.ts';
-import { isLive } from '../../data/moves/writes.ts';
+import { isSharedOrigin, locate, type Located, movesFrom, originOf } from '../../data/moves/identity.ts';
+import { contextOf, isLive } from '../../base/formats/versions.ts';
+import { closingMarks, marksToRestore } from '../../data/moves/write-marks.ts';
+import type { MovePorts } from '../../data/moves/ports.ts';
 import { descendsFrom, historyAcrossMoves } from './ancestry.ts';
 
 export interface ExportedRecord {
@@ -29,7 +21,7 @@ export async function locateExported(
 ): Promise<ExportedRecord | undefined> {
   const found = await locate(ports, { ...version, origin });
   // An origin that derives from the key alone also names unrelated records, such as those of another team.
-  const isShared = found.state !== 'unknown' && origin === (await originOf(ports, version, { past: EMPTY_CONTEXT }));
+  const isShared = found.state !== 'unknown' && isSharedOrigin(version, origin);
   return isShared && !(await descendsFrom(ports, found.name, found.read, version)) ? undefined : { origin, found };
 }
 
@@ -55,7 +47,7 @@ export async function locateByValue(
   name: KeyName,
   matches: (versions: readonly ReadSibling[]) => boolean | Promise<boolean>,
 ): Promise<ExportedRecord | undefined> {
-  const moves = isSetUp(ports, MOVES_BUCKET) ? await readMoves(ports, logOf(name)) : [];
+  const moves = isSetUp(ports, MOVES_BUCKET) ? await movesFrom(ports, name) : [];
   if (moves.length === 0 || (await ports.keys.read(name)).siblings.some(isLive)) return undefined;
   for (const { context: past } of moves.toReversed()) {
     const origin = await originOf(ports, name, { past });

@@ -108,5 +108,3 @@ async function lostIds(registry: Registry, name: KeyName): Promise<readonly { id
   }
   return lost;
 }
-
-export { revivingMarks } from '../../data/moves/write-marks.ts';

@@ -1,1 +1,0 @@
-export { afterMove } from '../../data/moves/write-marks.ts';
