@@ -457,7 +457,8 @@ test('a new team gets conflicts with all their takings and records', TIMEOUT, as
   await team.pass(30_000);
   const fresh = await Office.open(team);
   for (const backup of [monday, await shop.export()]) await fresh.restore(backup);
-  for (const office of [shop, fresh]) await office.holds({ 'shop/Drill': [65, null], 'shop/Saw': [100, 2] });
+  for (const office of [shop, fresh])
+    await office.holds({ 'shop/Drill': [65, null], 'shop/Saw': 2, 'shop/Saw 2': 100 });
 });
 
 test("an unrelated team's backup follows no local move, and its title can be undone", TIMEOUT, async (t) => {
