@@ -4,8 +4,10 @@ import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { aligned, counted, isSameRecord } from './counted.ts';
 import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
+import { lineageOf } from './lineage.ts';
 import { EXPIRED, expiryMarksIn, hasMark } from './marks.ts';
 import { latestIn, mergedOf } from './merge-base.ts';
+import { hasDeleted, marksToKeep } from './origin.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
 import { type Content, REVIVED, writeStep } from './writes.ts';
 
@@ -39,6 +41,16 @@ export async function mergeExpired(ports: MovePorts, name: KeyName): Promise<boo
     if (silent.length > 0) return false;
     // The version is lost, but the expiry's context has its movements of counts.
     await unexpire(ports, name, expiry, value);
+    return others.length === 0;
+  }
+  const lineage = await lineageOf(ports, name, { siblings });
+  if (!lineage.isComplete) return false;
+  const isOther = (one: ReadSibling): boolean => !isLive(one) || hasDeleted(lineage, one, expired.past);
+  // A record that has taken the key over another deletion does not renew the expired one.
+  if (lineage.departureOf(expired) === undefined && siblings.every(isOther)) {
+    const past = union(replacing(expiry), covering([value]));
+    const marks = marksToKeep(lineage, past, lineage.arrivalsOf(value.past));
+    await writeStep(ports, name, value, { id: [expiry.dot, value.dot], past: union(past, marks), isCopy: true });
     return others.length === 0;
   }
   const mayMerge = siblings.length === 1 && isFollowedIn(ports, name.bucket);
