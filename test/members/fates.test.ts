@@ -146,3 +146,38 @@ test('a folder that moves away and back renews no expired note', async (t) => {
   await move(ben, 'b/', 'a/');
   assert.deepEqual(await meet(), {});
 });
+
+test('a rewritten link does not clash with an edit of that link’s line', async (t) => {
+  const { ada, ben, part, meet } = await setUp(t, { 'A.md': 'a', 'Cut.md': 'See [[A]]', 'Kept.md': 'See [[A]]' });
+  await part();
+  await move(ada, 'A.md', 'B.md');
+  await save(ben, 'Cut.md', 'See nothing');
+  await save(ben, 'Kept.md', 'See ![[A|this]]!');
+  assert.deepEqual(await meet(), { 'B.md': 'a', 'Cut.md': 'See nothing', 'Kept.md': 'See ![[B|this]]!' });
+});
+
+test('rival copies that have moved on merge, with a reverted change, unless their edits clash', async (t) => {
+  const { ada, ben, part, meet } = await setUp(t, { 'A.md': '1\n\n2', 'B.md': 'b' });
+  await save(ada, 'A.md', 'one\n\n2');
+  await part();
+  for (const [device, folder, texts] of [
+    [ada, 'a', { 'A.md': '1\n\n2', 'B.md': 'ada' }],
+    [ben, 'b', { 'A.md': 'one\n\ntwo', 'B.md': 'ben' }],
+  ] as const)
+    for (const [key, text] of Object.entries(texts)) {
+      await move(device, key, `same/${key}`);
+      await save(device, `same/${key}`, text);
+      await move(device, `same/${key}`, `${folder}/${key}`);
+    }
+  assert.deepEqual(Object.values(await meet()).toSorted(), ['1\n\ntwo?', 'ada|ben?']);
+});
+
+test('a note’s own move beats the deletion of its rival copy, without a conflict', async (t) => {
+  const { ada, ben, part, meet } = await setUp(t, { 'A.md': 'a' });
+  await part();
+  await move(ada, 'A.md', 'B.md');
+  await move(ada, 'B.md', 'C.md');
+  await remove(ada, 'C.md');
+  await move(ben, 'A.md', 'D.md');
+  assert.deepEqual(await meet(), { 'C.md': 'a?' });
+});

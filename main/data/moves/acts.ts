@@ -3,7 +3,7 @@
  * that a member wrote stands for the acts behind its sources. A source that is no longer kept counts as an edit, so a
  * gap in the history never deletes anything.
  */
-import { asLastChanged, covers, difference, EMPTY_CONTEXT, only } from '../../../p2p/index.ts';
+import { asLastChanged, covers, difference, EMPTY_CONTEXT, intersection, only } from '../../../p2p/index.ts';
 import {
   type CausalContext,
   type EarlierVersion,
@@ -16,7 +16,7 @@ import { keyId } from '../../shared/same-key.ts';
 import { type Act, type Fate, fateOf } from './fate.ts';
 import { HOPS_MAX, type Lineage, lineageOf, partsOf } from './lineage.ts';
 import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
-import { arrivalMark, carriedMark, hasCarried, hasMark, isBirth, isImported } from './marks.ts';
+import { arrivalMark, arrivalsIn, carriedMark, hasCarried, hasMark, isBirth, isImported } from './marks.ts';
 import { ABANDONED_MS, type Move, readMoves } from './move-log.ts';
 import type { MovePorts } from './ports.ts';
 import { FOLLOWED, isByMember, isSame } from './writes.ts';
@@ -31,6 +31,14 @@ export interface Deletion extends Writes {
   /** The record went to another team. */
   readonly hasLeft: boolean;
 }
+
+export interface VersionAt {
+  readonly name: KeyName;
+  readonly version: ReadSibling;
+}
+
+/** Writes by the id of their key. */
+type Ancestry = ReadonlyMap<string, CausalContext>;
 
 interface Site {
   readonly name: KeyName;
@@ -54,7 +62,7 @@ export class Acts {
   /** Whoever has these writes has seen the act. */
   readonly #acts = new Map<Act, Writes>();
   /** The versions that a move may have carried, with the mark that shows it. */
-  readonly #carried: (Writes & { readonly mark: CausalContext })[] = [];
+  readonly #carried: (Writes & VersionAt & { readonly mark: CausalContext })[] = [];
   /** The arrivals whose moves the log lacks. Each counts as the record's own move. */
   readonly #unlogged = new Map<string, Pick<Move, 'to' | 'arrival'>>();
 
@@ -94,8 +102,39 @@ export class Acts {
 
   /** Whether a value outlives these deletions. */
   survives(name: KeyName, version: ReadSibling, deletions: readonly Deletion[]): boolean {
-    const isKnown = [...(this.#sites.get(keyId(name))?.own ?? [])].some(({ dot }) => dot === version.dot);
-    return !isKnown || this.fateOf([writesOf(name, version)], deletions).isLive;
+    return !this.#isKnown({ name, version }) || this.fateOf([writesOf(name, version)], deletions).isLive;
+  }
+
+  /** Whether a value may have an edit that none of these deletions had seen. */
+  hasUnseenEdit(value: VersionAt, deletions: readonly Writes[]): boolean {
+    return !this.#isKnown(value) || this.#unlogged.size > 0 || !this.#editsOf(value).every(this.#behind(deletions));
+  }
+
+  /**
+   * The versions, at any key, that can serve as the merge base of two values: their latest common ancestor, and then a
+   * value whose edits the other one contains.
+   */
+  basesOf(a: VersionAt, b: VersionAt): readonly VersionAt[] {
+    if (!this.#isKnown(a) || !this.#isKnown(b)) return [];
+    const [inA, inB] = [this.#ancestryOf(a), this.#ancestryOf(b)];
+    const [ofA, ofB] = [this.#editsOf(a), this.#editsOf(b)];
+    const shared = [...this.#sites].map(([id, site]) => ({
+      ...site,
+      context: intersection(inA.get(id) ?? EMPTY_CONTEXT, inB.get(id) ?? EMPTY_CONTEXT),
+    }));
+    const required = [
+      ...shared,
+      ...ofA.filter(this.#behind([this.#sourcesOf(a)])).filter(this.#behind([this.#sourcesOf(b)])),
+    ];
+    const latest = shared
+      .flatMap(({ name, values, context }) =>
+        values
+          .filter((one) => isIn(context, one))
+          .slice(0, 1)
+          .map((version) => ({ name, version })),
+      )
+      .filter((one) => containsAll(this.#ancestryOf(one), required));
+    return [...latest, ...(containsAll(inA, ofB) ? [b] : containsAll(inB, ofA) ? [a] : [])];
   }
 
   /** Whether concurrent moves have made these two copies, or the log has too few of their moves to tell. */
@@ -112,6 +151,56 @@ export class Acts {
       !ours.includes(other) &&
       this.#sites.get(keyId(one.from))?.lineage.hasTaken(one, other.context) === true;
     return this.#unlogged.size > 0 || ours.some((one) => theirs.some((other) => isRival(one, other)));
+  }
+
+  #isKnown({ name, version }: VersionAt): boolean {
+    return [...(this.#sites.get(keyId(name))?.own ?? [])].some(({ dot }) => dot === version.dot);
+  }
+
+  /** The writes of a value, without its arrival if it was written beside the moved copy and does not descend from it. */
+  #sourcesOf({ name, version }: VersionAt): Writes {
+    const seen = covering([version]);
+    const beside =
+      this.#sites.get(keyId(name))?.values.filter(({ origin }) => origin !== 'moved' && origin !== 'apart') ?? [];
+    const rest = difference(withoutMarks(seen), unionOf(beside.map(({ dot }) => only(dotOf(dot)))));
+    return { name, context: rest.upper.size > 0 ? seen : difference(seen, unionOf(arrivalsIn(seen).map(arrivalMark))) };
+  }
+
+  /** All edits that a value may contain. */
+  #editsOf({ name, version }: VersionAt): readonly Writes[] {
+    const isBehind = this.#behind([writesOf(name, version)]);
+    return [...this.#acts].flatMap(([{ kind }, writes]) => (kind === 'edit' && isBehind(writes) ? [writes] : []));
+  }
+
+  /**
+   * The writes that a value certainly contains. `#behind` finds more, because a context also covers the other copies
+   * that have passed its key, and a move has seen all siblings.
+   */
+  #ancestryOf(start: VersionAt): Ancestry {
+    const ancestry = new Map<string, CausalContext>();
+    const add = (name: KeyName, contexts: readonly CausalContext[]): void =>
+      void ancestry.set(keyId(name), withoutMarks(unionOf([ancestry.get(keyId(name)) ?? EMPTY_CONTEXT, ...contexts])));
+    const queue = new Map([[start.version, start.name]]);
+    for (const [version, name] of queue) {
+      const site = this.#sites.get(keyId(name));
+      if (site === undefined) continue;
+      const { lineage, values } = site;
+      const seen = covering([version]);
+      const others = values.filter((one) => isIn(seen, one) && !lineage.isSameNote(covering([one]), seen));
+      const own = difference(seen, unionOf([covering(others), ...lineage.seenBy(seen).map(({ context }) => context)]));
+      const ancestors = values.filter((one) => isIn(own, one));
+      add(name, [own, ...ancestors.flatMap(({ attempts = [] }) => attempts.map(only))]);
+      for (const source of this.#carried) if (hasMark(own, source.mark)) queue.set(source.version, source.name);
+      for (const { past } of ancestors.filter((one) => one.origin === 'moved' && isByMember(one))) {
+        const move = this.#moves.get(lineage.lastArrivalOf(past)?.id ?? '');
+        if (move?.versions.length !== 1) continue;
+        const moved = unionOf(move.versions.map((dot) => only(dotOf(dot))));
+        add(move.from, [moved]);
+        const source = this.#sites.get(keyId(move.from))?.values.find((one) => isIn(moved, one));
+        if (source !== undefined) queue.set(source, move.from);
+      }
+    }
+    return ancestry;
   }
 
   async #siteAt(ports: MovePorts, name: KeyName): Promise<Site> {
@@ -142,7 +231,9 @@ export class Acts {
 
   #addMove(move: Move): void {
     const own = [...(this.#sites.get(keyId(move.from))?.own ?? [])];
-    this.#carried.push(...own.map((one) => ({ ...writesOf(move.from, one), mark: carriedMark(move, one) })));
+    this.#carried.push(
+      ...own.map((one) => ({ ...writesOf(move.from, one), version: one, mark: carriedMark(move, one) })),
+    );
     if (move.fork === undefined) this.#add(isOwnMove(move) ? 'move' : 'forward', arrivalOf(move), move);
     for (const dot of move.versions.filter((moved) => !own.some((one) => one.dot === moved)))
       this.#add('edit', { name: move.from, context: only(dotOf(dot)) });
@@ -208,6 +299,21 @@ export class Acts {
 
 export function arrivalOf({ to, arrival }: Pick<Move, 'to' | 'arrival'>): Writes {
   return { name: to, context: arrivalMark(arrival) };
+}
+
+/** A retry or a restore stores one write under several dots. */
+function isIn(context: CausalContext, { dot, attempts = [dotOf(dot)] }: EarlierVersion): boolean {
+  return attempts.some((attempt) => covers(context, attempt));
+}
+
+/** False for an empty list, which proves nothing. */
+function containsAll(ancestry: Ancestry, writes: readonly Writes[]): boolean {
+  return (
+    writes.length > 0 &&
+    writes.every(
+      ({ name, context }) => difference(context, ancestry.get(keyId(name)) ?? EMPTY_CONTEXT).upper.size === 0,
+    )
+  );
 }
 
 function isSameChange(a: ReadSibling, b: ReadSibling): boolean {

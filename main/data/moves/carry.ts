@@ -2,17 +2,17 @@
 import { covers, isExpiry, union, unionOf } from '../../../p2p/index.ts';
 import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { Acts, writesOf } from './acts.ts';
+import { Acts, type VersionAt, writesOf } from './acts.ts';
 import { aligned, counted, type Counted, isSameRecord, marksIn } from './counted.ts';
 import { expiredBy, unexpire } from './expired.ts';
 import { homeAfter, type Home } from './lineage.ts';
 import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
 import { arrivalMark, carriedMark, hasLeftTeam, hasMark, logOf, originsIn, questionMark } from './marks.ts';
-import { ancestryOf, baseOf, mergedOf } from './merge-base.ts';
+import { ancestryOf, baseOf, mergedOf, tracedBase } from './merge-base.ts';
 import type { Move } from './move-log.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
 import { stayOf } from './origin.ts';
-import { DELETED, isByMember, writeStep } from './writes.ts';
+import { DELETED, isByMember, isSame, writeStep } from './writes.ts';
 
 interface OldKey {
   /** The key's history, newest first. */
@@ -37,7 +37,7 @@ export async function carry(
   const base = await baseOf(ports, move, edit, { earlier, home }, home.passed);
   const holders = holdersOf(home, move, edit, base);
   const isDisputed = move.fork !== undefined && move.folder === undefined && !isSameKey(move.from, home.name);
-  const late = await counted(ports, move.from, edit, beside);
+  const late = { ...(await counted(ports, move.from, edit, beside)), name: move.from };
   const sharedWith: Carried['sharedWith'] = async (holder) => {
     const shared = await baseOf(ports, move, edit, { earlier, home }, await ancestryOf(ports, home, holder));
     return shared && counted(ports, earlier.includes(shared) ? move.from : (move.fork?.at ?? move.from), shared);
@@ -98,7 +98,7 @@ export async function carryExpired(
 }
 
 interface Carried {
-  readonly late: Counted;
+  readonly late: Counted & VersionAt;
   /** The base of the edit and a version at the new key. */
   readonly sharedWith: (holder: ReadSibling) => Promise<Counted | undefined>;
   readonly id: readonly string[];
@@ -130,7 +130,12 @@ async function mergeInto(
     if (held.origins.length > 0 && (isMarked || late.movements.upper.size > 0) && !isSameRecord(held, late)) continue;
     const align = (one: Counted): ReadSibling => aligned(one, [held, late]).version;
     const shared = await sharedWith(holder);
-    const merged = mergedOf(align(held), align(late), shared && align(shared), mayMerge);
+    const mergeFrom = (base: ReadSibling | undefined) => mergedOf(align(held), align(late), base, mayMerge);
+    const merged =
+      mergeFrom(shared && align(shared)) ??
+      (mayMerge && !isSame(align(held), align(late))
+        ? mergeFrom(await tracedBase(ports, { ...held, name: home.name }, late))
+        : undefined);
     if (merged === undefined) continue;
     const step = { id: [...id, holder.dot], past: union(covering([holder]), marks), isCopy: merged === holder };
     return writeStep(ports, home.name, merged, step);

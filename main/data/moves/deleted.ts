@@ -33,7 +33,7 @@ import {
 } from './marks.ts';
 import { addMove, type Move } from './move-log.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
-import { hasDeleted, originsOf, sharesStay, stayOf, staysOf } from './origin.ts';
+import { hasDeleted, marksToKeep, originsOf, sharesStay, stayOf, staysOf } from './origin.ts';
 import { unusedKey } from './unused-key.ts';
 import { DELETED, DEPARTED, isByMember, isDeletion, isDeparture, writeStep } from './writes.ts';
 
@@ -186,8 +186,8 @@ function hasSeenMoved({ past }: ReadSibling, { versions }: Move): boolean {
   return versions.length > 0 && versions.every((dot) => covers(past, dotOf(dot)));
 }
 
-/** Deletes a value that conflicts with a deletion of its record, although nobody has done anything to keep it. */
-export async function deleteBeaten(
+/** Settles a conflict between a deletion and a value that nobody has edited. Only an own move keeps the value. */
+export async function settleUnedited(
   ports: MovePorts,
   name: KeyName,
   lineage: Lineage,
@@ -204,9 +204,13 @@ export async function deleteBeaten(
       ...writesOf(name, one),
       hasLeft: staysOf(lineage, one.past).some((stay) => hasLeftTeam(one.past, stay)),
     }));
-    if (acts.survives(name, value, ends)) continue;
+    const survives = acts.survives(name, value, ends);
     const replaced = [value, ...deletions];
-    await writeStep(ports, name, DELETED, { id: replaced.map(({ dot }) => dot), past: covering(replaced) });
+    if (survives && (replaced.length < siblings.length || acts.hasUnseenEdit({ name, version: value }, ends))) continue;
+    const over = covering(replaced);
+    const past = survives ? union(over, marksToKeep(lineage, over, lineage.arrivalsOf(value.past))) : over;
+    const content = survives ? (await counted(ports, name, value, deletions)).version : DELETED;
+    await writeStep(ports, name, content, { id: replaced.map(({ dot }) => dot), past, isCopy: true });
     return 'changed';
   }
   return undefined;

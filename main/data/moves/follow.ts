@@ -17,7 +17,7 @@ import type { KeyName } from '../../contract/index.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { carry, carryExpired } from './carry.ts';
 import { aligned, counted, marksFor } from './counted.ts';
-import { carryDeletions, deleteBeaten, isOtherDeletion, moveDeleted } from './deleted.ts';
+import { carryDeletions, settleUnedited, isOtherDeletion, moveDeleted } from './deleted.ts';
 import { lineageOf, type Lineage } from './lineage.ts';
 import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
 import { arrivalsIn, closingMarks, departureMark, departuresIn, hasOpenDeletion, isEnded } from './marks.ts';
@@ -97,7 +97,8 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
   const staying = siblings.filter((sibling) => !gone.includes(sibling));
   if (gone.length === 0)
     return (
-      (await deleteBeaten(ports, name, lineage, siblings)) ?? (isOneNote(lineage, read) ? 'one-note' : 'several-notes')
+      (await settleUnedited(ports, name, lineage, siblings)) ??
+      (isOneNote(lineage, read) ? 'one-note' : 'several-notes')
     );
   // A deletion beside a value would be a conflict, so a sibling that stays is written again to replace the others.
   const keeper = staying.find(isLive) ?? staying[0];

@@ -132,6 +132,10 @@ export function numberedMark(): CausalContext {
   return mark(`${MARK_PREFIX}&`);
 }
 
+export function carriedMarksIn(context: CausalContext): CausalContext {
+  return withPrefix(context, CARRIED);
+}
+
 export function hasCarried(context: CausalContext): boolean {
   return marksIn(context, CARRIED).length > 0;
 }

@@ -13,6 +13,8 @@ import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
 import { mergeVersionOf } from '../../base/formats/values.ts';
 import { autoMerge } from '../../shared/merge/auto-merge.ts';
 import { isStocktaking } from '../../shared/merge/stocktakings.ts';
+import { Acts, type VersionAt, writesOf } from './acts.ts';
+import { aligned, counted, type Counted, isSameRecord } from './counted.ts';
 import type { Home } from './lineage.ts';
 import { covering, dotOf } from '../../base/formats/versions.ts';
 import { carriedMark, hasMark, logOf } from './marks.ts';
@@ -79,6 +81,22 @@ async function baseAtFork(
   const both = intersection(brought(rivals?.from, loser), brought(rivals?.to, winner));
   const shared = versions.filter(({ dot }) => covers(both, dotOf(dot)));
   return latestIn(union(context, covering(shared)), versions);
+}
+
+/** Searches all keys of a record for a base from which two of its values merge. The result is aligned with both. */
+export async function tracedBase(
+  ports: MovePorts,
+  a: VersionAt & Counted,
+  b: VersionAt & Counted,
+): Promise<ReadSibling | undefined> {
+  if (!isSameRecord(a, b)) return undefined;
+  const align = (one: Counted): ReadSibling => aligned(one, [a, b]).version;
+  const acts = await Acts.read(ports, [writesOf(a.name, a.version), writesOf(b.name, b.version)]);
+  for (const found of acts?.basesOf(a, b) ?? []) {
+    const base = align([a, b].find((one) => one === found) ?? (await counted(ports, found.name, found.version)));
+    if (mergedOf(align(a), align(b), base, true) !== undefined) return base;
+  }
+  return undefined;
 }
 
 /** With an older ancestor than the latest, a change that one side reverted would look like no change. */

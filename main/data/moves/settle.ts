@@ -2,9 +2,11 @@
 import { MOVES_BUCKET, union, type ReadOutcome, type ReadSibling } from '../../../p2p/index.ts';
 import { MOVED } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { alignedRead, isSameRecord, marksFor, needsAligning } from './counted.ts';
+import { alignedRead, counted, isSameRecord, marksFor, needsAligning } from './counted.ts';
 import { needsFollowing, type Followed } from './follow.ts';
-import { covering } from '../../base/formats/versions.ts';
+import { covering, isLive } from '../../base/formats/versions.ts';
+import { hasCarried } from './marks.ts';
+import { mergedOf, tracedBase } from './merge-base.ts';
 import { followAndSeparate } from './move-key.ts';
 import type { MovePorts } from './ports.ts';
 import { resolveLog } from './rivals.ts';
@@ -14,10 +16,26 @@ import { FOLLOWED, isSame, RELINKED, writeStep } from './writes.ts';
 export function settleMoves(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<Followed> | undefined {
   if (name.bucket === MOVES_BUCKET)
     return resolveLog(ports, name.key, read).then((isDone) => ({ state: isDone ? 'several-notes' : 'waiting', read }));
-  if (!needsFollowing(read) && !needsAligning(read) && !areEqualCopies(read)) return undefined;
-  return followAndSeparate(ports, name, read).then((followed) =>
-    needsAddingUp(followed) ? addUp(ports, name, followed) : followed,
-  );
+  if (!needsFollowing(read) && !needsAligning(read) && !areEqualCopies(read) && !needsTracing(read)) return undefined;
+  return settle(ports, name, read);
+}
+
+async function settle(ports: MovePorts, name: KeyName, first: ReadOutcome): Promise<Followed> {
+  const followed = await followAndSeparate(ports, name, first);
+  const added = needsAddingUp(followed) ? await addUp(ports, name, followed) : followed;
+  if (added.state !== 'one-note' || !needsTracing(added.read)) return added;
+  const [a, b] = await Promise.all(followed.read.siblings.map((one) => counted(ports, name, one)));
+  const base = a && b && (await tracedBase(ports, { ...a, name }, { ...b, name }));
+  if (base === undefined) return added;
+  return { ...added, read: { ...added.read, rounds: [{ of: added.read.siblings.map(({ dot }) => dot), base }] } };
+}
+
+/** Whether two values may clash only because their base is at another key, or because links were rewritten. */
+function needsTracing({ siblings, base, isBaseOld }: ReadOutcome): boolean {
+  const [a, b] = siblings;
+  if (a === undefined || b === undefined || siblings.length > 2 || !siblings.every(isLive)) return false;
+  if (!siblings.some(({ past, writeId }) => hasCarried(past) || writeId.startsWith(RELINKED))) return false;
+  return base === undefined || isBaseOld === true || mergedOf(a, b, base, true) === undefined;
 }
 
 function needsAddingUp({ state, read }: Followed): boolean {

@@ -1,13 +1,15 @@
 /** Computes the marks that make a write continue or end a record. Callers add them to `past` without reading them. */
-import { EMPTY_CONTEXT, markEntries, union, unionOf } from '../../../p2p/index.ts';
+import { covers, EMPTY_CONTEXT, markEntries, unionOf, withoutMarks } from '../../../p2p/index.ts';
 import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
+import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { hasMovements } from '../../base/formats/movements.ts';
 import { counted, marksFor } from './counted.ts';
+import { lineageOf } from './lineage.ts';
 import type { Located } from './locate.ts';
-import { contextOf, covering } from '../../base/formats/versions.ts';
-import { arrivalMark, closingMarks, hasLeftTeam, isVacated } from './marks.ts';
-import type { MovePorts } from './ports.ts';
+import { contextOf, covering, dotOf } from '../../base/formats/versions.ts';
+import { arrivalMark, carriedMark, carriedMarksIn, closingMarks, hasLeftTeam, isVacated } from './marks.ts';
+import { isFollowedIn, type MovePorts } from './ports.ts';
 import { knownLineage, marksToDelete, marksToKeep, sharesStay, staysOf } from './origin.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 
@@ -43,7 +45,20 @@ export async function afterMove(
   if (copy !== undefined) return { name, past: covering([copy]) };
   const record = await counted(ports, from, { ...current, past: context });
   const arrival = unionOf(lineage.arrivalsOf(current.past).map(arrivalMark));
-  return { name, past: union(arrival, await marksFor(ports, name, arrival, record)) };
+  const source = await marksOfBase(ports, { ...from, context, isBase });
+  return { name, past: unionOf([arrival, source, await marksFor(ports, name, arrival, record)]) };
+}
+
+/** The marks that lead a merge to the version that a file continues, which has stayed at an earlier key. */
+async function marksOfBase(ports: MovePorts, { context, isBase, bucket, key }: Continued): Promise<CausalContext> {
+  if (!isFollowedIn(ports, bucket)) return EMPTY_CONTEXT;
+  if (withoutMarks(context).upper.size === 0) return carriedMarksIn(context);
+  const history = await unlessUnreachable(ports.keys.history({ bucket, key }));
+  const base = history?.versions.find((one) => covers(context, dotOf(one.dot)) && isBase(one));
+  if (history === undefined || base === undefined) return EMPTY_CONTEXT;
+  const lineage = await lineageOf(ports, { bucket, key }, history, history.versions);
+  const move = lineage.moves.find((one) => lineage.hasTaken(one, covering([base])));
+  return move === undefined ? EMPTY_CONTEXT : carriedMark(move, base);
 }
 
 /** The marks that make a write continue a deleted record. A record that has left the key or the team gets none. */
