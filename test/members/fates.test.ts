@@ -48,7 +48,7 @@ async function setUp(t: TestContext, notes: Record<string, string>, historyVersi
     assert.deepEqual([await notesAt(ben), ada.errors, ben.errors], [found, [], []]);
     return found;
   }
-  return { team, ada, ben, part, meet };
+  return { team, ada, ben, cleo, part, meet };
 }
 
 test('two notes that are moved to one key stay two, each with its id', async (t) => {
@@ -180,4 +180,20 @@ test('a note’s own move beats the deletion of its rival copy, without a confli
   await remove(ada, 'C.md');
   await move(ben, 'A.md', 'D.md');
   assert.deepEqual(await meet(), { 'C.md': 'a?' });
+});
+
+test('a late edit that joins one side of a conflict does not settle it', async (t) => {
+  const { team, ada, ben, cleo, part, meet } = await setUp(t, { 'A.md': '1\n\n2' });
+  await part();
+  await save(ben, 'A.md', 'ben\n\n2');
+  await save(ada, 'A.md', 'ada\n\n2');
+  await move(ada, 'A.md', 'B.md');
+  await team.pass(5_000);
+  await team.separate([ada], [ben], [cleo]);
+  await move(ada, 'B.md', 'C.md');
+  await save(cleo, 'B.md', 'ada\n\ncleo');
+  await team.separate([ada, ben], [cleo]);
+  await team.pass(90_000);
+  const { 'C.md': text = '' } = await meet();
+  assert.deepEqual(text.match(/ada|ben|cleo/g)?.toSorted(), ['ada', 'ben', 'cleo']);
 });

@@ -176,7 +176,7 @@ export class Acts {
    * The writes that a value certainly contains. `#behind` finds more, because a context also covers the other copies
    * that have passed its key, and a move has seen all siblings.
    */
-  #ancestryOf(start: VersionAt): Ancestry {
+  #ancestryOf(start: VersionAt, trustsMerges = true): Ancestry {
     const ancestry = new Map<string, CausalContext>();
     const add = (name: KeyName, contexts: readonly CausalContext[]): void =>
       void ancestry.set(keyId(name), withoutMarks(unionOf([ancestry.get(keyId(name)) ?? EMPTY_CONTEXT, ...contexts])));
@@ -190,8 +190,15 @@ export class Acts {
       const own = difference(seen, unionOf([covering(others), ...lineage.seenBy(seen).map(({ context }) => context)]));
       const ancestors = values.filter((one) => isIn(own, one));
       add(name, [own, ...ancestors.flatMap(({ attempts = [] }) => attempts.map(only))]);
-      for (const source of this.#carried) if (hasMark(own, source.mark)) queue.set(source.version, source.name);
-      for (const { past } of ancestors.filter((one) => one.origin === 'moved' && isByMember(one))) {
+      const copies = ancestors.filter((one) => one.origin === 'moved' && isByMember(one));
+      // A sibling of the moved copy gets only the changes since the move from a late edit, not that edit's ancestors.
+      if (trustsMerges && copies.length === 0 && lineage.lastArrivalOf(seen)) return this.#ancestryOf(start, false);
+      for (const source of this.#carried.filter(({ mark }) => hasMark(own, mark))) {
+        const isWhole = (one: ReadSibling): boolean =>
+          hasMark(one.past, source.mark) && (withoutMarks(one.past).upper.size === 0 || isSame(one, source.version));
+        if (trustsMerges || ancestors.some(isWhole)) queue.set(source.version, source.name);
+      }
+      for (const { past } of copies) {
         const move = this.#moves.get(lineage.lastArrivalOf(past)?.id ?? '');
         if (move?.versions.length !== 1) continue;
         const moved = unionOf(move.versions.map((dot) => only(dotOf(dot))));

@@ -434,4 +434,14 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     23,
     '1 dan create shop/N1.json; 6 dan move t1 office/N1.json; 21 dan separate; 22 eve expire office; 23 dan move-bucket office/ shop/; 28 dan undo 23',
   ],
+  [
+    'a file that was opened before an edit and a move merges',
+    1,
+    '14 ada create shop/N14.json; 23 ben open-file t14; 27 ada edit-body t14; 30 ben move-folder shop/ yard/a/; 31 ben undo 30; 38 ben save-file 23',
+  ],
+  [
+    'a row that takes the key of an expired one does not renew it',
+    1,
+    '4 ada create shop/N4.json; 5 ada create shop/N5.json; 6 ada separate; 7 ada delete t4; 8 ben edit t4; 9 ben expire shop; 10 ada move t5 shop/N4.json',
+  ],
 ];
