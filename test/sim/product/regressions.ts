@@ -444,4 +444,19 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     1,
     '4 ada create shop/N4.json; 5 ada create shop/N5.json; 6 ada separate; 7 ada delete t4; 8 ben edit t4; 9 ben expire shop; 10 ada move t5 shop/N4.json',
   ],
+  [
+    'a device that is still joining takes from a count offline',
+    2,
+    '4 ada create shop/N4.json; 5 ada separate; 6 ada join; 7 eve separate; 8 eve take t4',
+  ],
+  [
+    'going back reports a note that was deleted then and has returned',
+    1,
+    '4 ada create shop/N4.md; 5 ada delete t4; 6 ada create shop/N6.md; 7 ada undelete t4; 8 ada go-back shop 6',
+  ],
+  [
+    'rows that are created at one key apart keep their labels, comments and counts',
+    1,
+    '1 ada create shop/N1.md; 5 ben separate; 6 ada create shop/X.json; 7 ben create shop/X.json; 8 ada comment t6; 9 ben comment t7; 10 ada label t6; 11 ben label t7; 12 ben take t7; 13 ada heal; 14 ada move t6 shop/Y.json; 15 ada keep-both t6',
+  ],
 ];
