@@ -621,3 +621,14 @@ test('a folder stays whole if it is moved while the device of a running move is 
   await move(ben, 'a/1/', 'a/3/');
   await expect(notes('a/2/'), notes('a/3/'));
 });
+
+// @tier full
+test('a subfolder stays whole if its folder joins another and moves on apart', TIMEOUT, async (t) => {
+  const { ada, ben, expect, separate } = await setUp(t, { 'a/1/s/x': 'x', 'a/2/s/own': 'own' });
+  await separate();
+  await move(ada, 'a/1/', 'a/2/');
+  await move(ada, 'a/2/', 'a/3/');
+  await move(ben, 'a/1/s/', 'a/4/');
+  await save(ben, { 'a/4/late': 'late' });
+  await expect({ 'a/4/x': 'x', 'a/4/late': 'late', 'a/3/s/own': 'own' });
+});

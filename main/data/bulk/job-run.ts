@@ -61,8 +61,8 @@ export class JobRun {
         plan.folders?.some(
           (folder) => contains(folder.from, from) && isSameKey(moved(from, folder), to) && folder.forwards,
         ) === true
-          ? carriedBy(job.id)
-          : { inherit: (source) => init.folderMoves.inheritedMarks(from, to, source) },
+          ? { ...carriedBy(job.id), inherit: (source) => init.folderMoves.joinMarks(from, source) }
+          : { inherit: (source) => init.folderMoves.renameMarks(from, to, source) },
       isResumed: job.isResumed,
       startedAt: plan.startedAt,
       journal: new UndoJournal(request.kind === 'undeletion' ? join(dirname(job.folder), undoes ?? '') : job.folder),

@@ -111,8 +111,13 @@ export class FolderMoves {
     return rivals;
   }
 
+  /** The marks that a key keeps when a job carries it with its folder. */
+  joinMarks(from: KeyName, source: CausalContext): CausalContext {
+    return asContext(this.routes.joinsOf(from, marksIn(source)));
+  }
+
   /** A rename chooses no folder, so the record keeps the marks by which it follows its neighbours. */
-  inheritedMarks(from: KeyName, to: KeyName, source: CausalContext): CausalContext {
+  renameMarks(from: KeyName, to: KeyName, source: CausalContext): CausalContext {
     if (from.bucket !== to.bucket || folderOf(from.key) !== folderOf(to.key)) return EMPTY_CONTEXT;
     const marks = marksIn(source);
     const isAtRest = isSameKey(this.routes.ofKey(from, marks).to, from);

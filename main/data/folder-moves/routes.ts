@@ -69,6 +69,18 @@ export class Routes {
     return this.#marksOf(this.rulesAt(name).map(({ job }) => job));
   }
 
+  /** The marks that a key keeps in its next move, to tell it from the keys of the folder that it has joined. */
+  joinsOf(name: KeyName, marks: Marks): Marks {
+    const joins = this.#carriersOf(name, marks).filter(({ isRename, yields }) => !isRename && yields === true);
+    return Object.fromEntries(joins.map(({ job }) => [job, KNOWN]));
+  }
+
+  #carriersOf(name: KeyName, marks: Marks): readonly Entry[] {
+    return Object.keys(marks)
+      .flatMap((job) => (marks[job] === CARRIED && this.#byJob.get(job)) || [])
+      .filter(({ to }) => contains(to, name));
+  }
+
   ofKey(name: KeyName, marks: Marks): Route {
     return this.#route(name, marks, ({ forwards, done }, { key }) => forwards && done?.stayed.includes(key) !== true);
   }
@@ -109,9 +121,7 @@ export class Routes {
     for (let route = start; ;) {
       const { to: at, marks, rules } = route;
       // Rivals carry one folder. It would split if only the keys of one followed a move that the other had seen.
-      const rivals = Object.keys(marks)
-        .flatMap((job) => (marks[job] === CARRIED && this.#byJob.get(job)) || [])
-        .flatMap((one) => (contains(one.to, at) ? ranking.rivalsOf(one) : []));
+      const rivals = this.#carriersOf(at, marks).flatMap((one) => ranking.rivalsOf(one));
       const open = this.rulesAt(at).filter(
         (one) =>
           one.loser === undefined &&
@@ -130,7 +140,7 @@ export class Routes {
       if (rule === undefined) return { ...route, ...(open[0] && { next: moved(at, open[0]) }) };
       route = {
         to: moved(at, rule),
-        marks: this.#marksOf([...Object.keys(marks), rule.job], rule.job),
+        marks: { ...this.joinsOf(at, marks), ...this.#marksOf([...Object.keys(marks), rule.job], rule.job) },
         rules: [...rules, rule],
       };
     }

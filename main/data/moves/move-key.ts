@@ -43,7 +43,7 @@ export interface MoveOptions {
   readonly folder?: string;
   /** Further marks for the copy. */
   readonly marks?: CausalContext;
-  /** Derives further marks from the source's context. Applies only to a record's own move, from level 3 on. */
+  /** Derives further marks from the source's context. A record's own move gets them from level 3 on. */
   readonly inherit?: (source: CausalContext) => CausalContext;
 }
 
@@ -97,7 +97,7 @@ async function moveSiblings(
   await arrive(ports, move, live, {
     base: source.isBaseOld === true ? undefined : source.base,
     target,
-    marks: outranks === true && inherit ? union(marks, inherit(context)) : marks,
+    marks: inherit && (folder !== undefined || outranks === true) ? union(marks, inherit(context)) : marks,
     siblings: source.siblings,
   });
   await depart(ports, move, source.context);

@@ -119,6 +119,15 @@ test("a key follows no move of its destination that its carrier's rival had seen
   assert.equal(destination(entries, 'C/s/x', { 1: CARRIED, 3: 1 }), destination(entries, 'A/x'));
 });
 
+test('a subfolder wins its keys back from a join that has moved on', () => {
+  const moves = [{ ...entry('1', 'A/', 'B/'), isRename: false }, entry('2', 'B/', 'C/', '1')].map(yielding);
+  const all = [...moves, yielding(entry('3', 'A/s/', 'D/'))];
+  for (const [key, expected] of Object.entries({ 'A/s/x': 'D/x', 'B/s/own': 'C/s/own' })) {
+    const { to, marks } = new Routes(moves).ofKey(at(key), {});
+    assert.equal(destination(all, to.key, marks), expected);
+  }
+});
+
 test('an undo loses to a concurrent move that had seen the undone one', () => {
   const undone = [
     { ...entry('1', 'A/', 'B/'), isEnded: true },
