@@ -85,18 +85,21 @@ export default {
     columnsReturn: 'Gelöschte Spalten, die zurückkommen: { $names }',
     columnsReturned: 'Spalten, die wieder da sind: { $names }',
     wouldChange: `{ $count ->
+      [0] <strong>{ $time }:</strong> Nur Spalten würden sich ändern.
       [one] <strong>{ $time }:</strong> { $count } Eintrag würde sich ändern. Der jetzige Stand bleibt im Verlauf.
      *[other] <strong>{ $time }:</strong> { $count } Einträge würden sich ändern. Der jetzige Stand bleibt im Verlauf.
     }`,
     wouldChangeInDetail:
       '<strong>{ $time }:</strong> { $count } Einträge würden sich ändern: { $detail }. Der jetzige Stand bleibt im Verlauf.',
     restoredRecords: `{ $count ->
+      [0] Kein Eintrag in { $folder } wurde geändert.
       [one] { $count } Eintrag in { $folder } auf dem Stand von { $time }.
      *[other] { $count } Einträge in { $folder } auf dem Stand von { $time }.
     }`,
     undoNote:
       '„Rückgängig“ stellt den vorigen Stand wieder her, außer wo seitdem jemand geschrieben hat. Sie finden es sieben Tage lang auch im Status.',
     undoneRecords: `{ $count ->
+      [0] Kein Eintrag wurde geändert.
       [one] { $count } Eintrag wie zuvor.
      *[other] { $count } Einträge wie zuvor.
     }`,

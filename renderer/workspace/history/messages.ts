@@ -80,12 +80,14 @@ export const t = translator('history', {
   columnsReturn: 'Deleted columns that come back: { $names }',
   columnsReturned: 'Columns that are back: { $names }',
   wouldChange: `{ $count ->
+    [0] <strong>{ $time }:</strong> Only columns would change.
     [one] <strong>{ $time }:</strong> { $count } record would change. What is there now stays in the history.
    *[other] <strong>{ $time }:</strong> { $count } records would change. What is there now stays in the history.
   }`,
   wouldChangeInDetail:
     '<strong>{ $time }:</strong> { $count } records would change: { $detail }. What is there now stays in the history.',
   restoredRecords: `{ $count ->
+    [0] No record of { $folder } was changed.
     [one] { $count } record of { $folder } as of { $time }.
    *[other] { $count } records of { $folder } as of { $time }.
   }`,
@@ -94,6 +96,7 @@ export const t = translator('history', {
    *[other] Undo gives them back what was there before, except where somebody has written since. You find it in the status too, for seven days.
   }`,
   undoneRecords: `{ $count ->
+    [0] No record was changed.
     [one] { $count } record as before.
    *[other] { $count } records as before.
   }`,
