@@ -19,8 +19,7 @@
  */
 import { EMPTY_CONTEXT, MARK_PREFIX, markEntries, union, unionOf } from '../../../p2p/index.ts';
 import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
-import { HASH_CHARS, hashOf } from '../../base/formats/versions.ts';
-import type { KeyName } from '../../contract/index.ts';
+import { HASH_CHARS, hashOf, hashOfKey } from '../../base/formats/versions.ts';
 
 /** Identifies a move. `log` is the key of its record in the bucket of moves. */
 export interface MoveRef {
@@ -52,9 +51,7 @@ const BIRTH_LOG = '.'.repeat(HASH_CHARS);
 /** Stands for the stay in the deletion mark of a move. */
 export const VACATED = '>';
 
-export function logOf({ bucket, key }: KeyName): string {
-  return hashOf(bucket, key);
-}
+export const logOf = hashOfKey;
 
 export function arrivalMark({ log, id, depth }: Arrival): CausalContext {
   return mark(ARRIVAL + log + id, depth);
@@ -232,5 +229,3 @@ function marksIn(context: CausalContext, prefix: string): readonly (readonly [st
 function refOf(name: string): MoveRef {
   return { log: name.slice(0, HASH_CHARS), id: name.slice(HASH_CHARS) };
 }
-
-export { contextOf, covering, dotOf, hashOf } from '../../base/formats/versions.ts';

@@ -33,7 +33,7 @@ import {
 import type { Arrival } from './marks.ts';
 import { latestIn } from './merge-base.ts';
 import { addMove, type Move, NO_JOB, readMoves } from './move-log.ts';
-import { isFollowedIn, type MovePorts } from './ports.ts';
+import { isFollowedIn, type MovePorts, stillArriving } from './ports.ts';
 import { lineageSeenBy, stayOf } from './origin.ts';
 import { unusedKey } from './unused-key.ts';
 import { DEPARTED, isDeletion, type Step, writeStep } from './writes.ts';
@@ -123,7 +123,7 @@ async function requireMovable(
     folder !== undefined &&
     ((await awaitsJoin(ports, from, live, from, source)) || (await awaitsJoin(ports, from, live, to, target)))
   )
-    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+    throw stillArriving();
 }
 
 /** Whether `name` has the deletion of a rival copy of these values. A forward that replaced it would hide it from their join. */
@@ -253,7 +253,7 @@ async function readFollowed(ports: MovePorts, name: KeyName): Promise<ReadOutcom
   if (!needsFollowing(read)) return read;
   if (!isFollowedIn(ports, name.bucket)) return { ...read, base: undefined };
   const followed = await followAndSeparate(ports, name, read);
-  if (followed.state === 'waiting') throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+  if (followed.state === 'waiting') throw stillArriving();
   return followed.state === 'one-note' ? followed.read : { ...followed.read, base: undefined };
 }
 
@@ -270,8 +270,7 @@ async function unfinished(
   );
   if (open.length === 0) return undefined;
   const moves = (await readMoves(ports, logOf(from))).filter((move) => open.some(({ id }) => id === move.id));
-  if (moves.length === 0 && target.siblings.some(isLive))
-    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+  if (moves.length === 0 && target.siblings.some(isLive)) throw stillArriving();
   return moves.find((move) => descendsFrom(source, move));
 }
 
