@@ -163,6 +163,27 @@ test('a title, a column, a view and Done are undone from another screen', TIMEOU
   await close(opened);
 });
 
+test('going back returns a deleted column, although no record changes', TIMEOUT, async () => {
+  const price = { field: 'price', label: 'Net price', kind: 'number' };
+  await send('PUT', 'parts', { merging: 'auto' });
+  await send('PUT', 'parts/keys/Bolt', { price: 1 });
+  const thenMs = Math.ceil(Date.now() / 1_000) * 1_000;
+  await until('that second is over', async () => Date.now() > thenMs);
+  await send('PUT', 'parts/columns', { columns: [{ ...price, deleted: true }] });
+  const opened = await stage.open('#/keys/parts');
+  const { page } = opened;
+  await folderMenu(page, 'open-back');
+  await page.getByTestId('back-time').fill(new Date(thenMs).toLocaleString('sv-SE'));
+  await page.getByTestId('back-look').click();
+  await page.getByText('Deleted columns that come back: Net price').waitFor();
+  await page.getByTestId('back-run').click();
+  await page.getByText('Columns that are back: Net price').waitFor();
+  assert.deepEqual((await get('parts/columns')).columns, [price]);
+  await page.getByTestId('back-undo').click();
+  await soon(async () => assert.equal((await get('parts/columns')).columns[0].deleted, true));
+  await close(opened);
+});
+
 test('a restore is undone, and a deletion is stopped', TIMEOUT, async () => {
   await write('shelf', 'Old');
   const thenMs = Math.ceil(Date.now() / 1_000) * 1_000;
