@@ -2,7 +2,9 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
 import { test, type TestContext } from 'node:test';
+import { exportTable, withoutKeys, writeTable } from '../../main/exchange/sheets/index.ts';
 import { TIMEOUT } from '../patience.ts';
 import { folderWith } from '../unit/main/exchange/imports/folders.ts';
 import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
@@ -238,4 +240,20 @@ test('the links of an undeleted note follow the moves that it has missed', TIMEO
   await team.pass(10_000);
   await ada.call('undelete', { bucket, key: 'Index.md' });
   await becomes('Index.md', '[[Roof]]');
+});
+
+test('an exported table without a key column finds its renamed row', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada']);
+  await ada.call('beginBucket', { bucket });
+  for (const name of ['Drill', 'Saw']) await save(ada, name, JSON.stringify({ name, n: 1 }));
+  const { rows } = await team.run(exportTable(ada.member.backend.activeSession.engine, bucket));
+  const csv = await buffer(writeTable(await withoutKeys(rows), 'csv'));
+  assert.doesNotMatch(csv.toString(), /key/);
+  await move(ada, 'Drill', 'Old drill');
+  await save(ada, 'Old drill', '{"name":"Old drill","n":1}');
+  const { id } = await ada.call('openSheetImport', { name: 'a.csv', bucket, dryRun: false, overwrites: true });
+  await ada.call('uploadSheet', { id, bytes: csv.toString('base64'), isLast: true });
+  await finish(ada, { id });
+  assert.deepEqual(await keysOf(ada), ['Old drill', 'Saw']);
+  assert.match(await textOf(ada, 'Old drill'), /Old drill/);
 });

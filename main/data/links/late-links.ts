@@ -293,7 +293,7 @@ function findRewritten(
   /** The position of the link among the links of each line. */
   const places = new Map<string, number>();
   for (const versions of histories)
-    for (const one of versions.filter(({ writeId }) => !hasPrefix(writeId, COPIES))) {
+    for (const one of versions.filter(({ writeId }) => !hasPrefix(writeId, UNWATCHED))) {
       const before = parentsOf(one, versions).map(textOf).flatMap(linesOf);
       const [old, lines] = [new Set(before), linesOf(textOf(one))];
       for (const [at, line] of lines.entries()) {
@@ -340,7 +340,8 @@ function ownLines(
     const isEarlier = isSameKey(one.at, note) && (one.dot === own.dot || hasSeen(own, one));
     if (isEarlier || one.otherRecord || hasPrefix(one.writeId, COPIES)) return [];
     const before = parentsOf(one, versionsAt(one.at)).map(textOf);
-    const old = new Set(before.flatMap(linesOf));
+    // An import of an export brings this device's own lines back.
+    const old = new Set([...before, ...(hasPrefix(one.writeId, UNWATCHED) ? [textOf(own)] : [])].flatMap(linesOf));
     return isAdded(link, textOf(one), before) ? linesOf(textOf(one)).filter((line) => !old.has(line)) : [];
   });
   const [written, excluded] = [new Set(linesOf(textOf(own))), new Set(others)];

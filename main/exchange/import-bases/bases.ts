@@ -15,6 +15,7 @@ import { FOLDER_MOVES_BUCKET, IMPORTS_BUCKET } from '../../base/formats/internal
 import { isEmpty } from '../../data/columns/contents.ts';
 import { FOLDER_MOVE, type FolderMove } from '../../data/folder-moves/entries.ts';
 import { contains, moved } from '../../data/folder-moves/routes.ts';
+import { Ids } from '../../data/ids/ids.ts';
 import { locate, type Located, originOf } from '../../data/moves/identity.ts';
 import { isFollowedIn, type MovePorts, movePortsOf, stillArriving } from '../../data/moves/ports.ts';
 import { withCounts } from '../../data/moves/reads.ts';
@@ -24,7 +25,7 @@ import { revertJournal, type UndoOptions, type UndoPorts } from '../../data/undo
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import type { TeamLevel } from '../../team/level.ts';
 import { type Base, BasePages, type Page, readAll, type Source } from './base-pages.ts';
-import { type ExportedRecord, locateByValue, locateExported } from './exported-records.ts';
+import { type ExportedRecord, knownMoves, locateByValue, locateExported } from './exported-records.ts';
 
 export type Hashes = Pick<Base, 'files' | 'fields'>;
 
@@ -77,6 +78,7 @@ export class ImportBases {
   readonly #engine: Engine;
   readonly #options: BasesOptions;
   readonly #ports: MovePorts;
+  readonly #ids: Ids;
   readonly #pages: BasePages;
   readonly #buckets = new Map<string, Promise<BucketBases>>();
   /** The `keyId` of the file that revives a record, by that of the record's key. */
@@ -88,6 +90,7 @@ export class ImportBases {
     this.#engine = engine;
     this.#options = options;
     this.#ports = { ...movePortsOf(engine), keys: new BulkAccess(inBatches(engine), options.fallback) };
+    this.#ids = new Ids(engine);
     this.#pages = new BasePages(engine);
   }
 
@@ -122,15 +125,16 @@ export class ImportBases {
    */
   async find(name: KeyName, incoming: Incoming, exported?: Exported): Promise<Earlier | undefined> {
     if (!isFollowedIn(this.#ports, name.bucket)) return undefined;
-    // An import into another folder makes a copy.
-    if (!this.isExport || !isSameKey(exported ?? name, name)) return this.#imported(name, incoming);
+    // An import into another folder makes a copy. Any sheet may be an export, whose key column is optional.
+    if (this.#options.source === 'files' || !isSameKey(exported ?? name, name)) return this.#imported(name, incoming);
     if (exported?.record === undefined) return (await this.#imported(name, incoming)) ?? this.#byValue(name, incoming);
     const named = await locateExported(this.#ports, exported, exported.record);
     if (named?.found.state === 'unknown' && named.found.isArriving) throw stillArriving();
     const isInTeam = named?.found.state === 'live' || named?.found.state === 'deleted';
     const record = isInTeam ? named : ((await this.#copyOf(name, incoming)) ?? named);
-    if (record === undefined || record.found.state === 'unknown') return this.#imported(name, incoming);
+    if (record === undefined) return this.#imported(name, incoming);
     const { origin, found } = record;
+    if (found.state === 'unknown') return (await this.#imported(name, incoming)) ?? this.#collected(name, origin);
     if (found.state === 'live') {
       const base = (await this.#of(name.bucket)).bases.get(name.key);
       return this.#live(found, base?.origin === origin ? base : undefined);
@@ -141,6 +145,16 @@ export class ImportBases {
     const earlier = await this.#imported(name, incoming);
     if (isFree || earlier?.state === 'live' || !(await exported.isUnchanged())) return earlier;
     return (await incoming.matchesValue(await this.#valuesAt(name))) ? undefined : { state: 'gone' };
+  }
+
+  /** Lets a record whose deletion has been collected return to its free key, if ids or moves may still lead there. */
+  async #collected({ bucket, key }: KeyName, origin: string): Promise<Earlier | undefined> {
+    const name = { bucket, key };
+    const isReferenced =
+      (await this.#ids.listedAt(name)).length > 0 || (await knownMoves(this.#ports, name)).length > 0;
+    if (!isReferenced || !(await this.areKeptIn(bucket))) return undefined;
+    const read = await this.#ports.keys.read(name);
+    return read.siblings.some(isLive) ? undefined : { state: 'returning', origin, name, read };
   }
 
   /** Finds the deleted record that an earlier import has made of the same file. */

@@ -29,16 +29,18 @@ export async function locateExported(
 export async function returningMarks(
   ports: MovePorts,
   { name, read, origin }: { readonly name: KeyName; readonly read: ReadOutcome; readonly origin: string },
+  job: string,
 ): Promise<CausalContext> {
   const over = contextOf(read);
-  const marks = await marksToRestore(
-    ports,
-    name,
-    over,
-    origin,
-    [origin, ...read.siblings.map(({ dot }) => dot)].join(),
-  );
+  // A key can be empty more than once, and each return to it needs a birth of its own.
+  const seed = read.siblings.map(({ dot }) => dot).join() || job;
+  const marks = await marksToRestore(ports, name, over, origin, origin + seed);
   return union(marks, closingMarks(union(over, marks)));
+}
+
+/** The moves away from a key. A team that has moved nothing makes no read. */
+export async function knownMoves(ports: MovePorts, name: KeyName): ReturnType<typeof movesFrom> {
+  return isSetUp(ports, MOVES_BUCKET) ? movesFrom(ports, name) : [];
 }
 
 /** For an export without origins, finds the record that has vacated a key and has had the exported value. */
@@ -47,7 +49,7 @@ export async function locateByValue(
   name: KeyName,
   matches: (versions: readonly ReadSibling[]) => boolean | Promise<boolean>,
 ): Promise<ExportedRecord | undefined> {
-  const moves = isSetUp(ports, MOVES_BUCKET) ? await movesFrom(ports, name) : [];
+  const moves = await knownMoves(ports, name);
   if (moves.length === 0 || (await ports.keys.read(name)).siblings.some(isLive)) return undefined;
   for (const { context: past } of moves.toReversed()) {
     const origin = await originOf(ports, name, { past });

@@ -122,6 +122,7 @@ class Run {
   readonly #postponed = new Map<string, TableStep>();
   /** Steps whose record is no longer at their key. Another record there must not get their ids. */
   readonly #elsewhere = new WeakSet<ValueStep>();
+  readonly #revived = new WeakSet<ValueStep>();
   readonly #begunBuckets = new Set<string>();
   /** Journalled writes that an interrupted run may or may not have made, by position. */
   readonly #pending = new Map<number, WriteEntry>();
@@ -249,7 +250,8 @@ class Run {
         if (step?.ids === undefined || typeof result === 'object' || this.#elsewhere.has(step)) return result;
         try {
           for (const id of step.ids) {
-            const from = this.#options.keepsExisting ? await registry.departedFrom(id) : undefined;
+            const mayReturn = this.#options.keepsExisting || this.#revived.has(step);
+            const from = mayReturn ? await registry.departedFrom(id) : undefined;
             if (from === undefined) await registry.adopt(id, nameOf(step), isImported);
             else returns.push({ id, from, to: nameOf(step) });
           }
@@ -288,7 +290,9 @@ class Run {
     if (earlier?.state === 'live' || earlier?.state === 'returning') {
       if (!isSameKey(earlier.name, step)) this.#elsewhere.add(step);
       if (earlier.state === 'live' || step.isSibling) return this.#compare(file, earlier);
-      return this.#compare(file, { ...earlier, marks: await returningMarks(this.#ports, earlier) });
+      this.#revived.add(step);
+      const marks = await returningMarks(this.#ports, earlier, this.#options.job.id);
+      return this.#compare(file, { ...earlier, marks });
     }
     if (earlier?.state === 'gone') {
       this.#elsewhere.add(step);
