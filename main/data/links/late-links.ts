@@ -292,22 +292,14 @@ function findRewritten(
   const foreign = new Set<string>();
   /** The position of the link among the links of each line. */
   const places = new Map<string, number>();
-  for (const versions of histories)
-    for (const one of versions.filter(({ writeId }) => !hasPrefix(writeId, UNWATCHED))) {
-      const before = parentsOf(one, versions).map(textOf).flatMap(linesOf);
-      const [old, lines] = [new Set(before), linesOf(textOf(one))];
-      for (const [at, line] of lines.entries()) {
-        if (old.has(line)) continue;
-        if (one.writeId.startsWith(RELINKED)) {
-          if (lines.length === before.length) rewrites.set(before[at], [...(rewrites.get(before[at]) ?? []), line]);
-        } else if (one.dot !== dot || !isSameKey(one.at, note)) foreign.add(line);
-        else if (countOf(link, line) === 1)
-          places.set(
-            line,
-            scanNote(line).links.findIndex(({ target }) => target === link.target),
-          );
-      }
-    }
+  for (const { version, line, replaced } of histories.flatMap(addedLines))
+    if (version.writeId.startsWith(RELINKED)) rewrites.set(replaced, [...(rewrites.get(replaced) ?? []), line]);
+    else if (version.dot !== dot || !isSameKey(version.at, note)) foreign.add(line);
+    else if (countOf(link, line) === 1)
+      places.set(
+        line,
+        scanNote(line).links.findIndex(({ target }) => target === link.target),
+      );
   const present = new Set(siblings.map(textOf).flatMap(linesOf));
   for (const [line, place] of places) {
     if (foreign.has(line)) continue;
@@ -317,6 +309,17 @@ function findRewritten(
       return { line, link: { kind: found.kind, target: found.target } };
   }
   return undefined;
+}
+
+/** The lines that edits and rewrites have added at one key. `replaced` is known if the number of lines is unchanged. */
+function addedLines(versions: readonly (ReadSibling & { readonly at: KeyName })[]) {
+  return versions.flatMap((version) => {
+    if (hasPrefix(version.writeId, UNWATCHED)) return [];
+    const before = parentsOf(version, versions).map(textOf).flatMap(linesOf);
+    const [old, lines] = [new Set(before), linesOf(textOf(version))];
+    const aligned = lines.length === before.length ? before : [];
+    return lines.flatMap((line, at) => (old.has(line) ? [] : { version, line, replaced: aligned[at] }));
+  });
 }
 
 function hasLink(versions: readonly ReadSibling[], link: WrittenTarget): boolean {

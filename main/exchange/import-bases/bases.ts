@@ -128,6 +128,10 @@ export class ImportBases {
     // An import into another folder makes a copy. Any sheet may be an export, whose key column is optional.
     if (this.#options.source === 'files' || !isSameKey(exported ?? name, name)) return this.#imported(name, incoming);
     if (exported?.record === undefined) return (await this.#imported(name, incoming)) ?? this.#byValue(name, incoming);
+    return this.#byOrigin(name, incoming, { ...exported, record: exported.record });
+  }
+
+  async #byOrigin(name: KeyName, incoming: Incoming, exported: Required<Exported>): Promise<Earlier | undefined> {
     const named = await locateExported(this.#ports, exported, exported.record);
     if (named?.found.state === 'unknown' && named.found.isArriving) throw stillArriving();
     const isInTeam = named?.found.state === 'live' || named?.found.state === 'deleted';
@@ -139,6 +143,17 @@ export class ImportBases {
       const base = (await this.#of(name.bucket)).bases.get(name.key);
       return this.#live(found, base?.origin === origin ? base : undefined);
     }
+    return this.#deleted(name, incoming, exported, record);
+  }
+
+  /** Decides about a file whose record is deleted or has left the team. */
+  async #deleted(
+    name: KeyName,
+    incoming: Incoming,
+    exported: Exported,
+    record: ExportedRecord,
+  ): Promise<Earlier | undefined> {
+    const { origin, found } = record;
     const isFree = found.state === 'deleted' && !found.read.siblings.some(isLive);
     if (isFree && (await this.#reserve(found.name, name, incoming)))
       return { state: 'returning', origin, name: found.name, read: found.read };

@@ -459,4 +459,29 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     1,
     '1 ada create shop/N1.md; 5 ben separate; 6 ada create shop/X.json; 7 ben create shop/X.json; 8 ada comment t6; 9 ben comment t7; 10 ada label t6; 11 ben label t7; 12 ben take t7; 13 ada heal; 14 ada move t6 shop/Y.json; 15 ada keep-both t6',
   ],
+  [
+    'links follow two notes that meet at one key',
+    1,
+    '3 ada create shop/N3.md; 4 ada create shop/N4.md; 5 ada create shop/N5.md; 6 ada link t3 t4; 7 cleo link t3 t5; 8 ben separate; 9 ada move t4 shop/X.md; 10 ben move t5 shop/X.md',
+  ],
+  [
+    'a late link follows its row to a numbered key',
+    210089,
+    '1 ada create office/N1.json; 2 ada create office/N2.json; 3 ben create office/a/N3.md; 4 ada create office/N4.json; 5 cleo separate ada; 6 ben edit t3; 7 ada take t2; 8 cleo move t3 office/a/N8.md; 9 cleo separate; 10 ben move-folder office/ shop/b/; 11 cleo edit t2; 12 ada move t1 shop/b/N4.json; 13 ben separate; 14 ben link t3 t1; 15 ada heal',
+  ],
+  [
+    'an export returns a label after its deletion is collected',
+    1,
+    '4 ada create shop/N4.md; 5 ada label t4; 6 ada export-folder shop; 7 ada move t4 shop/X.md; 8 ada delete t4; 9 ada collect; 10 ada import-export 6',
+  ],
+  [
+    'a note that returns from an export gets its links rewritten',
+    1,
+    '4 ada create shop/N4.md; 5 ada create shop/N5.md; 6 ada link t5 t4; 7 ada export-folder shop; 8 ada move t4 shop/X.md; 9 ada delete t5; 10 ben import-export 7',
+  ],
+  [
+    'an export returns the labels of records without a birth',
+    1,
+    '2 ada create shop/N2.md; 3 ada create shop/N3.md; 4 ada label t2; 5 ada label t3; 6 ada export-folder shop; 7 ada move t2 shop/X.md; 9 ada delete t2; 10 ada delete t3; 11 ada collect; 12 ada import-export 6',
+  ],
 ];
