@@ -373,7 +373,7 @@ The setting is saved. "ringleaf start --keep-everything" switches it on at each 
   }),
   defineCommand('members', {
     does: 'list the members of the team',
-    options: ['words'],
+    options: ['words', 'wide'],
     load: async () => (await import('./team/team-commands.ts')).members,
   }),
   defineCommand('encryption', {
@@ -382,7 +382,7 @@ The setting is saved. "ringleaf start --keep-everything" switches it on at each 
   }),
   defineCommand('ring', {
     does: 'show which members keep each partition',
-    options: ['summary'],
+    options: ['summary', 'wide'],
     load: async () => (await import('./team/team-commands.ts')).ring,
   }),
   defineCommand('invite', {

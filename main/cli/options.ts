@@ -76,6 +76,7 @@ export const OPTIONS = {
   forget: { help: 'stop dialling this address, or stop keeping this' },
   words: { help: 'the six words by which people compare their devices' },
   summary: { help: 'one row for each member, with its virtual nodes and its share' },
+  wide: { help: "add the columns that a terminal shows: zone and weight, or the owners' names" },
   list: { help: 'list the invites of this device' },
   stop: { help: 'stop; the files and the keys stay' },
   answer: { value: 'WORD', help: 'restore brings missing files back; delete deletes them in the team too' },

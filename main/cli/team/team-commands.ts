@@ -155,6 +155,11 @@ function levelRows({ level, version }: Status): readonly (readonly [string, stri
   ];
 }
 
+/** Whether a table gets its extra columns. Scripts read the last field of a row, so a pipe needs `--wide`. */
+function isWide(call: Invocation): boolean {
+  return call.has('wide') || process.stdout.isTTY;
+}
+
 export async function members(call: Invocation): Promise<ExitCode> {
   const nameOf = ({ name, self }: MemberInfo): string => (self ? `${name} (this device)` : name);
   return call.print(await call.api.members({}), (all) =>
@@ -174,8 +179,7 @@ export async function members(call: Invocation): Promise<ExitCode> {
             'hints',
             'connection',
             'member',
-            'zone',
-            'weight',
+            ...(isWide(call) ? ['zone', 'weight'] : []),
           ],
           all.map((one) => [
             nameOf(one),
@@ -187,8 +191,7 @@ export async function members(call: Invocation): Promise<ExitCode> {
             one.hintsFor,
             connectionOf(one, all),
             one.memberId,
-            one.zone,
-            one.weight,
+            ...(isWide(call) ? [one.zone, one.weight] : []),
           ]),
         ),
   );
@@ -206,11 +209,11 @@ export async function ring(call: Invocation): Promise<ExitCode> {
   const body = call.has('summary')
     ? sharesTable(now, all)
     : table(
-        ['partition', 'owners', 'names'],
+        ['partition', 'owners', ...(isWide(call) ? ['names'] : [])],
         now.owners.map((owners, index) => [
           index,
           owners.join(' '),
-          owners.map((id) => namesById.get(id) ?? id).join(', '),
+          ...(isWide(call) ? [owners.map((id) => namesById.get(id) ?? id).join(', ')] : []),
         ]),
       );
   return call.print(now, () => `${now.partitions} partitions, ring ${now.version}\n${body}`);

@@ -89,9 +89,17 @@ test('the metrics have the version, readiness, disk use and pending transfers', 
     assert.match(text, new RegExp(`^ringleaf_${name}_bytes [1-9]\\d*$`, 'm'));
 });
 
-test('the members end with zone and weight, and the ring with names', TIMEOUT, async () => {
-  assert.match(await ringleaf('members'), / member +zone +weight\n.* attic +2\n$/);
-  assert.match(await ringleaf('ring'), new RegExp(`\npartition +owners +names\n0 +${member.memberId} +nas\n`));
+test('in a pipe, the rows of the members and the ring end with an id', TIMEOUT, async () => {
+  for (const command of ['members', 'ring'])
+    assert.match(await ringleaf(command), new RegExp(` ${member.memberId}\n$`));
+});
+
+test('with --wide, the members end with zone and weight, and the ring with names', TIMEOUT, async () => {
+  assert.match(await ringleaf('members', '--wide'), / member +zone +weight\n.* attic +2\n$/);
+  assert.match(
+    await ringleaf('ring', '--wide'),
+    new RegExp(`\npartition +owners +names\n0 +${member.memberId} +nas\n`),
+  );
 });
 
 test('the token reaches the journal only without --hide-token, and then with a warning', TIMEOUT, async () => {
