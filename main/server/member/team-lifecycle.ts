@@ -103,6 +103,9 @@ export class TeamLifecycle {
     const { localState, names, place, onStarted, trace, ...rest } = this.#init;
     const { activity } = this;
     await this.#activityFile.open(credentials.team.id);
+    // The network starts before the session is complete, and the engine reports a stale store only once.
+    let staleWrites: readonly WritesOfActor[] | undefined;
+    let onStale = (writes: readonly WritesOfActor[]): void => void (staleWrites = writes);
     const session = await startSession(this.#sessions, {
       ...rest,
       credentials,
@@ -110,7 +113,7 @@ export class TeamLifecycle {
       store: localState.store,
       identity: localState.identity,
       remember: (records, statements) => localState.remember(records, statements),
-      setAside: (writes) => setImmediate(() => this.#beginAnew(writes)),
+      setAside: (writes) => onStale(writes),
       trace: (event) => {
         trace(event);
         activity.trace(event);
@@ -118,6 +121,7 @@ export class TeamLifecycle {
       },
     });
     this.#session = session;
+    onStale = (writes) => void setImmediate(() => this.#beginAnew(writes));
     onStarted();
     this.#status = session.engine.standing().status;
     activity.begin(session.engine.members().map(({ record }) => record));
@@ -136,6 +140,10 @@ export class TeamLifecycle {
     });
     // The process ended before the store was archived, so it is unknown whether the handoff was complete.
     if (this.#status === 'left') this.#closeDown(session, true);
+    else if (staleWrites !== undefined) {
+      this.#beginAnew(staleWrites);
+      await this.#renewing;
+    }
   }
 
   /** Ends the session of a removed member that is about to take a new identity. */

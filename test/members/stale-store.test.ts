@@ -1,0 +1,27 @@
+import assert from 'node:assert/strict';
+import { readdirSync } from 'node:fs';
+import { test } from 'node:test';
+import { formTeam } from './virtual-team.ts';
+
+test('RP-6 a store that is found stale while the member starts is archived', async (t) => {
+  let isStale = false;
+  const { team, ben } = await formTeam(t, ['ada', 'ben'], {
+    adapt: (parts) => ({
+      ...parts,
+      openMembership: async (init) => {
+        const membership = await parts.openMembership(init);
+        if (isStale) init.setAside([]);
+        isStale = false;
+        return membership;
+      },
+    }),
+  });
+  await ben.stop();
+  isStale = true;
+  await ben.start();
+
+  assert.ok(readdirSync(ben.dataDir).includes('store.behind-1'));
+  await team.until(async () => assert.equal((await ben.call('status', {})).membership?.status, 'up'));
+  assert.match((await ben.call('status', {})).warnings.join(), /What it held is in .*store\.behind-1/);
+  assert.deepEqual(ben.errors, []);
+});
