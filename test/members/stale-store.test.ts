@@ -25,3 +25,24 @@ test('RP-6 a store that is found stale while the member starts is archived', asy
   assert.match((await ben.call('status', {})).warnings.join(), /What it held is in .*store\.behind-1/);
   assert.deepEqual(ben.errors, []);
 });
+
+test('a member creates no other team while its stale store is being replaced', async (t) => {
+  let reportStale = (): void => undefined;
+  let diskReady = Promise.resolve();
+  const { team, ada } = await formTeam(t, ['ada'], {
+    adapt: (parts) => ({
+      ...parts,
+      openStore: (dir) => diskReady.then(() => parts.openStore(dir)),
+      openMembership: (init) => {
+        reportStale = () => init.setAside([]);
+        return parts.openMembership(init);
+      },
+    }),
+  });
+  diskReady = team.clock.sleep(60_000);
+  reportStale();
+  await team.idle();
+
+  await assert.rejects(ada.call('createTeam', { name: 'Other' }), { code: 'ALREADY_IN_TEAM' });
+  await team.until(() => assert.equal(ada.member.backend.team()?.name, 'Test'));
+});

@@ -57,7 +57,7 @@ export class Entering {
   ): Promise<TeamCredentials> {
     const { parts, options, localState, lifecycle, log, namePerson } = this.#init;
     const wasRemoved = lifecycle.membership()?.status === 'removed';
-    const isIn = lifecycle.session !== undefined && !wasRemoved;
+    const isIn = (lifecycle.session !== undefined && !wasRemoved) || lifecycle.renewing !== undefined;
     if (isIn || this.#isUnderWay || lifecycle.isLeaving)
       throw new ApiError('ALREADY_IN_TEAM', t.phrase('alreadyInTeam'));
     this.#isUnderWay = true;

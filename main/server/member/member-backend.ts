@@ -231,6 +231,8 @@ class LocalBackend implements MemberBackend {
     await this.tokens.revokeOrphans();
     await this.editing.resume();
     await this.backups.resume();
+    // `--create-team` and `--join` apply next, unless there is a session.
+    await this.#lifecycle.renewing;
   }
 
   async online(): Promise<void> {

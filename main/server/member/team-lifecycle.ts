@@ -41,7 +41,6 @@ export class TeamLifecycle {
   #session: TeamSession | undefined;
   #lookUpMoves: (() => void) | undefined;
   #status: string | undefined;
-  /** Pending while a stale store is being replaced. */
   #renewing: Promise<void> | undefined;
   #isStopped = false;
 
@@ -75,6 +74,11 @@ export class TeamLifecycle {
   get present(): TeamSession {
     if (this.#session === undefined) throw noTeam();
     return this.#session;
+  }
+
+  /** Defined while a stale store is being replaced. The device then has no session, but is still in its team. */
+  get renewing(): Promise<void> | undefined {
+    return this.#renewing;
   }
 
   get isLeaving(): boolean {
@@ -183,7 +187,10 @@ export class TeamLifecycle {
       .then(() => localState.replaceStaleStore(writes))
       .then(() => this.resume())
       .catch((error: unknown) => log('error', 'The old store could not be set aside.', { err: error }))
-      .finally(() => this.emitTeam());
+      .finally(() => {
+        this.#renewing = undefined;
+        this.emitTeam();
+      });
   }
 
   /** Reacts to a change of this device's membership status. */
