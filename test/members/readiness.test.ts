@@ -28,9 +28,11 @@ test('a promoted reader is not ready until it accepts writes', async (t) => {
   await ada.call('enableAccess', { enabled: true });
   const cleo = await team.join('cleo', ada, { access: 'reader' });
   await team.until(() => assert.equal(statusOf(cleo), 'ready'));
-  const { memberId, session } = cleo.member.backend;
+  const { memberId, activeSession } = cleo.member.backend;
   await ada.call('setAccess', { memberId, access: 'editor' });
-  await team.until(() => assert.deepEqual([session?.engine.standing().access, statusOf(cleo)], ['editor', 'ready']));
+  await team.until(() =>
+    assert.deepEqual([activeSession.engine.standing().access, statusOf(cleo)], ['editor', 'ready']),
+  );
   await assertStatus(cleo, 'ready');
 });
 
@@ -70,7 +72,7 @@ test('fallbacks count towards readiness while each partition has a live owner', 
 test('the metrics have the time of the last repair round', async (t) => {
   const { team, ada } = await formTeam(t, ['ada', 'ben']);
   const { metrics, activeSession: session } = ada.member.backend;
-  await team.until(() => assert.ok(session?.engine.antiEntropy().lastRoundMs));
-  const seconds = session?.engine.antiEntropy().lastRoundMs! / 1_000;
+  await team.until(() => assert.ok(activeSession.engine.antiEntropy().lastRoundMs));
+  const seconds = activeSession.engine.antiEntropy().lastRoundMs! / 1_000;
   assert.ok((await metrics.text()).includes(`\nringleaf_last_repair_timestamp_seconds ${seconds}\n`));
 });
