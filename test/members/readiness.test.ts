@@ -72,7 +72,7 @@ test('fallbacks count towards readiness while each partition has a live owner', 
 test('the metrics have the time of the last repair round', async (t) => {
   const { team, ada } = await formTeam(t, ['ada', 'ben']);
   const { metrics, activeSession: session } = ada.member.backend;
-  await team.until(() => assert.ok(session?.engine.antiEntropy().lastRoundMs));
-  const seconds = session?.engine.antiEntropy().lastRoundMs! / 1_000;
+  await team.until(() => assert.ok(session.engine.antiEntropy().lastRoundMs));
+  const seconds = session.engine.antiEntropy().lastRoundMs! / 1_000;
   assert.ok((await metrics.text()).includes(`\nringleaf_last_repair_timestamp_seconds ${seconds}\n`));
 });
