@@ -276,6 +276,11 @@ export type Refusal =
       readonly silent?: readonly MemberId[];
     };
 
+export const OWN_COPY_UNREAD: Refusal = {
+  kind: 'overloaded',
+  message: 'This member could not read its own copy. Try again.',
+};
+
 /** Failures of membership commands, and of any command once this device is outside its team. */
 export type MemberRefusal =
   /** This device has left its team, or was removed from it. */

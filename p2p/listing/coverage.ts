@@ -5,13 +5,18 @@
 import { compareText } from '../bytes/text-order.ts';
 import { clockHash } from '../causality/object-codec.ts';
 import type { Fencing } from '../fencing/fencing.ts';
-import type { BucketsOutcome, ConflictsOutcome, ListOutcome, Refusal } from '../kernel/commands.ts';
+import {
+  type BucketsOutcome,
+  type ConflictsOutcome,
+  type ListOutcome,
+  OWN_COPY_UNREAD,
+  type Refusal,
+} from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { ConflictsQuery } from '../ports.ts';
 import { absentOwners } from '../quorum/absent-owners.ts';
 import { quorumSize } from '../quorum/quorum-size.ts';
-import { OWN_COPY_UNREAD } from '../reads/own-copy.ts';
 import { showsValue, summarize, visibleSiblings } from '../replica/object-summary.ts';
 import { classOf, copiesOf } from '../ring/scope.ts';
 import type { BucketName, MemberId, PartitionId } from '../types.ts';

@@ -5,7 +5,7 @@
 import { EMPTY_OBJECT, liveSiblings, superseded } from '../causality/key-object.ts';
 import type { KeyObject } from '../causality/sibling.ts';
 import type { Fencing } from '../fencing/fencing.ts';
-import type { Refusal } from '../kernel/commands.ts';
+import { OWN_COPY_UNREAD, type Refusal } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import { absentOwners } from '../quorum/absent-owners.ts';
@@ -27,11 +27,6 @@ interface OwnRead {
   /** If set, a deletion is an answer too, and a disk that fails or takes longer causes a refusal. */
   readonly requiredWithinMs: number | undefined;
 }
-
-export const OWN_COPY_UNREAD: Refusal = {
-  kind: 'overloaded',
-  message: 'This member could not read its own copy. Try again.',
-};
 
 /** @param done Receives `undefined` if peers should answer: there is no local value, or the disk is too slow. */
 export function readOwnCopy(
