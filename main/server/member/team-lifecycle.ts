@@ -41,7 +41,6 @@ export class TeamLifecycle {
   #session: TeamSession | undefined;
   #lookUpMoves: (() => void) | undefined;
   #status: string | undefined;
-  /** Pending while a stale store is being replaced. */
   #renewing: Promise<void> | undefined;
   #isStopped = false;
 
@@ -77,6 +76,11 @@ export class TeamLifecycle {
     return this.#session;
   }
 
+  /** Defined while a stale store is being replaced. The device then has no session, but is still in its team. */
+  get renewing(): Promise<void> | undefined {
+    return this.#renewing;
+  }
+
   get isLeaving(): boolean {
     return this.#leaving.isUnderWay;
   }
@@ -103,6 +107,9 @@ export class TeamLifecycle {
     const { localState, names, place, onStarted, trace, ...rest } = this.#init;
     const { activity } = this;
     await this.#activityFile.open(credentials.team.id);
+    // The network starts before the session is complete, and the engine reports a stale store only once.
+    let staleWrites: readonly WritesOfActor[] | undefined;
+    let onStale = (writes: readonly WritesOfActor[]): void => void (staleWrites = writes);
     const session = await startSession(this.#sessions, {
       ...rest,
       credentials,
@@ -110,7 +117,7 @@ export class TeamLifecycle {
       store: localState.store,
       identity: localState.identity,
       remember: (records, statements) => localState.remember(records, statements),
-      setAside: (writes) => setImmediate(() => this.#beginAnew(writes)),
+      setAside: (writes) => onStale(writes),
       trace: (event) => {
         trace(event);
         activity.trace(event);
@@ -118,6 +125,7 @@ export class TeamLifecycle {
       },
     });
     this.#session = session;
+    onStale = (writes) => void setImmediate(() => this.#beginAnew(writes));
     onStarted();
     this.#status = session.engine.standing().status;
     activity.begin(session.engine.members().map(({ record }) => record));
@@ -136,6 +144,10 @@ export class TeamLifecycle {
     });
     // The process ended before the store was archived, so it is unknown whether the handoff was complete.
     if (this.#status === 'left') this.#closeDown(session, true);
+    else if (staleWrites !== undefined) {
+      this.#beginAnew(staleWrites);
+      await this.#renewing;
+    }
   }
 
   /** Ends the session of a removed member that is about to take a new identity. */
@@ -175,7 +187,10 @@ export class TeamLifecycle {
       .then(() => localState.replaceStaleStore(writes))
       .then(() => this.resume())
       .catch((error: unknown) => log('error', 'The old store could not be set aside.', { err: error }))
-      .finally(() => this.emitTeam());
+      .finally(() => {
+        this.#renewing = undefined;
+        this.emitTeam();
+      });
   }
 
   /** Reacts to a change of this device's membership status. */
