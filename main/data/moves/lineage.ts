@@ -17,6 +17,7 @@ import {
 import type { Arrival } from './marks.ts';
 import { EMPTY_LOG, type Move, type MoveLog, readLog } from './move-log.ts';
 import type { MovePorts } from './ports.ts';
+import { isByMember, isDeletion } from './writes.ts';
 
 /** The longest chain of moves that is followed. */
 export const HOPS_MAX = 256;
@@ -174,7 +175,7 @@ export interface Home {
   readonly isDirect: boolean;
   /** The note came here with its folder: nobody has moved it by itself. */
   readonly isWithFolder: boolean;
-  /** The note was deleted when it came to this key. */
+  /** The note was deleted when it came to this key, and nobody has undeleted and deleted it since. */
   readonly isDeleted: boolean;
 }
 
@@ -205,7 +206,7 @@ export async function homeAfter(ports: MovePorts, first: Move): Promise<Home | u
         onward,
         isDirect,
         isWithFolder,
-        isDeleted: move.isDeleted === true,
+        isDeleted: move.isDeleted === true && read.siblings.filter(isDeletion).every(isByMember),
       };
     onward.push(next);
     move = next;
