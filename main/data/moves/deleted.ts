@@ -39,17 +39,18 @@ import { DELETED, DEPARTED, isByMember, isDeletion, isDeparture, writeStep } fro
 
 /**
  * Gives a deleted record a key of its own, where the Trash lists it. Its late edits follow it there.
+ * @param source The context in which the caller found the record. A newer one may show that another member has made
+ * this move, and would give the record a second key.
  * @param context Covers versions of the record, but none of the key's siblings.
  */
 export async function moveDeleted(
   ports: MovePorts,
-  from: KeyName,
+  { from, source }: { readonly from: KeyName; readonly source: CausalContext },
   record: Omit<Counted, 'version'>,
   context: CausalContext,
 ): Promise<KeyName> {
   const log = logOf(from);
   const arrivalAt = (to: KeyName) => ({ log, id: hashOf(log, logOf(to), record.origins[0]), depth: 1 });
-  const source = contextOf(await ports.keys.read(from));
   const isBegun = (siblings: readonly ReadSibling[], name: KeyName): boolean =>
     hasMark(covering(siblings), arrivalMark(arrivalAt(name))) && !hasMark(source, departureMark(arrivalAt(name)));
   const to = await unusedKey(ports, from, (siblings, name) => siblings.length === 0 || isBegun(siblings, name));

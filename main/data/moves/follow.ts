@@ -19,7 +19,7 @@ import { carry, carryExpired } from './carry.ts';
 import { aligned, counted, marksFor } from './counted.ts';
 import { carryDeletions, settleUnedited, isOtherDeletion, moveDeleted } from './deleted.ts';
 import { lineageOf, type Lineage } from './lineage.ts';
-import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
+import { contextOf, covering, dotOf, isLive } from '../../base/formats/versions.ts';
 import { arrivalsIn, closingMarks, departureMark, departuresIn, hasOpenDeletion, isEnded } from './marks.ts';
 import type { Move } from './move-log.ts';
 import type { MovePorts } from './ports.ts';
@@ -80,7 +80,8 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
   if (await isOutdated(ports, name, lineage, siblings)) return 'changed';
   const displaced = siblings.find((one) => !late.has(one) && isDisplaced(lineage, one, siblings));
   if (displaced !== undefined) {
-    await moveDeleted(ports, name, await counted(ports, name, displaced), displaced.past);
+    const record = await counted(ports, name, displaced);
+    await moveDeleted(ports, { from: name, source: contextOf(read) }, record, displaced.past);
     return 'changed';
   }
   const results = new Set<string>();

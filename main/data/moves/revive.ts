@@ -1,18 +1,19 @@
 /** Undeletes a record by its origin. */
 import { type CausalContext, EMPTY_CONTEXT, union, unionOf } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { addMove } from './move-log.ts';
+import { addMove, type Move } from './move-log.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { counted } from './counted.ts';
+import { counted, type Counted, marksIn } from './counted.ts';
 import { moveDeleted } from './deleted.ts';
 import { historyWithStays } from './deleted-records.ts';
+import { depthAfter } from './fate.ts';
 import { followMoves } from './follow.ts';
 import { contextOf, covering, hashOf, isLive } from '../../base/formats/versions.ts';
-import { arrivalMark, arrivalsIn, hasDeletion, logOf } from './marks.ts';
+import { arrivalMark, arrivalsIn, departureMark, hasDeletion, logOf } from './marks.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
-import { birthMarks, marksToRestore, originsOf, stayOf } from './origin.ts';
+import { birthMarks, lineageSeenBy, marksToKeep, marksToRestore, originsOf, stayOf } from './origin.ts';
 import { unusedKey } from './unused-key.ts';
-import { type Content, REVIVED, writeStep } from './writes.ts';
+import { type Content, DEPARTED, REVIVED, writeStep } from './writes.ts';
 
 /**
  * Writes `contents` as siblings. If another record has the key, the deleted one moves to a free key first.
@@ -40,22 +41,77 @@ export async function revive(
 
 /** Returns `undefined` if the value at the key is the record itself. */
 async function freeKey(ports: MovePorts, name: KeyName, origin: string): Promise<KeyName | undefined> {
-  const { siblings, versions } = await historyWithStays(ports, name);
+  const deleted = await deletedAt(ports, name, origin);
+  if (deleted === undefined) return undefined;
+  const { source, record, context } = deleted;
+  // Without a marked deletion, the team may be below the level that moves deleted records.
+  if (!isFollowedIn(ports, name.bucket) || !hasDeletion(source)) return unusedKey(ports, name);
+  const to = await moveDeleted(ports, { from: name, source }, record, context);
+  await followMoves(ports, name, await ports.keys.read(name));
+  return to;
+}
+
+interface Deleted {
+  /** The context of the key. */
+  readonly source: CausalContext;
+  readonly record: Omit<Counted, 'version'>;
+  /** Covers the record's last version. */
+  readonly context: CausalContext;
+}
+
+/** Returns `undefined` if the record is live at the key. */
+async function deletedAt(ports: MovePorts, name: KeyName, origin: string): Promise<Deleted | undefined> {
+  const history = await historyWithStays(ports, name);
+  const { siblings, versions } = history;
   const all = await Promise.all([...siblings.filter(isLive), ...versions].map((one) => counted(ports, name, one)));
   const own = all.filter(({ origins }) => origins.includes(origin));
   if (own.some(({ version }) => siblings.includes(version))) return undefined;
-  // Without a marked deletion, the team may be below the level that moves deleted records.
-  if (!isFollowedIn(ports, name.bucket) || !hasDeletion(covering(siblings))) return unusedKey(ports, name);
   const [last] = own;
-  const context = last === undefined ? marksOfStay(name, covering(siblings), origin) : covering([last.version]);
-  const to = await moveDeleted(
-    ports,
-    name,
-    { origins: [origin], movements: unionOf(own.map(({ movements }) => movements)) },
-    context,
-  );
-  await followMoves(ports, name, await ports.keys.read(name));
-  return to;
+  return {
+    source: contextOf(history),
+    record: { origins: [origin], movements: unionOf(own.map(({ movements }) => movements)) },
+    context: last === undefined ? marksOfStay(name, covering(siblings), origin) : covering([last.version]),
+  };
+}
+
+/** The move of a deleted record whose value the caller writes at the new key. */
+export interface Revival {
+  /** The marks of that write. */
+  readonly marks: CausalContext;
+  /** Logs the move. Call this before the write. */
+  begin(): Promise<void>;
+  /** Vacates the old key. Call this after the write, and after any write over the old key's deletion. */
+  finish(): Promise<void>;
+}
+
+/**
+ * Prepares to revive a record at another key than that of its deletion. This writes nothing.
+ * @param over The context of `to`, which has no value.
+ * @returns `undefined` if the record is live, or its deletion has no marks.
+ */
+export async function planRevival(
+  ports: MovePorts,
+  { from, to }: Pick<Move, 'from' | 'to'>,
+  origin: string,
+  over: CausalContext,
+): Promise<Revival | undefined> {
+  const deleted = await deletedAt(ports, from, origin);
+  if (deleted === undefined || !hasDeletion(deleted.source)) return undefined;
+  const { record, context } = deleted;
+  const seen = arrivalsIn(context);
+  const id = hashOf(logOf(from), logOf(to), origin, ...seen.map((one) => one.id).toSorted());
+  const arrival = { log: logOf(from), id, depth: depthAfter(seen, 'forward') };
+  const ended = marksToKeep(await lineageSeenBy(ports, to, over), over, []);
+  return {
+    marks: unionOf([ended, arrivalMark(arrival), marksIn(stayOf(arrival), record)]),
+    async begin() {
+      await addMove(ports, { id, from, to, arrival, context, versions: [], at: ports.clock.wallMs(), isDeleted: true });
+    },
+    async finish() {
+      await writeStep(ports, from, DEPARTED, { id: [id], past: union(context, departureMark(arrival)) });
+      await followMoves(ports, from, await ports.keys.read(from));
+    },
+  };
 }
 
 /** Identifies a record of which the history has no version left. */
@@ -83,7 +139,8 @@ export async function logReturn(
 /** Gives a free key to a record of which `name` has no trace. The log entry lets labels and later imports find it. */
 export async function moveUntraced(ports: MovePorts, name: KeyName, origin: string): Promise<KeyName> {
   const record = { origins: [origin], movements: EMPTY_CONTEXT };
-  const to = await moveDeleted(ports, name, record, birthMarks(name, '', origin));
+  const source = contextOf(await ports.keys.read(name));
+  const to = await moveDeleted(ports, { from: name, source }, record, birthMarks(name, '', origin));
   await followMoves(ports, name, await ports.keys.read(name));
   return to;
 }

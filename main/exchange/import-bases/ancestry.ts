@@ -3,7 +3,7 @@ import { covers, type HistoryOutcome, type KeyState, parseDot } from '../../../p
 import type { KeyName } from '../../contract/index.ts';
 import { contextOf } from '../../base/formats/versions.ts';
 import type { MovePorts } from '../../data/moves/ports.ts';
-import { movesTo, trailOf } from '../../data/moves/identity.ts';
+import { movesFrom, movesTo, originOf, trailOf } from '../../data/moves/identity.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 
 /** The key's history, followed by the versions that its record had under earlier keys. */
@@ -18,12 +18,19 @@ export async function descendsFrom(
   ports: MovePorts,
   name: KeyName,
   state: KeyState,
-  version: KeyName & { readonly dot: string },
+  version: KeyName & { readonly dot: string; readonly record?: string },
 ): Promise<boolean> {
   const dot = parseDot(version.dot);
   if (dot === undefined) return false;
   const context = contextOf(state);
   if (isSameKey(name, version)) return covers(context, dot);
-  const moves = await movesTo(ports, name, context);
-  return moves.some((move) => isSameKey(move.from, version) && covers(move.context, dot));
+  const moves = (await movesTo(ports, name, context)).filter(({ from }) => isSameKey(from, version));
+  if (moves.some((move) => covers(move.context, dot))) return true;
+  // A late edit has followed the record, but only the old key's context covers its dot.
+  for (const { id, from, context: past } of version.record === undefined ? [] : moves) {
+    const old = contextOf(await ports.keys.read(from));
+    if (!covers(old, dot) || (await originOf(ports, from, { past })) !== version.record) continue;
+    if ((await movesFrom(ports, from, old)).some((move) => move.id === id)) return true;
+  }
+  return false;
 }

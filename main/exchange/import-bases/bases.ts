@@ -19,7 +19,8 @@ import { Ids } from '../../data/ids/ids.ts';
 import { locate, type Located, originOf } from '../../data/moves/identity.ts';
 import { isFollowedIn, type MovePorts, movePortsOf, stillArriving } from '../../data/moves/ports.ts';
 import { withCounts } from '../../data/moves/reads.ts';
-import { isLive } from '../../base/formats/versions.ts';
+import { planRevival, type Revival } from '../../data/moves/revive.ts';
+import { contextOf, isLive } from '../../base/formats/versions.ts';
 import { hashOfVersion, type WriteEntry } from '../../data/undo/journal.ts';
 import { revertJournal, type UndoOptions, type UndoPorts } from '../../data/undo/revert.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
@@ -55,8 +56,14 @@ type Exported = KeyName & { readonly dot: string; readonly record?: string; isUn
 
 export type Earlier =
   | { readonly state: 'live'; readonly base?: Base; readonly name: KeyName; readonly read: ReadOutcome }
-  /** The exported record is deleted at this free key, and a write revives it. */
-  | { readonly state: 'returning'; readonly origin: string; readonly name: KeyName; readonly read: ReadOutcome }
+  /** The exported record is deleted, and a write at this free key revives it. `revival` moves it from another key. */
+  | {
+      readonly state: 'returning';
+      readonly origin: string;
+      readonly name: KeyName;
+      readonly read: ReadOutcome;
+      readonly revival?: Revival;
+    }
   /** The source is unchanged. `gone`: the record has left the team, or was deleted and another has its key. */
   | { readonly state: 'deleted' | 'gone' };
 
@@ -132,7 +139,7 @@ export class ImportBases {
   }
 
   async #byOrigin(name: KeyName, incoming: Incoming, exported: Required<Exported>): Promise<Earlier | undefined> {
-    const named = await locateExported(this.#ports, exported, exported.record);
+    const named = await locateExported(this.#ports, exported);
     if (named?.found.state === 'unknown' && named.found.isArriving) throw stillArriving();
     const isInTeam = named?.found.state === 'live' || named?.found.state === 'deleted';
     const record = isInTeam ? named : ((await this.#copyOf(name, incoming)) ?? named);
@@ -158,8 +165,19 @@ export class ImportBases {
     if (isFree && (await this.#reserve(found.name, name, incoming)))
       return { state: 'returning', origin, name: found.name, read: found.read };
     const earlier = await this.#imported(name, incoming);
-    if (isFree || earlier?.state === 'live' || !(await exported.isUnchanged())) return earlier;
+    if (earlier?.state === 'live') return earlier;
+    if (isFree) return (await this.#movedBack(name, found.name, origin)) ?? earlier;
+    if (!(await exported.isUnchanged())) return earlier;
     return (await incoming.matchesValue(await this.#valuesAt(name))) ? undefined : { state: 'gone' };
+  }
+
+  /** Lets a record return to its exported key if another file needs the key of its deletion. */
+  async #movedBack({ bucket, key }: KeyName, from: KeyName, origin: string): Promise<Earlier | undefined> {
+    const name = { bucket, key };
+    const read = await this.#ports.keys.read(name);
+    if (read.siblings.some(isLive) || !isFollowedIn(this.#ports, from.bucket)) return undefined;
+    const revival = await planRevival(this.#ports, { from, to: name }, origin, contextOf(read));
+    return revival && { state: 'returning', origin, name, read, revival };
   }
 
   /** Lets a record whose deletion has been collected return to its free key, if ids or moves may still lead there. */

@@ -16,9 +16,9 @@ export interface ExportedRecord {
 /** Finds a record by the origin in an export's manifest. */
 export async function locateExported(
   ports: MovePorts,
-  version: KeyName & { readonly dot: string },
-  origin: string,
+  version: KeyName & { readonly dot: string; readonly record: string },
 ): Promise<ExportedRecord | undefined> {
+  const origin = version.record;
   const found = await locate(ports, { ...version, origin });
   // An origin that derives from the key alone also names unrelated records, such as those of another team.
   const isShared = found.state !== 'unknown' && isSharedOrigin(version, origin);

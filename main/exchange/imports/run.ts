@@ -39,6 +39,7 @@ import { descendsFrom, historyAcrossMoves } from '../import-bases/ancestry.ts';
 import type { Base } from '../import-bases/base-pages.ts';
 import { ImportBases, type Sighting } from '../import-bases/bases.ts';
 import { type PreparedWrite, withHeldTargets } from '../import-bases/held-targets.ts';
+import type { Revival } from '../../data/moves/revive.ts';
 import { returningMarks } from '../import-bases/exported-records.ts';
 import { ImportedFile } from './imported-file.ts';
 import type { Plan, TableStep, ValueStep } from './plan.ts';
@@ -74,6 +75,7 @@ interface Target {
   readonly base?: Base;
   /** Makes the write continue the key's deleted record. */
   readonly marks?: CausalContext;
+  readonly revival?: Revival;
 }
 
 interface Write {
@@ -83,6 +85,7 @@ interface Write {
   readonly contentType: string;
   readonly context: string;
   readonly marks: Target['marks'];
+  readonly revival: Target['revival'];
 }
 
 /** A write holds its value several times: as read from the plan, encoded, and in the store's batch. */
@@ -237,7 +240,10 @@ class Run {
       await journal.append([{ kind: 'progress', tally: this.#tally }, ...fresh]);
       for (const { bucket } of entries) await this.#begin(bucket);
     }
-    return Promise.all(prepared.map(async (one) => (isWrite(one) ? this.#write(one) : one)));
+    const results = await Promise.all(prepared.map(async (one) => (isWrite(one) ? this.#write(one) : one)));
+    for (const [at, one] of prepared.entries())
+      if (isWrite(one) && typeof results[at] === 'string') await one.revival?.finish();
+    return results;
   }
 
   /** Registers the permanent ids of the keys that did not fail, so that link columns find them. */
@@ -291,7 +297,7 @@ class Run {
       if (!isSameKey(earlier.name, step)) this.#elsewhere.add(step);
       if (earlier.state === 'live' || step.isSibling) return this.#compare(file, earlier);
       this.#revived.add(step);
-      const marks = await returningMarks(this.#ports, earlier, this.#options.job.id);
+      const marks = earlier.revival?.marks ?? (await returningMarks(this.#ports, earlier, this.#options.job.id));
       return this.#compare(file, { ...earlier, marks });
     }
     if (earlier?.state === 'gone') {
@@ -314,7 +320,7 @@ class Run {
   }
 
   async #compare(file: ImportedFile, target: Target): Promise<Write | Result> {
-    const { name, read, base } = target;
+    const { name, read, base, marks, revival } = target;
     const { at, contentType, isSibling = false } = file.step;
     const live = read.siblings.filter(isLive);
     const [stored] = live;
@@ -329,7 +335,14 @@ class Run {
     const value = this.#options.bringBack ? file.bytes : file.appliedTo(live, base);
     const version = value === undefined ? await this.#storeParts({ ...file.step, ...name }) : { value, contentType };
     const entry = { ...entryOf(name, read.siblings, version), at, ...(isSibling && { isSibling }) };
-    return { file, entry, ...version, context: isSibling ? '' : read.context, marks: target.marks };
+    return {
+      file,
+      entry,
+      ...version,
+      context: isSibling ? '' : read.context,
+      marks,
+      revival: isSibling ? undefined : revival,
+    };
   }
 
   async #reasonToSkip(
@@ -363,12 +376,13 @@ class Run {
     return team.files.uploads.store({ ...file, ...(fallback && { w: 'any' }) }, plan.chunksOf(step, signal));
   }
 
-  async #write({ file, entry, value, contentType, context, marks }: Write): Promise<Result> {
+  async #write({ file, entry, value, contentType, context, marks, revival }: Write): Promise<Result> {
     const { bucket, key } = entry;
     const writeId = this.#writeIdOf(file.step, entry);
     try {
       // A stop interrupts the hashing of a large file, which must not leave a write without its base.
       if (await this.#bases?.areKeptIn(file.step.bucket)) await file.hash();
+      await revival?.begin();
       const past = await this.#keys.write({
         bucket,
         key,
