@@ -30,11 +30,10 @@ import {
   numberedMark,
   originsIn,
 } from './marks.ts';
-import type { Arrival } from './marks.ts';
 import { latestIn } from './merge-base.ts';
 import { addMove, type Move, NO_JOB, readMoves } from './move-log.ts';
 import { isFollowedIn, type MovePorts, stillArriving } from './ports.ts';
-import { lineageSeenBy, stayOf } from './origin.ts';
+import { isOwnRecord, lineageSeenBy, stayOf } from './origin.ts';
 import { unusedKey } from './unused-key.ts';
 import { DEPARTED, isDeletion, type Step, writeStep } from './writes.ts';
 
@@ -162,23 +161,25 @@ export async function followAndSeparate(ports: MovePorts, name: KeyName, read: R
  */
 async function separateOne(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<boolean> {
   const lineage = await lineageOf(ports, name, read);
-  // A put without a context beside a value has no arrival, and is no record of its own.
-  const values = read.siblings.filter((one) => isLive(one) && lineage.arrivalsOf(one.past).length > 0);
+  const values = read.siblings.filter((one) => isLive(one) && isOwnRecord(lineage, one.past));
   const records = await Promise.all(values.map((one) => counted(ports, name, one)));
-  const stays = records.flatMap(({ version: { past }, origins }) =>
-    lineage
-      .arrivalsOf(past)
-      .slice(0, 1)
-      .map((arrival) => ({ arrival, origins, marks: folderMarksIn(past).upper.size })),
-  );
-  const hasCome = (arrival: Arrival): boolean => !isBirth(arrival) || values.some(({ past }) => isEnded(past, arrival));
-  if (!stays.some(({ arrival }) => hasCome(arrival))) return false;
+  const stays = records.map(({ version: { past }, origins }) => {
+    const [arrival] = lineage.arrivalsOf(past);
+    const hasCome = arrival === undefined || !isBirth(arrival) || values.some((one) => isEnded(one.past, arrival));
+    // A record without an arrival must leave, because another record's departure would rename its stay.
+    return { arrival, origins, past, hasCome, order: arrival ? folderMarksIn(past).upper.size : -1 };
+  });
+  if (!stays.some(({ hasCome }) => hasCome)) return false;
   stays.sort(
     (a, b) =>
-      a.marks - b.marks || Number(hasCome(b.arrival)) - Number(hasCome(a.arrival)) || byRank(b.arrival, a.arrival),
+      a.order - b.order ||
+      Number(b.hasCome) - Number(a.hasCome) ||
+      (a.arrival && b.arrival ? byRank(b.arrival, a.arrival) : 0),
   );
-  for (const { arrival, origins } of stays) {
-    const siblings = read.siblings.filter(({ past }) => lineage.hasArrival(past, arrival));
+  for (const { arrival, origins, past: own } of stays) {
+    const siblings = read.siblings.filter(({ past }) =>
+      arrival ? lineage.hasArrival(past, arrival) : past === own || lineage.isSameNote(past, own),
+    );
     const context = covering(siblings);
     const others = records.filter(({ version }) => !siblings.includes(version));
     const isRelated = (other: Counted): boolean =>
@@ -189,7 +190,7 @@ async function separateOne(ports: MovePorts, name: KeyName, read: ReadOutcome): 
       arrivalsIn(there).some(
         (one) =>
           one.log === logOf(name) &&
-          one.depth > arrival.depth &&
+          one.depth > (arrival?.depth ?? 0) &&
           isSameRecord({ origins }, { origins: originsIn(there, stayOf(one)) }),
       );
     const to = await unusedKey(ports, name, (there) => there.length === 0 || isBegun(covering(there)));

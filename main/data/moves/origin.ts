@@ -177,6 +177,14 @@ export function isDisplaced(lineage: Lineage, edit: ReadSibling, siblings: reado
   );
 }
 
+/**
+ * Whether a value is known to be a record of its own, unlike a put without a context beside another value. A record from
+ * before level 2 has no birth, so only a move or an undelete shows that.
+ */
+export function isOwnRecord(lineage: Lineage, past: CausalContext): boolean {
+  return lineage.arrivalsOf(past).length > 0 || staysOf(lineage, past).some((stay) => deletionsOf(past, stay) > 0);
+}
+
 export function sharesStay(lineage: Lineage, a: CausalContext, b: CausalContext): boolean {
   const stays = staysOf(lineage, b);
   return staysOf(lineage, a).some((stay) => stays.includes(stay));
