@@ -33,7 +33,16 @@ import {
 } from './marks.ts';
 import { addMove, type Move } from './move-log.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
-import { hasDeleted, marksToKeep, originsOf, sharesStay, stayOf, staysOf } from './origin.ts';
+import {
+  hasDeleted,
+  knownLineage,
+  marksToKeep,
+  originsOf,
+  rebirthMarks,
+  sharesStay,
+  stayOf,
+  staysOf,
+} from './origin.ts';
 import { unusedKey } from './unused-key.ts';
 import { DELETED, DEPARTED, isByMember, isDeletion, isDeparture, writeStep } from './writes.ts';
 
@@ -56,7 +65,19 @@ export async function moveDeleted(
   const to = await unusedKey(ports, from, (siblings, name) => siblings.length === 0 || isBegun(siblings, name));
   const arrival = arrivalAt(to);
   const { id } = arrival;
-  await addMove(ports, { id, from, to, arrival, context, versions: [], at: ports.clock.wallMs(), isDeleted: true });
+  const hasArrival = (await knownLineage(ports, from, context)).arrivalsOf(context).length > 0;
+  const parts = hasArrival ? {} : { parts: [context, ...record.origins.map((one) => rebirthMarks(from, one))] };
+  await addMove(ports, {
+    id,
+    from,
+    to,
+    arrival,
+    context,
+    ...parts,
+    versions: [],
+    at: ports.clock.wallMs(),
+    isDeleted: true,
+  });
   await writeStep(ports, to, DELETED, {
     id: [id],
     past: unionOf([arrivalMark(arrival), marksIn(stayOf(arrival), record), folderMarksIn(context)]),

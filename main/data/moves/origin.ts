@@ -82,6 +82,14 @@ export function birthMarks(name: KeyName, seed: string, origin?: string): Causal
   return union(arrivalMark(birth), origin === undefined ? EMPTY_CONTEXT : originMark(origin, stayOf(birth)));
 }
 
+/**
+ * A record without an arrival cannot resume its stay once another record has left the key, so it gets this birth.
+ * A move of the deleted record names the birth in advance, and thus takes a concurrent undelete along.
+ */
+export function rebirthMarks(name: KeyName, origin: string): CausalContext {
+  return birthMarks(name, 'rebirth', origin);
+}
+
 /** The marks that leave a write over `over` with exactly these arrivals. */
 export function marksToKeep(lineage: Lineage, over: CausalContext, kept: readonly Arrival[]): CausalContext {
   const others = lineage.arrivalsOf(over).filter(({ id }) => !kept.some((one) => one.id === id));
@@ -120,6 +128,10 @@ export async function marksToRestore(
   const own = arrivalsIn(over).filter((arrival) => isResumable(stayOf(arrival)));
   const resumed = marksToKeep(lineage, ended, own);
   if (staysOf(lineage, union(over, resumed)).some(isResumable)) return resumed;
+  const rebirth = rebirthMarks(name, origin);
+  const reborn = union(marksToKeep(lineage, ended, []), rebirth);
+  const isUsable = !hasMark(over, rebirth) && lineage.arrivalsOf(union(over, reborn)).length > 0;
+  if (isUsable && ['', ...lineage.moves.map(stayOf)].some(isResumable)) return reborn;
   const unused = hashOf(
     seed,
     ...arrivalsIn(over)
