@@ -55,6 +55,8 @@ export type Command =
        * where one copy suffices.
        */
       readonly acceptsMiss?: boolean;
+      /** With R = 1, answer from the local store if no owner replies, even if the store has yet to fetch the key. */
+      readonly acceptsUnfetched?: boolean;
       /** Wait for every online owner. */
       readonly isThorough?: boolean;
     }

@@ -420,6 +420,7 @@ export class ClientRequests {
         acceptsStale: command.r === undefined || command.r === 'one' || command.r === 1,
         isThorough: command.isThorough === true,
         acceptsMiss: command.acceptsMiss ?? isOneEnough(settings.w),
+        acceptsUnfetched: command.acceptsUnfetched === true,
         respond: show,
       });
     if (command.isHere !== true && command.ownCopy !== true) return read();

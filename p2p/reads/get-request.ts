@@ -22,6 +22,8 @@ export interface GetRequest {
    * callers that cannot wait for those devices; the result lists the owners that did not reply.
    */
   readonly acceptsMiss: boolean;
+  /** With R = 1, answer from the local store if no owner replies, even if the store has yet to fetch the key. */
+  readonly acceptsUnfetched?: boolean;
   readonly respond: (reading: Reading | Refusal) => void;
 }
 

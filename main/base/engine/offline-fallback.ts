@@ -49,7 +49,7 @@ export class BulkAccess {
     this.#fallback = fallback;
   }
 
-  read(name: KeyName): Promise<ReadOutcome> {
+  read(name: KeyName & { readonly acceptsUnfetched?: boolean }): Promise<ReadOutcome> {
     const get: Command = { kind: 'get', ...name, acceptsMiss: true };
     return this.#execute(get, { ...get, r: 'one' }, 'read');
   }

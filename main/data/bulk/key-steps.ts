@@ -7,7 +7,7 @@ import type { IdEngine } from '../ids/registry.ts';
 import { alignedDeleted } from '../moves/counted.ts';
 import { contextOf, isLive } from '../../base/formats/versions.ts';
 import { hasArrived, moveKey, type MoveOptions } from '../moves/move-key.ts';
-import type { MovePorts } from '../moves/ports.ts';
+import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
 import { cameFrom, originOf, recordOf } from '../moves/identity.ts';
 import { revive } from '../moves/revive.ts';
 import { t } from '../../shared/messages/errors.ts';
@@ -70,12 +70,28 @@ async function move(
   try {
     // An undo must not take along another note that has the title now.
     if (isUndo && !(await hasArrived(ports, to, from)) && !(await reviveExpired(ports, to, from))) throw changed();
-    await moveKey(ports, from, to, optionsFor(from, to));
+    await moveKey(acceptingUnfetched(ports, from, to), from, to, optionsFor(from, to));
   } catch (error) {
     const mayBeDone = (['NOT_FOUND', 'KEY_EXISTS', 'CHANGED_MEANWHILE'] as const).some((code) => hasCode(error, code));
     if (!isResumed || !mayBeDone || !(await hasArrived(ports, from, to))) throw error;
   }
   await updateIds(to, from);
+}
+
+/**
+ * Lets an offline device move a record before it has fetched all its keys, as during a join. The target may turn out to
+ * be taken, so this applies only where members give one of two records at a key a numbered key.
+ */
+function acceptingUnfetched(ports: MovePorts, from: KeyName, to: KeyName): MovePorts {
+  const { keys, bucketSettings, level } = ports;
+  if (![from, to].every(({ bucket }) => isFollowedIn(ports, bucket) && bucketSettings(bucket).n === 'all'))
+    return ports;
+  const read: typeof keys.read = (name) =>
+    keys.read(name).catch(async (error: unknown) => {
+      if (!hasCode(error, 'QUORUM_UNREACHABLE') || (await level?.reach('acts')) !== true) throw error;
+      return keys.read({ ...name, acceptsUnfetched: true });
+    });
+  return { ...ports, keys: { read, history: (name) => keys.history(name), write: (put) => keys.write(put) } };
 }
 
 /** Undeletes the record that came from another bucket's key `source`, if the rule at `name` has expired it. */
