@@ -11,6 +11,7 @@ import { IMPORTED } from '../../base/engine/write-times.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
+import { isSameKey } from '../../shared/same-key.ts';
 import { locate, originOf, type Trail, trailOf, type TrailVersion } from '../moves/identity.ts';
 import { contextOf, isLive } from '../../base/formats/versions.ts';
 import { closingMarks, marksToRestore } from '../moves/write-marks.ts';
@@ -72,13 +73,15 @@ export class KeyRestorer {
     const [history, now] = read;
     this.away.note(now);
     if (writeId !== undefined && now.siblings.some((one) => one.writeId === writeId)) return { is: 'restored' };
+    const isVacated = now.siblings.length > 0 && now.siblings.every(isDeparture);
     // A restore keeps titles. The note is restored at its new key, unless that key is newer than the listing.
-    if (now.siblings.length > 0 && now.siblings.every(isDeparture))
-      return { is: isListedLive ? 'unknown' : 'unchanged' };
+    if (isVacated && isListedLive) return { is: 'unknown' };
+    const deleted = isVacated ? await this.#deletedSince(name, at, history) : undefined;
+    if (deleted === 'absent') return { is: 'unchanged' };
     if (now.siblings.length === 1 && !now.siblings.every(isPlanned)) return { is: 'skipped' };
     const settings = this.#engine.bucketSettings(name.bucket);
     if (isOnlyRelinkedSince(at, [...now.siblings, ...history.versions], settings)) return { is: 'unchanged' };
-    const then = this.#stateAt(at, now.siblings, history, settings);
+    const then = deleted ?? this.#stateAt(at, now.siblings, history, settings);
     if (then === 'unknown') {
       const isConflict = now.siblings.length > 1;
       if (!isConflict) this.away.note({ away: history.silent });
@@ -88,6 +91,22 @@ export class KeyRestorer {
     const past = then === 'absent' ? EMPTY_CONTEXT : await this.#marksFor(name, now, then);
     if (typeof past === 'string') return { is: past };
     return { is: 'changed', change: await this.#change(name, now, then, { dryRun, past, writeId }) };
+  }
+
+  /** The state at `at` of a record that was deleted at a key, before another record took the key and moved on. */
+  async #deletedSince(name: KeyName, at: number, { versions }: Trail): Promise<Then> {
+    const ports = movePortsOf(this.#engine);
+    let state: Then = 'absent';
+    for (const version of isFollowedIn(ports, name.bucket) ? versions : []) {
+      const { writtenAt, until } = version;
+      if (until !== undefined && until <= at) continue;
+      const origin = await originOf(ports, name, version);
+      const found = origin === undefined ? undefined : await locate(ports, { ...name, origin });
+      if (found?.state !== 'deleted' || !isSameKey(found.name, name)) continue;
+      if (writtenAt <= at && until !== undefined) return { ...version, otherRecord: true };
+      state = 'unknown';
+    }
+    return state;
   }
 
   /** The marks that give the write the origin of `then`. A record that has moved to another team does not return. */
