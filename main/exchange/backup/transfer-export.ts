@@ -226,6 +226,7 @@ async function readingOf(
   const pages = await samplePages(
     engine,
     looked.map((name) => [name, settings.get(name) ?? DEFAULT_SETTINGS]),
+    isReachable && engine.members().some(({ liveness }) => liveness !== 'alive'),
   );
   const away = new OfflineDevices();
   for (const page of pages) away.note(page);
@@ -280,12 +281,16 @@ async function lineWithContents(
     : undefined;
 }
 
-/** Buckets with equal quorums have equal availability, so one page of one such bucket is enough to check. */
+/**
+ * Buckets with equal quorums have equal availability, so one page of one such bucket is enough to check.
+ * @param checksEach Checks every bucket, because the owners of a new one may be waiting for an offline device.
+ */
 async function samplePages(
   engine: Engine,
   buckets: readonly (readonly [name: string, settings: BucketSettings])[],
+  checksEach: boolean,
 ): Promise<readonly ListOutcome[]> {
-  const one = new Map(buckets.map(([name, { n, r, w }]) => [`${n} ${r} ${w}`, name]));
+  const one = new Map(buckets.map(([name, { n, r, w }]) => [checksEach ? name : `${n} ${r} ${w}`, name]));
   const pages: ListOutcome[] = [];
   const list = { kind: 'list', prefix: '', limit: 1, withDeleted: true, isThorough: true } as const;
   // An online owner counts as away until it has received a new bucket's settings and fetched its partitions.
