@@ -32,6 +32,7 @@ import { forwardColumns, reclaimColumns } from '../columns/late-columns.ts';
 import { updateIdsAt } from '../ids/ids.ts';
 import { followMoves } from '../moves/follow.ts';
 import { contextOf, covering, hashOf, isLive } from '../../base/formats/versions.ts';
+import { wasFiled } from '../moves/identity.ts';
 import { moveKey } from '../moves/move-key.ts';
 import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
 import { originOf } from '../moves/origin.ts';
@@ -39,8 +40,8 @@ import { unusedKey } from '../moves/unused-key.ts';
 import { isDeparture, RELINKED, writeStep } from '../moves/writes.ts';
 import { type LinkPorts, notesLinkingTo, relinkMoved, repairLinks } from './dead-links.ts';
 import type { KnownMoves } from './folder-moves.ts';
-import { asContext, CARRIED, marksIn } from './marks.ts';
-import { moved, type Rule } from './routes.ts';
+import { asContext, CARRIED, KNOWN, marksIn } from './marks.ts';
+import { moved, type Route, type Rule } from './routes.ts';
 
 export interface ForwarderInit extends Pick<LinkPorts, 'links' | 'search'> {
   readonly engine: Engine;
@@ -206,8 +207,7 @@ export class Forwarder {
     const { state, read } = await followMoves(ports, from, await ports.keys.read(from));
     if (state === 'waiting') return state;
     const live = read.siblings.filter(isLive);
-    // A late edit that arrives beside a deletion has no marks of its own.
-    const { to: wanted, marks, rules } = moves.routes.ofKey(from, marksIn(covering(read.siblings)));
+    const { to: wanted, marks, rules } = await this.#routeOf(from, read.siblings);
     const folder = rules.at(-1)?.job;
     if (live.length === 0 || folder === undefined || isSameKey(wanted, from)) return undefined;
     if (Buffer.byteLength(wanted.key) > KEY_BYTES_MAX) return undefined;
@@ -222,6 +222,18 @@ export class Forwarder {
     // After a failure, `IdUpdater` makes the update.
     await updateIdsAt(engine, [to, from]).catch(() => undefined);
     return to;
+  }
+
+  async #routeOf(name: KeyName, siblings: readonly ReadSibling[]): Promise<Route> {
+    const { routes } = this.#init.moves;
+    // A late edit that arrives beside a deletion has no marks of its own.
+    const marks = marksIn(covering(siblings));
+    const route = routes.ofKey(name, marks);
+    const undone = route.rules[0]?.undoes;
+    if (undone === undefined || marks[undone] !== CARRIED) return route;
+    // A record inherits the marks of the earlier records at its key, but an undo takes back only what its job carried.
+    for (const { past } of siblings.filter(isLive)) if (!(await wasFiled(this.#ports, name, past))) return route;
+    return routes.ofKey(name, { ...marks, [undone]: KNOWN });
   }
 
   /** Older releases mark nothing, so their keys may be here on purpose. Later edits inherit this mark. */

@@ -1,7 +1,8 @@
 /** Looks back from a version: at the moves that brought its record, and at the versions that only moves have changed. */
-import { type CausalContext, type ReadSibling, union } from '../../../p2p/index.ts';
+import { type CausalContext, EMPTY_CONTEXT, type ReadSibling, union } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { knownLineage } from './origin.ts';
+import { folderOf } from '../../shared/links/resolve.ts';
+import { knownLineage, originsOf, staysOf } from './origin.ts';
 import { HOPS_MAX, Lineage } from './lineage.ts';
 import { type Arrival, departureMark } from './marks.ts';
 import { type Move, type MoveLog, readLog } from './move-log.ts';
@@ -46,4 +47,18 @@ export async function beforeRelinking(
 /** The moves that brought the record with this context to the key, newest first. */
 export async function movesTo(ports: MovePorts, name: KeyName, context: CausalContext): Promise<readonly Move[]> {
   return movesUpTo((await knownLineage(ports, name, context)).lastArrivalOf(context), (log) => readLog(ports, log));
+}
+
+/** Whether a person has created the record in its folder, or moved it there by itself. False if the log has a gap. */
+export async function wasFiled(ports: MovePorts, name: KeyName, context: CausalContext): Promise<boolean> {
+  let [first, past] = [name, context];
+  for (const move of await movesTo(ports, name, context)) {
+    if (move.folder !== undefined || move.fork !== undefined) return false;
+    if (move.from.bucket !== name.bucket || folderOf(move.from.key) !== folderOf(name.key)) return true;
+    [first, past] = [move.from, move.context];
+  }
+  const lineage = await knownLineage(ports, first, past);
+  const stays = staysOf(lineage, past);
+  const born = originsOf(first, EMPTY_CONTEXT, stays);
+  return lineage.lastArrivalOf(past) === undefined && originsOf(first, past, stays).every((one) => born.includes(one));
 }

@@ -13,7 +13,7 @@ import { type MovePorts, stillArriving } from './ports.ts';
 import { ARRIVING, type Located } from './sightings.ts';
 import { findMove } from './trail.ts';
 
-export { beforeRelinking, movesTo } from './earlier.ts';
+export { beforeRelinking, movesTo, wasFiled } from './earlier.ts';
 export { NO_TRACE, type Sighting, sightingOf } from './sightings.ts';
 export { keepTitle, movedTo, type Trail, trailOf, type TrailVersion } from './trail.ts';
 export { locate, type Located, originOf };
