@@ -22,6 +22,9 @@ export function isAttached({ model }: Person, thing: string, notes: View): boole
 export function placesAfterMove(person: Person, item: Item, from: string, to: string): string[] | undefined {
   const { thing, place } = item;
   if (person.at(from).includes(item)) return [to + place.slice(from.length)];
+  // A thing that has yet to follow an earlier move or undo may reach the folder while the job runs.
+  const due = [...person.model.knownAt(person.now).places(thing)].filter((one) => one.startsWith(from));
+  if (from.endsWith('/') && due.length > 0) return [place, ...due.map((one) => to + one.slice(from.length))];
   if (!isAttached(person, thing, person.at(from)) || !place.startsWith(folderOf(from))) return undefined;
   return [place, folderOf(to) + place.slice(folderOf(from).length)];
 }
