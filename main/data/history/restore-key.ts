@@ -73,10 +73,9 @@ export class KeyRestorer {
     const [history, now] = read;
     this.away.note(now);
     if (writeId !== undefined && now.siblings.some((one) => one.writeId === writeId)) return { is: 'restored' };
-    const isVacated = now.siblings.length > 0 && now.siblings.every(isDeparture);
     // A restore keeps titles. The note is restored at its new key, unless that key is newer than the listing.
-    if (isVacated && isListedLive) return { is: 'unknown' };
-    const deleted = isVacated ? await this.#deletedSince(name, at, history) : undefined;
+    if (isVacated(now) && isListedLive) return { is: 'unknown' };
+    const deleted = await this.#deletedSince(name, at, now, history);
     if (deleted === 'absent') return { is: 'unchanged' };
     if (now.siblings.length === 1 && !now.siblings.every(isPlanned)) return { is: 'skipped' };
     const settings = this.#engine.bucketSettings(name.bucket);
@@ -93,8 +92,9 @@ export class KeyRestorer {
     return { is: 'changed', change: await this.#change(name, now, then, { dryRun, past, writeId }) };
   }
 
-  /** The state at `at` of a record that was deleted at a key, before another record took the key and moved on. */
-  async #deletedSince(name: KeyName, at: number, { versions }: Trail): Promise<Then> {
+  /** For a vacated key, the state at `at` of a record that was deleted there before another record took the key. */
+  async #deletedSince(name: KeyName, at: number, now: ReadOutcome, { versions }: Trail): Promise<Then | undefined> {
+    if (!isVacated(now)) return undefined;
     const ports = movePortsOf(this.#engine);
     let state: Then = 'absent';
     for (const version of isFollowedIn(ports, name.bucket) ? versions : []) {
@@ -214,6 +214,10 @@ export class KeyRestorer {
     const versions = [...trail.versions, ...earlier.versions.map((one) => ({ ...one, otherRecord: true as const }))];
     return { ...trail, versions, silent: earlier.silent, isWhole: earlier.isWhole };
   }
+}
+
+function isVacated({ siblings }: ReadOutcome): boolean {
+  return siblings.length > 0 && siblings.every(isDeparture);
 }
 
 function isCreatedBesideDeletion({ siblings }: Pick<ReadOutcome, 'siblings'>): boolean {
