@@ -1,5 +1,5 @@
 /** The moves of prefixes that this device knows, and the records that a job writes about its own. */
-import { type CausalContext, EMPTY_CONTEXT } from '../../../p2p/index.ts';
+import { type CausalContext, EMPTY_CONTEXT, union } from '../../../p2p/index.ts';
 import { readKeys } from '../../base/engine/every-key.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
@@ -12,6 +12,7 @@ import { isSameKey } from '../../shared/same-key.ts';
 import type { TeamLevel } from '../../team/level.ts';
 import { isEmpty } from '../columns/contents.ts';
 import { covering, hashOf, isLive } from '../../base/formats/versions.ts';
+import { numberedMark } from '../moves/marks.ts';
 import { isFollowedIn, movePortsOf } from '../moves/ports.ts';
 import { Entries, type EntriesInit, type FolderMove } from './entries.ts';
 import { asContext, CARRIED, marksIn } from './marks.ts';
@@ -96,19 +97,24 @@ export class FolderMoves {
    */
   async #runningRivals(steps: Steps, undoes: string | undefined): Promise<ReadonlySet<string>> {
     const { routes } = this;
-    const access = new BulkAccess(this.#init.engine, true);
     const rivals = new Set<string>();
-    for (const { job, from, done, isEnded, yields } of routes.entries) {
+    for (const entry of routes.entries) {
+      const { job, done, isEnded, yields } = entry;
       if (done !== undefined || isEnded || yields !== true || job === undoes || this.#ownJobs.has(job)) continue;
-      const keys = steps.filter((step) => contains(from, step.from)).map((step) => step.from.key);
-      // The job reports the keys that cannot be read.
-      for await (const { found } of readKeys(keys, (key) => unlessRefused(access.read({ ...from, key })))) {
-        if (found?.siblings.some(isLive) !== true || routes.names(marksIn(covering(found.siblings)), job)) continue;
-        rivals.add(job);
-        break;
-      }
+      for (const place of routes.placesOf(entry)) if (await this.#hasKeyFor(job, place, steps)) rivals.add(job);
     }
     return rivals;
+  }
+
+  /** Whether the steps take a live key from the place that does not name the job. */
+  async #hasKeyFor(job: string, place: KeyName, steps: Steps): Promise<boolean> {
+    const access = new BulkAccess(this.#init.engine, true);
+    const keys = steps.filter(({ from }) => contains(place, from)).map(({ from }) => from.key);
+    // The new job reports the keys that cannot be read.
+    for await (const { found } of readKeys(keys, (key) => unlessRefused(access.read({ ...place, key }))))
+      if (found?.siblings.some(isLive) === true && !this.routes.names(marksIn(covering(found.siblings)), job))
+        return true;
+    return false;
   }
 
   /** The marks that a key keeps when a job carries it with its folder. */
@@ -120,8 +126,11 @@ export class FolderMoves {
   renameMarks(from: KeyName, to: KeyName, source: CausalContext): CausalContext {
     if (from.bucket !== to.bucket || folderOf(from.key) !== folderOf(to.key)) return EMPTY_CONTEXT;
     const marks = marksIn(source);
-    const isAtRest = isSameKey(this.routes.ofKey(from, marks).to, from);
-    return asContext({ ...(isAtRest && this.routes.marksAt(to)), ...marks });
+    const route = this.routes.ofKey(from, marks);
+    if (isSameKey(route.to, from) && route.next === undefined)
+      return asContext({ ...this.routes.marksAt(to), ...marks });
+    // Like a numbered key, the copy must not count as created here on purpose.
+    return union(asContext(marks), numberedMark());
   }
 
   async begin(job: string, moves: readonly FolderMove[]): Promise<void> {

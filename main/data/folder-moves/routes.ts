@@ -43,7 +43,7 @@ export class Routes {
   readonly #byJob: ReadonlyMap<string, readonly Entry[]>;
   /** The routes of only the moves that some marks name. */
   readonly #earlier = new Map<string, Routes>();
-  readonly #folders = new Map<Entry, Route>();
+  readonly #folders = new Map<string, Route>();
 
   constructor(entries: readonly Entry[]) {
     this.#ranking = new Ranking(entries);
@@ -57,6 +57,16 @@ export class Routes {
   /** The jobs that no other job has seen, as if the `omitted` ones had not arrived. */
   latest(omitted: ReadonlySet<string>): string[] {
     return this.#ranking.latestOf(this.entries.map(({ job }) => job).filter((job) => !omitted.has(job)));
+  }
+
+  /** The places of the keys that an entry moves: its source, and wherever concurrent moves have taken them. */
+  placesOf(entry: Entry): readonly KeyName[] {
+    const places = [entry.from];
+    for (const one of this.#ranking.concurrentWith(entry)) {
+      const at = places.findLast((place) => contains(one.from, place));
+      if (at !== undefined) places.push(moved(at, one));
+    }
+    return places;
   }
 
   /** The rules whose source contains a key or a place. */
@@ -149,16 +159,16 @@ export class Routes {
   /** Traces a key back through the moves that it names, to the earliest one that had a concurrent move. */
   #startOf(at: KeyName, marks: Marks, applies: Applies): { readonly entry: Entry; readonly route: Route } | undefined {
     const named = this.#namedBy(marks);
-    const starts = named.entries.flatMap((entry) => {
-      if (entry.isEnded || this.#ranking.concurrentWith(entry).length === 0) return [];
-      const { to, rules } = named.#routeOf(entry);
+    const folders = named.entries.flatMap((entry) => this.#contestedOf(entry).map((folder) => ({ entry, folder })));
+    const starts = folders.flatMap(({ entry, folder }) => {
+      const { to, rules } = named.#routeOf(entry, folder);
       // A void move counts as the carrier of the keys that have returned.
       const path = named.#ranking.cycleOf(entry).length > 0 ? [entry, ...rules] : rules;
       const carrier = path.findLastIndex(({ job }) => marks[job] === CARRIED);
       if (path[0] !== entry || carrier < 0 || !contains(to, at)) return [];
       // The move after a join also carried the keys that the destination had before.
       if (!path.slice(0, carrier).every(({ job, isRename }) => isRename || job in marks)) return [];
-      const from = moved(at, { from: to, to: entry.from });
+      const from = moved(at, { from: to, to: folder });
       // A key that names the move of a subfolder, and has not followed it, was created there afterwards.
       const inner = named.#ranking
         .concurrentWith(entry)
@@ -177,12 +187,20 @@ export class Routes {
     return starts.toSorted((a, b) => b.moves - a.moves)[0];
   }
 
-  /** The route of an entry's whole folder. */
-  #routeOf(entry: Entry): Route {
+  /** The folders that an entry may lose to concurrent moves. A subfolder may have moved on by itself since. */
+  #contestedOf(entry: Entry): readonly KeyName[] {
+    if (entry.isEnded || this.#ranking.concurrentWith(entry).length === 0) return [];
+    const winners = entry.yields === true ? this.#ranking.winnersOver(entry) : [];
+    return [entry.from, ...winners.map(({ from }) => from).filter((from) => !isSameKey(from, entry.from))];
+  }
+
+  /** The route of an entry's folder, or of one of its subfolders. */
+  #routeOf(entry: Entry, folder: KeyName): Route {
+    const id = `${entry.id} ${folder.key}`;
     const route =
-      this.#folders.get(entry) ??
-      this.#follow({ to: entry.from, marks: this.#marksOf(entry.seen, entry.undoes), rules: [] }, () => true);
-    this.#folders.set(entry, route);
+      this.#folders.get(id) ??
+      this.#follow({ to: folder, marks: this.#marksOf(entry.seen, entry.undoes), rules: [] }, () => true);
+    this.#folders.set(id, route);
     return route;
   }
 

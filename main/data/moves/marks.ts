@@ -9,7 +9,7 @@
  *     @x  stay     the record of this stay was deleted. The next value raises the odd counter to an even one.
  *     @/  stay     the record's nth deletion moved it to another team
  *     @+  hash     a move carried this version here
- *     @&           a member numbered this key, because two records had met at another
+ *     @&           the record was numbered, or renamed before it had followed its folder, and keeps its folder marks
  *     @?  log id   the note was also given another title
  *     @!  id       a user has chosen between the two titles
  *     @=  origin stay   the record of this stay began at `origin` (`origin.ts`)

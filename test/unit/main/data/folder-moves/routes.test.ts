@@ -128,6 +128,13 @@ test('a subfolder wins its keys back from a join that has moved on', () => {
   }
 });
 
+test('a subfolder wins its keys back after they have left the moved parent', () => {
+  const entries = [entry('1', 'A/', 'B/'), entry('2', 'B/s/', 'C/', '1'), entry('3', 'A/s/', 'A/t/')].map(yielding);
+  for (const [job, key] of Object.entries({ 1: 'B/s/x', 2: 'C/x', 3: 'A/t/x' }))
+    assert.equal(destination(entries, key, { [job]: CARRIED }), 'B/t/x');
+  assert.equal(destination(entries, 'C/own'), 'C/own');
+});
+
 test('an undo loses to a concurrent move that had seen the undone one', () => {
   const undone = [
     { ...entry('1', 'A/', 'B/'), isEnded: true },
