@@ -302,7 +302,25 @@ export class Model {
 
   hasRival(move: FolderMove): boolean {
     return this.folderMoves.some(
-      (other) => areConcurrent(move, other) && (overlap(move.from, other.from) || formCycle(move, other)),
+      (other) =>
+        areConcurrent(move, other) &&
+        ([move.from, this.#sourceFor(other, move)].some((from) => overlap(from, other.from)) || formCycle(move, other)),
+    );
+  }
+
+  /** The source of a move, under the name that it had before the moves that `other` had not seen. */
+  #sourceFor(other: FolderMove, move: FolderMove): string {
+    return this.folderMoves
+      .filter((one) => one !== move && saw(move, one) && areConcurrent(one, other))
+      .reduceRight((at, { from, to }) => (at.startsWith(to) ? from + at.slice(to.length) : at), move.from);
+  }
+
+  /** Whether two people have put a thing into different folders apart. Either choice may win. */
+  #hasRivalFiling(thing: string, move: FolderMove): boolean {
+    const moves = this.events(thing, 'move');
+    const unseen = moves.filter((one) => !saw(move, one));
+    return moves.some(
+      (a) => isFiling(a) && unseen.some((b) => areConcurrent(a, b) && folderOf(a.place) !== folderOf(b.place)),
     );
   }
 
@@ -317,6 +335,7 @@ export class Model {
       const folderAtMove = (thing: string): string => {
         const placings = this.events(thing, 'create', 'move', 'carry');
         if (isEnded || this.events(thing).some((one) => isFiling(one) && !saw(move, one))) return '';
+        if (this.#hasRivalFiling(thing, move)) return '';
         // The undo of an earlier move takes back only the things of that move.
         const isUndo = (one: Event): boolean => !this.folderMoves.some(({ step }) => step === one.step);
         if (placings.some((one) => one.kind === 'carry' && isUndo(one) && saw(one, move))) return '';
