@@ -35,6 +35,7 @@ import { addMove, type Move } from './move-log.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
 import {
   hasDeleted,
+  isOwnRecord,
   knownLineage,
   marksToKeep,
   originsOf,
@@ -251,7 +252,7 @@ export function isOtherDeletion(
   // Rival moves to one key give a record two stays there.
   return live.every(
     ({ past }) =>
-      lineage.arrivalsOf(past).length > 0 &&
+      isOwnRecord(lineage, past) &&
       !sharesStay(lineage, past, deletion.past) &&
       !originsAt(past).some((origin) => deleted.includes(origin)),
   );
