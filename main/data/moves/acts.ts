@@ -10,16 +10,19 @@ import {
   type ReadSibling,
   unionOf,
   withoutMarks,
+  withWrite,
 } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { type Act, type Fate, fateOf } from './fate.ts';
 import { HOPS_MAX, type Lineage, lineageOf, partsOf } from './lineage.ts';
 import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
-import { arrivalMark, arrivalsIn, carriedMark, hasCarried, hasMark, isBirth, isImported } from './marks.ts';
+import { arrivalMark, arrivalsIn, carriedMark, departuresIn, hasCarried, hasDeletion } from './marks.ts';
+import { hasMark, isBirth, isImported } from './marks.ts';
 import { ABANDONED_MS, type Move, readMoves } from './move-log.ts';
 import type { MovePorts } from './ports.ts';
-import { FOLLOWED, isByMember, isSame } from './writes.ts';
+import type { Relink } from './rewritten-base.ts';
+import { FOLLOWED, isByMember, isSame, RELINKED } from './writes.ts';
 
 /** Writes at one key. */
 export interface Writes {
@@ -123,8 +126,8 @@ export class Acts {
       context: intersection(inA.get(id) ?? EMPTY_CONTEXT, inB.get(id) ?? EMPTY_CONTEXT),
     }));
     const required = [
-      ...shared,
-      ...ofA.filter(this.#behind([this.#sourcesOf(a)])).filter(this.#behind([this.#sourcesOf(b)])),
+      ...shared.map(({ name, values, context }) => ({ name, context: withoutGaps(context, values) })),
+      ...ofA.filter(this.#behind([this.#sourcesOf(a)], true)).filter(this.#behind([this.#sourcesOf(b)], true)),
     ];
     const latest = shared
       .flatMap(({ name, values, context }) =>
@@ -135,6 +138,21 @@ export class Acts {
       )
       .filter((one) => containsAll(this.#ancestryOf(one), required));
     return [...latest, ...(containsAll(inA, ofB) ? [b] : containsAll(inB, ofA) ? [a] : [])];
+  }
+
+  /** The rewrites of links that a value contains and its ancestor `base` lacks. */
+  relinksSince(base: VersionAt, value: VersionAt): readonly Relink[] {
+    const [inBase, inValue] = [this.#ancestryOf(base), this.#ancestryOf(value)];
+    return [...this.#sites].flatMap(([id, { values }]) => {
+      const since = difference(inValue.get(id) ?? EMPTY_CONTEXT, inBase.get(id) ?? EMPTY_CONTEXT);
+      return values.flatMap((after) => {
+        if (!after.writeId.startsWith(RELINKED) || !isByMember(after) || !isIn(since, after)) return [];
+        const before = values.find(
+          (one) => isIn(after.past, one) && withoutMarks(difference(after.past, covering([one]))).upper.size === 0,
+        );
+        return before === undefined ? [] : { before, after };
+      });
+    });
   }
 
   /** Whether concurrent moves have made these two copies, or the log has too few of their moves to tell. */
@@ -159,11 +177,24 @@ export class Acts {
 
   /** The writes of a value, without its arrival if it was written beside the moved copy and does not descend from it. */
   #sourcesOf({ name, version }: VersionAt): Writes {
-    const seen = covering([version]);
+    const seen = difference(covering([version]), covering(this.#losersUnder({ name, version })));
     const beside =
       this.#sites.get(keyId(name))?.values.filter(({ origin }) => origin !== 'moved' && origin !== 'apart') ?? [];
     const rest = difference(withoutMarks(seen), unionOf(beside.map(({ dot }) => only(dotOf(dot)))));
     return { name, context: rest.upper.size > 0 ? seen : difference(seen, unionOf(arrivalsIn(seen).map(arrivalMark))) };
+  }
+
+  /** The versions of a losing copy at the value's own key. The value replaces them without containing them. */
+  #losersUnder({ name, version: { past } }: VersionAt): readonly ReadSibling[] {
+    const site = this.#sites.get(keyId(name));
+    if (site === undefined) return [];
+    const { lineage, values } = site;
+    const joins = lineage.seenBy(past).filter(({ fork }) => fork !== undefined);
+    return values.filter(
+      (one) =>
+        joins.some((join) => lineage.hasTaken(join, one.past)) &&
+        !lineage.arrivalsOf(past).some((arrival) => hasMark(one.past, arrivalMark(arrival))),
+    );
   }
 
   /** All edits that a value may contain. */
@@ -205,6 +236,8 @@ export class Acts {
         add(move.from, [moved]);
         const source = this.#sites.get(keyId(move.from))?.values.find((one) => isIn(moved, one));
         if (source !== undefined) queue.set(source, move.from);
+        // Unless a deletion or a departure had passed the key, the move has seen only the dropped version's ancestors.
+        else if (!hasDeletion(move.context) && departuresIn(move.context).length === 0) add(move.from, [move.context]);
       }
     }
     return ancestry;
@@ -282,11 +315,22 @@ export class Acts {
     };
   }
 
-  /** Returns a test for the writes, at any key of the record, from which `starts` descend. */
-  #behind(starts: readonly Writes[]): (writes: Writes) => boolean {
+  /** Whether a move copied several siblings, and the history has them all, so that each copy's mark leads to its source. */
+  #hasTracedSiblings({ from, versions }: Move): boolean {
+    const own = [...(this.#sites.get(keyId(from))?.own ?? [])];
+    return versions.length > 1 && versions.every((dot) => own.some((one) => one.dot === dot));
+  }
+
+  /**
+   * Returns a test for the writes, at any key of the record, from which `starts` descend.
+   * @param skipsSiblings Leaves out the versions that have only moved beside them.
+   */
+  #behind(starts: readonly Writes[], skipsSiblings = false): (writes: Writes) => boolean {
     const seen = new Map<string, CausalContext>();
     const at = (name: KeyName): CausalContext => seen.get(keyId(name)) ?? EMPTY_CONTEXT;
-    const moves = [...this.#moves.values()].filter(({ fork }) => fork === undefined);
+    const moves = [...this.#moves.values()].filter(
+      (move) => move.fork === undefined && !(skipsSiblings && this.#hasTracedSiblings(move)),
+    );
     const sources = new Set([
       ...moves.map(({ from, context, arrival }) => ({ name: from, context, mark: arrivalMark(arrival) })),
       ...this.#carried,
@@ -311,6 +355,13 @@ export function arrivalOf({ to, arrival }: Pick<Move, 'to' | 'arrival'>): Writes
 /** A retry or a restore stores one write under several dots. */
 function isIn(context: CausalContext, { dot, attempts = [dotOf(dot)] }: EarlierVersion): boolean {
   return attempts.some((attempt) => covers(context, attempt));
+}
+
+/** A token also covers the counters that a writer used for other keys before a version. They stand for no write here. */
+function withoutGaps(context: CausalContext, values: readonly EarlierVersion[]): CausalContext {
+  const known = values.filter((one) => isIn(context, one));
+  const filled = unionOf(known.map(({ past, dot }) => withWrite(past, dotOf(dot))));
+  return difference(context, difference(filled, covering(known)));
 }
 
 /** False for an empty list, which proves nothing. */

@@ -20,6 +20,7 @@ import { covering, dotOf } from '../../base/formats/versions.ts';
 import { carriedMark, hasMark, logOf } from './marks.ts';
 import { type Move, readMoves } from './move-log.ts';
 import type { MovePorts } from './ports.ts';
+import { rewrittenBase } from './rewritten-base.ts';
 import { type Content, isSame } from './writes.ts';
 
 /** Has the marks of a version at `home` and of its ancestors on the way, but not those of their siblings. */
@@ -92,11 +93,17 @@ export async function tracedBase(
   if (!isSameRecord(a, b)) return undefined;
   const align = (one: Counted): ReadSibling => aligned(one, [a, b]).version;
   const acts = await Acts.read(ports, [writesOf(a.name, a.version), writesOf(b.name, b.version)]);
-  for (const found of acts?.basesOf(a, b) ?? []) {
+  if (acts === undefined) return undefined;
+  let rewritten: ReadSibling | undefined;
+  for (const found of acts.basesOf(a, b)) {
     const base = align([a, b].find((one) => one === found) ?? (await counted(ports, found.name, found.version)));
     if (mergedOf(align(a), align(b), base, true) !== undefined) return base;
+    rewritten ??= rewrittenBase(
+      base,
+      [a, b].map((side) => ({ version: align(side), relinks: acts.relinksSince(found, side) })),
+    );
   }
-  return undefined;
+  return mergedOf(align(a), align(b), rewritten, true) && rewritten;
 }
 
 /** With an older ancestor than the latest, a change that one side reverted would look like no change. */
