@@ -257,3 +257,25 @@ test('an exported table without a key column finds its renamed row', TIMEOUT, as
   assert.deepEqual(await keysOf(ada), ['Old drill', 'Saw']);
   assert.match(await textOf(ada, 'Old drill'), /Old drill/);
 });
+
+// @tier ci
+test('a record returns to its exported key if another file needs the key of its deletion', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada']);
+  await ada.call('beginBucket', { bucket });
+  for (const key of ['A.md', 'B.md']) await save(ada, key);
+  const dir = join(team.dir, 'export');
+  await finish(ada, await ada.call('startFolderExport', { dir, bucket }));
+  await ada.call('deleteRecord', { bucket, key: 'B.md' });
+  await move(ada, 'A.md', 'B.md');
+  const label = await ada.call('recordIds', { bucket, keys: ['B.md'] });
+  await ada.call('deleteRecord', { bucket, key: 'B.md' });
+  const job = await importFiles(ada, dir);
+  assert.deepEqual([await textOf(ada, 'A.md'), await textOf(ada, 'B.md')], ['A.md', 'B.md']);
+  assert.deepEqual((await ada.call('resolveIds', { ids: [label.ids[0]!] })).records, [{ bucket, key: 'A.md' }]);
+  await team.pass(10_000);
+  assert.deepEqual(await ada.call('recordIds', { bucket, keys: ['A.md'] }), label);
+  assert.deepEqual((await ada.call('trashItems', { bucket })).items, []);
+  await finish(ada, await ada.call('undoJob', job));
+  assert.deepEqual(await keysOf(ada), []);
+  assert.equal((await ada.call('trashItems', { bucket })).items.length, 2);
+});

@@ -16,7 +16,7 @@ import { isSetUp } from '../../base/engine/internal-buckets.ts';
 import { hasAnyLeft, hasDeparted } from './identity.ts';
 import { isDeparture } from './writes.ts';
 import { movesUpTo } from './earlier.ts';
-import { HOPS_MAX, Lineage, lineageOf } from './lineage.ts';
+import { HOPS_MAX, Lineage } from './lineage.ts';
 import { locate, type Located } from './locate.ts';
 import { contextOf, dotOf, isLive } from '../../base/formats/versions.ts';
 import { arrivalMark, arrivalsIn, deletionMark, departuresIn, hasLeftTeam, hasMark, logOf, VACATED } from './marks.ts';

@@ -192,7 +192,7 @@ async function allStays(ports: MovePorts, first: readonly Stay[]): Promise<reado
     if (move === undefined) continue;
     const from = await read(move.from);
     if (hasMark(contextOf(from.history), departureMark(move)))
-      add(partsOf(move).flatMap((part) => staysAt(from, part).filter((one) => !isShared(one))));
+      add(partsOf(move).flatMap((part) => staysAt(from, part).filter((one) => hasBegun(one) && !isShared(one))));
   }
   return stays;
 }
@@ -240,6 +240,11 @@ function staysAt(key: Key, context: CausalContext): readonly Stay[] {
     const versions = history.versions.filter((one) => isLive(one) && lineage.isSameNote(covering([one]), own));
     return { key, arrival, context, versions, moves: lineage.moves.filter((move) => lineage.hasTaken(move, own)) };
   });
+}
+
+/** A move can name a birth that never happens (`rebirthMarks`). An emptying must name only marks that the key has. */
+function hasBegun({ key, arrival }: Stay): boolean {
+  return arrival === undefined || hasMark(contextOf(key.history), arrivalMark(arrival));
 }
 
 function isSameStay(a: Stay, b: Stay): boolean {

@@ -6,11 +6,19 @@ import { isSharedOrigin, locate, type Located, movesFrom, originOf } from '../..
 import { contextOf, isLive } from '../../base/formats/versions.ts';
 import { closingMarks, marksToRestore } from '../../data/moves/write-marks.ts';
 import type { MovePorts } from '../../data/moves/ports.ts';
+import type { Revival } from '../../data/moves/revive.ts';
 import { descendsFrom, historyAcrossMoves } from './ancestry.ts';
 
 export interface ExportedRecord {
   readonly origin: string;
   readonly found: Located;
+}
+
+interface Returning {
+  readonly name: KeyName;
+  readonly read: ReadOutcome;
+  readonly origin: string;
+  readonly revival?: Revival;
 }
 
 /** Finds a record by the origin in an export's manifest. */
@@ -28,9 +36,10 @@ export async function locateExported(
 /** The marks that make a write over a key's deletions a version of the record `origin`. */
 export async function returningMarks(
   ports: MovePorts,
-  { name, read, origin }: { readonly name: KeyName; readonly read: ReadOutcome; readonly origin: string },
+  { name, read, origin, revival }: Returning,
   job: string,
 ): Promise<CausalContext> {
+  if (revival !== undefined) return revival.marks;
   const over = contextOf(read);
   // A key can be empty more than once, and each return to it needs a birth of its own.
   const seed = read.siblings.map(({ dot }) => dot).join() || job;

@@ -297,7 +297,7 @@ class Run {
       if (!isSameKey(earlier.name, step)) this.#elsewhere.add(step);
       if (earlier.state === 'live' || step.isSibling) return this.#compare(file, earlier);
       this.#revived.add(step);
-      const marks = earlier.revival?.marks ?? (await returningMarks(this.#ports, earlier, this.#options.job.id));
+      const marks = await returningMarks(this.#ports, earlier, this.#options.job.id);
       return this.#compare(file, { ...earlier, marks });
     }
     if (earlier?.state === 'gone') {
