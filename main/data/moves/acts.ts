@@ -298,8 +298,11 @@ export class Acts {
     if (ancestors.length > 0 && !writeId.startsWith(FOLLOWED) && isImported(added)) return itself;
     if (!writeId.startsWith(FOLLOWED)) return withoutMarks(past).upper.size === 0 ? itself : missing;
     // A sibling that is written again to replace deletions inherits their marks, but has carried nothing.
-    if (hasCarried(added) && !(isRepeated && withoutMarks(added).upper.size > 0))
-      return hasCarried(difference(added, unionOf(this.#carried.map(({ mark }) => mark)))) ? itself : missing;
+    if (hasCarried(added) && !(isRepeated && withoutMarks(added).upper.size > 0)) {
+      if (hasCarried(difference(added, unionOf(this.#carried.map(({ mark }) => mark))))) return itself;
+      // The store closes the gaps below a replaced version. A missing parent would be later than the known ancestors.
+      return difference(missing, { ...covering(ancestors), except: [] });
+    }
     const isBehind = this.#behind([{ name, context: past }]);
     const repeats = (site: Site): boolean =>
       [...site.own].some((one) => isSame(one, version) && isBehind({ ...site, context: only(dotOf(one.dot)) }));
