@@ -197,3 +197,26 @@ test('a late edit that joins one side of a conflict does not settle it', async (
   const { 'C.md': text = '' } = await meet();
   assert.deepEqual(text.match(/ada|ben|cleo/g)?.toSorted(), ['ada', 'ben', 'cleo']);
 });
+
+for (const isDeleted of [false, true])
+  test(`a late edit of a replaced note ${isDeleted ? 'yields to a deletion that saw it' : 'keeps it'}`, async (t) => {
+    const { team, ada, ben, cleo, part, meet } = await setUp(t, { 'A.md': 'a' });
+    await part();
+    await remove(ben, 'A.md');
+    await save(ben, 'A.md', 'new');
+    await save(ada, 'A.md', 'a2');
+    await team.pass(5_000);
+    await team.separate([ada, ben], [cleo]);
+    await (isDeleted ? remove(cleo, 'A.md') : save(cleo, 'A.md', 'a3'));
+    await team.until(async () => assert.deepEqual(await notesAt(ada), { 'A 2.md': 'a2', 'A.md': 'new' }), 90_000);
+    assert.deepEqual(await meet(), { 'A.md': 'new', ...(!isDeleted && { 'A 2.md': 'a3' }) });
+  });
+
+test('a move survives the deletion that followed an equal move', async (t) => {
+  const { ada, ben, part, meet } = await setUp(t, { 'A.md': 'a' });
+  await part();
+  await move(ada, 'A.md', 'X.md');
+  await remove(ada, 'X.md');
+  await move(ben, 'A.md', 'X.md');
+  assert.deepEqual(await meet(), { 'X.md': 'a' });
+});

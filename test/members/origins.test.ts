@@ -83,8 +83,7 @@ for (const age of ['from before level 2', 'created at level 2', 'that was moved'
       await save(ada, 'Drill', 2);
       await take(ben, 'Drill', 30);
       await take(cleo, 'Drill', 5);
-      await expect({ Drill: [2] }, 'deleted', 'Drill 2');
-      await ben.call('undelete', nameOf('Drill 2'));
+      await expect({ Drill: [2], 'Drill 2': [65] }, 'live', 'Drill 2');
       await take(ben, 'Drill', 1);
       await expect({ Drill: [1], 'Drill 2': [65] }, 'live', 'Drill 2');
       const { movements } = await ada.call('movements', nameOf('Drill'));

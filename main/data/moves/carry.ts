@@ -4,6 +4,7 @@ import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { Acts, type VersionAt, writesOf } from './acts.ts';
 import { aligned, counted, type Counted, isSameRecord, marksIn } from './counted.ts';
+import { outlives } from './displaced.ts';
 import { expiredBy, unexpire } from './expired.ts';
 import { homeAfter, type Home } from './lineage.ts';
 import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
@@ -51,7 +52,9 @@ export async function carry(
   const id = [...carried.upper.keys()];
   const deletion = home.read.siblings.find((one) => !isLive(one) && home.lineage.hasArrival(one.past, home.arrival));
   if (deletion !== undefined) {
-    if (home.isDeleted) {
+    const mayLive = await mayLiveAt(ports, home, move, late);
+    if (mayLive === undefined) return 'waiting';
+    if (!mayLive) {
       const context = await addToDeleted(ports, home, { late, sharedWith, id, marks: record });
       const past = union(covering([deletion]), carried);
       await writeStep(ports, home.name, DELETED, { id: [...id, context], context, past });
@@ -80,6 +83,12 @@ export async function carry(
   const context = shared === undefined || holder === undefined ? '' : await graft(ports, home, holder, shared, id);
   await writeStep(ports, home.name, late.version, { id, context, past: marks });
   return 'written';
+}
+
+/** False if the record came to `home` deleted, and the edit does not outlive that deletion. */
+async function mayLiveAt(ports: MovePorts, home: Home, first: Move, edit: VersionAt): ReturnType<typeof outlives> {
+  const { from: name, context } = home.onward.at(-1) ?? first;
+  return !home.isDeleted || outlives(ports, edit, { name, context });
 }
 
 /** If a moved record has survived its expiry at the old key, the expired version follows it like a late edit. */

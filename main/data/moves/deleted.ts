@@ -115,10 +115,10 @@ async function carryDeletion(
   const unmoved = partsOf(move).filter(
     (part) => !lineage.seenBy(past).some((one) => !one.isDeleted && lineage.hasTaken(one, part)),
   );
-  // A deletion that resolves a conflict with an earlier one has the same mark as that one.
-  const hasDeletedAll = !isLive(sibling) && !isDeparture(sibling) && hasSeenMoved(sibling, move);
+  // Concurrent deletions have the same mark, so a moved version may have the mark without having seen this deletion.
+  const isUnseen = isDeletion(sibling) && move.versions.length > 0 && !covers(move.context, dotOf(sibling.dot));
   const parts = unmoved.filter(
-    (part) => hasDeleted(lineage, sibling, part) || (hasDeletedAll && sharesStay(lineage, past, part)),
+    (part) => hasDeleted(lineage, sibling, part) || (isUnseen && sharesStay(lineage, past, part)),
   );
   const hasLeft = parts.some((part) => staysOf(lineage, part).some((stay) => hasLeftTeam(past, stay)));
   if (parts.length > 0 && (!isOwnMove(move) || hasLeft)) {
@@ -203,10 +203,6 @@ async function deleteCopy(
   const marks = unionOf([past, carried, hasLeft ? otherTeamMark(past, stay) : EMPTY_CONTEXT]);
   await writeStep(ports, move.to, isExpiry(sibling) ? sibling : DELETED, { id, context, past: marks });
   return 'deleted';
-}
-
-function hasSeenMoved({ past }: ReadSibling, { versions }: Move): boolean {
-  return versions.length > 0 && versions.every((dot) => covers(past, dotOf(dot)));
 }
 
 /** Settles a conflict between a deletion and a value that nobody has edited. Only an own move keeps the value. */

@@ -1,7 +1,7 @@
 /**
  * Resolves the conflicts that a move leaves at its old key. A late edit of the moved note is carried to the new key and
  * then removed. A late deletion is dropped, unless it beats the move (`deleted.ts`). A new note at the old key stays,
- * and a late edit of the deleted note that it has replaced goes to the Trash.
+ * and a late edit of the deleted note that it has replaced gets a key of its own (`displaced.ts`).
  */
 import {
   covers,
@@ -18,6 +18,7 @@ import { isSameKey } from '../../shared/same-key.ts';
 import { carry, carryExpired } from './carry.ts';
 import { aligned, counted, marksFor } from './counted.ts';
 import { carryDeletions, settleUnedited, isOtherDeletion, moveDeleted } from './deleted.ts';
+import { keepDisplaced } from './displaced.ts';
 import { lineageOf, type Lineage } from './lineage.ts';
 import { contextOf, covering, dotOf, isLive } from '../../base/formats/versions.ts';
 import { arrivalsIn, closingMarks, departureMark, departuresIn, hasOpenDeletion, isEnded } from './marks.ts';
@@ -80,6 +81,8 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
   if (await isOutdated(ports, name, lineage, siblings)) return 'changed';
   const displaced = siblings.find((one) => !late.has(one) && isDisplaced(lineage, one, siblings));
   if (displaced !== undefined) {
+    const kept = await keepDisplaced(ports, name, lineage, siblings);
+    if (kept !== undefined) return kept;
     const record = await counted(ports, name, displaced);
     await moveDeleted(ports, { from: name, source: contextOf(read) }, record, displaced.past);
     return 'changed';

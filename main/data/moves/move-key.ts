@@ -73,8 +73,8 @@ async function moveSiblings(
     logOf(to),
     ...source.siblings.map(({ dot }) => dot),
     ...(folder === undefined ? [] : [FOLDER_MOVE]),
-    // One id must not get two depths.
-    ...(outranks === true ? ['move'] : []),
+    // One id must not get two depths. Equal moves on two devices are two acts, and a deletion may have seen only one.
+    ...(outranks === true ? ['move', ports.self] : []),
   );
   const depth = depthAfter(arrivalsIn(context), outranks === true ? 'move' : 'forward');
   const versions = live.map(({ dot }) => dot);

@@ -1,0 +1,70 @@
+/**
+ * Decides the fate of a *displaced* value: its record was deleted concurrently, and another record has replaced that
+ * deletion. The other record does not affect the outcome. Below level 3, every displaced value goes to the Trash.
+ */
+import { covers, intersection, union, unionOf, type ReadSibling } from '../../../p2p/index.ts';
+import { covering, dotOf } from '../../base/formats/versions.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { Acts, type Deletion, type VersionAt, type Writes, writesOf } from './acts.ts';
+import { counted, marksFor } from './counted.ts';
+import { type Lineage, lineageOf } from './lineage.ts';
+import { closingMarks, deletionMark, deletionsOf, hasLeftTeam, resumedMark } from './marks.ts';
+import { hasDeleted, isDisplaced, staysOf } from './origin.ts';
+import type { MovePorts } from './ports.ts';
+import { writeStep } from './writes.ts';
+
+/**
+ * Marks a displaced value that outlives its deletion as undeleted. Members then separate the two records.
+ * @returns `undefined` if no displaced value survives.
+ */
+export async function keepDisplaced(
+  ports: MovePorts,
+  name: KeyName,
+  lineage: Lineage,
+  siblings: readonly ReadSibling[],
+): Promise<'changed' | 'waiting' | undefined> {
+  for (const version of siblings.filter((one) => isDisplaced(lineage, one, siblings) && !lineage.departureOf(one))) {
+    const survives = await outlives(ports, { name, version }, { name, context: version.past });
+    if (survives === undefined) return 'waiting';
+    if (!survives) continue;
+    const over = union(covering(siblings), closingMarks(covering(siblings)));
+    const record = await counted(ports, name, version, siblings);
+    const past = unionOf([
+      covering([version]),
+      ...staysOf(lineage, version.past).map((stay) => intersection(over, deletionMark(over, stay))),
+      ...lineage.arrivalsOf(version.past).map((arrival) => resumedMark(over, arrival)),
+      await marksFor(ports, name, version.past, record),
+    ]);
+    await writeStep(ports, name, record.version, { id: ['displaced', version.dot], past, isCopy: true });
+    return 'changed';
+  }
+  return undefined;
+}
+
+/**
+ * Whether a value outlives the deletions of its record that other records have replaced.
+ * @param stay The key of the deletions, and a context that the record had there.
+ * @returns `undefined` while a move of the record is still arriving.
+ */
+export async function outlives(
+  ports: MovePorts,
+  { name, version }: VersionAt,
+  stay: Writes,
+): Promise<boolean | undefined> {
+  if ((await ports.level?.reach('acts')) !== true) return false;
+  const acts = await Acts.read(ports, [writesOf(name, version)]);
+  return acts?.survives(name, version, await replacedDeletions(ports, stay));
+}
+
+/** The first write over a deletion stands for that deletion. Later writes may have seen more of the record. */
+async function replacedDeletions(ports: MovePorts, { name, context }: Writes): Promise<readonly Deletion[]> {
+  const history = await ports.keys.history(name);
+  const lineage = await lineageOf(ports, name, history, history.versions);
+  const stays = staysOf(lineage, context);
+  const later = [...history.siblings, ...history.versions].filter((one) => hasDeleted(lineage, one, context));
+  const inherits = ({ past }: ReadSibling, from: ReadSibling): boolean =>
+    covers(past, dotOf(from.dot)) && stays.every((stay) => deletionsOf(past, stay) === deletionsOf(from.past, stay));
+  return later
+    .filter((one) => !later.some((other) => other !== one && inherits(one, other)))
+    .map((one) => ({ ...writesOf(name, one), hasLeft: stays.some((stay) => hasLeftTeam(one.past, stay)) }));
+}
