@@ -9,7 +9,7 @@ import {
   withoutMarks,
   withWrite,
 } from '../../../p2p/index.ts';
-import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
+import type { CausalContext, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import { mergeVersionOf } from '../../base/formats/values.ts';
 import { autoMerge } from '../../shared/merge/auto-merge.ts';
 import { isStocktaking } from '../../shared/merge/stocktakings.ts';
@@ -104,6 +104,35 @@ export async function tracedBase(
     );
   }
   return mergedOf(align(a), align(b), rewritten, true) && rewritten;
+}
+
+/** Plans the merge of aligned siblings. Two groups merge if every pair of values across them has the same base. */
+export async function tracedRounds(
+  ports: MovePorts,
+  values: readonly (VersionAt & Counted)[],
+): Promise<ReadOutcome['rounds']> {
+  let pairs: { readonly of: readonly [string, string]; readonly base: ReadSibling }[] = [];
+  for (const [at, a] of values.entries())
+    for (const b of values.slice(at + 1)) {
+      const base = await tracedBase(ports, a, b);
+      if (base === undefined) return undefined;
+      pairs.push({ of: [a.version.dot, b.version.dot], base });
+    }
+  const rounds: typeof pairs = [];
+  while (pairs.length > 0) {
+    const open = pairs;
+    const between = (a: string, b: string) => open.find(({ of }) => of.includes(a) && of.includes(b))?.base;
+    // The first value stands for the result, so both must have the same base with each remaining value.
+    const next = open.find(({ of: [a, b] }) =>
+      open.every(
+        ({ of, base }) => !of.includes(b) || of.includes(a) || isSame(base, between(a, of[0] === b ? of[1] : of[0])),
+      ),
+    );
+    if (next === undefined) return undefined;
+    rounds.push(next);
+    pairs = open.filter(({ of }) => !of.includes(next.of[1]));
+  }
+  return rounds;
 }
 
 /** With an older ancestor than the latest, a change that one side reverted would look like no change. */

@@ -2,15 +2,18 @@
 import { MOVES_BUCKET, union, type ReadOutcome, type ReadSibling } from '../../../p2p/index.ts';
 import { MOVED } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { alignedRead, counted, isSameRecord, marksFor, needsAligning } from './counted.ts';
+import { aligned, alignedRead, counted, isSameRecord, marksFor, needsAligning } from './counted.ts';
 import { needsFollowing, type Followed } from './follow.ts';
 import { covering, isLive } from '../../base/formats/versions.ts';
 import { hasCarried } from './marks.ts';
-import { mergedOf, tracedBase } from './merge-base.ts';
+import { mergedOf, tracedRounds } from './merge-base.ts';
 import { followAndSeparate } from './move-key.ts';
 import type { MovePorts } from './ports.ts';
 import { resolveLog } from './rivals.ts';
 import { FOLLOWED, isSame, RELINKED, writeStep } from './writes.ts';
+
+/** Tracing reads the record's histories once for each pair of siblings. */
+const TRACED_MAX = 5;
 
 /** Returns `undefined` at once if neither a move nor a movement of a count is involved. */
 export function settleMoves(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<Followed> | undefined {
@@ -24,17 +27,20 @@ async function settle(ports: MovePorts, name: KeyName, first: ReadOutcome): Prom
   const followed = await followAndSeparate(ports, name, first);
   const added = needsAddingUp(followed) ? await addUp(ports, name, followed) : followed;
   if (added.state !== 'one-note' || !needsTracing(added.read)) return added;
-  const [a, b] = await Promise.all(followed.read.siblings.map((one) => counted(ports, name, one)));
-  const base = a && b && (await tracedBase(ports, { ...a, name }, { ...b, name }));
-  if (base === undefined) return added;
-  return { ...added, read: { ...added.read, rounds: [{ of: added.read.siblings.map(({ dot }) => dot), base }] } };
+  const all = await Promise.all(followed.read.siblings.map((one) => counted(ports, name, one)));
+  const rounds = await tracedRounds(
+    ports,
+    all.map((one) => ({ ...aligned(one, all), name })),
+  );
+  return rounds === undefined ? added : { ...added, read: { ...added.read, rounds } };
 }
 
-/** Whether two values may clash only because their base is at another key, or because links were rewritten. */
-function needsTracing({ siblings, base, isBaseOld }: ReadOutcome): boolean {
+/** Whether values may clash only because their base is at another key, or because links were rewritten. */
+function needsTracing({ siblings, base, isBaseOld, rounds }: ReadOutcome): boolean {
   const [a, b] = siblings;
-  if (a === undefined || b === undefined || siblings.length > 2 || !siblings.every(isLive)) return false;
+  if (a === undefined || b === undefined || siblings.length > TRACED_MAX || !siblings.every(isLive)) return false;
   if (!siblings.some(({ past, writeId }) => hasCarried(past) || writeId.startsWith(RELINKED))) return false;
+  if (siblings.length > 2) return rounds === undefined && (base === undefined || isBaseOld === true);
   return base === undefined || isBaseOld === true || mergedOf(a, b, base, true) === undefined;
 }
 
