@@ -9,7 +9,7 @@ import { historyWithStays } from './deleted-records.ts';
 import { depthAfter } from './fate.ts';
 import { followMoves } from './follow.ts';
 import { contextOf, covering, hashOf, isLive } from '../../base/formats/versions.ts';
-import { arrivalMark, arrivalsIn, departureMark, hasDeletion, logOf } from './marks.ts';
+import { arrivalMark, arrivalsIn, departureMark, folderMarksIn, hasDeletion, logOf } from './marks.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
 import { birthMarks, lineageSeenBy, marksToKeep, marksToRestore, originsOf, stayOf } from './origin.ts';
 import { unusedKey } from './unused-key.ts';
@@ -67,10 +67,13 @@ async function deletedAt(ports: MovePorts, name: KeyName, origin: string): Promi
   const own = all.filter(({ origins }) => origins.includes(origin));
   if (own.some(({ version }) => siblings.includes(version))) return undefined;
   const [last] = own;
+  // A version that was carried from a rival copy lacks the folder marks with which the record arrived.
+  const folders = folderMarksIn(covering(own.map(({ version }) => version)));
   return {
     source: contextOf(history),
     record: { origins: [origin], movements: unionOf(own.map(({ movements }) => movements)) },
-    context: last === undefined ? marksOfStay(name, covering(siblings), origin) : covering([last.version]),
+    context:
+      last === undefined ? marksOfStay(name, covering(siblings), origin) : union(covering([last.version]), folders),
   };
 }
 
