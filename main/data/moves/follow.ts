@@ -21,10 +21,18 @@ import { carryDeletions, settleUnedited, isOtherDeletion, moveDeleted } from './
 import { keepDisplaced } from './displaced.ts';
 import { lineageOf, type Lineage } from './lineage.ts';
 import { contextOf, covering, dotOf, isLive } from '../../base/formats/versions.ts';
-import { arrivalsIn, closingMarks, departureMark, departuresIn, hasOpenDeletion, isEnded } from './marks.ts';
+import {
+  arrivalsIn,
+  closingMarks,
+  departureMark,
+  departuresIn,
+  folderMarksIn,
+  hasOpenDeletion,
+  isEnded,
+} from './marks.ts';
 import type { Move } from './move-log.ts';
 import type { MovePorts } from './ports.ts';
-import { isDisplaced, marksToKeep } from './origin.ts';
+import { isDisplaced, marksToKeep, sharesStay } from './origin.ts';
 import { type Content, DEPARTED, isByMember, isDeletion, isDeparture, writeStep } from './writes.ts';
 
 export interface Followed {
@@ -84,7 +92,9 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
     const kept = await keepDisplaced(ports, name, lineage, siblings);
     if (kept !== undefined) return kept;
     const record = await counted(ports, name, displaced);
-    await moveDeleted(ports, { from: name, source: contextOf(read) }, record, displaced.past);
+    // A version that was carried from a rival copy lacks the folder marks with which the record arrived.
+    const folders = folderMarksIn(covering(versions.filter(({ past }) => sharesStay(lineage, past, displaced.past))));
+    await moveDeleted(ports, { from: name, source: contextOf(read) }, record, union(displaced.past, folders));
     return 'changed';
   }
   const results = new Set<string>();
