@@ -75,10 +75,7 @@ export async function findTarget(
   }
   if (!isSameKey(found.name, name)) {
     // The origin of a record without a birth is also that of an earlier one that had left the key before the job.
-    if (isSharedOrigin(name, own)) {
-      const moves = await movesFrom(ports, name, entry.dots === '' ? contextOf(read) : undefined);
-      if (!moves.some(({ context }) => hasSeen(context, entry))) return here;
-    }
+    if (isSharedOrigin(name, own) && !(await hasMovedSince(ports, entry, read))) return here;
     // The job has replaced another record, whose values do not belong to this one.
     if (origin !== undefined && origin !== own) return undefined;
   }
@@ -88,6 +85,13 @@ export async function findTarget(
     found.siblings.includes(one) || (found.state === 'live' && [...before, ...written].includes(hashOfVersion(one)));
   const isShared = found.read.siblings.some((one) => isLive(one) && !isJobs(one));
   return { name: found.name, read: found.read, siblings: found.read.siblings.filter(isJobs), isShared, origin };
+}
+
+/** Whether a move away from the key has seen the job's write. */
+async function hasMovedSince(ports: Undo['ports'], entry: WriteEntry, read: ReadOutcome): Promise<boolean> {
+  const name = { bucket: entry.bucket, key: entry.key };
+  const moves = await movesFrom(ports, name, entry.dots === '' ? contextOf(read) : undefined);
+  return moves.some(({ context }) => hasSeen(context, entry));
 }
 
 /** A creation gets its origin after it is journaled. The oldest version with the job's value shows it. */
