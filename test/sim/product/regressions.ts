@@ -484,4 +484,129 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     1,
     '2 ada create shop/N2.md; 3 ada create shop/N3.md; 4 ada label t2; 5 ada label t3; 6 ada export-folder shop; 7 ada move t2 shop/X.md; 9 ada delete t2; 10 ada delete t3; 11 ada collect; 12 ada import-export 6',
   ],
+  [
+    'an edit survives a deletion whose key another record has taken',
+    200022,
+    '1 dan create shop/N1.json; 3 dan create shop/a/N3.json; 16 dan separate; 22 ada move t1 shop/N22.json; 23 dan move t3 shop/N22.json; 30 dan delete t3; 32 cleo move-folder shop/a/ yard/b/; 34 cleo edit t3',
+  ],
+  [
+    'clashing late edits of a replaced record both survive',
+    1,
+    '4 ada create shop/N4.md; 5 ada open-file t4; 6 ben separate; 7 ada edit t4; 8 ben replace t4; 14 ada save-file 5',
+  ],
+  [
+    'a move survives the deletion that followed an equal move',
+    1,
+    '4 ada create shop/N4.json; 5 ben separate; 6 ada move t4 shop/X.json; 7 ada delete t4; 8 ben move-to-same t4 shop/X.json',
+  ],
+  [
+    'a carried edit yields to the deletion that saw it',
+    230159,
+    '1 ada create shop/a/N1.json; 2 ada create office/a/N2.json; 3 ben create shop/a/N3.md; 4 cleo create shop/a/N4.md; 5 dan move-bucket shop/ yard/; 6 cleo edit t3; 7 eve edit t1; 8 dan move t4 shop/a/N4.md; 9 cleo separate eve; 11 ben delete t1; 12 ada move-folder shop/a/ attic/b/ crash-alone=4; 13 eve separate; 14 eve link t4 t2; 16 dan move-folder office/a/ yard/a/; 17 ada move-bucket attic/ yard/ crash=5; 18 cleo edit t1; 19 eve move-bucket shop/ attic/; 20 ben undelete t1; 21 dan link t4 t4; 22 dan separate; 23 cleo separate; 24 ada edit t3; 25 cleo move-folder office/a/ shop/c/ crash-alone=1; 26 cleo separate; 27 cleo separate; 28 dan move t1 attic/b/N1.json; 30 eve delete t1; 31 eve move-folder yard/a/ attic/b/; 32 eve move-folder attic/b/ office/a/; 33 ada separate dan; 34 eve delete t4; 37 ben reuse-title yard/a/N4.md; 38 ben move t3 yard/a/N38.md crash=3; 39 ben delete t4',
+  ],
+  [
+    'a subfolder wins its keys back after they have left the moved parent',
+    1,
+    '4 ada create shop/a/N4.md; 5 ben separate; 6 ben create shop/a/N6.md; 7 ada move-bucket shop/ yard/; 8 ada move-folder yard/a/ yard/c/; 9 ada move t4 yard/c/X.md; 10 ben move-folder shop/a/ shop/b/',
+  ],
+  [
+    'a record that is renamed during a move follows its folder',
+    220081,
+    '1 ben create shop/a/N1.md; 2 ada create shop/a/N2.md; 6 cleo create shop/a/N3.json; 7 ada move-folder shop/a/ attic/b/ crash-alone=3; 30 cleo move t6 shop/a/N30.json',
+  ],
+  [
+    'a running undo stays a rival after another job has taken its keys',
+    230058,
+    '1 ben create shop/a/N1.md; 4 ada create shop/a/N4.json; 6 ada move-folder shop/a/ office/b/; 13 ben separate; 14 ada undo 6 crash-alone=2; 15 cleo separate ben; 17 ben move-folder office/b/ office/a/; 18 ben undo 17; 22 ada move t4 shop/a/N22.json; 26 cleo move-folder office/b/ shop/c/',
+  ],
+  [
+    'a device that is still joining moves a row offline',
+    2,
+    '4 ada create shop/N4.json; 5 ada separate; 6 ada join; 7 eve separate; 8 eve move t4 shop/A.json',
+  ],
+  [
+    'going back returns a note whose successor has moved on',
+    1,
+    '4 ada create shop/N4.md; 5 ada delete t4; 6 ada reuse-title shop/N4.md; 7 ada move t6 shop/X.md; 8 ada go-back shop 4; 9 ada undo 8',
+  ],
+  [
+    'an undo leaves the notes that have taken the keys of carried ones',
+    1,
+    '4 ada create shop/N4.md; 5 ada create shop/N5.md; 6 ada create shop/N6.md; 7 ada create yard/N7.md; 8 ada move-bucket shop/ attic/; 9 ada move t4 attic/A.md; 10 ada move t5 attic/B.md; 11 ada move t4 yard/A.md; 12 ada move t5 yard/B.md; 13 ada move t7 attic/A.md; 14 ada reuse-title attic/B.md; 15 ada undo 8',
+  ],
+  [
+    'a backup warns of a bucket that was set up while devices were away',
+    220035,
+    '1 eve create office/N1.json; 2 ben create office/N2.md; 3 ben create office/N3.json; 4 eve create office/a/N4.json; 5 dan demote; 6 cleo empty-trash; 7 dan promote; 8 cleo edit-body t4; 9 cleo go-back office 3; 10 dan label t1; 11 dan separate; 12 cleo edit t1; 13 dan move t1 office/N13.json; 14 eve empty-trash; 15 eve separate; 16 ben create office/N16.md; 17 eve edit-body t1; 18 cleo import office/N18.json; 19 eve stocktake t3; 20 ada delete-folder office/; 21 ada put-lww; 22 ada empty-trash; 23 eve create office/N23.md; 24 dan edit t3; 25 cleo back-up',
+  ],
+  [
+    "a folder's move takes a row that was following an undo",
+    230052,
+    '1 ada create shop/a/N1.json; 2 ben create shop/a/N2.json; 3 ben create shop/a/N3.json; 4 ben create shop/a/N4.json; 5 ben move-bucket shop/ office/; 14 cleo move t2 office/a/N14.json; 17 ben undo 5; 21 cleo move-folder shop/a/ attic/b/ crash=5',
+  ],
+  [
+    'an undeleted rival copy follows no earlier move of its folder',
+    1,
+    '3 ada create shop/N3.md; 4 ada create shop/N4.md; 5 ada move-folder shop/ office/b/; 6 ben separate; 7 ada move-folder office/b/ office/c/; 8 ben move t4 shop/X.md; 9 ada move t3 shop/X.md; 10 ben delete t4; 11 ada heal; 12 ada undelete t4',
+  ],
+  [
+    'an undeleted record without a birth leaves a reused key',
+    220014,
+    '2 dan create office/N2.md; 7 ben separate ada; 9 ada expire office; 12 cleo back-up; 15 cleo replace t2; 24 dan go-back office 12; 38 ben create-at-same office/N2.md',
+  ],
+  [
+    'a record without a birth ignores the deletion of another',
+    200112,
+    '1 ada create shop/N1.json; 2 ada create shop/N2.md; 3 cleo create office/a/N3.json; 4 cleo create office/a/N4.md; 5 ben choose t1 b; 6 ben assign t1 Bert; 7 ada rename-folder office; 8 cleo stocktake t1; 9 ben rename-column; 10 cleo export-folder shop; 11 cleo import-export 10 crash=5; 12 ada mention t2 Bert; 13 ben comment t2; 14 ben assign t1 Bert; 15 ada delete-comment 12; 16 ben delete t1; 17 cleo rename-column; 18 ben delete t4; 19 ben delete-rows office/a/ crash-alone=1; 20 ben import-export 10; 21 ada comment t3; 22 ben rename-folder shop; 23 cleo move t3 shop/N1.json crash=2; 24 ben stocktake t1; 25 ben edit t2; 26 cleo open-file t3; 27 ben edit t1; 28 ada edit t2; 29 cleo label t3; 30 cleo delete-rows shop/; 31 cleo mention t2 Anna; 32 cleo label t2; 33 ada edit t2; 34 cleo create shop/N34.md; 35 cleo edit-if-unchanged t2; 36 ada rename-choice shop b; 37 ben separate ada; 38 ada rename-choice shop a; 39 ben create shop/a/N39.json; 40 cleo stop-deletion shop/ 0',
+  ],
+  [
+    'an unedited copy merges after its source has left the history',
+    220036,
+    '1 ben create shop/N1.md; 2 ada create shop/a/N2.md; 3 ada create shop/a/N3.json; 4 ada create shop/N4.md; 5 ada edit t2; 6 ben crash; 7 ben start; 8 ben separate; 9 ada label t3; 10 ada choose t3 b; 11 cleo edit t2; 12 cleo choose t3 a; 13 cleo move t2 shop/a/N13.md; 14 ben back-up; 15 cleo create shop/N15.json; 16 ben mention t2 Bert; 17 cleo move t4 shop/N17.md; 18 ben back-up; 19 ben separate; 20 ben take t3; 21 ada edit-body t3; 22 cleo comment t3; 23 ben move-bucket shop/ attic/ crash=3; 24 cleo join; 25 dan comment t4; 26 ada empty-trash; 27 dan create shop/N27.md; 28 ada take t3; 29 ben month-apart; 30 cleo edit t1; 31 ada rename-column; 32 ada choose t3 a; 33 cleo take t3; 34 ada separate; 35 ben comment t4; 36 ben move-to-same t2 shop/N17.md; 37 ada move-folder shop/a/ shop/b/; 38 dan separate; 39 dan take t3; 40 dan take t3',
+  ],
+  [
+    'rival copies merge at a key that both have returned to',
+    220144,
+    '1 ada create shop/a/N1.md; 2 ben create shop/a/N2.json; 3 ada create shop/a/N3.md; 4 ben create shop/a/N4.md; 5 ada fill-column shop/a/ crash=3; 6 ada attach t1; 7 ada comment t6; 8 ada link t3 t2; 9 ben comment t4; 10 cleo separate; 11 cleo correct-name; 12 ada move-folder shop/a/ shop/c/ crash=4; 13 cleo separate ada; 14 ada mention t4 Bert; 15 cleo edit t2; 16 ben attach t4; 17 ben choose t2 b; 18 cleo export-folder shop; 19 ada edit t6; 20 ada correct-name; 21 cleo move t2 shop/N2.json; 22 ben stop-move shop/c/ shop/a/ 2; 23 ben import shop/N23.json; 24 ben rename-choice shop a; 25 cleo edit t3; 26 cleo export-folder shop; 27 ben edit t3; 28 ben rename-choice shop a crash=2; 29 cleo take t2; 30 ada choose t2 a; 31 ada create shop/c/N31.md; 32 cleo move-bucket shop/ office/; 33 ben edit t3; 34 ben mention t3 Anna; 35 cleo undo 21; 36 ben move-folder shop/a/ shop/c/; 37 ada edit t1; 38 cleo undo 32 crash-alone=1; 39 cleo go-back shop 28; 40 ben link t1 t3',
+  ],
+  [
+    'siblings that moved without a base merge',
+    230032,
+    '1 ada create office/N1.md; 2 ben create office/N2.md; 3 ben create office/N3.md; 4 ada create office/N4.json; 5 ada move t4 office/N5.json; 6 ada link t2 t3; 7 ben move t2 office/N7.md; 8 cleo edit t4; 9 cleo separate; 10 cleo delete t1; 11 ada move t1 office/a/N1.md; 12 cleo separate ada; 13 ben catch-up t3 rename 6; 14 ben move t4 office/N14.json; 15 cleo move t1 office/N1.md; 16 ben edit t2; 17 ben link t3 t3; 18 ben delete t1; 19 ada separate; 20 cleo separate ada; 21 ada move t3 office/a/N13.md crash=1; 22 cleo move t4 office/a/N14.json crash-alone=4; 23 ada edit t4; 24 ben catch-up t3 edit 4; 25 ada take t4; 26 ada separate ben; 27 ada separate; 28 cleo move t3 office/a/N28.md; 29 ben edit t3; 30 cleo move t3 office/a/N30.md; 31 ada heal; 32 ben separate; 33 cleo undelete t1; 34 cleo edit t2; 35 ada separate; 36 ben edit t2; 37 ada reuse-title office/N14.json; 38 cleo catch-up t2 rename 1; 39 ada move-bucket office/ shop/ crash-alone=2; 40 ada move t2 office/a/N38.md',
+  ],
+  [
+    'edited versions merge although a link was rewritten in both',
+    210071,
+    '1 eve create shop/a/N1.md; 2 dan create shop/a/N2.md; 3 cleo create shop/N3.md; 4 ben create shop/N4.json; 5 dan take t4; 6 cleo edit t3; 7 eve label t3; 8 cleo separate; 9 dan heal; 10 ben move t4 shop/N10.json; 11 cleo take t4; 12 ben link t3 t4; 13 eve move-bucket shop/ yard/; 14 cleo move-folder yard/a/ yard/c/; 15 eve move t1 yard/c/N15.md; 16 ada link t1 t2; 17 ben move t2 yard/c/N17.md; 18 ada move t3 shop/a/N3.md; 19 ben separate ada; 20 ben edit t1; 21 ada move t2 yard/c/N21.md; 22 ada move t3 shop/a/N22.md; 23 cleo separate; 24 ben move-folder shop/a/ yard/a/ crash=1; 25 ada take t4; 26 cleo separate; 27 ada take t4; 28 dan move t3 yard/c/N3.md; 29 dan link t1 t2; 30 dan edit t2; 31 eve take t4; 32 ben separate ben; 33 eve separate cleo; 34 cleo link t3 t1; 35 eve edit t3; 36 eve move t1 yard/c/N36.md; 37 ada move t4 shop/a/N10.json; 38 cleo move-folder yard/c/ yard/b/ crash-alone=1; 39 cleo edit t1; 40 eve edit t1',
+  ],
+  [
+    'three siblings that moved together merge',
+    220255,
+    '1 ben create shop/N1.json; 2 ben create shop/N2.json; 3 ben create shop/N3.md; 4 ben create office/a/N4.md; 5 ada move t1 shop/N5.json crash=1; 6 ada edit-body t2; 7 ben stocktake t2; 8 cleo stocktake t2; 9 dan edit-if-unchanged t1; 10 ada separate; 11 dan edit-body t1; 12 dan choose t1 b; 13 eve rename-choice shop b; 14 cleo create shop/a/N14.md; 15 dan rename-choice shop a undone crash-alone=1; 16 dan attach t3; 17 ben rename-choice shop b; 18 ben edit t3; 19 eve move t14 shop/N14.md; 20 ada create shop/N20.json; 21 cleo edit-if-unchanged t2; 22 ben create-at-same shop/N16.png; 23 dan mirror office; 24 eve new-folder attic; 25 eve new-folder attic; 26 eve create-at-same shop/N20.json; 27 eve stocktake t26; 28 ada stocktake t1; 29 cleo go-back shop 18; 30 ada take t1; 31 ben separate; 32 ada separate; 33 ada reuse-title shop/a/N14.md; 34 eve go-back shop 30 crash-alone=1; 35 dan fill-column shop/; 36 ada mention t1 Anna; 37 dan catch-up t1 rename 6; 38 ada move-to-team t14; 39 cleo create office/a/N39.json; 40 eve reuse-title shop/N1.json',
+  ],
+  [
+    'a rename beats the second deletion of an undeleted record',
+    1,
+    '4 ada create shop/N4.json; 5 ben separate; 6 ada delete t4; 8 ada reuse-title shop/N4.json; 9 ada undelete t4; 10 ada delete t4; 12 ben move t4 shop/X.json',
+  ],
+  [
+    'an exported late edit finds its record without a birth',
+    1,
+    '1 ada create shop/N1.json; 5 ben separate; 6 ada move t1 shop/X.json; 7 ben edit t1; 8 ben export-folder shop; 9 ben heal; 10 ben edit t1; 11 ben import-export 8',
+  ],
+  [
+    'an export returns two records that were deleted at one key',
+    1,
+    '4 ada create shop/N4.md; 5 ada create shop/N5.md; 6 ada export-folder shop; 7 ada delete t5; 8 ada move t4 shop/N5.md; 9 ada delete t4; 10 ada import-export 6',
+  ],
+  [
+    'concurrent undeletes of a record without a birth make one record',
+    1,
+    '2 ada create shop/N2.json; 4 ada create shop/N4.json; 7 ada delete t2; 8 ada move t4 shop/N2.json; 11 ada separate; 12 ben move t4 shop/X.json; 14 ada undelete t2; 15 ben undelete t2',
+  ],
+  [
+    'racing steps give a deleted record one key',
+    220002,
+    '1 ada create office/N1.md; 2 cleo create office/N2.json; 3 ben create office/N3.json; 4 ben create office/N4.md; 5 dan separate dan; 6 ben expire office; 7 ada separate; 8 dan back-up; 9 ben reuse-title office/N3.json; 10 cleo create office/N10.md; 11 cleo separate; 12 cleo comment t9; 13 cleo edit-body t9; 14 dan move t1 office/N14.md; 15 ada separate; 16 cleo separate; 17 dan expire office; 18 ben mirror office; 19 ada create shop/N19.md; 20 ben comment t10; 21 dan edit t1; 22 cleo move t9 office/N22.json; 23 dan create office/N23.md; 24 dan mirror office; 25 ben label t9; 26 ada separate ada; 27 dan save-in-mirror t3; 28 ben create office/N28.md; 29 cleo link-row t9 t9; 30 dan create office/N30.md; 31 dan choose t2 b; 32 ada edit t19; 33 cleo link-row t9 t9; 34 ben undelete t4; 35 ada separate; 36 ada create-at-same office/N23.md; 37 cleo move-bucket office/ yard/; 38 ben separate; 39 ben move-folder office/ shop/a/ crash-alone=4; 40 ben move-bucket shop/ yard/',
+  ],
 ];
