@@ -26,7 +26,7 @@ import { keepingFiles } from '../files/keeping-files.ts';
 import type { FolderMoves } from '../folder-moves/folder-moves.ts';
 import type { Forwarder } from '../folder-moves/forwarder.ts';
 import { contains } from '../folder-moves/routes.ts';
-import { contextOf, isLive } from '../../base/formats/versions.ts';
+import { contextOf } from '../../base/formats/versions.ts';
 import { movesFrom } from '../moves/identity.ts';
 import { movePortsOf } from '../moves/ports.ts';
 import { isDeparture, REVIVED } from '../moves/writes.ts';

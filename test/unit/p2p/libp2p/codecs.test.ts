@@ -194,10 +194,10 @@ test('SC-8 an invite is parsed from a link or code with line breaks', () => {
 });
 
 test('SC-8 unrelated text is not mistaken for a newer invite', () => {
-  for (const text of ['', ' ', 'hello', 'https://example.com/join/AQ', 'ringleaf://joi/AQ', 'B'.repeat(40)]) {
+  for (const text of ['', ' ', 'hello', 'https://example.com/join/AQ', 'ringleaf://joi/AQ', 'Z'.repeat(40)]) {
     assert.throws(() => decodeInvite(text), /not a Ringleaf invite/, text);
   }
-  assert.throws(() => decodeInvite(`ringleaf://join/${'B'.repeat(40)}`), /another version/);
+  assert.throws(() => decodeInvite(`ringleaf://join/${'Z'.repeat(40)}`), /another version/);
 });
 
 test("an invite stores the inviter's id once and restores its addresses", () => {

@@ -212,7 +212,7 @@ test('a copy to another team reports the keys that moved while it read them', as
 test('a restore names a note that moved before it was restored', async () => {
   const at = Date.now() - 1;
   const bucket = await filledBucket();
-  const isKeyCommand: Moment = (command) => 'key' in command;
+  const isKeyCommand: Moment = (command) => 'key' in command && 'bucket' in command && command.bucket === bucket;
   const engine = interrupted(isKeyCommand, () => team.move(`${bucket}/m/1`, `${bucket}/a`));
   assert.deepEqual((await restoreBucket(engine, { bucket, prefix: '', at, dryRun: true })).unknown, ['m/1']);
 });
