@@ -27,6 +27,8 @@ for (const file of process.argv.slice(2)) {
   await test(END_OF_FILE, () => {
     deadline.refresh();
     mock.reset();
+    // A method that one test mocks twice is restored to its first mock. The real one is on the prototype.
+    Reflect.deleteProperty(performance, 'now');
     for (const [name, descriptor] of globals) {
       if (descriptor === undefined) Reflect.deleteProperty(globalThis, name);
       else Object.defineProperty(globalThis, name, descriptor);

@@ -1,18 +1,15 @@
 import assert from 'node:assert/strict';
-import { test, type TestContext } from 'node:test';
+import { test } from 'node:test';
 import { NewKeys } from '../../../../../main/base/engine/new-keys.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import type { Command, IndexEntry, ListOutcome } from '../../../../../p2p/index.ts';
-import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 /** A team with these keys that counts its listings. */
 function holding(
-  t: TestContext,
   keys: readonly string[],
   change: Partial<ListOutcome> = {},
 ): { readonly newKeys: NewKeys; readonly clock: { nowMs: number; looks: number } } {
   const clock = { nowMs: 1, looks: 0 };
-  t.mock.method(performance, 'now', () => clock.nowMs);
   const execute = (command: Command): Promise<ListOutcome> => {
     assert.ok(command.kind === 'list' && command.withDeleted === true && command.isThorough === true);
     clock.looks += 1;
@@ -36,7 +33,10 @@ function holding(
       ...change,
     });
   };
-  return { newKeys: new NewKeys({ clock: systemClock, execute } as unknown as Engine, () => undefined), clock };
+  return {
+    newKeys: new NewKeys({ clock: { nowMs: () => clock.nowMs }, execute } as unknown as Engine, () => undefined),
+    clock,
+  };
 }
 
 const wave = (from: number, count = 16): { readonly bucket: string; readonly key: string }[] =>
@@ -45,8 +45,8 @@ const wave = (from: number, count = 16): { readonly bucket: string; readonly key
 const told = async (newKeys: NewKeys, names: ReturnType<typeof wave>): Promise<readonly string[]> =>
   [...(await newKeys.among(names))].map(({ key }) => key);
 
-test('one listing identifies many new keys', async (t) => {
-  const { newKeys, clock } = holding(t, ['a', 'k0003', 'k0020', 'z']);
+test('one listing identifies many new keys', async () => {
+  const { newKeys, clock } = holding(['a', 'k0003', 'k0020', 'z']);
   const [first, second] = [wave(0), wave(16)];
   assert.deepEqual(
     await told(newKeys, first),
@@ -62,11 +62,8 @@ test('one listing identifies many new keys', async (t) => {
   assert.equal(clock.looks, 2);
 });
 
-test('a key is reported new once, and only within the listed range', async (t) => {
-  const { newKeys } = holding(
-    t,
-    Array.from({ length: 500 }, (_, index) => `k0030${index + 100}`),
-  );
+test('a key is reported new once, and only within the listed range', async () => {
+  const { newKeys } = holding(Array.from({ length: 500 }, (_, index) => `k0030${index + 100}`));
   assert.equal((await newKeys.among(wave(0))).size, 16);
   assert.deepEqual(
     await told(newKeys, wave(14, 10)),
@@ -78,9 +75,9 @@ test('a key is reported new once, and only within the listed range', async (t) =
   );
 });
 
-test('an incomplete listing identifies no new keys', async (t) => {
+test('an incomplete listing identifies no new keys', async () => {
   for (const change of [{ partial: [1] }, { isMaybeStale: true }]) {
-    const { newKeys, clock } = holding(t, [], change);
+    const { newKeys, clock } = holding([], change);
     assert.equal((await newKeys.among(wave(0))).size, 0);
     assert.equal((await newKeys.among(wave(16))).size, 0);
     assert.equal(clock.looks, 1);
