@@ -110,7 +110,9 @@ export class Acts {
 
   /** Whether a value may have an edit that none of these deletions had seen. */
   hasUnseenEdit(value: VersionAt, deletions: readonly Writes[]): boolean {
-    return !this.#isKnown(value) || this.#unlogged.size > 0 || !this.#editsOf(value).every(this.#behind(deletions));
+    if (!this.#isKnown(value) || this.#unlogged.size > 0) return true;
+    const [isInValue, isSeen] = [this.#sees([writesOf(value.name, value.version)]), this.#sees(deletions)];
+    return [...this.#acts.keys()].some((act) => act.kind === 'edit' && isInValue(act) && !isSeen(act));
   }
 
   /**
@@ -127,7 +129,9 @@ export class Acts {
     }));
     const required = [
       ...shared.map(({ name, values, context }) => ({ name, context: withoutGaps(context, values) })),
-      ...ofA.filter(this.#behind([this.#sourcesOf(a)], true)).filter(this.#behind([this.#sourcesOf(b)], true)),
+      ...ofA
+        .filter(this.#behind([this.#sourcesOf(a)], 'siblings'))
+        .filter(this.#behind([this.#sourcesOf(b)], 'siblings')),
     ];
     const latest = shared
       .flatMap(({ name, values, context }) =>
@@ -158,7 +162,7 @@ export class Acts {
   /** Whether concurrent moves have made these two copies, or the log has too few of their moves to tell. */
   mayBeRivals(a: Writes, b: Writes): boolean {
     const [ours = [], theirs = []] = [a, b].map((side) => {
-      const isBehind = this.#behind([side]);
+      const isBehind = this.#behind([side], 'earlier-stays');
       return [...this.#moves.values()].filter((move) => move.fork === undefined && isBehind(arrivalOf(move)));
     });
     // A record that was moved while it was deleted is never joined.
@@ -313,9 +317,28 @@ export class Acts {
     let isBehind: ((writes: Writes) => boolean) | undefined;
     return (act) => {
       const writes = this.#acts.get(act);
-      isBehind ??= this.#behind(starts);
+      isBehind ??= this.#behind(starts, 'earlier-stays');
       return writes !== undefined && isBehind(writes);
     };
+  }
+
+  /**
+   * A record that returns to a key replaces all departures there, so its context also covers edits that have left with
+   * a rival copy. This removes the earlier stays. The remaining marks lead to the versions that did return.
+   */
+  #sinceReturn({ name, context }: Writes): Writes {
+    const site = this.#sites.get(keyId(name));
+    const arrivals = site?.lineage.arrivalsOf(context) ?? [];
+    if (site === undefined || !arrivals.some(({ id }) => this.#moves.has(id))) return { name, context };
+    const { lineage, values } = site;
+    const isEarlier = (past: CausalContext): boolean => !arrivals.some((one) => hasMark(past, arrivalMark(one)));
+    const moves = lineage
+      .seenBy(context)
+      .filter((move) => this.#moves.has(move.id) && move.versions.length > 0 && isEarlier(move.context));
+    const left = values.filter(({ past }) => isEarlier(past) && moves.some((move) => lineage.hasTaken(move, past)));
+    const earlier = unionOf([covering(left), ...moves.map((move) => move.context)]);
+    const later = unionOf(values.filter(({ past }) => !isEarlier(past)).map(({ dot }) => only(dotOf(dot))));
+    return { name, context: difference(context, difference(earlier, later)) };
   }
 
   /** Whether a move copied several siblings, and the history has them all, so that each copy's mark leads to its source. */
@@ -326,20 +349,21 @@ export class Acts {
 
   /**
    * Returns a test for the writes, at any key of the record, from which `starts` descend.
-   * @param skipsSiblings Leaves out the versions that have only moved beside them.
+   * @param skips Leaves out the versions that have only moved beside them, or have only had the same key before.
    */
-  #behind(starts: readonly Writes[], skipsSiblings = false): (writes: Writes) => boolean {
+  #behind(starts: readonly Writes[], skips?: 'siblings' | 'earlier-stays'): (writes: Writes) => boolean {
     const seen = new Map<string, CausalContext>();
     const at = (name: KeyName): CausalContext => seen.get(keyId(name)) ?? EMPTY_CONTEXT;
     const moves = [...this.#moves.values()].filter(
-      (move) => move.fork === undefined && !(skipsSiblings && this.#hasTracedSiblings(move)),
+      (move) => move.fork === undefined && !(skips === 'siblings' && this.#hasTracedSiblings(move)),
     );
     const sources = new Set([
       ...moves.map(({ from, context, arrival }) => ({ name: from, context, mark: arrivalMark(arrival) })),
       ...this.#carried,
     ]);
     const queue = [...starts];
-    for (const { name, context } of queue) {
+    for (const writes of queue) {
+      const { name, context } = skips === 'earlier-stays' ? this.#sinceReturn(writes) : writes;
       // A retry or a restore stores one write under several dots.
       const retries = (this.#sites.get(keyId(name))?.values ?? []).flatMap(({ attempts = [] }) =>
         attempts.some((dot) => covers(context, dot)) ? attempts.map(only) : [],

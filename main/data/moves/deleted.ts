@@ -125,11 +125,34 @@ async function carryDeletion(
     const seen = earlier.filter(
       (one) => covers(past, dotOf(one.dot)) && parts.some((part) => sharesStay(lineage, one.past, part)),
     );
-    const result = await deleteCopy(ports, move, { sibling, seen, hasLeft });
+    const known = knownToDeletion(lineage, sibling, parts, earlier);
+    const result = await deleteCopy(ports, move, { sibling, seen, known, hasLeft });
     if (result !== 'survived') return result === 'deleted';
   }
   for (const part of unmoved) if (!(await carryMovements(ports, move, sibling, staysOf(lineage, part)))) return false;
   return true;
+}
+
+/**
+ * The writes that a deletion had seen, given the deletion or a later write. The first value over the deletion stands
+ * for it, because later writes also cover the rival copies that have passed the key since.
+ */
+function knownToDeletion(
+  lineage: Lineage,
+  sibling: ReadSibling,
+  parts: readonly CausalContext[],
+  earlier: readonly ReadSibling[],
+): CausalContext {
+  const stays = parts.flatMap((part) => staysOf(lineage, part));
+  const ancestors = earlier.filter(({ dot }) => covers(sibling.past, dotOf(dot)));
+  const first = ancestors.findLast(
+    (one) =>
+      parts.every((part) => hasDeleted(lineage, one, part)) &&
+      stays.every((stay) => deletionsOf(one.past, stay) === deletionsOf(sibling.past, stay)),
+  );
+  if (first === undefined) return covering([sibling]);
+  // A concurrent deletion has the same mark, and may have seen further versions.
+  return covering([first, ...ancestors.filter(({ past }) => hasDeleted(lineage, sibling, past))]);
 }
 
 /** A record that survives its deletion keeps the movements of counts before it. Returns false if it has not arrived. */
@@ -160,6 +183,8 @@ interface LateDeletion {
   readonly sibling: ReadSibling;
   /** The versions that it deleted, and their ancestors, newest first. */
   readonly seen: readonly ReadSibling[];
+  /** The writes at the old key that the deletion had seen. */
+  readonly known: CausalContext;
   /** The record went to another team. */
   readonly hasLeft: boolean;
 }
@@ -168,7 +193,7 @@ interface LateDeletion {
 async function deleteCopy(
   ports: MovePorts,
   move: Move,
-  { sibling, seen, hasLeft }: LateDeletion,
+  { sibling, seen, known, hasLeft }: LateDeletion,
 ): Promise<'deleted' | 'survived' | 'waiting'> {
   const history = await ports.keys.history(move.to);
   const lineage = await lineageOf(ports, move.to, history);
@@ -181,7 +206,7 @@ async function deleteCopy(
   );
   const acts = await Acts.read(ports, [arrivalOf(move), { name: move.from, context: move.context }]);
   if (acts === undefined) return 'waiting';
-  const copies = own.filter((one) => !acts.survives(move.to, one, [{ ...writesOf(move.from, sibling), hasLeft }]));
+  const copies = own.filter((one) => !acts.survives(move.to, one, [{ name: move.from, context: known, hasLeft }]));
   // Several writes at the old key can show one deletion. Carried again, it would conflict with its own undelete.
   const isUndelete = (one: ReadSibling): boolean =>
     deletionsOf(one.past, stay) > 0 &&
