@@ -1,7 +1,7 @@
 /** Enters the changes of a job in its undo journal. */
 import { isDeepStrictEqual } from 'node:util';
-import { type Command, isInternalBucket, type Outcome, type ReadOutcome } from '../../../p2p/index.ts';
-import type { ColumnSpec, KeyName, SchemaChange, TableSchema } from '../../contract/index.ts';
+import { type Command, isInternalBucket, type Outcome, type ReadOutcome, union } from '../../../p2p/index.ts';
+import type { ColumnSpec, SchemaChange, TableSchema } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { GROUP_KEYS } from '../../base/engine/groups.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
@@ -9,8 +9,13 @@ import { keyId } from '../../shared/same-key.ts';
 import { applyChanges } from '../../shared/columns/changes.ts';
 import { storedFields } from '../columns/contents.ts';
 import { changeSchema, readSchema, type SchemaEngine, updateSchema } from '../columns/schemas.ts';
+import { contextOf, isLive } from '../../base/formats/versions.ts';
+import { originOf } from '../moves/identity.ts';
+import { movePortsOf } from '../moves/ports.ts';
 import { withCounts } from '../moves/reads.ts';
-import { entryOf, type UndoJournal, type Version } from './journal.ts';
+import { entryOf, type UndoJournal } from './journal.ts';
+
+type Put = Extract<Command, { readonly kind: 'put' }>;
 
 /**
  * Returns an engine that journals each `put` before it is made, except in the product's own buckets. It
@@ -20,19 +25,29 @@ export function journaling(engine: Engine, journal: UndoJournal): Engine {
   const keys = new BulkAccess(engine, true);
   const reads = new Map<string, ReadOutcome>();
 
-  const record = async ({ bucket, key }: KeyName, version: Version, context?: string): Promise<void> => {
+  /** The origin of the written record, if it takes the key from another one. */
+  const replacingOrigin = async (put: Put, read: ReadOutcome): Promise<string | undefined> => {
+    const replaced = read.siblings.find(isLive);
+    if (replaced === undefined || !isLive(put) || put.past === undefined || put.past.upper.size === 0) return undefined;
+    const ports = { ...movePortsOf(engine), keys };
+    const origin = await originOf(ports, put, { past: union(contextOf(read), put.past) });
+    return origin === (await originOf(ports, put, replaced)) ? undefined : origin;
+  };
+  const record = async (put: Put): Promise<void> => {
+    const { bucket, key, context } = put;
     const name = { bucket, key };
     const known = reads.get(keyId(name));
     reads.delete(keyId(name));
     const read = known !== undefined && known.context === (context ?? '') ? known : await keys.read(name);
     // Concurrent presses of a count are one value, and must not return as a conflict.
     const { siblings } = await withCounts(engine, name, read);
-    await journal.append([entryOf(name, siblings, version)]);
+    const origin = await replacingOrigin(put, read);
+    await journal.append([{ ...entryOf(name, siblings, put), ...(origin !== undefined && { origin }) }]);
   };
   const execute = async (command: Command): Promise<Outcome> => {
     if (!('bucket' in command) || command.bucket === undefined || isInternalBucket(command.bucket))
       return engine.execute(command);
-    if (command.kind === 'put') await record(command, command, command.context);
+    if (command.kind === 'put') await record(command);
     const outcome = await engine.execute(command);
     if (command.kind === 'get' && outcome.kind === 'read') {
       reads.set(keyId(command), outcome);
