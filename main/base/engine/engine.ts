@@ -64,6 +64,7 @@ export interface Engine {
   readonly clock: Clock;
   /** Code that reads a key in order to write it runs in this queue. All wrappers of the engine share it. */
   readonly keyOrder: KeyOrder;
+  readonly teamId: string;
   /** The team's partition count. */
   readonly partitions: number;
   /** Never rejects for an expected failure. */

@@ -12,6 +12,7 @@ import { parseRecordId } from '../../shared/record-id.ts';
 import { t } from '../../shared/messages/exports.ts';
 import { messageOf } from '../../shared/message-of.ts';
 import { folderTitle } from '../../data/folders/validation.ts';
+import { hashOf } from '../../base/formats/versions.ts';
 
 export const MANIFEST_NAME = '.ringleaf-export.json';
 export const MANIFEST_BYTES_MAX = 128 * 1024 * 1024;
@@ -71,6 +72,8 @@ const folderSchema = v.object({
 const manifestSchema = v.object({
   version: v.literal(VERSION),
   scope: v.picklist(['bucket', 'team']),
+  /** The hash of the id of the team whose records the files name. */
+  team: optional(v.string()),
   buckets: v.array(folderSchema),
   files: v.array(fileSchema),
 });
@@ -98,8 +101,11 @@ export function* manifestLines(
   scope: ExportManifest['scope'],
   buckets: readonly object[],
   files: readonly ManifestFile[],
+  teamId: string | undefined,
 ): Generator<string, void> {
-  yield `{"version":${VERSION},"scope":"${scope}","buckets":[`;
+  const hasRecords = files.some(({ exported }) => exported?.record !== undefined);
+  const team = hasRecords && teamId !== undefined ? `"team":"${hashOf(teamId)}",` : '';
+  yield `{"version":${VERSION},"scope":"${scope}",${team}"buckets":[`;
   for (const [at, one] of buckets.entries()) yield `${at === 0 ? '' : ','}\n${JSON.stringify(one)}`;
   yield '\n],"files":[';
   for (const [at, one] of files.entries()) yield `${at === 0 ? '' : ','}\n${JSON.stringify(one)}`;

@@ -135,7 +135,12 @@ export class PlainExport {
     if (gaps.length > 0)
       yield this.#derived(layout.claim(GAPS_NAME), this.#source.clock.wallMs(), `${gaps.join('\n')}\n`);
     if (!this.#needsManifest && this.#listed.every(({ role }) => role === undefined)) return;
-    const lines = manifestLines(this.#bucket === undefined ? 'team' : 'bucket', described, this.#listed);
+    const lines = manifestLines(
+      this.#bucket === undefined ? 'team' : 'bucket',
+      described,
+      this.#listed,
+      this.#source.teamId,
+    );
     yield { path: MANIFEST_NAME, modifiedMs: this.#source.clock.wallMs(), content: inChunks(lines) };
   }
 

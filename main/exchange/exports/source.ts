@@ -61,6 +61,7 @@ export interface MovedNote {
 }
 
 export interface ExportSource {
+  readonly teamId?: string;
   readonly clock: Clock;
   readonly gaps: Pick<ExportReport, 'maybeStale' | 'away'>;
   buckets(): Promise<readonly string[]>;
@@ -93,6 +94,7 @@ export function isOneOffline(engine: Engine): boolean {
 
 /** Unless `isReachable`, every method throws `QUORUM_UNREACHABLE` instead of returning less. */
 export class TeamSource implements ExportSource {
+  readonly teamId: string;
   readonly clock: Clock;
   readonly #team: Team;
   readonly #batched: Engine;
@@ -109,6 +111,7 @@ export class TeamSource implements ExportSource {
   #isTeam = false;
 
   constructor(team: Team, isReachable: boolean, signal: AbortSignal) {
+    this.teamId = team.engine.teamId;
     this.clock = team.engine.clock;
     this.#team = team;
     this.#batched = inBatches(team.engine);

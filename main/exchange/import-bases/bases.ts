@@ -20,7 +20,7 @@ import { locate, type Located, originOf } from '../../data/moves/identity.ts';
 import { isFollowedIn, type MovePorts, movePortsOf, stillArriving } from '../../data/moves/ports.ts';
 import { withCounts } from '../../data/moves/reads.ts';
 import { planRevival, type Revival } from '../../data/moves/revive.ts';
-import { contextOf, isLive } from '../../base/formats/versions.ts';
+import { contextOf, hashOf, isLive } from '../../base/formats/versions.ts';
 import { hashOfVersion, type WriteEntry } from '../../data/undo/journal.ts';
 import { revertJournal, type UndoOptions, type UndoPorts } from '../../data/undo/revert.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
@@ -52,7 +52,12 @@ interface Incoming {
 }
 
 /** What the manifest of an export says about a file. */
-type Exported = KeyName & { readonly dot: string; readonly record?: string; isUnchanged(): Promise<boolean> };
+type Exported = KeyName & {
+  readonly dot: string;
+  readonly record?: string;
+  readonly team?: string;
+  isUnchanged(): Promise<boolean>;
+};
 
 export type Earlier =
   | { readonly state: 'live'; readonly base?: Base; readonly name: KeyName; readonly read: ReadOutcome }
@@ -135,10 +140,22 @@ export class ImportBases {
     // An import into another folder makes a copy. Any sheet may be an export, whose key column is optional.
     if (this.#options.source === 'files' || !isSameKey(exported ?? name, name)) return this.#imported(name, incoming);
     if (exported?.record === undefined) return (await this.#imported(name, incoming)) ?? this.#byValue(name, incoming);
-    return this.#byOrigin(name, incoming, { ...exported, record: exported.record });
+    const earlier = await this.#byOrigin(name, incoming, { ...exported, record: exported.record });
+    return earlier ?? this.#replaced(name, incoming, exported);
   }
 
-  async #byOrigin(name: KeyName, incoming: Incoming, exported: Required<Exported>): Promise<Earlier | undefined> {
+  /** A collected deletion leaves no trace, so only the export's team shows that the record once had the key. */
+  async #replaced(name: KeyName, incoming: Incoming, exported: Exported): Promise<Earlier | undefined> {
+    if (exported.team !== hashOf(this.#engine.teamId) || !(await exported.isUnchanged())) return undefined;
+    const values = await this.#valuesAt(name);
+    return values.length === 0 || (await incoming.matchesValue(values)) ? undefined : { state: 'gone' };
+  }
+
+  async #byOrigin(
+    name: KeyName,
+    incoming: Incoming,
+    exported: Exported & { readonly record: string },
+  ): Promise<Earlier | undefined> {
     const named = await locateExported(this.#ports, exported);
     if (named?.found.state === 'unknown' && named.found.isArriving) throw stillArriving();
     const isInTeam = named?.found.state === 'live' || named?.found.state === 'deleted';

@@ -64,6 +64,8 @@ export interface ExportedVersion extends KeyName {
   readonly hash: string;
   /** The record's origin. */
   readonly record?: string;
+  /** The hash of the id of the team that made the export. */
+  readonly team?: string;
 }
 
 /** Declares columns. Those that the bucket has already are kept. The rows follow as JSON values. */

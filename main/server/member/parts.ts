@@ -185,6 +185,7 @@ async function openMembership(
       driver.onNotice((notice) => {
         if ('by' in notice && 'context' in notice && notice.bucket === bucket) handler(notice.key, notice);
       }),
+    teamId: credentials.team.id,
     partitions: driver.ring().partitions,
     isLowOnDisk: (member) => driver.isLowOnDisk(member),
     members,

@@ -73,16 +73,24 @@ export const ringleafReader: Reader = {
         content,
         modifiedMs: one.file.modifiedMs,
         ...(isSibling && { isSibling }),
-        ...identityOf(one, manifest),
+        // A sibling replaces no value, so its team does not matter.
+        ...identityOf(one, manifest, isSibling ? undefined : manifest.team),
       };
     }
   },
 };
 
-function identityOf({ listed, bucket, key }: Placed, manifest: ExportManifest): Pick<ValueItem, 'ids' | 'exported'> {
+function identityOf(
+  { listed, bucket, key }: Placed,
+  manifest: ExportManifest,
+  team: string | undefined,
+): Pick<ValueItem, 'ids' | 'exported'> {
   const { ids, exported } = listed ?? {};
   const name = { bucket: bucket ?? manifest.buckets[0]?.bucket ?? '', key };
-  return { ...(ids && { ids }), ...(exported && { exported: { ...name, ...exported } }) };
+  return {
+    ...(ids && { ids }),
+    ...(exported && { exported: { ...name, ...exported, ...(team !== undefined && { team }) } }),
+  };
 }
 
 /** Only the export of a team names its folders. */
