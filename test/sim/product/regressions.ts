@@ -609,4 +609,29 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     220002,
     '1 ada create office/N1.md; 2 cleo create office/N2.json; 3 ben create office/N3.json; 4 ben create office/N4.md; 5 dan separate dan; 6 ben expire office; 7 ada separate; 8 dan back-up; 9 ben reuse-title office/N3.json; 10 cleo create office/N10.md; 11 cleo separate; 12 cleo comment t9; 13 cleo edit-body t9; 14 dan move t1 office/N14.md; 15 ada separate; 16 cleo separate; 17 dan expire office; 18 ben mirror office; 19 ada create shop/N19.md; 20 ben comment t10; 21 dan edit t1; 22 cleo move t9 office/N22.json; 23 dan create office/N23.md; 24 dan mirror office; 25 ben label t9; 26 ada separate ada; 27 dan save-in-mirror t3; 28 ben create office/N28.md; 29 cleo link-row t9 t9; 30 dan create office/N30.md; 31 dan choose t2 b; 32 ada edit t19; 33 cleo link-row t9 t9; 34 ben undelete t4; 35 ada separate; 36 ada create-at-same office/N23.md; 37 cleo move-bucket office/ yard/; 38 ben separate; 39 ben move-folder office/ shop/a/ crash-alone=4; 40 ben move-bucket shop/ yard/',
   ],
+  [
+    'the deletion of a returned record has not seen the edit of a rival copy',
+    250018,
+    '2 dan create shop/a/N2.md; 29 ada separate; 33 dan move t2 office/a/N2.md; 34 ada edit t2; 35 ada move-folder shop/a/ shop/b/; 36 ben move t2 shop/a/N2.md; 38 ben delete t2',
+  ],
+  [
+    'an export leaves the successor of a collected record alone',
+    1,
+    '4 ben create shop/N4.md; 7 ben export-folder shop; 8 ben delete t4; 9 ada collect; 12 cleo reuse-title shop/N4.md; 16 ben import-export 7',
+  ],
+  [
+    'a rename beats the deletion of its rival, whose key is reused',
+    1,
+    '4 ben create shop/N4.json; 6 ben separate cleo; 17 ada move t4 shop/a/N4.json; 23 ada delete-rows shop/a/; 30 cleo move t4 shop/a/N4.json; 33 ada reuse-title shop/a/N4.json',
+  ],
+  [
+    'a rename beats the deletion of its rival, whose folder has moved',
+    250090,
+    '1 ben create shop/a/N1.json; 11 cleo separate; 16 dan move t1 office/b/N16.json; 18 cleo move-to-same t1 office/b/N16.json; 23 ada separate; 28 dan delete t1; 38 ada move-folder office/b/ office/a/',
+  ],
+  [
+    'the undo of a restore returns the record that it replaced',
+    1,
+    '1 cleo create shop/a/N1.json; 3 ben create shop/N3.json; 7 ben choose t3 a; 8 ada replace t1; 9 ben go-back shop 7; 11 ben undo 9',
+  ],
 ];
