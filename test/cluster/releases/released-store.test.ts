@@ -55,6 +55,12 @@ interface Expected {
   readonly job?: { readonly file: string; readonly asks: readonly Exchange[] };
 }
 
+/** The right answers to requests that a release answered wrongly, by release and path. */
+const CORRECTIONS: Readonly<Record<string, Partial<Exchange>>> = {
+  // The release omitted the deleted note `depot lamp.md`, because another note has its title.
+  'd6e6b334 /v1/trash?bucket=site': { answer: { items: 2 } },
+};
+
 const sha256 = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex');
 
 for (const release of ['4a5ccde', '8983cfe2', 'b48c349a', 'd6e6b334'])
@@ -64,7 +70,8 @@ async function opensWithoutLoss(release: string): Promise<void> {
   const expected = JSON.parse(readFileSync(join(FIXTURES, `store-${release}.json`), 'utf8')) as Expected;
   const dir = await temporaryDir();
   execFileSync('tar', ['-xzf', join(FIXTURES, `store-${release}.tar.gz`), '-C', dir]);
-  const { asks = [], backup, job } = expected;
+  const { backup, job } = expected;
+  const asks = (expected.asks ?? []).map((ask) => ({ ...ask, ...CORRECTIONS[`${release} ${ask.path}`] }));
   if (job !== undefined) {
     // A member forgets a job seven days after its end.
     const record = JSON.parse(readFileSync(join(dir, job.file), 'utf8')) as object;
