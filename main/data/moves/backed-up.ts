@@ -8,6 +8,7 @@ import {
   intersection,
   MOVES_BUCKET,
   union,
+  unionOf,
 } from '../../../p2p/index.ts';
 import type { CausalContext, Command, Dot, ReadOutcome } from '../../../p2p/index.ts';
 import { marksOf, type Movements, movementsIn } from '../../base/formats/movements.ts';
@@ -19,7 +20,17 @@ import { movesUpTo } from './earlier.ts';
 import { HOPS_MAX, Lineage } from './lineage.ts';
 import { locate, type Located } from './locate.ts';
 import { contextOf, dotOf, isLive } from '../../base/formats/versions.ts';
-import { arrivalMark, arrivalsIn, deletionMark, departuresIn, hasLeftTeam, hasMark, logOf, VACATED } from './marks.ts';
+import {
+  arrivalMark,
+  arrivalsIn,
+  deletionMark,
+  departuresIn,
+  hasLeftTeam,
+  hasMark,
+  logOf,
+  originMark,
+  VACATED,
+} from './marks.ts';
 import { EMPTY_LOG, logIn, type Move, type MoveLog, readLog } from './move-log.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
 import {
@@ -49,6 +60,8 @@ export interface BackedUp {
   readonly past: CausalContext;
   /** `undefined` if an earlier release has exported one bucket, and this team lacks the key's move log. */
   readonly origin: string | undefined;
+  /** Includes the origins of the records that were merged with this one. */
+  readonly origins: readonly string[];
   /** The record's stay at the key, and the movements of counts that the version includes. */
   readonly stay: string;
   readonly movements: Movements;
@@ -88,6 +101,7 @@ export class BackupRecords {
     const past = contextOfToken(bucket, key, siblings.length === 1 ? context : sibling.seen);
     const lineage = await this.#lineageOf(name, past);
     const stays = staysOf(lineage, past);
+    const origins = lineage.isComplete ? originsOf(name, past, stays) : [];
     const dot = dotOf(sibling.dot);
     return {
       name,
@@ -95,7 +109,8 @@ export class BackupRecords {
       isForeign,
       dot: isForeign ? { ...dot, actor: foreignActor(dot.actor) } : dot,
       past,
-      origin: sibling.record ?? (lineage.isComplete ? originsOf(name, past, stays)[0] : undefined),
+      origin: sibling.record ?? origins[0],
+      origins,
       moves: isForeign ? await movesUpTo(lineage.lastArrivalOf(past), (log) => this.#log(log)) : [],
       stay: stays[0],
       movements: movementsIn(past, stays),
@@ -190,16 +205,22 @@ export class BackupRecords {
 export async function originMarks(
   ports: MovePorts,
   { siblings }: KeyLine,
-  { name, sibling, origin, stay }: BackedUp,
+  { name, sibling, origin, origins, stay }: BackedUp,
   over: CausalContext,
 ): Promise<CausalContext> {
   if (origin === undefined || isDeparture(sibling)) return EMPTY_CONTEXT;
   const birth = birthMarks(name, stay, origin);
   // Another record of the line may end this record's earlier stay, which would send this version to the Trash.
   const isShared = siblings.some(({ record }) => record !== sibling.record);
-  if (isShared && !hasMark(over, birth))
-    return union(marksToKeep(await knownLineage(ports, name, over), over, []), birth);
-  return marksToRestore(ports, name, over, origin, stay);
+  const marks =
+    isShared && !hasMark(over, birth)
+      ? union(marksToKeep(await knownLineage(ports, name, over), over, []), birth)
+      : await marksToRestore(ports, name, over, origin, stay);
+  // An id may name any origin of a merged record. An origin that sorts first would replace the usual one.
+  const merged = origins.filter((one) => one > origin);
+  if (merged.length === 0 || !isLive(sibling) || !isFollowedIn(ports, name.bucket)) return marks;
+  const [own] = staysOf(await knownLineage(ports, name, over), union(over, marks));
+  return unionOf([marks, ...[origin, ...merged].map((one) => originMark(one, own))]);
 }
 
 /** Siblings show each other's takings only if their contexts name them. */
