@@ -562,7 +562,7 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
   [
     'an unedited copy merges after its source has left the history',
     220036,
-    '1 ben create shop/N1.md; 2 ada create shop/a/N2.md; 3 ada create shop/a/N3.json; 4 ada create shop/N4.md; 5 ada edit t2; 6 ben crash; 7 ben start; 8 ben separate; 9 ada label t3; 10 ada choose t3 b; 11 cleo edit t2; 12 cleo choose t3 a; 13 cleo move t2 shop/a/N13.md; 14 ben back-up; 15 cleo create shop/N15.json; 16 ben mention t2 Bert; 17 cleo move t4 shop/N17.md; 18 ben back-up; 19 ben separate; 20 ben take t3; 21 ada edit-body t3; 22 cleo comment t3; 23 ben move-bucket shop/ attic/ crash=3; 24 cleo join; 25 dan comment t4; 26 ada empty-trash; 27 dan create shop/N27.md; 28 ada take t3; 29 ben month-apart; 30 cleo edit t1; 31 ada rename-column; 32 ada choose t3 a; 33 cleo take t3; 34 ada separate; 35 ben comment t4; 36 ben move-to-same t2 shop/N17.md; 37 ada move-folder shop/a/ shop/b/; 38 dan separate; 39 dan take t3; 40 dan take t3',
+    '2 ada create shop/a/N2.md; 5 ada edit t2; 8 ben separate; 11 cleo edit t2; 13 cleo move t2 shop/a/N13.md; 23 ben move-bucket shop/ attic/ crash=3; 29 ben month-apart; 34 ada separate; 36 ben move-to-same t2 shop/N17.md; 37 ada move-folder shop/a/ shop/b/',
   ],
   [
     'rival copies merge at a key that both have returned to',
