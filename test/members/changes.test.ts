@@ -83,6 +83,8 @@ for (const isRenamed of [false, true])
         async () => (await read()).changes.find(({ type }) => type === 'dropped') ?? assert.fail(),
       );
       if (isRenamed) {
+        // The bucket would inherit `n: 2`, and cy might then reach no owner of the new key.
+        await ada.call('setBucket', { bucket: 'archive', n: 3 });
         await team.pass(30_000);
         // After concurrent renames, the emptying does not list the old title.
         await team.separate([ada, ben], [cy]);

@@ -1,9 +1,15 @@
-/** Replaces Node's sources of randomness, so that member ids, rings and timers are the same in every run. */
+/** Replaces Node's sources of randomness, so that ids and timers are the same in every run. */
 import crypto from 'node:crypto';
 import { syncBuiltinESMExports } from 'node:module';
+import sqlite from 'node-sqlite3-wasm';
 import type { SeededRandom } from '../sim/world/random.ts';
 
 const REAL = { randomBytes: crypto.randomBytes, randomUUID: crypto.randomUUID, randomFillSync: crypto.randomFillSync };
+
+// SQLite seeds its generator once in a process, which would take random numbers only from the first run.
+const database = new sqlite.Database();
+database.exec('SELECT random()');
+database.close();
 
 /** Returns a function that restores the real sources. Until then, a further call does nothing. */
 export function replaceRandomness(random: SeededRandom): () => void {

@@ -6,11 +6,13 @@
  * timer. Await anything that may need time through `call`, `run`, `pass`, `skip` or `until`.
  */
 import assert from 'node:assert/strict';
-import { cpSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { cpSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
+import { generateKeyPairFromSeed, privateKeyToProtobuf } from '@libp2p/crypto/keys';
 import { parseStartOptions } from '../../main/base/device/options.ts';
 import { isReader } from '../../main/base/engine/access.ts';
 import type { Parts } from '../../main/base/engine/engine.ts';
@@ -60,6 +62,7 @@ export class VirtualTeam {
   readonly dir = mkdtempSync(join(tmpdir(), 'ringleaf-team-'));
   readonly devices: Device[] = [];
   readonly #disks = new MemoryDisks(() => this.clock.wallMs());
+  readonly #testName: string;
   readonly #config: TeamOptions['config'];
   readonly #adapt: TeamOptions['adapt'];
   /** The calls of `run` whose work has not settled. */
@@ -71,7 +74,8 @@ export class VirtualTeam {
 
   /** The team ends with the test. */
   constructor(t: Test, config: TeamOptions['config'] = {}, adapt?: TeamOptions['adapt']) {
-    const restoreRandomness = replaceRandomness(new SeededRandom(SEED, t.name ?? ''));
+    this.#testName = t.name ?? '';
+    const restoreRandomness = replaceRandomness(new SeededRandom(SEED, this.#testName));
     this.#adapt = adapt;
     this.#config = config;
     const restoreThreads = inlineSearch();
@@ -88,8 +92,17 @@ export class VirtualTeam {
     const device = new Device(this, name, (code) => this.#partsOf(name, code));
     device.release = release;
     this.devices.push(device);
+    await this.#writeKey(device);
     await device.start();
     return device;
+  }
+
+  /** OpenSSL would generate another key in each run, and with it another member id and another ring. */
+  async #writeKey({ name, dataDir }: Device): Promise<void> {
+    const seed = createHash('sha256').update(`${SEED} ${this.#testName} ${name}`).digest();
+    const key = privateKeyToProtobuf(await generateKeyPairFromSeed('Ed25519', seed));
+    mkdirSync(dataDir, { recursive: true, mode: 0o700 });
+    writeFileSync(join(dataDir, 'identity.key'), key, { mode: 0o600 });
   }
 
   #partsOf(name: string, release: Release): Parts {

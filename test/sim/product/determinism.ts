@@ -5,7 +5,6 @@
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import sqlite from 'node-sqlite3-wasm';
 import { inlineWorker } from '../../members/inline-threads.ts';
 
 type Call = (...args: unknown[]) => unknown;
@@ -29,10 +28,6 @@ const STREAM_CALLS = ['open', 'read', 'close'];
 export async function makeDeterministic(): Promise<void> {
   for (const path of LAZY_MODULES) await import(new URL(path, EXCHANGE).href);
   for (const path of STATELESS_WORKERS) await inlineWorker(new URL(path, EXCHANGE));
-  // SQLite seeds its generator once in a process, which would take random numbers only from the first run.
-  const database = new sqlite.Database();
-  database.exec('SELECT random()');
-  database.close();
   inlineFiles();
   // Long loops yield according to this clock.
   performance.now = () => 0;
