@@ -67,6 +67,8 @@ export class VirtualTeam {
   readonly #adapt: TeamOptions['adapt'];
   /** The calls of `run` whose work has not settled. */
   #waits = 0;
+  /** The number of all calls of `run`. */
+  #runs = 0;
   /** Work in the thread pool that Node does not list. */
   #unlisted = 0;
   #step: Promise<void> | undefined;
@@ -164,6 +166,7 @@ export class VirtualTeam {
       isWaiting = false;
     };
     this.#waits += 1;
+    this.#runs += 1;
     work.then(end, end);
     try {
       while (isWaiting) {
@@ -205,10 +208,11 @@ export class VirtualTeam {
 
   /** Concurrent waits share a step, so that none moves the clock while another's work is running. */
   async #takeStep(): Promise<void> {
-    const waits = this.#waits;
+    const [waits, runs] = [this.#waits, this.#runs];
     await this.idle();
+    // A wait that began during this step may have settled, and its caller continues only after the step.
     if (this.#waits >= waits && this.#waits > 0)
-      assert.ok(this.clock.fireNext(), 'the work waits, but no timer is set');
+      assert.ok(this.clock.fireNext() || this.#runs > runs, 'the work waits, but no timer is set');
   }
 
   #track<T>(work: Promise<T>): Promise<T> {
