@@ -521,7 +521,8 @@ export async function move(person: Person, from: string, to: string): Promise<vo
   if (items.length === 0 || to.startsWith(from) || items.some(({ place }) => isTaken(place))) skip();
   const isRename =
     nameOf(to).key === '' && ![...model.things.values()].flat().some(({ place }) => place.startsWith(to));
-  await person.finish(await api.startMove({ items: [{ from: nameOf(from), to: nameOf(to), folder }] }));
+  const start = api.startMove({ items: [{ from: nameOf(from), to: nameOf(to), folder }] });
+  await person.finish(await (folder ? person.startOnFolder(start) : start));
   const view = await person.review(() => undefined, {
     places: (_, item) => item && placesAfterMove(person, item, from, to),
     move: folder ? 'carry' : 'move',
@@ -546,7 +547,8 @@ async function remove(person: Person, place: string): Promise<void> {
   const items = person.at(place);
   if (items.length === 0) skip();
   if (place.endsWith('/')) {
-    await person.finish(await person.api.startDeletion({ items: [{ ...nameOf(place), folder: true }] }));
+    const start = person.api.startDeletion({ items: [{ ...nameOf(place), folder: true }] });
+    await person.finish(await person.startOnFolder(start));
     person.model.folderDeletions.push({ ...person.now, folder: place });
   } else await person.api.deleteRecord(nameOf(place));
   person.view = await person.review((thing) => (itemOf(items, thing) ? [undefined] : undefined));

@@ -1,4 +1,5 @@
 /** A person at a device, during one step. */
+import { ApiError } from '../../../main/contract/api-error.ts';
 import type { Api, Job } from '../../../main/contract/index.ts';
 import { hasCode, readKey } from '../../../main/shared/reads.ts';
 import type { Device } from '../../members/virtual-team.ts';
@@ -108,6 +109,25 @@ export class Person {
   wrote(register: string, value: string, read: Register['read']): void {
     const writes = this.world.registers.get(register)?.writes ?? [];
     this.world.registers.set(register, { read, writes: [...writes, { ...this.now, value }] });
+  }
+
+  /**
+   * Awaits the start of a folder's move or deletion. Devices that are apart may refuse it if none of them has fetched
+   * all its keys. A refusal must change nothing.
+   */
+  async startOnFolder(start: Promise<Job>): Promise<Job> {
+    try {
+      return await start;
+    } catch (error) {
+      const { world, device } = this;
+      if (!(error instanceof ApiError) || error.phrase?.id !== 'partitionsUnreachable' || world.isWhole) throw error;
+      for (const writer of world.reachedBy(device).filter((one) => !world.readers.has(one))) {
+        const { membership, transfers } = await apiOf(writer).status({});
+        if (membership?.status !== 'joining' && transfers.owed === 0) throw error;
+      }
+      await this.review(() => undefined);
+      return skip();
+    }
   }
 
   /** Waits for a job, through the crash that the step asks for. */

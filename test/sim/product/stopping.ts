@@ -46,7 +46,7 @@ export const STOPPING_OPERATIONS: Readonly<Record<string, Operation>> = {
 
 async function stop(person: Person, start: Promise<Job>, writes: number): Promise<Job> {
   const { api, world, device } = person;
-  const { id } = await start;
+  const { id } = await person.startOnFolder(start);
   if (writes > 0) await Promise.race([world.nthWrite(device, writes), api.awaitJob({ id })]);
   return person.finish(await api.stopJob({ id }));
 }
