@@ -2,11 +2,12 @@
 import { type CausalContext, MOVES_BUCKET, type ReadOutcome, type ReadSibling, union } from '../../../p2p/index.ts';
 import { isSetUp } from '../../base/engine/internal-buckets.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { isSharedOrigin, locate, type Located, movesFrom, originOf } from '../../data/moves/identity.ts';
+import { hasAnyLeft, isSharedOrigin, locate, type Located, movesFrom, originOf } from '../../data/moves/identity.ts';
 import { contextOf, isLive } from '../../base/formats/versions.ts';
 import { closingMarks, marksToRestore } from '../../data/moves/write-marks.ts';
 import type { MovePorts } from '../../data/moves/ports.ts';
 import type { Revival } from '../../data/moves/revive.ts';
+import { hasCode } from '../../shared/reads.ts';
 import { descendsFrom, historyAcrossMoves } from './ancestry.ts';
 
 export interface ExportedRecord {
@@ -49,7 +50,14 @@ export async function returningMarks(
 
 /** The moves away from a key. A team that has moved nothing makes no read. */
 export async function knownMoves(ports: MovePorts, name: KeyName): ReturnType<typeof movesFrom> {
-  return isSetUp(ports, MOVES_BUCKET) ? movesFrom(ports, name) : [];
+  if (!isSetUp(ports, MOVES_BUCKET)) return [];
+  try {
+    return await movesFrom(ports, name);
+  } catch (error) {
+    // A log that was set up offline may have no reachable owner. The key itself shows whether a record has left it.
+    if (!hasCode(error, 'QUORUM_UNREACHABLE') || hasAnyLeft(contextOf(await ports.keys.read(name)))) throw error;
+    return [];
+  }
 }
 
 /** For an export without origins, finds the record that has vacated a key and has had the exported value. */
