@@ -38,10 +38,20 @@ export interface StoredComment {
   readonly read: ReadOutcome;
 }
 
-/** The keys that hold or have held one comment, among those under these record ids. */
-export async function copiesOf(engine: IdEngine, records: readonly string[], id: string): Promise<StoredComment[]> {
+/**
+ * The keys that hold or have held one comment, among those under these record ids.
+ * @param acceptsUnfetched Whether the store of a device that is still joining suffices if no owner replies.
+ */
+export async function copiesOf(
+  engine: IdEngine,
+  records: readonly string[],
+  id: string,
+  { acceptsUnfetched = false } = {},
+): Promise<StoredComment[]> {
   const names = hasComments(engine) ? records.toSorted().map((record) => ({ record, id })) : [];
-  const all = await Promise.all(names.map(async (name) => ({ name, read: await readKey(engine, commentKey(name)) })));
+  const all = await Promise.all(
+    names.map(async (name) => ({ name, read: await readKey(engine, commentKey(name), acceptsUnfetched) })),
+  );
   return all.filter(({ read }) => read.siblings.length > 0);
 }
 
@@ -51,7 +61,7 @@ export function commentOf(copies: readonly StoredComment[]): RecordComment | und
   return first && content && { ...first.name, ...content };
 }
 
-function readKey(engine: IdEngine, key: string): Promise<ReadOutcome> {
+function readKey(engine: IdEngine, key: string, acceptsUnfetched = false): Promise<ReadOutcome> {
   const get = { kind: 'get', bucket: COMMENTS_BUCKET, key, r: 'one', isHere: true, acceptsMiss: true } as const;
-  return expectWithRetry(engine, get, 'read');
+  return expectWithRetry(engine, { ...get, ...(acceptsUnfetched && { acceptsUnfetched }) }, 'read');
 }

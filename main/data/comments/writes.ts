@@ -24,7 +24,7 @@ export function addComment(engine: IdEngine, params: NewComment, by: string): Pr
       createHash('sha256').update(`${origin} ${writeId} ${written.text}`).digest('hex').slice(0, 32),
     );
     for (const id of commentIds) {
-      const copies = await copiesOf(engine, records, id);
+      const copies = await copiesOf(engine, records, id, { acceptsUnfetched: true });
       if (copies.length > 0) return commentOf(copies) ?? notFound('noSuchComment');
     }
     const [id = ''] = commentIds;
