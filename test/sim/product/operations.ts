@@ -606,7 +606,11 @@ async function importFile(person: Person, step: number, place: string): Promise<
   if (!key.includes('.')) {
     const { id } = await api.openSheetImport({ name: `${key}.csv`, bucket, key: 'title', dryRun: false });
     const bytes = btoa(`title,thing,stock,due\n${key},t${step},0,${DUE}\n`);
-    return person.finish(await api.uploadSheet({ id, bytes, isLast: true }));
+    const job = await person.finish(await api.uploadSheet({ id, bytes, isLast: true }));
+    // A row may change an existing record, so it is refused if its key cannot be read.
+    if (job.failures[0]?.code === 'QUORUM_UNREACHABLE')
+      await readKey(api, { bucket, key }).catch(() => person.skipIfUnfetched());
+    return job;
   }
   const dir = join(world.team.dir, `import-${step}`);
   mkdirSync(join(dir, folderOf(key)), { recursive: true });

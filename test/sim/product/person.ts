@@ -111,23 +111,24 @@ export class Person {
     this.world.registers.set(register, { read, writes: [...writes, { ...this.now, value }] });
   }
 
-  /**
-   * Awaits the start of a folder's move or deletion. Devices that are apart may refuse it if none of them has fetched
-   * all its keys. A refusal must change nothing.
-   */
-  async startOnFolder(start: Promise<Job>): Promise<Job> {
-    try {
-      return await start;
-    } catch (error) {
-      const { world, device } = this;
-      if (!(error instanceof ApiError) || error.phrase?.id !== 'partitionsUnreachable' || world.isWhole) throw error;
-      for (const writer of world.reachedBy(device).filter((one) => !world.readers.has(one))) {
-        const { membership, transfers } = await apiOf(writer).status({});
-        if (membership?.status !== 'joining' && transfers.owed === 0) throw error;
-      }
-      await this.review(() => undefined);
-      return skip();
+  /** Awaits the start of a folder's move or deletion, which needs an owner of every key. */
+  startOnFolder(start: Promise<Job>): Promise<Job> {
+    return start.catch(async (error: unknown) => {
+      if (error instanceof ApiError && error.phrase?.id === 'partitionsUnreachable') await this.skipIfUnfetched();
+      throw error;
+    });
+  }
+
+  /** Skips a refused step if devices are apart, and no reachable one has fetched all its keys. Nothing may have changed. */
+  async skipIfUnfetched(): Promise<void> {
+    const { world, device } = this;
+    if (world.isWhole) return;
+    for (const writer of world.reachedBy(device).filter((one) => !world.readers.has(one))) {
+      const { membership, transfers } = await apiOf(writer).status({});
+      if (membership?.status !== 'joining' && transfers.owed === 0) return;
     }
+    await this.review(() => undefined);
+    skip();
   }
 
   /** Waits for a job, through the crash that the step asks for. */
