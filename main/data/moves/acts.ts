@@ -151,8 +151,9 @@ export class Acts {
       const since = difference(inValue.get(id) ?? EMPTY_CONTEXT, inBase.get(id) ?? EMPTY_CONTEXT);
       return values.flatMap((after) => {
         if (!after.writeId.startsWith(RELINKED) || !isByMember(after) || !isIn(since, after)) return [];
+        const replaced = withoutGaps(withoutMarks(after.past), values);
         const before = values.find(
-          (one) => isIn(after.past, one) && withoutMarks(difference(after.past, covering([one]))).upper.size === 0,
+          (one) => isIn(after.past, one) && difference(replaced, covering([one])).upper.size === 0,
         );
         return before === undefined ? [] : { before, after };
       });
@@ -224,8 +225,10 @@ export class Acts {
       const others = values.filter((one) => isIn(seen, one) && !lineage.isSameNote(covering([one]), seen));
       const own = difference(seen, unionOf([covering(others), ...lineage.seenBy(seen).map(({ context }) => context)]));
       const ancestors = values.filter((one) => isIn(own, one));
-      add(name, [own, ...ancestors.flatMap(({ attempts = [] }) => attempts.map(only))]);
       const copies = ancestors.filter((one) => one.origin === 'moved' && isByMember(one));
+      // A copy replaces the tombstones at its new key, but does not descend from them.
+      const since = difference(own, unionOf(copies.map(({ past }) => past)));
+      add(name, [since, ...ancestors.flatMap(({ dot, attempts = [dotOf(dot)] }) => attempts.map(only))]);
       // A sibling of the moved copy gets only the changes since the move from a late edit, not that edit's ancestors.
       if (trustsMerges && copies.length === 0 && lineage.lastArrivalOf(seen)) return this.#ancestryOf(start, false);
       for (const source of this.#carried.filter(({ mark }) => hasMark(own, mark))) {
@@ -349,7 +352,8 @@ export class Acts {
 
   /**
    * Returns a test for the writes, at any key of the record, from which `starts` descend.
-   * @param skips Leaves out the versions that have only moved beside them, or have only had the same key before.
+   * @param skips Leaves out the versions that have only had the same key before. `siblings` also leaves out those that
+   * have only moved beside them.
    */
   #behind(starts: readonly Writes[], skips?: 'siblings' | 'earlier-stays'): (writes: Writes) => boolean {
     const seen = new Map<string, CausalContext>();
@@ -363,7 +367,7 @@ export class Acts {
     ]);
     const queue = [...starts];
     for (const writes of queue) {
-      const { name, context } = skips === 'earlier-stays' ? this.#sinceReturn(writes) : writes;
+      const { name, context } = skips === undefined ? writes : this.#sinceReturn(writes);
       // A retry or a restore stores one write under several dots.
       const retries = (this.#sites.get(keyId(name))?.values ?? []).flatMap(({ attempts = [] }) =>
         attempts.some((dot) => covers(context, dot)) ? attempts.map(only) : [],
