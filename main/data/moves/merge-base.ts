@@ -23,6 +23,8 @@ import type { MovePorts } from './ports.ts';
 import { rewrittenBase } from './rewritten-base.ts';
 import { type Content, isSame } from './writes.ts';
 
+type Value = VersionAt & Counted;
+
 /** Has the marks of a version at `home` and of its ancestors on the way, but not those of their siblings. */
 export async function ancestryOf(ports: MovePorts, { onward }: Home, { past }: ReadSibling): Promise<CausalContext> {
   let side = past;
@@ -85,15 +87,20 @@ async function baseAtFork(
 }
 
 /** Searches all keys of a record for a base from which two of its values merge. The result is aligned with both. */
-export async function tracedBase(
-  ports: MovePorts,
-  a: VersionAt & Counted,
-  b: VersionAt & Counted,
-): Promise<ReadSibling | undefined> {
-  if (!isSameRecord(a, b)) return undefined;
+export async function tracedBase(ports: MovePorts, a: Value, b: Value): Promise<ReadSibling | undefined> {
+  const acts = await actsOf(ports, [a, b]);
+  return acts && baseIn(ports, acts, a, b);
+}
+
+/** Returns `undefined` if the values belong to different records, or while a move is still arriving. */
+async function actsOf(ports: MovePorts, values: readonly Value[]): Promise<Acts | undefined> {
+  if (!values.every((a) => values.every((b) => isSameRecord(a, b)))) return undefined;
+  const starts = values.map(({ name, version }) => writesOf(name, version));
+  return Acts.read(ports, starts);
+}
+
+async function baseIn(ports: MovePorts, acts: Acts, a: Value, b: Value): Promise<ReadSibling | undefined> {
   const align = (one: Counted): ReadSibling => aligned(one, [a, b]).version;
-  const acts = await Acts.read(ports, [writesOf(a.name, a.version), writesOf(b.name, b.version)]);
-  if (acts === undefined) return undefined;
   let rewritten: ReadSibling | undefined;
   for (const found of acts.basesOf(a, b)) {
     const base = align([a, b].find((one) => one === found) ?? (await counted(ports, found.name, found.version)));
@@ -107,14 +114,13 @@ export async function tracedBase(
 }
 
 /** Plans the merge of aligned siblings. Two groups merge if every pair of values across them has the same base. */
-export async function tracedRounds(
-  ports: MovePorts,
-  values: readonly (VersionAt & Counted)[],
-): Promise<ReadOutcome['rounds']> {
+export async function tracedRounds(ports: MovePorts, values: readonly Value[]): Promise<ReadOutcome['rounds']> {
+  const acts = await actsOf(ports, values);
+  if (acts === undefined) return undefined;
   let pairs: { readonly of: readonly [string, string]; readonly base: ReadSibling }[] = [];
   for (const [at, a] of values.entries())
     for (const b of values.slice(at + 1)) {
-      const base = await tracedBase(ports, a, b);
+      const base = await baseIn(ports, acts, a, b);
       if (base === undefined) return undefined;
       pairs.push({ of: [a.version.dot, b.version.dot], base });
     }

@@ -12,7 +12,7 @@ import type { MovePorts } from './ports.ts';
 import { resolveLog } from './rivals.ts';
 import { FOLLOWED, isSame, RELINKED, writeStep } from './writes.ts';
 
-/** Tracing reads the record's histories once for each pair of siblings. */
+/** Tracing searches the record's histories for the base of each pair of siblings. */
 const TRACED_MAX = 5;
 
 /** Returns `undefined` at once if neither a move nor a movement of a count is involved. */
