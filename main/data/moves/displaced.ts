@@ -15,6 +15,7 @@ import { writeStep } from './writes.ts';
 
 /**
  * Marks a displaced value that outlives its deletion as undeleted. Members then separate the two records.
+ * @param earlier The key's history.
  * @returns `undefined` if no displaced value survives.
  */
 export async function keepDisplaced(
@@ -22,9 +23,11 @@ export async function keepDisplaced(
   name: KeyName,
   lineage: Lineage,
   siblings: readonly ReadSibling[],
+  earlier: readonly ReadSibling[],
 ): Promise<'changed' | 'waiting' | undefined> {
   for (const version of siblings.filter((one) => isDisplaced(lineage, one, siblings) && !lineage.departureOf(one))) {
-    const survives = await outlives(ports, { name, version }, { name, context: version.past });
+    const deletions = replacedDeletions({ name, context: version.past }, lineage, [...siblings, ...earlier]);
+    const survives = await outlivesAll(ports, { name, version }, deletions);
     if (survives === undefined) return 'waiting';
     if (!survives) continue;
     const over = union(covering(siblings), closingMarks(covering(siblings)));
@@ -46,22 +49,30 @@ export async function keepDisplaced(
  * @param stay The key of the deletions, and a context that the record had there.
  * @returns `undefined` while a move of the record is still arriving.
  */
-export async function outlives(
+export async function outlives(ports: MovePorts, value: VersionAt, stay: Writes): Promise<boolean | undefined> {
+  const history = await ports.keys.history(stay.name);
+  const lineage = await lineageOf(ports, stay.name, history, history.versions);
+  return outlivesAll(ports, value, replacedDeletions(stay, lineage, [...history.siblings, ...history.versions]));
+}
+
+async function outlivesAll(
   ports: MovePorts,
   { name, version }: VersionAt,
-  stay: Writes,
+  deletions: readonly Deletion[],
 ): Promise<boolean | undefined> {
   if ((await ports.level?.reach('acts')) !== true) return false;
   const acts = await Acts.read(ports, [writesOf(name, version)]);
-  return acts?.survives(name, version, await replacedDeletions(ports, stay));
+  return acts?.survives(name, version, deletions);
 }
 
 /** The first write over a deletion stands for that deletion. Later writes may have seen more of the record. */
-async function replacedDeletions(ports: MovePorts, { name, context }: Writes): Promise<readonly Deletion[]> {
-  const history = await ports.keys.history(name);
-  const lineage = await lineageOf(ports, name, history, history.versions);
+function replacedDeletions(
+  { name, context }: Writes,
+  lineage: Lineage,
+  versions: readonly ReadSibling[],
+): readonly Deletion[] {
   const stays = staysOf(lineage, context);
-  const later = [...history.siblings, ...history.versions].filter((one) => hasDeleted(lineage, one, context));
+  const later = versions.filter((one) => hasDeleted(lineage, one, context));
   const inherits = ({ past }: ReadSibling, from: ReadSibling): boolean =>
     covers(past, dotOf(from.dot)) && stays.every((stay) => deletionsOf(past, stay) === deletionsOf(from.past, stay));
   return later

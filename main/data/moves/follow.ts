@@ -89,7 +89,7 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
   if (await isOutdated(ports, name, lineage, siblings)) return 'changed';
   const displaced = siblings.find((one) => !late.has(one) && isDisplaced(lineage, one, siblings));
   if (displaced !== undefined) {
-    const kept = await keepDisplaced(ports, name, lineage, siblings);
+    const kept = await keepDisplaced(ports, name, lineage, siblings, versions);
     if (kept !== undefined) return kept;
     const record = await counted(ports, name, displaced);
     // A version that was carried from a rival copy lacks the folder marks with which the record arrived.
