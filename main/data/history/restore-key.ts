@@ -74,7 +74,7 @@ export class KeyRestorer {
     this.away.note(now);
     if (writeId !== undefined && now.siblings.some((one) => one.writeId === writeId)) return { is: 'restored' };
     // A restore keeps titles. The note is restored at its new key, unless that key is newer than the listing.
-    if (isVacated(now) && isListedLive) return { is: 'unknown' };
+    if (hasOnlyDepartures(now) && isListedLive) return { is: 'unknown' };
     const deleted = await this.#deletedSince(name, at, now, history);
     if (deleted === 'absent') return { is: 'unchanged' };
     if (now.siblings.length === 1 && !now.siblings.every(isPlanned)) return { is: 'skipped' };
@@ -94,7 +94,7 @@ export class KeyRestorer {
 
   /** For a vacated key, the state at `at` of a record that was deleted there before another record took the key. */
   async #deletedSince(name: KeyName, at: number, now: ReadOutcome, { versions }: Trail): Promise<Then | undefined> {
-    if (!isVacated(now)) return undefined;
+    if (!hasOnlyDepartures(now)) return undefined;
     const ports = movePortsOf(this.#engine);
     let state: Then = 'absent';
     for (const version of isFollowedIn(ports, name.bucket) ? versions : []) {
@@ -216,7 +216,7 @@ export class KeyRestorer {
   }
 }
 
-function isVacated({ siblings }: ReadOutcome): boolean {
+function hasOnlyDepartures({ siblings }: ReadOutcome): boolean {
   return siblings.length > 0 && siblings.every(isDeparture);
 }
 
