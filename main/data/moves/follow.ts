@@ -174,7 +174,7 @@ async function rewritten(
 }
 
 /** The base counts too: the latest common ancestor may be a note that had this key before. */
-function isOneNote(lineage: Lineage, read: ReadOutcome): boolean {
+export function isOneNote(lineage: Lineage, read: ReadOutcome): boolean {
   const { siblings } = read;
   const notes = siblings.map(({ past }) => idsOf(lineage.arrivalsOf(past).map(({ id }) => id)));
   const [first, ...others] = siblings;

@@ -3,7 +3,8 @@ import { MOVES_BUCKET, union, type ReadOutcome, type ReadSibling } from '../../.
 import { MOVED } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { aligned, alignedRead, counted, isSameRecord, marksFor, needsAligning } from './counted.ts';
-import { needsFollowing, type Followed } from './follow.ts';
+import { isOneNote, needsFollowing, type Followed } from './follow.ts';
+import { lineageOf } from './lineage.ts';
 import { covering, isLive } from '../../base/formats/versions.ts';
 import { hasCarried } from './marks.ts';
 import { mergedOf, tracedRounds } from './merge-base.ts';
@@ -26,13 +27,20 @@ export function settleMoves(ports: MovePorts, name: KeyName, read: ReadOutcome):
 async function settle(ports: MovePorts, name: KeyName, first: ReadOutcome): Promise<Followed> {
   const followed = await followAndSeparate(ports, name, first);
   const added = needsAddingUp(followed) ? await addUp(ports, name, followed) : followed;
-  if (added.state !== 'one-note' || !needsTracing(added.read)) return added;
+  // The base at this key may be from before the record arrived, and then says nothing about its siblings.
+  const read = added.state === 'one-note' ? added.read : withoutBases(added.read);
+  if (added.state === 'waiting' || !needsTracing(read)) return added;
+  if (added.state === 'several-notes' && !isOneNote(await lineageOf(ports, name, read), read)) return added;
   const all = await Promise.all(followed.read.siblings.map((one) => counted(ports, name, one)));
   const rounds = await tracedRounds(
     ports,
     all.map((one) => ({ ...aligned(one, all), name })),
   );
-  return rounds === undefined ? added : { ...added, read: { ...added.read, rounds } };
+  return rounds === undefined ? added : { ...added, state: 'one-note', read: { ...read, rounds } };
+}
+
+function withoutBases({ rounds: _, isBaseOld: __, ...read }: ReadOutcome): ReadOutcome {
+  return { ...read, base: undefined };
 }
 
 /** Whether values may clash only because their base is at another key, or because links were rewritten. */
