@@ -10,7 +10,7 @@ import { contextOf } from '../../main/base/formats/versions.ts';
 import { marksToDepart, originOf } from '../../main/data/moves/origin.ts';
 import type { ExportLine } from '../../main/exchange/backup/backup-line.ts';
 import { exportLines } from '../../main/exchange/backup/transfer-export.ts';
-import { DEPARTING } from '../../main/data/moves/identity.ts';
+import { DEPARTING, originsAt } from '../../main/data/moves/identity.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam, VirtualTeam } from './virtual-team.ts';
 
@@ -102,8 +102,8 @@ class Office {
     return this.world.run(originOf(this.session.moves, nameOf(path), siblings[0]!));
   }
 
-  async export(bucket?: string): Promise<string> {
-    await this.world.pass(5_000);
+  async export(bucket?: string, waitMs = 5_000): Promise<string> {
+    await this.world.pass(waitMs);
     const lines = Readable.from(exportLines(this.device.member.dispatch.engine(), bucket));
     return (await this.world.run(lines.map(({ text }: ExportLine) => text).toArray())).join('');
   }
@@ -487,4 +487,54 @@ test('a record that has left a plain bucket for another team is not brought back
   const { context } = await shop.device.call('get', nameOf('shop/Saw'));
   await shop.device.call('delete', { ...nameOf('shop/Saw'), context, writeId: `${DEPARTING}1` });
   assert.equal((await shop.restore(monday, BRING_BACK)).broughtBack, 0);
+});
+
+test('a merged record keeps the labels and comments of both records in a new team', TIMEOUT, async (t) => {
+  const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
+  const shop = new Office(team, ada);
+  await ada.call('beginBucket', { bucket: 'shop' });
+  await ada.call('setBucket', { bucket: 'shop', r: 1, w: 1 });
+  await team.until(() => shop.session.level.require('titles'));
+  await team.pass(10_000);
+  await team.separate([ada], [ben]);
+  // Origins are random, so several records cover both orders.
+  const paths = ['A', 'B', 'C', 'D', 'E', 'F'].map((title) => `shop/${title}`);
+  const labels: (readonly [string, string])[] = [];
+  for (const office of [shop, new Office(team, ben)])
+    for (const path of paths) {
+      await office.save(path, office.device.name);
+      await office.device.call('addComment', { ...nameOf(path), text: office.device.name });
+      labels.push([path, await office.label(path)]);
+    }
+  await team.heal();
+  await team.pass(30_000);
+  for (const path of paths) await shop.save(path, 'merged');
+  // Until members update them, the ids name the origins from before the merge.
+  const monday = await shop.export(undefined, 0);
+  const expect = async (office: Office, suffix: string, step: string): Promise<void> => {
+    await office.holds(Object.fromEntries(paths.map((path) => [path + suffix, 'merged'])));
+    for (const [path, id] of labels) {
+      const { comments } = await office.device.call('comments', nameOf(path + suffix));
+      assert.deepEqual([step, await office.scan(id), comments.length], [step, path + suffix, 2]);
+    }
+  };
+  const fresh = await Office.open(team);
+  await fresh.restore(monday);
+  const originsIn = ({ session }: Office) =>
+    team.run(Promise.all(paths.map((one) => originsAt(session.moves, nameOf(one)))));
+  await expect(fresh, '', 'restored');
+  assert.deepEqual(await originsIn(fresh), await originsIn(shop));
+  for (const path of paths) assert.equal(await fresh.origin(path), await shop.origin(path));
+  for (const path of paths) await fresh.move(path, `${path}2`);
+  await expect(fresh, '2', 'moved');
+  for (const path of paths) await fresh.remove(`${path}2`);
+  await fresh.restore(monday, BRING_BACK);
+  await expect(fresh, '2', 'brought back');
+
+  for (const path of paths) await shop.move(path, `${path}2`);
+  for (const path of paths) await shop.remove(`${path}2`);
+  const late = await Office.open(team);
+  await late.restore(await shop.export());
+  await late.restore(monday, BRING_BACK);
+  await expect(late, '2', 'deleted before');
 });

@@ -25,6 +25,7 @@ import {
   arrivalsIn,
   deletionMark,
   departuresIn,
+  furtherOriginMark,
   hasLeftTeam,
   hasMark,
   logOf,
@@ -216,11 +217,11 @@ export async function originMarks(
     isShared && !hasMark(over, birth)
       ? union(marksToKeep(await knownLineage(ports, name, over), over, []), birth)
       : await marksToRestore(ports, name, over, origin, stay);
-  // An id may name any origin of a merged record. An origin that sorts first would replace the usual one.
-  const merged = origins.filter((one) => one > origin);
+  // An id may name any origin of a merged record.
+  const merged = origins.includes(origin) ? origins.filter((one) => one !== origin) : [];
   if (merged.length === 0 || !isLive(sibling) || !isFollowedIn(ports, name.bucket)) return marks;
   const [own] = staysOf(await knownLineage(ports, name, over), union(over, marks));
-  return unionOf([marks, ...[origin, ...merged].map((one) => originMark(one, own))]);
+  return unionOf([marks, originMark(origin, own), ...merged.map((one) => furtherOriginMark(one, own))]);
 }
 
 /** Siblings show each other's takings only if their contexts name them. */

@@ -12,7 +12,7 @@
  *     @&           the record was numbered, or renamed before it had followed its folder, and keeps its folder marks
  *     @?  log id   the note was also given another title
  *     @!  id       a user has chosen between the two titles
- *     @=  origin stay   the record of this stay began at `origin` (`origin.ts`)
+ *     @=  origin stay   the record of this stay began at `origin` (`origin.ts`); 2 for a further origin
  *
  * Counts use `@#`, moves of prefixes `@~`, imports of backups `@i`, expiry `@e`, packed contexts `@s`, and
  * retries at another member `@w`.
@@ -147,6 +147,15 @@ export function answerMark({ id }: MoveRef): CausalContext {
 
 export function originMark(origin: string, stay: string): CausalContext {
   return mark(ORIGIN + origin + stay);
+}
+
+/** Names an origin of a merged record other than its usual one. Release 0.4 reads it as an `originMark`. */
+export function furtherOriginMark(origin: string, stay: string): CausalContext {
+  return mark(ORIGIN + origin + stay, 2);
+}
+
+export function isFurtherOrigin({ upper }: CausalContext, origin: string, stay: string): boolean {
+  return upper.get(ORIGIN + origin + stay) === 2;
 }
 
 /** A search asks one context about each of its stays, and a reused title has thousands. */

@@ -19,6 +19,7 @@ import {
   hasMark,
   hasOpenDeletion,
   isBirth,
+  isFurtherOrigin,
   logOf,
   originMark,
   originsIn,
@@ -49,7 +50,11 @@ export function staysOf(lineage: Lineage, context: CausalContext): readonly [str
 
 /** The origins of the record with these stays, the usual one first. Records that a user has merged have several. */
 export function originsOf(name: KeyName, context: CausalContext, stays: readonly string[]): readonly string[] {
-  const marked = stays.flatMap((stay) => originsIn(context, stay)).toSorted();
+  const rankOf = (origin: string): number => Number(stays.some((stay) => isFurtherOrigin(context, origin, stay)));
+  const marked = stays
+    .flatMap((stay) => originsIn(context, stay))
+    .toSorted()
+    .sort((a, b) => rankOf(a) - rankOf(b));
   const unmarked = stays.filter((stay) => originsIn(context, stay).length === 0);
   return [...marked, ...unmarked.map((stay) => hashOf(logOf(name), stay))];
 }
