@@ -1,6 +1,6 @@
 /** Links, exports and labels keep leading to their records. */
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { test, type TestContext } from 'node:test';
@@ -278,4 +278,36 @@ test('a record returns to its exported key if another file needs the key of its 
   await finish(ada, await ada.call('undoJob', job));
   assert.deepEqual(await keysOf(ada), []);
   assert.equal((await ada.call('trashItems', { bucket })).items.length, 2);
+});
+
+// @tier ci
+test('an export spares the successor of a collected record only if it names its records', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada']);
+  await ada.call('beginBucket', { bucket });
+  await ada.call('setBucket', { bucket, historyDays: 1 });
+  await team.run(ada.member.backend.session.level.require('titles'));
+  await save(ada, 'A.md', 'old');
+  const dir = join(team.dir, 'export');
+  await finish(ada, await ada.call('startFolderExport', { dir, bucket }));
+  await ada.call('deleteRecord', { bucket, key: 'A.md' });
+  for (let day = 0; (await ada.call('get', { bucket, key: 'A.md' })).context !== ''; day += 1) {
+    assert.ok(day < 60);
+    team.clock.jump(24 * 3_600_000);
+    await team.pass(5_000);
+  }
+  await save(ada, 'A.md', 'new');
+  await importFiles(ada, dir);
+  assert.equal(await textOf(ada, 'A.md'), 'new');
+
+  // Release 0.4 wrote neither field, so its unchanged file looks like an edited export of the successor.
+  const path = join(dir, '.ringleaf-export.json');
+  const released: unknown = JSON.parse(readFileSync(path, 'utf8'), (field, value: unknown) =>
+    field === 'team' || field === 'exported' ? undefined : value,
+  );
+  writeFileSync(path, JSON.stringify(released));
+  const job = await importFiles(ada, dir);
+  assert.equal(await textOf(ada, 'A.md'), 'old');
+  await ada.call('undoJob', job);
+  await finish(ada, job);
+  assert.equal(await textOf(ada, 'A.md'), 'new');
 });
