@@ -210,16 +210,17 @@ test('a reader of 0.3 shows a new record without the late taking and the label o
   const { context } = (await send('ada', 'DELETE', `${path}?w=any`, undefined, { 'x-causal-context': seen })).json();
   await send('ada', 'PUT', `${path}?w=any`, { n: 5 }, { 'x-causal-context': context });
   await Promise.all([restart('ben'), restart('cleo', released)]);
-  // The deleted record is in the Trash under a free key once the taking has arrived.
-  await soon(async () => assert.match((await get('ada', '/v1/buckets/shop/keys?deleted=true')).text, /Auger 2/));
+  // The deletion had not seen the taking, so the record survives under a free key.
+  const stock = { 'Yard/Auger': 5, 'Yard/Auger 2': 40, 'Yard/Borer': 2, 'Yard/Jigsaw': 40 };
+  const labelled = ['Yard/Auger 2', 'Yard/Jigsaw'];
+  const shows = (expected: object): Promise<void> =>
+    soon(async () => {
+      for (const name of team)
+        assert.deepEqual([name, await stockAt(name), await labelledAt(name)], [name, expected, labelled]);
+    });
+  await shows(stock);
   await take('ada', 'Yard/Auger', 1);
-  await soon(async () => {
-    for (const name of team)
-      assert.deepEqual(
-        [name, await stockAt(name), await labelledAt(name)],
-        [name, { 'Yard/Auger': 4, 'Yard/Borer': 2, 'Yard/Jigsaw': 40 }, [undefined, 'Yard/Jigsaw']],
-      );
-  });
+  await shows({ ...stock, 'Yard/Auger': 4 });
 });
 
 test('MB-172 a device of 0.3 cannot join a team at level 2', async () => {
