@@ -15,6 +15,7 @@ import { type Followed, followMoves, needsFollowing } from './follow.ts';
 import { lineageOf } from './lineage.ts';
 import { contextOf, covering, dotOf, hashOf, isLive } from '../../base/formats/versions.ts';
 import {
+  type Arrival,
   arrivalMark,
   arrivalsIn,
   byRank,
@@ -26,6 +27,7 @@ import {
   hasMark,
   isBirth,
   isEnded,
+  isImported,
   logOf,
   numberedMark,
   originsIn,
@@ -33,7 +35,7 @@ import {
 import { latestIn } from './merge-base.ts';
 import { addMove, type Move, NO_JOB, readMoves } from './move-log.ts';
 import { isFollowedIn, type MovePorts, stillArriving } from './ports.ts';
-import { isOwnRecord, lineageSeenBy, stayOf } from './origin.ts';
+import { isOwnRecord, lineageSeenBy, originsOf, stayOf } from './origin.ts';
 import { unusedKey } from './unused-key.ts';
 import { DEPARTED, isDeletion, type Step, writeStep } from './writes.ts';
 
@@ -165,7 +167,11 @@ async function separateOne(ports: MovePorts, name: KeyName, read: ReadOutcome): 
   const records = await Promise.all(values.map((one) => counted(ports, name, one)));
   const stays = records.map(({ version: { past }, origins }) => {
     const [arrival] = lineage.arrivalsOf(past);
-    const hasCome = arrival === undefined || !isBirth(arrival) || values.some((one) => isEnded(one.past, arrival));
+    const hasCome =
+      arrival === undefined ||
+      !isBirth(arrival) ||
+      isReturn(name, arrival, past) ||
+      values.some((one) => isEnded(one.past, arrival));
     // A record without an arrival must leave, because another record's departure would rename its stay.
     return { arrival, origins, past, hasCome, order: arrival ? folderMarksIn(past).upper.size : -1 };
   });
@@ -202,6 +208,12 @@ async function separateOne(ports: MovePorts, name: KeyName, read: ReadOutcome): 
     return true;
   }
   return false;
+}
+
+/** Whether a birth continues an earlier record. A backup's versions do not count, because its siblings stay siblings. */
+function isReturn(name: KeyName, birth: Arrival, past: CausalContext): boolean {
+  const origins = originsOf(name, past, [stayOf(birth)]);
+  return !isImported(past) && !originsOf(name, EMPTY_CONTEXT, [stayOf(birth)]).some((own) => origins.includes(own));
 }
 
 /** In a last-writer-wins bucket, the deletion also replaces a write that came after the move had read the key. */

@@ -162,7 +162,8 @@ export class ImportBases {
     const record = isInTeam ? named : ((await this.#copyOf(name, incoming)) ?? named);
     if (record === undefined) return this.#imported(name, incoming);
     const { origin, found } = record;
-    if (found.state === 'unknown') return (await this.#imported(name, incoming)) ?? this.#collected(name, origin);
+    if (found.state === 'unknown')
+      return (await this.#imported(name, incoming)) ?? this.#collected(name, origin, exported);
     if (found.state === 'live') {
       const base = (await this.#of(name.bucket)).bases.get(name.key);
       return this.#live(found, base?.origin === origin ? base : undefined);
@@ -197,12 +198,14 @@ export class ImportBases {
     return revival && { state: 'returning', origin, name, read, revival };
   }
 
-  /** Lets a record whose deletion has been collected return to its free key, if ids or moves may still lead there. */
-  async #collected({ bucket, key }: KeyName, origin: string): Promise<Earlier | undefined> {
+  /** Lets a record whose deletion has been collected return to its free key, if it was this team's or is referenced. */
+  async #collected({ bucket, key }: KeyName, origin: string, { team }: Exported): Promise<Earlier | undefined> {
     const name = { bucket, key };
-    const isReferenced =
-      (await this.#ids.listedAt(name)).length > 0 || (await knownMoves(this.#ports, name)).length > 0;
-    if (!isReferenced || !(await this.areKeptIn(bucket))) return undefined;
+    const isKnown =
+      team === hashOf(this.#engine.teamId) ||
+      (await this.#ids.listedAt(name)).length > 0 ||
+      (await knownMoves(this.#ports, name)).length > 0;
+    if (!isKnown || !(await this.areKeptIn(bucket))) return undefined;
     const read = await this.#ports.keys.read(name);
     return read.siblings.some(isLive) ? undefined : { state: 'returning', origin, name, read };
   }
