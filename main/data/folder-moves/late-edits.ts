@@ -6,7 +6,7 @@ import type { Scope } from '../../base/runtime/scope.ts';
 import { WorkQueue } from '../../base/runtime/work-queue.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { folderOf } from '../../shared/links/resolve.ts';
-import { keyId } from '../../shared/same-key.ts';
+import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { carry, missingColumns, unlessSchemaRefused } from '../columns/carry.ts';
 import { homeAfter, lineageOf } from '../moves/lineage.ts';
 import { contextOf, dotOf, isLive } from '../../base/formats/versions.ts';
@@ -62,17 +62,18 @@ async function homesOfLateEdits(
   read: ReadOutcome,
 ): Promise<readonly KeyName[] | 'waiting'> {
   const to = await movedTo(ports, from, read);
-  if (to !== undefined) return read.siblings.some(isLive) ? 'waiting' : [to];
+  if (to !== undefined && read.siblings.some(isLive)) return 'waiting';
   if (departuresIn(contextOf(read)).length === 0) return [];
-  // Another record has taken the key.
+  // The edit may belong to any record that has left the key.
   const { versions } = await ports.keys.history(from);
   const lineage = await lineageOf(ports, from, read, versions);
   if (read.siblings.some((one) => isLive(one) && lineage.departureOf(one) !== undefined)) return 'waiting';
-  const homes: KeyName[] = [];
+  const homes = to === undefined ? [] : [to];
   for (const move of await readMoves(ports, logOf(from))) {
     const home = await homeAfter(ports, move);
     const late = versions.filter(({ dot }) => !covers(move.context, dotOf(dot)));
-    if (home !== undefined && late.some((one) => hasMark(home.passed, carriedMark(move, one)))) homes.push(home.name);
+    if (home === undefined || homes.some((one) => isSameKey(one, home.name))) continue;
+    if (late.some((one) => hasMark(home.passed, carriedMark(move, one)))) homes.push(home.name);
   }
   return homes;
 }
