@@ -301,11 +301,20 @@ export class Model {
   }
 
   hasRival(move: FolderMove): boolean {
+    if (this.#entersItself(move, move.to, [move])) return true;
     return this.folderMoves.some(
       (other) =>
         areConcurrent(move, other) &&
         ([move.from, this.#sourceFor(other, move)].some((from) => overlap(from, other.from)) || formCycle(move, other)),
     );
+  }
+
+  /** Whether moves that were made apart lead from `at` into a subfolder of the move's source. The move may then be void. */
+  #entersItself(move: FolderMove, at: string, path: readonly FolderMove[]): boolean {
+    if (at !== move.from && at.startsWith(move.from) && areConcurrent(move, path.at(-1)!)) return true;
+    return this.folderMoves
+      .filter((next) => at.startsWith(next.from) && !path.some((one) => one === next || saw(one, next)))
+      .some((next) => this.#entersItself(move, next.to + at.slice(next.from.length), [...path, next]));
   }
 
   /** The source of a move, under the name that it had before the moves that `other` had not seen. */
