@@ -30,6 +30,7 @@ import { carry, planCarry, unlessSchemaRefused } from '../columns/carry.ts';
 import { isEmpty } from '../columns/contents.ts';
 import { forwardColumns, reclaimColumns } from '../columns/late-columns.ts';
 import { updateIdsAt } from '../ids/ids.ts';
+import { ownFolderMarks } from '../moves/folder-marks.ts';
 import { followMoves } from '../moves/follow.ts';
 import { contextOf, covering, hashOf, isLive } from '../../base/formats/versions.ts';
 import { wasFiled } from '../moves/identity.ts';
@@ -226,8 +227,9 @@ export class Forwarder {
 
   async #routeOf(name: KeyName, siblings: readonly ReadSibling[]): Promise<Route> {
     const { routes } = this.#init.moves;
-    // A late edit that arrives beside a deletion has no marks of its own.
-    const marks = marksIn(covering(siblings));
+    // `#pin` cannot give a record a mark that its key already has.
+    const mayPin = this.#init.level.behind('folderMoves').length > 0;
+    const marks = marksIn(mayPin ? covering(siblings) : await ownFolderMarks(this.#ports, name, siblings));
     const route = routes.ofKey(name, marks);
     const undone = route.rules[0]?.undoes;
     if (undone === undefined || marks[undone] !== CARRIED) return route;
