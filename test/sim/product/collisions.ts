@@ -39,7 +39,6 @@ export const COLLISION_OPERATIONS: Readonly<Record<string, Operation>> = {
         places: (one) => (one === other.thing ? places : undefined),
       });
       demand(!itemOf(view, thing)!.isConflict, 'effect', () => `${thing} still has a conflict`);
-      person.world.splits.set(other.thing, { step: person.now.step, keeper: thing });
     },
   },
   /** The thing's version replaces the other thing. */

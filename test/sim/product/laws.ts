@@ -250,19 +250,14 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
     }
   },
 
-  async *history({ world, model, api, view }) {
+  async *history({ model, api, view }) {
     for (const { thing, place, texts } of view) {
       if (!model.isRetained(thing) || model.events(thing).length > CHANGES_KEPT) continue;
       const versions = [...texts, ...textsOf((await readHistory(api, nameOf(place))).versions)];
-      // Keeping both copies one version. The earlier ones stay with the record that kept the key, and share its fate.
-      const split = world.splits.get(thing);
-      const keeper = split && model.isRetained(split.keeper) ? itemOf(view, split.keeper) : undefined;
-      if (keeper !== undefined) versions.push(...textsOf((await readHistory(api, nameOf(keeper.place))).versions));
       const kept = versions.filter((text) => thingIn(text) === thing).map((text) => contentOf([text]).tokens.join());
       const ends = model.events(thing, 'delete', 'depart');
       for (const event of model.events(thing, 'create', 'write')) {
         const { step, after } = event;
-        if (split !== undefined && step < split.step && keeper === undefined) continue;
         if (!model.isSequential(thing) && ends.some((end) => saw(end, event))) continue;
         const isKept = kept.some((tokens) => tokens === after!.tokens.join() || tokens.split(',').includes(`w${step}`));
         if (!isKept) yield `${thing} at ${place} lacks the version of step ${step}`;

@@ -70,8 +70,6 @@ export class World {
   readonly mirrors = new Map<Device, Moment & { readonly dir: string; readonly bucket: string }>();
   /** The thing of each permanent id. */
   readonly labels = new Map<string, string>();
-  /** For each thing that `keep-both` has copied to a new key: the step, and the thing that kept the key. */
-  readonly splits = new Map<string, { readonly step: number; readonly keeper: string }>();
   /** The current name of each user. */
   readonly names = new Map<string, string>();
   /** The names of the devices whose disk is encrypted. */
