@@ -634,4 +634,60 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     1,
     '1 cleo create shop/a/N1.json; 3 ben create shop/N3.json; 7 ben choose t3 a; 8 ada replace t1; 9 ben go-back shop 7; 11 ben undo 9',
   ],
+  [
+    'a joining device imports a row while the move log has no owner',
+    220090,
+    '3 ada create office/N3.json; 20 ada separate; 26 ben join; 30 eve move t3 office/N30.json; 40 eve import office/N40',
+  ],
+  [
+    'a joining device adds a comment offline',
+    1,
+    '4 ada create shop/N4.md; 5 ada comment t4; 6 ada separate; 7 ada join; 8 ada separate; 9 dan comment t4',
+  ],
+  ['the last running device crashes', 1, '4 ada create shop/N4.md; 5 ada crash; 6 ben crash; 7 cleo crash'],
+  [
+    'an import returns a collected record to a key that was reused apart',
+    1,
+    '4 ada create shop/N4.md; 5 ada export-folder shop; 6 ada delete t4; 7 ada collect; 8 ben separate; 9 ada reuse-title shop/N4.md; 10 ben import-export 5',
+  ],
+  [
+    'two imports made apart return one collected record',
+    1,
+    '4 ada create shop/N4.md; 5 ada export-folder shop; 6 ada delete t4; 7 ada collect; 8 ben separate; 9 ada import-export 5; 10 ada undo 9; 11 ben import-export 5',
+  ],
+  [
+    'a late edit brings its column although a second record has left its key',
+    1,
+    '4 ada create office/a/N4.json; 5 ben separate; 6 ben choose t4 b; 7 ada move t4 yard/X.json; 8 ada reuse-title office/a/N4.json; 9 ada move t8 office/a/Y.json',
+  ],
+  [
+    'a bucket moves into a subfolder of one that moves into it apart',
+    1,
+    '4 ada create office/N4.md; 5 ada create shop/a/N5.md; 6 ben separate; 7 ben move-folder office/ shop/a/; 8 ada move-bucket shop/ office/',
+  ],
+  [
+    'three moves would put a folder inside itself',
+    1,
+    '4 ada create office/N4.md; 5 ada create shop/a/N5.md; 6 ben separate; 7 ben move-folder office/ shop/a/; 8 ada move-folder shop/a/ shop/b/; 9 ada move-bucket shop/ office/',
+  ],
+  [
+    'edits merge although each was followed by another rewrite of one link',
+    1,
+    '1 ada create shop/N1.md; 2 ada create shop/N2.md; 6 ada link t1 t2; 7 ben separate; 8 ada move t1 shop/C.md; 9 ada edit t1; 10 ben move t1 shop/D.md; 11 ben edit t1; 12 ada move t2 shop/A.md; 13 ben move t2 shop/B.md',
+  ],
+  [
+    'siblings that return to an earlier key merge',
+    230159,
+    '1 ada create shop/a/N1.json; 2 ada create office/a/N2.json; 4 cleo create shop/a/N4.md; 9 cleo separate eve; 10 ben take t2; 11 ben delete t1; 15 ada edit t2; 16 dan move-folder office/a/ yard/a/; 20 ben undelete t1; 25 cleo move-folder office/a/ shop/c/; 35 ben move t2 shop/c/N2.json',
+  ],
+  [
+    'siblings merge at a key where their edits were made apart',
+    230159,
+    '1 ada create shop/a/N1.json; 2 ada create office/a/N2.json; 4 cleo create shop/a/N4.md; 5 dan move-bucket shop/ yard/; 8 dan move t4 shop/a/N4.md; 9 cleo separate eve; 10 ben take t2; 11 ben delete t1; 12 ada move-folder shop/a/ attic/b/ crash-alone=4; 13 eve separate; 15 ada edit t2; 16 dan move-folder office/a/ yard/a/; 17 ada move-bucket attic/ yard/ crash=5; 19 eve move-bucket shop/ attic/; 20 ben undelete t1; 22 dan separate; 23 cleo separate; 25 cleo move-folder office/a/ shop/c/ crash-alone=1; 26 cleo separate; 27 cleo separate; 29 ben move t2 yard/a/N29.json; 31 eve move-folder yard/a/ attic/b/; 32 eve move-folder attic/b/ office/a/; 33 ada separate dan; 35 ben move t2 shop/c/N2.json crash=5; 36 eve take t2; 40 eve edit t2',
+  ],
+  [
+    'a record follows its folder although another passed through its key',
+    1,
+    '4 ada create shop/a/N4.md; 5 ada create shop/a/N5.md; 6 ben separate; 7 ben replace t4; 8 ada move-folder shop/a/ shop/b/; 9 ada move t4 shop/a/N4.md; 10 ada delete t4',
+  ],
 ];
