@@ -16,7 +16,7 @@ import { isStocktaking } from '../../shared/merge/stocktakings.ts';
 import { Acts, type VersionAt, writesOf } from './acts.ts';
 import { aligned, counted, type Counted, isSameRecord } from './counted.ts';
 import type { Home } from './lineage.ts';
-import { covering, dotOf } from '../../base/formats/versions.ts';
+import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
 import { carriedMark, hasMark, logOf } from './marks.ts';
 import { type Move, readMoves } from './move-log.ts';
 import type { MovePorts } from './ports.ts';
@@ -24,6 +24,14 @@ import { rewrittenBase } from './rewritten-base.ts';
 import { type Content, isSame } from './writes.ts';
 
 type Value = VersionAt & Counted;
+
+interface Surroundings {
+  /** The history of the late edit's key. */
+  readonly earlier: readonly ReadSibling[];
+  /** The edit's siblings. A sibling that was carried first has brought along the ancestors that both share. */
+  readonly beside?: readonly ReadSibling[];
+  readonly home: Home;
+}
 
 /** Has the marks of a version at `home` and of its ancestors on the way, but not those of their siblings. */
 export async function ancestryOf(ports: MovePorts, { onward }: Home, { past }: ReadSibling): Promise<CausalContext> {
@@ -55,14 +63,14 @@ export async function baseOf(
   ports: MovePorts,
   move: Move,
   edit: ReadSibling,
-  { earlier, home }: { readonly earlier: readonly ReadSibling[]; readonly home: Home },
+  { earlier, beside = [], home }: Surroundings,
   side: CausalContext,
 ): Promise<ReadSibling | undefined> {
   // An interrupted move skips a sibling that was replaced meanwhile and that its device no longer has.
   const isSkipped = (version: ReadSibling): boolean =>
     move.versions.includes(version.dot) && !hasMark(home.passed, carriedMark(move, version));
   if (move.versions.length > 1 && earlier.some(isSkipped)) return undefined;
-  const shared = intersection(edit.past, broughtBy(move, side, earlier));
+  const shared = intersection(edit.past, broughtBy(move, side, [...beside.filter(isLive), ...earlier]));
   if (move.fork === undefined || withoutMarks(shared).upper.size > 0) return latestIn(shared, earlier);
   // A sibling that was carried to the loser's key does not descend from the copy that arrived there.
   const isArrival = ({ origin, past }: ReadSibling): boolean => origin === 'moved' && hasMark(past, move.context);
@@ -78,7 +86,8 @@ async function baseAtFork(
   winner: CausalContext,
 ): Promise<ReadSibling | undefined> {
   if (context.upper.size === 0) return undefined;
-  const [{ versions }, moves] = await Promise.all([ports.keys.history(at), readMoves(ports, logOf(at))]);
+  const [history, moves] = await Promise.all([ports.keys.history(at), readMoves(ports, logOf(at))]);
+  const versions = [...history.siblings.filter(isLive), ...history.versions];
   const brought = (id: string | undefined, side: CausalContext): CausalContext =>
     unionOf(moves.filter((move) => move.id === id).map((move) => broughtBy(move, side, versions)));
   const both = intersection(brought(rivals?.from, loser), brought(rivals?.to, winner));
