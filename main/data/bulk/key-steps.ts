@@ -1,4 +1,5 @@
 /** The work of a job on one key. Each function can be repeated after a restart. */
+import type { ReadSibling } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { JobRequest, KeyName } from '../../contract/index.ts';
 import { expiredVersion } from '../expiry/brought-back.ts';
@@ -54,9 +55,12 @@ export async function findStep(
   { from, to }: JobStep,
 ): Promise<JobStep | undefined> {
   if (to !== undefined) return (await hasArrived(ports, from, to)) ? { from: to, to: from } : undefined;
-  const live = (await ports.keys.read(from)).siblings.filter(isLive);
+  const { siblings } = await ports.keys.read(from);
+  const live = siblings.filter(isLive);
   if (kind === 'undeletion') return live.length > 0 ? { from, restored: live.map(hashOfVersion) } : undefined;
-  return live.length === 0 && (await journal.replaced(from)).length > 0 ? { from } : undefined;
+  if (live.length > 0 || (await journal.replaced(from)).length === 0) return undefined;
+  const origin = siblings[0] && (await originOf(ports, from, siblings[0]));
+  return { from, ...(origin !== undefined && { origin }) };
 }
 
 async function move(
@@ -126,7 +130,7 @@ async function remove(
 
 /**
  * Restores the given versions, so that an open conflict returns whole. It prefers the history, which has the presses of
- * counts, to the journal. Without either, it restores the last version.
+ * counts, to the journal. Without either, it restores the record's last version.
  * If another record has taken the key, both are kept.
  * @param known The record's origin, if the deletion has saved it. Such a record does not return from another team.
  * @returns The step that deletes the record again.
@@ -145,10 +149,21 @@ export async function undelete(
     return { from: found.name, restored: found.siblings.filter(isLive).map(hashOfVersion) };
   if (found.state === 'live' || (found.state === 'departed' && known !== undefined)) throw changed();
   const saved = deleted.length > 0 && deleted.length === dots.length ? deleted : await journal.replaced(name);
-  const restored = [saved, deleted, versions.slice(0, 1)].find(({ length }) => length > 0) ?? [];
+  const restored = [saved, deleted].find(({ length }) => length > 0) ?? (await lastOf(ports, name, origin, versions));
   if (restored.length === 0) throw new ApiError('NOT_FOUND', t.phrase('noEarlierVersion'));
   const from = await revive(ports, found.state === 'unknown' ? name : found.name, origin, restored);
   return { from, restored: restored.map(hashOfVersion) };
+}
+
+/** The newest version of a record, if any. A key's history also has the versions of other records. */
+async function lastOf(
+  ports: MovePorts,
+  name: KeyName,
+  origin: string,
+  versions: readonly ReadSibling[],
+): Promise<readonly ReadSibling[]> {
+  for (const version of versions) if ((await originOf(ports, name, version)) === origin) return [version];
+  return [];
 }
 
 function changed(): ApiError {
