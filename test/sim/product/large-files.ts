@@ -1,8 +1,9 @@
 /** Pictures that are stored in parts. A read returns the manifest, whose content type names the thing. */
-import { readKey } from '../../../main/shared/reads.ts';
+import { hasCode, readKey } from '../../../main/shared/reads.ts';
 import { thingIn } from './content.ts';
 import type { Operation } from './operation.ts';
-import { apiOf, nameOf, textsOf, type View } from './view.ts';
+import type { Person } from './person.ts';
+import { apiOf, type Item, nameOf, textsOf, type View } from './view.ts';
 import type { World } from './world.ts';
 
 const SIZE = 2 ** 20 + 1;
@@ -48,6 +49,20 @@ export async function* damagedFiles({ world, view }: { world: World; view: View 
         )
           yield `${device.name} reads other bytes of ${thing} from offset ${offset}`;
     }
+}
+
+/** Whether devices are apart, and the person's device cannot reach a part of the file. */
+export async function isPartOffline({ api, world }: Person, { thing, place }: Item): Promise<boolean> {
+  if (world.isWhole || !world.largeFiles.has(thing)) return false;
+  const name = nameOf(place);
+  const { dot } = (await readKey(api, name)).siblings.find((one) => thingIn(textsOf([one]).join()) === thing)!;
+  try {
+    for (let offset = 0; offset < SIZE; offset += READ_BYTES) await api.readFile({ ...name, dot, offset });
+    return false;
+  } catch (error) {
+    if (!hasCode(error, 'QUORUM_UNREACHABLE')) throw error;
+    return true;
+  }
 }
 
 function bytesOf(thing: string): Buffer {

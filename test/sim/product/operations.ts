@@ -11,6 +11,7 @@ import { COMMENT_OPERATIONS, commentsOn } from './comments.ts';
 import { CONDITIONAL_EDIT } from './conditions.ts';
 import { contentOf, DUE, edited, firstText, kindOf, thingIn } from './content.ts';
 import { EXPIRY_OPERATIONS } from './expiry.ts';
+import { isPartOffline } from './large-files.ts';
 import { backUp, checkAtRest, demandFiles, demandSame } from './laws.ts';
 import { folderOf, type Moment, saw } from './model.ts';
 import type { Operation } from './operation.ts';
@@ -391,7 +392,11 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
       const comments = await commentsOn(person, item);
       const other = await person.world.otherTeam('private');
       const copy = { team: other.name, bucket, keys: [key], toBucket: `from-${person.now.step}`, move: true };
-      await person.finish(await person.api.startTeamCopy(copy));
+      const job = await person.finish(await person.api.startTeamCopy(copy));
+      if (job.failures[0]?.code === 'QUORUM_UNREACHABLE' && (await isPartOffline(person, item))) {
+        await person.review(() => undefined);
+        return;
+      }
       const view = await person.review(
         (one, old) =>
           one === thing ? [undefined] : isAttached(person, one, [item]) ? [old?.content, undefined] : undefined,
