@@ -28,6 +28,8 @@ export interface RecordIdentity {
 /** The ids of one operation. Its concurrent requests form batches. */
 export class Ids {
   readonly #registry: Registry;
+  /** Issuing may overlook an id, because a record can have several. */
+  readonly #issuer: Registry;
   /** Unlike the registry's ports, these read from a quorum. */
   readonly #ports: MovePorts;
   readonly #running: Map<string, Promise<string | null>>;
@@ -35,6 +37,7 @@ export class Ids {
   /** @param engine The member's own engine, which identifies the member. */
   constructor(engine: IdEngine) {
     this.#registry = new Registry(inBatches(engine));
+    this.#issuer = new Registry(inBatches(engine), { acceptsUnfetched: true });
     this.#ports = movePortsOf(inBatches(engine));
     this.#running = issuing.get(engine) ?? new Map<string, Promise<string | null>>();
     issuing.set(engine, this.#running);
@@ -43,7 +46,7 @@ export class Ids {
   /** Returns the key's id, and issues it if it is missing. `null` if the key has no value, or none can be issued. */
   idOf(name: KeyName): Promise<string | null> {
     const slot = hashOfKey(name);
-    const id = this.#running.get(slot) ?? idOf(this.#registry, name).finally(() => this.#running.delete(slot));
+    const id = this.#running.get(slot) ?? idOf(this.#issuer, name).finally(() => this.#running.delete(slot));
     this.#running.set(slot, id);
     return id;
   }

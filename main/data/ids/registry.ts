@@ -45,8 +45,11 @@ export class Registry {
   readonly ports: MovePorts;
   readonly #engine: IdEngine;
   readonly #access: BulkAccess;
+  readonly #acceptsUnfetched: boolean;
 
-  constructor(engine: IdEngine) {
+  /** @param acceptsUnfetched Whether the entries of a device that is still joining suffice if no owner replies. */
+  constructor(engine: IdEngine, { acceptsUnfetched = false } = {}) {
+    this.#acceptsUnfetched = acceptsUnfetched;
     this.#engine = engine;
     const access = (this.#access = new BulkAccess(engine, true));
     this.ports = {
@@ -122,7 +125,7 @@ export class Registry {
   }
 
   async #text(key: string): Promise<string> {
-    const get = { bucket: IDS_BUCKET, key, isHere: true };
+    const get = { bucket: IDS_BUCKET, key, isHere: true, ...(this.#acceptsUnfetched && { acceptsUnfetched: true }) };
     return Buffer.from((await this.#access.read(get)).siblings[0]?.value ?? []).toString();
   }
 
