@@ -127,7 +127,7 @@ export async function adaptUndo(
   for (const { bucket, changes, undeclared = [] } of steps) {
     const exempt = [...undeclared, ...declared(bucket), ...coveringFields(await readSchema(engine, bucket))];
     const removed = removedBy(changes).filter((field) => !exempt.includes(field));
-    adapted.push({ bucket, changes: without(changes, await storedFields(engine, bucket, removed)) });
+    adapted.push({ bucket, changes: without(changes, await storedFields(engine, bucket, removed)), undeclared });
   }
   for (const { bucket, changes } of await missingColumns(engine, keys))
     adapted.push({ bucket, changes: without(changes, new Set(declared(bucket))) });
@@ -159,7 +159,8 @@ export async function carry(engine: SchemaEngine, steps: readonly BucketChanges[
 
 /** Like `carry`, for the steps of an undo. */
 export async function carryBack(engine: SchemaEngine, steps: readonly BucketChanges[]): Promise<void> {
-  for (const { bucket, changes } of steps) await updateSchema(engine, bucket, (draft) => draft.revert(changes));
+  for (const { bucket, changes, undeclared } of steps)
+    await updateSchema(engine, bucket, (draft) => draft.revert(changes, undeclared));
 }
 
 /** A schema that would exceed a bound, or that has a later format, stays as it is. */

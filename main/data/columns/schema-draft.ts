@@ -64,12 +64,18 @@ export class SchemaDraft {
     return undo;
   }
 
-  /** Like `change`, for an undo. A column that it removes returns if another device has declared it apart. */
-  revert(changes: readonly SchemaChange[]): void {
+  /**
+   * Like `change`, for an undo. A column that it removes returns if another device has declared it apart. The column
+   * also counts as carried, so a record that was created apart can reclaim it.
+   * @param undeclared The fields that records had without a column before the move. These are not reclaimed.
+   */
+  revert(changes: readonly SchemaChange[], undeclared: readonly string[] = []): void {
     const fields = (): string[] => this.#schema.columns.map(({ field }) => field);
     const before = fields();
     this.change(changes);
-    for (const field of missing(before, fields())) {
+    const removed = missing(before, fields());
+    this.clear([], missing(removed, undeclared));
+    for (const field of removed) {
       const path = ['column', field, 'undone'];
       this.#registers.set(pathKey(path), { path, stamp: this.#stampOf(['column', field]), value: true });
     }
