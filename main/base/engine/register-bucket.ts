@@ -3,18 +3,22 @@
  * siblings that it joined, so a conflict never reaches a user.
  */
 import { createHash, randomUUID } from 'node:crypto';
-import type { ReadOutcome } from '../../../p2p/index.ts';
+import type { MemberId, ReadOutcome } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { hasCode } from '../../shared/reads.ts';
 import type { InternalBucketName } from '../formats/internal-buckets.ts';
 import { decode, encode, join, type Registers } from '../formats/registers.ts';
 import type { Scope } from '../runtime/scope.ts';
+import { WorkQueue } from '../runtime/work-queue.ts';
 import { isReader } from './access.ts';
 import { expectWithRetry } from './backoff.ts';
 import type { Engine } from './engine.ts';
 import { isSetUp, setUp } from './internal-buckets.ts';
 import { BulkAccess } from './offline-fallback.ts';
+import { turnOf } from './turns.ts';
+
+const TURN_MS = 1_000;
 
 export type RegisterEngine = Pick<Engine, 'execute' | 'clock' | 'keyOrder' | 'bucketSettings'>;
 
@@ -75,22 +79,45 @@ export class RegisterBucket {
     });
   }
 
-  /** Joins siblings as soon as they meet, because older releases would ask their users to choose one. */
-  keepJoined(scope: Scope, engine: RegisterEngine & Pick<Engine, 'onConflict' | 'standing'>): void {
-    const unsubscribe = engine.onConflict(({ bucket, key }) => {
-      if (bucket !== this.#bucket || isReader(engine)) return;
-      engine.keyOrder
-        .run({ bucket, key }, () => this.#joinSiblings(engine, key))
-        .catch((error: unknown) => scope.log('warn', 'Registers could not be merged.', { bucket, err: error }));
+  /**
+   * Joins siblings as soon as they meet, because older releases would ask their users to choose one. If one sibling has
+   * all registers already, members take turns. Otherwise their joins could conflict with each other without end.
+   */
+  keepJoined(
+    scope: Scope,
+    engine: RegisterEngine & Pick<Engine, 'onConflict' | 'standing' | 'ownersOf'>,
+    self: MemberId,
+  ): void {
+    const bucket = this.#bucket;
+    const failure = 'Registers could not be merged.';
+    const joinKey = (key: string, postpone?: () => void): Promise<void> =>
+      engine.keyOrder.run({ bucket, key }, () => this.#joinSiblings(engine, key, postpone));
+    const postponed = new WorkQueue<string>(scope, {
+      idOf: (key) => key,
+      async run(key) {
+        if (!isReader(engine)) await joinKey(key);
+        return 'done';
+      },
+      failure,
+      isDetached: true,
+    });
+    const unsubscribe = engine.onConflict((name) => {
+      if (name.bucket !== bucket || isReader(engine)) return;
+      const postpone = (): void => postponed.add(name.key, TURN_MS * (1 + turnOf({ engine, self }, name)));
+      joinKey(name.key, postpone).catch((error: unknown) => scope.log('warn', failure, { bucket, err: error }));
     });
     scope.onStop(unsubscribe);
   }
 
-  /** Members that do this simultaneously make the same write. */
-  async #joinSiblings(engine: RegisterEngine, key: string): Promise<void> {
+  /**
+   * Members that join the same siblings make the same write.
+   * @param postpone Is called instead of a write that would repeat a sibling's value.
+   */
+  async #joinSiblings(engine: RegisterEngine, key: string, postpone?: () => void): Promise<void> {
     const { registers, siblings, context, hasLaterFormat } = await this.read(engine, key);
     if (siblings.length < 2 || hasLaterFormat) return;
     const text = encode(registers);
+    if (postpone && siblings.some(({ value }) => Buffer.from(value ?? []).toString() === text)) return postpone();
     const dots = siblings.map(({ dot }) => dot).sort();
     const writeId = createHash('sha256').update(`${dots.join()}\0${text}`).digest('base64url');
     await this.#write(engine, { key, text, context, writeId }, {});

@@ -122,7 +122,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   );
   const { marking: engine, withLocalCopies } = engines;
   // A join is nobody's change, so it needs no access and must not get the marks of a moved bucket.
-  for (const registers of [SCHEMAS, TITLES, RULES, ALIASES]) registers.keepJoined(scope, engines.plain);
+  for (const registers of [SCHEMAS, TITLES, RULES, ALIASES]) registers.keepJoined(scope, engines.plain, self);
   reportComments(scope, engine);
   const unreplicated = await UnreplicatedFiles.open(scope, { store, parts: new FileParts(engine) });
   const files = new Files({ engine, roomBytes, local: local.copies, team: local.team, unreplicated, level });
