@@ -4,12 +4,13 @@ import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { aligned, counted, isSameRecord } from './counted.ts';
 import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
-import { lineageOf } from './lineage.ts';
+import { isOtherDeletion } from './deleted.ts';
+import { type Lineage, lineageOf } from './lineage.ts';
 import { EXPIRED, expiryMarksIn, hasMark } from './marks.ts';
 import { latestIn, mergedOf } from './merge-base.ts';
-import { hasDeleted, marksToKeep } from './origin.ts';
+import { hasDeleted, isDisplaced, marksToKeep, originsOf, staysOf } from './origin.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
-import { type Content, REVIVED, writeStep } from './writes.ts';
+import { type Content, DELETED, REVIVED, writeStep } from './writes.ts';
 
 /** The newest of these versions that the expiry had seen. */
 export function expiredBy({ past }: ReadSibling, versions: readonly ReadSibling[]): ReadSibling | undefined {
@@ -33,21 +34,28 @@ export async function unexpire(
  * @returns False if another call is needed: the key has further expiries, or an offline device may have the version.
  */
 export async function mergeExpired(ports: MovePorts, name: KeyName): Promise<boolean> {
-  const { siblings, versions, silent, expiries: [expiry, ...others] = [] } = await ports.keys.history(name);
+  const history = await ports.keys.history(name);
+  const { siblings, versions, silent, expiries: [expiry, ...others] = [] } = history;
   const value = siblings.find(isLive);
   if (expiry === undefined || value === undefined) return true;
   const expired = expiredBy(expiry, versions);
+  const lineage = await lineageOf(ports, name, history, versions);
+  if (!lineage.isComplete) return false;
+  const values = siblings.filter(isLive);
+  const isReplaced = expired !== undefined && values.every((one) => hasDeleted(lineage, one, expired.past));
+  if (!isReplaced && isFollowedIn(ports, name.bucket) && isOtherExpiry(name, lineage, expiry, values)) {
+    // Reads do not hide an ordinary deletion, so members then settle each record by itself.
+    await writeStep(ports, name, DELETED, { id: [expiry.dot], past: covering([expiry]) });
+    return others.length === 0;
+  }
   if (expired === undefined || covers(covering(siblings), dotOf(expired.dot))) {
     if (silent.length > 0) return false;
     // The version is lost, but the expiry's context has its movements of counts.
     await unexpire(ports, name, expiry, value);
     return others.length === 0;
   }
-  const lineage = await lineageOf(ports, name, { siblings });
-  if (!lineage.isComplete) return false;
-  const isOther = (one: ReadSibling): boolean => !isLive(one) || hasDeleted(lineage, one, expired.past);
   // A record that has taken the key over another deletion does not renew the expired one.
-  if (lineage.departureOf(expired) === undefined && siblings.every(isOther)) {
+  if (lineage.departureOf(expired) === undefined && isReplaced) {
     const past = union(replacing(expiry), covering([value]));
     const marks = marksToKeep(lineage, past, lineage.arrivalsOf(value.past));
     await writeStep(ports, name, value, { id: [expiry.dot, value.dot], past: union(past, marks), isCopy: true });
@@ -65,6 +73,18 @@ export async function mergeExpired(ports: MovePorts, name: KeyName): Promise<boo
     isCopy: true,
   });
   return isLast && others.length === 0;
+}
+
+/** Whether the expired record is still at the key, and all values belong to other records. */
+function isOtherExpiry(name: KeyName, lineage: Lineage, expiry: ReadSibling, values: readonly ReadSibling[]): boolean {
+  const isOther = (value: ReadSibling): boolean =>
+    lineage.departureOf(value) !== undefined ||
+    isDisplaced(lineage, value, [value, expiry]) ||
+    isOtherDeletion(name, lineage, expiry, [value]);
+  const originsAt = ({ past }: ReadSibling): readonly string[] => originsOf(name, past, staysOf(lineage, past));
+  // A record that has returned to its key has another stay, but the same origin.
+  const isRenewed = values.flatMap(originsAt).some((origin) => originsAt(expiry).includes(origin));
+  return !isRenewed && lineage.departureOf(expiry) === undefined && values.every(isOther);
 }
 
 async function mergeOf(
