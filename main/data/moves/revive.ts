@@ -1,5 +1,5 @@
 /** Undeletes a record by its origin. */
-import { type CausalContext, EMPTY_CONTEXT, union, unionOf } from '../../../p2p/index.ts';
+import { type CausalContext, EMPTY_CONTEXT, intersection, union, unionOf } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { addMove, type Move } from './move-log.ts';
 import { isSameKey } from '../../shared/same-key.ts';
@@ -9,7 +9,7 @@ import { historyWithStays } from './deleted-records.ts';
 import { depthAfter } from './fate.ts';
 import { followMoves } from './follow.ts';
 import { contextOf, covering, hashOf, isLive } from '../../base/formats/versions.ts';
-import { arrivalMark, arrivalsIn, departureMark, folderMarksIn, hasDeletion, logOf } from './marks.ts';
+import { arrivalMark, arrivalsIn, departureMark, folderMarksIn, hasDeletion, logOf, originMark } from './marks.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
 import { birthMarks, lineageSeenBy, marksToKeep, marksToRestore, originsOf, stayOf } from './origin.ts';
 import { unusedKey } from './unused-key.ts';
@@ -120,7 +120,9 @@ export async function planRevival(
 /** Identifies a record of which the history has no version left. */
 function marksOfStay(name: KeyName, context: CausalContext, origin: string): CausalContext {
   const arrivals = arrivalsIn(context).filter((one) => originsOf(name, context, [stayOf(one)]).includes(origin));
-  return unionOf(arrivals.map(arrivalMark));
+  // A team that imports the log lacks the marks of the key, so the entry itself must name the origin.
+  const origins = unionOf(arrivals.map((one) => originMark(origin, stayOf(one))));
+  return unionOf([...arrivals.map(arrivalMark), intersection(origins, context)]);
 }
 
 /**
