@@ -122,26 +122,50 @@ export class Acts {
   basesOf(a: VersionAt, b: VersionAt): readonly VersionAt[] {
     if (!this.#isKnown(a) || !this.#isKnown(b)) return [];
     const [inA, inB] = [this.#ancestryOf(a), this.#ancestryOf(b)];
-    const [ofA, ofB] = [this.#editsOf(a), this.#editsOf(b)];
+    const { latest, required } = this.#sharedBy(a, b);
+    return [
+      ...latest.filter((one) => containsAll(this.#ancestryOf(one), required)),
+      ...(containsAll(inA, this.#editsOf(b)) ? [b] : containsAll(inB, this.#editsOf(a)) ? [a] : []),
+    ];
+  }
+
+  /** Two common ancestors at different keys that contain what both values share only together. Their merge is the base. */
+  splitBaseOf(a: VersionAt, b: VersionAt): readonly [VersionAt, VersionAt] | undefined {
+    if (!this.#isKnown(a) || !this.#isKnown(b)) return undefined;
+    const { latest, required } = this.#sharedBy(a, b);
+    const parts = latest.map((value) => ({ value, ancestry: this.#ancestryOf(value) }));
+    if (parts.some(({ ancestry }) => containsAll(ancestry, required))) return undefined;
+    for (const { value, ancestry } of parts) {
+      const missing = required.filter((writes) => !containsAll(ancestry, [writes]));
+      const other = parts.find((part) => containsAll(part.ancestry, missing));
+      if (other !== undefined) return [value, other.value];
+    }
+    return undefined;
+  }
+
+  /** The latest common ancestor of two values at each key, and the writes that their base must contain. */
+  #sharedBy(
+    a: VersionAt,
+    b: VersionAt,
+  ): { readonly latest: readonly VersionAt[]; readonly required: readonly Writes[] } {
+    const [inA, inB] = [this.#ancestryOf(a), this.#ancestryOf(b)];
     const shared = [...this.#sites].map(([id, site]) => ({
       ...site,
       context: intersection(inA.get(id) ?? EMPTY_CONTEXT, inB.get(id) ?? EMPTY_CONTEXT),
     }));
     const required = [
       ...shared.map(({ name, values, context }) => ({ name, context: withoutGaps(context, values) })),
-      ...ofA
+      ...this.#editsOf(a)
         .filter(this.#behind([this.#sourcesOf(a)], 'siblings'))
         .filter(this.#behind([this.#sourcesOf(b)], 'siblings')),
     ];
-    const latest = shared
-      .flatMap(({ name, values, context }) =>
-        values
-          .filter((one) => isIn(context, one))
-          .slice(0, 1)
-          .map((version) => ({ name, version })),
-      )
-      .filter((one) => containsAll(this.#ancestryOf(one), required));
-    return [...latest, ...(containsAll(inA, ofB) ? [b] : containsAll(inB, ofA) ? [a] : [])];
+    const latest = shared.flatMap(({ name, values, context }) =>
+      values
+        .filter((one) => isIn(context, one))
+        .slice(0, 1)
+        .map((version) => ({ name, version })),
+    );
+    return { latest, required };
   }
 
   /** The rewrites of links that a value contains and its ancestor `base` lacks. */

@@ -119,7 +119,19 @@ async function baseIn(ports: MovePorts, acts: Acts, a: Value, b: Value): Promise
       [a, b].map((side) => ({ version: align(side), relinks: acts.relinksSince(found, side) })),
     );
   }
-  return mergedOf(align(a), align(b), rewritten, true) && rewritten;
+  const built = rewritten ?? (await joinedBase(ports, acts, a, b));
+  return mergedOf(align(a), align(b), built, true) && built;
+}
+
+/** Late edits that were carried apart share an ancestor at each key. Returns the merge of these two. */
+async function joinedBase(ports: MovePorts, acts: Acts, a: Value, b: Value): Promise<ReadSibling | undefined> {
+  const parts = acts.splitBaseOf(a, b);
+  const root = parts && acts.basesOf(...parts)[0];
+  if (parts === undefined || root === undefined) return undefined;
+  const read = async ({ name, version }: VersionAt) => aligned(await counted(ports, name, version), [a, b]).version;
+  const [one, other, base] = await Promise.all([read(parts[0]), read(parts[1]), read(root)]);
+  const merged = mergedOf(one, other, base, true);
+  return merged && { ...one, value: merged.value, contentType: merged.contentType };
 }
 
 /** Plans the merge of aligned siblings. Two groups merge if every pair of values across them has the same base. */

@@ -1,5 +1,5 @@
 /** The step that the merge scheduler runs before it merges a conflict. */
-import { MOVES_BUCKET, union, type ReadOutcome, type ReadSibling } from '../../../p2p/index.ts';
+import { difference, MOVES_BUCKET, union, type ReadOutcome, type ReadSibling } from '../../../p2p/index.ts';
 import { MOVED } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { aligned, alignedRead, counted, isSameRecord, marksFor, needsAligning } from './counted.ts';
@@ -43,13 +43,19 @@ function withoutBases({ rounds: _, isBaseOld: __, ...read }: ReadOutcome): ReadO
   return { ...read, base: undefined };
 }
 
-/** Whether values may clash only because their base is at another key, or because links were rewritten. */
+/** Whether the values' base may be at another key, or they may clash only because links were rewritten. */
 function needsTracing({ siblings, base, isBaseOld, rounds }: ReadOutcome): boolean {
   const [a, b] = siblings;
   if (a === undefined || b === undefined || siblings.length > TRACED_MAX || !siblings.every(isLive)) return false;
   if (!siblings.some(({ past, writeId }) => hasCarried(past) || writeId.startsWith(RELINKED))) return false;
+  if (siblings.some((one) => siblings.some((other) => carriesMore(one, other) && carriesMore(other, one)))) return true;
   if (siblings.length > 2) return rounds === undefined && (base === undefined || isBaseOld === true);
   return base === undefined || isBaseOld === true || mergedOf(a, b, base, true) === undefined;
+}
+
+/** Whether `one` has a late edit that `other` lacks. */
+function carriesMore(one: ReadSibling, other: ReadSibling): boolean {
+  return hasCarried(difference(one.past, other.past));
 }
 
 function needsAddingUp({ state, read }: Followed): boolean {
