@@ -23,7 +23,9 @@ import { contextOf, dotOf, isLive } from '../../base/formats/versions.ts';
 import {
   arrivalMark,
   arrivalsIn,
+  carriedMark,
   deletionMark,
+  departureMark,
   departuresIn,
   furtherOriginMark,
   hasLeftTeam,
@@ -131,10 +133,28 @@ export class BackupRecords {
     return found.state === 'deleted' && hasDeparted(found) ? { ...found, state: 'departed' } : found;
   }
 
-  /** The first move that has seen the version, if its record has left the key since the backup. */
-  async moveAfter({ name, sibling, dot }: BackedUp): Promise<Move | undefined> {
+  /** The first move that has seen the version, or that the version has followed as a late edit. */
+  async moveAfter(version: BackedUp): Promise<Move | undefined> {
+    const { name, sibling, dot } = version;
     const { moves } = await this.#teamLog(logOf(name));
-    return moves.find(({ context }) => covers(context, dotOf(sibling.dot)) || covers(context, dot));
+    const first = moves.find(({ context }) => covers(context, dotOf(sibling.dot)) || covers(context, dot));
+    if (first !== undefined || moves.length === 0) return first;
+    for (const move of await this.movesMissedBy(version)) {
+      const way = await this.#wayFrom(move);
+      const end = await this.#ports.keys.read((way.at(-1) ?? move).to);
+      const passed = unionOf([contextOf(end), ...way.map(({ context }) => context)]);
+      const carried = carriedMark(move, sibling);
+      if (hasMark(passed, carried) || hasMark(passed, foreignContext(carried))) return move;
+    }
+    return undefined;
+  }
+
+  /** The moves that took the record from the key, and that the version had not seen. They need no tombstone. */
+  async movesMissedBy({ name, sibling, past }: BackedUp): Promise<readonly Move[]> {
+    if (!isLive(sibling) || !isFollowedIn(this.#ports, name.bucket)) return [];
+    const log = await this.#teamLog(logOf(name));
+    const lineage = new Lineage(unionOf([past, ...log.moves.map(departureMark)]), log);
+    return lineage.moves.filter((move) => lineage.hasTaken(move, past));
   }
 
   isBackedUp({ id, from }: Move): boolean {
@@ -155,7 +175,7 @@ export class BackupRecords {
       if (found === NO_TRACE) found = await locate(this.#ports, ref);
     const isElsewhere = found.state !== 'unknown' && !isSameKey(found.name, name);
     if (isElsewhere) {
-      const hasLeft = hasAnyLeft(now, past);
+      const hasLeft = hasAnyLeft(now, past) || (await this.movesMissedBy(version)).length > 0;
       return isUnique || hasLeft || (await this.moveAfter(version)) !== undefined ? found : NO_TRACE;
     }
     const mayHaveMoved = found.state !== 'live' || !isFollowedIn(this.#ports, name.bucket);
@@ -164,17 +184,20 @@ export class BackupRecords {
 
   /** Follows the other team's moves of a record that was imported without its origin, as in a plain bucket. */
   async #withoutOrigin(first: Move | undefined): Promise<Located | undefined> {
-    let last = first;
-    for (let hop = 0; last !== undefined && hop < HOPS_MAX; hop += 1) {
-      const arrival = arrivalMark(last.arrival);
-      const next = (await this.#teamLog(logOf(last.to))).moves.find(({ context }) => hasMark(context, arrival));
-      if (next === undefined) {
-        const found = await locate(this.#ports, { ...last.to, context: foreignContext(arrival) });
-        return found.state !== 'unknown' && found.siblings.length > 0 ? found : undefined;
-      }
-      last = next;
+    const last = first && (await this.#wayFrom(first)).at(-1);
+    if (last === undefined) return undefined;
+    const found = await locate(this.#ports, { ...last.to, context: foreignContext(arrivalMark(last.arrival)) });
+    return found.state !== 'unknown' && found.siblings.length > 0 ? found : undefined;
+  }
+
+  /** A move and the later moves of its copy, from the log alone. */
+  async #wayFrom(first: Move): Promise<readonly Move[]> {
+    const way = [first];
+    for (const { to, arrival } of way) {
+      const next = (await this.#teamLog(logOf(to))).moves.find(({ context }) => hasMark(context, arrivalMark(arrival)));
+      if (next !== undefined && way.length < HOPS_MAX) way.push(next);
     }
-    return undefined;
+    return way;
   }
 
   /** Finds the record that an earlier backup has left at the key from which it moved. */

@@ -121,7 +121,10 @@ export function hasLeftTeam(context: CausalContext, stay: string): boolean {
 }
 
 /** Retries of a write have different dots but get the same mark. */
-export function carriedMark({ id }: Pick<MoveRef, 'id'>, { writeId, dot, value }: ReadSibling): CausalContext {
+export function carriedMark(
+  { id }: Pick<MoveRef, 'id'>,
+  { writeId, dot, value }: Pick<ReadSibling, 'writeId' | 'dot' | 'value'>,
+): CausalContext {
   return mark(CARRIED + hashOf(id, writeId === '' ? dot : writeId, value));
 }
 

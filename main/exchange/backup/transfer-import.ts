@@ -485,6 +485,7 @@ function keyPorts(engine: Engine, choice: ImportChoice): KeyPorts {
     ports,
     journal,
     dryRun,
+    bringsBack: choice.bringBack === true,
     keepsAfter: resumed?.startedAt ?? Infinity,
     records: new BackupRecords(ports),
     reach: journal === undefined ? writer : new BulkAccess(journaling(keeping, journal), fallback),
