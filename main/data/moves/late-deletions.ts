@@ -17,6 +17,7 @@ import { followMoves } from './follow.ts';
 import { lineageOf } from './lineage.ts';
 import { departuresIn, logOf } from './marks.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
+import { expireRelinked } from './relinked-expiry.ts';
 
 export interface LateDeletionsInit {
   readonly engine: Engine;
@@ -50,10 +51,11 @@ export async function followLateDeletions(
       if (!('by' in notice && 'context' in notice)) return;
       const { kind, bucket, key, isMove = false, hasExpiredChanges = false, hidesExpiry = false } = notice;
       const hasMetMove =
-        (hidesExpiry || ((kind === 'delete' || kind === 'resolved') && !isMove)) &&
+        (kind === 'delete' || kind === 'resolved') &&
+        !isMove &&
         isFollowedIn(moves, bucket) &&
         departuresIn(contextOfToken(bucket, key, notice.context())).length > 0;
-      if (!hasMetMove && !hasExpiredChanges) return;
+      if (!hasMetMove && !hasExpiredChanges && !(hidesExpiry && isFollowedIn(moves, bucket))) return;
       rows.put(logOf(notice), { bucket, key }).catch((error: unknown) => scope.log('debug', FAILURE, { err: error }));
       queue.add({ bucket, key }, TURN_MS * (1 + turnOf({ engine, self }, notice)));
     }),
@@ -71,5 +73,7 @@ async function reconcile(ports: MovePorts, name: KeyName): Promise<boolean> {
   }
   const followed = isFollowedIn(ports, name.bucket) ? await followMoves(ports, name, first) : undefined;
   if (followed?.state === 'waiting') return false;
+  const relinked = followed && (await expireRelinked(ports, name, followed.read));
+  if (relinked !== undefined) return relinked === 'expired';
   return (followed?.read ?? first).expiries === undefined || mergeExpired(ports, name);
 }
