@@ -45,7 +45,7 @@ import {
   staysOf,
 } from './origin.ts';
 import { unusedKey } from './unused-key.ts';
-import { DELETED, DEPARTED, isByMember, isDeletion, isDeparture, writeStep } from './writes.ts';
+import { DELETED, DEPARTED, isByMember, isDeletion, isDeparture, RELINKED, writeStep } from './writes.ts';
 
 /**
  * Gives a deleted record a key of its own, where the Trash lists it. Its late edits follow it there.
@@ -254,10 +254,31 @@ export async function settleUnedited(
     const over = covering(replaced);
     const past = survives ? union(over, marksToKeep(lineage, over, lineage.arrivalsOf(value.past))) : over;
     const content = survives ? (await counted(ports, name, value, deletions)).version : DELETED;
-    await writeStep(ports, name, content, { id: replaced.map(({ dot }) => dot), past, isCopy: true });
+    const context = survives ? '' : await repeatDeleted(ports, name, lineage, value, covering(deletions));
+    await writeStep(ports, name, content, { id: replaced.map(({ dot }) => dot), context, past, isCopy: true });
     return 'changed';
   }
   return undefined;
+}
+
+/**
+ * The Trash offers the last version, so the deleted one is written over a rewrite of links that had not seen it.
+ * Returns the token of that write, or an empty token.
+ */
+async function repeatDeleted(
+  ports: MovePorts,
+  name: KeyName,
+  lineage: Lineage,
+  value: ReadSibling,
+  deleted: CausalContext,
+): Promise<string> {
+  if (!value.writeId.startsWith(RELINKED)) return '';
+  const { versions } = await ports.keys.history(name);
+  const last = versions.find(
+    (one) => isLive(one) && covers(deleted, dotOf(one.dot)) && lineage.isSameNote(covering([one]), value.past),
+  );
+  if (last === undefined || covers(value.past, dotOf(last.dot))) return '';
+  return writeStep(ports, name, last, { id: [value.dot, last.dot], prefix: RELINKED, past: covering([value, last]) });
 }
 
 /** Whether `deletion` has ended another record than those that have a value at its key, so that it is no conflict. */
