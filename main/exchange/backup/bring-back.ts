@@ -1,4 +1,5 @@
 /** Gives each record of a line its backed-up values again, under the key that it has now. */
+import { randomUUID } from 'node:crypto';
 import { EMPTY_CONTEXT, union, unionOf } from '../../../p2p/index.ts';
 import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import type { KeyName } from '../../contract/index.ts';
@@ -66,6 +67,8 @@ async function overwrite(init: BringBackInit, first: Wanted, group: readonly Wan
   const written = await overwriteFromBackup(reach, name, values, {
     dryRun,
     keepsAfter,
+    // A deletion must not replace an equal write that it has not seen. Only these buckets merge the two writes.
+    ...(isFollowedIn(ports, name.bucket) && { nonce: randomUUID() }),
     ...(isShared && { only: covering(own) }),
   });
   if (written > 0) init.onChange({ ...name, becomes: 'earlier' });

@@ -23,6 +23,8 @@ interface Overwriting {
   readonly keepsAfter?: number;
   /** Covers the siblings to replace, if the key also has those of another record. */
   readonly only?: CausalContext;
+  /** Distinguishes the write from an equal one on another device, which would otherwise count as its retry. */
+  readonly nonce?: string;
 }
 
 /**
@@ -34,7 +36,7 @@ export async function overwriteFromBackup(
   reach: BulkAccess,
   name: KeyName,
   held: readonly HeldValue[],
-  { dryRun, keepsAfter = Infinity, only }: Overwriting,
+  { dryRun, keepsAfter = Infinity, only, nonce = '' }: Overwriting,
 ): Promise<number> {
   const values = held.filter((one): one is HeldValue & { readonly value: Uint8Array } => one.value !== undefined);
   const { context, siblings: all } = await reach.export(name);
@@ -47,7 +49,7 @@ export async function overwriteFromBackup(
   if (isThere || isNewer || values.length === 0) return 0;
   if (dryRun) return values.length;
   for (const { value, contentType } of values) {
-    const writeId = derivedWriteId(`back\0${context}`, contentType, value);
+    const writeId = derivedWriteId(`back\0${context}${nonce}`, contentType, value);
     await reach.write({
       ...name,
       value,
