@@ -1,4 +1,5 @@
 /** Undeletes a record by its origin. */
+import { randomUUID } from 'node:crypto';
 import { type CausalContext, EMPTY_CONTEXT, intersection, union, unionOf } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { addMove, type Move } from './move-log.ts';
@@ -34,6 +35,8 @@ export async function revive(
   const id = [origin, ...read.siblings.map(({ dot }) => dot)];
   const over = contextOf(read);
   const past = union(over, await marksToRestore(ports, to, over, origin, id.join()));
+  // Equal undeletes on two devices are two acts, and a deletion may have seen only one. Plain buckets cannot merge them.
+  if (isFollowedIn(ports, to.bucket)) id.push(ports.self ?? randomUUID());
   for (const content of contents)
     await writeStep(ports, to, content, { id, context: read.context, past, prefix: REVIVED });
   return to;
