@@ -12,7 +12,7 @@ import type { Move } from './move-log.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
 import { marksToDelete, marksToRevive, originsOf, sharesStay, stayOf, staysOf } from './origin.ts';
 import { findMove, splitVersions } from './trail.ts';
-import { isByMember, isDeletion } from './writes.ts';
+import { isByMember, isDeletion, RELINKED } from './writes.ts';
 
 /** A deleted record's versions at one key. */
 export interface Remains extends KeyName {
@@ -28,7 +28,7 @@ export interface Replaced {
   readonly remains: readonly Remains[];
 }
 
-/** The copies of an erased record that a move has made apart from the emptying. */
+/** The copies of an erased record that a move or a rewrite of links has made apart from the emptying. */
 export interface LateCopies {
   /** The keys to which members have carried the record's deletion. */
   readonly deletions: readonly (KeyName & { readonly deletedAt: number })[];
@@ -140,13 +140,19 @@ export async function lateCopiesOf(
   const none = { deletions: [], remains: [] };
   const { context, ...name } = erased;
   if (!isFollowedIn(ports, name.bucket)) return none;
-  const lineage = await lineageOf(ports, name, await ports.keys.read(name));
+  const history = await ports.keys.history(name);
+  const lineage = await lineageOf(ports, name, history);
   const isErased = (dot: string): boolean => covers(context, dotOf(dot));
-  const late = lineage.moves.find(
+  const lateMove = lineage.moves.find(
     (move) => !hasMark(context, departureMark(move)) && move.versions.length > 0 && move.versions.every(isErased),
   );
+  const isLateRewrite = ({ writeId, dot, past }: ReadSibling): boolean =>
+    writeId.startsWith(RELINKED) &&
+    !isErased(dot) &&
+    staysOf(lineage, past).some((stay) => deletionsOf(context, stay) > deletionsOf(past, stay));
+  const late = lateMove?.context ?? [...history.siblings, ...history.versions].find(isLateRewrite)?.past;
   if (late === undefined) return lineage.isComplete ? none : undefined;
-  const stays = await allStays(ports, staysAt(await keyOf(ports, name, await ports.keys.history(name)), late.context));
+  const stays = await allStays(ports, staysAt(await keyOf(ports, name, history), late));
   if (stays === undefined) return undefined;
   const remains = stays.map((stay) => remainsIn(ports, stay, false));
   const last = stays.filter(({ moves, versions }) => moves.length === 0 && versions.length > 0);
