@@ -18,6 +18,7 @@ import { NewKeys } from '../../base/engine/new-keys.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { IMPORTED } from '../../base/engine/write-times.ts';
 import { checkParams } from '../../base/formats/schemas.ts';
+import { hasSameValue } from '../../base/formats/values.ts';
 import type { Job } from '../../base/runtime/job.ts';
 import * as valid from '../../data/columns/validation.ts';
 import { keepingFiles } from '../../data/files/keeping-files.ts';
@@ -358,14 +359,28 @@ class Run {
       if (!this.#options.isExport) return undefined;
     }
     const { exported } = file.step;
-    const isUntouched = exported !== undefined && live.some(isEdit) && exported.hash === (await file.hash());
-    if (isUntouched && (await descendsFrom(this.#ports, name, read, exported))) return 'superseded';
+    const isUntouched = exported !== undefined && exported.hash === (await file.hash());
+    if (
+      isUntouched &&
+      (await descendsFrom(this.#ports, name, read, exported)) &&
+      (await this.#holdsEdit(name, live, exported.dot))
+    )
+      return 'superseded';
     // For other files, only the history shows that they are older than an edit.
     if (live.every(isImported)) return undefined;
     const { versions } = await historyAcrossMoves(this.#ports, name);
     return (file.matchesFormer(versions) && !file.matchesFormer(live)) || (await file.matchesValue(versions))
       ? 'superseded'
       : undefined;
+  }
+
+  /** An edit after the exported version still counts if an import has brought it back. */
+  async #holdsEdit(name: KeyName, live: readonly ReadSibling[], exportedDot: string): Promise<boolean> {
+    if (live.some(isEdit)) return true;
+    const { versions } = await historyAcrossMoves(this.#ports, name);
+    const at = versions.findIndex(({ dot }) => dot === exportedDot);
+    const later = at === -1 ? versions : versions.slice(0, at);
+    return later.some((version) => isEdit(version) && live.some((one) => hasSameValue(one, version)));
   }
 
   /** The upload's id lets a later attempt use the parts that are stored already. */
