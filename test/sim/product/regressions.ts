@@ -690,4 +690,94 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     1,
     '4 ada create shop/a/N4.md; 5 ada create shop/a/N5.md; 6 ben separate; 7 ben replace t4; 8 ada move-folder shop/a/ shop/b/; 9 ada move t4 shop/a/N4.md; 10 ada delete t4',
   ],
+  [
+    'a file with offline parts stays in its team',
+    1,
+    '4 ada join; 5 ada upload shop/N5.png; 7 ben separate; 8 ben move-to-team t5',
+  ],
+  [
+    'a late edit of a deleted record does not revive the expired record at its key',
+    260147,
+    '4 ada create shop/N4.md; 6 ben separate dan; 7 ben replace t4; 9 ada edit t4; 12 ben expire shop',
+  ],
+  [
+    'a late edit of a moved record does not revive the expired record at its old key',
+    260147,
+    '4 ada create shop/N4.md; 6 ben separate dan; 7 ben move t4 shop/X.md; 8 ben reuse-title shop/N4.md; 9 ada edit t4; 12 ben expire shop',
+  ],
+  [
+    'an older export keeps an edit that a newer export has brought back',
+    1,
+    '4 ada create shop/N4.md; 5 ada export-folder shop; 6 ada edit t4; 7 ada export-folder shop; 8 ada delete t4; 9 ada import-export 7; 10 ada import-export 5',
+  ],
+  [
+    'a reverted change stays reverted if two late edits descend from it',
+    1,
+    '3 ada create office/N3.json; 8 cleo separate; 16 ada fill-column office/; 23 ada separate; 26 cleo move-bucket office/ attic/; 34 ben edit t3; 38 ada undo-fill 16',
+  ],
+  [
+    'a reverted change stays reverted if two late edits are carried apart',
+    260098,
+    '4 ada create office/N4.json; 8 cleo separate dan; 9 ada fill-column office/; 10 ada separate; 11 cleo move t4 office/X.json; 12 ben edit t4; 13 ada undo-fill 9; 14 ada separate cleo; 15 ben separate dan; 60 ben label t4',
+  ],
+  [
+    'a backed-up late edit finds its record without a tombstone',
+    1,
+    '2 ada create office/N2.md; 5 ada separate; 6 ben edit t2; 7 ben back-up; 8 ben edit t2; 9 ada move t2 office/X.md; 10 ada collect; 11 ada bring-back 7',
+  ],
+  [
+    'a rewritten link does not renew an expired note',
+    1,
+    '4 ada create office/N4.md; 5 ada create office/N5.md; 6 ada link t4 t5; 7 ben separate; 9 ben move t5 office/X.md; 14 ada expire office',
+  ],
+  [
+    'the Trash has the deleted edit although a link was rewritten later',
+    1,
+    '4 ada create office/N4.md; 5 ada create office/N5.md; 6 ada link t4 t5; 7 ben separate; 8 ada edit t4; 9 ben move t5 office/X.md; 14 ada delete t4',
+  ],
+  [
+    'an emptied note leaves no late rewrite of its links in the history',
+    1,
+    '4 ada create office/N4.md; 5 ada create office/N5.md; 6 ada link t4 t5; 7 ben separate; 9 ben move t5 office/X.md; 14 ada delete t4; 15 ada empty-trash',
+  ],
+  [
+    'undoing an emptied deletion does not revive another record of the key',
+    260087,
+    '24 ben upload office/N24.png; 25 ben delete-folder office/; 32 cleo empty-trash; 33 ada reuse-title office/N24.png; 38 dan delete t33; 40 ben undo 25 crash-alone=1',
+  ],
+  [
+    'a device that is offline while joining issues an id',
+    260236,
+    '4 ada create office/N4.json; 5 ada create office/N5.json; 24 ben demote; 25 ben separate; 26 cleo label t4; 31 cleo separate; 34 cleo join; 37 dan separate; 39 dan label t5',
+  ],
+  [
+    'an emptied record that a backup brought back keeps its comments in a new team',
+    260314,
+    '6 ada create shop/N6.json; 10 ada comment t6; 26 cleo move-bucket shop/ attic/; 29 dan back-up; 33 cleo replace t6; 35 dan empty-trash; 40 ben bring-back 29',
+  ],
+  [
+    'a deletion does not replace an equal bringing back that it has not seen',
+    1,
+    '4 ada create shop/N4.json; 5 ada back-up; 6 ada edit t4; 8 ben separate; 9 ada bring-back 5; 10 ben bring-back 5; 11 ben take t4; 12 ben delete t4',
+  ],
+  [
+    'a deletion does not replace an equal revival that it has not seen',
+    1,
+    '4 ada create shop/N4.json; 5 ada back-up; 6 ada delete t4; 8 ben separate; 9 ada bring-back 5; 10 ben bring-back 5; 11 ben take t4; 12 ben delete t4',
+  ],
+  [
+    'a row that is created apart from an undo keeps its columns',
+    1,
+    '4 ada create office/c/N4.json; 18 ben move-folder office/c/ attic/a/; 28 ben separate; 30 ada replace t4; 40 ben undo 18',
+  ],
+  [
+    'concurrent joins of registers come to an end',
+    260099,
+    '1 ada create office/a/N1.md; 2 ben create office/a/N2.md; 3 dan create office/a/N3.json; 4 cleo create office/a/N4.json; 5 cleo separate ada; 6 cleo move-folder office/a/ attic/c/; 7 eve take t3; 8 ada link t2 t3; 9 ben correct-name; 10 cleo comment t3; 11 ben move-bucket office/ yard/ crash=5; 12 ben link t1 t4; 13 eve export; 14 dan move-bucket yard/ attic/ crash-alone=2; 15 ada take t4; 16 eve export-folder yard; 17 cleo link-row t3 t4; 18 cleo delete t3; 19 ben take t4; 20 dan choose t3 a; 21 ben delete t3; 22 ada export; 23 cleo delete t1; 24 eve correct-name; 25 ada move t4 office/a/N4.json; 26 cleo edit t4; 27 ben add-column t4; 28 eve mirror yard; 29 ben move t1 shop/a/N1.md; 30 dan correct-name; 31 dan edit-body t4; 32 ben export-folder yard; 33 cleo edit-body t4; 34 eve move-to-same t4 office/a/N4.json; 35 cleo import attic/c/N35.md; 36 ada create shop/N36.json; 37 dan new-folder attic; 38 cleo comment t2; 39 dan edit t1; 40 cleo edit t36',
+  ],
+  [
+    'a late edit does not return the deleted side of a conflict',
+    1,
+    '4 cleo create office/N4.json; 10 ben separate; 11 cleo add-column t4; 14 ada open-file t4; 16 ada crash; 18 ben edit t4; 19 ada heal; 22 ben delete t4; 23 ada separate ada; 27 cleo undelete t4; 40 ada save-file 14',
+  ],
 ];
