@@ -40,7 +40,8 @@ export async function carry(
   const isDisputed = move.fork !== undefined && move.folder === undefined && !isSameKey(move.from, home.name);
   const late = { ...(await counted(ports, move.from, edit, beside)), name: move.from };
   const sharedWith: Carried['sharedWith'] = async (holder) => {
-    const shared = await baseOf(ports, move, edit, { earlier, beside, home }, await ancestryOf(ports, home, holder));
+    const ancestry = await ancestryOf(ports, home, holder);
+    const shared = ancestry && (await baseOf(ports, move, edit, { earlier, beside, home }, ancestry));
     return shared && counted(ports, earlier.includes(shared) ? move.from : (move.fork?.at ?? move.from), shared);
   };
   const record = union(arrivalMark(home.arrival), marksIn(stayOf(home.arrival), late));

@@ -33,12 +33,22 @@ interface Surroundings {
   readonly home: Home;
 }
 
-/** Has the marks of a version at `home` and of its ancestors on the way, but not those of their siblings. */
-export async function ancestryOf(ports: MovePorts, { onward }: Home, { past }: ReadSibling): Promise<CausalContext> {
+/**
+ * Has the marks of a version at `home` and of its ancestors on the way, but not those of their siblings. Returns
+ * `undefined` if the way leads through a rival copy that has not been carried into this version.
+ */
+export async function ancestryOf(
+  ports: MovePorts,
+  { onward }: Home,
+  { past }: ReadSibling,
+): Promise<CausalContext | undefined> {
   let side = past;
   for (const move of onward.toReversed()) {
     const { siblings, versions } = await ports.keys.history(move.from);
-    side = union(side, broughtBy(move, side, [...siblings, ...versions]));
+    const all = [...siblings, ...versions];
+    const rival = move.fork === undefined ? [] : all.filter((one) => isLive(one) && hasMark(one.past, move.context));
+    if (rival.length > 0 && !rival.some((one) => hasMark(side, carriedMark(move, one)))) return undefined;
+    side = union(side, broughtBy(move, side, all));
   }
   return side;
 }
