@@ -175,17 +175,26 @@ async function planElsewhere(
   // Two records of one backup may share an origin if they predate births.
   const isImported = found.siblings.every((one) => originalOf(found.name, one) !== undefined);
   if (!isLive(sibling) || isImported) return undefined;
-  if (!version.isForeign) {
-    const isLate = hasAnyLeft(contextOf(line.now), version.past);
-    // Once the departure is collected, no member would carry the edit.
-    if (!isLate && (await init.records.movesMissedBy(version)).length > 0 && (await init.hasOrigins(found.name.bucket)))
-      return init.bringsBack ? 'superseded' : joinEdits(init, line, version, found);
-    if (!isLate || !isFollowedIn(init.ports, name.bucket)) return undefined;
-    // Members carry this late edit to the record, so an undo finds it there.
-    init.onChange({ ...found.name, becomes: 'changed' });
-    return { sibling, entry: () => entryFor(init, found.name, found.read, version) };
-  }
+  if (!version.isForeign) return planLateEdit(init, line, version, found);
   return (await init.hasOrigins(found.name.bucket)) ? joinEdits(init, line, version, found) : undefined;
+}
+
+/** Plans a version of this team whose record has moved. Returns `undefined` unless it is a late edit. */
+async function planLateEdit(
+  init: KeyImportInit,
+  line: Line,
+  version: BackedUp,
+  found: Found,
+): Promise<Plan | undefined> {
+  const { name, sibling } = version;
+  const isLate = hasAnyLeft(contextOf(line.now), version.past);
+  // Once the departure is collected, no member would carry the edit.
+  if (!isLate && (await init.records.movesMissedBy(version)).length > 0 && (await init.hasOrigins(found.name.bucket)))
+    return init.bringsBack ? 'superseded' : joinEdits(init, line, version, found);
+  if (!isLate || !isFollowedIn(init.ports, name.bucket)) return undefined;
+  // Members carry this late edit to the record, so an undo finds it there.
+  init.onChange({ ...found.name, becomes: 'changed' });
+  return { sibling, entry: () => entryFor(init, found.name, found.read, version) };
 }
 
 /** Adds a version to a record that the team has changed, and repeats the backup's move unless the team has moved it. */
