@@ -8,7 +8,7 @@
  */
 import type { KeyName } from '../contract/index.ts';
 import { isSameKey } from '../shared/same-key.ts';
-import { shownTitle } from '../shared/titles.ts';
+import { shownTitle } from '../shared/meaning/rows.ts';
 import { t } from './messages.ts';
 import { titleOfBucket, type FolderTitles } from '../shared/folder-titles.ts';
 

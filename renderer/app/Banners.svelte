@@ -6,7 +6,7 @@
   import Button from '../ui/Button.svelte';
   import IconButton from '../ui/IconButton.svelte';
   import { translated } from '../../main/shared/phrases.ts';
-  import { visibleTitle } from '../../main/shared/titles.ts';
+  import { visibleTitle } from '../../main/shared/meaning/rows.ts';
   import { visible } from '../../main/shared/visible.ts';
   import { writerAt, writerText } from '../client/writer.ts';
   import { perTeam } from '../client/preconnect.ts';

@@ -1,7 +1,7 @@
 /** The state of the `Ctrl+K` palette. It lists recent notes or exact hits, then commands, then loose hits. */
 import type { KeyPage, SearchHit, TagCount } from '../../main/contract/index.ts';
 import { BODY_FIELD } from '../../main/shared/merge/body-field.ts';
-import { visibleTitle } from '../../main/shared/titles.ts';
+import { visibleTitle } from '../../main/shared/meaning/rows.ts';
 import { visible } from '../../main/shared/visible.ts';
 import type { App } from '../context/app.svelte.ts';
 import { messageOf } from '../client/client.ts';

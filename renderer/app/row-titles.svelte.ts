@@ -1,6 +1,7 @@
 /** Reads the titles of rows whose table has a title column. Other keys cause no call. */
 import type { Api, KeyName } from '../../main/contract/index.ts';
-import { rowTitle, titleColumn } from '../../main/shared/columns/roles.ts';
+import { titleColumn } from '../../main/shared/columns/roles.ts';
+import { titleCell } from '../../main/shared/meaning/rows.ts';
 import { isSameKey, keyId } from '../../main/shared/same-key.ts';
 import { visible } from '../../main/shared/visible.ts';
 import { isChange } from '../client/client.ts';
@@ -30,7 +31,7 @@ export async function readRowTitles(
       // A row that cannot be read is named by its key.
       const { summaries } = await client.summaries({ bucket, keys }).catch(() => ({ summaries: [] }));
       for (const { key, values = [] } of summaries) {
-        const title = rowTitle(
+        const title = titleCell(
           tables.columnsOf(bucket),
           Object.fromEntries(values.map((one) => [one.field, one.value])),
         );

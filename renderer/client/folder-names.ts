@@ -3,7 +3,7 @@
  * page shows one team, so the names are global, like its language.
  */
 import type { Api, KeyName } from '../../main/contract/index.ts';
-import { shownTitle } from '../../main/shared/titles.ts';
+import { shownTitle } from '../../main/shared/meaning/rows.ts';
 import { bucketsCalled, titleOfBucket, type FolderTitles } from '../../main/shared/folder-titles.ts';
 import { visible, visibleKey } from '../../main/shared/visible.ts';
 import { t } from './messages.ts';

@@ -1,5 +1,5 @@
 import type { KeyName } from '../../main/contract/index.ts';
-import { withSlashes } from '../../main/shared/titles.ts';
+import { withSlashes } from '../../main/shared/meaning/rows.ts';
 import { visible } from '../../main/shared/visible.ts';
 import { folderName } from './folder-names.ts';
 

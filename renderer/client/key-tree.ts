@@ -3,7 +3,7 @@
  * object itself, so a long list needs no extra memory.
  */
 import type { KeyRow } from '../../main/contract/index.ts';
-import { withSlashes } from '../../main/shared/titles.ts';
+import { withSlashes } from '../../main/shared/meaning/rows.ts';
 import { compareNames } from '../ui/name-order.ts';
 
 export interface FolderEntry {

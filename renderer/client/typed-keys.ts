@@ -1,6 +1,6 @@
 /** Chooses the keys for typed names. */
 import type { Api, KeyName } from '../../main/contract/index.ts';
-import { hiddenSuffix, storedTitle, withSlashes } from '../../main/shared/titles.ts';
+import { hiddenSuffix, storedTitle, withSlashes } from '../../main/shared/meaning/rows.ts';
 import { withoutControls } from '../../main/shared/fields/text-field.ts';
 import { newWriteId } from '../../main/shared/write-id.ts';
 import { validateName } from './key-name.ts';

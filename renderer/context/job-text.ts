@@ -1,6 +1,6 @@
 /** Describes jobs and their outcomes. */
 import type { Job, MoveItem } from '../../main/contract/index.ts';
-import { visibleTitle } from '../../main/shared/titles.ts';
+import { visibleTitle } from '../../main/shared/meaning/rows.ts';
 import { visible } from '../../main/shared/visible.ts';
 import { errorText } from '../client/error-text.ts';
 import { parentOf } from '../client/key-tree.ts';

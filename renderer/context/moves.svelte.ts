@@ -6,7 +6,7 @@ import type { ApiEvent, Job, JobSubject, KeyName, MoveItem } from '../../main/co
 import { isMoveOrDeletion, isRunning } from '../../main/shared/jobs.ts';
 import { hasCode, readKey } from '../../main/shared/reads.ts';
 import { isSameKey } from '../../main/shared/same-key.ts';
-import { visibleTitle } from '../../main/shared/titles.ts';
+import { visibleTitle } from '../../main/shared/meaning/rows.ts';
 import { visible } from '../../main/shared/visible.ts';
 import { messageOf, type Client } from '../client/client.ts';
 import { followJob, type JobEvents } from '../client/follow-job.ts';

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import type { CallName, Params } from '../../main/contract/index.ts';
 import { shownTarget } from '../../main/shared/links/targets.ts';
-import { shownTitle } from '../../main/shared/titles.ts';
+import { shownTitle } from '../../main/shared/meaning/rows.ts';
 import type { Client } from '../../renderer/client/client.ts';
 import { attachFile } from '../../renderer/content/files/attach.ts';
 import { type Device, formTeam } from './virtual-team.ts';

@@ -11,7 +11,7 @@ import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { savedRows, type SavedRows } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { type Progress, WorkQueue } from '../../base/runtime/work-queue.ts';
-import { rowTitle } from '../../shared/columns/roles.ts';
+import { titleCell } from '../../shared/meaning/rows.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { personKey } from '../../shared/people/names.ts';
 import { hasCode } from '../../shared/reads.ts';
@@ -127,7 +127,7 @@ export class Inbox {
     const { engine, search } = this.#init;
     const [first] = (await search.linkIndex().read(item)).stored;
     const values = parseJsonOrNull(ROW, new TextDecoder().decode(first?.value));
-    const title = values === null ? undefined : rowTitle((await readSchema(engine, item.bucket)).columns, values);
+    const title = values === null ? undefined : titleCell((await readSchema(engine, item.bucket)).columns, values);
     return { ...item, ...(title !== undefined && { title }) };
   }
 

@@ -19,7 +19,7 @@ import { repeat, WorkQueue } from '../../base/runtime/work-queue.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { isFile } from '../../shared/content-type.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
-import { suffixedFile } from '../../shared/titles.ts';
+import { suffixedFile } from '../../shared/meaning/rows.ts';
 import { covering, isLive } from '../../base/formats/versions.ts';
 import { hasAnyArrived } from '../moves/identity.ts';
 import { isFollowedIn, type MovePorts } from '../moves/ports.ts';

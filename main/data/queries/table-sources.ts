@@ -23,11 +23,10 @@ import {
 import { LINKING_CHARS_MAX, LINKING_ROWS_MAX } from '../../shared/formula/limits.ts';
 import type { TableRows } from '../../shared/formula/rollups.ts';
 import { isRecordId } from '../../shared/record-id.ts';
-import { rowTitle } from '../../shared/columns/roles.ts';
 import type { FormulaValue } from '../../shared/formula/formula-error.ts';
 import { t } from '../../shared/messages/queries.ts';
 import type { CellSources } from '../../shared/table/declared-columns.ts';
-import { shownTitle } from '../../shared/titles.ts';
+import { titleOfRow } from '../../shared/meaning/rows.ts';
 
 export type MayRead = (bucket: string) => boolean;
 
@@ -116,7 +115,7 @@ export class TableSources implements CellSources {
 
   title(id: string): string | null | undefined {
     const record = this.#linked(id);
-    return record && (rowTitle(this.#schemas.get(record.bucket) ?? [], record.values) ?? shownTitle(record.key));
+    return record && titleOfRow(record.key, this.#schemas.get(record.bucket) ?? [], record.values);
   }
 
   /** The key of a linked record, or the link itself if it names none. */

@@ -1,7 +1,8 @@
 /** Derives what is due from the declared reminders and the dates in the search index. */
 import type { ColumnSpec, DueItem, PeopleList, Reminder, TableSchema } from '../../contract/index.ts';
 import { conditionColumn, intervalColumn, meetsCondition, repeatOfRow } from '../../shared/columns/reminder-rules.ts';
-import { rowTitle, titleColumn } from '../../shared/columns/roles.ts';
+import { titleCell } from '../../shared/meaning/rows.ts';
+import { titleColumn } from '../../shared/columns/roles.ts';
 import { nameResolver } from '../../shared/people/names.ts';
 import type { DatedRow, DateQuery } from '../search/protocol.ts';
 import { addDays, daysBetween, isDay } from './days.ts';
@@ -88,7 +89,7 @@ function readRow(
 ): Pick<DueItem, 'title' | 'repeat'> & { readonly name: string | undefined; readonly isMet: boolean } {
   const name = values.get(person);
   const repeat = repeatOfRow(usual, values.get(reads.interval?.field));
-  const title = reads.title && rowTitle([reads.title], { [reads.title.field]: values.get(reads.title.field) });
+  const title = reads.title && titleCell([reads.title], { [reads.title.field]: values.get(reads.title.field) });
   return {
     name: typeof name === 'string' ? name : undefined,
     isMet: !when || !reads.condition || meetsCondition(when, reads.condition, values.get(when.field)),

@@ -12,7 +12,7 @@
 import type { ReadOutcome } from '../../../p2p/index.ts';
 import { keyFromText, type KeyedRow, type KeyedTable } from './row-keys.ts';
 import { cellToText } from '../../shared/fields/cell.ts';
-import { storedTitle, TITLE_SLASH, withSlashes } from '../../shared/titles.ts';
+import { storedTitle, TITLE_SLASH, withSlashes } from '../../shared/meaning/rows.ts';
 import { KEY_BYTES_MAX } from '../../../p2p/bounds.ts';
 
 /** Adds the unpadded key to each row, unless another row already uses that key. */

@@ -1,7 +1,7 @@
 /** The name of a working copy's file. */
 import { startOf, WINDOWS_DEVICE } from '../../base/disk/paths.ts';
 import { extensionOfType, splitExtension } from '../../base/formats/name-type.ts';
-import { plainFileName } from '../../shared/titles.ts';
+import { plainFileName } from '../../shared/meaning/rows.ts';
 
 /** Characters that Windows forbids, and invisible ones that could disguise an extension. */
 const FORBIDDEN = /[<>:"/\\|?*\p{Cc}\p{Bidi_Control}]/gu;

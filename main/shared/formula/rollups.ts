@@ -9,7 +9,7 @@
  */
 import type { KeyName } from '../../contract/records.ts';
 import { keyId } from '../same-key.ts';
-import { shownTitle } from '../titles.ts';
+import { shownTitle } from '../meaning/rows.ts';
 import { FormulaError, type FormulaErrorCode } from './formula-error.ts';
 import { LINKING_CHARS_MAX, LINKING_ROWS_MAX, STEPS_MAX, TABLE_STEPS_MAX } from './limits.ts';
 import { t } from './messages.ts';

@@ -9,7 +9,7 @@ import type { KeyName, ResolvedLink, WrittenTarget } from '../../contract/index.
 import { decoded, isExternal, joined } from './targets.ts';
 import { keyId } from '../same-key.ts';
 import { bucketsCalled, type FolderTitles } from '../folder-titles.ts';
-import { TITLE_SLASH, withSlashes } from '../titles.ts';
+import { TITLE_SLASH, withSlashes } from '../meaning/rows.ts';
 
 export interface Title {
   readonly key: string;

@@ -4,7 +4,7 @@
  * Notes are untrusted: a link can only lead to a key, a web page or a mail address.
  */
 import type { KeyName, WrittenTarget } from '../../contract/index.ts';
-import { shownTitle, withoutSuffix } from '../titles.ts';
+import { shownTitle, withoutSuffix } from '../meaning/rows.ts';
 
 export type { WrittenTarget };
 

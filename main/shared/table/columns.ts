@@ -6,8 +6,7 @@ import { formatValue, kindNamed, type FieldKind } from '../fields/kinds.ts';
 import { FormulaError } from '../formula/formula-error.ts';
 import type { DecimalMark } from '../merge/amounts.ts';
 import { NAME_COLUMN, valueIn, type TableRow } from './rows.ts';
-import { rowTitle } from '../columns/roles.ts';
-import { shownTitle } from '../titles.ts';
+import { shownTitle, titleOfRow } from '../meaning/rows.ts';
 
 /** A field that occurs in the records, or the records' names. */
 export interface ObservedField {
@@ -52,7 +51,7 @@ export function undeclaredColumn<F extends ObservedField>(observed: F, label = o
 /** The first column of a table with a title column. A row without a title shows its key. */
 export function titledColumn(title: ColumnSpec): TableColumn {
   const specs = [title];
-  const textOf = ({ key, values }: TableRow): string => rowTitle(specs, values) ?? shownTitle(key);
+  const textOf = ({ key, values }: TableRow): string => titleOfRow(key, specs, values);
   return { name: NAME_COLUMN, label: title.label, isNumeric: false, isTitled: true, valueOf: textOf, textOf };
 }
 

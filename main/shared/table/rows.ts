@@ -4,7 +4,7 @@ import { BYTE_ORDER_MARK, parseSource } from '../merge/json-source.ts';
 import { readRecord, textOf, type RecordField } from '../fields/record.ts';
 import { looseMatcherOf, looseQueryOf } from '../search/loose.ts';
 import { formatValue, kindNamed } from '../fields/kinds.ts';
-import { withSlashes } from '../titles.ts';
+import { withSlashes } from '../meaning/rows.ts';
 
 export interface TableRow {
   readonly key: string;

@@ -4,7 +4,7 @@
   import type { ActivityEntry } from '../../../main/contract/index.ts';
   import { recordKindOf } from '../../../main/shared/content-type.ts';
   import { isSameKey, keyId } from '../../../main/shared/same-key.ts';
-  import { visibleTitle } from '../../../main/shared/titles.ts';
+  import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { isChange } from '../../client/client.ts';
   import { visibleFolder } from '../../client/folder-names.ts';
   import { placeOf } from '../../client/key-place.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Shows the tree in the sidebar, or in a drawer if the sidebar is compact. Offers the favourites to the palette. */
   import type { KeyName } from '../../../main/contract/index.ts';
-  import { visibleTitle } from '../../../main/shared/titles.ts';
+  import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { titleOf } from '../../context/movable.ts';
   import { hrefOf } from '../../context/router.svelte.ts';

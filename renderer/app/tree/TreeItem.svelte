@@ -1,7 +1,7 @@
 <script lang="ts">
   import { ChevronRight, Ellipsis, Folder, GitMerge, Star, Table2 } from '@lucide/svelte';
   import { onDestroy, untrack } from 'svelte';
-  import { withSlashes } from '../../../main/shared/titles.ts';
+  import { withSlashes } from '../../../main/shared/meaning/rows.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { titleOf } from '../../context/movable.ts';

@@ -1,12 +1,11 @@
 /** The records that link columns point to, by permanent id. It follows their changes and moves, and their folders' columns. */
 import type { Api, ApiEvent, ColumnSpec, KeyName } from '../../../main/contract/index.ts';
-import { rowTitle } from '../../../main/shared/columns/roles.ts';
 import type { FormulaSources } from '../../../main/shared/formula/formulas.ts';
 import type { TableRows } from '../../../main/shared/formula/rollups.ts';
 import { hasCode } from '../../../main/shared/reads.ts';
 import { isRecordId } from '../../../main/shared/record-id.ts';
 import { keyId } from '../../../main/shared/same-key.ts';
-import { shownTitle } from '../../../main/shared/titles.ts';
+import { titleOfRow } from '../../../main/shared/meaning/rows.ts';
 import type { Unsubscribe } from '../../client/client.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { LinkingTable } from './linking-table.ts';
@@ -91,7 +90,7 @@ export class LinkedRecords {
 
   /** The record's value in its table's title column, or else its name. */
   titleOf(record: LinkedRecord): string {
-    return rowTitle(this.columnsOf(record.bucket) ?? [], record.values) ?? shownTitle(record.key);
+    return titleOfRow(record.key, this.columnsOf(record.bucket) ?? [], record.values);
   }
 
   /** The data for the formulas of a folder. Compile them inside `$derived`, which then follows every change. */

@@ -4,7 +4,7 @@ import { titleColumn } from '../../../main/shared/columns/roles.ts';
 import { typeOf } from '../../../main/shared/fields/column-types.ts';
 import { bodyFieldOf } from '../../../main/shared/merge/body-field.ts';
 import { isRecordId } from '../../../main/shared/record-id.ts';
-import { shownTitle } from '../../../main/shared/titles.ts';
+import { shownTitle } from '../../../main/shared/meaning/rows.ts';
 import type { LinkedRecord } from './linked-records.svelte.ts';
 import { t } from './messages.ts';
 

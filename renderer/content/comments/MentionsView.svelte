@@ -2,7 +2,7 @@
   /** The Inbox's section of comments. It renders nothing if there are none. */
   import { Check } from '@lucide/svelte';
   import type { InboxList, KeyName } from '../../../main/contract/index.ts';
-  import { visibleTitle } from '../../../main/shared/titles.ts';
+  import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { action } from '../../client/action.svelte.ts';
   import { placeOf } from '../../client/key-place.ts';

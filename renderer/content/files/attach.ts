@@ -3,7 +3,7 @@
  * lost.
  */
 import type { KeyName } from '../../../main/contract/index.ts';
-import { plainFileName, suffixedFile, visibleTitle } from '../../../main/shared/titles.ts';
+import { plainFileName, suffixedFile, visibleTitle } from '../../../main/shared/meaning/rows.ts';
 import { titleOf } from './file-title.ts';
 import { visible } from '../../../main/shared/visible.ts';
 import type { App } from '../../context/app.svelte.ts';

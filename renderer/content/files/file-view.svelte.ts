@@ -1,6 +1,6 @@
 /** The state of an open file: its preview, which reads no more than it needs, and saving or opening it externally. */
 import type { KeyName, Sibling } from '../../../main/contract/index.ts';
-import { plainFileName } from '../../../main/shared/titles.ts';
+import { plainFileName } from '../../../main/shared/meaning/rows.ts';
 import type { SaveOutcome, SaveOptions } from '../../ui/save-file.ts';
 import { fromBase64 } from '../../client/base64.ts';
 import { previewUrl } from '../../ui/blob-url.ts';

@@ -16,7 +16,7 @@ import { messageOf, type Client } from '../../client/client.ts';
 import { FIRST_FOLDER } from '../../client/key-name.ts';
 import { createContext } from 'svelte';
 import { t } from './messages.ts';
-import { visibleTitle } from '../../../main/shared/titles.ts';
+import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { t as undoText } from '../../context/undo/messages.ts';
 import { discardUnchanged, type Written } from '../../context/undo/own-writes.ts';

@@ -1,4 +1,4 @@
-import { visibleTitle } from '../../../main/shared/titles.ts';
+import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
 import { messageOf } from '../../client/client.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { notify } from '../../ui/notices.ts';

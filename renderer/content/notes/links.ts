@@ -1,7 +1,7 @@
 /** Follows the links in notes, and suggests link targets. */
 import type { KeyName, ResolvedLink } from '../../../main/contract/index.ts';
 import { visible } from '../../../main/shared/visible.ts';
-import { visibleTitle } from '../../../main/shared/titles.ts';
+import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
 import { newNameOf } from '../../../main/shared/links/resolve.ts';
 import { isExternal, shownTarget, webUrlOf, type WrittenTarget } from '../../../main/shared/links/targets.ts';
 import type { App } from '../../context/app.svelte.ts';

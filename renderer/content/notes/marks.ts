@@ -15,7 +15,7 @@ import type { DrawParts } from './draw.ts';
 import { linkOf, pictureOf } from '../../../main/shared/links/link-at.ts';
 import { FRONT_MATTER_CHARS_MAX, frontMatterEnd } from '../../../main/shared/links/front-matter.ts';
 import { shownTarget, type WrittenTarget } from '../../../main/shared/links/targets.ts';
-import { SUFFIX } from '../../../main/shared/titles.ts';
+import { SUFFIX } from '../../../main/shared/meaning/rows.ts';
 import { t } from './messages.ts';
 import { altOf, isLineBreak } from './pieces.ts';
 import { propertiesOf, type Property } from './properties.ts';

@@ -11,7 +11,7 @@ import { linkOf, pictureOf } from '../../../main/shared/links/link-at.ts';
 import { frontMatterEnd } from '../../../main/shared/links/front-matter.ts';
 import { MARKDOWN_EXTENSIONS } from '../../../main/shared/links/markdown.ts';
 import { definitionsOf, parsePart, type Definitions } from '../../../main/shared/links/markdown-definitions.ts';
-import { withoutSuffix } from '../../../main/shared/titles.ts';
+import { withoutSuffix } from '../../../main/shared/meaning/rows.ts';
 import { calloutOf, type Callout, type Tone } from './callouts.ts';
 import { cellAt, readTable, type Align } from '../text/table-text.ts';
 import type { WrittenTarget } from '../../../main/shared/links/targets.ts';

@@ -1,6 +1,6 @@
 /** Follows the notes and rows that link to a key, grouped by folder. */
 import type { Api, ColumnSpec, KeyName } from '../../../main/contract/index.ts';
-import { rowTitle } from '../../../main/shared/columns/roles.ts';
+import { titleCell } from '../../../main/shared/meaning/rows.ts';
 import type { FormulaRecord } from '../../../main/shared/formula/formulas.ts';
 import { groupBy } from '../../../main/shared/group-by.ts';
 import { titleOf } from '../../../main/shared/links/targets.ts';
@@ -73,7 +73,7 @@ async function readBacklinks(client: Client, name: KeyName): Promise<Backlinks> 
     const texts = new Map(rows.map(({ key, text }) => [key, text]));
     const sources = keys.map((key) => {
       const values = valuesIn(texts.get(key));
-      const title = rowTitle(columns, values) ?? titleOf(key);
+      const title = titleCell(columns, values) ?? titleOf(key);
       return { key, values, title, isByColumn: byColumn.has(keyId({ bucket, key })), isUnreadable: !texts.get(key) };
     });
     groups.push({

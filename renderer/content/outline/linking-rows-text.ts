@@ -1,7 +1,6 @@
 /** Names the rows that would lose their link by a deletion. */
 import type { Api, DeletionItem, KeyName } from '../../../main/contract/index.ts';
-import { rowTitle } from '../../../main/shared/columns/roles.ts';
-import { shownTitle } from '../../../main/shared/titles.ts';
+import { titleOfRow } from '../../../main/shared/meaning/rows.ts';
 import { visible } from '../../../main/shared/visible.ts';
 import { visibleFolder } from '../../client/folder-names.ts';
 import { valuesIn } from '../columns/row-values.ts';
@@ -28,7 +27,7 @@ export async function linkingRowsText(client: Client, items: readonly DeletionIt
 async function sentenceOf(client: Client, bucket: string, all: readonly KeyName[]): Promise<string> {
   const only = all.slice(0, NAMED_MAX).map(({ key }) => key);
   const [{ columns }, { rows }] = await Promise.all([client.schema({ bucket }), client.rows({ bucket, only })]);
-  const names = rows.map(({ key, text }) => visible(rowTitle(columns, valuesIn(text)) ?? shownTitle(key))).join(', ');
+  const names = rows.map(({ key, text }) => visible(titleOfRow(key, columns, valuesIn(text)))).join(', ');
   const more = all.length - rows.length;
   return t('losesLink', {
     count: all.length,

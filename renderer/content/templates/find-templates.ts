@@ -1,6 +1,6 @@
 /** Templates are the notes in a top-level folder titled "Templates", or in such a folder at the top of the current bucket. */
 import type { Api, KeyName, KeyRow } from '../../../main/contract/index.ts';
-import { shownTitle } from '../../../main/shared/titles.ts';
+import { shownTitle } from '../../../main/shared/meaning/rows.ts';
 import { languageOf } from '../../../main/shared/content-type.ts';
 import { compareNames } from '../../ui/name-order.ts';
 import { folderTitle } from '../../client/folder-names.ts';

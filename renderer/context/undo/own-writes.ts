@@ -1,7 +1,7 @@
 /** Lets the undo of a new page, duplicate, upload or merge keep the work that was done since. */
 import type { KeyName, ReadResult } from '../../../main/contract/index.ts';
 import { readKey } from '../../../main/shared/reads.ts';
-import { visibleTitle } from '../../../main/shared/titles.ts';
+import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
 import type { Notice } from '../../ui/notices.ts';
 import type { App } from '../app.svelte.ts';
 import { t } from './messages.ts';

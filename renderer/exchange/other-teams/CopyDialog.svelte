@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Copies or moves items to another team: the choice, a preview, the progress and the result. */
   import { onDestroy, untrack } from 'svelte';
-  import { visibleTitle } from '../../../main/shared/titles.ts';
+  import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import type { Expiry, ExpiryWarnings, TeamCopy } from '../../../main/contract/index.ts';
   import { messageOf } from '../../client/client.ts';
   import { folderTitle } from '../../client/folder-names.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The preview, progress or result of a copy to another team. */
   import type { TeamCopy } from '../../../main/contract/index.ts';
-  import { visibleTitle } from '../../../main/shared/titles.ts';
+  import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { errorText } from '../../client/error-text.ts';
   import { getApp } from '../../context/app.svelte.ts';

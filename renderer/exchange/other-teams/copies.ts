@@ -1,6 +1,6 @@
 /** Follows the copies to other teams, which run in the member. */
 import type { TeamCopy } from '../../../main/contract/index.ts';
-import { visibleTitle } from '../../../main/shared/titles.ts';
+import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
 import { messageOf } from '../../client/client.ts';
 import { errorText } from '../../client/error-text.ts';
 import { followJob, type JobEvents } from '../../client/follow-job.ts';

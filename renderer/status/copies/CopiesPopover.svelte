@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Shows `CopiesCard` beside a row in a list. */
   import { Popover } from 'bits-ui';
-  import { visibleTitle } from '../../../main/shared/titles.ts';
+  import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { t } from './messages.ts';
 
   interface Props {

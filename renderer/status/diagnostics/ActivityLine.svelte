@@ -18,7 +18,7 @@
   } from '@lucide/svelte';
   import type { Line } from './activity-lines.ts';
   import RelativeTime from '../../context/RelativeTime.svelte';
-  import { visibleTitle } from '../../../main/shared/titles.ts';
+  import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import { t } from './messages.ts';
 

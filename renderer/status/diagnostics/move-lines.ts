@@ -1,6 +1,6 @@
 /** Describes moves in the list of changes. A move is logged as a write and a deletion, but shown once. */
 import type { ActivityEntry, KeyName } from '../../../main/contract/index.ts';
-import { visibleTitle } from '../../../main/shared/titles.ts';
+import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
 import { visible } from '../../../main/shared/visible.ts';
 import { t } from './messages.ts';
 import { folderName, visibleFolder, visiblePlace } from '../../client/folder-names.ts';

@@ -2,7 +2,7 @@
   /** Counts what is in the Trash, asks, and empties exactly what was counted. */
   import type { TrashContents, TrashScope } from '../../../main/contract/index.ts';
   import { hasCode } from '../../../main/shared/reads.ts';
-  import { visibleTitle } from '../../../main/shared/titles.ts';
+  import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { action } from '../../client/action.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import ConfirmDialog from '../../ui/ConfirmDialog.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The team's files by folder, and the largest ones. */
   import type { SpaceReport } from '../../../main/contract/index.ts';
-  import { visibleTitle } from '../../../main/shared/titles.ts';
+  import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { keyId } from '../../../main/shared/same-key.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';

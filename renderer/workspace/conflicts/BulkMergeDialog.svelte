@@ -2,7 +2,7 @@
   /** The bulk merge dialog: a preview before saving, then the outcome and Undo. */
   import { Undo2 } from '@lucide/svelte';
   import type { Job } from '../../../main/contract/index.ts';
-  import { visibleTitle } from '../../../main/shared/titles.ts';
+  import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { action } from '../../client/action.svelte.ts';
   import { errorText } from '../../client/error-text.ts';
   import Button from '../../ui/Button.svelte';

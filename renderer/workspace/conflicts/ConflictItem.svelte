@@ -5,7 +5,7 @@
   import type { ConflictRow } from '../../../main/contract/index.ts';
   import Badge from '../../ui/Badge.svelte';
   import RelativeTime from '../../context/RelativeTime.svelte';
-  import { visibleTitle } from '../../../main/shared/titles.ts';
+  import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { writerShort, writerText } from '../../client/writer.ts';
   import { writersShort } from '../../client/writer-lists.ts';
   import { getApp } from '../../context/app.svelte.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Asks whether to keep a key that one person deleted while another edited it. */
   import type { Decision } from '../../../main/shared/merge/decision.ts';
-  import { visibleTitle } from '../../../main/shared/titles.ts';
+  import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { writersShort } from '../../client/writer-lists.ts';
   import Button from '../../ui/Button.svelte';
   import BytesShown from './BinaryPreview.svelte';

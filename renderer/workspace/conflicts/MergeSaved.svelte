@@ -3,7 +3,7 @@
   import { ArrowUpRight, CircleCheck, Undo2 } from '@lucide/svelte';
   import Button from '../../ui/Button.svelte';
   import Kbd from '../../ui/Kbd.svelte';
-  import { visibleTitle } from '../../../main/shared/titles.ts';
+  import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { getMerge } from './merge.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import { t } from './messages.ts';

@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import { languageOf } from '../../../main/shared/content-type.ts';
   import { readKey } from '../../../main/shared/reads.ts';
-  import { visibleTitle } from '../../../main/shared/titles.ts';
+  import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { visibleText } from '../../../main/shared/visible.ts';
   import { isSameKey } from '../../../main/shared/same-key.ts';
   import { isChange } from '../../client/client.ts';

@@ -37,7 +37,7 @@ import { isChange, messageOf } from '../../client/client.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
 import { t } from './messages.ts';
 import { hasCode, readKey } from '../../../main/shared/reads.ts';
-import { visibleTitle } from '../../../main/shared/titles.ts';
+import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
 import { t as undoText } from '../../context/undo/messages.ts';
 import { changedNotice, stillHolds } from '../../context/undo/own-writes.ts';
 import type { UndoStack } from '../../context/undo/undo-stack.svelte.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { GitMerge } from '@lucide/svelte';
   import { languageOf } from '../../../main/shared/content-type.ts';
-  import { plainFileName } from '../../../main/shared/titles.ts';
+  import { plainFileName } from '../../../main/shared/meaning/rows.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Banner from '../../ui/Banner.svelte';
   import Button from '../../ui/Button.svelte';

@@ -2,7 +2,7 @@
   import { FileX } from '@lucide/svelte';
   import { onDestroy, untrack } from 'svelte';
   import { isFile } from '../../../main/shared/content-type.ts';
-  import { visibleTitle } from '../../../main/shared/titles.ts';
+  import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import EmptyState from '../../ui/EmptyState.svelte';
   import type { Deletion } from '../history/deletion/deletion.svelte.ts';

@@ -5,7 +5,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import type { Entry } from './entry.svelte.ts';
   import { languageOf } from '../../../main/shared/content-type.ts';
-  import { shownTitle } from '../../../main/shared/titles.ts';
+  import { shownTitle } from '../../../main/shared/meaning/rows.ts';
   import { offerUndo } from './undo-discard.ts';
   import type * as Paper from '../../content/notes/print.ts';
   import { Form } from './form.svelte.ts';

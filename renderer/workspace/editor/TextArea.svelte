@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy, tick, untrack } from 'svelte';
   import type { Attachment } from 'svelte/attachments';
-  import { visibleTitle } from '../../../main/shared/titles.ts';
+  import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { writerShort } from '../../client/writer.ts';
   import { languageOf } from '../../../main/shared/content-type.ts';

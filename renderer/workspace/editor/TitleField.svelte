@@ -2,7 +2,7 @@
   /** The title of the open key. A click or F2 edits it, Enter renames the key, and Esc cancels. */
   import { tick } from 'svelte';
   import { titleOf } from '../../../main/shared/links/targets.ts';
-  import { retitled, retitledRow, shownTitle } from '../../../main/shared/titles.ts';
+  import { retitled, retitledRow, shownTitle } from '../../../main/shared/meaning/rows.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import type { Entry } from './entry.svelte.ts';

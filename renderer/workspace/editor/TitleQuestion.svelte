@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Asks which title a note should keep after two people have renamed it differently. */
   import type { KeyName } from '../../../main/contract/index.ts';
-  import { visibleTitle } from '../../../main/shared/titles.ts';
+  import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { action } from '../../client/action.svelte.ts';
   import { messageOf } from '../../client/client.ts';
   import { getApp } from '../../context/app.svelte.ts';

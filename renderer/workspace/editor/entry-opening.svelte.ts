@@ -1,6 +1,6 @@
 /** Opens a key: reads it, then restores its draft or applies the template of a new key. */
 import type { ReadResult } from '../../../main/contract/index.ts';
-import { visibleTitle } from '../../../main/shared/titles.ts';
+import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
 import { CallError, messageOf } from '../../client/client.ts';
 import { merged, readOrBegin } from '../../client/reading.ts';
 import type { KeyKind, NewKey } from '../../context/overlays.svelte.ts';

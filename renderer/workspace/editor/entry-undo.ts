@@ -6,7 +6,7 @@ import type { Params, Result } from '../../../main/contract/index.ts';
 import type { Changes } from '../../../main/shared/merge/changes.ts';
 import { specsOf } from '../../../main/shared/merge/json-merge.ts';
 import { isSameKey } from '../../../main/shared/same-key.ts';
-import { visibleTitle } from '../../../main/shared/titles.ts';
+import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
 import { visible } from '../../../main/shared/visible.ts';
 import type { EditedText } from '../../content/text/edited-text.svelte.ts';
 import { t as undoText } from '../../context/undo/messages.ts';

@@ -3,7 +3,7 @@
  * none is lost or treated as a shortcut.
  */
 import type { KeyName } from '../../../main/contract/index.ts';
-import { visibleTitle } from '../../../main/shared/titles.ts';
+import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
 import { createContext } from 'svelte';
 import { t } from './messages.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { KeyName } from '../../../main/contract/index.ts';
-  import { visibleTitle } from '../../../main/shared/titles.ts';
+  import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import Button from '../../ui/Button.svelte';
   import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
   import type { Deletion } from '../history/deletion/deletion.svelte.ts';

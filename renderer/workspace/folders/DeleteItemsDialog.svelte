@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Confirms the deletion of a folder with its contents, or of several entries of a list. */
   import { untrack } from 'svelte';
-  import { visibleTitle } from '../../../main/shared/titles.ts';
+  import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { action } from '../../client/action.svelte.ts';
   import LinkingRowsNote from '../../content/outline/LinkingRowsNote.svelte';
   import { getApp } from '../../context/app.svelte.ts';

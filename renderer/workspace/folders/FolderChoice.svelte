@@ -3,7 +3,7 @@
    * A folder selector for windows too narrow for the sidebar's folder list. Place it directly before the heading that
    * it replaces.
    */
-  import { withSlashes } from '../../../main/shared/titles.ts';
+  import { withSlashes } from '../../../main/shared/meaning/rows.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { t } from './messages.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { ChevronLeft, Plus } from '@lucide/svelte';
-  import { visibleTitle } from '../../../main/shared/titles.ts';
+  import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import IconButton from '../../ui/IconButton.svelte';
   import Kbd from '../../ui/Kbd.svelte';
   import SearchField from '../../ui/SearchField.svelte';

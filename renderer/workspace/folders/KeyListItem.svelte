@@ -4,8 +4,7 @@
   import RelativeTime from '../../context/RelativeTime.svelte';
   import { formatSize } from '../../ui/size.ts';
   import { fileKindLabel } from '../../content/files/kinds.ts';
-  import { rowTitle } from '../../../main/shared/columns/roles.ts';
-  import { shownTitle, withSlashes } from '../../../main/shared/titles.ts';
+  import { titleOfRow, withSlashes } from '../../../main/shared/meaning/rows.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { writerText } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
@@ -48,7 +47,7 @@
   const name = $derived(
     isFolder(entry)
       ? withSlashes(entry.name)
-      : (rowTitle(columns?.labels.columns ?? [], values ?? {}) ?? shownTitle(browser.nameOf(entry.key))),
+      : titleOfRow(browser.nameOf(entry.key), columns?.labels.columns ?? [], values ?? {}),
   );
   /** A file has no text to summarize, so its row shows its kind and size. */
   const line = $derived(

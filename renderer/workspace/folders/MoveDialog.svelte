@@ -2,7 +2,7 @@
   /** Renames or moves a record, several records, or a subfolder. Another team is one of the destinations. */
   import { untrack } from 'svelte';
   import { visible } from '../../../main/shared/visible.ts';
-  import { retitledRow, shownTitle, storedTitle, withSlashes } from '../../../main/shared/titles.ts';
+  import { retitledRow, shownTitle, storedTitle, withSlashes } from '../../../main/shared/meaning/rows.ts';
   import { action } from '../../client/action.svelte.ts';
   import { bucketOfTyped, visibleFolder } from '../../client/folder-names.ts';
   import { validateName } from '../../client/key-name.ts';

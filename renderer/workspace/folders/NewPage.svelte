@@ -5,7 +5,7 @@
    */
   import { Braces, CornerDownLeft, FileText, ListChecks, Rows3 } from '@lucide/svelte';
   import { titleOf } from '../../../main/shared/links/targets.ts';
-  import { storedTitle, visibleTitle } from '../../../main/shared/titles.ts';
+  import { storedTitle, visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { titleColumn } from '../../../main/shared/columns/roles.ts';
   import { withField } from '../../../main/shared/fields/record.ts';
   import { untrack } from 'svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Chooses an existing subfolder. Each choice adds its own subfolders to the list. */
   import { SvelteSet } from 'svelte/reactivity';
-  import { withSlashes } from '../../../main/shared/titles.ts';
+  import { withSlashes } from '../../../main/shared/meaning/rows.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { messageOf } from '../../client/client.ts';
   import { entriesIn, isFolder, parentOf } from '../../client/key-tree.ts';

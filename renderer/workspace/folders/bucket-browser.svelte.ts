@@ -1,6 +1,6 @@
 /** The list state of one bucket: paging, search, subfolders, selection and live updates. */
 import type { Api, ApiEvent, KeyPage, KeyRow } from '../../../main/contract/index.ts';
-import { shownTitle } from '../../../main/shared/titles.ts';
+import { shownTitle } from '../../../main/shared/meaning/rows.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { isChange, messageOf, type Unsubscribe } from '../../client/client.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';

@@ -1,6 +1,6 @@
 import type { KeyName } from '../../../main/contract/index.ts';
 import { readKey } from '../../../main/shared/reads.ts';
-import { visibleTitle } from '../../../main/shared/titles.ts';
+import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
 import { messageOf } from '../../client/client.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { discardUnchanged, type Written } from '../../context/undo/own-writes.ts';

@@ -9,7 +9,7 @@
   import { formatTimestampInline, formatTimestamp, formatFullTimestamp } from '../../client/timestamps.ts';
   import { parsePastTime } from './parse-time.ts';
   import { compareNames } from '../../ui/name-order.ts';
-  import { visibleTitle } from '../../../main/shared/titles.ts';
+  import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { visibleText } from '../../../main/shared/visible.ts';
   import { writerShort } from '../../client/writer.ts';
   import { provideFieldLabels } from '../../content/columns/field-labels.ts';

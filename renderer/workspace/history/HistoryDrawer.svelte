@@ -10,7 +10,7 @@
   import Spinner from '../../ui/Spinner.svelte';
   import { formatNames } from '../../client/format-names.ts';
   import { emptyHistoryText, historyNotes } from '../../client/history-text.ts';
-  import { visibleTitle } from '../../../main/shared/titles.ts';
+  import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { writerOf, writerShort } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { provideFieldLabels } from '../../content/columns/field-labels.ts';

@@ -4,7 +4,7 @@
   import Button from '../../ui/Button.svelte';
   import IconButton from '../../ui/IconButton.svelte';
   import RelativeTime from '../../context/RelativeTime.svelte';
-  import { visibleTitle } from '../../../main/shared/titles.ts';
+  import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { writerShort, writerText } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import type { DeletedRow, TeamTrash } from './team-trash.svelte.ts';

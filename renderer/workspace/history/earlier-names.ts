@@ -1,7 +1,7 @@
 /** Finds the places in a history where the note was renamed or moved. */
 import type { KeyName, Sibling } from '../../../main/contract/index.ts';
 import { isSameKey } from '../../../main/shared/same-key.ts';
-import { visibleTitle } from '../../../main/shared/titles.ts';
+import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
 import { t } from './messages.ts';
 import { visibleFolder, visiblePlace } from '../../client/folder-names.ts';
 

@@ -17,7 +17,7 @@ import { runUndo, type UndoApi, deleteAgain, undoOfWrite } from './undo.ts';
 import { undoOf, type Undo } from '../conflicts/model/saving.ts';
 import { isChange, isCode, messageOf } from '../../client/client.ts';
 import { newest } from '../../client/sibling.ts';
-import { visibleTitle } from '../../../main/shared/titles.ts';
+import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
 import { t } from './messages.ts';
 import { NOTHING_READ, readHistory, readKey } from '../../../main/shared/reads.ts';
 import { keyId, isSameKey } from '../../../main/shared/same-key.ts';

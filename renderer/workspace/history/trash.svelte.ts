@@ -7,7 +7,7 @@ import { type UndoApi, deleteAgain } from './undo.ts';
 import { formatNames } from '../../client/format-names.ts';
 import { emptyHistoryText, historyNotes } from '../../client/history-text.ts';
 import { CallError, isChange, messageOf } from '../../client/client.ts';
-import { visibleTitle } from '../../../main/shared/titles.ts';
+import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
 import { t } from './messages.ts';
 import { hasCode, readHistory } from '../../../main/shared/reads.ts';
 

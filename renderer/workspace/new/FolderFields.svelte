@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Names a new folder. A subfolder exists only through its keys, so it starts with a page. */
   import { untrack } from 'svelte';
-  import { storedTitle } from '../../../main/shared/titles.ts';
+  import { storedTitle } from '../../../main/shared/meaning/rows.ts';
   import { bucketOfTyped } from '../../client/folder-names.ts';
   import { validateName } from '../../client/key-name.ts';
   import { placeOf } from '../../client/key-place.ts';

@@ -1,7 +1,7 @@
 /** Plans bulk edits: one value for many cells, a pasted block, or filling down. */
 import { expandTyped, fitsCell, isCount, parseCell, editorText, type CellKind, type Expanded } from './cell-edit.ts';
 import { t } from './cells/messages.ts';
-import { visibleTitle } from '../../../main/shared/titles.ts';
+import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
 import { plus } from '../../../main/shared/fields/typing.ts';
 import { valueIn, type TableRow } from '../../../main/shared/table/rows.ts';
 import { writtenIn, type FieldChange } from './saving/save-field.ts';

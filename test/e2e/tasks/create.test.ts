@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
-import { storedTitle } from '../../../main/shared/titles.ts';
+import { storedTitle } from '../../../main/shared/meaning/rows.ts';
 import { soon } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { assertUsable, close, goTo, runCommand } from '../harness/browser.ts';

@@ -7,7 +7,7 @@ import { toKey } from '../../../base/formats/names.ts';
 import { Ids } from '../../../data/ids/ids.ts';
 import { cellToText, isEmpty, type Cell } from '../../../shared/fields/cell.ts';
 import { isRecordId } from '../../../shared/record-id.ts';
-import { storedTitle, withSlashes } from '../../../shared/titles.ts';
+import { storedTitle, withSlashes } from '../../../shared/meaning/rows.ts';
 import { recordIn } from '../record-row.ts';
 import type { KeyedRow, KeyedTable } from '../row-keys.ts';
 import type { Column } from '../table.ts';

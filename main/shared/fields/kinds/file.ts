@@ -1,7 +1,7 @@
 /** A string with a Markdown link, `[name](target)`, so that moves and backlinks treat it like any link in a field. */
 import { linksIn, type FieldLink } from '../../links/field-links.ts';
 import { decoded } from '../../links/targets.ts';
-import { plainFileName } from '../../titles.ts';
+import { plainFileName } from '../../meaning/rows.ts';
 import type { Declared } from '../kind.ts';
 import { t } from '../messages.ts';
 

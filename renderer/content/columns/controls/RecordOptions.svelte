@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Searches the linked folder in the member, because it may have too many records to list. */
   import { visible, visibleText } from '../../../../main/shared/visible.ts';
-  import { visibleTitle } from '../../../../main/shared/titles.ts';
+  import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
   import { liveQuery } from '../../../client/live-query.svelte.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import { t } from './messages.ts';

@@ -1,7 +1,7 @@
 /** Creates the row that is typed into a link picker. */
 import { titleColumn } from '../../../../main/shared/columns/roles.ts';
 import { readKey } from '../../../../main/shared/reads.ts';
-import { storedTitle } from '../../../../main/shared/titles.ts';
+import { storedTitle } from '../../../../main/shared/meaning/rows.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 import { visibleFolder } from '../../../client/folder-names.ts';
 import { validateName } from '../../../client/key-name.ts';

@@ -1,8 +1,8 @@
 /** Builds the options that a picker offers for the typed text. */
 import type { Api } from '../../../../main/contract/index.ts';
-import { rowTitle, titleColumn } from '../../../../main/shared/columns/roles.ts';
+import { titleColumn } from '../../../../main/shared/columns/roles.ts';
 import { rowOf } from '../../../../main/shared/table/rows.ts';
-import { shownTitle } from '../../../../main/shared/titles.ts';
+import { shownTitle, titleCell } from '../../../../main/shared/meaning/rows.ts';
 import { languageOf } from '../../../../main/shared/content-type.ts';
 import { withoutControls } from '../../../../main/shared/fields/text-field.ts';
 import { toSearchQuery } from '../../../../main/shared/search-query.ts';
@@ -87,7 +87,7 @@ export async function titledRecordsAmong(
   const valuesByKey = new Map(rows.map((row) => [row.key, rowOf(row)?.values]));
   const records = only.map((key) => {
     const values = valuesByKey.get(key) ?? {};
-    return { key, values, title: rowTitle(columns, values) };
+    return { key, values, title: titleCell(columns, values) };
   });
   const options = records.map((record): Option => {
     const { key, title } = record;

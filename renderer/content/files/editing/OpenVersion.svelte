@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Opens one version of a file read-only in its program. A browser downloads it instead. */
   import type { KeyName, Sibling } from '../../../../main/contract/index.ts';
-  import { plainFileName } from '../../../../main/shared/titles.ts';
+  import { plainFileName } from '../../../../main/shared/meaning/rows.ts';
   import { action } from '../../../client/action.svelte.ts';
   import { messageOf } from '../../../client/client.ts';
   import { writerOf, writerShort } from '../../../client/writer.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The failures of an import and the things that it leaves out, grouped by reason. */
   import type { FileImport, LeftOutReason } from '../../../../main/contract/index.ts';
-  import { visibleTitle } from '../../../../main/shared/titles.ts';
+  import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { errorText } from '../../../client/error-text.ts';
   import { t } from './messages.ts';

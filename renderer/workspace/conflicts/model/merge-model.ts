@@ -2,13 +2,12 @@
 import type { Api, ColumnSpec, ReadResult } from '../../../../main/contract/index.ts';
 import { declaredFields } from '../../../../main/shared/fields/column-types.ts';
 import { withCurrentNames } from '../../../../main/shared/columns/renamed-record.ts';
-import { rowTitle } from '../../../../main/shared/columns/roles.ts';
 import { itemText, rowsById } from '../../../../main/shared/merge/array-rows.ts';
 import { bodyFieldOf } from '../../../../main/shared/merge/body-field.ts';
 import type { Decision } from '../../../../main/shared/merge/decision.ts';
 import { isObject, member, type Json } from '../../../../main/shared/merge/json-value.ts';
 import type { Passage } from '../../../../main/shared/merge/text-merge.ts';
-import { shownTitle } from '../../../../main/shared/titles.ts';
+import { titleOfRow } from '../../../../main/shared/meaning/rows.ts';
 import { modelOf, type MergeModel as Model } from '../../../../main/shared/merge/merge-model.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 import { t } from '../../../content/columns/messages.ts';
@@ -55,7 +54,7 @@ export function mergeTitle(
   specs: readonly ColumnSpec[] = [],
 ): string {
   const values = model?.columns.map(({ json }) => json).find(isObject);
-  return visible(rowTitle(specs, values ?? {}) ?? shownTitle(key));
+  return visible(titleOfRow(key, specs, values ?? {}));
 }
 
 /** The passages of a note or of a record's body, with the decisions in the model's order of versions. */

@@ -2,7 +2,7 @@
   /** The title of a record in a table with a title column. Typing edits that field, and the key stays. */
   import type { ColumnSpec } from '../../../../main/contract/index.ts';
   import { withField } from '../../../../main/shared/fields/record.ts';
-  import { visibleTitle } from '../../../../main/shared/titles.ts';
+  import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import { undoCommandOf } from '../../../ui/undo-command.ts';

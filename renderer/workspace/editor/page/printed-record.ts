@@ -3,7 +3,7 @@ import type { ColumnSpec } from '../../../../main/contract/index.ts';
 import type { RecordField } from '../../../../main/shared/fields/record.ts';
 import { linksIn } from '../../../../main/shared/links/field-links.ts';
 import type { WrittenTarget } from '../../../../main/shared/links/targets.ts';
-import { shownTitle } from '../../../../main/shared/titles.ts';
+import { shownTitle } from '../../../../main/shared/meaning/rows.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 import { visibleFolder } from '../../../client/folder-names.ts';
 import { valueNode } from '../../../content/columns/values/value-node.ts';

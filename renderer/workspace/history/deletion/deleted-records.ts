@@ -3,7 +3,7 @@ import type { KeyName, ReadResult, Sibling } from '../../../../main/contract/ind
 import { groupEqual, kindOf } from '../../../../main/shared/merge/versions.ts';
 import { runUndo, undoOfWrite } from '../undo.ts';
 import type { Undo } from '../../conflicts/model/saving.ts';
-import { visibleTitle } from '../../../../main/shared/titles.ts';
+import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
 import { messageOf, type Client } from '../../../client/client.ts';
 import type { Moves } from '../../../context/moves.svelte.ts';
 import { t } from './messages.ts';

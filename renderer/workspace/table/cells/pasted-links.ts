@@ -1,9 +1,9 @@
 /** Turns the titles that are pasted into a link column into the ids that the column stores. */
 import type { Api, ColumnSpec } from '../../../../main/contract/index.ts';
 import { isRecordId } from '../../../../main/shared/record-id.ts';
-import { rowTitle, titleColumn } from '../../../../main/shared/columns/roles.ts';
+import { titleColumn } from '../../../../main/shared/columns/roles.ts';
 import { rowOf } from '../../../../main/shared/table/rows.ts';
-import { shownTitle } from '../../../../main/shared/titles.ts';
+import { titleOfRow } from '../../../../main/shared/meaning/rows.ts';
 import { validateName } from '../../../client/key-name.ts';
 import { chunks } from '../../../content/columns/row-values.ts';
 import type { CellKind } from '../cell-edit.ts';
@@ -72,7 +72,7 @@ async function keysByTitle(
   do {
     const page = await client.rows({ bucket, ...(after !== undefined && { after }) });
     for (const row of page.rows) {
-      const title = rowTitle(columns, rowOf(row)?.values ?? {}) ?? shownTitle(row.key);
+      const title = titleOfRow(row.key, columns, rowOf(row)?.values ?? {});
       keys.set(title, keys.has(title) ? null : row.key);
     }
     after = page.next;

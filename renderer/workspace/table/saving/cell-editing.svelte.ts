@@ -2,7 +2,7 @@
  * Edits the active cell or the whole selection of a table, with undo and redo. A cell is saved when the user leaves it.
  * Changes are shown immediately; a change that fails is kept and reported until it is saved.
  */
-import { visibleTitle } from '../../../../main/shared/titles.ts';
+import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
 import { visible, visibleText } from '../../../../main/shared/visible.ts';
 import {
   controlOf,

@@ -1,7 +1,7 @@
 /** One undo step for many records. It is a job of the member, so it goes on when the window closes. */
 import type { Api, FieldPatch, Job, RecordChange } from '../../../../main/contract/index.ts';
 import { CALL_CHARS, startInPieces } from '../../../../main/shared/table-change.ts';
-import { visibleTitle } from '../../../../main/shared/titles.ts';
+import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
 import { messageOf } from '../../../client/client.ts';
 import { errorText } from '../../../client/error-text.ts';
 import type { FollowJob } from '../../../client/follow-job.ts';

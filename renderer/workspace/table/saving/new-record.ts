@@ -13,7 +13,7 @@ import type { RecordTable } from '../record-table.svelte.ts';
 import { deleteWithFallback } from '../../../client/writing.ts';
 import type { RecordStep, StepResult } from '../../history/deletion/deleted-records.ts';
 import { t } from './messages.ts';
-import { shownTitle, storedTitle, visibleTitle } from '../../../../main/shared/titles.ts';
+import { shownTitle, storedTitle, visibleTitle } from '../../../../main/shared/meaning/rows.ts';
 import type { Preset } from '../adding/presets.ts';
 import { titledKey } from '../../../client/typed-keys.ts';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { KeyRow, Params } from '../../../../main/contract/index.ts';
-import { storedTitle } from '../../../../main/shared/titles.ts';
+import { storedTitle } from '../../../../main/shared/meaning/rows.ts';
 import { inExistingFolder, namesakeOf } from '../../../../renderer/client/typed-keys.ts';
 
 const KEYS = ['Office/Rota', 'Plan.md', `${storedTitle('Q1/Q2')}/Goals`, 'Trip.md.bak', 'Tube 26/28'];

@@ -1,7 +1,7 @@
 /** The open record as its folder's declared columns describe it: its columns, linked records, formulas and counts. */
 import type { compileFormulas } from '../../../../../main/shared/formula/formulas.ts';
+import { titleCell } from '../../../../../main/shared/meaning/rows.ts';
 import type { ColumnSpec } from '../../../../../main/contract/index.ts';
-import { rowTitle } from '../../../../../main/shared/columns/roles.ts';
 import { bodyFieldOf } from '../../../../../main/shared/merge/body-field.ts';
 import { valueView, type ValueView } from '../../../../content/columns/values/value-view.ts';
 import { bodyIn } from '../../../../content/text/record-body.ts';
@@ -23,7 +23,7 @@ export class DeclaredRecord {
   readonly bodyField = $derived.by(() => bodyFieldOf(this.schema.columns));
   /** `undefined` if the field holds something else than text. It is then shown as a property. */
   readonly body = $derived.by(() => bodyIn(this.entry.text, this.bodyField));
-  readonly title = $derived.by(() => rowTitle(this.columns, this.#values ?? {}));
+  readonly title = $derived.by(() => titleCell(this.columns, this.#values ?? {}));
   /** The columns that the page shows between title and body. */
   readonly properties = $derived.by(() =>
     this.columns.filter(({ field }) => field !== this.#shownTitle && field !== this.#shownBody),

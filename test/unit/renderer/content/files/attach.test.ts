@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Params } from '../../../../../main/contract/index.ts';
-import { plainFileName, shownTitle } from '../../../../../main/shared/titles.ts';
+import { plainFileName, shownTitle } from '../../../../../main/shared/meaning/rows.ts';
 import { CallError, type Client } from '../../../../../renderer/client/client.ts';
 import type { DroppedFile } from '../../../../../renderer/content/files/dropped-files.ts';
 import { attachAll, attachOrQueue } from '../../../../../renderer/content/files/attach.ts';

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { BODY_FIELD } from '../../../../../main/shared/merge/body-field.ts';
 import { naturalOrder } from '../../../../../main/shared/table/natural-order.ts';
-import { shownTitle } from '../../../../../main/shared/titles.ts';
+import { shownTitle } from '../../../../../main/shared/meaning/rows.ts';
 import { mayHaveHeadings, missingColumns } from '../../../../../renderer/workspace/table/adding/first-cells.ts';
 import { declaredTable } from './cells/declared-table.ts';
 import { undoLast } from './saving/undo-last.ts';

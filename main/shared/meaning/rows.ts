@@ -1,16 +1,86 @@
 /**
- * Converts between keys and the titles that people type and read.
+ * Converts between rows and the titles that people type and read. A title comes from the title column, or else the key.
  *
  * A slash in a key separates folders, so a key stores the slash of a title as U+2215 DIVISION SLASH. That character is
  * valid in file names, and looks like a slash in mirrors, exports and older releases.
  */
-import { visible } from './visible.ts';
+import type { ColumnSpec } from '../../contract/tables.ts';
+import { titleColumn } from '../columns/roles.ts';
+import { visible } from '../visible.ts';
+
+type Values = Readonly<Record<string, unknown>>;
 
 export const TITLE_SLASH = '\u2215';
 const HIDDEN_EXTENSION = /(?<=[^/])\.(?:md|json)$/i;
 /** The suffix that separates rows or attachments with the same title. A copy's number or an extension may follow. */
 export const SUFFIX = /(?<=[^/]) ~[\da-f]{12}(?= |(?:\.\w+)?$)/;
 const SUFFIX_DIGITS = 12;
+
+export function titleOfRow(key: string, columns: readonly ColumnSpec[], values: Values): string {
+  return titleCell(columns, values) ?? shownTitle(key);
+}
+
+/** The row's text in the title column, on one line, or `undefined` if it has none. */
+export function titleCell(columns: readonly ColumnSpec[], values: Values): string | undefined {
+  const column = titleColumn(columns);
+  const value = column && values[column.field];
+  return typeof value === 'string' || typeof value === 'number' ? oneLine(String(value)) || undefined : undefined;
+}
+
+/** Finds the rows of one table by their titles. */
+export class RowTitles {
+  readonly #titles: ReadonlyMap<string, string>;
+  readonly #byTitle = new Map<string, string[]>();
+
+  constructor(rows: Iterable<readonly [key: string, title: string]>) {
+    this.#titles = new Map(rows);
+    for (const [key, title] of this.#titles) {
+      const folded = foldedTitle(title);
+      const keys = this.#byTitle.get(folded) ?? [];
+      keys.push(key);
+      this.#byTitle.set(folded, keys);
+    }
+  }
+
+  /** Returns `undefined` if no row has the key. */
+  titleOf(key: string): string | undefined {
+    return this.#titles.get(key);
+  }
+
+  /** The keys of the rows with this title. Letter case counts; spacing and the kind of slash do not. */
+  titled(text: string): readonly string[] {
+    const title = plainTitle(text);
+    return this.#inAnyCase(text).filter((key) => plainTitle(this.#titles.get(key) ?? '') === title);
+  }
+
+  /**
+   * The keys that a text can mean; several if it is ambiguous. A title comes first, because a retitled row keeps its
+   * key. Then comes a key, and then a title in another letter case.
+   */
+  find(text: string): readonly string[] {
+    const titled = this.titled(text);
+    if (titled.length > 0) return titled;
+    const typed = text.trim().normalize('NFC');
+    const key = [text, typed, storedTitle(typed), withSlashes(typed)].find((one) => this.#titles.has(one));
+    return key === undefined ? this.#inAnyCase(text) : [key];
+  }
+
+  #inAnyCase(text: string): readonly string[] {
+    return this.#byTitle.get(foldedTitle(text)) ?? [];
+  }
+}
+
+function foldedTitle(text: string): string {
+  return plainTitle(text).toLowerCase();
+}
+
+function plainTitle(text: string): string {
+  return oneLine(text).normalize('NFC');
+}
+
+function oneLine(text: string): string {
+  return withSlashes(text).replaceAll(/\s+/g, ' ').trim();
+}
 
 /** The suffix that `shownTitle` hides, made of the first of these hex digits. */
 export function hiddenSuffix(digits: string): string {

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { catalogueOf, resolve } from '../../../../main/shared/links/resolve.ts';
-import { titleOf } from '../../../../main/shared/links/targets.ts';
-import { retitled, retitledRow, storedTitle } from '../../../../main/shared/titles.ts';
+import { catalogueOf, resolve } from '../../../../../main/shared/links/resolve.ts';
+import { titleOf } from '../../../../../main/shared/links/targets.ts';
+import { retitled, retitledRow, storedTitle } from '../../../../../main/shared/meaning/rows.ts';
 
 const SALARIES = storedTitle('Salaries 2026/27');
 
