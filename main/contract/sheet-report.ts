@@ -12,6 +12,24 @@ export interface SheetSource {
   readonly sheets?: readonly string[];
   /** The number of the heading row, or 0 if there is none. */
   readonly headerRow: number;
+  /** The character between the cells. Absent for a workbook and for an ASCII table. */
+  readonly separator?: string;
+}
+
+/** Whether a last row that looks like a total is skipped or imported. */
+export type TotalRowChoice = 'skip' | 'keep';
+
+/** Whether a row that is quoted as a whole is split into its cells or imported as one cell. */
+export type QuotedRowsChoice = 'split' | 'keep';
+
+/** A record in which an import overwrites values. */
+export interface ReplacedRow {
+  readonly row: number;
+  readonly key: string;
+  /** The record's title before the import. */
+  readonly title: string;
+  /** The values as text, which may be shortened. */
+  readonly cells: readonly { readonly column: string; readonly before: string; readonly after: string }[];
 }
 
 /** A message about one row of the file. */
@@ -34,6 +52,14 @@ export interface SheetWarning extends RowMessage<
   | 'LEFT_AS_TEXT'
   | 'AMBIGUOUS_NUMBER'
   | 'KEY_COLUMN'
+  | 'SEPARATOR'
+  | 'HEADING_ROW'
+  | 'TOTAL_ROW'
+  | 'QUOTED_ROW'
+  | 'SAME_TITLE'
+  | 'LINK_AMBIGUOUS'
+  | 'ROWS_REPLACED'
+  | 'ROW_COPIED'
 > {
   /** Set if the warning concerns this whole column. `row` then has the first cell that causes it. */
   readonly column?: string;
@@ -47,7 +73,13 @@ export interface SheetReport extends SheetSource, ExpiryWarnings {
   readonly rows: number;
   /** The number of records written, or that a dry run would write. */
   readonly written: number;
+  /** The number of written records that are new. Absent in the reports of earlier releases. */
+  readonly added?: number;
+  /** The number of written records that existed. Absent in the reports of earlier releases. */
+  readonly changed?: number;
   readonly unchanged: number;
+  /** The first 100 rows that overwrite a value. Absent if there are none. */
+  readonly replaced?: readonly ReplacedRow[];
   /** The number of records that kept values which are newer than those in the file. Absent if 0. */
   readonly later?: number;
   readonly columns: readonly SheetColumn[];
@@ -74,6 +106,10 @@ export interface SheetReport extends SheetSource, ExpiryWarnings {
   readonly respelled?: readonly { readonly row: number; readonly name: string; readonly keys: readonly string[] }[];
   /** The first 100 rows with an unclosed quote, which is read as a plain character. Absent if there are none. */
   readonly strayQuotes?: readonly number[];
+  /** The first 100 rows that are quoted as a whole, whether or not they were split. Absent if there are none. */
+  readonly quotedRows?: readonly number[];
+  /** The number of a last row that looks like a total but is imported. A skipped total is in `leftOut`. */
+  readonly keptTotalRow?: number;
   /** The parts of the file that were skipped. Absent if there are none. */
   readonly leftOut?: {
     /** The numbers of the rows above the heading row that have more than one filled cell. */

@@ -1,6 +1,6 @@
 /** Spreadsheet imports whose file a window uploads in pieces. */
 import type { Job } from './jobs.ts';
-import type { SheetColumnChoice } from './sheet-report.ts';
+import type { QuotedRowsChoice, SheetColumnChoice, TotalRowChoice } from './sheet-report.ts';
 
 export interface SheetCalls {
   /**
@@ -12,6 +12,9 @@ export interface SheetCalls {
    * - `headings`: whether the table has a heading row.
    * - `sheet`: the workbook's sheet to read.
    * - `headerRow`: the number of the heading row, or 0 for none.
+   * - `separator`: the character between the cells of a text file.
+   * - `totalRow`, `quotedRows`: see `TotalRowChoice` and `QuotedRowsChoice`.
+   * - `asNew`: add every row as a new record.
    */
   openSheetImport: (params: {
     readonly name: string;
@@ -25,6 +28,10 @@ export interface SheetCalls {
     readonly headings?: boolean;
     readonly sheet?: string;
     readonly headerRow?: number;
+    readonly separator?: string;
+    readonly totalRow?: TotalRowChoice;
+    readonly quotedRows?: QuotedRowsChoice;
+    readonly asNew?: boolean;
   }) => Job;
   /** Appends a piece of the file, in base64. The last piece starts the import. */
   uploadSheet: (params: { readonly id: string; readonly bytes: string; readonly isLast: boolean }) => Job;

@@ -5,6 +5,7 @@ import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.t
 import { bucket, contentType, flag, hexId, list, optional, parsed, text } from '../../base/formats/schemas.ts';
 import { decodeValue } from '../../base/formats/values.ts';
 import type { JobRunner, Jobs } from '../../base/runtime/jobs.ts';
+import { LAYOUT_OPTIONS } from './layout-options.ts';
 import { openImport, SHEET_BYTES_MAX, upload, type SheetState } from './sheet-job.ts';
 
 export interface SheetsHost extends EngineHost {
@@ -35,6 +36,8 @@ export const SHEET_CALLS = defineCalls<SheetsHost>()({
       overwrites: flag,
       respelled: flag,
       headings: flag,
+      asNew: flag,
+      ...LAYOUT_OPTIONS,
       sheet: optional(cellText),
       headerRow: optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
       columns: optional(list(columnChoice, COLUMNS_MAX)),
@@ -48,6 +51,7 @@ export const SHEET_CALLS = defineCalls<SheetsHost>()({
         keepsLater: !overwrites,
         findsRespelled: respelled,
         isHereEnough: true,
+        titles: true,
         readsAmounts: true,
         withPhrases: true,
         makesFolder: true,

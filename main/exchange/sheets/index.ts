@@ -25,7 +25,7 @@ import { writeCsv } from './write-csv.ts';
 import { writeWorkbook } from './xlsx/write-workbook.ts';
 import { t } from '../../shared/messages/sheets.ts';
 import type { Phrase } from '../../contract/phrase.ts';
-import type { SheetWarning } from '../../contract/sheet-report.ts';
+import type { QuotedRowsChoice, SheetWarning, TotalRowChoice } from '../../contract/sheet-report.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { isEmpty } from '../../shared/fields/cell.ts';
 
@@ -45,6 +45,14 @@ export interface SheetImport extends TableOptions {
   readonly contentType: string;
   /** The name of a sheet of the workbook. */
   readonly sheet?: string | undefined;
+  /** The character between the cells of a text file. By default it is detected. */
+  readonly separator?: string | undefined;
+  readonly totalRow?: TotalRowChoice | undefined;
+  readonly quotedRows?: QuotedRowsChoice | undefined;
+  /** Matches rows to records by title, and reads cells as the window reads typed text. */
+  readonly titles?: boolean;
+  /** Adds every row as a new record. */
+  readonly asNew?: boolean;
   readonly dryRun: boolean;
   /** Falls back to the local copy if other devices are offline. */
   readonly isHereEnough?: boolean;

@@ -16,6 +16,7 @@ import { cellToText } from '../../shared/fields/cell.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { t as sheetText } from '../../shared/messages/sheets.ts';
 import { type BaseWriter, undoImport } from '../import-bases/bases.ts';
+import { LAYOUT_OPTIONS } from './layout-options.ts';
 import { type TableRow, UNDO_PREFIX } from './sheet.ts';
 
 /** Limits memory use: an import holds the file several times, as rows, cells and records. */
@@ -36,6 +37,9 @@ const request = v.object({
   sheet: optional(v.string()),
   headerRow: optional(v.number()),
   hasHeadings: flag,
+  ...LAYOUT_OPTIONS,
+  titles: flag,
+  asNew: flag,
   keyColumn: optional(v.string()),
   columns: optional(
     v.pipe(

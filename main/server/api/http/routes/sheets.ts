@@ -1,14 +1,17 @@
 /** HTTP routes that import and export a bucket as a spreadsheet. */
+import * as v from 'valibot';
 import type { Limit } from '../../../../base/engine/backoff.ts';
 import { ApiError } from '../../../../contract/api-error.ts';
 import { exportsReachable } from '../../../../base/engine/access.ts';
 import { markStale } from '../../../../base/engine/away.ts';
 import { expiryWarnings } from '../../../../data/expiry/warnings.ts';
+import { LAYOUT_OPTIONS, QUOTED_ROWS_CHOICES, TOTAL_ROW_CHOICES } from '../../../../exchange/sheets/layout-options.ts';
 import { importNow, SHEET_BYTES_MAX } from '../../../../exchange/sheets/sheet-job.ts';
 import type { Dispatch } from '../../dispatch.ts';
 import { sendJson, setSafeHeaders, writeChunks } from '../exchange.ts';
 import { refuseForm, refuseOneLine } from '../form-body.ts';
 import { toBucket, toPrefix } from '../../../../base/formats/names.ts';
+import { checkParams } from '../../../../base/formats/schemas.ts';
 import { json, STALE_HEADERS, type Content } from '../operation.ts';
 import { pick } from '../query.ts';
 import type { Route } from '../router.ts';
@@ -21,6 +24,11 @@ const IMPORT_QUERY = {
   key: 'text',
   sheet: 'text',
   headerRow: 'number',
+  separator: 'text',
+  totalRow: 'text',
+  quotedRows: 'text',
+  titles: 'boolean',
+  asNew: 'boolean',
   dryRun: 'boolean',
   respelled: 'boolean',
   amounts: 'boolean',
@@ -54,6 +62,14 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           key: { description: 'The heading of the column that holds the keys.' },
           sheet: { description: 'The name of the workbook’s sheet.' },
           headerRow: { description: 'The number of the heading row, or 0 for none. Default: detected.' },
+          separator: { description: 'The character between the cells of a text file, or `tab`. Default: detected.' },
+          totalRow: { description: 'Skips or imports a last row that looks like a total.', enum: TOTAL_ROW_CHOICES },
+          quotedRows: {
+            description: 'Splits rows that are quoted as a whole, or keeps each as one cell.',
+            enum: QUOTED_ROWS_CHOICES,
+          },
+          titles: { description: 'Matches rows to records by title, and reads cells as the window reads typed text.' },
+          asNew: { description: 'Adds every row as a new record, and replaces nothing.' },
           respelled: { description: 'Matches rows to keys that a spreadsheet has reformatted, such as `7` for `007`.' },
           amounts: { description: 'Imports amounts of one currency as a money column.' },
           keepText: { description: 'Reads a column with cells such as `1.0` as text, unless it is declared numeric.' },
@@ -88,6 +104,9 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           name,
           fallback,
           codePage,
+          titles,
+          asNew,
+          ...layout
         } = pick(query, IMPORT_QUERY);
         const options = {
           bucket: toBucket(bucket),
@@ -96,6 +115,9 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           readsAmounts: amounts === true,
           keepsText: keepText === true,
           isHereEnough: fallback === true,
+          ...(titles === true && { titles }),
+          ...(asNew === true && { asNew }),
+          ...checkParams(v.object(LAYOUT_OPTIONS), layout),
           ...(bringBack === true && { keepsLater: false }),
           ...(typeof respelled === 'boolean' && { findsRespelled: respelled }),
           ...(typeof key === 'string' && { keyColumn: key }),
