@@ -8,12 +8,14 @@ export interface FolderExportCalls {
    * - `dir`: an absolute path that is missing or empty.
    * - `subfolder`: exports into a new directory of this name in `dir`, which must exist. A taken name gets a number.
    * - `reachable`: exports what can be read now, and lists the rest.
+   * - `titles`: names files and linked rows by their current titles, and writes the bodies of rows as Markdown files.
    */
   startFolderExport: (params: {
     readonly bucket?: string;
     readonly dir: string;
     readonly subfolder?: string;
     readonly reachable?: boolean;
+    readonly titles?: boolean;
   }) => FolderExport;
   /** Returns when the export ends, or with its progress after half a second. */
   awaitFolderExport: (params: { readonly id: string }) => FolderExport;

@@ -33,6 +33,7 @@ export const EXPORT_CALLS = defineCalls<ExportsHost>()({
       dir: text(PATH_CHARS_MAX),
       subfolder: optional(subfolder),
       reachable: flag,
+      titles: flag,
     }),
     http: { method: 'POST', path: '/v1/exports', summary: 'Export one bucket or all into a directory' },
     handle: (host, params) =>

@@ -29,6 +29,7 @@ interface ExportState extends JobProgress {
   readonly bucket?: string;
   readonly dir: string;
   readonly reachable: boolean;
+  readonly titles?: boolean | undefined;
   readonly report: ExportReport;
 }
 
@@ -42,6 +43,7 @@ export async function startFolderExports(jobs: Jobs, team: Team): Promise<Folder
       bucket: v.exactOptional(v.string()),
       dir: v.string(),
       reachable: v.boolean(),
+      titles: v.optional(v.boolean()),
       report: reported<ExportReport>(),
     }),
     limits: { running: WINDOW_TRANSFERS_MAX },

@@ -16,6 +16,8 @@ export interface Selection {
   readonly bucket?: string | undefined;
   /** Exports what can be read now, and lists the rest. */
   readonly reachable?: boolean | undefined;
+  /** Names files and linked rows by their titles, and writes the bodies of rows as Markdown files. */
+  readonly titles?: boolean | undefined;
 }
 
 /** @throws ApiError `BAD_REQUEST` for one of the product's own buckets. */

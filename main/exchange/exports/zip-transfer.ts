@@ -9,7 +9,7 @@ export function zipExport(team: Team, selection: Selection): Export {
   let exported: PlainExport | undefined;
   async function* open(signal: AbortSignal): AsyncGenerator<Uint8Array, void> {
     const { plainExport, zipOf } = await import('./index.ts');
-    exported = plainExport(team, selection, signal);
+    exported = plainExport(team, { ...selection, titles: true }, signal);
     yield* zipOf(exported.files('zip'));
   }
   return new ChunkExport(team.engine.clock, open, () => {

@@ -65,6 +65,8 @@ export interface TableExport extends Partial<Caller> {
   readonly view?: string;
   /** Exports only these keys, in this order. */
   readonly only?: readonly string[];
+  /** Names rows and linked rows by their current titles instead of their keys. */
+  readonly titles?: boolean | undefined;
   /** Falls back to the local copy if other devices are offline. */
   readonly isHereEnough?: boolean;
   /** Called after each record. Returning `false` stops the export. */

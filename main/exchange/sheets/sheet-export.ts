@@ -23,6 +23,7 @@ export function sheetExport(engine: Engine, { bucket, format, keys: only }: Shee
     };
     const { rows, away, isMaybeStale } = await exportTable(engine, bucket, {
       ...(only && { only }),
+      titles: true,
       isHereEnough: true,
       onRecord,
     });
