@@ -46,7 +46,8 @@ export const declaredBoolean: Declared<boolean> = {
     fits: (value) => typeof value === 'boolean',
     misfit: () => t('notBoolean'),
     format: (value) => t(value ? 'yes' : 'no'),
-    parse: (input) => booleanOf(input)?.toString() ?? booleanKind.parse(input),
+    // A file or a teammate may use another language than this device.
+    parse: (input) => booleanOf(input)?.toString() ?? booleanKind.parse(input) ?? oneOf(input, ['ja', 'j'], ['nein']),
     sortKey: Number,
     toCell: (value) => value,
     filter: 'values',

@@ -4,7 +4,7 @@ import { formerNames } from '../../columns/choices.ts';
 import type { Declared } from '../kind.ts';
 import { t } from '../messages.ts';
 
-const SEPARATOR = /^\s*(?:[,;]\s*|$)/;
+const AFTER_SEPARATOR = /(?<=[,;])/;
 /** Places are padded to this many digits, so that lists of them sort as text. */
 const PLACE_DIGITS = 5;
 
@@ -13,14 +13,14 @@ export const declaredChoice: Declared<string> = {
   label: () => t('kindChoice'),
   combination: 'none',
   type(spec) {
-    const { choices, names, current, placeOf } = choicesOf(spec);
+    const { current, placeOf } = choicesOf(spec);
     return {
       fits: (value): value is string => placeOf(value) !== undefined,
       misfit: () => t('notChoice'),
       format: current,
       parse(input) {
-        const choice = choiceNamed(choices, input) ?? choiceNamed(names, input);
-        return choice === undefined ? undefined : JSON.stringify(current(choice));
+        const [choice, other] = choicesNamed(spec, input);
+        return choice === undefined || other !== undefined ? undefined : JSON.stringify(choice);
       },
       sortKey: (value) => placeOf(value) ?? 0,
       filter: 'values',
@@ -34,7 +34,7 @@ export const declaredChoices: Declared<readonly string[]> = {
   label: () => t('kindChoices'),
   combination: 'union',
   type(spec) {
-    const { choices, names, current, placeOf } = choicesOf(spec);
+    const { current, placeOf } = choicesOf(spec);
     const allCurrent = (values: readonly string[]): readonly string[] =>
       values.every((value) => current(value) === value) ? values : [...new Set(values.map(current))];
     return {
@@ -43,8 +43,14 @@ export const declaredChoices: Declared<readonly string[]> = {
       misfit: () => t('notChoices'),
       format: (values) => allCurrent(values).join(', '),
       parse(input) {
-        const values = splitChoices(choices, input) ?? splitChoices(names, input);
-        return values === undefined ? undefined : JSON.stringify(allCurrent(values));
+        const values = splitChoices(spec, input);
+        return values.every((value) => placeOf(value) !== undefined) ? JSON.stringify(values) : undefined;
+      },
+      // `nuts` and `bolts` need another separator if `nuts, bolts` is a choice too.
+      toInput(values) {
+        const json = JSON.stringify(allCurrent(values));
+        const lists = [', ', '; '].map((separator) => allCurrent(values).join(separator));
+        return lists.find((list) => JSON.stringify(splitChoices(spec, list.trim())) === json) ?? json;
       },
       sortKey: (values) =>
         allCurrent(values)
@@ -59,39 +65,84 @@ export const declaredChoices: Declared<readonly string[]> = {
   },
 };
 
-/** A former name counts as its current choice. `names` has both the current and the former names. */
+const indexes = new WeakMap<ColumnSpec, ReturnType<typeof indexChoices>>();
+
 function choicesOf(spec: ColumnSpec) {
+  const index = indexes.get(spec) ?? indexChoices(spec);
+  indexes.set(spec, index);
+  return index;
+}
+
+/** A former name counts as its current choice. */
+function indexChoices(spec: ColumnSpec) {
   const { choices = [] } = spec;
   const former = formerNames(spec);
   const places = new Map(choices.map((choice, place) => [choice, place]));
   const current = (name: string): string => former.get(name) ?? name;
+  const formerOnOffer = [...former.keys()].filter((name) => places.has(current(name)));
+  const byFoldedName = (names: readonly string[]): ReadonlyMap<string, readonly string[]> => {
+    const found = new Map<string, readonly string[]>();
+    for (const name of names) found.set(foldChoice(name), [...new Set(found.get(foldChoice(name))).add(current(name))]);
+    return found;
+  };
   return {
-    choices,
-    names: [...choices, ...former.keys()].filter((name) => places.has(current(name))),
     current,
     placeOf: (value: unknown) => (typeof value === 'string' ? places.get(current(value)) : undefined),
+    folded: new Map([...byFoldedName(formerOnOffer), ...byFoldedName(choices)]),
+    /** The most parts into which separators split one name. */
+    partsMax: Math.max(1, ...[...choices, ...formerOnOffer].map((name) => name.split(/[,;]/).length)),
   };
 }
 
-/** Ignores case, unless that leaves several choices. */
-function choiceNamed(choices: readonly string[], name: string): string | undefined {
-  if (choices.includes(name)) return name;
-  const [only, other] = choices.filter((choice) => choice.toLowerCase() === name.toLowerCase());
-  return other === undefined ? only : undefined;
+/** Removes the differences that do not make another choice: case, spacing and Unicode composition. */
+export function foldChoice(name: string): string {
+  return name.normalize('NFC').trim().replaceAll(/\s+/g, ' ').toLowerCase();
 }
 
-/** Splits a list at commas and semicolons. A choice may contain them too, so the longest match wins. */
-function splitChoices(choices: readonly string[], input: string): readonly string[] | undefined {
-  const lengths = [...new Set(choices.map(({ length }) => length))].filter(Boolean).toSorted((a, b) => b - a);
+/** The choices that a name can mean. An exact name means only its own choice. */
+export function choicesNamed(spec: ColumnSpec, name: string): readonly string[] {
+  const { current, placeOf, folded } = choicesOf(spec);
+  const exact = [name, name.trim()].find((one) => placeOf(one) !== undefined);
+  return exact === undefined ? (folded.get(foldChoice(name)) ?? []) : [current(exact)];
+}
+
+/**
+ * Splits a JSON array, or a list at commas and semicolons. A choice may contain them too, so the longest match wins.
+ * An entry that names no single choice is returned as written.
+ */
+export function splitChoices(spec: ColumnSpec, input: string): readonly string[] {
+  const { current, partsMax } = choicesOf(spec);
+  const named = (name: string): string | undefined => {
+    const [choice, other] = choicesNamed(spec, name);
+    return other === undefined ? choice : undefined;
+  };
+  const listed = named(input) === undefined ? stringsIn(input) : [input];
+  if (listed !== undefined) return [...new Set(listed.map((name) => named(name) ?? current(name)))];
+  const parts = `${input},`.split(AFTER_SEPARATOR);
+  const entry = (from: number, count: number): string =>
+    parts
+      .slice(from, from + count)
+      .join('')
+      .slice(0, -1)
+      .trim();
   const found = new Set<string>();
-  for (let rest = input; rest !== '';) {
-    const text = rest;
-    const [choice] = lengths.flatMap((length) =>
-      SEPARATOR.test(text.slice(length)) ? (choiceNamed(choices, text.slice(0, length)) ?? []) : [],
-    );
-    if (choice === undefined) return undefined;
-    found.add(choice);
-    rest = text.slice(choice.length).replace(SEPARATOR, '');
+  for (let at = 0; at < parts.length;) {
+    let count = Math.min(partsMax, parts.length - at);
+    while (count > 1 && named(entry(at, count)) === undefined) count -= 1;
+    const name = entry(at, count);
+    if (name !== '') found.add(named(name) ?? current(name));
+    at += count;
   }
   return [...found];
+}
+
+/** Returns `undefined` unless the text is a JSON array of strings. */
+export function stringsIn(text: string): readonly string[] | undefined {
+  if (!text.startsWith('[')) return undefined;
+  try {
+    const value: unknown = JSON.parse(text);
+    return Array.isArray(value) && value.every((one) => typeof one === 'string') ? value : undefined;
+  } catch {
+    return undefined;
+  }
 }

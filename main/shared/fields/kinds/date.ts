@@ -2,7 +2,7 @@
 import { CalendarDate, type Cell } from '../cell.ts';
 import type { CellNotation, ColumnKind, Declared, Notation } from '../kind.ts';
 import { t } from '../messages.ts';
-import { dateOf, dateTimeOf, splitTime, withFullYear, YEAR_LAST } from '../spellings.ts';
+import { dateOf, dateTimeOf, splitTime, YEAR_LAST } from '../spellings.ts';
 import { DAY_MS, dayPart, formatTime, ISO_DATE, timeMs, timePart } from '../../time-of-day.ts';
 
 const YEAR_FIRST = /^(\d{4})[./](\d{1,2})[./](\d{1,2})$/;
@@ -106,9 +106,30 @@ export const declaredDate: Declared<string> = {
 
 /** The notation decides only if day and month could be swapped. */
 export function parseDate(input: string, { isMonthFirst }: Notation): string | undefined {
-  const text = withFullYear(input);
-  const found = dateTimeOf(text);
-  const day = found === 'either' ? dateTimeOf(text, isMonthFirst ? 'month-first' : 'day-first') : found;
-  // Spreadsheets read the year 35 as 1935, but a due date means 2035.
-  return day === undefined || (text !== input && day < '2000') ? undefined : JSON.stringify(day);
+  const [date, other] = datesIn(input, isMonthFirst);
+  return date === undefined || other !== undefined ? undefined : JSON.stringify(date);
+}
+
+/** A day and a month, in digits or with the month's name, before a year of two digits. */
+const SHORT_YEAR = /^(?:\d\d?([-/.])\d\d?\1|\d\d?\.?[ -]?\p{L}+\.?[ -]|\p{L}+\.? \d\d?, )\d\d$/u;
+/** From this two-digit year on, a birthday in the last century is as likely as a date in this one. */
+const EITHER_CENTURY_FROM = 50;
+
+/** All dates that the input can mean. The order of day and month matters only if they could be swapped. */
+export function datesIn(input: string, isMonthFirst: boolean | undefined): readonly string[] {
+  if (isDate(input)) return [input];
+  const [rest, time] = splitTime(input);
+  const day = rest.replace(/^(\d\d?\.)\s*(\d\d?\.)\s*/, '$1$2');
+  const year = day.slice(-2);
+  const centuries = Number(year) < EITHER_CENTURY_FROM ? [20] : [19, 20];
+  const days = SHORT_YEAR.test(day) ? centuries.map((century) => `${day.slice(0, -2)}${century}${year}`) : [day];
+  const orders = isMonthFirst === undefined ? [false, true] : [isMonthFirst];
+  return days
+    .flatMap((text) => {
+      const found = dateOf(text) ?? [];
+      return found === 'either'
+        ? orders.flatMap((one) => dateOf(text, one ? 'month-first' : 'day-first') ?? [])
+        : found;
+    })
+    .map((found) => found + time);
 }

@@ -74,7 +74,7 @@ test('the notation decides the order of day and month only where both are possib
     '3/4/27': '"2027-04-03"',
     '3 Apr 2027': '"2027-04-03"',
     '2027-04-03': '"2027-04-03"',
-    '3/4/35': undefined,
+    '3/4/65': undefined,
     '3/4': undefined,
     '31/2/2027': undefined,
   });

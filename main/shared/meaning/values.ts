@@ -1,0 +1,73 @@
+/** Converts between the text of a cell and its value in a column. Each kind's syntax is in `fields/kinds/`. */
+import type { ColumnSpec } from '../../contract/tables.ts';
+import { hasChoices } from '../columns/choices.ts';
+import { isEmptyValue, typeOf } from '../fields/column-types.ts';
+import type { Notation } from '../fields/kind.ts';
+import { plainText } from '../fields/kinds.ts';
+import { choicesNamed } from '../fields/kinds/choice.ts';
+import { datesIn } from '../fields/kinds/date.ts';
+import { parseNumber } from '../fields/kinds/number.ts';
+import { splitTime } from '../fields/spellings.ts';
+import { relativeDay } from '../fields/typing.ts';
+
+export interface ValueContext {
+  /** What is known of the writer's notation. Text whose value depends on a missing part is ambiguous. */
+  readonly notation: { readonly [Part in keyof Notation]?: Notation[Part] | undefined };
+  /** ISO 8601. Enables dates such as `tomorrow 14:00` and `15 Feb`. */
+  readonly today?: string | undefined;
+}
+
+export type ValueReading =
+  | { readonly json: string }
+  /** `reason` is a translated phrase, such as "Not a number". */
+  | { readonly problem: 'misfit'; readonly reason: string }
+  /** `readings` has the JSON of each possible value. */
+  | { readonly problem: 'ambiguous'; readonly readings: readonly string[] };
+
+/** Excludes codes with leading zeros, and those with more digits than a number keeps. */
+const PLAIN_NUMBER = /^-?(?:0|[1-9]\d{0,14})(?:[.,]\d+)?$/;
+
+/**
+ * The value of a text in a column. Empty text is the column's blank. A link column reads only ids; `RowTitles` finds
+ * the row of a title.
+ * @param spec Without a declaration, a plain number is a number, and everything else is text.
+ */
+export function readValue(text: string, spec: ColumnSpec | undefined, context: ValueContext): ValueReading {
+  const readings = [...new Set(readingsIn(text.trim(), spec, context))];
+  const [json, other] = readings;
+  if (json !== undefined) return other === undefined ? { json } : { problem: 'ambiguous', readings };
+  return spec === undefined ? { json: JSON.stringify(text) } : { problem: 'misfit', reason: typeOf(spec).misfit() };
+}
+
+/** The JSON that `readValue` finds, or `undefined` if it has a problem. */
+export function valueJson(text: string, spec: ColumnSpec | undefined, context: ValueContext): string | undefined {
+  const reading = readValue(text, spec, context);
+  return 'json' in reading ? reading.json : undefined;
+}
+
+/** Text that `readValue` reads as this value, if the value fits the column. */
+export function valueText(value: unknown, spec: ColumnSpec | undefined, notation: Notation): string {
+  if (spec !== undefined) return typeOf(spec).toInput(value, notation);
+  if (typeof value === 'number') return String(value).replace('.', notation.decimalMark);
+  return isEmptyValue(value) ? '' : plainText(value);
+}
+
+function readingsIn(text: string, spec: ColumnSpec | undefined, { notation, today }: ValueContext): readonly string[] {
+  if (text !== '' && spec?.kind === 'date') {
+    const [rest, time] = splitTime(text);
+    const day = today === undefined ? undefined : relativeDay(rest, today);
+    return (day === undefined ? datesIn(text, notation.isMonthFirst) : [day + time]).map(toJson);
+  }
+  if (spec === undefined && !PLAIN_NUMBER.test(text)) return [];
+  const parse = spec === undefined ? parseNumber : typeOf(spec).parse;
+  const marks = notation.decimalMark === undefined ? (['.', ','] as const) : [notation.decimalMark];
+  const found = marks.flatMap((decimalMark) => parse(text, { decimalMark, isMonthFirst: false }) ?? []);
+  if (found.length === 0 && spec !== undefined && hasChoices(spec))
+    return choicesNamed(spec, text).map((choice) => toJson(spec.kind === 'choice' ? choice : [choice]));
+  // Two spellings of one number are one reading.
+  return Number(found[0]) === Number(found[1]) ? found.slice(0, 1) : found;
+}
+
+function toJson(value: unknown): string {
+  return JSON.stringify(value);
+}
