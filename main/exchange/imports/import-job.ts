@@ -32,6 +32,8 @@ export interface ImportSource {
   readonly items?: AsyncIterable<Item> | undefined;
   /** The code page of the names in a zip archive that are not Unicode. */
   readonly codePage?: number | undefined;
+  /** See `ReadContext.bodies`. */
+  readonly titles?: boolean | undefined;
 }
 
 export class ImportJob {

@@ -62,7 +62,7 @@ export async function startImports(jobs: Jobs, team: ImportTeam): Promise<Import
     },
   });
   return {
-    create({ bucket, prefix = '', paths, items, codePage, fallback = false, makesFolders = false, bringBack }) {
+    create({ bucket, prefix = '', paths, items, codePage, titles, fallback = false, makesFolders = false, bringBack }) {
       const counts = { notes: 0, records: 0, pictures: 0, files: 0, bytes: 0 };
       const found = { total: 0, counts, tables: [], leftOut: [], leftOutCounts: {} };
       const state = { bucket, prefix: asFolder(prefix), ...found, ...NO_TALLY, fallback, makesFolders };
@@ -70,6 +70,7 @@ export async function startImports(jobs: Jobs, team: ImportTeam): Promise<Import
         paths,
         items,
         codePage,
+        titles,
       });
     },
     get: (id) => importOf(runner.get(id)),
