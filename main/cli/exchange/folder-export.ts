@@ -7,12 +7,19 @@ import type { Invocation } from '../invocation.ts';
 import { warnOfNoBucket } from '../output/no-bucket.ts';
 
 export const USE_REACHABLE = '--reachable exports what can be read now, and lists the rest';
+export const USE_TITLES =
+  'this export names rows and files by their keys: --titles uses their titles, and adds bodies as Markdown files';
 
 export async function exportFolder(call: Invocation, bucket: string | undefined): Promise<ExitCode> {
   const dir = call.option('dir');
   if (dir === undefined || dir === '' || call.option('file') !== undefined)
     throw new CliError(1, '--format files writes into --dir DIR, and --format zip into --file F');
-  const { id } = await call.api.startFolderExport({ bucket, dir: resolve(dir), reachable: call.has('reachable') });
+  const { id } = await call.api.startFolderExport({
+    bucket,
+    dir: resolve(dir),
+    reachable: call.has('reachable'),
+    ...(call.has('titles') && { titles: true }),
+  });
   const { details: run } = await followJob<'export'>(call, id, () => call.api.stopFolderExport({ id }));
   const { state, error, keys, files, bytes, inConflict, missing, maybeStale, away } = run;
   if (error !== undefined) {
@@ -27,6 +34,7 @@ export async function exportFolder(call: Invocation, bucket: string | undefined)
     call.warn(`${inConflict} keys have several versions: the older ones have "(conflict)" in their names`);
   if (away !== undefined) await warnOfAbsent(call, 'this export may be old', away);
   else if (maybeStale === true) call.warn('this export may be old or incomplete: too few devices could be asked');
+  if (run.storedNames === true) call.warn(USE_TITLES);
   warnOfMissing(call, missing);
   return 0;
 }

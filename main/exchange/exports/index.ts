@@ -21,10 +21,14 @@ export interface Selection {
 }
 
 /** @throws ApiError `BAD_REQUEST` for one of the product's own buckets. */
-export function plainExport(team: Team, { bucket, reachable = false }: Selection, signal: AbortSignal): PlainExport {
+export function plainExport(
+  team: Team,
+  { bucket, reachable = false, titles }: Selection,
+  signal: AbortSignal,
+): PlainExport {
   if (bucket !== undefined && isInternalBucket(bucket))
     throw new ApiError('BAD_REQUEST', 'bucket: this bucket is reserved for Ringleaf itself');
-  return new PlainExport(new TeamSource(team, reachable, signal), bucket, signal);
+  return new PlainExport(new TeamSource(team, reachable, signal), bucket, signal, titles);
 }
 
 /** @param start The archive's position in its file. */

@@ -11,6 +11,8 @@ import type { ListedKey } from './source.ts';
 import { Vault } from './vault.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { titleOfBucket, type FolderTitles } from '../../shared/folder-titles.ts';
+import { withoutSuffix, withSlashes } from '../../shared/meaning/rows.ts';
+import { withoutControls } from '../../shared/fields/text-field.ts';
 
 export interface PlacedKey extends ListedKey {
   readonly path: string;
@@ -30,11 +32,17 @@ export class Layout implements LinkTargets {
   readonly #paths = new UniquePaths();
   readonly #roots = new UniquePaths();
   readonly #isTeam: boolean;
+  readonly #usesTitles: boolean;
+  /** Counts the files with each title, so that numbering them takes linear time. */
+  readonly #namesakes = new Map<string, number>();
+  /** By the path of the row. */
+  readonly #bodies = new Map<string, string>();
   readonly #linked = new Map<string, string>();
   readonly #verbatim = new Set<string>();
   #catalogue: Catalogue | undefined;
 
-  private constructor(isTeam: boolean, folders: FolderTitles) {
+  private constructor(isTeam: boolean, folders: FolderTitles, usesTitles: boolean) {
+    this.#usesTitles = usesTitles;
     this.folders = folders;
     this.#isTeam = isTeam;
   }
@@ -43,8 +51,9 @@ export class Layout implements LinkTargets {
     listed: ReadonlyMap<string, readonly ListedKey[]>,
     isTeam: boolean,
     folders: FolderTitles,
+    usesTitles: boolean,
   ): Promise<Layout> {
-    const layout = new Layout(isTeam, folders);
+    const layout = new Layout(isTeam, folders, usesTitles);
     // A deleted folder must not take the directory of a new folder with its title.
     const filledFirst = [...listed].sort(([, a], [, b]) => Number(a.length === 0) - Number(b.length === 0));
     for (const [bucket, keys] of filledFirst) await layout.#place(layout.#addBucket(bucket), keys);
@@ -64,7 +73,8 @@ export class Layout implements LinkTargets {
 
   /** A folder's title as one segment of a path. */
   nameOf(bucket: string): string {
-    return linkablePath(titleOfBucket(this.folders, bucket).replaceAll('/', '∕'), DEFAULT_CONTENT_TYPE);
+    const title = titleOfBucket(this.folders, bucket);
+    return linkablePath(this.#usesTitles ? segmentOf(title) : title.replaceAll('/', '∕'), DEFAULT_CONTENT_TYPE);
   }
 
   pathOf(name: KeyName): string | undefined {
@@ -83,10 +93,31 @@ export class Layout implements LinkTargets {
     return claimed;
   }
 
+  /** The path of the Markdown file with a row's body. Links to the row lead there. */
+  bodyPathOf(bucket: string, row: PlacedKey): string {
+    const path = this.#bodies.get(row.path) ?? this.claim(`${row.path.replace(/\.json$/i, '')}.md`);
+    this.#bodies.set(row.path, path);
+    this.link({ bucket, key: row.key }, path);
+    return path;
+  }
+
   /** Places a key that was not listed. The export of one bucket has no directory for another. */
   add(bucket: string, listed: ListedKey): { readonly placed: PlacedBucket; readonly key: PlacedKey } {
     const placed = this.buckets.find((one) => !this.#isTeam || one.bucket === bucket) ?? this.#addBucket(bucket);
-    return { placed, key: this.#addKey(placed, listed, linkablePath(listed.key, listed.contentType)) };
+    return { placed, key: this.#addKey(placed, listed, this.#wantedPath(listed)) };
+  }
+
+  #wantedPath({ key, title, contentType }: ListedKey): string {
+    if (!this.#usesTitles) return linkablePath(key, contentType);
+    const segments = title === undefined ? key.split('/').map(withoutSuffix) : [`${title}.json`];
+    return linkablePath(segments.map(segmentOf).join('/'), contentType);
+  }
+
+  #numbered(path: string): string {
+    const number = (this.#namesakes.get(path) ?? 0) + 1;
+    this.#namesakes.set(path, number);
+    const [stem, extension] = splitExtension(path);
+    return number === 1 ? path : `${stem} (${number})${extension}`;
   }
 
   #addBucket(bucket: string): PlacedBucket {
@@ -96,7 +127,7 @@ export class Layout implements LinkTargets {
   }
 
   #addKey({ bucket, root, keys }: PlacedBucket, listed: ListedKey, wanted: string): PlacedKey {
-    const key = { ...listed, path: this.claim(root + wanted) };
+    const key = { ...listed, path: this.claim(this.#usesTitles ? this.#numbered(root + wanted) : root + wanted) };
     keys.push(key);
     this.link({ bucket, key: key.key }, key.path);
     if (key.path === key.key) this.#verbatim.add(key.path);
@@ -109,10 +140,19 @@ export class Layout implements LinkTargets {
     for (const isFirst of [true, false])
       for (const one of listed) {
         await giveWay();
-        const wanted = linkablePath(one.key, one.contentType);
+        const wanted = this.#wantedPath(one);
         if ((wanted === one.key) === isFirst) this.#addKey(placed, one, wanted);
       }
+    for (const row of placed.keys) {
+      await giveWay();
+      if (row.hasBody === true) this.bodyPathOf(placed.bucket, row);
+    }
   }
+}
+
+/** A title cell may hold any text, but a file's name has no slash or control character. */
+function segmentOf(title: string): string {
+  return withSlashes(withoutControls(title, ' ')).replaceAll('/', '-').toWellFormed().normalize();
 }
 
 /** Obsidian cannot link to a file that has a `#` in its path, or no extension. */

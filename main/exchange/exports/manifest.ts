@@ -41,6 +41,8 @@ const fileSchema = v.object({
   ),
   /** A `copy` is another sibling of `key`. A `derived` file shows other files, or the checklist `key`. */
   role: optional(v.picklist(['copy', 'derived'])),
+  /** A derived file with the body of the row `key`: its field, and the SHA-256 of the text in that field. */
+  body: optional(v.object({ field: v.string(), hash: v.string() })),
   /** The key's permanent ids. */
   ids: optional(
     list(

@@ -23,11 +23,16 @@ import { impliedType, MANIFEST_NAME, manifestLines, mayBeMistaken, type Manifest
 import { withVaultLinks } from './relink.ts';
 import type { Content, ExportSource, ListedKey, Version } from './source.ts';
 import { keyId } from '../../shared/same-key.ts';
+import { bodyColumn, titleColumn } from '../../shared/columns/roles.ts';
+import { titleCell } from '../../shared/meaning/rows.ts';
+import { bodyFieldOf } from '../../shared/merge/body-field.ts';
+import { isStoredName } from '../sheets/key-cells.ts';
 
 /** Its path is distinct from all others under case folding. */
 export type ExportedFile = ZipFile;
 
 type Files = AsyncGenerator<ExportedFile, void>;
+type Values = Readonly<Record<string, unknown>>;
 
 const GAPS_NAME = 'Not exported.txt';
 const REASONS = {
@@ -53,9 +58,13 @@ export class PlainExport {
   /** The keys of each bucket's records, and the time of the last change. */
   readonly #tables = new Map<PlacedBucket, { readonly records: string[]; changedMs: number }>();
   readonly #giveWay = createYielder();
+  readonly #usesTitles: boolean;
+  readonly #schemas = new Map<string, TableSchema>();
+  #hasStoredNames = false;
   #needsManifest: boolean;
 
-  constructor(source: ExportSource, bucket: string | undefined, signal: AbortSignal) {
+  constructor(source: ExportSource, bucket: string | undefined, signal: AbortSignal, usesTitles = false) {
+    this.#usesTitles = usesTitles;
     this.#source = source;
     this.#bucket = bucket;
     this.#signal = signal;
@@ -63,7 +72,12 @@ export class PlainExport {
   }
 
   get report(): ExportReport {
-    return { ...this.#counts, missing: this.#missing.length, ...this.#source.gaps };
+    return {
+      ...this.#counts,
+      missing: this.#missing.length,
+      ...(this.#hasStoredNames && { storedNames: true }),
+      ...this.#source.gaps,
+    };
   }
 
   /** @throws ApiError if something cannot be read, or the signal's reason. */
@@ -104,13 +118,38 @@ export class PlainExport {
       this.#signal.throwIfAborted();
       if (listed.has(name.bucket)) this.#ids.set(keyId(name), [...(this.#ids.get(keyId(name)) ?? []), id]);
     }
-    return Layout.of(listed, this.#bucket === undefined, await this.#source.titles());
+    // A move takes the columns away from the listed bucket, so they are read first.
+    for (const bucket of listed.keys()) this.#schemas.set(bucket, await this.#source.schema(bucket));
+    for (const [bucket, keys] of listed) {
+      const columns = this.#columnsOf(bucket);
+      const hasRoles = (titleColumn(columns) ?? bodyColumn(columns)) !== undefined;
+      if (!this.#usesTitles) this.#hasStoredNames ||= hasRoles || keys.some(({ key }) => isStoredName(key));
+      else if (hasRoles) listed.set(bucket, await this.#withTitles(bucket, keys));
+    }
+    return Layout.of(listed, this.#bucket === undefined, await this.#source.titles(), this.#usesTitles);
+  }
+
+  #columnsOf(bucket: string): TableSchema['columns'] {
+    return this.#schemas.get(bucket)?.columns ?? [];
+  }
+
+  /** Reads the rows ahead, because the first link that is written may need any path. */
+  async #withTitles(bucket: string, keys: readonly ListedKey[]): Promise<ListedKey[]> {
+    const columns = this.#columnsOf(bucket);
+    const describe = async (listed: ListedKey): Promise<ListedKey> => {
+      if (languageOf(listed.contentType) !== 'json') return listed;
+      const values = objectIn(await this.#source.peek({ bucket, key: listed.key })) ?? {};
+      return { ...listed, title: titleCell(columns, values), hasBody: bodyIn(values, columns) !== '' };
+    };
+    const described: ListedKey[] = [];
+    for (const group of groupsOf(keys, ({ weight }) => weight)) {
+      this.#signal.throwIfAborted();
+      described.push(...(await Promise.all(group.map(describe))));
+    }
+    return described;
   }
 
   async *#all(layout: Layout): Files {
-    // A move takes the columns away from the listed bucket, so they are read first.
-    const schemas = new Map<string, TableSchema>();
-    for (const { bucket } of layout.buckets) schemas.set(bucket, await this.#source.schema(bucket));
     for (const areNotes of [false, true])
       for (const placed of layout.buckets) {
         const keys = placed.keys.filter((key) => isNote(key) === areNotes);
@@ -120,7 +159,7 @@ export class PlainExport {
     const described: object[] = [];
     for (const placed of layout.buckets) {
       const { bucket, root } = placed;
-      const { columns, views } = schemas.get(bucket) ?? (await this.#source.schema(bucket));
+      const { columns, views } = this.#schemas.get(bucket) ?? (await this.#source.schema(bucket));
       this.#needsManifest ||= columns.length + views.length > 0;
       described.push({
         bucket,
@@ -167,6 +206,7 @@ export class PlainExport {
     yield* this.#versions(layout, placed, key, versions);
     const json = newest && !isNote(key) ? await jsonOf(newest) : undefined;
     if (newest === undefined || json === undefined) return;
+    if (this.#usesTitles) yield* this.#body(layout, placed, key, json, newest.writtenAt);
     const items = itemsIn(json);
     if (items !== undefined && items.length > 0) {
       const path = layout.claim(`${splitExtension(key.path)[0]}.md`);
@@ -180,6 +220,32 @@ export class PlainExport {
     }
   }
 
+  /** The row's JSON keeps the body too, so that removing this file deletes nothing. */
+  *#body(
+    layout: Layout,
+    { bucket }: PlacedBucket,
+    row: PlacedKey,
+    values: Values,
+    modifiedMs: number,
+  ): Generator<ExportedFile, void> {
+    const columns = this.#columnsOf(bucket);
+    const stored = Buffer.from(bodyIn(values, columns));
+    if (stored.length === 0 && row.hasBody !== true) return;
+    const { key } = row;
+    const path = layout.bodyPathOf(bucket, row);
+    const { bytes = stored, links = [] } = this.#relinked(layout, { bucket, key, path }, 'text/markdown', stored) ?? {};
+    const body = { field: bodyFieldOf(columns), hash: hashOfBytes(stored) };
+    this.#listed.push({
+      path,
+      key,
+      role: 'derived',
+      hash: hashOfBytes(bytes),
+      body,
+      ...(links.length > 0 && { links }),
+    });
+    yield { path, modifiedMs, content: bytes };
+  }
+
   async *#table(layout: Layout, placed: PlacedBucket, columns: TableSchema['columns']): Files {
     const { bucket, root, keys } = placed;
     const { records = [], changedMs = 0 } = this.#tables.get(placed) ?? {};
@@ -187,7 +253,7 @@ export class PlainExport {
     const areRows = records.length === keys.length || records.some((key) => !/\.json$/i.test(key));
     if (columns.length === 0 && (records.length === 0 || !areRows)) return;
     const path = layout.claim(`${root}${layout.nameOf(bucket)}.csv`);
-    const table = await this.#source.table(bucket, records.sort());
+    const table = await this.#source.table(bucket, records.sort(), this.#usesTitles);
     if (typeof table === 'string') this.#missing.push(`${path}: ${REASONS[table]}`);
     else
       yield { path, modifiedMs: changedMs || this.#source.clock.wallMs(), content: this.#derivedStream(path, table) };
@@ -295,11 +361,20 @@ function textOf(content: Content | undefined): string | undefined {
 }
 
 /** Returns `undefined` unless the version is a JSON object or array. */
-async function jsonOf(version: Version): Promise<object | undefined> {
-  const text = languageOf(version.contentType) === 'json' ? textOf(await version.open()) : undefined;
+async function jsonOf(version: Version): Promise<Values | undefined> {
+  return languageOf(version.contentType) === 'json' ? objectIn(await version.open()) : undefined;
+}
+
+function bodyIn(values: Values, columns: TableSchema['columns']): string {
+  const body = values[bodyFieldOf(columns)];
+  return typeof body === 'string' ? body : '';
+}
+
+function objectIn(content: Content | undefined): Values | undefined {
+  const text = textOf(content);
   if (text === undefined) return undefined;
   const value = parseJson(text.trim());
-  return typeof value === 'object' && value !== null ? value : undefined;
+  return typeof value === 'object' && value !== null ? (value as Values) : undefined;
 }
 
 function taskListOf(items: readonly ChecklistItem[]): string {

@@ -36,6 +36,9 @@ export interface ListedKey {
   readonly contentType: string;
   /** An estimate of the memory that reading the key takes. */
   readonly weight: number;
+  /** A row's text in the title column. */
+  readonly title?: string | undefined;
+  readonly hasBody?: boolean;
 }
 
 export interface Version {
@@ -72,13 +75,19 @@ export interface ExportSource {
    * under another key.
    */
   versions(name: KeyName): Promise<readonly Version[] | undefined>;
+  /** The newest value, if it can be read. Unlike `versions`, it does not count the key as exported. */
+  peek(name: KeyName): Promise<Uint8Array | undefined>;
   /** Call this after reading the listed keys. */
   moved(): AsyncIterable<MovedNote>;
   schema(bucket: string): Promise<TableSchema>;
   /** The permanent ids, which link columns and labels hold. */
   ids(): AsyncIterable<{ readonly id: string; readonly name: KeyName }>;
   /** These records as CSV, or the reason why there is none. */
-  table(bucket: string, keys: readonly string[]): Promise<AsyncIterable<Uint8Array> | 'offline' | 'too-large'>;
+  table(
+    bucket: string,
+    keys: readonly string[],
+    titles: boolean,
+  ): Promise<AsyncIterable<Uint8Array> | 'offline' | 'too-large'>;
 }
 
 export interface Team {
@@ -167,6 +176,15 @@ export class TeamSource implements ExportSource {
     return this.#versionsIn(name, found);
   }
 
+  async peek(name: KeyName): Promise<Uint8Array | undefined> {
+    const { siblings = [] } = (await this.#orOffline(this.#read(name))) ?? {};
+    const [newest] = siblings
+      .filter(isLive)
+      .map(asLastChanged)
+      .toSorted((a, b) => b.writtenAt - a.writtenAt);
+    return newest && fileFactsOf(newest.contentType) === undefined ? newest.value : undefined;
+  }
+
   async *moved(): AsyncGenerator<MovedNote, void> {
     for (const group of groupsOf(this.#deleted.splice(0), () => UNSIZED_BYTES)) {
       this.#signal.throwIfAborted();
@@ -217,9 +235,9 @@ export class TeamSource implements ExportSource {
     yield* everyId(this.#team.engine);
   }
 
-  async table(bucket: string, only: readonly string[]): ReturnType<ExportSource['table']> {
+  async table(bucket: string, only: readonly string[], titles: boolean): ReturnType<ExportSource['table']> {
     const { exportTable, writeTable } = await import('../sheets/index.ts');
-    const options = { only, isHereEnough: this.#isReachable, onRecord: () => !this.#signal.aborted };
+    const options = { only, titles, isHereEnough: this.#isReachable, onRecord: () => !this.#signal.aborted };
     try {
       const table = await this.#orOffline(exportTable(this.#team.engine, bucket, options));
       return table === undefined ? 'offline' : writeTable(table.rows, 'csv');

@@ -26,6 +26,7 @@ import { viewKeys } from '../../data/queries/view-keys.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { ExportColumns } from './columns/export-columns.ts';
 import { headingsOf } from './columns/headings.ts';
+import { KeyCells } from './key-cells.ts';
 import { cellOf, recordIn } from './record-row.ts';
 import { KEY_COLUMN, keyFromText } from './row-keys.ts';
 import { cellToText, type Cell } from '../../shared/fields/cell.ts';
@@ -49,6 +50,8 @@ export interface ExportedTable {
   readonly inConflict: number;
   /** Cells that need a bucket that `mayRead` refuses are empty, or hold a link's id. */
   readonly hasCellsLeftOut?: true;
+  /** Without `titles`: some cells have a key that differs from its row's title. */
+  readonly hasStoredNames?: true;
   /** Records or later writes may be missing. */
   readonly isMaybeStale?: true;
   /** Offline devices that may hold the only copies of newer writes. */
@@ -77,7 +80,7 @@ export interface TableExport extends Partial<Caller> {
 export async function exportTable(
   engine: Engine,
   bucket: string,
-  { only, view, me = null, mayRead, isHereEnough = false, onRecord }: TableExport = {},
+  { only, view, me = null, mayRead, titles = false, isHereEnough = false, onRecord }: TableExport = {},
 ): Promise<ExportedTable> {
   const away = new OfflineDevices();
   const records = new PackedRows();
@@ -126,7 +129,8 @@ export async function exportTable(
     },
   };
   const sources = new TableSources(engine, bucket, specs, reader, { mayRead });
-  const declared = new ExportColumns(specs, sources, chosen);
+  const declared = new ExportColumns(specs, sources, chosen, titles);
+  const keyCells = new KeyCells(declared.shown);
   const keys = view === undefined ? only : await viewKeys(engine, bucket, criteria, reader, { me, mayRead });
   for await (const { key, name, found } of everyNote(engine, listing, read, keys, mayRead)) {
     const siblings = await versionsIn(name, found);
@@ -143,6 +147,7 @@ export async function exportTable(
       if (!declared.fields.has(name) && chosen?.includes(name) !== false) columns.add(name);
     count += 1;
     checkSize(count, declared.shown.length + columns.size, bytes);
+    keyCells.add(key, json);
     records.add([
       key,
       ...(await declared.cells(key, json, fields)),
@@ -152,12 +157,13 @@ export async function exportTable(
   }
   return {
     rows: {
-      ...withHeading([KEY_COLUMN, ...headingsOf(declared.shown, [...columns])], records),
+      ...withHeading([KEY_COLUMN, ...headingsOf(declared.shown, [...columns])], records, titles ? keyCells : undefined),
       formats: [undefined, ...(await declared.formats())],
     },
     leftOut: leftOut.size,
     inConflict,
     ...(sources.hasLeftOut && { hasCellsLeftOut: true }),
+    ...(!titles && (keyCells.hasStoredNames || declared.hasStoredNames) && { hasStoredNames: true }),
     ...(away.isIncomplete && { isMaybeStale: true }),
     ...away.field,
   };
@@ -202,11 +208,14 @@ async function* everyNote(
 }
 
 /** Prepends the heading row, and pads each row with the columns that later records added. */
-function withHeading(heading: readonly string[], records: PackedRows): Rows {
+function withHeading(heading: readonly string[], records: PackedRows, keyCells: KeyCells | undefined): Rows {
   return {
     *[Symbol.iterator]() {
       yield heading;
-      for (const cells of records) yield heading.map((_, at) => cells[at] ?? null);
+      for (const cells of records)
+        yield heading.map((_, at) =>
+          at === 0 && keyCells ? keyCells.textOf(cellToText(cells[0])) : (cells[at] ?? null),
+        );
     },
   };
 }

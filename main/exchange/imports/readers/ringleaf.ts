@@ -23,6 +23,8 @@ import type { Item, ReadContext, Reader, Source, SourceFile, ValueItem } from '.
 import { bytesOf } from './notes.ts';
 import { ReturningLinks } from './ringleaf-links.ts';
 import { keyId } from '../../../shared/same-key.ts';
+import { replace } from '../../../shared/merge/json-edit.ts';
+import { parseSource } from '../../../shared/merge/json-source.ts';
 
 /** Rewritten links may have made a note larger than a value. */
 const RELINKED_BYTES_MAX = 16 * VALUE_BYTES_MAX;
@@ -36,6 +38,8 @@ interface Placed {
   readonly bucket?: string;
   readonly key: string;
   readonly role: ManifestFile['role'];
+  /** For a row whose body file was edited. */
+  readonly editedBody?: Placed;
 }
 
 export const ringleafReader: Reader = {
@@ -64,7 +68,7 @@ export const ringleafReader: Reader = {
         continue;
       }
       const contentType = listed?.type ?? impliedType(path);
-      const content = languageOf(contentType) === 'markdown' ? await noteOf(one, name, links) : one.file;
+      const content = await (languageOf(contentType) === 'markdown' ? noteOf : rowOf)(one, name, links);
       yield {
         kind: 'value',
         key,
@@ -124,16 +128,26 @@ async function placeAll(
       manifest.scope === 'team' && path !== undefined ? [[`${path.normalize()}/`, bucket] as const] : [],
     ),
   );
-  const placed: Placed[] = [];
-  for (const file of files) {
+  const place = (file: SourceFile, isListed: boolean): Placed => {
     const path = file.path.slice(rootLength);
-    const entry = entries.get(path);
-    // A table or a task list that somebody has edited is imported as a file of its own.
-    const listed = entry?.role === 'derived' && entry.hash !== (await hashOfChunks(file.chunks())) ? undefined : entry;
+    const listed = isListed ? entries.get(path) : undefined;
     const root = path.slice(0, path.indexOf('/') + 1);
     const bucket = buckets.get(root);
     const key = listed?.key ?? keyOfPath(bucket === undefined ? path : path.slice(root.length));
-    placed.push({ file, path, listed, ...(bucket !== undefined && { bucket }), key, role: listed?.role });
+    return { file, path, listed, ...(bucket !== undefined && { bucket }), key, role: listed?.role };
+  };
+  const placed = files.map((file) => place(file, true));
+  const idOf = ({ bucket = '', key }: Placed): string => keyId({ bucket, key });
+  const rows = new Map(
+    placed.flatMap((one, at) => (one.listed && one.role === undefined ? [[idOf(one), at] as const] : [])),
+  );
+  for (const [at, one] of placed.entries()) {
+    if (one.role !== 'derived' || one.listed?.hash === (await hashOfChunks(one.file.chunks()))) continue;
+    const rowAt = rows.get(idOf(one)) ?? -1;
+    const row = placed[rowAt];
+    // An edited body returns to its row. Any other derived file that was edited is imported as a file of its own.
+    if (row !== undefined && (await withBody(row, one)) !== undefined) placed[rowAt] = { ...row, editedBody: one };
+    else placed[at] = place(one.file, false);
   }
   // The manifest lists the siblings of a key from the newest.
   const copyRanks = new Map(
@@ -147,9 +161,40 @@ function nameOf({ bucket, key }: Placed, context: ReadContext): KeyName {
   return bucket === undefined ? { bucket: context.bucket, key: context.prefix + key } : { bucket, key };
 }
 
-/** A task list stands for its checklist. Other derived files have no key. */
+/** A task list stands for its checklist, and a body for its row. Other derived files have no key. */
 function linkedName(placed: Placed, context: ReadContext): KeyName | undefined {
   return placed.role === 'derived' && placed.listed?.key === undefined ? undefined : nameOf(placed, context);
+}
+
+async function rowOf(row: Placed, name: KeyName, links: ReturningLinks): Promise<SourceFile | string> {
+  const { editedBody: body, file } = row;
+  if (body === undefined) return file;
+  const relink = (text: string): string =>
+    links.inEditedNote(text, { ...name, path: body.path }, body.listed?.links ?? []);
+  return (await withBody(row, body, relink)) ?? file;
+}
+
+/**
+ * The row's JSON with the text of its body file. Returns `undefined` if the body was edited in the JSON too, or if the
+ * record cannot hold the text.
+ */
+async function withBody(
+  row: Placed,
+  { file, listed }: Placed,
+  relink = (text: string) => text,
+): Promise<string | undefined> {
+  const body = listed?.body;
+  if (body === undefined || Math.max(row.file.size, file.size) > VALUE_BYTES_MAX) return undefined;
+  const [record, edited] = [await bytesOf(row.file), await bytesOf(file)];
+  if (!isUtf8(record) || !isUtf8(edited)) return undefined;
+  const json = record.toString();
+  const parsed = parseSource(json);
+  const members = 'root' in parsed && parsed.root.kind === 'object' ? parsed.root.parts : [];
+  const stored = members.findLast(({ name }) => name === body.field)?.value;
+  if (stored?.kind !== 'string' || hashOfBytes(Buffer.from(stored.text)) !== body.hash) return undefined;
+  const withText = (text: string): string => replace(json, stored, JSON.stringify(text));
+  const text = new TextDecoder().decode(edited);
+  return Buffer.byteLength(withText(text)) > VALUE_BYTES_MAX ? undefined : withText(relink(text));
 }
 
 async function noteOf(

@@ -5,6 +5,8 @@ import { currentChoice } from '../../../shared/columns/choices.ts';
 import { CalendarDate, type Cell } from '../../../shared/fields/cell.ts';
 import { typeOf } from '../../../shared/fields/column-types.ts';
 import { dateKind } from '../../../shared/fields/kinds/date.ts';
+import { isRecordId } from '../../../shared/record-id.ts';
+import { isStoredName } from '../key-cells.ts';
 import type { AmountFormat } from '../sheet.ts';
 import { choicesCell } from './declared-cells.ts';
 import { decimalsOf } from './proposals.ts';
@@ -16,10 +18,19 @@ export class ExportColumns {
   readonly shown: readonly ColumnSpec[];
   /** Includes the deleted columns. */
   readonly fields: ReadonlySet<string>;
+  /** A link cell has a key that differs from its row's title. */
+  hasStoredNames = false;
   readonly #sources: TableSources;
+  readonly #usesTitles: boolean;
 
   /** @param chosen The fields of a view, in order. */
-  constructor(columns: readonly ColumnSpec[], sources: TableSources, chosen: readonly string[] | undefined) {
+  constructor(
+    columns: readonly ColumnSpec[],
+    sources: TableSources,
+    chosen: readonly string[] | undefined,
+    usesTitles: boolean,
+  ) {
+    this.#usesTitles = usesTitles;
     const live = columns.filter(({ deleted }) => deleted !== true);
     this.shown = chosen?.flatMap((name) => live.filter(({ field }) => field === name)) ?? live;
     this.fields = new Set(columns.map(({ field }) => field));
@@ -48,13 +59,21 @@ export class ExportColumns {
         const cell = stored.get(field) ?? null;
         if (typeof cell !== 'string') return cell;
         // A link that may not be followed keeps its id, because an import of an empty cell would remove it.
-        if (kind === 'link') return sources.unlessForbidden(() => sources.keyOf(cell)) ?? cell;
+        if (kind === 'link') return sources.unlessForbidden(() => this.#linkCell(cell)) ?? cell;
         if (kind === 'choice') return currentChoice(column, cell);
         if (kind === 'person') return sources.person(cell);
         if (kind === 'date' && dateKind.recognizes(cell)) return new CalendarDate(cell);
         return kind === 'choices' ? (choicesCell(column, cell) ?? cell) : cell;
       }),
     );
+  }
+
+  #linkCell(link: string): string {
+    if (!isRecordId(link)) return link;
+    if (this.#usesTitles) return this.#sources.title(link) ?? link;
+    const key = this.#sources.keyOf(link);
+    this.hasStoredNames ||= isStoredName(key);
+    return key;
   }
 }
 

@@ -22,7 +22,7 @@ const WITHOUT_CONTENTS = 'X-Without-Contents';
 
 const WATCH_QUERY = { bucket: 'text', prefix: 'text' } as const;
 const FEED_QUERY = { ...WATCH_QUERY, since: 'text', partial: 'boolean' } as const;
-const EXPORT_QUERY = { bucket: 'text', format: 'text', reachable: 'boolean' } as const;
+const EXPORT_QUERY = { bucket: 'text', format: 'text', reachable: 'boolean', titles: 'boolean' } as const;
 const IMPORT_QUERY = { dryRun: 'boolean', bringBack: 'boolean', fallback: 'boolean' } as const;
 const BACKUP: Content = { 'application/x-ndjson': 'text' };
 
@@ -81,6 +81,9 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: L
         query: EXPORT_QUERY,
         parameters: {
           format: { description: 'Default: `jsonl`, a backup.', enum: ['jsonl', 'zip'] },
+          titles: {
+            description: 'For a zip: names files by their current titles, and adds the bodies of rows as Markdown.',
+          },
           reachable: {
             description: `Exports whatever the reachable devices have. The trailer \`${WITHOUT_CONTENTS}\` counts the files whose contents are missing; for a zip, \`${MISSING_TRAILER}\` does.`,
           },
@@ -96,10 +99,11 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: L
       handle: (exchange) =>
         inTurn(async () => {
           const { query, response } = exchange;
-          const { bucket, format, reachable } = pick(query, EXPORT_QUERY);
+          const { bucket, format, reachable, titles } = pick(query, EXPORT_QUERY);
           const only = typeof bucket === 'string' ? toBucket(bucket) : undefined;
           const isReachable = exportsReachable(dispatch.engine(), reachable);
-          if (format === 'zip') return sendZip(dispatch, exchange, { bucket: only, reachable: isReachable });
+          if (format === 'zip')
+            return sendZip(dispatch, exchange, { bucket: only, reachable: isReachable, titles: titles === true });
           const lines = exportLines(dispatch.engine(), only, {
             isReachable,
             kept: dispatch.session().kept,

@@ -26,6 +26,7 @@ export async function sendZip(dispatch: Dispatch, exchange: Exchange, selection:
     // The keys are listed before the first chunk, so an incomplete list is refused before any header is set.
     const first = await zip.next();
     if (exported.report.maybeStale === true) markStale(response, exported.report);
+    if (exported.report.storedNames === true) response.setHeader('X-Stored-Names', 'true');
     const hasTrailer = method !== 'HEAD' && request.httpVersion !== '1.0';
     if (hasTrailer) response.setHeader('Trailer', MISSING_TRAILER);
     response.setHeader('Content-Type', ZIP_TYPE);

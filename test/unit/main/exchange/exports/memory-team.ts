@@ -26,6 +26,7 @@ export async function exported(
   values: readonly Stored[],
   bucket: string | undefined,
   schemas: Readonly<Record<string, TableSchema>> = {},
+  titles = false,
 ): Promise<Tree> {
   const source: ExportSource = {
     titles: async () => [],
@@ -48,12 +49,15 @@ export async function exported(
           })),
       ),
     schema: (name) => Promise.resolve(new Map(Object.entries(schemas)).get(name) ?? { columns: [], views: [] }),
+    peek: async (name) => Buffer.from(values.find((one) => one.bucket === name.bucket && one.key === name.key)!.text),
     moved: () => Readable.from([]),
     ids: () => Readable.from([]),
     table: (_, keys) => Promise.resolve(Readable.from([Buffer.from(keys.join('\n'))])),
   };
   const tree: Tree = new Map();
-  for await (const { path, content } of new PlainExport(source, bucket, new AbortController().signal).files('zip')) {
+  for await (const { path, content } of new PlainExport(source, bucket, new AbortController().signal, titles).files(
+    'zip',
+  )) {
     assert.ok(!tree.has(path), path);
     tree.set(path, content instanceof Uint8Array ? Buffer.from(content) : await buffer(content));
   }

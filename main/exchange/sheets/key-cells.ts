@@ -1,0 +1,42 @@
+/** Chooses the cells of the `key` column for an export with titles. */
+import type { ColumnSpec } from '../../contract/index.ts';
+import { valuesOf } from '../../data/queries/table-sources.ts';
+import { titleColumn } from '../../shared/columns/roles.ts';
+import { SUFFIX, titleCell, withoutSuffix, withSlashes } from '../../shared/meaning/rows.ts';
+import { codeOfKey, keyOfCode } from './key-codes.ts';
+
+/** Whether a key has a hidden suffix or a stored slash. */
+export function isStoredName(key: string): boolean {
+  return withSlashes(withoutSuffix(key)) !== key;
+}
+
+export class KeyCells {
+  hasStoredNames = false;
+  readonly #columns: readonly ColumnSpec[];
+  readonly #hasTitleColumn: boolean;
+  /** The rows with an empty title cell, whose key is their title. */
+  readonly #untitled = new Set<string>();
+  /** Counts the keys that differ only in their kind of slash. */
+  readonly #spellings = new Map<string, number>();
+
+  /** @param columns The exported columns. */
+  constructor(columns: readonly ColumnSpec[]) {
+    this.#columns = columns;
+    this.#hasTitleColumn = titleColumn(columns) !== undefined;
+  }
+
+  add(key: string, json: string): void {
+    const text = withSlashes(key);
+    this.hasStoredNames ||= isStoredName(key);
+    if (text.includes('/')) this.#spellings.set(text, (this.#spellings.get(text) ?? 0) + 1);
+    if (this.#hasTitleColumn && titleCell(this.#columns, valuesOf(json)) === undefined) this.#untitled.add(key);
+  }
+
+  /** The key as people read it, if that is the row's title and identifies the row. Otherwise its code. */
+  textOf(key: string): string {
+    const text = withSlashes(key);
+    const isTitle = !this.#hasTitleColumn || this.#untitled.has(key);
+    const isUnique = text === key || this.#spellings.get(text) === 1;
+    return isTitle && isUnique && !SUFFIX.test(key) && keyOfCode(key) === undefined ? text : codeOfKey(key);
+  }
+}
