@@ -25,6 +25,8 @@ export interface FileImportCalls {
     readonly fallback?: boolean;
     /** Also writes the files that are older than an edit. */
     readonly bringBack?: boolean;
+    /** The text of a Notion row becomes its body instead of a note. */
+    readonly titles?: boolean;
     /** See `LegacyNames`. */
     readonly codePage?: number;
   }) => FileImport & ExpiryWarnings;

@@ -59,6 +59,7 @@ export async function importFiles(call: Invocation, path: string, bucket: string
     codePage: codePage === undefined ? undefined : Number(codePage),
     fallback: call.has('fallback'),
     ...(call.has('bring-back') && { bringBack: true }),
+    ...(call.has('titles') && { titles: true }),
   });
   const { details: ended } = await followJob<'import'>(call, id, () => call.api.stopFileImport({ id }));
   if (dryRun && ended.state !== 'stopped') await call.api.stopFileImport({ id: ended.id });
@@ -99,6 +100,8 @@ export function printReport(call: Invocation, report: FileImportReport): ExitCod
     ];
     return table([...head, 'of them replacing', 'unchanged', 'failed'], [row]) + textOfLines(lines);
   });
+  if (report.app === 'notion' && counts.records > 0 && !call.has('titles'))
+    call.warn('any text of a row is a separate note: with --titles, a first import makes it the body of the row');
   if (report.stopped !== true) return failureCode(failures.map(({ code }) => code));
   call.warn('the import was stopped; the same command writes the rest');
   return 1;

@@ -54,7 +54,8 @@ export const IMPORT_CALLS = defineCalls<ImportsHost>()({
   openFileImport: {
     needs: 'editor',
     params: v.strictObject({ ...target, paths: optional(paths) }),
-    handle: (host, params) => host.session.imports.create({ ...params, fallback: true, makesFolders: true }).info,
+    handle: (host, params) =>
+      host.session.imports.create({ ...params, fallback: true, makesFolders: true, titles: true }).info,
   },
   startFileImport: {
     needs: 'editor',
@@ -64,6 +65,7 @@ export const IMPORT_CALLS = defineCalls<ImportsHost>()({
       dryRun: flag,
       fallback: flag,
       bringBack: flag,
+      titles: flag,
       codePage: optional(codePage),
     }),
     http: {

@@ -15,7 +15,7 @@ import { SerialQueue } from '../../shared/serial-queue.ts';
 import { Plan } from './plan.ts';
 import type { ImportTeam } from './ports.ts';
 import { readInWorker } from './read-thread.ts';
-import type { Item } from './reader.ts';
+import type { Item, ReadContext } from './reader.ts';
 import type { ImportState } from './record.ts';
 import { runPlan } from './run.ts';
 import { Scratch } from './scratch.ts';
@@ -181,14 +181,17 @@ export class ImportJob {
     const read = { given, folder: this.#planFolder, bucket: state.bucket, prefix: state.prefix };
     const options = { signal, onSteps: (done: number) => this.job.report({ done }) };
     const summary = await (items === undefined
-      ? readInWorker({ ...read, codePage: this.#codePage, tables: await this.#tables() }, options)
+      ? readInWorker(
+          { ...read, codePage: this.#codePage, tables: await this.#tables(), bodies: this.#source.titles },
+          options,
+        )
       : (await import('./plan-writer.ts')).planOfItems(items, read, options));
     this.#isRead = true;
     this.job.report({ ...summary, done: 0 });
   }
 
-  async #tables(): Promise<readonly string[]> {
-    return (await listSchemas(this.#team.engine)).map(({ bucket }) => bucket);
+  async #tables(): Promise<ReadContext['tables']> {
+    return new Map((await listSchemas(this.#team.engine)).map(({ bucket, schema }) => [bucket, schema.columns]));
   }
 
   #expect(states: readonly FileImportState[]): void {

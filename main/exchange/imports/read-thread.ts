@@ -3,17 +3,16 @@ import { ApiError } from '../../contract/api-error.ts';
 import { t } from '../../shared/messages/imports.ts';
 import { openThread, threadScript } from '../../base/runtime/thread.ts';
 import type { PlanSummary } from './plan.ts';
+import type { ReadContext } from './reader.ts';
 import type { Given } from './sources/source.ts';
 
-export interface ReadJob {
+export interface ReadJob extends Pick<ReadContext, 'tables' | 'bodies'> {
   readonly given: Given;
   /** A new folder for the plan, beside that of the uploads. */
   readonly folder: string;
   readonly bucket: string;
   readonly prefix: string;
   readonly codePage?: number | undefined;
-  /** See `ReadContext.tables`. */
-  readonly tables?: readonly string[];
 }
 
 export interface ReadCalls {

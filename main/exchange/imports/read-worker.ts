@@ -18,7 +18,7 @@ import { ZipNames } from './sources/zip-names.ts';
 const PROGRESS_MS = 200;
 
 async function read(
-  { given, folder, bucket, prefix, codePage, tables }: ReadJob,
+  { given, folder, bucket, prefix, codePage, tables, bodies }: ReadJob,
   caller: Caller,
 ): Promise<PlanSummary> {
   let postedMs = 0;
@@ -48,7 +48,7 @@ async function read(
   for (const one of leftOut) writer.leaveOut(one);
   const source = { files: files.map((file): FileEntry => ({ ...file, chunks: () => watched(file.chunks()) })) };
   const reader = await readerOf(source);
-  for await (const item of reader.read(source, { bucket, prefix, spool, tables })) {
+  for await (const item of reader.read(source, { bucket, prefix, spool, tables, bodies })) {
     if (damage !== undefined) break;
     await writer.add(
       item.kind === 'value' ? { ...item, formerKey: zipNames.formerKeyOf(item.formerKey ?? item.key) } : item,

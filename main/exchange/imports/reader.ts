@@ -28,8 +28,10 @@ export interface ReadContext {
   readonly bucket: string;
   /** The folder inside the bucket: empty, or ending in `/`. */
   readonly prefix: string;
-  /** The team's buckets that have declared columns. */
-  readonly tables?: readonly string[] | undefined;
+  /** The declared columns of the team's tables, by bucket. */
+  readonly tables?: ReadonlyMap<string, readonly ColumnSpec[]> | undefined;
+  /** The text of a row's page becomes the row's body instead of a note. */
+  readonly bodies?: boolean | undefined;
   /** Keeps a stream on disk, for content whose key is known only after it was read. */
   spool(chunks: AsyncIterable<Uint8Array>): Promise<Spooled>;
 }

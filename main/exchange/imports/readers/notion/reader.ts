@@ -53,7 +53,7 @@ async function isForeign(page: SourceFile): Promise<boolean> {
 async function noteOf(block: Block, workspace: Workspace): Promise<readonly Item[]> {
   const note = workspace.notes.get(block.id);
   const of = workspace.rows.get(block.id);
-  if (note === undefined || of?.hasText === false) return [];
+  if (note === undefined || (of && !workspace.noteOfRow(of.row))) return [];
   const place = { key: note.key };
   const page = await workspace.pageOf(block);
   const database = workspace.databases.get(block.id);

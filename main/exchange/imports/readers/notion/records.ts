@@ -12,24 +12,29 @@ import type { Targets } from './page.ts';
 import type { Row } from './rows.ts';
 import type { Database, Place, Workspace } from './workspace.ts';
 
-const PAGE_FIELD = 'Page';
+const BODY_LABEL = 'Text';
 
 interface Column {
   readonly spec: ColumnSpec;
   /** `undefined` if the cell is empty. */
-  readonly valueOf: (row: Row, record: Place) => unknown;
+  readonly valueOf: (row: Row, record: Place, body: string | undefined) => unknown;
 }
 
-export function* tableItems(database: Database, workspace: Workspace): Iterable<Item> {
+export async function* tableItems(database: Database, workspace: Workspace): AsyncIterable<Item> {
   const { bucket, records, names } = database;
   if (records.size === 0) return;
-  const columns = [...names.map((name) => columnOf(name, database, workspace)), ...pageColumn(database, workspace)];
+  const columns = [
+    ...names.map((name) => columnOf(name, database, workspace)),
+    ...textColumn(database, workspace),
+    ...pageColumn(database, workspace),
+  ];
   const specs = columns.map(({ spec }) => spec).filter(({ field }) => field.length <= NAME_CHARS_MAX);
   yield { kind: 'table', bucket, columns: specs.slice(0, COLUMNS_MAX) };
   for (const [row, record] of records) {
+    const body = await workspace.bodyOf(row, record);
     // An object would move names that are numbers to the front.
     const members = columns.map(({ spec, valueOf }) => {
-      const value = valueOf(row, record);
+      const value = valueOf(row, record, body);
       return `  ${JSON.stringify(spec.field)}: ${value === undefined ? typeOf(spec).blank : JSON.stringify(value)}`;
     });
     yield { kind: 'value', ...record, contentType: 'application/json', content: `{\n${members.join(',\n')}\n}` };
@@ -77,11 +82,15 @@ function linksOf(cell: string, targets: Targets): string {
   return links.join(' ');
 }
 
+function textColumn({ bodyField: field, names, rows }: Database, workspace: Workspace): readonly Column[] {
+  if (field === undefined || !rows.some((row) => workspace.hasBody(row))) return [];
+  const label = names.includes(BODY_LABEL) ? `${BODY_LABEL} (2)` : BODY_LABEL;
+  return [{ spec: { field, label, kind: 'text', role: 'body', hidden: true }, valueOf: (_row, _record, body) => body }];
+}
+
 /** Links each record to the note with its row's text. */
-function pageColumn({ names, rows }: Database, workspace: Workspace): readonly Column[] {
+function pageColumn({ pageField: field, rows }: Database, workspace: Workspace): readonly Column[] {
   if (!rows.some((row) => workspace.noteOfRow(row))) return [];
-  let field = PAGE_FIELD;
-  for (let number = 2; names.includes(field); number += 1) field = `${PAGE_FIELD} (${number})`;
   const valueOf = (row: Row, record: Place): string | undefined => {
     const note = workspace.noteOfRow(row);
     return note && fieldLink(note.title, workspace.addressOf(record, note));

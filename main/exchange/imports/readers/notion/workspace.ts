@@ -1,10 +1,12 @@
 /** Gives keys to the pages, rows and attachments of an export, before any text is converted. */
 import { posix } from 'node:path';
-import { BUCKET_BYTES_MAX } from '../../../../../p2p/bounds.ts';
+import { BUCKET_BYTES_MAX, VALUE_BYTES_MAX } from '../../../../../p2p/bounds.ts';
 import type { KeyName } from '../../../../contract/index.ts';
 import { startOf } from '../../../../base/disk/paths.ts';
 import { folderOf } from '../../../../shared/links/resolve.ts';
 import { addressTo, decoded, joined } from '../../../../shared/links/targets.ts';
+import { bodyColumn } from '../../../../shared/columns/roles.ts';
+import { bodyFieldOf } from '../../../../shared/merge/body-field.ts';
 import type { LeftOutItem, ReadContext, SourceFile } from '../../reader.ts';
 import { claimFile, leftOut, unreadable } from '../app-notes.ts';
 import { addressFrom, textOf, Titles } from '../notes.ts';
@@ -19,6 +21,9 @@ import { sourceOfView } from './views.ts';
 const BUCKET_NAME_BYTES = BUCKET_BYTES_MAX - 8;
 /** Most pages of rows are shorter, and are read only once. */
 const CACHED_CHARS_MAX = 1_000;
+/** A longer text stays a note, because the record also needs room for escapes, addresses and the other cells. */
+const BODY_BYTES_MAX = VALUE_BYTES_MAX / 4;
+const PAGE_FIELD = 'Page';
 
 /** A key of the import's bucket below its prefix, or a key in another bucket. */
 export interface Place {
@@ -36,15 +41,27 @@ export interface Database extends Table {
   /** The record of each row. */
   readonly records: Map<Row, Place>;
   bucket: string;
+  /** The field that links a record to the note with its text. */
+  readonly pageField: string;
+  /** Set if the texts of rows become their bodies. */
+  bodyField?: string | undefined;
   /** For a linked view: the rows and records of its source that it shows. Its own `records` are not imported. */
   shown?: ReadonlyMap<Row, Place>;
+}
+
+interface PagedRow {
+  readonly row: Row;
+  readonly database: Database;
+  /** False if the page has only the row's values. */
+  readonly hasText: boolean;
+  readonly fitsRecord: boolean;
 }
 
 export class Workspace {
   readonly layout: Layout;
   readonly databases = new Map<string, Database>();
-  /** By the id of its page. `hasText` is false if the page has only the row's values. */
-  readonly rows = new Map<string, { readonly row: Row; readonly database: Database; readonly hasText: boolean }>();
+  /** By the id of its page. */
+  readonly rows = new Map<string, PagedRow>();
   /** By id. */
   readonly notes = new Map<string, Note>();
   /** The key of each attachment's path. */
@@ -110,9 +127,22 @@ export class Workspace {
     };
   }
 
-  /** Returns `undefined` if the row has no text. */
-  noteOfRow({ page }: Row): Note | undefined {
-    return page && this.rows.get(page.id)?.hasText === true ? this.notes.get(page.id) : undefined;
+  /** Returns `undefined` if the row has no text, or a body. */
+  noteOfRow(row: Row): Note | undefined {
+    const id = row.page?.id ?? '';
+    return this.rows.get(id)?.hasText === true && !this.hasBody(row) ? this.notes.get(id) : undefined;
+  }
+
+  hasBody({ page }: Row): boolean {
+    const of = this.rows.get(page?.id ?? '');
+    return of?.database.bodyField !== undefined && of.hasText && of.fitsRecord;
+  }
+
+  async bodyOf(row: Row, record: Place): Promise<string | undefined> {
+    const block = this.layout.blocks.get(row.page?.id ?? '');
+    if (block === undefined || !this.hasBody(row)) return undefined;
+    const text = (await this.pageOf(block))?.markdown(this.targetsFrom(record, [block.folder]), row.cells);
+    return text && `${text.replace(/^\n+/, '').trimEnd()}\n`;
   }
 
   addressOf(from: Place, to: Place): string {
@@ -129,11 +159,11 @@ export class Workspace {
     return key === undefined ? undefined : { place: { key }, title: posix.basename(key) };
   }
 
-  /** A link to a row leads to its text, or to its record if it has none. */
+  /** A link to a row leads to its note, or to its record if it has none. */
   #blockWith(id: string): { place: Place; title: string } | undefined {
     const note = this.notes.get(id);
     const of = this.rows.get(id);
-    const place = of?.hasText === false ? of.database.records.get(of.row) : note && { key: note.key };
+    const place = of && !this.noteOfRow(of.row) ? of.database.records.get(of.row) : note && { key: note.key };
     return place && note && { place, title: note.title || posix.basename(note.key, '.md') };
   }
 
@@ -157,7 +187,10 @@ export class Workspace {
       // The clone does not keep the whole text in memory, as a substring does.
       if (page) pages.push(structuredClone({ id: child.id, title: page.title, properties: page.properties(names) }));
     }
-    const database: Database = { ...tableOf(grid, pages), block, records: new Map(), bucket: this.#context.bucket };
+    const table = tableOf(grid, pages);
+    let pageField = PAGE_FIELD;
+    for (let number = 2; table.names.includes(pageField); number += 1) pageField = `${PAGE_FIELD} (${number})`;
+    const database: Database = { ...table, pageField, block, records: new Map(), bucket: this.#context.bucket };
     this.databases.set(block.id, database);
     for (const row of database.rows) {
       const child = this.layout.blocks.get(row.page?.id ?? '');
@@ -166,7 +199,12 @@ export class Workspace {
       // Without targets, the pictures of an HTML page leave no text.
       let hasLinks = false;
       const text = page.markdown({ find: () => undefined, miss: () => void (hasLinks = true) }, row.cells);
-      this.rows.set(child.id, { row, database, hasText: text.trim() !== '' || hasLinks });
+      this.rows.set(child.id, {
+        row,
+        database,
+        hasText: text.trim() !== '' || hasLinks,
+        fitsRecord: Buffer.byteLength(text) <= BODY_BYTES_MAX,
+      });
     }
   }
 
@@ -203,10 +241,11 @@ export class Workspace {
     const former = this.#bucketsOf(all);
     const present = new Set(buckets.values());
     const onlyFormer = new Set(tables.map((one) => former.get(one)).filter((name) => !present.has(name ?? '')));
-    const wasImported = this.#context.tables?.some((name) => onlyFormer.has(name)) === true;
+    const wasImported = [...onlyFormer].some((name) => this.#context.tables?.has(name ?? '') === true);
     for (const database of all) {
       const bucket = (wasImported || views.get(database) ? former : buckets).get(database);
       database.bucket = bucket ?? database.bucket;
+      database.bodyField = this.#bodyFieldOf(database);
       const titles = bucket === undefined ? this.#titles : new Titles();
       for (const row of database.rows)
         database.records.set(row, { key: titles.claim('', row.title, ''), ...(bucket !== undefined && { bucket }) });
@@ -214,6 +253,16 @@ export class Workspace {
     for (const [database, view] of views)
       if (view !== undefined)
         database.shown = new Map(view.rows.map((row) => [row, view.source.records.get(row) ?? { key: row.title }]));
+  }
+
+  /** A table whose rows link to notes keeps that form, because those notes may have been edited. */
+  #bodyFieldOf({ bucket, names, pageField }: Database): string | undefined {
+    const columns = this.#context.tables?.get(bucket) ?? [];
+    const page = columns.findIndex(({ field, kind }) => field === pageField && kind === 'file');
+    // An import with bodies declares their column before that of the notes.
+    const hasNotes = page >= 0 && bodyColumn(columns.slice(0, page)) === undefined;
+    const field = bodyFieldOf(columns);
+    return this.#context.bodies === true && !hasNotes && !names.includes(field) ? field : undefined;
   }
 
   /** Columns belong to a bucket, so each of several databases needs its own. A single one uses that of the import. */

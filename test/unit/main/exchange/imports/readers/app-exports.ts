@@ -1,7 +1,7 @@
 /** Reads exports that are made in memory, and follows their links with the product's resolver. */
 import assert from 'node:assert/strict';
 import type { ColumnSpec } from '../../../../../../main/contract/index.ts';
-import type { Source } from '../../../../../../main/exchange/imports/reader.ts';
+import type { ReadContext, Source } from '../../../../../../main/exchange/imports/reader.ts';
 import { readerOf } from '../../../../../../main/exchange/imports/readers/index.ts';
 import { bytesOf } from '../../../../../../main/exchange/imports/readers/notes.ts';
 import { catalogueOf, resolve } from '../../../../../../main/shared/links/resolve.ts';
@@ -28,7 +28,7 @@ export async function appOf(files: Files): Promise<string> {
 }
 
 /** Imports into the bucket `b` below `in/`. A value there is named by its key, and any other as `bucket:key`. */
-export async function imported(files: Files, existingTables: readonly string[] = []) {
+export async function imported(files: Files, context: Pick<ReadContext, 'tables' | 'bodies'> = {}) {
   const source = sourceOf(files);
   const reader = await readerOf(source);
   const values = new Map<string, { bucket: string; key: string; text: string; contentType: string }>();
@@ -38,7 +38,7 @@ export async function imported(files: Files, existingTables: readonly string[] =
   for await (const item of reader.read(source, {
     bucket: 'b',
     prefix: 'in/',
-    tables: existingTables,
+    ...context,
     spool: () => assert.fail(),
   })) {
     if (item.kind === 'table') tables.set(item.bucket, item.columns);

@@ -117,6 +117,31 @@ test("a single database becomes the table of the import's bucket, and its rows k
   assert.deepEqual(leftOut, [`system Tasks ${id(1)}.csv`]);
 });
 
+test('the text of a row becomes its body, unless it is too long or was imported as a note', async () => {
+  const page = `Tasks/Paint ${id(3)}.md`;
+  const files = { ...TASKS, [page]: `${TASKS[page]}\n\nSee **[the plan](Paint/a%20b.pdf)**` };
+  const { tables, keys, record, links } = await imported(files, { bodies: true });
+  assert.deepEqual(record('Paint'), {
+    Name: 'Paint',
+    Hours: 1,
+    Tags: ['a', 'b c'],
+    Remark: '',
+    Plan: null,
+    ringleaf_body: 'See **[the plan](Tasks/Paint/a%20b.pdf)**\n',
+  });
+  assert.equal(v.parse(columns, tables.get('b')).at(-1)?.role, 'body');
+  assert.deepEqual(
+    keys.filter((key) => key.endsWith('.md')),
+    ['Home.md', 'Tasks.md', 'Tasks/Stray.md'],
+  );
+  assert.deepEqual(links('Home.md'), ['Tasks.md', 'Paint (2)', 'Paint']);
+
+  const withNotes = await imported(files);
+  assert.deepEqual((await imported(files, { bodies: true, tables: withNotes.tables })).keys, withNotes.keys);
+  const long = await imported({ ...files, [page]: `${TASKS[page]}\n\n${'word '.repeat(60_000)}` }, { bodies: true });
+  assert.deepEqual(long.links('Paint'), ['Tasks/Paint (2).md']);
+});
+
 test('each of several databases gets a bucket, and relations lead to their rows', async () => {
   const relations = `Paint (Tasks/Paint%20${id(3)}.md), Paint, (twice) (https://www.notion.so/Paint-${id(2)}?pvs=21)`;
   const { tables, links } = await imported({
@@ -187,7 +212,9 @@ test('a linked view lists the records of its source, and makes no table', async 
   assert.deepEqual([fresh.links('House.md'), fresh.links('House/Tasks.md')], [['House/Tasks.md'], ['Paint']]);
   assert.deepEqual([[...fresh.tables.keys()], fresh.leftOut], [['b'], ['view House/Tasks.md']]);
 
-  const afterRelease = await imported(files, ['b - Tasks', 'b - Tasks (2)']);
+  const afterRelease = await imported(files, {
+    tables: new Map(['b - Tasks', 'b - Tasks (2)'].map((name) => [name, []])),
+  });
   assert.deepEqual([...afterRelease.tables.keys()], ['b - Tasks (2)']);
   assert.equal((await imported({ ...files, [view]: 'Name,Job\nPaint,Shed\n' })).tables.size, 2);
 });
