@@ -12,6 +12,19 @@ export default {
     mixedSeparators:
       'Trennen Sie Argumente entweder mit Kommas oder mit Semikolons, und schreiben Sie Dezimalzahlen mit Punkt.',
 
+    probablyMeant: 'Vermutlich meinen Sie: { $formula }',
+    unquotedDate: 'Ohne Anführungszeichen ist { $text } eine Subtraktion und kein Datum.',
+    quotedName: 'In Anführungszeichen ist „{ $name }“ ein Text und nicht die Spalte.',
+    chainedComparison: 'Ein Vergleich hat nur zwei Seiten. Verbinden Sie mehrere mit AND.',
+    comparedDate:
+      '{ $name } ist ein Datum, aber { $text } wird nicht als Datum gelesen. Schreiben Sie es wie in "2027-12-31".',
+    comparedNumber:
+      '{ $name } ist eine Zahl, aber { $text } wird nicht als Zahl gelesen. Schreiben Sie sie wie in 1234.5.',
+    comparedBoolean: '{ $name } ist TRUE oder FALSE, aber { $text } ist keins von beiden.',
+    comparedChoice: 'In { $name } steht { $text } nicht zur Auswahl. Zur Auswahl stehen: { $choices }.',
+    ambiguousColumn:
+      'Mehrere Spalten heißen „{ $name }“, und die erste wird verwendet. Schreiben Sie eine von diesen: { $names }.',
+
     unknownColumn: 'Es gibt keine Spalte „{ $name }“.',
     deletedColumn: 'Die Spalte „{ $name }“ wurde gelöscht.',
     notLink: '„{ $name }“ ist keine Verknüpfung mit einem Eintrag.',

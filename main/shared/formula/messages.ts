@@ -9,6 +9,16 @@ export const t = translator('formula', {
   decimalComma: 'Write decimals with a point, as in 1.5.',
   mixedSeparators: 'Separate arguments with either commas or semicolons, and write decimals with a point.',
 
+  probablyMeant: 'You probably mean: { $formula }',
+  unquotedDate: 'Without quotation marks, { $text } is a subtraction and not a date.',
+  quotedName: 'In quotation marks, “{ $name }” is a text and not the column.',
+  chainedComparison: 'A comparison has only two sides. Combine several with AND.',
+  comparedDate: '{ $name } is a date, but { $text } is not read as one. Write dates as in "2027-12-31".',
+  comparedNumber: '{ $name } is a number, but { $text } is not read as one. Write numbers as in 1234.5.',
+  comparedBoolean: '{ $name } is TRUE or FALSE, but { $text } is neither.',
+  comparedChoice: '{ $name } has no choice { $text }. Its choices are: { $choices }.',
+  ambiguousColumn: 'Several columns are named “{ $name }”, and the first is used. Write one of these: { $names }.',
+
   unknownColumn: 'There is no column “{ $name }”.',
   deletedColumn: 'The column “{ $name }” was deleted.',
   notLink: '“{ $name }” is not a link to a record.',
