@@ -29,6 +29,10 @@ export default {
     notPerson: 'Kein Name',
     notLink: 'Kein Link zu einem Eintrag',
     notFile: 'Keine Datei',
+    eitherValue: 'Kann { $first } oder { $second } sein',
+    cellMisfit: '„{ $cell }“ passt nicht zur Art von „{ $column }“ und bleibt Text.',
+    cellAmbiguous: '„{ $cell }“ in „{ $column }“ kann { $first } oder { $second } sein und bleibt Text.',
+    cellAssumed: '„{ $cell }“ in „{ $column }“ ist mehrdeutig und wird als { $value } gelesen.',
 
     yes: 'Ja',
     no: 'Nein',

@@ -27,6 +27,10 @@ export const t = translator('fields', {
   notPerson: 'Not a name',
   notLink: 'Not a link to a record',
   notFile: 'Not a file',
+  eitherValue: 'May be { $first } or { $second }',
+  cellMisfit: '"{ $cell }" does not fit the kind of "{ $column }", and stays text.',
+  cellAmbiguous: '"{ $cell }" in "{ $column }" may be { $first } or { $second }, and stays text.',
+  cellAssumed: '"{ $cell }" in "{ $column }" can be read in two ways, and is read as { $value }.',
 
   yes: 'Yes',
   no: 'No',

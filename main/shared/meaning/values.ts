@@ -7,14 +7,17 @@ import { plainText } from '../fields/kinds.ts';
 import { choicesNamed } from '../fields/kinds/choice.ts';
 import { datesIn } from '../fields/kinds/date.ts';
 import { parseNumber } from '../fields/kinds/number.ts';
+import { t } from '../fields/messages.ts';
 import { splitTime } from '../fields/spellings.ts';
-import { relativeDay } from '../fields/typing.ts';
+import { relativeDay } from '../fields/relative-day.ts';
 
 export interface ValueContext {
   /** What is known of the writer's notation. Text whose value depends on a missing part is ambiguous. */
   readonly notation: { readonly [Part in keyof Notation]?: Notation[Part] | undefined };
   /** ISO 8601. Enables dates such as `tomorrow 14:00` and `15 Feb`. */
   readonly today?: string | undefined;
+  /** The time of day, such as `T14:30`, of such a date if its text has none. */
+  readonly time?: string | undefined;
 }
 
 export type ValueReading =
@@ -26,6 +29,8 @@ export type ValueReading =
 
 /** Excludes codes with leading zeros, and those with more digits than a number keeps. */
 const PLAIN_NUMBER = /^-?(?:0|[1-9]\d{0,14})(?:[.,]\d+)?$/;
+/** Numbers of this size are usually barcodes. */
+const CODES_FROM = 1e12;
 
 /**
  * The value of a text in a column. Empty text is the column's blank. A link column reads only ids; `RowTitles` finds
@@ -52,12 +57,51 @@ export function valueText(value: unknown, spec: ColumnSpec | undefined, notation
   return isEmptyValue(value) ? '' : plainText(value);
 }
 
-function readingsIn(text: string, spec: ColumnSpec | undefined, { notation, today }: ValueContext): readonly string[] {
-  if (text !== '' && spec?.kind === 'date') {
-    const [rest, time] = splitTime(text);
-    const day = today === undefined ? undefined : relativeDay(rest, today);
-    return (day === undefined ? datesIn(text, notation.isMonthFirst) : [day + time]).map(toJson);
-  }
+/** A translated phrase for a text that has no single value. */
+export function problemText(reading: Exclude<ValueReading, { json: string }>): string {
+  return reading.problem === 'misfit' ? reading.reason : t('eitherValue', firstReadings(reading));
+}
+
+/** The first two readings of an ambiguous text, for a message. */
+export function firstReadings({ readings }: { readonly readings: readonly string[] }): {
+  first: string;
+  second: string;
+} {
+  const [first = '', second = ''] = readings.map((json) => String(JSON.parse(json)));
+  return { first, second };
+}
+
+/** The JSON that a cell stores. A text with a problem is kept, and the table marks it. */
+export function cellJson(text: string, spec: ColumnSpec, context: ValueContext): string {
+  return valueJson(text, spec, context) ?? toJson(text);
+}
+
+/** The date in a text, in ISO 8601, or `undefined` unless there is exactly one. */
+export function readDate(text: string, context: ValueContext): string | undefined {
+  const [date, other] = datesMeant(text.trim(), context);
+  return other === undefined ? date : undefined;
+}
+
+/** The kind of a new column with these cells. A short year needs a declared column, because `1.2.10` may be a version. */
+export function kindOfTexts(texts: readonly string[]): 'text' | 'number' | 'date' {
+  const filled = texts.flatMap((text) => text.trim() || []);
+  const context = { notation: {} };
+  if (filled.length === 0) return 'text';
+  if (filled.every((text) => Math.abs(Number(valueJson(text, undefined, context))) < CODES_FROM)) return 'number';
+  return filled.every((text) => /\d{4}|\p{L}{3}/u.test(text) && readDate(text, context) !== undefined)
+    ? 'date'
+    : 'text';
+}
+
+function datesMeant(text: string, { notation, today, time = '' }: ValueContext): readonly string[] {
+  const [rest, ownTime] = splitTime(text);
+  const day = today === undefined ? undefined : relativeDay(rest, today);
+  return day === undefined ? datesIn(text, notation.isMonthFirst) : [day + (ownTime || time)];
+}
+
+function readingsIn(text: string, spec: ColumnSpec | undefined, context: ValueContext): readonly string[] {
+  const { notation } = context;
+  if (text !== '' && spec?.kind === 'date') return datesMeant(text, context).map(toJson);
   if (spec === undefined && !PLAIN_NUMBER.test(text)) return [];
   const parse = spec === undefined ? parseNumber : typeOf(spec).parse;
   const marks = notation.decimalMark === undefined ? (['.', ','] as const) : [notation.decimalMark];

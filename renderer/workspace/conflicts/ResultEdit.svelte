@@ -3,7 +3,8 @@
   import { Pencil } from '@lucide/svelte';
   import { tick } from 'svelte';
   import type { Decision } from '../../../main/shared/merge/decision.ts';
-  import { relativeDay } from '../../../main/shared/fields/typing.ts';
+  import { systemNotation } from '../../../main/shared/fields/notation.ts';
+  import { readDate } from '../../../main/shared/meaning/values.ts';
   import { dayPart, ISO_DATE, timePart } from '../../../main/shared/time-of-day.ts';
   import CalendarButton from '../../content/columns/controls/CalendarButton.svelte';
   import ValuePicker from '../../content/columns/controls/ValuePicker.svelte';
@@ -74,8 +75,9 @@
   }
 
   function chooseText(written: string): void {
-    const day = column?.control === 'calendar' ? relativeDay(written, today()) : undefined;
-    merge.choose(decision.id, { take: 'edit', text: written, ...(day !== undefined && { json: `"${day}${time}"` }) });
+    const context = { notation: systemNotation(), today: today(), time };
+    const read = column?.control === 'calendar' ? readDate(written, context) : undefined;
+    merge.choose(decision.id, { take: 'edit', text: written, ...(read !== undefined && { json: `"${read}"` }) });
   }
 
   function pick(json = column?.blank): void {

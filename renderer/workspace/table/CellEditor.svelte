@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { parseDate } from '../../../main/shared/fields/kinds/date.ts';
+  import { readDate } from '../../../main/shared/meaning/values.ts';
   import { systemNotation } from '../../../main/shared/fields/notation.ts';
   import Kbd from '../../ui/Kbd.svelte';
   import ErrorText from '../../ui/ErrorText.svelte';
@@ -29,7 +29,7 @@
   let extendsLiteral = false;
   const date = $derived(
     editing.control === 'calendar'
-      ? String(JSON.parse(parseDate(editing.expanded?.text.trim() ?? '', systemNotation()) ?? '""'))
+      ? (readDate(editing.expanded?.text ?? '', { notation: systemNotation() }) ?? '')
       : '',
   );
 

@@ -11,7 +11,8 @@
   import { cellsBeyond } from './saving/new-record.ts';
   import type { TableSession } from './saving/table-session.svelte.ts';
   import type { TableTyping } from './saving/table-typing.svelte.ts';
-  import { asRecords, pasteConverter } from './pasted-values.ts';
+  import { warningConverter } from './paste-warnings.ts';
+  import { asRecords } from './pasted-values.ts';
   import KeyMenu, { type MenuItem } from '../folders/KeyMenu.svelte';
   import NewRow from './NewRow.svelte';
   import RecordRow from './RecordRow.svelte';
@@ -467,7 +468,7 @@
           bucket={table.bucket}
           title={table.titleColumn?.label ?? table.nameTitle}
           onAdd={add}
-          meant={(block, data) => asRecords(block, pasteConverter(data, block), table)}
+          meant={(block, data) => asRecords(block, warningConverter(data, block), table)}
           beyond={(block) => cellsBeyond(table, block)}
           onLeave={() => scroller?.focus()}
           {cellReady}

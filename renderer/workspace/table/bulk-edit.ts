@@ -2,7 +2,7 @@
 import { expandTyped, fitsCell, isCount, parseCell, editorText, type CellKind, type Expanded } from './cell-edit.ts';
 import { t } from './cells/messages.ts';
 import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
-import { plus } from '../../../main/shared/fields/typing.ts';
+import { plus } from '../../../main/shared/fields/additions.ts';
 import { valueIn, type TableRow } from '../../../main/shared/table/rows.ts';
 import { writtenIn, type FieldChange } from './saving/save-field.ts';
 

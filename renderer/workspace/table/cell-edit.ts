@@ -3,11 +3,11 @@ import type { ColumnSpec } from '../../../main/contract/index.ts';
 import { typeOf } from '../../../main/shared/fields/column-types.ts';
 import type { Notation } from '../../../main/shared/fields/kind.ts';
 import { kindNamed } from '../../../main/shared/fields/kinds.ts';
-import { parseDate } from '../../../main/shared/fields/kinds/date.ts';
 import { systemNotation } from '../../../main/shared/fields/notation.ts';
 import { textOf, type FieldKind, type RecordField } from '../../../main/shared/fields/record.ts';
 import type { ParsedInput } from '../../../main/shared/fields/field-input.ts';
-import { plus, relativeDay, typedAmount, typedSum, withoutEquals } from '../../../main/shared/fields/typing.ts';
+import { plus, typedAmount, typedSum, withoutEquals } from '../../../main/shared/fields/additions.ts';
+import { cellJson, readDate, valueText } from '../../../main/shared/meaning/values.ts';
 import { timePart } from '../../../main/shared/time-of-day.ts';
 import { today } from '../../content/forms/today.ts';
 import { withoutControls } from '../../../main/shared/fields/text-field.ts';
@@ -39,10 +39,9 @@ export function valueOfField(field: RecordField | undefined): unknown {
 export function editorText(field: RecordField | undefined, ofColumn?: CellKind, notation = systemNotation()): string {
   if (field === undefined) return '';
   if (typeof ofColumn !== 'object') return kindNamed(field.kind).toInput?.(textOf(field)) ?? textOf(field);
-  const type = typeOf(ofColumn);
-  if (field.kind !== 'number') return type.toInput(valueOfField(field), notation);
+  if (field.kind !== 'number') return valueText(valueOfField(field), ofColumn, notation);
   // The source keeps trailing zeros, and the digits of a long integer.
-  return type.filter === 'numbers' ? field.written.replace('.', notation.decimalMark) : field.written;
+  return typeOf(ofColumn).filter === 'numbers' ? field.written.replace('.', notation.decimalMark) : field.written;
 }
 
 /** Whether a cell can edit the field. Other arrays than choices, objects and multi-line text need the record's form. */
@@ -74,13 +73,12 @@ export function parseCell(
   notation = systemNotation(),
 ): ParsedInput {
   const typed = withoutControls(input, ' ');
-  if (typeof ofColumn === 'object')
-    return { written: typeOf(ofColumn).parse(typed, notation) ?? JSON.stringify(typed) };
+  if (typeof ofColumn === 'object') return { written: cellJson(typed, ofColumn, { notation }) };
   const kind = cellKind(field, ofColumn);
   const trimmed = typed.trim();
   if (trimmed === '') return { written: kind === 'text' || field?.kind === 'text' ? '""' : 'null' };
   const wanted = inputKind(field, ofColumn);
-  const written = wanted === 'date' ? parseDate(trimmed, notation) : kindNamed(wanted).parse(trimmed);
+  const written = kindNamed(wanted).parse(wanted === 'date' ? (readDate(trimmed, { notation }) ?? '') : trimmed);
   const { mistyped } = kindNamed(kind);
   if (written === undefined && mistyped?.pattern.test(trimmed) === true) return { fault: mistyped.message(trimmed) };
   return { written: written ?? JSON.stringify(typed) };
@@ -102,8 +100,10 @@ export function expandTyped(
 ): Expanded {
   const spec = typeof ofColumn === 'object' ? ofColumn : undefined;
   const kind = typeof ofColumn === 'object' ? ofColumn.kind : inputKind(field, ofColumn);
-  if (kind === 'date')
-    return { text: relativeDay(input, today())?.concat(field?.kind === 'date' ? timePart(field.text) : '') ?? input };
+  if (kind === 'date') {
+    const time = field?.kind === 'date' ? timePart(field.text) : '';
+    return { text: readDate(input, { notation, today: today(), time }) ?? input };
+  }
   if (!['number', 'money', 'count'].includes(kind)) return { text: input };
   return expandNumber(input, editorText(field) === '' ? 0 : valueOfField(field), spec, notation);
 }

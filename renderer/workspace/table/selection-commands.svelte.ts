@@ -9,7 +9,8 @@ import { resolveTitles, titleIn } from './cells/pasted-links.ts';
 import { sumOf } from '../../../main/shared/table/columns.ts';
 import type { Column } from './columns.ts';
 import { planChanges, type CellTarget } from './bulk-edit.ts';
-import { clipboardText, pasteConverter } from './pasted-values.ts';
+import { warningConverter } from './paste-warnings.ts';
+import { clipboardText } from './pasted-values.ts';
 import { NAME_COLUMN, type TableRow } from '../../../main/shared/table/rows.ts';
 import type { App } from '../../context/app.svelte.ts';
 import type { StepNotice } from './saving/cell-editing.svelte.ts';
@@ -273,7 +274,7 @@ export class SelectionCommands {
     // A multi-row, multi-column block pasted on the name column is a whole table, not cell values, so the grid does not
     // handle it.
     if (selection.area.left === 0 && block.length > 1 && first.length > 1) return false;
-    const { aims, beyond } = editing.pasted(block, pasteConverter(data, block));
+    const { aims, beyond } = editing.pasted(block, warningConverter(data, block));
     if (aims.some((aim) => titleIn(aim) !== undefined)) {
       void resolveTitles(this.#app.client, aims).then((inputOf) =>
         this.#pasteInto(

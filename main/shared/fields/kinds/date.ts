@@ -105,7 +105,7 @@ export const declaredDate: Declared<string> = {
 };
 
 /** The notation decides only if day and month could be swapped. */
-export function parseDate(input: string, { isMonthFirst }: Notation): string | undefined {
+function parseDate(input: string, { isMonthFirst }: Notation): string | undefined {
   const [date, other] = datesIn(input, isMonthFirst);
   return date === undefined || other !== undefined ? undefined : JSON.stringify(date);
 }

@@ -1,8 +1,10 @@
 /** The user's choices in a merge: a pure reducer with undo. */
 import * as v from 'valibot';
+import type { ColumnSpec } from '../../../../main/contract/index.ts';
 import { typeOf, type ColumnType } from '../../../../main/shared/fields/column-types.ts';
 import { kindOf } from '../../../../main/shared/fields/kinds.ts';
 import { systemNotation } from '../../../../main/shared/fields/notation.ts';
+import { valueJson, valueText } from '../../../../main/shared/meaning/values.ts';
 import { ABSENT, cellKey, cellOf, type Cell, type Decision } from '../../../../main/shared/merge/decision.ts';
 import { fingerprint } from '../../../client/fingerprint.ts';
 import { parseLossless, type Json } from '../../../../main/shared/merge/json-value.ts';
@@ -109,12 +111,17 @@ export function isEditable({ kind }: Decision): boolean {
  * field has the kind that all its variants share.
  */
 export function inputTypeOf(decision: Decision): ColumnType | undefined {
+  const spec = inputSpecOf(decision);
+  return spec && typeOf(spec);
+}
+
+function inputSpecOf(decision: Decision): ColumnSpec | undefined {
   const { declared } = decision;
   if (decision.kind !== 'field' || declared?.combination === 'join') return undefined;
-  if (declared !== undefined) return declared.spec.kind === 'formula' ? undefined : typeOf(declared.spec);
+  if (declared !== undefined) return declared.spec.kind === 'formula' ? undefined : declared.spec;
   const [kind, other] = new Set(valuesOf(decision).map((value) => kindOf(value).name));
   const isShared = other === undefined && (kind === 'number' || kind === 'date' || kind === 'boolean');
-  return isShared ? typeOf({ field: '', label: '', kind }) : undefined;
+  return isShared ? { field: '', label: '', kind } : undefined;
 }
 
 function valuesOf({ base, cells }: Decision): readonly Json[] {
@@ -124,19 +131,19 @@ function valuesOf({ base, cells }: Decision): readonly Json[] {
 /** The text for editing a cell: the input of its column, the raw string if all variants are strings, or else JSON. */
 export function editText(decision: Decision, cell: Cell | undefined): string {
   if (cell?.is !== 'value' || (cell.value === null && isEditedAsText(decision))) return '';
-  const type = inputTypeOf(decision);
-  if (type !== undefined) return type.toInput(cell.value, systemNotation());
+  const spec = inputSpecOf(decision);
+  if (spec !== undefined) return valueText(cell.value, spec, systemNotation());
   return isEditedAsText(decision) && typeof cell.value === 'string' ? cell.value : JSON.stringify(cell.value, null, 2);
 }
 
 /** Returns `undefined` if the text does not fit the column, if it must be JSON and is not, or if the decision is not editable. */
 export function parseEdit(decision: Decision, text: string): Cell | undefined {
   if (!isEditable(decision) || isAddition(decision, text)) return undefined;
-  const type = inputTypeOf(decision);
-  if (type === undefined && isEditedAsText(decision)) return cellOf(text);
+  const spec = inputSpecOf(decision);
+  if (spec === undefined && isEditedAsText(decision)) return cellOf(text);
   // Only a declared column limits the value. Any other field also takes JSON.
-  const isOpen = type === undefined || decision.declared === undefined;
-  const json = type?.parse(text, systemNotation()) ?? (isOpen ? text : undefined);
+  const isOpen = spec === undefined || decision.declared === undefined;
+  const json = (spec && valueJson(text, spec, { notation: systemNotation() })) ?? (isOpen ? text : undefined);
   return json === undefined ? undefined : jsonCell(json);
 }
 

@@ -1,7 +1,8 @@
 import type { ColumnSpec } from '../../../../main/contract/index.ts';
 import { systemNotation } from '../../../../main/shared/fields/notation.ts';
 import type { FieldKind } from '../../../../main/shared/fields/record.ts';
-import { plus, relativeDay, typedAmount, typedSum } from '../../../../main/shared/fields/typing.ts';
+import { plus, typedAmount, typedSum } from '../../../../main/shared/fields/additions.ts';
+import { readDate } from '../../../../main/shared/meaning/values.ts';
 import { today } from '../../../content/forms/today.ts';
 
 /**
@@ -15,8 +16,9 @@ export function expandShorthand(
   before: string,
 ): string | undefined {
   if (kind === 'date') {
-    const day = relativeDay(typed, today());
-    return day && JSON.stringify(day);
+    const date = readDate(typed, { notation: systemNotation(), today: today() });
+    // An undeclared field takes only ISO 8601 besides the shorthands.
+    return readDate(typed, { notation: systemNotation() }) === undefined ? date && JSON.stringify(date) : undefined;
   }
   if (kind !== 'number') return undefined;
   const operands = typedSum(typed, spec, systemNotation());

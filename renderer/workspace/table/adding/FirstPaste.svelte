@@ -10,7 +10,8 @@
   import { COLUMNS_MAX } from '../columns.ts';
   import { ColumnStep } from '../heading/column-step.ts';
   import { t } from '../messages.ts';
-  import { asRecords, pasteConverter, type PasteConverter } from '../pasted-values.ts';
+  import { warningConverter } from '../paste-warnings.ts';
+  import { asRecords, type PasteConverter } from '../pasted-values.ts';
   import type { TableSession } from '../saving/table-session.svelte.ts';
   import type { SelectionCommands } from '../selection-commands.svelte.ts';
   import { mayHaveHeadings, missingColumns } from './first-cells.ts';
@@ -36,7 +37,8 @@
     const isTooWide = block.some(({ length }) => length > COLUMNS_MAX);
     if (!app.isPhone && (isTooWide || mayHaveHeadings(table, block))) preview(block);
     else if (isTooWide) notify('info', t('pasteTooWide', { count: COLUMNS_MAX }));
-    else fill(block, pasteConverter(clipboardData, block)).catch((error: unknown) => notify('error', messageOf(error)));
+    else
+      fill(block, warningConverter(clipboardData, block)).catch((error: unknown) => notify('error', messageOf(error)));
   }
 
   function preview(block: Block): void {

@@ -1,13 +1,10 @@
 /** Plans how pasted cells fill a table without rows. */
 import type { ColumnSpec } from '../../../../main/contract/index.ts';
-import { dateKind } from '../../../../main/shared/fields/kinds/date.ts';
+import { kindOfTexts } from '../../../../main/shared/meaning/values.ts';
 import { folded } from '../../../../main/shared/table/rows.ts';
 import type { Block } from '../../../ui/clipboard-cells.ts';
 import { t } from '../messages.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
-
-/** Excludes codes with leading zeros, and `1,500`, whose value depends on the locale. */
-const PLAIN_NUMBER = /^-?(?:0|[1-9]\d{0,11})(?:[.,]\d{1,2})?$/;
 
 /** Whether the first row may hold headings: it names a column, or the table has at most the one of a blank table. */
 export function mayHaveHeadings({ allColumns }: RecordTable, [first = [], second]: Block): boolean {
@@ -26,14 +23,8 @@ export function missingColumns({ columns, allColumns, schema }: RecordTable, blo
   const added: ColumnSpec[] = [];
   for (let number = columns.length + 1; columns.length + added.length < width; number += 1) {
     const label = t('numberedColumn', { number: String(number) });
-    if (!taken.has(label)) added.push({ field: label, label, kind: kindAt(block, columns.length + added.length) });
+    const cells = block.map((row) => row[columns.length + added.length] ?? '');
+    if (!taken.has(label)) added.push({ field: label, label, kind: kindOfTexts(cells) });
   }
   return added;
-}
-
-function kindAt(block: Block, at: number): ColumnSpec['kind'] {
-  const cells = block.map((row) => row[at]?.trim() ?? '').filter((cell) => cell !== '');
-  if (cells.length === 0) return 'text';
-  if (cells.every((cell) => PLAIN_NUMBER.test(cell))) return 'number';
-  return cells.every((cell) => dateKind.recognizes(cell)) ? 'date' : 'text';
 }

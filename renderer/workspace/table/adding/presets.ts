@@ -1,5 +1,6 @@
 /** The values that a new row takes from the filters and from its group. */
 import { PLAIN_NOTATION } from '../../../../main/shared/fields/notation.ts';
+import { cellJson } from '../../../../main/shared/meaning/values.ts';
 import { filterFor, passes, type ColumnFilter } from '../../../../main/shared/table/column-filter.ts';
 import type { RowGroup } from '../../../../main/shared/table/row-order.ts';
 import { NAME_COLUMN, type TableRow } from '../../../../main/shared/table/rows.ts';
@@ -38,8 +39,8 @@ function onlyValue(filter: ColumnFilter, column: Column, rows: readonly TableRow
   const [text = '', other] = filter.values;
   if (text === '' || other !== undefined) return undefined;
   const { name, spec, type } = column;
-  if (type !== undefined && spec?.kind !== 'link' && spec?.kind !== 'file')
-    return type.parse(text, PLAIN_NOTATION) ?? JSON.stringify(text);
+  if (spec !== undefined && spec.kind !== 'link' && spec.kind !== 'file')
+    return cellJson(text, spec, { notation: PLAIN_NOTATION });
   // The filter holds a displayed text, such as a title. The matching rows hold the stored value.
   const [stored, rival] = new Set(rows.filter(passes(filter, column)).map((row) => writtenIn(row, name)));
   if (type === undefined) return stored ?? JSON.stringify(text);

@@ -5,6 +5,7 @@
   import type { ColumnSpec } from '../../../../../main/contract/index.ts';
   import { typeOf } from '../../../../../main/shared/fields/column-types.ts';
   import { systemNotation } from '../../../../../main/shared/fields/notation.ts';
+  import { problemText, readValue } from '../../../../../main/shared/meaning/values.ts';
   import { textOf, type FieldKind, type RecordField } from '../../../../../main/shared/fields/record.ts';
   import type { ParsedInput } from '../../../../../main/shared/fields/field-input.ts';
   import { visible, visibleText } from '../../../../../main/shared/visible.ts';
@@ -63,8 +64,8 @@
   }
 
   function parse(typed: string): ParsedInput {
-    const parsed = type.parse(typed, systemNotation());
-    return parsed === undefined ? { fault: type.misfit() } : { written: parsed };
+    const read = readValue(typed, spec, { notation: systemNotation() });
+    return 'json' in read ? { written: read.json } : { fault: problemText(read) };
   }
 
   /** A column of another kind has another input, which could not correct the held text. */

@@ -5,7 +5,7 @@
   import { withField } from '../../../../../main/shared/fields/record.ts';
   import type { ParsedInput } from '../../../../../main/shared/fields/field-input.ts';
   import { systemNotation } from '../../../../../main/shared/fields/notation.ts';
-  import { plus, typedAmount, typedSum, withoutEquals } from '../../../../../main/shared/fields/typing.ts';
+  import { plus, typedAmount, typedSum, withoutEquals } from '../../../../../main/shared/fields/additions.ts';
   import { visible } from '../../../../../main/shared/visible.ts';
   import { messageOf } from '../../../../client/client.ts';
   import { getApp } from '../../../../context/app.svelte.ts';

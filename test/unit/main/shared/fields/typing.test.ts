@@ -3,7 +3,8 @@ import { test } from 'node:test';
 import type { ColumnSpec } from '../../../../../main/contract/index.ts';
 import { typeOf } from '../../../../../main/shared/fields/column-types.ts';
 import { notationIn, PLAIN_NOTATION } from '../../../../../main/shared/fields/notation.ts';
-import { plus, relativeDay, typedAmount } from '../../../../../main/shared/fields/typing.ts';
+import { plus, typedAmount } from '../../../../../main/shared/fields/additions.ts';
+import { relativeDay } from '../../../../../main/shared/fields/relative-day.ts';
 
 const column = (kind: ColumnSpec['kind']): ColumnSpec => ({ field: 'f', label: 'F', kind, currency: 'EUR' });
 const MONDAY = '2028-01-31';

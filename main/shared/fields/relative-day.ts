@@ -1,9 +1,5 @@
-/** Shorthands that people type into a cell. Imports and pasted cells never use them. */
-import type { ColumnSpec } from '../../contract/tables.ts';
+/** Parses the dates that depend on today. */
 import { DAY_MS } from '../time-of-day.ts';
-import { typeOf } from './column-types.ts';
-import type { Notation } from './kind.ts';
-import { numberKind } from './kinds/number.ts';
 import { dateOf } from './spellings.ts';
 
 /** The words of every language are understood, because a team may use several. */
@@ -69,7 +65,7 @@ export function relativeDay(input: string, today: string): string | undefined {
 
 /** Gives `15 Feb` or `15.2.` the year that puts it nearest to today. */
 function nearestDay(text: string, today: string): string | undefined {
-  const start = /^\d+\.\d+\.$/.test(text) ? text : `${text} `;
+  const start = /^\d+\. ?\d+\.$/.test(text) ? text.replace(' ', '') : `${text} `;
   const distance = (day: string): number => Math.abs(Date.parse(day) - Date.parse(today));
   return [1, 0, -1]
     .flatMap((offset) => dateOf(`${start}${Number(today.slice(0, 4)) + offset}`, 'day-first') ?? [])
@@ -98,47 +94,4 @@ function addDays(day: string, count: number): string {
 
 function dayAt(ms: number): string {
   return new Date(ms).toISOString().slice(0, 10);
-}
-
-/**
- * The amount that the input adds, or `undefined` if it is a plain value. `-5` takes only from a count, because other
- * numbers are often negative.
- * @param spec `undefined` for a number in an undeclared column.
- */
-export function typedAmount(input: string, spec: ColumnSpec | undefined, notation: Notation): number | undefined {
-  const [, sign, digits = ''] = /^([-+\u2212])\s*([^-+\u2212%(\s][^-+\u2212%]*)$/.exec(input.trim()) ?? [];
-  const kind = spec?.kind ?? 'number';
-  const adds = kind === 'count' || (sign === '+' && (kind === 'number' || kind === 'money'));
-  if (sign === undefined || !adds) return undefined;
-  const amount = Number(spec === undefined ? numberKind.parse(digits) : typeOf(spec).parse(digits, notation));
-  return amount <= Number.MAX_SAFE_INTEGER ? amount * (sign === '+' ? 1 : -1) : undefined;
-}
-
-/** The operands of `3+5` or `3-5` in a declared column of numbers. In other columns, `10-12` may be a range or a code. */
-export function typedSum(
-  input: string,
-  spec: ColumnSpec | undefined,
-  notation: Notation,
-): { readonly from: number; readonly amount: number } | undefined {
-  if (spec === undefined || !['number', 'money', 'count'].includes(spec.kind)) return undefined;
-  const [, first = '', sign, second = ''] = /^(-?[\d.,]+)\s*([-+\u2212])\s*([\d.,]+)$/.exec(input.trim()) ?? [];
-  if (sign === undefined) return undefined;
-  const [from = NaN, size = NaN] = [first, second].map((operand) => Number(typeOf(spec).parse(operand, notation)));
-  return Math.abs(from) + size <= Number.MAX_SAFE_INTEGER ? { from, amount: sign === '+' ? size : -size } : undefined;
-}
-
-/** `=-5` sets a count to -5. */
-export function withoutEquals(input: string): string {
-  return input.replace(/^\s*=\s*(?=[-+\u2212]?[\d.,]+\s*$)/, '');
-}
-
-/** Adds with the decimals of the operands, so that 0.1 and 0.2 make 0.3. An empty value counts as zero. */
-export function plus(value: unknown, amount: number): number {
-  const before = typeof value === 'number' ? value : 0;
-  return Number((before + amount).toFixed(Math.min(100, Math.max(decimalsOf(before), decimalsOf(amount)))));
-}
-
-function decimalsOf(value: number): number {
-  const [mantissa = '', exponent = '0'] = String(value).split('e');
-  return Math.max(0, (mantissa.split('.')[1] ?? '').length - Number(exponent));
 }
