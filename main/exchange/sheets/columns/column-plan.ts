@@ -13,14 +13,25 @@ import type { ColumnSpec, DeclaredKind } from '../../../contract/index.ts';
 import type { SheetWarning } from '../../../contract/sheet-report.ts';
 import { createYielder } from '../../../base/engine/backoff.ts';
 import { isWellFormed } from '../../../base/formats/names.ts';
+import { hasChoices } from '../../../shared/columns/choices.ts';
+import { kindOfTexts } from '../../../shared/meaning/values.ts';
 import { cellToText, isEmpty, type Cell } from '../../../shared/fields/cell.ts';
+import { dateOf, withoutTime } from '../../../shared/fields/spellings.ts';
 import type { KeyedTable } from '../row-keys.ts';
 import { isFormulaError, type AmountFormat } from '../sheet.ts';
 import type { Column, ColumnChoice } from '../table.ts';
-import { choicesIn, isExactNumber, readingKind } from './declared-cells.ts';
+import { BARE_NUMBER, isExactNumber, readCell, readingKind } from './declared-cells.ts';
 import { matchHeadings } from './headings.ts';
-import { amountsIn, asInferred, numberProposal, proposeKind, withChoices, type Proposal } from './proposals.ts';
-import { assumedWarning, misfitWarning, spellingWarning, textWarning } from './column-warnings.ts';
+import {
+  amountsIn,
+  asInferred,
+  numberProposal,
+  proposeKind,
+  withDistinctChoices,
+  type Amounts,
+  type Proposal,
+} from './proposals.ts';
+import { assumedWarning, markWarning, misfitWarning, spellingWarning, textWarning } from './column-warnings.ts';
 import { numberJson, MARKS, spelledNumbers } from './spelled-numbers.ts';
 import { numberOf } from '../../../shared/merge/amounts.ts';
 
@@ -44,6 +55,8 @@ export interface PlanOptions {
    * it is read as numbers with a warning. The window shows each kind instead.
    */
   readonly keepsText?: boolean | undefined;
+  /** Also reads numbers, people and columns with an inferred kind as typed text. */
+  readonly titles?: boolean | undefined;
 }
 
 export interface ColumnPlan {
@@ -74,9 +87,12 @@ export async function planColumns(table: KeyedTable, folder: Folder, options: Pl
     added.every(({ name, field = name }) => isDeclarable(field));
   const planned: Column[] = [];
   const warnings: SheetWarning[] = [];
-  const add = (column: Column, isDetected: boolean, { spelling, staysText }: Source): void => {
+  const add = (found: Column, isDetected: boolean, source: Source): void => {
+    const { spelling, staysText } = source;
+    const column = withReading(found, source);
     const warning =
       assumedWarning(column, table.rows) ??
+      markWarning(column, table.rows) ??
       (column.kind === 'number' ? spelling : undefined) ??
       textLeftIn(column, isDetected && !staysText, table, options);
     planned.push(column);
@@ -123,6 +139,32 @@ export async function planColumns(table: KeyedTable, folder: Folder, options: Pl
   };
 }
 
+/** Sets `readAs`. Without `titles`, a column of numbers keeps codes as text, and an inferred kind binds no cell. */
+function withReading(column: Column, { cells, titles = false }: Source): Column {
+  const { spec } = column;
+  if (spec === undefined || (spec.inferredKind === spec.kind && !titles)) return column;
+  if (hasChoices(spec)) return { ...column, readAs: { ...spec, choices: withDistinctChoices(spec, cells) } };
+  const read = { ...column, readAs: spec };
+  if (spec.kind === 'date') return needsDayOrder(cells, read) ? { ...read, isEitherDate: true } : read;
+  const isOptional = spec.kind === 'person' || (column.kind === 'number' && column.isMatched === true);
+  return spec.kind === 'boolean' || (titles && isOptional) ? read : column;
+}
+
+function needsDayOrder(cells: readonly Cell[], { dayOrder }: Column): boolean {
+  return dayOrder === undefined && cells.some((cell) => dateOf(withoutTime(cellToText(cell).trim())) === 'either');
+}
+
+/** Whether each cell can be typed into a column of this kind. A number must not lose a unit or a leading zero. */
+function canBeTyped({ column, cells, staysText }: Source, spec: ColumnSpec): boolean {
+  const read = { ...column, kind: readingKind(spec.kind), readAs: spec };
+  if (read.kind === 'text' || staysText) return false;
+  return cells.every(
+    (cell) =>
+      !('reason' in (readCell(cell, read) ?? {})) &&
+      (read.kind !== 'number' || BARE_NUMBER.test(cellToText(cell).trim())),
+  );
+}
+
 function spellingOf(
   column: Column,
   declared: ColumnSpec | undefined,
@@ -141,8 +183,12 @@ function textLeftIn(
   { rows }: KeyedTable,
   { choices, readsAmounts }: PlanOptions,
 ): SheetWarning | undefined {
-  // Each row of a declared numeric column has its own warning, and `isEitherDate` asks for the order.
-  if ((column.isMatched === true && column.kind === 'number') || column.isEitherDate === true) return undefined;
+  // Each row of a declared column has its own warning, and `isEitherDate` asks for the order.
+  if (
+    (column.isMatched === true && (column.kind === 'number' || column.readAs !== undefined)) ||
+    column.isEitherDate === true
+  )
+    return undefined;
   if (choices.get(column.index)?.kind !== undefined) return misfitWarning(column, rows);
   return isDetected && column.kind === 'text' ? textWarning(column, rows, readsAmounts) : undefined;
 }
@@ -162,7 +208,10 @@ interface Source extends PlanOptions {
  * Makes the column numeric if all its cells are `spelledNumbers`.
  * @param spec The kind that the column is known to have.
  */
-function withNumbers({ column, cells, readsAmounts, fileMark, staysText }: Source, spec: Proposal | undefined): Column {
+function withNumbers(
+  { column, cells, choices, readsAmounts, fileMark, staysText }: Source,
+  spec: Proposal | undefined,
+): Column {
   if (
     staysText ||
     column.isTyped ||
@@ -175,6 +224,7 @@ function withNumbers({ column, cells, readsAmounts, fileMark, staysText }: Sourc
   if (cells.every((cell) => numberOf(textOf(cell), column.decimalMark) !== undefined)) return column;
   const found = spelledNumbers([...new Set(cells.map(textOf))], {
     readsGroups: readsAmounts,
+    chosenMark: choices.get(column.index)?.decimalMark,
     fileMark: spec && decimalMarkBy(spec, cells) ? undefined : fileMark,
     isNumeric: spec !== undefined,
   });
@@ -187,7 +237,7 @@ function matchedColumn(read: Source, declared: ColumnSpec): Column {
   const { inferredKind, ...confirmed } = declared;
   if (inferredKind !== declared.kind || declared.deleted === true) return declaredColumn(source, declared);
   if (source.choices.get(source.column.index)?.kind !== undefined) return declaredColumn(source, confirmed);
-  return fitsKind(source, declared)
+  return fitsKind(source, declared) || (source.titles === true && canBeTyped(source, declared))
     ? declaredColumn(source, declared)
     : { ...source.column, field: declared.field, isMatched: true };
 }
@@ -220,8 +270,17 @@ function fitsKind({ column, cells, staysText }: Source, spec: ColumnSpec): boole
   return cells.every((cell) => isExactNumber(cellToText(cell).trim(), mark, spec));
 }
 
-function mayHoldAmounts({ column, staysText }: Source): boolean {
-  return !staysText && !column.isTyped && column.kind === 'text';
+/** The amounts in a column of text, unless their decimal mark differs from the user's choice. */
+function amountsOf({ column, cells, choices, staysText }: Source): Amounts | undefined {
+  const amounts = staysText || column.isTyped || column.kind !== 'text' ? undefined : amountsIn(cells);
+  const chosen = choices.get(column.index)?.decimalMark;
+  return chosen === undefined || chosen === amounts?.decimalMark ? amounts : undefined;
+}
+
+/** Whether a new column has dates in a spelling that only typing reads, such as `15-Feb-27`. */
+function holdsDates({ column, cells, choices, titles }: Source, isExisting: boolean): boolean {
+  const isOpen = titles === true && !isExisting && !column.isTyped && choices.get(column.index)?.kind === undefined;
+  return isOpen && column.kind === 'text' && kindOfTexts(cells.map(cellToText)) === 'date';
 }
 
 /** @param field `undefined` leaves the column undeclared. */
@@ -232,13 +291,14 @@ function newColumn(source: Source, field: string | undefined, isExisting: boolea
   let { column } = source;
   let format = formats[column.index];
   const chosen = choices.get(column.index)?.kind;
-  const amounts = mayHoldAmounts(source) && !isExisting && !chosen ? amountsIn(cells) : undefined;
+  const amounts = !isExisting && !chosen ? amountsOf(source) : undefined;
   if (amounts !== undefined && (amounts.isPlain || readsAmounts)) {
     const { decimalMark, decimals } = amounts;
     column = { ...column, kind: 'number', decimalMark, ...(decimals !== undefined && { decimals }) };
     format = amounts;
   } else column = withNumbers({ ...source, readsAmounts }, chosen && { kind: chosen });
   if (field === undefined) return column;
+  if (holdsDates(source, isExisting)) column = { ...column, kind: 'date' };
   const proposal = chosen === undefined ? proposeKind(column, cells, format) : chosenKind(source, chosen);
   // The other records may have values that the file lacks.
   const kind = isExisting && chosen === undefined && proposal.kind === 'choice' ? { kind: 'text' as const } : proposal;
@@ -258,9 +318,7 @@ function chosenKind(
       formats[column.index] ?? amountsIn(cells.filter((cell) => /\d/.test(cellToText(cell)))),
     );
   if (kind !== 'choice' && kind !== 'choices') return { kind, ...(kind === 'link' && folder && { folder }) };
-  const spec = { field: '', label: '', kind, choices: old };
-  const values = cells.flatMap((cell) => choicesIn(spec, cell));
-  return { kind, choices: withChoices(old, values) };
+  return { kind, choices: withDistinctChoices({ field: '', label: '', kind, choices: old }, cells) };
 }
 
 /** The declaration can tell what `1.250` means: money has thousands, unless the column shows three decimals. */

@@ -5,10 +5,12 @@ import { CalendarDate, cellToText, isEmpty, type Cell } from '../../../shared/fi
 import { columnKindNamed } from '../../../shared/fields/kinds.ts';
 import { dateKind } from '../../../shared/fields/kinds/date.ts';
 import { dateOf, withoutTime } from '../../../shared/fields/spellings.ts';
+import { firstReadings } from '../../../shared/meaning/values.ts';
 import { numberOf, readingsOf } from '../../../shared/merge/amounts.ts';
 import { t } from '../../../shared/messages/sheets.ts';
 import { isFormulaError, type TableRow } from '../sheet.ts';
 import type { Column } from '../table.ts';
+import { declaredJson, readCell } from './declared-cells.ts';
 import { amountsIn } from './proposals.ts';
 import { MARKS, numberJson, spelledNumbers } from './spelled-numbers.ts';
 
@@ -33,6 +35,18 @@ export function assumedWarning(column: Column, rows: readonly TableRow[]): Sheet
   const row = rows.find(({ cells }) => cellToText(cells[index]).trim() === assumed)?.number ?? 0;
   const phrase = t.phrase('markAssumed', { column: name, cell: assumed, number: numbers?.get(assumed) ?? '' });
   return columnWarning(column, row, 'AMBIGUOUS_NUMBER', phrase);
+}
+
+/** Names the first cell of a declared numeric column whose value depends on the unknown decimal mark. */
+export function markWarning(column: Column, rows: readonly TableRow[]): SheetWarning | undefined {
+  if (column.kind !== 'number' || column.readAs === undefined || column.decimalMark !== undefined) return undefined;
+  for (const { row, cell, text } of filledIn(column, rows)) {
+    const reading = /[.,]/.test(text) ? readCell(cell, column) : undefined;
+    if (reading === undefined || !('readings' in reading)) continue;
+    const phrase = t.phrase('textAmbiguous', { column: column.name, cell: text, ...firstReadings(reading) });
+    return columnWarning(column, row, 'AMBIGUOUS_NUMBER', phrase);
+  }
+  return undefined;
 }
 
 /** The warning for a text column that is read as numbers, if a cell such as `1.0` may be a code instead. */
@@ -67,7 +81,8 @@ export function textWarning(
 export function misfitWarning(column: Column, rows: readonly TableRow[]): SheetWarning | undefined {
   const { fromCell } = columnKindNamed(column.kind);
   const misfits = filledIn(column, rows).filter(
-    ({ cell, text }) => (column.numbers?.get(text) ?? fromCell(cell, text, column)) === undefined,
+    ({ cell, text }) =>
+      (declaredJson(cell, column) ?? column.numbers?.get(text) ?? fromCell(cell, text, column)) === undefined,
   );
   return misfits[0] && leftAsText(column, misfits[0], 'textInChosen', misfits.length);
 }

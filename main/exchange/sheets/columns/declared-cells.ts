@@ -1,11 +1,18 @@
 /** Reads and writes the cells whose meaning depends on their column's declaration. */
 import type { ColumnSpec, DeclaredKind } from '../../../contract/index.ts';
-import { parseJson } from '../../../base/formats/parse.ts';
+import type { Phrase } from '../../../contract/phrase.ts';
+import type { SheetWarning } from '../../../contract/sheet-report.ts';
 import { currentChoice } from '../../../shared/columns/choices.ts';
 import { cellToText, isEmpty, type Cell } from '../../../shared/fields/cell.ts';
 import { typeOf } from '../../../shared/fields/column-types.ts';
 import type { ColumnKindName } from '../../../shared/fields/kinds.ts';
-import { systemNotation } from '../../../shared/fields/notation.ts';
+import { splitChoices, stringsIn } from '../../../shared/fields/kinds/choice.ts';
+import { t as fieldText } from '../../../shared/fields/messages.ts';
+import { PLAIN_NOTATION } from '../../../shared/fields/notation.ts';
+import { orderOf, splitTime } from '../../../shared/fields/spellings.ts';
+import { firstReadings, readValue, valueText, type ValueReading } from '../../../shared/meaning/values.ts';
+import { t } from '../../../shared/messages/sheets.ts';
+import type { CellNotation } from '../../../shared/fields/kind.ts';
 import { readingsOf, type DecimalMark } from '../../../shared/merge/amounts.ts';
 import { currencyOf, isSignOf, signIn } from './currencies.ts';
 
@@ -36,25 +43,91 @@ export function isExactNumber(text: string, mark: DecimalMark | undefined, { dec
   );
 }
 
-/** The current names of the choices in a cell. A list is separated by commas or semicolons, or is a JSON array. */
+/** The part of an imported column that decides the value of a cell. */
+interface ReadColumn extends CellNotation {
+  readonly name: string;
+  readonly kind: ColumnKindName;
+  readonly spec?: ColumnSpec;
+  readonly readAs?: ColumnSpec;
+}
+
+/** Reads a filled cell as typed text, in the notation that its column reveals. A file has no today. */
+export function readCell(cell: Cell | undefined, column: ReadColumn): ValueReading | undefined {
+  const { readAs, kind, decimalMark, dayOrder } = column;
+  // A workbook's own numbers have no notation.
+  if (readAs === undefined || isEmpty(cell) || (kind === 'number' && typeof cell !== 'string')) return undefined;
+  const text = cellToText(cell);
+  const ownOrder = kind === 'date' && /[-/]/.test(text) ? orderOf([text.trim()]) : undefined;
+  // A date that contradicts the order of its column casts doubt on the others, so it needs a warning.
+  if (dayOrder && ownOrder && ownOrder !== dayOrder) return undefined;
+  return readValue(text, readAs, { notation: { decimalMark, isMonthFirst: dayOrder && dayOrder === 'month-first' } });
+}
+
+/** The JSON of a cell, or `undefined` unless `readCell` finds one value. */
+export function declaredJson(cell: Cell | undefined, column: ReadColumn): string | undefined {
+  const reading = readCell(cell, column);
+  return reading !== undefined && 'json' in reading ? reading.json : undefined;
+}
+
+export interface CellWarning {
+  readonly code: SheetWarning['code'];
+  readonly phrase: Phrase;
+}
+
+/** Spreadsheets put the two-digit years from 30 on into the last century. */
+function hasLateShortYear(text: string): boolean {
+  return /^(?!\d{4}).*\D[3-9]\d$/.test(splitTime(text.trim())[0]);
+}
+
+/**
+ * The warning for a cell of a declared column.
+ * @param written Returns what the write stores in the field, or `undefined` if the field does not change.
+ */
+export function cellWarning(
+  cell: Cell | undefined,
+  column: ReadColumn,
+  written: () => Cell | undefined,
+): CellWarning | undefined {
+  const { kind, name, readAs } = column;
+  if (isEmpty(cell) || (kind !== 'number' && readAs === undefined)) return undefined;
+  const values = { column: name, cell: cellToText(cell) };
+  if (kind === 'number')
+    return written() === cell ? { code: 'NOT_A_NUMBER', phrase: t.phrase('keptAsText', values) } : undefined;
+  const reading = readCell(cell, column) ?? {};
+  const isLate = kind === 'date' && hasLateShortYear(values.cell);
+  // An unknown choice joins its column.
+  const isDoubtful = isLate || 'readings' in reading || (kind !== 'text' && !('json' in reading));
+  const value = isDoubtful ? cellToText(written()) : '';
+  if (value === '') return undefined;
+  if (kind === 'date' && value !== values.cell)
+    return { code: 'AMBIGUOUS_DATE', phrase: fieldText.phrase('cellAssumed', { ...values, value }) };
+  return textWarning(values, column);
+}
+
+function textWarning(values: { readonly column: string; readonly cell: string }, column: ReadColumn): CellWarning {
+  const reading = readCell(values.cell, column);
+  if (reading === undefined || !('readings' in reading))
+    return { code: 'LEFT_AS_TEXT', phrase: fieldText.phrase('cellMisfit', values) };
+  const phrase = fieldText.phrase('cellAmbiguous', { ...values, ...firstReadings(reading) });
+  return { code: column.kind === 'date' ? 'AMBIGUOUS_DATE' : 'LEFT_AS_TEXT', phrase };
+}
+
+/** The current names of the choices in a cell, including those that the column lacks. */
 export function choicesIn(spec: ColumnSpec, cell: Cell | undefined): readonly string[] {
   if (isEmpty(cell)) return [];
   const text = cellToText(cell);
-  if (spec.kind !== 'choices') return [currentChoice(spec, text)];
-  const listed = stringsIn(typeOf(spec).parse(text, systemNotation()) ?? text);
-  const names = listed ?? [...new Set(text.split(/[,;]/).flatMap((choice) => choice.trim() || []))];
-  return names.map((name) => currentChoice(spec, name));
+  return spec.kind === 'choices' ? splitChoices(spec, text.trim()) : [currentChoice(spec, text)];
+}
+
+/** The choices that an import stores for a cell. */
+export function importedChoices(cell: Cell | undefined, column: ReadColumn): readonly string[] {
+  const json = declaredJson(cell, column);
+  if (json !== undefined) return stringsIn(json) ?? [String(JSON.parse(json))];
+  return column.spec === undefined ? [] : choicesIn(column.spec, cell);
 }
 
 /** The cell for an array of choices, or `undefined` if the JSON is anything else. */
 export function choicesCell(spec: ColumnSpec, json: string): string | undefined {
-  return stringsIn(json)
-    ?.map((name) => currentChoice(spec, name))
-    .join(', ');
-}
-
-function stringsIn(json: string): readonly string[] | undefined {
-  if (!json.startsWith('[')) return undefined;
-  const value = parseJson(json);
-  return Array.isArray(value) && value.every((one) => typeof one === 'string') ? value : undefined;
+  const names = stringsIn(json)?.map((name) => currentChoice(spec, name));
+  return names && (typeOf(spec).fits(names) ? valueText(names, spec, PLAIN_NOTATION) : names.join(', '));
 }

@@ -6,11 +6,13 @@ import type { ColumnSpec, SchemaChange } from '../../../contract/index.ts';
 import type { Engine } from '../../../base/engine/engine.ts';
 import { BulkAccess } from '../../../base/engine/offline-fallback.ts';
 import { isJsonType } from '../../../base/formats/charset.ts';
+import { hasChoices } from '../../../shared/columns/choices.ts';
 import { cellToText, type Cell } from '../../../shared/fields/cell.ts';
 import { cellOf, recordIn } from '../record-row.ts';
 import { isDerivedFrom } from '../row-keys.ts';
+import type { Column } from '../table.ts';
 import type { ColumnPlan, Folder } from './column-plan.ts';
-import { choicesIn } from './declared-cells.ts';
+import { importedChoices } from './declared-cells.ts';
 import { withChoices } from './proposals.ts';
 import { inBatches } from '../../../base/engine/batches.ts';
 
@@ -66,14 +68,16 @@ async function firstRecords(engine: Engine, bucket: string): Promise<readonly st
 export class ColumnDeclarations {
   readonly #change: (changes: readonly SchemaChange[]) => Promise<unknown>;
   readonly #plan: ColumnPlan;
-  readonly #choices: readonly { readonly index: number; readonly spec: ColumnSpec; readonly used: Set<string> }[];
+  readonly #choices: readonly { readonly column: Column; readonly spec: ColumnSpec; readonly used: Set<string> }[];
   #declaring: Promise<void> | undefined;
 
   constructor(plan: ColumnPlan, change: (changes: readonly SchemaChange[]) => Promise<unknown>) {
     this.#change = change;
     this.#plan = plan;
-    this.#choices = plan.columns.flatMap(({ index, spec }) =>
-      spec?.kind === 'choice' || spec?.kind === 'choices' ? [{ index, spec, used: new Set<string>() }] : [],
+    this.#choices = plan.columns.flatMap((column) =>
+      column.spec !== undefined && hasChoices(column.spec)
+        ? [{ column, spec: column.spec, used: new Set<string>() }]
+        : [],
     );
   }
 
@@ -86,7 +90,8 @@ export class ColumnDeclarations {
 
   /** Takes account of a row that was written before a restart. The columns were declared then. */
   noteWritten(cells: readonly Cell[]): void {
-    for (const { index, spec, used } of this.#choices) for (const one of choicesIn(spec, cells[index])) used.add(one);
+    for (const { column, used } of this.#choices)
+      for (const one of importedChoices(cells[column.index], column)) used.add(one);
     this.#declaring ??= Promise.resolve();
   }
 

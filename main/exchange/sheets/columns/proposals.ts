@@ -3,10 +3,12 @@ import { CHOICES_MAX, NAME_CHARS_MAX } from '../../../data/columns/validation.ts
 import type { ColumnSpec } from '../../../contract/index.ts';
 import { decimalMarkOf } from '../../../shared/fields/amounts.ts';
 import { CalendarDate, cellToText, type Cell } from '../../../shared/fields/cell.ts';
+import { choicesNamed, foldChoice } from '../../../shared/fields/kinds/choice.ts';
 import { readAmount, type DecimalMark } from '../../../shared/merge/amounts.ts';
 import type { AmountFormat } from '../sheet.ts';
 import type { Column } from '../table.ts';
 import { currencyOf, signIn } from './currencies.ts';
+import { choicesIn } from './declared-cells.ts';
 
 export type Proposal = Omit<ColumnSpec, 'field' | 'label'>;
 
@@ -26,7 +28,7 @@ const CHOICE_CHARS_MAX = 40;
 const REPEATS_MIN = 2.5;
 
 /**
- * Returns `undefined` unless every cell is an exact amount in one notation and in at most one currency. A single value
+ * Returns `undefined` unless every cell is an exact amount in one notation and in at most one currency. A single cell
  * such as `1.10` is too little to tell a price from a version.
  */
 export function amountsIn(cells: readonly Cell[]): Amounts | undefined {
@@ -47,8 +49,9 @@ export function amountsIn(cells: readonly Cell[]): Amounts | undefined {
   }
   const [currency] = currencies;
   if (currencies.size > 1 || currencies.has(undefined) || decimals > DECIMALS_MAX) return undefined;
-  if (currency === undefined && texts.length === 1) return undefined;
-  const isPlain = texts.every((text) => PLAIN_DECIMAL.test(text));
+  if (currency === undefined && cells.length === 1) return undefined;
+  // One repeated value, such as `1.10`, may be a version, but versions do not end in `.00`.
+  const isPlain = (texts.length > 1 || /[.,]0{2,}$/.test(first)) && texts.every((text) => PLAIN_DECIMAL.test(text));
   return { decimalMark, isPlain, ...(decimals > 0 && { decimals }), ...(currency !== undefined && { currency }) };
 }
 
@@ -83,6 +86,18 @@ export function withChoices(choices: readonly string[], values: Iterable<string>
   const all = new Set(choices);
   for (const value of values) if (all.size < CHOICES_MAX && value.length <= NAME_CHARS_MAX) all.add(value);
   return [...all];
+}
+
+/** Like `withChoices`, but skips the values that only spell an earlier choice differently. */
+export function withDistinctChoices(spec: ColumnSpec, cells: readonly Cell[]): readonly string[] {
+  const seen = new Set<string>();
+  const added = [...new Set(cells)]
+    .flatMap((cell) => choicesIn(spec, cell))
+    .filter((name) => choicesNamed(spec, name).length === 0 && seen.size < seen.add(foldChoice(name)).size);
+  return withChoices(
+    spec.choices ?? [],
+    added.map((name) => name.trim()),
+  );
 }
 
 export function repeatedWords(cells: readonly Cell[]): readonly string[] | undefined {

@@ -19,6 +19,8 @@ interface Options {
   readonly readsGroups: boolean;
   /** The decimal mark of the file's other columns. */
   readonly fileMark: DecimalMark | undefined;
+  /** The decimal mark that the user has chosen. */
+  readonly chosenMark?: DecimalMark | undefined;
   /** The column is known to hold numbers. */
   readonly isNumeric: boolean;
 }
@@ -38,6 +40,8 @@ const PRECISION_MAX = 100;
 
 /** Returns `undefined` unless every text is a number. */
 export function spelledNumbers(texts: readonly string[], options: Options): SpelledNumbers | undefined {
+  if (options.chosenMark !== undefined)
+    return readAll(texts, options.chosenMark, { ...options, readsGroups: true, isNumeric: true });
   const [first, second] = MARKS.flatMap((mark) => readAll(texts, mark, options) ?? []);
   const assumed = texts.find((text) => first?.numbers.has(text) === true && hasTwoReadings(text));
   if (assumed === undefined || texts.some((text) => /[.,]/.test(text) && !hasTwoReadings(text))) return first;
