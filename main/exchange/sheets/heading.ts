@@ -7,9 +7,10 @@
  *     Lamp     3       A1             Sign   Means     the first row that fills most columns
  *     Chair    4       B2             x      sold
  */
-import { numberOf } from '../../shared/merge/amounts.ts';
+import { numberOf, readAmount } from '../../shared/merge/amounts.ts';
 import { isEmpty, cellToText, type Cell } from '../../shared/fields/cell.ts';
 import type { TableRow } from './sheet.ts';
+import { timestampsIn } from './text-readings.ts';
 import { dateOf } from '../../shared/fields/spellings.ts';
 
 /** The heading row must be among this many first rows. */
@@ -20,6 +21,9 @@ const SAMPLE_ROWS = 200;
 const HEAD_SHARE = 0.6;
 /** A cell such as `Team:` labels its neighbour, not a column. */
 const LABEL = /:\s*$/;
+const YEAR = /^(?:19|20)\d\d$/;
+/** The number of cells sampled to tell whether a column has dates or numbers. */
+const SHAPE_CELLS = 15;
 
 export interface HeadingHints {
   /** The table is known to have headings. */
@@ -49,12 +53,75 @@ export function detectHeadingRow(
   );
   const head =
     first !== undefined && (full === undefined || isBetterHeading(first, full, { rows, used, columns })) ? first : full;
-  const isHead =
-    head !== undefined &&
-    (hasHeadings ||
-      head.cells.some((cell) => columnName(cell) === wanted) ||
-      (head.cells.some(isName) && !isData(head, rows, used)));
-  return isHead ? lastHeadingRow(head, rows) : undefined;
+  if (head === undefined) return undefined;
+  if (head.cells.some((cell) => columnName(cell) === wanted)) return lastHeadingRow(head, rows);
+  const below = rows.slice(rows.indexOf(head) + 1, SAMPLE_ROWS);
+  const later = isAllNames(head) && !head.cells.some(isAmount) ? undefined : laterHeading(head, below, used);
+  if (later !== undefined) return lastHeadingRow(later, rows);
+  const isData = isNumbered(head, rows, used) || sharedShapes(head, below, used).includes('date');
+  return hasHeadings || (head.cells.some(isName) && !isData) ? lastHeadingRow(head, rows) : undefined;
+}
+
+/** The heading row of a wider table below `head`, such as the entries below the balances of a bank statement. */
+export function laterHeading(
+  head: TableRow,
+  below: readonly TableRow[],
+  used: readonly number[],
+): TableRow | undefined {
+  const width = filledIn(head, used).length;
+  const isWider = (row: TableRow): boolean => filledIn(row, used).length > width;
+  const later = below.slice(0, HEAD_ROWS_MAX).find(isWider);
+  if (later === undefined || !isAllNames(later)) return undefined;
+  const data = below.slice(below.indexOf(later) + 1, SAMPLE_ROWS);
+  const filled = filledIn(later, used);
+  // A heading row with an empty corner is narrower than its own data, but ends in the same column.
+  const isLonger = (filled.at(-1) ?? 0) > (filledIn(head, used).at(-1) ?? 0);
+  const namesValues = filled.some(
+    (index) => shapeOf(later.cells[index]) === 'text' && usualShape(data, index) !== 'text',
+  );
+  return isLonger && namesValues && data.filter(isWider).length > data.length / 2 ? later : undefined;
+}
+
+/** Whether the row has numbers wherever the rows below have them. Such numbers can also be headings, as sizes are. */
+export function mayBeData(head: TableRow, below: readonly TableRow[], used: readonly number[]): boolean {
+  return sharedShapes(head, below.slice(0, SAMPLE_ROWS), used).some((shape) => shape !== 'year');
+}
+
+type Shape = 'text' | 'date' | 'number';
+
+/** The shapes of the row's cells above columns of dates and numbers. Empty if one differs from its column. */
+function sharedShapes(
+  head: TableRow,
+  below: readonly TableRow[],
+  used: readonly number[],
+): readonly (Shape | 'year')[] {
+  if (head.cells.every((cell) => shapeOf(cell) === 'text')) return [];
+  const pairs = filledIn(head, used)
+    .map((index) => ({ cell: head.cells[index], shape: usualShape(below, index) }))
+    .filter(({ shape }) => shape !== 'text');
+  if (pairs.some(({ cell, shape }) => shapeOf(cell) !== shape)) return [];
+  return pairs.map(({ cell, shape }) => (YEAR.test(columnName(cell)) ? 'year' : shape));
+}
+
+/** The shape of most of a column's first cells. */
+function usualShape(rows: readonly TableRow[], index: number): Shape {
+  const filled = rows.map(({ cells }) => cells[index]).filter((cell) => !isEmpty(cell));
+  const shapes = filled.slice(0, SHAPE_CELLS).map(shapeOf);
+  return shapes.find((shape) => shapes.filter((other) => other === shape).length > shapes.length / 2) ?? 'text';
+}
+
+function shapeOf(cell: Cell | undefined): Shape {
+  if (timestampsIn(columnName(cell)).length > 0) return 'date';
+  return isAmount(cell) ? 'number' : 'text';
+}
+
+function isAmount(cell: Cell | undefined): boolean {
+  const text = columnName(cell);
+  return (readAmount(text, '.') ?? readAmount(text, ',')) !== undefined;
+}
+
+function isAllNames({ cells }: TableRow): boolean {
+  return cells.every((cell) => isEmpty(cell) || (isName(cell) && !LABEL.test(cellToText(cell))));
 }
 
 export function columnName(heading: Cell | undefined): string {
@@ -65,7 +132,7 @@ export function columnName(heading: Cell | undefined): string {
  * Whether the candidate starts a run of numbered rows, such as "1, Lamp" above "2, Chair". "2025, Budget" above "101,
  * 500" does not.
  */
-function isData(head: TableRow, rows: readonly TableRow[], [first = 0]: readonly number[]): boolean {
+function isNumbered(head: TableRow, rows: readonly TableRow[], [first = 0]: readonly number[]): boolean {
   const from = rows.indexOf(head);
   const [number, next, ...others] = rows
     .slice(from, from + SAMPLE_ROWS)
@@ -99,8 +166,6 @@ function isBetterHeading(
     columns,
   }: { readonly rows: readonly TableRow[]; readonly used: readonly number[] } & Pick<HeadingHints, 'columns'>,
 ): boolean {
-  const isAllNames = ({ cells }: TableRow): boolean =>
-    cells.every((cell) => isEmpty(cell) || (isName(cell) && !LABEL.test(cellToText(cell))));
   if (isAllNames(full) && !isAllNames(first)) return false;
   if (isAllNames(first) && !isAllNames(full) && isBlock(first, used, columns)) return true;
   return (

@@ -18,14 +18,14 @@ import { readCsv } from './read-csv.ts';
 import { KEY_COLUMN, keyRows, type KeyedTable } from './row-keys.ts';
 import { normalizedNamesForReport, normalizedNames, withMatchedKeys, type NormalizedName } from './normalized-names.ts';
 import { REPORTED_ROWS_MAX, type Rows, type Sheet, type TableRow } from './sheet.ts';
-import { readTable, type Column, type Table, type TableOptions } from './table.ts';
-import { totalRow } from './total-row.ts';
+import type { Column, Table } from './table.ts';
+import { type Layout, type LayoutOptions, readLayout } from './layout.ts';
 import { readWorkbookInWorker } from './workbook-thread.ts';
 import { writeCsv } from './write-csv.ts';
 import { writeWorkbook } from './xlsx/write-workbook.ts';
 import { t } from '../../shared/messages/sheets.ts';
 import type { Phrase } from '../../contract/phrase.ts';
-import type { QuotedRowsChoice, SheetWarning, TotalRowChoice } from '../../contract/sheet-report.ts';
+import type { SheetWarning } from '../../contract/sheet-report.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { isEmpty } from '../../shared/fields/cell.ts';
 
@@ -40,15 +40,13 @@ const ZIP = [0x50, 0x4b, 0x03, 0x04];
 /** The first bytes of XLS and of a workbook with a password. */
 const COMPOUND = [0xd0, 0xcf, 0x11, 0xe0];
 
-export interface SheetImport extends TableOptions {
+export interface SheetImport extends LayoutOptions {
   readonly bucket: string;
   readonly contentType: string;
   /** The name of a sheet of the workbook. */
   readonly sheet?: string | undefined;
   /** The character between the cells of a text file. By default it is detected. */
   readonly separator?: string | undefined;
-  readonly totalRow?: TotalRowChoice | undefined;
-  readonly quotedRows?: QuotedRowsChoice | undefined;
   /** Matches rows to records by title, and reads cells as the window reads typed text. */
   readonly titles?: boolean;
   /** Adds every row as a new record. */
@@ -88,18 +86,12 @@ export interface SheetImport extends TableOptions {
  * @throws ApiError if the file is not a table, or the signal's reason.
  */
 export async function importSheet(engine: Engine, bytes: Uint8Array, request: SheetImport): Promise<SheetReport> {
-  const { keyColumn, findsRespelled, job, onTable } = request;
+  const { findsRespelled, job, onTable } = request;
   const sheet = await readSheet(bytes, request);
-  const whole = await readTable(sheet, request);
-  // With a key column, every row is a record, even one named "Total".
-  const isNamed = keyColumn !== undefined || whole.columns.some(({ name }) => name === KEY_COLUMN);
-  const total = isNamed ? undefined : totalRow(whole)?.number;
-  const table =
-    total === undefined
-      ? whole
-      : await readTable({ ...sheet, rows: sheet.rows.filter(({ number }) => number < total) }, request);
+  const layout = await readLayout(sheet, request);
+  const { table, isNamed } = layout;
   if (table.columns.length === 0) throw new ApiError('BAD_REQUEST', t.phrase('tableEmpty'));
-  const source = { ...sheet.workbook, headerRow: table.head?.number ?? 0 };
+  const source = sourceOf(sheet, table);
   const { named, bases, bucket, basis, keyWarnings } = await targetOf(engine, table, isNamed, request);
   const { folder, respelled: known, save } = basis;
   const plan = await planColumns(named, folder, {
@@ -132,7 +124,7 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     bases,
     steps,
   }).finally(() => declarations.finish());
-  const warnings = warningsOf(sheet, table, report, report.written === 0 ? [] : [...plan.warnings, ...keyWarnings]);
+  const warnings = warningsOf(sheet, layout, report, report.written === 0 ? [] : [...plan.warnings, ...keyWarnings]);
   const deleted = plan.ignored.filter(({ spec }) => spec?.deleted === true).map(({ name }) => name);
   return {
     ...report,
@@ -143,7 +135,7 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
       warnings: warnings.warnings.map(({ phrase: _, ...rest }) => rest),
     }),
     ...(report.written > 0 && plan.declarations.length > 0 && { declared: plan.declarations }),
-    ...fileNotes(sheet, table.above, total, deleted),
+    ...fileNotes(sheet, layout, deleted),
     ...(respelled.length > 0 && { respelled: respelled.slice(0, REPORTED_ROWS_MAX) }),
   };
 }
@@ -240,26 +232,36 @@ function findNormalizedNames(
   return findsRespelled === false ? Promise.resolve([]) : normalizedNamesForReport(engine, table, bucket);
 }
 
-function readSheet(bytes: Uint8Array, { contentType, sheet, headerRow, hasHeadings }: SheetImport): Promise<Sheet> {
+function readSheet(
+  bytes: Uint8Array,
+  { contentType, sheet, headerRow, hasHeadings, separator, quotedRows }: SheetImport,
+): Promise<Sheet> {
   const begins = (mark: readonly number[]): boolean => mark.every((byte, at) => bytes[at] === byte);
   if (begins(COMPOUND)) throw new ApiError('BAD_REQUEST', t.phrase('oldOrProtected'));
   // The magic bytes decide, because the declared content type is often wrong.
   if (begins(ZIP)) return readWorkbookInWorker({ bytes, sheet });
   if (sheet !== undefined) throw new ApiError('BAD_REQUEST', t.phrase('noSheets', { sheet }));
-  return readCsv(bytes, contentType, headerRow === 0 || hasHeadings === false);
+  return readCsv(bytes, contentType, {
+    isHeadless: headerRow === 0 || hasHeadings === false,
+    separator,
+    splitsQuotedRows: quotedRows === 'split',
+  });
+}
+
+function sourceOf({ workbook, separator }: Sheet, { head }: Table): SheetSource {
+  return { ...workbook, headerRow: head?.number ?? 0, ...(separator !== undefined && { separator }) };
 }
 
 /** The report's fields on how the file was decoded and which parts were skipped. */
 function fileNotes(
-  { encoding, strayQuotes, workbook, links, comments }: Sheet,
-  above: readonly number[],
-  total: number | undefined,
+  { encoding, strayQuotes, quotedRows, workbook, links, comments }: Sheet,
+  { table: { above }, total }: Layout,
   deleted: readonly string[],
-): Pick<SheetReport, 'charset' | 'isGuess' | 'strayQuotes' | 'leftOut'> {
+): Pick<SheetReport, 'charset' | 'isGuess' | 'strayQuotes' | 'quotedRows' | 'keptTotalRow' | 'leftOut'> {
   const sheets = workbook?.sheets.filter((name) => name !== workbook.sheet) ?? [];
   const leftOut = {
     ...(above.length > 0 && { above: above.slice(0, REPORTED_ROWS_MAX) }),
-    ...(total !== undefined && { totalRow: total }),
+    ...(total?.isSkipped === true && { totalRow: total.row }),
     ...(sheets.length > 0 && { sheets }),
     ...(deleted.length > 0 && { columns: deleted.slice(0, REPORTED_ROWS_MAX) }),
     ...(links !== undefined && { links }),
@@ -268,6 +270,8 @@ function fileNotes(
   return {
     ...encoding,
     ...(strayQuotes !== undefined && { strayQuotes: strayQuotes.slice(0, REPORTED_ROWS_MAX) }),
+    ...(quotedRows !== undefined && { quotedRows: quotedRows.slice(0, REPORTED_ROWS_MAX) }),
+    ...(total?.isSkipped === false && { keptTotalRow: total.row }),
     ...(Object.keys(leftOut).length > 0 && { leftOut }),
   };
 }
@@ -282,14 +286,14 @@ function failDamagedRows(table: KeyedTable): KeyedTable {
 /** Warnings about rows that can be imported but look wrong. */
 function warningsOf(
   { isTyped, strayQuotes = [] }: Sheet,
-  table: Table,
+  { table, warnings: ofLayout }: Layout,
   ofRows: Pick<SheetReport, 'warnings' | 'warned'>,
   ofColumns: readonly SheetWarning[],
 ): Pick<SheetReport, 'warnings' | 'warned'> {
   const quotes = strayQuotes.map((row) => warning(row, 'STRAY_QUOTE', t.phrase('strayQuote')));
   const long = isTyped ? [] : longRows(table);
-  const warnings = firstRows([...quotes, ...ofRows.warnings, ...long, ...ofColumns]);
-  return { warnings, warned: quotes.length + ofRows.warned + long.length + ofColumns.length };
+  const warnings = firstRows([...ofLayout, ...quotes, ...ofRows.warnings, ...long, ...ofColumns]);
+  return { warnings, warned: ofLayout.length + quotes.length + ofRows.warned + long.length + ofColumns.length };
 }
 
 /** An unquoted separator in a value shifts the rest of its row to the right. */

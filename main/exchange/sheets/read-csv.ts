@@ -5,17 +5,13 @@ import { createYielder } from '../../base/engine/backoff.ts';
 import { csvRows, LINE_END } from './csv-rows.ts';
 import { unescapeFormula } from './formula-escape.ts';
 import { asciiTableRows } from './ascii-table.ts';
-import type { Sheet, TableRow } from './sheet.ts';
+import { findQuotedRows } from './quoted-rows.ts';
+import { detectSeparator, SAMPLE_CHARS, sampleRows, TAB } from './separator.ts';
+import type { Sheet } from './sheet.ts';
 import { t } from '../../shared/messages/sheets.ts';
 import { parseJson } from '../../base/formats/parse.ts';
 
-const TAB = '\t';
-/** The comma is last, because it also occurs in numbers and addresses. */
-const SEPARATORS = [TAB, ';', '|', ','] as const;
 const TAB_TYPE = 'text/tab-separated-values';
-/** The number of rows sampled to detect the separator. */
-const SAMPLE_ROWS = 50;
-const SAMPLE_CHARS = 64 * 1024;
 /** Excel's optional first line, which declares the separator. */
 const SEPARATOR_LINE = /^sep=(.)\r?\n/i;
 /** Signatures of other formats that programs save under a spreadsheet's extension, with their error messages. */
@@ -30,13 +26,17 @@ const OTHER_FORMATS = [
 ] as const;
 const JSON_START = /^\s*(?:\{\s*"|\[\s*[[{])/;
 const OPENING_FENCE = /^\s*(`{3,})\w* *\r?\n/;
-const NUMBER = /^ *[-+]?[\d.,]+ *$/;
 
-/**
- * @param isHeadless The user has said that the table has no headings, so a single cell of JSON is a row.
- * @throws ApiError `BAD_REQUEST` if the file is binary, HTML, JSON, PDF or RTF.
- */
-export async function readCsv(bytes: Uint8Array, contentType: string, isHeadless = false): Promise<Sheet> {
+export interface CsvOptions {
+  /** The user has said that the table has no headings, so a single cell of JSON is a row. */
+  readonly isHeadless?: boolean;
+  /** Overrides the separator that the file or its content type declares. */
+  readonly separator?: string | undefined;
+  readonly splitsQuotedRows?: boolean;
+}
+
+/** @throws ApiError `BAD_REQUEST` if the file is binary, HTML, JSON, PDF or RTF. */
+export async function readCsv(bytes: Uint8Array, contentType: string, options: CsvOptions = {}): Promise<Sheet> {
   // Ignores a non-text media type: with Excel installed, browsers label CSV as a workbook, and programs save text as
   // XLS.
   const reading = readText(bytes, /^\s*text\//i.test(contentType) ? contentType : contentType.replace(/^[^;]*/, ''));
@@ -48,21 +48,37 @@ export async function readCsv(bytes: Uint8Array, contentType: string, isHeadless
   const text = content.slice(declared?.[0].length ?? 0);
   const { charset, isGuess } = reading;
   const encoding = charset === 'utf-8' ? { hasInvalidBytes: isGuess } : { encoding: { charset, isGuess } };
-  const named = declared?.[1] ?? (essenceOf(contentType) === TAB_TYPE ? TAB : undefined);
+  const named = options.separator ?? declared?.[1] ?? (essenceOf(contentType) === TAB_TYPE ? TAB : undefined);
   const drawn = named === undefined ? asciiTableRows(text) : undefined;
   if (drawn !== undefined)
     return { rows: drawn.map((cells, at) => ({ number: at + 1, cells })), isTyped: false, ...encoding };
-  const separator = named ?? separatorOf(text);
-  refuseJson(content, separator, isHeadless);
-  const rows: TableRow[] = [];
+  const { separator, isAmbiguous } =
+    named === undefined ? detectSeparator(text) : { separator: named, isAmbiguous: false };
+  refuseJson(content, separator, options.isHeadless === true);
+  const rows = await splitRows(text, separator, { ...options, separator: named });
+  return { ...rows, isTyped: false, separator, isSeparatorAmbiguous: isAmbiguous, ...encoding };
+}
+
+async function splitRows(
+  text: string,
+  separator: string,
+  options: CsvOptions,
+): Promise<Pick<Sheet, 'rows' | 'strayQuotes' | 'quotedRows'>> {
+  const rows: (readonly string[])[] = [];
   const strayQuotes: number[] = [];
   const giveWay = createYielder();
   for (const { cells, hasStrayQuote } of csvRows(text, separator, isSpaced(text, separator))) {
     await giveWay();
-    rows.push({ number: rows.length + 1, cells: cells.map(unescapeFormula) });
+    rows.push(cells.map(unescapeFormula));
     if (hasStrayQuote) strayQuotes.push(rows.length);
   }
-  return { rows, isTyped: false, ...(strayQuotes.length > 0 && { strayQuotes }), ...encoding };
+  const quoted = await findQuotedRows(rows, separator, options.separator !== undefined);
+  if (options.splitsQuotedRows === true) for (const [at, cells] of quoted) rows[at] = cells.map(unescapeFormula);
+  return {
+    rows: rows.map((cells, at) => ({ number: at + 1, cells })),
+    ...(strayQuotes.length > 0 && { strayQuotes }),
+    ...(quoted.size > 0 && { quotedRows: [...quoted.keys()].map((at) => at + 1) }),
+  };
 }
 
 function refuseJson(text: string, separator: string, isHeadless: boolean): void {
@@ -79,39 +95,6 @@ function unfenced(text: string): string {
   return rest.endsWith(`\n${fence}`) ? rest.slice(0, -fence.length) : text;
 }
 
-/**
- * Picks the separator that gives the most rows of equal width. Ties go to the one that splits the fewest texts, then to
- * the one with the widest rows.
- */
-function separatorOf(text: string): string {
-  const sample = text.slice(0, SAMPLE_CHARS);
-  const scores = SEPARATORS.map((separator) => ({ separator, ...scoreSplit(sampleRows(sample, separator)) }));
-  const [best] = scores.toSorted((a, b) => b.count - a.count || a.torn - b.torn || b.width - a.width);
-  return best === undefined || best.isOneColumn ? TAB : best.separator;
-}
-
-interface SplitScore {
-  /** The number of rows with the most frequent width. */
-  readonly count: number;
-  readonly width: number;
-  /** The number of cells that look like fragments of a text, such as ` blue"` from `"red; blue"`. */
-  readonly torn: number;
-  /** The heading is a single cell, and the separator occurs only inside text, as in "Meier, Anna". */
-  readonly isOneColumn: boolean;
-}
-
-function scoreSplit(rows: readonly (readonly string[])[]): SplitScore {
-  const widths = new Map<number, number>();
-  for (const { length } of rows) if (length > 1) widths.set(length, (widths.get(length) ?? 0) + 1);
-  const [width, count] = [...widths].reduce((most, each) => (each[1] > most[1] ? each : most), [0, 0]);
-  const torn = rows.flat().filter((cell) => cell.startsWith(' ') || cell.includes('"')).length;
-  const [head, first] = rows;
-  const isText = (cell: string): boolean => cell.startsWith(' ') && !NUMBER.test(cell);
-  // A single cell above an empty row is a title, not a heading.
-  const isOneColumn = head?.length === 1 && first?.join('') !== '' && rows.every(([, ...later]) => later.every(isText));
-  return { count, width, torn, isOneColumn };
-}
-
 /** Whether a space follows each separator, as in a hand-typed table. That space is not part of the value. */
 function isSpaced(text: string, separator: string): boolean {
   const head =
@@ -121,10 +104,4 @@ function isSpaced(text: string, separator: string): boolean {
       .find((line) => line.includes(separator)) ?? '';
   const [, ...later] = head.split(separator);
   return later.length > 0 && later.every((cell) => cell.startsWith(' '));
-}
-
-function sampleRows(sample: string, separator: string): readonly (readonly string[])[] {
-  const rows: (readonly string[])[] = [];
-  for (const { cells } of csvRows(sample, separator)) if (rows.push(cells) === SAMPLE_ROWS) break;
-  return rows;
 }

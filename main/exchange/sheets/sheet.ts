@@ -32,6 +32,12 @@ export interface Sheet {
   readonly hasInvalidBytes?: boolean;
   /** The numbers of the rows with an unclosed quote. */
   readonly strayQuotes?: readonly number[];
+  /** The numbers of the rows that are quoted as a whole. */
+  readonly quotedRows?: readonly number[];
+  /** The character between the cells of a text file. */
+  readonly separator?: string;
+  /** Another separator fits the file equally well. */
+  readonly isSeparatorAmbiguous?: boolean;
   /** The charset of a text file, unless it is UTF-8. */
   readonly encoding?: Pick<TextReading, 'charset' | 'isGuess'>;
   /** The name of this sheet, and those of all sheets of its workbook that have a value. */

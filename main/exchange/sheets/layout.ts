@@ -1,0 +1,78 @@
+/** Finds the table in a sheet, and warns where its layout is ambiguous and the user has not chosen. */
+import type { Phrase } from '../../contract/phrase.ts';
+import type { QuotedRowsChoice, SheetWarning, TotalRowChoice } from '../../contract/sheet-report.ts';
+import { t } from '../../shared/messages/sheets.ts';
+import { laterHeading, mayBeData } from './heading.ts';
+import { KEY_COLUMN } from './row-keys.ts';
+import type { Sheet } from './sheet.ts';
+import { readTable, type Table, type TableOptions } from './table.ts';
+import { findTotalRow } from './total-row.ts';
+
+export interface LayoutOptions extends TableOptions {
+  readonly totalRow?: TotalRowChoice | undefined;
+  readonly quotedRows?: QuotedRowsChoice | undefined;
+}
+
+export interface Layout {
+  readonly table: Table;
+  /** The table has a key column. */
+  readonly isNamed: boolean;
+  readonly total: { readonly row: number; readonly isSkipped: boolean } | undefined;
+  readonly warnings: readonly SheetWarning[];
+}
+
+/** Programs get these hints in the message. The window shows the phrase, and has a control for each choice. */
+const HINTS = {
+  SEPARATOR: 'Use separator or --separator to choose.',
+  HEADING_ROW: 'Use headerRow or --header-row to choose a row, or 0 for none.',
+  TOTAL_ROW: 'Use totalRow or --total-row with skip or keep.',
+  QUOTED_ROW: 'Use quotedRows or --quoted-rows with split or keep.',
+} as const;
+
+export async function readLayout(sheet: Sheet, options: LayoutOptions): Promise<Layout> {
+  const whole = await readTable(sheet, options);
+  const isNamed = options.keyColumn !== undefined || whole.columns.some(({ name }) => name === KEY_COLUMN);
+  const found = await findTotalRow(whole);
+  // With a key column, a row named "Total" is a record by default.
+  const choice = options.totalRow ?? (found?.isCertain === true && !isNamed ? 'skip' : undefined);
+  const total = found && { row: found.row, isSkipped: choice === 'skip' };
+  const table =
+    total?.isSkipped === true
+      ? await readTable({ ...sheet, rows: sheet.rows.filter(({ number }) => number !== total.row) }, options)
+      : whole;
+  const warnings = [
+    ...textWarnings(sheet, options),
+    ...(isNamed ? [] : headingWarnings(table, options)),
+    ...(total !== undefined && choice === undefined ? [warning(total.row, 'TOTAL_ROW', t.phrase('mayBeTotal'))] : []),
+  ];
+  return { table, isNamed, total, warnings };
+}
+
+function textWarnings(
+  { isSeparatorAmbiguous, quotedRows = [] }: Sheet,
+  options: LayoutOptions,
+): readonly SheetWarning[] {
+  const quoted = options.quotedRows === undefined ? quotedRows : [];
+  const phrase = t.phrase('quotedRow');
+  return [
+    ...(isSeparatorAmbiguous === true ? [warning(1, 'SEPARATOR', t.phrase('separatorAmbiguous'))] : []),
+    ...quoted.map((row) => warning(row, 'QUOTED_ROW', phrase)),
+  ];
+}
+
+function headingWarnings(
+  { head, rows, columns }: Table,
+  { headerRow, hasHeadings }: LayoutOptions,
+): readonly SheetWarning[] {
+  if (head === undefined || headerRow !== undefined) return [];
+  const used = columns.map(({ index }) => index);
+  const later = laterHeading(head, rows, used);
+  if (later !== undefined) return [warning(later.number, 'HEADING_ROW', t.phrase('mayBeHeadings'))];
+  return hasHeadings === undefined && mayBeData(head, rows, used)
+    ? [warning(head.number, 'HEADING_ROW', t.phrase('mayBeRecord'))]
+    : [];
+}
+
+function warning(row: number, code: keyof typeof HINTS, phrase: Phrase): SheetWarning {
+  return { row, code, message: `${phrase.text} ${HINTS[code]}`, phrase };
+}
