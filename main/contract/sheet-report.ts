@@ -161,4 +161,5 @@ export interface SheetColumnChoice {
   /** The bucket of a link column's records. */
   readonly folder?: string;
   readonly dayOrder?: 'day-first' | 'month-first';
+  readonly decimalMark?: '.' | ',';
 }

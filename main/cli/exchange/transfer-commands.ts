@@ -12,7 +12,7 @@ import { backupOf } from './backup-of.ts';
 import { CliError, failureCode, type ExitCode } from '../exit-codes.ts';
 import { warnOfExpiry } from '../records/expiry-command.ts';
 import { openFile, saveTo } from '../input/files.ts';
-import { exportFolder, USE_REACHABLE, warnOfMissing } from './folder-export.ts';
+import { exportFolder, USE_REACHABLE, USE_TITLES, warnOfMissing } from './folder-export.ts';
 import { withProgress } from '../output/follow-job.ts';
 import { holdsFiles, importFiles, printReport, refuseForeignJson, undoImport } from './import-files.ts';
 import type { Invocation } from '../invocation.ts';
@@ -73,12 +73,14 @@ export async function exportAll(call: Invocation): Promise<ExitCode> {
 /** @throws CliError if the options do not go together. */
 function exportRequest(call: Invocation, bucket: string | undefined, format: string | undefined): MemberRequest {
   if (call.option('dir') !== undefined) throw new CliError(1, '--dir goes with --format files');
+  const titles = call.has('titles') && { titles: true };
+  if (titles && format === undefined) throw new CliError(1, '--titles goes with --format: a backup keeps the keys');
   if (format === undefined || format === 'zip')
-    return { path: at('export'), query: { bucket, format, reachable: call.has('reachable') } };
+    return { path: at('export'), query: { bucket, format, reachable: call.has('reachable'), ...titles } };
   if (bucket === undefined) throw new CliError(1, `a table is of one bucket: export BUCKET --format ${format}`);
   if (call.has('reachable'))
     throw new CliError(1, '--reachable is for backups and plain files: a table has the records that a majority knows');
-  return { path: at('buckets', bucket, 'export'), query: { format, view: call.option('view') } };
+  return { path: at('buckets', bucket, 'export'), query: { format, view: call.option('view'), ...titles } };
 }
 
 /** Warns if the export is probably not what the user intended. */
@@ -107,6 +109,7 @@ async function warnOfGaps(call: Invocation, answer: IncomingMessage): Promise<vo
     call.warn(`${withoutContents} files are in it by name alone: their contents are on devices that are away`);
   warnOfMissing(call, Number(answer.trailers['x-missing'] ?? 0));
   const [leftOut, inConflict] = ['x-left-out', 'x-in-conflict'].map((name) => Number(answer.headers[name] ?? 0));
+  if (answer.headers['x-stored-names'] === 'true') call.warn(USE_TITLES);
   if (leftOut) call.warn(`${leftOut} keys are no records, and not in the table`);
   if (inConflict) call.warn(`${inConflict} records have several versions, and the newest is in the table`);
 }
@@ -127,6 +130,7 @@ export async function importAll(call: Invocation): Promise<ExitCode> {
     return showImport(call, call.api.restoreBackup(await restoreParams(call, file)));
   }
   if (file !== '-' && (await holdsFiles(file))) {
+    refuseAsNew(call);
     if (bucket !== undefined) return importFiles(call, file, bucket);
     throw new CliError(1, `files go into a bucket: import ${shellWord(file)} --bucket BUCKET`);
   }
@@ -144,12 +148,18 @@ export async function importAll(call: Invocation): Promise<ExitCode> {
 
 /** @throws CliError (exit 1) for an option that asks for a part of a backup, whose lines name their own keys. */
 function requireWholeBackup(call: Invocation): void {
+  refuseAsNew(call);
   const hasKey = (call.option('key') ?? KEY_NAME) !== KEY_NAME;
   if (hasKey || call.option('prefix'))
     throw new CliError(
       1,
       `the lines of a backup name their keys, so it takes no --${hasKey ? 'key' : 'prefix'}; nothing was written`,
     );
+}
+
+/** Ignoring `--as-new` would replace the values that it is meant to protect. */
+function refuseAsNew(call: Invocation): void {
+  if (call.has('as-new')) throw new CliError(1, '--as-new is only for spreadsheets; nothing was written');
 }
 
 /** Detects a backup by its leading brace, without consuming the stream. */
@@ -175,6 +185,8 @@ async function importBackup(call: Invocation, body: Readable): Promise<ExitCode>
     body.destroy();
     throw error;
   }
+  for (const option of ['separator', 'total-row', 'quoted-rows', 'titles'] as const)
+    if (call.has(option)) call.warn(`--${option} is for spreadsheets, and this is a backup`);
   if (call.has('respelled')) call.warn('--respelled is for spreadsheets: a backup has the names as they are');
   if ((call.option('sheet') ?? call.option('header-row')) !== undefined)
     call.warn('--sheet and --header-row are for spreadsheets, and this is a backup');
@@ -264,7 +276,7 @@ async function importSheet(call: Invocation, body: Readable, bucket: string): Pr
     const head = ['rows', call.dryRun ? 'would be written' : 'written', 'unchanged', 'failed'];
     const errors = failures.map(({ row, code, message }) => `row ${row}: ${code} ${printable(message)}`);
     const tables = table(['column', 'read as'], kinds) + table(head, [[rows, written, unchanged, failed]]);
-    return tables + textOfLines([...remarksOn(report), ...errors]);
+    return tables + textOfLines([...remarksOn(report), ...replacementsIn(report), ...errors]);
   });
   if (!call.has('respelled')) warnOfRespelled(call, report, `ringleaf restore ${shellWord(bucket)} --at ${before}`);
   if (report.isGuess === true)
@@ -273,6 +285,21 @@ async function importSheet(call: Invocation, body: Readable, bucket: string): Pr
     );
   await warnOfAbsent(call, 'later versions may stand beside what was written', report.away);
   return failureCode(report.failures.map(({ code }) => code));
+}
+
+/** Lists the stored values that the import overwrites. */
+function replacementsIn({ dryRun, added = 0, changed = 0, replaced = [] }: SheetReport): readonly string[] {
+  if (replaced.length === 0) return [];
+  const verb = dryRun ? 'would replace' : 'replaced';
+  return [
+    `new records: ${added}, changed records: ${changed}`,
+    ...replaced.flatMap(({ row, title, cells }) =>
+      cells.map(({ column, before, after }) =>
+        printable(`row ${row} ${verb} ${column} of ${title}: "${before}" -> "${after}"`),
+      ),
+    ),
+    ...(replaced.length === REPORTED_ROWS_MAX ? [`only the first ${REPORTED_ROWS_MAX} such rows are listed`] : []),
+  ];
 }
 
 /** Describes how the file was interpreted, where that may surprise the user. */

@@ -22,6 +22,7 @@ const columnChoice = v.strictObject({
   kind: optional(v.picklist(STORED_KINDS)),
   folder: optional(bucket),
   dayOrder: optional(v.picklist(['day-first', 'month-first'])),
+  decimalMark: optional(v.picklist(['.', ','])),
 });
 
 export const SHEET_CALLS = defineCalls<SheetsHost>()({

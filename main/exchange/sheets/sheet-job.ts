@@ -49,6 +49,7 @@ const request = v.object({
           kind: optional(v.picklist(STORED_KINDS)),
           folder: optional(v.string()),
           dayOrder: optional(v.picklist(['day-first', 'month-first'])),
+          decimalMark: optional(v.picklist(['.', ','])),
         }),
       ),
       v.readonly(),

@@ -2,7 +2,7 @@
  * Turns a raw sheet into a table: the heading row, the data rows and the kind of each column. It tolerates titles above
  * the table, empty rows and columns, and duplicate headings.
  */
-import { decimalMarkIn, haveFormat } from '../../shared/merge/amounts.ts';
+import { type DecimalMark, decimalMarkIn, haveFormat } from '../../shared/merge/amounts.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { ColumnSpec, DeclaredKind } from '../../contract/index.ts';
 import { readingKind } from './columns/declared-cells.ts';
@@ -64,6 +64,7 @@ export interface ColumnChoice {
   /** The bucket of a link column's records. */
   readonly folder?: string;
   readonly dayOrder?: DayOrder;
+  readonly decimalMark?: DecimalMark;
 }
 
 export interface TableOptions {
@@ -170,7 +171,7 @@ function detectFormat(
   const cells = rows.map((row) => row.cells[index] ?? null).filter((cell) => !isEmpty(cell) && !isFormulaError(cell));
   const texts = cells.map((cell) => cellToText(cell).trim());
   const spelled = texts.filter((_, at) => typeof cells[at] === 'string');
-  const decimalMark = decimalMarkIn(spelled);
+  const decimalMark = choice.decimalMark ?? decimalMarkIn(spelled);
   const dayOrder = choice.dayOrder ?? orderOf(texts);
   const format = {
     isTyped,

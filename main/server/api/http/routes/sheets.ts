@@ -39,7 +39,7 @@ const IMPORT_QUERY = {
   codePage: 'number',
   fallback: 'boolean',
 } as const;
-const EXPORT_QUERY = { format: 'text', view: 'text', reachable: 'boolean' } as const;
+const EXPORT_QUERY = { format: 'text', view: 'text', reachable: 'boolean', titles: 'boolean' } as const;
 const SPREADSHEET: Content = {
   'text/csv': 'text',
   'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet': 'bytes',
@@ -132,6 +132,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           name: typeof name === 'string' ? name : 'Import',
           dryRun: options.dryRun,
           fallback: fallback === true,
+          titles: titles === true,
           bringBack: bringBack === true,
           ...(typeof codePage === 'number' && { codePage }),
           sheetBytesMax: SHEET_BYTES_MAX,
@@ -161,6 +162,10 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
         parameters: {
           format: { description: 'Default: `csv`.', enum: ['csv', 'xlsx', 'zip'] },
           view: { description: 'The id or name of a saved view, which selects rows and columns. Not for a zip.' },
+          titles: {
+            description:
+              'Names rows, links and files by their current titles. A zip has the bodies of rows as Markdown.',
+          },
           reachable: {
             description: `Exports what can be read now. For a zip, the trailer \`${MISSING_TRAILER}\` counts the files that were left out.`,
           },
@@ -169,27 +174,36 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           200: {
             description: 'One row for each record, or one file for each value.',
             content: { ...SPREADSHEET, [ZIP_TYPE]: 'bytes' },
-            headers: ['X-Left-Out', 'X-In-Conflict', 'X-Cells-Left-Out', ...STALE_HEADERS],
+            headers: ['X-Left-Out', 'X-In-Conflict', 'X-Cells-Left-Out', 'X-Stored-Names', ...STALE_HEADERS],
           },
         },
         errors: ['VALUE_TOO_LARGE'],
       },
       async handle(exchange, { bucket = '' }) {
         const { query, response, grant } = exchange;
-        const { format = 'csv', view, reachable } = pick(query, EXPORT_QUERY);
+        const { format = 'csv', view, reachable, titles } = pick(query, EXPORT_QUERY);
         const engine = dispatch.engine();
         if (format === 'zip' && view !== undefined) throw new ApiError('BAD_REQUEST', 'view: only for csv and xlsx');
         if (format === 'zip')
           return inTurn(() =>
-            sendZip(dispatch, exchange, { bucket: toBucket(bucket), reachable: exportsReachable(engine, reachable) }),
+            sendZip(dispatch, exchange, {
+              bucket: toBucket(bucket),
+              reachable: exportsReachable(engine, reachable),
+              titles: titles === true,
+            }),
           );
         if (format !== 'csv' && format !== 'xlsx') throw new ApiError('BAD_REQUEST', 'format: csv, xlsx or zip');
         const { CSV_TYPE, exportTable, WORKBOOK_TYPE, writeTable } = await sheets();
-        const { rows, leftOut, inConflict, hasCellsLeftOut, away } = await exportTable(engine, toBucket(bucket), {
-          isHereEnough: exportsReachable(engine, reachable),
-          mayRead: grant?.mayRead,
-          ...(typeof view === 'string' && { view, me: (await dispatch.session().people.list()).me }),
-        });
+        const { rows, leftOut, inConflict, hasCellsLeftOut, hasStoredNames, away } = await exportTable(
+          engine,
+          toBucket(bucket),
+          {
+            isHereEnough: exportsReachable(engine, reachable),
+            titles: titles === true,
+            mayRead: grant?.mayRead,
+            ...(typeof view === 'string' && { view, me: (await dispatch.session().people.list()).me }),
+          },
+        );
         const chunks = writeTable(rows, format);
         // A table that does not fit the format is refused here, before any header is set.
         const first = await chunks.next();
@@ -197,6 +211,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
         response.setHeader('X-Left-Out', leftOut);
         response.setHeader('X-In-Conflict', inConflict);
         if (hasCellsLeftOut === true) response.setHeader('X-Cells-Left-Out', 'true');
+        if (hasStoredNames === true) response.setHeader('X-Stored-Names', 'true');
         response.setHeader('Content-Type', format === 'csv' ? CSV_TYPE : WORKBOOK_TYPE);
         setSafeHeaders(response);
         await writeChunks(response, first, chunks);
