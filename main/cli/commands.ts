@@ -28,7 +28,7 @@ Each put prints the context for the next one; "ringleaf resolve" replaces all va
   defineCommand('patch', {
     words: 'BUCKET KEY',
     does: 'change fields of a record',
-    options: ['set', 'unset', 'add', ...CONDITIONS, ...WRITING],
+    options: ['set', 'unset', 'add', 'labels', ...CONDITIONS, ...WRITING],
     load: async () => (await import('./records/key-commands.ts')).patch,
   }),
   defineCommand('batch', {
@@ -128,7 +128,7 @@ Each key succeeds or fails on its own. --json prints the values in full.`,
   defineCommand('change', {
     words: 'BUCKET KEY…|-',
     does: 'set or remove fields in many records, as a job that can be undone',
-    options: ['set', 'unset'],
+    options: ['set', 'unset', 'labels'],
     more: 'With "-", standard input has one key on each line.',
     isBulk: true,
     load: async () => (await import('./records/job-commands.ts')).change,

@@ -1,6 +1,7 @@
 /** Calls that import a spreadsheet from the window. Exports go through `startExport` in backup/calls.ts. */
 import * as v from 'valibot';
 import { STORED_KINDS } from '../../data/columns/validation.ts';
+import type { RowCache } from '../../data/records/row-cache.ts';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
 import { bucket, contentType, flag, hexId, list, optional, parsed, text } from '../../base/formats/schemas.ts';
 import { decodeValue } from '../../base/formats/values.ts';
@@ -9,7 +10,7 @@ import { LAYOUT_OPTIONS } from './layout-options.ts';
 import { openImport, SHEET_BYTES_MAX, upload, type SheetState } from './sheet-job.ts';
 
 export interface SheetsHost extends EngineHost {
-  readonly session: { readonly jobs: Jobs; readonly sheets: JobRunner<SheetState> };
+  readonly session: { readonly jobs: Jobs; readonly rows: RowCache; readonly sheets: JobRunner<SheetState> };
 }
 
 /** Excel's limits for a row and a cell. */
@@ -68,7 +69,7 @@ export const SHEET_CALLS = defineCalls<SheetsHost>()({
       isLast: v.boolean(),
     }),
     async handle(host, { id, bytes, isLast }) {
-      await upload({ engine: engineOf(host) }, host.session.sheets.get(id), bytes, isLast);
+      await upload({ engine: engineOf(host), rows: host.session.rows }, host.session.sheets.get(id), bytes, isLast);
       return host.session.jobs.use(id);
     },
   },

@@ -4,6 +4,7 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { SchemaChange, SheetReport, SheetSource } from '../../contract/index.ts';
 import { savedFile, valueOf } from '../../base/runtime/saved.ts';
 import { changeSchema } from '../../data/columns/schemas.ts';
+import type { RowCache } from '../../data/records/row-cache.ts';
 import { changeColumns } from '../../data/undo/journaling.ts';
 import { type SteppedJob, Steps } from '../../data/undo/steps.ts';
 import { firstRows, sheetBasis, sheetTally, type SheetTally } from './tally.ts';
@@ -78,6 +79,8 @@ export interface SheetImport extends LayoutOptions {
   readonly signal?: AbortSignal;
   /** The job whose journal gets the changes, and from which an interrupted import continues. */
   readonly job?: SteppedJob & { readonly scratch: string };
+  /** Supplies the titles of existing records. */
+  readonly rows?: RowCache | undefined;
   readonly writer?: BaseWriter | undefined;
 }
 
@@ -99,6 +102,7 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     formats: sheet.formats ?? [],
     readsAmounts: request.readsAmounts === true,
     keepsText: request.keepsText,
+    titles: request.titles,
   });
   const keyed = { ...(sheet.hasInvalidBytes === true ? failDamagedRows(named) : named), columns: plan.columns };
   const onColumns = (imported: readonly Column[]): void => {
@@ -120,6 +124,7 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     onColumns,
     declarations,
     bucket,
+    keyFields: folder.keyFields,
     namedBucket: request.bucket,
     bases,
     steps,
@@ -225,8 +230,9 @@ async function basisOf(engine: Engine, { bucket, job }: SheetImport): Promise<Ba
 function findNormalizedNames(
   table: KeyedTable,
   engine: Engine,
-  { bucket, dryRun, isHereEnough = false, findsRespelled }: SheetImport,
+  { bucket, dryRun, isHereEnough = false, findsRespelled, asNew }: SheetImport,
 ): Promise<readonly NormalizedName[]> {
+  if (asNew === true) return Promise.resolve([]);
   if (dryRun || findsRespelled === true)
     return normalizedNames(engine, table, { bucket, acceptsStale: isHereEnough || findsRespelled !== true });
   return findsRespelled === false ? Promise.resolve([]) : normalizedNamesForReport(engine, table, bucket);

@@ -1,6 +1,7 @@
 /** Finds the table in a sheet, and warns where its layout is ambiguous and the user has not chosen. */
 import type { Phrase } from '../../contract/phrase.ts';
 import type { QuotedRowsChoice, SheetWarning, TotalRowChoice } from '../../contract/sheet-report.ts';
+import { isEmpty } from '../../shared/fields/cell.ts';
 import { t } from '../../shared/messages/sheets.ts';
 import { laterHeading, mayBeData } from './heading.ts';
 import { KEY_COLUMN } from './row-keys.ts';
@@ -31,10 +32,12 @@ const HINTS = {
 
 export async function readLayout(sheet: Sheet, options: LayoutOptions): Promise<Layout> {
   const whole = await readTable(sheet, options);
-  const isNamed = options.keyColumn !== undefined || whole.columns.some(({ name }) => name === KEY_COLUMN);
+  const key = whole.columns.find(({ name }) => name === (options.keyColumn ?? KEY_COLUMN));
+  const isNamed = options.keyColumn !== undefined || key !== undefined;
   const found = await findTotalRow(whole);
-  // With a key column, a row named "Total" is a record by default.
-  const choice = options.totalRow ?? (found?.isCertain === true && !isNamed ? 'skip' : undefined);
+  // A row with a key is a record by default, even if it is named "Total".
+  const hasKey = key !== undefined && !isEmpty(whole.rows.at(-1)?.cells[key.index]);
+  const choice = options.totalRow ?? (found?.isCertain === true && !hasKey ? 'skip' : undefined);
   const total = found && { row: found.row, isSkipped: choice === 'skip' };
   const table =
     total?.isSkipped === true
@@ -53,10 +56,9 @@ function textWarnings(
   options: LayoutOptions,
 ): readonly SheetWarning[] {
   const quoted = options.quotedRows === undefined ? quotedRows : [];
-  const phrase = t.phrase('quotedRow');
   return [
     ...(isSeparatorAmbiguous === true ? [warning(1, 'SEPARATOR', t.phrase('separatorAmbiguous'))] : []),
-    ...quoted.map((row) => warning(row, 'QUOTED_ROW', phrase)),
+    ...quoted.map((row) => warning(row, 'QUOTED_ROW', t.phrase('quotedRow'))),
   ];
 }
 

@@ -11,6 +11,7 @@ import { type Job, type JobKind, STOPPED } from '../../base/runtime/job.ts';
 import type { JobRunner } from '../../base/runtime/jobs.ts';
 import { STORED_KINDS } from '../../data/columns/validation.ts';
 import { beginBucket } from '../../data/folders/everywhere.ts';
+import type { RowCache } from '../../data/records/row-cache.ts';
 import type { UndoPorts } from '../../data/undo/revert.ts';
 import { cellToText } from '../../shared/fields/cell.ts';
 import { t } from '../../shared/messages/errors.ts';
@@ -72,9 +73,9 @@ const state = v.object({
 });
 
 export type SheetState = v.InferOutput<typeof state>;
-type SheetPorts = Pick<UndoPorts, 'engine'>;
+type SheetPorts = Pick<UndoPorts, 'engine'> & { readonly rows?: RowCache };
 
-export function sheetImportKind(ports: UndoPorts & Pick<BaseWriter, 'level'>): JobKind<SheetState> {
+export function sheetImportKind(ports: UndoPorts & SheetPorts & Pick<BaseWriter, 'level'>): JobKind<SheetState> {
   return {
     name: 'sheet-import',
     version: 1,
@@ -128,12 +129,12 @@ export async function upload(
 
 /** Imports a whole file, and waits for the report. A dry run needs no job. */
 export async function importNow(
-  { engine, runner }: SheetPorts & { readonly runner: JobRunner<SheetState> },
+  { engine, rows, runner }: SheetPorts & { readonly runner: JobRunner<SheetState> },
   bytes: Uint8Array,
   name: string,
   options: SheetState['request'],
 ): Promise<SheetReport> {
-  if (options.dryRun) return (await sheets()).importSheet(engine, bytes, options);
+  if (options.dryRun) return (await sheets()).importSheet(engine, bytes, { ...options, rows });
   const job = openImport(runner, name, options);
   await upload({ engine }, job, bytes, true);
   const { state: ended, error, status } = await job.ended();
@@ -145,7 +146,11 @@ export async function importNow(
   throw new ApiError(code, message, facts);
 }
 
-async function runImport({ engine }: SheetPorts, job: Job<SheetState>, writer?: BaseWriter): Promise<void> {
+async function runImport(
+  { engine, rows: cache }: SheetPorts,
+  job: Job<SheetState>,
+  writer?: BaseWriter,
+): Promise<void> {
   const { importSheet } = await sheets();
   const { columns = [], makesFolder, ...options } = job.state.request;
   const bytes = await readFile(join(job.scratch, INPUT_FILE)).catch((error: unknown) => {
@@ -158,6 +163,7 @@ async function runImport({ engine }: SheetPorts, job: Job<SheetState>, writer?: 
   const report = await importSheet(engine, bytes, {
     ...options,
     choices: new Map(columns.map(({ name, ...choice }) => [name, choice])),
+    rows: cache,
     signal: job.signal,
     ...(!options.dryRun && { job, writer }),
     onTable({ columns: found, rows }, source) {

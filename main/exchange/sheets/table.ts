@@ -25,6 +25,8 @@ export interface Column extends CellNotation, Partial<Omit<SpelledNumbers, 'deci
   readonly kind: ColumnKindName;
   /** The declaration by which the cells are read: the column's own, or the one that the import gives it. */
   readonly spec?: ColumnSpec;
+  /** The declaration by which `readValue` reads the cells. It includes the choices that the file adds. */
+  readonly readAs?: ColumnSpec;
   /** For a person column: returns a person's current name. */
   readonly person?: (name: string) => string;
   /** The heading names a column that the folder has declared, so `field` is certain. */

@@ -40,6 +40,7 @@ export const RESPONSE_HEADERS: Readonly<Record<ResponseHeader, string>> = {
   'X-Left-Out': 'The number of keys that are not records.',
   'X-In-Conflict': 'The number of records with siblings, of which the newest was exported.',
   ETag: 'Identifies the value, for `If-Match` and `If-None-Match`. A write has it only if its body has `etag`.',
+  'X-Stored-Names': '`true` if the export has stored names that `titles` would replace.',
   'X-Cells-Left-Out': '`true` if cells are left out because they need a bucket that the token may not read.',
   'Content-Range': 'The bytes sent and the size of the value, as in RFC 9110.',
   'Retry-After': 'The seconds to wait before a retry.',

@@ -20,6 +20,8 @@ interface BodyImport extends NewImport {
   /** The file's name, from which a document takes its title. */
   readonly name: string;
   readonly dryRun: boolean;
+  /** Only a spreadsheet can be imported as new rows, so any other body is refused. */
+  readonly asNew?: boolean;
   readonly sheetBytesMax: number;
 }
 
@@ -27,7 +29,7 @@ interface BodyImport extends NewImport {
 export async function importBody(
   request: IncomingMessage,
   imports: Imports,
-  { name, dryRun, sheetBytesMax, ...target }: BodyImport,
+  { name, dryRun, asNew, sheetBytesMax, ...target }: BodyImport,
 ): Promise<FileImportReport | Buffer> {
   if (target.codePage !== undefined) checkParams(codePage, target.codePage, 'codePage');
   const body = await readStart(request, sheetBytesMax);
@@ -35,6 +37,10 @@ export async function importBody(
   const notSheet = tooLarge('spreadsheet', sheetBytesMax);
   let job: ImportJob | undefined;
   try {
+    if (asNew === true)
+      throw Buffer.isBuffer(body)
+        ? new ApiError('BAD_REQUEST', 'asNew: only for spreadsheets; nothing was done')
+        : notSheet;
     job = imports.create(target);
     const { onDisk } = await job.upload(
       name.replaceAll('/', '-'),

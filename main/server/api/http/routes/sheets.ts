@@ -135,6 +135,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           titles: titles === true,
           bringBack: bringBack === true,
           ...(typeof codePage === 'number' && { codePage }),
+          asNew: asNew === true,
           sheetBytesMax: SHEET_BYTES_MAX,
         });
         const others = Buffer.isBuffer(body) ? [] : [...body.tables, ...(body.otherBuckets ?? [])];
@@ -144,7 +145,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
         refuseOneLine(options.contentType, body);
         if (prefix !== undefined && prefix !== '')
           throw new ApiError('BAD_REQUEST', 'prefix: the rows of a spreadsheet name their own keys; nothing was done');
-        const ports = { engine, runner: dispatch.session().sheets };
+        const ports = { engine, rows: dispatch.session().rows, runner: dispatch.session().sheets };
         const report = await importNow(ports, body, typeof name === 'string' ? name : '', options);
         sendJson(response, 200, { ...report, ...warnings });
       },

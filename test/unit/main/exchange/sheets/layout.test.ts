@@ -101,6 +101,10 @@ test('a row that may be a total gets a warning, and can be skipped or kept', asy
   assert.deepEqual((await take(`${COSTS}Total,10\n\nPrices without tax`)).doubts, ['5 TOTAL_ROW']);
 });
 
+test('a total that was added below an export is skipped', async () => {
+  assert.deepEqual((await take('key,Item,Cost\na,Glue,2\nb,Tape,3\n,Total,5')).leftOut, { totalRow: 4 });
+});
+
 test('an ordinary last row is never skipped', async () => {
   for (const file of [`${COSTS}Total station,900`, 'No,Item\n1,Glue\n2,Tape\n3,Paint'])
     assert.equal((await take(file, { totalRow: 'skip' })).leftOut, undefined, file);
