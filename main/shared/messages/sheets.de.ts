@@ -59,6 +59,23 @@ export default {
       'Zeile { $row } ist leer und kann keine Überschriften enthalten. Die letzte Zeile mit Werten ist { $nearest }.',
 
     linkNotFound: '„{ $column }“ nennt „{ $title }“, aber einen solchen Eintrag gibt es nicht.',
+    linkAmbiguous:
+      '„{ $column }“ nennt „{ $title }“, aber mehrere Einträge haben diesen Titel. Wählen Sie den Eintrag in der Tabelle.',
+    titleAmbiguous:
+      'Mehrere Zeilen haben den Titel „{ $title }“, daher ist unklar, welche geändert werden soll. Exportieren Sie die Tabelle und bearbeiten Sie diese Datei, oder fügen Sie die Zeilen als neue Zeilen hinzu.',
+    copyAmbiguous:
+      'Mehrere Zeilen haben den Schlüssel von „{ $title }“, und es ist unklar, welche das Original ist. Leeren Sie in den Kopien die Spalte „key“.',
+    titlesIncomplete: 'Einige vorhandene Zeilen sind gerade nicht lesbar. Ihre Titel wurden daher nicht verglichen.',
+    rowCopied: 'Diese Zeile hat denselben Schlüssel wie Zeile { $row } und wird als neue Zeile hinzugefügt.',
+    sameTitle: 'Diese Zeile wird hinzugefügt, obwohl die Tabelle „{ $title }“ schon enthält.',
+    sameTitleOption:
+      'Diese Zeile wird hinzugefügt, obwohl die Tabelle „{ $title }“ schon enthält. Mit titles=true oder --titles ändern Sie stattdessen die vorhandene Zeile.',
+    sameValues:
+      'Diese Zeile wird hinzugefügt und hat dieselben Werte wie „{ $title }“. Wenn Sie die vorhandene Zeile umbenennen möchten, tun Sie das in der Tabelle.',
+    rowsReplaced: `{ $count ->
+      [one] Die Datei ersetzt Werte in der vorhandenen Zeile „{ $title }“. Mit asNew=true oder --as-new fügen Sie ihre Zeilen stattdessen hinzu.
+     *[other] Die Datei ersetzt Werte in { $count } vorhandenen Zeilen, etwa in „{ $title }“. Mit asNew=true oder --as-new fügen Sie ihre Zeilen stattdessen hinzu.
+    }`,
     keptAsText: '„{ $column }“ ist eine Zahlenspalte, aber „{ $cell }“ ist keine reine Zahl und bleibt Text.',
     textNotNumber: 'Neue Datensätze erhalten „{ $column }“ als Text, weil „{ $cell }“ keine reine Zahl ist.',
     textNotDate:
@@ -84,6 +101,11 @@ export default {
       '„{ $column }“ wird als Zahl gelesen, aus „{ $cell }“ wird also { $number }. keepText=true oder --keep-text behält den Text.',
     countKept:
       '„{ $column }“ bleibt { $stored }, weil { $cell } in der Datei einem früheren Bestand entspricht. Wurde { $cell } gezählt, muss die Zahl in der Tabelle eingetragen werden.',
+    separatorAmbiguous: 'Die Zellen könnten durch ein anderes Zeichen getrennt sein. Prüfen Sie die Spalten.',
+    mayBeHeadings: 'Diese Zeile sieht nach Überschriften aus, wird aber als Eintrag gelesen.',
+    mayBeRecord: 'Diese Zeile liefert die Überschriften, sieht aber wie ein Eintrag aus.',
+    mayBeTotal: 'Diese Zeile sieht wie eine Summe aus, wird aber als Eintrag gelesen und in Summen mitgezählt.',
+    quotedRow: 'Diese ganze Zeile steht in Anführungszeichen und wird deshalb als eine Zelle gelesen.',
     strayQuote: 'Ein Anführungszeichen wird nicht geschlossen und als normales Zeichen gelesen.',
     tooManyCells:
       'Diese Zeile hat { $count } statt { $expected } Zellen. Ihre Werte stehen vielleicht in den falschen Spalten. Ein Wert mit dem Trennzeichen braucht Anführungszeichen.',

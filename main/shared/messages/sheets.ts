@@ -47,6 +47,22 @@ export const t = translator('sheets', {
     'Row { $row } is empty, so it cannot have the headings. Row { $nearest } is the last one with values.',
 
   linkNotFound: '"{ $column }" names "{ $title }", but there is no such record to link to.',
+  linkAmbiguous: '"{ $column }" names "{ $title }", but several records have that title. Choose the link in the table.',
+  titleAmbiguous:
+    'Several rows have the title "{ $title }", so it is unclear which one to change. Export the table and edit that file, or add the rows as new rows.',
+  copyAmbiguous:
+    'Several rows have the key of "{ $title }", and it is unclear which is the original. Clear the column "key" in the copies.',
+  titlesIncomplete: 'Some existing rows cannot be read now, so their titles were not compared.',
+  rowCopied: 'This row has the same key as row { $row }, and is added as a new row.',
+  sameTitle: 'This row is added, although the table already has "{ $title }".',
+  sameTitleOption:
+    'This row is added, although the table already has "{ $title }". To change that row instead, use titles=true or --titles.',
+  sameValues:
+    'This row is added, and has the same values as "{ $title }". To rename that row instead, rename it in the table.',
+  rowsReplaced: `{ $count ->
+    [one] The file replaces values in the existing row "{ $title }". To add its rows instead, use asNew=true or --as-new.
+   *[other] The file replaces values in { $count } existing rows, such as "{ $title }". To add its rows instead, use asNew=true or --as-new.
+  }`,
   keptAsText: '"{ $column }" is a column of numbers, but "{ $cell }" is no plain number and stays text.',
   textNotNumber: 'New records get "{ $column }" as text, because "{ $cell }" is not a plain number.',
   textNotDate:
@@ -67,6 +83,11 @@ export const t = translator('sheets', {
     '"{ $column }" is read as numbers, so "{ $cell }" becomes { $number }. Use keepText=true or --keep-text to keep the text.',
   countKept:
     '"{ $column }" stays { $stored }, because the { $cell } in the file equals an earlier count. If you counted { $cell }, enter it in the table.',
+  separatorAmbiguous: 'The cells may be separated by another character. Check the columns.',
+  mayBeHeadings: 'This row looks like headings, but is read as a record.',
+  mayBeRecord: 'This row is read as the headings, but looks like a record.',
+  mayBeTotal: 'This row looks like a total, but is read as a record, so sums include it.',
+  quotedRow: 'This whole row is in quotes, so it is read as one cell.',
   strayQuote: 'A quote is never closed, and is read as a character.',
   tooManyCells:
     'This row has { $count } cells instead of { $expected }, so its values may be in the wrong columns. A value that contains the separator needs quotes.',
