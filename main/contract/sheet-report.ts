@@ -52,6 +52,7 @@ export interface SheetWarning extends RowMessage<
   | 'LEFT_AS_TEXT'
   | 'AMBIGUOUS_NUMBER'
   | 'AMBIGUOUS_DATE'
+  | 'AMBIGUOUS_COLUMN'
   | 'KEY_COLUMN'
   | 'SAME_VALUES'
   | 'SEPARATOR'

@@ -32,7 +32,7 @@ import { isEmpty } from '../../shared/fields/cell.ts';
 
 export { exportTable, withoutKeys } from './export-table.ts';
 import { columnWarning } from './columns/column-warnings.ts';
-import { matchHeadings } from './columns/headings.ts';
+import { matchHeadings } from '../../shared/meaning/columns.ts';
 
 export const CSV_TYPE = 'text/csv; charset=utf-8';
 export const WORKBOOK_TYPE = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';

@@ -27,7 +27,10 @@ test('balances above a table decide neither its separator nor its headings', asy
     'Inhaber:;Meier, Anna\nOrt:;Berlin, Mitte\n\n',
   ])
     for (const mark of [';', '\t', '|']) {
-      const { records, separator, doubts } = await take((above + CASH_BOOK).replaceAll(';', mark));
+      const { records, separator, doubts } = await take((above + CASH_BOOK).replaceAll(';', mark), {
+        readsAmounts: true,
+        titles: true,
+      });
       assert.deepEqual([records, separator, doubts], [[{ Tag: '2026-03-02', Zweck: 'Leim', Betrag: -4.5 }], mark, []]);
     }
 });
