@@ -3,7 +3,7 @@ import type { ImportReport } from './restore-reports.ts';
 import type { ApiErrorBody } from './error-code.ts';
 import type { HistoryResult } from './history.ts';
 import type { FileImportReport } from './imports.ts';
-import type { BatchResult, ReadResult, WriteResult } from './records.ts';
+import type { BatchResult, FieldWarnings, LabelOption, ReadResult, WriteResult } from './records.ts';
 import type { SheetReport } from './sheet-report.ts';
 
 /** The types that a hand-written route can name in its `operation`. `npm run openapi` generates their schemas. */
@@ -24,7 +24,7 @@ export interface HttpBodies {
 }
 
 /** An acknowledged write. */
-export type WriteResponse = Omit<WriteResult, 'hereOnly'>;
+export type WriteResponse = Omit<WriteResult, 'hereOnly'> & FieldWarnings;
 
 export interface JoinedRequest {
   /** At most 64. They run concurrently. */
@@ -55,7 +55,7 @@ export interface JoinedAnswer {
 }
 
 /** Changes to the fields of a JSON record. Numbers keep their spelling. */
-export interface PatchRequest {
+export interface PatchRequest extends LabelOption {
   readonly set?: Readonly<Record<string, unknown>>;
   /** The names of the fields to remove. */
   readonly unset?: readonly string[];

@@ -20,6 +20,7 @@ import type { IdCalls } from './ids.ts';
 import type { FileImportCalls } from './imports.ts';
 import type { InboxCalls } from './inbox.ts';
 import type { Job, JobCalls } from './jobs.ts';
+import type { LabelCalls } from './labels.ts';
 import type { LinkCalls } from './links.ts';
 import type { LocalCalls } from './local.ts';
 import type { MirrorCalls } from './mirrors.ts';
@@ -61,6 +62,7 @@ export type * from './ids.ts';
 export type * from './imports.ts';
 export type * from './inbox.ts';
 export type * from './jobs.ts';
+export type * from './labels.ts';
 export type * from './level.ts';
 export type * from './links.ts';
 export type * from './local.ts';
@@ -88,6 +90,7 @@ export type { DialResult, DoctorReport, Finding, Layer, Severity } from './docto
 
 /** Every call, as a function from its parameters to its result. */
 export type Calls = RecordCalls &
+  LabelCalls &
   ChangeCalls &
   CountCalls &
   TableCalls &

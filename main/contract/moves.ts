@@ -1,7 +1,7 @@
 /** Moving, duplicating and deleting keys and folders, and changing many records. */
 import type { ExpiryWarnings } from './expiry.ts';
 import type { DeletionItem, Job, MoveItem } from './jobs.ts';
-import type { Encoding, FieldPatch, KeyName } from './records.ts';
+import type { Encoding, FieldPatch, FieldWarnings, KeyName, LabelOption } from './records.ts';
 
 export interface MoveCalls {
   /** Like `startMove`, but for one item, and returns when the job has ended. */
@@ -13,15 +13,17 @@ export interface MoveCalls {
   startMove: (params: { readonly items: readonly MoveItem[] }) => Job & ExpiryWarnings;
   startDeletion: (params: { readonly items: readonly DeletionItem[] }) => Job;
   /** Changes, creates, deletes and merges records. A record that is left as it was is among the job's `failures`. */
-  startTableChange: (params: {
-    readonly bucket: string;
-    /** Each key only once. */
-    readonly records: readonly RecordChange[];
-    /** The job stays `open`, and further calls add their records to it. The first call without `more` starts it. */
-    readonly more?: boolean;
-    /** The job that a call with `more` has opened. */
-    readonly id?: string;
-  }) => Job;
+  startTableChange: (
+    params: {
+      readonly bucket: string;
+      /** Each key only once. */
+      readonly records: readonly RecordChange[];
+      /** The job stays `open`, and further calls add their records to it. The first call without `more` starts it. */
+      readonly more?: boolean;
+      /** The job that a call with `more` has opened. */
+      readonly id?: string;
+    } & LabelOption,
+  ) => Job & FieldWarnings;
   /** Copies a key to an unused name beside it, such as `Plan 2.md`. */
   duplicate: (params: KeyName) => KeyName;
   /** Answers the question of `ReadResult.otherTitle` with the current key. A move answers it too. */

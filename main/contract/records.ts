@@ -105,7 +105,8 @@ export interface RecordCalls {
   patch: (
     params: KeyName &
       WriteOptions &
-      Conditions & {
+      Conditions &
+      LabelOption & {
         readonly fields: readonly FieldPatch[];
         /** Adds to numbers, after `fields` were changed. Concurrent additions all count. */
         readonly add?: readonly FieldAddition[];
@@ -500,7 +501,26 @@ export interface FieldAddition {
   readonly amount: string;
 }
 
-export interface PatchResult {
+export interface LabelOption {
+  /**
+   * `true` reads names as labels, values as typed text and links as titles, and refuses what is ambiguous. `false`, the
+   * default over HTTP, stores them as given. Both give `warnings`.
+   */
+  readonly labels?: boolean;
+}
+
+export interface FieldWarning {
+  readonly code: 'LABEL' | 'MISFIT' | 'UNKNOWN_COLUMN' | 'AMBIGUOUS' | 'MAYBE_STALE';
+  readonly field: string;
+  readonly message: string;
+}
+
+export interface FieldWarnings {
+  /** Names and values that do not match the columns: one of each code for a field, up to 100. Absent if there are none. */
+  readonly warnings?: readonly FieldWarning[];
+}
+
+export interface PatchResult extends FieldWarnings {
   /** The fields that now have their requested value. */
   readonly applied: readonly string[];
   /** The resulting record, or `null` if the key does not hold one. */

@@ -14,6 +14,7 @@ import { keepTitle } from '../moves/identity.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { withoutPaths, withoutPhrases } from '../jobs/calls.ts';
+import { type LabelsHost, readRecordChanges } from '../patches/labels.ts';
 import type { Bulk } from './bulk.ts';
 import type { ChoiceRenames } from './choice-rename.ts';
 import { recordChange, startTableChange, type TableChangeState } from './table-change.ts';
@@ -49,7 +50,7 @@ const deletionItem = v.pipe(
   v.check(({ key, folder }) => folder === true || key !== '', EMPTY_KEY),
 );
 
-export const BULK_CALLS = defineCalls<BulkHost>()({
+export const BULK_CALLS = defineCalls<BulkHost & LabelsHost>()({
   move: {
     needs: 'editor',
     params: moveItem,
@@ -107,17 +108,25 @@ export const BULK_CALLS = defineCalls<BulkHost>()({
       bucket: place.entries.bucket,
       records: list(recordChange, ITEMS_MAX),
       more: flag,
+      labels: flag,
       id: optional(hexId(16)),
     }),
     http: {
       method: 'POST',
       path: '/v1/buckets/:bucket/changes',
       summary: 'Start changing, creating and deleting many records',
+      query: { labels: 'boolean' },
+      hasBody: true,
+      defaults: { labels: false },
       errors: ['NOT_FOUND'],
       body: withoutPhrases,
     },
     phone: withoutPaths,
-    handle: async ({ session }, params) => session.jobs.use((await startTableChange(session.tableChanges, params)).id),
+    async handle(host, params) {
+      const { records, ...report } = await readRecordChanges(host, params);
+      const { id } = await startTableChange(host.session.tableChanges, { ...params, records });
+      return { ...(await host.session.jobs.use(id)), ...report };
+    },
   },
   renameChoices: {
     needs: 'editor',

@@ -1,12 +1,7 @@
 /** Calls that read, write and list records, and that configure their buckets. */
-import { randomUUID } from 'node:crypto';
 import * as v from 'valibot';
 import { ALL_KEYS, isInternalBucket, type BucketSettings, type IndexEntry } from '../../../p2p/index.ts';
-import { ApiError } from '../../contract/api-error.ts';
-import type { BucketInfo, Api, Params, PatchResult } from '../../contract/index.ts';
-import { hasAddition } from '../counts/add.ts';
-import type { CountsHost } from '../counts/calls.ts';
-import { toAddition } from '../counts/counts.ts';
+import type { BucketInfo, Api, Params } from '../../contract/index.ts';
 import { execute, toConflictPage, toKeyPage } from '../../base/engine/outcomes.ts';
 import { requireAccess } from '../../base/engine/access.ts';
 import { defineCalls, engineOf } from '../../base/engine/call.ts';
@@ -42,16 +37,7 @@ import type { Clock } from '../../base/runtime/clock.ts';
 import type { AutoMerge } from './auto-merge.ts';
 import { batchParams, checkBatchSize } from './batch-params.ts';
 import { runBatch } from './batch.ts';
-import {
-  compare,
-  type Comparison,
-  conditionalParams,
-  conditions,
-  hasWrite,
-  isConditional,
-  putKey,
-  withTag,
-} from './conditions.ts';
+import { conditionalParams, conditions, isConditional, putKey } from './conditions.ts';
 import { conflictsWithin } from './scoped-conflicts.ts';
 import { readCopies, readPlacement } from './copies.ts';
 import { contextRequired, deleteKey } from './delete-key.ts';
@@ -62,14 +48,11 @@ import type { RowsHost } from './row-cache.ts';
 import type { OwnStore } from '../../base/engine/own-store.ts';
 import { withCheapStoredAt, withStoredAt } from './stored-at.ts';
 import { readSummaries } from './summaries.ts';
-import { fieldPatches, patch, patchWriteId } from './patch.ts';
 import { inBatches } from '../../base/engine/batches.ts';
-import { withTimeLimit } from '../../base/engine/time-limit.ts';
 import { listTitles } from '../folders/titles.ts';
 
 export type RecordsHost = WriteHost &
-  RowsHost &
-  CountsHost & {
+  RowsHost & {
     readonly session: {
       readonly credentials: { readonly team: { readonly id: string } };
       readonly local: { readonly own: Pick<OwnStore, 'storedAt'> };
@@ -82,11 +65,10 @@ export type RecordsHost = WriteHost &
 const KEYS_LIMIT_DEFAULT = 100;
 /** Maximum keys per call. Values are at most 1 MiB, so a result is at most 64 MiB. */
 const NAMED_KEYS_MAX = 64;
-const ADDITIONS_MAX = 64;
 /** Time limit for skipping empty pages. */
 const EMPTY_PAGES_MS = 5_000;
 
-const namedKeys = list(key, NAMED_KEYS_MAX);
+export const namedKeys = list(key, NAMED_KEYS_MAX);
 const listing = { bucket, prefix: optional(prefix), after: optional(key), limit: optional(pageLimit) };
 
 export const putParams = v.strictObject({
@@ -107,7 +89,7 @@ export function recordApi(host: WriteHost): Pick<Api, 'get' | 'put' | 'delete' |
 }
 
 export const RECORD_CALLS = defineCalls<RecordsHost>()({
-  // `get`, `put`, `delete` and `patch` carry raw bytes and headers over HTTP: see api/http/routes/keys.ts.
+  // `get`, `put` and `delete` carry raw bytes and headers over HTTP: see api/http/routes/keys.ts.
   get: {
     needs: 'reader',
     params: v.strictObject({
@@ -130,23 +112,6 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     phone: true,
     scoped: true,
     handle: (host, params) => recordApi(host).delete(params),
-  },
-  patch: {
-    needs: 'editor',
-    params: v.strictObject({
-      ...keyName,
-      ...writeOptions,
-      ...conditions,
-      fields: fieldPatches,
-      add: optional(list(v.strictObject({ field: v.string(), amount: v.string() }), ADDITIONS_MAX)),
-      seen: optional(v.strictObject({ text: v.string(), context: v.union([v.literal(''), context]) })),
-    }),
-    phone: true,
-    scoped: true,
-    handle: (host, params) =>
-      engineOf(host).keyOrder.run(params, () =>
-        isConditional(params) ? patchIf(host, params) : patchAndAdd(host, params),
-      ),
   },
   // See api/http/routes/batch.ts for the route.
   batch: {
@@ -408,40 +373,6 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     },
   },
 });
-
-/** Patches the version that the conditions were compared with. */
-async function patchIf(host: RecordsHost, params: Params<'patch'>): Promise<PatchResult> {
-  const { ifMatch: _, ifNoneMatch: __, ifAbsent: ___, writeId = randomUUID(), ...rest } = params;
-  const { bucket, key, fields, add = [] } = params;
-  const engine = engineOf(host);
-  const comparison = await compare(engine, params);
-  const { stored, quorum, staleness, failure } = comparison;
-  const own = { bucket, key, writeId: patchWriteId(writeId, fields) };
-  const isRetry = async (): Promise<boolean> =>
-    fields.length > 0 || params.writeId === undefined
-      ? hasWrite(own, stored)
-      : hasAddition(movePortsOf(withTimeLimit(engine, params)), { bucket, key }, stored, writeId);
-  if (failure !== undefined && !(await isRetry())) throw failure;
-  const result = await patchAndAdd(host, { ...rest, ...quorum, writeId }, comparison);
-  if (result.write === undefined) return result;
-  return { ...result, write: { ...(add.length > 0 ? result.write : withTag(own, result.write)), ...staleness } };
-}
-
-/** The two writes are not atomic, but a retry completes them. @param base The read that the first write builds on. */
-async function patchAndAdd(
-  host: RecordsHost,
-  { add = [], ...params }: Params<'patch'>,
-  base?: Comparison,
-): Promise<PatchResult> {
-  const api = { ...recordApi(host), ...(base && { get: () => Promise.resolve(base.shown) }) };
-  if (add.length === 0) return patch(api, params);
-  const { fields, seen: _, ...write } = params;
-  const names = [...fields, ...add.map(toAddition)].map(({ field }) => field);
-  if (new Set(names).size < names.length) throw new ApiError('BAD_REQUEST', 'add: each field only once');
-  const set = fields.length === 0 ? [] : (await patch(api, params)).applied;
-  const added = await host.session.counts.add(write, add, fields.length === 0 ? base?.stored : undefined);
-  return { ...added, applied: [...set, ...added.applied] };
-}
 
 function requireContext(params: unknown): void {
   const given: Partial<Params<'delete'>> = typeof params === 'object' && params !== null ? params : {};

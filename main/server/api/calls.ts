@@ -7,7 +7,7 @@ import { COLUMN_CALLS, type ColumnsHost } from '../../data/columns/calls.ts';
 import { INBOX_CALLS, type InboxHost } from '../../data/inbox/calls.ts';
 import { COMMENT_CALLS, type CommentsHost } from '../../data/comments/calls.ts';
 import type { Access, CallName } from '../../contract/index.ts';
-import { COUNT_CALLS } from '../../data/counts/calls.ts';
+import { COUNT_CALLS, type CountsHost } from '../../data/counts/calls.ts';
 import { DEVICE_CALLS, type DeviceHost } from '../../base/device/calls.ts';
 import { EDITING_CALLS, type EditingHost } from '../../exchange/working-copies/calls.ts';
 import type { Call } from '../../base/engine/call.ts';
@@ -24,6 +24,7 @@ import { BULK_CALLS, type BulkHost } from '../../data/bulk/calls.ts';
 import { JOB_CALLS, type JobsHost } from '../../data/jobs/calls.ts';
 import { MIRROR_CALLS, type MirrorHost } from '../../exchange/mirror/calls.ts';
 import { PEOPLE_CALLS, type PeopleHost } from '../../data/people/calls.ts';
+import { PATCH_CALLS } from '../../data/patches/calls.ts';
 import { QUERY_CALLS } from '../../data/queries/calls.ts';
 import { RECORD_CALLS, type RecordsHost } from '../../data/records/calls.ts';
 import { REMINDER_CALLS, type RemindersHost } from '../../data/reminders/calls.ts';
@@ -57,6 +58,7 @@ export type CallHost = AccessHost &
   BulkHost &
   PeopleHost &
   RecordsHost &
+  CountsHost &
   RemindersHost &
   RestoresHost &
   SearchHost &
@@ -69,6 +71,7 @@ export type CallHost = AccessHost &
 
 const DECLARED = {
   ...RECORD_CALLS,
+  ...PATCH_CALLS,
   ...CHANGE_CALLS,
   ...COUNT_CALLS,
   ...COLUMN_CALLS,

@@ -261,6 +261,9 @@ test('responses fit the document: records, columns and spreadsheets', TIMEOUT, a
   await send(`PUT ${saw}`, { body: { count: 1, check: '2020-04-03', old: true } });
   await send(`PATCH ${saw}`, { body: { set: { price: 12 }, unset: ['old'], add: { count: 2 } } });
   await send(`GET ${STOCK}/records?view=Dear&where=count&sort=-price&fields=price&limit=1`);
+  await send(`PATCH ${saw}?labels=true`, { body: { unset: ['old'] } });
+  await send(`POST ${saw}/resolve-fields`, { body: { fields: [{ field: 'price', to: '"dear"' }] } });
+  await send(`POST ${STOCK}/row-titles`, { body: { title: 'Saw' } });
   await send(`GET ${saw}/movements?limit=5`);
   await soon(async () => assert.equal((await json('GET /v1/due?for=all&days=7')).items.length, 1));
   await send(`POST ${saw}/done`, { body: { field: 'check', date: '2020-04-03' } });

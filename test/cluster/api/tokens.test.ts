@@ -137,6 +137,8 @@ function openRequests(): Readonly<Record<string, readonly (string | readonly [st
     patch: ['left', 'onward'].flatMap((key) =>
       [{ set: { n: 1 } }, { add: { n: 1 } }].map((body) => [`PATCH ${A}/keys/${key}`, body] as const),
     ),
+    resolveFields: [[`POST ${A}/keys/row/resolve-fields`, { fields: [{ field: 'supplier', to: '"row"' }] }]],
+    rowTitles: [[`POST ${A}/row-titles`, { keys: keys.map(decodeURIComponent) }]],
     delete: [`DELETE ${A}/keys/left`],
     uploadProgress: [`GET ${A}/keys/new/upload?upload=u`],
     batch: [[`POST ${A}/batch`, { gets: keys.map(decodeURIComponent) }]],

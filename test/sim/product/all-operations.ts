@@ -2,6 +2,7 @@
 import { CATCH_UP } from './catching-up.ts';
 import { COLLISION_OPERATIONS } from './collisions.ts';
 import { DEVICE_OPERATIONS } from './devices.ts';
+import { LABELLED_PATCH } from './labels.ts';
 import { UPLOAD } from './large-files.ts';
 import type { Operation } from './operation.ts';
 import { OPERATIONS } from './operations.ts';
@@ -17,6 +18,7 @@ export const ALL_OPERATIONS: Readonly<Record<string, Operation>> = {
   ...STOPPING_OPERATIONS,
   ...TABLE_OPERATIONS,
   'catch-up': CATCH_UP,
+  'patch-by-label': LABELLED_PATCH,
   upload: UPLOAD,
 };
 

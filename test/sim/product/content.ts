@@ -6,7 +6,7 @@ export type Kind = 'note' | 'row' | 'picture';
 export const EXTENSIONS = { note: '.md', row: '.json', picture: '.png' } as const;
 const TYPES = { note: 'text/markdown', row: 'application/json', picture: 'image/png' } as const;
 /** Edits of different slots merge. An edit replaces the token that its slot had. */
-const SLOTS = 7;
+export const SLOTS = 7;
 export const DUE = '2026-01-06';
 
 export function kindOf(place: string): Kind {

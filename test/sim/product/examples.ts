@@ -12,6 +12,8 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
     '4 ada create shop/N4.json; 5 ben separate; 6 ada move t4 shop/A.json; 7 ada stocktake t4; 8 ben take t4',
   'the undo of a filled column finds a moved row, and keeps its edit':
     '4 ada create shop/N4.json; 5 ada create shop/N5.json; 6 ada fill-column shop/ crash=1; 7 ben edit t4; 8 ben move t4 shop/A.json; 9 ada undo-fill 6',
+  'a script that is apart links a moved row by its title':
+    '4 ada create shop/N4.json; 5 ada create shop/N5.json; 6 ada move t5 shop/A.json; 7 ben separate; 8 ben patch-by-label t4 t5; 9 ada take t4',
   'deleted rows return with an undo': '4 ada create shop/N4.json; 5 ada delete-rows shop/; 6 ada undo 5',
   'a stopped job reports what it has changed':
     '4 ada create shop/a/N4.md; 5 ada create shop/a/N5.md; 6 ada link t4 t5; 7 ada stop-move shop/a/ shop/b/ 2; 8 ada stop-deletion shop/ 1',

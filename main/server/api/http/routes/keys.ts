@@ -15,7 +15,10 @@ import type {
   ReadResult,
   WriteResult,
   FieldAddition,
+  FieldChanges,
   FieldPatch,
+  FieldWarnings,
+  LabelOption,
 } from '../../../../contract/index.ts';
 import type { Dispatch } from '../../dispatch.ts';
 import { JSON_TYPE, readStart, sendJson, sendWhole, type Exchange, readBody } from '../exchange.ts';
@@ -38,6 +41,7 @@ const UNSEEN = Uint8Array.of(0xff);
 const GET_QUERY = { ...READ_QUERY, ownCopy: 'boolean', version: 'text' } as const;
 const UPLOAD_QUERY = { upload: 'text' } as const;
 const PUT_QUERY = { ...WRITE_QUERY, ...UPLOAD_QUERY };
+const PATCH_QUERY = { ...WRITE_QUERY, labels: 'boolean' } as const;
 const HISTORY_QUERY = { r: READ_QUERY.r, timeoutMs: 'number', withOlder: 'boolean', version: 'text' } as const;
 
 const UPLOAD_PARAMETER = { upload: { description: 'The id of a resumable upload. Default: the `Idempotency-Key`.' } };
@@ -172,7 +176,7 @@ export function keyRoutes(dispatch: Dispatch, inTurn?: Limit): readonly Route[] 
         summary: 'Change fields of a JSON record',
         description: 'Needs no context, and replaces only the version that it has read. Other text stays as it is.',
         call: 'patch',
-        query: WRITE_QUERY,
+        query: PATCH_QUERY,
         headers: WRITE_HEADERS,
         body: json('patch'),
         responses: WRITTEN,
@@ -183,15 +187,16 @@ export function keyRoutes(dispatch: Dispatch, inTurn?: Limit): readonly Route[] 
         const changes = patchIn(await readBody(request, VALUE_BYTES_MAX, 'body'));
         if (context !== undefined)
           throw new ApiError('BAD_REQUEST', 'PATCH takes no X-Causal-Context: it replaces the version that it reads.');
-        const { write } = await dispatch.call('patch', {
+        const { write, warnings } = await dispatch.call('patch', {
           ...args,
-          ...pick(query, WRITE_QUERY),
+          labels: false,
+          ...pick(query, PATCH_QUERY),
           ...headers,
           ...changes,
         });
         if (write === undefined)
           throw new ApiError('BAD_REQUEST', 'The body names no field in "set", "unset" or "add".');
-        sendWritten(response, write);
+        sendWritten(response, { ...write, ...(warnings && { warnings }) });
       },
     },
     {
@@ -254,8 +259,8 @@ function headersOf({
   };
 }
 
-/** Parses `{set, unset, add}`. The values keep their source text, so that `1.0` and large integers survive. */
-function patchIn(body: Buffer): { readonly fields: readonly FieldPatch[]; readonly add: readonly FieldAddition[] } {
+/** Parses `{set, unset, add, labels}`. The values keep their source text, so that `1.0` and large integers survive. */
+function patchIn(body: Buffer): FieldChanges & LabelOption {
   const source = readText(body, 'application/json')?.value ?? '';
   const parsed = parseSource(source);
   if (!('root' in parsed) || parsed.root.kind !== 'object')
@@ -263,12 +268,14 @@ function patchIn(body: Buffer): { readonly fields: readonly FieldPatch[]; readon
   const textOf = ({ from, to }: SourceNode): string => source.slice(from, to);
   const fields: FieldPatch[] = [];
   const add: FieldAddition[] = [];
+  let option: LabelOption = {};
   for (const { name, value } of parsed.root.parts) {
     const names: unknown = name === 'unset' && JSON.parse(textOf(value));
     if (name === 'set' && value.kind === 'object')
       for (const part of value.parts) fields.push({ field: part.name, to: textOf(part.value) });
     else if (name === 'add' && value.kind === 'object')
       for (const part of value.parts) add.push({ field: part.name, amount: textOf(part.value) });
+    else if (name === 'labels' && value.kind === 'boolean') option = { labels: value.flag };
     else if (Array.isArray(names) && names.every((field) => typeof field === 'string'))
       for (const field of names) fields.push({ field, to: null });
     else
@@ -277,10 +284,10 @@ function patchIn(body: Buffer): { readonly fields: readonly FieldPatch[]; readon
         `${name}: the body takes "set" and "add", objects, and "unset", a list of field names.`,
       );
   }
-  return { fields, add };
+  return { fields, add, ...option };
 }
 
-function sendWritten(response: ServerResponse, result: WriteResult): void {
+function sendWritten(response: ServerResponse, result: WriteResult & FieldWarnings): void {
   const { hereOnly, ...body } = result;
   const headers = ['X-Causal-Context', result.context, 'Content-Type', JSON_TYPE];
   if (result.etag !== undefined) headers.push('ETag', result.etag);
