@@ -10,6 +10,9 @@ import type { KeyName, ReadResult, Sibling, WriteResult } from '../../contract/i
 import { hasCode } from '../../shared/reads.ts';
 import type { Member } from '../invocation.ts';
 import { at, type MemberRequest } from '../connection/member-client.ts';
+import { patchBody } from '../connection/patch-body.ts';
+import { byKeyOrTitle } from '../connection/titled-rows.ts';
+import { resolveChanges, resolveRow } from './labels.ts';
 import type { Session } from './session.ts';
 import { WriteIds } from './write-ids.ts';
 
@@ -73,7 +76,11 @@ export function readingTools(bucket: v.GenericSchema<string>): readonly Tool[] {
       description:
         'Reads a note or row. Several siblings are a conflict that people have to merge. A long text continues at "nextOffset". "etag" comes only with a whole text.',
       input: { bucket, key, offset: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0)), 0) },
-      run: async ({ offset, ...name }, member) => excerptOf(await read(member, name), offset),
+      run: ({ offset, ...given }, member) =>
+        byKeyOrTitle(member, given, async (name) => ({
+          ...(name.key !== given.key && name),
+          ...excerptOf(await read(member, name), offset),
+        })),
     }),
     tool('query', READS, {
       description: 'Filters and sorts the rows of a table. The values include computed columns.',
@@ -117,15 +124,17 @@ export function writingTools(bucket: v.GenericSchema<string>): readonly Tool[] {
     const { acks, siblings, maybeStale } = await member.client.json<WriteResult>({ ...request, path: pathOf(name) });
     return { ...name, copies: acks, siblings, maybeStale };
   };
-  const put = (
+  const put = async (
     member: Member,
     name: KeyName,
-    body: string,
+    given: string,
     contentType: string,
     headers: Readonly<Record<string, string>>,
   ) => {
-    if (contentType.startsWith('application/json')) JSON.parse(body);
-    return write(member, name, { method: 'PUT', headers: { 'content-type': contentType, ...headers }, body });
+    const isJson = contentType.startsWith('application/json');
+    const { body, ...report } = isJson ? await resolveRow(member, name, given) : { body: given };
+    const request = { method: 'PUT', headers: { 'content-type': contentType, ...headers }, body };
+    return { ...(await write(member, name, request)), ...report };
   };
   return [
     tool('create', ADDS, {
@@ -145,12 +154,14 @@ export function writingTools(bucket: v.GenericSchema<string>): readonly Tool[] {
     tool('replace', CHANGES, {
       description: 'Replaces the whole text of a note or row. The old text stays in its history.',
       input: { bucket, key, text: text('The whole new text.'), etag },
-      run: retriable(async ({ text: body, etag: tag, ...name }, member, writeId) => {
-        const current = (await read(member, name)).siblings.find(({ deleted }) => !deleted);
-        if (current === undefined || textOf(current) === undefined) throw new Error('This key holds no text.');
-        const contentType = current.contentType.replace(/charset=[^;]*/i, 'charset=utf-8');
-        return put(member, name, body, contentType, { 'if-match': tag, 'idempotency-key': writeId });
-      }),
+      run: retriable(({ text: body, etag: tag, ...given }, member, writeId) =>
+        byKeyOrTitle(member, given, async (name) => {
+          const current = (await read(member, name)).siblings.find(({ deleted }) => !deleted);
+          if (current === undefined || textOf(current) === undefined) throw new Error('This key holds no text.');
+          const contentType = current.contentType.replace(/charset=[^;]*/i, 'charset=utf-8');
+          return put(member, name, body, contentType, { 'if-match': tag, 'idempotency-key': writeId });
+        }),
+      ),
     }),
     tool('patch', CHANGES, {
       description:
@@ -163,16 +174,25 @@ export function writingTools(bucket: v.GenericSchema<string>): readonly Tool[] {
         add: v.optional(v.record(v.string(), v.number())),
         etag: v.optional(etag),
       },
-      run: retriable(async ({ set, unset, add, etag: tag, ...name }, member, writeId) => {
-        const headers = { 'if-match': tag, 'idempotency-key': writeId };
-        const request = { method: 'PATCH', headers, body: JSON.stringify({ set, unset, add }) };
-        try {
-          return await write(member, name, request);
-        } catch (error) {
-          if (!hasCode(error, 'QUORUM_UNREACHABLE')) throw error;
-          return { ...(await write(member, name, { ...request, query: { w: 'any' } })), belowQuorum: true };
-        }
-      }),
+      run: retriable(({ set = {}, unset = [], add = {}, etag: tag, ...given }, member, writeId) =>
+        byKeyOrTitle(member, given, async (name) => {
+          const { warnings, ...changes } = await resolveChanges(member, name, {
+            fields: [
+              ...Object.entries(set).map(([field, value]) => ({ field, to: JSON.stringify(value) })),
+              ...unset.map((field) => ({ field, to: null })),
+            ],
+            add: Object.entries(add).map(([field, amount]) => ({ field, amount: JSON.stringify(amount) })),
+          });
+          const headers = { 'if-match': tag, 'idempotency-key': writeId };
+          const request = { method: 'PATCH', headers, body: patchBody(changes) };
+          try {
+            return { ...(await write(member, name, request)), warnings };
+          } catch (error) {
+            if (!hasCode(error, 'QUORUM_UNREACHABLE')) throw error;
+            return { ...(await write(member, name, { ...request, query: { w: 'any' } })), belowQuorum: true, warnings };
+          }
+        }),
+      ),
     }),
   ];
 }

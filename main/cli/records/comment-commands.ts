@@ -1,5 +1,6 @@
 /** Commands that list, add, edit, delete and restore comments, and that read the inbox. */
 import type { CommentName, RecordComment } from '../../contract/index.ts';
+import { keyTexts } from '../connection/titled-rows.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import { type Invocation, keyNamed } from '../invocation.ts';
 import { readJson } from '../input/json-input.ts';
@@ -39,9 +40,10 @@ export async function restoreComment(call: Invocation): Promise<ExitCode> {
 
 export async function inbox(call: Invocation): Promise<ExitCode> {
   const list = await call.api.inbox({ unread: call.has('unread'), limit: call.option('limit') });
+  const keyText = await keyTexts(call, list.items);
   const headed = list.items.map(
     (item) =>
-      `${item.isRead ? '' : 'unread '}${item.reason} in ${showName(item.bucket)} ${showName(item.key)}\n${showComment(item)}`,
+      `${item.isRead ? '' : 'unread '}${item.reason} in ${showName(item.bucket)} ${showName(keyText(item))}\n${showComment(item)}`,
   );
   if (!list.complete) call.warn('The search index is being built, so comments may be missing.');
   return call.print(list, () => headed.join('\n'));

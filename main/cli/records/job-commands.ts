@@ -1,14 +1,14 @@
 /** The commands that move, duplicate and delete many keys. The member does the work, so Ctrl+C does not stop it. */
 import { text } from 'node:stream/consumers';
 import { standardInput } from '../../base/device/standard-input.ts';
-import type { Job, MoveReport, RecordChange } from '../../contract/index.ts';
+import type { Job, MoveReport, Params, RecordChange } from '../../contract/index.ts';
 import { startInPieces } from '../../shared/table-change.ts';
 import { CliError, exitCodeOf, type ExitCode } from '../exit-codes.ts';
 import { warnOfExpiry } from './expiry-command.ts';
 import { followJob } from '../output/follow-job.ts';
 import { keyNamed, type Invocation } from '../invocation.ts';
-import { assignments } from './key-commands.ts';
-import { showName, showState, table } from '../output/table.ts';
+import { givenFields } from './key-commands.ts';
+import { show, showName, showState, table } from '../output/table.ts';
 
 const DONE: Partial<Record<Job['kind'], string>> = { move: 'moved', deletion: 'deleted', undeletion: 'undeleted' };
 /** A request's body has at most 64 KiB, and one character may take three bytes. */
@@ -30,11 +30,19 @@ export async function deleteAll(call: Invocation): Promise<ExitCode> {
 export async function change(call: Invocation): Promise<ExitCode> {
   const bucket = call.word(0, 'BUCKET');
   const isPiped = call.word(1, 'KEY') === '-' && call.words.length === 2;
-  const fields = [...assignments(call, 'set'), ...call.all('unset').map((field) => ({ field, to: null }))];
+  const fields = givenFields(call);
   if (fields.length === 0) throw new CliError(1, '--set or --unset is missing');
   const keys = isPiped ? (await text(standardInput())).split(/\r?\n/).filter((key) => key !== '') : call.words.slice(1);
   const records = [...new Set(keys)].map((key): RecordChange => ({ key, fields }));
-  return awaitJob(call, await startInPieces(call.api, { bucket, records }, REQUEST_CHARS));
+  const warnings = new Set<string>();
+  const startTableChange = async (piece: Params<'startTableChange'>): Promise<Job> => {
+    const started = await call.api.startTableChange({ ...piece, ...(call.has('labels') && { labels: true }) });
+    for (const { message } of started.warnings ?? []) warnings.add(message);
+    return started;
+  };
+  const job = await startInPieces({ startTableChange }, { bucket, records }, REQUEST_CHARS);
+  for (const message of warnings) call.warn(show(message));
+  return awaitJob(call, job);
 }
 
 export async function renameChoice(call: Invocation): Promise<ExitCode> {

@@ -5,7 +5,10 @@ import { pipeline } from 'node:stream/promises';
 import { isUtf8 } from 'node:buffer';
 import type {
   ApiErrorBody,
+  FieldPatch,
+  FieldWarnings,
   HistoryResult,
+  KeyName,
   ReadResult,
   RestoreReport,
   Sibling,
@@ -21,6 +24,8 @@ import { withProgress } from '../output/follow-job.ts';
 import { keyNamed, type Invocation } from '../invocation.ts';
 import { givenBody, receiveLarge, sendLarge, type LargeBody } from './large-files.ts';
 import { at, ConnectionLost, type MemberRequest, orAdvice } from '../connection/member-client.ts';
+import { patchBody } from '../connection/patch-body.ts';
+import { byKeyOrTitle } from '../connection/titled-rows.ts';
 import { warnOfNoBucket } from '../output/no-bucket.ts';
 import { shellWord } from '../../base/formats/shell-word.ts';
 import { NO_CONDITIONS, obeysConditions } from '../../shared/conditions.ts';
@@ -70,19 +75,23 @@ export async function put(call: Invocation): Promise<ExitCode> {
 }
 
 export function patch(call: Invocation): Promise<ExitCode> {
-  const path = keyPath(call);
+  const name = keyNamed(call);
   if (!call.has('set') && !call.has('unset') && !call.has('add'))
     throw new CliError(1, '--set, --unset or --add is missing');
-  const members = (option: 'set' | 'add'): readonly string[] =>
-    assignments(call, option).map(({ field, to }) => `${JSON.stringify(field)}:${to}`);
-  // A running member of an earlier release refuses "add", even if it is empty.
-  const add = call.has('add') ? `,"add":{${members('add').join(',')}}` : '';
-  const body = `{"set":{${members('set').join(',')}},"unset":${JSON.stringify(call.all('unset'))}${add}}`;
-  return sendWrite(call, { method: 'PATCH', path, query: writeQuery(call), body });
+  const add = assignments(call, 'add').map(({ field, to }) => ({ field, amount: to }));
+  const body = patchBody({ fields: givenFields(call), add }, call.has('labels'));
+  const send = ({ bucket, key }: KeyName): Promise<ExitCode> =>
+    sendWrite(call, { method: 'PATCH', path: at('buckets', bucket, 'keys', key), query: writeQuery(call), body });
+  return call.has('labels') ? byKeyOrTitle(call, name, send) : send(name);
+}
+
+/** The changes of `--set` and `--unset`. */
+export function givenFields(call: Invocation): readonly FieldPatch[] {
+  return [...assignments(call, 'set'), ...call.all('unset').map((field) => ({ field, to: null }))];
 }
 
 /** The fields that an option names, with their values as JSON. */
-export function assignments(call: Invocation, option: 'set' | 'add'): readonly { field: string; to: string }[] {
+function assignments(call: Invocation, option: 'set' | 'add'): readonly { field: string; to: string }[] {
   return call.all(option).map((pair) => {
     const at = pair.indexOf('=');
     if (at < 1) throw new CliError(1, `--${option}: "${pair}" is not FIELD=VALUE`);
@@ -368,7 +377,8 @@ function headOf(value: Uint8Array | LargeBody): Uint8Array {
   return value.head.subarray(0, end < value.head.length - LETTER_BYTES_MAX ? undefined : end + 1);
 }
 
-function printWritten(call: Invocation, answer: WriteResult): ExitCode {
+function printWritten(call: Invocation, answer: WriteResult & FieldWarnings): ExitCode {
+  for (const { message } of answer.warnings ?? []) call.warn(show(message));
   if (answer.maybeStale === true)
     call.warn('the condition was checked only on the reachable devices; another may have a later value');
   return call.print(answer, ({ acks, needed, copies, siblings, context, etag }) => {

@@ -1,14 +1,17 @@
 /** Commands that list links, tags and recently changed keys. */
 import type { Indexed, KeyName, TitlePage } from '../../contract/index.ts';
+import { keyTexts } from '../connection/titled-rows.ts';
 import type { ExitCode } from '../exit-codes.ts';
 import { pageOf, type Invocation, nextPage } from '../invocation.ts';
 import { showName, table } from '../output/table.ts';
 
 export async function links(call: Invocation): Promise<ExitCode> {
   const name = { bucket: call.word(0, 'the bucket'), key: call.word(1, 'the key') };
+  const result = await call.api.links(name);
+  const textOf = await keyTexts(call, [...result.links.flatMap(({ to }) => to ?? []), ...result.backlinks]);
   const cells = (to: KeyName | null): readonly string[] =>
-    to === null ? ['', '(missing)'] : [showName(to.bucket), showName(to.key)];
-  return show(call, await call.api.links(name), (found) =>
+    to === null ? ['', '(missing)'] : [showName(to.bucket), showName(textOf(to))];
+  return show(call, result, (found) =>
     table(
       ['kind', 'written', 'bucket', 'key'],
       [
@@ -39,9 +42,14 @@ export async function titles(call: Invocation): Promise<ExitCode> {
   return showTitles(call, await call.api.titles({ bucket, prefix, ...pageOf(call) }));
 }
 
-function showTitles(call: Invocation, page: TitlePage): ExitCode {
+async function showTitles(call: Invocation, page: TitlePage): Promise<ExitCode> {
+  const textOf = await keyTexts(call, page.keys);
   return show(call, page, ({ keys }) => {
-    const rows = keys.map(({ bucket, key, writtenAt }) => [showName(bucket), showName(key), writtenAt]);
+    const rows = keys.map(({ bucket, key, writtenAt }) => [
+      showName(bucket),
+      showName(textOf({ bucket, key })),
+      writtenAt,
+    ]);
     return table(['bucket', 'key', 'written'], rows) + nextPage(page);
   });
 }

@@ -1,4 +1,5 @@
 /** The `query` command. */
+import { isForPeople, keyTexts } from '../connection/titled-rows.ts';
 import type { ExitCode } from '../exit-codes.ts';
 import { nextPage, pageOf, type Invocation } from '../invocation.ts';
 import { warnOfNoBucket } from '../output/no-bucket.ts';
@@ -9,11 +10,22 @@ export async function query(call: Invocation): Promise<ExitCode> {
   const [view, where, sort, fields] = (['view', 'where', 'sort', 'fields'] as const).map((name) => call.option(name));
   const page = await call.api.queryRecords({ bucket, view, where, sort, fields, ...pageOf(call) });
   const { records, partial, warnings } = page;
+  const { columns } = isForPeople(call) ? await call.api.columns({ bucket }) : { columns: [] };
+  const linkOf = (name: string, key: unknown) => {
+    const folder = columns.find(({ field, kind }) => field === name && kind === 'link')?.folder;
+    return folder !== undefined && typeof key === 'string' ? { bucket: folder, key } : undefined;
+  };
+  const links = records.flatMap(({ values }) => Object.entries(values).flatMap((cell) => linkOf(...cell) ?? []));
+  const textOf = await keyTexts(call, [...records.map(({ key }) => ({ bucket, key })), ...links]);
+  const cellOf = (name: string, value: unknown): unknown => {
+    const link = linkOf(name, value);
+    return link === undefined ? value : textOf(link);
+  };
   call.print(page, () => {
     const names = [...new Set(records.flatMap(({ values }) => Object.keys(values)))];
     const rows = records.map(({ key, values }) => [
-      showName(key),
-      ...names.map((name) => (Object.hasOwn(values, name) ? values[name] : undefined)),
+      showName(textOf({ bucket, key })),
+      ...names.map((name) => (Object.hasOwn(values, name) ? cellOf(name, values[name]) : undefined)),
     ]);
     return table(['key', ...names.map(showName)], rows) + nextPage(page);
   });

@@ -1,5 +1,6 @@
 /** Commands that list what is due and mark it as done. */
 import type { DueItem } from '../../contract/index.ts';
+import { keyTexts } from '../connection/titled-rows.ts';
 import type { ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
 import { showName, table } from '../output/table.ts';
@@ -11,9 +12,10 @@ export async function due(call: Invocation): Promise<ExitCode> {
   // Scripts may read the rest of a line as the person, so the last columns appear only if they are needed.
   const hasTimes = items.some(({ time }) => time !== undefined);
   const hasTitles = items.some(({ title }) => title !== undefined);
+  const textOf = await keyTexts(call, items);
   const rows = items.map((item) => [
     whenOf(item),
-    ...[item.bucket, item.key, item.field].map(showName),
+    ...[item.bucket, textOf(item), item.field].map(showName),
     item.date,
     item.person === null ? 'everybody' : showName(item.person),
     ...(hasTimes ? [item.time ?? '-'] : []),

@@ -1,4 +1,5 @@
 /** Commands about the team and whole buckets. */
+import { keyTexts } from '../connection/titled-rows.ts';
 import { pipeline } from 'node:stream/promises';
 import type { InviteInfo, KeyPage, MemberInfo, Result, Status } from '../../contract/index.ts';
 import { formatAuthor } from '../../base/formats/author.ts';
@@ -48,10 +49,11 @@ export async function search(call: Invocation): Promise<ExitCode> {
   call.word(0, 'a word to look for');
   const query = { q: call.words.join(' '), loose: call.has('loose'), bucket: call.option('bucket') };
   const page = await call.api.search({ ...query, ...pageOf(call) });
+  const textOf = await keyTexts(call, page.hits);
   call.print(page, () => {
     const rows = page.hits.map(({ bucket, key, where, field, snippet }) => [
       showName(bucket),
-      showName(key),
+      showName(textOf({ bucket, key })),
       printable(field ?? (where === 'text' ? '' : where)),
       printable(snippet),
     ]);
