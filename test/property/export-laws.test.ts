@@ -19,6 +19,7 @@ const NAMES = [
   ...['a', 'A', 'a.md', 'a (2)', 'a (conflict).md', 'a.json', 'a.png', 'xa', 'b c', 'Why?', 'Whyʔ', 'C# x', 'C♯ x'],
   ...['', '.', '..', 'end.', 'end ', 'CON', 'a:b', 'a\\b', 'a|b', 'a[1]', 'R&D, 50%', 'www.x', 'ß', 'SS', 'é', '😀'],
   ...['.git', '.DS_Store', '.ringleaf-export.json', 'Not exported.txt', 'shed.csv', '__proto__', 'ü'.repeat(120)],
+  ...['a ~0123456789ab', 'a ~0123456789ab.png', 'a\u2215b', 'a-b'],
 ];
 const CHECKLIST = '{"items":[{"id":1,"text":"Milk","done":false}]}';
 const bucket = fc.constantFrom('shed', 'shed', 'shed', 'Shed', 'a/b', '..', 'a');
@@ -50,8 +51,8 @@ const within = (values: readonly Stored[], only: string | undefined): readonly S
 
 test('every path is valid on every system, and distinct under case folding', async () => {
   await fc.assert(
-    fc.asyncProperty(teams, scopes, async (values, only) => {
-      const paths = [...(await exported(values, only)).keys()].map((path) => path.toUpperCase());
+    fc.asyncProperty(teams, scopes, fc.boolean(), async (values, only, titles) => {
+      const paths = [...(await exported(values, only, {}, titles)).keys()].map((path) => path.toUpperCase());
       assert.equal(new Set(paths).size, paths.length);
       for (const path of paths) assert.ok(!paths.some((other) => other.startsWith(`${path}/`)), path);
       for (const name of paths.flatMap((path) => path.split('/'))) {
@@ -69,9 +70,12 @@ test('an export that is imported again has the same keys, bytes, types, columns 
     views: [{ id: 'v', name: 'V', layout: 'table' }],
   } as const;
   await fc.assert(
-    fc.asyncProperty(teams, scopes, fc.boolean(), async (values, only, hasSchema) => {
+    fc.asyncProperty(teams, scopes, fc.boolean(), fc.boolean(), async (values, only, hasSchema, titles) => {
       const isDeclared = hasSchema && values.some((one) => one.bucket === 'shed');
-      const back = await imported(await exported(values, only, isDeclared ? { shed: schema } : {}), only ?? 'other');
+      const back = await imported(
+        await exported(values, only, isDeclared ? { shed: schema } : {}, titles),
+        only ?? 'other',
+      );
       assert.deepEqual(back.values, sorted(within(values, only)));
       assert.deepEqual(back.others, isDeclared ? [{ kind: 'table', bucket: 'shed', ...schema }] : []);
     }),
@@ -82,9 +86,9 @@ test('an export that is imported again has the same keys, bytes, types, columns 
 // @tier ci
 test('every link that works in Ringleaf opens the same note or file in Obsidian', async () => {
   await fc.assert(
-    fc.asyncProperty(teams, scopes, async (all, only) => {
+    fc.asyncProperty(teams, scopes, fc.boolean(), async (all, only, titles) => {
       const values = within(all, only);
-      const tree = await exported(values, only);
+      const tree = await exported(values, only, {}, titles);
       const paths = [...tree.keys()];
       const pathOf = ({ text, type: stored }: Stored): string =>
         paths.find((path) => String(tree.get(path)).startsWith(stored === JSON_TYPE ? text : /^\d+\r/.exec(text)![0]))!;

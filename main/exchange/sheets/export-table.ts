@@ -132,7 +132,13 @@ export async function exportTable(
   const declared = new ExportColumns(specs, sources, chosen, titles);
   const keyCells = new KeyCells(declared.shown);
   const keys = view === undefined ? only : await viewKeys(engine, bucket, criteria, reader, { me, mayRead });
-  for await (const { key, name, found } of everyNote(engine, listing, read, keys, mayRead)) {
+  for await (const { key, name, found } of everyNote(
+    engine,
+    { ...listing, onListed: keyCells.addListed },
+    read,
+    keys,
+    mayRead,
+  )) {
     const siblings = await versionsIn(name, found);
     if (siblings.length === 0) continue;
     const record = newestRecord(siblings);
@@ -179,13 +185,18 @@ function checkSize(rows: number, columns: number, bytes: number): void {
     );
 }
 
+interface Listing extends Pick<Walk<unknown>, 'bucket' | 'acceptsStale' | 'onAway'> {
+  /** Called for each key of the bucket, if only some keys are read. */
+  readonly onListed?: (key: string) => void;
+}
+
 /**
  * Reads the keys of a bucket, or those of `only` that exist, in that order. Notes that have moved since the listing come
  * last, with the listed `key` and their present `name`, unless `mayRead` refuses their present bucket.
  */
 async function* everyNote(
   engine: Engine,
-  listing: Pick<Walk<unknown>, 'bucket' | 'acceptsStale' | 'onAway'>,
+  { onListed, ...listing }: Listing,
   read: (name: KeyName) => Promise<ReadOutcome>,
   only: readonly string[] | undefined,
   mayRead: MayRead | undefined,
@@ -197,7 +208,11 @@ async function* everyNote(
   const walk = { ...listing, withDeleted: true, requiresAllOwners: false };
   const unlisted = new Set(only);
   if (only !== undefined)
-    for await (const page of pagesOf(engine, walk)) for (const { key } of page) unlisted.delete(key);
+    for await (const page of pagesOf(engine, walk))
+      for (const { key } of page) {
+        unlisted.delete(key);
+        onListed?.(key);
+      }
   const selected = only && [...new Set(only)].filter((key) => !unlisted.has(key));
   for await (const { key, found } of selected === undefined
     ? everyKey(engine, { ...walk, listsFirst: true, read: readNote })

@@ -16,8 +16,8 @@ export class KeyCells {
   readonly #hasTitleColumn: boolean;
   /** The rows with an empty title cell, whose key is their title. */
   readonly #untitled = new Set<string>();
-  /** Counts the keys that differ only in their kind of slash. */
-  readonly #spellings = new Map<string, number>();
+  /** The key that each text with a slash means, or `null` if several keys read alike. */
+  readonly #spellings = new Map<string, string | null>();
 
   /** @param columns The exported columns. */
   constructor(columns: readonly ColumnSpec[]) {
@@ -25,10 +25,16 @@ export class KeyCells {
     this.#hasTitleColumn = titleColumn(columns) !== undefined;
   }
 
-  add(key: string, json: string): void {
+  /** Records a key of the bucket, which need not be exported. */
+  readonly addListed = (key: string): void => {
     const text = withSlashes(key);
+    const known = this.#spellings.get(text);
+    if (text.includes('/')) this.#spellings.set(text, known === undefined || known === key ? key : null);
+  };
+
+  add(key: string, json: string): void {
+    this.addListed(key);
     this.hasStoredNames ||= isStoredName(key);
-    if (text.includes('/')) this.#spellings.set(text, (this.#spellings.get(text) ?? 0) + 1);
     if (this.#hasTitleColumn && titleCell(this.#columns, valuesOf(json)) === undefined) this.#untitled.add(key);
   }
 
@@ -36,7 +42,7 @@ export class KeyCells {
   textOf(key: string): string {
     const text = withSlashes(key);
     const isTitle = !this.#hasTitleColumn || this.#untitled.has(key);
-    const isUnique = text === key || this.#spellings.get(text) === 1;
+    const isUnique = text === key || this.#spellings.get(text) === key;
     return isTitle && isUnique && !SUFFIX.test(key) && keyOfCode(key) === undefined ? text : codeOfKey(key);
   }
 }

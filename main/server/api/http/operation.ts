@@ -55,6 +55,7 @@ export type ResponseHeader =
   | 'X-Left-Out'
   | 'X-In-Conflict'
   | 'X-Cells-Left-Out'
+  | 'X-Stored-Names'
   | 'ETag'
   | 'Content-Range'
   | 'Retry-After'

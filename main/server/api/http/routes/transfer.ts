@@ -92,7 +92,7 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: L
           200: {
             description: 'JSON Lines, or a zip.',
             content: { ...BACKUP, [ZIP_TYPE]: 'bytes' },
-            headers: STALE_HEADERS,
+            headers: ['X-Stored-Names', ...STALE_HEADERS],
           },
         },
       },
