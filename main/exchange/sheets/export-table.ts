@@ -25,7 +25,7 @@ import { isJsonFile } from '../../data/queries/row-reader.ts';
 import { viewKeys } from '../../data/queries/view-keys.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { ExportColumns } from './columns/export-columns.ts';
-import { headingsOf } from './columns/headings.ts';
+import { headingsOf } from '../../shared/meaning/columns.ts';
 import { KeyCells } from './key-cells.ts';
 import { cellOf, recordIn } from './record-row.ts';
 import { KEY_COLUMN, keyFromText } from './row-keys.ts';
@@ -163,7 +163,7 @@ export async function exportTable(
   }
   return {
     rows: {
-      ...withHeading([KEY_COLUMN, ...headingsOf(declared.shown, [...columns])], records, titles ? keyCells : undefined),
+      ...withHeading(headingsOf(KEY_COLUMN, declared.shown, [...columns]), records, titles ? keyCells : undefined),
       formats: [undefined, ...(await declared.formats())],
     },
     leftOut: leftOut.size,
