@@ -57,6 +57,7 @@ export class PlainExport {
   readonly #vacated = new Map<string, { readonly placed: PlacedBucket; readonly key: PlacedKey }>();
   /** The keys of each bucket's records, and the time of the last change. */
   readonly #tables = new Map<PlacedBucket, { readonly records: string[]; changedMs: number }>();
+  readonly #tablePaths = new Map<PlacedBucket, string>();
   readonly #giveWay = createYielder();
   readonly #usesTitles: boolean;
   readonly #schemas = new Map<string, TableSchema>();
@@ -154,6 +155,8 @@ export class PlainExport {
       for (const placed of layout.buckets) {
         const keys = placed.keys.filter((key) => isNote(key) === areNotes);
         for await (const { key, versions } of this.#read(placed, keys)) yield* this.#key(layout, placed, key, versions);
+        // A link in a note must not open the table by mistake.
+        this.#claimTable(layout, placed, this.#columnsOf(placed.bucket));
       }
     yield* this.#moved(layout);
     const described: object[] = [];
@@ -246,14 +249,23 @@ export class PlainExport {
     yield { path, modifiedMs, content: bytes };
   }
 
-  async *#table(layout: Layout, placed: PlacedBucket, columns: TableSchema['columns']): Files {
+  /** The path of the bucket's CSV file, or `undefined` if it needs none. */
+  #claimTable(layout: Layout, placed: PlacedBucket, columns: TableSchema['columns']): string | undefined {
     const { bucket, root, keys } = placed;
-    const { records = [], changedMs = 0 } = this.#tables.get(placed) ?? {};
+    const { records = [] } = this.#tables.get(placed) ?? {};
     // A few JSON files among notes are attachments.
     const areRows = records.length === keys.length || records.some((key) => !/\.json$/i.test(key));
-    if (columns.length === 0 && (records.length === 0 || !areRows)) return;
-    const path = layout.claim(`${root}${layout.nameOf(bucket)}.csv`);
-    const table = await this.#source.table(bucket, records.sort(), this.#usesTitles);
+    if (columns.length === 0 && (records.length === 0 || !areRows)) return undefined;
+    const path = this.#tablePaths.get(placed) ?? layout.claim(`${root}${layout.nameOf(bucket)}.csv`);
+    this.#tablePaths.set(placed, path);
+    return path;
+  }
+
+  async *#table(layout: Layout, placed: PlacedBucket, columns: TableSchema['columns']): Files {
+    const path = this.#claimTable(layout, placed, columns);
+    if (path === undefined) return;
+    const { records = [], changedMs = 0 } = this.#tables.get(placed) ?? {};
+    const table = await this.#source.table(placed.bucket, records.sort(), this.#usesTitles);
     if (typeof table === 'string') this.#missing.push(`${path}: ${REASONS[table]}`);
     else
       yield { path, modifiedMs: changedMs || this.#source.clock.wallMs(), content: this.#derivedStream(path, table) };

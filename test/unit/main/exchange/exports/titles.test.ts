@@ -60,3 +60,8 @@ test('an edited body returns to its row, or becomes a note if the JSON has anoth
   );
   assert.match(values.find(({ key }) => key === 'Nord A-S.md')?.text ?? '', /"Net" 60/);
 });
+
+test("a link to a note with the name of the table's file opens the note", async () => {
+  const note = { bucket: 'b', key: 'b.csv', type: MARKDOWN, text: '[[b.csv]]' };
+  assert.equal(String((await exported([row('a', {}), note], 'b')).get('b.csv.md')), '[[b.csv.md]]');
+});
