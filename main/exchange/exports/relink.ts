@@ -6,7 +6,7 @@ import { spliceOf, type Rewrite } from '../../shared/links/rewrites.ts';
 import { scanNote, type PlacedLink } from '../../shared/links/scan.ts';
 import { isExternal, titleOf } from '../../shared/links/targets.ts';
 import type { Splice } from './manifest.ts';
-import { addressOfPath, type Vault } from './vault.ts';
+import { addressOfPath, isNear, type Vault } from './vault.ts';
 
 export interface LinkTargets {
   readonly catalogue: Catalogue;
@@ -100,5 +100,5 @@ function rewriteOf(link: PlacedLink, was: Resolved, note: ExportedNote, targets:
 
 /** Between equally near paths of equal length, Obsidian's choice depends on the order in which it found the files. */
 function isTie(a: string, b: string, from: string): boolean {
-  return a.length === b.length && a.startsWith(folderOf(from)) === b.startsWith(folderOf(from));
+  return a.length === b.length && isNear(a, from) === isNear(b, from);
 }

@@ -25,10 +25,14 @@ export class Vault {
     const matches = named.filter((path) => path.toLowerCase().endsWith(ending));
     const exact = matches.filter((path) => path.toLowerCase() === ending);
     if (exact.length > 0 || wanted.startsWith('/')) return exact;
-    const folder = folderOf(from).slice(0, -1).toLowerCase();
-    const distance = (path: string): number => (path.toLowerCase().startsWith(folder) ? 0 : 1);
+    const distance = (path: string): number => (isNear(path, from) ? 0 : 1);
     return matches.sort((a, b) => distance(a) - distance(b) || a.length - b.length);
   }
+}
+
+/** Obsidian prefers a path that begins like the folder of the note at `from`, in any letter case. */
+export function isNear(path: string, from: string): boolean {
+  return path.toLowerCase().startsWith(folderOf(from).slice(0, -1).toLowerCase());
 }
 
 /** The part of a target before its fragment, as written. */
