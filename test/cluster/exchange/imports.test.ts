@@ -87,3 +87,23 @@ test('Ctrl-C stops the command, a restart continues it, and --undo takes it back
   await until('the import has ended', async () => (await latest()).state === 'done');
   assert.deepEqual([(await latest()).written, (await latest()).unchanged], [6_000, 0]);
 });
+
+test('the command chooses the layout of a sheet, and lists what it would replace', TIMEOUT, async (t) => {
+  const folder = folderWith(t, {
+    'first.csv': 'Part^Cost\nFuse^2\n"Relay^3"\nTotal cost^5',
+    'second.csv': 'Part,Cost\nFuse,4\nDiode,1',
+  });
+  const take = (name: string, ...options: string[]) =>
+    ringleaf('import', join(folder, name), '--bucket', 'parts', ...options).ended;
+  const first = await take('first.csv', '--separator', '^', '--quoted-rows', 'split', '--total-row', 'skip', '--json');
+  assert.partialDeepStrictEqual(JSON.parse(first.out), { added: 2, warned: 0, leftOut: { totalRow: 4 } });
+  const { out } = await take('second.csv', '--dry-run');
+  assert.match(out, /new records: 1, changed records: 1\nrow 2 would replace Cost of Fuse: "2" -> "4"\n/);
+  assert.equal(JSON.parse((await take('second.csv', '--as-new', '--json')).out).added, 2);
+});
+
+test('an invalid layout option is refused, and so is asNew for an archive', TIMEOUT, async () => {
+  for (const query of ['?separator=ab', '?separator=%22', '?totalRow=yes', '?quotedRows=1'])
+    assert.equal((await post(query, Buffer.from('a,b\n1,2'))).status, 400, query);
+  assert.equal((await post('?asNew=true', zipOf([{ name: 'a.md', content: 'a' }]))).status, 400);
+});
