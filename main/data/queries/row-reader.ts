@@ -27,11 +27,11 @@ export class RowReader implements RecordReader {
   /** The first key whose JSON is stored as a file. */
   tooLarge: KeyName | undefined;
   readonly #engine: Engine;
-  readonly #cache: RowCache;
+  readonly #cache: RowCache | undefined;
   readonly #signal: AbortSignal | undefined;
 
   /** @param signal Makes the next read throw. */
-  constructor(engine: Engine, cache: RowCache, person: RecordReader['person'], signal?: AbortSignal) {
+  constructor(engine: Engine, cache: RowCache | undefined, person: RecordReader['person'], signal?: AbortSignal) {
     [this.#engine, this.#cache, this.person, this.#signal] = [inBatches(engine), cache, person, signal];
   }
 
@@ -53,7 +53,8 @@ export class RowReader implements RecordReader {
       for (const group of groupsOf(records, ({ size }) => size)) {
         await giveWay();
         this.#signal?.throwIfAborted();
-        yield await this.#cache.readParsed(bucket, group, (key) => this.#read({ bucket, key }, onGap));
+        const read = (key: string) => this.#read({ bucket, key }, onGap);
+        yield await (this.#cache?.readParsed(bucket, group, read) ?? readUncached(group, read));
       }
     }
   }
@@ -77,7 +78,7 @@ export class RowReader implements RecordReader {
     do {
       this.#signal?.throwIfAborted();
       // A write that has not reached all owners fails the comparison, so the next page tries again.
-      cached ??= await this.#cache.listing(sources, after, this.#signal);
+      cached ??= await this.#cache?.listing(sources, after, this.#signal);
       let page = cached?.(after, KEYS_LIMIT_MAX);
       if (page === undefined) {
         const range = { ...sources, prefix: '', limit: KEYS_LIMIT_MAX, ...(after !== undefined && { after }) };
@@ -108,6 +109,14 @@ export class RowReader implements RecordReader {
     const { r } = this.#engine.bucketSettings(bucket);
     return r === 'one' || r === 1;
   }
+}
+
+async function readUncached(
+  entries: ListedPage['entries'],
+  read: (key: string) => Promise<RecordRow | undefined>,
+): Promise<readonly ParsedRecord[]> {
+  const records = await Promise.all(entries.map(({ key }) => read(key)));
+  return records.filter((record) => record !== undefined).map((record) => ({ ...record, row: rowOf(record) }));
 }
 
 /** Whether a value is JSON of more than 1 MiB. */

@@ -7,7 +7,7 @@ import { RowReader } from './row-reader.ts';
 
 /** Scans the whole bucket. `isComplete` is false if some rows could not be read; any title may belong to those too. */
 export async function readRowTitles(
-  { engine, rows }: { readonly engine: Engine; readonly rows: RowCache },
+  { engine, rows }: { readonly engine: Engine; readonly rows?: RowCache | undefined },
   bucket: string,
   signal?: AbortSignal,
 ): Promise<{ readonly titles: RowTitles; readonly isComplete: boolean }> {
