@@ -6,16 +6,16 @@ import { randomUUID } from 'node:crypto';
 import { SHEET_ROW } from '../../../p2p/write-id.ts';
 import { ApiError, errorWithPhrase } from '../../contract/api-error.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
-import type { KeyName, SheetReport } from '../../contract/index.ts';
+import type { ColumnSpec, KeyName, SheetReport } from '../../contract/index.ts';
 import type { Phrase } from '../../contract/phrase.ts';
-import type { SheetWarning } from '../../contract/sheet-report.ts';
+import type { ReplacedRow, SheetWarning } from '../../contract/sheet-report.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
 import { encodeValue } from '../../base/formats/values.ts';
 import type { ReadOutcome } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { isLive } from '../../base/formats/versions.ts';
-import type { Hashes, ImportBases } from '../import-bases/bases.ts';
+import type { Earlier, Hashes, ImportBases } from '../import-bases/bases.ts';
 import { type PreparedWrite, withHeldTargets } from '../import-bases/held-targets.ts';
 import { revivingMarks } from '../../data/moves/write-marks.ts';
 import { adoptLostIds } from '../import-bases/returned-rows.ts';
@@ -24,13 +24,22 @@ import { type MovePorts, movePortsOf } from '../../data/moves/ports.ts';
 import { ImportedRow } from './imported-row.ts';
 import { earlierValues, matchesDeleted } from './later-changes.ts';
 import { readNamed } from './padded-names.ts';
-import { LinkCells, type LinkOptions } from './columns/link-cells.ts';
+import { readSchema } from '../../data/columns/schemas.ts';
+import { readRowTitles } from '../../data/queries/row-titles.ts';
+import { valuesOf } from '../../data/queries/table-sources.ts';
+import type { RowCache } from '../../data/records/row-cache.ts';
+import { titleColumn } from '../../shared/columns/roles.ts';
+import { type RowTitles, shownTitle, titleOfRow } from '../../shared/meaning/rows.ts';
+import { t as errorText } from '../../shared/messages/errors.ts';
+import { replacedCells, shortened } from './replaced-cells.ts';
+import { columnOfField, type MatchOptions, withMatches } from './row-matches.ts';
+import { LinkCells } from './columns/link-cells.ts';
 import { withCounts } from '../../data/moves/reads.ts';
 import { cellToText, type Cell } from '../../shared/fields/cell.ts';
 import {
   withFieldNamesOf,
   changedRecord,
-  columnsKeptAsText,
+  cellWarnings,
   differingColumns,
   withDayOrderOf,
   newRecord,
@@ -39,6 +48,7 @@ import {
 import type { KeyedRow, KeyedTable } from './row-keys.ts';
 import { firstRows, type RowFailure, type SheetTally } from './tally.ts';
 import type { ColumnDeclarations } from './columns/import-columns.ts';
+import { hashOfVersion, type WriteEntry } from '../../data/undo/journal.ts';
 import type { Steps } from '../../data/undo/steps.ts';
 import type { Column } from './table.ts';
 import { t } from '../../shared/messages/sheets.ts';
@@ -52,12 +62,17 @@ export const SAMPLE_ROWS = 20;
 const JSON_TYPE = 'application/json';
 
 interface Imported {
-  readonly is: 'written' | 'unchanged';
+  readonly is: 'added' | 'changed' | 'unchanged';
+  readonly replaced?: ReplacedRow;
   /** The record has fields that changed after the file was saved. They keep their values. */
   readonly isLater: boolean;
 }
 
-interface ImportOptions extends Omit<LinkOptions, 'onMissingLink'> {
+interface ImportOptions extends MatchOptions {
+  readonly dryRun: boolean;
+  readonly rows?: RowCache | undefined;
+  /** The report is for the window. */
+  readonly withPhrases?: boolean;
   /** Falls back to the local copy if other devices are offline. */
   readonly isHereEnough?: boolean;
   /** See `SheetImport`. */
@@ -88,13 +103,11 @@ export async function importTable(
   options: ImportOptions,
 ): Promise<Omit<SheetReport, 'headerRow'>> {
   const { bucket, dryRun, isHereEnough = false, signal, declarations, steps, onColumns, onTally } = options;
-  const counts = { done: 0, written: 0, unchanged: 0, later: 0, failed: 0, warned: 0 };
-  let tally: SheetTally = steps?.resumed ?? { ...counts, failures: [], warnings: [] };
+  const counts = { done: 0, written: 0, changed: 0, overwritten: 0, unchanged: 0, later: 0, failed: 0, warned: 0 };
+  let tally: SheetTally = steps?.resumed ?? { ...counts, replaced: [], failures: [], warnings: [] };
   const warnings: SheetWarning[] = [];
   const onWarning = (row: number, code: SheetWarning['code'], phrase: Phrase): void =>
     void warnings.push({ row, code, message: phrase.text, phrase });
-  const onMissingLink: LinkOptions['onMissingLink'] = (row, link) =>
-    onWarning(row, 'LINK_NOT_FOUND', t.phrase('linkNotFound', link));
   const giveWay = createYielder();
   const away = new OfflineDevices();
   const batched = inBatches(engine);
@@ -102,15 +115,32 @@ export async function importTable(
   const listing = (): NewKeys => new NewKeys(engine, (page) => away.note(page));
   const newKeys = { key: listing(), plainKey: listing() };
   const person = await readPersonResolver(engine);
-  const adjusted = await adjustToExisting(reach, keyed, bucket);
-  const table = { ...keyed, columns: adjusted.map((one) => (one.spec?.kind === 'person' ? { ...one, person } : one)) };
-  onColumns?.(adjusted);
-  const links = new LinkCells(engine, table, { bucket, dryRun, onMissingLink });
+  const { columns: declared } = await readSchema(engine, bucket);
+  const titleField = titleColumn(declared)?.field;
+  const titlesOf = titleReader(engine, options, () =>
+    onWarning(keyed.rows[0]?.number ?? 0, 'SAME_TITLE', t.phrase('titlesIncomplete')),
+  );
+  const withPeople = keyed.columns.map((one) => (one.spec?.kind === 'person' ? { ...one, person } : one));
+  const matched = await withMatches(
+    { ...keyed, columns: withPeople },
+    { ...options, engine, reach, titleField, titlesOf, hasWritten: steps?.resumed !== undefined },
+  );
+  const table = { ...matched, columns: await adjustToExisting(reach, matched, bucket) };
+  onColumns?.(table.columns);
+  const links = new LinkCells(engine, table, {
+    ...options,
+    titleColumn: columnOfField(table, titleField),
+    titlesOf,
+    onWarning,
+  });
   const ports = { ...movePortsOf(engine), keys: reach };
-  const context = { ...options, engine: batched, ports, ids: new Registry(batched), away, links, onWarning };
+  const claimed = new Set(table.rows.map(({ key, match }) => match?.key ?? key));
+  const matchedKeys = new Set(table.rows.flatMap(({ match }) => match?.key ?? []));
+  const ids = new Registry(batched);
+  const context = { ...options, engine: batched, ports, ids, away, links, declared, claimed, matchedKeys, onWarning };
 
   let position = 0;
-  const rounds = links.rounds().map((round) => round.map((row): Step => ({ row, at: position++ })));
+  const rounds = links.rounds.map((round) => round.map((row): Step => ({ row, at: position++ })));
   for (const { row, at } of rounds.flat()) if (steps?.wasBegun(at) === true) declarations.noteWritten(row.cells);
   const groups = rounds.flatMap((round) => [
     ...groupsOf(
@@ -138,20 +168,56 @@ export async function importTable(
       onTally?.(tally);
     }
   }
+  steps?.reach(tally);
+  if (!dryRun) await completeCycles(reach, position, context);
+  warnOfReplaced(table, tally, context);
+  return { dryRun, ...reportOf(table, tallied(tally, [], warnings)), ...away.field };
+}
+
+/** A key column shows that the caller means to change records, and the window lists the changes itself. */
+function warnOfReplaced(
+  { isExport }: KeyedTable,
+  { replaced: [first], overwritten: count }: SheetTally,
+  { withPhrases, keyColumn, onWarning }: RowContext,
+): void {
+  if (first !== undefined && withPhrases !== true && isExport !== true && keyColumn === undefined)
+    onWarning(first.row, 'ROWS_REPLACED', t.phrase('rowsReplaced', { count, title: first.title }));
+}
+
+/** Reads the titles of each bucket at most once. */
+function titleReader(
+  engine: Engine,
+  { rows, signal }: ImportOptions,
+  onIncomplete: () => void,
+): (bucket: string) => Promise<RowTitles> {
+  const known = new Map<string, Promise<RowTitles>>();
+  const read = async (bucket: string): Promise<RowTitles> => {
+    const { titles, isComplete } = await readRowTitles({ engine, rows }, bucket, signal);
+    if (!isComplete) onIncomplete();
+    return titles;
+  };
+  return (bucket) => {
+    const titles = known.get(bucket) ?? read(bucket);
+    known.set(bucket, titles);
+    return titles;
+  };
+}
+
+function reportOf(table: KeyedTable, tally: SheetTally): Omit<SheetReport, 'headerRow' | 'dryRun'> {
   const columns = table.columns.map(({ name, kind, isEitherDate }) => ({
     name,
     kind,
     ...(isEitherDate === true && { isEitherDate }),
   }));
-  const { done: _, later, failures, ...totals } = tally;
+  const { done: _, overwritten: ___, replaced, later, failures, ...totals } = tally;
   return {
-    dryRun,
     rows: table.rows.length,
     ...totals,
+    added: tally.written - tally.changed,
+    ...(replaced.length > 0 && { replaced }),
     ...(later > 0 && { later }),
     columns,
     failures: failures.map(({ key: __, ...failure }) => failure),
-    ...away.field,
   };
 }
 
@@ -167,9 +233,13 @@ function tallied(
 ): SheetTally {
   const imported = results.filter((result) => 'is' in result);
   const failures = results.filter((result) => 'row' in result);
+  const replaced = imported.flatMap((result) => result.replaced ?? []);
   return {
     done: tally.done + results.length,
-    written: tally.written + imported.filter(({ is }) => is === 'written').length,
+    written: tally.written + imported.filter(({ is }) => is !== 'unchanged').length,
+    changed: tally.changed + imported.filter(({ is }) => is === 'changed').length,
+    overwritten: tally.overwritten + replaced.length,
+    replaced: firstRows([...tally.replaced, ...replaced]),
     unchanged: tally.unchanged + imported.filter(({ is }) => is === 'unchanged').length,
     later: tally.later + imported.filter(({ isLater }) => isLater).length,
     failed: tally.failed + failures.length,
@@ -187,6 +257,10 @@ function bytesOf({ row: { cells } }: Step): number {
 /** A row's two possible keys sort far apart, so each has its own listing. */
 type Spelling = 'key' | 'plainKey';
 
+function keysOf(row: KeyedRow): Pick<KeyedRow, Spelling> {
+  return row.match?.key === undefined ? row : { key: row.match.key };
+}
+
 /** The rows whose keys were never written, as far as a listing shows. They need no read. */
 async function newRows(
   newKeys: Readonly<Record<Spelling, NewKeys>>,
@@ -195,14 +269,14 @@ async function newRows(
 ): Promise<ReadonlySet<KeyedRow>> {
   const newBy = async (spelling: Spelling): Promise<readonly KeyedRow[]> => {
     const names = rows.flatMap(({ row }) => {
-      const key = row[spelling];
+      const key = keysOf(row)[spelling];
       return typeof key === 'string' ? [{ bucket, key, row }] : [];
     });
     const found = await newKeys[spelling].among(names);
     return names.filter((name) => found.has(name)).map(({ row }) => row);
   };
   const newPlain = new Set(await newBy('plainKey'));
-  return new Set((await newBy('key')).filter((row) => row.plainKey === undefined || newPlain.has(row)));
+  return new Set((await newBy('key')).filter((row) => keysOf(row).plainKey === undefined || newPlain.has(row)));
 }
 
 /**
@@ -215,7 +289,8 @@ async function adjustToExisting(
   bucket: string,
 ): Promise<readonly Column[]> {
   let adjusted = columns;
-  for (const { key, plainKey, cells } of rows.slice(0, SAMPLE_ROWS)) {
+  for (const row of rows.slice(0, SAMPLE_ROWS)) {
+    const { key, plainKey } = keysOf(row);
     if (
       key instanceof ApiError ||
       adjusted.every(
@@ -229,7 +304,7 @@ async function adjustToExisting(
     if (named === undefined) return adjusted;
     const [stored] = named.read.siblings;
     const text = stored?.value === undefined ? '' : encodeValue(stored.value).value;
-    adjusted = withDayOrderOf(text, withFieldNamesOf(text, adjusted), cells);
+    adjusted = withDayOrderOf(text, withFieldNamesOf(text, adjusted), row.cells);
   }
   return adjusted;
 }
@@ -238,10 +313,10 @@ async function adjustToExisting(
  * The text of the stored version. A binary value counts as empty text.
  * @throws ApiError if the record has several versions.
  */
-function storedText(key: string, siblings: ReadOutcome['siblings']): string | undefined {
+function storedText(shown: string, siblings: ReadOutcome['siblings']): string | undefined {
   const [stored, ...others] = siblings.filter(({ value }) => value !== undefined);
   if (others.length > 0)
-    throw new ApiError('BAD_REQUEST', t.phrase('recordInConflict', { key, count: others.length + 1 }));
+    throw new ApiError('BAD_REQUEST', t.phrase('recordInConflict', { key: shown, count: others.length + 1 }));
   const text = stored?.value === undefined ? undefined : encodeValue(stored.value);
   return text?.encoding === 'base64' ? '' : text?.value;
 }
@@ -251,11 +326,13 @@ function storedText(key: string, siblings: ReadOutcome['siblings']): string | un
  * @param found The key of the existing record.
  */
 function columnsFor(
-  { key, isNormalized, namedBy }: KeyedRow,
+  { key, isNormalized, namedBy, match }: KeyedRow,
   found: string,
   { columns }: KeyedTable,
 ): readonly Column[] {
-  return isNormalized === true || found !== key ? columns.filter(({ index }) => index !== namedBy?.index) : columns;
+  return isNormalized === true || found !== (match?.key ?? key)
+    ? columns.filter(({ index }) => index !== namedBy?.index)
+    : columns;
 }
 
 /** A message for each count that the row skips as outdated, since the cell may be a stocktaking instead. */
@@ -281,6 +358,10 @@ interface RowContext extends ImportOptions {
   readonly ids: Registry;
   readonly away: OfflineDevices;
   readonly links: LinkCells;
+  readonly declared: readonly ColumnSpec[];
+  /** The keys of all rows' records, and those among them that a match has given. */
+  readonly claimed: ReadonlySet<unknown>;
+  readonly matchedKeys: ReadonlySet<string>;
   readonly onWarning: (row: number, code: SheetWarning['code'], phrase: Phrase) => void;
 }
 
@@ -316,11 +397,12 @@ async function importRow(
   const { namedBucket: bucket, keepsLater, bases, steps, away, onWarning } = options;
   if (row.key instanceof ApiError) throw row.key;
   const name = { bucket, key: row.key };
+  const key = row.match?.key ?? row.key;
   const imported = new ImportedRow(table.columns, row.cells);
   const begun = steps?.entryAt(at);
   if (begun !== undefined && (await steps?.wasWritten(reach, at))) {
     await bases.setWritten(name, begun, (base) => imported.hashesAfter(base));
-    return { is: 'written', isLater: false };
+    return resumedRow(reach, table, row, begun, options);
   }
   const skip = (): Promise<Imported> => {
     if (keepsLater === undefined) onWarning(row.number, 'EDIT_KEPT', t.phrase('rowKept'));
@@ -333,17 +415,115 @@ async function importRow(
     return result;
   };
   const read = async (): Promise<PreparedWrite<Imported>> => {
-    const earlier = await bases.find(name, imported);
+    const earlier = await earlierRecord(row, name, imported, options);
     if (earlier?.state === 'live') away.note(earlier.read);
     else if (earlier !== undefined && (keepsLater ?? earlier.state === 'gone')) return { targets: [], write: skip };
     const target =
       earlier?.state === 'live'
         ? earlier
-        : await readRecord(reach, { key: name.key, plainKey: row.plainKey, isNew }, options);
+        : await readRecord(reach, { key, plainKey: keysOf(row).plainKey, isNew }, options);
+    if (target !== earlier && row.match?.isNew === true && target.read.siblings.some(isLive))
+      throw new ApiError('CHANGED_MEANWHILE', errorText.phrase('changedMeanwhile'));
     return { targets: [target.name], write: () => apply(target) };
   };
   if (options.dryRun) return (await read()).write();
-  return withHeldTargets(options.engine.keyOrder, [{ bucket: options.bucket, key: name.key }], read);
+  return withHeldTargets(options.engine.keyOrder, [{ bucket: options.bucket, key }], read);
+}
+
+/**
+ * The record that an earlier import made of the row, unless a title now says otherwise.
+ * @throws ApiError if the row's record is ambiguous.
+ */
+async function earlierRecord(
+  { match }: KeyedRow,
+  name: KeyName,
+  imported: ImportedRow,
+  { asNew, bucket, bases, claimed, matchedKeys }: RowContext,
+): Promise<Earlier | undefined> {
+  const earlier = asNew === true ? undefined : await bases.find(name, imported);
+  const isUnchanged = earlier?.state === 'live' && earlier.base !== undefined && imported.matchesBase(earlier.base);
+  if (match?.doubt !== undefined && !isUnchanged) throw new ApiError('BAD_REQUEST', match.doubt);
+  if (earlier?.state !== 'live' || earlier.name.bucket !== bucket) return earlier;
+  return mayMean(match, earlier.name.key, isUnchanged, { claimed, matchedKeys }) ? earlier : undefined;
+}
+
+/** A row never takes another row's record, and an edited row goes to the record that has its title. */
+function mayMean(
+  match: KeyedRow['match'],
+  key: string,
+  isUnchanged: boolean,
+  { claimed, matchedKeys }: Pick<RowContext, 'claimed' | 'matchedKeys'>,
+): boolean {
+  if (match?.key === undefined) return !matchedKeys.has(key);
+  return key === match.key || (!claimed.has(key) && (isUnchanged || match.isNew === true));
+}
+
+/** Counts a write that arrived before the interruption. The history has the version that it replaced. */
+async function resumedRow(
+  reach: BulkAccess,
+  { columns }: KeyedTable,
+  row: KeyedRow,
+  { bucket, key, hash, dots }: Omit<WriteEntry, 'before'>,
+  options: RowContext,
+): Promise<Imported> {
+  if (dots === '') return { is: 'added', isLater: false };
+  const { siblings, versions } = await reach.history({ bucket, key });
+  const all = [...siblings, ...versions];
+  const at = all.findIndex((version) => hashOfVersion(version) === hash);
+  const [after, before] = all.slice(at, at + 2).map(({ value }) => value && Buffer.from(value).toString());
+  if (after === undefined || before === undefined)
+    return { is: at + 1 < all.length ? 'added' : 'changed', isLater: false };
+  const cells = [...row.cells];
+  for (const column of columns) cells[column.index] = storedCell(after, column) ?? null;
+  return { ...(await outcomeOf(row, key, { before, columns, cells }, options)), isLater: false };
+}
+
+async function outcomeOf(
+  { number, match, cells: written }: KeyedRow,
+  key: string,
+  { before, ...change }: { before: string | undefined; columns: readonly Column[]; cells: readonly Cell[] },
+  { declared, links, withPhrases, onWarning }: RowContext,
+): Promise<Omit<Imported, 'isLater'>> {
+  if (before === undefined) {
+    if (match?.warning !== undefined) onWarning(number, match.warning.code, match.warning.phrase);
+    return { is: 'added' };
+  }
+  // A program's token may not cover the linked bucket.
+  const linkText = async (stored: string): Promise<string> => (withPhrases === true ? links.titleOf(stored) : stored);
+  const cells = await replacedCells({ ...change, before, written }, linkText);
+  const title = shortened(titleOfRow(key, declared, valuesOf(before)));
+  return { is: 'changed', ...(cells.length > 0 && { replaced: { row: number, key, title, cells } }) };
+}
+
+/** @param from The position of the first write. */
+async function completeCycles(reach: BulkAccess, from: number, options: RowContext): Promise<void> {
+  const steps = [...options.links.cyclic].map((row, at): Step => ({ row, at: from + at }));
+  const complete = (step: Step): Promise<void> =>
+    completeLinks(reach, step, options).catch((error: unknown) => {
+      const { phrase } = errorWithPhrase(error);
+      if (phrase === undefined) throw error;
+      options.onWarning(step.row.number, 'LINK_NOT_FOUND', phrase);
+    });
+  for (const group of groupsOf(steps, () => UNSIZED_BYTES)) {
+    options.signal?.throwIfAborted();
+    await Promise.all(group.map(complete));
+  }
+}
+
+/** Links a new row to the rows that were written after it. Can be repeated. */
+async function completeLinks(reach: BulkAccess, { row, at }: Step, options: RowContext): Promise<void> {
+  const { key } = keysOf(row);
+  if (typeof key !== 'string') return;
+  const name = { bucket: options.bucket, key };
+  const write = async (): Promise<void> => {
+    const read = await reach.read(name);
+    const [stored, other] = read.siblings.filter(isLive);
+    if (stored?.value === undefined || other !== undefined) return;
+    const before = Buffer.from(stored.value).toString();
+    const after = await options.links.completed(row, before);
+    if (after !== before) await writeRow(reach, { row, at, name, read }, after, options);
+  };
+  await withHeldTargets(options.engine.keyOrder, [name], () => Promise.resolve({ targets: [name], write }));
 }
 
 /** Also returns the token of the write, if there was one. */
@@ -357,7 +537,7 @@ async function applyRow(
   const { row, name, read } = step;
   const { key } = name;
   const { context, siblings } = read;
-  const before = storedText(key, siblings);
+  const before = storedText(options.withPhrases === true ? shownTitle(key) : key, siblings);
   const cells = await links.resolve(row, before);
   const columns = before === undefined ? table.columns : columnsFor(row, key, table);
   const isDeleted = before === undefined && context !== '';
@@ -375,12 +555,11 @@ async function applyRow(
   steps?.refuseOthers(name, siblings);
   if (row.isNumbered === true && before !== undefined)
     throw new ApiError('BAD_REQUEST', t.phrase('ambiguousName', { key }));
-  columnsKeptAsText(before, after, own, cells).forEach(({ name: column, index }) =>
-    onWarning(row.number, 'NOT_A_NUMBER', t.phrase('keptAsText', { column, cell: cellToText(cells[index]) })),
-  );
-  if (dryRun) return { is: 'written', isLater };
+  for (const { code, phrase } of cellWarnings(before, after, own, cells)) onWarning(row.number, code, phrase);
+  const result = { ...(await outcomeOf(row, key, { before, columns: own, cells }, options)), isLater };
+  if (dryRun) return result;
   await Promise.all([declarations.beforeWrite(cells), bases.areKeptIn(bucket)]);
-  return { is: 'written', isLater, token: await writeRow(reach, step, after, options) };
+  return { ...result, token: await writeRow(reach, step, after, options) };
 }
 
 /** Returns the token of the write. */

@@ -2,6 +2,7 @@
  * Converts between table rows and records. An import changes only the fields whose cells differ in meaning. An
  * equivalent value keeps its type and spelling.
  */
+import { isDeepStrictEqual } from 'node:util';
 import {
   hasSameDigits,
   couldBeDisplayedAs,
@@ -16,7 +17,16 @@ import { ApiError } from '../../contract/api-error.ts';
 import { booleanOf } from '../../shared/fields/spellings.ts';
 import { isEmpty, cellToText, type Cell } from '../../shared/fields/cell.ts';
 import { currentChoice } from '../../shared/columns/choices.ts';
-import { BARE_NUMBER, choicesCell, choicesIn, isExactNumber, isForeign } from './columns/declared-cells.ts';
+import {
+  BARE_NUMBER,
+  cellWarning,
+  choicesCell,
+  declaredJson,
+  importedChoices,
+  isExactNumber,
+  isForeign,
+  type CellWarning,
+} from './columns/declared-cells.ts';
 import { isFormulaError, withDecimals } from './sheet.ts';
 import type { Column } from './table.ts';
 import { timestampsIn, matchesText } from './text-readings.ts';
@@ -137,17 +147,23 @@ export function importedText(cell: Cell | undefined, column: Column): string {
   return String(valueOf(cell, column) ?? '');
 }
 
-/** The declared numeric columns in which the write from `before` to `after` stores the row's cell as text. */
-export function columnsKeptAsText(
+/** The warnings for the cells that the write from `before` to `after` keeps as text, or reads by an assumption. */
+export function cellWarnings(
   before: string | undefined,
   after: string,
   columns: readonly Column[],
   cells: readonly Cell[],
-): readonly Column[] {
-  return columns.filter((column) => {
+): readonly CellWarning[] {
+  return columns.flatMap((column) => {
     const cell = cells[column.index];
-    if (!isDeclared(column) || column.kind !== 'number' || typeof valueOf(cell, column) !== 'string') return false;
-    return storedCell(after, column) === cell && (before === undefined || storedCell(before, column) !== cell);
+    if (column.kind === 'number' && typeof valueOf(cell, column) !== 'string') return [];
+    const written = (): Cell | undefined => {
+      const stored = storedCell(after, column);
+      return before !== undefined && isDeepStrictEqual(storedCell(before, column), stored) ? undefined : stored;
+    };
+    const warning = isDeclared(column) || column.kind === 'date' ? cellWarning(cell, column, written) : undefined;
+    // A new column has one warning for all its misfits.
+    return warning !== undefined && (isDeclared(column) || warning.code === 'AMBIGUOUS_DATE') ? [warning] : [];
   });
 }
 
@@ -172,23 +188,19 @@ function isEquivalent(node: SourceNode | undefined, text: string, cell: Cell | u
   if (cellToText(stored) === cellToText(cell)) return true;
   if (node === undefined) return false;
   const cellText = cellToText(cell).trim();
-  if (node.kind === 'boolean') return booleanOf(cellText) === node.flag;
+  if (node.kind === 'boolean') return (booleanOf(cellText) ?? valueOf(cell, column)) === node.flag;
   if (node.kind === 'number') return isNumberShown(node.value, cell, column);
   return node.kind === 'string' && isTextShown(node.text, cell, column);
 }
 
 /** Compares choices and people by their current names. */
-function isSameName(
-  node: SourceNode | undefined,
-  stored: string,
-  cell: Cell | undefined,
-  { spec, person }: Column,
-): boolean {
+function isSameName(node: SourceNode | undefined, stored: string, cell: Cell | undefined, column: Column): boolean {
+  const { spec, person } = column;
   if (person !== undefined) return person(stored) === person(cellToText(cell));
   if (spec?.kind === 'choice') return currentChoice(spec, stored) === currentChoice(spec, cellToText(cell));
   if (spec?.kind !== 'choices' || node?.kind !== 'array') return false;
   const listed = choicesCell(spec, stored);
-  return listed === cellToText(cell) || listed === choicesIn(spec, cell).join(', ');
+  return listed === cellToText(cell) || listed === choicesCell(spec, JSON.stringify(importedChoices(cell, column)));
 }
 
 /** Whether the cell is this text, or a spreadsheet's spelling of it. */
@@ -267,7 +279,11 @@ function valueLike(node: SourceNode, cell: Cell | undefined, column: Column): Va
   if (node.kind === 'boolean' && column.isBlank === true && isEmpty(cell)) return false;
   if (node.kind !== 'string' || typeof cell !== 'string') return valueOf(cell, column);
   if (!columnKindNamed(column.kind).isString) return isDeclared(column) ? valueOf(cell, column) : cell;
-  return timestampLike(node.text, cell, column) ?? valueOf(cell, column);
+  const timestamp = timestampLike(node.text, cell, column);
+  // A two-digit year goes to the last century only if the replaced date is there.
+  const isOtherCentury = column.readAs !== undefined && timestamp?.slice(0, 2) !== node.text.slice(0, 2);
+  const value = valueOf(cell, column);
+  return isOtherCentury && isDate(value) ? value : (timestamp ?? value);
 }
 
 /**
@@ -316,6 +332,8 @@ function numberLike(stored: number, cell: string, column: Column): string {
 }
 
 function jsonOf(cell: Cell | undefined, column: Column): string {
+  const declared = declaredJson(cell, column);
+  if (declared !== undefined) return declared;
   const value = valueOf(cell, column);
   if (typeof value !== 'number') return JSON.stringify(value);
   const decimals = column.decimals ?? spelledDecimals(cell, column);
@@ -342,11 +360,17 @@ function isCode(cell: Cell | undefined, { kind, spec, isStrict, decimalMark }: C
     : /^\s*0\d/.test(cell);
 }
 
-/** A cell that does not fit the column's kind is stored as text. */
 function valueOf(cell: Cell | undefined, column: Column): Value {
+  if (column.spec?.kind === 'choices') return importedChoices(cell, column);
+  const value: unknown = JSON.parse(declaredJson(cell, column) ?? 'null');
+  const isRead = typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean';
+  return isRead ? value : detectedValue(cell, column);
+}
+
+/** A cell that does not fit the column's kind is stored as text. */
+function detectedValue(cell: Cell | undefined, column: Column): Value {
   const text = cellToText(cell);
   const { spec } = column;
-  if (spec?.kind === 'choices') return choicesIn(spec, cell);
   if (spec?.kind === 'choice' && currentChoice(spec, text) !== text) return currentChoice(spec, text);
   const spelled = spelledJson(cell, column);
   if (spelled !== undefined) return Number(spelled);

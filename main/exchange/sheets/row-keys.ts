@@ -6,6 +6,9 @@ import { KEY_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { toKey } from '../../base/formats/names.ts';
 import { isEmpty, cellToText } from '../../shared/fields/cell.ts';
+import type { Phrase } from '../../contract/phrase.ts';
+import { keyOfCode } from './key-codes.ts';
+import type { RowMatch } from './tally.ts';
 import type { TableRow } from './sheet.ts';
 import { type Column, repeatedIn, type Table } from './table.ts';
 import { t } from '../../shared/messages/sheets.ts';
@@ -14,6 +17,16 @@ import { t } from '../../shared/messages/sheets.ts';
 export const KEY_COLUMN = 'key';
 /** Leaves room for a suffix such as " (1234567)". */
 const DERIVED_BYTES_MAX = KEY_BYTES_MAX - 12;
+
+/** The row's key is empty, or an earlier row has it. Such a row can still become a new record. */
+export class UnusableKey extends ApiError {
+  readonly repeated: string | undefined;
+
+  constructor(phrase: Phrase, repeated?: string) {
+    super('BAD_REQUEST', phrase);
+    this.repeated = repeated;
+  }
+}
 
 export interface KeyedRow extends TableRow {
   /** An error if the row has no valid key. */
@@ -26,12 +39,15 @@ export interface KeyedRow extends TableRow {
   readonly plainKey?: string;
   /** True if the key belongs to an existing record and the cell holds a reformatted version of that key. */
   readonly isNormalized?: true;
+  readonly match?: RowMatch;
 }
 
 export interface KeyedTable {
   /** Excludes the `key` column of an export. */
   readonly columns: readonly Column[];
   readonly rows: readonly KeyedRow[];
+  /** The file has the column `key`. */
+  readonly isExport?: true;
 }
 
 /**
@@ -62,10 +78,17 @@ export function keyRows(table: Table, chosen?: string): KeyedTable {
       key:
         before === undefined
           ? key
-          : new ApiError('BAD_REQUEST', t.phrase('duplicateKey', { row: String(before), column: named.name, key })),
+          : new UnusableKey(
+              t.phrase('duplicateKey', {
+                row: String(before),
+                column: named.name,
+                key: cellToText(row.cells[named.index]).trim(),
+              }),
+              key,
+            ),
     };
   });
-  return { columns, rows };
+  return { columns, rows, ...(isExportKey && { isExport: true }) };
 }
 
 /**
@@ -80,12 +103,12 @@ function asExported(column: Column): Column {
 
 function givenKey(row: TableRow, column: Column, isExact: boolean): string {
   const text = cellToText(row.cells[column.index]);
-  if (isEmpty(text)) throw new ApiError('BAD_REQUEST', t.phrase('keyMissing', { column: column.name }));
-  return toKey(isExact ? text : text.trim());
+  if (isEmpty(text)) throw new UnusableKey(t.phrase('keyMissing', { column: column.name }));
+  return toKey(isExact ? (keyOfCode(text) ?? text) : text.trim());
 }
 
 /** Derives each key from the row's first filled cell, and numbers duplicates. */
-function deriveKeys({ columns, rows }: Table): readonly KeyedRow[] {
+export function deriveKeys({ columns, rows }: Pick<Table, 'columns' | 'rows'>): readonly KeyedRow[] {
   const naming = rows.map(({ cells, repeated = [] }) =>
     columns.find(({ index }) => !isEmpty(cells[index]) && !repeated.includes(index)),
   );
@@ -117,7 +140,7 @@ export function isDerivedFrom(key: string, text: string): boolean {
   return [key, key.replace(/ \(\d+\)$/, '')].includes(keyFromText(text));
 }
 
-function numbered(name: string, count: number): string {
+export function numbered(name: string, count: number): string {
   return count === 1 ? name : `${name} (${count})`;
 }
 

@@ -1,7 +1,8 @@
 /** The saved progress of an import, and the state of its folder before the first write. A resumed import needs both. */
 import * as v from 'valibot';
 import type { ColumnSpec, SheetReport } from '../../contract/index.ts';
-import type { SheetWarning } from '../../contract/sheet-report.ts';
+import type { Phrase } from '../../contract/phrase.ts';
+import type { ReplacedRow, SheetWarning } from '../../contract/sheet-report.ts';
 import { reported } from '../../base/runtime/job-progress.ts';
 import type { NormalizedName } from './normalized-names.ts';
 import { REPORTED_ROWS_MAX } from './sheet.ts';
@@ -14,6 +15,11 @@ const ROW = { row: v.number() };
 export const sheetTally = v.object({
   done: v.number(),
   written: v.number(),
+  /** The written records that existed. */
+  changed: v.optional(v.number(), 0),
+  /** The number of records in which a value is overwritten. `replaced` has the first ones. */
+  overwritten: v.optional(v.number(), 0),
+  replaced: v.optional(v.array(reported<ReplacedRow>(ROW)), []),
   unchanged: v.number(),
   later: v.number(),
   failed: v.number(),
@@ -32,6 +38,27 @@ export const sheetBasis = v.object({
   keyFields: v.optional(v.pipe(v.array(v.string()), v.readonly()), []),
   respelled: v.pipe(v.array(reported<NormalizedName>(ROW)), v.readonly()),
 });
+
+/** What `row-matches.ts` has decided about a row. */
+export interface RowMatch {
+  readonly row: number;
+  /** Replaces the row's own key, under which its base is stored. */
+  readonly name?: string;
+  /** Applies to `name`. See `KeyedRow`. */
+  readonly isNumbered?: true;
+  /** The key of the row's record. */
+  readonly key?: string;
+  /** The row must not overwrite a record at `key`. */
+  readonly isNew?: true;
+  /** The record existed before the import. Set only if the rows can link to each other. */
+  readonly exists?: true;
+  /** The reason why the row's record is ambiguous. */
+  readonly doubt?: Phrase;
+  /** Applies if the row adds a record. */
+  readonly warning?: { readonly code: SheetWarning['code']; readonly phrase: Phrase };
+}
+
+export const rowMatches = v.object({ matches: v.pipe(v.array(reported<RowMatch>(ROW)), v.readonly()) });
 
 /** The messages that a report lists. */
 export function firstRows<Message extends { readonly row: number }>(messages: readonly Message[]): Message[] {

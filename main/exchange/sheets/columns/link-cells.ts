@@ -7,104 +7,175 @@ import { toKey } from '../../../base/formats/names.ts';
 import { Ids } from '../../../data/ids/ids.ts';
 import { cellToText, isEmpty, type Cell } from '../../../shared/fields/cell.ts';
 import { isRecordId } from '../../../shared/record-id.ts';
-import { storedTitle, withSlashes } from '../../../shared/meaning/rows.ts';
-import { recordIn } from '../record-row.ts';
+import type { Phrase } from '../../../contract/phrase.ts';
+import type { SheetWarning } from '../../../contract/sheet-report.ts';
+import { t } from '../../../shared/messages/sheets.ts';
+import { RowTitles, shownTitle, storedTitle, withSlashes } from '../../../shared/meaning/rows.ts';
+import { changedRecord, recordIn, storedCell } from '../record-row.ts';
 import type { KeyedRow, KeyedTable } from '../row-keys.ts';
 import type { Column } from '../table.ts';
 import { keyId } from '../../../shared/same-key.ts';
 
-/** Rows in or behind a cycle are written in small groups, so that they can link to the rows further up. */
-const CYCLE_ROWS = 16;
-
-export interface LinkOptions {
+interface LinkOptions {
   readonly bucket: string;
   readonly dryRun: boolean;
-  /** Called for each title in a link column that names no record. */
-  readonly onMissingLink: (row: number, link: { readonly column: string; readonly title: string }) => void;
+  /** A cell is a title before it is a key. */
+  readonly titles?: boolean;
+  /** The file's column with the titles of its own rows. */
+  readonly titleColumn: Column | undefined;
+  /** The titles before the import's first write. */
+  readonly titlesOf: (bucket: string) => Promise<RowTitles>;
+  readonly onWarning: (row: number, code: SheetWarning['code'], phrase: Phrase) => void;
 }
 
+const AMBIGUOUS = Symbol('ambiguous');
+type Found = string | null | typeof AMBIGUOUS;
+
 export class LinkCells {
+  /** Groups the rows so that each comes after the new rows that it links to. */
+  readonly rounds: readonly (readonly KeyedRow[])[];
+  /** The new rows in or behind a cycle. They are written with titles first, and `completed` adds their links. */
+  readonly cyclic = new Set<KeyedRow>();
   readonly #engine: Engine;
   readonly #registry: Ids;
-  readonly #bucket: string;
-  readonly #dryRun: boolean;
-  readonly #onMissingLink: LinkOptions['onMissingLink'];
-  readonly #table: KeyedTable;
+  readonly #options: LinkOptions;
   readonly #columns: readonly Column[];
-  readonly #rowsByKey: ReadonlyMap<unknown, KeyedRow>;
+  /** The columns that link to the imported table. */
+  readonly #inner: readonly Column[];
+  readonly #rowsByKey = new Map<string, KeyedRow>();
+  /** The titles that the file gives its rows. */
+  readonly #ownTitles: RowTitles;
   readonly #ids = new Map<string, Promise<string | null>>();
-  readonly #titles = new Map<string, Promise<string | undefined>>();
+  readonly #names = new Map<string, Promise<KeyName | null>>();
 
-  constructor(engine: Engine, table: KeyedTable, { bucket, dryRun, onMissingLink }: LinkOptions) {
-    this.#onMissingLink = onMissingLink;
+  constructor(engine: Engine, { columns, rows }: KeyedTable, options: LinkOptions) {
     this.#engine = inBatches(engine);
     this.#registry = new Ids(engine);
-    this.#bucket = bucket;
-    this.#dryRun = dryRun;
-    this.#table = table;
-    this.#columns = table.columns.filter(({ spec }) => spec?.kind === 'link');
-    this.#rowsByKey = new Map(this.#columns.length === 0 ? [] : table.rows.map((row) => [row.key, row]));
+    this.#options = options;
+    this.#columns = columns.filter(({ spec }) => spec?.kind === 'link');
+    this.#inner = this.#columns.filter(({ spec }) => spec?.folder === options.bucket);
+    const titles = new Map<string, string>();
+    for (const row of this.#inner.length === 0 ? [] : rows) {
+      const key = row.match?.key ?? row.key;
+      if (typeof key !== 'string' || row.match?.doubt !== undefined) continue;
+      this.#rowsByKey.set(key, row);
+      const title = options.titleColumn && cellToText(row.cells[options.titleColumn.index]).trim();
+      if (title !== undefined || row.match?.exists !== true) titles.set(key, title || shownTitle(key));
+    }
+    this.#ownTitles = new RowTitles(titles);
+    this.rounds = this.#inner.length === 0 ? [rows] : this.#sorted(rows);
   }
 
-  /** Groups the rows so that each comes after the rows that it links to. The last groups have those in a cycle. */
-  rounds(): readonly (readonly KeyedRow[])[] {
-    const inner = this.#columns.filter(({ spec }) => spec?.folder === this.#bucket);
-    if (inner.length === 0) return [this.#table.rows];
+  /** The order depends only on the file and the saved matches, so a resumed job gets the same order. */
+  #sorted(rows: readonly KeyedRow[]): readonly (readonly KeyedRow[])[] {
     const waiting = new Map<KeyedRow, number>();
-    const linkedBy = new Map(this.#table.rows.map((row): [KeyedRow, KeyedRow[]] => [row, []]));
-    for (const row of this.#table.rows) {
-      const targets = inner.flatMap(({ index }) => this.#rowsByKey.get(keyIn(row.cells[index])) ?? []);
+    const linkedBy = new Map(rows.map((row): [KeyedRow, KeyedRow[]] => [row, []]));
+    for (const row of rows) {
+      const targets = this.#inner.flatMap(({ index }) => this.#newTargets(row.cells[index]));
       for (const target of targets) linkedBy.get(target)?.push(row);
       waiting.set(row, targets.length);
     }
     const batches: KeyedRow[][] = [];
-    for (let batch = this.#table.rows.filter((row) => waiting.get(row) === 0); batch.length > 0;) {
+    for (let batch = rows.filter((row) => waiting.get(row) === 0); batch.length > 0;) {
       batches.push(batch);
       for (const row of batch) waiting.delete(row);
       batch = batch
         .flatMap((row) => linkedBy.get(row) ?? [])
         .filter((row) => waiting.set(row, (waiting.get(row) ?? 0) - 1).get(row) === 0);
     }
-    const others = [...waiting.keys()];
-    for (let from = 0; from < others.length; from += CYCLE_ROWS) batches.push(others.slice(from, from + CYCLE_ROWS));
-    return batches;
+    for (const row of waiting.keys()) if (row.match?.exists !== true) this.cyclic.add(row);
+    return [...batches, [...this.cyclic], [...waiting.keys()].filter((row) => !this.cyclic.has(row))];
+  }
+
+  #newTargets(cell: Cell | undefined): readonly KeyedRow[] {
+    const [titled = ''] = this.#ownTitles.find(cellToText(cell));
+    const rows = [keyIn(cell) ?? '', titled].flatMap((key) => this.#rowsByKey.get(key) ?? []);
+    return rows.filter(({ match }) => match?.exists !== true);
   }
 
   /**
-   * A title that names no record stays text, but never replaces a link: the record may have been renamed since the file
-   * was saved.
+   * A title that names no record or several stays text, but never replaces a link: the record may have been renamed
+   * since the file was saved.
    * @param before The JSON of the row's record.
    */
-  async resolve({ number, cells }: KeyedRow, before: string | undefined): Promise<readonly Cell[]> {
-    if (this.#columns.length === 0) return cells;
+  resolve(row: KeyedRow, before: string | undefined): Promise<readonly Cell[]> {
+    const isEarly = this.cyclic.has(row) && before === undefined && !this.#options.dryRun;
+    const columns = isEarly ? this.#columns.filter((column) => !this.#inner.includes(column)) : this.#columns;
+    return this.#resolve(row, before, columns);
+  }
+
+  /** The record of a `cyclic` row, with ids in place of the titles that the import has stored. */
+  async completed(row: KeyedRow, text: string): Promise<string> {
+    const open = this.#inner.filter((one) => cellToText(storedCell(text, one)) === cellToText(row.cells[one.index]));
+    return changedRecord(text, open, await this.#resolve(row, undefined, open)) ?? text;
+  }
+
+  /** The title of a link's record, or else the stored text. */
+  async titleOf(stored: string): Promise<string> {
+    const name = isRecordId(stored) ? await this.#nameOf(stored) : null;
+    return name === null
+      ? stored
+      : ((await this.#options.titlesOf(name.bucket)).titleOf(name.key) ?? shownTitle(name.key));
+  }
+
+  async #resolve(
+    { number, cells }: KeyedRow,
+    before: string | undefined,
+    columns: readonly Column[],
+  ): Promise<readonly Cell[]> {
+    if (columns.length === 0) return cells;
+    const { onWarning } = this.#options;
     const linked = [...cells];
     const parts = recordIn(before ?? '')?.parts;
-    for (const { index, name, field, spec } of this.#columns) {
+    for (const { index, name: column, field, spec } of columns) {
       const title = cellToText(cells[index]);
       const node = parts?.find((part) => part.name === field)?.value;
       const stored = node?.kind === 'string' ? node.text : '';
       if (isEmpty(title) || isRecordId(title)) continue;
       const link = isRecordId(stored) ? stored : undefined;
-      const isSame = link !== undefined && (await this.#titleOf(link)) === title;
-      const id = isSame ? link : await this.#idOfTitle(spec?.folder, title);
-      if (id === null && stored !== title) this.#onMissingLink(number, { column: name, title });
-      linked[index] = id ?? link ?? title;
+      const id = await this.#find(spec?.folder, title, link);
+      if (id === AMBIGUOUS) onWarning(number, 'LINK_AMBIGUOUS', t.phrase('linkAmbiguous', { column, title }));
+      if (id === null && stored !== title)
+        onWarning(number, 'LINK_NOT_FOUND', t.phrase('linkNotFound', { column, title }));
+      linked[index] = typeof id === 'string' ? id : (link ?? title);
     }
     return linked;
   }
 
-  #titleOf(id: string): Promise<string | undefined> {
-    const title = this.#titles.get(id) ?? this.#registry.resolve(id).then((name) => name?.key);
-    this.#titles.set(id, title);
-    return title;
+  /** The stored `link` stays if the text names its record, even if other records have that title. */
+  async #find(bucket: string | undefined, text: string, link: string | undefined): Promise<Found> {
+    const current = link === undefined ? null : await this.#nameOf(link);
+    const byKey = async (): Promise<Found> => (current?.key === text ? (link ?? null) : this.#idOfKey(bucket, text));
+    const byTitle = async (): Promise<Found> => {
+      if (link !== undefined && (await this.titleOf(link)) === text) return link;
+      const keys = bucket === undefined ? [] : await this.#keysTitled(bucket, text);
+      if (current !== null && current.bucket === bucket && keys.includes(current.key)) return link ?? null;
+      return keys.length > 1 ? AMBIGUOUS : this.#idOf(bucket, keys[0]);
+    };
+    return this.#options.titles === true ? ((await byTitle()) ?? byKey()) : ((await byKey()) ?? byTitle());
+  }
+
+  /** In the imported table, the titles after the import come first. */
+  async #keysTitled(bucket: string, text: string): Promise<readonly string[]> {
+    const stored = await this.#options.titlesOf(bucket);
+    if (bucket !== this.#options.bucket) return stored.find(text);
+    const own = this.#ownTitles;
+    const exact = [...own.titled(text), ...stored.titled(text).filter((key) => own.titleOf(key) === undefined)];
+    return exact.length > 0 ? exact : [...new Set([...own.find(text), ...stored.find(text)])];
+  }
+
+  #nameOf(id: string): Promise<KeyName | null> {
+    const name = this.#names.get(id) ?? this.#registry.resolve(id);
+    this.#names.set(id, name);
+    return name;
   }
 
   /** A slash may separate folders, or belong to a title that was typed in the window. */
-  async #idOfTitle(bucket: string | undefined, title: string): Promise<string | null> {
+  async #idOfKey(bucket: string | undefined, text: string): Promise<string | null> {
     return (
-      (await this.#idOf(bucket, keyIn(title))) ??
-      (await this.#idOf(bucket, keyIn(storedTitle(title)))) ??
-      this.#idOf(bucket, keyIn(withSlashes(title)))
+      (await this.#idOf(bucket, keyIn(text))) ??
+      (await this.#idOf(bucket, keyIn(storedTitle(text)))) ??
+      this.#idOf(bucket, keyIn(withSlashes(text)))
     );
   }
 
@@ -118,10 +189,10 @@ export class LinkCells {
 
   /** A dry run must not issue ids. It returns a placeholder that differs from any stored value. */
   async #lookUp({ bucket, key }: KeyName): Promise<string | null> {
-    if (!this.#dryRun) return this.#registry.idOf({ bucket, key });
+    if (!this.#options.dryRun) return this.#registry.idOf({ bucket, key });
     const { siblings } = await new BulkAccess(this.#engine, true).read({ bucket, key });
     const exists = siblings.some(({ value }) => value !== undefined);
-    return exists || (bucket === this.#bucket && this.#rowsByKey.has(key)) ? `\0${key}` : null;
+    return exists || (bucket === this.#options.bucket && this.#rowsByKey.has(key)) ? `\0${key}` : null;
   }
 }
 

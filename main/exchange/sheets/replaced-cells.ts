@@ -1,0 +1,44 @@
+/** Lists the stored values that a row overwrites. */
+import type { ReplacedRow } from '../../contract/sheet-report.ts';
+import { type Cell, cellToText } from '../../shared/fields/cell.ts';
+import { choicesCell } from './columns/declared-cells.ts';
+import { differingColumns, storedCell } from './record-row.ts';
+import type { Column } from './table.ts';
+
+/** A job saves the list with its progress, so the list must stay small. */
+const CELLS_MAX = 10;
+const CHARS_MAX = 80;
+
+interface Change {
+  /** The JSON of the record. */
+  readonly before: string;
+  readonly columns: readonly Column[];
+  /** Link cells hold ids. */
+  readonly cells: readonly Cell[];
+  /** The cells as the file has them. */
+  readonly written: readonly Cell[];
+}
+
+/** Filling an empty field replaces nothing. */
+export function replacedCells(
+  { before, columns, cells, written }: Change,
+  linkText: (stored: string) => Promise<string>,
+): Promise<ReplacedRow['cells']> {
+  const replaced: { readonly column: Column; readonly text: string }[] = [];
+  for (const column of differingColumns(before, columns, cells) ?? []) {
+    const stored = cellToText(storedCell(before, column));
+    const text = column.spec?.kind === 'choices' ? (choicesCell(column.spec, stored) ?? stored) : stored;
+    if (text.trim() !== '' && replaced.push({ column, text }) === CELLS_MAX) break;
+  }
+  return Promise.all(
+    replaced.map(async ({ column, text }) => ({
+      column: column.spec?.label ?? column.name,
+      before: shortened(column.spec?.kind === 'link' ? await linkText(text) : text),
+      after: shortened(cellToText(written[column.index])),
+    })),
+  );
+}
+
+export function shortened(text: string): string {
+  return text.length > CHARS_MAX ? `${text.slice(0, CHARS_MAX).replace(/[\uD800-\uDBFF]$/, '')}…` : text;
+}

@@ -1,0 +1,198 @@
+/** An import finds the record that each row means, and reports what it replaces. */
+import assert from 'node:assert/strict';
+import { test, type TestContext } from 'node:test';
+import type { Params, SheetReport } from '../../main/contract/index.ts';
+import { importSheet, type SheetImport } from '../../main/exchange/sheets/index.ts';
+import { TIMEOUT } from '../patience.ts';
+import { type Device, formTeam } from './virtual-team.ts';
+
+type Options = Partial<Params<'openSheetImport'>>;
+type Values = Readonly<Record<string, unknown>>;
+
+const bucket = 'parts';
+const BOLT = 'Bolt ~0123456789ab';
+const OTHER = 'Bolt ~ba9876543210';
+const FIRST = 'Qty,Part\n1,Fuse\n2,Relay';
+const SECOND = 'Qty,Part\n1,Switch\n4,Diode';
+const NAME = { field: 'Name', kind: 'text', role: 'title' } as const;
+
+async function start(device: Device, csv: string, options: Options = {}): Promise<string> {
+  const { id } = await device.call('openSheetImport', { name: 'a.csv', bucket, dryRun: false, ...options });
+  await device.call('uploadSheet', { id, bytes: Buffer.from(csv).toString('base64'), isLast: true });
+  return id;
+}
+
+async function reportOf(device: Device, id: string): Promise<SheetReport> {
+  const job = await device.call('awaitJob', { id });
+  assert.ok(job.kind === 'sheet-import' && job.details.report !== undefined, job.error?.message);
+  return job.details.report;
+}
+
+const take = async (device: Device, csv: string, options?: Options) =>
+  reportOf(device, await start(device, csv, options));
+const undo = async (device: Device, id: string) =>
+  device.call('awaitJob', { id: (await device.call('undoJob', { id })).id });
+const codesOf = ({ warnings }: SheetReport) => warnings.map(({ code }) => code);
+const put = (device: Device, key: string, values: Values, folder = bucket) =>
+  device.call('put', {
+    bucket: folder,
+    key,
+    value: JSON.stringify(values),
+    encoding: 'utf8',
+    contentType: 'application/json',
+  });
+const idOf = async (device: Device, key: string, folder = bucket) =>
+  (await device.call('recordIds', { bucket: folder, keys: [key] })).ids[0];
+
+async function records(device: Device): Promise<Record<string, Values>> {
+  const { rows } = await device.call('rows', { bucket });
+  return Object.fromEntries(rows.map(({ key, text = '' }) => [key, JSON.parse(text) as Values]));
+}
+
+const lines = async (device: Device) =>
+  Object.values(await records(device))
+    .map((values) => Object.values(values).join())
+    .sort();
+
+async function alone(t: TestContext) {
+  const { team, ada } = await formTeam(t, ['ada']);
+  const asProgram = (csv: string, options: Partial<SheetImport> = {}) =>
+    team.run(
+      importSheet(ada.member.dispatch.engine(), Buffer.from(csv), {
+        bucket,
+        contentType: 'text/csv',
+        dryRun: false,
+        ...options,
+      }),
+    );
+  /** Kills the member at its first write, and returns the id of the resumed job. */
+  const interrupted = async (csv: string, options?: Options): Promise<string> => {
+    const crashed = Promise.withResolvers<void>();
+    let crash: Promise<void> | undefined;
+    ada.member.dispatch.onEvent((event) => {
+      if (event.type === 'put' && event.bucket === bucket) crashed.resolve((crash ??= ada.crash()));
+    });
+    const id = await start(ada, csv, options);
+    await team.run(crashed.promise);
+    await ada.start();
+    return id;
+  };
+  return { ada, asProgram, interrupted };
+}
+
+/** Makes a table with a title column and the row Bolt. */
+async function titled(t: TestContext) {
+  const member = await alone(t);
+  // An import gives the bucket the settings of a folder.
+  await take(member.ada, `key,Name,Price\n${BOLT},Bolt,1`);
+  const links = [
+    { field: 'Shop', kind: 'link', folder: 'shops' },
+    { field: 'Fits', kind: 'link', folder: bucket },
+  ] as const;
+  await member.ada.call('setColumns', { bucket, columns: [NAME, { field: 'Price', kind: 'number' }, ...links] });
+  return member;
+}
+
+test('new and changed rows are counted apart, and replaced values are listed', TIMEOUT, async (t) => {
+  const { ada, asProgram, interrupted } = await alone(t);
+  await take(ada, FIRST);
+  const program = await asProgram(SECOND, { dryRun: true });
+  const preview = await take(ada, SECOND, { dryRun: true });
+  const fuse = { row: 2, key: '1', title: '1', cells: [{ column: 'Part', before: 'Fuse', after: 'Switch' }] };
+  for (const { added, changed, replaced } of [program, preview, await reportOf(ada, await interrupted(SECOND))])
+    assert.deepEqual([added, changed, replaced], [1, 1, [fuse]]);
+  assert.deepEqual([codesOf(program), codesOf(preview)], [['ROWS_REPLACED'], []]);
+});
+
+test('asNew adds each row once despite a crash, and undo removes only those', TIMEOUT, async (t) => {
+  const { ada, interrupted } = await alone(t);
+  await take(ada, FIRST);
+  const id = await interrupted(SECOND, { asNew: true });
+  const { added, changed } = await reportOf(ada, id);
+  assert.deepEqual(await lines(ada), ['1,Fuse', '1,Switch', '2,Relay', '4,Diode']);
+  assert.deepEqual([added, changed, Object.keys(await records(ada))], [2, 0, ['1', '1 (2)', '2', '4']]);
+  await undo(ada, id);
+  assert.deepEqual(await lines(ada), ['1,Fuse', '2,Relay']);
+});
+
+test('rows with an empty key are added once, beside their namesakes', TIMEOUT, async (t) => {
+  const { ada, asProgram } = await titled(t);
+  const csv = `key,Name,Price\n,Bolt,2\n${BOLT},Bolt,1\n,Nut,3\n,Nut,4`;
+  assert.deepEqual((await asProgram(csv)).failures, []);
+  assert.equal((await take(ada, csv)).unchanged, 4);
+  await take(ada, csv.replace('Bolt,2', 'Bolt,5'));
+  assert.deepEqual(await lines(ada), ['Bolt,1', 'Bolt,5', 'Nut,3', 'Nut,4']);
+});
+
+test('without a title column, an added row spares a namesake that the file lacks', TIMEOUT, async (t) => {
+  const { ada } = await alone(t);
+  await take(ada, 'Name,Price\nBolt,1\nNut,2');
+  const csv = 'key,Name,Price\nNut,Nut,2\n,Bolt,3';
+  assert.deepEqual(codesOf(await take(ada, csv)), ['SAME_TITLE']);
+  await take(ada, csv.replace('3', '4'));
+  assert.deepEqual(await lines(ada), ['Bolt,1', 'Bolt,4', 'Nut,2']);
+});
+
+test('a row copied with its key is added, unless the original is unclear', TIMEOUT, async (t) => {
+  const { ada } = await titled(t);
+  const csv = `key,Name,Price\n${BOLT},Axle,7\n${BOLT},Bolt,2`;
+  assert.deepEqual(codesOf(await take(ada, csv)), ['ROW_COPIED']);
+  assert.equal((await take(ada, csv)).unchanged, 2);
+  assert.equal((await take(ada, `key,Name,Price\n${BOLT},Bolt,8\n${BOLT},Bolt,9`)).failed, 2);
+  assert.deepEqual([(await records(ada))[BOLT]?.['Name'], await lines(ada)], ['Bolt', ['Axle,7', 'Bolt,2']]);
+});
+
+test('a row changes the only record with its title, and programs are warned', TIMEOUT, async (t) => {
+  const { ada, asProgram } = await titled(t);
+  assert.deepEqual(codesOf(await asProgram('Name,Price\nBolt,3', { dryRun: true })), ['SAME_TITLE']);
+  await take(ada, 'Name,Price\nBolt,3');
+  assert.deepEqual(await lines(ada), ['Bolt,3']);
+  await take(ada, 'Price,Name\n4,Bolt');
+  await put(ada, OTHER, { Name: 'Bolt', Price: 9 });
+  const { failures } = await take(ada, 'Name,Price\nBolt,5');
+  assert.deepEqual([failures[0]?.phrase?.id, await lines(ada)], ['titleAmbiguous', ['Bolt,4', 'Bolt,9']]);
+});
+
+test('a retitled row keeps its record, and frees its title', TIMEOUT, async (t) => {
+  const { ada } = await titled(t);
+  await take(ada, 'Name,Price\nNut,2');
+  await take(ada, 'key,Name\nNut,Washer');
+  await take(ada, 'Name,Price\nNut,5\nWasher,3');
+  assert.deepEqual(
+    [(await records(ada))['Nut']?.['Name'], await lines(ada)],
+    ['Washer', ['Bolt,1', 'Nut,5', 'Washer,3']],
+  );
+});
+
+test('without a title column, a row with a changed key is added with a warning', TIMEOUT, async (t) => {
+  const { ada } = await alone(t);
+  await take(ada, 'key,Price\nBolt,1\nNut,2');
+  assert.deepEqual(codesOf(await take(ada, 'key,Price\nScrew,1\nNut,2')), ['SAME_VALUES']);
+});
+
+test('a link cell is a title, and an ambiguous one makes no link', TIMEOUT, async (t) => {
+  const { ada, asProgram } = await titled(t);
+  await ada.call('setColumns', { bucket: 'shops', columns: [NAME] });
+  await put(ada, 'a', { Name: 'Acme' }, 'shops');
+  assert.deepEqual(codesOf(await asProgram('Name,Shop\nNut,Acme')), []);
+  await put(ada, 'b', { Name: 'Acme' }, 'shops');
+  assert.deepEqual(codesOf(await take(ada, 'Name,Shop\nNut,Acme\nAxle,Acme')), ['LINK_AMBIGUOUS']);
+  const { Nut, Axle } = await records(ada);
+  assert.deepEqual([Nut?.['Shop'], Axle?.['Shop']], [await idOf(ada, 'a', 'shops'), 'Acme']);
+});
+
+test('rows link to added and retitled rows of the same file, also in a cycle', TIMEOUT, async (t) => {
+  const { ada, interrupted } = await titled(t);
+  const csv = `key,Name,Fits\n,Axle,Screw\n${BOLT},Screw,Nut\n,Nut,Cap\n,Cap,Nut`;
+  assert.deepEqual(codesOf(await take(ada, csv, { dryRun: true })), []);
+  const id = await interrupted(csv);
+  const report = await reportOf(ada, id);
+  const rows = await records(ada);
+  const titles = new Map<unknown, unknown>();
+  for (const [key, { Name }] of Object.entries(rows)) titles.set(await idOf(ada, key), Name);
+  const links = Object.fromEntries(Object.values(rows).map(({ Name, Fits }) => [String(Name), titles.get(Fits)]));
+  assert.deepEqual(links, { Axle: 'Screw', Screw: 'Nut', Nut: 'Cap', Cap: 'Nut' });
+  assert.deepEqual([report.added, report.changed, codesOf(report), (await take(ada, csv)).written], [3, 1, [], 0]);
+  await undo(ada, id);
+  assert.deepEqual(await lines(ada), ['Bolt,1']);
+});
