@@ -110,7 +110,7 @@ test('asNew adds each row once despite a crash, and undo removes only those', TI
   const id = await interrupted(SECOND, { asNew: true });
   const { added, changed } = await reportOf(ada, id);
   assert.deepEqual(await lines(ada), ['1,Fuse', '1,Switch', '2,Relay', '4,Diode']);
-  assert.deepEqual([added, changed, Object.keys(await records(ada))], [2, 0, ['1', '1 (2)', '2', '4']]);
+  assert.deepEqual([added, changed, Object.keys(await records(ada)).sort()], [2, 0, ['1', '1 (2)', '2', '4']]);
   await undo(ada, id);
   assert.deepEqual(await lines(ada), ['1,Fuse', '2,Relay']);
 });

@@ -18,6 +18,7 @@ import type { Operation } from './operation.ts';
 import { PEOPLE_OPERATIONS } from './people.ts';
 import { type Person, skip } from './person.ts';
 import { afterGoingBack, afterUndo, hasLeft, isAttached, placesAfterMove, placesAfterUndo } from './predictions.ts';
+import { SHEET_ROW_OPERATIONS } from './sheet-rows.ts';
 import { apiOf, filesIn, type Item, itemOf, nameOf, placeOf, textsOf, threadsOf, trashOf, viewOf } from './view.ts';
 
 /** Covers the time for which a saved file must stay unchanged. */
@@ -444,6 +445,7 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
   ...EXPIRY_OPERATIONS,
   ...PEOPLE_OPERATIONS,
   ...ACCESS_OPERATIONS,
+  ...SHEET_ROW_OPERATIONS,
   /** The device, and perhaps a second one, lose contact with the others. */
   separate: {
     weight: 6,
