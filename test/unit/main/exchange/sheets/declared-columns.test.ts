@@ -274,13 +274,19 @@ test('a declared number column keeps a unit, a sign or a zero as text, with a wa
     const { written, warned } = await take(bucket, file);
     assert.deepEqual([written, warned], [0, 0]);
   }
-  assert.equal((await take('codes', 'name,part\na,12 PCS\n')).warned, 1);
+  assert.deepEqual(
+    (await take('codes', 'name,part\na,12 PCS\n')).warnings.map(({ code }) => code),
+    ['NOT_A_NUMBER', 'ROWS_REPLACED'],
+  );
   assert.equal((await recordOf('codes', 'a'))['part'], '12 PCS');
 });
 
 test('a number in a column with declared decimals is stored as it is spelled', async () => {
   await take('firmware', 'name,fw\na,1.10\nb,1.11\nc,2.20\n');
-  assert.equal((await take('firmware', 'name,fw\nb,1.20\nd,3.10\ne,3.1\nf,"1,250.50"\n')).warned, 0);
+  assert.deepEqual(
+    (await take('firmware', 'name,fw\nb,1.20\nd,3.10\ne,3.1\nf,"1,250.50"\n')).warnings.map(({ code }) => code),
+    ['ROWS_REPLACED'],
+  );
   for (const [key, json] of Object.entries({ a: '1.10', b: '1.20', d: '3.10', e: '3.1', f: '1250.50' }))
     assert.equal(/"fw": (\S+)/.exec((await textOf('firmware', key)) ?? '')?.[1], json);
 });
@@ -311,7 +317,10 @@ test('a kind that an import inferred does not bind a later file', async () => {
   assert.deepEqual([report.declared, await columnsOf('inferred')], [undefined, columns]);
   assert.deepEqual(
     report.warnings.map(({ code, column }) => [code, column]),
-    [['LEFT_AS_TEXT', 'share']],
+    [
+      ['ROWS_REPLACED', undefined],
+      ['LEFT_AS_TEXT', 'share'],
+    ],
   );
   assert.deepEqual(await recordOf('inferred', 'a'), { name: 'a', qty: '3', share: 0.4, zip: 12345, state: 'new' });
   assert.deepEqual(await recordOf('inferred', 'd'), { name: 'd', qty: 8, share: '', zip: '99999' });

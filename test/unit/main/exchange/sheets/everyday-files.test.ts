@@ -16,7 +16,7 @@ async function take(file: string | Buffer, options: Partial<SheetImport> = {}, b
     ...report,
     bucket,
     kinds: report.declared?.map(({ kind }) => kind),
-    named: report.warnings.map(({ column, row, code }) => `${column} ${row} ${code}`),
+    named: report.warnings.map(({ column = '-', row, code }) => `${column} ${row} ${code}`),
     values: (field = 'v') => [...bucket.keys.keys()].map((key) => (bucket.json(key) as Record<string, unknown>)[field]),
   };
 }
@@ -27,7 +27,7 @@ test('computed numbers are numbers, also in a later file', async () => {
   const cells = ['0.5', '0.6666666666666666', '0.10000000000000001', '1500.0', '9.99E+01', '1e-05'];
   for (const file of [fileOf(cells), fileOf(cells).replaceAll('.', ',')])
     for (const bucket of [new OneBucket(), (await take(fileOf(['1', '2', '3', '4', '5']))).bucket]) {
-      const { values, named } = await take(file, {}, bucket);
+      const { values, named } = await take(file, { keyColumn: 'id' }, bucket);
       assert.deepEqual([values(), named], [cells.map(Number), []]);
       assert.match(bucket.text('r3') ?? '', /1500\.0\n/);
     }
@@ -146,7 +146,13 @@ test('times of day keep their spelling, and survive an export', async () => {
 test('a file with reordered columns finds its records, and another table does not', async () => {
   const { bucket } = await take('Name,City\nLamp,Leeds\nSaw,York\nSaw,Hull\n');
   const { named, values } = await take('City,Name\nBath,Lamp\nYork,Saw\nHull,Saw\nRye,Tape\n', {}, bucket);
-  assert.deepEqual([named, values('City')], [['Name 1 KEY_COLUMN'], ['Bath', 'York', 'Hull', 'Rye']]);
+  assert.deepEqual(
+    [named, values('City')],
+    [
+      ['Name 1 KEY_COLUMN', '- 2 ROWS_REPLACED'],
+      ['Bath', 'York', 'Hull', 'Rye'],
+    ],
+  );
   await take('Order,Name\nA1,Lamp\n', {}, bucket);
   assert.deepEqual([...bucket.keys.keys()], ['Lamp', 'Saw', 'Saw (2)', 'Tape', 'A1']);
 });
