@@ -5,6 +5,7 @@ import type { Command } from './command.ts';
 import { commandNamed } from './commands.ts';
 import { CliError } from './exit-codes.ts';
 import { closestCommand, helpOf, helpTopic, OVERVIEW, usageOf, wordsMax } from './output/help.ts';
+import { unitHint } from './output/unit-hint.ts';
 
 /** The options that are sent as headers, by header name. */
 const HEADERS: Readonly<Record<string, string>> = { 'Idempotency-Key': 'write-id', 'X-Causal-Context': 'context' };
@@ -93,7 +94,8 @@ function report(error: unknown, command: Command, given: readonly string[]): num
   const isCommandLine = error instanceof CliError && error.exitCode === 1 && error.api === undefined;
   const api = error instanceof CliError ? error.api : undefined;
   if (given.includes('--json') && api !== undefined) process.stdout.write(`${api.body}\n`);
-  process.stderr.write(`ringleaf: ${withOption(messageOf(error), given)}\n`);
+  const message = withOption(messageOf(error), given);
+  process.stderr.write(`ringleaf: ${message}\n${unitHint(message, given)}`);
   if (api?.code === 'NO_TEAM')
     process.stderr.write(
       '"ringleaf join INVITE" joins a team. To create one, stop this member and start it with --create-team NAME\n',
