@@ -7,6 +7,8 @@ import type { QueriedRecord, QueryOptions } from './types.ts';
 
 /** The largest page, because each sorted page scans the whole bucket. */
 const PAGE_RECORDS = 1_000;
+/** These warnings point to a mistake in the program, so they are shown even without a handler. */
+const MISTAKES = new Set(['DOUBTFUL_FILTER', 'AMBIGUOUS_COLUMN']);
 
 export async function* query<Values>(
   connection: Connection,
@@ -29,7 +31,11 @@ export async function* query<Values>(
   let after: string | undefined;
   do {
     const page = await connection.retry(options, (signal) => readPage(after, signal));
-    for (const warning of page.warnings) onWarning?.(warning);
+    for (const warning of page.warnings) {
+      if (onWarning !== undefined) onWarning(warning);
+      else if (after === undefined && MISTAKES.has(warning.code))
+        process.emitWarning(warning.message, { code: warning.code });
+    }
     for (const record of page.records) {
       options.signal?.throwIfAborted();
       yield record as QueriedRecord<Values>;

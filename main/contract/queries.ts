@@ -43,6 +43,8 @@ export interface QueryWarning {
     | 'UNREADABLE'
     | 'MAYBE_STALE'
     | 'FORMULA_ERROR'
+    | 'DOUBTFUL_FILTER'
+    | 'AMBIGUOUS_COLUMN'
     | 'LOOSE_SEARCH'
     | 'NO_PERSON'
     | 'CELLS_LEFT_OUT'

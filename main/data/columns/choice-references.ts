@@ -1,9 +1,9 @@
 /** Renames a column's choices where filters, reminders and formulas name them. */
 import type { ColumnSpec, SavedView, TableSchema } from '../../contract/index.ts';
 import { formerNames, hasChoices, type Renames } from '../../shared/columns/choices.ts';
-import { findColumn } from '../../shared/formula/references.ts';
+import { columnsNamed } from '../../shared/meaning/columns.ts';
 import { comparedTextAt, renamedText } from '../../shared/formula/compared-texts.ts';
-import { tokenize } from '../../shared/formula/tokens.ts';
+import { quoteText, tokenize } from '../../shared/formula/tokens.ts';
 
 /** The properties of columns and views that can name a choice. */
 export const REFERRING_PROPERTIES: readonly string[] = ['filters', 'formula', 'reminder'];
@@ -29,7 +29,7 @@ export function withRenamedReferences(
 ): TableSchema {
   const renamed = (values: readonly string[]): string[] => [...new Set(values.map((one) => renames.get(one) ?? one))];
   const isColumn = ([name = '', ...linked]: readonly string[]): boolean =>
-    linked.length === 0 && findColumn(columns, name)?.field === column.field;
+    linked.length === 0 && columnsNamed(name, columns)[0]?.field === column.field;
   const inColumn = (spec: ColumnSpec): ColumnSpec => {
     const { formula, reminder } = spec;
     const when = reminder?.when;
@@ -58,7 +58,7 @@ export function linkedFormulaChanges(
   renames: Renames,
 ): FormulaChange[] {
   const columnAt = (bucket: string | undefined, [name = '', ...rest]: readonly string[]): ColumnSpec | undefined => {
-    const found = findColumn(schemas.get(bucket ?? '')?.columns ?? [], name);
+    const found = columnsNamed(name, schemas.get(bucket ?? '')?.columns ?? [])[0];
     return found === undefined || rest.length === 0 ? found : columnAt(found.folder, rest);
   };
   return [...schemas].flatMap(([bucket, { columns }]) =>
@@ -80,8 +80,6 @@ function renamedFormula(
   return tokens.reduceRight((text, token, at) => {
     const compared = comparedTextAt(tokens, at);
     const name = compared && isColumn(compared.path) ? renamedText(compared, column, renames) : undefined;
-    return name === undefined
-      ? text
-      : `${text.slice(0, token.from)}"${name.replaceAll('"', '""')}"${text.slice(token.to)}`;
+    return name === undefined ? text : text.slice(0, token.from) + quoteText(name) + text.slice(token.to);
   }, formula);
 }

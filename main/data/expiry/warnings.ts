@@ -2,6 +2,7 @@
 import type { ColumnSpec, Expiry, ExpiryWarning, ExpiryWarnings, RuleWarning } from '../../contract/index.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
 import { expiryWarning } from '../../shared/expiry-warning.ts';
+import { columnsNamed } from '../../shared/meaning/columns.ts';
 import { readSchema } from '../columns/schemas.ts';
 import { sampleField } from './passes.ts';
 import { mayHaveRules, readRule, type Rule } from './rules.ts';
@@ -64,9 +65,12 @@ function* ruleWarnings(field: string, columns: readonly ColumnSpec[], findings: 
       message: `Some values of "${field}" are no times, and never expire. Write ISO 8601, or Unix seconds as a number.`,
     };
   if (columns.some((one) => one.field === field) || [...findings].some((one) => one !== 'missing')) return;
-  const labelled = columns.find(({ label, deleted }) => label === field && deleted !== true);
-  if (labelled !== undefined)
-    yield { code: 'LABEL', message: `"${field}" is a column's label. Set the rule on its field, "${labelled.field}".` };
+  const meant = columnsNamed(field, columns).map((column) => `"${column.field}"`);
+  if (meant.length > 0)
+    yield {
+      code: 'LABEL',
+      message: `"${field}" is a column's label. Set the rule on its field, ${meant.join(' or ')}.`,
+    };
   else if (findings.has('missing'))
     yield { code: 'NO_FIELD', message: `None of the checked keys is a JSON record with the field "${field}".` };
 }

@@ -3,8 +3,10 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { ColumnSpec, Params, SavedView, TableSchema } from '../../contract/index.ts';
 import { titleColumn } from '../../shared/columns/roles.ts';
 import { FormulaError } from '../../shared/formula/formula-error.ts';
-import { parseFormula, type Expression } from '../../shared/formula/parse.ts';
-import { findColumn, isTitleName } from '../../shared/formula/references.ts';
+import { operandsOf, parseFormula, type Expression } from '../../shared/formula/parse.ts';
+import { isTitleName } from '../../shared/formula/references.ts';
+import { ambiguityOf, reviewFormula, type Review } from '../../shared/formula/review.ts';
+import { columnsNamed } from '../../shared/meaning/columns.ts';
 import { t } from '../../shared/messages/queries.ts';
 import { orderOf } from '../../shared/table/arrangement.ts';
 import { NAME_COLUMN, type Order } from '../../shared/table/rows.ts';
@@ -19,6 +21,8 @@ export interface Criteria {
   readonly fields: readonly string[] | undefined;
   /** The names that no column declares. Each must be a field of some record. */
   readonly undeclared: readonly Named[];
+  /** Explains the first name that several columns have. */
+  readonly ambiguity: string | undefined;
 }
 
 interface Named {
@@ -39,8 +43,11 @@ export function criteriaOf(
   { where, ...given }: Pick<Params<'queryRecords'>, 'view' | 'where' | 'sort' | 'fields'>,
 ): Criteria {
   const undeclared: Named[] = [];
+  let ambiguity: string | undefined;
   const fieldOf = (parameter: Named['parameter'], name: string): string => {
-    const spec = findColumn(specs, name);
+    const named = columnsNamed(name, specs);
+    const [spec, rival] = named;
+    if (rival !== undefined) ambiguity ??= `${parameter}: ${ambiguityOf(name, named)}`;
     if (name === '' || spec?.deleted === true) throw unknownColumn({ parameter, name });
     if (spec !== undefined) return spec.field;
     if (parameter === 'where' ? !isTitleName(name) : name !== 'key') undeclared.push({ parameter, name });
@@ -60,7 +67,11 @@ export function criteriaOf(
   };
   if (where !== undefined) {
     const parsed = parseFormula(where);
-    if (parsed instanceof FormulaError) throw badFormula(where, parsed);
+    if (parsed instanceof FormulaError)
+      throw withSuggestion(
+        badFormula(where, parsed),
+        reviewFormula(where, { columns: specs, columnsOf: () => undefined }),
+      );
     for (const name of namesIn(parsed.root)) fieldOf('where', name);
   }
   const view = given.view === undefined ? undefined : findView(views, given.view);
@@ -76,6 +87,7 @@ export function criteriaOf(
       listed('fields')?.map(({ column }) => column) ??
       (viewFields && [...new Set(viewFields)].filter((field) => field !== NAME_COLUMN && isKept(field))),
     undeclared,
+    ambiguity,
   };
 }
 
@@ -86,6 +98,10 @@ export function unknownColumn({ parameter, name }: Named): ApiError {
 export function badFormula(formula: string, { message, span }: FormulaError): ApiError {
   const at = String((span?.from ?? 0) + 1);
   return new ApiError('BAD_REQUEST', t.phrase('badFormula', { reason: message(), at, formula }));
+}
+
+export function withSuggestion(error: ApiError, review: Review | undefined): ApiError {
+  return review?.suggestion === undefined ? error : new ApiError(error.code, `${error.message} — ${review.suggestion}`);
 }
 
 function findView(views: readonly SavedView[], name: string): SavedView {
@@ -110,8 +126,5 @@ function ordersOf({ sort, groupBy }: SavedView, isKept: (field: string) => boole
 
 /** The columns of the bucket itself that an expression names. */
 function namesIn(expression: Expression): readonly string[] {
-  if (expression.kind === 'column') return [expression.name.text];
-  if (expression.kind === 'call') return expression.args.flatMap(namesIn);
-  if (expression.kind !== 'operations') return [];
-  return [expression.first, ...expression.rest.map(({ operand }) => operand)].flatMap(namesIn);
+  return expression.kind === 'column' ? [expression.name.text] : operandsOf(expression).flatMap(namesIn);
 }

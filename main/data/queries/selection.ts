@@ -1,14 +1,18 @@
 /** Filters a stream of records and computes their sort positions, with the table code of the window. */
 import type { Engine } from '../../base/engine/engine.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import type { ColumnSpec, QueryWarning } from '../../contract/index.ts';
+import type { ColumnSpec, DeclaredKind, QueryWarning } from '../../contract/index.ts';
 import { titleColumn } from '../../shared/columns/roles.ts';
+import { kindOfValue } from '../../shared/formula/expression-kinds.ts';
 import { FormulaError } from '../../shared/formula/formula-error.ts';
 import type { FormulaRecord } from '../../shared/formula/formulas.ts';
+import { readUndeclared } from '../../shared/formula/references.ts';
+import { reviewFormula, type Review } from '../../shared/formula/review.ts';
 import { toBoolean } from '../../shared/formula/values.ts';
+import { fieldNamed } from '../../shared/meaning/columns.ts';
 import { t } from '../../shared/messages/queries.ts';
 import { columnFilters, suspendedFilters } from '../../shared/table/arrangement.ts';
-import { filterFor, ME, passes } from '../../shared/table/column-filter.ts';
+import { filterFor, isReversed, ME, passes } from '../../shared/table/column-filter.ts';
 import {
   observeField,
   SAMPLE_ROWS,
@@ -20,8 +24,9 @@ import {
 import { computedTextOf, declaredColumn } from '../../shared/table/declared-columns.ts';
 import { sortPosition } from '../../shared/table/row-order.ts';
 import { looseRowMatcherOf, matcherOf, NAME_COLUMN, type TableRow } from '../../shared/table/rows.ts';
+import { readSchema } from '../columns/schemas.ts';
 import type { ParsedRecord } from '../records/row-cache.ts';
-import { badFormula, KEY_ORDER, unknownColumn, type Criteria } from './criteria.ts';
+import { badFormula, KEY_ORDER, unknownColumn, withSuggestion, type Criteria } from './criteria.ts';
 import type { Ranked } from './ranking.ts';
 import { TableSources, type MayRead, type RecordReader } from './table-sources.ts';
 
@@ -56,17 +61,21 @@ export class Selection {
   /** The first message of each code. */
   readonly warnings = new Map<QueryWarning['code'], string>();
   readonly #criteria: Criteria;
+  readonly #readColumns: (bucket: string) => Promise<readonly ColumnSpec[]>;
   readonly #me: Caller['me'];
   /** The fields that filters and orders use. Each is `undefined` until a record has it. */
   readonly #observed: Map<string, ObservedField | undefined>;
   /** The undeclared names that no record has had yet. */
   #unseen: Criteria['undeclared'];
+  /** The kind of each undeclared name in `where` whose sampled values have only one. */
+  readonly #kinds = new Map<string, DeclaredKind>();
   #hasRows = false;
 
   constructor(engine: Engine, bucket: string, criteria: Criteria, reader: RecordReader, { me, mayRead }: Caller) {
     const { specs, where, view, orders, undeclared } = criteria;
     const filter: ColumnSpec = { field: WHERE, label: WHERE, kind: 'formula', formula: where ?? '' };
     this.sources = new TableSources(engine, bucket, [...specs, filter], reader, { mayRead, stepsMax: STEPS_MAX });
+    this.#readColumns = async (other) => (mayRead?.(other) === false ? [] : (await readSchema(engine, other)).columns);
     [this.#criteria, this.#me, this.#unseen] = [criteria, me, undeclared];
     const fields = [...(view?.filters ?? []).map(({ field }) => field), ...orders.map(({ column }) => column)];
     this.#observed = new Map(fields.map((field) => [field, undefined]));
@@ -105,14 +114,20 @@ export class Selection {
   }
 
   /**
-   * Call this after `matches`, because only the records show which undeclared columns exist.
+   * Call this after `matches`, because only the records show which undeclared columns exist, and of what kind.
+   * Adds the warnings about names and comparisons.
    * @param isWhole The scan has read every record.
    * @throws ApiError `BAD_REQUEST` if a column is unknown, or the window would suspend a filter of the view.
    */
   async requireColumns(isWhole: boolean): Promise<void> {
     const { specs, view } = this.#criteria;
     const isSure = isWhole && this.#hasRows;
-    if (isSure && this.#unseen[0] !== undefined) throw unknownColumn(this.#unseen[0]);
+    const review = await this.#review(isSure);
+    if (isSure && this.#unseen[0] !== undefined) throw withSuggestion(unknownColumn(this.#unseen[0]), review);
+    const ambiguity = this.#criteria.ambiguity ?? (review?.ambiguity && `where: ${review.ambiguity}`);
+    if (ambiguity !== undefined) this.warnings.set('AMBIGUOUS_COLUMN', ambiguity);
+    if (review?.doubt !== undefined)
+      this.warnings.set('DOUBTFUL_FILTER', `where: ${review.doubt} ${review.suggestion ?? ''}`.trimEnd());
     if (view === undefined) return;
     const specOf = (name: string) => specs.find(({ field }) => field === name);
     const exists = (name: string): boolean =>
@@ -132,13 +147,39 @@ export class Selection {
       this.warnings.set('FORMULA_ERROR', t('formulaError', { key, reason: message() }));
   }
 
+  /** @param isSure No record has the names that are still unseen. */
+  async #review(isSure: boolean): Promise<Review | undefined> {
+    const { where, specs: columns } = this.#criteria;
+    if (where === undefined) return undefined;
+    const undeclared = (name: string) =>
+      isSure && this.#unseen.some((one) => one.name === name) ? 'absent' : this.#kinds.get(name);
+    const linked = new Map<string, readonly ColumnSpec[]>();
+    const wanted = new Set<string>();
+    const columnsOf = (bucket: string) => {
+      wanted.add(bucket);
+      return linked.get(bucket);
+    };
+    let review = reviewFormula(where, { columns, columnsOf, undeclared });
+    // The set grows while the review follows links.
+    for (const bucket of wanted) {
+      linked.set(bucket, await this.#readColumns(bucket));
+      review = reviewFormula(where, { columns, columnsOf, undeclared });
+    }
+    return review;
+  }
+
   /** Samples a field where it first occurs, as the window does. Returns whether a column may have changed. */
   #observe(rows: readonly TableRow[]): boolean {
     this.#hasRows ||= rows.length > 0;
     const occurs = (name: string): boolean => rows.some(({ values }) => Object.hasOwn(values, name));
     // A formula ignores the case of a name.
     const occursInAnyCase = (name: string): boolean =>
-      rows.some(({ values }) => Object.keys(values).some((field) => field.toLowerCase() === name.toLowerCase()));
+      rows.some(({ values }) => fieldNamed(name, values) !== undefined);
+    for (const { parameter, name } of this.#unseen) {
+      if (parameter !== 'where' || !occursInAnyCase(name)) continue;
+      const [kind, other] = new Set(rows.flatMap((row) => kindOfValue(readUndeclared(row, name)) ?? []));
+      if (kind !== undefined && other === undefined) this.#kinds.set(name, kind);
+    }
     this.#unseen = this.#unseen.filter(
       ({ parameter, name }) => !(parameter === 'where' ? occursInAnyCase : occurs)(name),
     );
@@ -156,6 +197,7 @@ export class Selection {
       const column = this.#column(field);
       if (viewer.me === null && column.spec?.kind === 'person' && filter.kind === 'values' && filter.values.has(ME))
         this.warnings.set('NO_PERSON', t('noPerson'));
+      if (isReversed(filter)) this.warnings.set('DOUBTFUL_FILTER', t('emptyRange', { name: column.label }));
       return passes(filterFor(viewer, filter, column), column);
     });
     const sorted = orders.map(({ column }) => this.#column(column));

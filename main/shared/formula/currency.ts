@@ -3,7 +3,7 @@ import type { ColumnSpec } from '../../contract/tables.ts';
 import { FormulaError } from './formula-error.ts';
 import type { Operator } from './operators.ts';
 import { parseFormula, type Expression } from './parse.ts';
-import { findColumn } from './references.ts';
+import { columnsNamed } from '../meaning/columns.ts';
 import type { Token } from './tokens.ts';
 
 type Columns = readonly ColumnSpec[];
@@ -93,10 +93,10 @@ class Units {
   #ofPath(path: readonly Token[], first: Columns | undefined): Unit {
     let among = first;
     for (const link of path.slice(0, -1)) {
-      const folder = among && findColumn(among, link.text)?.folder;
+      const folder = among && columnsNamed(link.text, among)[0]?.folder;
       among = folder === undefined ? undefined : this.#columnsOf(folder);
     }
-    return among === undefined ? 'mixed' : this.ofColumn(findColumn(among, path.at(-1)?.text ?? ''), among);
+    return among === undefined ? 'mixed' : this.ofColumn(columnsNamed(path.at(-1)?.text ?? '', among)[0], among);
   }
 }
 

@@ -23,8 +23,16 @@ export type Expression =
   | { readonly kind: 'column'; readonly name: Token; readonly linked: readonly Token[] }
   | { readonly kind: 'call'; readonly name: Token; readonly args: readonly Expression[] }
   | RollupExpression
-  /** A list instead of a tree, so that a long sum needs no deep stack. */
-  | { readonly kind: 'operations'; readonly first: Expression; readonly rest: readonly Operation[] };
+  | Operations;
+
+/** A list instead of a tree, so that a long sum needs no deep stack. */
+export interface Operations {
+  readonly kind: 'operations';
+  readonly first: Expression;
+  readonly rest: readonly Operation[];
+  /** The place of each written operand, with its signs and parentheses. */
+  readonly spans: readonly Span[];
+}
 
 /** `SUM(table[link].path)`. Only `COUNT` may have an empty path. */
 export interface RollupExpression {
@@ -58,6 +66,11 @@ export function parseFormula(formula: string): ParsedFormula | FormulaError {
   }
 }
 
+export function operandsOf(expression: Expression): readonly Expression[] {
+  if (expression.kind === 'call') return expression.args;
+  return expression.kind === 'operations' ? [expression.first, ...expression.rest.map(({ operand }) => operand)] : [];
+}
+
 class ParseFailure extends Error {
   readonly error: FormulaError;
 
@@ -89,21 +102,31 @@ class Parser {
   #operations(level: number): Expression {
     const operators: readonly Operator[] | undefined = PRECEDENCE[level];
     if (operators === undefined) return this.#signed();
+    let start = this.#at;
     const first = this.#operations(level + 1);
+    const spans = [this.#spanSince(start)];
     const rest: Operation[] = [];
-    for (let operator = this.#takeAny(operators); operator !== undefined; operator = this.#takeAny(operators))
+    for (let operator = this.#takeAny(operators); operator !== undefined; operator = this.#takeAny(operators)) {
+      start = this.#at;
       rest.push({ operator, operand: this.#operations(level + 1) });
-    return rest.length === 0 ? first : { kind: 'operations', first, rest };
+      spans.push(this.#spanSince(start));
+    }
+    return rest.length === 0 ? first : { kind: 'operations', first, rest, spans };
+  }
+
+  #spanSince(start: number): Span {
+    return { from: (this.#tokens[start] ?? this.#end).from, to: (this.#tokens[this.#at - 1] ?? this.#end).to };
   }
 
   /** A sign and `%` bind more strongly than `^`: `-2^2` is 4. */
   #signed(): Expression {
+    const start = this.#at;
     const rest: Operation[] = [];
     for (let sign = this.#takeAny(['+', '-']); sign !== undefined; sign = this.#takeAny(['+', '-']))
       if (sign === '-') rest.push({ operator: '*', operand: { kind: 'constant', value: -1 } });
     const first = this.#operand();
     while (this.#take('%')) rest.push({ operator: '/', operand: { kind: 'constant', value: 100 } });
-    return rest.length === 0 ? first : { kind: 'operations', first, rest };
+    return rest.length === 0 ? first : { kind: 'operations', first, rest, spans: [this.#spanSince(start)] };
   }
 
   #operand(): Expression {

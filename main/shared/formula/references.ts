@@ -1,6 +1,7 @@
 /** Resolves the column names in a formula, and reads a record's fields. */
 import type { ColumnSpec } from '../../contract/tables.ts';
 import { withCurrentChoices } from '../columns/choices.ts';
+import { fieldNamed } from '../meaning/columns.ts';
 import { Day } from './day.ts';
 import { FormulaError } from './formula-error.ts';
 import { t } from './messages.ts';
@@ -45,10 +46,7 @@ export class MissingField extends FormulaError {}
 
 /** Reads a name that no column declares. It is an error if the record has no such field. */
 export function readUndeclared(record: FormulaRecord, name: string): Value {
-  const lower = name.toLowerCase();
-  const field = Object.hasOwn(record.values, name)
-    ? name
-    : Object.keys(record.values).find((other) => other.toLowerCase() === lower);
+  const field = fieldNamed(name, record.values);
   if (field === undefined)
     return isTitleName(name) ? record.key : new MissingField('unknown-column', () => t('unknownColumn', { name }));
   const value = fromJson(record.values[field], name);

@@ -46,6 +46,10 @@ export function booleanNamed(word: string): boolean | undefined {
   return name === 'TRUE' || (name === 'FALSE' ? false : undefined);
 }
 
+export function quoteText(text: string): string {
+  return `"${text.replaceAll('"', '""')}"`;
+}
+
 /** Writes a column's name as a token, with brackets if it needs them. */
 export function quoteName(name: string): string {
   return WHOLE_WORD.test(name) && booleanNamed(name) === undefined ? name : bracketName(name);

@@ -19,6 +19,8 @@ export default {
     maybeStale: 'Geräte, die offline sind, haben vielleicht neuere Änderungen.',
     formulaError: 'Eine Formel hat für einige Einträge kein Ergebnis, etwa für „{ $key }“: { $reason }',
     looseSearch: 'Kein Eintrag enthält die Suchwörter der Ansicht, daher zählen ähnliche Wörter.',
+    emptyRange:
+      'view: Der Bereich von „{ $name }“ endet vor seinem Anfang, daher passt kein Eintrag. Tauschen Sie die Grenzen.',
     noPerson: 'Die Ansicht filtert nach „mir“, aber dieses Gerät nennt keine Person.',
     cellsLeftOut: 'Zellen, die einen Ordner brauchen, den dieses Token nicht lesen darf, fehlen.',
   },

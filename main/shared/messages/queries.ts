@@ -16,6 +16,7 @@ export const t = translator('queries', {
   maybeStale: 'Devices that are offline may have later writes.',
   formulaError: 'A formula has no result for some records, such as “{ $key }”: { $reason }',
   looseSearch: 'No record contains the view’s search words, so similar words match.',
+  emptyRange: 'view: The range of “{ $name }” ends before it begins, so no record matches. Swap its ends.',
   noPerson: 'The view filters by “me”, but this device names no person.',
   cellsLeftOut: 'Cells that need a bucket that this token may not read are left out.',
 });

@@ -53,6 +53,12 @@ export function filterFor({ me, person }: Viewer, filter: ColumnFilter, { spec }
   };
 }
 
+/** Whether a range ends before it begins, so that no row can pass. */
+export function isReversed(filter: ColumnFilter): boolean {
+  if (filter.kind === 'days') return filter.to !== '' && filter.from > filter.to;
+  return filter.kind === 'numbers' && (filter.from ?? -Infinity) > (filter.to ?? Infinity);
+}
+
 export function passes(filter: ColumnFilter, column: TableColumn): (row: TableRow) => boolean {
   const { valueOf, decimalMark, spec } = column;
   switch (filter.kind) {

@@ -6,7 +6,13 @@
   import { today } from '../../content/forms/today.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import type { RecordTable } from './record-table.svelte.ts';
-  import { filterKindOf, ME, valueChoices, type ColumnFilter } from '../../../main/shared/table/column-filter.ts';
+  import {
+    filterKindOf,
+    isReversed,
+    ME,
+    valueChoices,
+    type ColumnFilter,
+  } from '../../../main/shared/table/column-filter.ts';
   import { filterValueLabel, formatBound, parseBound } from './filter-text.ts';
   import type { Column } from './columns.ts';
   import { hasWords } from '../../../main/shared/table/rows.ts';
@@ -49,6 +55,7 @@
     const count = all.find(({ words }) => words === ownPerson())?.count ?? 0;
     return [{ words: ME, count }, ...all.filter(({ words }) => words !== ME)];
   });
+  let card = $state<HTMLElement>();
   let query = $state('');
   const found = $derived(choices.filter(({ words }) => hasWords(filterValueLabel(words, column.spec), query)));
 
@@ -74,6 +81,13 @@
     };
   }
 
+  function swapEnds(): void {
+    // The focused button disappears.
+    card?.querySelector('input')?.focus();
+    if (isDayRange) setDays({ from: days.to, to: days.from });
+    else setNumbers({ from: numbers.to, to: numbers.from });
+  }
+
   function showAll(): void {
     numbers = { from: '', to: '' };
     isInvalid = { from: false, to: false };
@@ -87,7 +101,7 @@
   }
 </script>
 
-<div class="stack">
+<div class="stack" bind:this={card}>
   <h3>{t('filterTitle')}</h3>
   {#if isDayRange}
     <div class="quick">
@@ -147,6 +161,10 @@
     {#if found.length > SHOWN_MAX}<p class="count small-print">
         {t('moreValues', { count: found.length - SHOWN_MAX })}
       </p>{/if}
+  {/if}
+  {#if filter !== undefined && isReversed(filter)}
+    <p class="small-print" role="status">{t('rangeReversed')}</p>
+    <Button data-testid="filter-swap" onclick={swapEnds}>{t('swapEnds')}</Button>
   {/if}
   {#if filter !== undefined}<Button variant="ghost" data-testid="filter-clear" onclick={showAll}>
       {t('clearFilter')}

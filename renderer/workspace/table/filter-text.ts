@@ -2,6 +2,9 @@
 import { amountOf } from '../../../main/shared/fields/amounts.ts';
 import { formatValue } from '../../../main/shared/fields/kinds.ts';
 import { dateKind } from '../../../main/shared/fields/kinds/date.ts';
+import type { Notation } from '../../../main/shared/fields/kind.ts';
+import { systemNotation } from '../../../main/shared/fields/notation.ts';
+import { valueJson, valueText } from '../../../main/shared/meaning/values.ts';
 import { ME, type ColumnFilter } from '../../../main/shared/table/column-filter.ts';
 import type { Column } from './columns.ts';
 import { t } from './messages.ts';
@@ -11,21 +14,27 @@ import { currentPerson } from '../../client/people.ts';
 /** A filter's label lists up to this many values, and otherwise their count. */
 const NAMED_MAX = 2;
 
-/**
- * Parses a typed bound with the column's decimal mark. Returns `null` if it is blank, and `undefined` if it is invalid.
- */
-export function parseBound(
-  typed: string,
-  { decimalMark = '.' }: Pick<Column, 'decimalMark'>,
-): number | null | undefined {
+type Bounded = Partial<Pick<Column, 'decimalMark' | 'spec'>>;
+
+/** Reads a bound as a cell of the column is read. Returns `null` if it is blank, and `undefined` if it is invalid. */
+export function parseBound(typed: string, column: Bounded): number | null | undefined {
   // Accepts `1.` while the user is still typing.
   const text = typed.trim().replace(/[.,]$/, '');
-  return text === '' || text === '-' ? null : amountOf(text, decimalMark);
+  if (text === '' || text === '-') return null;
+  const notation = notationOf(column);
+  const value: unknown = JSON.parse(valueJson(text, column.spec, { notation }) ?? 'null');
+  // Formulas and amounts that are stored as text have no numeric kind.
+  return column.spec !== undefined && typeof value === 'number' ? value : amountOf(text, notation.decimalMark);
 }
 
 /** The inverse of `parseBound`. */
-export function formatBound(end: number | null, { decimalMark = '.' }: Pick<Column, 'decimalMark'>): string {
-  return end === null ? '' : String(end).replace('.', decimalMark);
+export function formatBound(end: number | null, column: Bounded): string {
+  return valueText(end, undefined, notationOf(column));
+}
+
+/** Amounts that are stored as text have their own decimal mark. */
+function notationOf({ decimalMark }: Bounded): Notation {
+  return { ...systemNotation(), ...(decimalMark && { decimalMark }) };
 }
 
 /** The label of a filter, such as "B12, C3", "until 21 Dec 2026" or "100 to 200". */

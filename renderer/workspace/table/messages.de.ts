@@ -68,6 +68,8 @@ export default {
     nextDays: 'Nächste { $count } Tage',
     from: 'Von',
     to: 'Bis',
+    rangeReversed: 'Dieser Bereich endet vor seinem Anfang, daher passt keine Zeile.',
+    swapEnds: 'Anfang und Ende tauschen',
     notANumber: 'Das ist keine Zahl.',
     findValue: 'Wert suchen',
     emptyChoice: 'Leer',

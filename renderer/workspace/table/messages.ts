@@ -63,6 +63,8 @@ export const t = translator('table', {
   nextDays: 'Next { $count } days',
   from: 'From',
   to: 'To',
+  rangeReversed: 'This range ends before it begins, so no row matches.',
+  swapEnds: 'Swap start and end',
   notANumber: 'This is no number.',
   findValue: 'Find a value',
   emptyChoice: 'Empty',

@@ -231,3 +231,44 @@ test('HTTP, the client and the command line agree', TIMEOUT, async (t) => {
     code: 'BAD_REQUEST',
   });
 });
+
+test('HTTP, the client, the command line and MCP report a doubtful filter', TIMEOUT, async (t) => {
+  const [where, meant] = ['Done = "yes"', /You probably mean: Done = TRUE/];
+  assert.match((await query({ where })).text, meant);
+  assert.match((await run('query', 'Stock', '--where', where)).stderr, meant);
+  await assert.rejects(run('query', 'Stock', '--where', 'Done == “yes”'), { code: 1, stderr: meant });
+
+  const client = await connect({ url: member.url, token: member.token });
+  t.after(() => client.close());
+  const { mock } = t.mock.method(process, 'emitWarning', () => undefined);
+  await Readable.from(client.bucket('Stock').query({ where })).toArray();
+  assert.match(mock.calls.map((call) => String(call.arguments[0])).join(), meant);
+
+  const mcp = run('mcp', '--bucket', 'Stock');
+  t.after(() => mcp.child.kill());
+  const clientInfo = { name: 'test', version: '1' };
+  const requests = [
+    { id: 1, method: 'initialize', params: { protocolVersion: '2025-06-18', capabilities: {}, clientInfo } },
+    { id: 2, method: 'tools/call', params: { name: 'query', arguments: { bucket: 'Stock', where } } },
+  ];
+  // The server drops unanswered requests when its input ends.
+  let answered = '';
+  mcp.child.stdout?.on('data', (chunk: string) => {
+    answered += chunk;
+    if (answered.split('\n').length > requests.length) mcp.child.stdin?.end();
+  });
+  mcp.child.stdin?.write(requests.map((request) => `${JSON.stringify({ jsonrpc: '2.0', ...request })}\n`).join(''));
+  assert.match((await mcp).stdout, meant);
+});
+
+test('an option that refuses a unit names the number to write', TIMEOUT, async () => {
+  for (const [line, stderr] of [
+    ['expiry Stock --after-s 30d', /For 30 days, write --after-s 2592000\n/],
+    ['expiry Stock --after-s 1month', /Give the seconds without a unit\n/],
+    ['invite --expires-in-s=1.5h', /write --expires-in-s 5400\n/],
+    ['get Stock a --timeout-ms 5s', /write --timeout-ms 5000\n/],
+    ['due --days 2w', /write --days 14\n/],
+    ['local --bytes-max 2GB', /write --bytes-max 2000000000\n/],
+  ] as const)
+    await assert.rejects(run(...line.split(' ')), { code: 1, stderr }, line);
+});

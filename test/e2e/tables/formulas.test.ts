@@ -36,6 +36,11 @@ test('a formula is written with the keyboard, previewed, and stored with fields'
   await page.getByTestId('column-label').fill('Value');
   await page.getByTestId('kind-formula').check();
 
+  await input.fill('1 < [Unit price] < 3');
+  await result.getByText('You probably mean: AND(1 < [Unit price], [Unit price] < 3)').waitFor();
+  await screenshotThemes(page, 'formula-hint');
+  await input.fill('');
+
   await input.pressSequentially('=rou');
   await page.getByTestId('formula-help').getByText('ROUND(number, [decimals])').waitFor();
   await keyboard.press('Escape');
@@ -64,5 +69,18 @@ test('a formula is written with the keyboard, previewed, and stored with fields'
     };
     assert.equal(columns.at(-1)?.formula, 'ROUND([price] * [stock]; 1) + 0.01');
   });
+  await close(opened);
+});
+
+test('a range that ends before it begins says so, and its ends can be swapped', TIMEOUT, async () => {
+  const opened = await stage.open('#/keys/parts');
+  const { page } = opened;
+  await page.locator('[data-testid=column-filter][data-column=stock]').click();
+  await page.getByTestId('filter-from').fill('4');
+  await page.getByTestId('filter-to').fill('2');
+  await page.getByText('This range ends before it begins').waitFor();
+  await screenshotThemes(page, 'filter-reversed');
+  await page.getByTestId('filter-swap').click();
+  await page.getByTestId('table-count').getByText('1 of 2').waitFor();
   await close(opened);
 });

@@ -42,7 +42,7 @@
       </mark>{cut(text.slice(span.to), CONTEXT_CHARS)}
     </code>
   {:else if name === undefined}
-    <p>{t('valid')}</p>
+    {#if preview.hints.length === 0}<p>{t('valid')}</p>{/if}
   {:else}
     <p>
       {t('result', { name: visible(name) })}
@@ -57,6 +57,9 @@
       {/if}
     </p>
   {/if}
+  {#each preview?.hints ?? [] as hint (hint)}
+    <p class="warning" data-testid="formula-hint">{hint}</p>
+  {/each}
 </div>
 
 <style>
@@ -71,6 +74,9 @@
   }
   .error {
     color: var(--danger);
+  }
+  .warning {
+    color: var(--warn);
   }
   code {
     display: block;

@@ -2,9 +2,9 @@
 import { bracketName } from '../../../../main/shared/formula/bracket-name.ts';
 import type { ColumnSpec } from '../../../../main/contract/index.ts';
 import type { Span } from '../../../../main/shared/formula/formula-error.ts';
-import { findColumn } from '../../../../main/shared/formula/references.ts';
 import { rollupAt, withTables } from '../../../../main/shared/formula/table-names.ts';
 import { booleanNamed, isSymbol, quoteName, tokenize, type Token } from '../../../../main/shared/formula/tokens.ts';
+import { columnsNamed, columnsShownAs, nameOfColumn } from '../../../../main/shared/meaning/columns.ts';
 
 type Columns = readonly ColumnSpec[];
 
@@ -28,16 +28,8 @@ export interface Reference {
   readonly isIncoming: boolean;
 }
 
-/** A column's label, followed by its field if the label alone could mean another column. */
-export function shownName(column: ColumnSpec, among: Columns): string {
-  const label = column.label.toLowerCase();
-  const rivals = among.filter((other) => other !== column && other.label.toLowerCase() === label);
-  const isAmbiguous = rivals.some(({ deleted }) => deleted !== true || column.deleted === true);
-  return isAmbiguous ? `${column.label} (${column.field})` : column.label;
-}
-
 export function toShown(formula: string, scope: Scope): string {
-  const text = renamed(formula, referencesIn(formula, scope, findColumn, String), shownName);
+  const text = renamed(formula, referencesIn(formula, scope, columnsNamed, String), nameOfColumn);
   return withTables(text, (bucket) => shownTable(bucket, scope));
 }
 
@@ -63,7 +55,7 @@ export function toStored(text: string, scope: Scope): string {
 }
 
 export function shownReferences(text: string, scope: Scope): readonly Reference[] {
-  return referencesIn(text, scope, findShown, (name) => storedTable(name, scope));
+  return referencesIn(text, scope, columnsShownAs, (name) => storedTable(name, scope));
 }
 
 /** The place in the editor's text of a place in the stored formula. Both have the same tokens. */
@@ -78,17 +70,10 @@ export function linkedColumns({ column, among, isIncoming }: Reference, scope: S
   return (column?.kind === 'link' && column.folder !== undefined ? scope.columnsOf(column.folder) : undefined) ?? [];
 }
 
-/** Labels come first here, because they are what the user sees. */
-function findShown(among: Columns, name: string): ColumnSpec | undefined {
-  const lower = name.toLowerCase();
-  const matches = among.filter((column) => shownName(column, among).toLowerCase() === lower);
-  return matches.find((column) => shownName(column, among) === name) ?? matches[0] ?? findColumn(among, name);
-}
-
 function referencesIn(
   text: string,
   scope: Scope,
-  find: typeof findColumn,
+  find: typeof columnsNamed,
   bucketOf: (table: string) => string,
 ): readonly Reference[] {
   const tokens = tokenize(text);
@@ -102,7 +87,7 @@ function referencesIn(
     const table = rollupAt(tokens, at - 1) && tokens[at - 1];
     const first = table === undefined ? scope.columns : (scope.columnsOf(bucketOf(table.text)) ?? []);
     const among = link === undefined ? first : linkedColumns(link, scope);
-    const column = token.isOpen ? undefined : find(among, token.text);
+    const column = token.isOpen ? undefined : find(token.text, among)[0];
     references.push({
       token,
       among,
@@ -114,7 +99,7 @@ function referencesIn(
   return references;
 }
 
-function renamed(text: string, references: readonly Reference[], nameOf: typeof shownName): string {
+function renamed(text: string, references: readonly Reference[], nameOf: typeof nameOfColumn): string {
   return references.reduceRight((result, { token, column, among }) => {
     if (column === undefined) return result;
     // Brackets stay, because a bare name could join the token next to it.

@@ -11,7 +11,8 @@ import {
 import type { RollupName } from '../../../../main/shared/formula/table-names.ts';
 import { bracketName } from '../../../../main/shared/formula/bracket-name.ts';
 import { isSymbol, quoteName, tokenize, type Token } from '../../../../main/shared/formula/tokens.ts';
-import { linkedColumns, shownName, shownReferences, type Reference, type Scope } from './column-names.ts';
+import { columnsShownAs, nameOfColumn } from '../../../../main/shared/meaning/columns.ts';
+import { linkedColumns, shownReferences, type Reference, type Scope } from './column-names.ts';
 
 export interface Suggestion {
   /** The name that typed text is matched with. */
@@ -129,10 +130,10 @@ function columnsAfter(link: Reference | undefined, scope: CompletionScope): read
   const among = link === undefined ? scope.columns : linkedColumns(link, scope);
   const declared = among
     .filter(({ field, deleted }) => deleted !== true && (link !== undefined || field !== scope.field))
-    .map((column) => ({ name: shownName(column, among), column }));
+    .map((column) => ({ name: nameOfColumn(column, among), column }));
   const undeclared = scope
     .fieldsAt(link === undefined ? [] : [...link.links, link])
-    .filter((name) => !among.some(({ field, label }) => field === name || label === name))
+    .filter((name) => columnsShownAs(name, among).length === 0)
     .map((name) => ({ name }));
   return [...declared, ...undeclared].map((one) => ({ ...one, insert: quoteName(one.name) }));
 }

@@ -1,19 +1,39 @@
 /** Evaluates the editor's text for a sample record. */
 import type { ColumnSpec } from '../../../../main/contract/index.ts';
+import { kindOfValue } from '../../../../main/shared/formula/expression-kinds.ts';
 import { FormulaError, type FormulaValue, type Span } from '../../../../main/shared/formula/formula-error.ts';
 import { compileFormulas, type FormulaRecord, type FormulaSources } from '../../../../main/shared/formula/formulas.ts';
-import { readUndeclared } from '../../../../main/shared/formula/references.ts';
+import { MissingField, readUndeclared } from '../../../../main/shared/formula/references.ts';
+import { reviewFormula } from '../../../../main/shared/formula/review.ts';
 import { shownReferences, shownSpan, toStored, type Scope } from './column-names.ts';
 
 export interface Preview {
   readonly value: FormulaValue;
   /** The place of the error in the editor's text. It is not set for an error that the sample's values cause. */
   readonly span?: Span;
+  /** What can hardly be meant, and what was probably meant. */
+  readonly hints: readonly string[];
 }
 
 const EMPTY_RECORD: FormulaRecord = { key: '', values: {} };
 
 export function previewOf(text: string, field: string, scope: Scope & FormulaSources, sample = EMPTY_RECORD): Preview {
+  const result = resultOf(text, field, scope, sample);
+  const undeclared = (name: string) => {
+    const value = readUndeclared(sample, name);
+    return value instanceof MissingField ? 'absent' : kindOfValue(value);
+  };
+  const { ambiguity, doubt, suggestion } = reviewFormula(text, { ...scope, isShown: true, undeclared });
+  const hints = result.span === undefined ? [ambiguity, doubt, suggestion] : [suggestion];
+  return { ...result, hints: hints.filter((hint) => hint !== undefined) };
+}
+
+function resultOf(
+  text: string,
+  field: string,
+  scope: Scope & FormulaSources,
+  sample: FormulaRecord,
+): Omit<Preview, 'hints'> {
   const formula = toStored(text, scope);
   const label = scope.columns.find((column) => column.field === field)?.label ?? field;
   const others = scope.columns.filter((column) => column.field !== field);

@@ -2,7 +2,8 @@
 import type { ColumnSpec } from '../../../../main/contract/index.ts';
 import { bracketName } from '../../../../main/shared/formula/bracket-name.ts';
 import { quoteName } from '../../../../main/shared/formula/tokens.ts';
-import { shownName, shownTable, type Scope } from './column-names.ts';
+import { nameOfColumn } from '../../../../main/shared/meaning/columns.ts';
+import { shownTable, type Scope } from './column-names.ts';
 import type { Suggestion } from './completion.ts';
 import { t } from './messages.ts';
 
@@ -23,14 +24,14 @@ export function rollupOffers(scope: Scope, bucket: string, field: string): reado
     const links = live.filter(({ kind, folder }) => kind === 'link' && folder === bucket);
     const title = shownTable(source, scope);
     return links.flatMap((link): readonly Suggestion[] => {
-      const rows = quoteName(title) + bracketName(shownName(link, among));
+      const rows = quoteName(title) + bracketName(nameOfColumn(link, among));
       const table = links.length > 1 ? `${title} (${link.label})` : title;
       const ofColumns = OFFERS.flatMap(({ call, message, kinds }) =>
         live
           .filter(({ kind }) => kinds.some((one) => one === kind))
           .map((column) => ({
             name: t(message, { column: column.label, table }),
-            insert: `${call}(${rows}.${quoteName(shownName(column, among))})`,
+            insert: `${call}(${rows}.${quoteName(nameOfColumn(column, among))})`,
             rollup: call,
           })),
       );

@@ -3,6 +3,8 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import type { ColumnSpec } from '../../../../../../main/contract/index.ts';
 import { FormulaError } from '../../../../../../main/shared/formula/formula-error.ts';
+import german from '../../../../../../main/shared/formula/messages.de.ts';
+import { ENGLISH, useLanguage } from '../../../../../../main/shared/i18n/translator.ts';
 import { toShown, toStored } from '../../../../../../renderer/content/columns/formula/column-names.ts';
 import { complete, enclosingFunction } from '../../../../../../renderer/content/columns/formula/completion.ts';
 import { previewOf } from '../../../../../../renderer/content/columns/formula/preview.ts';
@@ -80,6 +82,31 @@ test('the preview has the result for the sample, or the error’s place in the t
   assert.deepEqual(preview('[In stock] + Total'), ['#CYCLE!', 'Total']);
   assert.deepEqual(preview('[In stock] +'), ['#SYNTAX!', '']);
   assert.deepEqual(preview('Cost / Price'), ['#DIV/0!', undefined]);
+});
+
+test('the preview suggests what was meant, with labels and in the window’s language', (context) => {
+  const hints = (text: string) => previewOf(text, 'total', SCOPE).hints;
+  assert.deepEqual(hints('in stock != 0 and Cost == 1'), ['You probably mean: AND([in stock] <> 0, Cost = 1)']);
+  assert.deepEqual(hints('Cost > 1'), []);
+  context.after(() => useLanguage(() => ENGLISH));
+  useLanguage(() => ({ tag: 'de', translations: german }));
+  assert.deepEqual(hints('=IF(1 < Cost < 3; 1; 0)'), [
+    'Ein Vergleich hat nur zwei Seiten. Verbinden Sie mehrere mit AND.',
+    'Vermutlich meinen Sie: =IF(AND(1 < Cost; Cost < 3); 1; 0)',
+  ]);
+});
+
+test('any text can be previewed, and a suggestion needs no further one', () => {
+  const piece = fc.constantFrom(
+    ...'( ) , ; < = == ! & - " “ ” [ . 1 and not AND( Cost Total 2027-03-04'.split(' '),
+    ' ',
+  );
+  const suggested = (text: string) => previewOf(text, 'total', SCOPE).hints.at(-1)?.split('probably mean: ')[1];
+  fc.assert(
+    fc.property(fc.array(piece), (pieces) => suggested(suggested(pieces.join('')) ?? '1') === undefined),
+    { numRuns: 1_000 },
+  );
+  for (const unit of ['(', '!', '1<', '1 or ']) suggested(unit.repeat(1_999 / unit.length) + '1');
 });
 
 test('a rollup is offered in words, shown with titles and stored with buckets', () => {
