@@ -292,10 +292,12 @@ function failDamagedRows(table: KeyedTable): KeyedTable {
 /** Warnings about rows that can be imported but look wrong. */
 function warningsOf(
   { isTyped, strayQuotes = [] }: Sheet,
-  { table, warnings: ofLayout }: Layout,
-  ofRows: Pick<SheetReport, 'warnings' | 'warned'>,
+  { table, warnings: doubts }: Layout,
+  ofRows: Pick<SheetReport, 'warnings' | 'warned' | 'failures'>,
   ofColumns: readonly SheetWarning[],
 ): Pick<SheetReport, 'warnings' | 'warned'> {
+  const failed = new Set(ofRows.failures.map(({ row }) => row));
+  const ofLayout = doubts.filter(({ row, code }) => code !== 'TOTAL_ROW' || !failed.has(row));
   const quotes = strayQuotes.map((row) => warning(row, 'STRAY_QUOTE', t.phrase('strayQuote')));
   const long = isTyped ? [] : longRows(table);
   const warnings = firstRows([...ofLayout, ...quotes, ...ofRows.warnings, ...long, ...ofColumns]);
