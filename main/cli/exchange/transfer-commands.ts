@@ -287,9 +287,9 @@ async function importSheet(call: Invocation, body: Readable, bucket: string): Pr
   return failureCode(report.failures.map(({ code }) => code));
 }
 
-/** Lists the stored values that the import overwrites. */
-function replacementsIn({ dryRun, added = 0, changed = 0, replaced = [] }: SheetReport): readonly string[] {
-  if (replaced.length === 0) return [];
+/** Lists the stored values that the import overwrites. An update by key lists them only in a dry run. */
+function replacementsIn({ dryRun, added = 0, changed = 0, replaced = [], warnings }: SheetReport): readonly string[] {
+  if (replaced.length === 0 || !(dryRun || warnings.some(({ code }) => code === 'ROWS_REPLACED'))) return [];
   const verb = dryRun ? 'would replace' : 'replaced';
   return [
     `new records: ${added}, changed records: ${changed}`,
