@@ -281,9 +281,10 @@ function valueLike(node: SourceNode, cell: Cell | undefined, column: Column): Va
   if (!columnKindNamed(column.kind).isString) return isDeclared(column) ? valueOf(cell, column) : cell;
   const timestamp = timestampLike(node.text, cell, column);
   // A two-digit year goes to the last century only if the replaced date is there.
-  const isOtherCentury = column.readAs !== undefined && timestamp?.slice(0, 2) !== node.text.slice(0, 2);
+  const isOtherCentury = timestamp?.slice(0, 2) !== node.text.slice(0, 2);
   const value = valueOf(cell, column);
-  return isOtherCentury && isDate(value) ? value : (timestamp ?? value);
+  const hasNoTime = !node.text.includes(':');
+  return column.readAs !== undefined && (isOtherCentury || hasNoTime) && isDate(value) ? value : (timestamp ?? value);
 }
 
 /**
