@@ -14,7 +14,7 @@ const BOLT = 'Bolt ~0123456789ab';
 const OTHER = 'Bolt ~ba9876543210';
 const FIRST = 'Qty,Part\n1,Fuse\n2,Relay';
 const SECOND = 'Qty,Part\n1,Switch\n4,Diode';
-const NAME = { field: 'Name', kind: 'text', role: 'title' } as const;
+const NAME = { field: 'Name', label: 'Name', kind: 'text', role: 'title' } as const;
 
 async function start(device: Device, csv: string, options: Options = {}): Promise<string> {
   const { id } = await device.call('openSheetImport', { name: 'a.csv', bucket, dryRun: false, ...options });
@@ -86,10 +86,13 @@ async function titled(t: TestContext) {
   // An import gives the bucket the settings of a folder.
   await take(member.ada, `key,Name,Price\n${BOLT},Bolt,1`);
   const links = [
-    { field: 'Shop', kind: 'link', folder: 'shops' },
-    { field: 'Fits', kind: 'link', folder: bucket },
+    { field: 'Shop', label: 'Shop', kind: 'link', folder: 'shops' },
+    { field: 'Fits', label: 'Fits', kind: 'link', folder: bucket },
   ] as const;
-  await member.ada.call('setColumns', { bucket, columns: [NAME, { field: 'Price', kind: 'number' }, ...links] });
+  await member.ada.call('setColumns', {
+    bucket,
+    columns: [NAME, { field: 'Price', label: 'Price', kind: 'number' }, ...links],
+  });
   return member;
 }
 
@@ -195,4 +198,13 @@ test('rows link to added and retitled rows of the same file, also in a cycle', T
   assert.deepEqual([report.added, report.changed, codesOf(report), (await take(ada, csv)).written], [3, 1, [], 0]);
   await undo(ada, id);
   assert.deepEqual(await lines(ada), ['Bolt,1']);
+});
+
+test('article numbers identify rows before titles do, and asNew ignores both', TIMEOUT, async (t) => {
+  const { ada, interrupted } = await alone(t);
+  await take(ada, 'No,Name\nA1,Bolt\nA2,Nut');
+  await ada.call('setColumns', { bucket, columns: [NAME] });
+  await take(ada, 'No,Name\nA1,Screw\nA3,Nut');
+  await reportOf(ada, await interrupted('No,Name\nA1,Screw', { asNew: true }));
+  assert.deepEqual(await lines(ada), ['A1,Screw', 'A1,Screw', 'A2,Nut', 'A3,Nut']);
 });

@@ -20,6 +20,7 @@ import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { savedFile, valueOf } from '../../base/runtime/saved.ts';
 import { cellToText, isEmpty } from '../../shared/fields/cell.ts';
+import { groupBy } from '../../shared/group-by.ts';
 import {
   hiddenSuffix,
   type RowTitles,
@@ -168,8 +169,8 @@ class Matcher {
       if (isSettled) this.#claimed.add(stored);
       return !isSettled && typeof row.key === 'string';
     });
-    const unmatched: KeyedRow[][] = [];
-    for (const [title, group] of Map.groupBy(open, (row) => textIn(row, column ?? row.namedBy))) {
+    const unmatched: (readonly KeyedRow[])[] = [];
+    for (const [title, group] of groupBy(open, (row) => textIn(row, column ?? row.namedBy))) {
       await this.#giveWay();
       const keys = this.#unclaimed(this.#titles.titled(title)).filter((key) => !hasOwnKeys || SUFFIX.test(key));
       if (keys.length > 0) this.#matchTitle(title, group, keys);
@@ -242,7 +243,7 @@ class Matcher {
   /** Gives each repeated key to its original, and returns the other rows. The file may be sorted in any order. */
   async #findCopies(): Promise<readonly KeyedRow[]> {
     const copies: KeyedRow[] = [];
-    for (const [name, rows] of Map.groupBy(this.#table.rows, (row) => copiedKey(row) ?? row.key)) {
+    for (const [name, rows] of groupBy(this.#table.rows, (row) => copiedKey(row) ?? row.key)) {
       const key = rows[0] && this.#storedKey(rows[0]);
       if (typeof name !== 'string' || rows.length === 1 || key === undefined) continue;
       const original = await this.#originalOf(key, rows);
