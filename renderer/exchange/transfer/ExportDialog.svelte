@@ -95,7 +95,9 @@
     else if (dir.trim() === '') folder.error = t('exportNeedsFolder');
     else {
       const subfolder = exportName(isWhole ? null : bucket, new Date().toISOString(), '').slice(0, -1);
-      void folder.start({ ...(!isWhole && { bucket }), dir: dir.trim(), subfolder, reachable: true }).then(announce);
+      void folder
+        .start({ ...(!isWhole && { bucket }), dir: dir.trim(), subfolder, reachable: true, titles: true })
+        .then(announce);
     }
   }
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Shows the detected sheet, heading row, key column and column kinds, and lets the user override them. */
+  /** Shows the detected sheet, separator, heading row, key column and column kinds, and lets the user override them. */
   import { visible } from '../../../main/shared/visible.ts';
   import type { SheetColumnPreview } from '../../../main/contract/index.ts';
   import type { SheetWarning } from '../../../main/contract/sheet-report.ts';
@@ -17,6 +17,7 @@
   let { sheet, folders, rowText }: Props = $props();
 
   const KINDS = DECLARED_KINDS.filter(({ name }) => name !== 'link' && name !== 'formula');
+  const SEPARATORS = { ',': 'comma', ';': 'semicolon', '\t': 'tab', '|': 'verticalBar', ' ': 'space' } as const;
   const linkable = $derived([
     ...new Set([...folders, sheet.folder, ...sheet.columns.map(({ spec }) => spec?.folder ?? '')].filter(Boolean)),
   ]);
@@ -29,7 +30,8 @@
 
   /** Scrolls to the first warning only, so that the list stays in place while the user chooses kinds. */
   function revealFirst(warning: HTMLElement): void {
-    if (!hasRevealed) warning.scrollIntoView({ block: 'nearest' });
+    // The values that will be replaced must stay in view.
+    if (!hasRevealed && sheet.preview?.replaced === undefined) warning.scrollIntoView({ block: 'nearest' });
     hasRevealed = true;
   }
 </script>
@@ -42,6 +44,17 @@
         data-testid="sheet-name"
       >
         {#each sheet.sheets as name, at (at)}<option value={name}>{visible(name)}</option>{/each}
+      </select>
+    </label>
+  {/if}
+  {#if sheet.separator !== ''}
+    <label class="key">
+      {t('separator')}<select
+        bind:value={() => sheet.separator, (separator) => void sheet.chooseSeparator(separator)}
+        data-testid="sheet-separator"
+      >
+        {#each Object.entries(SEPARATORS) as [value, name] (name)}<option {value}>{t(name)}</option>{/each}
+        {#if !(sheet.separator in SEPARATORS)}<option value={sheet.separator}>{visible(sheet.separator)}</option>{/if}
       </select>
     </label>
   {/if}
@@ -93,7 +106,7 @@
         <span class="title truncate">{visible(name)}</span>
         <span class="examples truncate fine-print">{examples.map(visible).join(' · ')}</span>
         {#if isEitherDate}<span class="ask">{t('dayOrderUnknown')}</span>{/if}
-        {#each sheet.report?.warnings.filter((warning) => warning.column === name) ?? [] as warning (warning.code)}
+        {#each sheet.preview?.warnings.filter((warning) => warning.column === name) ?? [] as warning, at (at)}
           <span class="ask" {@attach revealFirst}>{rowText(warning)}</span>
         {/each}
       </div>

@@ -15,12 +15,13 @@
   import { SheetImport } from './sheet-import.svelte.ts';
   import { saveViewSettings } from '../../workspace/table/view-settings.ts';
   import SheetColumns from './SheetColumns.svelte';
+  import SheetQuestions from './SheetQuestions.svelte';
   import ExpiryNotice from '../../status/expiry/ExpiryNotice.svelte';
   import ErrorCard from './ErrorCard.svelte';
   import { getUploads } from '../../content/files/uploads.svelte.ts';
   import { t } from './messages.ts';
   import { translate } from '../../../main/shared/i18n/translator.ts';
-  import type { RowMessage } from '../../../main/contract/sheet-report.ts';
+  import type { RowMessage, SheetReport } from '../../../main/contract/sheet-report.ts';
   import { visibleFolder } from '../../client/folder-names.ts';
 
   const app = getApp();
@@ -41,8 +42,6 @@
   } as const;
   const isBusy = $derived(sheet.stage === 'importing');
   const changes = $derived(sheet.report?.written ?? 0);
-  const later = $derived(sheet.report?.later ?? 0);
-  const same = $derived(sheet.report?.unchanged ?? 0);
 
   // An import goes on without the window.
   onDestroy(() => void (sheet.stage === 'importing' || sheet.stop()));
@@ -54,6 +53,17 @@
     if (chosen !== undefined) void sheet.check(chosen);
     // Lets the user choose the same file again.
     currentTarget.value = '';
+  }
+
+  function outcomeText({ written, added = written, changed = 0, unchanged }: SheetReport): string {
+    return [
+      written === 0 && t('noChanges'),
+      added > 0 && t('rowsAdded', { count: added }),
+      changed > 0 && t('rowsChanged', { count: changed }),
+      unchanged > 0 && t('rowsUnchanged', { count: unchanged }),
+    ]
+      .filter(Boolean)
+      .join(' · ');
   }
 
   function writtenText(): string {
@@ -110,12 +120,12 @@
 </script>
 
 <!-- Skipped parts, warnings and failures. They precede the long column list, so that they are visible. -->
-{#snippet remarks()}
-  {#if sheet.report?.leftOut !== undefined}
-    {@const { above = [], totalRow, sheets = [], columns, links, comments } = sheet.report.leftOut}
-    <div class="small-print" data-testid="sheet-left">
+{#snippet remarks(report: SheetReport | null)}
+  {#if report?.leftOut !== undefined}
+    {@const { above = [], totalRow, sheets = [], columns, links, comments } = report.leftOut}
+    <div class="left-out small-print" data-testid="sheet-left">
       {#if above.length > 0}<p>{t('rowsAbove', { count: above.length, rows: above.join(', ') })}</p>{/if}
-      {#if totalRow !== undefined}<p>{t('totalRow', { row: totalRow })}</p>{/if}
+      {#if totalRow !== undefined && !report.dryRun}<p>{t('totalRow', { row: totalRow })}</p>{/if}
       {#if sheets.length > 0}<p>{t('sheetsLeftOut', { names: sheets.map(visible).join(', ') })}</p>{/if}
       {#if columns !== undefined}<p>{t('columnsLeftOut', { names: cellList(columns) })}</p>{/if}
       {#if links !== undefined}<p>{t('linksLeftOut', { cells: cellList(links) })}</p>{/if}
@@ -132,13 +142,13 @@
       {#if sheet.rowWarnings.count > 3}<p>{t('moreWarnings', { count: sheet.rowWarnings.count - 3 })}</p>{/if}
     </div>
   {/if}
-  {#if sheet.report !== null && sheet.report.failed > 0}
+  {#if report !== null && report.failed > 0}
     <div class="failed" data-testid="sheet-failures">
-      <p>{t('rowsFailed', { count: sheet.report.failed })}</p>
+      <p>{t('rowsFailed', { count: report.failed })}</p>
       <ul>
-        {#each sheet.report.failures.slice(0, 5) as failure (failure.row)}<li>{rowText(failure)}</li>{/each}
+        {#each report.failures.slice(0, 5) as failure (failure.row)}<li>{rowText(failure)}</li>{/each}
       </ul>
-      {#if sheet.report.failed > 5}<p>{t('andMore', { count: sheet.report.failed - 5 })}</p>{/if}
+      {#if report.failed > 5}<p>{t('andMore', { count: report.failed - 5 })}</p>{/if}
     </div>
   {/if}
 {/snippet}
@@ -190,42 +200,16 @@
       </label>
     {/if}
     <ExpiryNotice bucket={sheet.bucket} />
-    {@render remarks()}
-    {#if sheet.columns.length > 0}<SheetColumns {sheet} {rowText} folders={app.buckets ?? []} />{/if}
-    <div class="outcome small-print" role="status" data-testid="sheet-outcome">
+    <div class="outcome" role="status" data-testid="sheet-outcome">
       {#if sheet.isChecking}
         <Progress label={t('comparing')} done={sheet.done} of={sheet.rows} />
       {:else if sheet.report !== null}
-        {same > 0 ? t('toWriteAndSame', { count: changes, same }) : t('toWrite', { count: changes })}
+        {outcomeText(sheet.report)}
       {/if}
     </div>
-    {#if sheet.report?.respelled !== undefined}
-      {@const [first] = sheet.report.respelled}
-      <div class="later" data-testid="sheet-respelled">
-        <p>{t('namesNormalized', { name: visible(first?.name ?? ''), key: visible(first?.keys[0] ?? '') })}</p>
-        <label>
-          <input
-            type="checkbox"
-            checked={sheet.respelled}
-            onchange={({ currentTarget }) => void sheet.matchNormalized(currentTarget.checked)}
-          />
-          {t('matchNormalized')}
-        </label>
-      </div>
-    {/if}
-    {#if later > 0 || sheet.overwrites}
-      <div class="later" data-testid="sheet-later">
-        {#if later > 0}<p>{t('changedSince', { count: later })}</p>{/if}
-        <label>
-          <input
-            type="checkbox"
-            checked={sheet.overwrites}
-            onchange={({ currentTarget }) => void sheet.overwrite(currentTarget.checked)}
-          />
-          {t('overwrite')}
-        </label>
-      </div>
-    {/if}
+    <SheetQuestions {sheet} />
+    {@render remarks(sheet.preview)}
+    {#if sheet.columns.length > 0}<SheetColumns {sheet} {rowText} folders={app.buckets ?? []} />{/if}
   {:else if isBusy}
     <Progress label={t('importing')} done={sheet.done} of={sheet.rows} />
     <p class="numbers small-print" data-testid="sheet-progress">
@@ -236,7 +220,7 @@
   {:else if sheet.stage === 'done' && sheet.report !== null}
     <p role="status" data-testid="sheet-done">{writtenText()}</p>
   {/if}
-  {#if sheet.stage !== 'preview'}{@render remarks()}{/if}
+  {#if sheet.stage !== 'preview'}{@render remarks(sheet.report)}{/if}
   {#snippet footer()}
     {#if isBusy}
       <Button data-testid="sheet-stop" onclick={() => sheet.stop()}>{t('stop')}</Button>
@@ -279,8 +263,8 @@
     font-size: var(--size-s);
     font-weight: var(--weight-medium);
   }
-  .later {
-    font-size: var(--size-s);
+  .left-out:not(:has(p)) {
+    display: none;
   }
   .name {
     overflow-wrap: anywhere;
@@ -295,6 +279,7 @@
   }
   .outcome {
     min-height: 1.5rem;
+    font-weight: var(--weight-medium);
   }
   .numbers {
     font-variant-numeric: tabular-nums;

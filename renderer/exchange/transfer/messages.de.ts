@@ -160,14 +160,47 @@ export default {
       *[other] { $count } Zeilen lassen sich nicht importieren:
     }`,
     comparing: 'Vergleich mit den vorhandenen Einträgen',
-    toWrite: `{ $count ->
-       [one] 1 Eintrag zu schreiben
-      *[other] { $count } Einträge zu schreiben
+    noChanges: 'Nichts zu ändern',
+    rowsAdded: `{ $count ->
+       [one] 1 neue Zeile
+      *[other] { $count } neue Zeilen
     }`,
-    toWriteAndSame: `{ $count ->
-       [one] 1 Eintrag zu schreiben, { $same } unverändert
-      *[other] { $count } Einträge zu schreiben, { $same } unverändert
+    rowsChanged: `{ $count ->
+       [one] 1 Zeile wird geändert
+      *[other] { $count } Zeilen werden geändert
     }`,
+    rowsUnchanged: '{ $count } unverändert',
+    existingRows: 'Was soll mit Zeilen geschehen, deren Name schon in der Tabelle steht?',
+    updateRows: 'Vorhandene Zeilen aktualisieren',
+    addAsNew: 'Als neue Zeilen hinzufügen',
+    asNewHint: 'Jede Zeile der Datei kommt hinzu. Die vorhandenen Zeilen bleiben, wie sie sind.',
+    replacedValues: 'Werte, die ersetzt werden',
+    row: 'Zeile',
+    column: 'Spalte',
+    beforeAfter: 'Vorher → nachher',
+    emptyCell: '(leer)',
+    moreChanged: `{ $count ->
+       [one] 1 weitere Zeile wird geändert.
+      *[other] { $count } weitere Zeilen werden geändert.
+    }`,
+    totalQuestion: 'Zeile { $row } sieht aus wie die Summe der Zeilen darüber.',
+    skipTotal: 'Auslassen',
+    keepTotal: 'Als Zeile importieren',
+    quotedQuestion: `{ $count ->
+       [one] Zeile { $row } steht als Ganzes in Anführungszeichen.
+      *[other] Mehrere Zeilen stehen als Ganzes in Anführungszeichen, etwa Zeile { $row }.
+    }`,
+    splitQuoted: 'Auf die Spalten verteilen',
+    keepQuoted: 'In einer Zelle lassen',
+    numbersQuestion: 'Wie sind die Zahlen in „{ $name }“ geschrieben?',
+    decimalPoint: 'Wie 1,234.56',
+    decimalComma: 'Wie 1.234,56',
+    separator: 'Trennzeichen',
+    comma: 'Komma',
+    semicolon: 'Semikolon',
+    tab: 'Tabulator',
+    verticalBar: 'Senkrechter Strich',
+    space: 'Leerzeichen',
     namesNormalized:
       'Eine Tabellenkalkulation hat offenbar Namen von Einträgen umgeschrieben, etwa { $name } statt { $key }.',
     matchNormalized: 'Diese Zeilen gehören zu den vorhandenen Einträgen',

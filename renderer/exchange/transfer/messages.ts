@@ -157,14 +157,47 @@ export const t = translator('transfer', {
     *[other] { $count } rows cannot be imported:
   }`,
   comparing: 'Comparing with the records that are there',
-  toWrite: `{ $count ->
-     [one] 1 record to write
-    *[other] { $count } records to write
+  noChanges: 'Nothing to change',
+  rowsAdded: `{ $count ->
+     [one] 1 new row
+    *[other] { $count } new rows
   }`,
-  toWriteAndSame: `{ $count ->
-     [one] 1 record to write, { $same } already there and the same
-    *[other] { $count } records to write, { $same } already there and the same
+  rowsChanged: `{ $count ->
+     [one] 1 row will change
+    *[other] { $count } rows will change
   }`,
+  rowsUnchanged: '{ $count } unchanged',
+  existingRows: 'What about rows whose name is already in the table?',
+  updateRows: 'Update the existing rows',
+  addAsNew: 'Add as new rows',
+  asNewHint: 'Every row of the file is added. The existing rows stay as they are.',
+  replacedValues: 'Values that will be replaced',
+  row: 'Row',
+  column: 'Column',
+  beforeAfter: 'Before → after',
+  emptyCell: '(empty)',
+  moreChanged: `{ $count ->
+     [one] 1 more row will change.
+    *[other] { $count } more rows will change.
+  }`,
+  totalQuestion: 'Row { $row } looks like the total of the rows above it.',
+  skipTotal: 'Leave it out',
+  keepTotal: 'Import it as a row',
+  quotedQuestion: `{ $count ->
+     [one] All of row { $row } is inside one pair of quotes.
+    *[other] Several whole rows are inside quotes, such as row { $row }.
+  }`,
+  splitQuoted: 'Split into columns',
+  keepQuoted: 'Keep in one cell',
+  numbersQuestion: 'How are the numbers in “{ $name }” written?',
+  decimalPoint: 'Like 1,234.56',
+  decimalComma: 'Like 1.234,56',
+  separator: 'Separator',
+  comma: 'Comma',
+  semicolon: 'Semicolon',
+  tab: 'Tab',
+  verticalBar: 'Vertical bar',
+  space: 'Space',
   namesNormalized: 'A spreadsheet seems to have written names of records otherwise, such as { $name } for { $key }.',
   matchNormalized: 'These rows are about the records that are there',
   changedSince: `{ $count ->

@@ -26,10 +26,16 @@ export type SheetStage = 'preview' | 'importing' | 'done' | 'stopped' | 'failed'
 
 type SheetApi = Pick<Api, 'openSheetImport' | 'uploadSheet' | 'stopJob' | 'findFolder' | 'claimFolder' | 'localExpiry'>;
 type Source = Pick<Params<'openSheetImport'>, 'sheet' | 'headerRow' | 'headings'>;
+type DecimalMark = NonNullable<SheetColumnChoice['decimalMark']>;
+type Answers = Pick<Params<'openSheetImport'>, 'asNew' | 'overwrites' | 'respelled' | 'totalRow' | 'quotedRows'>;
 
 const PIECE_BYTES = 512 * 1024;
 /** The largest file that the member accepts. */
 const TEXT_BYTES_MAX = 32 * 1024 * 1024;
+
+const DEFAULT_ANSWERS: Answers = { respelled: true };
+/** The preview shows these warnings as questions. */
+const QUESTION_CODES: ReadonlySet<string> = new Set(['TOTAL_ROW', 'QUOTED_ROW']);
 
 /** The prefix of a column's option that makes it a link. The name of the linked folder follows. */
 export const LINK_OPTION = 'link:';
@@ -49,14 +55,16 @@ export class SheetImport {
   bucket = $state('');
   /** The bucket whose columns a preview has shown. */
   #previewed = '';
+  /** The folder name of the latest run. */
+  #sentFolder = '';
 
   stage = $state<SheetStage>('preview');
   name = $state('');
   folder = $state('');
   /** The key column. If empty, each row's first cell is its key. */
   key = $state('');
-  /** Also overwrites values that changed after the file was saved. */
-  overwrites = $state(false);
+  /** The user's answers to the preview's questions. */
+  answers = $state.raw(DEFAULT_ANSWERS);
   /** The sheets of the workbook that have a value; empty for a text file. */
   sheets = $state.raw<readonly string[]>([]);
   /** The sheet that was read. */
@@ -66,10 +74,13 @@ export class SheetImport {
   readonly hasHeadings = $derived(this.headerRow > 0);
   /** The sheet and headings that the user chose. The member detects whatever is unset. */
   #source: Source = {};
-  /** Lets a row named `7` update the record `007`. */
-  respelled = $state(true);
+  /** The separator that was used. Empty if the file has none, such as a workbook. */
+  separator = $state('');
+  #isSeparatorChosen = false;
   /** By column: the name of a kind, `day-first` or `month-first` for a date, or a `LINK_OPTION`. */
   choices = $state.raw<ReadonlyMap<string, string>>(new Map());
+  /** By column: the decimal mark that the user chose for numbers such as `1,234`. */
+  decimalMarks = $state.raw<ReadonlyMap<string, DecimalMark>>(new Map());
   /** The possible charsets of a text file. Empty if the file's charset is certain. */
   charsets = $state.raw<readonly CharsetChoice[]>([]);
   /** The charset that the user chose. */
@@ -80,13 +91,15 @@ export class SheetImport {
   done = $state(0);
   /** The report of the latest run, or `null` until it finishes. */
   report = $state.raw<SheetReport | null>(null);
+  /** The latest preview's report. It stays during the next run, so that a question keeps its place and the focus. */
+  preview = $state.raw<SheetReport | null>(null);
   trouble = $state.raw<TransferError | null>(null);
 
   readonly isChecking = $derived(this.stage === 'preview' && this.report === null && this.trouble === null);
-  /** The warnings about single rows. The preview shows the others at their columns. */
+  /** The warnings about single rows. The preview shows the others at their columns or as questions. */
   readonly rowWarnings = $derived.by(() => {
-    const { warnings = [], warned = 0 } = this.report ?? {};
-    const first = warnings.filter(({ column }) => column === undefined);
+    const { warnings = [], warned = 0 } = (this.stage === 'preview' ? this.preview : this.report) ?? {};
+    const first = warnings.filter(({ column, code }) => column === undefined && !QUESTION_CODES.has(code));
     return { first, count: warned - warnings.length + first.length };
   });
   readonly folderError = $derived(validateName('bucket', this.folder));
@@ -110,16 +123,16 @@ export class SheetImport {
     // folder.
     if (this.folder === '' || this.folder === this.#folderOfFile)
       this.folder = this.#folderOfFile = folderOf(file.name);
-    [this.key, this.choices, this.columns, this.rows, this.charset, this.charsets, this.overwrites, this.respelled] = [
-      '',
-      new Map(),
-      [],
-      0,
-      '',
-      [],
-      false,
-      true,
-    ];
+    this.#supersede();
+    this.key = this.charset = this.separator = '';
+    this.report = this.preview = null;
+    this.choices = new Map();
+    this.decimalMarks = new Map();
+    this.columns = [];
+    this.rows = 0;
+    this.charsets = [];
+    this.answers = DEFAULT_ANSWERS;
+    this.#isSeparatorChosen = false;
     this.#source = {};
     this.sheets = [];
     const choices = charsetChoices(new Uint8Array(await file.slice(0, TEXT_BYTES_MAX).arrayBuffer()));
@@ -138,18 +151,30 @@ export class SheetImport {
     await this.checkAgain();
   }
 
-  async chooseCharset(charset: string): Promise<void> {
-    [this.charset, this.key, this.choices] = [charset, '', new Map()];
+  async chooseDecimalMark(column: string, mark: DecimalMark): Promise<void> {
+    this.decimalMarks = new Map([...this.decimalMarks, [column, mark]]);
     await this.checkAgain();
   }
 
-  async overwrite(isOn: boolean): Promise<void> {
-    this.overwrites = isOn;
+  async chooseCharset(charset: string): Promise<void> {
+    this.charset = charset;
+    await this.#chooseSource(this.#source);
+  }
+
+  async answer(answers: Answers): Promise<void> {
+    this.answers = { ...this.answers, ...answers };
     await this.checkAgain();
+  }
+
+  async chooseSeparator(separator: string): Promise<void> {
+    this.separator = separator;
+    this.#isSeparatorChosen = true;
+    await this.#chooseSource(this.#source);
   }
 
   async chooseSheet(sheet: string): Promise<void> {
     this.sheet = sheet;
+    this.answers = DEFAULT_ANSWERS;
     await this.#chooseSource({ sheet });
   }
 
@@ -163,23 +188,28 @@ export class SheetImport {
     await this.#chooseSource({ ...(this.sheet !== '' && { sheet: this.sheet }), headings });
   }
 
-  /** Changing the sheet or heading row changes the columns, so this also resets the column choices. */
+  /** Changing how the file is read changes its columns, so this also resets the column choices. */
   async #chooseSource(source: Source): Promise<void> {
     this.#source = source;
     this.key = '';
     this.choices = new Map();
-    await this.checkAgain();
-  }
-
-  async matchNormalized(isOn: boolean): Promise<void> {
-    this.respelled = isOn;
+    this.decimalMarks = new Map();
     await this.checkAgain();
   }
 
   /** Returns `null` unless the import ran to completion. */
   async importNow(): Promise<{ readonly folder: string; readonly job: Job } | null> {
+    const isPreviewed = this.report !== null && this.folder === this.#sentFolder;
+    if (!isPreviewed && !(await this.#onlyAdds())) return null;
     const job = await this.#send('importing');
     return job && { folder: this.bucket, job };
+  }
+
+  /** Runs a preview. Returns false if the user must read it, because records would change or expire. */
+  async #onlyAdds(): Promise<boolean> {
+    if ((await this.#send('preview')) === null || this.report?.changed !== 0) return false;
+    const run = this.#run;
+    return !(await hasExpiry(this.#api, this.bucket)) && run === this.#run;
   }
 
   /** Stops the run. Records that were already written remain, and can be undone. */
@@ -199,6 +229,7 @@ export class SheetImport {
     const file = this.#file;
     if (file === null) return null;
     const run = this.#supersede();
+    this.#sentFolder = this.folder;
     this.stage = stage;
     this.done = 0;
     this.report = null;
@@ -213,10 +244,12 @@ export class SheetImport {
       if (job.error !== undefined) throw new CallError(job.error.code, errorText(job.error));
       this.report = job.details.report ?? null;
       if (stage === 'importing') this.stage = job.state === 'done' ? 'done' : 'stopped';
-      return job.state === 'done' ? job : null;
+      else this.preview = this.report;
+      return job.state === 'done' || job.state === 'preview' ? job : null;
     } catch (error) {
       if (run !== this.#run) return null;
       this.trouble = troubleOf(error);
+      this.preview = null;
       if (stage === 'importing' || this.columns.length === 0) this.stage = 'failed';
       return null;
     }
@@ -230,7 +263,10 @@ export class SheetImport {
     if (run !== this.#run) return null;
     if (needsPreview) return this.checkAgain().then(() => null);
     this.bucket = bucket;
-    const columns = [...this.choices].map(([name, option]) => choiceOf(name, option));
+    const columns = [...new Set([...this.choices.keys(), ...this.decimalMarks.keys()])].map((name) => {
+      const decimalMark = this.decimalMarks.get(name);
+      return { ...choiceOf(name, this.choices.get(name) ?? ''), ...(decimalMark !== undefined && { decimalMark }) };
+    });
     // Pins the heading row that the user saw when choosing the key column.
     const key = this.key === '' ? {} : { key: this.key, headerRow: this.headerRow };
     const contentType = this.charset === '' ? file.type : `text/csv; charset=${this.charset}`;
@@ -239,8 +275,8 @@ export class SheetImport {
       bucket,
       dryRun,
       columns,
-      overwrites: this.overwrites,
-      respelled: this.respelled,
+      ...this.answers,
+      ...(this.#isSeparatorChosen && { separator: this.separator }),
       ...this.#source,
       ...key,
       ...(contentType !== '' && { contentType }),
@@ -262,7 +298,8 @@ export class SheetImport {
     this.rows = job.total;
     this.done = job.done;
     if (job.details.preview === undefined) return;
-    const { columns, sheet = '', sheets = [], headerRow } = job.details.preview;
+    const { columns, sheet = '', sheets = [], headerRow, separator = '' } = job.details.preview;
+    if (!this.#isSeparatorChosen) this.separator = separator;
     this.columns = columns;
     this.sheet = sheet;
     this.sheets = sheets;

@@ -44,7 +44,7 @@ test('the window proposes kinds, takes the user’s, and undoes the columns with
   );
   await kindOf(page, 'Stock').selectOption('count');
   await kindOf(page, 'Supplier').selectOption({ label: 'Link to Suppliers' });
-  await page.getByTestId('sheet-outcome').getByText('5 records to write').waitFor();
+  await page.getByTestId('sheet-outcome').getByText('5 new rows').waitFor();
   await assertAccessible(page, 'proposed kinds');
   await screenshotThemes(page, 'import-kinds');
   const wide = page.viewportSize() ?? assert.fail();

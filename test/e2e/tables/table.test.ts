@@ -241,7 +241,7 @@ test('a spreadsheet is checked, imported and opened as a table', TIMEOUT, async 
         .querySelector('main')
         ?.dispatchEvent(new DragEvent(type, { dataTransfer: data, bubbles: true, cancelable: true }));
   });
-  await page.getByTestId('sheet-outcome').getByText('2 records to write').waitFor();
+  await page.getByTestId('sheet-outcome').getByText('2 new rows').waitFor();
   const isInSight = await page
     .getByTestId('sheet-import')
     .evaluate(
@@ -310,19 +310,19 @@ test('pasting a second table does not overwrite the first one’s records', TIME
       );
     }, text);
   await paste('Lamp\tHall\nSaw\tCellar\n');
-  await page.getByTestId('sheet-outcome').getByText('1 record to write').waitFor();
+  await page.getByTestId('sheet-outcome').getByText('1 new row').waitFor();
   await page.getByTestId('sheet-header-row').fill('2');
   await page.keyboard.press('Enter');
-  await page.getByTestId('sheet-outcome').getByText('0 records to write').waitFor();
+  await page.getByTestId('sheet-outcome').getByText('Nothing to change').waitFor();
   await page.getByTestId('sheet-headings').uncheck();
-  await page.getByTestId('sheet-outcome').getByText('2 records to write').waitFor();
+  await page.getByTestId('sheet-outcome').getByText('2 new rows').waitFor();
   await paste('Number\tTool\n1\tLamp\n2\tSaw\n3\tNail\n');
-  await page.getByTestId('sheet-outcome').getByText('3 records to write').waitFor();
+  await page.getByTestId('sheet-outcome').getByText('3 new rows').waitFor();
   await page.getByTestId('sheet-import').click();
   await soon(async () => assert.deepEqual(await names(page), ['1', '2', '3']));
   await page.getByTestId('sheet-dialog').waitFor({ state: 'detached' });
   await paste('Number\tGuest\n1\tEva\n2\tBen\n');
-  await page.getByTestId('sheet-outcome').getByText('2 records to write').waitFor();
+  await page.getByTestId('sheet-outcome').getByText('2 new rows').waitFor();
   assert.equal(await page.getByTestId('sheet-folder').inputValue(), 'Pasted table 2');
   await close(opened);
 });
@@ -347,13 +347,13 @@ test('the preview says which names a spreadsheet has changed', TIMEOUT, async ()
         .querySelector('main')
         ?.dispatchEvent(new DragEvent(type, { dataTransfer: data, bubbles: true, cancelable: true }));
   });
-  await page.getByTestId('sheet-outcome').getByText('2 records to write').waitFor();
+  await page.getByTestId('sheet-outcome').getByText('1 new row · 1 row will change').waitFor();
   await page.getByTestId('sheet-respelled').getByText('such as 7 for 007').waitFor();
   await page.getByTestId('sheet-warnings').getByText('Row 4: A quote is never closed').waitFor();
   await screenshotThemes(page, 'spreadsheet-warnings');
   await assertAccessible(page, 'spreadsheet with other names');
   await page.getByTestId('sheet-respelled').getByRole('checkbox').uncheck();
-  await page.getByTestId('sheet-outcome').getByText('3 records to write').waitFor();
+  await page.getByTestId('sheet-outcome').getByText('3 new rows').waitFor();
   await close(opened);
 });
 

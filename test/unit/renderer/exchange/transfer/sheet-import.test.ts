@@ -102,6 +102,29 @@ test('choosing a key column by letter does not turn data into headings', async (
   assert.deepEqual([sheet.hasHeadings, sheet.rows, sheet.columns.map(({ name }) => name)], [false, 3, ['A', 'B']]);
 });
 
+test('an import into a folder that was not previewed stops before it replaces values', async () => {
+  const sheet = importInto('parts');
+  await sheet.check(new File(['Qty,Part\n1,Fuse\n'], 'a.csv'));
+  await sheet.importNow();
+  sheet.folder = 'spares';
+  await sheet.check(new File(['Qty,Part\n1,Switch\n'], 'b.csv'));
+  sheet.folder = 'parts';
+  assert.equal(await sheet.importNow(), null);
+  assert.deepEqual(sheet.preview?.replaced?.[0]?.cells, [{ column: 'Part', before: 'Fuse', after: 'Switch' }]);
+  assert.deepEqual(await recordsIn('parts'), { 1: { Qty: 1, Part: 'Fuse' } });
+  await sheet.importNow();
+  assert.deepEqual(await recordsIn('parts'), { 1: { Qty: 1, Part: 'Switch' } });
+});
+
+test('another file does not inherit the separator or the answers', async () => {
+  const sheet = importInto('answers');
+  await sheet.check(new File([CSV], 'a.csv'));
+  await sheet.chooseSeparator(',');
+  await sheet.answer({ asNew: true, totalRow: 'keep' });
+  await sheet.check(new File([CSV], 'b.csv'));
+  assert.deepEqual([sheet.separator, sheet.answers], [';', { respelled: true }]);
+});
+
 test('a file name in NFD imports into the NFC folder', async () => {
   const sheet = importInto('');
   await sheet.check(new File([CSV], 'Bu\u0308ro.csv'));

@@ -1,0 +1,114 @@
+<script lang="ts">
+  /** The questions that a spreadsheet's preview raises. An answered question stays, so that the answer can be changed. */
+  import { visible } from '../../../main/shared/visible.ts';
+  import ReplacedValues from './ReplacedValues.svelte';
+  import SheetQuestion from './SheetQuestion.svelte';
+  import { t } from './messages.ts';
+  import type { SheetImport } from './sheet-import.svelte.ts';
+
+  let { sheet }: { sheet: SheetImport } = $props();
+
+  const { answers, preview } = $derived(sheet);
+  const changed = $derived(preview?.changed ?? 0);
+  const later = $derived(preview?.later ?? 0);
+  const hasAmbiguousTitle = $derived(preview?.failures.some(({ phrase }) => phrase?.id === 'titleAmbiguous') === true);
+  const totalRow = $derived(preview?.keptTotalRow ?? preview?.leftOut?.totalRow);
+
+  function needsDecimalMark(name: string): boolean {
+    const { warnings = [], failures = [] } = preview ?? {};
+    return (
+      sheet.decimalMarks.has(name) ||
+      warnings.some(({ code, column }) => code === 'AMBIGUOUS_NUMBER' && column === name) ||
+      failures.some(({ phrase }) => phrase?.id === 'ambiguousNumber' && phrase.values['column'] === name)
+    );
+  }
+</script>
+
+{#if preview?.quotedRows !== undefined}
+  <SheetQuestion
+    text={t('quotedQuestion', { count: preview.quotedRows.length, row: String(preview.quotedRows[0]) })}
+    options={[
+      ['keep', t('keepQuoted')],
+      ['split', t('splitQuoted')],
+    ] as const}
+    chosen={answers.quotedRows ?? 'keep'}
+    onChoose={(quotedRows) => void sheet.answer({ quotedRows })}
+  />
+{/if}
+{#if totalRow !== undefined}
+  <SheetQuestion
+    text={t('totalQuestion', { row: String(totalRow) })}
+    options={[
+      ['skip', t('skipTotal')],
+      ['keep', t('keepTotal')],
+    ] as const}
+    chosen={answers.totalRow ?? (preview?.keptTotalRow === undefined ? 'skip' : 'keep')}
+    onChoose={(choice) => void sheet.answer({ totalRow: choice })}
+  />
+{/if}
+{#each sheet.columns.filter(({ name }) => needsDecimalMark(name)) as { name } (name)}
+  <SheetQuestion
+    text={t('numbersQuestion', { name: visible(name) })}
+    options={[
+      ['.', t('decimalPoint')],
+      [',', t('decimalComma')],
+    ] as const}
+    chosen={sheet.decimalMarks.get(name)}
+    onChoose={(mark) => void sheet.chooseDecimalMark(name, mark)}
+  />
+{/each}
+{#if changed > 0 || hasAmbiguousTitle || answers.asNew !== undefined}
+  <SheetQuestion
+    text={t('existingRows')}
+    options={[
+      [false, t('updateRows')],
+      [true, t('addAsNew')],
+    ]}
+    chosen={answers.asNew === true}
+    onChoose={(asNew) => void sheet.answer({ asNew })}
+  >
+    {#if answers.asNew === true}
+      <p>{t('asNewHint')}</p>
+    {:else if preview?.replaced !== undefined}
+      <ReplacedValues rows={preview.replaced} />
+      {#if changed > preview.replaced.length}<p>
+          {t('moreChanged', { count: changed - preview.replaced.length })}
+        </p>{/if}
+    {/if}
+  </SheetQuestion>
+{/if}
+{#if answers.asNew !== true}
+  {#if preview?.respelled !== undefined}
+    {@const [first] = preview.respelled}
+    <div data-testid="sheet-respelled">
+      <p>{t('namesNormalized', { name: visible(first?.name ?? ''), key: visible(first?.keys[0] ?? '') })}</p>
+      <label>
+        <input
+          type="checkbox"
+          checked={answers.respelled}
+          onchange={({ currentTarget }) => void sheet.answer({ respelled: currentTarget.checked })}
+        />
+        {t('matchNormalized')}
+      </label>
+    </div>
+  {/if}
+  {#if later > 0 || answers.overwrites !== undefined}
+    <div data-testid="sheet-later">
+      {#if later > 0}<p>{t('changedSince', { count: later })}</p>{/if}
+      <label>
+        <input
+          type="checkbox"
+          checked={answers.overwrites === true}
+          onchange={({ currentTarget }) => void sheet.answer({ overwrites: currentTarget.checked })}
+        />
+        {t('overwrite')}
+      </label>
+    </div>
+  {/if}
+{/if}
+
+<style>
+  div {
+    font-size: var(--size-s);
+  }
+</style>
