@@ -80,7 +80,7 @@ export interface TableExport extends Partial<Caller> {
 export async function exportTable(
   engine: Engine,
   bucket: string,
-  { only, view, me = null, mayRead, titles = false, isHereEnough = false, onRecord }: TableExport = {},
+  { only, view, me = null, mayRead, titles, isHereEnough = false, onRecord }: TableExport = {},
 ): Promise<ExportedTable> {
   const away = new OfflineDevices();
   const records = new PackedRows();
@@ -129,8 +129,8 @@ export async function exportTable(
     },
   };
   const sources = new TableSources(engine, bucket, specs, reader, { mayRead });
-  const declared = new ExportColumns(specs, sources, chosen, titles);
-  const keyCells = new KeyCells(declared.shown);
+  const declared = new ExportColumns(specs, sources, chosen, titles === true);
+  const keyCells = new KeyCells(declared.shown, titles === true);
   const keys = view === undefined ? only : await viewKeys(engine, bucket, criteria, reader, { me, mayRead });
   for await (const { key, name, found } of everyNote(
     engine,
@@ -163,13 +163,13 @@ export async function exportTable(
   }
   return {
     rows: {
-      ...withHeading(headingsOf(KEY_COLUMN, declared.shown, [...columns]), records, titles ? keyCells : undefined),
+      ...withHeading(headingsOf(KEY_COLUMN, declared.shown, [...columns]), records, keyCells),
       formats: [undefined, ...(await declared.formats())],
     },
     leftOut: leftOut.size,
     inConflict,
     ...(sources.hasLeftOut && { hasCellsLeftOut: true }),
-    ...(!titles && (keyCells.hasStoredNames || declared.hasStoredNames) && { hasStoredNames: true }),
+    ...((keyCells.hasStoredNames || declared.hasStoredNames) && { hasStoredNames: true }),
     ...(away.isIncomplete && { isMaybeStale: true }),
     ...away.field,
   };
@@ -223,14 +223,12 @@ async function* everyNote(
 }
 
 /** Prepends the heading row, and pads each row with the columns that later records added. */
-function withHeading(heading: readonly string[], records: PackedRows, keyCells: KeyCells | undefined): Rows {
+function withHeading(heading: readonly string[], records: PackedRows, keyCells: KeyCells): Rows {
   return {
     *[Symbol.iterator]() {
       yield heading;
       for (const cells of records)
-        yield heading.map((_, at) =>
-          at === 0 && keyCells ? keyCells.textOf(cellToText(cells[0])) : (cells[at] ?? null),
-        );
+        yield heading.map((_, at) => (at === 0 ? keyCells.textOf(cellToText(cells[0])) : (cells[at] ?? null)));
     },
   };
 }

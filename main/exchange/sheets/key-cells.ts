@@ -1,4 +1,4 @@
-/** Chooses the cells of the `key` column for an export with titles. */
+/** Chooses the cells of an export's `key` column. */
 import type { ColumnSpec } from '../../contract/index.ts';
 import { valuesOf } from '../../data/queries/table-sources.ts';
 import { titleColumn } from '../../shared/columns/roles.ts';
@@ -11,7 +11,9 @@ export function isStoredName(key: string): boolean {
 }
 
 export class KeyCells {
+  /** A cell has a key with a hidden suffix or a stored slash. */
   hasStoredNames = false;
+  readonly #usesTitles: boolean;
   readonly #columns: readonly ColumnSpec[];
   readonly #hasTitleColumn: boolean;
   /** The rows with an empty title cell, whose key is their title. */
@@ -20,7 +22,8 @@ export class KeyCells {
   readonly #spellings = new Map<string, string | null>();
 
   /** @param columns The exported columns. */
-  constructor(columns: readonly ColumnSpec[]) {
+  constructor(columns: readonly ColumnSpec[], usesTitles: boolean) {
+    this.#usesTitles = usesTitles;
     this.#columns = columns;
     this.#hasTitleColumn = titleColumn(columns) !== undefined;
   }
@@ -33,13 +36,17 @@ export class KeyCells {
   };
 
   add(key: string, json: string): void {
+    if (!this.#usesTitles) {
+      this.hasStoredNames ||= isStoredName(key);
+      return;
+    }
     this.addListed(key);
-    this.hasStoredNames ||= isStoredName(key);
     if (this.#hasTitleColumn && titleCell(this.#columns, valuesOf(json)) === undefined) this.#untitled.add(key);
   }
 
-  /** The key as people read it, if that is the row's title and identifies the row. Otherwise its code. */
+  /** With titles: the key as people read it, if that is the row's title and identifies the row. Otherwise its code. */
   textOf(key: string): string {
+    if (!this.#usesTitles) return key;
     const text = withSlashes(key);
     const isTitle = !this.#hasTitleColumn || this.#untitled.has(key);
     const isUnique = text === key || this.#spellings.get(text) === key;

@@ -129,7 +129,7 @@ test('the text of a row becomes its body, unless it is too long or was imported 
     Plan: null,
     ringleaf_body: 'See **[the plan](Tasks/Paint/a%20b.pdf)**\n',
   });
-  assert.equal(v.parse(columns, tables.get('b')).at(-1)?.role, 'body');
+  assert.equal(tables.get('b')?.at(-1)?.role, 'body');
   assert.deepEqual(
     keys.filter((key) => key.endsWith('.md')),
     ['Home.md', 'Tasks.md', 'Tasks/Stray.md'],
