@@ -482,15 +482,13 @@ async function outcomeOf(
   { number, match, cells: written }: KeyedRow,
   key: string,
   { before, ...change }: { before: string | undefined; columns: readonly Column[]; cells: readonly Cell[] },
-  { declared, links, withPhrases, onWarning }: RowContext,
+  { declared, links, onWarning }: RowContext,
 ): Promise<Omit<Imported, 'isLater'>> {
   if (before === undefined) {
     if (match?.warning !== undefined) onWarning(number, match.warning.code, match.warning.phrase);
     return { is: 'added' };
   }
-  // A program's token may not cover the linked bucket.
-  const linkText = async (stored: string): Promise<string> => (withPhrases === true ? links.titleOf(stored) : stored);
-  const cells = await replacedCells({ ...change, before, written }, linkText);
+  const cells = await replacedCells({ ...change, before, written }, (stored) => links.titleOf(stored));
   const title = shortened(titleOfRow(key, declared, valuesOf(before)));
   return { is: 'changed', ...(cells.length > 0 && { replaced: { row: number, key, title, cells } }) };
 }
