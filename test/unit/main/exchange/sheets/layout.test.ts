@@ -19,6 +19,8 @@ async function take(file: string, options: Partial<SheetImport> = {}) {
 }
 
 test('balances above a table decide neither its separator nor its headings', async () => {
+  // A single cell does not decide the kind of its column.
+  const choices = new Map([['Betrag', { kind: 'money' as const }]]);
   for (const above of [
     'Anfang;20,00\nEnde;2,60\n\n',
     'Anfang;20,00\nEnde;2,60\n',
@@ -27,10 +29,7 @@ test('balances above a table decide neither its separator nor its headings', asy
     'Inhaber:;Meier, Anna\nOrt:;Berlin, Mitte\n\n',
   ])
     for (const mark of [';', '\t', '|']) {
-      const { records, separator, doubts } = await take((above + CASH_BOOK).replaceAll(';', mark), {
-        readsAmounts: true,
-        titles: true,
-      });
+      const { records, separator, doubts } = await take((above + CASH_BOOK).replaceAll(';', mark), { choices });
       assert.deepEqual([records, separator, doubts], [[{ Tag: '2026-03-02', Zweck: 'Leim', Betrag: -4.5 }], mark, []]);
     }
 });
