@@ -16,6 +16,8 @@ export interface LinkCalls {
   }) => {
     /** In the order of `targets`; `null` for a web address and for a target that does not exist. */
     readonly resolved: readonly (ResolvedLink | null)[];
+    /** The positions of the targets that are `null` because several rows have their title. */
+    readonly ambiguous?: readonly number[];
     readonly complete: boolean;
   };
   /** Lists the tags of notes, sorted by name. */

@@ -26,22 +26,27 @@ import type { ChangedQuery, Known } from '../search/protocol.ts';
 import type { LinkIndex, Search } from '../search/search.ts';
 import type { Value } from '../search/texts.ts';
 import { isFile } from '../../shared/content-type.ts';
+import { rowOf } from '../../shared/table/rows.ts';
+import { titleOfRow } from '../../shared/meaning/rows.ts';
 import { eachLimit, mapLimit } from '../../shared/each-limit.ts';
 import { distinctNames, sortedNames, type KnownKey } from '../../shared/links/graph.ts';
 import { type LinkMoves, type Move, redirectsOf, type RelinkSource } from '../../shared/links/plan.ts';
 import type { Rewrite } from '../../shared/links/rewrites.ts';
-import { exactNamesOf } from '../../shared/links/resolve.ts';
+import { attemptsOf, exactNamesOf, LinkableRows, rowsMeant, type TitledRow } from '../../shared/links/resolve.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { listTitles } from '../folders/titles.ts';
 import type { FolderTitles } from '../../shared/folder-titles.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
-import { bodyColumn } from '../../shared/columns/roles.ts';
+import { bodyColumn, titleColumn } from '../../shared/columns/roles.ts';
 import { listSchemas, readSchema } from '../columns/schemas.ts';
 import { findLinkingRows, isLink, PendingLinks, tablesLinkingTo, type Tables } from './linking-rows.ts';
+import { readRowTitles } from '../queries/row-titles.ts';
+import { jsonOf, type RowCache } from '../records/row-cache.ts';
 
 export interface LinksInit {
+  readonly rows: RowCache;
   readonly engine: Engine;
   readonly search: Pick<Search, 'linkIndex'>;
 }
@@ -64,11 +69,13 @@ const READS_AT_ONCE = 16;
 export class Links {
   readonly #engine: Engine;
   readonly #search: LinksInit['search'];
+  readonly #rows: RowCache;
   readonly #pending: PendingLinks;
   /** The last result of `#scanBucket` for each bucket, by version and key. */
   readonly #scanned = new Map<string, ReadonlyMap<string, KnownKey>>();
 
-  constructor({ engine, search }: LinksInit) {
+  constructor({ engine, search, rows }: LinksInit) {
+    this.#rows = rows;
     this.#engine = engine;
     this.#search = search;
     this.#pending = new PendingLinks(engine);
@@ -87,9 +94,9 @@ export class Links {
     const tables = new Map([...(await this.#tables())].filter(([bucket]) => isVisible({ bucket })));
     const keys = [entry, ...(await this.#unindexed(namesIn(entry, folders).filter(isVisible), complete))];
     const known = { keys, folders, bodies: bodiesOf(tables), buckets: grant?.buckets };
-    const [resolved, texts, { rows, partial }] = await Promise.all([
-      index.resolve(name, scanned.links, known),
-      index.backlinks(name, known),
+    const [{ resolved }, texts, { rows, partial }] = await Promise.all([
+      this.#resolve(name, scanned.links, known),
+      this.#backlinks(name, values, tables, known),
       this.#linkingRows([name], tables),
     ]);
     const links = scanned.links.map(({ target, embed }, at) => {
@@ -122,7 +129,7 @@ export class Links {
     const attempt = async (waitMs: number): Promise<Result<'resolveLinks'>> => {
       const complete = await index.catchUp(waitMs);
       const keys = await this.#unindexed(namesIn({ ...note, links: targets }, folders), complete);
-      return { resolved: await index.resolve(note, targets, { keys, folders }, deleted), complete };
+      return { ...(await this.#resolve(note, targets, { keys, folders }, deleted)), complete };
     };
     const first = await attempt(0);
     return first.complete || !first.resolved.includes(null) ? first : attempt(WAIT_MS);
@@ -151,7 +158,10 @@ export class Links {
     );
     const buckets = [...new Set(moves.map(({ from }) => from.bucket))];
     const movedTo = new Map(moves.map(({ from, to }) => [keyId(from), to]));
-    const sources = (await index.planRelink(moves, known)).map((source) => {
+    // A move within a table changes no title cell.
+    const crossing = moves.filter(({ from, to }) => from.bucket !== to.bucket);
+    const rows = await this.#titledRows(crossing.flatMap(({ from, to }) => [from.bucket, to.bucket]));
+    const sources = (await index.planRelink(moves, { ...known, rows })).map((source) => {
       const body = known.bodies?.get((movedTo.get(keyId(source)) ?? source).bucket);
       return body === undefined ? source : { ...source, rewrites: source.rewrites.map((one) => ({ ...one, body })) };
     });
@@ -256,6 +266,59 @@ export class Links {
     });
     const last = found.length > limit ? found[limit - 1] : undefined;
     return { keys: rows.flat(), ...(last !== undefined && { next: `${last.writtenAt}.${last.id}` }), ...indexed };
+  }
+
+  /** Reads the titles of a table only for links that name no key. */
+  async #resolve(
+    note: KeyName,
+    targets: readonly WrittenTarget[],
+    known: Known,
+    deleted?: boolean,
+  ): Promise<Omit<Result<'resolveLinks'>, 'complete'>> {
+    const { folders, buckets } = known;
+    const byKey = await this.#search.linkIndex().resolve(note, targets, known, deleted);
+    const wanted = targets
+      .filter(({ kind }, at) => kind === 'name' && byKey[at] === null)
+      .flatMap((link) => attemptsOf(link, note, folders).map(({ bucket }) => bucket));
+    const rows = new LinkableRows(await this.#titledRows(wanted.filter((bucket) => buckets?.includes(bucket) ?? true)));
+    const ambiguous: number[] = [];
+    const resolved = targets.map((link, at) => {
+      const [row] = byKey[at] ? [] : rowsMeant(link, note, { rows, folders });
+      if (row?.isUnique === false) ambiguous.push(at);
+      return row?.isUnique ? { bucket: row.bucket, key: row.key, fragment: row.fragment } : (byKey[at] ?? null);
+    });
+    return { resolved, ...(ambiguous.length > 0 && { ambiguous }) };
+  }
+
+  /** Scans a row's table for namesakes only if a text may link to the row. */
+  async #backlinks(name: KeyName, values: readonly Value[], tables: Tables, known: Known): Promise<readonly KeyName[]> {
+    const index = this.#search.linkIndex();
+    const columns = tables.get(name.bucket) ?? [];
+    if (titleColumn(columns) === undefined) return index.backlinks(name, known);
+    for (const { bytes, contentType } of values) {
+      const row = rowOf({
+        key: name.key,
+        text: jsonOf({ value: bytes, contentType }) ?? '{}',
+        context: '',
+        siblings: 1,
+      });
+      const rows = [{ ...name, title: titleOfRow(name.key, columns, row?.values ?? {}) }];
+      if ((await index.backlinks(name, { ...known, rows })).length > 0)
+        return index.backlinks(name, { ...known, rows: await this.#titledRows([name.bucket]) });
+    }
+    return [];
+  }
+
+  /** The rows of those buckets that have a title column. */
+  async #titledRows(buckets: readonly string[]): Promise<readonly TitledRow[]> {
+    if (buckets.length === 0) return [];
+    const tables = await this.#tables();
+    const titled = [...new Set(buckets)].filter((bucket) => titleColumn(tables.get(bucket) ?? []) !== undefined);
+    const rows = await mapLimit(titled, 1, async (bucket) => {
+      const read = await unlessUnreachable(readRowTitles({ engine: this.#engine, rows: this.#rows }, bucket));
+      return read?.titles.entries().map(([key, title]) => ({ bucket, key, title })) ?? [];
+    });
+    return rows.flat();
   }
 
   /** Lists a bucket from its owners, and reads the notes and records that have changed since the last call. */

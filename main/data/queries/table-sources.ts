@@ -101,6 +101,10 @@ export class TableSources implements CellSources {
     this.#formulas = compileFormulas(columns, sources);
   }
 
+  get hasReadKey(): boolean {
+    return this.#formulas.hasReadKey();
+  }
+
   person(name: string): string {
     return this.#reader.person(name);
   }

@@ -25,7 +25,7 @@ import {
   type KnownKey,
 } from '../../shared/links/graph.ts';
 import { planRelinkAfter } from '../../shared/links/plan.ts';
-import { folded, resolve, titleKey, type Title } from '../../shared/links/resolve.ts';
+import { folded, LinkableRows, resolve, type Title, titleKey } from '../../shared/links/resolve.ts';
 import { linksWithBody, mayHaveLinks, scanFields, tagKey, type ScannedFields } from '../../shared/links/scan.ts';
 import type { Changed, ChangedQuery, Document, Known, LinkIndexCalls } from './protocol.ts';
 import { decode, type Decoded, type Value } from './texts.ts';
@@ -91,8 +91,8 @@ export class LinkTables {
   }
 
   calls(): Omit<LinkIndexCalls, 'cellsWithIds' | 'idsInCells'> {
-    const graphWith = ({ keys, folders, bodies, buckets }: Known, withDeleted = false): Graph =>
-      withKnown({ ...this.#graph(withDeleted, bodies, buckets), folders }, keys);
+    const graphWith = ({ keys, folders, bodies, buckets, rows }: Known, withDeleted = false): Graph =>
+      withKnown({ ...this.#graph(withDeleted, bodies, buckets), folders, rows: rows && new LinkableRows(rows) }, keys);
     return {
       scan: (values, body) => {
         const { fields, ...rest } = scanValues(values.map(decode));

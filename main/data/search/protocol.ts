@@ -6,6 +6,7 @@ import type { Scanned } from '../../shared/links/scan.ts';
 import type { LooseQuery } from '../../shared/search/loose.ts';
 import type { Found, Value } from './texts.ts';
 import type { QueryWord } from '../../shared/search/words.ts';
+import type { TitledRow } from '../../shared/links/resolve.ts';
 import type { FolderTitles } from '../../shared/folder-titles.ts';
 
 /** A key with its Merkle leaf, and the hash of its siblings' clocks. */
@@ -93,6 +94,8 @@ export interface Known {
   /** Keys that were read from other devices. They take the place of the index's own entries. */
   readonly keys: readonly KnownKey[];
   readonly folders: FolderTitles;
+  /** The rows that links can name by title. The index does not know title columns. */
+  readonly rows?: readonly TitledRow[];
   /** The fields of the declared body columns, by bucket. */
   readonly bodies?: ReadonlyMap<string, string>;
   /** Links lead only into these buckets. Default: into all. */

@@ -140,7 +140,8 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   const moves = portsOf(engine);
   const merging = new AutoMerge(scope, { engine, moves, isPaused, self });
   await followLateDeletions(scope, { engine, store, moves, self });
-  const links = new Links({ engine, search });
+  const rows = new RowCache(scope, { engine, store, ownership: membership.ownership });
+  const links = new Links({ engine, search, rows });
   completeLateEdits(scope, { engine, ports: moves, links, search, moves: folderMoves });
   followLateLinks(scope, { engine, store, self, ports: moves, links, linkWrites });
   separateRivalFiles(scope, { engine, store, self, ports: moves, links });
@@ -177,7 +178,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   const undoPorts = { engine: withLocalCopies, files, links, level, log: scope.log };
   const tableChanges = await jobs.open(tableChangeKind(undoPorts));
   const choiceRenames = await openChoiceRenames(jobs, undoPorts);
-  const sheets = await jobs.open(sheetImportKind(undoPorts));
+  const sheets = await jobs.open(sheetImportKind({ ...undoPorts, rows }));
   const restores = await Restores.open(jobs, { ...undoPorts, folderMoves, forwarder });
   const backupRestores = await BackupRestores.open(jobs, { ...undoPorts, ...init.backups, expiry, roomBytes });
   const imports = await startImports(jobs, { ...undoPorts, self });
@@ -220,7 +221,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     scope,
     credentials,
     engine: withLocalCopies,
-    rows: new RowCache(scope, { engine, store, ownership: membership.ownership }),
+    rows,
     feed: new Feed(scope, { engine, ownership: membership.ownership, log: store.changes }),
     local,
     search,

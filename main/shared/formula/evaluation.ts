@@ -1,4 +1,6 @@
 /** The state of evaluating one cell: the current record, the steps taken, and the formulas that wait for a result. */
+import type { KeyName } from '../../contract/records.ts';
+import { titleOfRow } from '../meaning/rows.ts';
 import type { ColumnSpec } from '../../contract/tables.ts';
 import type { ComparedText } from './compared-texts.ts';
 import { FormulaError } from './formula-error.ts';
@@ -28,12 +30,17 @@ export interface FormulaSources {
 
 export interface CompiledFormula {
   readonly label: string;
+  /** The columns of the formula's table. */
+  readonly columns: readonly ColumnSpec[];
   readonly steps: number;
   readonly evaluate: Evaluate<Evaluation>;
 }
 
 /** Reads a column of a record, or follows a link column to the next record. */
 export interface Folder {
+  titleOf(record: FormulaRecord): string;
+  /** The row whose title a name reads, if any. */
+  rowNamed(name: string, record: FormulaRecord, evaluation: Evaluation): KeyName | undefined;
   read(name: string, record: FormulaRecord, evaluation: Evaluation): Value;
   follow(name: string, record: FormulaRecord, evaluation: Evaluation): LinkedRecord | FormulaError | null;
   /** The text, or the current name of the choice or person that it names in the last column of its path. */
@@ -49,6 +56,8 @@ export class Evaluation implements Context {
   record: FormulaRecord = { key: '', values: {} };
   /** The steps of all cells so far, without those in linking rows. */
   spent = 0;
+  /** A query's filter has read a key that differs from its row's title. */
+  hasReadKey = false;
   readonly sources: FormulaSources;
   readonly #compile: (columns: readonly ColumnSpec[], bucket: string) => Folder;
   readonly rollups: Rollups;
@@ -67,7 +76,7 @@ export class Evaluation implements Context {
   }
 
   get title(): string {
-    return this.record.key;
+    return titleOfRow(this.record.key, this.#waiting.at(-1)?.formula.columns ?? NO_COLUMNS, this.record.values);
   }
 
   today(): Value {

@@ -1,4 +1,7 @@
 /** Binds the names in a folder's formulas to its columns and to functions, and finds errors that need no record. */
+import type { KeyName } from '../../contract/records.ts';
+import { columnsNamed, fieldNamed } from '../meaning/columns.ts';
+import { titleOfRow } from '../meaning/rows.ts';
 import type { ColumnSpec } from '../../contract/tables.ts';
 import { formerNames } from '../columns/choices.ts';
 import { renamedText, type ComparedText } from './compared-texts.ts';
@@ -12,12 +15,12 @@ import { t } from './messages.ts';
 import { OPERATORS } from './operators.ts';
 import { parseFormula, type Expression, type RollupExpression } from './parse.ts';
 import {
-  findColumn,
+  type FormulaRecord,
+  isTitleName,
   MissingField,
   readDeclared,
   readUndeclared,
   storedValue,
-  type FormulaRecord,
 } from './references.ts';
 import { errorInRow, type Rollup } from './rollups.ts';
 import { tablesIn } from './table-names.ts';
@@ -27,9 +30,18 @@ import { inRange, isBlank, NO_DATE, toNumber } from './values.ts';
 type Compiled = Evaluate<Evaluation>;
 type Reader = (record: FormulaRecord, evaluation: Evaluation) => ReturnType<Compiled>;
 
+type RowFinder = (evaluation: Evaluation) => KeyName | undefined;
+
+/**
+ * The field under which a query's `where` is compiled. Programs filter by parts and ranges of keys, so this formula
+ * reads a row as its key, except in `=` and `<>`.
+ */
+export const WHERE = '\0where';
+
 /** The findings of compiling one formula. */
 interface Findings {
   readonly label: string;
+  readonly readsKeys: boolean;
   /** The first error in the formula's text. */
   error: FormulaError | undefined;
   /** The formula columns that it names. */
@@ -58,7 +70,12 @@ export class FolderFormulas implements Folder {
     const column = this.#column(field);
     if (column?.kind !== 'formula' || column.field !== field) return undefined;
     const { evaluate, steps, error = this.#cycleOf(column) } = this.#bind(column);
-    const formula = { label: column.label, steps, evaluate: error === undefined ? evaluate : () => error };
+    const formula = {
+      label: column.label,
+      columns: this.#columns,
+      steps,
+      evaluate: error === undefined ? evaluate : () => error,
+    };
     this.#formulas.set(field, formula);
     return formula;
   }
@@ -78,6 +95,17 @@ export class FolderFormulas implements Folder {
     return linked ?? new FormulaError('unavailable-record', () => t('unavailableRecord', { name: column.label }));
   }
 
+  titleOf({ key, values }: FormulaRecord): string {
+    return titleOfRow(key, this.#columns, values);
+  }
+
+  rowNamed(name: string, record: FormulaRecord, evaluation: Evaluation): KeyName | undefined {
+    const column = this.#column(name);
+    if (column === undefined) return meansTitle(name, record) ? { bucket: this.#bucket, key: record.key } : undefined;
+    const linked = column.kind === 'link' ? this.follow(name, record, evaluation) : null;
+    return linked === null || linked instanceof FormulaError ? undefined : linked;
+  }
+
   currentText(compared: ComparedText, { person }: FormulaSources): string {
     const column = this.#column(compared.path.at(-1) ?? '');
     if (column?.kind === 'person' && !compared.isSought) return person?.(compared.text) ?? compared.text;
@@ -93,7 +121,7 @@ export class FolderFormulas implements Folder {
   }
 
   #column(name: string): ColumnSpec | undefined {
-    if (!this.#found.has(name)) this.#found.set(name, findColumn(this.#columns, name));
+    if (!this.#found.has(name)) this.#found.set(name, columnsNamed(name, this.#columns)[0]);
     return this.#found.get(name);
   }
 
@@ -105,7 +133,8 @@ export class FolderFormulas implements Folder {
 
   #newReader(name: string): Reader {
     const column = this.#column(name);
-    if (column === undefined) return (record) => readUndeclared(record, name);
+    if (column === undefined)
+      return (record) => (meansTitle(name, record) ? this.titleOf(record) : readUndeclared(record, name));
     if (column.deleted === true) return () => deletedColumn(column);
     if (column.kind === 'formula')
       return (record, evaluation) => {
@@ -123,7 +152,9 @@ export class FolderFormulas implements Folder {
     if (column.kind !== 'link') return (record) => readDeclared(record, column);
     return (record, evaluation) => {
       const linked = this.follow(name, record, evaluation);
-      return linked === null || linked instanceof FormulaError ? linked : linked.key;
+      return linked === null || linked instanceof FormulaError
+        ? linked
+        : evaluation.folderOf(linked.bucket).titleOf(linked);
     };
   }
 
@@ -131,7 +162,7 @@ export class FolderFormulas implements Folder {
     const known = this.#bound.get(column);
     if (known !== undefined) return known;
     const { formula = '' } = column;
-    const findings: Findings = { label: column.label, error: undefined, uses: [] };
+    const findings: Findings = { label: column.label, readsKeys: column.field === WHERE, error: undefined, uses: [] };
     const parsed = parseFormula(formula);
     const isInvalid = parsed instanceof FormulaError;
     // A column whose formula is not written yet is empty.
@@ -158,6 +189,59 @@ export class FolderFormulas implements Folder {
 
   /** @param isOptional A missing field is empty instead of an error, as within `ISBLANK`. */
   #compile(expression: Expression, findings: Findings, isOptional = false): Compiled {
+    const read =
+      this.#compileRowEquality(expression, findings, isOptional) ??
+      this.#compileValue(expression, findings, isOptional);
+    const findRow = findings.readsKeys ? this.#rowFinder(expression) : undefined;
+    if (findRow === undefined) return read;
+    return (evaluation) => {
+      const [value, row] = [read(evaluation), findRow(evaluation)];
+      if (row === undefined || value instanceof FormulaError) return value;
+      evaluation.hasReadKey ||= !isOptional && value !== row.key;
+      return row.key;
+    };
+  }
+
+  /** Returns `undefined` if the expression never stands for a row. */
+  #rowFinder(expression: Expression): RowFinder | undefined {
+    if (expression.kind === 'call' && functionName(expression.name.text) === 'TITLE')
+      return ({ record }) => ({ bucket: this.#bucket, key: record.key });
+    if (expression.kind !== 'column') return undefined;
+    const { name, linked } = expression;
+    if (this.#column(name.text)?.kind !== 'link' && !isTitleName(name.text)) return undefined;
+    const links = [name, ...linked].slice(0, -1);
+    const last = linked.at(-1) ?? name;
+    return (evaluation) => {
+      const end = followAll(this, links, evaluation);
+      return end === null || end instanceof FormulaError
+        ? undefined
+        : end.folder.rowNamed(last.text, end.record, evaluation);
+    };
+  }
+
+  /** A row equals both its title and its key. Two rows of one table are compared by key, so that namesakes differ. */
+  #compileRowEquality(expression: Expression, findings: Findings, isOptional: boolean): Compiled | undefined {
+    if (expression.kind !== 'operations' || expression.rest.length > 1) return undefined;
+    const [second] = expression.rest;
+    if (second?.operator !== '=' && second?.operator !== '<>') return undefined;
+    const [findLeft, findRight] = [this.#rowFinder(expression.first), this.#rowFinder(second.operand)];
+    if (findLeft === undefined && findRight === undefined) return undefined;
+    const readLeft = this.#compileValue(expression.first, findings, isOptional);
+    const readRight = this.#compileValue(second.operand, findings, isOptional);
+    return (evaluation) => {
+      const left = readLeft(evaluation);
+      if (left instanceof FormulaError) return left;
+      const right = readRight(evaluation);
+      if (right instanceof FormulaError) return right;
+      const [a, b] = [findLeft?.(evaluation), findRight?.(evaluation)];
+      const isEqual =
+        OPERATORS['='](a?.key ?? left, b?.key ?? right) === true ||
+        (a?.bucket !== b?.bucket && OPERATORS['='](left, right) === true);
+      return isEqual === (second.operator === '=');
+    };
+  }
+
+  #compileValue(expression: Expression, findings: Findings, isOptional: boolean): Compiled {
     switch (expression.kind) {
       case 'constant': {
         const { value, compared } = expression;
@@ -233,12 +317,12 @@ export class FolderFormulas implements Folder {
     const folder = evaluation.folderOf(table.text);
     const field = folder.linkField(link.text);
     if (field instanceof FormulaError) return new FormulaError(field.code, field.message, link);
-    const first = path[0] && findColumn(columns, path[0].text);
+    const first = path[0] && columnsNamed(path[0].text, columns)[0];
     if (first?.deleted === true) return deletedColumn(first, path[0]);
     const links = path.slice(0, -1);
     const last = path.at(-1)?.text;
     const evaluate = () => last === undefined || readThrough(folder, links, last, evaluation);
-    const formula = { label, steps: 1 + path.length, evaluate };
+    const formula = { label, columns, steps: 1 + path.length, evaluate };
     this.#rollupCount ??= this.#columns
       .filter(({ kind, deleted }) => kind === 'formula' && deleted !== true)
       .flatMap((column) => tablesIn(column.formula ?? '')).length;
@@ -250,13 +334,17 @@ export class FolderFormulas implements Folder {
       read(row, budget) {
         const read = evaluation.attempt(formula, row, budget);
         const value = (name === 'SUM' || name === 'AVERAGE') && !isBlank(read) ? toNumber(read) : read;
-        return value instanceof FormulaError ? errorInRow(value, row) : value;
+        return value instanceof FormulaError ? errorInRow(value, folder.titleOf(row)) : value;
       },
       // The lowest price of no rows is empty, not 0.
       combine: (values) =>
         name !== 'SUM' && name !== 'COUNT' && values.every(isBlank) ? NO_DATE : inRange(AGGREGATES[name](values)),
     };
   }
+}
+
+function meansTitle(undeclared: string, { values }: FormulaRecord): boolean {
+  return isTitleName(undeclared) && fieldNamed(undeclared, values) === undefined;
 }
 
 function withMissingAsBlank(read: Compiled): Compiled {

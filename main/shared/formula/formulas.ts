@@ -23,6 +23,8 @@ export interface Formulas {
   endRound(wasComplete: boolean): void;
   /** The steps of all results so far. Rollups have their own budget. */
   steps(): number;
+  /** Whether a query's filter has read a key that differs from its row's title. */
+  hasReadKey(): boolean;
 }
 
 export function compileFormulas(columns: readonly ColumnSpec[], sources: FormulaSources): Formulas {
@@ -36,6 +38,7 @@ export function compileFormulas(columns: readonly ColumnSpec[], sources: Formula
   let shown = new WeakMap<ColumnSpec, ColumnSpec>();
   return {
     steps: () => evaluation.spent,
+    hasReadKey: () => evaluation.hasReadKey,
     endRound(wasComplete) {
       evaluation.rollups.endRound(wasComplete);
       if (!wasComplete) shown = new WeakMap();

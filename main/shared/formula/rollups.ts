@@ -176,9 +176,9 @@ export class Rollups {
 }
 
 /** Names the linking row in an error that its values cause. */
-export function errorInRow(error: FormulaError, { key }: FormulaRecord): FormulaError {
+export function errorInRow(error: FormulaError, name: string): FormulaError {
   if (FATAL.has(error.code) || error instanceof RowError) return error;
-  return new RowError(error.code, () => t('inRow', { name: shownTitle(key), reason: error.message() }));
+  return new RowError(error.code, () => t('inRow', { name, reason: error.message() }));
 }
 
 class RowError extends FormulaError {}

@@ -33,6 +33,7 @@ export function changedCatalogue(base: Catalogue, removed: readonly KeyName[], a
   const others = catalogueOf(added);
   return {
     folders: base.folders,
+    rows: base.rows,
     titled: memoized((bucket, title) => [
       ...base.titled(bucket, title).filter(({ key }) => !hidden.has(keyId({ bucket, key }))),
       ...others.titled(bucket, title),
@@ -65,7 +66,10 @@ export function withKnown(base: Graph, known: readonly KnownKey[]): Graph {
 export function mentioningAny(graph: Graph, keys: readonly KnownKey[]): readonly KeyName[] {
   const titles = keys.flatMap(({ bucket, key, aliases }) =>
     namesOfBucket(graph.folders ?? [], bucket).flatMap((folder) =>
-      [key, ...aliases].map((name) => ({ bucket: folder, key: titleKey(name) })),
+      [key, ...aliases, ...(graph.rows?.titlesOf({ bucket, key }) ?? [])].map((name) => ({
+        bucket: folder,
+        key: titleKey(name),
+      })),
     ),
   );
   return distinctNames(distinctNames(titles).flatMap(({ bucket, key }) => graph.mentioning(bucket, key)));

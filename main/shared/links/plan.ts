@@ -2,7 +2,7 @@
 import type { KeyName, WrittenTarget } from '../../contract/index.ts';
 import { isSameKey, keyId } from '../same-key.ts';
 import { changedCatalogue, distinctNames, mentioningAny, withKnown, type Graph, type KnownKey } from './graph.ts';
-import { catalogueOf, resolve, splitsOf, type Catalogue, type Resolved } from './resolve.ts';
+import { type Catalogue, catalogueOf, LinkableRows, resolve, type Resolved, splitsOf } from './resolve.ts';
 import type { Rewrite } from './rewrites.ts';
 import { addressTo, encodedPart, fromHere, titleOf } from './targets.ts';
 import { type FolderTitles, titleOfBucket } from '../folder-titles.ts';
@@ -44,7 +44,7 @@ export function planRelink(index: Graph, moves: readonly Move[]): readonly Relin
   const names = new Map(moves.map(({ from, to }) => [keyId(from), to]));
   const change: Change = {
     before,
-    after: changedCatalogue(before, leaving, arriving),
+    after: { ...changedCatalogue(before, leaving, arriving), rows: movedRows(before, moves) },
     nameAfter: (name) => names.get(keyId(name)) ?? name,
   };
   return distinctNames([...leaving, ...mentioningAny(before, [...leaving, ...arriving])]).flatMap((source) => {
@@ -59,6 +59,10 @@ export function planRelinkAfter(index: Graph, moves: readonly Move[]): readonly 
   const arrived = new Set(targets.map(keyId));
   const without: Graph = {
     ...changedCatalogue(index, targets, []),
+    rows: movedRows(
+      index,
+      moves.map(({ from, to }) => ({ from: to, to: from })),
+    ),
     entryOf: (name) => (arrived.has(keyId(name)) ? undefined : index.entryOf(name)),
     mentioning: (bucket, title) => index.mentioning(bucket, title).filter((name) => !arrived.has(keyId(name))),
   };
@@ -67,6 +71,11 @@ export function planRelinkAfter(index: Graph, moves: readonly Move[]): readonly 
     return entry === undefined ? [] : [{ ...entry, ...from }];
   });
   return planRelink(withKnown(without, sources), moves);
+}
+
+function movedRows({ rows }: Catalogue, moves: readonly Move[]): LinkableRows | undefined {
+  const names = new Map(moves.map(({ from, to }) => [keyId(from), to]));
+  return rows && new LinkableRows(rows.all.map((row) => ({ ...row, ...names.get(keyId(row)) })));
 }
 
 /** The moves of a link's note and of its target. Either may have stayed at its key. */

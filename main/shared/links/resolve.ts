@@ -9,7 +9,7 @@ import type { KeyName, ResolvedLink, WrittenTarget } from '../../contract/index.
 import { decoded, isExternal, joined } from './targets.ts';
 import { keyId } from '../same-key.ts';
 import { bucketsCalled, type FolderTitles } from '../folder-titles.ts';
-import { TITLE_SLASH, withSlashes } from '../meaning/rows.ts';
+import { RowTitles, shownTitle, TITLE_SLASH, withSlashes } from '../meaning/rows.ts';
 
 export interface Title {
   readonly key: string;
@@ -18,14 +18,20 @@ export interface Title {
   readonly isAlias: boolean;
 }
 
+export interface TitledRow extends KeyName {
+  readonly title: string;
+}
+
 export interface Catalogue {
+  /** The rows that a link can name by their titles. */
+  readonly rows?: LinkableRows | undefined;
   /** Without it, an absolute link finds a folder only by its bucket name. */
   readonly folders?: FolderTitles | undefined;
   /** Returns at least the bucket's keys and aliases whose `titleKey` is `title`. */
   titled(bucket: string, title: string): readonly Title[];
 }
 
-export type Step = 'exact' | 'folder' | 'ending' | 'alias';
+export type Step = 'exact' | 'folder' | 'ending' | 'alias' | 'title';
 
 /** One way to divide a target into a path and a fragment. Both are as written. */
 export interface Split {
@@ -62,7 +68,59 @@ export function resolve(link: WrittenTarget, note: KeyName, catalogue: Catalogue
     if (key !== undefined && (isUnique || link.kind === 'name'))
       return { bucket, key, fragment, step, written, isUnique };
   }
-  return undefined;
+  const [row, rival] = rowsMeant(link, note, catalogue);
+  return rival === undefined ? row : undefined;
+}
+
+/** Finds rows by title, or else by the title in their keys, which a retitled row keeps. */
+export class LinkableRows {
+  readonly all: readonly TitledRow[];
+  readonly #tables = new Map<string, readonly RowTitles[]>();
+
+  constructor(all: readonly TitledRow[]) {
+    this.all = all;
+  }
+
+  find(bucket: string, text: string): readonly string[] {
+    return (
+      this.#table(bucket)
+        .map((titles) => titles.find(text))
+        .find(({ length }) => length > 0) ?? []
+    );
+  }
+
+  titlesOf({ bucket, key }: KeyName): readonly string[] {
+    return this.#table(bucket).flatMap((titles) => titles.titleOf(key) ?? []);
+  }
+
+  #table(bucket: string): readonly RowTitles[] {
+    const known = this.#tables.get(bucket);
+    if (known !== undefined) return known;
+    const rows = this.all.filter((row) => row.bucket === bucket);
+    const table = [
+      new RowTitles(rows.map(({ key, title }) => [key, title])),
+      new RowTitles(rows.map(({ key }) => [key, shownTitle(key)])),
+    ];
+    this.#tables.set(bucket, table);
+    return table;
+  }
+}
+
+/** The rows that a `[[link]]` can mean by their titles. */
+export function rowsMeant(
+  link: WrittenTarget,
+  note: KeyName,
+  { rows, folders }: Pick<Catalogue, 'rows' | 'folders'>,
+): readonly Resolved[] {
+  if (link.kind !== 'name' || rows === undefined) return [];
+  for (const attempt of attemptsOf(link, note, folders).filter(({ step }) => step === 'exact')) {
+    const { bucket, path, written } = attempt;
+    const keys = rows.find(bucket, path);
+    const fragment = fragmentOf(link, attempt);
+    if (keys.length > 0)
+      return keys.map((key) => ({ bucket, key, fragment, step: 'title', written, isUnique: keys.length === 1 }));
+  }
+  return [];
 }
 
 /** Lists the look-ups for a link in order. The list is empty for a web or mail address. */

@@ -42,6 +42,10 @@ export class RowTitles {
     }
   }
 
+  entries(): readonly (readonly [key: string, title: string])[] {
+    return [...this.#titles];
+  }
+
   /** Returns `undefined` if no row has the key. */
   titleOf(key: string): string | undefined {
     return this.#titles.get(key);
