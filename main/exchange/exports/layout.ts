@@ -5,7 +5,7 @@ import { createYielder } from '../../base/engine/backoff.ts';
 import { splitExtension } from '../../base/formats/name-type.ts';
 import { DEFAULT_CONTENT_TYPE } from '../../base/formats/values.ts';
 import { essenceOf } from '../../shared/content-type.ts';
-import { catalogueOf, type Catalogue } from '../../shared/links/resolve.ts';
+import { catalogueOf, LinkableRows, type Catalogue } from '../../shared/links/resolve.ts';
 import type { LinkTargets } from './relink.ts';
 import type { ListedKey } from './source.ts';
 import { Vault } from './vault.ts';
@@ -64,6 +64,11 @@ export class Layout implements LinkTargets {
   get catalogue(): Catalogue {
     this.#catalogue ??= {
       folders: this.folders,
+      rows: new LinkableRows(
+        this.buckets.flatMap(({ bucket, keys }) =>
+          keys.flatMap(({ key, title }) => (title === undefined ? [] : { bucket, key, title })),
+        ),
+      ),
       ...catalogueOf(this.buckets.flatMap(({ bucket, keys }) => keys.map(({ key }) => ({ bucket, key })))),
     };
     return this.#catalogue;

@@ -32,6 +32,8 @@ const fileSchema = v.object({
   path: v.string(),
   /** Default: the path below the bucket's directory. */
   key: optional(key),
+  /** A row's text in the title column, by which links can name it. */
+  title: optional(v.string()),
   /** Default: `impliedType(path)`. */
   type: optional(
     v.pipe(

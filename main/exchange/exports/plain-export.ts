@@ -288,7 +288,7 @@ export class PlainExport {
 
   /** The newest sibling gets the key's path, and the others become copies beside it. */
   async *#versions(layout: Layout, { bucket, root }: PlacedBucket, placed: PlacedKey, all: readonly Version[]): Files {
-    const { key } = placed;
+    const { key, title } = placed;
     const ids = this.#ids.get(keyId({ bucket, key }));
     let isExported = false;
     for (const [at, version] of all.entries()) {
@@ -307,7 +307,12 @@ export class PlainExport {
         ...(relinked !== undefined && relinked.links.length > 0 && { links: relinked.links }),
       };
       this.#needsManifest ||= Object.keys(facts).length > 0 || version.needsManifest === true;
-      const entry = { path, ...facts, ...(relinked && { hash: hashOfBytes(relinked.bytes) }) };
+      const entry = {
+        path,
+        ...(title !== undefined && { title }),
+        ...facts,
+        ...(relinked && { hash: hashOfBytes(relinked.bytes) }),
+      };
       const content = this.#list(entry, version, stored);
       yield { path, modifiedMs: writtenAt, content: relinked?.bytes ?? content };
       isExported = true;

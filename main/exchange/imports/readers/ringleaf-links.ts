@@ -4,20 +4,30 @@ import type { Splice } from '../../exports/manifest.ts';
 import { replaceLinks, type ExportedNote, type Replacement } from '../../exports/relink.ts';
 import { Vault, writtenPathOf } from '../../exports/vault.ts';
 import type { FolderTitles } from '../../../shared/folder-titles.ts';
-import { catalogueOf, resolve, type Catalogue } from '../../../shared/links/resolve.ts';
+import { catalogueOf, LinkableRows, resolve, type Catalogue } from '../../../shared/links/resolve.ts';
 import { spliceOf, type Rewrite } from '../../../shared/links/rewrites.ts';
 import type { PlacedLink } from '../../../shared/links/scan.ts';
 import { addressTo, targetTo, titleOf } from '../../../shared/links/targets.ts';
 import { isSameKey } from '../../../shared/same-key.ts';
 
+interface ReturningFile {
+  readonly path: string;
+  readonly name: KeyName | undefined;
+  readonly title: string | undefined;
+}
+
 export class ReturningLinks {
   readonly #vault = new Vault();
   readonly #names = new Map<string, KeyName>();
   readonly #folders: FolderTitles;
+  readonly #rows: LinkableRows;
   #catalogue: Catalogue | undefined;
 
-  constructor(files: readonly { readonly path: string; readonly name: KeyName | undefined }[], folders: FolderTitles) {
+  constructor(files: readonly ReturningFile[], folders: FolderTitles) {
     this.#folders = folders;
+    this.#rows = new LinkableRows(
+      files.flatMap(({ name, title }) => (name && title !== undefined ? { ...name, title } : [])),
+    );
     for (const { path, name } of files) {
       this.#vault.add(path);
       if (name !== undefined) this.#names.set(path, name);
@@ -39,7 +49,11 @@ export class ReturningLinks {
     const meant = this.#vault.find(link, note.path).flatMap((path) => this.#names.get(path) ?? []);
     const [name] = meant;
     if (name === undefined) return undefined;
-    const catalogue = (this.#catalogue ??= { ...catalogueOf([...this.#names.values()]), folders: this.#folders });
+    const catalogue = (this.#catalogue ??= {
+      ...catalogueOf([...this.#names.values()]),
+      folders: this.#folders,
+      rows: this.#rows,
+    });
     const now = resolve(link, note, catalogue);
     if (now !== undefined && meant.some((one) => isSameKey(one, now))) return undefined;
     const from = writtenPathOf(link);

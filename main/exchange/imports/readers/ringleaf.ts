@@ -53,7 +53,7 @@ export const ringleafReader: Reader = {
     const placed = await placeAll(others, file.path.length - MANIFEST_NAME.length, manifest);
     yield* tablesOf(manifest, context);
     const links = new ReturningLinks(
-      placed.map((one) => ({ path: one.path, name: linkedName(one, context) })),
+      placed.map((one) => ({ path: one.path, name: linkedName(one, context), title: one.listed?.title })),
       manifest.buckets.map(({ bucket, title = bucket, formerTitles = [] }) => ({ bucket, title, formerTitles })),
     );
     const seen = new Set<string>();

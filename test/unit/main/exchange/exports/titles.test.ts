@@ -65,3 +65,16 @@ test("a link to a note with the name of the table's file opens the note", async 
   const note = { bucket: 'b', key: 'b.csv', type: MARKDOWN, text: '[[b.csv]]' };
   assert.equal(String((await exported([row('a', {}), note], 'b')).get('b.csv.md')), '[[b.csv.md]]');
 });
+
+test('a link by title opens the row, and an added one keeps the title', async () => {
+  const note = { bucket: 'b', key: 'a.md', type: MARKDOWN, text: '[[Nord A/S]].' };
+  const tree = await exported(
+    [...VALUES, row('Old ~333333333333', { name: 'Nut', text: 'M4' }), note],
+    'b',
+    { b: SCHEMA },
+    true,
+  );
+  assert.equal(String(tree.get('a.md')), '[[Nord A-S]].');
+  const { values } = await imported(edit(tree, 'a.md', '.', ' [[Nut]]'), 'b');
+  assert.equal(values.find(({ key }) => key === note.key)?.text, '[[Nord A/S]] [[Nut]]');
+});
