@@ -1,7 +1,7 @@
 /** The state of the `Ctrl+K` palette. It lists recent notes or exact hits, then commands, then loose hits. */
 import type { KeyPage, SearchHit, TagCount } from '../../main/contract/index.ts';
 import { BODY_FIELD } from '../../main/shared/merge/body-field.ts';
-import { visibleTitle } from '../../main/shared/meaning/rows.ts';
+import { visibleTitle, withoutKeyMarks } from '../../main/shared/meaning/rows.ts';
 import { visible } from '../../main/shared/visible.ts';
 import type { App } from '../context/app.svelte.ts';
 import { messageOf } from '../client/client.ts';
@@ -285,11 +285,11 @@ export class Palette {
 }
 
 function lineOf({ field, snippet, contentType, comment }: SearchHit): string {
-  if (comment !== undefined) return t('inComment', { text: visible(snippet) });
+  if (comment !== undefined) return t('inComment', { text: visible(withoutKeyMarks(snippet)) });
   // Strips Markdown markers for headings, quotes, tables and lists from the start of the line.
   const words =
     essenceOf(contentType) === 'text/markdown'
       ? snippet.replace(/^(?:#{1,6}\s+|>\s?|\|\s*|(?:[-*+]|\d+[.)])\s+)+(?:\[[ xX]\]\s+)?/, '')
       : snippet;
-  return visible(field === undefined ? words : snippet);
+  return visible(withoutKeyMarks(field === undefined ? words : snippet));
 }

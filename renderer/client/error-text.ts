@@ -1,5 +1,6 @@
 import type { ApiErrorBody, ErrorCode, Phrase } from '../../main/contract/index.ts';
 import { languageTag, translate } from '../../main/shared/i18n/translator.ts';
+import { withoutKeyMarks } from '../../main/shared/meaning/rows.ts';
 import { visible } from '../../main/shared/visible.ts';
 import { t } from './messages.ts';
 import { folderName } from './folder-names.ts';
@@ -18,9 +19,9 @@ const VAGUE_CODES: ReadonlySet<ErrorCode> = new Set([
 
 /** Describes an error of the member in the window's language. */
 export function errorText({ code, message, phrase }: ApiErrorBody): string {
-  if (phrase !== undefined) return visible(translate(withFolderName(phrase)));
-  if (languageTag() === 'en') return visible(message);
-  return VAGUE_CODES.has(code) ? `${t(code)} ${visible(message)}` : t(code);
+  if (phrase !== undefined) return visible(withoutKeyMarks(translate(withFolderName(phrase))));
+  if (languageTag() === 'en') return visible(withoutKeyMarks(message));
+  return VAGUE_CODES.has(code) ? `${t(code)} ${visible(withoutKeyMarks(message))}` : t(code);
 }
 
 /** The member names a folder by its bucket, in quotes. In English, the window shows the member's own sentence. */

@@ -1,6 +1,6 @@
 /** Describes jobs and their outcomes. */
 import type { Job, MoveItem } from '../../main/contract/index.ts';
-import { visibleTitle } from '../../main/shared/meaning/rows.ts';
+import { visibleTitle, withoutKeyMarks } from '../../main/shared/meaning/rows.ts';
 import { visible } from '../../main/shared/visible.ts';
 import { errorText } from '../client/error-text.ts';
 import { parentOf } from '../client/key-tree.ts';
@@ -77,7 +77,7 @@ function movedText(items: readonly MoveItem[]): string {
   const [first] = items;
   if (first === undefined) return '';
   const { from, to } = first;
-  const folder = visible(pathOf({ bucket: to.bucket, key: parentOf(to.key) }));
+  const folder = visible(withoutKeyMarks(pathOf({ bucket: to.bucket, key: parentOf(to.key) })));
   if (items.length > 1) return t('movedMany', { count: items.length, folder });
   if (to.key !== '' && titleOf(from) === titleOf(to))
     return t('movedOne', { title: visibleTitle(titleOf(to)), folder });

@@ -3,6 +3,7 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { ColumnSpec, DeclaredKind, QueryWarning } from '../../contract/index.ts';
 import { titleColumn } from '../../shared/columns/roles.ts';
+import { WHERE } from '../../shared/formula/folder-formulas.ts';
 import { kindOfValue } from '../../shared/formula/expression-kinds.ts';
 import { FormulaError } from '../../shared/formula/formula-error.ts';
 import type { FormulaRecord } from '../../shared/formula/formulas.ts';
@@ -50,8 +51,6 @@ type Judge = (scanned: ScannedRow) => Match | FormulaError | boolean;
 /** Reads the bucket's records in the order of their keys. It may be called twice. */
 type Scan = () => AsyncIterable<readonly ParsedRecord[]>;
 
-/** `where` is compiled as one more formula column, under a name that nobody gives a column. */
-const WHERE = '\0where';
 /** The steps of all formulas in one request, apart from rollups: a few seconds of processor time. */
 const STEPS_MAX = 100_000_000;
 const KEYS = undeclaredColumn({ name: NAME_COLUMN, isNumeric: false });
@@ -106,6 +105,7 @@ export class Selection {
           if (result instanceof FormulaError) this.warnOfError(rows[at]?.row.key ?? '', result);
           else matches.push(result);
         }
+        if (this.sources.hasReadKey) this.warnings.set('DOUBTFUL_FILTER', t('readsKeys'));
         yield matches;
       }
       if (hasWords || !this.#hasRows) return;

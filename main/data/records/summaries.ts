@@ -8,6 +8,7 @@ import { unlessRefused } from '../../base/engine/outcomes.ts';
 import { essenceOf, readText } from '../../base/formats/charset.ts';
 import { parseJson } from '../../base/formats/parse.ts';
 import { FRONT_MATTER_CHARS_MAX, frontMatterEnd } from '../../shared/links/front-matter.ts';
+import { withoutKeyMarks } from '../../shared/meaning/rows.ts';
 import { picturesIn } from '../../shared/links/pictures-in.ts';
 import { BODY_FIELD } from '../../shared/merge/body-field.ts';
 import type { Summary } from '../../contract/summary.ts';
@@ -112,7 +113,7 @@ function recordParts(record: object, title: string): readonly Part[] {
 function firstWords(stored: string, title: string): string {
   const text = stored.slice(0, FRONT_MATTER_CHARS_MAX + TEXT_CHARS_MAX).replaceAll(/\r\n?/g, '\n');
   for (const line of text.slice(frontMatterEnd(text)).slice(0, TEXT_CHARS_MAX).split('\n')) {
-    const words = oneLine(withoutMarks(line));
+    const words = oneLine(withoutKeyMarks(withoutMarks(line)));
     if (/[\p{L}\p{N}]/u.test(words) && plain(words) !== title) return cut(words, LINE_CHARS);
   }
   return '';

@@ -195,7 +195,8 @@ export class FolderFormulas implements Folder {
     const findRow = findings.readsKeys ? this.#rowFinder(expression) : undefined;
     if (findRow === undefined) return read;
     return (evaluation) => {
-      const [value, row] = [read(evaluation), findRow(evaluation)];
+      const value = read(evaluation);
+      const row = findRow(evaluation);
       if (row === undefined || value instanceof FormulaError) return value;
       evaluation.hasReadKey ||= !isOptional && value !== row.key;
       return row.key;

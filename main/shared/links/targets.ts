@@ -4,7 +4,7 @@
  * Notes are untrusted: a link can only lead to a key, a web page or a mail address.
  */
 import type { KeyName, WrittenTarget } from '../../contract/index.ts';
-import { shownTitle, withoutSuffix } from '../meaning/rows.ts';
+import { shownTitle, withoutKeyMarks } from '../meaning/rows.ts';
 
 export type { WrittenTarget };
 
@@ -46,7 +46,7 @@ export function decoded(text: string): string {
 /** A target for display: the path of a key is decoded, and loses its hidden suffix. */
 export function shownTarget(link: WrittenTarget): string {
   if (isExternal(link)) return link.target;
-  return withoutSuffix(link.kind === 'address' ? decoded(link.target) : link.target);
+  return withoutKeyMarks(link.kind === 'address' ? decoded(link.target) : link.target);
 }
 
 /** Formats a link from `note` to `name`, with an optional label. */

@@ -14,6 +14,8 @@ export const TITLE_SLASH = '\u2215';
 const HIDDEN_EXTENSION = /(?<=[^/])\.(?:md|json)$/i;
 /** The suffix that separates rows or attachments with the same title. A copy's number or an extension may follow. */
 export const SUFFIX = /(?<=[^/]) ~[\da-f]{12}(?= |(?:\.\w+)?$)/;
+/** The suffixes and stored slashes in a text that quotes keys. */
+export const KEY_MARKS = / ~[\da-f]{12}\b|\u2215/g;
 const SUFFIX_DIGITS = 12;
 
 export function titleOfRow(key: string, columns: readonly ColumnSpec[], values: Values): string {
@@ -119,6 +121,11 @@ export function withSlashes(stored: string): string {
 /** A key, or the end of one, with its typed slashes and without `.md`, `.json` or the hidden suffix. */
 export function shownTitle(key: string): string {
   return withSlashes(withoutSuffix(key.replace(HIDDEN_EXTENSION, '')));
+}
+
+/** A text that quotes keys, such as a path, a link or a message, as people read it. */
+export function withoutKeyMarks(text: string): string {
+  return text.replaceAll(KEY_MARKS, (mark) => (mark === TITLE_SLASH ? '/' : ''));
 }
 
 /** Like `shownTitle`, and safe to display. */

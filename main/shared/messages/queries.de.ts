@@ -18,6 +18,8 @@ export default {
     tooLarge: 'JSON-Werte über 1 MiB fehlen, etwa „{ $key }“ in { $bucket }.',
     maybeStale: 'Geräte, die offline sind, haben vielleicht neuere Änderungen.',
     formulaError: 'Eine Formel hat für einige Einträge kein Ergebnis, etwa für „{ $key }“: { $reason }',
+    readsKeys:
+      'where: Außer bei = und <> zählt der Schlüssel einer Zeile. Den Titel liefert die Titelspalte oder eine Formelspalte.',
     looseSearch: 'Kein Eintrag enthält die Suchwörter der Ansicht, daher zählen ähnliche Wörter.',
     emptyRange:
       'view: Der Bereich von „{ $name }“ endet vor seinem Anfang, daher passt kein Eintrag. Tauschen Sie die Grenzen.',

@@ -15,6 +15,8 @@ export const t = translator('queries', {
   tooLarge: 'JSON values over 1 MiB are left out, such as “{ $key }” in { $bucket }.',
   maybeStale: 'Devices that are offline may have later writes.',
   formulaError: 'A formula has no result for some records, such as “{ $key }”: { $reason }',
+  readsKeys:
+    'where: Except in = and <>, a row is read as its key. For its title, use the title column or a formula column.',
   looseSearch: 'No record contains the view’s search words, so similar words match.',
   emptyRange: 'view: The range of “{ $name }” ends before it begins, so no record matches. Swap its ends.',
   noPerson: 'The view filters by “me”, but this device names no person.',

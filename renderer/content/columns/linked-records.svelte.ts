@@ -5,7 +5,7 @@ import type { TableRows } from '../../../main/shared/formula/rollups.ts';
 import { hasCode } from '../../../main/shared/reads.ts';
 import { isRecordId } from '../../../main/shared/record-id.ts';
 import { keyId } from '../../../main/shared/same-key.ts';
-import { titleOfRow } from '../../../main/shared/meaning/rows.ts';
+import { titleOfRow, visibleTitle } from '../../../main/shared/meaning/rows.ts';
 import type { Unsubscribe } from '../../client/client.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { LinkingTable } from './linking-table.ts';
@@ -119,7 +119,7 @@ export class LinkedRecords {
   /** Issues the id if necessary. @throws If the key has no value. */
   async idOf(bucket: string, key: string): Promise<string> {
     const [id] = (await this.#client.recordIds({ bucket, keys: [key] })).ids;
-    if (id === null || id === undefined) throw new Error(t('recordGone', { key }));
+    if (id === null || id === undefined) throw new Error(t('recordGone', { key: visibleTitle(key) }));
     return id;
   }
 

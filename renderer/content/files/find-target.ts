@@ -12,13 +12,14 @@ export async function findTarget(
   client: FindClient,
   { kind, target }: WrittenTarget,
   { bucket, key }: KeyName,
-): Promise<ResolvedLink | 'missing' | 'indexing'> {
+): Promise<ResolvedLink | 'missing' | 'indexing' | 'ambiguous'> {
   const link = { kind, target };
   const note = { bucket, key };
   const resolve = (deleted: boolean) => client.resolveLinks({ note, targets: [link], deleted }).catch(() => undefined);
   const answer = await resolve(false);
   const [found] = answer?.resolved ?? [];
   if (found) return found;
+  if (answer?.ambiguous !== undefined) return 'ambiguous';
   // The key may not have reached this device yet, or the link was written while its target moved.
   const [deleted] = answer?.complete === true ? ((await resolve(true))?.resolved ?? []) : [];
   for (const { fragment, ...name } of [...exactNamesOf(link, note, folderTitles()), ...(deleted ? [deleted] : [])]) {

@@ -55,6 +55,7 @@ export default {
     severalPictures: '{ $count } verschiedene Bilder heißen „{ $name }“:',
     pictureMissing: 'Es gibt kein Bild „{ $name }“.',
     embedMissing: 'Es gibt keine Notiz „{ $name }“.',
+    severalRows: 'Mehrere Zeilen heißen „{ $name }“. Tippen Sie [[ und wählen Sie eine.',
     stillIndexing:
       'Dieses Gerät liest noch seine Notizen und hat „{ $name }“ bisher nicht gefunden. Versuchen Sie es gleich noch einmal.',
     pictureFailed: 'Das Bild „{ $name }“ lässt sich gerade nicht anzeigen. { $reason }',

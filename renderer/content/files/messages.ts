@@ -53,6 +53,7 @@ export const t = translator('files', {
   severalPictures: '{ $count } different pictures have the name “{ $name }”:',
   pictureMissing: 'There is no picture “{ $name }”.',
   embedMissing: 'There is no note “{ $name }”.',
+  severalRows: 'Several rows are called “{ $name }”. Type [[ and choose one.',
   stillIndexing: 'This device is still reading its notes and has not found “{ $name }” yet. Try again in a moment.',
   pictureFailed: 'The picture “{ $name }” cannot be shown now. { $reason }',
   pictureTooLarge: 'It is too large for a page: open it in its folder.',

@@ -9,6 +9,7 @@ import { Prec, type Extension } from '@codemirror/state';
 import { keymap } from '@codemirror/view';
 import type { KeyName } from '../../../main/contract/index.ts';
 import { visible } from '../../../main/shared/visible.ts';
+import { withoutKeyMarks } from '../../../main/shared/meaning/rows.ts';
 import { completeTag } from '../tags/note-tags.ts';
 import { completeSlashCommand, dismissSlashCommand, justTyped, runSlashCommand } from './slash-commands.ts';
 import { viewLink, viewSource, type LabelledView } from './view-links.ts';
@@ -18,7 +19,7 @@ import { asLinked, folderName } from '../../client/folder-names.ts';
 
 export interface CompletionParts {
   readonly note: KeyName;
-  readonly notesFor: (typed: string) => Promise<readonly KeyName[]>;
+  readonly notesFor: (typed: string) => Promise<readonly (KeyName & { readonly title?: string | undefined })[]>;
 }
 
 export function completions({ note, notesFor }: CompletionParts): Extension {
@@ -39,13 +40,18 @@ export function completions({ note, notesFor }: CompletionParts): Extension {
     const isEmbed = context.state.sliceDoc(found.from - 1, found.from) === '!';
     const [names, views] = await Promise.all([notesFor(typed), isEmbed ? viewsFor(typed) : []]);
     const isNew =
-      typed.trim() !== '' && !names.some(({ key }) => titleOf(key).toLowerCase() === typed.trim().toLowerCase());
+      typed.trim() !== '' &&
+      !names.some(({ key, title = titleOf(key) }) => title.toLowerCase() === typed.trim().toLowerCase());
     // After a view that fills its line, typing continues on the next line.
     const ending = context.state.doc.lineAt(context.pos).text === `!${found.text}` ? '\n' : '';
     const options = [
       ...views.map((view) => offer(visible(view.label), t('view'), viewLink(view).slice('!'.length) + ending)),
       ...names.map((name) =>
-        offer(visible(titleOf(name.key)), placeOf(name, note), linkTo(asLinked(name, note.bucket), note)),
+        offer(
+          visible(name.title ?? titleOf(name.key)),
+          placeOf(name, note),
+          linkTo(asLinked(name, note.bucket), note, name.title === titleOf(name.key) ? '' : name.title),
+        ),
       ),
       ...(isNew ? [offer(t('newNote', { name: visible(typed.trim()) }), '', `[[${typed.trim()}]]`)] : []),
     ];
@@ -67,5 +73,5 @@ function offer(label: string, detail: string, link: string): Completion {
 /** The folder path of a note, prefixed with its bucket if that differs from the current note's. */
 function placeOf({ bucket, key }: KeyName, note: KeyName): string {
   const folder = key.slice(0, key.lastIndexOf('/') + 1);
-  return visible((bucket === note.bucket ? '' : `${folderName(bucket)}/`) + folder);
+  return visible((bucket === note.bucket ? '' : `${folderName(bucket)}/`) + withoutKeyMarks(folder));
 }

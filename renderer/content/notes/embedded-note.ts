@@ -1,6 +1,7 @@
 /** Shows `![[Note]]` and `![[Note#Heading]]` as a read-only excerpt that follows changes, and other files as a link. */
 import type { ResolvedLink, WrittenTarget } from '../../../main/contract/index.ts';
 import { languageOf } from '../../../main/shared/content-type.ts';
+import { withoutKeyMarks } from '../../../main/shared/meaning/rows.ts';
 import { excerptOf } from '../../../main/shared/links/sections.ts';
 import { titleOf } from '../../../main/shared/links/targets.ts';
 import { readKey } from '../../../main/shared/reads.ts';
@@ -147,7 +148,7 @@ class EmbeddedNote implements Embed {
       ...(content === undefined || found.fragment.startsWith('^') ? [] : [found.fragment]),
     ];
     title.textContent = words || visible(path.filter(Boolean).join(' › '));
-    asLink(title, found.key, () => open(found));
+    asLink(title, withoutKeyMarks(found.key), () => open(found));
     frame.className = content === undefined ? '' : 'note-embed';
     if (typeof content !== 'object') return frame.replaceChildren(title, content ?? '');
     const blocks = draw(content.pieces, {

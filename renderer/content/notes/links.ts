@@ -1,7 +1,8 @@
 /** Follows the links in notes, and suggests link targets. */
 import type { KeyName, ResolvedLink } from '../../../main/contract/index.ts';
 import { visible } from '../../../main/shared/visible.ts';
-import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
+import { languageOf } from '../../../main/shared/content-type.ts';
+import { titleCell, visibleTitle } from '../../../main/shared/meaning/rows.ts';
 import { newNameOf } from '../../../main/shared/links/resolve.ts';
 import { isExternal, shownTarget, webUrlOf, type WrittenTarget } from '../../../main/shared/links/targets.ts';
 import type { App } from '../../context/app.svelte.ts';
@@ -32,6 +33,7 @@ export async function followLink(app: LinkApp, link: WrittenTarget, note: KeyNam
   if (url !== undefined) return void window.open(url, '_blank', 'noopener,noreferrer');
   const found = isExternal(link) ? 'missing' : await findTarget(app.client, link, note);
   if (found === 'indexing') return notify('info', t('stillIndexing', { name: visible(shownTarget(link)) }));
+  if (found === 'ambiguous') return notify('info', t('severalRows', { name: visible(shownTarget(link)) }));
   if (found !== 'missing') return openTarget(app, found);
   const path = newNameOf(link, note, (folder) => listedBucket(app, folder));
   if (path === undefined || app.isReader) return notify('info', t('deadLink'));
@@ -71,7 +73,7 @@ export async function notesFor(
   { client }: Pick<App, 'client'>,
   typed: string,
   { bucket, key }: KeyName,
-): Promise<readonly KeyName[]> {
+): Promise<readonly (KeyName & { readonly title?: string | undefined })[]> {
   const words = typed.trim();
   const [hits, names] = await Promise.all([
     /[\p{L}\p{N}]/u.test(words)
@@ -92,5 +94,23 @@ export async function notesFor(
   ];
   const found = new Map(all.map((name) => [keyId(name), { bucket: name.bucket, key: name.key }]));
   found.delete(keyId({ bucket, key }));
-  return [...found.values()].slice(0, OFFERED_MAX);
+  const records = new Set(
+    [...hits, ...names.map((row) => ({ ...row, bucket }))]
+      .filter(({ contentType }) => languageOf(contentType) === 'json')
+      .map(keyId),
+  );
+  const offered = [...found.values()].slice(0, OFFERED_MAX);
+  return Promise.all(
+    offered.map(async (name) =>
+      records.has(keyId(name)) ? { ...name, title: await readTitleCell(client, name).catch(() => undefined) } : name,
+    ),
+  );
+}
+
+async function readTitleCell(client: App['client'], { bucket, key }: KeyName): Promise<string | undefined> {
+  const [{ columns }, { summaries }] = await Promise.all([
+    client.schema({ bucket }),
+    client.summaries({ bucket, keys: [key] }),
+  ]);
+  return titleCell(columns, Object.fromEntries((summaries[0]?.values ?? []).map(({ field, value }) => [field, value])));
 }

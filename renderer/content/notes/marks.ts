@@ -15,7 +15,7 @@ import type { DrawParts } from './draw.ts';
 import { linkOf, pictureOf } from '../../../main/shared/links/link-at.ts';
 import { FRONT_MATTER_CHARS_MAX, frontMatterEnd } from '../../../main/shared/links/front-matter.ts';
 import { shownTarget, type WrittenTarget } from '../../../main/shared/links/targets.ts';
-import { SUFFIX } from '../../../main/shared/meaning/rows.ts';
+import { KEY_MARKS, TITLE_SLASH } from '../../../main/shared/meaning/rows.ts';
 import { t } from './messages.ts';
 import { altOf, isLineBreak } from './pieces.ts';
 import { propertiesOf, type Property } from './properties.ts';
@@ -179,7 +179,7 @@ class Page {
         : { class: 'note-link note-link-closed', attributes: { title: visibleText(shownTarget(link)) } },
     );
     if (textFrom < textTo) this.drawn.push(words.range(textFrom, textTo));
-    if (!isOpen) this.#hideSuffix(textFrom, textTo);
+    if (!this.#isIn(from + 1, to - 1)) this.#hideKeyMarks(textFrom, textTo);
     for (const [start, end] of [
       [from, textFrom],
       [textTo, to],
@@ -190,10 +190,13 @@ class Page {
     return true;
   }
 
-  /** A link without a label shows its key, which may have a hidden suffix. */
-  #hideSuffix(from: number, to: number): void {
-    const found = SUFFIX.exec(this.#shown.state.sliceDoc(from, to));
-    if (found !== null) this.#hide(from + found.index, from + found.index + found[0].length);
+  /** A link without a label shows its key, which may have a hidden suffix and stored slashes. */
+  #hideKeyMarks(from: number, to: number): void {
+    for (const { 0: mark, index } of this.#shown.state.sliceDoc(from, to).matchAll(KEY_MARKS)) {
+      const [start, end] = [from + index, from + index + mark.length];
+      if (mark === TITLE_SLASH) this.#replace(start, end, new TextWidget('/'));
+      else this.#hide(start, end);
+    }
   }
 
   /** Hides the closing marker of `## Title ##`. */

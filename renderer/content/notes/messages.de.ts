@@ -44,6 +44,7 @@ export default {
     noteMissing: '„{ $name }“ gibt es noch nicht. Schreiben Sie los, um die Notiz anzulegen.',
     sectionMissing: 'Diese Notiz hat keinen Abschnitt „{ $name }“.',
     embedGone: 'Diese Notiz wurde gelöscht.',
+    severalRows: 'Mehrere Zeilen heißen „{ $name }“. Tippen Sie [[ und wählen Sie eine.',
     stillIndexing:
       'Dieses Gerät liest noch seine Notizen und hat „{ $name }“ bisher nicht gefunden. Versuchen Sie es gleich noch einmal.',
     deadLink: 'Dieser Link führt nirgendwohin.',

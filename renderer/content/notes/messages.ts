@@ -42,6 +42,7 @@ export const t = translator('notes', {
   noteMissing: 'There is no “{ $name }” yet. Write, and it is there.',
   sectionMissing: 'This note has no section “{ $name }”.',
   embedGone: 'This note was deleted.',
+  severalRows: 'Several rows are called “{ $name }”. Type [[ and choose one.',
   stillIndexing: 'This device is still reading its notes and has not found “{ $name }” yet. Try again in a moment.',
   deadLink: 'This link leads nowhere.',
   done: 'Done',

@@ -11,7 +11,7 @@ import { linkOf, pictureOf } from '../../../main/shared/links/link-at.ts';
 import { frontMatterEnd } from '../../../main/shared/links/front-matter.ts';
 import { MARKDOWN_EXTENSIONS } from '../../../main/shared/links/markdown.ts';
 import { definitionsOf, parsePart, type Definitions } from '../../../main/shared/links/markdown-definitions.ts';
-import { withoutSuffix } from '../../../main/shared/meaning/rows.ts';
+import { withoutKeyMarks } from '../../../main/shared/meaning/rows.ts';
 import { calloutOf, type Callout, type Tone } from './callouts.ts';
 import { cellAt, readTable, type Align } from '../text/table-text.ts';
 import type { WrittenTarget } from '../../../main/shared/links/targets.ts';
@@ -290,7 +290,7 @@ class Reader {
     const link = linkOf(this.#doc, node);
     if (link === null) return [name === 'HardBreak' || isLineBreak(text) ? '\n' : text];
     const label = this.inside(node, link.textFrom, link.textTo);
-    return [{ tag: 'a', target: link, in: label.map((one) => (typeof one === 'string' ? withoutSuffix(one) : one)) }];
+    return [{ tag: 'a', target: link, in: label.map((one) => (typeof one === 'string' ? withoutKeyMarks(one) : one)) }];
   }
 }
 

@@ -2,6 +2,7 @@
   /** The settings for local copies: their limit, and the files and folders that this device keeps. */
   import { File, Folder } from '@lucide/svelte';
   import { visible } from '../../../main/shared/visible.ts';
+  import { withoutKeyMarks } from '../../../main/shared/meaning/rows.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { formatSize } from '../../ui/size.ts';
@@ -71,7 +72,9 @@
     {:else if !report.keepsEverything}
       <ul>
         {#each report.kept.map(movableOfPlace) as item (JSON.stringify(item))}
-          {@const name = visible(item.key === '' ? folderName(item.bucket) : `${folderName(item.bucket)}/${item.key}`)}
+          {@const name = visible(
+            item.key === '' ? folderName(item.bucket) : `${folderName(item.bucket)}/${withoutKeyMarks(item.key)}`,
+          )}
           {@const Icon = item.isFolder ? Folder : File}
           <li data-testid="kept-place">
             <Icon size={16} aria-hidden="true" /><span>{name}</span>

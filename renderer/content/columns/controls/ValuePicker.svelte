@@ -28,6 +28,7 @@
   import OptionList from './OptionList.svelte';
   import {
     entriesOf,
+    keysMeant,
     optionsAmong,
     peopleAmong,
     titledRecordsAmong,
@@ -143,8 +144,9 @@
 
   /** A text without a match may be a typo, so it creates no row. */
   async function firstRecord(folder: string, title: string): Promise<string> {
-    const [first] = await titledRecordsAmong(app.client, folder, title);
-    if (first !== undefined) return first.value;
+    const [key, rival] = keysMeant(await titledRecordsAmong(app.client, folder, title), title);
+    if (rival !== undefined) throw new Error(t('severalRows', { text: visible(title.trim()) }));
+    if (key !== undefined) return key;
     throw new Error(t('noSuchRow', { text: visible(title.trim()), folder: visibleFolder(folder) }));
   }
 

@@ -16,6 +16,7 @@ export default {
     noRecords: 'Tippen Sie einen Titel, um die erste Zeile anzulegen.',
     createRow: '„{ $text }“ anlegen',
     howToCreate: 'Keine Zeile passt. Zum Anlegen oben klicken oder ↓ und Enter drücken.',
+    severalRows: '„{ $text }“ wurde nicht verknüpft: Mehrere Zeilen passen. Wählen Sie eine in der Liste.',
     noSuchRow:
       '„{ $text }“ wurde nicht verknüpft: In { $folder } fehlt diese Zeile. Wählen Sie in der Liste „anlegen“, um sie hinzuzufügen.',
     rowCreated: '„{ $text }“ in { $folder } angelegt',

@@ -14,6 +14,7 @@ export const t = translator('columnControls', {
   noRecords: 'Type a title to create the first row.',
   createRow: 'Create “{ $text }”',
   howToCreate: 'No row matches. To create it, click above, or press ↓ and Enter.',
+  severalRows: '“{ $text }” was not linked: several rows match. Choose one in the list.',
   noSuchRow: '“{ $text }” was not linked: { $folder } has no such row. To add it, choose “Create” in the list.',
   rowCreated: 'Created “{ $text }” in { $folder }',
   noFolder: 'This column has no linked folder. Choose one in its heading.',

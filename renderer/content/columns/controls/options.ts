@@ -2,7 +2,7 @@
 import type { Api } from '../../../../main/contract/index.ts';
 import { titleColumn } from '../../../../main/shared/columns/roles.ts';
 import { rowOf } from '../../../../main/shared/table/rows.ts';
-import { shownTitle, titleCell } from '../../../../main/shared/meaning/rows.ts';
+import { RowTitles, shownTitle, titleCell } from '../../../../main/shared/meaning/rows.ts';
 import { languageOf } from '../../../../main/shared/content-type.ts';
 import { withoutControls } from '../../../../main/shared/fields/text-field.ts';
 import { toSearchQuery } from '../../../../main/shared/search-query.ts';
@@ -98,6 +98,14 @@ export async function titledRecordsAmong(
   const rank = ({ value, title = shownTitle(value) }: Option): number =>
     folded(title) === wanted ? 0 : folded(title).startsWith(wanted) ? 1 : 2;
   return options.toSorted((a, b) => rank(a) - rank(b));
+}
+
+/** The records that the typed text names, or else the highlighted first record and its namesakes. */
+export function keysMeant(records: readonly Option[], typed: string): readonly string[] {
+  const rows = records.map(({ value, title = shownTitle(value) }) => [value, title] as const);
+  const titles = new RowTitles(rows);
+  const named = titles.find(typed);
+  return named.length > 0 ? named : titles.titled(rows[0]?.[1] ?? '');
 }
 
 /** Adds the typed text as a new row, unless a record has it as its title. */

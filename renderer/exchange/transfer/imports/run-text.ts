@@ -1,11 +1,19 @@
 import type { FileImport } from '../../../../main/contract/index.ts';
 import { visible } from '../../../../main/shared/visible.ts';
+import { withoutKeyMarks } from '../../../../main/shared/meaning/rows.ts';
 import { t } from './messages.ts';
 import { folderName } from '../../../client/folder-names.ts';
 
 /** A destination as the user sees it, such as "Notes / Photos". */
 export function destinationText({ bucket, prefix }: Pick<FileImport, 'bucket' | 'prefix'>): string {
-  return visible([folderName(bucket), ...prefix.split('/').filter((part) => part !== '')].join(' / '));
+  return visible(
+    [
+      folderName(bucket),
+      ...withoutKeyMarks(prefix)
+        .split('/')
+        .filter((part) => part !== ''),
+    ].join(' / '),
+  );
 }
 
 /** One sentence about the progress or the result of an import. */

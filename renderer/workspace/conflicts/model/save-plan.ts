@@ -5,6 +5,7 @@ import { writersShort } from '../../../client/writer-lists.ts';
 import type { Column } from './siblings.ts';
 import { t } from '../../../client/messages.ts';
 import { inEnglish } from '../../../../main/shared/i18n/translator.ts';
+import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
 import { hasCode } from '../../../../main/shared/reads.ts';
 import { type WriteApi, type Saved, type Content, type NewKey, write } from './saving.ts';
 
@@ -44,7 +45,7 @@ async function freeKey(api: WriteApi, name: KeyName, column: Column, taken: Set<
     taken.add(key);
     if ((await siblingsAt(api, { bucket: name.bucket, key })) === 0) return key;
   }
-  throw new Error(t('noFreeName', { key: name.key }));
+  throw new Error(t('noFreeName', { key: visibleTitle(name.key) }));
 }
 
 async function siblingsAt(api: WriteApi, name: KeyName): Promise<number> {

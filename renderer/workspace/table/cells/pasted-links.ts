@@ -1,9 +1,9 @@
 /** Turns the titles that are pasted into a link column into the ids that the column stores. */
-import type { Api, ColumnSpec } from '../../../../main/contract/index.ts';
+import type { Api } from '../../../../main/contract/index.ts';
 import { isRecordId } from '../../../../main/shared/record-id.ts';
 import { titleColumn } from '../../../../main/shared/columns/roles.ts';
 import { rowOf } from '../../../../main/shared/table/rows.ts';
-import { titleOfRow } from '../../../../main/shared/meaning/rows.ts';
+import { RowTitles, titleOfRow } from '../../../../main/shared/meaning/rows.ts';
 import { validateName } from '../../../client/key-name.ts';
 import { chunks } from '../../../content/columns/row-values.ts';
 import type { CellKind } from '../cell-edit.ts';
@@ -15,6 +15,7 @@ interface PastedCell {
   readonly typed: string;
 }
 
+const PAGE_ROWS = 1_000;
 const KEYS_PER_REQUEST = 100;
 
 /** The record that a cell names by its title, or `undefined` if the cell is no such link. */
@@ -42,9 +43,9 @@ export async function resolveTitles(
 /** A row keeps its key when its title column changes, so a key then counts only if no row has it as its title. */
 async function idsByTitle(client: Client, bucket: string, titles: readonly string[]): Promise<Map<string, string>> {
   const ids = new Map<string, string>();
-  const issue = async (wanted: readonly string[], keyOf: (title: string) => string): Promise<void> => {
+  const issue = async (wanted: readonly string[], toKey: (title: string) => string): Promise<void> => {
     for (const some of chunks(wanted, KEYS_PER_REQUEST)) {
-      const found = await client.recordIds({ bucket, keys: some.map(keyOf) }).catch(() => undefined);
+      const found = await client.recordIds({ bucket, keys: some.map(toKey) }).catch(() => undefined);
       for (const [at, title] of some.entries()) {
         const id = found?.ids[at];
         if (id) ids.set(title, id);
@@ -54,28 +55,29 @@ async function idsByTitle(client: Client, bucket: string, titles: readonly strin
   const { columns } = await client.schema({ bucket });
   if (titleColumn(columns) === undefined) await issue(titles, (title) => title);
   const missing = titles.filter((title) => !ids.has(title));
-  const keys = missing.length === 0 ? undefined : await keysByTitle(client, bucket, columns).catch(() => undefined);
-  if (keys === undefined) return ids;
-  const unambiguous = missing.filter((title) => keys.get(title) !== null);
-  await issue(unambiguous, (title) => keys.get(title) ?? title);
+  const keyOf = missing.length === 0 ? undefined : await loadKeyFinder(client, bucket).catch(() => undefined);
+  if (keyOf === undefined) return ids;
+  const unambiguous = missing.filter((title) => keyOf(title) !== undefined);
+  await issue(unambiguous, (title) => keyOf(title) ?? title);
   return ids;
 }
 
-/** The keys of records by the title that their table shows; `null` if several records have the title. */
-async function keysByTitle(
-  client: Client,
+/** Returns a function that gives the key of the only row that a text can mean. */
+export async function loadKeyFinder(
+  client: Pick<Api, 'rows' | 'schema'>,
   bucket: string,
-  columns: readonly ColumnSpec[],
-): Promise<Map<string, string | null>> {
-  const keys = new Map<string, string | null>();
+): Promise<(title: string) => string | undefined> {
+  const { columns } = await client.schema({ bucket });
+  const rows = new Map<string, string>();
   let after: string | undefined;
   do {
-    const page = await client.rows({ bucket, ...(after !== undefined && { after }) });
-    for (const row of page.rows) {
-      const title = titleOfRow(row.key, columns, rowOf(row)?.values ?? {});
-      keys.set(title, keys.has(title) ? null : row.key);
-    }
+    const page = await client.rows({ bucket, limit: PAGE_ROWS, ...(after !== undefined && { after }) });
+    for (const row of page.rows) rows.set(row.key, titleOfRow(row.key, columns, rowOf(row)?.values ?? {}));
     after = page.next;
   } while (after !== undefined);
-  return keys;
+  const titles = new RowTitles(rows);
+  return (title) => {
+    const [key, rival] = titles.find(title);
+    return rival === undefined ? key : undefined;
+  };
 }

@@ -16,7 +16,8 @@
   import { misfitsIn, type Conversion } from './column-values.ts';
   import ColumnOptions from './ColumnOptions.svelte';
   import KindChoice from './KindChoice.svelte';
-  import { loadKeyFinder, withIds } from './link-targets.ts';
+  import { loadKeyFinder } from '../cells/pasted-links.ts';
+  import { withIds } from './link-targets.ts';
   import { t } from './messages.ts';
 
   interface Props {

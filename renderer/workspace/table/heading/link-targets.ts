@@ -1,30 +1,8 @@
 /** Converts the titles in a column to links. */
 import type { Api } from '../../../../main/contract/index.ts';
-import { ROWS_MAX } from '../record-table.svelte.ts';
 import type { Conversion } from './column-values.ts';
 
-const PAGE_ROWS = 1_000;
 const KEYS_PER_REQUEST_MAX = 64;
-
-/** Returns a function that finds a record's key by its title. Case is ignored, unless that leaves several records. */
-export async function loadKeyFinder(
-  client: Pick<Api, 'rows'>,
-  bucket: string,
-): Promise<(title: string) => string | undefined> {
-  const keys = new Set<string>();
-  let after: string | undefined;
-  do {
-    const page = await client.rows({ bucket, limit: PAGE_ROWS, ...(after !== undefined && { after }) });
-    for (const { key } of page.rows) keys.add(key);
-    after = page.next;
-  } while (after !== undefined && keys.size < ROWS_MAX);
-  const byLowerCase = new Map<string, string[]>();
-  for (const key of keys) byLowerCase.set(key.toLowerCase(), [...(byLowerCase.get(key.toLowerCase()) ?? []), key]);
-  return (title) => {
-    const [only, other] = keys.has(title) ? [title] : (byLowerCase.get(title.toLowerCase()) ?? []);
-    return other === undefined ? only : undefined;
-  };
-}
 
 /** Replaces the keys in these conversions by permanent ids, and drops those whose record is gone. */
 export async function withIds(

@@ -2,7 +2,13 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { catalogueOf, resolve } from '../../../../../main/shared/links/resolve.ts';
 import { titleOf } from '../../../../../main/shared/links/targets.ts';
-import { retitled, retitledRow, storedTitle } from '../../../../../main/shared/meaning/rows.ts';
+import {
+  retitled,
+  retitledRow,
+  RowTitles,
+  storedTitle,
+  withoutKeyMarks,
+} from '../../../../../main/shared/meaning/rows.ts';
 
 const SALARIES = storedTitle('Salaries 2026/27');
 
@@ -39,4 +45,14 @@ test('a link finds a title with a slash, but not by its end', () => {
 test('a link prefers the key that it spells exactly', () => {
   const keys = [SALARIES, 'Salaries 2026/27'];
   for (const key of keys) assert.equal(found(key, ...keys), key);
+});
+
+test('a text means a title, then a key, then a title in another case', () => {
+  const titles = new RowTitles(Object.entries({ Saw: 'Old saw', a: 'Saw', b: 'A/S', c: 'A/S' }));
+  const found = ['Saw', 'a', ' OLD  saw', 'A\u2215S', 'Mill'].map((text) => titles.find(text));
+  assert.deepEqual(found, [['a'], ['a'], ['Saw'], ['b', 'c'], []]);
+});
+
+test('quoted keys lose their suffixes and stored slashes', () => {
+  assert.equal(withoutKeyMarks('“A\u2215S ~0123456789ab”, [[B ~0123456789ab#x]] ~5'), '“A/S”, [[B#x]] ~5');
 });
