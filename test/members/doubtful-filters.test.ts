@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import type { ColumnSpec, Params } from '../../main/contract/index.ts';
+import { importSheet } from '../../main/exchange/sheets/index.ts';
 import { TIMEOUT } from '../patience.ts';
 import { formTeam } from './virtual-team.ts';
 
@@ -19,7 +20,7 @@ const COLUMNS: readonly ColumnSpec[] = [
 ];
 
 async function stock(t: TestContext, columns = COLUMNS) {
-  const { ada } = await formTeam(t, ['ada']);
+  const { team, ada } = await formTeam(t, ['ada']);
   await ada.call('setColumns', { bucket, columns });
   await ada.call('setColumns', { bucket: 'Shops', columns: [{ field: 'o', label: 'Online', kind: 'boolean' }] });
   const puts = Object.entries({
@@ -32,7 +33,7 @@ async function stock(t: TestContext, columns = COLUMNS) {
     const said = new Map(warnings.map(({ code, message }) => [code, message]));
     return { keys: records.map(({ key }) => key).join(), said };
   };
-  return { ada, query };
+  return { team, ada, query };
 }
 
 const meantIn = (message = ''): string | undefined => message.split('You probably mean: ')[1];
@@ -106,9 +107,12 @@ test('a refused filter is answered with the formula that was probably meant', TI
 });
 
 test('a name that several columns have is reported with their fields', TIMEOUT, async (t) => {
-  const { ada, query } = await stock(t);
+  const { team, ada, query } = await stock(t);
   for (const asked of [{ where: 'Note = ""' }, { sort: 'note' }, { fields: 'Note' }])
     assert.match((await query(asked)).said.get('AMBIGUOUS_COLUMN') ?? '', /\[a\], \[b\]/);
   const { warnings } = await ada.call('setExpiry', { bucket, field: 'note', dryRun: true });
   assert.match(warnings?.[0]?.message ?? '', /"a" or "b"/);
+  const request = { bucket, contentType: 'text/csv', dryRun: true };
+  const report = await team.run(importSheet(ada.member.dispatch.engine(), Buffer.from('key,Note\nbolt,x\n'), request));
+  assert.match(report.warnings?.find(({ code }) => code === 'AMBIGUOUS_COLUMN')?.message ?? '', /a, b/);
 });

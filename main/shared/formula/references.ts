@@ -1,4 +1,4 @@
-/** Resolves the column names in a formula, and reads a record's fields. */
+/** Reads a record's fields as the values of a formula. */
 import type { ColumnSpec } from '../../contract/tables.ts';
 import { withCurrentChoices } from '../columns/choices.ts';
 import { fieldNamed } from '../meaning/columns.ts';
@@ -15,18 +15,6 @@ export interface FormulaRecord {
 
 /** This name means the record's title, unless a column or a field has it. */
 const TITLE_NAME = 'name';
-
-/** Looks for a field, then a label, then for either in another letter case. */
-export function findColumn(columns: readonly ColumnSpec[], name: string): ColumnSpec | undefined {
-  const lower = name.toLowerCase();
-  const live = columns.filter(({ deleted }) => deleted !== true);
-  return (
-    columns.find(({ field }) => field === name) ??
-    live.find(({ label }) => label === name) ??
-    live.find(({ field }) => field.toLowerCase() === lower) ??
-    live.find(({ label }) => label.toLowerCase() === lower)
-  );
-}
 
 /** Reads an own property only, so that `constructor` and `__proto__` are names like any other. */
 export function storedValue({ values }: FormulaRecord, field: string): unknown {

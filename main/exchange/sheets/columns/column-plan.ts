@@ -14,6 +14,8 @@ import type { SheetWarning } from '../../../contract/sheet-report.ts';
 import { createYielder } from '../../../base/engine/backoff.ts';
 import { isWellFormed } from '../../../base/formats/names.ts';
 import { hasChoices } from '../../../shared/columns/choices.ts';
+import { t } from '../../../shared/formula/messages.ts';
+import { columnsOfHeadings } from '../../../shared/meaning/columns.ts';
 import { kindOfTexts } from '../../../shared/meaning/values.ts';
 import { cellToText, isEmpty, type Cell } from '../../../shared/fields/cell.ts';
 import { dateOf, withoutTime } from '../../../shared/fields/spellings.ts';
@@ -21,7 +23,6 @@ import type { KeyedTable } from '../row-keys.ts';
 import { isFormulaError, type AmountFormat } from '../sheet.ts';
 import type { Column, ColumnChoice } from '../table.ts';
 import { BARE_NUMBER, isExactNumber, readCell, readingKind } from './declared-cells.ts';
-import { matchHeadings } from './headings.ts';
 import {
   amountsIn,
   asInferred,
@@ -31,7 +32,14 @@ import {
   type Amounts,
   type Proposal,
 } from './proposals.ts';
-import { assumedWarning, markWarning, misfitWarning, spellingWarning, textWarning } from './column-warnings.ts';
+import {
+  assumedWarning,
+  columnWarning,
+  markWarning,
+  misfitWarning,
+  spellingWarning,
+  textWarning,
+} from './column-warnings.ts';
 import { numberJson, MARKS, spelledNumbers } from './spelled-numbers.ts';
 import { numberOf } from '../../../shared/merge/amounts.ts';
 
@@ -72,11 +80,23 @@ export interface ColumnPlan {
 
 const LIKE_THOUSANDS = /^-?\d+([.,])\d{3}$/;
 
+function ambiguityWarning(
+  column: Column,
+  candidates: readonly Folder['declared'][],
+  table: KeyedTable,
+): SheetWarning | undefined {
+  const fields = candidates[table.columns.indexOf(column)]?.map(({ field }) => field) ?? [];
+  if (fields.length < 2) return undefined;
+  const phrase = t.phrase('ambiguousColumn', { name: column.name, names: fields.join(', ') });
+  return columnWarning(column, table.rows[0]?.number ?? 0, 'AMBIGUOUS_COLUMN', phrase);
+}
+
 export async function planColumns(table: KeyedTable, folder: Folder, options: PlanOptions): Promise<ColumnPlan> {
-  const matches = matchHeadings(
+  const candidates = columnsOfHeadings(
     table.columns.map(({ field, name }) => field ?? name),
     folder.declared,
   );
+  const matches = candidates.map(([first]) => first);
   const isUndeclared = folder.declared.length === 0;
   const needsDeclaration = [...options.choices.values()].some(({ kind } = {}) => kind && kind !== readingKind(kind));
   const added = table.columns.filter((_, at) => matches[at] === undefined);
@@ -91,6 +111,7 @@ export async function planColumns(table: KeyedTable, folder: Folder, options: Pl
     const { spelling, staysText } = source;
     const column = withReading(found, source);
     const warning =
+      ambiguityWarning(source.column, candidates, table) ??
       assumedWarning(column, table.rows) ??
       markWarning(column, table.rows) ??
       (column.kind === 'number' ? spelling : undefined) ??

@@ -1,7 +1,7 @@
 /** Plans how pasted cells fill a table without rows. */
 import type { ColumnSpec } from '../../../../main/contract/index.ts';
 import { kindOfTexts } from '../../../../main/shared/meaning/values.ts';
-import { folded } from '../../../../main/shared/table/rows.ts';
+import { matchHeadings } from '../../../../main/shared/meaning/columns.ts';
 import type { Block } from '../../../ui/clipboard-cells.ts';
 import { t } from '../messages.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
@@ -9,8 +9,8 @@ import type { RecordTable } from '../record-table.svelte.ts';
 /** Whether the first row may hold headings: it names a column, or the table has at most the one of a blank table. */
 export function mayHaveHeadings({ allColumns }: RecordTable, [first = [], second]: Block): boolean {
   if (second === undefined || first.length < 2) return false;
-  const labels = new Set(allColumns.map(({ label }) => folded(label)));
-  return allColumns.length <= 2 || first.some((cell) => labels.has(folded(cell.trim())));
+  const specs = allColumns.map(({ name, label }): ColumnSpec => ({ field: name || label, label, kind: 'text' }));
+  return allColumns.length <= 2 || matchHeadings(first, specs).some((spec) => spec !== undefined);
 }
 
 /** New columns for the filled cells to the right of the last column. */
