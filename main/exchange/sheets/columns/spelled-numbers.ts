@@ -56,11 +56,12 @@ function hasTwoReadings(text: string): boolean {
 function readAll(
   texts: readonly string[],
   decimalMark: DecimalMark,
-  { readsGroups, isNumeric }: Options,
+  { readsGroups, isNumeric, chosenMark }: Options,
 ): SpelledNumbers | undefined {
   const numbers = new Map<string, string>();
   for (const text of texts) {
-    const json = numberJson(text, decimalMark, readsGroups);
+    // A chosen mark declares the cells to be numbers, so the zeros of `2,500` are no sign of a code.
+    const json = numberJson(text, decimalMark, readsGroups) ?? (chosenMark && plainJson(text, chosenMark));
     if (json === undefined) return undefined;
     numbers.set(text, json);
   }
@@ -70,6 +71,11 @@ function readAll(
   // In an outline, `1` and `1.0` are different items.
   const areDistinct = new Set([...numbers.values()].map(Number)).size === numbers.size;
   return hasQuantity && areDistinct ? { decimalMark, numbers } : undefined;
+}
+
+function plainJson(text: string, mark: DecimalMark): string | undefined {
+  const json = text.replace(mark, '.');
+  return text.includes(mark) && DECIMAL.test(json) ? json : undefined;
 }
 
 /** The JSON of a cell, or `undefined` if a number could change its meaning. */
