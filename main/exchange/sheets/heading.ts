@@ -56,10 +56,25 @@ export function detectHeadingRow(
   if (head === undefined) return undefined;
   if (head.cells.some((cell) => columnName(cell) === wanted)) return lastHeadingRow(head, rows);
   const below = rows.slice(rows.indexOf(head) + 1, SAMPLE_ROWS);
-  const later = isAllNames(head) && !head.cells.some(isAmount) ? undefined : laterHeading(head, below, used);
+  const later = mayBeHeadings(head) ? undefined : laterHeading(head, below, used);
   if (later !== undefined) return lastHeadingRow(later, rows);
-  const isData = isNumbered(head, rows, used) || sharedShapes(head, below, used).includes('date');
+  const isData = isNumbered(head, rows, used) || isDatedRecord(head, below, used);
   return hasHeadings || (head.cells.some(isName) && !isData) ? lastHeadingRow(head, rows) : undefined;
+}
+
+/** Whether the row reads as headings, such as `Name, 2025` or `Name:, Count:`, rather than as a label with its value. */
+function mayBeHeadings(row: TableRow): boolean {
+  const last = columnName(row.cells.findLast((cell) => !isEmpty(cell)));
+  return YEAR.test(last) || LABEL.test(last) || (isAllNames(row) && !row.cells.some(isAmount));
+}
+
+/**
+ * Whether the row has a date above dates, either in the first column or beside a number above numbers. A name that is
+ * followed only by dates may be the heading of a schedule.
+ */
+function isDatedRecord(head: TableRow, below: readonly TableRow[], used: readonly number[]): boolean {
+  const shapes = sharedShapes(head, below, used);
+  return shapes.includes('date') && (shapes.includes('number') || shapeOf(head.cells[used[0] ?? 0]) === 'date');
 }
 
 /** The heading row of a wider table below `head`, such as the entries below the balances of a bank statement. */
@@ -82,7 +97,7 @@ export function laterHeading(
   return isLonger && namesValues && data.filter(isWider).length > data.length / 2 ? later : undefined;
 }
 
-/** Whether the row has numbers wherever the rows below have them. Such numbers can also be headings, as sizes are. */
+/** Whether the row has numbers and dates wherever the rows below have them. These can also be headings, as sizes are. */
 export function mayBeData(head: TableRow, below: readonly TableRow[], used: readonly number[]): boolean {
   return sharedShapes(head, below.slice(0, SAMPLE_ROWS), used).some((shape) => shape !== 'year');
 }

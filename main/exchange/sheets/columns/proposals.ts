@@ -49,9 +49,11 @@ export function amountsIn(cells: readonly Cell[]): Amounts | undefined {
   }
   const [currency] = currencies;
   if (currencies.size > 1 || currencies.has(undefined) || decimals > DECIMALS_MAX) return undefined;
-  if (currency === undefined && cells.length === 1) return undefined;
-  // One repeated value, such as `1.10`, may be a version, but versions do not end in `.00`.
-  const isPlain = (texts.length > 1 || /[.,]0{2,}$/.test(first)) && texts.every((text) => PLAIN_DECIMAL.test(text));
+  const isNegative = first.startsWith('-') && PLAIN_DECIMAL.test(first);
+  if (currency === undefined && cells.length === 1 && !isNegative) return undefined;
+  // One repeated value, such as `1.10`, may be a version, but `0.00` and `-4.50` are amounts.
+  const isPlain =
+    (texts.length > 1 || isNegative || /[.,]0{2,}$/.test(first)) && texts.every((text) => PLAIN_DECIMAL.test(text));
   return { decimalMark, isPlain, ...(decimals > 0 && { decimals }), ...(currency !== undefined && { currency }) };
 }
 

@@ -19,8 +19,6 @@ async function take(file: string, options: Partial<SheetImport> = {}) {
 }
 
 test('balances above a table decide neither its separator nor its headings', async () => {
-  // A single cell does not decide the kind of its column.
-  const choices = new Map([['Betrag', { kind: 'money' as const }]]);
   for (const above of [
     'Anfang;20,00\nEnde;2,60\n\n',
     'Anfang;20,00\nEnde;2,60\n',
@@ -29,7 +27,7 @@ test('balances above a table decide neither its separator nor its headings', asy
     'Inhaber:;Meier, Anna\nOrt:;Berlin, Mitte\n\n',
   ])
     for (const mark of [';', '\t', '|']) {
-      const { records, separator, doubts } = await take((above + CASH_BOOK).replaceAll(';', mark), { choices });
+      const { records, separator, doubts } = await take((above + CASH_BOOK).replaceAll(';', mark));
       assert.deepEqual([records, separator, doubts], [[{ Tag: '2026-03-02', Zweck: 'Leim', Betrag: -4.5 }], mark, []]);
     }
 });
@@ -58,7 +56,7 @@ test('a first row with a date above dates is a record', async () => {
     { A: '2026-03-03', B: 'Band', C: -3 },
     { A: '2026-03-14', B: 'Lack', C: -9.9 },
   ]);
-  for (const other of ['Glue,3/2/26,$4.50\nTape,3/14/26,$3.00', 'Ada,2026-03-02 09:15,\nBob,2026-03-02 10:00,4'])
+  for (const other of ['Glue,3/2/26,$4.50\nTape,3/14/26,$3.00', '2026-03-02 09:15,Ada,\n2026-03-02 10:00,Bob,4'])
     assert.equal((await take(other)).written, 2, other);
   assert.equal((await take(file, { headerRow: 1 })).written, 2);
 });
@@ -73,6 +71,10 @@ test('years and dates above other numbers are headings', async () => {
 test('an ambiguous heading row gets a warning, and can be chosen', async () => {
   for (const [file, doubt, headerRow, rows] of [
     ['Leim;-4,50\nBand;-3,00', '1 HEADING_ROW', 0, 2],
+    ['Milestone,2026-01-01,2026-02-01\nRoof,2026-05-01,2026-06-01', '1 HEADING_ROW', 0, 2],
+    ['Library,1.2.10\nzlib,2.3.11', '1 HEADING_ROW', 0, 2],
+    ['Name,2025\nAda,n/a,new\nBob,3,x\nCy,4,y', '2 HEADING_ROW', 2, 2],
+    ['Name:,Count:,\nAda,none,new\nBob,3,x\nCy,4,y', '2 HEADING_ROW', 2, 2],
     [`Konto;Giro\nInhaber;Meier\n\n${CASH_BOOK}`, '4 HEADING_ROW', 4, 1],
   ] as const) {
     assert.deepEqual((await take(file)).doubts, [doubt]);
