@@ -283,8 +283,9 @@ function valueLike(node: SourceNode, cell: Cell | undefined, column: Column): Va
   // A two-digit year goes to the last century only if the replaced date is there.
   const isOtherCentury = timestamp?.slice(0, 2) !== node.text.slice(0, 2);
   const value = valueOf(cell, column);
-  const hasNoTime = !node.text.includes(':');
-  return column.readAs !== undefined && (isOtherCentury || hasNoTime) && isDate(value) ? value : (timestamp ?? value);
+  if (timestamp === undefined || column.readAs === undefined || !isDate(value)) return timestamp ?? value;
+  if (isOtherCentury) return value;
+  return node.text.includes(':') ? timestamp : timestamp.slice(0, 2) + value.slice(2);
 }
 
 /**

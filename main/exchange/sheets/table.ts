@@ -25,7 +25,7 @@ export interface Column extends CellNotation, Partial<Omit<SpelledNumbers, 'deci
   readonly kind: ColumnKindName;
   /** The declaration by which the cells are read: the column's own, or the one that the import gives it. */
   readonly spec?: ColumnSpec;
-  /** The declaration by which `readValue` reads the cells. It includes the choices that the file adds. */
+  /** The declaration by which `readValue` reads the cells. With `titles`, it has the choices that the file adds. */
   readonly readAs?: ColumnSpec;
   /** For a person column: returns a person's current name. */
   readonly person?: (name: string) => string;

@@ -160,12 +160,16 @@ export async function planColumns(table: KeyedTable, folder: Folder, options: Pl
   };
 }
 
-/** Sets `readAs`. Without `titles`, a column of numbers keeps codes as text, and an inferred kind binds no cell. */
+/**
+ * Sets `readAs`. Without `titles`, a column of numbers keeps codes as text, new choices such as `mW` and `MW` stay
+ * distinct, and an inferred kind binds no cell.
+ */
 function withReading(column: Column, { cells, titles = false }: Source): Column {
   const { spec } = column;
   if (spec === undefined || (spec.inferredKind === spec.kind && !titles)) return column;
-  if (hasChoices(spec)) return { ...column, readAs: { ...spec, choices: withDistinctChoices(spec, cells) } };
   const read = { ...column, readAs: spec };
+  if (hasChoices(spec))
+    return titles ? { ...column, readAs: { ...spec, choices: withDistinctChoices(spec, cells) } } : read;
   if (spec.kind === 'date') return needsDayOrder(cells, read) ? { ...read, isEitherDate: true } : read;
   const isOptional = spec.kind === 'person' || (column.kind === 'number' && column.isMatched === true);
   return spec.kind === 'boolean' || (titles && isOptional) ? read : column;

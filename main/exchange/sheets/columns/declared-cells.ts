@@ -74,9 +74,9 @@ export interface CellWarning {
   readonly phrase: Phrase;
 }
 
-/** Spreadsheets put the two-digit years from 30 on into the last century. */
-function hasLateShortYear(text: string): boolean {
-  return /^(?!\d{4}).*\D[3-9]\d$/.test(splitTime(text.trim())[0]);
+/** Spreadsheets put the two-digit years from 30 on into the last century, and `26-03-24` may begin with its year. */
+function hasDoubtfulYear(text: string): boolean {
+  return /^(?:(?!\d{4}).*\D[3-9]\d|\d\d-\d\d-\d\d)$/.test(splitTime(text.trim())[0]);
 }
 
 /**
@@ -94,9 +94,9 @@ export function cellWarning(
   if (kind === 'number')
     return written() === cell ? { code: 'NOT_A_NUMBER', phrase: t.phrase('keptAsText', values) } : undefined;
   const reading = readCell(cell, column) ?? {};
-  const isLate = kind === 'date' && hasLateShortYear(values.cell);
+  const isYearAssumed = kind === 'date' && hasDoubtfulYear(values.cell);
   // An unknown choice joins its column.
-  const isDoubtful = isLate || 'readings' in reading || (kind !== 'text' && !('json' in reading));
+  const isDoubtful = isYearAssumed || 'readings' in reading || (kind !== 'text' && !('json' in reading));
   const value = isDoubtful ? cellToText(written()) : '';
   if (value === '') return undefined;
   if (kind === 'date' && value !== values.cell)

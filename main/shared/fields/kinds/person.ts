@@ -10,7 +10,7 @@ export const declaredPerson: Declared<string> = {
     fits: (value) => typeof value === 'string',
     misfit: () => t('notPerson'),
     format: (name) => name,
-    parse: (input) => JSON.stringify(input),
+    parse: (input) => JSON.stringify(input.normalize()),
     filter: 'values',
     control: 'picker',
   }),

@@ -72,10 +72,38 @@ test('a column of ticks reads yes and no', async () => {
 test('case and spacing make no further choice', async () => {
   await declare('states', { kind: 'choice', choices: ['Open'] });
   const cells = ['open', 'Open ', 'OPEN', 'Done ', 'done'];
-  const { values, choices } = await take('states', cells);
+  const { values, choices } = await take('states', cells, { titles: true });
   assert.deepEqual(values, ['Open', 'Open', 'Open', 'Done', 'Done']);
   assert.deepEqual(choices, ['Open', 'Done']);
   assert.equal((await take('states', cells)).report.written, 0);
+});
+
+test("a program's new choices may differ only in case", async () => {
+  await declare('units', { kind: 'choice', choices: ['Open'] });
+  const { values, choices } = await take('units', ['open', 'Open ', 'OPEN', 'mW', 'MW']);
+  assert.deepEqual(values, ['Open', 'Open', 'Open', 'mW', 'MW']);
+  assert.deepEqual(choices, ['Open', 'mW', 'MW']);
+  await declare('unit lists', { kind: 'choices', choices: ['kW'] });
+  assert.deepEqual((await take('unit lists', ['mW, MW, KW'])).values, [['mW', 'MW', 'kW']]);
+});
+
+test('a corrected date with a short year stays in its century', async () => {
+  await declare('born', { kind: 'date' });
+  await take('born', ['1935-01-01', '2035-01-01']);
+  assert.deepEqual((await take('born', ['02.01.35', '02.01.35'])).values, ['1935-01-02', '2035-01-02']);
+});
+
+test('a date that may begin with its year gets a warning', async () => {
+  await declare('hyphens', { kind: 'date' });
+  assert.deepEqual((await take('hyphens', ['26-03-24'])).codes, ['AMBIGUOUS_DATE']);
+});
+
+test("with titles, a person's name is composed as the names of the team are", async () => {
+  for (const titles of [false, true]) {
+    await declare(`people ${titles}`, { kind: 'person' });
+    const { values } = await take(`people ${titles}`, ['Zoe\u0308'], { titles });
+    assert.deepEqual(values, [titles ? 'Zo\u00EB' : 'Zoe\u0308']);
+  }
 });
 
 test('a choice with a comma stays whole beside a new choice', async () => {
