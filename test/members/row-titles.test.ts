@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import type { ColumnSpec } from '../../main/contract/index.ts';
+import { RowReader } from '../../main/data/queries/row-reader.ts';
 import { TIMEOUT } from '../patience.ts';
 import { formTeam } from './virtual-team.ts';
 
@@ -89,4 +90,15 @@ test('a link by title is rewritten when its note leaves the table', TIMEOUT, asy
   await put('Notes', 'Plan.md', '[[Acme]]');
   const { sources } = await team.run(ada.member.backend.activeSession.links.planRelink([move]));
   assert.deepEqual(sources, [{ ...move.from, rewrites: [{ kind: 'name', from: 'Acme', to: `/Shops/${ACME}` }] }]);
+});
+
+test('neither writing a missing link nor listing backlinks by key scans the table', TIMEOUT, async (t) => {
+  const { team, ada, put } = await stock(t);
+  await ada.call('setBucket', { bucket: 'Shops', merging: 'auto' });
+  const scan = t.mock.method(RowReader.prototype, 'scan');
+  await put('Shops', 'Plan.md', '[[Nobody]] [[s2]]');
+  await team.pass(10_000);
+  assert.equal(scan.mock.callCount(), 0, 'the write');
+  const { backlinks } = await ada.call('links', { bucket: 'Shops', key: 's2' });
+  assert.deepEqual([backlinks.map(({ key }) => key), scan.mock.callCount()], [['p-2', 'Plan.md'], 0]);
 });

@@ -154,7 +154,8 @@ class LateLinks {
     const targets = scanned.links.filter((link) => isAdded(link, text, before));
     const origin = targets.length === 0 ? undefined : await originOf(this.#local, name, own);
     if (origin === undefined) return;
-    const { resolved } = await links.resolve({ note: name, targets });
+    // A write must not scan a table.
+    const { resolved } = await links.resolve({ note: name, targets }, { byTitle: false });
     const mutations = [];
     for (const [at, { kind, target: written }] of targets.entries()) {
       const to = resolved[at];

@@ -123,12 +123,16 @@ export class Links {
     return this.#search.linkIndex().scan(values, bodyColumn(schema?.columns ?? [])?.field);
   }
 
-  async resolve({ note, targets, deleted }: Params<'resolveLinks'>): Promise<Result<'resolveLinks'>> {
+  async resolve(
+    { note, targets, deleted }: Params<'resolveLinks'>,
+    { byTitle = true } = {},
+  ): Promise<Result<'resolveLinks'>> {
     const index = this.#search.linkIndex();
     const folders = await listTitles(this.#engine);
     const attempt = async (waitMs: number): Promise<Result<'resolveLinks'>> => {
       const complete = await index.catchUp(waitMs);
       const keys = await this.#unindexed(namesIn({ ...note, links: targets }, folders), complete);
+      if (!byTitle) return { resolved: await index.resolve(note, targets, { keys, folders }, deleted), complete };
       return { ...(await this.#resolve(note, targets, { keys, folders }, deleted)), complete };
     };
     const first = await attempt(0);
@@ -290,11 +294,12 @@ export class Links {
     return { resolved, ...(ambiguous.length > 0 && { ambiguous }) };
   }
 
-  /** Scans a row's table for namesakes only if a text may link to the row. */
+  /** Scans a row's table for namesakes only if a text may link to the row by its title alone. */
   async #backlinks(name: KeyName, values: readonly Value[], tables: Tables, known: Known): Promise<readonly KeyName[]> {
     const index = this.#search.linkIndex();
     const columns = tables.get(name.bucket) ?? [];
-    if (titleColumn(columns) === undefined) return index.backlinks(name, known);
+    const byKey = await index.backlinks(name, known);
+    if (titleColumn(columns) === undefined) return byKey;
     for (const { bytes, contentType } of values) {
       const row = rowOf({
         key: name.key,
@@ -303,10 +308,10 @@ export class Links {
         siblings: 1,
       });
       const rows = [{ ...name, title: titleOfRow(name.key, columns, row?.values ?? {}) }];
-      if ((await index.backlinks(name, { ...known, rows })).length > 0)
+      if ((await index.backlinks(name, { ...known, rows })).length > byKey.length)
         return index.backlinks(name, { ...known, rows: await this.#titledRows([name.bucket]) });
     }
-    return [];
+    return byKey;
   }
 
   /** The rows of those buckets that have a title column. */
