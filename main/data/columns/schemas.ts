@@ -24,7 +24,15 @@ interface UpdateOptions extends Access {
   readonly level?: SchemaLevel;
 }
 
+interface DecodedSchema {
+  /** The clock hash of the stored key. */
+  readonly hash: Uint8Array;
+  readonly schema: TableSchema;
+}
+
 const BYTES_MAX = 512 * 1_024;
+/** Decoded schemas by store and bucket. Each patch over HTTP reads one, and decoding costs more than the write. */
+const DECODED = new WeakMap<object, Map<string, DecodedSchema>>();
 
 export async function readSchema(engine: SchemaEngine, bucket: string, access: Access = {}): Promise<TableSchema> {
   return schemaOf((await SCHEMAS.read(engine, bucket, access)).registers);
@@ -43,9 +51,15 @@ export async function readLocalSchema(
   const [first] = await store.list(query);
   const { status, hasCopy } = engine.standing();
   const isEverywhere = !isSetUp(engine, COLUMNS_BUCKET) || engine.bucketSettings(COLUMNS_BUCKET).n === 'all';
-  return first?.key === bucket || status !== 'up' || !hasCopy || !isEverywhere
-    ? readSchema(engine, bucket)
-    : EMPTY_SCHEMA;
+  if (status !== 'up' || !hasCopy || !isEverywhere) return readSchema(engine, bucket);
+  if (first?.key !== bucket) return EMPTY_SCHEMA;
+  const known = DECODED.get(store)?.get(bucket);
+  if (known !== undefined && Buffer.compare(known.hash, first.hash) === 0) return known.schema;
+  const schema = await readSchema(engine, bucket);
+  // A read that missed the listed key must not hide its columns until their next change.
+  if (schema.columns.length > 0)
+    DECODED.set(store, new Map(DECODED.get(store)).set(bucket, { hash: Uint8Array.from(first.hash), schema }));
+  return schema;
 }
 
 /** Lists the folders that have columns or views, from this device's copy. */
