@@ -23,7 +23,7 @@ const PATH = ['rule'];
 const DATE_PATH = ['dateField'];
 
 export const field = v.pipe(text(FIELD_CHARS_MAX), v.nonEmpty('the name of a field'));
-export const afterS = integer(1, AFTER_S_MAX);
+export const afterS = v.pipe(v.number('a number of seconds, such as 86400 for a day'), integer(1, AFTER_S_MAX));
 /** Strict, so that a rule that a later release has narrowed deletes nothing here. `team` is the team that set it. */
 const stored = v.union([v.strictObject({ field, team: v.string() }), v.strictObject({ afterS, team: v.string() })]);
 
