@@ -21,7 +21,7 @@ async function workshop(t: TestContext) {
     columns: [
       { field: 'qty', label: 'In stock', kind: 'count' },
       { field: 'shop', label: 'Supplier', kind: 'link', folder: 'shops' },
-      { field: 'due', label: 'Due', kind: 'date' },
+      { field: 'due', label: 'Due', kind: 'date', reminder: {} },
       { field: 'tags', label: 'Tags', kind: 'choices', choices: ['Open', 'nuts, bolts'] },
       { field: 'ok', label: 'Checked', kind: 'boolean' },
       { field: 'net', label: 'Price', kind: 'number' },
@@ -99,4 +99,23 @@ test('a table change reads labels as a patch does', TIMEOUT, async (t) => {
     { qty: 4, shop: ACME },
   ]);
   assert.deepEqual(await change({ Checked: true }, false), ['LABEL Checked']);
+});
+
+test('a reminder and a choice rename take a label, unless two columns have it', TIMEOUT, async (t) => {
+  const { ada, set } = await workshop(t);
+  await set({ due: '2027-03-04' });
+  const occurrence = { ...BOLT, field: 'Due', date: '2027-03-04' };
+  assert.equal((await ada.call('markDone', occurrence)).changed, true);
+  assert.equal((await ada.call('undoDone', { ...occurrence, field: 'due' })).changed, true);
+  const rename = (field: string) =>
+    ada.call('renameChoices', { bucket: 'parts', field, renames: [{ from: 'Open', to: 'New' }] });
+  await assert.rejects(rename('Price'), /net.*gross/);
+  assert.match(JSON.stringify(await rename('Tags')), /"field":"tags"/);
+});
+
+test('the warnings of a patch follow a change of the columns', TIMEOUT, async (t) => {
+  const { ada, set } = await workshop(t);
+  assert.deepEqual(codesOf(await set({}, false)), ['LABEL In stock']);
+  await ada.call('setColumns', { bucket: 'parts', columns: [{ field: 'qty', label: 'Left', kind: 'count' }] });
+  assert.deepEqual(codesOf(await set({}, false)), []);
 });

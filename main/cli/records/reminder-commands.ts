@@ -1,6 +1,6 @@
 /** Commands that list what is due and mark it as done. */
 import type { DueItem } from '../../contract/index.ts';
-import { keyTexts } from '../connection/titled-rows.ts';
+import { byKeyOrTitle, keyTexts } from '../connection/titled-rows.ts';
 import type { ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
 import { showName, table } from '../output/table.ts';
@@ -42,12 +42,10 @@ export function undone(call: Invocation): Promise<ExitCode> {
 }
 
 async function change(call: Invocation, action: 'done' | 'undone'): Promise<ExitCode> {
-  const result = await call.api[action === 'done' ? 'markDone' : 'undoDone']({
-    bucket: call.word(0, 'the bucket'),
-    key: call.word(1, 'the key'),
-    field: call.word(2, 'the field'),
-    date: call.word(3, 'the date'),
-  });
+  const given = { bucket: call.word(0, 'the bucket'), key: call.word(1, 'the key') };
+  const cell = { field: call.word(2, 'the field'), date: call.word(3, 'the date') };
+  const send = call.api[action === 'done' ? 'markDone' : 'undoDone'];
+  const result = await byKeyOrTitle(call, given, (name) => send({ ...name, ...cell }));
   const outcome = `${result.changed ? action : 'nothing changed'}; the date is ${result.date ?? 'empty'}`;
   return call.print(result, () => `${outcome}\n`);
 }

@@ -22,6 +22,7 @@ import {
 import { t } from '../../shared/messages/errors.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import { linkedFormulaChanges } from '../columns/choice-references.ts';
+import { fieldMeant } from '../columns/field-meant.ts';
 import { listSchemas, readSchema, updateSchema } from '../columns/schemas.ts';
 import { recordOf } from '../records/patch.ts';
 import type { UndoPorts } from '../undo/revert.ts';
@@ -76,8 +77,11 @@ export async function openChoiceRenames(jobs: Jobs, ports: UndoPorts): Promise<C
   }
 
   async function start(request: Pick<State, 'bucket' | 'field' | 'renames' | 'undoes'>): Promise<RenameJob> {
-    checkedColumn(await readSchema(ports.engine, request.bucket, QUORUM), request);
-    return runner.create({ ...NEW, ...request }).begin();
+    const schema = await readSchema(ports.engine, request.bucket, QUORUM);
+    // An undo must not turn to another column if its own has been removed.
+    const field = request.undoes === undefined ? fieldMeant(request.field, schema) : request.field;
+    checkedColumn(schema, { ...request, field });
+    return runner.create({ ...NEW, ...request, field }).begin();
   }
 
   /** A second undo of a job returns the first, unless that ended before it renamed anything. */

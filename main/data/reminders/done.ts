@@ -4,6 +4,7 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { Api, DoneResult, Occurrence } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { parseJsonOrNull } from '../../base/formats/parse.ts';
+import { fieldMeant } from '../columns/field-meant.ts';
 import { changeSchema, readSchema } from '../columns/schemas.ts';
 import { parseRecord, patch } from '../records/patch.ts';
 import { repeatOfRow } from '../../shared/columns/reminder-rules.ts';
@@ -48,10 +49,11 @@ export const UNDO_DONE: Transition = ({ date, state }, occurrence, repeat) => {
 export async function applyToOccurrence(
   engine: Engine,
   api: Pick<Api, 'get' | 'put'>,
-  { bucket, key, field, date: occurrence }: Occurrence,
+  { bucket, key, field: given, date: occurrence }: Occurrence,
   transition: Transition,
 ): Promise<DoneResult> {
   const schema = await readSchema(engine, bucket);
+  const field = fieldMeant(given, schema);
   const column = remindersIn(bucket, schema).find((one) => one.field === field);
   if (column === undefined) throw new ApiError('BAD_REQUEST', t.phrase('noReminder', { field }));
 
