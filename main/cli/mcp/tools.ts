@@ -128,11 +128,11 @@ export function writingTools(bucket: v.GenericSchema<string>): readonly Tool[] {
     member: Member,
     name: KeyName,
     given: string,
-    contentType: string,
+    { contentType, before }: { readonly contentType: string; readonly before?: string | undefined },
     headers: Readonly<Record<string, string>>,
   ) => {
     const isJson = contentType.startsWith('application/json');
-    const { body, ...report } = isJson ? await resolveRow(member, name, given) : { body: given };
+    const { body, ...report } = isJson ? await resolveRow(member, name, given, before) : { body: given };
     const request = { method: 'PUT', headers: { 'content-type': contentType, ...headers }, body };
     return { ...(await write(member, name, request)), ...report };
   };
@@ -148,7 +148,7 @@ export function writingTools(bucket: v.GenericSchema<string>): readonly Tool[] {
         const contentType = typeOfName(name.key, Buffer.from(body));
         if (contentType === undefined || !/^(?:text\/|application\/json$)/.test(contentType))
           throw new Error('The key must end in the extension of a text format, such as .md or .json.');
-        return put(member, name, body, contentType, { 'if-none-match': '*', 'idempotency-key': writeId });
+        return put(member, name, body, { contentType }, { 'if-none-match': '*', 'idempotency-key': writeId });
       }),
     }),
     tool('replace', CHANGES, {
@@ -159,7 +159,13 @@ export function writingTools(bucket: v.GenericSchema<string>): readonly Tool[] {
           const current = (await read(member, name)).siblings.find(({ deleted }) => !deleted);
           if (current === undefined || textOf(current) === undefined) throw new Error('This key holds no text.');
           const contentType = current.contentType.replace(/charset=[^;]*/i, 'charset=utf-8');
-          return put(member, name, body, contentType, { 'if-match': tag, 'idempotency-key': writeId });
+          return put(
+            member,
+            name,
+            body,
+            { contentType, before: textOf(current) },
+            { 'if-match': tag, 'idempotency-key': writeId },
+          );
         }),
       ),
     }),

@@ -2,6 +2,12 @@ import type { FieldPatch } from '../../contract/records.ts';
 import { parseSource } from '../merge/json-source.ts';
 import { readRecord, renameField, setField } from './record.ts';
 
+/** Returns `undefined` if the text is no record. */
+export function fieldsOfText(text: string): ReturnType<typeof readRecord> {
+  const parsed = parseSource(text);
+  return 'root' in parsed ? readRecord(text, parsed.root) : undefined;
+}
+
 /**
  * Replaces the names and values of a record's fields, and keeps the rest of its text. Other text is returned as it is.
  * @param resolve Returns the fields in the given order.
@@ -10,8 +16,7 @@ export async function resolvedRecord(
   text: string,
   resolve: (fields: readonly FieldPatch[]) => Promise<readonly FieldPatch[]>,
 ): Promise<string> {
-  const parsed = parseSource(text);
-  const given = 'root' in parsed ? readRecord(text, parsed.root) : undefined;
+  const given = fieldsOfText(text);
   if (given === undefined) return text;
   const resolved = await resolve(given.map(({ name, written }) => ({ field: name, to: written })));
   return given.reduce((source, { name, written }, at) => {

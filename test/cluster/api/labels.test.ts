@@ -37,7 +37,7 @@ before(async () => {
     columns: [
       { field: 'qty', label: 'In stock', kind: 'count' },
       { field: 'shop', label: 'Supplier', kind: 'link', folder: 'shops' },
-      { field: 'due', label: 'Due', kind: 'date' },
+      { field: 'due', label: 'Due', kind: 'date', reminder: {} },
       { field: 'state', label: 'State', kind: 'choice', choices: ['Open'] },
       { field: 'who', label: 'Who', kind: 'person' },
       { field: 'secret', label: 'Secret', kind: 'link', folder: 'hidden' },
@@ -107,4 +107,24 @@ test('a terminal shows titles, and a pipe gets keys', TIMEOUT, async () => {
   const query = command('query', bucket, '--where', 'qty = 77', '--fields', 'shop');
   assert.equal((await run([...AS_TERMINAL, ...query])).stdout.split('\n')[1], 'Tube 26/28  Nordic A/S');
   assert.equal((await run(query)).stdout.split('\n')[1], `Tube 26\u221528  ${NORD}`);
+});
+
+test('an assistant that removes a stray field keeps the column with that label', TIMEOUT, async () => {
+  await send('PUT', 'parts/keys/Peg.json', { qty: 3 });
+  const { warnings } = await assistant.use('patch', { bucket, key: 'Peg.json', unset: ['In stock'] });
+  assert.deepEqual(await stored('Peg.json'), { qty: 3 });
+  assert.match(warnings[0].message, /"qty"/);
+});
+
+test('an assistant that replaces a row keeps the cells that it did not change', TIMEOUT, async () => {
+  const name = { bucket, key: 'Rod.json' };
+  await send('PUT', 'parts/keys/Rod.json', { due: 'tomorrow' });
+  const { etag } = await assistant.use('read', name);
+  await assistant.use('replace', { ...name, etag, text: '{"due":"tomorrow","State":"open"}' });
+  assert.deepEqual(await stored('Rod.json'), { due: 'tomorrow', state: 'Open' });
+});
+
+test('done takes the title that a terminal shows', TIMEOUT, async () => {
+  await send('PUT', 'parts/keys/Saw ~0123456789ab', { due: '2027-03-04' });
+  assert.match((await run(command('done', bucket, 'Saw', 'Due', '2027-03-04'))).stdout, /^done/);
 });
