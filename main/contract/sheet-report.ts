@@ -54,7 +54,6 @@ export interface SheetWarning extends RowMessage<
   | 'AMBIGUOUS_DATE'
   | 'AMBIGUOUS_COLUMN'
   | 'KEY_COLUMN'
-  | 'SAME_VALUES'
   | 'SEPARATOR'
   | 'HEADING_ROW'
   | 'TOTAL_ROW'

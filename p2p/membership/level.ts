@@ -25,5 +25,6 @@ export const FEATURE_LEVELS = {
   reminderRules: 2,
   titles: 2,
   acts: 3,
+  sheetTitles: 3,
 } as const;
 export type Feature = keyof typeof FEATURE_LEVELS;

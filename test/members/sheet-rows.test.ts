@@ -77,7 +77,17 @@ async function alone(t: TestContext) {
     await ada.start();
     return id;
   };
-  return { ada, asProgram, interrupted };
+  const exported = async (): Promise<string> => {
+    const { transferId } = await ada.call('startExport', { bucket, format: 'csv' });
+    const pieces: Buffer[] = [];
+    for (let isDone = false; !isDone;) {
+      const part = await ada.call('nextExport', { transferId });
+      pieces.push(Buffer.from(part.text, 'base64'));
+      ({ isDone } = part);
+    }
+    return Buffer.concat(pieces).toString();
+  };
+  return { ada, asProgram, interrupted, exported };
 }
 
 /** Makes a table with a title column and the row Bolt. */
@@ -167,10 +177,72 @@ test('a retitled row keeps its record, and frees its title', TIMEOUT, async (t) 
   );
 });
 
-test('without a title column, a row with a changed key is added with a warning', TIMEOUT, async (t) => {
-  const { ada } = await alone(t);
+const prices = async (device: Device) =>
+  Object.entries(await records(device))
+    .map(([key, { Price }]) => [key, Price].join())
+    .sort();
+
+for (const heading of ['key', 'Name'])
+  test(`a changed cell in ${heading} renames the record despite a crash, and undo reverts it`, TIMEOUT, async (t) => {
+    const { ada, interrupted, exported } = await alone(t);
+    await take(ada, `${heading},Price\nBolt,1\nNut,2`);
+    const note = { bucket: 'notes', key: 'a.md' };
+    await ada.call('put', { ...note, value: '[[/parts/Bolt]]', encoding: 'utf8', contentType: 'text/markdown' });
+    const state = async (key: string) => [
+      await prices(ada),
+      await idOf(ada, key),
+      (await ada.call('get', note)).siblings[0]?.value,
+    ];
+    const before = await state('Bolt');
+    const csv = (await exported()).replace('Bolt,', 'Screw,');
+    const bolt = { row: 2, key: 'Bolt', title: 'Bolt', cells: [{ column: heading, before: 'Bolt', after: 'Screw' }] };
+    const preview = await take(ada, csv, { dryRun: true });
+    const id = await interrupted(csv);
+    for (const { added, changed, failures, replaced } of [preview, await reportOf(ada, id)])
+      assert.deepEqual([added, changed, failures, replaced], [0, 1, [], [bolt]]);
+    assert.deepEqual(await state('Screw'), [['Nut,2', 'Screw,1'], before[1], '[[/parts/Screw]]']);
+    assert.equal((await take(ada, csv)).unchanged, 2);
+    await undo(ada, id);
+    assert.deepEqual(await state('Bolt'), before);
+  });
+
+test('an exported row finds its renamed record, and keeps the later title', TIMEOUT, async (t) => {
+  const { ada, exported } = await alone(t);
+  await take(ada, 'key,Price\n007,2\nBolt,1');
+  const csv = await exported();
+  for (const title of ['Screw,', 'Pin,', 'Screw,']) await take(ada, csv.replace('Bolt,', title));
+  await take(ada, 'key,Price\nBolt,9', { asNew: true });
+  await take(ada, csv.replace('Bolt,1', 'Bolt,5').replace('007,', '7,'));
+  assert.deepEqual(await prices(ada), ['007,2', 'Bolt (2),9', 'Pin,5']);
+});
+
+test('a taken title and a swap are refused, and a retitled copy is added', TIMEOUT, async (t) => {
+  const { ada, exported } = await alone(t);
   await take(ada, 'key,Price\nBolt,1\nNut,2');
-  assert.deepEqual(codesOf(await take(ada, 'key,Price\nScrew,1\nNut,2')), ['SAME_VALUES']);
+  const csv = await exported();
+  const refusals = async (edited: string) => (await take(ada, edited)).failures.map(({ phrase }) => phrase?.id);
+  const taken = csv.replace('Bolt,1', 'Nut,1');
+  assert.deepEqual(await refusals(taken), ['rowTitleTaken']);
+  assert.deepEqual(await refusals(taken.replace('Nut,2', 'Bolt,2')), ['rowTitleTaken', 'rowTitleTaken']);
+  assert.deepEqual(await refusals(`${csv}Bolt,1,`), ['rowTitleTaken']);
+  assert.deepEqual(await refusals(csv.replace(/Bolt,1(.*)/, 'Axle,3$1\r\n$&')), []);
+  assert.deepEqual(await prices(ada), ['Axle,3', 'Bolt,1', 'Nut,2']);
+});
+
+test('the window exports keys until every device can read codes', TIMEOUT, async (t) => {
+  const { ada, exported } = await titled(t);
+  const { activeSession, memberId } = ada.member.backend;
+  const behind = t.mock.method(activeSession.level, 'behind', () => [memberId]);
+  assert.match(await exported(), new RegExp(`\n${BOLT},Bolt,`));
+  behind.mock.restore();
+  assert.match(await exported(), /\nid:[\w-]+,Bolt,/);
+});
+
+test('an emptied checkbox of an export is empty, even if its whole column is', TIMEOUT, async (t) => {
+  const { ada } = await alone(t);
+  await take(ada, 'key,Done\nBolt,true\nNut,false');
+  await take(ada, 'key,Done\nBolt,\nNut,');
+  assert.deepEqual(await lines(ada), ['', '']);
 });
 
 test('a link cell is a title, and an ambiguous one makes no link', TIMEOUT, async (t) => {

@@ -115,13 +115,20 @@ async function assertReturnsAsEdited(rows: readonly Row[], format: 'csv' | 'xlsx
   };
   assert.equal(await importOf(lines), 0, 'an unedited export changes nothing');
 
-  // Without a title column, the title identifies the row, so a spreadsheet cannot change it.
-  const titleOf = ({ title, retitled = title }: Row): string => (isTitled ? retitled : title);
+  // Without a title column, a title is a key, so a new title must be free.
+  const titleOf = (row: Row): string => {
+    const { title, retitled = title } = row;
+    const isTaken = rows.some((other) => other !== row && [other.title, other.retitled].includes(retitled));
+    return isTitled || !isTaken ? retitled : `${retitled} no. ${rows.indexOf(row)}`;
+  };
+  const idsOf = async (keys: string[]) =>
+    keys.length === 0 ? [] : (await member.call('recordIds', { bucket, keys })).ids;
+  const oldIds = await idsOf(only);
   const edited = rows
     .toSorted((a, b) => a.place - b.place)
     .map((row) => {
       const cells = [...(lines[old.indexOf(row)] ?? heading.map(() => null))];
-      if (isTitled || row.stored === undefined) cells[isTitled ? heading.indexOf(TITLE.label) : 0] = titleOf(row);
+      cells[isTitled ? heading.indexOf(TITLE.label) : 0] = titleOf(row);
       for (const [field, sample] of Object.entries<Sample | undefined>(row.changed))
         cells[heading.indexOf(`My ${field}`)] = sample?.[1] ?? null;
       return cells;
@@ -132,7 +139,7 @@ async function assertReturnsAsEdited(rows: readonly Row[], format: 'csv' | 'xlsx
   for (const { key } of (await member.call('keys', { bucket })).keys)
     for (const { value } of (await member.call('get', { bucket, key })).siblings)
       found.push({
-        key: only.includes(key) ? key : null,
+        key: only[oldIds.indexOf((await idsOf([key]))[0] ?? '')] ?? null,
         ...(!isTitled && { name: shownTitle(key) }),
         ...JSON.parse(value ?? ''),
       });
@@ -163,7 +170,7 @@ test('a link cell has the current title, and for programs the key and a warning'
   await putRecord(member, 'parts', 'DMEM\u2215F-12', { link: ids[0] });
   const exportOf = async (titles: boolean) => {
     const { rows, hasStoredNames } = await exportTable(member.engine(), 'parts', { titles });
-    return [[...rows][1], hasStoredNames];
+    return [[...rows][1]?.slice(0, 2), hasStoredNames];
   };
   assert.deepEqual(await exportOf(true), [['DMEM/F-12', 'Nord A/S'], undefined]);
   assert.deepEqual(await exportOf(false), [['DMEM\u2215F-12', 'Acme ~0123456789ab'], true]);

@@ -41,7 +41,7 @@ export async function runStep(
   const { keyOrder } = context.ports;
   if (to !== undefined) {
     // The target is held too, because two moves onto one key would both find it free.
-    await keyOrder.run([from, to], () => move(context, from, to));
+    await keyOrder.run([from, to], () => moveWithIds(context, from, to));
     return { from: to, to: from };
   }
   return keyOrder.run(from, () =>
@@ -63,8 +63,15 @@ export async function findStep(
   return { from, ...(origin !== undefined && { origin }) };
 }
 
-async function move(
-  { engine, ports, isUndo, isResumed, optionsFor }: StepContext,
+/** Moves a record and updates its permanent ids. The caller holds both keys in the key order. */
+export async function moveWithIds(
+  {
+    engine,
+    ports,
+    isUndo,
+    isResumed,
+    optionsFor,
+  }: Pick<StepContext, 'engine' | 'ports' | 'isUndo' | 'isResumed' | 'optionsFor'>,
   from: KeyName,
   to: KeyName,
 ): Promise<void> {

@@ -27,17 +27,19 @@ export interface LinkPorts {
   readonly search: Pick<Search, 'linkIndex'>;
 }
 
+type RelinkPorts = Pick<LinkPorts, 'ports'> & { readonly links: Pick<Links, 'planRelink'> };
+
 const INDEX_WAIT_MS = 60_000;
 
 /** Rewrites the links to and from keys that have just moved. */
-export async function relinkMoved(init: LinkPorts, moves: readonly Move[]): Promise<void> {
+export async function relinkMoved(init: RelinkPorts, moves: readonly Move[]): Promise<void> {
   await eachLimit(await notesLinkingTo(init, moves), UNSIZED_KEYS, async ({ rewrites, ...note }) => {
     await relink(init.ports, note, rewrites);
   });
 }
 
 /** The notes whose links these moves break, by their present keys. */
-export async function notesLinkingTo({ links }: LinkPorts, moves: readonly Move[]): Promise<readonly RelinkSource[]> {
+export async function notesLinkingTo({ links }: RelinkPorts, moves: readonly Move[]): Promise<readonly RelinkSource[]> {
   if (moves.length === 0) return [];
   const now = new Map(moves.map(({ from, to }) => [keyId(from), to]));
   return (await links.planRelink(moves)).sources.map((source) => ({ ...source, ...now.get(keyId(source)) }));

@@ -12,6 +12,8 @@ import { createYielder, expectWithRetry } from '../../base/engine/backoff.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
 import { encodeValue } from '../../base/formats/values.ts';
+import { originOf } from '../../data/moves/identity.ts';
+import { movePortsOf } from '../../data/moves/ports.ts';
 import { NoteWalk } from '../../data/moves/note-walk.ts';
 import { withCounts } from '../../data/moves/reads.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -28,6 +30,7 @@ import { ExportColumns } from './columns/export-columns.ts';
 import { headingsOf } from '../../shared/meaning/columns.ts';
 import { KeyCells } from './key-cells.ts';
 import { cellOf, recordIn } from './record-row.ts';
+import { idCell, idHeading } from './row-ids.ts';
 import { KEY_COLUMN, keyFromText } from './row-keys.ts';
 import { cellToText, type Cell } from '../../shared/fields/cell.ts';
 import { revived, type Rows } from './sheet.ts';
@@ -131,6 +134,11 @@ export async function exportTable(
   const sources = new TableSources(engine, bucket, specs, reader, { mayRead });
   const declared = new ExportColumns(specs, sources, chosen, titles === true);
   const keyCells = new KeyCells(declared.shown, titles === true);
+  const ports = { ...movePortsOf(engine), keys: reach };
+  const idOf = async (key: string, name: KeyName, [version]: ReadOutcome['siblings']): Promise<Cell> => {
+    const origin = keyCells.needsIds && version !== undefined ? await originOf(ports, name, version) : undefined;
+    return origin === undefined ? null : idCell({ origin, key });
+  };
   const keys = view === undefined ? only : await viewKeys(engine, bucket, criteria, reader, { me, mayRead });
   for await (const { key, name, found } of everyNote(
     engine,
@@ -152,9 +160,10 @@ export async function exportTable(
     for (const name of fields.keys())
       if (!declared.fields.has(name) && chosen?.includes(name) !== false) columns.add(name);
     count += 1;
-    checkSize(count, declared.shown.length + columns.size, bytes);
+    checkSize(count, declared.shown.length + columns.size + Number(keyCells.needsIds), bytes);
     keyCells.add(key, json);
     records.add([
+      await idOf(key, name, siblings),
       key,
       ...(await declared.cells(key, json, fields)),
       ...Array.from(columns, (name) => fields.get(name) ?? null),
@@ -222,13 +231,15 @@ async function* everyNote(
     if (mayRead?.(name.bucket) !== false) yield { key: listedAs.key, name, found };
 }
 
-/** Prepends the heading row, and pads each row with the columns that later records added. */
+/** Prepends the heading row, pads each row with the columns that later records added, and puts its id last. */
 function withHeading(heading: readonly string[], records: PackedRows, keyCells: KeyCells): Rows {
   return {
     *[Symbol.iterator]() {
-      yield heading;
-      for (const cells of records)
-        yield heading.map((_, at) => (at === 0 ? keyCells.textOf(cellToText(cells[0])) : (cells[at] ?? null)));
+      yield keyCells.needsIds ? [...heading, idHeading(KEY_COLUMN)] : heading;
+      for (const [id = null, ...cells] of records) {
+        const row = heading.map((_, at) => (at === 0 ? keyCells.textOf(cellToText(cells[0])) : (cells[at] ?? null)));
+        yield keyCells.needsIds ? [...row, id] : row;
+      }
     },
   };
 }
@@ -245,7 +256,10 @@ export async function withoutKeys(rows: Rows): Promise<Rows> {
   return {
     formats: [undefined, ...others(rows.formats ?? [])],
     *[Symbol.iterator]() {
-      for (const cells of rows) yield [cells[duplicate] ?? null, ...others(cells)];
+      for (const cells of rows) {
+        const row = [cells[duplicate] ?? null, ...others(cells)];
+        yield row.at(-1) === idHeading(KEY_COLUMN) ? row.with(-1, idHeading(cellToText(row[0]))) : row;
+      }
     },
   };
 }

@@ -23,6 +23,8 @@ import { Registry } from '../../data/ids/registry.ts';
 import { type MovePorts, movePortsOf } from '../../data/moves/ports.ts';
 import { ImportedRow } from './imported-row.ts';
 import { earlierValues, matchesDeleted } from './later-changes.ts';
+import { locate } from '../../data/moves/identity.ts';
+import type { FailedRename, Rename } from './row-renames.ts';
 import { readNamed } from './padded-names.ts';
 import { readSchema } from '../../data/columns/schemas.ts';
 import { readRowTitles } from '../../data/queries/row-titles.ts';
@@ -83,6 +85,8 @@ interface ImportOptions extends MatchOptions {
   readonly signal?: AbortSignal;
   /** Called after each group of rows. */
   readonly onTally?: (tally: SheetTally) => void;
+  /** Absent unless the import is a job. */
+  readonly rename?: ((renames: readonly Rename[]) => Promise<readonly FailedRename[]>) | undefined;
   readonly declarations: ColumnDeclarations;
   readonly bases: ImportBases;
   /** The bucket that the user chose. Its records may have moved to `bucket`. */
@@ -148,6 +152,7 @@ export async function importTable(
       bytesOf,
     ),
   ]);
+  const failed = new Set(tally.failures.map(({ row }) => row));
   onTally?.(tally);
   for (const rows of groups) {
     signal?.throwIfAborted();
@@ -158,8 +163,12 @@ export async function importTable(
       steps?.reach(tally);
       const results = await Promise.all(
         group.map((step) =>
-          importRow(reach, table, { ...step, isNew: added.has(step.row) }, context).catch((error: unknown) =>
-            failureOf(step.row, error),
+          importRow(reach, table, { ...step, isNew: added.has(step.row) }, context).then(
+            (result) => withNewTitle(result, step.row, options),
+            (error: unknown) => {
+              failed.add(step.row.number);
+              return failureOf(step.row, error);
+            },
           ),
         ),
       );
@@ -170,8 +179,45 @@ export async function importTable(
   }
   steps?.reach(tally);
   if (!dryRun) await completeCycles(reach, position, context);
+  tally = await renameRecords(
+    table.rows.filter(({ number }) => !failed.has(number)),
+    tally,
+    options,
+  );
   warnOfReplaced(table, tally, context);
   return { dryRun, ...reportOf(table, tallied(tally, [], warnings)), ...away.field };
+}
+
+/** Reports a new title as a replaced value. */
+function withNewTitle(result: Imported, { number: row, match }: KeyedRow, { rowIds }: ImportOptions): Imported {
+  const { key, newKey } = match ?? {};
+  if (key === undefined || newKey === undefined) return result;
+  const title = shortened(shownTitle(key));
+  const cell = { column: rowIds?.titles?.name ?? '', before: title, after: shortened(shownTitle(newKey)) };
+  const others = result.replaced?.cells.filter(({ column }) => column !== cell.column) ?? [];
+  return { ...result, is: 'changed', replaced: { row, key, title, cells: [cell, ...others] } };
+}
+
+/** Records move last, because link cells find them under their earlier keys. */
+async function renameRecords(
+  rows: readonly KeyedRow[],
+  tally: SheetTally,
+  { bucket, steps, rename, onTally }: ImportOptions,
+): Promise<SheetTally> {
+  const renames = rows.flatMap(({ number: row, match }) => {
+    const { origin, key, newKey, doubt } = match ?? {};
+    if (origin === undefined || key === undefined || newKey === undefined || doubt !== undefined) return [];
+    return { row, origin, from: { bucket, key }, to: { bucket, key: newKey } };
+  });
+  if (renames.length === 0 || steps === undefined || rename === undefined) return tally;
+  await steps.begin();
+  await steps.journal.append([{ kind: 'progress', tally }]);
+  const failures = (await rename(renames)).map(({ row, from, error }) =>
+    failureOf({ number: row, key: from.key }, error),
+  );
+  const after = { ...tallied(tally, failures, []), done: tally.done };
+  onTally?.(after);
+  return after;
 }
 
 /** A key column shows that the caller means to change records, and the window lists the changes itself. */
@@ -221,7 +267,7 @@ function reportOf(table: KeyedTable, tally: SheetTally): Omit<SheetReport, 'head
   };
 }
 
-function failureOf({ number, key }: KeyedRow, error: unknown): RowFailure {
+function failureOf({ number, key }: Pick<KeyedRow, 'number' | 'key'>, error: unknown): RowFailure {
   const { code, message, phrase } = errorWithPhrase(error);
   return { row: number, key: typeof key === 'string' ? key : '', code, message, ...(phrase && { phrase }) };
 }
@@ -415,7 +461,8 @@ async function importRow(
     return result;
   };
   const read = async (): Promise<PreparedWrite<Imported>> => {
-    const earlier = await earlierRecord(row, name, imported, options);
+    const earlier =
+      (await identifiedRecord(row, name, imported, options)) ?? (await earlierRecord(row, name, imported, options));
     if (earlier?.state === 'live') away.note(earlier.read);
     else if (earlier !== undefined && (keepsLater ?? earlier.state === 'gone')) return { targets: [], write: skip };
     const target =
@@ -430,6 +477,23 @@ async function importRow(
   return withHeldTargets(options.engine.keyOrder, [{ bucket: options.bucket, key }], read);
 }
 
+/** The record that the row's id names. @throws ApiError if the row is refused, or the record is gone. */
+async function identifiedRecord(
+  { match }: KeyedRow,
+  name: KeyName,
+  imported: ImportedRow,
+  { engine, ports, bucket, bases }: RowContext,
+): Promise<Earlier | undefined> {
+  if (match?.origin === undefined) return undefined;
+  const { origin, key = name.key, doubt } = match;
+  if (doubt !== undefined) throw new ApiError('BAD_REQUEST', doubt);
+  const earlier = await bases.find(name, imported);
+  if (earlier?.state === 'live' && earlier.base?.origin === origin) return earlier;
+  const found = await locate(ports, { bucket, key, origin });
+  if (found.state !== 'live') throw new ApiError('CHANGED_MEANWHILE', errorText.phrase('changedMeanwhile'));
+  return { state: 'live', name: found.name, read: await withCounts(engine, found.name, found.read) };
+}
+
 /**
  * The record that an earlier import made of the row, unless a title now says otherwise.
  * @throws ApiError if the row's record is ambiguous.
@@ -442,7 +506,8 @@ async function earlierRecord(
 ): Promise<Earlier | undefined> {
   const earlier = asNew === true ? undefined : await bases.find(name, imported);
   const isUnchanged = earlier?.state === 'live' && earlier.base !== undefined && imported.matchesBase(earlier.base);
-  if (match?.doubt !== undefined && !isUnchanged) throw new ApiError('BAD_REQUEST', match.doubt);
+  const isOwn = isUnchanged && !matchedKeys.has(earlier.name.key);
+  if (match?.doubt !== undefined && !isOwn) throw new ApiError('BAD_REQUEST', match.doubt);
   if (earlier?.state !== 'live' || earlier.name.bucket !== bucket) return earlier;
   return mayMean(match, earlier.name.key, isUnchanged, { claimed, matchedKeys }) ? earlier : undefined;
 }

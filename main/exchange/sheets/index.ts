@@ -15,6 +15,8 @@ import { type Folder, planColumns } from './columns/column-plan.ts';
 import { ColumnDeclarations, readFolder } from './columns/import-columns.ts';
 import { importTable, SAMPLE_ROWS } from './import-table.ts';
 import { withPlainKeys } from './padded-names.ts';
+import { withRowIds } from './row-ids.ts';
+import type { FailedRename, Rename } from './row-renames.ts';
 import { readCsv } from './read-csv.ts';
 import { KEY_COLUMN, keyRows, type KeyedTable } from './row-keys.ts';
 import { normalizedNamesForReport, normalizedNames, withMatchedKeys, type NormalizedName } from './normalized-names.ts';
@@ -81,6 +83,8 @@ export interface SheetImport extends LayoutOptions {
   readonly job?: SteppedJob & { readonly scratch: string };
   /** Supplies the titles of existing records. */
   readonly rows?: RowCache | undefined;
+  /** Moves the records that the file retitles. */
+  readonly rename?: ((renames: readonly Rename[]) => Promise<readonly FailedRename[]>) | undefined;
   readonly writer?: BaseWriter | undefined;
 }
 
@@ -92,10 +96,10 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
   const { findsRespelled, job, onTable } = request;
   const sheet = await readSheet(bytes, request);
   const layout = await readLayout(sheet, request);
-  const { table, isNamed } = layout;
+  const table = withRowIds(layout.table);
   if (table.columns.length === 0) throw new ApiError('BAD_REQUEST', t.phrase('tableEmpty'));
   const source = sourceOf(sheet, table);
-  const { named, bases, bucket, basis, keyWarnings } = await targetOf(engine, table, isNamed, request);
+  const { named, bases, bucket, basis, keyWarnings } = await targetOf(engine, table, layout.isNamed, request);
   const { folder, respelled: known, save } = basis;
   const plan = await planColumns(named, folder, {
     choices: new Map(table.columns.map(({ index, name }) => [index, request.choices?.get(name)])),
@@ -104,7 +108,10 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     keepsText: request.keepsText,
     titles: request.titles,
   });
-  const keyed = { ...(sheet.hasInvalidBytes === true ? failDamagedRows(named) : named), columns: plan.columns };
+  const keyed = {
+    ...(sheet.hasInvalidBytes === true ? failDamagedRows(named) : named),
+    columns: withEmptyCheckboxes(plan.columns, table, request),
+  };
   const onColumns = (imported: readonly Column[]): void => {
     const known = new Map([...imported, ...plan.ignored].map((column) => [column.index, column]));
     const columns = table.columns.map((column) => ({ ...(known.get(column.index) ?? column), name: column.name }));
@@ -125,6 +132,7 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     declarations,
     bucket,
     keyFields: folder.keyFields,
+    rowIds: table.ids,
     namedBucket: request.bucket,
     bases,
     steps,
@@ -143,6 +151,16 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     ...fileNotes(sheet, layout, deleted),
     ...(respelled.length > 0 && { respelled: respelled.slice(0, REPORTED_ROWS_MAX) }),
   };
+}
+
+/** An export writes `false` for no, so an emptied checkbox is empty even if its whole column is. */
+function withEmptyCheckboxes(
+  planned: readonly Column[],
+  { columns, ids }: Table,
+  { titles }: SheetImport,
+): readonly Column[] {
+  const isExport = ids !== undefined || columns.some(({ name }) => name === KEY_COLUMN);
+  return titles === true && isExport ? planned.map(({ isBlank: _, ...column }) => column) : planned;
 }
 
 /** Streams a table as a file. @throws ApiError `VALUE_TOO_LARGE`, before the first chunk. */
@@ -286,7 +304,12 @@ function fileNotes(
 function failDamagedRows(table: KeyedTable): KeyedTable {
   const lost = new ApiError('BAD_REQUEST', t.phrase('damagedCharacter'));
   const isWhole = (cell: unknown): boolean => typeof cell !== 'string' || !cell.includes('\uFFFD');
-  return { ...table, rows: table.rows.map((row) => (row.cells.every(isWhole) ? row : { ...row, key: lost })) };
+  return {
+    ...table,
+    rows: table.rows.map((row) =>
+      row.cells.every(isWhole) ? row : { number: row.number, cells: row.cells, key: lost },
+    ),
+  };
 }
 
 /** Warnings about rows that can be imported but look wrong. */

@@ -4,6 +4,7 @@ import { valuesOf } from '../../data/queries/table-sources.ts';
 import { titleColumn } from '../../shared/columns/roles.ts';
 import { SUFFIX, titleCell, withoutSuffix, withSlashes } from '../../shared/meaning/rows.ts';
 import { codeOfKey, keyOfCode } from './key-codes.ts';
+import { exportedTitle } from './row-ids.ts';
 
 /** Whether a key has a hidden suffix or a stored slash. */
 export function isStoredName(key: string): boolean {
@@ -13,9 +14,10 @@ export function isStoredName(key: string): boolean {
 export class KeyCells {
   /** A cell has a key with a hidden suffix or a stored slash. */
   hasStoredNames = false;
+  /** A further column identifies the rows. See `row-ids.ts`. */
+  readonly needsIds: boolean;
   readonly #usesTitles: boolean;
   readonly #columns: readonly ColumnSpec[];
-  readonly #hasTitleColumn: boolean;
   /** The rows with an empty title cell, whose key is their title. */
   readonly #untitled = new Set<string>();
   /** The key that each text with a slash means, or `null` if several keys read alike. */
@@ -25,7 +27,7 @@ export class KeyCells {
   constructor(columns: readonly ColumnSpec[], usesTitles: boolean) {
     this.#usesTitles = usesTitles;
     this.#columns = columns;
-    this.#hasTitleColumn = titleColumn(columns) !== undefined;
+    this.needsIds = usesTitles && titleColumn(columns) === undefined;
   }
 
   /** Records a key of the bucket, which need not be exported. */
@@ -41,14 +43,15 @@ export class KeyCells {
       return;
     }
     this.addListed(key);
-    if (this.#hasTitleColumn && titleCell(this.#columns, valuesOf(json)) === undefined) this.#untitled.add(key);
+    if (!this.needsIds && titleCell(this.#columns, valuesOf(json)) === undefined) this.#untitled.add(key);
   }
 
   /** With titles: the key as people read it, if that is the row's title and identifies the row. Otherwise its code. */
   textOf(key: string): string {
     if (!this.#usesTitles) return key;
+    if (this.needsIds) return exportedTitle(key);
     const text = withSlashes(key);
-    const isTitle = !this.#hasTitleColumn || this.#untitled.has(key);
+    const isTitle = this.#untitled.has(key);
     const isUnique = text === key || this.#spellings.get(text) === key;
     return isTitle && isUnique && !SUFFIX.test(key) && keyOfCode(key) === undefined ? text : codeOfKey(key);
   }

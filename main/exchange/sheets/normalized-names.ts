@@ -42,7 +42,10 @@ export async function normalizedNames(
   const giveWay = createYielder();
   for (const row of rows) {
     await giveWay();
-    const readings = row.namedBy === undefined ? [] : readingsOfCell(row.cells[row.namedBy.index], row.namedBy);
+    const readings =
+      row.namedBy === undefined || row.id !== undefined
+        ? []
+        : readingsOfCell(row.cells[row.namedBy.index], row.namedBy);
     if (readings.length > 0) candidates.push({ row, name: nameIn(row), readings });
   }
   if (candidates.length === 0) return [];

@@ -1,6 +1,7 @@
 /**
  * Decides which record each row means, where its key alone does not:
  *
+ *     a row with an id                  see `id-matches.ts`
  *     a row with a title                the record with that title
  *     an empty cell in `key`            a new record
  *     a key that occurs twice           the record for the original, and a new record for the copy
@@ -19,7 +20,8 @@ import { pagesOf } from '../../base/engine/every-key.ts';
 import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { savedFile, valueOf } from '../../base/runtime/saved.ts';
-import { cellToText, isEmpty } from '../../shared/fields/cell.ts';
+import { movePortsOf } from '../../data/moves/ports.ts';
+import { cellToText } from '../../shared/fields/cell.ts';
 import { groupBy } from '../../shared/group-by.ts';
 import {
   hiddenSuffix,
@@ -30,6 +32,7 @@ import {
   withSlashes,
 } from '../../shared/meaning/rows.ts';
 import { t } from '../../shared/messages/sheets.ts';
+import { matchIds } from './id-matches.ts';
 import { ImportedRow } from './imported-row.ts';
 import {
   deriveKeys,
@@ -40,13 +43,13 @@ import {
   numbered,
   UnusableKey,
 } from './row-keys.ts';
-import type { Column } from './table.ts';
+import type { Column, Table } from './table.ts';
 import { type RowMatch, rowMatches } from './tally.ts';
 
 /** Leaves room for a suffix within a key's 1,024 bytes. */
 const STEM_CHARS_MAX = 200;
-/** Bounds the new rows and the records that the search for renamed rows compares pairwise. */
-const COMPARED_MAX = 100;
+/** The number of rows that show which column repeats the keys. */
+const SAMPLED_MAX = 100;
 
 export interface MatchOptions {
   readonly bucket: string;
@@ -56,6 +59,7 @@ export interface MatchOptions {
   readonly isHereEnough?: boolean;
   /** The fields from which the bucket's records have their keys. */
   readonly keyFields?: readonly string[];
+  readonly rowIds?: Table['ids'];
   readonly job?: { readonly scratch: string };
 }
 
@@ -95,16 +99,27 @@ export function columnOfField({ columns }: KeyedTable, wanted: string | undefine
 }
 
 async function decide(table: KeyedTable, context: MatchContext): Promise<readonly RowMatch[]> {
-  const { bucket, titles, asNew, titleField } = context;
+  const { engine, reach, bucket, titles, asNew, titleField, rowIds } = context;
   const hasInnerLinks = table.columns.some(({ spec }) => spec?.kind === 'link' && spec.folder === bucket);
-  const mayDouble = table.isExport ? table.rows.some(isAdded) : titleField !== undefined;
+  const mayDouble = rowIds !== undefined || (table.isExport ? table.rows.some(isAdded) : titleField !== undefined);
   if (titles !== true && asNew !== true && !hasInnerLinks && !mayDouble) return [];
-  const matcher = new Matcher(table, context, await context.titlesOf(bucket));
+  const stored = await context.titlesOf(bucket);
+  const ports = { ...movePortsOf(engine), keys: reach };
+  const byId =
+    rowIds === undefined || asNew === true
+      ? []
+      : await matchIds(table.rows, { ...context, ports, stored, column: rowIds.titles });
+  const settled = new Set(byId.map(({ row }) => row));
+  const matcher = new Matcher(
+    { ...table, rows: table.rows.filter(({ number }) => !settled.has(number)) },
+    context,
+    stored,
+  );
+  matcher.claim(byId);
   if (asNew === true) await matcher.addAll();
   else await (table.isExport ? matcher.matchExport() : matcher.matchTitles());
-  if (asNew !== true && titles === true && titleField === undefined) await matcher.reportRenamed();
   if (hasInnerLinks) matcher.markExisting();
-  return [...matcher.matches.values()];
+  return [...byId, ...matcher.matches.values()];
 }
 
 class Matcher {
@@ -118,11 +133,16 @@ class Matcher {
   /** The last number of each stem, for keys and for the names of added rows. */
   readonly #numbers = { keys: new Map<string, number>(), names: new Map<string, number>() };
   readonly #giveWay = createYielder();
-  #listing: Promise<ReadonlyMap<string, boolean>> | undefined;
+  #listing: Promise<ReadonlySet<string>> | undefined;
 
   constructor(table: KeyedTable, context: MatchContext, titles: RowTitles) {
     [this.#table, this.#context, this.#titles] = [table, context, titles];
     this.#titleColumn = columnOfField(table, context.titleField);
+  }
+
+  claim(matches: readonly RowMatch[]): void {
+    for (const { key, newKey } of matches)
+      for (const one of [key, newKey]) if (one !== undefined) this.#claimed.add(one);
   }
 
   async addAll(): Promise<void> {
@@ -177,24 +197,6 @@ class Matcher {
       else unmatched.push(group);
     }
     if (titles === true) for (const row of unmatched.flat()) await this.#keepApart(row);
-  }
-
-  /** Without a title column, a row that is retitled in the file has lost its key. Only its values hint at its record. */
-  async reportRenamed(): Promise<void> {
-    const { rows, columns } = this.#table;
-    const added = rows.filter((row) => typeof row.key === 'string' && !this.#exists(row));
-    if (added.length === 0 || added.length > COMPARED_MAX) return;
-    const absent = this.#unclaimed([...(await this.#listed())].filter(([, isRow]) => isRow).map(([key]) => key));
-    if (absent.length > COMPARED_MAX) return;
-    const stored = await Promise.all(absent.map((key) => this.#valuesAt(key)));
-    for (const row of added) {
-      await this.#giveWay();
-      const others = columns.filter(({ index }) => index !== row.namedBy?.index);
-      if (others.every(({ index }) => isEmpty(row.cells[index]))) continue;
-      const [key, other] = absent.filter((_, at) => new ImportedRow(others, row.cells).matchesValue(stored[at] ?? []));
-      if (key !== undefined && other === undefined)
-        this.#warn(row, 'SAME_VALUES', t.phrase('sameValues', { title: shownTitle(key) }));
-    }
   }
 
   markExisting(): void {
@@ -306,13 +308,13 @@ class Matcher {
     return key;
   }
 
-  /** Every key that was written, and whether it holds a row. */
-  #listed(): Promise<ReadonlyMap<string, boolean>> {
+  /** Every key that was written. */
+  #listed(): Promise<ReadonlySet<string>> {
     const { engine, bucket, isHereEnough: acceptsStale = false } = this.#context;
-    const list = async (): Promise<ReadonlyMap<string, boolean>> => {
-      const keys = new Map<string, boolean>();
+    const list = async (): Promise<ReadonlySet<string>> => {
+      const keys = new Set<string>();
       for await (const page of pagesOf(engine, { bucket, withDeleted: true, acceptsStale, requiresAllOwners: false }))
-        for (const { key } of page) keys.set(key, this.#has(key));
+        for (const { key } of page) keys.add(key);
       return keys;
     };
     return (this.#listing ??= list());
@@ -322,7 +324,7 @@ class Matcher {
   #namingColumn(): Column | undefined {
     const { columns, rows, isExport } = this.#table;
     if (this.#titleColumn !== undefined || isExport !== true) return this.#titleColumn;
-    const sample = rows.filter(({ key }) => typeof key === 'string').slice(0, COMPARED_MAX);
+    const sample = rows.filter(({ key }) => typeof key === 'string').slice(0, SAMPLED_MAX);
     return columns.find(
       (column) =>
         2 * sample.filter((row) => isDerivedFrom(String(row.key), textIn(row, column))).length > sample.length,

@@ -9,9 +9,11 @@ export interface SheetExportOptions {
   readonly format: 'csv' | 'xlsx';
   /** `undefined` exports all records. */
   readonly keys: readonly string[] | undefined;
+  /** Releases up to 0.4 misread a sheet with titles: they take its codes for keys. */
+  readonly usesTitles: () => Promise<boolean>;
 }
 
-export function sheetExport(engine: Engine, { bucket, format, keys: only }: SheetExportOptions): Export {
+export function sheetExport(engine: Engine, { bucket, format, keys: only, usesTitles }: SheetExportOptions): Export {
   let keys = 0;
   let missed: Pick<ExportPart, 'maybeStale' | 'away'> = {};
   async function* open(signal: AbortSignal): AsyncGenerator<Uint8Array, void> {
@@ -23,7 +25,7 @@ export function sheetExport(engine: Engine, { bucket, format, keys: only }: Shee
     };
     const { rows, away, isMaybeStale } = await exportTable(engine, bucket, {
       ...(only && { only }),
-      titles: true,
+      titles: await usesTitles(),
       isHereEnough: true,
       onRecord,
     });

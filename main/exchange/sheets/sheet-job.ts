@@ -5,8 +5,9 @@ import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
 import type { SheetDetails, SheetReport } from '../../contract/index.ts';
 import { isMissing } from '../../base/disk/local-file.ts';
+import { hasCode } from '../../shared/reads.ts';
 import { flag, optional } from '../../base/formats/schemas.ts';
-import { NO_PROGRESS, PROGRESS, reported } from '../../base/runtime/job-progress.ts';
+import { NO_PROGRESS, type JobProgress, PROGRESS, reported, withGroup } from '../../base/runtime/job-progress.ts';
 import { type Job, type JobKind, STOPPED } from '../../base/runtime/job.ts';
 import type { JobRunner } from '../../base/runtime/jobs.ts';
 import { STORED_KINDS } from '../../data/columns/validation.ts';
@@ -18,6 +19,8 @@ import { t } from '../../shared/messages/errors.ts';
 import { t as sheetText } from '../../shared/messages/sheets.ts';
 import { type BaseWriter, undoImport } from '../import-bases/bases.ts';
 import { LAYOUT_OPTIONS } from './layout-options.ts';
+import type { SheetImport } from './index.ts';
+import { type RenamePorts, renameRows, undoRenames } from './row-renames.ts';
 import { type TableRow, UNDO_PREFIX } from './sheet.ts';
 
 /** Limits memory use: an import holds the file several times, as rows, cells and records. */
@@ -75,7 +78,9 @@ const state = v.object({
 export type SheetState = v.InferOutput<typeof state>;
 type SheetPorts = Pick<UndoPorts, 'engine'> & { readonly rows?: RowCache };
 
-export function sheetImportKind(ports: UndoPorts & SheetPorts & Pick<BaseWriter, 'level'>): JobKind<SheetState> {
+export function sheetImportKind(
+  ports: UndoPorts & RenamePorts & Required<SheetPorts> & Pick<BaseWriter, 'level'>,
+): JobKind<SheetState> {
   return {
     name: 'sheet-import',
     version: 1,
@@ -88,10 +93,35 @@ export function sheetImportKind(ports: UndoPorts & SheetPorts & Pick<BaseWriter,
         details,
       },
     }) => ({ kind: 'sheet-import', items: [{ bucket, key: '', folder: true }], details }),
-    run: (job) => runImport(ports, job, { job: job.id, level: ports.level }),
+    run: (job) =>
+      runImport(ports, job, {
+        writer: { job: job.id, level: ports.level },
+        rename: (renames) => renameRows(ports, job, renames),
+      }),
     hasChanged: ({ hasWritten }) => hasWritten,
-    undo: (job) =>
-      undoImport(ports, job, { fallback: job.state.request.isHereEnough === true, writeId: UNDO_PREFIX + job.id }),
+    async undo(job) {
+      const { id, folder, signal, startedAt } = job;
+      let progress: JobProgress = NO_PROGRESS;
+      const report = (next: JobProgress): void => job.report((progress = next));
+      await undoImport(
+        ports,
+        { id, folder, signal, startedAt, report },
+        { fallback: job.state.request.isHereEnough === true, writeId: UNDO_PREFIX + id },
+      );
+      const { count, failed } = await undoRenames(ports, job);
+      const errors = failed.filter(({ error }) => !hasCode(error, 'CHANGED_MEANWHILE'));
+      report({
+        ...progress,
+        ...withGroup(
+          progress,
+          errors.map(({ from: { key }, error }) => ({ key, error })),
+          ports.log,
+        ),
+        total: progress.total + count,
+        done: progress.done + count,
+        kept: (progress.kept ?? 0) + failed.length - errors.length,
+      });
+    },
   };
 }
 
@@ -149,7 +179,7 @@ export async function importNow(
 async function runImport(
   { engine, rows: cache }: SheetPorts,
   job: Job<SheetState>,
-  writer?: BaseWriter,
+  writing?: Pick<SheetImport, 'writer' | 'rename'>,
 ): Promise<void> {
   const { importSheet } = await sheets();
   const { columns = [], makesFolder, ...options } = job.state.request;
@@ -165,7 +195,7 @@ async function runImport(
     choices: new Map(columns.map(({ name, ...choice }) => [name, choice])),
     rows: cache,
     signal: job.signal,
-    ...(!options.dryRun && { job, writer }),
+    ...(!options.dryRun && { job, ...writing }),
     onTable({ columns: found, rows }, source) {
       job.report({ total: rows.length });
       if (!options.dryRun) return;

@@ -56,6 +56,13 @@ export interface TableRow {
   readonly repeated?: readonly number[];
   /** By column, the stored number of a cell that is shown with leading zeros: `7` for `0007`. */
   readonly unpadded?: ReadonlyMap<number, string>;
+  readonly id?: RowId;
+}
+
+/** The record from which a row was exported, and its key at that time. */
+export interface RowId {
+  readonly origin: string;
+  readonly key: string;
 }
 
 /** The error values of formulas, in English, German and French. */

@@ -58,6 +58,8 @@ export interface Table {
   readonly head: TableRow | undefined;
   /** The numbers of the rows above the heading row that have more than one filled cell. */
   readonly above: readonly number[];
+  /** Present if the file has a column of row ids. `titles` is the column that its heading names. */
+  readonly ids?: { readonly titles: Column | undefined };
 }
 
 /** The user's choices for a column, which override detection. */

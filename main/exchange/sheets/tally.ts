@@ -48,9 +48,13 @@ export interface RowMatch {
   readonly isNumbered?: true;
   /** The key of the row's record. */
   readonly key?: string;
+  /** The origin of the row's record, if the row has an id. */
+  readonly origin?: string;
+  /** The key to which the record moves after all rows are written. */
+  readonly newKey?: string;
   /** The row must not overwrite a record at `key`. */
   readonly isNew?: true;
-  /** The record existed before the import. Set only if the rows can link to each other. */
+  /** The record existed before the import. May be absent unless the rows can link to each other. */
   readonly exists?: true;
   /** The reason why the row's record is ambiguous. */
   readonly doubt?: Phrase;

@@ -93,9 +93,10 @@ class LocalBackend implements MemberBackend {
   readonly version: string;
   readonly dataDir: string;
   readonly setAside: ArchivedStores;
-  readonly exportSheet: Backend['exportSheet'] = sheetExport;
+  readonly exportSheet: Backend['exportSheet'] = (engine, selection) =>
+    sheetExport(engine, { ...selection, usesTitles: () => this.session.level.reach('sheetTitles') });
   readonly exportZip: Backend['exportZip'] = (engine, selection) =>
-    zipExport({ engine, files: this.session.files }, selection);
+    zipExport({ engine, files: this.session.files, level: this.session.level }, selection);
   readonly #init: BackendInit;
   readonly #pairingGuest: PairingGuest;
   readonly #lifecycle: TeamLifecycle;

@@ -178,11 +178,11 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   const undoPorts = { engine: withLocalCopies, files, links, level, log: scope.log };
   const tableChanges = await jobs.open(tableChangeKind(undoPorts));
   const choiceRenames = await openChoiceRenames(jobs, undoPorts);
-  const sheets = await jobs.open(sheetImportKind({ ...undoPorts, rows }));
+  const sheets = await jobs.open(sheetImportKind({ ...undoPorts, rows, moves, folderMoves }));
   const restores = await Restores.open(jobs, { ...undoPorts, folderMoves, forwarder });
   const backupRestores = await BackupRestores.open(jobs, { ...undoPorts, ...init.backups, expiry, roomBytes });
   const imports = await startImports(jobs, { ...undoPorts, self });
-  const folderExports = await startFolderExports(jobs, { engine: withLocalCopies, files });
+  const folderExports = await startFolderExports(jobs, { engine: withLocalCopies, files, level });
 
   const mirrors = new Mirrors(scope, {
     engine,

@@ -70,8 +70,8 @@ export default {
     sameTitle: 'Diese Zeile wird hinzugefügt, obwohl die Tabelle „{ $title }“ schon enthält.',
     sameTitleOption:
       'Diese Zeile wird hinzugefügt, obwohl die Tabelle „{ $title }“ schon enthält. Mit titles=true oder --titles ändern Sie stattdessen die vorhandene Zeile.',
-    sameValues:
-      'Diese Zeile wird hinzugefügt und hat dieselben Werte wie „{ $title }“. Wenn Sie die vorhandene Zeile umbenennen möchten, tun Sie das in der Tabelle.',
+    rowTitleTaken:
+      'Eine andere Zeile hat den Titel „{ $title }“. Wählen Sie einen anderen Titel, oder benennen Sie zuerst die andere Zeile um.',
     rowsReplaced: `{ $count ->
       [one] Die Datei ersetzt Werte in der vorhandenen Zeile „{ $title }“. Mit asNew=true oder --as-new fügen Sie ihre Zeilen stattdessen hinzu.
      *[other] Die Datei ersetzt Werte in { $count } vorhandenen Zeilen, etwa in „{ $title }“. Mit asNew=true oder --as-new fügen Sie ihre Zeilen stattdessen hinzu.

@@ -57,8 +57,7 @@ export const t = translator('sheets', {
   sameTitle: 'This row is added, although the table already has "{ $title }".',
   sameTitleOption:
     'This row is added, although the table already has "{ $title }". To change that row instead, use titles=true or --titles.',
-  sameValues:
-    'This row is added, and has the same values as "{ $title }". To rename that row instead, rename it in the table.',
+  rowTitleTaken: 'Another row has the title "{ $title }". Choose a different title, or rename that row first.',
   rowsReplaced: `{ $count ->
     [one] The file replaces values in the existing row "{ $title }". To add its rows instead, use asNew=true or --as-new.
    *[other] The file replaces values in { $count } existing rows, such as "{ $title }". To add its rows instead, use asNew=true or --as-new.

@@ -59,7 +59,11 @@ export class LinkCells {
       const key = row.match?.key ?? row.key;
       if (typeof key !== 'string' || row.match?.doubt !== undefined) continue;
       this.#rowsByKey.set(key, row);
-      const title = options.titleColumn && cellToText(row.cells[options.titleColumn.index]).trim();
+      const newKey = row.match?.newKey;
+      const title =
+        newKey !== undefined
+          ? shownTitle(newKey)
+          : options.titleColumn && cellToText(row.cells[options.titleColumn.index]).trim();
       if (title !== undefined || row.match?.exists !== true) titles.set(key, title || shownTitle(key));
     }
     this.#ownTitles = new RowTitles(titles);

@@ -50,7 +50,12 @@ const engine = {
   clock: systemClock,
   execute: (command: Command) => Promise.resolve(execute(command)),
 } as unknown as Engine;
-const transfer = sheetExport(engine, { bucket: 'b', format: 'xlsx', keys: undefined });
+const transfer = sheetExport(engine, {
+  bucket: 'b',
+  format: 'xlsx',
+  keys: undefined,
+  usesTitles: () => Promise.resolve(true),
+});
 const pieces: Buffer[] = [];
 for (let isDone = false; !isDone;) {
   const part = await transfer.next();

@@ -24,7 +24,7 @@ export function transferCalls(engine: () => Engine): TransferCalls {
       jobs: {} as never,
       kept: { keys: async function* () {}, settings: () => Promise.resolve([]) },
     },
-    exportSheet: sheetExport,
+    exportSheet: (from, selection) => sheetExport(from, { ...selection, usesTitles: () => Promise.resolve(false) }),
     exportZip: () => assert.fail('A zip needs the member’s files.'),
   };
   const bound = Object.entries(CALLS).map(([name, { handle }]) => [

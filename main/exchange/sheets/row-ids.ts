@@ -1,0 +1,42 @@
+/**
+ * Without a title column, a row's title is its key, so a changed title no longer identifies the record. An export with
+ * titles therefore ends with a column of ids. Its heading names the column that has the titles:
+ *
+ *     key     Price   key (Ringleaf ID)
+ *     Bolt    1       the code of the record's origin and key
+ */
+import { cellToText, isEmpty } from '../../shared/fields/cell.ts';
+import { withoutSuffix, withSlashes } from '../../shared/meaning/rows.ts';
+import { codeOfKey, keyOfCode } from './key-codes.ts';
+import type { RowId } from './sheet.ts';
+import type { Table } from './table.ts';
+
+const HEADING_END = ' (Ringleaf ID)';
+
+export function idHeading(titleHeading: string): string {
+  return titleHeading.trim() + HEADING_END;
+}
+
+export function idCell({ origin, key }: RowId): string {
+  return codeOfKey(`${origin} ${key}`);
+}
+
+/** The title cell beside an id. */
+export function exportedTitle(key: string): string {
+  return withSlashes(withoutSuffix(key));
+}
+
+/** Moves the ids from their column into the rows. A row that has only its id is an empty row. */
+export function withRowIds(table: Table): Table {
+  const ids = table.columns.findLast(({ name }) => name.endsWith(HEADING_END));
+  if (ids === undefined) return table;
+  const columns = table.columns.filter((column) => column !== ids);
+  const titles = columns.find(({ name }) => idHeading(name) === ids.name);
+  const rows = table.rows
+    .filter(({ cells }) => columns.some(({ index }) => !isEmpty(cells[index])))
+    .map((row) => {
+      const [, origin, key] = /^(\S+) (.+)$/s.exec(keyOfCode(cellToText(row.cells[ids.index]).trim()) ?? '') ?? [];
+      return origin === undefined || key === undefined ? row : { ...row, id: { origin, key } };
+    });
+  return { ...table, columns, rows, ids: { titles } };
+}

@@ -1,0 +1,99 @@
+/** Moves the records that a sheet retitles. The job saves the list before the first move, for a restart and an undo. */
+import { join } from 'node:path';
+import * as v from 'valibot';
+import { ApiError } from '../../contract/api-error.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
+import type { Job } from '../../base/runtime/job.ts';
+import { savedFile, valueOf } from '../../base/runtime/saved.ts';
+import { moveWithIds } from '../../data/bulk/key-steps.ts';
+import type { FolderMoves } from '../../data/folder-moves/folder-moves.ts';
+import type { Links } from '../../data/links/links.ts';
+import { relinkMoved } from '../../data/folder-moves/dead-links.ts';
+import { locate } from '../../data/moves/identity.ts';
+import { type MovePorts, stillArriving } from '../../data/moves/ports.ts';
+import { eachLimit } from '../../shared/each-limit.ts';
+import { t } from '../../shared/messages/errors.ts';
+import { isSameKey } from '../../shared/same-key.ts';
+
+const keyName = v.object({ bucket: v.string(), key: v.string() });
+const rename = v.object({ row: v.number(), origin: v.string(), from: keyName, to: keyName });
+const schema = v.object({ renames: v.pipe(v.array(rename), v.readonly()) });
+
+export type Rename = v.InferOutput<typeof rename>;
+export type FailedRename = Rename & { readonly error: unknown };
+type RenamingJob = Pick<Job, 'folder' | 'signal'>;
+
+export interface RenamePorts {
+  readonly engine: Engine;
+  readonly moves: MovePorts;
+  readonly links: Pick<Links, 'planRelink'>;
+  readonly folderMoves: Pick<FolderMoves, 'renameMarks'>;
+}
+
+const fileOf = ({ folder }: RenamingJob) => savedFile(join(folder, 'renames.json'), { schema });
+
+/** Can be repeated. */
+export async function renameRows(
+  ports: RenamePorts,
+  job: RenamingJob,
+  renames: readonly Rename[],
+): Promise<readonly FailedRename[]> {
+  const file = fileOf(job);
+  const saved = valueOf(await file.read())?.renames;
+  if (saved === undefined) await file.write({ renames });
+  return moveAll(ports, job, saved ?? renames);
+}
+
+/** A record keeps its key if it was renamed again, or if its former title is taken. Can be repeated. */
+export async function undoRenames(
+  ports: RenamePorts,
+  job: RenamingJob,
+): Promise<{ readonly count: number; readonly failed: readonly FailedRename[] }> {
+  const renames = valueOf(await fileOf(job).read())?.renames ?? [];
+  const reversed = renames.map((one) => ({ ...one, from: one.to, to: one.from }));
+  return { count: renames.length, failed: await moveAll(ports, job, reversed) };
+}
+
+async function moveAll(
+  ports: RenamePorts,
+  { signal }: RenamingJob,
+  renames: readonly Rename[],
+): Promise<readonly FailedRename[]> {
+  const moved: Rename[] = [];
+  const failed: FailedRename[] = [];
+  await eachLimit(renames, UNSIZED_KEYS, async (one) => {
+    if (signal.aborted) return;
+    try {
+      await ports.moves.keyOrder.run([one.from, one.to], () => moveRecord(ports, one));
+      moved.push(one);
+    } catch (error) {
+      failed.push({ ...one, error });
+    }
+  });
+  // No rename takes the key that another one leaves, so a repeated plan rewrites no link twice.
+  await relinkMoved({ ports: ports.moves, links: ports.links }, moved);
+  signal.throwIfAborted();
+  return failed;
+}
+
+async function moveRecord({ engine, moves: ports, folderMoves }: RenamePorts, { origin, from, to }: Rename) {
+  const isAt = async (name: Rename['from']): Promise<boolean> => {
+    const found = await locate(ports, { ...name, origin });
+    if (found.state === 'unknown' && found.isArriving) throw stillArriving();
+    return found.state === 'live' && isSameKey(found.name, name);
+  };
+  if (await isAt(from))
+    await moveWithIds(
+      {
+        engine,
+        ports,
+        isUndo: false,
+        isResumed: false,
+        optionsFor: () => ({ inherit: (source) => folderMoves.renameMarks(from, to, source) }),
+      },
+      from,
+      to,
+    );
+  else if (!(await isAt(to))) throw new ApiError('CHANGED_MEANWHILE', t.phrase('changedMeanwhile'));
+}
