@@ -8,7 +8,7 @@ import type { KeyName, WrittenTarget } from '../../contract/index.ts';
 import { groupBy } from '../../shared/group-by.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { distinctNames } from '../../shared/links/graph.ts';
-import type { Move, RelinkSource } from '../../shared/links/plan.ts';
+import type { Move } from '../../shared/links/plan.ts';
 import { exactNamesOf, splitsOf, titleKey } from '../../shared/links/resolve.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import type { Links } from '../links/links.ts';
@@ -17,6 +17,7 @@ import { covering, isLive } from '../../base/formats/versions.ts';
 import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
 import { findMove, movedTo } from '../moves/trail.ts';
 import type { Search } from '../search/search.ts';
+import { notesLinkingTo } from '../links/relink-moved.ts';
 import { relink } from '../links/relink.ts';
 import type { Routes } from './routes.ts';
 
@@ -27,23 +28,7 @@ export interface LinkPorts {
   readonly search: Pick<Search, 'linkIndex'>;
 }
 
-type RelinkPorts = Pick<LinkPorts, 'ports'> & { readonly links: Pick<Links, 'planRelink'> };
-
 const INDEX_WAIT_MS = 60_000;
-
-/** Rewrites the links to and from keys that have just moved. */
-export async function relinkMoved(init: RelinkPorts, moves: readonly Move[]): Promise<void> {
-  await eachLimit(await notesLinkingTo(init, moves), UNSIZED_KEYS, async ({ rewrites, ...note }) => {
-    await relink(init.ports, note, rewrites);
-  });
-}
-
-/** The notes whose links these moves break, by their present keys. */
-export async function notesLinkingTo({ links }: RelinkPorts, moves: readonly Move[]): Promise<readonly RelinkSource[]> {
-  if (moves.length === 0) return [];
-  const now = new Map(moves.map(({ from, to }) => [keyId(from), to]));
-  return (await links.planRelink(moves)).sources.map((source) => ({ ...source, ...now.get(keyId(source)) }));
-}
 
 /**
  * @param vacated Keys that a link may name by the end of their path.

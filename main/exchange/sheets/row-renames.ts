@@ -9,7 +9,7 @@ import { savedFile, valueOf } from '../../base/runtime/saved.ts';
 import { moveWithIds } from '../../data/bulk/key-steps.ts';
 import type { FolderMoves } from '../../data/folder-moves/folder-moves.ts';
 import type { Links } from '../../data/links/links.ts';
-import { relinkMoved } from '../../data/folder-moves/dead-links.ts';
+import { relinkMoved } from '../../data/links/relink-moved.ts';
 import { locate } from '../../data/moves/identity.ts';
 import { type MovePorts, stillArriving } from '../../data/moves/ports.ts';
 import { eachLimit } from '../../shared/each-limit.ts';

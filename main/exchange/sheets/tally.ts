@@ -4,7 +4,6 @@ import type { ColumnSpec, SheetReport } from '../../contract/index.ts';
 import type { Phrase } from '../../contract/phrase.ts';
 import type { ReplacedRow, SheetWarning } from '../../contract/sheet-report.ts';
 import { reported } from '../../base/runtime/job-progress.ts';
-import type { NormalizedName } from './normalized-names.ts';
 import { REPORTED_ROWS_MAX } from './sheet.ts';
 
 /** `key` is empty if the row has no valid key. */
@@ -36,7 +35,7 @@ export const sheetBasis = v.object({
   /** Absent if the folder had no records. */
   fields: v.optional(v.array(v.string())),
   keyFields: v.optional(v.pipe(v.array(v.string()), v.readonly()), []),
-  respelled: v.pipe(v.array(reported<NormalizedName>(ROW)), v.readonly()),
+  respelled: v.pipe(v.array(reported<NonNullable<SheetReport['respelled']>[number]>(ROW)), v.readonly()),
 });
 
 /** What `row-matches.ts` has decided about a row. */
