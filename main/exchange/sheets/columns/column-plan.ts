@@ -161,8 +161,8 @@ export async function planColumns(table: KeyedTable, folder: Folder, options: Pl
 }
 
 /**
- * Sets `readAs`. Without `titles`, a column of numbers keeps codes as text, new choices such as `mW` and `MW` stay
- * distinct, and an inferred kind binds no cell.
+ * Sets `readAs`. Without `titles`, a column of numbers keeps codes as text, new choices keep their
+ * spaces, and an inferred kind binds no cell.
  */
 function withReading(column: Column, { cells, titles = false }: Source): Column {
   const { spec } = column;

@@ -3,7 +3,7 @@ import { CHOICES_MAX, NAME_CHARS_MAX } from '../../../data/columns/validation.ts
 import type { ColumnSpec } from '../../../contract/index.ts';
 import { decimalMarkOf } from '../../../shared/fields/amounts.ts';
 import { CalendarDate, cellToText, type Cell } from '../../../shared/fields/cell.ts';
-import { choicesNamed, foldChoice } from '../../../shared/fields/kinds/choice.ts';
+import { choicesNamed } from '../../../shared/fields/kinds/choice.ts';
 import { readAmount, type DecimalMark } from '../../../shared/merge/amounts.ts';
 import type { AmountFormat } from '../sheet.ts';
 import type { Column } from '../table.ts';
@@ -90,12 +90,11 @@ export function withChoices(choices: readonly string[], values: Iterable<string>
   return [...all];
 }
 
-/** Like `withChoices`, but skips the values that only spell an earlier choice differently. */
+/** Like `withChoices`, but skips the values that name a declared choice. New ones such as `mW` and `MW` stay two. */
 export function withDistinctChoices(spec: ColumnSpec, cells: readonly Cell[]): readonly string[] {
-  const seen = new Set<string>();
   const added = [...new Set(cells)]
     .flatMap((cell) => choicesIn(spec, cell))
-    .filter((name) => choicesNamed(spec, name).length === 0 && seen.size < seen.add(foldChoice(name)).size);
+    .filter((name) => choicesNamed(spec, name).length === 0);
   return withChoices(
     spec.choices ?? [],
     added.map((name) => name.trim()),

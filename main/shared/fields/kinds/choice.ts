@@ -95,7 +95,7 @@ function indexChoices(spec: ColumnSpec) {
 }
 
 /** Removes the differences that do not make another choice: case, spacing and Unicode composition. */
-export function foldChoice(name: string): string {
+function foldChoice(name: string): string {
   return name.normalize('NFC').trim().replaceAll(/\s+/g, ' ').toLowerCase();
 }
 

@@ -69,12 +69,12 @@ test('a column of ticks reads yes and no', async () => {
   assert.equal((await take('ticks', cells)).report.written, 0);
 });
 
-test('case and spacing make no further choice', async () => {
+test('case and spacing repeat no declared choice', async () => {
   await declare('states', { kind: 'choice', choices: ['Open'] });
-  const cells = ['open', 'Open ', 'OPEN', 'Done ', 'done'];
+  const cells = ['open', 'Open ', 'OPEN', 'Done ', 'Done', 'mW', 'MW'];
   const { values, choices } = await take('states', cells, { titles: true });
-  assert.deepEqual(values, ['Open', 'Open', 'Open', 'Done', 'Done']);
-  assert.deepEqual(choices, ['Open', 'Done']);
+  assert.deepEqual(values, ['Open', 'Open', 'Open', 'Done', 'Done', 'mW', 'MW']);
+  assert.deepEqual(choices, ['Open', 'Done', 'mW', 'MW']);
   assert.equal((await take('states', cells)).report.written, 0);
 });
 
