@@ -5,6 +5,7 @@ import type { ReadSibling } from '../../../p2p/index.ts';
 import { IMPORTED, SHEET_ROW } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Encoding } from '../../contract/index.ts';
+import { isJsonType } from './charset.ts';
 import { isWellFormed } from './names.ts';
 import type { Version } from '../../shared/merge/versions.ts';
 import { t } from '../../shared/messages/errors.ts';
@@ -21,6 +22,13 @@ export function encodeValue(bytes: Uint8Array): { readonly value: string; readon
   const buffer = Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const encoding = isUtf8(bytes) ? 'utf8' : 'base64';
   return { value: buffer.toString(encoding), encoding };
+}
+
+/** The text of a value whose content type is JSON. */
+export function jsonOf({ value: bytes, contentType }: Pick<ReadSibling, 'value' | 'contentType'>): string | undefined {
+  if (bytes === undefined || !isJsonType(contentType)) return undefined;
+  const { value, encoding } = encodeValue(bytes);
+  return encoding === 'utf8' ? value : undefined;
 }
 
 /** A stored version in the form that the merge code takes. Only text can be merged, so other bytes are omitted. */

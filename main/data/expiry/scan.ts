@@ -17,6 +17,7 @@ import { isJsonType } from '../../base/formats/charset.ts';
 import { type Read, savedRows, type SavedRows, valueOf } from '../../base/runtime/saved.ts';
 import { isFile } from '../../shared/content-type.ts';
 import { readSchema } from '../columns/schemas.ts';
+import type { Links } from '../links/links.ts';
 import { expiredMarks, mergeExpired } from '../moves/expired.ts';
 import { hashOf, isLive } from '../../base/formats/versions.ts';
 import { movePortsOf } from '../moves/ports.ts';
@@ -27,10 +28,7 @@ import { readRule, type Rule } from './rules.ts';
 export interface ExpiryPorts {
   readonly engine: Engine;
   readonly store: Pick<Store, 'meta' | 'commit' | 'list'>;
-  readonly links: {
-    /** The files that a key other than those in `without` links to. */
-    linkedFiles(bucket: string, files: readonly string[], without: readonly string[]): Promise<ReadonlySet<string>>;
-  };
+  readonly links: Pick<Links, 'linkedFiles'>;
   readonly team: string;
   readonly self: string;
 }

@@ -27,7 +27,7 @@ import type { LinkIndex, Search } from '../search/search.ts';
 import type { Value } from '../search/texts.ts';
 import { isFile } from '../../shared/content-type.ts';
 import { rowOf } from '../../shared/table/rows.ts';
-import { titleOfRow } from '../../shared/meaning/rows.ts';
+import { type RowTitles, titleOfRow } from '../../shared/meaning/rows.ts';
 import { eachLimit, mapLimit } from '../../shared/each-limit.ts';
 import { distinctNames, sortedNames, type KnownKey } from '../../shared/links/graph.ts';
 import { type LinkMoves, type Move, redirectsOf, type RelinkSource } from '../../shared/links/plan.ts';
@@ -42,11 +42,10 @@ import { isJsonType } from '../../base/formats/charset.ts';
 import { bodyColumn, titleColumn } from '../../shared/columns/roles.ts';
 import { listSchemas, readSchema } from '../columns/schemas.ts';
 import { findLinkingRows, isLink, PendingLinks, tablesLinkingTo, type Tables } from './linking-rows.ts';
-import { readRowTitles } from '../queries/row-titles.ts';
-import { jsonOf, type RowCache } from '../records/row-cache.ts';
+import { jsonOf } from '../../base/formats/values.ts';
 
 export interface LinksInit {
-  readonly rows: RowCache;
+  readonly readTitles: (bucket: string) => Promise<{ readonly titles: RowTitles }>;
   readonly engine: Engine;
   readonly search: Pick<Search, 'linkIndex'>;
 }
@@ -69,13 +68,13 @@ const READS_AT_ONCE = 16;
 export class Links {
   readonly #engine: Engine;
   readonly #search: LinksInit['search'];
-  readonly #rows: RowCache;
+  readonly #readTitles: LinksInit['readTitles'];
   readonly #pending: PendingLinks;
   /** The last result of `#scanBucket` for each bucket, by version and key. */
   readonly #scanned = new Map<string, ReadonlyMap<string, KnownKey>>();
 
-  constructor({ engine, search, rows }: LinksInit) {
-    this.#rows = rows;
+  constructor({ engine, search, readTitles }: LinksInit) {
+    this.#readTitles = readTitles;
     this.#engine = engine;
     this.#search = search;
     this.#pending = new PendingLinks(engine);
@@ -320,7 +319,7 @@ export class Links {
     const tables = await this.#tables();
     const titled = [...new Set(buckets)].filter((bucket) => titleColumn(tables.get(bucket) ?? []) !== undefined);
     const rows = await mapLimit(titled, 1, async (bucket) => {
-      const read = await unlessUnreachable(readRowTitles({ engine: this.#engine, rows: this.#rows }, bucket));
+      const read = await unlessUnreachable(this.#readTitles(bucket));
       return read?.titles.entries().map(([key, title]) => ({ bucket, key, title })) ?? [];
     });
     return rows.flat();

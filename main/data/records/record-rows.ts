@@ -14,7 +14,8 @@ import { withCounts } from '../moves/reads.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { type ListedKey, toListedKey } from './key-index.ts';
-import { jsonOf, type RowCache } from './row-cache.ts';
+import { jsonOf } from '../../base/formats/values.ts';
+import type { RowCache } from './row-cache.ts';
 
 /** A page ends with the first record that crosses this limit. One record has at most 1 MiB. */
 const PAGE_BYTES = 512 * 1024;

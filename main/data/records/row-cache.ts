@@ -2,11 +2,10 @@
  * Keeps the parsed rows and the keys of recently read buckets, for queries and tables. Each use is checked by a hash:
  * a row against its listed version, and the keys against the owners' Merkle trees. See docs/design/row-cache.md.
  */
-import type { BucketSettings, ListOutcome, ReadSibling, Store } from '../../../p2p/index.ts';
+import type { BucketSettings, ListOutcome, Store } from '../../../p2p/index.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine, Ownership } from '../../base/engine/engine.ts';
-import { isJsonType } from '../../base/formats/charset.ts';
-import { encodeValue } from '../../base/formats/values.ts';
+import { jsonOf } from '../../base/formats/values.ts';
 import { within } from '../../base/runtime/clock.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import type { RecordRow } from '../../contract/index.ts';
@@ -301,12 +300,6 @@ export class RowCache {
 
 export function parsed(record: RecordRow): ParsedRecord {
   return { ...record, row: rowOf(record) };
-}
-
-export function jsonOf({ value: bytes, contentType }: Pick<ReadSibling, 'value' | 'contentType'>): string | undefined {
-  if (bytes === undefined || !isJsonType(contentType)) return undefined;
-  const { value, encoding } = encodeValue(bytes);
-  return encoding === 'utf8' ? value : undefined;
 }
 
 function cachedRow({ rows }: Table, entry: ListedKey): CachedRow | undefined {

@@ -45,6 +45,7 @@ import { People, withPeople } from '../../data/people/people.ts';
 import { ALIASES } from '../../data/people/aliases.ts';
 import { Inbox } from '../../data/inbox/inbox.ts';
 import { followLateLinks, withLinkWrites, type WriteListeners } from '../../data/links/late-links.ts';
+import { readRowTitles } from '../../data/queries/row-titles.ts';
 import { Links } from '../../data/links/links.ts';
 import { separateRivalFiles } from '../../data/links/rival-files.ts';
 import type { Reminders } from '../../data/reminders/reminders.ts';
@@ -141,7 +142,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   const merging = new AutoMerge(scope, { engine, moves, isPaused, self });
   await followLateDeletions(scope, { engine, store, moves, self });
   const rows = new RowCache(scope, { engine, store, ownership: membership.ownership });
-  const links = new Links({ engine, search, rows });
+  const links = new Links({ engine, search, readTitles: (bucket) => readRowTitles({ engine, rows }, bucket) });
   completeLateEdits(scope, { engine, ports: moves, links, search, moves: folderMoves });
   followLateLinks(scope, { engine, store, self, ports: moves, links, linkWrites });
   separateRivalFiles(scope, { engine, store, self, ports: moves, links });
