@@ -280,3 +280,12 @@ test('article numbers identify rows before titles do, and asNew ignores both', T
   await reportOf(ada, await interrupted('No,Name\nA1,Screw', { asNew: true }));
   assert.deepEqual(await lines(ada), ['A1,Screw', 'A1,Screw', 'A2,Nut', 'A3,Nut']);
 });
+
+test('the slash of a new title makes no folder, as when it is typed', TIMEOUT, async (t) => {
+  const { ada, asProgram } = await alone(t);
+  await asProgram('Name,Qty\nshelf/1,1');
+  await take(ada, 'Name,Qty\nDMEM/F-12,1\nshelf/1,2');
+  assert.equal((await take(ada, 'Name,Qty\nDMEM/F-12,2')).changed, 1);
+  await take(ada, 'Name,Qty\nDMEM/F-12,3', { asNew: true });
+  assert.deepEqual(Object.keys(await records(ada)), ['DMEM\u2215F-12', 'DMEM\u2215F-12 (2)', 'shelf/1']);
+});

@@ -220,9 +220,18 @@ class Matcher {
   async #keepApart(row: KeyedRow): Promise<void> {
     const stored = this.#storedKey(row);
     const title = textIn(row, this.#titleColumn ?? row.namedBy);
-    if (stored === undefined) this.#warnOfNamesake(row, title);
-    else if (this.#claimed.has(stored))
+    if (stored === undefined) {
+      this.#warnOfNamesake(row, title);
+      await this.#storeSlashes(row);
+    } else if (this.#claimed.has(stored))
       this.#set(row, { key: await this.#newKey(this.#stemOf(row, this.#titleColumn)), isNew: true });
+  }
+
+  /** The slash of a new title makes no folder. A deleted or renamed record under the key with a slash still counts. */
+  async #storeSlashes(row: KeyedRow): Promise<void> {
+    const { key } = row;
+    if (typeof key === 'string' && key.includes('/') && !(await this.#listed()).has(key))
+      this.#set(row, { key: storedTitle(key) });
   }
 
   /** A key may have both kinds of slash, while its exported cell has one. */
@@ -300,7 +309,8 @@ class Matcher {
   async #numberedKey(stem: string, isOwn?: (key: string) => Promise<boolean>): Promise<string> {
     const listed = await this.#listed();
     const isTaken = async (key: string): Promise<boolean> =>
-      this.#claimed.has(key) || ((listed.has(key) || listed.has(storedTitle(key))) && (await isOwn?.(key)) !== true);
+      this.#claimed.has(key) ||
+      ([key, storedTitle(key), withSlashes(key)].some((one) => listed.has(one)) && (await isOwn?.(key)) !== true);
     let key: string;
     do key = numbered(stem, next(this.#numbers.keys, stem));
     while (await isTaken(key));
@@ -336,7 +346,8 @@ class Matcher {
     const key = copiedKey(row) ?? row.key;
     const own = isExport === true && typeof key === 'string' ? shownTitle(key) : textIn(row, row.namedBy);
     const first = [...columns.filter(({ kind }) => kind === 'text'), ...columns].find((one) => textIn(row, one) !== '');
-    return keyFromText(textIn(row, naming) || own || textIn(row, first)) || `Row ${row.number}`;
+    const stem = keyFromText(textIn(row, naming) || own || textIn(row, first)) || `Row ${row.number}`;
+    return this.#context.titles === true && isExport !== true ? storedTitle(stem) : stem;
   }
 
   /** The key of the existing row that the row's own key names. */
