@@ -83,7 +83,8 @@ export function sheetImportKind(
 ): JobKind<SheetState> {
   return {
     name: 'sheet-import',
-    version: 1,
+    // Release 0.4 reads version 1. It would resume a job without `asNew` or `titles`, and replace other records.
+    version: 2,
     schema: state,
     // The route has never refused an import because others were running.
     limits: { running: Number.POSITIVE_INFINITY },
