@@ -17,7 +17,7 @@ export const GATHER_MS = 10_000;
 export const QUIET_MS = 60_000;
 /** The most reported keys to remember. Older keys may be reported again. */
 export const REPORTED_MAX = 1_000;
-const NAMED_MAX = 3;
+export const NAMED_MAX = 3;
 const NAME_CHARS_MAX = 60;
 
 export interface NotificationState {
@@ -95,9 +95,14 @@ export interface NotificationText {
   readonly route: string;
 }
 
+export interface TitledKey extends KeyName {
+  /** Default: the title in the key. */
+  readonly title?: string;
+}
+
 /** Clicking opens the conflict if there is only one, and the list of conflicts otherwise. */
 export function notificationText(
-  keys: readonly KeyName[],
+  keys: readonly TitledKey[],
   showNames: boolean,
   folders: FolderTitles = [],
 ): NotificationText {
@@ -110,7 +115,7 @@ export function notificationText(
   if (!showNames) return { title, body: t('conflictBody'), route };
   const named = keys
     .slice(0, NAMED_MAX)
-    .map(({ bucket, key }) => shortened(`${titleOfBucket(folders, bucket)} / ${shownTitle(key)}`));
+    .map((one) => shortened(`${titleOfBucket(folders, one.bucket)} / ${one.title ?? shownTitle(one.key)}`));
   const more = keys.length > NAMED_MAX ? [t('conflictMore', { count: keys.length - NAMED_MAX })] : [];
   return { title, body: [...named, ...more].join('\n'), route };
 }

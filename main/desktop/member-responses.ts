@@ -1,6 +1,7 @@
 /** Validates and reads the member's responses, which come from another process. */
 import * as v from 'valibot';
-import { parseOrNull } from '../base/formats/parse.ts';
+import { parseJsonOrNull, parseOrNull } from '../base/formats/parse.ts';
+import { titleOfRow } from '../shared/meaning/rows.ts';
 import { autoMerge } from '../shared/merge/auto-merge.ts';
 import type { Waiting } from './quit-plan.ts';
 import type { DesktopFacts, MemberPhase } from './tray-model.ts';
@@ -122,6 +123,23 @@ export function needsManualMerge(answer: unknown): boolean {
   // The member carries a late edit over to the moved note.
   if (movedTo !== undefined) return false;
   return siblings.length > 1 && autoMerge(siblings, baseIsOld === true ? undefined : base) === undefined;
+}
+
+const columnsSchema = v.object({ columns: v.array(v.unknown()) });
+const titleColumnSchema = v.object({
+  field: v.string(),
+  label: v.string(),
+  kind: v.literal('text'),
+  role: v.literal('title'),
+  deleted: v.exactOptional(v.literal(true)),
+});
+const valuesSchema = v.record(v.string(), v.unknown());
+
+/** The title of a record's first live version, given the results of `schema` and `get`. */
+export function parseTitle(key: string, schema: unknown, read: unknown): string {
+  const columns = parseOrNull(columnsSchema, schema)?.columns.filter((one) => v.is(titleColumnSchema, one)) ?? [];
+  const live = parseOrNull(versionsSchema, read)?.siblings.find(({ deleted }) => !deleted);
+  return titleOfRow(key, columns, parseJsonOrNull(valuesSchema, live?.value ?? '') ?? {});
 }
 
 /** Whether auto-merge is on, given the result of `getBucket`. */

@@ -4,6 +4,8 @@ import {
   notificationStep,
   isCausedLocally,
   INITIAL_NOTIFICATION_STATE,
+  NAMED_MAX,
+  type TitledKey,
   type NotificationEvent,
   type NotificationState,
 } from './conflict-notifications.ts';
@@ -17,6 +19,7 @@ import {
   parseReminders,
   parseSiblings,
   parseStatus,
+  parseTitle,
   waitingOf,
   type ParsedStatus,
 } from './member-responses.ts';
@@ -40,7 +43,7 @@ const LOOKUPS_MAX = 16;
 
 export interface MemberWatchParts {
   readonly onFacts: (facts: DesktopFacts) => void;
-  readonly onConflicts: (keys: readonly KeyName[], folders: FolderTitles) => void;
+  readonly onConflicts: (keys: readonly TitledKey[], folders: FolderTitles) => void;
   /** Called when the member could not store a save of a working copy. */
   readonly onUnstored: (key: KeyName, folders: FolderTitles) => void;
   /** Reminders and comments wait in the member while this is false. */
@@ -203,7 +206,14 @@ export class MemberWatch {
         break;
       }
     }
-    if (questions.length > 0) this.#parts.onConflicts(questions, this.#folders);
+    const named = await Promise.all(questions.slice(0, NAMED_MAX).map((one) => this.#withTitle(one).catch(() => one)));
+    if (named.length > 0) this.#parts.onConflicts([...named, ...questions.slice(NAMED_MAX)], this.#folders);
+  }
+
+  async #withTitle(name: KeyName): Promise<TitledKey> {
+    const schema = await this.#link?.call('schema', { bucket: name.bucket });
+    const read = await this.#link?.call('get', { ...name, r: 'one' });
+    return { ...name, title: parseTitle(name.key, schema, read) };
   }
 
   async #refreshTitles(): Promise<void> {

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** The questions that a spreadsheet's preview raises. An answered question stays, so that the answer can be changed. */
+  import { withoutKeyMarks } from '../../../main/shared/meaning/rows.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import ReplacedValues from './ReplacedValues.svelte';
   import SheetQuestion from './SheetQuestion.svelte';
@@ -81,7 +82,12 @@
   {#if preview?.respelled !== undefined}
     {@const [first] = preview.respelled}
     <div data-testid="sheet-respelled">
-      <p>{t('namesNormalized', { name: visible(first?.name ?? ''), key: visible(first?.keys[0] ?? '') })}</p>
+      <p>
+        {t('namesNormalized', {
+          name: visible(withoutKeyMarks(first?.name ?? '')),
+          key: visible(withoutKeyMarks(first?.keys[0] ?? '')),
+        })}
+      </p>
       <label>
         <input
           type="checkbox"

@@ -10,7 +10,6 @@
   import Spinner from '../../ui/Spinner.svelte';
   import { formatNames } from '../../client/format-names.ts';
   import { emptyHistoryText, historyNotes } from '../../client/history-text.ts';
-  import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { writerOf, writerShort } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { provideFieldLabels } from '../../content/columns/field-labels.ts';
@@ -34,14 +33,19 @@
   let { bucket, entryKey, replaced, onClose, onWritten = () => undefined }: Props = $props();
 
   const app = getApp();
-  const history = untrack(
-    () => new KeyHistory({ ...historyPorts(app), onWritten: () => onWritten() }, { bucket, key: entryKey }, replaced),
-  );
-  onDestroy(() => history.close());
-  provideFieldLabels(
+  const labels = provideFieldLabels(
     app,
     untrack(() => bucket),
   );
+  const history = untrack(
+    () =>
+      new KeyHistory(
+        { ...historyPorts(app), columns: () => labels.columns, onWritten: () => onWritten() },
+        { bucket, key: entryKey },
+        replaced,
+      ),
+  );
+  onDestroy(() => history.close());
 
   const { loaded } = $derived(history);
   const notes = $derived(
@@ -82,13 +86,7 @@
   }
 </script>
 
-<Drawer
-  title={t('historyTitle', { name: visibleTitle(entryKey) })}
-  {description}
-  {onkeydown}
-  testid="history"
-  {onClose}
->
+<Drawer title={t('historyTitle', { name: history.title })} {description} {onkeydown} testid="history" {onClose}>
   {#if history.query.error !== null && loaded !== null}
     <Banner tone="warn" testid="history-stale"><strong>{t('maybeOld')}</strong> {history.query.error}</Banner>
   {/if}

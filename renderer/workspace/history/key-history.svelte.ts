@@ -2,6 +2,7 @@
 import type {
   Api,
   BucketInfo,
+  ColumnSpec,
   HistoryResult,
   KeyName,
   ReadResult,
@@ -17,13 +18,17 @@ import { runUndo, type UndoApi, deleteAgain, undoOfWrite } from './undo.ts';
 import { undoOf, type Undo } from '../conflicts/model/saving.ts';
 import { isChange, isCode, messageOf } from '../../client/client.ts';
 import { newest } from '../../client/sibling.ts';
-import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
+import { titleOfRow } from '../../../main/shared/meaning/rows.ts';
+import { visible } from '../../../main/shared/visible.ts';
+import { valuesIn } from '../../content/columns/row-values.ts';
 import { t } from './messages.ts';
 import { NOTHING_READ, readHistory, readKey } from '../../../main/shared/reads.ts';
 import { keyId, isSameKey } from '../../../main/shared/same-key.ts';
 
 export interface HistoryPorts extends QueryEvents {
   readonly api: UndoApi & Pick<Api, 'history' | 'getBucket' | 'restoreVersion' | 'undelete'>;
+  /** The folder's declared columns. */
+  readonly columns?: () => readonly ColumnSpec[];
   /** Called after a restore or its undo has written the key. */
   readonly onWritten: () => void;
   readonly announce: (kind: 'success' | 'error', words: string, undo?: () => Promise<void>) => void;
@@ -64,6 +69,10 @@ export class KeyHistory {
     const siblings = this.loaded?.current.siblings ?? [];
     return newest(siblings.filter(({ deleted }) => !deleted)) ?? newest(siblings);
   });
+  /** The title of the latest version that has a value, safe to display. */
+  readonly title = $derived.by(() =>
+    this.#titleOf([this.current, ...this.versions].find((one) => one?.deleted === false && one.otherRecord !== true)),
+  );
   readonly currentCount = $derived(this.loaded?.current.siblings.length ?? 0);
   readonly isDeleted = $derived(this.current?.deleted === true);
   readonly index = $derived(
@@ -201,11 +210,16 @@ export class KeyHistory {
     }
   }
 
+  #titleOf(version: Sibling | null | undefined, { key }: KeyName = this.name): string {
+    return visible(titleOfRow(key, this.#ports.columns?.() ?? [], valuesIn(version?.value ?? undefined)));
+  }
+
   /** A deleted record returns beside the one that has its title now. */
-  async #undelete({ dot, at = this.name }: Sibling): Promise<boolean> {
+  async #undelete(version: Sibling): Promise<boolean> {
+    const { dot, at = this.name } = version;
     const { api, announce, onWritten } = this.#ports;
     const { undeleted } = await api.undelete({ ...at, version: dot });
-    const name = visibleTitle((undeleted[0] ?? this.name).key);
+    const name = this.#titleOf(version, undeleted[0]);
     if (undeleted.length === 0) announce('success', t('alreadyBack', { name }));
     else announce('success', t('undeleted', { name }), () => deleteAgain(api, undeleted));
     onWritten();
@@ -219,7 +233,7 @@ export class KeyHistory {
     const { api, announce, onWritten } = this.#ports;
     const { context } = loaded.current;
     const content = { value: chosen.value ?? '', encoding: chosen.encoding, contentType: chosen.contentType };
-    const name = visibleTitle(this.name.key);
+    const name = this.#titleOf(chosen);
     this.restoring = true;
     try {
       if (chosen.otherRecord === true || this.#replaced !== undefined) return await this.#undelete(chosen);

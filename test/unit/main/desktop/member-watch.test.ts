@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { GATHER_MS } from '../../../../main/desktop/conflict-notifications.ts';
+import { GATHER_MS, notificationText } from '../../../../main/desktop/conflict-notifications.ts';
 import { MemberLink } from '../../../../main/desktop/member-link.ts';
 import { MemberWatch } from '../../../../main/desktop/member-watch.ts';
 
@@ -23,8 +23,9 @@ const apart = (...values: readonly string[]): object => ({
 const ANSWERS: Readonly<Record<string, unknown>> = {
   'getBucket stock': { merging: 'auto' },
   'getBucket ledger': { merging: 'people' },
+  'schema stock': { columns: [{ field: 'name', label: 'Name', kind: 'text', role: 'title' }] },
   'get merges': apart('{"room":2,"lamp":1}', '{"room":1,"lamp":2}'),
-  'get question': apart('{"room":2,"lamp":1}', '{"room":3,"lamp":1}'),
+  'get question': apart('{"room":2,"name":"Lamp"}', '{"room":3,"name":"Lamp"}'),
   'get moved': { siblings: [base, { ...base, value: null, deleted: true }], movedTo: { bucket: 'stock', key: 'new' } },
   'get merged': { siblings: [base] },
 };
@@ -36,7 +37,7 @@ function watching(onNews: (keys: readonly string[]) => void): MemberWatch {
     canNotify: () => false,
     onComments: () => undefined,
     onReminders: () => undefined,
-    onConflicts: (keys) => onNews(keys.map(({ key }) => key)),
+    onConflicts: (keys) => onNews(notificationText(keys, true).body.split('\n')),
   });
   let receive: (data: unknown) => void = () => undefined;
   const send = (frame: unknown): void => {
@@ -53,7 +54,7 @@ function watching(onNews: (keys: readonly string[]) => void): MemberWatch {
   return watch;
 }
 
-test('conflicts that auto-merge will resolve are not reported', async (context) => {
+test('conflicts that auto-merge will resolve are not reported, and the others have their titles', async (context) => {
   context.mock.timers.enable({ apis: ['setTimeout', 'setInterval'] });
   let nowMs = 0;
   context.mock.method(performance, 'now', () => nowMs);
@@ -67,5 +68,5 @@ test('conflicts that auto-merge will resolve are not reported', async (context) 
   await new Promise((resolve) => setImmediate(resolve));
   nowMs = GATHER_MS;
   context.mock.timers.tick(GATHER_MS);
-  assert.deepEqual(await told, ['question', 'merges', 'unread']);
+  assert.deepEqual(await told, ['stock / Lamp', 'ledger / merges', 'stock / unread']);
 });
