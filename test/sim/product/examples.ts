@@ -31,4 +31,6 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
     '4 ada upload shop/a/N4.png; 5 ben separate; 6 ada delete t4; 7 ben move t4 shop/A.png; 8 ada empty-trash; 9 ada collect',
   'a row is imported by title and as new, despite crashes':
     '4 ada create shop/N4.json; 5 ada import-by-title t4 crash=1; 6 ben import-as-new t4 crash=1; 7 ben undo 6; 8 ada undo 5',
+  'a sheet renames a row despite a crash, and a link and a late edit follow':
+    '4 ada create shop/N4.json; 5 ada create shop/N5.md; 6 ada link t5 t4; 7 ben separate; 8 ada rename-by-sheet t4 crash=1; 9 ben edit t4; 10 ada heal; 11 ada undo 8',
 };

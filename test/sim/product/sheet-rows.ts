@@ -1,11 +1,14 @@
-/** Imports of a spreadsheet row that has the title of an existing row. */
+/** Imports of a spreadsheet row that has the title or the id of an existing row. */
+import type { Params } from '../../../main/contract/index.ts';
 import { withField } from '../../../main/shared/fields/record.ts';
-import { shownTitle } from '../../../main/shared/meaning/rows.ts';
+import { retitledRow, shownTitle } from '../../../main/shared/meaning/rows.ts';
 import { demand } from '../checkers/violation.ts';
 import { contentOf, DUE, firstText } from './content.ts';
 import type { Operation } from './operation.ts';
 import { type Person, skip } from './person.ts';
 import { itemOf, nameOf, viewOf } from './view.ts';
+
+const PARTS_MAX = 1000;
 
 export const SHEET_ROW_OPERATIONS: Readonly<Record<string, Operation>> = {
   'import-as-new': {
@@ -39,14 +42,51 @@ export const SHEET_ROW_OPERATIONS: Readonly<Record<string, Operation>> = {
       person.record(thing, { kind: 'write', place, before: content, after, fields: [field] });
     },
   },
+  'rename-by-sheet': {
+    weight: 2,
+    isJob: true,
+    draw: (choose) => [choose.thing('row')],
+    async run(person, thing) {
+      const { place } = person.open(thing);
+      const { bucket, key } = nameOf(place);
+      const [heading = '', row = ''] = (await exportRow(person, place)).split('\r\n');
+      // Below level 3, a sheet has no ids.
+      if (!heading.includes('(Ringleaf') || row === '') skip();
+      const title = `S${person.now.step}`;
+      await importCsv(person, `${heading}\n${row.replace(/^[^,]*/, title)}\n`, { bucket });
+      await person.review(() => undefined, {
+        places: (one) => (one === thing ? [`${bucket}/${retitledRow(key, title)}`] : undefined),
+      });
+    },
+  },
 };
+
+async function exportRow({ api }: Person, place: string): Promise<string> {
+  const { bucket, key } = nameOf(place);
+  const { transferId } = await api.startExport({ bucket, format: 'csv', keys: [key] });
+  const pieces: Buffer[] = [];
+  while (pieces.length < PARTS_MAX) {
+    const { text, isDone } = await api.nextExport({ transferId });
+    pieces.push(Buffer.from(text, 'base64'));
+    if (isDone) return Buffer.concat(pieces).toString();
+  }
+  throw new Error('The export did not end.');
+}
 
 async function importRow(person: Person, place: string, cells: object, asNew: boolean): Promise<void> {
   const { bucket, key } = nameOf(place);
   const column = `name${person.now.step}`;
   const row = { [column]: shownTitle(key), ...cells };
-  const { id } = await person.api.openSheetImport({ name: 'a.csv', bucket, key: column, asNew, dryRun: false });
-  const bytes = Buffer.from(`${Object.keys(row).join()}\n${Object.values(row).join()}\n`).toString('base64');
+  await importCsv(person, `${Object.keys(row).join()}\n${Object.values(row).join()}\n`, { bucket, key: column, asNew });
+}
+
+async function importCsv(
+  person: Person,
+  csv: string,
+  options: Omit<Params<'openSheetImport'>, 'name' | 'dryRun'>,
+): Promise<void> {
+  const { id } = await person.api.openSheetImport({ name: 'a.csv', dryRun: false, ...options });
+  const bytes = Buffer.from(csv).toString('base64');
   const { failures } = await person.finish(await person.api.uploadSheet({ id, bytes, isLast: true }));
   if (failures[0]?.code === 'QUORUM_UNREACHABLE') await person.skipIfUnfetched();
 }
