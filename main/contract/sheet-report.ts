@@ -62,6 +62,7 @@ export interface SheetWarning extends RowMessage<
   | 'LINK_AMBIGUOUS'
   | 'ROWS_REPLACED'
   | 'ROW_COPIED'
+  | 'LINKS_INCOMPLETE'
 > {
   /** Set if the warning concerns this whole column. `row` then has the first cell that causes it. */
   readonly column?: string;

@@ -1,5 +1,7 @@
 /** An import finds the record that each row means, and reports what it replaces. */
 import assert from 'node:assert/strict';
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import type { Params, SheetReport } from '../../main/contract/index.ts';
 import { importSheet, type SheetImport } from '../../main/exchange/sheets/index.ts';
@@ -195,7 +197,7 @@ for (const heading of ['key', 'Name'])
     ];
     const before = await state('Bolt');
     const csv = (await exported()).replace('Bolt,', 'Screw,');
-    const bolt = { row: 2, key: 'Bolt', title: 'Bolt', cells: [{ column: heading, before: 'Bolt', after: 'Screw' }] };
+    const bolt = { row: 2, key: 'Bolt', title: 'Bolt', cells: [{ column: 'Name', before: 'Bolt', after: 'Screw' }] };
     const preview = await take(ada, csv, { dryRun: true });
     const id = await interrupted(csv);
     for (const { added, changed, failures, replaced } of [preview, await reportOf(ada, id)])
@@ -227,6 +229,51 @@ test('a taken title and a swap are refused, and a retitled copy is added', TIMEO
   assert.deepEqual(await refusals(`${csv}Bolt,1,`), ['rowTitleTaken']);
   assert.deepEqual(await refusals(csv.replace(/Bolt,1(.*)/, 'Axle,3$1\r\n$&')), []);
   assert.deepEqual(await prices(ada), ['Axle,3', 'Bolt,1', 'Nut,2']);
+});
+
+test('the window heads the keys as the grid does, and an import stores no such field', TIMEOUT, async (t) => {
+  const { ada, exported } = await alone(t);
+  await take(ada, 'key,Price\nBolt,1');
+  assert.match(await exported(), /^\W?Name,Price,Name \(/);
+  await put(ada, 'Nut', { Name: 'M4', key: 'k' });
+  await take(ada, `${(await exported()).replace('Nut,', 'Pin,')}Axle,3`);
+  const { Bolt, Pin, Axle } = await records(ada);
+  assert.deepEqual([Bolt, Pin, Axle?.['Price']], [{ Price: 1 }, { Name: 'M4', key: 'k' }, 3]);
+});
+
+for (const [table, make] of Object.entries({ plain: alone, titled }))
+  test(`a row that has left a ${table} table since the export is reported`, TIMEOUT, async (t) => {
+    const { ada, exported } = await make(t);
+    await take(ada, 'key,Name,Price\nPin,M5,3');
+    await put(ada, 'Nut', { Name: 'M4', Price: 2 });
+    const csv = (await exported()).replace('M4,2', 'M4,5');
+    const items = [{ from: { bucket, key: 'Nut' }, to: { bucket: 'old', key: 'Nut' }, folder: false }];
+    await ada.call('awaitJob', { id: (await ada.call('startMove', { items })).id });
+    const { added, failures } = await take(ada, csv);
+    assert.deepEqual([added, failures.map(({ phrase }) => phrase?.id)], [0, ['rowMoved']]);
+    assert.deepEqual((await take(ada, csv, { bucket: 'copy' })).failures, []);
+  });
+
+test('a rename warns of a link that it cannot rewrite', TIMEOUT, async (t) => {
+  const { ada, exported } = await alone(t);
+  await take(ada, 'key,Price\nBolt,1');
+  const contentType = 'text/markdown; charset=iso-8859-1';
+  await ada.call('put', { bucket: 'notes', key: 'a.md', value: '[[/parts/Bolt]]', encoding: 'utf8', contentType });
+  assert.deepEqual(codesOf(await take(ada, (await exported()).replace('Bolt,', 'Öse,'))), ['LINKS_INCOMPLETE']);
+});
+
+test('a job is saved in a format that 0.4 leaves alone, and format 1 is still read', TIMEOUT, async (t) => {
+  const { ada } = await alone(t);
+  const id = await start(ada, FIRST);
+  await reportOf(ada, id);
+  await ada.crash();
+  const path = join(ada.dataDir, 'jobs', 'sheet-import', id, 'job.json');
+  const saved = JSON.parse(await readFile(path, 'utf8')) as Values;
+  assert.equal(saved['format'], 2);
+  await writeFile(path, JSON.stringify({ ...saved, format: 1 }));
+  await ada.start();
+  await undo(ada, id);
+  assert.deepEqual(await lines(ada), []);
 });
 
 test('the window exports keys until every device can read codes', TIMEOUT, async (t) => {

@@ -11,16 +11,24 @@ interface RelinkPorts {
   readonly links: Pick<Links, 'planRelink'>;
 }
 
-/** Rewrites the links to and from keys that have just moved. */
-export async function relinkMoved(init: RelinkPorts, moves: readonly Move[]): Promise<void> {
-  await eachLimit(await notesLinkingTo(init, moves), UNSIZED_KEYS, async ({ rewrites, ...note }) => {
-    await relink(init.ports, note, rewrites);
+/** Rewrites the links to and from keys that have just moved. Returns false if some may be left. */
+export async function relinkMoved(init: RelinkPorts, moves: readonly Move[]): Promise<boolean> {
+  const { sources, complete } = await planOf(init, moves);
+  let isComplete = complete;
+  await eachLimit(sources, UNSIZED_KEYS, async ({ rewrites, ...note }) => {
+    if ((await relink(init.ports, note, rewrites)) === 'skipped') isComplete = false;
   });
+  return isComplete;
 }
 
 /** The notes whose links these moves break, by their present keys. */
-export async function notesLinkingTo({ links }: RelinkPorts, moves: readonly Move[]): Promise<readonly RelinkSource[]> {
-  if (moves.length === 0) return [];
+export async function notesLinkingTo(init: RelinkPorts, moves: readonly Move[]): Promise<readonly RelinkSource[]> {
+  return (await planOf(init, moves)).sources;
+}
+
+async function planOf({ links }: RelinkPorts, moves: readonly Move[]): ReturnType<Links['planRelink']> {
+  if (moves.length === 0) return { sources: [], complete: true };
   const now = new Map(moves.map(({ from, to }) => [keyId(from), to]));
-  return (await links.planRelink(moves)).sources.map((source) => ({ ...source, ...now.get(keyId(source)) }));
+  const { sources, complete } = await links.planRelink(moves);
+  return { sources: sources.map((source) => ({ ...source, ...now.get(keyId(source)) })), complete };
 }

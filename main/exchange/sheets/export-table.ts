@@ -30,8 +30,8 @@ import { ExportColumns } from './columns/export-columns.ts';
 import { headingsOf } from '../../shared/meaning/columns.ts';
 import { KeyCells } from './key-cells.ts';
 import { cellOf, recordIn } from './record-row.ts';
-import { idCell, idHeading } from './row-ids.ts';
-import { KEY_COLUMN, keyFromText } from './row-keys.ts';
+import { idCell, idHeading, idHeadingOfKeys } from './row-ids.ts';
+import { KEY_COLUMN, keyFromText, numbered } from './row-keys.ts';
 import { cellToText, type Cell } from '../../shared/fields/cell.ts';
 import { revived, type Rows } from './sheet.ts';
 import { isTotalLabel } from './total-row.ts';
@@ -44,6 +44,8 @@ const ROWS_MAX = 1_048_576;
 const COLUMNS_MAX = 16_384;
 /** Limit for all values together. It bounds the memory of the packed rows. */
 const BYTES_MAX = 256 * 1024 * 1024;
+/** The first heading of the window's grid, in English and in German. */
+const NAME_HEADING = 'Name';
 
 export interface ExportedTable {
   readonly rows: Rows;
@@ -251,7 +253,7 @@ function withHeading(heading: readonly string[], records: PackedRows, keyCells: 
  */
 export async function withoutKeys(rows: Rows): Promise<Rows> {
   const duplicate = await keyDuplicateColumn(rows);
-  if (duplicate === undefined) return rows;
+  if (duplicate === undefined) return withNameHeading(rows);
   const others = <T>(columns: readonly T[]): T[] => columns.filter((_, at) => at !== 0 && at !== duplicate);
   return {
     formats: [undefined, ...others(rows.formats ?? [])],
@@ -259,6 +261,25 @@ export async function withoutKeys(rows: Rows): Promise<Rows> {
       for (const cells of rows) {
         const row = [cells[duplicate] ?? null, ...others(cells)];
         yield row.at(-1) === idHeading(KEY_COLUMN) ? row.with(-1, idHeading(cellToText(row[0]))) : row;
+      }
+    },
+  };
+}
+
+/** Heads the keys as the grid does, if the rows have ids. The heading gets a number if a field has it too. */
+function withNameHeading(rows: Rows): Rows {
+  const [heading = []] = rows;
+  if (heading.at(-1) !== idHeading(KEY_COLUMN)) return rows;
+  const taken = new Set(heading.map((cell) => keyFromText(cellToText(cell)).toLowerCase()));
+  let name = NAME_HEADING;
+  for (let count = 2; taken.has(name.toLowerCase()); count += 1) name = numbered(NAME_HEADING, count);
+  return {
+    formats: rows.formats ?? [],
+    *[Symbol.iterator]() {
+      let isHeading = true;
+      for (const cells of rows) {
+        yield isHeading ? cells.with(0, name).with(-1, idHeadingOfKeys(name)) : cells;
+        isHeading = false;
       }
     },
   };

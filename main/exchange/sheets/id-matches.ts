@@ -55,7 +55,11 @@ async function matchRecord(id: RowId, rows: readonly KeyedRow[], context: IdCont
   if (found.state === 'unknown' && found.isArriving) throw stillArriving();
   const unedited = rows.filter((row) => showsKey(row, column, name));
   const title = shownTitle(name);
-  if (found.state !== 'live' || found.name.bucket !== bucket) {
+  if (found.state === 'live' && found.name.bucket !== bucket) {
+    const doubt = t.phrase('rowMoved');
+    return (unedited.length > 0 ? unedited : rows).map(({ number: row }) => ({ row, name, origin, doubt }));
+  }
+  if (found.state !== 'live') {
     if (found.state !== 'unknown' && stored.titleOf(name) !== undefined)
       return unedited.map(({ number: row }) => ({ row, name, origin, doubt: t.phrase('rowTitleTaken', { title }) }));
     return SUFFIX.test(name) ? unedited.slice(0, 1).map(({ number: row }) => ({ row, name })) : [];

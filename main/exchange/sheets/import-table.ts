@@ -24,7 +24,9 @@ import { type MovePorts, movePortsOf } from '../../data/moves/ports.ts';
 import { ImportedRow } from './imported-row.ts';
 import { earlierValues, matchesDeleted } from './later-changes.ts';
 import { locate } from '../../data/moves/identity.ts';
-import type { FailedRename, Rename } from './row-renames.ts';
+import type { Rename, Renamed } from './row-renames.ts';
+import { movedTo } from '../../data/moves/trail.ts';
+import { keyOfCode } from './key-codes.ts';
 import { readNamed } from './padded-names.ts';
 import { readSchema } from '../../data/columns/schemas.ts';
 import { readRowTitles } from '../../data/queries/row-titles.ts';
@@ -86,7 +88,7 @@ interface ImportOptions extends MatchOptions {
   /** Called after each group of rows. */
   readonly onTally?: (tally: SheetTally) => void;
   /** Absent unless the import is a job. */
-  readonly rename?: ((renames: readonly Rename[]) => Promise<readonly FailedRename[]>) | undefined;
+  readonly rename?: ((renames: readonly Rename[]) => Promise<Renamed>) | undefined;
   readonly declarations: ColumnDeclarations;
   readonly bases: ImportBases;
   /** The bucket that the user chose. Its records may have moved to `bucket`. */
@@ -182,7 +184,7 @@ export async function importTable(
   tally = await renameRecords(
     table.rows.filter(({ number }) => !failed.has(number)),
     tally,
-    options,
+    context,
   );
   warnOfReplaced(table, tally, context);
   return { dryRun, ...reportOf(table, tallied(tally, [], warnings)), ...away.field };
@@ -202,19 +204,20 @@ function withNewTitle(result: Imported, { number: row, match }: KeyedRow, { rowI
 async function renameRecords(
   rows: readonly KeyedRow[],
   tally: SheetTally,
-  { bucket, steps, rename, onTally }: ImportOptions,
+  { bucket, steps, rename, onTally, onWarning }: RowContext,
 ): Promise<SheetTally> {
   const renames = rows.flatMap(({ number: row, match }) => {
     const { origin, key, newKey, doubt } = match ?? {};
     if (origin === undefined || key === undefined || newKey === undefined || doubt !== undefined) return [];
     return { row, origin, from: { bucket, key }, to: { bucket, key: newKey } };
   });
-  if (renames.length === 0 || steps === undefined || rename === undefined) return tally;
+  const [first] = renames;
+  if (first === undefined || steps === undefined || rename === undefined) return tally;
   await steps.begin();
   await steps.journal.append([{ kind: 'progress', tally }]);
-  const failures = (await rename(renames)).map(({ row, from, error }) =>
-    failureOf({ number: row, key: from.key }, error),
-  );
+  const { failed, areLinksComplete } = await rename(renames);
+  if (!areLinksComplete) onWarning(first.row, 'LINKS_INCOMPLETE', t.phrase('renamedLinksStale'));
+  const failures = failed.map(({ row, from, error }) => failureOf({ number: row, key: from.key }, error));
   const after = { ...tallied(tally, failures, []), done: tally.done };
   onTally?.(after);
   return after;
@@ -471,10 +474,18 @@ async function importRow(
         : await readRecord(reach, { key, plainKey: keysOf(row).plainKey, isNew }, options);
     if (target !== earlier && row.match?.isNew === true && target.read.siblings.some(isLive))
       throw new ApiError('CHANGED_MEANWHILE', errorText.phrase('changedMeanwhile'));
+    await refuseMoved(row, target, options);
     return { targets: [target.name], write: () => apply(target) };
   };
   if (options.dryRun) return (await read()).write();
   return withHeldTargets(options.engine.keyOrder, [{ bucket: options.bucket, key }], read);
+}
+
+/** @throws ApiError if the row's key cell is the code of a record that has moved to another bucket. */
+async function refuseMoved({ cells, namedBy }: KeyedRow, { name, read }: Target, { ports }: RowContext): Promise<void> {
+  if (namedBy === undefined || keyOfCode(cellToText(cells[namedBy.index])) !== name.key) return;
+  const home = await movedTo(ports, name, read);
+  if (home !== undefined && home.bucket !== name.bucket) throw new ApiError('BAD_REQUEST', t.phrase('rowMoved'));
 }
 
 /** The record that the row's id names. @throws ApiError if the row is refused, or the record is gone. */

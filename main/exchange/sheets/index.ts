@@ -16,7 +16,7 @@ import { ColumnDeclarations, readFolder } from './columns/import-columns.ts';
 import { importTable, SAMPLE_ROWS } from './import-table.ts';
 import { withPlainKeys } from './padded-names.ts';
 import { withRowIds } from './row-ids.ts';
-import type { FailedRename, Rename } from './row-renames.ts';
+import type { Rename, Renamed } from './row-renames.ts';
 import { readCsv } from './read-csv.ts';
 import { KEY_COLUMN, keyRows, type KeyedTable } from './row-keys.ts';
 import { normalizedNamesForReport, normalizedNames, withMatchedKeys, type NormalizedName } from './normalized-names.ts';
@@ -84,7 +84,7 @@ export interface SheetImport extends LayoutOptions {
   /** Supplies the titles of existing records. */
   readonly rows?: RowCache | undefined;
   /** Moves the records that the file retitles. */
-  readonly rename?: ((renames: readonly Rename[]) => Promise<readonly FailedRename[]>) | undefined;
+  readonly rename?: ((renames: readonly Rename[]) => Promise<Renamed>) | undefined;
   readonly writer?: BaseWriter | undefined;
 }
 

@@ -4,6 +4,7 @@ import type { QuotedRowsChoice, SheetWarning, TotalRowChoice } from '../../contr
 import { isEmpty } from '../../shared/fields/cell.ts';
 import { t } from '../../shared/messages/sheets.ts';
 import { laterHeading, mayBeData } from './heading.ts';
+import { renamedKeyColumn } from './row-ids.ts';
 import { KEY_COLUMN } from './row-keys.ts';
 import type { Sheet } from './sheet.ts';
 import { readTable, type Table, type TableOptions } from './table.ts';
@@ -32,7 +33,8 @@ const HINTS = {
 
 export async function readLayout(sheet: Sheet, options: LayoutOptions): Promise<Layout> {
   const whole = await readTable(sheet, options);
-  const key = whole.columns.find(({ name }) => name === (options.keyColumn ?? KEY_COLUMN));
+  const keyHeading = options.keyColumn ?? renamedKeyColumn(whole)?.name ?? KEY_COLUMN;
+  const key = whole.columns.find(({ name }) => name === keyHeading);
   const isNamed = options.keyColumn !== undefined || key !== undefined;
   const found = await findTotalRow(whole);
   // A row with a key is a record by default, even if it is named "Total".

@@ -55,7 +55,8 @@ export interface KeyedTable {
  * @throws ApiError `BAD_REQUEST` if the table has no such column.
  */
 export function keyRows(table: Table, chosen?: string): KeyedTable {
-  const named = table.columns.find(({ name }) => name === (chosen ?? KEY_COLUMN));
+  const keyHeading = table.ids?.keyHeading ?? KEY_COLUMN;
+  const named = table.columns.find(({ name }) => name === (chosen ?? keyHeading));
   if (named === undefined && chosen !== undefined) {
     const names = table.columns.map(({ name }) => `"${name}"`).join(', ');
     throw new ApiError(
@@ -64,7 +65,7 @@ export function keyRows(table: Table, chosen?: string): KeyedTable {
     );
   }
   if (named === undefined) return { columns: table.columns, rows: deriveKeys(table) };
-  const isExportKey = named.name === KEY_COLUMN;
+  const isExportKey = named.name === keyHeading;
   const columns = isExportKey ? table.columns.filter((column) => column !== named).map(asExported) : table.columns;
   const taken = new Map<string, number>();
   const rows = table.rows.map((row) => {

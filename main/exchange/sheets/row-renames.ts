@@ -21,8 +21,13 @@ const rename = v.object({ row: v.number(), origin: v.string(), from: keyName, to
 const schema = v.object({ renames: v.pipe(v.array(rename), v.readonly()) });
 
 export type Rename = v.InferOutput<typeof rename>;
-export type FailedRename = Rename & { readonly error: unknown };
+type FailedRename = Rename & { readonly error: unknown };
 type RenamingJob = Pick<Job, 'folder' | 'signal'>;
+
+export interface Renamed {
+  readonly failed: readonly FailedRename[];
+  readonly areLinksComplete: boolean;
+}
 
 export interface RenamePorts {
   readonly engine: Engine;
@@ -34,11 +39,7 @@ export interface RenamePorts {
 const fileOf = ({ folder }: RenamingJob) => savedFile(join(folder, 'renames.json'), { schema });
 
 /** Can be repeated. */
-export async function renameRows(
-  ports: RenamePorts,
-  job: RenamingJob,
-  renames: readonly Rename[],
-): Promise<readonly FailedRename[]> {
+export async function renameRows(ports: RenamePorts, job: RenamingJob, renames: readonly Rename[]): Promise<Renamed> {
   const file = fileOf(job);
   const saved = valueOf(await file.read())?.renames;
   if (saved === undefined) await file.write({ renames });
@@ -46,20 +47,13 @@ export async function renameRows(
 }
 
 /** A record keeps its key if it was renamed again, or if its former title is taken. Can be repeated. */
-export async function undoRenames(
-  ports: RenamePorts,
-  job: RenamingJob,
-): Promise<{ readonly count: number; readonly failed: readonly FailedRename[] }> {
+export async function undoRenames(ports: RenamePorts, job: RenamingJob): Promise<Renamed & { readonly count: number }> {
   const renames = valueOf(await fileOf(job).read())?.renames ?? [];
   const reversed = renames.map((one) => ({ ...one, from: one.to, to: one.from }));
-  return { count: renames.length, failed: await moveAll(ports, job, reversed) };
+  return { count: renames.length, ...(await moveAll(ports, job, reversed)) };
 }
 
-async function moveAll(
-  ports: RenamePorts,
-  { signal }: RenamingJob,
-  renames: readonly Rename[],
-): Promise<readonly FailedRename[]> {
+async function moveAll(ports: RenamePorts, { signal }: RenamingJob, renames: readonly Rename[]): Promise<Renamed> {
   const moved: Rename[] = [];
   const failed: FailedRename[] = [];
   await eachLimit(renames, UNSIZED_KEYS, async (one) => {
@@ -72,9 +66,9 @@ async function moveAll(
     }
   });
   // No rename takes the key that another one leaves, so a repeated plan rewrites no link twice.
-  await relinkMoved({ ports: ports.moves, links: ports.links }, moved);
+  const areLinksComplete = await relinkMoved({ ports: ports.moves, links: ports.links }, moved);
   signal.throwIfAborted();
-  return failed;
+  return { failed, areLinksComplete };
 }
 
 async function moveRecord({ engine, moves: ports, folderMoves }: RenamePorts, { origin, from, to }: Rename) {

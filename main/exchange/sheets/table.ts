@@ -59,7 +59,11 @@ export interface Table {
   /** The numbers of the rows above the heading row that have more than one filled cell. */
   readonly above: readonly number[];
   /** Present if the file has a column of row ids. `titles` is the column that its heading names. */
-  readonly ids?: { readonly titles: Column | undefined };
+  readonly ids?: {
+    readonly titles: Column | undefined;
+    /** Set if `titles` stands for the column `key`. */
+    readonly keyHeading: string | undefined;
+  };
 }
 
 /** The user's choices for a column, which override detection. */

@@ -70,6 +70,9 @@ export default {
     sameTitle: 'Diese Zeile wird hinzugefügt, obwohl die Tabelle „{ $title }“ schon enthält.',
     sameTitleOption:
       'Diese Zeile wird hinzugefügt, obwohl die Tabelle „{ $title }“ schon enthält. Mit titles=true oder --titles ändern Sie stattdessen die vorhandene Zeile.',
+    rowMoved:
+      'Diese Zeile wurde seit dem Export in einen anderen Ordner verschoben. Ändern Sie sie dort, oder verschieben Sie sie zuerst zurück.',
+    renamedLinksStale: 'Nach dem Umbenennen haben einige Links vielleicht noch den alten Namen.',
     rowTitleTaken:
       'Eine andere Zeile hat den Titel „{ $title }“. Wählen Sie einen anderen Titel, oder benennen Sie zuerst die andere Zeile um.',
     rowsReplaced: `{ $count ->

@@ -57,6 +57,8 @@ export const t = translator('sheets', {
   sameTitle: 'This row is added, although the table already has "{ $title }".',
   sameTitleOption:
     'This row is added, although the table already has "{ $title }". To change that row instead, use titles=true or --titles.',
+  rowMoved: 'This row was moved to another folder since the export. Change it there, or move it back first.',
+  renamedLinksStale: 'After the renaming, some links may still have the old name.',
   rowTitleTaken: 'Another row has the title "{ $title }". Choose a different title, or rename that row first.',
   rowsReplaced: `{ $count ->
     [one] The file replaces values in the existing row "{ $title }". To add its rows instead, use asNew=true or --as-new.
