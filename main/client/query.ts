@@ -8,7 +8,7 @@ import type { QueriedRecord, QueryOptions } from './types.ts';
 /** The largest page, because each sorted page scans the whole bucket. */
 const PAGE_RECORDS = 1_000;
 /** These warnings point to a mistake in the program, so they are shown even without a handler. */
-const MISTAKES = new Set(['DOUBTFUL_FILTER', 'AMBIGUOUS_COLUMN']);
+const MISTAKES = /^(DOUBTFUL_FILTER|AMBIGUOUS_COLUMN)$/;
 
 export async function* query<Values>(
   connection: Connection,
@@ -32,8 +32,8 @@ export async function* query<Values>(
   do {
     const page = await connection.retry(options, (signal) => readPage(after, signal));
     for (const warning of page.warnings) {
-      if (onWarning !== undefined) onWarning(warning);
-      else if (after === undefined && MISTAKES.has(warning.code))
+      if (onWarning) onWarning(warning);
+      else if (after === undefined && MISTAKES.test(warning.code))
         process.emitWarning(warning.message, { code: warning.code });
     }
     for (const record of page.records) {

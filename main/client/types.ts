@@ -183,7 +183,7 @@ export interface QueryOptions extends RetryOptions {
   readonly limit?: number | undefined;
   /** Skips records whose owners are all unreachable, instead of failing. */
   readonly allowPartial?: boolean | undefined;
-  readonly onWarning?: ((warning: { readonly code: string; readonly message: string }) => void) | undefined;
+  readonly onWarning?: ((warning: Warning) => void) | undefined;
 }
 
 export interface QueriedRecord<Values> {
@@ -238,8 +238,10 @@ export interface ExpiryRule {
   /** Why this member deletes nothing now. */
   readonly paused?: 'alone' | 'clocks' | 'lww' | 'imported' | 'column';
   /** Why the rule finds no time in some records. */
-  readonly warnings?: readonly { readonly code: string; readonly message: string }[];
+  readonly warnings?: readonly Warning[];
 }
+
+type Warning = Readonly<Record<'code' | 'message', string>>;
 
 export interface ExpiryCounts extends Pick<ExpiryRule, 'paused' | 'warnings'> {
   readonly deleted: number;
