@@ -51,10 +51,13 @@ export function amountsIn(cells: readonly Cell[]): Amounts | undefined {
   if (currencies.size > 1 || currencies.has(undefined) || decimals > DECIMALS_MAX) return undefined;
   const isNegative = first.startsWith('-') && PLAIN_DECIMAL.test(first);
   if (currency === undefined && cells.length === 1 && !isNegative) return undefined;
-  // One repeated value, such as `1.10`, may be a version, but `0.00` and `-4.50` are amounts.
-  const isPlain =
-    (texts.length > 1 || isNegative || /[.,]0{2,}$/.test(first)) && texts.every((text) => PLAIN_DECIMAL.test(text));
+  const isPlain = arePlainAmounts(texts);
   return { decimalMark, isPlain, ...(decimals > 0 && { decimals }), ...(currency !== undefined && { currency }) };
+}
+
+/** One repeated value, such as `1.10`, may be a version, but `0.00` and `-4.50` are amounts. */
+function arePlainAmounts(texts: readonly string[]): boolean {
+  return texts.every((text) => PLAIN_DECIMAL.test(text) && (texts.length > 1 || /^-|[.,]0{2,}$/.test(text)));
 }
 
 /** @param cells The filled cells. */
