@@ -91,7 +91,11 @@ test('the user can choose column kinds and the key column', async () => {
   assert.equal(imported?.job.canUndo, true);
   const settings = member.engine().bucketSettings('stock');
   assert.deepEqual([settings.n, settings.merging], ['all', 'auto'], 'as every folder that a window makes');
-  assert.deepEqual((await recordsIn('stock'))['03/04/2026'], { Item: 'Lamp', Count: '12,5', Bought: '2026-04-03' });
+  assert.deepEqual((await recordsIn('stock'))['03\u221504\u22152026'], {
+    Item: 'Lamp',
+    Count: '12,5',
+    Bought: '2026-04-03',
+  });
 });
 
 test('choosing a key column by letter does not turn data into headings', async () => {
