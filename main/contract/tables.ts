@@ -59,7 +59,21 @@ export interface ColumnSpec {
   readonly formula?: string;
   /** `date`: reminds people of the day. */
   readonly reminder?: Reminder;
+  /** `date`: the other fields that Done on its reminder sets. */
+  readonly onDone?: readonly ({ readonly field: string } & AutoValue)[];
+  /** The value of a new row that has none. */
+  readonly default?: AutoValue;
+  /** What a table shows below the column and for each group. Default: `sum` for numbers, or else `none`. */
+  readonly summary?: ColumnSummary;
 }
+
+/** A fixed value, the current day in a `date` column, or the user in a `person` column. */
+export type AutoValue =
+  | { readonly value: string | number | boolean | readonly string[] }
+  | { readonly dynamic: 'today' | 'me' };
+
+/** `filled` and `empty` count cells. An unticked box is empty. */
+export type ColumnSummary = 'none' | 'sum' | 'average' | 'min' | 'max' | 'filled' | 'empty';
 
 export interface ChoiceRename {
   readonly from: string;
@@ -95,6 +109,12 @@ export interface SavedView {
   readonly layout: 'table' | 'board' | 'calendar';
   /** The `choice` column of a board, or the `date` column of a calendar. */
   readonly by?: string;
+  /** `calendar`: the `date` column in which a row ends. */
+  readonly until?: string;
+  /** `calendar`: overlapping rows are marked if they have the same value in this column. */
+  readonly resource?: string;
+  /** `calendar`: the span shown. Default: a month. */
+  readonly period?: 'week';
   /** Words that each row contains. */
   readonly search?: string;
   readonly filters?: readonly ViewFilter[];
@@ -104,7 +124,17 @@ export interface SavedView {
   readonly groupBy?: string;
   /** The columns shown, in order. Default: all that are not hidden. */
   readonly fields?: readonly string[];
+  /** The first rule that a row meets colours it. The view with the id `@all` holds the rules of "All". */
+  readonly colours?: readonly ColourRule[];
 }
+
+export type RowColour = 'red' | 'amber' | 'green' | 'blue' | 'grey';
+
+/** A row meets the rule if it passes `filter`, or if `formula` is true. The row then shows `name`. */
+export type ColourRule = { readonly name: string; readonly colour: RowColour } & (
+  | { readonly filter: ViewFilter }
+  | { readonly formula: string }
+);
 
 /** Bounds are inclusive. */
 export type ViewFilter = { readonly field: string } & (

@@ -1,12 +1,20 @@
-/** Renames a column's choices where filters, reminders and formulas name them. */
-import type { ColumnSpec, SavedView, TableSchema } from '../../contract/index.ts';
+/** Renames a column's choices where filters, colour rules, defaults, reminders and formulas name them. */
+import type { AutoValue, ColumnSpec, SavedView, TableSchema, ViewFilter } from '../../contract/index.ts';
 import { formerNames, hasChoices, type Renames } from '../../shared/columns/choices.ts';
 import { columnsNamed } from '../../shared/meaning/columns.ts';
 import { comparedTextAt, renamedText } from '../../shared/formula/compared-texts.ts';
 import { quoteText, tokenize } from '../../shared/formula/tokens.ts';
+import { withColourRules } from '../../shared/table/colour-rules.ts';
 
 /** The properties of columns and views that can name a choice. */
-export const REFERRING_PROPERTIES: readonly string[] = ['filters', 'formula', 'reminder'];
+export const REFERRING_PROPERTIES: readonly string[] = [
+  'filters',
+  'formula',
+  'reminder',
+  'colours',
+  'default',
+  'onDone',
+];
 
 export interface FormulaChange {
   readonly bucket: string;
@@ -30,25 +38,39 @@ export function withRenamedReferences(
   const renamed = (values: readonly string[]): string[] => [...new Set(values.map((one) => renames.get(one) ?? one))];
   const isColumn = ([name = '', ...linked]: readonly string[]): boolean =>
     linked.length === 0 && columnsNamed(name, columns)[0]?.field === column.field;
+  // Release 0.4 stores any value under `default` and `onDone`.
+  const inValue = <Auto extends AutoValue>(auto: Auto): Auto => {
+    const value = propertyOf(auto, 'value');
+    if (typeof value === 'string') return { ...auto, value: renames.get(value) ?? value };
+    return Array.isArray(value) ? { ...auto, value: renamed(value as string[]) } : auto;
+  };
   const inColumn = (spec: ColumnSpec): ColumnSpec => {
-    const { formula, reminder } = spec;
+    const { formula, reminder, onDone = [] } = spec;
     const when = reminder?.when;
     return {
       ...spec,
+      ...(spec.field === column.field && spec.default !== undefined && { default: inValue(spec.default) }),
+      ...(Array.isArray(spec.onDone) && {
+        onDone: onDone.map((one) => (propertyOf(one, 'field') === column.field ? inValue(one) : one)),
+      }),
       ...(formula !== undefined && { formula: renamedFormula(formula, column, renames, isColumn) }),
       ...(when?.field === column.field &&
         Array.isArray(when.values) && { reminder: { ...reminder, when: { ...when, values: renamed(when.values) } } }),
     };
   };
-  const inView = (view: SavedView): SavedView => {
-    const filters = view.filters?.map((filter) =>
-      filter.field === column.field && filter.kind === 'values'
-        ? { ...filter, values: renamed(filter.values) }
-        : filter,
+  const inFilter = (filter: ViewFilter): ViewFilter =>
+    filter.field === column.field && filter.kind === 'values' ? { ...filter, values: renamed(filter.values) } : filter;
+  const inView = (view: SavedView): SavedView =>
+    withColourRules({ ...view, ...(view.filters && { filters: view.filters.map(inFilter) }) }, (rule) =>
+      'filter' in rule
+        ? { ...rule, filter: inFilter(rule.filter) }
+        : { ...rule, formula: renamedFormula(rule.formula, column, renames, isColumn) },
     );
-    return { ...view, ...(filters && { filters }) };
-  };
   return { columns: columns.map(inColumn), views: views.map(inView) };
+}
+
+function propertyOf(value: unknown, name: string): unknown {
+  return typeof value === 'object' && value !== null ? Reflect.get(value, name) : undefined;
 }
 
 /** The changes of the formulas that reach the column through links, such as `Supplier.Status = "Open"`. */

@@ -8,13 +8,18 @@ export type Layout = SavedView['layout'];
 
 /** `null` stands for a property's default. */
 export type Arrangement = { readonly layout: Layout } & {
-  readonly [Name in Exclude<keyof SavedView, 'id' | 'name' | 'layout'>]-?: NonNullable<SavedView[Name]> | null;
+  readonly [Name in Exclude<keyof SavedView, 'id' | 'name' | 'layout' | 'colours'>]-?: NonNullable<
+    SavedView[Name]
+  > | null;
 };
 export type Property = keyof Arrangement;
 
 export const PLAIN: Arrangement = {
   layout: 'table',
   by: null,
+  until: null,
+  resource: null,
+  period: null,
   search: null,
   filters: null,
   sort: null,
@@ -40,11 +45,21 @@ export function arrangementOf(view: SavedView, columns: readonly KnownColumn[]):
   return {
     layout,
     by: by ?? null,
+    ...calendarSettings(view),
     search: search.trim() || null,
     filters: viewFilters(columnFilters(filters.filter((filter) => isApplicable(filter, columns)))),
     sort: sort !== undefined && has(sort.field) ? sortOf(orderOf(sort)) : null,
     groupBy: groupBy !== undefined && has(groupBy) ? groupBy : null,
     fields: fields?.filter(has) ?? null,
+  };
+}
+
+/** Release 0.4 stores any value under these properties. */
+function calendarSettings({ until, resource, period }: SavedView): Pick<Arrangement, 'until' | 'resource' | 'period'> {
+  return {
+    until: typeof until === 'string' ? until : null,
+    resource: typeof resource === 'string' ? resource : null,
+    period: period === 'week' ? period : null,
   };
 }
 

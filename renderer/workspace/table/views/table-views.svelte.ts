@@ -37,6 +37,10 @@ export class TableViews {
   #layout = $state<Layout>('table');
   /** The field of a board's lanes or of a calendar's days. */
   by = $state<string | null>(null);
+  /** The settings of a calendar, as in `SavedView`. */
+  until = $state<string | null>(null);
+  resource = $state<string | null>(null);
+  period = $state<Arrangement['period']>(null);
   /** The open view when it was last applied to the table. */
   #applied: { readonly name: string; readonly arrangement: Arrangement } | null = null;
   /** The open dialog that asks for a view's name. */
@@ -55,6 +59,9 @@ export class TableViews {
     return {
       layout: this.#layout,
       by: this.by,
+      until: this.until,
+      resource: this.resource,
+      period: this.period,
       search: filter.trim() || null,
       filters: viewFilters(this.#table.columnFilters),
       sort: sortOf(order),
@@ -97,6 +104,8 @@ export class TableViews {
   setLayout(layout: Layout): void {
     this.#layout = layout;
     this.by = (layout === this.saved?.layout ? this.saved.by : this.candidates[0]?.name) ?? null;
+    const { until, resource, period } = layout === this.saved?.layout ? this.saved : PLAIN;
+    [this.until, this.resource, this.period] = [until, resource, period];
     if (layout !== 'table') this.#table.groupBy = null;
   }
 
@@ -221,6 +230,7 @@ export class TableViews {
     const table = this.#table;
     const changed = new Set(differences(this.current, wanted));
     [this.#layout, this.by] = [wanted.layout, wanted.by];
+    [this.until, this.resource, this.period] = [wanted.until, wanted.resource, wanted.period];
     if (changed.has('search')) table.filter = wanted.search ?? '';
     if (changed.has('filters')) table.columnFilters = columnFilters(wanted.filters);
     if (changed.has('sort')) table.order = orderOf(wanted.sort);
