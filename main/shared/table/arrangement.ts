@@ -68,7 +68,7 @@ export function suspendedFilters({ filters = [] }: SavedView, columns: readonly 
   return filters.filter((filter) => !isApplicable(filter, columns));
 }
 
-function isApplicable({ field, kind }: ViewFilter, columns: readonly KnownColumn[]): boolean {
+export function isApplicable({ field, kind }: ViewFilter, columns: readonly KnownColumn[]): boolean {
   const column = columns.find(({ name }) => name === field);
   if (column === undefined) return false;
   // Undeclared columns and formulas can hold values of any kind.
