@@ -2,7 +2,7 @@
   /** A comment's text as text nodes. Mentions show each person's current name. */
   import { visible, visibleText } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { splitMentions } from './mentions.ts';
+  import { splitMentions } from '../../../main/shared/people/mentions.ts';
 
   let { text, mentions }: { text: string; mentions: readonly string[] } = $props();
   const app = getApp();

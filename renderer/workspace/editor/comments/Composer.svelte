@@ -6,7 +6,7 @@
   import { COMMENT_CHARS_MAX } from '../../../../main/shared/comment-limits.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { action } from '../../../client/action.svelte.ts';
-  import { mentionsIn, offerMentions } from '../../../content/comments/mentions.ts';
+  import { mentionsIn, offerMentions } from '../../../../main/shared/people/mentions.ts';
   import { t } from '../../../content/comments/messages.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import Avatar from '../../../ui/Avatar.svelte';

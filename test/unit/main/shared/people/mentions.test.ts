@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { mentionsIn, offerMentions, splitMentions } from '../../../../../renderer/content/comments/mentions.ts';
+import { mentionsIn, offerMentions, splitMentions } from '../../../../../main/shared/people/mentions.ts';
 
 const NAMES = ['Ben', 'Ben Ito', 'Zoë Ash-Lee', 'J. (IT)'];
 

@@ -1,4 +1,4 @@
-/** Finds `@Name` in the plain text of a comment. */
+/** Finds `@Name` in the plain text of a comment or a note. */
 
 export interface TextPart {
   readonly text: string;
