@@ -9,6 +9,8 @@ export interface LabelCalls {
   resolveFields: (
     params: { readonly bucket: string; readonly key: string } & FieldChanges,
   ) => FieldChanges & FieldWarnings;
+  /** Adds the defaults of the columns that a record's JSON lacks. It stores nothing. */
+  fillDefaults: (params: { readonly bucket: string; readonly text: string }) => { readonly text: string };
   /** Returns the rows that `title` can mean, or else those among up to 64 `keys`. */
   rowTitles: (params: { readonly bucket: string; readonly title?: string; readonly keys?: readonly string[] }) => {
     readonly rows: readonly { readonly key: string; readonly title: string }[];

@@ -8,7 +8,12 @@ export interface ReminderCalls {
   /** Moves a repeating date to its next occurrence, or ends a single reminder. Repeating the call changes nothing. */
   markDone: (params: Occurrence) => DoneResult;
   /** Reverts `markDone` for the same occurrence, unless the date has changed since. */
-  undoDone: (params: Occurrence) => DoneResult;
+  undoDone: (
+    params: Occurrence & {
+      /** From the result of `markDone`. Default: the earlier values come from the record's history. */
+      readonly changes?: readonly DoneChange[];
+    },
+  ) => DoneResult;
   /** Returns the reminders that this device has not shown yet, and records them as shown. The event `due` prompts it. */
   takeReminders: (params: Record<string, never>) => NewReminders;
 }
@@ -63,6 +68,15 @@ export interface DoneResult {
   readonly changed: boolean;
   /** The record's day after the call. `null` if the field holds no date. */
   readonly date: string | null;
+  /** What `markDone` wrote, if the column has `onDone` or `repeat.fromDone`. */
+  readonly changes?: readonly DoneChange[];
+}
+
+/** The values are JSON texts. `null` means that the field is absent. */
+export interface DoneChange {
+  readonly field: string;
+  readonly from: string | null;
+  readonly to: string | null;
 }
 
 export interface NewReminders {

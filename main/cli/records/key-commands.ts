@@ -303,7 +303,8 @@ async function write(
   type?: string,
 ): Promise<ExitCode> {
   const headers = { 'x-causal-context': context, 'content-type': type ?? usualType(value) };
-  const ask = { method: 'PUT', path: keyPath(call), query: writeQuery(call), headers } as const;
+  const query = { ...writeQuery(call), ...(call.has('defaults') && { defaults: true }) };
+  const ask = { method: 'PUT', path: keyPath(call), query, headers } as const;
   return value instanceof Uint8Array
     ? sendWrite(call, { ...ask, body: value })
     : sendWrite(call, ask, (write) => sendLarge(call, value, write));

@@ -7,6 +7,8 @@ import { bucket, context, flag, keyName, list, optional, writeOptions } from '..
 import { ApiError } from '../../contract/api-error.ts';
 import type { Params, PatchResult } from '../../contract/index.ts';
 import { titleOfRow } from '../../shared/meaning/rows.ts';
+import { defaultsOf, withFields } from '../../shared/columns/auto-values.ts';
+import { type ActorHost, autoContext } from '../columns/auto-context.ts';
 import { readSchema } from '../columns/schemas.ts';
 import { hasAddition } from '../counts/add.ts';
 import type { CountsHost } from '../counts/calls.ts';
@@ -16,12 +18,12 @@ import { movePortsOf } from '../moves/ports.ts';
 import { readRowTitles } from '../queries/row-titles.ts';
 import { namedKeys, recordApi } from '../records/calls.ts';
 import { compare, type Comparison, conditions, hasWrite, isConditional, withTag } from '../records/conditions.ts';
-import { fieldPatches, patch, patchWriteId } from '../records/patch.ts';
+import { fieldPatches, parseRecord, patch, patchWriteId } from '../records/patch.ts';
 import { readRows } from '../records/record-rows.ts';
 import { rowOf } from '../../shared/table/rows.ts';
 import { type LabelsHost, openReader, readChanges } from './labels.ts';
 
-type PatchHost = WriteHost & CountsHost & LabelsHost;
+type PatchHost = WriteHost & CountsHost & LabelsHost & ActorHost;
 
 const ADDITIONS_MAX = 64;
 
@@ -65,6 +67,20 @@ export const PATCH_CALLS = defineCalls<PatchHost>()({
     async handle(host, params, _phone, grant) {
       const reader = await openReader(host, params.bucket, true, grant);
       return { ...(await reader.resolve(params.key, params)), ...reader.report };
+    },
+  },
+  // `PUT` calls it for `defaults=true`.
+  fillDefaults: {
+    needs: 'reader',
+    params: v.strictObject({ bucket, text: v.string() }),
+    scoped: true,
+    async handle(host, { bucket, text }) {
+      const given = parseRecord(text)?.fields;
+      if (given === undefined) throw new ApiError('BAD_REQUEST', 'defaults: the value must be a JSON object');
+      const engine = engineOf(host);
+      const { columns } = await readSchema(engine, bucket, { withQuorum: true });
+      const missing = columns.filter(({ field }) => !given.has(field));
+      return { text: withFields(text, defaultsOf(missing, await autoContext(host, engine))) };
     },
   },
   rowTitles: {

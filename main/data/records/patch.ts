@@ -22,7 +22,7 @@ interface RecordVersion {
   readonly fields: ReadonlyMap<string, string>;
 }
 
-const jsonText = v.pipe(
+export const jsonText = v.pipe(
   v.string(),
   v.check((text) => 'root' in parseSource(text), 'a JSON value'),
 );

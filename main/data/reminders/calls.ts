@@ -1,15 +1,17 @@
 /** The calls that list what is due and mark it as done. */
 import * as v from 'valibot';
-import type { DoneResult, Occurrence } from '../../contract/index.ts';
 import { defineCalls, engineOf } from '../../base/engine/call.ts';
 import type { WriteHost } from '../files/calls.ts';
 import { integer, keyName, noParams, optional, pageLimit } from '../../base/formats/schemas.ts';
 import { recordApi } from '../records/calls.ts';
+import { jsonText } from '../records/patch.ts';
+import { type ActorHost, autoContext } from '../columns/auto-context.ts';
 import { isDay } from './days.ts';
-import { applyToOccurrence, MARK_DONE, UNDO_DONE, type Transition } from './done.ts';
+import { markDone, undoDone } from './done.ts';
 import type { Reminders } from './reminders.ts';
 
-export type RemindersHost = WriteHost & { readonly session: { readonly reminders: Pick<Reminders, 'due' | 'take'> } };
+export type RemindersHost = WriteHost &
+  ActorHost & { readonly session: { readonly reminders: Pick<Reminders, 'due' | 'take'> } };
 
 const DAYS_MAX = 3_660;
 
@@ -18,6 +20,7 @@ const occurrence = v.strictObject({
   field: v.string(),
   date: v.pipe(v.string(), v.check(isDay, 'a day such as 2027-04-03')),
 });
+const change = v.strictObject({ field: v.string(), from: v.nullable(jsonText), to: v.nullable(jsonText) });
 
 export const REMINDER_CALLS = defineCalls<RemindersHost>()({
   due: {
@@ -47,11 +50,14 @@ export const REMINDER_CALLS = defineCalls<RemindersHost>()({
       errors: ['NOT_FOUND', 'HAS_SIBLINGS'],
     },
     phone: true,
-    handle: (host, params) => apply(host, params, MARK_DONE),
+    handle: (host, params, phone) =>
+      engineOf(host).keyOrder.run(params, async () =>
+        markDone(engineOf(host), recordApi(host), params, await autoContext(host, engineOf(host), phone)),
+      ),
   },
   undoDone: {
     needs: 'editor',
-    params: occurrence,
+    params: v.strictObject({ ...occurrence.entries, changes: optional(v.array(change)) }),
     http: {
       method: 'POST',
       path: '/v1/buckets/:bucket/keys/:key/undone',
@@ -59,14 +65,9 @@ export const REMINDER_CALLS = defineCalls<RemindersHost>()({
       errors: ['NOT_FOUND', 'HAS_SIBLINGS'],
     },
     phone: true,
-    handle: (host, params) => apply(host, params, UNDO_DONE),
+    handle: (host, params) =>
+      engineOf(host).keyOrder.run(params, () => undoDone(engineOf(host), recordApi(host), params)),
   },
   // A phone must not use up the notifications of its computer.
   takeReminders: { needs: 'reader', params: noParams, handle: (host) => host.session.reminders.take() },
 });
-
-function apply(host: RemindersHost, params: Occurrence, transition: Transition): Promise<DoneResult> {
-  return engineOf(host).keyOrder.run(params, () =>
-    applyToOccurrence(engineOf(host), recordApi(host), params, transition),
-  );
-}

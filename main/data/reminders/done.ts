@@ -1,17 +1,17 @@
 /** Marks an occurrence as done, and reverts that. */
-import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
-import type { Api, DoneResult, Occurrence } from '../../contract/index.ts';
+import type { Api, ColumnSpec, DoneResult, KeyName, Occurrence, Params, ReadResult } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { parseJsonOrNull } from '../../base/formats/parse.ts';
 import { fieldMeant } from '../columns/field-meant.ts';
 import { changeSchema, readSchema } from '../columns/schemas.ts';
 import { parseRecord, patch } from '../records/patch.ts';
-import { repeatOfRow } from '../../shared/columns/reminder-rules.ts';
+import { type AutoContext, doneFields, doneValue } from '../../shared/columns/auto-values.ts';
+import { meetsCondition, repeatOfRow } from '../../shared/columns/reminder-rules.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { readKey } from '../../shared/reads.ts';
 import { clamped, isDay, step, type Repeat } from './days.ts';
-import { remindersIn } from './due-items.ts';
+import { changesBetween, changesInHistory, type Fields, reverted, valueOf } from './done-fields.ts';
+import { type ReminderColumn, remindersIn } from './due-items.ts';
 import { doneState, nominalOf, nominalState, stateField } from './state-field.ts';
 import { dayPart, ISO_DATE, timePart } from '../../shared/time-of-day.ts';
 
@@ -22,7 +22,7 @@ interface Dated {
 }
 
 /** Returns the new date and state, or `undefined` if there is nothing to change. */
-export type Transition = (now: Dated, occurrence: string, repeat: Repeat | undefined) => Dated | undefined;
+type Transition = (now: Dated, occurrence: string, repeat: Repeat | undefined) => Dated | undefined;
 
 /** A repeating date advances by one occurrence, however late it is, so that none is skipped. */
 export const MARK_DONE: Transition = ({ date, state }, occurrence, repeat) => {
@@ -40,56 +40,136 @@ export const UNDO_DONE: Transition = ({ date, state }, occurrence, repeat) => {
   return { date: occurrence, state: nominalState(previous) };
 };
 
-/**
- * The new text depends only on the record, and the write id only on the version that it replaces. Two devices that do
- * this apart therefore make the same write.
- *
- * @throws ApiError `BAD_REQUEST` if the column has no reminder, `NOT_FOUND`, or `HAS_SIBLINGS`.
- */
-export async function applyToOccurrence(
-  engine: Engine,
-  api: Pick<Api, 'get' | 'put'>,
-  { bucket, key, field: given, date: occurrence }: Occurrence,
-  transition: Transition,
-): Promise<DoneResult> {
-  const schema = await readSchema(engine, bucket);
-  const field = fieldMeant(given, schema);
-  const column = remindersIn(bucket, schema).find((one) => one.field === field);
-  if (column === undefined) throw new ApiError('BAD_REQUEST', t.phrase('noReminder', { field }));
+type DoneApi = Pick<Api, 'get' | 'put' | 'history'>;
 
-  const read = await readKey(api, { bucket, key });
-  const [only, ...others] = read.siblings;
-  if (only === undefined || read.siblings.every(({ deleted }) => deleted))
-    throw new ApiError('NOT_FOUND', t.phrase('noSuchRecord'), read.movedTo && { movedTo: read.movedTo });
-  if (others.length > 0) throw new ApiError('HAS_SIBLINGS', t.phrase('mergeFirst'));
-  const written = parseRecord(only.encoding === 'utf8' ? (only.value ?? '') : '')?.fields;
-  if (written === undefined) throw new ApiError('BAD_REQUEST', t.phrase('notARecord'));
-
-  const state = stateField(field);
-  const stored = textOf(written.get(field)) ?? '';
-  const date = dayPart(stored);
-  if (!ISO_DATE.test(stored) || !isDay(date)) return { changed: false, date: null };
-  const { interval } = column.reads;
-  const repeat = repeatOfRow(column.repeat, interval && Number(written.get(interval.field)));
-  const next = transition({ date, state: textOf(written.get(state)) }, occurrence, repeat);
-  if (next === undefined) return { changed: false, date };
-
-  // Tables, forms and spreadsheets omit a deleted column.
-  if (next.state !== undefined && !schema.columns.some((one) => one.field === state))
-    await changeSchema(engine, bucket, [{ column: state, set: { label: state, kind: 'text', deleted: true } }]);
-
-  const change = (name: string, to: string | undefined) => ({
-    field: name,
-    to: to === undefined ? null : JSON.stringify(to),
-    ifOneOf: [written.get(name) ?? null],
-  });
-  const fields = [change(field, next.date + timePart(stored)), change(state, next.state)];
-  // Patching the version that was read keeps the two fields consistent.
-  const asRead = { get: () => Promise.resolve(read), put: api.put };
-  await patch(asRead, { bucket, key, fields, fallback: true, writeId: 'reminder' });
-  return { changed: true, date: next.date };
+/** A record as it was read, with the reminder of one of its dates. */
+interface Target {
+  readonly name: KeyName;
+  readonly read: ReadResult;
+  readonly record: Fields;
+  readonly columns: readonly ColumnSpec[];
+  readonly column: ColumnSpec;
+  readonly reminder: ReminderColumn;
+  /** This row's interval. */
+  readonly repeat: Repeat | undefined;
+  /** The other fields that Done sets. */
+  readonly others: readonly string[];
 }
 
-function textOf(written: string | undefined): string | undefined {
-  return parseJsonOrNull(v.string(), written ?? '') ?? undefined;
+/** @throws ApiError `BAD_REQUEST` if the column has no reminder, `NOT_FOUND`, or `HAS_SIBLINGS`. */
+export async function markDone(
+  engine: Engine,
+  api: DoneApi,
+  occurrence: Occurrence,
+  context: AutoContext,
+): Promise<DoneResult> {
+  const target = await readTarget(engine, api, occurrence);
+  const { record, columns, column, repeat } = target;
+  const now = datedIn(record, column.field);
+  if (now === undefined || !isOpen(target, record, occurrence.date)) return { changed: false, date: now?.date ?? null };
+  const others = new Map(doneFields(column, columns, context));
+  const start = repeat?.fromDone === true ? { date: context.today, state: undefined } : now;
+  // If a status ends the reminder, it needs no state, and starts again when somebody changes the status back.
+  const next = endsByCondition(target, new Map([...record, ...others])) ? now : MARK_DONE(start, start.date, repeat);
+  const { changes, ...result } = await write(engine, api, target, new Map([...fieldsOf(target, next), ...others]));
+  return { ...result, ...(overwrites(target) && result.changed && { changes }) };
+}
+
+/** Fields that somebody has changed since keep their values. Throws like `markDone`. */
+export async function undoDone(engine: Engine, api: DoneApi, params: Params<'undoDone'>): Promise<DoneResult> {
+  const target = await readTarget(engine, api, params);
+  const { name, record, columns, repeat, others } = target;
+  const { field } = target.column;
+  const now = datedIn(record, field);
+  if (now === undefined) return { changed: false, date: null };
+  const sought = {
+    isOpen: (version: Fields) => isOpen(target, version, params.date),
+    fields: [field, stateField(field), ...others],
+  };
+  const changes =
+    params.changes ?? (overwrites(target) ? await changesInHistory(api, name, record, sought) : undefined);
+  const fields = changes ? reverted(record, changes, columns) : fieldsOf(target, UNDO_DONE(now, params.date, repeat));
+  if (datedIn(new Map([...record, ...fields]), field)?.date !== params.date) return { changed: false, date: now.date };
+  const { changed, date } = await write(engine, api, target, fields);
+  return { changed, date };
+}
+
+async function readTarget(engine: Engine, api: DoneApi, { bucket, key, field: given }: Occurrence): Promise<Target> {
+  const schema = await readSchema(engine, bucket);
+  const { columns } = schema;
+  const field = fieldMeant(given, schema);
+  const reminder = remindersIn(bucket, schema).find((one) => one.field === field);
+  const column = columns.find((one) => one.field === field);
+  if (reminder === undefined || column === undefined)
+    throw new ApiError('BAD_REQUEST', t.phrase('noReminder', { field }));
+
+  const read = await readKey(api, { bucket, key });
+  const [only, rival] = read.siblings;
+  if (only === undefined || read.siblings.every(({ deleted }) => deleted))
+    throw new ApiError('NOT_FOUND', t.phrase('noSuchRecord'), read.movedTo && { movedTo: read.movedTo });
+  if (rival !== undefined) throw new ApiError('HAS_SIBLINGS', t.phrase('mergeFirst'));
+  const record = parseRecord(only.encoding === 'utf8' ? (only.value ?? '') : '')?.fields;
+  if (record === undefined) throw new ApiError('BAD_REQUEST', t.phrase('notARecord'));
+
+  const { interval } = reminder.reads;
+  const repeat = repeatOfRow(reminder.repeat, interval && Number(record.get(interval.field)));
+  const others = columns.flatMap((other) => (doneValue(column, other) === undefined ? [] : other.field));
+  return { name: { bucket, key }, read, record, columns, column, reminder, repeat, others };
+}
+
+/**
+ * The write id depends only on the new text and the version that it replaces. Two devices that enter the same values
+ * apart therefore make the same write.
+ */
+async function write(engine: Engine, api: DoneApi, target: Target, wanted: Fields): Promise<Required<DoneResult>> {
+  const { name, read, record, columns, column } = target;
+  const state = stateField(column.field);
+  // Tables, forms and spreadsheets omit a deleted column.
+  if (typeof wanted.get(state) === 'string' && !columns.some(({ field }) => field === state))
+    await changeSchema(engine, name.bucket, [{ column: state, set: { label: state, kind: 'text', deleted: true } }]);
+
+  const changes = changesBetween(record, wanted, wanted.keys());
+  const fields = changes.map(({ field, from, to }) => ({ field, to, ifOneOf: [from] }));
+  // Patching the version that was read keeps the fields consistent.
+  const asRead = { get: () => Promise.resolve(read), put: api.put };
+  await patch(asRead, { ...name, fields, fallback: true, writeId: 'reminder' });
+  const date = datedIn(new Map([...record, ...wanted]), column.field)?.date ?? null;
+  return { changed: changes.length > 0, date, changes };
+}
+
+/** Whether Done replaces values that an undo cannot compute. */
+function overwrites({ others, repeat }: Target): boolean {
+  return others.length > 0 || repeat?.fromDone === true;
+}
+
+function isOpen(target: Target, record: Fields, occurrence: string): boolean {
+  const now = datedIn(record, target.column.field);
+  if (now?.date !== occurrence) return false;
+  return target.repeat !== undefined || (now.state !== doneState(occurrence) && !endsByCondition(target, record));
+}
+
+/** Whether a field that Done sets keeps a single reminder from being due. */
+function endsByCondition({ reminder: { when, reads }, repeat, others }: Target, record: Fields): boolean {
+  if (repeat !== undefined || !when || !reads.condition || !others.includes(when.field)) return false;
+  return !meetsCondition(when, reads.condition, valueOf(record.get(when.field)));
+}
+
+function datedIn(record: Fields, field: string): Dated | undefined {
+  const stored = textOf(record.get(field)) ?? '';
+  const date = dayPart(stored);
+  return ISO_DATE.test(stored) && isDay(date) ? { date, state: textOf(record.get(stateField(field))) } : undefined;
+}
+
+/** The date keeps its time of day. */
+function fieldsOf({ record, column: { field } }: Target, next: Dated | undefined): Fields {
+  if (next === undefined) return new Map();
+  return new Map([
+    [field, JSON.stringify(next.date + timePart(textOf(record.get(field)) ?? ''))],
+    [stateField(field), next.state === undefined ? null : JSON.stringify(next.state)],
+  ]);
+}
+
+function textOf(written: string | null | undefined): string | undefined {
+  const value = valueOf(written);
+  return typeof value === 'string' ? value : undefined;
 }

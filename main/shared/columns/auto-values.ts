@@ -2,7 +2,7 @@
  * The values that are entered automatically: a column's default, and the fields that Done sets. Release 0.4 stored any
  * value under these properties, so their shape is checked here. A value that does not fit its column has no effect.
  */
-import type { AutoValue, ColumnSpec, Reminder } from '../../contract/tables.ts';
+import type { AutoValue, ColumnSpec } from '../../contract/tables.ts';
 import { isEmptyValue, typeOf } from '../fields/column-types.ts';
 import { withField } from '../fields/record.ts';
 import { withCurrentChoices } from './choices.ts';
@@ -40,21 +40,19 @@ export function withFields(record: string, fields: FieldValues): string {
   return fields.reduce((text, [field, written]) => withField(text, field, written), record);
 }
 
-/** What Done enters into the column, if anything. */
-export function doneValue(reminder: Reminder, column: ColumnSpec): AutoValue | undefined {
-  const entries: readonly ({ readonly field?: unknown } | null)[] = Array.isArray(reminder.onDone)
-    ? reminder.onDone
-    : [];
+/** What Done on `date` enters into `column`, if anything. */
+export function doneValue(date: ColumnSpec, column: ColumnSpec): AutoValue | undefined {
+  const entries: readonly ({ readonly field?: unknown } | null)[] = Array.isArray(date.onDone) ? date.onDone : [];
   // A count changes by movements, which an undo could not tell from those of teammates.
-  if (column.kind === 'count') return undefined;
+  if (column.kind === 'count' || column.field === date.field) return undefined;
   return fittingValue(
     column,
     entries.find((entry) => entry?.field === column.field),
   );
 }
 
-export function doneFields(reminder: Reminder, columns: readonly ColumnSpec[], context: AutoContext): FieldValues {
-  return columns.flatMap((column) => resolve(column, doneValue(reminder, column), context));
+export function doneFields(date: ColumnSpec, columns: readonly ColumnSpec[], context: AutoContext): FieldValues {
+  return columns.flatMap((column) => resolve(column, doneValue(date, column), context));
 }
 
 function resolve(column: ColumnSpec, given: unknown, context: AutoContext): FieldValues {

@@ -9,6 +9,7 @@
   import { liveRowTitles } from '../row-titles.svelte.ts';
   import ScreenPage from '../ScreenPage.svelte';
   import RecentWork from './RecentWork.svelte';
+  import RowChanges from './RowChanges.svelte';
 
   /** Older changes name a row by its key, because each title costs a read. */
   const TITLED_ENTRIES_MAX = 200;
@@ -24,5 +25,9 @@
 
 <ScreenPage title={SCREENS.home.label()} testid="home">
   {#if app.buckets?.length === 0}<FirstSteps />{:else}<RecentWork entries={activity?.entries ?? []} />{/if}
-  {#if activity !== undefined}<ActivityView screen={activity} titleOf={rowTitles} />{/if}
+  {#if activity !== undefined}
+    <ActivityView screen={activity} titleOf={rowTitles}>
+      {#snippet changes(name, saves)}<RowChanges {name} {saves} />{/snippet}
+    </ActivityView>
+  {/if}
 </ScreenPage>

@@ -27,6 +27,10 @@ export class FieldLabels {
     return path === bodyFieldOf(this.columns);
   }
 
+  isDeleted(path: string): boolean {
+    return this.#columnAt(path)?.deleted === true;
+  }
+
   label(path: string): string {
     const spec = this.#columnAt(path);
     if (spec === undefined) return this.isBody(path) ? t('pageText') : path;

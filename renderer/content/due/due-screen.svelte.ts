@@ -1,5 +1,5 @@
 /** The Inbox's due dates. A date that is marked as done stays in its place with an undo, until the screen closes. */
-import type { DueItem, DueList, Occurrence } from '../../../main/contract/index.ts';
+import type { DoneResult, DueItem, DueList, Occurrence } from '../../../main/contract/index.ts';
 import { titleOf } from '../../../main/shared/links/targets.ts';
 import { visible } from '../../../main/shared/visible.ts';
 import { messageOf } from '../../client/client.ts';
@@ -63,16 +63,16 @@ export class DueScreen {
   }
 
   async #markDone(row: Row): Promise<void> {
-    const { changed, date } = await this.#app.client.markDone(occurrenceOf(row.item));
+    const { changed, date, changes } = await this.#app.client.markDone(occurrenceOf(row.item));
     void this.query.refresh();
     if (!changed) return notify('info', t('changedMeanwhile'));
     const label = t('markedDone', { title: visible(row.item.title ?? titleOf(row.item.key)) });
-    const undo = this.#app.undo.push({ label, undo: () => this.#undo(row) });
+    const undo = this.#app.undo.push({ label, undo: () => this.#undo(row, changes) });
     this.#done = [...this.#done, { ...row, done: { next: date === row.item.date ? null : date, undo } }];
   }
 
-  async #undo({ id, item }: Row): Promise<Notice | null> {
-    const { date } = await this.#app.client.undoDone(occurrenceOf(item));
+  async #undo({ id, item }: Row, changes: DoneResult['changes']): Promise<Notice | null> {
+    const { date } = await this.#app.client.undoDone({ ...occurrenceOf(item), ...(changes && { changes }) });
     if (date !== item.date) return { tone: 'info', text: t('cannotUndo') };
     // Fetching first keeps the row, and so the focus, in place.
     await this.query.refresh();

@@ -44,7 +44,6 @@ export default {
     markedDone: '{ $title } als erledigt markiert',
     isDone: 'erledigt',
     isDoneUntil: 'erledigt, wieder am { $date }',
-    onlyMoved: '„Erledigt“ verschiebt nur diesen Termin. Den Tag der Arbeit tragen Sie selbst ein.',
     changedMeanwhile: 'Jemand hat diesen Termin schon erledigt oder geändert.',
     cannotUndo: 'Das Datum wurde seither wieder geändert. Nichts wurde rückgängig gemacht.',
     notSaved: 'Die Änderung wurde nicht gespeichert. { $reason }',

@@ -42,7 +42,6 @@ export const t = translator('due', {
   markedDone: 'Marked { $title } as done',
   isDone: 'done',
   isDoneUntil: 'done, next on { $date }',
-  onlyMoved: 'Done only moves this date. Enter the day of the work yourself.',
   changedMeanwhile: 'Somebody has already dealt with this date, or changed it.',
   cannotUndo: 'The date has changed again since, so nothing was undone.',
   notSaved: 'The change was not saved. { $reason }',

@@ -16,7 +16,9 @@
     UserRound,
     Wrench,
   } from '@lucide/svelte';
-  import type { Line } from './activity-lines.ts';
+  import type { Snippet } from 'svelte';
+  import { keyId } from '../../../main/shared/same-key.ts';
+  import type { KeyLink, Line, Saves } from './activity-lines.ts';
   import RelativeTime from '../../context/RelativeTime.svelte';
   import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
@@ -24,10 +26,14 @@
 
   interface Props {
     line: Line;
+    /** Shows what the saves changed. */
+    changes: Snippet<[KeyLink, Saves]>;
   }
-  let { line }: Props = $props();
+  let { line, changes }: Props = $props();
 
   const KEYS_SHOWN = 4;
+  /** Each key's changes cost a read of its history. */
+  const DETAILED_KEYS_MAX = 20;
   const icons = {
     put: PenLine,
     delete: Trash2,
@@ -53,27 +59,47 @@
   const shown = $derived(showsAll ? line.keys : line.keys.slice(0, KEYS_SHOWN));
   const single = $derived(line.keys.length === 1 ? line.keys[0] : undefined);
 
+  let isSeen = $state(false);
+
+  function observe(element: Element): () => void {
+    const observer = new IntersectionObserver((entries) => (isSeen ||= entries.some((one) => one.isIntersecting)));
+    observer.observe(element);
+    return () => observer.disconnect();
+  }
+
   function linkOf({ bucket, key, merges }: Line['keys'][number]): string {
     return hrefOf({ screen: merges ? 'merge' : 'keys', bucket, key });
   }
 </script>
 
-<li data-testid="activity-line" data-kind={line.kind}>
+{#snippet changesOf(link: KeyLink)}
+  {#if isSeen && link.saves !== undefined}
+    {#key keyId(link)}{@render changes(link, link.saves)}{/key}
+  {/if}
+{/snippet}
+
+<li data-testid="activity-line" data-kind={line.kind} {@attach observe}>
   <span class={['icon', line.topic, line.kind]}><Icon size={15} aria-hidden="true" /></span>
   <div class="text">
     <p class="words">
       {#if single === undefined}{line.words}{:else}<a href={linkOf(single)}>{line.words}</a>{/if}
     </p>
+    {#if single !== undefined}{@render changesOf(single)}{/if}
     {#if line.detail !== ''}<p class="fine-print">{line.detail}</p>{/if}
     {#if single === undefined && line.keys.length > 0}
-      <p class="keys">
-        {#each shown as link, index (index)}<a href={linkOf(link)}>{link.title ?? visibleTitle(link.key)}</a>{/each}
+      <div class="keys">
+        {#each shown as link, index (index)}
+          <div class="key">
+            <a href={linkOf(link)}>{link.title ?? visibleTitle(link.key)}</a>
+            {#if index < DETAILED_KEYS_MAX}{@render changesOf(link)}{/if}
+          </div>
+        {/each}
         {#if shown.length < line.keys.length}
           <button type="button" data-testid="activity-more" onclick={() => (showsAll = true)}>
             {t('moreKeys', { count: line.keys.length - shown.length })}
           </button>
         {/if}
-      </p>
+      </div>
     {/if}
   </div>
   <span class="at fine-print"><RelativeTime at={line.at} /></span>
@@ -132,6 +158,14 @@
     padding-top: 0.125rem;
     font-size: var(--size-xs);
     overflow-wrap: anywhere;
+  }
+  .key:has(:global(ul)) {
+    flex-basis: 100%;
+  }
+  .key a {
+    display: inline-block;
+    min-height: 1.5rem;
+    line-height: 1.5rem;
   }
   button {
     padding: 0;

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Home's section "Changes", which lists recent events seen by this device. */
   import { Download, History, SearchX } from '@lucide/svelte';
+  import type { ComponentProps } from 'svelte';
   import { daysOf, linesOf, TOPICS, toJsonLines, type Names } from './activity-lines.ts';
   import Banner from '../../ui/Banner.svelte';
   import Button from '../../ui/Button.svelte';
@@ -18,7 +19,11 @@
   import Unanswered from '../../context/LoadingState.svelte';
   import { t } from './messages.ts';
 
-  let { screen, titleOf }: { screen: ActivityScreen; titleOf: NonNullable<Names['titleOf']> } = $props();
+  interface Props extends Pick<ComponentProps<typeof ActivityLine>, 'changes'> {
+    screen: ActivityScreen;
+    titleOf: NonNullable<Names['titleOf']>;
+  }
+  let { screen, titleOf, changes }: Props = $props();
 
   const app = getApp();
 
@@ -142,7 +147,7 @@
         <section aria-label={day}>
           <h3>{day}</h3>
           <ul>
-            {#each ofDay as line (line.id)}<ActivityLine {line} />{/each}
+            {#each ofDay as line (line.id)}<ActivityLine {line} {changes} />{/each}
           </ul>
         </section>
       {/each}

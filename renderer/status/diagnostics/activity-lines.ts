@@ -20,6 +20,15 @@ export interface KeyLink {
   readonly title?: string;
   /** Opens the merge view instead of the editor. */
   readonly merges: boolean;
+  /** Present if a person wrote the key. */
+  readonly saves?: Saves;
+}
+
+/** The last `count` saves of a key by the member `by`, up to the one written at `until`. */
+export interface Saves {
+  readonly by: string;
+  readonly until: string;
+  readonly count: number;
 }
 
 export interface Line {
@@ -178,6 +187,7 @@ function lineOf(bundle: Bundle, names: Names): Line {
   const oldest = bundle.at(-1) ?? latest;
   const { at } = latest;
   const kind = 'deleted' in latest ? 'delete' : latest.kind;
+  const savesByKey = savesIn(bundle);
   const keys = [
     ...new Map(
       bundle.flatMap((entry): (readonly [string, KeyLink])[] => {
@@ -185,10 +195,17 @@ function lineOf(bundle: Bundle, names: Names): Line {
         if (!('key' in entry)) return [];
         const { bucket, key } = entry.move?.to ?? entry;
         const title = names.titleOf?.({ bucket, key });
+        const saves = savesByKey.get(key);
         return [
           [
             nameOf(entry),
-            { bucket, key, ...(title !== undefined && { title }), merges: entry.kind === 'conflict' },
+            {
+              bucket,
+              key,
+              ...(title !== undefined && { title }),
+              merges: entry.kind === 'conflict',
+              ...(saves && { saves }),
+            },
           ] as const,
         ];
       }),
@@ -202,6 +219,16 @@ function lineOf(bundle: Bundle, names: Names): Line {
     keys,
     ...textOf(bundle, names),
   };
+}
+
+function savesIn(bundle: Bundle): ReadonlyMap<string, Saves> {
+  const found = new Map<string, Saves>();
+  for (const entry of bundle) {
+    if (entry.kind !== 'put' || entry.byItself === true || entry.moved === true) continue;
+    const later = found.get(entry.key) ?? { by: entry.by, until: entry.writtenAt, count: 0 };
+    found.set(entry.key, { ...later, count: later.count + entry.count });
+  }
+  return found;
 }
 
 type LineText = Pick<Line, 'words' | 'detail'>;

@@ -43,6 +43,10 @@
     };
   }
 
+  function changeRepeat({ field = '', fromDone = false, ...others }: NonNullable<Reminder['repeat']>): void {
+    change({ repeat: { ...others, ...(field !== '' && { field }), ...(fromDone && { fromDone }) } });
+  }
+
   /** Passes on each valid number as it is typed. Leaving the field shows the last valid one. */
   function wholeNumber(current: number, apply: (value: number) => void) {
     return {
@@ -107,10 +111,7 @@
       {#if numbers.length > 0}
         <SelectField
           label={t('interval')}
-          bind:value={
-            () => interval?.field ?? '',
-            (field) => change({ repeat: { every: repeat.every, unit: repeat.unit, ...(field !== '' && { field }) } })
-          }
+          bind:value={() => interval?.field ?? '', (field) => changeRepeat({ ...repeat, field })}
           data-testid="reminder-interval"
         >
           <option value="">{t('sameInterval')}</option>
@@ -143,6 +144,13 @@
           </select>
         </div>
       </div>
+      <label class="tick inline-s form-label">
+        <input
+          type="checkbox"
+          bind:checked={() => repeat.fromDone === true, (fromDone) => changeRepeat({ ...repeat, fromDone })}
+        />
+        {t('fromDone')}
+      </label>
       {#if numbers.length === 0}<p class="fine-print">{t('noNumberColumn')}</p>{/if}
     {/if}
     <p class="fine-print">{repeat === undefined ? t('singleHint') : t('repeatHint')}</p>

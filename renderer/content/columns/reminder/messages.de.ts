@@ -23,6 +23,7 @@ export default {
     noNumberColumn: 'Für ein eigenes Intervall je Zeile fügen Sie eine Spalte der Art Zahl hinzu.',
     everyIfEmpty: 'Abstand, wenn leer',
     repeat: 'Wiederholen',
+    fromDone: 'Ab dem Tag der Erledigung zählen',
     every: 'Abstand',
     unit: 'Einheit',
     day: `{ $count ->

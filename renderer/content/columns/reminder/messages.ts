@@ -21,6 +21,7 @@ export const t = translator('reminderFields', {
   noNumberColumn: 'To give each row its own interval, add a column of the kind Number.',
   everyIfEmpty: 'If empty, every',
   repeat: 'Repeat',
+  fromDone: 'Count from the day it is done',
   every: 'Every',
   unit: 'Unit',
   day: `{ $count ->

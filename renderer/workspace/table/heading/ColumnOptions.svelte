@@ -2,6 +2,9 @@
   /** The options of the kind that a column's dialog has chosen. */
   import type { ColumnSpec } from '../../../../main/contract/index.ts';
   import { getApp } from '../../../context/app.svelte.ts';
+  import AutoValueField from '../../../content/columns/defaults/AutoValueField.svelte';
+  import DoneFields from '../../../content/columns/defaults/DoneFields.svelte';
+  import { t as autoText } from '../../../content/columns/defaults/messages.ts';
   import FormulaEditor from '../../../content/columns/formula/FormulaEditor.svelte';
   import ReminderFields from '../../../content/columns/reminder/ReminderFields.svelte';
   import type { TableRow } from '../../../../main/shared/table/rows.ts';
@@ -50,8 +53,6 @@
       <option value={folder}>{visibleFolder(folder)}</option>
     {/each}
   </SelectField>
-{:else if draft.kind === 'date'}
-  <ReminderFields {columns} bind:reminder={draft.reminder} />
 {:else if draft.kind === 'formula'}
   <FormulaEditor {bucket} {columns} field={draft.field} bind:formula={draft.formula} {sample} />
 {/if}
@@ -67,6 +68,21 @@
       {/each}
     </SelectField>
   </div>
+{/if}
+{#key draft.kind}
+  <AutoValueField
+    column={draft.spec}
+    label={autoText('default')}
+    none={autoText('empty')}
+    value={draft.spec.default}
+    onChange={(value) => (draft.default = value)}
+  />
+{/key}
+{#if draft.kind === 'date'}
+  <ReminderFields {columns} bind:reminder={draft.reminder} />
+  {#if draft.reminder !== undefined}
+    <DoneFields date={draft.spec} {columns} onChange={(onDone) => (draft.onDone = onDone)} />
+  {/if}
 {/if}
 
 <style>

@@ -23,7 +23,18 @@ export type ColumnDialog =
   | { readonly name: 'values'; readonly title: string; readonly plan: Changes };
 
 /** The properties that the column dialog sets. */
-const EDITABLE = ['label', 'kind', 'decimals', 'currency', 'choices', 'folder', 'formula', 'reminder'] as const;
+const EDITABLE = [
+  'label',
+  'kind',
+  'decimals',
+  'currency',
+  'choices',
+  'folder',
+  'formula',
+  'reminder',
+  'default',
+  'onDone',
+] as const;
 
 interface Session {
   readonly table: RecordTable;

@@ -1,5 +1,6 @@
 /** The state of the dialog that adds or edits a column. Each kind's options survive a detour to another kind. */
-import type { ChoiceRename, ColumnSpec, DeclaredKind, Reminder } from '../../../../main/contract/index.ts';
+import type { AutoValue, ChoiceRename, ColumnSpec, DeclaredKind, Reminder } from '../../../../main/contract/index.ts';
+import { fittingValue } from '../../../../main/shared/columns/auto-values.ts';
 import { choiceColour, hasChoices, ownerOfName, withCurrentChoices } from '../../../../main/shared/columns/choices.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 import { valueIn, type TableRow } from '../../../../main/shared/table/rows.ts';
@@ -38,6 +39,8 @@ export class ColumnDraft {
   folder = $state('');
   formula = $state('');
   reminder = $state.raw<Reminder | undefined>();
+  default = $state.raw<AutoValue | undefined>();
+  onDone = $state.raw<ColumnSpec['onDone']>();
   typedChoice = $state('');
   /** `undefined` until the column has choices of its own. */
   #choices = $state.raw<readonly DraftChoice[] | undefined>();
@@ -64,7 +67,7 @@ export class ColumnDraft {
     this.#others = columns.filter(({ field }) => field !== before?.field);
     const { label = '', kind = 'text', decimals = null, folder = table.bucket, formula = '' } = before ?? {};
     [this.label, this.kind, this.decimals, this.folder, this.formula] = [label, kind, decimals, folder, formula];
-    this.reminder = before?.reminder;
+    ({ reminder: this.reminder, default: this.default, onDone: this.onDone } = before ?? {});
     this.#choices = before?.choices?.map((name, id) => ({
       id,
       name,
@@ -122,7 +125,13 @@ export class ColumnDraft {
   }
 
   get spec(): ColumnSpec {
-    return { field: this.field, label: this.label.trim(), ...this.options };
+    const spec = { field: this.field, label: this.label.trim(), ...this.options };
+    const formerChoices = this.renames.map(({ from, to }) => ({ name: from, choice: to }));
+    // A link's default names a row of the folder that it was set for.
+    const applies =
+      this.default === this.#before?.default ? spec.folder === this.#before?.folder : spec.kind !== 'link';
+    const value = applies && fittingValue({ ...spec, formerChoices }, this.default);
+    return { ...spec, ...(value && { default: value }), ...(spec.reminder && this.onDone && { onDone: this.onDone }) };
   }
 
   /** The reason why the label cannot be saved, or `null`. Formulas and spreadsheets find a column by its label. */

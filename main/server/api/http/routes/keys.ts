@@ -1,5 +1,7 @@
 /** HTTP routes for single keys. Values are raw bytes unless the client asks for JSON. */
 import { VALUE_BYTES_MAX } from '../../../../../p2p/bounds.ts';
+import { isUtf8 } from 'node:buffer';
+import * as v from 'valibot';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { asLastChanged } from '../../../../../p2p/index.ts';
 import { type CountedRead, tagList, tagOfRead } from '../../../../base/formats/entity-tags.ts';
@@ -40,7 +42,7 @@ const UNSEEN = Uint8Array.of(0xff);
 
 const GET_QUERY = { ...READ_QUERY, ownCopy: 'boolean', version: 'text' } as const;
 const UPLOAD_QUERY = { upload: 'text' } as const;
-const PUT_QUERY = { ...WRITE_QUERY, ...UPLOAD_QUERY };
+const PUT_QUERY = { ...WRITE_QUERY, ...UPLOAD_QUERY, defaults: 'boolean' } as const;
 const PATCH_QUERY = { ...WRITE_QUERY, labels: 'boolean' } as const;
 const HISTORY_QUERY = { r: READ_QUERY.r, timeoutMs: 'number', withOlder: 'boolean', version: 'text' } as const;
 
@@ -64,6 +66,13 @@ const ofRead = (answer: Answer): Answer => ({
   ...answer,
   headers: ['X-Causal-Context', ...STALE_HEADERS, ...(answer.headers ?? [])],
 });
+
+async function readWithDefaults(dispatch: Dispatch, request: IncomingMessage, bucket: unknown): Promise<Buffer> {
+  const body = await readBody(request, VALUE_BYTES_MAX, 'body');
+  if (!isUtf8(body) || request.headers['content-range'] !== undefined)
+    throw new ApiError('BAD_REQUEST', 'defaults: the body must be a whole JSON object in UTF-8');
+  return Buffer.from((await dispatch.call('fillDefaults', { bucket, text: body.toString() })).text);
+}
 
 export function keyRoutes(dispatch: Dispatch, inTurn?: Limit): readonly Route[] {
   const transfers = new FileTransfers(dispatch, inTurn);
@@ -124,19 +133,25 @@ export function keyRoutes(dispatch: Dispatch, inTurn?: Limit): readonly Route[] 
           'The body is stored as sent. If the content type is missing, or claims a form that the body is not, the member derives it from the key and the body. Without `X-Causal-Context` or a condition, it becomes a sibling of existing values.',
         call: 'put',
         query: PUT_QUERY,
-        parameters: UPLOAD_PARAMETER,
+        parameters: {
+          ...UPLOAD_PARAMETER,
+          defaults: { description: 'Adds the defaults of the columns that the record lacks.' },
+        },
         headers: { 'X-Causal-Context': 'optional', ...WRITE_HEADERS, 'Content-Range': 'optional' },
         body: { 'application/octet-stream': 'bytes', '*/*': 'bytes' },
         responses: WRITTEN,
         errors: ['CONTEXT_MISMATCH', 'NOT_FOUND', 'PRECONDITION_FAILED'],
       },
       async handle({ request, query, response }, args) {
-        const { upload, ...write } = pick(query, PUT_QUERY);
+        const { upload, defaults, ...write } = pick(query, PUT_QUERY);
         const options = { ...args, ...write, ...headersOf(request) };
         const said = request.headers['content-type'];
         // Validate before reading the body, so that a rejected request is still drained.
         if (said !== undefined) toContentType(said);
-        const body = await readStart(request, VALUE_BYTES_MAX);
+        const body =
+          checkParams(v.optional(v.boolean()), defaults, 'defaults') === true
+            ? await readWithDefaults(dispatch, request, args['bucket'])
+            : await readStart(request, VALUE_BYTES_MAX);
         const isValue = Buffer.isBuffer(body) && request.headers['content-range'] === undefined;
         const contentType = valueType(said, args['key'] ?? '', isValue ? body : UNSEEN);
         const { value, ...stored } = isValue

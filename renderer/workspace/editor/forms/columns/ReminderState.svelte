@@ -51,7 +51,6 @@
     {/if}
   </div>
 {/each}
-{#if rows.some(({ done }) => typeof done?.next === 'string')}<p class="state fine-print">{t('onlyMoved')}</p>{/if}
 
 <style>
   .state {
