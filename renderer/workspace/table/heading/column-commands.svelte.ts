@@ -1,6 +1,6 @@
 /** The commands of a table's headings, and the dialog that is open for one of them. */
 import { createContext } from 'svelte';
-import type { ChoiceRename, ColumnSpec, SchemaChange } from '../../../../main/contract/index.ts';
+import type { ChoiceRename, ColumnSpec, ColumnSummary, SchemaChange } from '../../../../main/contract/index.ts';
 import { applyChanges } from '../../../../main/shared/columns/changes.ts';
 import { bodyColumn, titleColumn } from '../../../../main/shared/columns/roles.ts';
 import { isEmptyValue } from '../../../../main/shared/fields/column-types.ts';
@@ -17,7 +17,7 @@ import { RenameStep, type RenamePorts } from './rename-step.ts';
 export type ColumnDialog =
   /** `after` is the visible column to the left of the new one. Default: the last. */
   | { readonly name: 'add'; readonly after?: string }
-  | { readonly name: 'edit' | 'rename' | 'delete'; readonly spec: ColumnSpec }
+  | { readonly name: 'edit' | 'rename' | 'delete' | 'summary'; readonly spec: ColumnSpec }
   | { readonly name: 'restore' }
   /** A bulk edit that converts or clears a column's values. */
   | { readonly name: 'values'; readonly title: string; readonly plan: Changes };
@@ -89,7 +89,7 @@ export class ColumnCommands {
   }
 
   /** Opens a column's dialog. A column without values is deleted without one. */
-  openFor(name: 'edit' | 'rename' | 'delete', field: string): void {
+  openFor(name: 'edit' | 'rename' | 'delete' | 'summary', field: string): void {
     const spec = this.specs.find((one) => one.field === field);
     if (spec === undefined) return;
     const isEmpty = (): boolean =>
@@ -151,6 +151,13 @@ export class ColumnCommands {
       ...(fields === null
         ? { changes: [{ column: field, set: {} }, this.#placeChange(field, after)] }
         : { fields: placed(fields, field, after) }),
+    });
+  }
+
+  summarize(field: string, summary: ColumnSummary): Promise<boolean> {
+    return this.#run({
+      text: t('edited', { column: this.#labelOf(field) }),
+      changes: [{ column: field, set: { summary } }],
     });
   }
 
