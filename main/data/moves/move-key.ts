@@ -12,7 +12,7 @@ import { Acts, writesOf } from './acts.ts';
 import { aligned, counted, type Counted, isSameRecord, marksIn } from './counted.ts';
 import { depthAfter } from './fate.ts';
 import { type Followed, followMoves, needsFollowing } from './follow.ts';
-import { lineageOf } from './lineage.ts';
+import { type Lineage, lineageOf } from './lineage.ts';
 import { contextOf, covering, dotOf, hashOf, isLive } from '../../base/formats/versions.ts';
 import {
   type Arrival,
@@ -37,7 +37,7 @@ import { addMove, type Move, NO_JOB, readMoves } from './move-log.ts';
 import { isFollowedIn, type MovePorts, stillArriving } from './ports.ts';
 import { isOwnRecord, lineageSeenBy, originsOf, stayOf } from './origin.ts';
 import { unusedKey } from './unused-key.ts';
-import { DEPARTED, isDeletion, type Step, writeStep } from './writes.ts';
+import { DEPARTED, isDeletion, isDeparture, type Step, writeStep } from './writes.ts';
 
 export interface MoveOptions {
   /** The id of the move of a prefix. A concurrent deletion beats such a move, and rival moves ask no question. */
@@ -165,7 +165,8 @@ async function separateOne(ports: MovePorts, name: KeyName, read: ReadOutcome): 
   const lineage = await lineageOf(ports, name, read);
   const values = read.siblings.filter((one) => isLive(one) && isOwnRecord(lineage, one.past));
   const records = await Promise.all(values.map((one) => counted(ports, name, one)));
-  const stays = records.map(({ version: { past }, origins }) => {
+  const stays = records.map((record) => {
+    const { past } = record.version;
     const [arrival] = lineage.arrivalsOf(past);
     const hasCome =
       arrival === undefined ||
@@ -173,7 +174,7 @@ async function separateOne(ports: MovePorts, name: KeyName, read: ReadOutcome): 
       isReturn(name, arrival, past) ||
       values.some((one) => isEnded(one.past, arrival));
     // A record without an arrival must leave, because another record's departure would rename its stay.
-    return { arrival, origins, past, hasCome, order: arrival ? folderMarksIn(past).upper.size : -1 };
+    return { arrival, record, hasCome, order: arrival ? folderMarksIn(past).upper.size : -1 };
   });
   if (!stays.some(({ hasCome }) => hasCome)) return false;
   stays.sort(
@@ -182,32 +183,79 @@ async function separateOne(ports: MovePorts, name: KeyName, read: ReadOutcome): 
       Number(b.hasCome) - Number(a.hasCome) ||
       (a.arrival && b.arrival ? byRank(b.arrival, a.arrival) : 0),
   );
-  for (const { arrival, origins, past: own } of stays) {
-    const siblings = read.siblings.filter(({ past }) =>
-      arrival ? lineage.hasArrival(past, arrival) : past === own || lineage.isSameNote(past, own),
-    );
-    const context = covering(siblings);
-    const others = records.filter(({ version }) => !siblings.includes(version));
-    const isRelated = (other: Counted): boolean =>
-      isSameRecord(other, { origins }) || lineage.isSameNote(other.version.past, context);
-    if (origins.length === 0 || others.length === 0 || others.some(isRelated)) continue;
-    if ((await ports.level?.reach('acts')) !== true) return false;
-    const isBegun = (there: CausalContext): boolean =>
-      arrivalsIn(there).some(
-        (one) =>
-          one.log === logOf(name) &&
-          one.depth > (arrival?.depth ?? 0) &&
-          isSameRecord({ origins }, { origins: originsIn(there, stayOf(one)) }),
-      );
-    const to = await unusedKey(ports, name, (there) => there.length === 0 || isBegun(covering(there)));
-    const shared = siblings.reduce((all, { past }) => intersection(all, past), context);
-    const base = latestIn(shared, (await ports.keys.history(name)).versions);
-    const source = { siblings, withHidden: contextOf(read), context: '', base };
-    const marks = union(folderMarksIn(context), numberedMark());
-    await moveSiblings(ports, name, to, [source, await ports.keys.read(to)], { folder: NO_JOB, marks });
-    return true;
-  }
+  for (const { record } of stays)
+    if ((await moveApart(ports, { name, read, lineage, records }, record, name)) !== undefined) return true;
   return false;
+}
+
+/**
+ * Moves the record of `version` to `wanted`, or to a numbered key beside it, if all its siblings are `movable`.
+ * @returns `undefined` if the record is not known to differ from the key's other values, or the team is below level 3.
+ */
+export async function separateRecord(
+  ports: MovePorts,
+  name: KeyName,
+  read: ReadOutcome,
+  { version, wanted, movable }: { version: ReadSibling; wanted: KeyName; movable: readonly ReadSibling[] },
+): Promise<Separated | undefined> {
+  if (!isFollowedIn(ports, name.bucket)) return undefined;
+  const lineage = await lineageOf(ports, name, read);
+  if (!lineage.isComplete) throw stillArriving();
+  const values = read.siblings.filter(isLive);
+  // A departure would rename the stay of a record without an arrival.
+  if (values.some(({ past }) => lineage.arrivalsOf(past).length === 0)) return undefined;
+  const siblings = read.siblings.filter((one) => !isDeparture(one) && lineage.isSameNote(one.past, version.past));
+  if (!siblings.every((one) => movable.includes(one))) return undefined;
+  const departure = lineage.departureOf(version);
+  // A late edit follows its record without a further move.
+  if (departure !== undefined) return { to: departure.to, siblings };
+  const records = await Promise.all(values.map((one) => counted(ports, name, one)));
+  return moveApart(ports, { name, read, lineage, records }, await counted(ports, name, version), wanted);
+}
+
+interface SharedKey {
+  readonly name: KeyName;
+  readonly read: ReadOutcome;
+  readonly lineage: Lineage;
+  readonly records: readonly Counted[];
+}
+
+export interface Separated {
+  readonly to: KeyName;
+  readonly siblings: readonly ReadSibling[];
+}
+
+/** The move's id does not include the device, so devices that separate the same versions make the same writes. */
+async function moveApart(
+  ports: MovePorts,
+  { name, read, lineage, records }: SharedKey,
+  { origins, version: { past: own } }: Counted,
+  wanted: KeyName,
+): Promise<Separated | undefined> {
+  const [arrival] = lineage.arrivalsOf(own);
+  const siblings = read.siblings.filter(({ past }) =>
+    arrival ? lineage.hasArrival(past, arrival) : past === own || lineage.isSameNote(past, own),
+  );
+  const context = covering(siblings);
+  const others = records.filter(({ version }) => !siblings.includes(version));
+  const isRelated = (other: Counted): boolean =>
+    isSameRecord(other, { origins }) || lineage.isSameNote(other.version.past, context);
+  if (origins.length === 0 || others.length === 0 || others.some(isRelated)) return undefined;
+  if ((await ports.level?.reach('acts')) !== true) return undefined;
+  const isBegun = (there: CausalContext): boolean =>
+    arrivalsIn(there).some(
+      (one) =>
+        one.log === logOf(name) &&
+        one.depth > (arrival?.depth ?? 0) &&
+        isSameRecord({ origins }, { origins: originsIn(there, stayOf(one)) }),
+    );
+  const to = await unusedKey(ports, wanted, (there) => there.length === 0 || isBegun(covering(there)));
+  const shared = siblings.reduce((all, { past }) => intersection(all, past), context);
+  const base = latestIn(shared, (await ports.keys.history(name)).versions);
+  const source = { siblings, withHidden: contextOf(read), context: '', base };
+  const marks = union(folderMarksIn(context), numberedMark());
+  await moveSiblings(ports, name, to, [source, await ports.keys.read(to)], { folder: NO_JOB, marks });
+  return { to, siblings };
 }
 
 /** Whether a birth continues an earlier record. A backup's versions do not count, because its siblings stay siblings. */

@@ -5,9 +5,10 @@ import type { KeyName } from '../../contract/index.ts';
 import { splitExtension } from '../../base/formats/name-type.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
 import { unusedKey } from '../../data/moves/unused-key.ts';
-import { alignedRead, needsAligning } from '../../data/moves/counted.ts';
+import { alignedApart } from '../../data/moves/counted.ts';
+import { followAndSeparate, separateRecord } from '../../data/moves/move-key.ts';
 import { covering, isLive } from '../../base/formats/versions.ts';
-import { isFollowedIn, type MovePorts } from '../../data/moves/ports.ts';
+import type { MovePorts } from '../../data/moves/ports.ts';
 import { writeStep } from '../../data/moves/writes.ts';
 import { t } from '../../shared/messages/errors.ts';
 
@@ -17,8 +18,8 @@ export interface KeepBoth extends KeyName {
 }
 
 /**
- * Writes the copies before it resolves the conflict. If it is interrupted, the conflict remains, and a second call
- * finds the copies. A sibling that is not named in `others` stays.
+ * Moves the other records away, and copies the other versions of the kept record. If it is interrupted, the conflict
+ * remains, and a second call finds the new keys. A sibling that is not named in `others` stays.
  * @param writerOf Returns the name of a member for the new key, as in `Budget (Ben).xlsx`.
  * @throws ApiError `CHANGED_MEANWHILE` if a named version is no longer a sibling.
  */
@@ -28,8 +29,7 @@ export async function keepBoth(
   writerOf: (member: string) => string,
 ): Promise<readonly string[]> {
   const read = await ports.keys.read(name);
-  const isCounted = needsAligning(read) && isFollowedIn(ports, name.bucket);
-  const { siblings } = isCounted ? (await alignedRead(ports, name, read)).read : read;
+  const { siblings } = read;
   const kept = siblings.find((one) => one.dot === dot && isLive(one));
   const rest = siblings.filter((one) => one !== kept && (others?.includes(one.dot) ?? true));
   if (kept === undefined || others?.some((other) => !siblings.some((one) => one.dot === other)) === true)
@@ -37,20 +37,31 @@ export async function keepBoth(
   if (rest.length === 0) return [];
   const [stem, extension] = splitExtension(name.key);
   const keys: string[] = [];
-  const copied = [kept];
-  for (const version of rest.filter(isLive)) {
-    if (copied.some((one) => hasSameValue(one, version))) continue;
-    copied.push(version);
+  const own = await alignedApart(ports, name, read, kept);
+  const copied = [own];
+  const moved: ReadSibling[] = [];
+  for (const sibling of rest.filter(isLive)) {
+    const version = await alignedApart(ports, name, read, sibling);
+    if (moved.includes(sibling) || copied.some((one) => hasSameValue(one, version))) continue;
     const writer = writerOf(asLastChanged(version).writtenBy).replaceAll('/', '-');
     const wanted = { bucket: name.bucket, key: writer === '' ? name.key : `${stem} (${writer})${extension}` };
-    const isCopy = (found: readonly ReadSibling[]): boolean => found.every((one) => hasSameValue(one, version));
-    const copy = await unusedKey(ports, wanted, isCopy);
-    await writeStep(ports, copy, contentOf(version), { id: ['both', version.dot], past: EMPTY_CONTEXT });
-    keys.push(copy.key);
+    const separated = await separateRecord(ports, name, read, { version: sibling, wanted, movable: rest });
+    if (separated === undefined) copied.push(version);
+    else moved.push(...separated.siblings);
+    keys.push((separated?.to ?? (await writeCopy(ports, wanted, version))).key);
   }
-  const replaced = [kept, ...rest];
-  await writeStep(ports, name, contentOf(kept), { id: replaced.map((one) => one.dot), past: covering(replaced) });
+  const replaced = [kept, ...rest.filter((one) => !moved.includes(one))];
+  if (replaced.length > 1)
+    await writeStep(ports, name, contentOf(own), { id: replaced.map((one) => one.dot), past: covering(replaced) });
+  // A move leaves its deletion beside the kept version.
+  if (moved.length > 0) await followAndSeparate(ports, name, await ports.keys.read(name));
   return keys;
+}
+
+async function writeCopy(ports: MovePorts, wanted: KeyName, version: ReadSibling): Promise<KeyName> {
+  const copy = await unusedKey(ports, wanted, (found) => found.every((one) => hasSameValue(one, version)));
+  await writeStep(ports, copy, contentOf(version), { id: ['both', version.dot], past: EMPTY_CONTEXT });
+  return copy;
 }
 
 function contentOf({ value, contentType }: ReadSibling): Pick<ReadSibling, 'value' | 'contentType'> {

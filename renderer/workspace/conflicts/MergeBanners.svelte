@@ -7,6 +7,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { getMerge } from './merge.svelte.ts';
   import { getMergePresence } from './merge-presence.svelte.ts';
+  import KeepRows from './rows/KeepRows.svelte';
   import { t } from './messages.ts';
 
   const app = getApp();
@@ -36,6 +37,7 @@
     {/snippet}
   </Banner>
 {/if}
+<KeepRows />
 {#if merge.draftRestored && merge.phase === 'merging'}
   <Banner tone="info" testid="merge-draft">
     {merge.draftLost > 0 ? t('draftPartlyKept', { count: merge.draftLost }) : t('draftKept')}

@@ -1,0 +1,54 @@
+<script lang="ts">
+  /** Offers to separate rows that have the same key and no common version. */
+  import { Rows3 } from '@lucide/svelte';
+  import { formatNames } from '../../../client/format-names.ts';
+  import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
+  import { rowOf } from '../../../../main/shared/table/rows.ts';
+  import { action } from '../../../client/action.svelte.ts';
+  import { getApp } from '../../../context/app.svelte.ts';
+  import Banner from '../../../ui/Banner.svelte';
+  import Button from '../../../ui/Button.svelte';
+  import ErrorText from '../../../ui/ErrorText.svelte';
+  import { notify } from '../../../ui/notices.ts';
+  import { getMerge } from '../merge.svelte.ts';
+  import { t } from './messages.ts';
+
+  const app = getApp();
+  const merge = getMerge();
+  const { name } = merge;
+
+  const siblings = $derived(merge.read?.siblings ?? []);
+  const count = $derived(merge.model?.columns.length ?? 0);
+  const isOffered = $derived(
+    merge.phase === 'merging' &&
+      merge.read !== null &&
+      merge.read.base === undefined &&
+      merge.model?.body.kind === 'json' &&
+      count > 1 &&
+      siblings.every(({ value }) => value !== null && rowOf({ key: name.key, text: value, context: '', siblings: 1 })),
+  );
+
+  /** The oldest version keeps the name, so that all devices make the same choice. */
+  const keep = action(async () => {
+    const [dot = '', ...others] = siblings
+      .toSorted((a, b) => (a.writtenAt + a.dot < b.writtenAt + b.dot ? -1 : 1))
+      .map((sibling) => sibling.dot);
+    const { route } = app.router;
+    const { keys } = await app.client.keepBoth({ ...name, dot, others });
+    notify('success', t('kept', { names: formatNames([name.key, ...keys].map(visibleTitle)) }));
+    if (app.router.route === route) app.router.go({ screen: 'keys', bucket: name.bucket });
+  });
+</script>
+
+{#if isOffered}
+  <Banner tone="info">
+    {#snippet icon()}<Rows3 />{/snippet}
+    {t('question')}
+    <ErrorText error={keep.error} small />
+    {#snippet actions()}
+      <Button data-testid="merge-keep-rows" busy={keep.isBusy} onclick={() => void keep.run()}>
+        {t('keep', { count })}
+      </Button>
+    {/snippet}
+  </Banner>
+{/if}

@@ -1,0 +1,13 @@
+import type { Translation } from '../../../../main/shared/i18n/translator.ts';
+import type { t } from './messages.ts';
+
+export default {
+  keepRows: {
+    question: 'Sind das verschiedene Dinge mit demselben Namen?',
+    keep: `{ $count ->
+    [2] Beide Zeilen behalten
+   *[other] Alle { $count } Zeilen behalten
+  }`,
+    kept: 'Als eigene Zeilen behalten: { $names }',
+  },
+} satisfies Translation<typeof t>;
