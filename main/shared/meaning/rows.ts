@@ -76,7 +76,8 @@ export class RowTitles {
   }
 }
 
-function foldedTitle(text: string): string {
+/** Removes the differences that `RowTitles.find` ignores. */
+export function foldedTitle(text: string): string {
   return plainTitle(text).toLowerCase();
 }
 

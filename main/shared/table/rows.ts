@@ -4,7 +4,7 @@ import { BYTE_ORDER_MARK, parseSource } from '../merge/json-source.ts';
 import { readRecord, textOf, type RecordField } from '../fields/record.ts';
 import { looseMatcherOf, looseQueryOf } from '../search/loose.ts';
 import { formatValue, kindNamed } from '../fields/kinds.ts';
-import { withSlashes } from '../meaning/rows.ts';
+import { withoutSuffix, withSlashes } from '../meaning/rows.ts';
 
 export interface TableRow {
   readonly key: string;
@@ -169,11 +169,12 @@ function wordsOf(words: string): readonly string[] {
     .filter((word) => word !== '');
 }
 
-/** Whether the field equals the key in every record that has it. */
+/** Whether the field equals the key, with or without its hidden suffix, in every record that has it. */
 export function repeatsNames(rows: readonly TableRow[], column: string): boolean {
   return rows.every((row) => {
     const value = valueIn(row, column);
-    return value === undefined || (typeof value === 'number' ? String(value) : value) === row.key;
+    const text = typeof value === 'number' ? String(value) : value;
+    return text === undefined || text === row.key || text === withoutSuffix(row.key);
   });
 }
 

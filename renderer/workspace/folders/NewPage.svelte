@@ -128,6 +128,10 @@
     open(name, firstKind, isRefused ? null : await firstText(name, firstKind));
   }
 
+  function addNamesake(table: string): void {
+    open({ bucket: table, key: overlays.newKeyPath + titledKey(title.trim()) }, 'record', neighbours.record);
+  }
+
   /** Stays on the blank page if `text` is `null`. */
   function open(name: KeyName, firstKind: KeyKind, text: string | null | undefined): void {
     isBeginning = false;
@@ -270,6 +274,10 @@
         {#snippet link(text)}<a {href} onclick={() => overlays.close()}>{text}</a>{/snippet}
       </Message>
     </p>
+    {#if kind === 'record'}
+      {@const table = taken.holder.bucket}
+      <div><Button data-testid="new-key-namesake" onclick={() => addNamesake(table)}>{t('addNamesake')}</Button></div>
+    {/if}
   {/if}
   <fieldset class="button-row">
     <legend class="visually-hidden">{t('kindLegend')}</legend>

@@ -106,6 +106,7 @@ export default {
     kindLegend: 'Was soll es werden?',
     inheritedFields: 'Mit den Feldern dieses Ordners: { $fields }',
     titleTaken: '„{ $title }“ gibt es hier schon. <link>Öffnen Sie es</link> oder wählen Sie einen anderen Titel.',
+    addNamesake: 'Weitere Zeile mit diesem Namen anlegen',
     titleChanged: '„{ $wanted }“ gibt es schon, daher heißt dieser Eintrag „{ $title }“.',
     startWriting: 'Schreiben',
     moveTitle: 'Umbenennen oder verschieben',

@@ -102,6 +102,7 @@ export const t = translator('folders', {
   kindLegend: 'What is it?',
   inheritedFields: 'With the fields of this folder: { $fields }',
   titleTaken: 'There is a “{ $title }” here already. <link>Open it</link>, or give this one another title.',
+  addNamesake: 'Add another row with this name',
   titleChanged: 'There is a “{ $wanted }” already, so this one is “{ $title }”.',
   startWriting: 'Write',
   moveTitle: 'Rename or move',

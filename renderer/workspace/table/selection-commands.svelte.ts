@@ -5,7 +5,10 @@ import type { Block } from '../../ui/clipboard-cells.ts';
 import { blockIn, OWN_CELLS, writeBlock } from '../../ui/clipboard-blocks.ts';
 import { editorText } from './cell-edit.ts';
 import { t as cellText } from './cells/messages.ts';
-import { resolveTitles, titleIn } from './cells/pasted-links.ts';
+import { titleIn } from './cells/pasted-links.ts';
+import { t as pasteText } from './pasting/messages.ts';
+import { PasteOffer } from './pasting/paste-offer.svelte.ts';
+import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
 import { sumOf } from '../../../main/shared/table/columns.ts';
 import type { Column } from './columns.ts';
 import { planChanges, type CellTarget } from './bulk-edit.ts';
@@ -57,6 +60,7 @@ export class SelectionCommands {
   readonly #deletion: Deletion;
   /** Returns the focus to the grid. */
   readonly #focus: () => void;
+  readonly pasteOffer: PasteOffer;
   pendingEdit = $state.raw<PendingEdit | null>(null);
   newRow = $state.raw<RowRequest | null>(null);
   readonly count = $derived.by(() => this.#session.selection.area.bottom - this.#session.selection.area.top + 1);
@@ -71,6 +75,7 @@ export class SelectionCommands {
 
   constructor(app: App, session: TableSession, deletion: Deletion, focus: () => void) {
     [this.#app, this.#session, this.#deletion, this.#focus] = [app, session, deletion, focus];
+    this.pasteOffer = new PasteOffer(app, session.table.schema);
   }
 
   get rows(): readonly TableRow[] {
@@ -275,15 +280,9 @@ export class SelectionCommands {
     // handle it.
     if (selection.area.left === 0 && block.length > 1 && first.length > 1) return false;
     const { aims, beyond } = editing.pasted(block, warningConverter(data, block));
-    if (aims.some((aim) => titleIn(aim) !== undefined)) {
-      void resolveTitles(this.#app.client, aims).then((inputOf) =>
-        this.#pasteInto(
-          aims.map((aim) => ({ ...aim, typed: inputOf(aim) })),
-          beyond,
-          block,
-        ),
-      );
-    } else this.#pasteInto(aims, beyond, block);
+    if (aims.some((aim) => titleIn(aim) !== undefined) || planChanges(aims).fault !== null)
+      void this.pasteOffer.prepare(aims, false).then((cells) => cells && this.#pasteInto(cells, beyond, block));
+    else this.#pasteInto(aims, beyond, block);
     return true;
   }
 
@@ -316,12 +315,17 @@ export class SelectionCommands {
     const { client } = this.#app;
     const ports: NewRecordPorts = { read: (wanted) => readKey(client, wanted), put: (params) => saving.put(params) };
     const pasted = block.map((cells) => cells.map((typed, at) => ({ kind: table.columns[at]?.spec, typed })));
-    const inputOf = await resolveTitles(client, pasted.flat());
+    const prepared = await this.pasteOffer.prepare(pasted.flat(), true);
+    if (prepared === null) return { first: undefined, fault: null };
+    let next = 0;
     const planned = planRecords(
       table,
-      pasted.map((cells) => cells.map(inputOf)),
+      block.map((cells) => cells.map((typed) => prepared[next++]?.typed ?? typed)),
       [...filterPreset(table), ...preset],
     );
+    const [namesake] = planned.namesakes;
+    if (namesake !== undefined)
+      notify('info', pasteText('namesakes', { count: planned.namesakes.length, name: visibleTitle(namesake) }));
     if (planned.records.length > RECORDS_AT_ONCE) {
       const records = planned.records.map(({ key, text }) => ({ key, create: text }));
       const keys = new Set(records.map(({ key }) => key));

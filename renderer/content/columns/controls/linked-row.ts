@@ -1,4 +1,5 @@
 /** Creates the row that is typed into a link picker. */
+import type { ColumnSpec } from '../../../../main/contract/index.ts';
 import { titleColumn } from '../../../../main/shared/columns/roles.ts';
 import { readKey } from '../../../../main/shared/reads.ts';
 import { storedTitle } from '../../../../main/shared/meaning/rows.ts';
@@ -12,16 +13,22 @@ import { pushCreation } from '../../../context/undo/own-writes.ts';
 import { notify } from '../../../ui/notices.ts';
 import { t } from './messages.ts';
 
+/** The key and the value of a new row that has only a title. */
+export function linkedRow(columns: readonly ColumnSpec[], title: string): { key: string; value: string } {
+  const column = titleColumn(columns);
+  const value = JSON.stringify(column === undefined ? {} : { [column.field]: title }, null, 2);
+  return { key: column === undefined ? storedTitle(title) : titledKey(title), value };
+}
+
 /** Returns the row's key. A value that already has this key is kept. */
 export async function createLinkedRow(app: App, bucket: string, title: string): Promise<string> {
   const { client } = app;
-  const column = titleColumn((await client.schema({ bucket })).columns);
-  const name = { bucket, key: column === undefined ? storedTitle(title) : titledKey(title) };
+  const { key, value } = linkedRow((await client.schema({ bucket })).columns, title);
+  const name = { bucket, key };
   const error = validateName('key', name.key);
   if (error !== null) throw new Error(error);
   const { siblings, context } = await readKey(client, name);
   if (siblings.some(({ deleted }) => !deleted)) return name.key;
-  const value = JSON.stringify(column === undefined ? {} : { [column.field]: title }, null, 2);
   await putWithFallback(client, {
     ...name,
     value,

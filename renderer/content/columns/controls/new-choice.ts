@@ -4,19 +4,19 @@ import { t } from '../../../context/undo/messages.ts';
 import type { UndoStack } from '../../../context/undo/undo-stack.svelte.ts';
 import type { FolderSchema } from '../folder-schema.svelte.ts';
 
-/** Adds a choice to a column, as an undo step. With `seenChoices`, the member keeps the choices that others add. */
+/** Adds choices to a column, as one undo step. With `seenChoices`, the member keeps the choices that others add. */
 export async function addChoice(
   undo: UndoStack,
   schema: Pick<FolderSchema, 'change'>,
   { field, choices: before = [] }: ColumnSpec,
-  choice: string,
+  ...added: readonly string[]
 ): Promise<void> {
-  const after = [...before, choice];
+  const after = [...before, ...added];
   const change = (seenChoices: readonly string[], choices: readonly string[]): Promise<null> =>
     schema.change([{ column: field, seenChoices, set: { choices } }]).then(() => null);
   undo.push(
     undo.reversible(
-      () => t('choiceAdded', { choice: visible(choice) }),
+      () => t('choiceAdded', { choice: visible(added.join(', ')) }),
       (direction) => (direction === 'undo' ? change(after, before) : change(before, after)),
     ),
   );

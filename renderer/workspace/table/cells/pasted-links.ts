@@ -1,7 +1,6 @@
 /** Turns the titles that are pasted into a link column into the ids that the column stores. */
 import type { Api } from '../../../../main/contract/index.ts';
 import { isRecordId } from '../../../../main/shared/record-id.ts';
-import { titleColumn } from '../../../../main/shared/columns/roles.ts';
 import { rowOf } from '../../../../main/shared/table/rows.ts';
 import { RowTitles, titleOfRow } from '../../../../main/shared/meaning/rows.ts';
 import { validateName } from '../../../client/key-name.ts';
@@ -10,7 +9,7 @@ import type { CellKind } from '../cell-edit.ts';
 
 type Client = Pick<Api, 'recordIds' | 'rows' | 'schema'>;
 
-interface PastedCell {
+export interface PastedCell {
   readonly kind: CellKind | undefined;
   readonly typed: string;
 }
@@ -40,33 +39,23 @@ export async function resolveTitles(
   return (cell) => ids.get(JSON.stringify(titleIn(cell) ?? null)) ?? cell.typed;
 }
 
-/** A row keeps its key when its title column changes, so a key then counts only if no row has it as its title. */
+/** A text that names no row may be the key of a note or a file. */
 async function idsByTitle(client: Client, bucket: string, titles: readonly string[]): Promise<Map<string, string>> {
   const ids = new Map<string, string>();
-  const issue = async (wanted: readonly string[], toKey: (title: string) => string): Promise<void> => {
-    for (const some of chunks(wanted, KEYS_PER_REQUEST)) {
-      const found = await client.recordIds({ bucket, keys: some.map(toKey) }).catch(() => undefined);
-      for (const [at, title] of some.entries()) {
-        const id = found?.ids[at];
-        if (id) ids.set(title, id);
-      }
+  const rows = await loadTitles(client, bucket);
+  const unambiguous = titles.filter((title) => rows.find(title).length < 2);
+  for (const some of chunks(unambiguous, KEYS_PER_REQUEST)) {
+    const keys = some.map((title) => rows.find(title)[0] ?? title);
+    const found = await client.recordIds({ bucket, keys }).catch(() => undefined);
+    for (const [at, title] of some.entries()) {
+      const id = found?.ids[at];
+      if (id) ids.set(title, id);
     }
-  };
-  const { columns } = await client.schema({ bucket });
-  if (titleColumn(columns) === undefined) await issue(titles, (title) => title);
-  const missing = titles.filter((title) => !ids.has(title));
-  const keyOf = missing.length === 0 ? undefined : await loadKeyFinder(client, bucket).catch(() => undefined);
-  if (keyOf === undefined) return ids;
-  const unambiguous = missing.filter((title) => keyOf(title) !== undefined);
-  await issue(unambiguous, (title) => keyOf(title) ?? title);
+  }
   return ids;
 }
 
-/** Returns a function that gives the key of the only row that a text can mean. */
-export async function loadKeyFinder(
-  client: Pick<Api, 'rows' | 'schema'>,
-  bucket: string,
-): Promise<(title: string) => string | undefined> {
+export async function loadTitles(client: Pick<Api, 'rows' | 'schema'>, bucket: string): Promise<RowTitles> {
   const { columns } = await client.schema({ bucket });
   const rows = new Map<string, string>();
   let after: string | undefined;
@@ -75,7 +64,15 @@ export async function loadKeyFinder(
     for (const row of page.rows) rows.set(row.key, titleOfRow(row.key, columns, rowOf(row)?.values ?? {}));
     after = page.next;
   } while (after !== undefined);
-  const titles = new RowTitles(rows);
+  return new RowTitles(rows);
+}
+
+/** Returns a function that gives the key of the only row that a text can mean. */
+export async function loadKeyFinder(
+  client: Pick<Api, 'rows' | 'schema'>,
+  bucket: string,
+): Promise<(title: string) => string | undefined> {
+  const titles = await loadTitles(client, bucket);
   return (title) => {
     const [key, rival] = titles.find(title);
     return rival === undefined ? key : undefined;

@@ -35,41 +35,44 @@ interface NewRecord {
   readonly text: string;
 }
 
+interface Planned {
+  readonly records: readonly NewRecord[];
+  readonly errors: readonly string[];
+  /** The keys that have a hidden suffix because another row has their name. */
+  readonly namesakes: readonly string[];
+}
+
 /**
  * @param block One row per record: its name, then its cells. A cell that is invalid for its column is stored as text.
  * @param preset Fields that each record starts with.
  */
-export function planRecords(
-  table: RecordTable,
-  block: readonly (readonly string[])[],
-  preset: Preset = [],
-): { readonly records: readonly NewRecord[]; readonly errors: readonly string[] } {
+export function planRecords(table: RecordTable, block: readonly (readonly string[])[], preset: Preset = []): Planned {
   const like = withBlanks(recordTemplate(table.rows.slice(-NEIGHBOURS)), table.schema.columns);
   const start = preset.reduce((text, [field, written]) => withField(text, field, written), like);
-  const keyOf = table.titleColumn === undefined ? keysByName(table) : titledKey;
-  const records = new Map<string, NewRecord>();
+  const taken = new Set(table.rows.flatMap(({ key }) => [key, storedTitle(shownTitle(key))]));
+  const records: NewRecord[] = [];
   const errors: string[] = [];
+  const namesakes: string[] = [];
   for (const [name = '', ...cells] of block.filter((row) => row.some((cell) => cell.trim() !== ''))) {
-    const key = keyOf(name.trim());
-    // Two concurrent writes with the same name would become siblings.
-    const error = records.has(key) ? t('nameTaken', { record: visibleTitle(key) }) : validateName('key', key);
-    if (error === null) records.set(key, { key, text: filled(start, table, key, [name, ...cells]) });
-    else errors.push(error);
+    const wanted = (table.titleColumn === undefined ? storedTitle : titledKey)(name.trim());
+    const error = validateName('key', wanted);
+    if (error !== null) {
+      errors.push(error);
+      continue;
+    }
+    const key = taken.has(wanted) ? titledKey(name.trim()) : wanted;
+    if (key !== wanted) namesakes.push(key);
+    taken.add(wanted);
+    records.push({ key, text: filled(start, table, wanted, [name, ...cells]) });
   }
-  return { records: [...records.values()], errors };
-}
-
-/** A name that the table shows gets that row's key, and is refused as taken. Imported keys have real slashes. */
-function keysByName({ rows }: RecordTable): (name: string) => string {
-  const keys = new Map(rows.map(({ key }) => [storedTitle(shownTitle(key)), key]));
-  return (name) => keys.get(storedTitle(name)) ?? storedTitle(name);
+  return { records, errors, namesakes };
 }
 
 /** Writes all records at once, so they must be few. */
 export async function addRecords(
   ports: NewRecordPorts,
   table: RecordTable,
-  planned: ReturnType<typeof planRecords>,
+  planned: Pick<Planned, 'records' | 'errors'>,
 ): Promise<Added> {
   const rows: TableRow[] = [];
   const errors = [...planned.errors];

@@ -29,9 +29,12 @@ test('a new record gets the fields of its neighbours', async () => {
   const { rows, errors } = await addRecords(
     ports,
     table,
-    planRecords(table, [[' Lamp 3 '], ['Lamp 4', 'Attic', '7', 'beyond'], ['Lamp 2'], ['']]),
+    planRecords(table, [[' Lamp 3 '], ['Lamp 4', 'Attic', '7', 'beyond'], ['']]),
   );
-  assert.deepEqual([rows.length, errors], [2, ['There is a “Lamp 2” already.']]);
+  assert.deepEqual([rows.length, errors], [2, []]);
+  const unlisted = await addRecords(ports, table, { records: [{ key: 'Lamp 2', text: '{}' }], errors: [] });
+  assert.deepEqual(unlisted.errors, ['There is a “Lamp 2” already.']);
+  assert.equal(JSON.parse(planRecords(table, [['Lamp 2']]).records[0]!.text).Item, 'Lamp 2');
   assert.deepEqual(
     [...written].map(([key, value]) => [key, JSON.parse(value)]),
     [
@@ -62,18 +65,18 @@ test('pasted rows with the same name create no siblings', async () => {
     ]),
   );
   assert.deepEqual(
-    [rows.length, errors, written.map((text) => JSON.parse(text) as unknown)],
-    [1, ['There is a “Lamp 2” already.'], [{ place: 'B14' }]],
+    [new Set(rows.map(({ key }) => key)).size, errors, written.map((text) => JSON.parse(text) as unknown)],
+    [2, [], [{ place: 'B14' }, { place: 'B15' }]],
   );
   table.close();
 });
 
-test('a typed name finds the imported row that looks the same', async () => {
+test('a typed name gets a hidden suffix if an imported row looks the same', async () => {
   const { table } = await openTable({ 'Tube 26/28': { n: 1 }, 'Bell.json': { n: 2 } });
   const { records } = planRecords(table, [['Tube 26/28'], ['Bell'], ['Tyre 26/28']]);
   assert.deepEqual(
-    records.map(({ key }) => key),
-    ['Tube 26/28', 'Bell.json', 'Tyre 26\u221528'],
+    records.map(({ key }) => key.replace(/~[\da-f]{12}$/, '~')),
+    ['Tube 26\u221528 ~', 'Bell ~', 'Tyre 26\u221528'],
   );
   table.close();
 });
