@@ -85,6 +85,22 @@ export function lineHunks(before: readonly string[], after: readonly string[]): 
   return found;
 }
 
+/** Joins hunks between which every part of `before` satisfies `isGap`. */
+export function joinedHunks<T>(before: readonly T[], found: readonly Hunk[], isGap: (part: T) => boolean): Hunk[] {
+  const joined: Hunk[] = [];
+  for (const hunk of found) {
+    const last = joined.at(-1);
+    if (last === undefined || !before.slice(last.at + last.removed, hunk.at).every(isGap)) joined.push(hunk);
+    else
+      joined[joined.length - 1] = {
+        ...last,
+        removed: hunk.at + hunk.removed - last.at,
+        added: hunk.to + hunk.added - last.to,
+      };
+  }
+  return joined;
+}
+
 /** The longest common subsequence of the parts that occur exactly once on each side. */
 function anchorsOf(
   before: readonly string[],

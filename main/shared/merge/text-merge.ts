@@ -133,7 +133,7 @@ function checked(
 }
 
 /** Joins hunks that overlap or touch, so two insertions at the same position conflict. */
-function regionsOf(all: readonly Hunk[]): Region[] {
+export function regionsOf(all: readonly Hunk[]): Region[] {
   const regions: Region[] = [];
   for (const { at: start, removed } of all.toSorted((a, b) => a.at - b.at)) {
     const end = start + removed;
@@ -145,7 +145,7 @@ function regionsOf(all: readonly Hunk[]): Region[] {
 }
 
 /** The text that a side has in place of a region of the base. */
-function sliceOf({ lines, hunks: own }: Side, { start, end }: Region): string {
+export function sliceOf({ lines, hunks: own }: Side, { start, end }: Region): string {
   return lines.slice(shifted(own, start, false), shifted(own, end, true)).join('');
 }
 
@@ -171,11 +171,8 @@ function decisionAt(
 }
 
 function placeOf({ start, end }: Region, lines: readonly string[]): string {
-  const first = String(start + 1);
-  const last = String(end);
-  if (start < end) return first === last ? t('line', { line: last }) : t('lines', { first, last });
-  if (start === 0) return t('atStart');
-  return start >= lines.length ? t('atEnd') : t('afterLine', { line: last });
+  if (start === 0) return t(end < lines.length ? 'atStart' : 'wholeText');
+  return t(end < lines.length ? 'inText' : 'atEnd');
 }
 
 function settle(passages: Passage[], lines: readonly string[]): void {

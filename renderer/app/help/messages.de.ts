@@ -122,6 +122,7 @@ export default {
     takeVersion: 'Version übernehmen; 1 2 ist die zwölfte',
     takeBase: 'Den Stand davor übernehmen',
     takeWholeVersion: 'Eine Version ganz übernehmen',
+    takePhrases: 'Jede Änderung einzeln wählen',
     takeAll: 'Beide oder alle',
     takeSum: 'Summe der Änderungen; auch +',
     leaveOut: 'Weglassen',

@@ -120,6 +120,7 @@ export const t = translator('help', {
   takeVersion: 'Take a version; 1 2 is the twelfth',
   takeBase: 'Take what was before',
   takeWholeVersion: 'Take all of a version',
+  takePhrases: 'Choose change by change',
   takeAll: 'Both, or all',
   takeSum: 'Sum of the changes; also +',
   leaveOut: 'Leave it out',

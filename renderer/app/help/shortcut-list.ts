@@ -208,6 +208,7 @@ export const shortcutGroups = (): readonly ShortcutGroup[] => [
       row('0', t('takeBase')),
       row('Shift 1 – 9', t('takeWholeVersion')),
       row('b', t('takeAll')),
+      row('w', t('takePhrases')),
       row('s', t('takeSum')),
       row('x', t('leaveOut')),
       row('e', t('editResult')),

@@ -12,11 +12,9 @@
     against?: string | undefined;
     /** Highlights single words. A price or a date is highlighted whole. */
     isWords?: boolean;
-    /** Uses a monospaced font, for the source of a note. */
-    isSource?: boolean;
     charsMax?: number;
   }
-  let { view, against, isWords = false, isSource = false, charsMax = 20_000 }: Props = $props();
+  let { view, against, isWords = false, charsMax = 20_000 }: Props = $props();
 
   const short = $derived(shortened(view, charsMax));
   const text = $derived(short.text);
@@ -26,7 +24,7 @@
 {#if text === ''}
   <span class="none">{t('empty')}</span>
 {:else}
-  <span class={['value', { 'source-text': isSource }]}>
+  <span class="value">
     {#if view.shape === 'text' && isChanged && isWords}
       {#each wordDiff(against?.slice(0, charsMax) ?? '', text) as part, index (index)}{#if part.changed}<ins>
             {visibleText(part.text)}

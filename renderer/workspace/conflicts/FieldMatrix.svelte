@@ -41,13 +41,7 @@
     class={['scroller outlined', { narrow: model.columns.length > FEW }]}
     style:--versions={model.columns.length + 1}
   >
-    <table
-      class={merge.layout}
-      role="grid"
-      aria-label={t('differences')}
-      aria-rowcount={decisions.length + 1}
-      data-testid="merge-grid"
-    >
+    <table class={merge.layout} role="grid" aria-label={t('differences')} data-testid="merge-grid">
       <thead role="rowgroup">
         <tr role="row">
           <th role="columnheader" scope="col" class="field">{t('field')}</th>

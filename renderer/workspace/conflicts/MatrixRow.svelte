@@ -3,6 +3,8 @@
   import { getMerge } from './merge.svelte.ts';
   import { isEditable } from './model/resolution.ts';
   import DecisionTools from './DecisionTools.svelte';
+  import PhraseChooser from './passages/PhraseChooser.svelte';
+  import { phrasingOf } from './passages/phrases.ts';
   import ResultEdit from './ResultEdit.svelte';
   import StateMark from './StateMark.svelte';
   import TakeButton from './TakeButton.svelte';
@@ -81,6 +83,19 @@
     {/if}
   </td>
 </tr>
+{#if editable && (phrasingOf(decision)?.phrases.length ?? 0) > 1}
+  <!-- svelte-ignore a11y_no_redundant_roles (as in FieldMatrix) -->
+  <tr
+    role="row"
+    class={[merge.layout, { focused }]}
+    data-place={decision.id}
+    onfocusin={() => (merge.focused = decision.id)}
+  >
+    <td role="gridcell" colspan={merge.layout === 'variants' ? 3 : decision.cells.length + 3}>
+      <PhraseChooser {decision} {tabindex} />
+    </td>
+  </tr>
+{/if}
 
 <style>
   th,

@@ -5,10 +5,12 @@
   import ColumnLegend from './ColumnLegend.svelte';
   import FieldMatrix from './FieldMatrix.svelte';
   import KeepOrDelete from './KeepOrDelete.svelte';
+  import { setNoteName } from './passages/note-context.ts';
   import TextCards from './TextCards.svelte';
   import { t } from './messages.ts';
 
   const merge = getMerge();
+  setNoteName(merge.name);
   const model = $derived(merge.model);
   const inGrid = $derived(model?.decisions.filter(({ kind }) => kind !== 'text' && kind !== 'existence') ?? []);
   const passages = $derived(model === null ? [] : passagesOf(model));

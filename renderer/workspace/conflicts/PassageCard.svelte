@@ -3,6 +3,7 @@
   import type { Decision } from '../../../main/shared/merge/decision.ts';
   import { getMerge } from './merge.svelte.ts';
   import DecisionTools from './DecisionTools.svelte';
+  import PhraseChooser from './passages/PhraseChooser.svelte';
   import ResultEdit from './ResultEdit.svelte';
   import StateMark from './StateMark.svelte';
   import ValueText from './ValueText.svelte';
@@ -27,6 +28,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (the card is a stop for the arrow keys and for Tab) -->
 <section
   class={['card outlined', mark, { focused }]}
+  role="group"
   tabindex="0"
   aria-label={t('passage', { label: decision.label })}
   data-testid="merge-card"
@@ -57,6 +59,7 @@
   {#if expanded}
     {#if decision.base === undefined}<p class="unknown">{t('noBase')}</p>{/if}
     <VariantList {decision} />
+    <PhraseChooser {decision} />
   {/if}
   <div class="result" data-testid="merge-result-cell">
     <span class="caption fine-print">{t('result')}</span>
@@ -64,7 +67,7 @@
       <ResultEdit {decision} large />
     {:else if result !== undefined}
       <span class="saved">
-        <ValueText {decision} cell={result} against={decision.base} absentWords={t('leftOut')} />
+        <ValueText {decision} cell={result} absentWords={t('leftOut')} />
       </span>
     {/if}
   </div>
@@ -72,8 +75,17 @@
 
 <style>
   .card {
+    --chooser-inset: var(--space-4);
     display: grid;
     overflow: hidden;
+  }
+  /* A passage is never clipped, because its change may be in the last line. */
+  .card :global(.merge-choice .shown) {
+    min-width: 0;
+    max-height: none;
+  }
+  .card > :global(.chooser) {
+    border-top: 1px solid var(--line);
   }
   .open {
     border-color: color-mix(in oklab, var(--conflict) 55%, var(--line));

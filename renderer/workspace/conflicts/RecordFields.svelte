@@ -7,6 +7,7 @@
   import { isWords } from './decision-view.ts';
   import { t } from './messages.ts';
   import { UNDECIDED } from './model/outcome.ts';
+  import NoteText from './passages/NoteText.svelte';
   import UndecidedText from './UndecidedText.svelte';
 
   interface Props {
@@ -34,7 +35,12 @@
       <div class={{ wide: isLong || labels.isBody(field) }}>
         <dt class="fine-print">{visible(labels.label(field))}</dt>
         <dd>
-          {#if isObject(before)}
+          {#if labels.isBody(field) && typeof value === 'string' && value !== ''}
+            <NoteText
+              text={value}
+              against={isObject(before) ? labels.view(field, member(before, field)).text : undefined}
+            />
+          {:else if isObject(before)}
             <ComparedValue {view} against={labels.view(field, member(before, field)).text} isWords={isWords(value)} />
           {:else if view.text.includes(UNDECIDED) || (isLong && view.shape === 'text')}
             <UndecidedText text={view.text} />

@@ -116,7 +116,7 @@
 {#if editing && column?.control !== 'picker'}
   <div class={{ dated: column?.control === 'calendar' }}>
     <textarea
-      class={['inset-focus', { source: large || !isEditedAsText(decision) }]}
+      class={['inset-focus', { source: !isEditedAsText(decision) }]}
       bind:this={box}
       {rows}
       value={text}
@@ -150,7 +150,7 @@
       {#if cell === undefined}
         <span class="open">{invalid ? t('resultInvalid') : t('resultOpen')}</span>
       {:else}
-        <ValueText {decision} {cell} against={decision.base} absentWords={t('leftOut')} />
+        <ValueText {decision} {cell} against={large ? undefined : decision.base} absentWords={t('leftOut')} />
       {/if}
     </span>
     <Pencil size={13} aria-hidden="true" />

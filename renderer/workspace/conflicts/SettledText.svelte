@@ -1,27 +1,37 @@
 <script lang="ts">
   /** A passage that is the same in all versions. A long passage collapses to its first and last lines. */
+  import { linesOf } from '../../../main/shared/merge/text-diff.ts';
+  import { normalized, type Enclosure } from './passages/note-structure.ts';
+  import NoteText from './passages/NoteText.svelte';
   import { t } from './messages.ts';
 
   interface Props {
     text: string;
+    /** Returns `undefined` for plain text. */
+    enclosureAt: (offset: number) => Enclosure | undefined;
   }
-  let { text }: Props = $props();
+  let { text, enclosureAt }: Props = $props();
 
   const LINES_MAX = 9;
-  const lines = $derived(text.replace(/\n$/, '').split('\n'));
+  const lines = $derived(linesOf(normalized(text)));
   const folds = $derived(lines.length > LINES_MAX);
   let unfolded = $state(false);
 </script>
 
+{#snippet excerpt(from: number, to?: number)}
+  {@const enclosure = enclosureAt(lines.slice(0, from).join('').length)}
+  <NoteText text={lines.slice(from, to).join('')} isMarkdown={enclosure !== undefined} {enclosure} />
+{/snippet}
+
 <div class="settled">
   {#if folds && !unfolded}
-    <pre class="source-text">{lines.slice(0, 3).join('\n')}</pre>
+    {@render excerpt(0, 3)}
     <button class="link-button" type="button" onclick={() => (unfolded = true)}>
       {t('sharedLines', { count: lines.length - 6 })}
     </button>
-    <pre class="source-text">{lines.slice(-3).join('\n')}</pre>
+    {@render excerpt(-3)}
   {:else}
-    <pre class="source-text">{lines.join('\n')}</pre>
+    {@render excerpt(0)}
   {/if}
 </div>
 
@@ -29,9 +39,6 @@
   .settled {
     padding: 0 var(--space-4);
     color: var(--text-muted);
-  }
-  pre {
-    line-height: 1.55;
   }
   button {
     padding: var(--space-1) 0;

@@ -1,15 +1,18 @@
 <script lang="ts">
   /** One variant or the result of a decision. */
-  import type { Cell, Decision } from '../../../main/shared/merge/decision.ts';
+  import type { Cell } from '../../../main/shared/merge/decision.ts';
   import { visibleText } from '../../../main/shared/visible.ts';
   import { getFieldLabels } from '../../content/columns/field-labels.ts';
   import ComparedValue from './ComparedValue.svelte';
   import { isWords, variantDetail, variantView } from './decision-view.ts';
+  import { textIn } from '../../../main/shared/merge/text-merge.ts';
+  import type { NamedDecision } from './model/merge-model.ts';
+  import NoteText from './passages/NoteText.svelte';
   import { t } from './messages.ts';
 
   interface Props {
     cell: Cell;
-    decision: Decision;
+    decision: NamedDecision;
     /** Without it, nothing is highlighted. */
     against?: Cell | undefined;
     absentWords: string;
@@ -20,13 +23,27 @@
   const { links } = getFieldLabels();
 </script>
 
-{#if cell.is === 'value'}
+{#if cell.is === 'value' && decision.kind === 'text'}
+  {@const { enclosure } = decision}
+  {#if textIn(cell).trim() === ''}
+    <span class="none small-print">
+      {against !== undefined && textIn(against).trim() !== '' ? absentWords : t('empty')}
+    </span>
+  {:else}
+    <NoteText
+      text={textIn(cell)}
+      against={against && textIn(against)}
+      isMarkdown={enclosure !== undefined}
+      {enclosure}
+      {charsMax}
+    />
+  {/if}
+{:else if cell.is === 'value'}
   {@const detail = variantDetail(cell.value, decision, links)?.slice(0, charsMax)}
   <ComparedValue
     view={variantView(cell.value, decision, links)}
     against={against?.is === 'value' ? variantView(against.value, decision, links).text : undefined}
     isWords={isWords(cell.value)}
-    isSource={decision.kind === 'text'}
     {charsMax}
   />{#if detail !== undefined}<span class="detail fine-print">{visibleText(detail)}</span>{/if}
 {:else}

@@ -9,6 +9,7 @@ import type { Column } from './model/siblings.ts';
 import { writersShort } from '../../client/writer-lists.ts';
 import type { Choice } from './model/resolution.ts';
 import { columnByDot } from './model/siblings.ts';
+import { t as passageText } from './passages/messages.ts';
 import { t } from './messages.ts';
 
 /** @param ownColumn Index of this device's column, whose author is called "you". */
@@ -49,6 +50,10 @@ export function choiceText(choice: Choice, columns: readonly Column[], names: re
       return t('choseSum');
     case 'both':
       return t('choseBoth');
+    case 'phrases': {
+      const count = choice.picks.filter((pick) => pick === null).length;
+      return count === 0 ? passageText('combined') : passageText('changesLeft', { count });
+    }
     case 'absent':
       return t('leftOut');
     case 'edit':

@@ -218,6 +218,7 @@ export class Merge {
   markOf(decision: Decision): DecisionState {
     const choice = this.choiceOf(decision);
     if (choice === undefined) return decision.verdict.state === 'auto' ? 'auto' : 'open';
+    if (choice.take === 'phrases' && choice.picks.includes(null)) return 'open';
     return choice.take === 'all' || this.cellOf(decision) !== undefined ? 'chosen' : 'invalid';
   }
 

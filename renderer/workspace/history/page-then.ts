@@ -5,7 +5,7 @@ import { shapeOf } from '../../content/forms/shape.ts';
 import { piecesOf, type Piece } from '../../content/notes/pieces.ts';
 import { languageOf } from '../../../main/shared/content-type.ts';
 import { asText } from '../../client/sibling.ts';
-import { pageDiff } from './page-diff.ts';
+import { pageDiff } from '../../content/notes/page-diff.ts';
 
 /** Longer texts get a line diff instead, which is truncated. */
 const CHARS_MAX = 200_000;

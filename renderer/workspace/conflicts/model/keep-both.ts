@@ -10,25 +10,40 @@ import {
   type Decision,
 } from '../../../../main/shared/merge/decision.ts';
 import { canonical, isArray, type Json } from '../../../../main/shared/merge/json-value.ts';
+import { isBlank, isItem } from '../../../../main/shared/merge/outline.ts';
+import { linesOf } from '../../../../main/shared/merge/text-diff.ts';
+import { phrasingOf, withAllChanges } from '../passages/phrases.ts';
 
-/** Concatenates texts, or unites lists. Returns `undefined` if the field's kind allows neither. */
-export function bothOf({ kind, base, cells, verdict, declared }: Decision): Cell | undefined {
+/** Combines texts, or unites lists. Returns `undefined` if the field's kind allows neither, or a sentence would double. */
+export function bothOf(decision: Decision): Cell | undefined {
+  const { kind, base, cells, verdict, declared } = decision;
   if (kind !== 'field' && kind !== 'text') return undefined;
   const baseKey = base === undefined ? undefined : cellKey(base);
   const distinct = new Map(cells.map((cell) => [cellKey(cell), cell]));
   const changed = [...distinct].flatMap(([key, cell]) => (cell.is === 'value' && key !== baseKey ? [cell.value] : []));
   if (changed.length < 2) return undefined;
   const joined = joinedOf(verdict);
-  if (kind === 'text') return joined ?? (changed.every(isString) ? cellOf(changed.reduce(withLines)) : undefined);
+  if (kind === 'text') return joined ?? (changed.every(isString) ? bothTexts(decision, changed) : undefined);
   const values = changed.filter((value) => !isEmptyValue(value));
   const allows = (combination: Combination): boolean =>
     values.every((value) => (declared?.combination ?? kindOf(value).combination?.(value)) === combination);
   if (values.length < 2) return undefined;
-  if (values.every(isString) && allows('join'))
-    return joined ?? cellOf(values.join(values.some((value) => value.includes('\n')) ? '\n' : ' '));
+  if (values.every(isString) && allows('join')) return joined ?? bothTexts(decision, values);
   if (values.every(isArray) && allows('union'))
     return joined ?? cellOf([...new Map(values.flat().map((entry) => [canonical(entry), entry])).values()]);
   return undefined;
+}
+
+/** Applies all changes to one text. If they overlap, only list items and texts that share no words are concatenated. */
+function bothTexts(decision: Decision, texts: readonly string[]): Cell | undefined {
+  const phrasing = phrasingOf(decision);
+  if (phrasing !== undefined && (phrasing.phrases.length > 1 || /[\p{L}\p{N}]/u.test(phrasing.shared.join('')))) {
+    const combined = withAllChanges(phrasing);
+    const areItems = texts.flatMap(linesOf).every((line) => isItem(line) || isBlank(line));
+    if (combined !== undefined || !areItems) return combined;
+  }
+  if (decision.kind === 'text') return cellOf(texts.reduce(withLines));
+  return cellOf(texts.join(texts.some((text) => text.includes('\n')) ? '\n' : ' '));
 }
 
 function isString(value: Json): value is string {

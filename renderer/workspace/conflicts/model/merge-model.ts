@@ -11,6 +11,8 @@ import { titleOfRow } from '../../../../main/shared/meaning/rows.ts';
 import { modelOf, type MergeModel as Model } from '../../../../main/shared/merge/merge-model.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 import { t } from '../../../content/columns/messages.ts';
+import { languageOf } from '../../../../main/shared/content-type.ts';
+import { NoteStructure, type Enclosure } from '../passages/note-structure.ts';
 import { mergeInput, type Column } from './siblings.ts';
 
 export type MergeModel = Model<Column>;
@@ -18,6 +20,8 @@ export type MergeModel = Model<Column>;
 export interface NamedDecision extends Decision {
   /** For an order, the texts of a checklist's items by `#id`. */
   readonly itemNames?: ReadonlyMap<string, string>;
+  /** Present for a passage of Markdown. */
+  readonly enclosure?: Enclosure;
 }
 
 const ITEM_CHARS_MAX = 60;
@@ -32,7 +36,31 @@ export function mergeModel(read: Pick<ReadResult, 'siblings' | 'base'>, specs: r
   const names = new Map(itemNames);
   if (!specs.some(({ field }) => field === body)) names.set(body, t('pageText'));
   const model = modelOf(input, { shown: (name) => visible(names.get(name) ?? name), declared: declaredFields(specs) });
-  return { ...model, decisions: model.decisions.map((one) => (one.kind === 'order' ? { ...one, itemNames } : one)) };
+  const located = locatedPassages(model);
+  const named = (one: Decision): NamedDecision =>
+    one.kind === 'order' ? { ...one, itemNames } : (located.get(one.id) ?? one);
+  return { ...model, decisions: model.decisions.map(named) };
+}
+
+/** The structure of a note or of a record's body; `undefined` for plain text. */
+export function structureOf(model: MergeModel): NoteStructure | undefined {
+  const isNote = model.columns.some(({ deleted, contentType }) => !deleted && languageOf(contentType) === 'markdown');
+  return isNote || model.kind === 'json' ? new NoteStructure(passagesOf(model)) : undefined;
+}
+
+/** The decisions about Markdown passages by id, each labelled with its heading. */
+function locatedPassages(model: MergeModel): ReadonlyMap<string, NamedDecision> {
+  const structure = structureOf(model);
+  const located = new Map<string, NamedDecision>();
+  for (const [index, passage] of passagesOf(model).entries()) {
+    if (passage.is === 'settled' || structure === undefined) continue;
+    const { decision } = passage;
+    const heading = structure.headingOf(index);
+    const label =
+      heading === undefined ? decision.label : decision.label.split(' › ').with(-1, visible(heading)).join(' › ');
+    located.set(decision.id, { ...decision, label, enclosure: structure.enclosureOf(index) });
+  }
+  return located;
 }
 
 function itemNamesIn(json: Json | undefined): readonly (readonly [string, string])[] {

@@ -8,6 +8,7 @@ import { valueJson, valueText } from '../../../../main/shared/meaning/values.ts'
 import { ABSENT, cellKey, cellOf, type Cell, type Decision } from '../../../../main/shared/merge/decision.ts';
 import { fingerprint } from '../../../client/fingerprint.ts';
 import { parseLossless, type Json } from '../../../../main/shared/merge/json-value.ts';
+import { phrasingOf, pickedCell } from '../passages/phrases.ts';
 import { bothOf } from './keep-both.ts';
 import type { MergeModel } from './merge-model.ts';
 import { columnByDot } from './siblings.ts';
@@ -15,6 +16,7 @@ import { columnByDot } from './siblings.ts';
 export const choiceSchema = v.variant('take', [
   v.strictObject({ take: v.picklist(['base', 'sum', 'both', 'absent', 'all']) }),
   v.strictObject({ take: v.literal('sibling'), dot: v.string() }),
+  v.strictObject({ take: v.literal('phrases'), picks: v.array(v.nullable(v.number())) }),
   v.strictObject({ take: v.literal('edit'), text: v.string(), json: v.optional(v.string()) }),
 ]);
 
@@ -79,6 +81,8 @@ export function chosenCell(model: MergeModel, decision: Decision, choices: Choic
       return decision.sum === undefined ? undefined : cellOf(decision.sum);
     case 'both':
       return bothOf(decision);
+    case 'phrases':
+      return pickedCell(decision, choice.picks);
     case 'absent':
       return decision.kind === 'field' ? ABSENT : undefined;
     case 'edit':
@@ -211,8 +215,9 @@ export function stillAnswered(answers: ReadonlyMap<string, Answer>, after: Merge
   return { choices: Object.fromEntries(kept), past: [], typing: null };
 }
 
-/** A stored "keep both" no longer applies if the field's kind does not offer it. */
+/** A stored "keep both" or choice of phrases no longer applies if the field's kind does not offer it. */
 export function isOffered(decision: Decision, choice: Choice | undefined): boolean {
+  if (choice?.take === 'phrases') return phrasingOf(decision)?.phrases.length === choice.picks.length;
   return choice?.take !== 'both' || bothOf(decision) !== undefined;
 }
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
 import type { Sibling } from '../../../../../main/contract/index.ts';
-import { pageDiff } from '../../../../../renderer/workspace/history/page-diff.ts';
+import { pageDiff } from '../../../../../renderer/content/notes/page-diff.ts';
 import { pageThen } from '../../../../../renderer/workspace/history/page-then.ts';
 import { piecesOf, type Piece } from '../../../../../renderer/content/notes/pieces.ts';
 

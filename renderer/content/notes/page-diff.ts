@@ -2,8 +2,8 @@
  * Builds a rendered page that marks removed and added content. Similar paragraphs, items and rows are compared word by
  * word; others are marked as a whole.
  */
-import { hunks, type Hunk } from '../../../main/shared/merge/text-diff.ts';
-import type { Piece, Tag } from '../../content/notes/pieces.ts';
+import { hunks, joinedHunks } from '../../../main/shared/merge/text-diff.ts';
+import type { Piece, Tag } from './pieces.ts';
 
 type Part = Piece | string;
 type Change = NonNullable<Piece['change']>;
@@ -33,7 +33,7 @@ export function pageDiff(then: readonly Part[], now: readonly Part[]): readonly 
   const [old, next] = [tokensOf(then), tokensOf(now)];
   const found: Part[] = [];
   let done = 0;
-  for (const { at, removed, to, added } of joinedHunks(old, hunks(old.map(idOf), next.map(idOf)))) {
+  for (const { at, removed, to, added } of joinedHunks(old, hunks(old.map(idOf), next.map(idOf)), isGap)) {
     found.push(...old.slice(done, at), ...changed(old.slice(at, at + removed), next.slice(to, to + added)));
     done = at + removed;
   }
@@ -91,25 +91,9 @@ function marked(parts: readonly Part[], change: Change): readonly Part[] {
   return found;
 }
 
-/** Joins hunks separated only by spaces and punctuation, so that a rewritten sentence is one change. */
-function joinedHunks(old: readonly Part[], found: readonly Hunk[]): readonly Hunk[] {
-  const joined: Hunk[] = [];
-  for (const hunk of found) {
-    const last = joined.at(-1);
-    const isNear =
-      last !== undefined &&
-      old
-        .slice(last.at + last.removed, hunk.at)
-        .every((part) => typeof part === 'string' && !/[\p{L}\p{N}]/u.test(part));
-    if (last === undefined || !isNear) joined.push(hunk);
-    else
-      joined[joined.length - 1] = {
-        ...last,
-        removed: hunk.at + hunk.removed - last.at,
-        added: hunk.to + hunk.added - last.to,
-      };
-  }
-  return joined;
+/** Changes separated only by spaces and punctuation are joined, so that a rewritten sentence is one change. */
+function isGap(part: Part): boolean {
+  return typeof part === 'string' && !/[\p{L}\p{N}]/u.test(part);
 }
 
 function tokensOf(parts: readonly Part[]): readonly Part[] {

@@ -1,0 +1,90 @@
+<script lang="ts">
+  /** A note or an excerpt, formatted as in the editor. It contains no controls, so it can be the label of a button. */
+  import type { KeyName, WrittenTarget } from '../../../../main/contract/index.ts';
+  import { shownTarget } from '../../../../main/shared/links/targets.ts';
+  import type { Pictures } from '../../../content/files/picture-store.ts';
+  import { draw } from '../../../content/notes/draw.ts';
+  import { picturesOf } from '../../../content/notes/links.ts';
+  import { getApp } from '../../../context/app.svelte.ts';
+  import { t } from '../messages.ts';
+  import { UNDECIDED } from '../model/outcome.ts';
+  import { excerptOf, type Part } from './excerpt.ts';
+  import { getNoteName } from './note-context.ts';
+  import type { Enclosure } from './note-structure.ts';
+  import '../../../content/notes/static-page.css';
+
+  interface Props {
+    text: string;
+    /** An earlier text. Differences from it are marked. */
+    against?: string | undefined;
+    name?: KeyName | undefined;
+    isMarkdown?: boolean;
+    enclosure?: Enclosure | undefined;
+    charsMax?: number;
+  }
+  let { text, against, name, isMarkdown = true, enclosure = { is: 'page' }, charsMax = 100_000 }: Props = $props();
+  const app = getApp();
+  const mergedNote = getNoteName();
+
+  const cut = (whole: string): string => (whole.length > charsMax ? `${whole.slice(0, charsMax)}…` : whole);
+  // Derived strings keep an unchanged text from being drawn again after each choice.
+  const shown = $derived(cut(text));
+  const earlier = $derived(against && cut(against));
+  const parts = $derived(excerptOf(shown, isMarkdown ? enclosure : undefined, earlier).flatMap(withOpenMarks));
+
+  function withOpenMarks(part: Part): readonly Part[] {
+    if (typeof part !== 'string') return [{ ...part, in: part.in.flatMap(withOpenMarks) }];
+    const mark: Part = { tag: 'mark', in: [t('undecided')] };
+    return part.split(UNDECIDED).flatMap((words, index) => (index === 0 ? [words] : [mark, words]));
+  }
+
+  function link(element: HTMLElement, target: WrittenTarget): void {
+    if (element.textContent !== shownTarget(target)) element.title = shownTarget(target);
+  }
+
+  function show(root: HTMLElement): () => void {
+    const note = name ?? mergedNote;
+    let pictures: Pictures | undefined;
+    const picture = (target: WrittenTarget, words: string): HTMLElement | null => {
+      if (note === undefined) return null;
+      pictures ??= picturesOf(app, note);
+      const frame = Object.assign(document.createElement('span'), {
+        role: 'img',
+        ariaLabel: words || shownTarget(target),
+      });
+      frame.append(Object.assign(pictures.element(target, words), { inert: true }));
+      return frame;
+    };
+    root.replaceChildren(...draw(parts, { link, picture }));
+    // The note's headings are not part of the screen's outline.
+    for (const heading of root.querySelectorAll('h1, h2, h3, h4, h5, h6')) heading.role = 'none';
+    return () => pictures?.close();
+  }
+</script>
+
+<div class="static-page" data-testid="note-text" {@attach show}></div>
+
+<style>
+  div {
+    --added-soft: var(--mark, var(--ok-soft));
+    grid-template-columns: minmax(0, 1fr);
+    gap: 0.5em;
+    font-size: var(--size-m);
+  }
+  div.static-page :global(pre) {
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+  }
+  div.static-page :global([data-change='gone']) {
+    text-decoration: line-through;
+  }
+  /* A removed item takes no number. */
+  div :global(li[data-change='gone']) {
+    display: block;
+  }
+  /* Two links may differ only in their address. */
+  div :global([data-change] a[title]::after) {
+    content: ' (' attr(title) ')';
+    font-size: var(--size-xs);
+  }
+</style>

@@ -1,0 +1,186 @@
+<script lang="ts">
+  /** A disputed text with a group of buttons at each changed phrase. It is shown if there are several such phrases. */
+  import { Check } from '@lucide/svelte';
+  import type { Attachment } from 'svelte/attachments';
+  import { visibleText } from '../../../../main/shared/visible.ts';
+  import { draw } from '../../../content/notes/draw.ts';
+  import { isTyping } from '../../../ui/layers.ts';
+  import ColumnLabel from '../ColumnLabel.svelte';
+  import { versionColor } from '../labels.ts';
+  import { getMerge } from '../merge.svelte.ts';
+  import type { NamedDecision } from '../model/merge-model.ts';
+  import { phraseOf, plainTextOf, type Part } from './excerpt.ts';
+  import { t } from './messages.ts';
+  import { phrasingOf, picksFor } from './phrases.ts';
+
+  interface Props {
+    decision: NamedDecision;
+    tabindex?: 0 | -1;
+  }
+  let { decision, tabindex = 0 }: Props = $props();
+  const merge = getMerge();
+
+  let root = $state<HTMLElement>();
+  const { shared, phrases } = $derived(phrasingOf(decision) ?? { shared: [], phrases: [] });
+  const choice = $derived(merge.choiceOf(decision));
+  const picks = $derived(choice?.take === 'phrases' ? choice.picks : picksFor(decision, merge.cellOf(decision)));
+
+  function partsOf(text: string, startsLine: boolean): readonly Part[] {
+    const isSource = decision.enclosure === undefined || decision.enclosure.is === 'code';
+    return isSource ? [visibleText(text)] : phraseOf(text, startsLine);
+  }
+
+  /** The wordings of a phrase, each with the number of its first version. Wordings that look alike show their source. */
+  function optionsOf(index: number): readonly { wording: number; number: number; parts: readonly Part[] }[] {
+    const { wordings = [], byColumn = [] } = phrases[index] ?? {};
+    const formatted = wordings.map((text) => partsOf(text, /(?:^|\n)$/.test(shared[index] ?? '')));
+    const looks = formatted.map((parts) => JSON.stringify(parts, ['tag', 'in']));
+    const areDistinct = new Set(looks).size === looks.length;
+    return formatted
+      .map((parts, wording) => ({
+        wording,
+        number: wording === 0 ? 0 : byColumn.indexOf(wording) + 1,
+        parts: areDistinct ? parts : [visibleText(wordings[wording] ?? '')],
+      }))
+      .sort((a, b) => a.number - b.number);
+  }
+
+  function drawn(parts: readonly Part[]): Attachment {
+    return (element) => element.replaceChildren(...draw(parts, { link: () => undefined, picture: () => null }));
+  }
+
+  function pick(index: number, wording: number): void {
+    const next = phrases.map((_, at) => (at === index ? wording : (picks[at] ?? null)));
+    merge.choose(decision.id, { take: 'phrases', picks: next });
+  }
+
+  function focusPhrase(index: number): void {
+    root?.querySelector<HTMLElement>(`[data-phrase="${index}"] button`)?.focus();
+  }
+
+  const isPlain = (event: KeyboardEvent): boolean => !event.ctrlKey && !event.metaKey && !event.altKey;
+
+  /** A digit takes that version's wording of this phrase only, and moves to the next phrase. */
+  function onDigit(event: KeyboardEvent, index: number): void {
+    if (!/^\d$/.test(event.key) || !isPlain(event)) return;
+    event.preventDefault();
+    const wording = event.key === '0' ? 0 : (phrases[index]?.byColumn[Number(event.key) - 1] ?? null);
+    if (wording === null) return;
+    pick(index, wording);
+    focusPhrase(index + 1);
+  }
+
+  function onShortcut(event: KeyboardEvent): void {
+    if (event.key !== 'w' || event.defaultPrevented || !isPlain(event) || isTyping(event)) return;
+    if (
+      root === undefined ||
+      document.activeElement?.closest<HTMLElement>('[data-place]')?.dataset['place'] !== decision.id
+    )
+      return;
+    event.preventDefault();
+    focusPhrase(Math.max(0, picks.indexOf(null)));
+  }
+</script>
+
+<svelte:window onkeydown={onShortcut} />
+
+{#snippet phrase(index: number)}
+  <span
+    class="phrase"
+    role="group"
+    aria-label={t('change', { number: index + 1, count: phrases.length })}
+    data-phrase={index}
+  >
+    {#each optionsOf(index) as { wording, number, parts } (wording)}
+      {@const text = plainTextOf(parts)}
+      <button
+        type="button"
+        {tabindex}
+        style:--ink={versionColor(number)}
+        title={merge.names[number]}
+        aria-pressed={picks[index] === wording}
+        data-testid="take-phrase"
+        onclick={() => pick(index, wording)}
+        onkeydown={(event) => onDigit(event, index)}
+      >
+        <ColumnLabel {number} />
+        {#if text.trim() === ''}
+          <i>{t(text === '' ? 'nothing' : text.includes('\n') ? 'newLine' : 'space')}</i>
+        {:else}
+          <span {@attach drawn(parts)}></span>
+        {/if}
+        <Check size={12} strokeWidth={3} aria-hidden="true" />
+      </button>
+    {/each}
+  </span>
+{/snippet}
+
+{#if phrases.length > 1 && merge.phase === 'merging'}
+  <div class="chooser" bind:this={root} data-testid="merge-phrases">
+    <p class="fine-print">{t('chooseEach', { key: 'w' })}</p>
+    <div class="sentence" dir="auto">
+      {#each shared as text, index (index)}
+        {@const startsLine = phrases[index - 1]?.wordings.some((wording) => wording.endsWith('\n')) ?? true}
+        <span class="shared" {@attach drawn(partsOf(text, startsLine))}
+        ></span>{#if index < phrases.length}{@render phrase(index)}{/if}
+      {/each}
+    </div>
+  </div>
+{/if}
+
+<style>
+  .chooser {
+    min-width: 0;
+    padding: var(--space-2) var(--chooser-inset, var(--space-2));
+  }
+  .sentence {
+    line-height: 1.6;
+    overflow-wrap: anywhere;
+  }
+  .shared {
+    white-space: pre-wrap;
+  }
+  .phrase {
+    display: inline-flex;
+    flex-wrap: wrap;
+    gap: 2px;
+    margin: 2px;
+    padding: 2px;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-m);
+    background: var(--bg-sunken);
+  }
+  .phrase:not(:has([aria-pressed='true'])) {
+    border-color: color-mix(in oklab, var(--conflict) 55%, var(--line));
+  }
+  button {
+    display: inline-flex;
+    align-items: baseline;
+    gap: var(--space-1);
+    padding: 1px var(--space-1);
+    border: 1px solid transparent;
+    border-radius: var(--radius-s);
+    background: none;
+    color: var(--text-muted);
+    line-height: inherit;
+    text-align: start;
+    cursor: pointer;
+  }
+  button:hover,
+  button[aria-pressed='true'] {
+    border-color: var(--ink);
+    background: color-mix(in oklab, var(--ink) 10%, var(--surface));
+    color: var(--text);
+  }
+  button > :global(svg) {
+    flex: none;
+  }
+  button[aria-pressed='false'] > :global(svg) {
+    visibility: hidden;
+  }
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    button {
+      padding-block: var(--space-2);
+    }
+  }
+</style>

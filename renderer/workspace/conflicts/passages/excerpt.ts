@@ -1,0 +1,84 @@
+/** Parses some lines of a note for display, and marks how they differ from their earlier version. */
+import { isBlank } from '../../../../main/shared/merge/outline.ts';
+import { visibleText } from '../../../../main/shared/visible.ts';
+import { pageDiff } from '../../../content/notes/page-diff.ts';
+import { inlinePiecesOf, piecesOf, type Piece } from '../../../content/notes/pieces.ts';
+import { normalized, type Enclosure } from './note-structure.ts';
+import { LINE_MARKERS } from './phrases.ts';
+
+export type Part = Piece | string;
+
+const LINK_DEFINITION = /^ {0,3}\[[^^\]][^\]]*\]:.*/gm;
+
+/** @param enclosure `undefined` for plain text. */
+export function excerptOf(text: string, enclosure: Enclosure | undefined, against?: string): readonly Part[] {
+  const now = parsed(text, enclosure);
+  if (against === undefined || against === text) return now;
+  const compared = pageDiff(parsed(against, enclosure), now);
+  const definitions = (source: string): string | undefined => source.match(LINK_DEFINITION)?.join('\n');
+  // The source is shown if formatting would hide a change.
+  if (enclosure !== undefined && (!compared.some(hasChange) || definitions(text) !== definitions(against)))
+    return excerptOf(text, undefined, against);
+  return withoutReplaced(compared);
+}
+
+/** Formats a part of a line, or several lines, as inline content. */
+export function phraseOf(text: string, startsLine: boolean): readonly Part[] {
+  const shown = visibleText(normalized(text)).replaceAll(LINE_MARKERS, (markers, offset: number) =>
+    offset > 0 || startsLine ? symbolsFor(markers) : markers,
+  );
+  return inlinePiecesOf(shown, new Map());
+}
+
+export function plainTextOf(parts: readonly Part[]): string {
+  return parts.map((part) => (typeof part === 'string' ? part : plainTextOf(part.in))).join('');
+}
+
+function symbolsFor(markers: string): string {
+  return markers
+    .replaceAll(/#+ |> ?/g, '')
+    .replace(/(?:[-*+] )?\[(.)\]/, (_, tick) => (tick === ' ' ? '☐' : '☑'))
+    .replaceAll(/[-*+]/g, '•');
+}
+
+function parsed(source: string, enclosure: Enclosure | undefined): readonly Piece[] {
+  const text = visibleText(normalized(source));
+  if (isBlank(text)) return [];
+  switch (enclosure?.is) {
+    case undefined:
+      return [{ tag: 'p', in: [text.replace(/\n$/, '')] }];
+    case 'properties': {
+      const [, properties = '', rest = ''] =
+        /^(?:---\n)?([^]*?)(?:(?<=\n)---(?:\n|$)([^]*))?$/.exec(enclosure.head + text) ?? [];
+      return [...parsed(properties, undefined), ...piecesOf(rest)];
+    }
+    case 'code':
+      return piecesOf(enclosure.head + text).filter((piece) => piece.tag !== 'pre' || piece.in[0] !== '');
+    case 'table':
+      return piecesOf(/^.*\|/.test(text) ? enclosure.head + text : text);
+    case 'list':
+      // Without its parent, an indented item would parse as code.
+      return piecesOf(
+        text.replaceAll(new RegExp(`^[ \\t]{0,${/^\n*([ \t]*)/.exec(text)?.[1]?.length ?? 0}}`, 'gm'), ''),
+      );
+    case 'page':
+      return piecesOf(text);
+  }
+}
+
+function hasChange(part: Part): boolean {
+  return typeof part !== 'string' && (part.change !== undefined || part.in.some(hasChange));
+}
+
+function isWholly(part: Part | undefined, change: Piece['change']): boolean {
+  if (typeof part !== 'object') return false;
+  if (part.change !== undefined || part.tag === 'td' || part.tag === 'th') return part.change === change;
+  return part.in.length > 0 && part.in.every((inner) => isWholly(inner, change));
+}
+
+/** Omits removed content that has a replacement, so that a version reads as its author wrote it. */
+function withoutReplaced(parts: readonly Part[]): readonly Part[] {
+  return parts
+    .filter((part, index) => !(isWholly(part, 'gone') && isWholly(parts[index + 1], 'new')))
+    .map((part) => (typeof part === 'string' ? part : { ...part, in: withoutReplaced(part.in) }));
+}

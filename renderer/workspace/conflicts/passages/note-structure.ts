@@ -1,0 +1,68 @@
+/* eslint-disable ringleaf/no-bare-text -- syntax node names */
+/** Locates the passages of a merge in their note: under which heading, and inside which block. */
+import type { SyntaxNode, Tree } from '@lezer/common';
+import { parser } from '@lezer/markdown';
+import { frontMatterEnd } from '../../../../main/shared/links/front-matter.ts';
+import { MARKDOWN_EXTENSIONS } from '../../../../main/shared/links/markdown.ts';
+import { DELETED } from '../../../../main/shared/merge/decision.ts';
+import { linesOf } from '../../../../main/shared/merge/text-diff.ts';
+import { textIn, type Passage } from '../../../../main/shared/merge/text-merge.ts';
+import { headingsIn, type Heading } from '../../../content/outline/headings.ts';
+
+/** The block that an excerpt begins in. `head` has the block's lines that the excerpt needs in order to parse. */
+export type Enclosure =
+  | { readonly is: 'page' | 'list' }
+  | { readonly is: 'code' | 'table' | 'properties'; readonly head: string };
+
+const markdown = parser.configure(MARKDOWN_EXTENSIONS);
+
+export function normalized(text: string): string {
+  return text.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n');
+}
+
+export class NoteStructure {
+  readonly #text: string;
+  readonly #tree: Tree;
+  readonly #headings: readonly Heading[];
+  /** The offset of each passage. */
+  readonly #starts: number[] = [];
+
+  constructor(passages: readonly Passage[]) {
+    let text = '';
+    for (const passage of passages) {
+      this.#starts.push(text.length);
+      text += normalized(originalOf(passage));
+    }
+    this.#text = text;
+    this.#tree = markdown.parse(text);
+    this.#headings = headingsIn(text);
+  }
+
+  /** The heading in the passage's first line, or else the last heading above it. */
+  headingOf(passage: number): string | undefined {
+    const start = this.#starts[passage] ?? 0;
+    const [first = ''] = this.#text.slice(start, this.#starts[passage + 1]).split('\n', 1);
+    return this.#headings.findLast(({ to }) => to <= start + first.length)?.text;
+  }
+
+  /** @param offset The start of a line in the normalized passage. */
+  enclosureOf(passage: number, offset = 0): Enclosure {
+    const start = (this.#starts[passage] ?? 0) + offset;
+    if (start < frontMatterEnd(this.#text)) return { is: 'properties', head: start === 0 ? '' : '---\n' };
+    if (start === 0) return { is: 'page' };
+    for (let node: SyntaxNode | null = this.#tree.resolveInner(start - 1, -1); node !== null; node = node.parent) {
+      const { name, from, to } = node;
+      const head = (count: number): string => linesOf(this.#text.slice(from, start)).slice(0, count).join('');
+      if (name === 'FencedCode' && to >= start) return { is: 'code', head: head(1) };
+      if (name === 'Table') return { is: 'table', head: head(2) };
+      if (name === 'ListItem') return { is: 'list' };
+    }
+    return { is: 'page' };
+  }
+}
+
+function originalOf(passage: Passage): string {
+  if (passage.is === 'settled') return passage.text;
+  const { base, cells } = passage.decision;
+  return textIn(base ?? cells.find(({ is }) => is === 'value') ?? DELETED);
+}

@@ -1,0 +1,55 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { readDraft, restore, writeDraft } from '../../../../../../renderer/workspace/conflicts/model/draft.ts';
+import { mergeModel } from '../../../../../../renderer/workspace/conflicts/model/merge-model.ts';
+import { outcomeOf } from '../../../../../../renderer/workspace/conflicts/model/outcome.ts';
+import { reduce, UNTOUCHED } from '../../../../../../renderer/workspace/conflicts/model/resolution.ts';
+import { phrasingOf } from '../../../../../../renderer/workspace/conflicts/passages/phrases.ts';
+import { textReading } from '../support.ts';
+
+function both(base: string, ...versions: string[]): string | undefined {
+  const model = mergeModel(textReading(base, versions));
+  assert.equal(outcomeOf(model, {}).ready, false, 'the user is asked');
+  const { ready, preview } = outcomeOf(model, { [model.decisions[0]!.id]: { take: 'both' } });
+  return ready ? preview : undefined;
+}
+
+test('"keep both" does not double a sentence', () => {
+  assert.equal(
+    both('Spin 5 min at 4 °C.\r\n', 'Spin 9 min at 4 °C.\r\n', 'Spin 5 min at 20 °C.\r\n'),
+    'Spin 9 min at 20 °C.\r\n',
+  );
+  assert.equal(both('Spin 5 min.', 'Spin 9 min.', 'Spin 7 min.'), undefined);
+  assert.equal(both('Spin it.', 'Spin it. Cool it.', 'Spin it. Wait.'), 'Spin it. Cool it. Wait.');
+  assert.equal(both('- milk\n', '- oat milk\n', '- soy milk\n'), '- oat milk\n- soy milk\n');
+  assert.equal(both('| a | b |\n', '| x | b |\n', '| a | y |\n'), '| x | y |\n');
+});
+
+test('numbers, codes, links and formatted spans are never split', () => {
+  for (const wordings of [
+    ['1.5', '1.7', '2.5'],
+    ['KD-551', 'KD-553', 'KE-551'],
+    ['10:30', '10:45', '11:30'],
+    ['[[a b c]]', '[[a b y]]', '[[x b c]]'],
+    ['a b c', '**a b c**', 'a x c'],
+  ]) {
+    const [base, ...versions] = wordings.map((wording) => `Use ${wording}, then stop.`);
+    const [decision] = mergeModel(textReading(base, versions)).decisions;
+    assert.deepEqual(
+      phrasingOf(decision!)?.phrases.map((phrase) => phrase.wordings),
+      [wordings],
+    );
+  }
+});
+
+test('a draft keeps picked phrases until their versions change', () => {
+  const modelOf = (...versions: string[]) => mergeModel(textReading('a and b', versions));
+  const model = modelOf('x and b', 'y and z');
+  const { id } = model.decisions[0]!;
+  const state = reduce(UNTOUCHED, { type: 'choose', id, choice: { take: 'phrases', picks: [1, 1] } });
+  const draft = readDraft(writeDraft('c0', model, state))!;
+  const swapped = modelOf('y and z', 'x and b');
+  assert.equal(outcomeOf(swapped, restore(draft, 'c1', swapped).resolution.choices).preview, 'x and z');
+  assert.equal(restore(draft, 'c1', modelOf('w and b', 'y and z')).lost, 1);
+  assert.equal(outcomeOf(model, { [id]: { take: 'phrases', picks: [1, null] } }).ready, false);
+});
