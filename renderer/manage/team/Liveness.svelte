@@ -63,7 +63,7 @@
     color: var(--warn);
   }
   .down {
-    color: var(--danger);
+    color: var(--text-muted);
   }
   .heard {
     font-variant-numeric: tabular-nums;

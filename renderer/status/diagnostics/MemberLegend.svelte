@@ -102,7 +102,7 @@
     color: var(--warn);
   }
   .liveness.down {
-    color: var(--danger);
+    color: var(--text-muted);
   }
   .share {
     grid-column: 2 / -1;

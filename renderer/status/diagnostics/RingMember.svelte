@@ -95,10 +95,10 @@
     fill: var(--warn);
   }
   .down .state circle {
-    fill: var(--danger-soft);
-    stroke: var(--danger);
+    fill: var(--bg-sunken);
+    stroke: var(--text-muted);
   }
   .down .state text {
-    fill: var(--danger);
+    fill: var(--text-muted);
   }
 </style>
