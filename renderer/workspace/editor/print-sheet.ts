@@ -18,6 +18,7 @@ export function printSheet(header: string, body: readonly (HTMLElement | string)
   sheet.dataset['printSheet'] = '';
   for (const cell of sheet.querySelectorAll<HTMLElement>('td, th'))
     cell.toggleAttribute('data-whole', hasShortWords(cell.textContent));
+  for (const table of sheet.querySelectorAll('table')) fitToPaper(table);
   return sheet;
 }
 
@@ -26,6 +27,57 @@ const WHOLE_WORD_CHARS_MAX = 16;
 
 function hasShortWords(text: string): boolean {
   return text.split(/\s+/).every((word) => word.length <= WHOLE_WORD_CHARS_MAX);
+}
+
+/** The width that both A4 and Letter offer, at the font sizes in base.css. */
+const PORTRAIT_EM = 48;
+const LANDSCAPE_EM = 80;
+/** The padding and borders of a cell with a choice in it. */
+const CELL_PADDING_EM = 2.5;
+
+/** Prints a wide table in landscape. Columns that still do not fit follow in further tables, beside the first column. */
+function fitToPaper(table: HTMLTableElement): void {
+  const [first = 0, ...widths] = leastWidths(table);
+  if (widths.reduce((sum, width) => sum + width, first) <= PORTRAIT_EM) return;
+  table.dataset['wide'] = '';
+  const starts = [1];
+  let used = first;
+  for (const [at, width] of widths.entries()) {
+    if (used + width > LANDSCAPE_EM) {
+      starts.push(at + 1);
+      used = first;
+    }
+    used += width;
+  }
+  if (starts.length === 1) return;
+  table.replaceWith(...starts.map((from, at) => withColumns(table, from, starts[at + 1] ?? widths.length + 1)));
+}
+
+/** The width of each column's longest word, in em. The sheet has no layout before it is printed, so a canvas measures. */
+function leastWidths(table: HTMLTableElement): readonly number[] {
+  const fontPx = 12;
+  const canvas = document.createElement('canvas').getContext('2d');
+  if (canvas === null) return [];
+  canvas.font = `bold ${fontPx}px ${getComputedStyle(document.body).fontFamily}`;
+  const columns: Set<string>[] = [];
+  for (const { cells } of table.querySelectorAll('tr'))
+    for (const [at, { textContent }] of [...cells].entries())
+      for (const word of textContent.split(/[ \n]/))
+        (columns[at] ??= new Set()).add(word.slice(0, WHOLE_WORD_CHARS_MAX).replace(/\d/g, '0'));
+  return columns.map(
+    (words) =>
+      [...words].reduce((most, word) => Math.max(most, canvas.measureText(word).width), 0) / fontPx + CELL_PADDING_EM,
+  );
+}
+
+function withColumns(table: HTMLTableElement, from: number, to: number): HTMLTableElement {
+  const part = table.cloneNode(true) as HTMLTableElement;
+  for (const { cells } of part.querySelectorAll('tr'))
+    for (const [at, cell] of [...cells].entries()) {
+      if (cell.colSpan > 1) cell.colSpan = to - from + 1;
+      if (at > 0 && (at < from || at >= to)) cell.remove();
+    }
+  return part;
 }
 
 export function bodyOf(text: string, shape: Shape | null): readonly HTMLElement[] {
