@@ -1,6 +1,6 @@
 <script lang="ts">
-  /** The shown records on the days of a date column: a month grid, or an agenda where seven days do not fit. */
-  import { ChevronLeft, ChevronRight, Plus, X } from '@lucide/svelte';
+  /** The shown records on the days of a date column: a month or a week, as an agenda where seven days do not fit. */
+  import { ChevronLeft, ChevronRight, Plus, TriangleAlert, X } from '@lucide/svelte';
   import { onMount, tick, untrack } from 'svelte';
   import { visible } from '../../../../../main/shared/visible.ts';
   import { getApp } from '../../../../context/app.svelte.ts';
@@ -8,9 +8,27 @@
   import IconButton from '../../../../ui/IconButton.svelte';
   import { today as localToday } from '../../../../content/forms/today.ts';
   import type { Column } from '../../columns.ts';
-  import type { TableRow } from '../../../../../main/shared/table/rows.ts';
+  import { NAME_COLUMN, type TableRow } from '../../../../../main/shared/table/rows.ts';
   import type { TableSession } from '../../saving/table-session.svelte.ts';
   import type { SelectionCommands } from '../../selection-commands.svelte.ts';
+  import { dateMs, DAY_MS, formatTime } from '../../../../../main/shared/time-of-day.ts';
+  import { dateFormat } from '../../../../ui/date-format.ts';
+  import { bookingColumns } from '../layout-columns.ts';
+  import type { TableViews } from '../table-views.svelte.ts';
+  import BookingDialog from './BookingDialog.svelte';
+  import {
+    bookingsOf,
+    byStart,
+    during,
+    formatSpan,
+    isHourly,
+    overlapsOf,
+    shifted,
+    shiftedEnd,
+    SLOT_MS,
+    type Booking,
+  } from './bookings.ts';
+  import type { CardBox } from './card-boxes.ts';
   import { CardMoves } from './card-moves.svelte.ts';
   import CardList from './CardList.svelte';
   import CardSurface from './CardSurface.svelte';
@@ -18,26 +36,31 @@
     addDays,
     addMonths,
     dayOf,
+    firstWeekday,
     formatDay,
     monthOf,
     nearestMonths,
     NO_DATE,
-    rowsByDay,
+    timeOf,
     WEEK_DAYS,
-    withDay,
+    weeksOf,
   } from './days.ts';
   import { t } from './messages.ts';
   import MonthGrid from './MonthGrid.svelte';
+  import WeekGrid from './WeekGrid.svelte';
 
   interface Props {
     session: TableSession;
     records: SelectionCommands;
+    views: TableViews;
     column: Column;
     openKey: string | undefined;
   }
-  let { session, records, column, openKey }: Props = $props();
+  let { session, records, views, column, openKey }: Props = $props();
 
   const GRID_MIN_PX = 600;
+  const OVERLAPS = 'overlaps';
+  const FIRST_WEEKDAY = firstWeekday(new Intl.DateTimeFormat().resolvedOptions().locale);
   const app = getApp();
   const { table } = untrack(() => session);
   const moves = untrack(() => new CardMoves(session));
@@ -45,45 +68,126 @@
     void app.clock.nowMs;
     return localToday();
   });
-  let month = $state(monthOf(localToday()));
-  /** The day whose records the panel lists. */
+  /** A day of the month or week on the screen. */
+  let anchor = $state(localToday());
+  /** The start of the booking that is being added. */
+  let adding = $state<string | null>(null);
+  /** What the panel lists: a day, `NO_DATE` or `OVERLAPS`. */
   let listed = $state<string | null>(null);
   let panel = $state<HTMLElement>();
   let opener: Element | null = null;
   let widthPx = $state(window.innerWidth);
   let scroller = $state<HTMLElement>();
   const isAgenda = $derived(widthPx < GRID_MIN_PX);
-  const days = $derived(rowsByDay(column, table.shown));
-  const monthDays = $derived([...days.keys()].filter((day) => monthOf(day) === month).toSorted());
-  const undated = $derived(days.get(NO_DATE)?.length ?? 0);
+  const isWeek = $derived(views.period === 'week');
+  const month = $derived(monthOf(anchor));
+  const weeks = $derived(weeksOf(month, FIRST_WEEKDAY).filter((week) => !isWeek || week.includes(anchor)));
+  const days = $derived(weeks.flat().filter((day) => isWeek || monthOf(day) === month));
+  const { end, resource } = $derived(bookingColumns(table, views));
+  /** Includes the rows that filters hide, because they still occupy their resource. */
+  const all = $derived(bookingsOf(table.rows, column, end));
+  const overlaps = $derived(resource && overlapsOf(all.values(), resource));
+  const shownKeys = $derived(new Set(table.shown.map(({ key }) => key)));
+  const shown = $derived(table.shown.flatMap(({ key }) => all.get(key) ?? []));
+  const bookings = $derived(during(shown, weeks.flat()).toSorted(byStart));
+  const undated = $derived(table.shown.filter(({ key }) => !all.has(key)));
+  /** Past overlaps need no action, so they count only while they are on the screen. */
+  const overlapping = $derived(
+    [...new Set([...bookings, ...shown.filter(({ lastDay }) => lastDay >= today)])]
+      .filter(({ row }) => overlaps?.has(row.key) === true)
+      .toSorted(byStart),
+  );
+  const agendaDays = $derived(days.filter((day) => isWeek || during(bookings, [day]).length > 0));
+  const previousLabel = $derived(t(isWeek ? 'previousWeek' : 'previousMonth'));
+  const nextLabel = $derived(t(isWeek ? 'nextWeek' : 'nextMonth'));
 
   const monthLabel = (one: string): string => formatDay(`${one}-01`, { month: 'long', year: 'numeric' });
-  const dayLabel = (day: string): string => (day === NO_DATE ? t('noDate') : formatDay(day, { dateStyle: 'full' }));
 
-  function move(row: TableRow, day: string): boolean {
-    // The last week of the year 9999 has days that are no valid values.
-    if (dayOf(day) !== day) return false;
-    const before = column.valueOf(row);
-    const value = day === NO_DATE ? undefined : withDay(before, day);
-    return day !== dayOf(before) && moves.move(row, column, { label: dayLabel(day), value });
+  function weekLabel(): string {
+    const format = dateFormat({ day: 'numeric', month: 'short', year: 'numeric', timeZone: 'UTC' });
+    return format.formatRange(Date.parse(days[0] ?? anchor), Date.parse(days.at(-1) ?? anchor));
   }
 
-  /** A record without a date starts at today, or at the first day of another month. */
+  function placeLabel(place: string, dateStyle: 'full' | 'long' = 'full'): string {
+    if (place === OVERLAPS) return t('overlaps');
+    if (place === NO_DATE) return t('noDate');
+    const time = timeOf(place);
+    return formatDay(dayOf(place) || place, { dateStyle }) + (time && `, ${formatTime(time)}`);
+  }
+
+  function rowsAt(place: string): readonly TableRow[] {
+    if (place === NO_DATE) return undated;
+    return (place === OVERLAPS ? overlapping : during(shown, [place]).toSorted(byStart)).map(({ row }) => row);
+  }
+
+  function overlapText(other: Booking): string {
+    const time = formatSpan(other) || placeLabel(other.firstDay, 'long');
+    return t(shownKeys.has(other.row.key) ? 'overlap' : 'hiddenOverlap', { record: table.titleOf(other.row), time });
+  }
+
+  function describe(row: TableRow): { time: string; resource: string; warning: string } {
+    const [booking, other] = [all.get(row.key), overlaps?.get(row.key)];
+    return {
+      time: booking === undefined ? '' : formatSpan(booking),
+      resource: resource === undefined || resource.name === NAME_COLUMN ? '' : visible(resource.textOf(row)),
+      warning: booking?.isReversed === true ? t('reversed') : other === undefined ? '' : overlapText(other),
+    };
+  }
+
+  function turn(by: number): void {
+    anchor = isWeek ? addDays(anchor, by * WEEK_DAYS) : `${addMonths(month, by)}-01`;
+  }
+
+  /** Moves the start and the end alike. A formula's end follows by itself. */
+  function shift(row: TableRow, byMs: number): void {
+    const value = shifted(String(column.valueOf(row)), byMs);
+    const oldEnd = end?.spec?.kind === 'formula' ? undefined : end?.valueOf(row);
+    const newEnd = typeof oldEnd === 'string' && dayOf(oldEnd) !== NO_DATE ? shiftedEnd(oldEnd, byMs) : undefined;
+    // Days after the year 9999 are no valid values.
+    if (dayOf(value) === NO_DATE || dayOf(newEnd ?? value) === NO_DATE) return;
+    const cell = end && newEnd !== undefined ? { column: end.name, written: JSON.stringify(newEnd) } : undefined;
+    moves.move(row, column, { label: placeLabel(value), value }, cell);
+  }
+
+  function drop(row: TableRow, place: string, from = NO_DATE): void {
+    const booking = all.get(row.key);
+    if (place === from) return;
+    if (place === NO_DATE) moves.move(row, column, { label: placeLabel(place), value: undefined });
+    else if (dayOf(place) === NO_DATE) return;
+    else if (booking === undefined) moves.move(row, column, { label: placeLabel(place), value: place });
+    else if (timeOf(place) !== '' && timeOf(from) !== '') shift(row, dateMs(place) - dateMs(from));
+    else shift(row, Date.parse(dayOf(place)) - Date.parse(dayOf(from) || booking.firstDay));
+  }
+
+  /** A record without a date starts at today, or at the first day of another month or week. */
   function step(row: TableRow, across: number, down: number): void {
-    const from = dayOf(column.valueOf(row));
-    const start = month === monthOf(today) ? today : `${month}-01`;
-    const to = from === NO_DATE ? start : addDays(from, across + down * WEEK_DAYS);
-    if (move(row, to)) month = monthOf(to);
+    const booking = all.get(row.key);
+    if (booking === undefined) return drop(row, days.includes(today) ? today : (days[0] ?? anchor));
+    shift(row, across * DAY_MS + down * (isWeek && isHourly(booking) ? SLOT_MS : WEEK_DAYS * DAY_MS));
+    reveal(row.key);
+  }
+
+  function reveal(key: string): void {
+    const booking = all.get(key);
+    moves.lastKey = key;
+    if (booking !== undefined && during([booking], days).length === 0) anchor = booking.firstDay;
   }
 
   const canAdd = $derived(!app.isReader && column.spec?.kind !== 'formula');
 
-  function addOn(day: string): void {
-    records.newRow = {
-      place: dayLabel(day),
-      preset: [[column.name, JSON.stringify(day)]],
-      onAdded: ({ key }) => (moves.lastKey = key),
-    };
+  function addOn(date: string): void {
+    if (end !== undefined && end.spec?.kind !== 'formula') adding = date;
+    else
+      records.newRow = {
+        place: placeLabel(date),
+        preset: [[column.name, JSON.stringify(date)]],
+        onAdded: ({ key }) => (moves.lastKey = key),
+      };
+  }
+
+  function closeDialog(addedKey?: string): void {
+    adding = null;
+    if (addedKey !== undefined) reveal(addedKey);
   }
 
   async function list(day: string): Promise<void> {
@@ -94,11 +198,11 @@
 
   /** Scrolls the agenda to today, or to the next day that has records. */
   async function showToday(): Promise<void> {
-    month = monthOf(today);
+    anchor = today;
     await tick();
     // Derived state must not be read after the calendar has closed.
     if (scroller?.isConnected !== true || !isAgenda) return;
-    const next = monthDays.findIndex((day) => day >= today);
+    const next = agendaDays.findIndex((day) => day >= today);
     scroller.children[next]?.scrollIntoView({ block: 'start' });
   }
 
@@ -112,61 +216,87 @@
   $effect(() => {
     const detail = t('calendarOf', { column: visible(column.label) });
     return app.actions.offer([
-      { id: 'view:previous-month', label: t('previousMonth'), detail, run: () => (month = addMonths(month, -1)) },
-      { id: 'view:next-month', label: t('nextMonth'), detail, run: () => (month = addMonths(month, 1)) },
+      { id: 'view:previous-month', label: previousLabel, detail, run: () => turn(-1) },
+      { id: 'view:next-month', label: nextLabel, detail, run: () => turn(1) },
       { id: 'view:today', label: t('today'), detail, run: () => void showToday() },
     ]);
   });
 </script>
 
-{#snippet cards(day: string, compactMax?: number)}
+{#snippet cards(place: string, boxes?: readonly CardBox[])}
   <CardList
-    dateColumn={column}
     {table}
-    label={dayLabel(day)}
-    rows={days.get(day) ?? []}
-    columns={day === NO_DATE ? [column] : []}
+    label={placeLabel(place)}
+    rows={boxes?.map(({ booking }) => booking.row) ?? rowsAt(place)}
+    columns={place === NO_DATE || place === OVERLAPS ? [column] : []}
+    {describe}
     {openKey}
     keptKey={moves.lastKey}
-    {compactMax}
+    {boxes}
   />
 {/snippet}
 
+{#snippet panelButton(place: string, count: number, testid: string)}
+  {#if count > 0}
+    <Button
+      variant="ghost"
+      aria-expanded={listed === place}
+      data-testid={testid}
+      onclick={() => (listed === place ? closePanel() : void list(place))}
+    >
+      {#if place === OVERLAPS}<TriangleAlert color="var(--warn)" />{/if}
+      {placeLabel(place)} <span class="count">{t('number', { count })}</span>
+    </Button>
+  {/if}
+{/snippet}
+
+{#if adding !== null && end !== undefined}
+  <BookingDialog
+    {table}
+    {records}
+    date={adding}
+    start={column}
+    {end}
+    {resource}
+    bookings={all}
+    {overlapText}
+    onClose={closeDialog}
+  />
+{/if}
+
 <CardSurface
   label={t('calendarOf', { column: visible(column.label) })}
-  keysHint={t('calendarKeys')}
+  keysHint={t(isWeek ? 'weekKeys' : 'calendarKeys')}
   {table}
   {moves}
-  onDrop={move}
+  onDrop={drop}
   onStep={step}
 >
   {#snippet children(overPlace)}
     <div class={['toolbar', { narrow: isAgenda }]} bind:clientWidth={widthPx}>
-      <h3 aria-live="polite" data-testid="calendar-month">{monthLabel(month)}</h3>
-      {#if undated > 0}<div class="undated">
-          <Button
-            variant="ghost"
-            aria-expanded={listed === NO_DATE}
-            data-testid="calendar-undated"
-            onclick={() => (listed === NO_DATE ? closePanel() : void list(NO_DATE))}
-          >
-            {t('noDate')} <span class="count">{t('number', { count: undated })}</span>
-          </Button>
-        </div>
-      {/if}
+      <h3 aria-live="polite" data-testid="calendar-month">{isWeek ? weekLabel() : monthLabel(month)}</h3>
+      <div class="tools">
+        {@render panelButton(OVERLAPS, overlapping.length, 'calendar-overlaps')}
+        {@render panelButton(NO_DATE, undated.length, 'calendar-undated')}
+        <select
+          aria-label={t('period')}
+          bind:value={() => (isWeek ? 'week' : null), (period) => (views.period = period)}
+        >
+          <option value={null}>{t('month')}</option>
+          <option value="week">{t('week')}</option>
+        </select>
+      </div>
       <div class="months">
-        <IconButton label={t('previousMonth')} onclick={() => (month = addMonths(month, -1))}>
-          <ChevronLeft />
-        </IconButton>
+        <IconButton label={previousLabel} onclick={() => turn(-1)}><ChevronLeft /></IconButton>
         <Button data-testid="calendar-today" onclick={() => void showToday()}>{t('today')}</Button>
-        <IconButton label={t('nextMonth')} onclick={() => (month = addMonths(month, 1))}><ChevronRight /></IconButton>
+        <IconButton label={nextLabel} onclick={() => turn(1)}><ChevronRight /></IconButton>
       </div>
     </div>
-    {#if monthDays.length === 0}
+    {#if agendaDays.length === 0}
       <div class="empty" data-testid="calendar-empty">
         <p>{t('emptyMonth')}</p>
-        {#each nearestMonths(days.keys(), month) as other, at (at)}
-          <Button variant="ghost" onclick={() => (month = other)}>
+        {#each nearestMonths( shown.flatMap(({ firstDay, lastDay }) => [firstDay, lastDay]), month ) as other, at (at)}
+          <Button variant="ghost" onclick={() => (anchor = `${other}-01`)}>
             {t('goToMonth', { month: monthLabel(other) })}
           </Button>
         {/each}
@@ -175,7 +305,7 @@
     <div class={['body', { narrow: isAgenda }]}>
       <div bind:this={scroller} class="days" data-drag-scrolls>
         {#if isAgenda}
-          {#each monthDays as day (day)}
+          {#each agendaDays as day (day)}
             <div
               class="day one-column"
               data-place={day}
@@ -187,7 +317,7 @@
                   {formatDay(day, { weekday: 'long', day: 'numeric', month: 'long' })}
                 </h4>
                 {#if canAdd}<IconButton
-                    label={t('addOn', { day: dayLabel(day) })}
+                    label={t('addOn', { day: placeLabel(day) })}
                     data-testid="day-add"
                     onclick={() => addOn(day)}
                   >
@@ -198,15 +328,23 @@
             </div>
           {/each}
         {:else}
-          <MonthGrid
-            {month}
-            {today}
-            {days}
-            {overPlace}
-            {cards}
-            onAdd={canAdd ? addOn : undefined}
-            onMore={(day) => void list(day)}
-          />
+          {@const onMore = (day: string) => void list(day)}
+          {@const onAdd = canAdd ? addOn : undefined}
+          {#if isWeek}
+            <WeekGrid week={days} {today} {bookings} keptKey={moves.lastKey} {overPlace} {cards} {onAdd} {onMore} />
+          {:else}
+            <MonthGrid
+              {month}
+              {weeks}
+              {today}
+              {bookings}
+              keptKey={moves.lastKey}
+              {overPlace}
+              {cards}
+              {onAdd}
+              {onMore}
+            />
+          {/if}
         {/if}
       </div>
       {#if listed !== null}
@@ -214,13 +352,13 @@
         <div
           bind:this={panel}
           class="day panel one-column"
-          data-place={listed}
+          data-place={listed === OVERLAPS ? undefined : listed}
           data-drop={overPlace === listed ? '' : undefined}
           data-testid="calendar-panel"
           onkeydown={(event) => event.key === 'Escape' && closePanel()}
         >
           <div class="heading">
-            <h4 class="small-print">{listed === NO_DATE ? t('noDate') : formatDay(listed, { dateStyle: 'long' })}</h4>
+            <h4 class="small-print">{placeLabel(listed, 'long')}</h4>
             <IconButton label={t('close')} onclick={closePanel}><X /></IconButton>
           </div>
           {#key listed}{@render cards(listed)}{/key}
@@ -232,6 +370,7 @@
 
 <style>
   .toolbar,
+  .tools,
   .months,
   .empty,
   .heading {
@@ -244,12 +383,12 @@
     flex-wrap: wrap;
     padding: var(--space-2) var(--space-3) var(--space-2) var(--space-4);
   }
-  .undated {
+  .tools {
+    flex-wrap: wrap;
     margin-right: var(--space-2);
   }
-  .narrow .undated {
+  .narrow .tools {
     order: 1;
-    margin-left: calc(-1 * var(--space-3));
   }
   h3 {
     margin-right: auto;
@@ -269,6 +408,8 @@
     border-top: 1px solid var(--line);
   }
   .days {
+    --card-line: calc(1.5rem + 2px);
+    isolation: isolate;
     flex: 1;
     min-width: 0;
     overflow: auto;

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The cards of a lane or a day. A long list renders its first cards, and more on request. */
-  import { GitMerge, Unplug } from '@lucide/svelte';
+  import { GitMerge, TriangleAlert, Unplug } from '@lucide/svelte';
   import { tick } from 'svelte';
   import { visible } from '../../../../../main/shared/visible.ts';
   import { hrefOf } from '../../../../context/router.svelte.ts';
@@ -9,7 +9,7 @@
   import type { TableRow } from '../../../../../main/shared/table/rows.ts';
   import { t } from './messages.ts';
   import { formatTime } from '../../../../../main/shared/time-of-day.ts';
-  import { timeOf } from './days.ts';
+  import type { CardBox } from './card-boxes.ts';
   import Value from '../../../../content/columns/values/Value.svelte';
   import { cellView } from '../../cells/cell-view.ts';
   import type { RecordTable } from '../../record-table.svelte.ts';
@@ -20,21 +20,21 @@
     rows: readonly TableRow[];
     /** The values below a card's title. */
     columns?: readonly Column[];
-    /** The column whose time of day precedes a card's title. */
-    dateColumn?: Column;
+    /** What a calendar adds to a card's title. Each text may be empty. */
+    describe?: (row: TableRow) => { readonly time: string; readonly resource: string; readonly warning: string };
     openKey: string | undefined;
     /** The key of a card that is rendered even if it lies beyond the limit. */
     keptKey: string | null;
-    /** Renders at most this many one-line cards, and no button for more. */
-    compactMax?: number | undefined;
+    /** The position of each row's card in a calendar's grid. */
+    boxes?: readonly CardBox[] | undefined;
   }
-  let { table, label, rows, columns = [], dateColumn, openKey, keptKey, compactMax }: Props = $props();
+  let { table, label, rows, columns = [], describe, openKey, keptKey, boxes }: Props = $props();
 
   const PAGE = 50;
   let pages = $state(1);
   let list = $state<HTMLElement>();
   const rendered = $derived.by(() => {
-    const limit = compactMax ?? pages * PAGE;
+    const limit = boxes?.length ?? pages * PAGE;
     const kept = keptKey === null ? undefined : rows.find(({ key }, at) => at >= limit && key === keptKey);
     return kept === undefined ? rows.slice(0, limit) : [...rows.slice(0, limit - 1), kept];
   });
@@ -48,23 +48,37 @@
 </script>
 
 {#if rows.length > 0}
-  <ul bind:this={list} class={['one-column', { compact: compactMax !== undefined }]} aria-label={label} data-cards>
+  <ul bind:this={list} class={['one-column', { compact: boxes !== undefined }]} aria-label={label} data-cards>
     {#each rendered as row, at (row.key)}
-      {@const time = timeOf(dateColumn?.valueOf(row))}
-      <li>
+      {@const { time = '', resource = '', warning = '' } = describe?.(row) ?? {}}
+      {@const box = boxes?.[at]}
+      {@const isLine = box !== undefined && box.height < 2}
+      <li style:--left={box?.left} style:--width={box?.width} style:--top={box?.top} style:--height={box?.height}>
         <a
-          class="one-column"
+          class={['one-column', { line: isLine, warned: warning !== '' }]}
           href={hrefOf({ screen: row.inConflict ? 'merge' : 'keys', bucket: table.bucket, key: row.key })}
           tabindex={at === 0 ? 0 : -1}
           draggable="false"
-          title={compactMax === undefined ? undefined : table.titleOf(row)}
+          title={box && [table.titleOf(row), resource, time, warning].filter(Boolean).join('\n')}
           aria-current={row.key === openKey || undefined}
           data-card={row.key}
           data-testid="card"
         >
           <span class="title">
-            {#if time !== ''}<span class="time fine-print">{formatTime(time)}</span>{/if}
-            <span class="name">{table.titleOf(row)}</span>
+            {#if box !== undefined && warning !== ''}
+              <span class="warning" role="img" aria-label={warning}>
+                <TriangleAlert size={13} aria-hidden="true" />
+              </span>
+            {/if}
+            <span class="name">
+              {#if isLine && box.width === 1 && box.booking.startTime !== '' && box.booking.firstDay === box.booking.lastDay}
+                <span class="detail">{formatTime(box.booking.startTime)}</span>
+              {/if}
+              {table.titleOf(row)}
+              {#if isLine}<span class="detail">
+                  {[resource, box.booking.firstDay !== box.booking.lastDay && time].filter(Boolean).join(' · ')}
+                </span>{/if}
+            </span>
             {#if row.inConflict}
               <span class="conflict" role="img" aria-label={t('conflict')} title={t('conflict')}>
                 <GitMerge size={13} aria-hidden="true" />
@@ -75,6 +89,13 @@
               </span>
             {/if}
           </span>
+          {#if !isLine}
+            {#if resource !== ''}<span class="detail truncate">{resource}</span>{/if}
+            {#if time !== ''}<span class="detail">{time}</span>{/if}
+          {/if}
+          {#if box === undefined && warning !== ''}
+            <span class="warning"><TriangleAlert size={13} aria-hidden="true" />{warning}</span>
+          {/if}
           {#each columns as column (column.name)}
             {#if column.textOf(row) !== ''}
               <span class="value">
@@ -88,7 +109,7 @@
     {/each}
   </ul>
 {/if}
-{#if compactMax === undefined && rendered.length < rows.length}
+{#if rendered.length < rows.length}
   <Button variant="ghost" data-testid="more-cards" onclick={() => void showMore()}>
     {t('showMore', { count: Math.min(PAGE, rows.length - rendered.length) })}
   </Button>
@@ -154,21 +175,50 @@
   .offline {
     color: var(--text-muted);
   }
-  .compact {
-    gap: 2px;
+  .detail {
+    color: var(--text-muted);
+    font-size: var(--size-xs);
+    font-weight: normal;
+  }
+  .warning {
+    display: grid;
+    grid-auto-flow: column;
+    align-items: center;
+    justify-content: start;
+    gap: var(--space-1);
+    color: var(--warn);
+    font-size: var(--size-xs);
+  }
+  .compact li {
+    position: absolute;
+    top: calc(var(--top) * var(--card-line));
+    left: calc(var(--left) * 100% + 2px);
+    z-index: 1;
+    width: calc(var(--width) * 100% - 4px);
+    height: calc(var(--height) * var(--card-line) - 2px);
+  }
+  .compact .title {
+    gap: var(--space-1);
   }
   .compact a {
-    min-height: 1.5rem;
-    padding: 0 var(--space-2);
+    grid-auto-rows: max-content;
+    align-content: start;
+    gap: 0;
+    height: 100%;
+    min-height: 0;
+    padding: 0 var(--space-1);
+    overflow: hidden;
     border-radius: var(--radius-s);
     background: var(--accent-soft);
     font-size: var(--size-s);
   }
+  .compact .line {
+    align-content: center;
+  }
   .compact a:not(:hover, [aria-current]) {
     border-color: transparent;
   }
-  .time {
-    flex: none;
-    white-space: nowrap;
+  .compact .warned {
+    background: var(--warn-soft);
   }
 </style>

@@ -13,7 +13,7 @@
     keysHint: string;
     table: RecordTable;
     moves: CardMoves;
-    onDrop: (row: TableRow, place: string) => void;
+    onDrop: (row: TableRow, place: string, from: string | undefined) => void;
     /** Moves a card by keyboard. One of `across` and `down` is -1 or 1, and the other is 0. */
     onStep: (row: TableRow, across: number, down: number) => void;
     /** Receives the place under a dragged card. */
@@ -32,9 +32,9 @@
   const rows = $derived(table.shown);
   const uid = $props.id();
   let root = $state<HTMLElement>();
-  const drag = new CardDrag((key, place) => {
+  const drag = new CardDrag((key, place, from) => {
     const row = rows.find((other) => other.key === key);
-    if (row !== undefined) onDrop(row, place);
+    if (row !== undefined) onDrop(row, place, from);
     void focusCard(key);
   });
   const draggedKey = $derived(drag.dragged?.key);
@@ -69,7 +69,8 @@
       if (row !== undefined && /^[yz]$/i.test(event.key)) setTimeout(() => void focusCard(row.key));
       return;
     }
-    if (step === undefined) return;
+    // The arrow keys scroll a focused scroller.
+    if (step === undefined || card.matches('[data-drag-scrolls][tabindex]')) return;
     if (row === undefined) cardsIn(root)[0]?.focus();
     else if (event.altKey && !app.isReader) onStep(row, ...step);
     else focusNeighbour(card, ...step);

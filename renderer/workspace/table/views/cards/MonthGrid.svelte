@@ -2,26 +2,29 @@
   /** The weeks of a month, with the first records of each day. */
   import { Plus } from '@lucide/svelte';
   import type { Snippet } from 'svelte';
-  import type { TableRow } from '../../../../../main/shared/table/rows.ts';
-  import { firstWeekday, formatDay, monthOf, WEEK_DAYS, weeksOf } from './days.ts';
+  import type { Booking } from './bookings.ts';
+  import { barsOf, type CardBox } from './card-boxes.ts';
+  import { formatDay, monthOf, WEEK_DAYS } from './days.ts';
+  import MoreButton from './MoreButton.svelte';
   import { t } from './messages.ts';
 
   interface Props {
     month: string;
     today: string;
-    days: ReadonlyMap<string, readonly TableRow[]>;
+    weeks: readonly (readonly string[])[];
+    bookings: readonly Booking[];
+    keptKey: string | null;
     /** The day under a dragged card. */
     overPlace: string | undefined;
-    cards: Snippet<[day: string, compactMax: number]>;
+    cards: Snippet<[day: string, boxes: readonly CardBox[]]>;
     /** Lists all records of a day. */
     onMore: (day: string) => void;
     onAdd: ((day: string) => void) | undefined;
   }
-  let { month, today, days, overPlace, cards, onMore, onAdd }: Props = $props();
+  let { month, today, weeks, bookings, keptKey, overPlace, cards, onMore, onAdd }: Props = $props();
 
   /** The lines of a day, including the button for more. */
   const LINES = 3;
-  const weeks = $derived(weeksOf(month, firstWeekday(new Intl.DateTimeFormat().resolvedOptions().locale)));
   const STEPS: Readonly<Record<string, number>> = {
     ArrowLeft: -1,
     ArrowRight: 1,
@@ -54,9 +57,7 @@
   <tbody>
     {#each weeks as week (week[0])}
       <tr>
-        {#each week as day (day)}
-          {@const count = days.get(day)?.length ?? 0}
-          {@const shown = count > LINES ? LINES - 1 : LINES}
+        {#each barsOf(bookings, week, LINES, keptKey) as { day, boxes, hidden } (day)}
           <td
             class={{ outside: monthOf(day) !== month }}
             aria-current={day === today ? 'date' : undefined}
@@ -78,18 +79,10 @@
               </button>
             {/if}
             <time datetime={day}>{t('number', { count: Number(day.slice(-2)) })}</time>
-            {@render cards(day, shown)}
-            {#if count > shown}
-              <button
-                class="quiet-button"
-                type="button"
-                aria-label={t('moreOn', { count: count - shown, day: formatDay(day, { dateStyle: 'long' }) })}
-                data-testid="calendar-more"
-                onclick={() => onMore(day)}
-              >
-                {t('more', { count: count - shown })}
-              </button>
-            {/if}
+            <div class="bars" style:--lines={LINES}>
+              {@render cards(day, boxes)}
+              <MoreButton {day} count={hidden} {onMore} />
+            </div>
           </td>
         {/each}
       </tr>
@@ -114,7 +107,7 @@
   }
   td {
     height: 6rem;
-    padding: 2px var(--space-1);
+    padding: 2px var(--space-1) 0;
     border-top: 1px solid var(--line);
     vertical-align: top;
   }
@@ -140,20 +133,17 @@
     color: var(--on-accent);
     font-weight: var(--weight-strong);
   }
-  button {
-    width: 100%;
-    min-height: 1.5rem;
-    margin-top: 2px;
-    padding: 0 var(--space-2);
-    font-size: var(--size-s);
-    text-align: left;
+  .bars {
+    position: relative;
+    height: calc(var(--lines) * var(--card-line));
+    margin: 0 calc(-1 * var(--space-1));
   }
   .add {
     display: grid;
     place-items: center;
     float: right;
     width: 1.5rem;
-    margin: 0;
+    height: 1.5rem;
     padding: 0;
   }
   @media (hover: hover) {

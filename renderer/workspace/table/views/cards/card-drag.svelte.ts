@@ -17,14 +17,17 @@ export interface Dragged {
   readonly place: string | undefined;
 }
 
+/** @param from The place where the card was picked up. A card may span several places. */
+type OnDrop = (key: string, place: string, from: string | undefined) => void;
+
 export class CardDrag {
-  readonly #onDrop: (key: string, place: string) => void;
+  readonly #onDrop: OnDrop;
   /** Removes the listeners of the current press. */
   #press: AbortController | undefined;
   #hasDragged = false;
   dragged = $state.raw<Dragged | null>(null);
 
-  constructor(onDrop: (key: string, place: string) => void) {
+  constructor(onDrop: OnDrop) {
     this.#onDrop = onDrop;
   }
 
@@ -57,9 +60,9 @@ export class CardDrag {
     const { signal } = (this.#press = new AbortController());
     const isTouch = down.pointerType === 'touch';
     let { clientX: x, clientY: y } = down;
+    const from = placeAt(x, y);
     const update = (): void => {
-      const place = closest(document.elementFromPoint(x, y), '[data-place]')?.dataset['place'];
-      this.dragged = { key, x, y, place };
+      this.dragged = { key, x, y, place: placeAt(x, y) };
     };
     const onFrame = (): void => {
       if (signal.aborted) return;
@@ -78,7 +81,7 @@ export class CardDrag {
       if (this.dragged !== null) update();
       const place = this.dragged?.place;
       this.#end();
-      if (place !== undefined) this.#onDrop(key, place);
+      if (place !== undefined) this.#onDrop(key, place, from);
     };
     if (isTouch) setTimeout(onFrame, HOLD_MS);
     window.addEventListener('pointermove', onMove, { signal });
@@ -91,6 +94,11 @@ export class CardDrag {
     this.#press?.abort();
     this.dragged = null;
   }
+}
+
+function placeAt(x: number, y: number): string | undefined {
+  const place = document.elementsFromPoint(x, y).find((element) => element.hasAttribute('data-place'));
+  return place?.getAttribute('data-place') ?? undefined;
 }
 
 function closest(target: EventTarget | null, selector: string): HTMLElement | null {

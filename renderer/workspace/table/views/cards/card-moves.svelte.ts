@@ -1,4 +1,4 @@
-/** Moves cards by editing one cell, so that undo, drafts and conflicts work as they do in the grid. */
+/** Moves cards by editing cells, so that undo, drafts and conflicts work as they do in the grid. */
 import { visible } from '../../../../../main/shared/visible.ts';
 import { notify } from '../../../../ui/notices.ts';
 import type { Column } from '../../columns.ts';
@@ -19,14 +19,18 @@ export class CardMoves {
     this.#session = session;
   }
 
-  /** @returns whether the card moved. */
-  move(row: TableRow, column: Column, { label, value }: Place): boolean {
+  /**
+   * @param end The new end of a booking. It is saved and undone together with the start.
+   * @returns whether the card moved.
+   */
+  move(row: TableRow, column: Column, { label, value }: Place, end?: { column: string; written: string }): boolean {
     const written = value === undefined ? undefined : JSON.stringify(value);
     if (column.spec?.kind === 'formula') notify('info', t('moveFormula'));
     else if (row.inConflict) notify('info', t('moveConflict'));
     else if (row.text === undefined) notify('info', t('moveOffline'));
     else if (written !== writtenIn(row, column.name)) {
-      void this.#session.editing.changeMany({ changes: [{ seen: row, column: column.name, written }], leftOut: 0 });
+      const changes = [{ seen: row, column: column.name, written }, ...(end ? [{ seen: row, ...end }] : [])];
+      void this.#session.editing.changeMany({ changes, leftOut: 0 });
       this.lastKey = row.key;
       this.announcement = t('moved', { record: this.#session.table.titleOf(row), place: visible(label) });
       return true;

@@ -1,8 +1,6 @@
 /** Calendar arithmetic. A day is `2027-04-03` and a month is `2027-04`. It uses UTC, where all days are equally long. */
 import { dateFormat } from '../../../../ui/date-format.ts';
-import type { Column } from '../../columns.ts';
-import type { TableRow } from '../../../../../main/shared/table/rows.ts';
-import { DAY_MS, ISO_DATE, timeMs, timePart } from '../../../../../main/shared/time-of-day.ts';
+import { DAY_MS, ISO_DATE, timePart } from '../../../../../main/shared/time-of-day.ts';
 
 /** Stands for the day of records whose value is empty or no date. */
 export const NO_DATE = '';
@@ -11,7 +9,7 @@ const MONDAY = 1;
 /** Matches a date, or the date part of a timestamp such as `2026-03-02T14:30`. */
 const DAY = /^\d{4}-\d{2}-\d{2}(?![^T ])/;
 
-const dayAt = (ms: number): string => new Date(ms).toISOString().replace(/T.*/, '');
+export const dayAt = (ms: number): string => new Date(ms).toISOString().replace(/T.*/, '');
 
 export const monthOf = (day: string): string => day.slice(0, -3);
 
@@ -59,22 +57,6 @@ export function withDay(value: unknown, day: string): string {
 /** The `timePart` of a date, or `''` for any other value. */
 export function timeOf(value: unknown): string {
   return typeof value === 'string' && ISO_DATE.test(value) ? timePart(value) : '';
-}
-
-/** The rows of each day are ordered by their time, and otherwise keep their order. */
-export function rowsByDay(
-  column: Pick<Column, 'valueOf'>,
-  rows: readonly TableRow[],
-): ReadonlyMap<string, readonly TableRow[]> {
-  const days = new Map<string, TableRow[]>();
-  const dated = rows.map((row) => {
-    const value = column.valueOf(row);
-    return { row, day: dayOf(value), ms: timeMs(timeOf(value)) };
-  });
-  for (const { row, day } of dated.sort((a, b) => a.ms - b.ms)) {
-    if (days.get(day)?.push(row) === undefined) days.set(day, [row]);
-  }
-  return days;
 }
 
 /** The months with records that are closest before and after a month. */

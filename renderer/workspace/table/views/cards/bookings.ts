@@ -1,0 +1,131 @@
+/** The time that each row occupies in a calendar. Times have no zone, and are computed as if they were in UTC. */
+import { isEmptyValue } from '../../../../../main/shared/fields/column-types.ts';
+import type { TableColumn } from '../../../../../main/shared/table/columns.ts';
+import { valueIn, type TableRow } from '../../../../../main/shared/table/rows.ts';
+import { DAY_MS, formatTime, timeMs } from '../../../../../main/shared/time-of-day.ts';
+import { dayAt, dayOf, formatDay, NO_DATE, timeOf, withDay } from './days.ts';
+
+export const HOUR_MS = 3_600_000;
+/** The step by which a booking moves within a day. */
+export const SLOT_MS = HOUR_MS / 2;
+
+export interface Span {
+  readonly startMs: number;
+  /** Exclusive, and greater than `startMs`. */
+  readonly endMs: number;
+  readonly firstDay: string;
+  readonly lastDay: string;
+  /** Each is a `timePart`, or `''` for a whole day. */
+  readonly startTime: string;
+  readonly endTime: string;
+  /** The stored end precedes the start, and is ignored. */
+  readonly isReversed: boolean;
+}
+
+export interface Booking extends Span {
+  readonly row: TableRow;
+}
+
+type Values = Pick<TableColumn, 'valueOf'>;
+type Resource = Pick<TableColumn, 'name' | 'spec' | 'type' | 'valueOf'>;
+
+/** An end without a time includes its day. Without an end, a day lasts all day and a time is an instant. */
+export function spanOf(start: unknown, end: unknown): Span | undefined {
+  const [firstDay, startTime, endDay, endTime] = [dayOf(start), timeOf(start), dayOf(end), timeOf(end)];
+  if (firstDay === NO_DATE) return undefined;
+  const startMs = Date.parse(firstDay) + timeMs(startTime);
+  const endMs = Date.parse(endDay) + (endTime === '' ? DAY_MS : timeMs(endTime));
+  if (endMs > startMs)
+    return { startMs, endMs, firstDay, lastDay: dayAt(endMs - 1), startTime, endTime, isReversed: false };
+  return {
+    startMs,
+    endMs: startMs + (startTime === '' ? DAY_MS : 1),
+    firstDay,
+    lastDay: firstDay,
+    startTime,
+    endTime: '',
+    isReversed: endDay !== NO_DATE && (endDay < firstDay || endMs < startMs),
+  };
+}
+
+/** The rows that have a start, by key. */
+export function bookingsOf(rows: readonly TableRow[], start: Values, end?: Values): ReadonlyMap<string, Booking> {
+  const bookings = new Map<string, Booking>();
+  for (const row of rows) {
+    const span = spanOf(start.valueOf(row), end?.valueOf(row));
+    if (span !== undefined) bookings.set(row.key, { ...span, row });
+  }
+  return bookings;
+}
+
+/** The earlier start comes first, then the longer span. */
+export function byStart(a: Span, b: Span): number {
+  return a.startMs - b.startMs || b.endMs - a.endMs;
+}
+
+/** The bookings that touch any of these consecutive days. */
+export function during(bookings: readonly Booking[], days: readonly string[]): readonly Booking[] {
+  const span = { startMs: Date.parse(days[0] ?? ''), endMs: Date.parse(days.at(-1) ?? '') + DAY_MS };
+  return bookings.filter((booking) => intersects(booking, span));
+}
+
+export function intersects(a: Span, b: Pick<Span, 'startMs' | 'endMs'>): boolean {
+  return a.startMs < b.endMs && b.startMs < a.endMs;
+}
+
+/** Whether a week shows the span among its hours rather than above them. */
+export function isHourly({ startTime, startMs, endMs }: Span): boolean {
+  return startTime !== '' && endMs - startMs < DAY_MS;
+}
+
+/** Identifies what a row books. Links are compared by id, because two linked rows may share a title. */
+export function resourcesOf(column: Resource, row: TableRow): readonly string[] {
+  const isLink = column.spec?.kind === 'link';
+  const value = isLink ? valueIn(row, column.name) : column.valueOf(row);
+  const names = [value].flat().flatMap((one) => {
+    if (isEmptyValue(one) || (typeof one !== 'string' && typeof one !== 'number')) return [];
+    if (isLink) return String(one);
+    // Formatting resolves the former name of a renamed choice.
+    const name = column.type?.format(Array.isArray(value) ? [one] : one) ?? String(one);
+    return column.spec?.choices === undefined ? name.trim().toLowerCase() || [] : name;
+  });
+  return [...new Set(names)];
+}
+
+/** Maps the key of each booking that overlaps others of its resource to one of them. */
+export function overlapsOf(bookings: Iterable<Booking>, column: Resource): ReadonlyMap<string, Booking> {
+  const overlaps = new Map<string, Booking>();
+  const lastToEnd = new Map<string, Booking>();
+  for (const booking of [...bookings].sort(byStart)) {
+    for (const resource of resourcesOf(column, booking.row)) {
+      const other = lastToEnd.get(resource);
+      if (other !== undefined && intersects(other, booking))
+        overlaps.set(booking.row.key, other).set(other.row.key, booking);
+      if (other === undefined || booking.endMs > other.endMs) lastToEnd.set(resource, booking);
+    }
+  }
+  return overlaps;
+}
+
+/** Moves a date by whole minutes, and keeps its spelling. */
+export function shifted(date: string, byMs: number): string {
+  const time = timeOf(date);
+  const ms = Date.parse(dayOf(date)) + timeMs(time) + byMs;
+  if (byMs % DAY_MS === 0) return withDay(date, dayAt(ms));
+  return dayAt(ms) + (time[0] ?? 'T') + new Date(ms).toISOString().slice(11, 16) + time.slice(6);
+}
+
+/** An end without a time stands for the midnight after its day. */
+export function shiftedEnd(date: string, byMs: number): string {
+  return shifted(date, timeOf(date) === '' && byMs % DAY_MS !== 0 ? byMs + DAY_MS : byMs);
+}
+
+/** The times of a span, with its days if it has several. `''` for one whole day. */
+export function formatSpan({ firstDay, lastDay, startTime, endTime, endMs }: Span): string {
+  const format = (day: string, time: string): string =>
+    [firstDay !== lastDay && formatDay(day, { day: 'numeric', month: 'short' }), time && formatTime(time)]
+      .filter(Boolean)
+      .join(', ');
+  const end = format(endTime === '' ? lastDay : dayAt(endMs), endTime);
+  return `${format(firstDay, startTime)}${end && ` – ${end}`}`.trim();
+}
