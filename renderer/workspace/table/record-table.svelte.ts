@@ -3,7 +3,7 @@
  * further requests. A record that changes remotely is fetched again and keeps its position.
  */
 import { untrack } from 'svelte';
-import type { ApiEvent, RecordPage, SchemaChange } from '../../../main/contract/index.ts';
+import type { ApiEvent, ColourRule, RecordPage, SchemaChange } from '../../../main/contract/index.ts';
 import { filterFor, passes, type ColumnFilter } from '../../../main/shared/table/column-filter.ts';
 import { clampWidth, fittingWidth, type Column } from './columns.ts';
 import type { ViewSettings } from './view-settings.ts';
@@ -25,6 +25,7 @@ import {
   type RowGroup,
 } from '../../../main/shared/table/row-order.ts';
 import { systemLocale } from '../../../main/shared/table/natural-order.ts';
+import { RowColours } from './colours/row-colours.svelte.ts';
 import { TableColumns } from './model/table-columns.svelte.ts';
 import { FolderSchema, type SchemaPorts } from '../../content/columns/folder-schema.svelte.ts';
 import { LinkedRecords, type LinkPorts } from '../../content/columns/linked-records.svelte.ts';
@@ -65,6 +66,7 @@ export class RecordTable {
   readonly locale = systemLocale();
   readonly schema: FolderSchema;
   readonly links: LinkedRecords;
+  readonly colours: RowColours;
   readonly #computed: ComputedCells;
   readonly #columns: TableColumns;
   readonly #ports: TablePorts;
@@ -126,7 +128,9 @@ export class RecordTable {
     this.schema = new FolderSchema(ports, bucket);
     this.links = new LinkedRecords(ports);
     // Reading the clock makes TODAY() follow midnight.
-    this.#computed = new ComputedCells(this.schema, this.links, () => (void ports.clock.nowMs, today()));
+    const day = (): string => (void ports.clock.nowMs, today());
+    this.#computed = new ComputedCells(this.schema, this.links, day);
+    this.colours = new RowColours(this, day);
     this.#columns = new TableColumns(this.schema, this.#computed, settings);
     this.#unsubscribes = [
       ports.onEvent((event) => this.#onEvent(event)),
@@ -320,6 +324,11 @@ export class RecordTable {
     return title && this.#columns.named(title.field);
   }
 
+  /** The rule of the open view that colours the row. */
+  colourOf(row: TableRow): ColourRule | undefined {
+    return this.colours.of(row);
+  }
+
   /** A row's title, safe to display. */
   titleOf(row: TableRow): string {
     return visible(this.columns[0]?.textOf(row) ?? row.key);
@@ -457,7 +466,8 @@ export class RecordTable {
       // Deferred, so that the effect does not depend on the rows.
       queueMicrotask(() => (this.rows = this.rows.toSorted(this.#comparing())));
     });
-    $effect(() => void this.#computed.prepare().catch((error: unknown) => (this.error = messageOf(error))));
+    for (const part of [this.#computed, this.colours])
+      $effect(() => void part.prepare().catch((error: unknown) => (this.error = messageOf(error))));
   }
 
   #onEvent(event: ApiEvent): void {
