@@ -30,7 +30,9 @@ export class CardMoves {
     else if (row.text === undefined) notify('info', t('moveOffline'));
     else if (written !== writtenIn(row, column.name)) {
       const changes = [{ seen: row, column: column.name, written }, ...(end ? [{ seen: row, ...end }] : [])];
-      void this.#session.editing.changeMany({ changes, leftOut: 0 });
+      void this.#session.editing.changeMany({ changes, leftOut: 0 }).then((notice) => {
+        if (notice?.tone === 'info') notify('info', notice.text);
+      });
       this.lastKey = row.key;
       this.announcement = t('moved', { record: this.#session.table.titleOf(row), place: visible(label) });
       return true;

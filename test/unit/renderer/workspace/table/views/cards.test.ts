@@ -8,10 +8,10 @@ import {
   firstWeekday,
   nearestMonths,
   NO_DATE,
-  rowsByDay,
   weeksOf,
   withDay,
 } from '../../../../../../renderer/workspace/table/views/cards/days.ts';
+import { bookingsOf, byStart } from '../../../../../../renderer/workspace/table/views/cards/bookings.ts';
 import { lanesOf } from '../../../../../../renderer/workspace/table/views/cards/lanes.ts';
 
 const rowsOf = (values: readonly unknown[]): readonly TableRow[] =>
@@ -42,18 +42,15 @@ test('a month consists of whole weeks that begin on the locale’s first weekday
 });
 
 test('the records of a day are in the order of their times', () => {
-  const days = rowsByDay({ valueOf }, rowsOf(['2027-04-03 14:30', '2027-04-03T09:00', '2027-04-03']));
-  assert.deepEqual([...days.values()].map(keys), ['210']);
+  const all = bookingsOf(rowsOf(['2027-04-03 14:30', '2027-04-03T09:00', '2027-04-03']), { valueOf });
+  assert.equal(keys([...all.values()].sort(byStart).map(({ row }) => row)), '210');
 });
 
 test('every record is on its day, or among those without a date', () => {
-  const days = rowsByDay({ valueOf }, rowsOf(['2027-04-03', '2027-04-03T14:30', '2027-02-30', 'soon', undefined, 7]));
+  const rows = rowsOf(['2027-04-03', '2027-04-03T14:30', '2027-02-30', 'soon', undefined, 7]);
   assert.deepEqual(
-    [...days].map(([day, rows]) => [day, keys(rows)]),
-    [
-      ['2027-04-03', '01'],
-      [NO_DATE, '2345'],
-    ],
+    [...bookingsOf(rows, { valueOf })].map(([key, { firstDay }]) => `${key}: ${firstDay}`),
+    ['0: 2027-04-03', '1: 2027-04-03'],
   );
   assert.deepEqual(nearestMonths(['2028-01-01', NO_DATE, '2027-09-09', '2020-02-02'], '2027-04'), [
     '2020-02',
