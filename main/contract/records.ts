@@ -481,6 +481,8 @@ export interface RecordPage {
   readonly rows: readonly RecordRow[];
   /** The number of keys on this page that are not rows: notes, files and keys deleted since the listing. */
   readonly others: number;
+  /** The keys of the notes and files among `others`, if there are any. */
+  readonly files?: readonly string[];
   /** Pass as `after` to get the next page. Absent on the last page. */
   readonly next?: string;
   /** Partitions with no reachable owner. Records may be missing. */

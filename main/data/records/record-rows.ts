@@ -53,10 +53,12 @@ export async function recordPage(
     for (const { key, text, context, siblings } of read)
       rows.push(text === undefined ? { key, context, siblings } : { key, text, context, siblings });
   }
+  const files = shown.filter(({ contentType }) => !isJsonType(contentType)).map(({ key }) => key);
   const end = shown.length < entries.length ? shown.at(-1)?.key : next;
   return {
     rows,
     others: shown.length - rows.length,
+    ...(files.length > 0 && { files }),
     ...(end !== undefined && { next: end }),
     ...(partial.length > 0 && { partial }),
   };

@@ -90,7 +90,7 @@
     const cellsOf = (row: TableRow): readonly (Node | string)[] =>
       columns.map((column) =>
         column.name === NAME_COLUMN
-          ? visible(column.textOf(row))
+          ? visible([column.textOf(row), table.colourOf(row)?.name].filter(Boolean).join(' · '))
           : nodeOf(cellView(column, row, row.fields.get(column.name), table.links)),
       );
     const addSums = (label: string, summed: readonly TableRow[]): void =>

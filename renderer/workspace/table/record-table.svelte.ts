@@ -26,6 +26,7 @@ import {
 } from '../../../main/shared/table/row-order.ts';
 import { systemLocale } from '../../../main/shared/table/natural-order.ts';
 import { RowColours } from './colours/row-colours.svelte.ts';
+import { countAttached } from './model/attachments.ts';
 import { TableColumns } from './model/table-columns.svelte.ts';
 import { FolderSchema, type SchemaPorts } from '../../content/columns/folder-schema.svelte.ts';
 import { LinkedRecords, type LinkPorts } from '../../content/columns/linked-records.svelte.ts';
@@ -86,8 +87,11 @@ export class RecordTable {
   revision = $state(0);
   loading = $state(true);
   error = $state<string | null>(null);
-  /** The number of keys that are not records, such as notes, files and lists. */
-  others = $state(0);
+  #unlisted = $state.raw({ others: 0, files: [] as readonly string[] });
+  /** The number of keys that are neither records nor their attachments, such as notes, files and lists. */
+  readonly others = $derived.by(
+    () => this.#unlisted.others - countAttached(this.bucket, this.#unlisted.files, this.rows),
+  );
   partial = $state.raw<readonly number[]>([]);
   /** The folder has more than `ROWS_MAX` records. */
   isTruncated = $state(false);
@@ -162,7 +166,7 @@ export class RecordTable {
   async #readAll(): Promise<void> {
     const load = ++this.#load;
     const isFirst = this.rows.length === 0;
-    const read = { rows: [] as TableRow[], others: 0, partial: new Set<number>() };
+    const read = { rows: [] as TableRow[], others: 0, files: [] as string[], partial: new Set<number>() };
     this.loading = true;
     const fetchPage = (limit: number, after?: string): Promise<RecordPage> =>
       this.#ports.client.rows({ bucket: this.bucket, limit, ...(after !== undefined && { after }) });
@@ -185,6 +189,7 @@ export class RecordTable {
         if (load !== this.#load) return;
         read.rows.push(...rows);
         read.others += page.others + page.rows.length - rows.length;
+        read.files.push(...(page.files ?? []));
         for (const partition of page.partial ?? []) read.partial.add(partition);
         // Shows the rows each time their number doubles, so that they are sorted a few times rather than once per page.
         const added = read.rows.length - this.rows.length;
@@ -192,7 +197,8 @@ export class RecordTable {
           this.#show(read.rows.slice(-added), read.rows);
         else if (requested === undefined) this.#show(read.rows, read.rows);
       }
-      [this.others, this.partial, this.error] = [read.others, [...read.partial], null];
+      this.#unlisted = { others: read.others, files: read.files };
+      [this.partial, this.error] = [[...read.partial], null];
     } catch (error) {
       if (load === this.#load) this.error = messageOf(error);
     } finally {
@@ -472,7 +478,11 @@ export class RecordTable {
 
   #onEvent(event: ApiEvent): void {
     if (event.type === 'members' && this.partial.length > 0) void this.#reloadMissing();
-    if (isChange(event) && event.bucket === this.bucket) this.#scheduleRefresh(event.key);
+    if (!isChange(event) || event.bucket !== this.bucket) return;
+    this.#scheduleRefresh(event.key);
+    const { others, files } = this.#unlisted;
+    if (event.type === 'delete' && files.includes(event.key))
+      this.#unlisted = { others: others - 1, files: files.filter((key) => key !== event.key) };
   }
 
   #scheduleRefresh(key: string): void {
