@@ -12,6 +12,7 @@
   import Button from '../../ui/Button.svelte';
   import { freeKey } from '../../client/free-key.ts';
   import { namesakeOf, titledKey } from '../../client/typed-keys.ts';
+  import { withDefaults } from '../../content/columns/defaults/new-row.ts';
   import { fieldsIn, isAmongRecords, recordTemplate } from '../../content/forms/record-template.ts';
   import { kindOfName, templateOf, TEMPLATES } from '../../content/forms/templates.ts';
   import { messageOf } from '../../client/client.ts';
@@ -128,8 +129,13 @@
     open(name, firstKind, isRefused ? null : await firstText(name, firstKind));
   }
 
-  function addNamesake(table: string): void {
-    open({ bucket: table, key: overlays.newKeyPath + titledKey(title.trim()) }, 'record', neighbours.record);
+  async function addNamesake(table: string): Promise<void> {
+    open({ bucket: table, key: overlays.newKeyPath + titledKey(title.trim()) }, 'record', await newRow(table));
+  }
+
+  async function newRow(table: string): Promise<string> {
+    const { columns } = await app.client.schema({ bucket: table }).catch(() => ({ columns: [] }));
+    return withDefaults(neighbours.record, columns);
   }
 
   /** Stays on the blank page if `text` is `null`. */
@@ -149,7 +155,7 @@
     const column = titleColumn(columns);
     if (column === undefined) return undefined;
     const name = { bucket: table, key: overlays.newKeyPath + titledKey(typed || UNTITLED) };
-    return { name, text: withField(neighbours.record, column.field, JSON.stringify(typed)) };
+    return { name, text: withField(withDefaults(neighbours.record, columns), column.field, JSON.stringify(typed)) };
   }
 
   function freeKeyFor(name: KeyName): Promise<string> {
@@ -171,7 +177,7 @@
   /** `undefined` starts with the blank text of the kind. `null` if the template cannot be read. */
   async function firstText(name: KeyName, firstKind: KeyKind): Promise<string | null | undefined> {
     const template = overlays.newKeyTemplate;
-    if (template === null) return firstKind === 'record' ? neighbours.record : undefined;
+    if (template === null) return firstKind === 'record' ? newRow(name.bucket) : undefined;
     try {
       const { fillTemplate } = await import('../../content/templates/fill-template.ts');
       const text = await fillTemplate(app.client, template, name, new Date());

@@ -1,6 +1,7 @@
 /** Creates the row that is typed into a link picker. */
 import type { ColumnSpec } from '../../../../main/contract/index.ts';
 import { titleColumn } from '../../../../main/shared/columns/roles.ts';
+import { withField } from '../../../../main/shared/fields/record.ts';
 import { readKey } from '../../../../main/shared/reads.ts';
 import { storedTitle } from '../../../../main/shared/meaning/rows.ts';
 import { visible } from '../../../../main/shared/visible.ts';
@@ -11,13 +12,15 @@ import { putWithFallback } from '../../../client/writing.ts';
 import type { App } from '../../../context/app.svelte.ts';
 import { pushCreation } from '../../../context/undo/own-writes.ts';
 import { notify } from '../../../ui/notices.ts';
+import { withDefaults } from '../defaults/new-row.ts';
 import { t } from './messages.ts';
 
-/** The key and the value of a new row that has only a title. */
+/** The key and the value of a new row with a title and the columns' defaults. */
 export function linkedRow(columns: readonly ColumnSpec[], title: string): { key: string; value: string } {
   const column = titleColumn(columns);
-  const value = JSON.stringify(column === undefined ? {} : { [column.field]: title }, null, 2);
-  return { key: column === undefined ? storedTitle(title) : titledKey(title), value };
+  const value = withDefaults('{}', columns);
+  if (column === undefined) return { key: storedTitle(title), value };
+  return { key: titledKey(title), value: withField(value, column.field, JSON.stringify(title)) };
 }
 
 /** Returns the row's key. A value that already has this key is kept. */

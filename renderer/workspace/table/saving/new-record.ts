@@ -1,6 +1,7 @@
 /** Creates records from a table. They get the fields of the last rows and are saved immediately. */
 import type { ColumnSpec, KeyName, Params, ReadResult, WriteResult } from '../../../../main/contract/index.ts';
 import { fieldsIn, recordTemplate } from '../../../content/forms/record-template.ts';
+import { withDefaults } from '../../../content/columns/defaults/new-row.ts';
 import { withField } from '../../../../main/shared/fields/record.ts';
 import { typeOf } from '../../../../main/shared/fields/column-types.ts';
 import { fitsCell, kindIn, parseCell } from '../cell-edit.ts';
@@ -47,7 +48,8 @@ interface Planned {
  * @param preset Fields that each record starts with.
  */
 export function planRecords(table: RecordTable, block: readonly (readonly string[])[], preset: Preset = []): Planned {
-  const like = withBlanks(recordTemplate(table.rows.slice(-NEIGHBOURS)), table.schema.columns);
+  const { columns } = table.schema;
+  const like = withDefaults(withBlanks(recordTemplate(table.rows.slice(-NEIGHBOURS)), columns), columns);
   const start = preset.reduce((text, [field, written]) => withField(text, field, written), like);
   const taken = new Set(table.rows.flatMap(({ key }) => [key, storedTitle(shownTitle(key))]));
   const records: NewRecord[] = [];
