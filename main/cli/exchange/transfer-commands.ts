@@ -248,6 +248,7 @@ async function importSheet(call: Invocation, body: Readable, bucket: string): Pr
     quotedRows: call.option('quoted-rows'),
     ...(call.has('titles') && { titles: true }),
     ...(call.has('as-new') && { asNew: true }),
+    ...(call.has('defaults') && { defaults: true }),
     dryRun: call.dryRun,
     respelled: call.has('respelled'),
     amounts: call.has('amounts'),

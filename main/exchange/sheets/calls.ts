@@ -1,5 +1,6 @@
 /** Calls that import a spreadsheet from the window. Exports go through `startExport` in backup/calls.ts. */
 import * as v from 'valibot';
+import { type ActorHost, autoContext } from '../../data/columns/auto-context.ts';
 import { STORED_KINDS } from '../../data/columns/validation.ts';
 import type { RowCache } from '../../data/records/row-cache.ts';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
@@ -10,7 +11,11 @@ import { LAYOUT_OPTIONS } from './layout-options.ts';
 import { openImport, SHEET_BYTES_MAX, upload, type SheetState } from './sheet-job.ts';
 
 export interface SheetsHost extends EngineHost {
-  readonly session: { readonly jobs: Jobs; readonly rows: RowCache; readonly sheets: JobRunner<SheetState> };
+  readonly session: ActorHost['session'] & {
+    readonly jobs: Jobs;
+    readonly rows: RowCache;
+    readonly sheets: JobRunner<SheetState>;
+  };
 }
 
 /** Excel's limits for a row and a cell. */
@@ -44,7 +49,8 @@ export const SHEET_CALLS = defineCalls<SheetsHost>()({
       headerRow: optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
       columns: optional(list(columnChoice, COLUMNS_MAX)),
     }),
-    handle({ session }, { name, key, overwrites = false, respelled = false, headings, ...options }) {
+    async handle(host, { name, key, overwrites = false, respelled = false, headings, ...options }) {
+      const { session } = host;
       const job = openImport(session.sheets, name, {
         contentType: '',
         ...options,
@@ -57,6 +63,7 @@ export const SHEET_CALLS = defineCalls<SheetsHost>()({
         readsAmounts: true,
         withPhrases: true,
         makesFolder: true,
+        defaults: await autoContext(host, engineOf(host)),
       });
       return session.jobs.use(job.id);
     },

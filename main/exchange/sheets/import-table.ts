@@ -54,6 +54,7 @@ import type { ColumnDeclarations } from './columns/import-columns.ts';
 import { hashOfVersion, type WriteEntry } from '../../data/undo/journal.ts';
 import type { Steps } from '../../data/undo/steps.ts';
 import type { Column } from './table.ts';
+import { type FieldValues, withFields } from '../../shared/columns/auto-values.ts';
 import { t } from '../../shared/messages/sheets.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
@@ -88,6 +89,8 @@ interface ImportOptions extends MatchOptions {
   readonly onTally?: (tally: SheetTally) => void;
   /** Absent unless the import is a job. */
   readonly rename?: ((renames: readonly Rename[]) => Promise<Renamed>) | undefined;
+  /** The fields that a new record gets besides its cells. */
+  readonly defaults: FieldValues;
   readonly declarations: ColumnDeclarations;
   readonly bases: ImportBases;
   /** The bucket that the user chose. Its records may have moved to `bucket`. */
@@ -622,7 +625,8 @@ async function applyRow(
   keptCounts(before, outdated, cells).forEach((phrase) => onWarning(row.number, 'COUNT_KEPT', phrase));
   if (isLater && keepsLater === undefined)
     onWarning(row.number, 'EDIT_KEPT', t.phrase('editKept', { columns: outdated.map((one) => one.name).join(', ') }));
-  const after = before === undefined ? newRecord(columns, cells) : changedRecord(before, own, cells);
+  const after =
+    before === undefined ? withFields(newRecord(columns, cells), options.defaults) : changedRecord(before, own, cells);
   if (after === undefined) throw new ApiError('BAD_REQUEST', t.phrase('notARecord', { key }));
   if (after === before) return { is: 'unchanged', isLater };
   steps?.refuseOthers(name, siblings);

@@ -26,6 +26,7 @@ import { type Layout, type LayoutOptions, readLayout } from './layout.ts';
 import { readWorkbookInWorker } from './workbook-thread.ts';
 import { writeCsv } from './write-csv.ts';
 import { writeWorkbook } from './xlsx/write-workbook.ts';
+import { type AutoContext, defaultsOf, type FieldValues } from '../../shared/columns/auto-values.ts';
 import { t } from '../../shared/messages/sheets.ts';
 import type { Phrase } from '../../contract/phrase.ts';
 import type { SheetWarning } from '../../contract/sheet-report.ts';
@@ -54,6 +55,8 @@ export interface SheetImport extends LayoutOptions {
   readonly titles?: boolean;
   /** Adds every row as a new record. */
   readonly asNew?: boolean;
+  /** Gives new records the defaults of the columns that the file lacks. */
+  readonly defaults?: AutoContext;
   readonly dryRun: boolean;
   /** Falls back to the local copy if other devices are offline. */
   readonly isHereEnough?: boolean;
@@ -133,6 +136,7 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     bucket,
     keyFields: folder.keyFields,
     rowIds: table.ids,
+    defaults: missingDefaults(folder, plan.columns, request),
     namedBucket: request.bucket,
     bases,
     steps,
@@ -151,6 +155,11 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     ...fileNotes(sheet, layout, deleted),
     ...(respelled.length > 0 && { respelled: respelled.slice(0, REPORTED_ROWS_MAX) }),
   };
+}
+
+function missingDefaults({ declared }: Folder, imported: readonly Column[], { defaults }: SheetImport): FieldValues {
+  const given = new Set(imported.map(({ field, name }) => field ?? name));
+  return defaults === undefined ? [] : defaultsOf(declared, defaults).filter(([field]) => !given.has(field));
 }
 
 /** An export writes `false` for no, so an emptied checkbox is empty even if its whole column is. */

@@ -44,6 +44,7 @@ const request = v.object({
   ...LAYOUT_OPTIONS,
   titles: flag,
   asNew: flag,
+  defaults: optional(v.object({ today: v.string(), me: v.nullable(v.string()) })),
   keyColumn: optional(v.string()),
   columns: optional(
     v.pipe(

@@ -33,7 +33,7 @@ export function fittingValue(column: ColumnSpec, given: unknown): AutoValue | un
 }
 
 export function defaultsOf(columns: readonly ColumnSpec[], context: AutoContext): FieldValues {
-  return columns.flatMap((column) => resolve(column, column.default, context));
+  return columns.flatMap((column) => (column.role === 'title' ? [] : resolve(column, column.default, context)));
 }
 
 export function withFields(record: string, fields: FieldValues): string {

@@ -20,8 +20,8 @@ export async function readRowChanges(
   saves: Saves,
 ): Promise<RowChanges> {
   const first = await readKey(api, logged, { here: true });
-  const name = first.movedTo ?? logged;
-  const { siblings } = first.movedTo === undefined ? first : await readKey(api, name, { here: true });
+  const name = first.movedTo?.bucket === logged.bucket ? first.movedTo : logged;
+  const { siblings } = name === logged ? first : await readKey(api, name, { here: true });
   const [current, rival] = siblings;
   if (current === undefined || current.deleted || rival !== undefined || !/[/+]json\b/i.test(current.contentType))
     return { name, fields: [] };

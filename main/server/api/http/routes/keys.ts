@@ -1,7 +1,6 @@
 /** HTTP routes for single keys. Values are raw bytes unless the client asks for JSON. */
 import { VALUE_BYTES_MAX } from '../../../../../p2p/bounds.ts';
 import { isUtf8 } from 'node:buffer';
-import * as v from 'valibot';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { asLastChanged } from '../../../../../p2p/index.ts';
 import { type CountedRead, tagList, tagOfRead } from '../../../../base/formats/entity-tags.ts';
@@ -149,7 +148,7 @@ export function keyRoutes(dispatch: Dispatch, inTurn?: Limit): readonly Route[] 
         // Validate before reading the body, so that a rejected request is still drained.
         if (said !== undefined) toContentType(said);
         const body =
-          checkParams(v.optional(v.boolean()), defaults, 'defaults') === true
+          defaults === true
             ? await readWithDefaults(dispatch, request, args['bucket'])
             : await readStart(request, VALUE_BYTES_MAX);
         const isValue = Buffer.isBuffer(body) && request.headers['content-range'] === undefined;

@@ -1,6 +1,7 @@
 /** HTTP routes that import and export a bucket as a spreadsheet. */
 import * as v from 'valibot';
 import type { Limit } from '../../../../base/engine/backoff.ts';
+import { autoContext } from '../../../../data/columns/auto-context.ts';
 import { ApiError } from '../../../../contract/api-error.ts';
 import { exportsReachable } from '../../../../base/engine/access.ts';
 import { markStale } from '../../../../base/engine/away.ts';
@@ -29,6 +30,7 @@ const IMPORT_QUERY = {
   quotedRows: 'text',
   titles: 'boolean',
   asNew: 'boolean',
+  defaults: 'boolean',
   dryRun: 'boolean',
   respelled: 'boolean',
   amounts: 'boolean',
@@ -70,6 +72,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           },
           titles: { description: 'Matches rows to records by title, and reads cells as the window reads typed text.' },
           asNew: { description: 'Adds every row as a new record, and replaces nothing.' },
+          defaults: { description: 'Gives new records the defaults of the columns that the spreadsheet lacks.' },
           respelled: { description: 'Matches rows to keys that a spreadsheet has reformatted, such as `7` for `007`.' },
           amounts: { description: 'Imports amounts of one currency as a money column.' },
           keepText: { description: 'Reads a column with cells such as `1.0` as text, unless it is declared numeric.' },
@@ -106,6 +109,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           codePage,
           titles,
           asNew,
+          defaults,
           ...layout
         } = pick(query, IMPORT_QUERY);
         const options = {
@@ -146,7 +150,10 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
         if (prefix !== undefined && prefix !== '')
           throw new ApiError('BAD_REQUEST', 'prefix: the rows of a spreadsheet name their own keys; nothing was done');
         const ports = { engine, rows: dispatch.session().rows, runner: dispatch.session().sheets };
-        const report = await importNow(ports, body, typeof name === 'string' ? name : '', options);
+        const report = await importNow(ports, body, typeof name === 'string' ? name : '', {
+          ...options,
+          ...(defaults === true && { defaults: await autoContext({ session: dispatch.session() }, engine) }),
+        });
         sendJson(response, 200, { ...report, ...warnings });
       },
     },
