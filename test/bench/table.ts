@@ -9,8 +9,9 @@
 import { rm } from 'node:fs/promises';
 import { parseArgs } from 'node:util';
 import { chromium, type Page } from 'playwright-core';
-import type { ColumnSpec } from '../../main/contract/index.ts';
+import type { ColourRule, ColumnSpec } from '../../main/contract/index.ts';
 import { build } from '../../main/scripts/build.ts';
+import { ALL_VIEW } from '../../main/shared/table/colour-rules.ts';
 import { startMember, temporaryDir } from '../cluster/harness/member-harness.ts';
 import { provideChromium } from '../provide/index.ts';
 import { median, quantile } from './ratios.ts';
@@ -47,6 +48,10 @@ const COLUMNS: readonly ColumnSpec[] = [
   { field: 'Stock', label: 'Stock', kind: 'count' },
   { field: 'Place', label: 'Place', kind: 'text' },
 ];
+const COLOURS: readonly ColourRule[] = [
+  { name: 'Check', colour: 'red', formula: 'AND([Next service] < TODAY(), Value < 500)' },
+  { name: 'Upstairs', colour: 'blue', filter: { field: 'Room', kind: 'values', values: ['B12', 'D207'] } },
+];
 
 const dir = options['data-dir'] ?? (await temporaryDir());
 if (process.env['TEST_LAUNCHER'] === undefined) await build();
@@ -64,8 +69,12 @@ try {
     await addOrders();
     await send('PUT', 'Inventory/columns', { columns: COLUMNS });
   }
-  console.log(`${ROWS.toLocaleString('en')} records as a table with three formulas and a sum over links`);
+  await send('PUT', 'Inventory/views', { views: [{ id: ALL_VIEW, name: 'All', colours: COLOURS }] });
+  console.log(
+    `${ROWS.toLocaleString('en')} records as a table with three formulas, two colour rules and a sum over links`,
+  );
   await opening(page);
+  await page.getByTestId('rule-mark').first().waitFor();
   if (!options.short) {
     await filteringFormulas(page);
     await filtering(page);

@@ -1,8 +1,9 @@
 /** Removes from columns and views what they reveal about the buckets outside a grant. */
 import type { Grant } from '../../base/engine/grant.ts';
-import type { ColumnSpec, SavedView, TableSchema, ViewFilter } from '../../contract/index.ts';
+import type { ColourRule, ColumnSpec, SavedView, TableSchema, ViewFilter } from '../../contract/index.ts';
 import { rollupAt } from '../../shared/formula/table-names.ts';
 import { isSymbol, tokenize } from '../../shared/formula/tokens.ts';
+import { withColourRules } from '../../shared/table/colour-rules.ts';
 
 export function columnWithin({ folder, formula, ...column }: ColumnSpec, { mayRead }: Grant): ColumnSpec {
   return {
@@ -23,7 +24,13 @@ export function viewsWithin({ columns, views }: TableSchema, { mayRead }: Grant)
   );
   const within = (filter: ViewFilter): ViewFilter =>
     filter.kind === 'values' && hidden.has(filter.field) ? { ...filter, values: [] } : filter;
-  return views.map((view) => ({ ...view, ...(view.filters && { filters: view.filters.map(within) }) }));
+  const ruleWithin = (rule: ColourRule): ColourRule => {
+    if ('filter' in rule) return { ...rule, filter: within(rule.filter) };
+    return namesOtherTables(rule.formula) ? { ...rule, formula: '' } : rule;
+  };
+  return views.map((view) =>
+    withColourRules({ ...view, ...(view.filters && { filters: view.filters.map(within) }) }, ruleWithin),
+  );
 }
 
 /** Whether the text has a rollup, or a column of a linked record. */

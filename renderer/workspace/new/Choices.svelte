@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The first step of New. Arrow keys move between the choices. */
   import {
+    CalendarRange,
     Contact,
     FileInput,
     FileText,
@@ -45,6 +46,7 @@
     stock: Package,
     tasks: SquareKanban,
     service: Wrench,
+    bookings: CalendarRange,
     contacts: Contact,
   };
   const STEPS: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 };

@@ -3,7 +3,7 @@ import type { Action } from '../../context/actions.svelte.ts';
 import type { Overlays } from '../../context/overlays.svelte.ts';
 import { t } from '../folders/messages.ts';
 
-export const READY_TABLES = ['stock', 'tasks', 'service', 'contacts'] as const;
+export const READY_TABLES = ['stock', 'tasks', 'service', 'bookings', 'contacts'] as const;
 /** The choices that ask for a name within the dialog. */
 export const NAMED_CHOICES = ['table', 'folder', ...READY_TABLES] as const;
 export type TableChoice = Exclude<(typeof NAMED_CHOICES)[number], 'folder'>;

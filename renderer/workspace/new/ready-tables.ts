@@ -1,5 +1,8 @@
 /** The columns and views of new tables, in the window's language. As in a column that people add, the field is the label. */
-import type { ColumnSpec, TableSchema } from '../../../main/contract/index.ts';
+import type { ColourRule, ColumnSpec, SavedView, TableSchema } from '../../../main/contract/index.ts';
+import { quoteText } from '../../../main/shared/formula/tokens.ts';
+import { ALL_VIEW } from '../../../main/shared/table/colour-rules.ts';
+import { comparisonFormula, pastFormula, soonFormula } from '../table/colours/rule-draft.ts';
 import { t } from './messages.ts';
 import type { TableChoice } from './new-commands.ts';
 
@@ -10,19 +13,30 @@ export interface StockOptions {
 }
 
 export function readyTable(choice: Exclude<TableChoice, 'stock'>): TableSchema {
-  return { table: emptyTable, tasks: tasksTable, service: serviceTable, contacts: contactsTable }[choice]();
+  return {
+    table: emptyTable,
+    tasks: tasksTable,
+    service: serviceTable,
+    bookings: bookingsTable,
+    contacts: contactsTable,
+  }[choice]();
 }
 
 export function stockTable({ currency, suppliers }: StockOptions): TableSchema {
   const count = quoted(t('inStock'));
+  const colours: ColourRule[] = [
+    { name: t('expired'), colour: 'red', formula: pastFormula(t('expires')) },
+    { name: t('low'), colour: 'amber', formula: comparisonFormula(t('inStock'), '<', t('minimum')) },
+  ];
   return {
     columns: [
       column(t('inStock'), 'count'),
-      column(t('minimum'), 'number'),
-      column(t('price'), 'money', { currency }),
+      column(t('minimum'), 'number', { summary: 'none' }),
+      column(t('price'), 'money', { currency, summary: 'none' }),
       column(t('value'), 'formula', { formula: `${quoted(t('price'))} * ${count}` }),
       column(t('supplier'), 'link', { folder: suppliers }),
-      column(t('reorder'), 'formula', { formula: `${count} < ${quoted(t('minimum'))}` }),
+      column(t('expires'), 'date'),
+      column(t('reorder'), 'formula', { hidden: true, formula: `${count} < ${quoted(t('minimum'))}` }),
     ],
     views: [
       {
@@ -30,7 +44,9 @@ export function stockTable({ currency, suppliers }: StockOptions): TableSchema {
         name: t('belowMinimum'),
         layout: 'table',
         filters: [{ field: t('reorder'), kind: 'values', values: ['true'] }],
+        colours,
       },
+      allView(colours),
     ],
   };
 }
@@ -56,7 +72,12 @@ export function withPlainReminders({ columns, views }: TableSchema): TableSchema
     const { when: _when, repeat, ...reminder } = spec.reminder;
     return {
       ...spec,
-      reminder: { ...reminder, ...(repeat && { repeat: { every: repeat.every, unit: repeat.unit } }) },
+      reminder: {
+        ...reminder,
+        ...(repeat && {
+          repeat: { every: repeat.every, unit: repeat.unit, ...(repeat.fromDone === true && { fromDone: true }) },
+        }),
+      },
     };
   });
   return { columns: fixed.filter(({ field }) => !intervals.includes(field)), views };
@@ -68,40 +89,79 @@ function emptyTable(): TableSchema {
 }
 
 function tasksTable(): TableSchema {
+  const isOpen = `${quoted(t('status'))} <> ${quoteText(t('done'))}`;
+  const colours: ColourRule[] = [
+    { name: t('overdue'), colour: 'red', formula: `AND(${pastFormula(t('due'))}, ${isOpen})` },
+  ];
   return {
     columns: [
-      column(t('status'), 'choice', { choices: [t('toDo'), t('doing'), t('done')] }),
-      column(t('responsible'), 'person'),
+      column(t('status'), 'choice', { choices: [t('toDo'), t('doing'), t('done')], default: { value: t('toDo') } }),
+      column(t('responsible'), 'person', { default: { dynamic: 'me' } }),
       column(t('due'), 'date', {
         reminder: { person: t('responsible'), when: { field: t('status'), values: [t('done')], not: true } },
+        onDone: [{ field: t('status'), value: t('done') }],
       }),
     ],
-    views: [{ id: 'board', name: t('board'), layout: 'board', by: t('status') }],
+    views: [{ id: 'board', name: t('board'), layout: 'board', by: t('status'), colours }, allView(colours)],
   };
 }
 
 function serviceTable(): TableSchema {
+  const colours: ColourRule[] = [
+    { name: t('overdue'), colour: 'red', formula: pastFormula(t('nextService')) },
+    { name: t('dueSoon'), colour: 'amber', formula: soonFormula(t('nextService'), 7) },
+  ];
   return {
     columns: [
       column(t('nextService'), 'date', {
         reminder: {
           person: t('responsible'),
           daysBefore: 7,
-          repeat: { every: 12, unit: 'month', field: t('interval') },
+          repeat: { every: 12, unit: 'month', field: t('interval'), fromDone: true },
         },
+        onDone: [{ field: t('lastService'), dynamic: 'today' }],
       }),
-      column(t('interval'), 'number'),
+      column(t('interval'), 'number', { default: { value: 12 }, summary: 'none' }),
       column(t('lastService'), 'date'),
       column(t('responsible'), 'person'),
       column(t('location'), 'text'),
     ],
-    views: [{ id: 'calendar', name: t('calendar'), layout: 'calendar', by: t('nextService') }],
+    views: [
+      { id: 'calendar', name: t('calendar'), layout: 'calendar', by: t('nextService'), colours },
+      allView(colours),
+    ],
+  };
+}
+
+function bookingsTable(): TableSchema {
+  return {
+    columns: [
+      column(t('instrument'), 'choice', { choices: [1, 2].map((number) => t('sampleInstrument', { number })) }),
+      column(t('start'), 'date'),
+      column(t('end'), 'date'),
+      column(t('bookedBy'), 'person', { default: { dynamic: 'me' } }),
+    ],
+    views: [
+      {
+        id: 'calendar',
+        name: t('calendar'),
+        layout: 'calendar',
+        by: t('start'),
+        until: t('end'),
+        resource: t('instrument'),
+        period: 'week',
+      },
+    ],
   };
 }
 
 function contactsTable(): TableSchema {
   const labels = [t('company'), t('phone'), t('email'), t('address')];
   return { columns: labels.map((label) => column(label, 'text')), views: [] };
+}
+
+function allView(colours: readonly ColourRule[]): SavedView {
+  return { id: ALL_VIEW, name: t('all'), layout: 'table', colours };
 }
 
 function column(label: string, kind: ColumnSpec['kind'], options: Partial<ColumnSpec> = {}): ColumnSpec {

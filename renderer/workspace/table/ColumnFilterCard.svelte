@@ -22,8 +22,10 @@
   interface Props {
     table: RecordTable;
     column: Column;
+    /** Edits the filter of a colour rule instead of the table's. */
+    rule?: { readonly filter: ColumnFilter | undefined; readonly onChange: (filter: ColumnFilter | null) => void };
   }
-  let { table, column }: Props = $props();
+  let { table, column, rule }: Props = $props();
 
   /** Further values are reached through the search field. */
   const SHOWN_MAX = 100;
@@ -32,7 +34,7 @@
   const SEARCHED_MIN = 8;
   const ENDS = ['from', 'to'] as const;
 
-  const filter = $derived(table.columnFilters.get(column.name));
+  const filter = $derived(rule ? rule.filter : table.columnFilters.get(column.name));
   const isDayRange = $derived(filterKindOf(column, table.rows) === 'days');
   const days = $derived(filter?.kind === 'days' ? filter : { from: '', to: '' });
   /** The bounds as typed. */
@@ -50,7 +52,14 @@
   const saved = $derived(filter?.kind === 'values' ? [...filter.values] : []);
   const values = $derived(new Set(isPerson ? saved.map(currentPerson) : saved));
   const choices = $derived.by(() => {
-    const all = isDayRange || column.isNumeric ? [] : valueChoices(table.rowsFor(column.name), column, table.locale);
+    if (isDayRange || column.isNumeric) return [];
+    const used = valueChoices(rule ? table.rows : table.rowsFor(column.name), column, table.locale);
+    // A rule may wait for a value that no row has yet.
+    const declared = column.spec?.kind === 'boolean' ? ['true', 'false'] : (column.spec?.choices ?? []);
+    const unused = [...new Set(rule ? [...declared, ...values] : [])].filter((one) =>
+      used.every(({ words }) => words !== one),
+    );
+    const all = [...used, ...unused.map((words) => ({ words, count: 0 }))];
     if (!isPerson) return all;
     const count = all.find(({ words }) => words === ownPerson())?.count ?? 0;
     return [{ words: ME, count }, ...all.filter(({ words }) => words !== ME)];
@@ -60,7 +69,8 @@
   const found = $derived(choices.filter(({ words }) => hasWords(filterValueLabel(words, column.spec), query)));
 
   function set(next: ColumnFilter | null): void {
-    table.filterColumn(column.name, next);
+    if (rule) rule.onChange(next);
+    else table.filterColumn(column.name, next);
   }
 
   function setDays({ from, to }: { readonly from: string; readonly to: string }): void {
@@ -102,14 +112,16 @@
 </script>
 
 <div class="stack" bind:this={card}>
-  <h3>{t('filterTitle')}</h3>
+  {#if !rule}<h3>{t('filterTitle')}</h3>{/if}
   {#if isDayRange}
-    <div class="quick">
-      <Button data-testid="filter-due" onclick={() => setDays({ from: '', to: today() })}>{t('untilToday')}</Button>
-      <Button onclick={() => setDays({ from: today(), to: today(SOON_DAYS) })}>
-        {t('nextDays', { count: SOON_DAYS })}
-      </Button>
-    </div>
+    {#if !rule}
+      <div class="quick">
+        <Button data-testid="filter-due" onclick={() => setDays({ from: '', to: today() })}>{t('untilToday')}</Button>
+        <Button onclick={() => setDays({ from: today(), to: today(SOON_DAYS) })}>
+          {t('nextDays', { count: SOON_DAYS })}
+        </Button>
+      </div>
+    {/if}
     <div class="range">
       {#each ENDS as end (end)}
         <Field
@@ -166,7 +178,7 @@
     <p class="small-print" role="status">{t('rangeReversed')}</p>
     <Button data-testid="filter-swap" onclick={swapEnds}>{t('swapEnds')}</Button>
   {/if}
-  {#if filter !== undefined}<Button variant="ghost" data-testid="filter-clear" onclick={showAll}>
+  {#if filter !== undefined && !rule}<Button variant="ghost" data-testid="filter-clear" onclick={showAll}>
       {t('clearFilter')}
     </Button>{/if}
 </div>

@@ -20,6 +20,8 @@
   import { isGroup, keyOfLine, lineOfRow, linesOf, rowOfLine, type Line } from './views/groups/grid-lines.ts';
   import SumRow from './views/groups/SumRow.svelte';
   import { InputMethod } from './cells/input-method.ts';
+  import { gridWidths } from './columns.ts';
+  import { getColumnCommands } from './heading/column-commands.svelte.ts';
   import { t } from './messages.ts';
   import { visibleFolder } from '../../client/folder-names.ts';
   import type { RowGroup } from '../../../main/shared/table/row-order.ts';
@@ -37,6 +39,7 @@
   let { session, records, typing, folder, openKey, scroller = $bindable() }: Props = $props();
 
   const app = getApp();
+  const commands = getColumnCommands();
 
   const uid = $props.id();
   const { table, selection: mark, editing } = untrack(() => session);
@@ -55,22 +58,21 @@
   /** Touch screens get taller rows. */
   const isTouchScreen = window.matchMedia('(pointer: coarse)').matches;
   const ROW_PX = isTouchScreen ? 44 : 34;
+  /** The width of the button that adds a column. */
+  const ADD_PX = 45;
+  const labels = $derived(table.colours.rules.map(({ name }) => name));
+  /** A touch screen has no hover, so its headings keep their buttons. */
+  const widths = $derived(gridWidths(table.columns, labels, isTouchScreen ? Infinity : visiblePx - ADD_PX));
   /** The sticky name column takes at most half the width, which leaves room for the other columns to scroll. */
   const tracks = $derived(
-    table.columns.map(({ widthPx }, at) =>
+    widths.map((widthPx, at) =>
       at === 0 && table.columns.length > 1 ? `min(${widthPx}px, var(--visible-width) / 2)` : `${widthPx}px`,
     ),
   );
   const idOf = (index: number, column: number): string => `${uid}-${index}-${column}`;
 
   const lineSpan = $derived(linesInSight(lines.length, ROW_PX, topPx, heightPx || window.innerHeight));
-  const columnSpan = $derived(
-    columnsInSight(
-      table.columns.map(({ widthPx }) => widthPx),
-      leftPx,
-      visiblePx || window.innerWidth,
-    ),
-  );
+  const columnSpan = $derived(columnsInSight(widths, leftPx, visiblePx || window.innerWidth));
   const slots = new Slots<string | number>();
   const activeLine = $derived(lineOfRow(table.groups, mark.index));
   /** The edited row stays rendered when it is out of sight. */
@@ -366,10 +368,10 @@
     const roomPx = scroller.clientHeight - 3 * ROW_PX;
     if (headingTop < scroller.scrollTop) scroller.scrollTop = headingTop;
     else if (top > scroller.scrollTop + roomPx) scroller.scrollTop = top - roomPx;
-    const widths = untrack(() => table.columns.map((one) => one.widthPx));
+    const sizes = untrack(() => widths);
     if (column === 0) return onscroll();
-    const left = widths.slice(1, column).reduce((sum, px) => sum + px, 0);
-    const spacePx = scroller.clientWidth - Math.min(widths[0] ?? 0, scroller.clientWidth / 2) - (widths[column] ?? 0);
+    const left = sizes.slice(1, column).reduce((sum, px) => sum + px, 0);
+    const spacePx = scroller.clientWidth - Math.min(sizes[0] ?? 0, scroller.clientWidth / 2) - (sizes[column] ?? 0);
     if (left < scroller.scrollLeft) scroller.scrollLeft = left;
     else if (left > scroller.scrollLeft + spacePx) scroller.scrollLeft = left - Math.max(0, spacePx);
     // The scroll event comes a frame later, and the next key may need the cell before then.
@@ -423,7 +425,7 @@
     onpaste={onClipboard}
   >
     <div class="sheet" contenteditable="false" style:width={`calc(${tracks.join(' + ')})`}>
-      <TableHead {table} {folder} />
+      <TableHead {table} {widths} {folder} />
       <div class="lines" style:height="{lines.length * ROW_PX}px">
         {#each rendered as { slot, line, row } (slot)}
           <div
@@ -483,6 +485,7 @@
           columns={table.columns}
           rowIndex={rowCount}
           isTotal
+          onChoose={app.isReader ? undefined : (field) => commands.openFor('summary', field)}
         />
       {/if}
     </div>

@@ -13,6 +13,8 @@
   import CellValue from './CellValue.svelte';
   import { cellView } from './cells/cell-view.ts';
   import CellPicker from './cells/CellPicker.svelte';
+  import RuleMark from './colours/RuleMark.svelte';
+  import { tintOf } from './colours/tints.ts';
   import { t } from './messages.ts';
   import { indexesOf } from './model/viewport.ts';
 
@@ -63,6 +65,7 @@
   const bucket = $derived(table.bucket);
   const record = $derived({ bucket, key: row.key });
   const title = $derived(table.titleOf(row));
+  const rule = $derived(table.colourOf(row));
   const cells = $derived(
     [0, ...indexesOf({ from: fromColumn, to: toColumn }, active > 0 ? active : -1)].flatMap((at) => {
       const column = table.columns[at];
@@ -84,6 +87,7 @@
 
 <div
   class={['row table-line', { open: isOpen, conflict: row.inConflict }]}
+  style:background={rule && !isOpen ? `color-mix(in srgb, ${tintOf(rule.colour).fill} 60%, var(--bg))` : undefined}
   role="row"
   aria-rowindex={line + 2}
   data-testid="record"
@@ -107,6 +111,7 @@
           <a href={hrefOf({ screen: 'keys', bucket, key: row.key })} tabindex="-1" {title} data-testid="record-name">
             {title}
           </a>
+          {#if rule !== undefined}<RuleMark {rule} />{/if}
         {/if}
         {#if row.inConflict}
           <a
@@ -247,6 +252,10 @@
   .name a:first-child:hover {
     color: var(--accent);
     text-decoration: underline;
+  }
+  .name :global(.rule-mark) {
+    max-width: 55%;
+    margin-left: auto;
   }
   .mark,
   .away {

@@ -6,7 +6,7 @@
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { columnKind } from '../../../main/shared/table/columns.ts';
-  import type { Column } from './columns.ts';
+  import { fittingWidth, type Column } from './columns.ts';
   import type { FolderView } from './folder-view.svelte.ts';
   import type { RecordTable } from './record-table.svelte.ts';
   import { NAME_COLUMN } from '../../../main/shared/table/rows.ts';
@@ -19,9 +19,11 @@
 
   interface Props {
     table: RecordTable;
+    /** The columns' widths in the grid. */
+    widths: readonly number[];
     folder: FolderView;
   }
-  let { table, folder }: Props = $props();
+  let { table, widths, folder }: Props = $props();
 
   const app = getApp();
   const commands = getColumnCommands();
@@ -100,8 +102,16 @@
     void commands.move(moving, place);
   }
 
+  /** Fixes the widths of a crowded table, so that resizing one column moves no other. */
+  function keepWidths(): void {
+    const [columns, shown] = [table.columns, widths];
+    if (columns.every(({ widthPx }, at) => (shown[at] ?? widthPx) >= widthPx)) return;
+    for (const [at, { name }] of columns.entries()) folder.saveWidth(name, table.setWidth(name, shown[at]));
+  }
+
   function startResize(event: PointerEvent & { readonly currentTarget: HTMLElement }, column: Column): void {
     event.currentTarget.setPointerCapture(event.pointerId);
+    keepWidths();
     resizing = { column, fromX: event.clientX, widthPx: column.widthPx };
     event.preventDefault();
   }
@@ -131,6 +141,7 @@
       void restoreFocus(name);
       return;
     }
+    keepWidths();
     folder.saveWidth(name, table.setWidth(name, widthPx + step * STEP_PX));
   }
 </script>
@@ -139,11 +150,19 @@
 
 <div bind:this={head} class="head table-line" role="row" aria-rowindex="1">
   {#each table.columns as column, place (column.name)}
+    {@const sized = { ...column, widthPx: widths[place] ?? column.widthPx }}
     {@const isSorted = order.column === column.name}
     {@const filtered = column.name === NAME_COLUMN ? table.titleColumn : column}
     {@const heading = visible(column.label)}
     <div
-      class={['cell', { numeric: column.isNumeric, over: over === column.name && moving !== column.name }]}
+      class={[
+        'cell',
+        {
+          compact: place > 0 && sized.widthPx < fittingWidth(column, []),
+          numeric: column.isNumeric,
+          over: over === column.name && moving !== column.name,
+        },
+      ]}
       role="columnheader"
       tabindex="-1"
       aria-label={heading}
@@ -159,7 +178,7 @@
         title={t(app.isReader ? 'columnTitleReader' : 'columnTitle', { column: heading })}
         draggable={column.name !== NAME_COLUMN && !app.isReader}
         onclick={() => sort(column.name, place)}
-        onkeydown={(event) => onkeydown(event, column, place)}
+        onkeydown={(event) => onkeydown(event, sized, place)}
         ondragstart={() => (moving = column.name)}
         ondragend={() => ([moving, over] = [null, null])}
       >
@@ -187,7 +206,7 @@
         class="edge"
         aria-hidden="true"
         data-testid="column-edge"
-        onpointerdown={(event) => startResize(event, column)}
+        onpointerdown={(event) => startResize(event, sized)}
         onpointermove={resize}
         onpointerup={endResize}
         onpointercancel={endResize}
@@ -244,6 +263,24 @@
   }
   .sort {
     padding-right: var(--space-1);
+  }
+  @media (hover: hover) {
+    .compact:not(:hover, :focus-within, :has(:global(.set), :global([data-state='open']))) :global(.heading-button) {
+      position: absolute;
+      right: 0;
+      opacity: 0;
+    }
+    .compact:not(:hover, :focus-within, :has(:global(.set), :global([data-state='open']))) :global(.column-filter) {
+      right: 1.5rem;
+    }
+    .compact:is(:hover, :focus-within, :has(:global(.set), :global([data-state='open'])))
+      .sort
+      > :global(svg:first-child) {
+      display: none;
+    }
+    .compact:not(:hover, :focus-within, :has(:global(.set), :global([data-state='open']))) .sort {
+      padding-right: var(--space-3);
+    }
   }
   /* Lies outside the grid's columns, so that rows need no cell for it. */
   .add {

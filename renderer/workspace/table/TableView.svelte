@@ -98,6 +98,12 @@
     (scroller ?? section?.querySelector<HTMLElement>('[data-card]'))?.focus();
   }
 
+  function closeColours(): void {
+    views.areColoursOpen = false;
+    // The dialog traps the focus until it is removed.
+    void tick().then(focusRecords);
+  }
+
   function onWindowKey(event: KeyboardEvent): void {
     const hasModifier =
       (event.ctrlKey || event.metaKey) &&
@@ -253,6 +259,11 @@
   />
 </section>
 {#if views.naming !== null && !app.isReader}<ViewNameDialog {views} />{/if}
+{#if views.areColoursOpen && table.schema.isLoaded && !app.isReader}
+  {#await import('./colours/ColoursDialog.svelte') then { default: ColoursDialog }}
+    <ColoursDialog {table} {views} onClose={closeColours} />
+  {/await}
+{/if}
 {#if records.pendingEdit !== null && !app.isReader}
   <BulkEditDialog
     {table}

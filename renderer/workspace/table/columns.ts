@@ -14,7 +14,13 @@ export interface ObservedColumn extends ObservedField {
   readonly widthPx: number;
 }
 
-export type Column = TableColumn & ObservedColumn;
+export type Column = TableColumn &
+  ObservedColumn & {
+    /** The user has set the width. */
+    readonly isResized?: boolean;
+    /** The width in a crowded table. */
+    readonly compactPx?: number;
+  };
 
 type Measured = Pick<Column, 'name' | 'label' | 'textOf' | 'spec'>;
 
@@ -29,6 +35,14 @@ const CHARACTER_PX = 8.5;
 const PADDING_PX = 28;
 /** Room in the header for the kind's icon, the sort arrow and two buttons. */
 const HEAD_PX = 104;
+/** A heading in a crowded table shows its two buttons only on hover or focus. */
+const COMPACT_HEAD = { characterPx: 7.5, paddingPx: 44, minPx: 108 };
+/** These kinds keep room for values that are entered later. */
+const COMPACT_MIN_PX: Partial<Record<ColumnSpec['kind'], number>> = { date: 128, link: 136, person: 136, choice: 136 };
+/** The names in a crowded table keep at least this width. */
+const NAME_MIN_PX = 200;
+/** The width of the names beside the label of a colour rule. */
+const MARKED_NAME_PX = 180;
 /** Room in a cell for buttons and chips. */
 const CONTROLS_PX: Partial<Record<ColumnSpec['kind'], number>> = { count: 56, choice: 16, choices: 32, person: 16 };
 /** The icon and padding of a conflict's mark beside a name. */
@@ -71,15 +85,53 @@ export function widenedColumns(
 }
 
 /** The width at which no cell of these rows is cut off. */
-export function fittingWidth({ name, label, textOf, spec }: Measured, rows: readonly TableRow[]): number {
+export function fittingWidth(column: Measured, rows: readonly TableRow[]): number {
+  const headPx = (charactersIn(column.label) || t('name').length) * CHARACTER_PX + HEAD_PX;
+  return clampWidth(Math.max(headPx, cellsWidth(column, rows)));
+}
+
+function cellsWidth({ name, textOf, spec }: Measured, rows: readonly TableRow[]): number {
   const mark = name === NAME_COLUMN ? charactersIn(t('conflict')) + MARK_CHARACTERS : 0;
   const cells = rows.reduce((most, row) => Math.max(most, charactersIn(textOf(row)) + (row.inConflict ? mark : 0)), 0);
-  const headPx = (charactersIn(label) || t('name').length) * CHARACTER_PX + HEAD_PX;
-  return clampWidth(Math.max(headPx, cells * CHARACTER_PX + PADDING_PX + (CONTROLS_PX[spec?.kind ?? 'text'] ?? 0)));
+  return cells * CHARACTER_PX + PADDING_PX + (CONTROLS_PX[spec?.kind ?? 'text'] ?? 0);
 }
 
 export function initialWidth(column: Measured, rows: readonly TableRow[]): number {
   return Math.min(INITIAL_WIDTH_MAX_PX, fittingWidth(column, rows));
+}
+
+/**
+ * The widths in the grid. If that lets the table fit, headings give up the room of their buttons, and then the names
+ * shrink. Numbers, dates and the widths that the user set never shrink.
+ * @param labels The labels of the colour rules, which appear beside the names.
+ */
+export function gridWidths(columns: readonly Column[], labels: readonly string[], roomPx: number): readonly number[] {
+  const [first, ...others] = columns;
+  if (first === undefined) return [];
+  const labelPx = Math.max(0, ...labels.map((label) => charactersIn(label) * CHARACTER_PX + PADDING_PX));
+  const namePx =
+    first.isResized === true || labelPx === 0
+      ? first.widthPx
+      : clampWidth(Math.max(first.widthPx, MARKED_NAME_PX) + labelPx);
+  const roomLeft = (widths: readonly number[]): number => widths.reduce((left, px) => left - px, roomPx);
+  const full = [namePx, ...others.map(({ widthPx }) => widthPx)];
+  if (roomLeft(full) >= 0) return full;
+  const compact = others.map(({ widthPx, compactPx = widthPx, isResized }) =>
+    isResized === true ? widthPx : Math.min(widthPx, compactPx),
+  );
+  const nameMinPx = first.isResized === true ? namePx : Math.min(namePx, NAME_MIN_PX);
+  return roomLeft(compact) < nameMinPx ? full : [Math.min(namePx, roomLeft(compact)), ...compact];
+}
+
+/** The width that a column needs if its heading hides the buttons. */
+export function compactWidth(column: Measured, rows: readonly TableRow[]): number {
+  const { characterPx, paddingPx, minPx } = COMPACT_HEAD;
+  const kind = column.spec?.kind ?? 'text';
+  // Titles of links vary widely, and may be cut off like names.
+  const cellsPx = kind === 'link' ? 0 : cellsWidth(column, rows);
+  return clampWidth(
+    Math.max(COMPACT_MIN_PX[kind] ?? minPx, charactersIn(column.label) * characterPx + paddingPx, cellsPx),
+  );
 }
 
 /** Sorts the columns into the user's order. The name column stays first, and unlisted columns go last. */

@@ -11,12 +11,14 @@
     PLAIN,
     suspendedFilters,
   } from '../../../../main/shared/table/arrangement.ts';
+  import { ALL_VIEW } from '../../../../main/shared/table/colour-rules.ts';
   import { visible, visibleText } from '../../../../main/shared/visible.ts';
   import { visibleFolder } from '../../../client/folder-names.ts';
   import Value from '../../../content/columns/values/Value.svelte';
   import { getApp } from '../../../context/app.svelte.ts';
   import { hrefOf, hrefOfPlace } from '../../../context/router.svelte.ts';
   import { cellView } from '../cells/cell-view.ts';
+  import RuleMark from '../colours/RuleMark.svelte';
   import { t } from '../messages.ts';
   import { RecordTable, ROWS_MAX } from '../record-table.svelte.ts';
   import { isGroup, keyOfLine, linesOf } from '../views/groups/grid-lines.ts';
@@ -56,6 +58,10 @@
       table.groupBy = layout === 'board' ? by : groupBy;
       table.fields = fields;
     });
+  });
+
+  $effect.pre(() => {
+    table.colours.view = saved?.id ?? ALL_VIEW;
   });
 
   /** Resolves when the linked records of the loaded rows have arrived. */
@@ -103,9 +109,11 @@
                 <td class="group" colspan={table.columns.length}>{visibleText(line.label) || t('emptyChoice')}</td>
               </tr>
             {:else}
+              {@const rule = table.colourOf(line)}
               <tr class="row" data-testid="embedded-row">
                 <th scope="row">
                   <a href={hrefOf({ screen: 'keys', bucket, key: line.key })}>{table.titleOf(line)}</a>
+                  {#if rule !== undefined}<RuleMark {rule} />{/if}
                   {#if line.inConflict}<span class="conflict">{t('conflict')}</span>
                   {:else if line.text === undefined}<span class="small-print">{t('offline')}</span>{/if}
                 </th>

@@ -13,6 +13,7 @@
     Group,
     Heading,
     PencilLine,
+    Sigma,
     SlidersHorizontal,
     Trash2,
   } from '@lucide/svelte';
@@ -21,6 +22,7 @@
   import { getApp } from '../../../context/app.svelte.ts';
   import { NAME_COLUMN } from '../../../../main/shared/table/rows.ts';
   import { getColumnCommands } from './column-commands.svelte.ts';
+  import { t as viewText } from '../views/messages.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -73,6 +75,7 @@
           t(isGrouped ? 'ungroup' : 'group'),
           () => (table.groupBy = isGrouped ? null : name),
         ],
+        isField && ['summary', Sigma, viewText('summary'), () => commands.openFor('summary', name)],
       ],
       [
         isField && ['insert-left', ArrowLeftToLine, t('insertLeft'), () => commands.open({ name: 'add', after: left })],

@@ -4,6 +4,7 @@
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import BulkEditDialog from '../BulkEditDialog.svelte';
+  import SummaryDialog from '../views/groups/SummaryDialog.svelte';
   import AbsentColumns from './AbsentColumns.svelte';
   import { getColumnCommands, type ColumnDialog as Opened } from './column-commands.svelte.ts';
   import ColumnDialog from './ColumnDialog.svelte';
@@ -39,6 +40,17 @@
     }}
     {onClose}
   />
+{:else if dialog.name === 'summary'}
+  {@const { field } = dialog.spec}
+  {@const column = commands.table.allColumns.find(({ name }) => name === field)}
+  {#if column !== undefined}
+    <SummaryDialog
+      {column}
+      rows={commands.table.shown}
+      onChoose={(summary) => void commands.summarize(field, summary)}
+      {onClose}
+    />
+  {/if}
 {:else if dialog.name === 'delete'}
   <DeleteColumnDialog spec={dialog.spec} {onClose} />
 {:else}

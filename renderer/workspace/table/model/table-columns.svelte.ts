@@ -4,6 +4,7 @@ import type { FolderSchema } from '../../../content/columns/folder-schema.svelte
 import {
   clampWidth,
   COLUMNS_MAX,
+  compactWidth,
   initialWidth,
   inUserOrder,
   widenedColumns,
@@ -46,7 +47,11 @@ export class TableColumns {
   readonly #unsized = $derived.by(() => this.#build());
   /** Includes hidden columns, but neither deleted ones nor the body. */
   readonly all = $derived(
-    this.#unsized.map((column) => ({ ...column, widthPx: this.#widths.get(column.name) ?? column.widthPx })),
+    this.#unsized.map((column) => ({
+      ...column,
+      widthPx: this.#widths.get(column.name) ?? column.widthPx,
+      isResized: this.#widths.has(column.name),
+    })),
   );
   readonly #chosen = $derived.by(() => this.#choose());
   readonly visible = $derived.by(() => this.#withinLimit());
@@ -134,7 +139,7 @@ export class TableColumns {
     const column = declaredColumn(spec, this.#computed, observed?.decimalMark, this.#sample);
     const storedPx = spec.kind === 'text' ? (observed?.widthPx ?? 0) : 0;
     const widthPx = Math.max(storedPx, initialWidth(column, this.#sample));
-    return { ...column, widthPx };
+    return { ...column, widthPx, compactPx: Math.max(storedPx, compactWidth(column, this.#sample)) };
   }
 
   #choose(): readonly Column[] {

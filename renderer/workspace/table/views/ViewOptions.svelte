@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The button in a table's header that sets the layout, the grouping and the columns. */
-  import { SlidersHorizontal } from '@lucide/svelte';
+  import { Palette, SlidersHorizontal } from '@lucide/svelte';
   import { Popover } from 'bits-ui';
   import { visible } from '../../../../main/shared/visible.ts';
   import { getApp } from '../../../context/app.svelte.ts';
@@ -35,6 +35,10 @@
     table.fields = chosen.includes(field)
       ? chosen.filter((name) => name !== field)
       : chosen.toSpliced(chosen.findLastIndex((name) => place(name) < place(field)) + 1, 0, field);
+  }
+
+  function editColours(): void {
+    [views.areOptionsOpen, views.areColoursOpen] = [false, true];
   }
 
   function saveAs(): void {
@@ -98,6 +102,7 @@
         </fieldset>
       {/if}
       {#if !app.isReader}
+        <Button data-testid="view-colours" onclick={editColours}><Palette />{t('colourRows')}</Button>
         <Button data-testid="view-options-save" onclick={saveAs}>{t('saveAsView')}</Button>
       {/if}
     </Popover.Content>

@@ -25,10 +25,23 @@ export default {
     groupBy: 'Gruppieren nach',
     noGroups: 'Keine Gruppen',
     optionsCommand: 'Zeilen gruppieren oder Spalten wählen…',
+    colourRows: 'Zeilen färben…',
+    summary: 'Zusammenfassung…',
+    summaryOf: 'Zusammenfassung von { $column }',
+    summaryHint: 'Sie steht in jeder Ansicht unter der Spalte und bei jeder Gruppe.',
+    summaryName: `{ $summary ->
+    [sum] Summe
+    [average] Mittelwert
+    [min] Minimum
+    [max] Maximum
+    [filled] Ausgefüllt
+    [empty] Leer
+   *[other] Keine
+  }`,
     sum: `{ $leftOut ->
-    [0] Summe: { $sum }
-    [one] Summe: { $sum }, ohne 1 Wert, der keine Zahl ist
-   *[other] Summe: { $sum }, ohne { $leftOut } Werte, die keine Zahlen sind
+    [0] { $name }: { $sum }
+    [one] { $name }: { $sum }, ohne 1 Wert, der keine Zahl ist
+   *[other] { $name }: { $sum }, ohne { $leftOut } Werte, die keine Zahlen sind
   }`,
     number: '{ $count }',
     records: `{ $count ->

@@ -23,10 +23,23 @@ export const t = translator('tableViews', {
   groupBy: 'Group by',
   noGroups: 'No groups',
   optionsCommand: 'Group rows or choose columns…',
+  colourRows: 'Colour rows…',
+  summary: 'Summary…',
+  summaryOf: 'Summary of { $column }',
+  summaryHint: 'It appears below the column and for each group, in every view.',
+  summaryName: `{ $summary ->
+    [sum] Sum
+    [average] Average
+    [min] Lowest
+    [max] Highest
+    [filled] Filled
+    [empty] Empty
+   *[other] None
+  }`,
   sum: `{ $leftOut ->
-    [0] Sum: { $sum }
-    [one] Sum: { $sum }, without 1 value that is not a number
-   *[other] Sum: { $sum }, without { $leftOut } values that are not numbers
+    [0] { $name }: { $sum }
+    [one] { $name }: { $sum }, without 1 value that is not a number
+   *[other] { $name }: { $sum }, without { $leftOut } values that are not numbers
   }`,
   number: '{ $count }',
   records: `{ $count ->

@@ -1,5 +1,5 @@
 /** The saved views of a folder: the open view, its unsaved changes, and the changes that teammates make to it. */
-import type { SavedView, SchemaChange } from '../../../../main/contract/tables.ts';
+import type { ColourRule, SavedView, SchemaChange } from '../../../../main/contract/tables.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 import { newWriteId } from '../../../../main/shared/write-id.ts';
 import { messageOf } from '../../../client/client.ts';
@@ -21,6 +21,7 @@ import {
   type Arrangement,
   type Layout,
 } from '../../../../main/shared/table/arrangement.ts';
+import { ALL_VIEW } from '../../../../main/shared/table/colour-rules.ts';
 import { layoutColumns } from './layout-columns.ts';
 import { t } from './messages.ts';
 import type { UndoStack } from '../../../context/undo/undo-stack.svelte.ts';
@@ -46,9 +47,10 @@ export class TableViews {
   /** The open dialog that asks for a view's name. */
   naming = $state<'new' | 'rename' | null>(null);
   areOptionsOpen = $state(false);
+  areColoursOpen = $state(false);
   #isClosed = false;
 
-  readonly all = $derived.by(() => this.#table.schema.views);
+  readonly all = $derived.by(() => this.#table.schema.views.filter(({ id }) => id !== ALL_VIEW));
   readonly open = $derived(this.all.find(({ id }) => id === this.#openId));
   /** The remembered view is still loading. */
   readonly isLoading = $derived.by(() => this.#openId !== null && !this.#table.schema.isLoaded);
@@ -86,6 +88,7 @@ export class TableViews {
     this.#undo = undo;
     [this.#table, this.#device, this.#notify] = [table, device, notifyUser];
     this.#openId = device.settings.openView ?? null;
+    table.colours.view = this.#openId ?? ALL_VIEW;
   }
 
   get openId(): string | null {
@@ -144,7 +147,20 @@ export class TableViews {
 
   saveAs(name: string): Promise<void> {
     const used = PROPERTIES.filter((property) => this.current[property] !== null);
-    return this.#create({ ...pick(this.current, used), name });
+    const colours = this.#table.colours.rules;
+    return this.#create({ ...pick(this.current, used), ...(colours.length > 0 && { colours }), name });
+  }
+
+  saveColours(rules: readonly ColourRule[]): Promise<void> {
+    const { open } = this;
+    const name = open?.name ?? t('all');
+    const done = t('viewSaved', { name: visible(name) });
+    const colours = rules.length === 0 ? null : rules;
+    if (open !== undefined) return this.#change([{ view: open.id, set: { colours } }], done);
+    return this.#change(
+      [colours === null ? { view: ALL_VIEW, remove: true } : { view: ALL_VIEW, set: { name, colours } }],
+      done,
+    );
   }
 
   async duplicate(): Promise<void> {
@@ -222,6 +238,7 @@ export class TableViews {
 
   #setOpen(id: string | null): void {
     [this.#openId, this.#applied] = [id, null];
+    this.#table.colours.view = id ?? ALL_VIEW;
     this.#device.saveOpenView(id);
   }
 

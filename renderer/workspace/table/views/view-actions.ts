@@ -51,6 +51,12 @@ export function viewActions(views: TableViews): readonly Action[] {
       () => views.isChanged,
       () => views.reset(),
     ),
+    writing(
+      'colours',
+      t('colourRows'),
+      () => true,
+      () => (views.areColoursOpen = true),
+    ),
     writing('rename', t('renameView'), isOpen, () => (views.naming = 'rename')),
     writing('duplicate', t('duplicateView'), isOpen, () => views.duplicate()),
     writing('delete', t('deleteView'), isOpen, () => views.remove()),

@@ -1,11 +1,11 @@
 <script lang="ts">
-  /** A group's heading or the grid's total: a label, the number of records, and the sums of the numeric columns. */
-  import { Plus, TriangleAlert } from '@lucide/svelte';
+  /** A group's heading or the grid's total: a label, the number of records, and the summaries of the columns. */
+  import { ChevronUp, Plus, TriangleAlert } from '@lucide/svelte';
   import { visibleText } from '../../../../../main/shared/visible.ts';
   import type { Column } from '../../columns.ts';
   import type { TableRow } from '../../../../../main/shared/table/rows.ts';
   import { t } from '../messages.ts';
-  import { columnSum } from './sums.ts';
+  import { columnSum, summaryOf } from './sums.ts';
   import { t as tableText } from '../../messages.ts';
 
   interface Props {
@@ -17,8 +17,10 @@
     isTotal?: boolean;
     /** Adds a row to the group. */
     onAdd?: (() => void) | undefined;
+    /** Lets the user choose a column's summary. */
+    onChoose?: ((field: string) => void) | undefined;
   }
-  let { label, rows, columns, rowIndex, isTotal = false, onAdd }: Props = $props();
+  let { label, rows, columns, rowIndex, isTotal = false, onAdd, onChoose }: Props = $props();
 </script>
 
 <div
@@ -47,14 +49,29 @@
   </div>
   {#each columns.slice(1) as column (column.name)}
     {@const { sum, leftOut } = columnSum(column, rows)}
+    {@const summary = summaryOf(column)}
+    {@const name = t('summaryName', { summary })}
+    {@const text = t('sum', { name, sum, leftOut })}
     <div
-      class={['sum truncate', { filled: sum !== '' }]}
+      class={['sum', { filled: sum !== '' && summary === 'sum' }]}
       role="gridcell"
-      title={sum === '' ? undefined : t('sum', { sum, leftOut })}
+      title={sum === '' ? undefined : text}
     >
-      {sum}
+      {#if sum !== '' && summary !== 'sum'}<span class="name truncate">{name}</span>{/if}
+      <span class="value truncate">{sum}</span>
       {#if leftOut > 0}
-        <span role="img" aria-label={t('sum', { sum, leftOut })}><TriangleAlert size={13} aria-hidden="true" /></span>
+        <span role="img" aria-label={text}><TriangleAlert size={13} aria-hidden="true" /></span>
+      {/if}
+      {#if onChoose !== undefined}
+        <button
+          class="choose"
+          type="button"
+          tabindex="-1"
+          aria-label={t('summaryOf', { column: visibleText(column.label) })}
+          onclick={() => onChoose(column.name)}
+        >
+          <ChevronUp size={12} aria-hidden="true" />
+        </button>
       {/if}
     </div>
   {/each}
@@ -82,10 +99,10 @@
   .total .sum {
     font-weight: normal;
   }
-  .total .filled::before {
+  .total .filled .value::before {
     content: 'Σ ';
   }
-  button {
+  .label button {
     display: grid;
     flex: none;
     place-items: center;
@@ -105,11 +122,37 @@
     font-weight: var(--weight-strong);
   }
   .sum {
+    position: relative;
+    display: flex;
+    justify-content: flex-end;
+    gap: var(--space-1);
+    min-width: 0;
     padding: 0 calc(var(--space-3) + 1px) 0 0;
     color: var(--text-muted);
-    text-align: right;
   }
-  .sum :global(svg) {
+  .name {
+    font-size: var(--size-xs);
+    font-weight: normal;
+  }
+  .value {
+    flex: none;
+    max-width: 100%;
+  }
+  .choose {
+    position: absolute;
+    inset: 0;
+    display: grid;
+    place-items: center end;
+    padding: 0;
+    border: 0;
+    background: color-mix(in srgb, var(--text) 6%, transparent);
+    opacity: 0;
+    cursor: pointer;
+  }
+  .choose:hover {
+    opacity: 1;
+  }
+  [role='img'] :global(svg) {
     display: inline;
     color: var(--warn);
     vertical-align: -0.125em;

@@ -1,4 +1,6 @@
-/** The sums of numeric columns. They are added as decimals, so 0.1 + 0.2 is 0.3. */
+/** The summaries of columns. Numbers are added as decimals, so 0.1 + 0.2 is 0.3. */
+import type { ColumnSummary } from '../../../../../main/contract/index.ts';
+import { isEmptyValue } from '../../../../../main/shared/fields/column-types.ts';
 import { amountOf } from '../../../../../main/shared/fields/amounts.ts';
 import { FormulaError } from '../../../../../main/shared/formula/formula-error.ts';
 import { t } from '../messages.ts';
@@ -9,19 +11,56 @@ import type { TableRow } from '../../../../../main/shared/table/rows.ts';
 const FAST_DECIMALS = 4;
 const FAST_SCALE = 10 ** FAST_DECIMALS;
 const DECIMALS_MAX = 20;
+const AVERAGE_DIGITS = 3;
 
-/** The sum for print, which says in words if it is incomplete. */
+export function summariesOf({ isNumeric }: Column): readonly ColumnSummary[] {
+  return isNumeric ? ['none', 'sum', 'average', 'min', 'max', 'filled', 'empty'] : ['none', 'filled', 'empty'];
+}
+
+/** A stored summary that does not suit the column has no effect. */
+export function summaryOf(column: Column): ColumnSummary {
+  return summariesOf(column).find((one) => one === column.spec?.summary) ?? (column.isNumeric ? 'sum' : 'none');
+}
+
+/** The summary for print. Only a complete sum has no explanation. */
 export function sumText(column: Column, rows: readonly TableRow[]): string {
-  const found = columnSum(column, rows);
-  return found.leftOut === 0 ? found.sum : t('sum', found);
+  const [summary, found] = [summaryOf(column), columnSum(column, rows)];
+  if (found.sum === '' || (summary === 'sum' && found.leftOut === 0)) return found.sum;
+  return t('sum', { ...found, name: t('summaryName', { summary }) });
 }
 
 /**
- * The formatted sum, which is `''` without any number, and the number of filled cells that are not numbers. As in a
- * spreadsheet, a formula's error replaces the sum.
+ * The formatted summary, which is `''` without a result, and the number of filled cells that are not numbers. As in a
+ * spreadsheet, a formula's error replaces a computed result.
  */
-export function columnSum(column: Column, rows: readonly TableRow[]): { sum: string; leftOut: number } {
-  if (!column.isNumeric) return { sum: '', leftOut: 0 };
+export function columnSum(
+  column: Column,
+  rows: readonly TableRow[],
+  summary = summaryOf(column),
+): { sum: string; leftOut: number } {
+  if (summary === 'none' || rows.length === 0) return { sum: '', leftOut: 0 };
+  if (summary !== 'filled' && summary !== 'empty') return numericSummary(column, rows, REDUCERS[summary]);
+  const empty = rows.map((row) => column.valueOf(row)).filter((value) => value === false || isEmptyValue(value)).length;
+  return { sum: (summary === 'empty' ? empty : rows.length - empty).toLocaleString(), leftOut: 0 };
+}
+
+type Reducer = (numbers: readonly number[], column: Column) => number;
+
+const REDUCERS: Readonly<Record<'sum' | 'average' | 'min' | 'max', Reducer>> = {
+  sum: exactSum,
+  average,
+  min: (numbers) => numbers.reduce((a, b) => Math.min(a, b)),
+  max: (numbers) => numbers.reduce((a, b) => Math.max(a, b)),
+};
+
+/** Rounds the result unless the column's format does. */
+function average(numbers: readonly number[], { spec }: Column): number {
+  const mean = exactSum(numbers) / numbers.length;
+  if (spec?.decimals !== undefined || spec?.currency !== undefined) return mean;
+  return Number(Math.abs(mean) < 1 ? mean.toPrecision(AVERAGE_DIGITS) : mean.toFixed(AVERAGE_DIGITS - 1));
+}
+
+function numericSummary(column: Column, rows: readonly TableRow[], reduce: Reducer): ReturnType<typeof columnSum> {
   let leftOut = 0;
   const numbers: number[] = [];
   for (const row of rows) {
@@ -32,7 +71,7 @@ export function columnSum(column: Column, rows: readonly TableRow[]): { sum: str
     else if (value !== '') leftOut += 1;
   }
   if (numbers.length === 0) return { sum: '', leftOut: 0 };
-  const sum = exactSum(numbers);
+  const sum = reduce(numbers, column);
   const text = column.type?.format(sum) ?? sum.toLocaleString(undefined, { maximumFractionDigits: DECIMALS_MAX });
   return { sum: text, leftOut };
 }

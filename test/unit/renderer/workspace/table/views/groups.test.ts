@@ -60,3 +60,11 @@ test('cells with a failed formula have no sum', () => {
   assert.equal(sumText(column, rowsOf([0, null, null])), '#REF!');
   assert.equal(sumOf(rowsOf([0, null]), [column]), null);
 });
+
+test('each column chooses its summary', () => {
+  const plain = undeclaredColumn({ name: 'n', isNumeric: true, widthPx: 100 });
+  const texts = (['none', 'sum', 'average', 'min', 'max', 'filled', 'empty'] as const).map((summary) =>
+    sumText({ ...plain, spec: { field: 'n', label: 'n', kind: 'number', summary } }, rowsOf([0, 4, 6, null])),
+  );
+  assert.deepEqual(texts, ['', '10', 'Average: 3.33', 'Lowest: 0', 'Highest: 6', 'Filled: 3', 'Empty: 1']);
+});

@@ -1,0 +1,39 @@
+import type { Translation } from '../../../../main/shared/i18n/translator.ts';
+import type { t } from './messages.ts';
+
+export default {
+  tableColours: {
+    title: 'Zeilen färben',
+    hint: 'In dieser Ansicht erhält eine Zeile Farbe und Beschriftung der ersten Regel, die auf sie zutrifft.',
+    save: 'Speichern',
+    add: 'Regel hinzufügen',
+    newRule: 'Neue Regel',
+    moveUp: '„{ $name }“ nach oben',
+    remove: '„{ $name }“ entfernen',
+    matches: `{ $count ->
+    [one] 1 Zeile
+   *[other] { $count } Zeilen
+  }`,
+    name: 'Beschriftung',
+    nameMissing: 'Geben Sie eine Beschriftung ein, etwa „Knapp“. Sie erklärt die Farbe.',
+    conditionMissing: 'Vervollständigen Sie die Bedingung dieser Regel.',
+    colour: 'Farbe',
+    red: 'Rot',
+    amber: 'Gelb',
+    green: 'Grün',
+    blue: 'Blau',
+    grey: 'Grau',
+    when: 'Wenn',
+    formula: 'Eine Formel zutrifft',
+    deletedColumn: 'Eine gelöschte Spalte',
+    condition: 'Bedingung',
+    oneOf: 'ist eines von…',
+    between: 'liegt im Bereich…',
+    isEmpty: 'ist leer',
+    isPast: 'liegt vor heute',
+    isToday: 'ist heute',
+    isSoon: 'liegt in den nächsten { $count } Tagen',
+    isBelow: 'liegt unter { $column }',
+    isAbove: 'liegt über { $column }',
+  },
+} satisfies Translation<typeof t>;
