@@ -90,9 +90,9 @@ export interface Reminder {
     readonly unit: 'day' | 'week' | 'month' | 'year';
     /** A `number` or `count` column. A whole number from 1 to 10,000 in it replaces `every` for its row. */
     readonly field?: string;
-    /** Counts the next date from the day of Done. Default: from the old date. */
-    readonly fromDone?: boolean;
   };
+  /** `repeat` counts the next date from the day of Done. Default: from the old date. */
+  readonly fromDone?: boolean;
   /** Default: every row reminds. */
   readonly when?: ReminderCondition;
 }

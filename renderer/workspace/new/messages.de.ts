@@ -28,6 +28,7 @@ export default {
     bookings: 'Buchungen',
     bookingsDetail: 'Wer wann welches Gerät nutzt',
     bookingsHint: 'Ein Kalender zeigt die Woche und markiert Buchungen eines Geräts, die sich überschneiden.',
+    purpose: 'Zweck',
     instrument: 'Gerät',
     sampleInstrument: 'Gerät { $number }',
     start: 'Beginn',

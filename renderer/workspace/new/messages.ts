@@ -25,6 +25,7 @@ export const t = translator('new', {
   bookings: 'Bookings',
   bookingsDetail: 'Who uses which instrument when',
   bookingsHint: 'A calendar shows the week, and marks bookings of one instrument that overlap.',
+  purpose: 'Purpose',
   instrument: 'Instrument',
   sampleInstrument: 'Instrument { $number }',
   start: 'Start',

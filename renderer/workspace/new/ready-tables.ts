@@ -72,12 +72,7 @@ export function withPlainReminders({ columns, views }: TableSchema): TableSchema
     const { when: _when, repeat, ...reminder } = spec.reminder;
     return {
       ...spec,
-      reminder: {
-        ...reminder,
-        ...(repeat && {
-          repeat: { every: repeat.every, unit: repeat.unit, ...(repeat.fromDone === true && { fromDone: true }) },
-        }),
-      },
+      reminder: { ...reminder, ...(repeat && { repeat: { every: repeat.every, unit: repeat.unit } }) },
     };
   });
   return { columns: fixed.filter(({ field }) => !intervals.includes(field)), views };
@@ -117,7 +112,8 @@ function serviceTable(): TableSchema {
         reminder: {
           person: t('responsible'),
           daysBefore: 7,
-          repeat: { every: 12, unit: 'month', field: t('interval'), fromDone: true },
+          repeat: { every: 12, unit: 'month', field: t('interval') },
+          fromDone: true,
         },
         onDone: [{ field: t('lastService'), dynamic: 'today' }],
       }),
@@ -136,6 +132,7 @@ function serviceTable(): TableSchema {
 function bookingsTable(): TableSchema {
   return {
     columns: [
+      column(t('purpose'), 'text', { role: 'title' }),
       column(t('instrument'), 'choice', { choices: [1, 2].map((number) => t('sampleInstrument', { number })) }),
       column(t('start'), 'date'),
       column(t('end'), 'date'),

@@ -38,6 +38,7 @@
   import { followPlace } from '../../context/follow-place.svelte.ts';
   import FirstPaste from './adding/FirstPaste.svelte';
   import NewRowDialog from './adding/NewRowDialog.svelte';
+  import PasteOfferDialog from './pasting/PasteOfferDialog.svelte';
 
   interface Props {
     bucket: string;
@@ -281,6 +282,7 @@
       request={records.newRow}
       label={table.columns[0]?.label ?? table.nameTitle}
     />{/if}
+  {#if records.pasteOffer.open !== null}<PasteOfferDialog offer={records.pasteOffer.open} />{/if}
   <ColumnDialogs onLeave={() => scroller?.focus()} />
 {/if}
 

@@ -7,6 +7,7 @@
   import Button from '../../../ui/Button.svelte';
   import type { RecordTable } from '../record-table.svelte.ts';
   import { NAME_COLUMN } from '../../../../main/shared/table/rows.ts';
+  import CalendarOptions from './CalendarOptions.svelte';
   import { cardColumns } from './layout-columns.ts';
   import { LAYOUT_ICONS, LAYOUTS } from './layouts.ts';
   import { t } from './messages.ts';
@@ -90,6 +91,7 @@
           </select>
         </div>
       {/if}
+      {#if views.layout === 'calendar'}<CalendarOptions {table} {views} />{/if}
       {#if views.layout !== 'calendar' && columns.length > 0}
         <fieldset>
           <legend class="form-label">{t(views.layout === 'board' ? 'onCards' : 'columns')}</legend>
