@@ -84,7 +84,7 @@ export default {
     editCellOrOpen: 'Zelle bearbeiten, speichern; Eintrag öffnen',
     editCell: 'Zelle bearbeiten',
     saveAndNextCell: 'Speichern und zur nächsten',
-    cancelOrClearFilter: 'Unverändert lassen; Filter aufheben',
+    cancelOrClearFilter: 'Unverändert lassen; Zeile schließen; Filter aufheben',
     fillSelection: 'Eingabe in alle gewählten Zellen',
     addToGroup: 'Zeile zur Gruppe hinzufügen',
     toggleCell: 'Ja oder nein',

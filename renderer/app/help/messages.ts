@@ -82,7 +82,7 @@ export const t = translator('help', {
   editCellOrOpen: 'Edit the cell, save it; open the record',
   editCell: 'Edit the cell',
   saveAndNextCell: 'Save it, and to the next',
-  cancelOrClearFilter: 'Leave it as it was; filter by nothing',
+  cancelOrClearFilter: 'Leave it as it was; close the row; clear the filter',
   fillSelection: 'What is typed into all chosen cells',
   addToGroup: 'Add a row to the group',
   toggleCell: 'Yes or no',

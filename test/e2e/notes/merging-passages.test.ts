@@ -78,7 +78,8 @@ test('passages are formatted under their headings, and each change is taken by a
   await goTo(page, '#/conflicts/Lab/Confocal');
   await page.locator('[data-label=Remark] [data-decision]').focus();
   for (const key of ['w', '1', '2']) await page.keyboard.press(key);
-  await card('Text › Care').getByTestId('take-both').click();
+  await card('Page text › Care').and(page.locator(':focus')).waitFor();
+  await page.keyboard.press('b');
   await check('row');
   await save('Confocal', row('Friday', 'Ben'));
   await close(opened);

@@ -71,6 +71,15 @@
     gap: 0.5em;
     font-size: var(--size-m);
   }
+  div.static-page :global(h1) {
+    font-size: 1.4em;
+  }
+  div.static-page :global(h2) {
+    font-size: 1.25em;
+  }
+  div.static-page :global(h3) {
+    font-size: 1.125em;
+  }
   div.static-page :global(pre) {
     white-space: pre-wrap;
     overflow-wrap: anywhere;

@@ -1,12 +1,15 @@
 <script lang="ts">
   /** A disputed text with a group of buttons at each changed phrase. It is shown if there are several such phrases. */
   import { Check } from '@lucide/svelte';
+  import { tick } from 'svelte';
   import type { Attachment } from 'svelte/attachments';
   import { visibleText } from '../../../../main/shared/visible.ts';
   import { draw } from '../../../content/notes/draw.ts';
+  import Kbd from '../../../ui/Kbd.svelte';
   import { isTyping } from '../../../ui/layers.ts';
   import ColumnLabel from '../ColumnLabel.svelte';
   import { versionColor } from '../labels.ts';
+  import { focusPlace, nextOpen } from '../merge-keys.ts';
   import { getMerge } from '../merge.svelte.ts';
   import type { NamedDecision } from '../model/merge-model.ts';
   import { phraseOf, plainTextOf, type Part } from './excerpt.ts';
@@ -65,9 +68,18 @@
     if (!/^\d$/.test(event.key) || !isPlain(event)) return;
     event.preventDefault();
     const wording = event.key === '0' ? 0 : (phrases[index]?.byColumn[Number(event.key) - 1] ?? null);
-    if (wording === null) return;
+    if (wording === null || event.repeat) return;
     pick(index, wording);
-    focusPhrase(index + 1);
+    if (index + 1 < phrases.length) focusPhrase(index + 1);
+    else void moveOn();
+  }
+
+  /** Focuses a skipped phrase, the next open decision, or Save. */
+  async function moveOn(): Promise<void> {
+    await tick();
+    if (picks.includes(null)) focusPhrase(picks.indexOf(null));
+    else if (merge.canSave) document.querySelector<HTMLElement>('[data-testid="merge-save"]')?.focus();
+    else nextOpen(merge, { focus: (id) => focusPlace(document.body, id) });
   }
 
   function onShortcut(event: KeyboardEvent): void {
@@ -103,7 +115,8 @@
         onclick={() => pick(index, wording)}
         onkeydown={(event) => onDigit(event, index)}
       >
-        <ColumnLabel {number} />
+        <span class="badge" aria-hidden="true"><ColumnLabel {number} /></span>
+        <span class="visually-hidden">{merge.names[number]}:</span>
         {#if text.trim() === ''}
           <i>{t(text === '' ? 'nothing' : text.includes('\n') ? 'newLine' : 'space')}</i>
         {:else}
@@ -117,7 +130,7 @@
 
 {#if phrases.length > 1 && merge.phase === 'merging'}
   <div class="chooser" bind:this={root} data-testid="merge-phrases">
-    <p class="fine-print">{t('chooseEach', { key: 'w' })}</p>
+    <p class="fine-print">{t('chooseEach')} <Kbd keys={['w']} /></p>
     <div class="sentence" dir="auto">
       {#each shared as text, index (index)}
         {@const startsLine = phrases[index - 1]?.wordings.some((wording) => wording.endsWith('\n')) ?? true}
@@ -134,8 +147,14 @@
     padding: var(--space-2) var(--chooser-inset, var(--space-2));
   }
   .sentence {
+    margin-top: var(--space-1);
     line-height: 1.6;
     overflow-wrap: anywhere;
+  }
+  .badge {
+    display: flex;
+    flex: none;
+    align-self: center;
   }
   .shared {
     white-space: pre-wrap;
@@ -154,6 +173,7 @@
     border-color: color-mix(in oklab, var(--conflict) 55%, var(--line));
   }
   button {
+    position: relative;
     display: inline-flex;
     align-items: baseline;
     gap: var(--space-1);

@@ -3,12 +3,12 @@ import type { t } from './messages.ts';
 
 export default {
   passages: {
-    chooseEach: 'Oder jede Änderung einzeln wählen ({ $key })',
+    chooseEach: 'Oder jede Änderung einzeln wählen',
     change: 'Änderung { $number } von { $count }',
     nothing: 'nichts',
     newLine: 'neue Zeile',
     space: 'Leerzeichen',
-    combined: 'Änderungen einzeln gewählt',
+    combined: 'jede Änderung einzeln',
     changesLeft: `{ $count ->
       [one] noch eine Änderung offen
      *[other] noch { $count } Änderungen offen
