@@ -11,6 +11,8 @@
   import { formatTime } from '../../../../../main/shared/time-of-day.ts';
   import type { CardBox } from './card-boxes.ts';
   import Value from '../../../../content/columns/values/Value.svelte';
+  import RuleMark from '../../colours/RuleMark.svelte';
+  import { tintOf } from '../../colours/tints.ts';
   import { cellView } from '../../cells/cell-view.ts';
   import type { RecordTable } from '../../record-table.svelte.ts';
 
@@ -51,11 +53,13 @@
   <ul bind:this={list} class={['one-column', { compact: boxes !== undefined }]} aria-label={label} data-cards>
     {#each rendered as row, at (row.key)}
       {@const { time = '', resource = '', warning = '' } = describe?.(row) ?? {}}
+      {@const rule = table.colourOf(row)}
       {@const box = boxes?.[at]}
       {@const isLine = box !== undefined && box.height < 2}
       <li style:--left={box?.left} style:--width={box?.width} style:--top={box?.top} style:--height={box?.height}>
         <a
           class={['one-column', { line: isLine, warned: warning !== '' }]}
+          style:background={rule && warning === '' ? tintOf(rule.colour).fill : undefined}
           href={hrefOf({ screen: row.inConflict ? 'merge' : 'keys', bucket: table.bucket, key: row.key })}
           tabindex={at === 0 ? 0 : -1}
           draggable="false"
@@ -79,6 +83,7 @@
                   {[resource, box.booking.firstDay !== box.booking.lastDay && time].filter(Boolean).join(' · ')}
                 </span>{/if}
             </span>
+            {#if rule !== undefined && isLine}<span class="rule"><RuleMark {rule} /></span>{/if}
             {#if row.inConflict}
               <span class="conflict" role="img" aria-label={t('conflict')} title={t('conflict')}>
                 <GitMerge size={13} aria-hidden="true" />
@@ -90,6 +95,7 @@
             {/if}
           </span>
           {#if !isLine}
+            {#if rule !== undefined}<RuleMark {rule} />{/if}
             {#if resource !== ''}<span class="detail truncate">{resource}</span>{/if}
             {#if time !== ''}<span class="detail">{time}</span>{/if}
           {/if}
@@ -174,6 +180,11 @@
   }
   .offline {
     color: var(--text-muted);
+  }
+  .rule {
+    display: flex;
+    flex: none;
+    max-width: 45%;
   }
   .detail {
     color: var(--text-muted);
