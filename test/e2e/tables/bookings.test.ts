@@ -140,7 +140,8 @@ async function assertOverlap(page: Page): Promise<void> {
   await page.getByTestId('table-filter').fill('Staining');
   await card(page, 'Staining').getByRole('img', { name: 'which a filter hides' }).waitFor();
   await page.getByTestId('table-filter').fill('');
-  await page.getByLabel('Month or week').selectOption({ label: 'Month' });
+  await page.getByLabel('Month or week').press('ArrowUp');
+  await page.getByTestId('calendar').waitFor();
   await page.getByTestId('calendar-overlaps').click();
   await page.getByTestId('calendar-panel').getByText('Overlaps with “Staining”').waitFor();
   await screenshotThemes(page, 'calendar-month');

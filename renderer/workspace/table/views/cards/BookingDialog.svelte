@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Adds a row with a start and an end. It warns of an overlap, but accepts it. */
   import { untrack } from 'svelte';
+  import { defaultsOf } from '../../../../../main/shared/columns/auto-values.ts';
   import { NAME_COLUMN, rowOf } from '../../../../../main/shared/table/rows.ts';
   import { dayPart, timePart } from '../../../../../main/shared/time-of-day.ts';
   import { visible } from '../../../../../main/shared/visible.ts';
@@ -38,9 +39,13 @@
   let title = $state('');
   const from = $state(untrack(() => partsOf(date)));
   const to = $state(untrack(() => partsOf(timePart(date) === '' ? date : shifted(date, HOUR_MS))));
-  /** The JSON of the chosen resource, or `''`. */
-  let chosen = $state(untrack(() => filterPreset(table).find(([field]) => field === resource?.name)?.[1] ?? ''));
   const options = untrack(() => (resource === undefined ? [] : [...optionsOf(resource)]));
+  const initial = untrack(() => {
+    const defaults = defaultsOf(table.schema.columns, { today: from.day, me: null });
+    return [...filterPreset(table), ...defaults].find(([field]) => field === resource?.name)?.[1] ?? '';
+  });
+  /** The JSON of the chosen resource, or `''`. */
+  let chosen = $state(initial);
   const span = $derived(spanOf(joined(from), joined(to)));
   const isValid = $derived(title.trim() !== '' && span?.isReversed === false);
   const overlap = $derived.by(() => {
@@ -98,7 +103,7 @@
     />
     {#if resource !== undefined && options.length > 0}
       <SelectField label={visible(resource.label)} bind:value={chosen}>
-        <option value="">{t('noValue')}</option>
+        {#if initial === ''}<option value="">{t('noValue')}</option>{/if}
         {#each options as [json, label] (json)}<option value={json}>{visible(label)}</option>{/each}
       </SelectField>
     {/if}

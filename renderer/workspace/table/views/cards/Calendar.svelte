@@ -244,7 +244,7 @@
       data-testid={testid}
       onclick={() => (listed === place ? closePanel() : void list(place))}
     >
-      {#if place === OVERLAPS}<TriangleAlert color="var(--warn)" />{/if}
+      {#if place === OVERLAPS}<span class="warning"><TriangleAlert /></span>{/if}
       {placeLabel(place)} <span class="count">{t('number', { count })}</span>
     </Button>
   {/if}
@@ -384,6 +384,7 @@
     padding: var(--space-2) var(--space-3) var(--space-2) var(--space-4);
   }
   .tools {
+    gap: var(--space-2);
     flex-wrap: wrap;
     margin-right: var(--space-2);
   }
@@ -393,6 +394,10 @@
   h3 {
     margin-right: auto;
     font-size: var(--size-l);
+  }
+  .warning {
+    display: flex;
+    color: var(--warn);
   }
   .count {
     font-weight: normal;

@@ -8,7 +8,6 @@
   import type { Column } from '../../columns.ts';
   import type { TableRow } from '../../../../../main/shared/table/rows.ts';
   import { t } from './messages.ts';
-  import { formatTime } from '../../../../../main/shared/time-of-day.ts';
   import type { CardBox } from './card-boxes.ts';
   import Value from '../../../../content/columns/values/Value.svelte';
   import RuleMark from '../../colours/RuleMark.svelte';
@@ -56,6 +55,8 @@
       {@const rule = table.colourOf(row)}
       {@const box = boxes?.[at]}
       {@const isLine = box !== undefined && box.height < 2}
+      <!-- A range of times would leave the title no room. -->
+      {@const isTimeFirst = isLine && box.booking.endTime === '' && box.booking.firstDay === box.booking.lastDay}
       <li style:--left={box?.left} style:--width={box?.width} style:--top={box?.top} style:--height={box?.height}>
         <a
           class={['one-column', { line: isLine, warned: warning !== '' }]}
@@ -75,12 +76,10 @@
               </span>
             {/if}
             <span class="name">
-              {#if isLine && box.width === 1 && box.booking.startTime !== '' && box.booking.firstDay === box.booking.lastDay}
-                <span class="detail">{formatTime(box.booking.startTime)}</span>
-              {/if}
+              {#if isTimeFirst}<span class="detail">{time}</span>{/if}
               {table.titleOf(row)}
               {#if isLine}<span class="detail">
-                  {[resource, box.booking.firstDay !== box.booking.lastDay && time].filter(Boolean).join(' · ')}
+                  {[!isTimeFirst && time, resource].filter(Boolean).join(' · ')}
                 </span>{/if}
             </span>
             {#if rule !== undefined && isLine}<span class="rule"><RuleMark {rule} /></span>{/if}
@@ -162,6 +161,7 @@
     font-variant-numeric: tabular-nums;
   }
   .value span,
+  .compact .detail,
   .compact .name {
     overflow: hidden;
     text-overflow: ellipsis;
@@ -222,6 +222,14 @@
     border-radius: var(--radius-s);
     background: var(--accent-soft);
     font-size: var(--size-s);
+    line-height: 1rem;
+  }
+  .compact a:not(.line) .warning {
+    position: absolute;
+    right: 2px;
+    bottom: 2px;
+    padding: 2px;
+    background: var(--warn-soft);
   }
   .compact .line {
     align-content: center;

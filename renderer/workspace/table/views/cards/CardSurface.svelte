@@ -60,7 +60,7 @@
 
   function onkeydown(event: KeyboardEvent): void {
     const card = event.target;
-    if (!(card instanceof HTMLElement) || card instanceof HTMLInputElement) return;
+    if (!(card instanceof HTMLElement) || card.matches('input, select')) return;
     const key = card.dataset['card'];
     const step = STEPS[event.key];
     const row = rows.find((other) => other.key === key);

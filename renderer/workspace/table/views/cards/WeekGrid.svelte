@@ -120,7 +120,7 @@
   .head,
   .hours {
     display: grid;
-    grid-template-columns: 4.25rem repeat(7, minmax(0, 1fr));
+    grid-template-columns: 4.75rem repeat(7, minmax(0, 1fr));
     overflow: hidden auto;
     scrollbar-gutter: stable;
   }
