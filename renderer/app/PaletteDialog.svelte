@@ -3,6 +3,7 @@
   import { Dialog } from 'bits-ui';
   import { onDestroy } from 'svelte';
   import { getApp } from '../context/app.svelte.ts';
+  import { recoverFocus } from '../ui/focus.ts';
   import { getFolderTables } from './folder-tables.svelte.ts';
   import { Palette } from './palette.svelte.ts';
   import AwayLine from '../workspace/folders/OfflineLine.svelte';
@@ -18,6 +19,14 @@
   const palette = new Palette(app, { offlineDevices, pairingHost, tables: getFolderTables() });
   onDestroy(() => palette.close());
 
+  const openedAt = location.hash;
+
+  /** After a jump, the focus goes to the destination instead of returning. */
+  function onCloseAutoFocus(event: Event): void {
+    if (location.hash !== openedAt) event.preventDefault();
+    recoverFocus();
+  }
+
   function onkeydown(event: KeyboardEvent): void {
     if (handleScan(app, event, () => app.overlays.close())) return;
     if (event.key === 'ArrowDown') palette.move(1);
@@ -31,7 +40,7 @@
 <Dialog.Root bind:open={() => true, (open) => !open && app.overlays.close()}>
   <Dialog.Portal>
     <Dialog.Overlay class="dialog-scrim" />
-    <Dialog.Content class="dialog palette" data-testid="palette">
+    <Dialog.Content class="dialog palette" data-testid="palette" {onCloseAutoFocus}>
       <Dialog.Title class="visually-hidden" level={2}>{t('palette')}</Dialog.Title>
       <div class="query inline">
         <Search size={18} aria-hidden="true" />

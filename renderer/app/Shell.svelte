@@ -18,6 +18,7 @@
   let { children }: Props = $props();
   const app = getApp();
   const uploadList = import('../content/files/UploadList.svelte');
+  const linkMenu = import('./LinkMenu.svelte').catch(() => null);
   const panes = getPanes();
   const { route } = $derived(app.router);
   const isWide = $derived(panes.wide.isOn && route.screen === 'keys' && route.key !== undefined);
@@ -77,7 +78,10 @@
   <Sidebar {isCompact} />
   <div class="screen">
     <Banners />
-    <main>{@render children()}</main>
+    <main>
+      {@render children()}
+      {#await linkMenu then menu}{#if menu !== null}<menu.default />{/if}{/await}
+    </main>
     {#await uploadList then { default: UploadList }}
       <UploadList />
     {:catch}
@@ -135,6 +139,13 @@
     flex-direction: column;
     min-width: 0;
     min-height: 0;
+  }
+  .shell :global([data-drop='refused']) {
+    outline: 2px dashed var(--line-strong);
+  }
+  /* A heading receives a lost focus, but is not a control. */
+  main :global(h1:focus-visible) {
+    box-shadow: none;
   }
   main {
     flex: 1;

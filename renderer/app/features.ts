@@ -4,7 +4,7 @@ import type { App } from '../context/app.svelte.ts';
 import { UnfinishedUploads } from '../content/files/unfinished-uploads.ts';
 import { MergePresence, setMergePresence } from '../workspace/conflicts/merge-presence.svelte.ts';
 import { Everywhere, setEverywhere } from '../workspace/folders/everywhere.svelte.ts';
-import { Favourites, setFavourites } from '../workspace/folders/favourites.svelte.ts';
+import { Favourites, setFavourites } from '../workspace/menus/favourites.svelte.ts';
 import { OfflineDevices, setOfflineDevices } from '../status/copies/offline-devices.svelte.ts';
 import { UnsavedDrafts, setUnsavedDrafts } from '../workspace/editor/unsaved-drafts.svelte.ts';
 import { Uploads, setUploads } from '../content/files/uploads.svelte.ts';

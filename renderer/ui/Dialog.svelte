@@ -2,6 +2,7 @@
   import { X } from '@lucide/svelte';
   import { Dialog } from 'bits-ui';
   import { untrack, type Snippet } from 'svelte';
+  import { recoverFocus } from './focus.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -47,7 +48,7 @@
       class="dialog"
       data-testid={testid}
       onOpenAutoFocus={focusFirst}
-      onCloseAutoFocus={(event) => !returnsFocus && event.preventDefault()}
+      onCloseAutoFocus={(event) => (returnsFocus ? recoverFocus() : event.preventDefault())}
     >
       <header>
         <Dialog.Title class="dialog-title" level={2}>{title}</Dialog.Title>

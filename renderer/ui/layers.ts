@@ -3,7 +3,7 @@
  * key. The check runs in the capture phase, because Esc closes the layer before the screen's handler runs.
  */
 
-const OPEN_LAYER = '[role="dialog"], [role="menu"]';
+export const OPEN_LAYER = '[role="dialog"], [role="menu"]';
 
 export class Layers {
   readonly #covered = new WeakSet<Event>();

@@ -7,7 +7,7 @@
   import { hrefOf } from '../../context/router.svelte.ts';
   import { SCREENS } from '../../context/screens.ts';
   import Drawer from '../../ui/Drawer.svelte';
-  import { getFavourites } from '../../workspace/folders/favourites.svelte.ts';
+  import { getFavourites } from '../../workspace/menus/favourites.svelte.ts';
   import { getFolderTables } from '../folder-tables.svelte.ts';
   import { liveRowTitles } from '../row-titles.svelte.ts';
   import { t } from './messages.ts';
@@ -33,20 +33,6 @@
   $effect(() => {
     void [isCompact, app.router.route, app.overlays.open, app.overlays.restore, app.moves.dialog];
     onClose();
-  });
-  $effect(() => {
-    const { route } = app.router;
-    if (route.screen !== 'keys' || route.bucket === undefined || route.key === undefined) return undefined;
-    const name = { bucket: route.bucket, key: route.key };
-    const isFavourite = favourites.has(name);
-    return app.actions.offer([
-      {
-        id: 'favourite',
-        label: t(isFavourite ? 'removeFavourite' : 'addFavourite'),
-        detail: t('favourites'),
-        run: () => favourites.set([name], !isFavourite),
-      },
-    ]);
   });
   $effect(() =>
     app.actions.offer(

@@ -31,12 +31,15 @@
   const { kind, view, isExpanded } = $derived(row);
   const Icon = $derived((view && LAYOUT_ICONS[view.layout]) ?? ICONS[kind]);
   const isCurrent = $derived(tree.current?.id === id);
-  const isMovable = $derived(!app.isReader && key !== '' && kind !== 'more');
+  const isMovable = $derived(!app.isReader && kind !== 'view' && kind !== 'more');
   const label = $derived.by(() => {
     if (kind === 'more') return t('moreSubfolders');
     if (kind === 'favourite') return tree.favouriteTitle(row);
     return visible(view?.name ?? withSlashes(titleOf(row)));
   });
+  const refusal = $derived(
+    key === '' ? t(kind === 'table' ? 'tableStays' : 'folderStays', { title: label }) : undefined,
+  );
   const testid = $derived(isFolder && key === '' ? 'bucket' : kind === 'favourite' ? kind : `tree-${kind}`);
 
   $effect(() => {
@@ -84,7 +87,7 @@
   data-drop-folder={isFolder ? key : undefined}
   {onclick}
   onfocus={() => (tree.focusedId = id)}
-  ondragstart={(event) => isMovable && startDrag(event, [{ bucket, key, isFolder }])}
+  ondragstart={(event) => isMovable && startDrag(event, [{ bucket, key, isFolder }], refusal)}
   ondragover={expandSoon}
   ondragleave={cancelExpansion}
   ondrop={cancelExpansion}

@@ -1,9 +1,12 @@
 <script lang="ts">
   /** The rows of the tree, with the keys of the ARIA tree pattern and a menu. Letters remain the screen's shortcuts. */
+  import { SvelteMap } from 'svelte/reactivity';
   import { getApp } from '../../context/app.svelte.ts';
-  import { getFavourites } from '../../workspace/folders/favourites.svelte.ts';
-  import { folderActions } from '../../workspace/folders/folder-actions.ts';
-  import KeyMenu, { type MenuItem } from '../../workspace/folders/KeyMenu.svelte';
+  import KeyMenu from '../../workspace/folders/KeyMenu.svelte';
+  import { itemMenu } from '../../workspace/menus/item-menu.ts';
+  import type { MenuItem } from '../../workspace/menus/menu-item.ts';
+  import { getFolderTables } from '../folder-tables.svelte.ts';
+  import { contentTypeAt, linkedItem } from '../linked-item.ts';
   import { t } from './messages.ts';
   import { isFolderRow, type TreeRow } from './tree-rows.ts';
   import type { Tree } from './tree.svelte.ts';
@@ -17,21 +20,25 @@
   let { tree, onOpened }: Props = $props();
 
   const app = getApp();
-  const favourites = getFavourites();
+  const tables = getFolderTables();
+  const menuOfItems = itemMenu();
   let list = $state<HTMLElement>();
   /** The row whose menu is open. */
   let picked = $state.raw<TreeRow>();
+  /** The content types of the favourites that were picked, by row id. */
+  const contentTypes = new SvelteMap<string, string | undefined>();
+
+  $effect(() => {
+    const row = picked;
+    if (row?.kind === 'favourite') void contentTypeAt(app.client, row).then((type) => contentTypes.set(row.id, type));
+  });
 
   function menuOf(row: TreeRow): readonly MenuItem[] {
-    const { bucket, key } = row;
-    if (row.kind === 'favourite')
-      return [{ id: 'favourite', label: t('removeFavourite'), run: () => favourites.set([row], false) }];
-    if (!isFolderRow(row)) return [];
-    const items: readonly MenuItem[] = [
-      { id: 'new', needs: 'editor', label: t('new'), run: () => app.overlays.showNew(bucket, key) },
-      ...folderActions(app, bucket, key),
-    ];
-    return items.filter((item) => app.allows(item));
+    const { id, kind, bucket, key } = row;
+    if (kind === 'view' || kind === 'more') return [];
+    const item = isFolderRow(row) ? { bucket, key, isFolder: true } : linkedItem(tables, row);
+    const place = { contentType: contentTypes.get(id), open: () => open(row) };
+    return menuOfItems([item], place).filter((one) => app.allows(one));
   }
 
   function pick(target: EventTarget | null): boolean {

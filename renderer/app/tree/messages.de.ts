@@ -8,9 +8,10 @@ export default {
     moreSubfolders: 'Weitere Unterordner suchen',
     hasConflict: 'Enthält Konflikte',
     options: 'Menü',
-    new: 'Neu…',
     favourites: 'Favoriten',
-    addFavourite: 'Zu Favoriten hinzufügen',
-    removeFavourite: 'Aus Favoriten entfernen',
+    tableStays:
+      '„{ $title }“ wurde nicht verschoben. Eine Tabelle hat eigene Spalten und Ansichten und kann daher nicht in einem Ordner oder einer anderen Tabelle liegen.',
+    folderStays:
+      '„{ $title }“ wurde nicht verschoben. Ein Ordner der obersten Ebene hat eigene Einstellungen und kann daher nicht in einem anderen liegen. Sie können seinen Inhalt verschieben.',
   },
 } satisfies Translation<typeof t>;

@@ -6,8 +6,9 @@ export const t = translator('tree', {
   moreSubfolders: 'Look for more subfolders',
   hasConflict: 'Has something to merge',
   options: 'Menu',
-  new: 'New…',
   favourites: 'Favourites',
-  addFavourite: 'Add to favourites',
-  removeFavourite: 'Remove from favourites',
+  tableStays:
+    '“{ $title }” was not moved. A table has its own columns and views, so it cannot lie inside a folder or another table.',
+  folderStays:
+    '“{ $title }” was not moved. A top-level folder has its own settings, so it cannot lie inside another. You can move what is in it.',
 });

@@ -17,6 +17,8 @@ export interface Sending {
   readonly contentType: string;
   /** Reuse this id for retries, so that a lost response does not create a second version. */
   readonly writeId?: string;
+  /** The context of the version that the file replaces. */
+  readonly context?: string | undefined;
 }
 
 export interface TransferOptions {
@@ -32,14 +34,15 @@ const PARTS_AT_ONCE = 3;
 
 export async function sendFile(
   api: SendApi,
-  { name, file, contentType, writeId = newWriteId() }: Sending,
+  { name, file, contentType, context, writeId = newWriteId() }: Sending,
   { onProgress = () => undefined, signal }: TransferOptions = {},
 ): Promise<WriteResult> {
   const write = { ...name, contentType, writeId };
+  const replaced = async () => (context === undefined ? overDeletion(api, name) : { context });
   if (file.size <= VALUE_BYTES_MAX) {
     const value = {
       ...write,
-      ...(await overDeletion(api, name)),
+      ...(await replaced()),
       value: toBase64(await bytesOf(file)),
       encoding: 'base64',
     } as const;
@@ -70,7 +73,7 @@ export async function sendFile(
   // The loops share one generator, which a failure in any of them closes.
   await Promise.all(Array.from({ length: PARTS_AT_ONCE }, sendRest));
   signal?.throwIfAborted();
-  const record = { ...write, ...(await overDeletion(api, name)), ...upload, size: file.size, hashes, sizes };
+  const record = { ...write, ...(await replaced()), ...upload, size: file.size, hashes, sizes };
   return api.putFile({ ...record, fallback: true });
 }
 

@@ -54,6 +54,14 @@ interface Job extends Place {
   readonly writeId: string;
   readonly stop: AbortController;
   readonly batch: Batch;
+  readonly replaces?: Replacement;
+}
+
+interface Replacement {
+  /** The context of the version that is replaced. */
+  readonly context: string;
+  /** Receives the context of the new version. */
+  readonly onWritten: (context: string) => void;
 }
 
 /** The files that were added together, and are undone together. */
@@ -125,6 +133,24 @@ export class Uploads {
       ];
     }
     if (files[0] !== undefined) this.#pushStep(batch, files[0].path);
+    this.#persist();
+    void this.#drain();
+  }
+
+  /** Uploads the next version of an existing file. */
+  replace(name: KeyName, file: File, replaces: Replacement): void {
+    const id = ++this.#lastId;
+    this.#jobs.set(id, {
+      id,
+      bucket: name.bucket,
+      folder: '',
+      dropped: { file, path: name.key },
+      batch: { ids: [id], written: new Map() },
+      replaces,
+      writeId: newWriteId(),
+      stop: new AbortController(),
+    });
+    this.all = [...this.all, { id, title: name.key, size: file.size, sent: 0, stage: 'waiting', name, error: '' }];
     this.#persist();
     void this.#drain();
   }
@@ -230,7 +256,7 @@ export class Uploads {
     return waiting && this.#jobs.get(waiting.id);
   }
 
-  async #send({ id, folder, dropped: { file, path }, writeId, stop, batch, ...place }: Job): Promise<void> {
+  async #send({ id, folder, dropped: { file, path }, writeId, stop, batch, replaces, ...place }: Job): Promise<void> {
     const { client, beginBucket } = this.#init;
     const change = (to: Partial<Upload>): void => {
       if (!stop.signal.aborted) this.#change(id, to);
@@ -248,12 +274,13 @@ export class Uploads {
         key: await retryUntilReachable(() => freeKey(client, bucket, folder + path), stop.signal),
       };
       change({ name });
-      const sending = { name, file, contentType: contentTypeOf(file), writeId };
+      const sending = { name, file, contentType: contentTypeOf(file), writeId, context: replaces?.context };
       const { context } = await retryUntilReachable(
         () => sendFile(client, sending, { signal: stop.signal, onProgress: (sent) => change({ sent }) }),
         stop.signal,
       );
       batch.written.set(id, { name, context });
+      replaces?.onWritten(context);
       change({ stage: 'done', sent: file.size });
       this.#persist();
     } catch (error) {

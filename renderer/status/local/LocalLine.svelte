@@ -22,7 +22,6 @@
     const { bucket, key } = name;
     return untrack(() => local.watch({ bucket, key }));
   });
-  $effect(() => app.actions.offer([{ ...action, detail: t('commandGroup'), can: () => file?.kept !== 'folder' }]));
 </script>
 
 <div class="line" data-testid="local-line" data-state={file && markOf(file)}>

@@ -1,4 +1,3 @@
 /** The parts of this feature that lists show, as one lazily loaded chunk. */
-export { default as KeepMenuItem } from './KeepMenuItem.svelte';
 export { default as LocalMark } from './LocalMark.svelte';
 export { localFilesOf } from './local-files.svelte.ts';

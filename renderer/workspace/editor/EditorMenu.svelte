@@ -1,10 +1,11 @@
 <script lang="ts">
-  /** The rarer actions of the open key. */
-  import { Ellipsis, FolderInput, Printer, QrCode, Trash2 } from '@lucide/svelte';
+  /** The menu of the open key. */
+  import { Ellipsis, Printer } from '@lucide/svelte';
   import { DropdownMenu } from 'bits-ui';
-  import { languageOf } from '../../../main/shared/content-type.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import type { Deletion } from '../history/deletion/deletion.svelte.ts';
+  import { itemMenu } from '../menus/item-menu.ts';
+  import MenuItems from '../menus/MenuItems.svelte';
   import type { Entry } from './entry.svelte.ts';
   import { t } from './messages.ts';
   import { hasPathInTitle } from './row-title.ts';
@@ -19,23 +20,36 @@
   const app = getApp();
   const name = $derived({ bucket: entry.bucket, key: entry.key });
   const canPrint = $derived(entry.read !== null && !entry.binary);
-  const canChange = $derived(entry.current !== null && !app.isReader);
+  const TESTIDS: Readonly<Record<string, string>> = {
+    print: 'print-key',
+    label: 'print-label',
+    rename: 'move-key',
+    delete: 'delete-key',
+  };
+  /** The page and the list offer the other actions to the palette under longer names. */
+  const IN_PALETTE = ['duplicate', 'favourite', 'copy-link', 'replace-file', 'keep-local'];
+  const menuOf = itemMenu();
+  const { contentType } = $derived(entry);
+  const isStored = $derived(entry.current !== null);
+  const hasPath = $derived(hasPathInTitle(entry));
+  const items = $derived.by(() => {
+    const extras = canPrint ? [{ id: 'print', icon: Printer, label: t('print'), run: onPrint }] : [];
+    const item = { ...name, isFolder: false, ...(hasPath && { title: name.key }) };
+    return isStored ? menuOf([item], { contentType, extras, remove: () => deletion.ask(name) }) : extras;
+  });
 
-  function move(): void {
-    app.moves.openDialog({ ...name, isFolder: false, ...(hasPathInTitle(entry) && { title: entry.key }) });
-  }
+  $effect(() =>
+    app.actions.offerGroup(
+      t('commandGroup'),
+      items.filter(({ id }) => IN_PALETTE.includes(id)),
+    ),
+  );
 </script>
-
-{#snippet item(id: string, Icon: typeof Printer, label: string, onSelect: () => void)}
-  <DropdownMenu.Item class="menu-item" data-testid={id} {onSelect}>
-    <Icon size={16} aria-hidden="true" />{label}
-  </DropdownMenu.Item>
-{/snippet}
 
 <DropdownMenu.Root>
   <DropdownMenu.Trigger
     class="menu-trigger"
-    disabled={!canPrint && !canChange}
+    disabled={items.length === 0}
     aria-label={t('more')}
     title={t('more')}
     data-testid="editor-menu"
@@ -44,14 +58,7 @@
   </DropdownMenu.Trigger>
   <DropdownMenu.Portal disabled>
     <DropdownMenu.Content class="menu" align="end" sideOffset={4} collisionPadding={12} strategy="fixed">
-      {#if canPrint}{@render item('print-key', Printer, t('print'), onPrint)}{/if}
-      {#if canChange}
-        {#if !app.isPhone && languageOf(entry.contentType) === 'json'}
-          {@render item('print-label', QrCode, t('printLabel'), () => app.overlays.showLabels(name.bucket, [name.key]))}
-        {/if}
-        {@render item('move-key', FolderInput, t('move'), move)}
-        {@render item('delete-key', Trash2, t('delete'), () => deletion.ask(name))}
-      {/if}
+      <MenuItems {items} testidOf={(id) => TESTIDS[id]} />
     </DropdownMenu.Content>
   </DropdownMenu.Portal>
 </DropdownMenu.Root>

@@ -17,6 +17,8 @@
   import Later from '../../ui/Lazy.svelte';
   import Unanswered from '../../context/LoadingState.svelte';
   import { getClosedEntries } from './closed-entries.ts';
+  import { leavePage } from './leave-page.ts';
+  import { focusFirstOf, recoverFocus } from '../../ui/focus.ts';
   import { getPanes } from '../../context/panes.svelte.ts';
   import { t } from './messages.ts';
 
@@ -32,6 +34,8 @@
   const panes = getPanes();
   const entry = untrack(() => new Entry(app, closedEntries, bucket, entryKey));
   onDestroy(() => entry.close());
+  // The focused element may disappear with the page.
+  onDestroy(() => recoverFocus());
   $effect(() => app.unsavedTyping.add({ isUnsaved: () => entry.dirty, save: () => entry.flush() }));
   /** Saves the edits that were left by a demotion, once the device may write again. */
   $effect(() => void (app.isReader || untrack(() => entry.autosaveNow())));
@@ -48,7 +52,17 @@
     if (!panes.side.isOn) body?.focus();
   }
 
+  /** Enter on the page itself goes to its first field, or else to its text. */
+  function enter(event: KeyboardEvent): void {
+    if (event.key !== 'Enter' || event.target !== event.currentTarget) return;
+    event.preventDefault();
+    if (focusFirstOf('[data-open-page] :is([data-field], [data-item]) :is(textarea, input)') === undefined)
+      body?.focus();
+  }
+
   function onkeydown(event: KeyboardEvent): void {
+    if (event.key === 'Escape' && !event.defaultPrevented && !event.isComposing && !app.layers.wasCovered(event))
+      return leavePage(app, entry);
     if (event.defaultPrevented || !(event.ctrlKey || event.metaKey)) return;
     const key = event.key.toLowerCase();
     // ⌘H hides the window on a Mac, so history is Ctrl+H there too.
@@ -127,7 +141,14 @@
 <svelte:window {onkeydown} onbeforeunload={() => entry.flush()} />
 <svelte:document onvisibilitychange={() => document.hidden && entry.flush()} />
 
-<section class="editor pane-column" aria-label={visibleTitle(entryKey)} data-testid="editor">
+<!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
+<section
+  class="editor pane-column"
+  aria-label={visibleTitle(entryKey)}
+  data-open-page
+  data-testid="editor"
+  onkeydown={enter}
+>
   <EditorHeader
     {entry}
     {deletion}
@@ -198,6 +219,11 @@
 {/if}
 
 <style>
+  .editor:focus-visible {
+    outline: 2px solid var(--accent);
+    outline-offset: -2px;
+    box-shadow: none;
+  }
   .editor {
     min-width: 0;
   }

@@ -5,6 +5,7 @@
   import { retitled, retitledRow, shownTitle } from '../../../main/shared/meaning/rows.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
+  import { isFocusFree, recoverFocus } from '../../ui/focus.ts';
   import type { Entry } from './entry.svelte.ts';
   import { validateName } from '../../client/key-name.ts';
   import { notify } from '../../ui/notices.ts';
@@ -42,7 +43,7 @@
     typed = title;
     await tick();
     // Do not steal the focus if the user has moved on to the text.
-    if (document.activeElement === document.body) field?.focus();
+    if (isFocusFree()) field?.focus();
   }
 
   /** @returns an error message, or `null` on success. */
@@ -64,6 +65,7 @@
     if (event.key === 'Enter') field?.blur();
     else if (event.key === 'Escape') typed = null;
     else return;
+    recoverFocus('[data-page-title]');
     event.preventDefault();
     event.stopPropagation();
   }
@@ -85,7 +87,13 @@
 
 {#if typed === null || app.isReader}
   <h2 title={visible(shown)}>
-    {#if canRename}<button type="button" title={t('renameHint')} data-testid="title" onclick={() => void begin()}>
+    {#if canRename}<button
+        type="button"
+        title={t('renameHint')}
+        data-page-title
+        data-testid="title"
+        onclick={() => void begin()}
+      >
         <span class="line-clamp">{visible(shown)}</span>
       </button>{:else}<span class="line-clamp">{visible(shown)}</span>{/if}
   </h2>

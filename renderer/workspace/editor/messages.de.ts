@@ -23,7 +23,6 @@ export default {
     historyHint: 'Verlauf (Strg+H)',
     historyNotLoaded: 'Der Verlauf konnte nicht geladen werden. Schließen Sie das Fenster und öffnen Sie es erneut.',
     more: 'Mehr',
-    move: 'Verschieben…',
     delete: 'Löschen',
     reading: 'Wird geladen…',
     readFailed: 'Das konnte nicht gelesen werden',

@@ -21,7 +21,6 @@ export const t = translator('editor', {
   historyHint: 'History (Ctrl+H)',
   historyNotLoaded: 'The history could not be loaded. Close the window and open it again.',
   more: 'More',
-  move: 'Move…',
   delete: 'Delete',
   reading: 'Reading…',
   readFailed: 'This could not be read',

@@ -1,21 +1,11 @@
 <script lang="ts">
   /** Actions for a whole folder. */
-  import {
-    Ellipsis,
-    FileInput,
-    FileOutput,
-    FolderOutput,
-    FolderX,
-    History,
-    PencilLine,
-    SlidersHorizontal,
-    Trash2,
-  } from '@lucide/svelte';
+  import { Ellipsis } from '@lucide/svelte';
   import { DropdownMenu } from 'bits-ui';
-  import Kbd from '../../ui/Kbd.svelte';
   import { getApp } from '../../context/app.svelte.ts';
-  import { folderActions, type FolderAction } from './folder-actions.ts';
-  import { loadLocal, localParts } from '../../status/local/lazy.svelte.ts';
+  import { folderActions } from '../menus/folder-actions.ts';
+  import MenuItems from '../menus/MenuItems.svelte';
+  import { loadLocal } from '../../status/local/lazy.svelte.ts';
   import { t } from './messages.ts';
   import { visibleFolder } from '../../client/folder-names.ts';
 
@@ -24,17 +14,6 @@
   }
   let { bucket }: Props = $props();
   const app = getApp();
-  const ICONS: Readonly<Record<FolderAction['id'], typeof History>> = {
-    'rename-folder': PencilLine,
-    'to-team': FolderOutput,
-    'delete-folder': FolderX,
-    'open-back': History,
-    'open-trash': Trash2,
-    'open-import': FileInput,
-    'open-export': FileOutput,
-    'bucket-settings': SlidersHorizontal,
-  };
-  const GROUP_STARTS: readonly FolderAction['id'][] = ['open-import', 'open-back', 'delete-folder'];
 
   $effect(() => {
     const whole = { bucket, key: '', isFolder: true };
@@ -74,17 +53,7 @@
         strategy="fixed"
         data-testid="bucket-menu-items"
       >
-        {@const local = localParts()}
-        {#each folderActions(app, bucket).filter((action) => app.allows(action)) as { id, label, key, run } (id)}
-          {@const Icon = ICONS[id]}
-          {#if !app.isReader && GROUP_STARTS.includes(id)}<DropdownMenu.Separator class="menu-line" />{/if}
-          {#if id === 'bucket-settings' && local !== undefined}<local.KeepMenuItem {bucket} />{/if}
-          <DropdownMenu.Item class="menu-item" data-testid={id} onSelect={run}>
-            <Icon size={16} aria-hidden="true" />{label}{#if key !== undefined}<span class="key">
-                <Kbd keys={[key]} />
-              </span>{/if}
-          </DropdownMenu.Item>
-        {/each}
+        <MenuItems items={folderActions(app, bucket)} testidOf={(id) => (id === 'keep-local' ? 'keep-bucket' : id)} />
       </DropdownMenu.Content>
     </DropdownMenu.Portal>
   </DropdownMenu.Root>
@@ -143,8 +112,5 @@
     height: 1px;
     margin: var(--space-1) 0;
     background: var(--line);
-  }
-  .key {
-    margin-left: auto;
   }
 </style>

@@ -1,15 +1,13 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import { LiveQuery } from '../../client/live-query.svelte.ts';
-  import type { KeyName } from '../../../main/contract/index.ts';
-  import { linkTo } from '../../../main/shared/links/targets.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { followPlace } from '../../context/follow-place.svelte.ts';
   import { BucketBrowser } from './bucket-browser.svelte.ts';
   import type { Deletion } from '../history/deletion/deletion.svelte.ts';
   import type { ViewChoice } from './view-choice.ts';
   import { isFolder, type ListEntry } from '../../client/key-tree.ts';
-  import { copyAndNotify } from '../../ui/notices.ts';
+  import { focusFirstOf, LIST } from '../../ui/focus.ts';
   import { ListCopies } from '../../status/copies/list-copies.svelte.ts';
   import { isChange } from '../../client/client.ts';
   import { RowSummaries } from './row-summaries.svelte.ts';
@@ -17,18 +15,18 @@
   import { prefetchEditors } from '../editor/chunks.ts';
   import KeyListHeader from './KeyListHeader.svelte';
   import CopiesPopover from '../../status/copies/CopiesPopover.svelte';
-  import KeyMenu, { type MenuItem } from './KeyMenu.svelte';
+  import KeyMenu from './KeyMenu.svelte';
   import KeyRows from './KeyRows.svelte';
   import SelectionBar from './SelectionBar.svelte';
-  import { duplicate } from './duplicate.ts';
-  import { getFavourites } from './favourites.svelte.ts';
+  import { itemMenu } from '../menus/item-menu.ts';
+  import { t as menuText } from '../menus/messages.ts';
   import { ListCommands } from './list-commands.svelte.ts';
   import { LIST_ORDERS, readListOrder, saveListOrder, type ListOrder } from './list-order.ts';
   import { ListSelection } from './list-selection.svelte.ts';
   import { getUploads } from '../../content/files/uploads.svelte.ts';
-  import { loadLocal, localParts } from '../../status/local/lazy.svelte.ts';
+  import { loadLocal } from '../../status/local/lazy.svelte.ts';
   import { t } from './messages.ts';
-  import { asLinked, visibleFolder } from '../../client/folder-names.ts';
+  import { visibleFolder } from '../../client/folder-names.ts';
 
   interface Props {
     bucket: string;
@@ -52,8 +50,7 @@
     ),
   );
   const selection = new ListSelection(browser);
-  const favourites = getFavourites();
-  const commands = untrack(() => new ListCommands({ app, bucket, selection, deletion, favourites }));
+  const commands = untrack(() => new ListCommands({ app, bucket, selection, deletion }));
   const lines = untrack(() => new RowSummaries(app.client, bucket));
   onDestroy(() => lines.close());
   onDestroy(
@@ -114,6 +111,8 @@
     const elsewhere = event.target instanceof Element && event.target.closest('button, a') !== null;
     const { selected } = browser;
     const by = STEPS[event.key];
+    // Enter must then open the entry, rather than enter the open page.
+    if (by !== undefined && document.activeElement?.matches('[data-open-page]') === true) focusFirstOf(LIST);
     if (by !== undefined) browser.select(browser.selectedIndex + by);
     else if (event.key === 'Home') browser.select(0);
     else if (event.key === 'End') void browser.selectLast();
@@ -135,49 +134,27 @@
     return true;
   }
 
-  const menu = $derived.by((): readonly MenuItem[] => {
-    const { selected } = browser;
-    if (selected === null) return [];
-    const isOne = commands.items.length === 1;
-    const note = isOne ? commands.notes[0] : undefined;
-    const items: readonly (MenuItem | false | undefined)[] = [
-      isOne && { id: 'open', label: t('menuOpen'), key: 'Enter', run: () => open(selected) },
-      {
-        id: 'rename',
-        needs: 'editor',
-        label: t(isOne ? 'menuMove' : 'menuMoveMany'),
-        key: 'F2',
-        run: () => commands.move(),
-      },
-      app.isReader && app.copyTargets.length > 0 && { id: 'to-team', label: t('toTeam'), run: toTeam },
-      commands.areOnlyNotes && {
-        id: 'duplicate',
-        needs: 'editor',
-        label: t('menuDuplicate'),
-        run: () => void commands.duplicate(),
-      },
-      commands.areOnlyNotes && {
-        id: 'favourite',
-        label: t(commands.areFavourites ? 'menuRemoveFavourite' : 'menuAddFavourite'),
-        run: () => commands.toggleFavourite(),
-      },
-      note && { id: 'copy-link', label: t('menuCopyLink'), run: () => copyLink(note) },
-      note && { id: 'copies', label: t('menuCopies'), key: 'c', run: () => (copiesOf = note.key) },
-      localParts()?.localFilesOf(app).actionFor(commands.items),
-      !selection.isActive && { id: 'choose', label: t('chooseSeveral'), run: beginChoosing },
-      { id: 'delete', needs: 'editor', label: t('menuDelete'), key: 'Del', run: () => commands.delete() },
-    ];
-    return items.filter((item) => item !== false && item !== undefined);
+  const SHORTCUTS: Readonly<Record<string, string>> = { open: 'Enter', rename: 'F2', copies: 'c', delete: 'Del' };
+  const menuOf = itemMenu();
+  const menu = $derived.by(() => {
+    const [first, other] = selection.targets;
+    if (first === undefined) return [];
+    const note = other !== undefined || isFolder(first) ? undefined : first;
+    return menuOf(commands.items, {
+      contentType: note?.contentType,
+      open: () => open(first),
+      duplicate: () => void commands.duplicate(),
+      remove: () => commands.delete(),
+      extras: [
+        note && { id: 'copies', label: t('menuCopies'), run: () => (copiesOf = note.key) },
+        !selection.isActive && { id: 'choose', label: t('chooseSeveral'), run: beginChoosing },
+      ],
+    }).map((item) => ({ ...item, key: SHORTCUTS[item.id] }));
   });
 
   function toTeam(): void {
     const isOpenOne = !selection.isActive && commands.items.length === 0 && openKey !== undefined;
     app.moves.askFor('team', isOpenOne ? [{ bucket, key: openKey, isFolder: false }] : commands.items);
-  }
-
-  function duplicateChosenOrOpen(): void {
-    if (selection.isActive || openKey === undefined) void commands.duplicate();
-    else void duplicate(app, [{ bucket, key: openKey }]);
   }
 
   function sortBy(order: ListOrder): void {
@@ -205,11 +182,6 @@
     }
     browser.select(index);
     return true;
-  }
-
-  /** Copies an absolute link, which works in any note. */
-  function copyLink(name: KeyName): void {
-    void copyAndNotify(linkTo(asLinked(name, ''), { bucket: '', key: '' }), t('linkCopied'), t('linkNotCopied'));
   }
 
   /** Files dropped anywhere in the window go to the open folder. */
@@ -264,7 +236,7 @@
       },
       {
         id: 'to-team',
-        label: t('toTeam'),
+        label: menuText('toTeam'),
         detail: t('commandGroup'),
         can: () => app.copyTargets.length > 0 && (commands.items.length > 0 || openKey !== undefined),
         run: toTeam,
@@ -278,12 +250,12 @@
         run: () => commands.delete(),
       },
       {
-        id: 'duplicate',
+        id: 'duplicate-chosen',
         needs: 'editor',
-        label: t('menuDuplicate'),
+        label: menuText('commandDuplicate'),
         detail: t('commandGroup'),
-        can: () => commands.areOnlyNotes || (!selection.isActive && openKey !== undefined),
-        run: duplicateChosenOrOpen,
+        can: () => commands.areOnlyNotes && (selection.isActive || openKey === undefined),
+        run: () => void commands.duplicate(),
       },
       {
         id: 'choose-all',

@@ -6,6 +6,7 @@
   import SearchField from '../../ui/SearchField.svelte';
   import { titleOf } from '../../content/files/file-title.ts';
   import { getApp } from '../../context/app.svelte.ts';
+  import { recoverFocus, LIST } from '../../ui/focus.ts';
   import type { BucketBrowser } from './bucket-browser.svelte.ts';
   import type { ViewChoice } from './view-choice.ts';
   import PhotoButton from '../../content/files/PhotoButton.svelte';
@@ -39,6 +40,7 @@
     if (event.key === 'ArrowDown') browser.select(0);
     if (event.key === 'Escape' || event.key === 'ArrowDown' || event.key === 'Enter') {
       searchField?.blur();
+      recoverFocus(LIST);
       event.preventDefault();
     }
   }

@@ -2,16 +2,10 @@
   /** The context menu for the entries of a list. */
   import { ContextMenu } from 'bits-ui';
   import type { Snippet } from 'svelte';
-  import type { Restricted } from '../../context/access.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import Kbd from '../../ui/Kbd.svelte';
+  import type { MenuItem } from '../menus/menu-item.ts';
+  import MenuItems from '../menus/MenuItems.svelte';
 
-  export interface MenuItem extends Restricted {
-    readonly id: string;
-    readonly label: string;
-    readonly key?: string;
-    readonly run: () => void;
-  }
   interface Props {
     items: readonly MenuItem[];
     /** Selects the entry under the pointer. Returns false if there is none. */
@@ -51,11 +45,7 @@
       data-testid="key-menu"
       onCloseAutoFocus={leave}
     >
-      {#each offered as { id, label, key, run } (id)}
-        <ContextMenu.Item class="menu-item" data-testid="menu-{id}" onSelect={run}>
-          {label}{#if key !== undefined}<span class="key"><Kbd keys={[key]} /></span>{/if}
-        </ContextMenu.Item>
-      {/each}
+      <MenuItems {items} />
     </ContextMenu.Content>
   </ContextMenu.Portal>
 </ContextMenu.Root>
@@ -66,8 +56,5 @@
     flex: 1;
     flex-direction: column;
     min-height: 0;
-  }
-  .key {
-    margin-left: auto;
   }
 </style>

@@ -5,6 +5,7 @@
   import IconButton from '../../ui/IconButton.svelte';
   import type { ListCommands } from './list-commands.svelte.ts';
   import type { ListSelection } from './list-selection.svelte.ts';
+  import { t as menuText } from '../menus/messages.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -24,7 +25,7 @@
   </IconButton>
   {#if !app.isReader}
     <IconButton
-      label={t('menuMoveMany')}
+      label={menuText('menuMoveMany')}
       disabled={count === 0}
       data-testid="chosen-move"
       onclick={() => commands.move()}
@@ -32,7 +33,7 @@
       <FolderInput />
     </IconButton>
     <IconButton
-      label={t('menuDuplicate')}
+      label={menuText('menuDuplicate')}
       disabled={!commands.areOnlyNotes}
       data-testid="chosen-duplicate"
       onclick={() => void commands.duplicate()}

@@ -1,17 +1,23 @@
 /** Drag and drop of notes and folders onto a folder. */
 import type { Attachment } from 'svelte/attachments';
 import type { KeyName } from '../../../main/contract/index.ts';
+import { isSameKey } from '../../../main/shared/same-key.ts';
 import { newWriteId } from '../../../main/shared/write-id.ts';
-import { canMoveInto, type Movable } from '../../context/movable.ts';
+import { canMoveInto, contains, type Movable } from '../../context/movable.ts';
 import type { Moves } from '../../context/moves.svelte.ts';
+import { notify } from '../../ui/notices.ts';
+import { t as menuText } from '../menus/messages.ts';
 import { t } from './messages.ts';
 
 /** A drag's data cannot be read before the drop, so a unique data type identifies the drag that carries these items. */
-let dragged: { readonly type: string; readonly items: readonly Movable[] } | undefined;
+let dragged:
+  | { readonly type: string; readonly items: readonly Movable[]; readonly refusal: string | undefined }
+  | undefined;
 
-export function startDrag({ dataTransfer }: DragEvent, items: readonly Movable[]): void {
+/** @param refusal Explains on a drop why no folder accepts these items. */
+export function startDrag({ dataTransfer }: DragEvent, items: readonly Movable[], refusal?: string): void {
   if (dataTransfer === null) return;
-  dragged = { type: `application/x-ringleaf-${newWriteId()}`.toLowerCase(), items };
+  dragged = { type: `application/x-ringleaf-${newWriteId()}`.toLowerCase(), items, refusal };
   dataTransfer.setData(dragged.type, String(items.length));
   dataTransfer.effectAllowed = 'move';
   if (items.length > 1) showCount(dataTransfer, items.length);
@@ -32,29 +38,35 @@ function showCount(dataTransfer: DataTransfer, count: number): void {
  * @param folder The bucket, and a prefix that is empty or ends in a slash.
  */
 export function dropInto(moves: Pick<Moves, 'drop'>, folder: KeyName): Attachment<HTMLElement> {
-  const accepted = ({ dataTransfer }: DragEvent): readonly Movable[] | undefined =>
-    dragged !== undefined && dataTransfer?.types.includes(dragged.type) === true && canMoveInto(dragged.items, folder)
-      ? dragged.items
-      : undefined;
+  /** Returns the items to move, the reason for a refusal, or `undefined` if a drop would mean nothing. */
+  const outcomeOf = ({ dataTransfer }: DragEvent): readonly Movable[] | string | undefined => {
+    if (dragged === undefined || dataTransfer?.types.includes(dragged.type) !== true) return undefined;
+    const { items, refusal } = dragged;
+    if (items.some((item) => isSameKey(item, folder))) return undefined;
+    if (items.some((item) => contains(item, folder))) return menuText('dropIntoItself');
+    return refusal ?? (canMoveInto(items, folder) ? items : undefined);
+  };
 
   return (element) => {
     const stop = new AbortController();
     const on = (type: 'dragenter' | 'dragover' | 'dragleave' | 'drop', handler: (event: DragEvent) => void): void =>
       element.addEventListener(type, handler, { signal: stop.signal });
     const over = (event: DragEvent): void => {
-      if (accepted(event) === undefined) return;
+      const outcome = outcomeOf(event);
+      if (outcome === undefined) return;
       event.preventDefault();
-      element.toggleAttribute('data-drop', true);
+      element.setAttribute('data-drop', typeof outcome === 'string' ? 'refused' : '');
     };
     on('dragenter', over);
     on('dragover', over);
     on('dragleave', () => element.removeAttribute('data-drop'));
     on('drop', (event) => {
       element.removeAttribute('data-drop');
-      const items = accepted(event);
-      if (items === undefined) return;
+      const outcome = outcomeOf(event);
+      if (outcome === undefined) return;
       event.preventDefault();
-      void moves.drop(items, folder);
+      if (typeof outcome === 'string') notify('info', outcome);
+      else void moves.drop(outcome, folder);
     });
     return () => stop.abort();
   };

@@ -3,8 +3,7 @@ import { isFolder, type ListEntry } from '../../client/key-tree.ts';
 import type { App } from '../../context/app.svelte.ts';
 import type { Movable } from '../../context/movable.ts';
 import type { Deletion } from '../history/deletion/deletion.svelte.ts';
-import { duplicate } from './duplicate.ts';
-import type { Favourites } from './favourites.svelte.ts';
+import { duplicate } from '../menus/duplicate.ts';
 import type { ListSelection } from './list-selection.svelte.ts';
 
 interface ListPorts {
@@ -12,7 +11,6 @@ interface ListPorts {
   readonly bucket: string;
   readonly selection: ListSelection;
   readonly deletion: Deletion;
-  readonly favourites: Favourites;
 }
 
 export function movableOf(bucket: string, entry: ListEntry): Movable {
@@ -29,7 +27,6 @@ export class ListCommands {
   /** The items without the folders. */
   readonly notes = $derived(this.items.flatMap(({ bucket, key, isFolder }) => (isFolder ? [] : [{ bucket, key }])));
   readonly areOnlyNotes = $derived(this.items.length > 0 && this.notes.length === this.items.length);
-  readonly areFavourites = $derived.by(() => this.notes.every((name) => this.#ports.favourites.has(name)));
 
   constructor(ports: ListPorts) {
     this.#ports = ports;
@@ -51,9 +48,5 @@ export class ListCommands {
     const { notes } = this;
     selection.clear();
     await duplicate(app, notes);
-  }
-
-  toggleFavourite(): void {
-    this.#ports.favourites.set(this.notes, !this.areFavourites);
   }
 }

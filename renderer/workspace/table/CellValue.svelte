@@ -7,6 +7,8 @@
   import TickValue from '../../content/columns/values/TickValue.svelte';
   import type { ValueView } from '../../content/columns/values/value-view.ts';
   import Value from '../../content/columns/values/Value.svelte';
+  import LinkedText from '../../ui/LinkedText.svelte';
+  import { mayHaveAddress } from '../../ui/web-addresses.ts';
   import { t } from './cells/messages.ts';
   import { openFile } from './cells/open-file.ts';
 
@@ -48,6 +50,8 @@
       <FileValue {file} />
     </button>
   {/each}
+{:else if view.shape === 'text' && mayHaveAddress(view.text)}
+  <LinkedText text={view.text} tabindex={-1} />
 {:else}
   <Value {view} />
 {/if}

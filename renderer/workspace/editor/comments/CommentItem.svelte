@@ -91,11 +91,11 @@
         onCancel={cancelEdit}
       />
     {:else}
-      <p class="text" dir="auto" data-testid="comment-text"><CommentText text={comment.text} {mentions} /></p>
+      <p class="text" dir="auto" data-testid="comment-text"><CommentText text={comment.text} {mentions} hasLinks /></p>
     {/if}
     {#each comment.otherTexts ?? [] as text, at (at)}
       <p class="fine-print">{t('otherText')}</p>
-      <p class="text" dir="auto"><CommentText {text} {mentions} /></p>
+      <p class="text" dir="auto"><CommentText {text} {mentions} hasLinks /></p>
     {/each}
   </div>
 </li>

@@ -19,6 +19,7 @@
   import type { ValueView } from '../../../content/columns/values/value-view.ts';
   import { expandShorthand } from './shorthand.ts';
   import { syncText } from './sync-text.ts';
+  import FieldLinks from './FieldLinks.svelte';
   import RemoteInput from './RemoteInput.svelte';
   import { getUploads } from '../../../content/files/uploads.svelte.ts';
   import { t } from './messages.ts';
@@ -147,6 +148,7 @@
     oninput={(event) => write(JSON.stringify(fromField(event.currentTarget.value, field.text)))}
     onpaste={(event) => attachFiles(event, event.clipboardData)}
     ondrop={(event) => attachFiles(event, event.dataTransfer)}></textarea>
+  <FieldLinks text={field.text} />
   <FieldPicture text={field.text} record={form.entry} />
 {:else if kind.control === 'line' || kind.control === 'calendar'}
   <div class={['line', { covered: formatted !== undefined && !hasFocus }]}>

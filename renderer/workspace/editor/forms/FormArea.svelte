@@ -52,10 +52,8 @@
   $effect(() => () => form.publishCursor(null));
 
   function onkeydown(event: KeyboardEvent): void {
-    if (event.defaultPrevented) return;
-    if (event.key === 'Escape') leave();
-    else if (!(event.ctrlKey || event.metaKey) || event.altKey || !command(event)) return;
-    event.preventDefault();
+    if (event.defaultPrevented || !(event.ctrlKey || event.metaKey) || event.altKey) return;
+    if (command(event)) event.preventDefault();
   }
 
   function command(event: KeyboardEvent): boolean {
@@ -94,10 +92,6 @@
     await tick();
     if (area?.contains(document.activeElement) !== true)
       fields()[Math.min(Math.max(0, place), fields().length - 1)]?.focus();
-  }
-
-  function leave(): void {
-    document.querySelector<HTMLElement>('[data-testid="key-rows"]')?.focus();
   }
 </script>
 

@@ -1,10 +1,12 @@
 <script lang="ts">
   /** The title of a record in a table with a title column. Typing edits that field, and the key stays. */
+  import { tick } from 'svelte';
   import type { ColumnSpec } from '../../../../main/contract/index.ts';
   import { withField } from '../../../../main/shared/fields/record.ts';
   import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { getApp } from '../../../context/app.svelte.ts';
+  import { focusFirstOf } from '../../../ui/focus.ts';
   import { undoCommandOf } from '../../../ui/undo-command.ts';
   import type { Entry } from '../entry.svelte.ts';
   import { syncText } from '../forms/sync-text.ts';
@@ -34,7 +36,7 @@
     if (event.isComposing || (event.key !== 'Enter' && event.key !== 'Escape')) return undoOrRedo(event);
     event.preventDefault();
     event.stopPropagation();
-    input?.blur();
+    focusFirstOf('[data-open-page]');
     entry.autosaveNow();
   }
 
@@ -51,7 +53,8 @@
 
   $effect(() =>
     app.actions.offerGroup(t('commandGroup'), [
-      { id: 'rename', label: t('rename'), can: () => !entry.readOnly, run: begin },
+      // The palette holds the focus until it is removed.
+      { id: 'rename', label: t('rename'), can: () => !entry.readOnly, run: () => void tick().then(begin) },
     ]),
   );
 </script>

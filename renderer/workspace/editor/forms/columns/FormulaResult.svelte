@@ -3,6 +3,7 @@
   import { onMount } from 'svelte';
   import type { ColumnSpec } from '../../../../../main/contract/index.ts';
   import Value from '../../../../content/columns/values/Value.svelte';
+  import LinkedText from '../../../../ui/LinkedText.svelte';
   import { visible, visibleText } from '../../../../../main/shared/visible.ts';
   import type { DeclaredRecord } from './declared-record.svelte.ts';
 
@@ -18,7 +19,9 @@
 
 <!-- Without `aria-live="off"`, a screen reader would announce every result at each keystroke. -->
 <output aria-label={visible(spec.label)} aria-live="off" title={visible(`= ${spec.formula ?? ''}`)}>
-  <span data-testid="formula-result"><Value {view} /></span>
+  <span data-testid="formula-result">
+    {#if view.shape === 'text'}<LinkedText text={view.text} />{:else}<Value {view} />{/if}
+  </span>
   {#if view.shape === 'marked'}<span class="reason" data-testid="formula-error">{visibleText(view.reason)}</span>{/if}
 </output>
 

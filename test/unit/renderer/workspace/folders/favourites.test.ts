@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { setImmediate as settle } from 'node:timers/promises';
 import type { KeyName } from '../../../../../main/contract/index.ts';
 
-const { Favourites } = await import('../../../../../renderer/workspace/folders/favourites.svelte.ts');
+const { Favourites } = await import('../../../../../renderer/workspace/menus/favourites.svelte.ts');
 
 const name = (key: string): KeyName => ({ bucket: 'b', key });
 
