@@ -13,7 +13,8 @@
   import type { TableTyping } from './saving/table-typing.svelte.ts';
   import { warningConverter } from './paste-warnings.ts';
   import { asRecords } from './pasted-values.ts';
-  import KeyMenu, { type MenuItem } from '../folders/KeyMenu.svelte';
+  import KeyMenu from '../folders/KeyMenu.svelte';
+  import { itemMenu } from '../menus/item-menu.ts';
   import NewRow from './NewRow.svelte';
   import RecordRow from './RecordRow.svelte';
   import TableHead from './TableHead.svelte';
@@ -143,18 +144,20 @@
     return document.activeElement === scroller && activeCell() !== null;
   }
 
-  const menu = $derived.by((): readonly MenuItem[] => {
-    if (mark.row === undefined) return [];
-    const { count } = records;
-
-    return [
-      count === 1
-        ? { id: 'open', label: t('open'), run: () => records.open() }
-        : { id: 'change', needs: 'editor', label: t('changeAll'), run: () => records.change() },
-      { id: 'rename', needs: 'editor', label: t('moveRecords', { count }), run: () => records.move() },
-      { id: 'delete', needs: 'editor', label: t('deleteRecords', { count }), run: () => records.delete(false) },
-    ];
-  });
+  const menuOf = itemMenu();
+  const menu = $derived(
+    menuOf(
+      records.keys.map((key) => ({ bucket, key, isFolder: false, title: key })),
+      {
+        contentType: 'application/json',
+        open: () => records.open(),
+        remove: () => records.delete(false),
+        extras: [
+          records.count > 1 && { id: 'change', needs: 'editor', label: t('changeAll'), run: () => records.change() },
+        ],
+      },
+    ),
+  );
 
   /** Prepares the context menu. A click inside the selection keeps it, and any other click selects that cell. */
   function selectForMenu(target: Element): boolean {
@@ -298,7 +301,7 @@
   }
 
   function cellAt({ target }: MouseEvent): HTMLElement | null {
-    return target instanceof Element && target.closest('input, a, button') === null
+    return target instanceof Element && target.closest('input, a:not([target]), button') === null
       ? target.closest<HTMLElement>('[data-row]')
       : null;
   }

@@ -15,6 +15,7 @@
   import { visible, visibleText } from '../../../../main/shared/visible.ts';
   import { visibleFolder } from '../../../client/folder-names.ts';
   import Value from '../../../content/columns/values/Value.svelte';
+  import LinkedText from '../../../ui/LinkedText.svelte';
   import { getApp } from '../../../context/app.svelte.ts';
   import { hrefOf, hrefOfPlace } from '../../../context/router.svelte.ts';
   import { cellView } from '../cells/cell-view.ts';
@@ -118,8 +119,9 @@
                   {:else if line.text === undefined}<span class="small-print">{t('offline')}</span>{/if}
                 </th>
                 {#each table.columns.slice(1) as column (column.name)}
+                  {@const shown = cellView(column, line, line.fields.get(column.name), table.links)}
                   <td class={{ numeric: column.isNumeric }}>
-                    <Value view={cellView(column, line, line.fields.get(column.name), table.links)} />
+                    {#if shown.shape === 'text'}<LinkedText text={shown.text} />{:else}<Value view={shown} />{/if}
                   </td>
                 {/each}
               </tr>
