@@ -41,6 +41,7 @@ export const OPTIONS = {
   add: { value: 'F=N', help: 'add N to a number; concurrent additions all count. Repeatable', multiple: true },
   unset: { value: 'F', help: 'remove a field. Repeatable', multiple: true },
   unread: { help: 'only what you have not read' },
+  notices: { help: 'also assignments, mentions in notes, and your versions that were not taken' },
   mention: { value: 'NAME', help: 'notify this person. Repeatable', multiple: true },
   quote: { value: 'TEXT', help: 'the passage that the comment is about' },
   take: { value: 'DOT', help: 'the sibling that stays, as "ringleaf get" names it' },

@@ -178,6 +178,7 @@ const comments = v.object({
       key: v.string(),
       by: v.string(),
       text: v.string(),
+      notice: v.exactOptional(v.picklist(['assigned', 'mentioned', 'overruled'])),
       title: v.exactOptional(v.string()),
     }),
   ),

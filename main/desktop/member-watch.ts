@@ -123,7 +123,9 @@ export class MemberWatch {
 
   async #checkComments(): Promise<void> {
     if (!this.#parts.canNotify()) return;
-    const comments = parseComments(await this.#link?.call('takeComments', {}, TAKE_TIMEOUT_MS).catch(() => null));
+    const comments = parseComments(
+      await this.#link?.call('takeComments', { notices: true }, TAKE_TIMEOUT_MS).catch(() => null),
+    );
     if (comments !== null && comments.count > 0) this.#parts.onComments(comments);
   }
 

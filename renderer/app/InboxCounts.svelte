@@ -1,6 +1,5 @@
 <script lang="ts">
-  /** The numbers beside Inbox. In a browser, it also shows new reminders and comments as toasts. */
-  import { GitMerge } from '@lucide/svelte';
+  /** The number beside Inbox. In a browser, it also shows new reminders and comments as toasts. */
   import { liveQuery } from '../client/live-query.svelte.ts';
   import { getApp } from '../context/app.svelte.ts';
   import { t } from './messages.ts';
@@ -14,11 +13,12 @@
     when: ({ type }) => type === 'due' || type === 'team',
   });
   const dueCount = $derived(due.value?.reminding ?? 0);
-  const inbox = liveQuery(app, () => app.client.inbox({ limit: 1 }), {
+  const inbox = liveQuery(app, () => app.client.inbox({ limit: 1, unread: true, notices: true }), {
     when: ({ type }) => type === 'inbox' || type === 'team',
   });
   const unread = $derived(inbox.value?.unread ?? 0);
   const hasConflicts = $derived(!app.isReader && app.conflictCount !== '');
+  const total = $derived((hasConflicts ? Number.parseInt(app.conflictCount, 10) : 0) + dueCount + unread);
   const showsToasts = $derived(
     (due.value?.hasReminders === true || unread > 0) && !app.isPhone && !app.desktop.isAvailable,
   );
@@ -34,35 +34,22 @@
   });
 </script>
 
-<span class={['counts', { compact: isCompact }]}>
-  {#if hasConflicts}
-    <span class="count conflicts" data-testid="nav-conflicts-count">
-      {#if !isCompact}<GitMerge size={12} aria-hidden="true" />{/if}{app.conflictCount}<span class="visually-hidden">
-        {t('conflictCountUnit')}
-      </span>
-    </span>
-  {/if}
-  {#if dueCount > 0}
-    <span class={isCompact && (hasConflicts || unread > 0) ? 'visually-hidden' : 'count'} data-testid="nav-due-count">
-      {dueCount > COUNT_MAX ? `${COUNT_MAX}+` : dueCount}<span class="visually-hidden"> {t('dueCountUnit')}</span>
-    </span>
-  {/if}
-  {#if unread > 0}
-    <span class={isCompact && hasConflicts ? 'visually-hidden' : 'count unread'} data-testid="nav-unread-count">
-      {#if !isCompact}<span aria-hidden="true">@</span>{/if}{unread > COUNT_MAX ? `${COUNT_MAX}+` : unread}<span
-        class="visually-hidden"
-      >
-        {t('unreadCountUnit')}
-      </span>
-    </span>
-  {/if}
-</span>
+{#if total > 0}
+  <span
+    class={['count', { compact: isCompact, conflicts: hasConflicts, unread: unread > 0 }]}
+    aria-hidden="true"
+    data-testid="nav-inbox-count"
+  >
+    {total > COUNT_MAX ? `${COUNT_MAX}+` : total}
+  </span>
+{/if}
+{#if hasConflicts}
+  <span class="visually-hidden" data-testid="nav-conflicts-count">{app.conflictCount} {t('conflictCountUnit')}</span>
+{/if}
+{#if dueCount > 0}<span class="visually-hidden" data-testid="nav-due-count">{dueCount} {t('dueCountUnit')}</span>{/if}
+{#if unread > 0}<span class="visually-hidden" data-testid="nav-unread-count">{unread} {t('unreadCountUnit')}</span>{/if}
 
 <style>
-  .counts {
-    display: flex;
-    gap: var(--space-1);
-  }
   .compact {
     position: absolute;
     top: -0.125rem;
@@ -72,7 +59,6 @@
     display: flex;
     align-items: center;
     justify-content: center;
-    gap: 0.125rem;
     min-width: 1.125rem;
     padding: 0 0.3125rem;
     border-radius: var(--radius-round);

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { InboxNotice } from '../../main/contract/index.ts';
   import { liveQuery } from '../client/live-query.svelte.ts';
   import MentionsView from '../content/comments/MentionsView.svelte';
   import { DueScreen } from '../content/due/due-screen.svelte.ts';
@@ -6,6 +7,7 @@
   import { getApp } from '../context/app.svelte.ts';
   import { SCREENS } from '../context/screens.ts';
   import ConflictsView from '../workspace/conflicts/ConflictsView.svelte';
+  import HistoryDrawer from '../workspace/history/HistoryDrawer.svelte';
   import { getFolderTables } from './folder-tables.svelte.ts';
   import { liveRowTitles } from './row-titles.svelte.ts';
   import ScreenPage from './ScreenPage.svelte';
@@ -13,8 +15,12 @@
   const app = getApp();
   const due = new DueScreen(app);
   let limit = $state(50);
-  const mentions = liveQuery(app, () => app.client.inbox({ limit }), { when: ({ type }) => type === 'inbox' });
-  const titleOf = liveRowTitles(app, getFolderTables(), () => mentions.value?.items ?? []);
+  const mentions = liveQuery(app, () => app.client.inbox({ limit, notices: true }), {
+    when: ({ type }) => type === 'inbox',
+  });
+  const items = $derived([...(mentions.value?.items ?? []), ...(mentions.value?.notices ?? [])]);
+  let overruled = $state.raw<InboxNotice>();
+  const titleOf = liveRowTitles(app, getFolderTables(), () => items);
 
   function showMore(count: number): void {
     limit = count;
@@ -24,8 +30,16 @@
 
 <ScreenPage title={SCREENS.inbox.label()} testid="inbox">
   {#if !app.isReader}<ConflictsView
-      showsEmpty={due.query.value !== null && due.rows.length === 0 && !mentions.value?.items.length}
+      showsEmpty={due.query.value !== null && due.rows.length === 0 && items.length === 0}
     />{/if}
   <DueView screen={due} />
-  <MentionsView query={mentions} {limit} {titleOf} onMore={showMore} />
+  <MentionsView query={mentions} {limit} {titleOf} onMore={showMore} onVersion={(notice) => (overruled = notice)} />
 </ScreenPage>
+{#if overruled !== undefined}
+  <HistoryDrawer
+    bucket={overruled.bucket}
+    entryKey={overruled.key}
+    wanted={overruled.version}
+    onClose={() => (overruled = undefined)}
+  />
+{/if}

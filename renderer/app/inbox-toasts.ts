@@ -1,4 +1,4 @@
-/** Shows new reminders and comments as toasts in a browser, where there is no desktop app to notify. */
+/** Shows new reminders, comments and notices as toasts in a browser, where there is no desktop app to notify. */
 import { toast } from 'svelte-sonner';
 import type { ApiEvent } from '../../main/contract/index.ts';
 import { commentsText } from '../../main/shared/comment-text.ts';
@@ -8,6 +8,8 @@ import { unreadIds } from '../content/comments/unread.ts';
 import { idOf, ROWS_MAX } from '../content/due/due-screen.svelte.ts';
 import { t } from '../content/due/messages.ts';
 import type { App } from '../context/app.svelte.ts';
+
+const TOAST_MS = 12_000;
 
 interface Source<Item> {
   readonly event: ApiEvent['type'];
@@ -40,10 +42,10 @@ export function watchInbox(app: App): () => void {
     }),
     watch(app, {
       event: 'inbox',
-      take: () => client.takeComments({}),
+      take: () => client.takeComments({ notices: true }),
       text: commentsText,
       async waiting() {
-        const unread = await unreadIds(client);
+        const unread = await unreadIds(client, true);
         return ({ id }) => unread.has(id);
       },
     }),
@@ -61,18 +63,21 @@ function watch<Item>(app: App, source: Source<Item>): () => void {
       toast.dismiss(id);
     }
   };
+  // The Inbox lists the same items, and a toast would cover their buttons.
+  const isInInbox = (): boolean => app.router.route.screen === 'inbox';
+  const onNavigate = (): void => dismissUnless(() => !isInInbox());
   const show = async (): Promise<void> => {
     // Items wait in the member until somebody can see them.
     if (document.hidden) return;
     if (shown.size > 0) dismissUnless(await source.waiting([...shown.values()].flat()));
     const fresh = await source.take();
-    if (fresh.count === 0) return;
+    if (fresh.count === 0 || isInInbox()) return;
     const { title, body, route } = source.text(fresh, true);
     const id = toast.info(title, {
       description: body.replaceAll('\n', '; '),
-      // Each item is shown only once, so the toast stays until it is closed or outdated.
-      duration: Number.POSITIVE_INFINITY,
+      duration: TOAST_MS,
       action: { label: t('open'), onClick: () => window.location.assign(route) },
+      onAutoClose: (closed) => shown.delete(closed.id),
       onDismiss: (closed) => shown.delete(closed.id),
     });
     shown.set(id, fresh.items);
@@ -80,7 +85,9 @@ function watch<Item>(app: App, source: Source<Item>): () => void {
   const query = new LiveQuery(app, show, { when: ({ type }) => type === source.event });
   const check = (): void => void query.refresh();
   document.addEventListener('visibilitychange', check);
+  window.addEventListener('hashchange', onNavigate);
   return () => {
+    window.removeEventListener('hashchange', onNavigate);
     document.removeEventListener('visibilitychange', check);
     query.close();
     dismissUnless(() => false);

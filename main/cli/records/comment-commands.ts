@@ -39,12 +39,21 @@ export async function restoreComment(call: Invocation): Promise<ExitCode> {
 }
 
 export async function inbox(call: Invocation): Promise<ExitCode> {
-  const list = await call.api.inbox({ unread: call.has('unread'), limit: call.option('limit') });
-  const keyText = await keyTexts(call, list.items);
+  const list = await call.api.inbox({
+    unread: call.has('unread'),
+    limit: call.option('limit'),
+    ...(call.has('notices') && { notices: true }),
+  });
+  const { notices = [] } = list;
+  const keyText = await keyTexts(call, [...list.items, ...notices]);
   const headed = list.items.map(
     (item) =>
       `${item.isRead ? '' : 'unread '}${item.reason} in ${showName(item.bucket)} ${showName(keyText(item))}\n${showComment(item)}`,
   );
+  for (const one of notices) {
+    const heading = `${one.isRead ? '' : 'unread '}${one.reason} in ${showName(one.bucket)} ${showName(keyText(one))}`;
+    headed.push(`${heading}\n${one.id}  ${showName(one.by)}  ${one.at}  ${showName(one.version ?? one.text)}\n`);
+  }
   if (!list.complete) call.warn('The search index is being built, so comments may be missing.');
   return call.print(list, () => headed.join('\n'));
 }

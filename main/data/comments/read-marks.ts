@@ -24,17 +24,18 @@ export function parseReadMark(key: string): ReadMark | undefined {
   return person === undefined || id === undefined ? undefined : { person, id };
 }
 
-/** Writes or deletes a mark without waiting for other devices. */
-export async function setReadMark(
+/** Creates or deletes a mark or a notice, whose value never changes, without waiting for other devices. */
+export async function setFlagKey(
   engine: Pick<Engine, 'execute' | 'clock'>,
   key: string,
   isSet: boolean,
+  json = VALUE,
 ): Promise<void> {
   const name = { bucket: COMMENTS_BUCKET, key };
   const get = { kind: 'get', ...name, r: 'one', isHere: true, acceptsMiss: true } as const;
   const { context, siblings } = await expectWithRetry(engine, get, 'read');
   if (siblings.some(({ value }) => value !== undefined) === isSet) return;
-  const content = { value: isSet ? Buffer.from(VALUE) : undefined, contentType: 'application/json' };
+  const content = { value: isSet ? Buffer.from(json) : undefined, contentType: 'application/json' };
   await expectWithRetry(
     engine,
     { kind: 'put', ...name, ...content, ...(context !== '' && { context }), w: 'any' },

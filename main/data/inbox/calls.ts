@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { defineCalls } from '../../base/engine/call.ts';
-import { flag, hexId, integer, list, noParams, optional } from '../../base/formats/schemas.ts';
+import { flag, hexId, integer, list, optional } from '../../base/formats/schemas.ts';
 import { type Inbox, INBOX_ITEMS_MAX } from './inbox.ts';
 
 export interface InboxHost {
@@ -10,12 +10,12 @@ export interface InboxHost {
 export const INBOX_CALLS = defineCalls<InboxHost>()({
   inbox: {
     needs: 'reader',
-    params: v.strictObject({ unread: flag, limit: optional(integer(1, INBOX_ITEMS_MAX)) }),
+    params: v.strictObject({ unread: flag, notices: flag, limit: optional(integer(1, INBOX_ITEMS_MAX)) }),
     http: {
       method: 'GET',
       path: '/v1/inbox',
       summary: "List the user's mentions, and the replies in their threads",
-      query: { unread: 'boolean', limit: 'number' },
+      query: { unread: 'boolean', limit: 'number', notices: 'boolean' },
     },
     phone: true,
     handle: (host, query, phone) => host.session.inbox.list(query, phone),
@@ -28,5 +28,9 @@ export const INBOX_CALLS = defineCalls<InboxHost>()({
     handle: async (host, { ids }, phone) => ({ marked: await host.session.inbox.markRead(ids, phone) }),
   },
   // A phone must not use up the notifications of its computer.
-  takeComments: { needs: 'reader', params: noParams, handle: (host) => host.session.inbox.take() },
+  takeComments: {
+    needs: 'reader',
+    params: v.strictObject({ notices: flag }),
+    handle: (host, params) => host.session.inbox.take(params),
+  },
 });

@@ -1,12 +1,12 @@
 /** Derives a person's inbox from the search index, and records what they have read and been notified of. */
 import * as v from 'valibot';
-import type { MemberId, Store } from '../../../p2p/index.ts';
-import type { InboxItem, InboxList, KeyName, NewComments, Params } from '../../contract/index.ts';
+import { COLUMNS_BUCKET, type MemberId, type Store } from '../../../p2p/index.ts';
+import type { InboxItem, InboxList, InboxNotice, KeyName, NewComments, Params } from '../../contract/index.ts';
 import { isReader } from '../../base/engine/access.ts';
 import type { Phone } from '../../base/engine/call.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
-import { parseJsonOrNull } from '../../base/formats/parse.ts';
+import { toIso } from '../../base/engine/outcomes.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { savedRows, type SavedRows } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
@@ -19,20 +19,22 @@ import { keyId } from '../../shared/same-key.ts';
 import { readSchema } from '../columns/schemas.ts';
 import { reportComments } from '../comments/events.ts';
 import { hasComments } from '../comments/format.ts';
-import { readMarkKey, setReadMark } from '../comments/read-marks.ts';
+import { readMarkKey, setFlagKey } from '../comments/read-marks.ts';
 import { commentOf, copiesOf } from '../comments/threads.ts';
 import { findRecord } from '../ids/ids.ts';
 import { Registry } from '../ids/registry.ts';
 import type { People } from '../people/people.ts';
 import { NotificationTimer, TICK_MS } from '../reminders/notification-timer.ts';
-import type { InboxRow } from '../search/protocol.ts';
+import type { InboxRow, NoticeRow } from '../search/protocol.ts';
 import type { Search } from '../search/search.ts';
+import { rowOf } from './addressees.ts';
+import { NoticeReader } from './notice-reader.ts';
 
 export interface InboxInit {
   readonly engine: Engine;
   readonly store: Pick<Store, 'meta' | 'commit'>;
   readonly search: Pick<Search, 'linkIndex'>;
-  readonly people: Pick<People, 'all' | 'actor' | 'onChange'>;
+  readonly people: Pick<People, 'all' | 'actor' | 'resolve' | 'onChange'>;
   readonly self: MemberId;
 }
 
@@ -43,9 +45,16 @@ const QUIET_MS = 10_000;
 const INDEX_WAIT_MS = 3_000;
 const CLEANUP_MS = 60_000;
 const FLAG = { schema: v.literal(true) };
-const ROW = v.record(v.string(), v.unknown());
+const NOTICE_LIFE_MS = 180 * 24 * 3_600_000;
 
 type Located = InboxRow & KeyName;
+type Notified = NewComments['items'][number];
+
+interface Rows {
+  readonly rows: readonly InboxRow[];
+  readonly notices: readonly NoticeRow[];
+  readonly complete: boolean;
+}
 
 export class Inbox {
   readonly #init: InboxInit;
@@ -54,7 +63,7 @@ export class Inbox {
   readonly #notified: SavedRows<true>;
   readonly #timer: NotificationTimer;
   readonly #events: WorkQueue;
-  /** The keys of the records that were looked up. Their deletion or return changes an inbox. */
+  /** The keys of the records that were looked up. A write to one may change an inbox. */
   readonly #watched = new Set<string>();
 
   constructor(scope: Scope, init: InboxInit) {
@@ -80,6 +89,7 @@ export class Inbox {
         changed();
       }),
     );
+    scope.onStop(engine.onKeyChange(COLUMNS_BUCKET, changed));
     scope.onStop(people.onChange(changed));
     scope.onStop(
       engine.onNotice((notice) => {
@@ -90,59 +100,65 @@ export class Inbox {
     );
   }
 
-  async list({ unread: onlyUnread, limit = LIMIT_DEFAULT }: Params<'inbox'>, phone?: Phone): Promise<InboxList> {
-    const { rows, complete } = await this.#rows(phone);
-    const unread = await this.#locate(rows.filter(isUnread), INBOX_ITEMS_MAX);
-    const read = onlyUnread === true ? [] : rows.filter((row) => !isUnread(row));
-    const page = [...unread.slice(0, limit), ...(await this.#locate(read, limit - unread.length))];
-    return { items: await this.#items(page), unread: unread.length, complete };
+  async list(params: Params<'inbox'>, phone?: Phone): Promise<InboxList> {
+    const { rows, notices, complete } = await this.#rows(phone);
+    const comments = await pageOf(rows, params, (some, most) => this.#locate(some, most));
+    const list = { items: await this.#items(comments.page), unread: comments.unread, complete };
+    if (params.notices !== true) return list;
+    const { page, unread } = await pageOf(notices, params, (some, most) => this.#notices(some, most));
+    return { ...list, notices: page, unread: Math.min(list.unread + unread, INBOX_ITEMS_MAX) };
   }
 
   /** Returns the number of marks written. */
   async markRead(ids: readonly string[], phone?: Phone): Promise<number> {
     const { engine, store } = this.#init;
     const [person = ''] = this.#names(phone);
-    const { rows, complete } = await this.#rows(phone, 0);
-    const unread = new Map(rows.map((row) => [row.id, isUnread(row)]));
+    const { rows, notices, complete } = await this.#rows(phone, 0);
+    const unread = new Map([...rows, ...notices].map((row) => [row.id, isUnread(row)]));
     // An incomplete index may lack the comment, and a needless mark does no harm.
     const keys = [...new Set(ids)].filter((id) => unread.get(id) ?? !complete).map((id) => readMarkKey({ person, id }));
     if (keys.length === 0) return 0;
     if (isReader(engine) || phone?.isReadOnly === true)
       await store.commit(keys.map((key) => this.#localMarks.mutation(key, true)));
-    else await eachLimit(keys, UNSIZED_KEYS, (key) => setReadMark(engine, key, true));
+    else await eachLimit(keys, UNSIZED_KEYS, (key) => setFlagKey(engine, key, true));
     this.#events.add(undefined, 0);
     return keys.length;
   }
 
   /** Returns nothing while it is too early to notify. The event `inbox` follows when the time has come. */
-  async take(): Promise<NewComments> {
+  async take({ notices = false }: Params<'takeComments'>): Promise<NewComments> {
     if (!hasComments(this.#init.engine)) return { count: 0, items: [] };
-    const { count, items } = await this.#timer.take(() => this.#takeNew());
+    const { count, items } = await this.#timer.take(() => this.#takeNew(notices));
+    const fresh: readonly Notified[] = [
+      ...items.flatMap((item) => ('reason' in item ? { ...item, notice: item.reason } : [])),
+      ...(await this.#items(items.filter((item) => 'record' in item))),
+    ];
     // The items count as notified by now, so an unreadable title must not fail the call.
-    const titled = (await this.#items(items)).map((item) => this.#withTitle(item).catch(() => item));
+    const titled = fresh.map((item) => this.#withTitle(item).catch(() => item));
     return { count, items: await Promise.all(titled) };
   }
 
-  async #withTitle(item: InboxItem): Promise<NewComments['items'][number]> {
+  async #withTitle(item: Notified): Promise<Notified> {
     const { engine, search } = this.#init;
     const [first] = (await search.linkIndex().read(item)).stored;
-    const values = parseJsonOrNull(ROW, new TextDecoder().decode(first?.value));
+    const values = first === undefined ? null : rowOf(first);
     const title = values === null ? undefined : titleCell((await readSchema(engine, item.bucket)).columns, values);
     return { ...item, ...(title !== undefined && { title }) };
   }
 
-  async #takeNew(): Promise<readonly Located[] | undefined> {
-    const { rows, complete } = await this.#rows();
+  async #takeNew(withNotices: boolean): Promise<readonly (Located | InboxNotice)[] | undefined> {
+    const { rows, notices, complete } = await this.#rows();
     // An incomplete index may lack the marks.
     if (!complete) return undefined;
     const notified = await this.#notified.all();
-    const fresh = await this.#locate(
-      rows.filter((row) => isUnread(row) && !notified.has(row.id)),
-      Infinity,
-    );
+    const isNew = (row: InboxRow | NoticeRow): boolean => isUnread(row) && !notified.has(row.id);
+    const fresh = [
+      ...(await this.#notices(withNotices ? notices.filter(isNew) : [], Infinity)),
+      ...(await this.#locate(rows.filter(isNew), Infinity)),
+    ];
     const changes = [
       ...fresh.map(({ id }) => this.#notified.mutation(id, true)),
-      ...rows
+      ...[...rows, ...notices]
         .filter((row) => !isUnread(row) && notified.has(row.id))
         .map(({ id }) => this.#notified.mutation(id, undefined)),
     ];
@@ -157,20 +173,21 @@ export class Inbox {
     return [me, ...(people.all.find(({ name }) => name === me)?.aliases ?? [])].map(personKey);
   }
 
-  async #rows(
-    phone?: Phone,
-    waitMs = INDEX_WAIT_MS,
-  ): Promise<{ readonly rows: readonly InboxRow[]; readonly complete: boolean }> {
-    if (!hasComments(this.#init.engine)) return { rows: [], complete: true };
+  async #rows(phone?: Phone, waitMs = INDEX_WAIT_MS): Promise<Rows> {
+    if (!hasComments(this.#init.engine)) return { rows: [], notices: [], complete: true };
     const index = this.#init.search.linkIndex();
     const complete = await index.catchUp(waitMs);
     if (!complete) this.#events.add();
     const names = this.#names(phone);
     const local = await this.#localMarks.all();
-    const rows = (await index.inbox(names)).map((row): InboxRow =>
-      names.some((person) => local.has(readMarkKey({ person, id: row.id }))) ? { ...row, isRead: 1 } : row,
-    );
-    return { rows, complete };
+    const marked = <Row extends InboxRow | NoticeRow>(row: Row): Row =>
+      names.some((person) => local.has(readMarkKey({ person, id: row.id }))) ? { ...row, isRead: 1 } : row;
+    const [rows, notices] = await Promise.all([index.inbox(names), index.notices(names)]);
+    return { rows: rows.map(marked), notices: notices.map(marked), complete };
+  }
+
+  #notices(rows: readonly NoticeRow[], most: number): Promise<readonly InboxNotice[]> {
+    return new NoticeReader({ ...this.#init, watch: (name) => this.#watched.add(keyId(name)) }).read(rows, most);
   }
 
   /** The first `most` rows whose record exists. */
@@ -210,7 +227,7 @@ export class Inbox {
     return items;
   }
 
-  /** Each device deletes the marks of its own people, so that not all devices write each deletion. */
+  /** Each device deletes the marks and old notices of its own people, so that not all devices write each deletion. */
   async #deleteObsoleteMarks(): Promise<Progress> {
     const { engine, search, people, self } = this.#init;
     if (isReader(engine)) return 'done';
@@ -218,11 +235,23 @@ export class Inbox {
     if (!(await index.catchUp(INDEX_WAIT_MS))) return 'retry';
     const own = people.all.filter(({ devices }) => devices.some(({ memberId }) => memberId === self));
     const names = [...this.#names(), ...own.flatMap(({ name, aliases }) => [name, ...aliases].map(personKey))];
-    await eachLimit(await index.obsoleteMarks(names), UNSIZED_KEYS, (key) => setReadMark(engine, key, false));
+    const keys = await index.obsoleteMarks(names, toIso(engine.earliestMs() - NOTICE_LIFE_MS));
+    await eachLimit(keys, UNSIZED_KEYS, (key) => setFlagKey(engine, key, false));
     return 'done';
   }
 }
 
-function isUnread({ isRead }: InboxRow): boolean {
+/** Puts unread items first. `find` returns the first `most` items that an inbox shows. */
+async function pageOf<Row extends InboxRow | NoticeRow, Item>(
+  rows: readonly Row[],
+  { unread: onlyUnread, limit = LIMIT_DEFAULT }: Params<'inbox'>,
+  find: (rows: readonly Row[], most: number) => Promise<readonly Item[]>,
+): Promise<{ readonly page: readonly Item[]; readonly unread: number }> {
+  const unread = await find(rows.filter(isUnread), INBOX_ITEMS_MAX);
+  const read = onlyUnread === true ? [] : rows.filter((row) => !isUnread(row));
+  return { page: [...unread.slice(0, limit), ...(await find(read, limit - unread.length))], unread: unread.length };
+}
+
+function isUnread({ isRead }: InboxRow | NoticeRow): boolean {
   return isRead === 0;
 }

@@ -3,7 +3,8 @@
  *
  *     comments     one row for each comment; a deleted one has no author
  *     mentioned    the people that a comment mentions
- *     read_marks   who has read a comment
+ *     notices      one row for each notice; a deleted one counts as a deleted comment
+ *     read_marks   who has read a comment or a notice
  *     pins         the origins of commented ids; ids with a common origin share a thread
  */
 import { IDS_BUCKET } from '../../../p2p/index.ts';
@@ -11,9 +12,10 @@ import type { KeyName } from '../../contract/index.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { personKey } from '../../shared/people/names.ts';
 import { decodeComment, parseCommentKey, textsOf } from '../comments/format.ts';
+import { decodeNotice, parseNoticeKey, topicOf } from '../comments/notice-format.ts';
 import { parseReadMark } from '../comments/read-marks.ts';
 import type { Sql } from './link-tables.ts';
-import type { Document, InboxRow } from './protocol.ts';
+import type { Document, InboxRow, NoticeRow } from './protocol.ts';
 
 export const COMMENT_TABLES = `
   CREATE TABLE comments(id INTEGER PRIMARY KEY, record TEXT NOT NULL, comment TEXT NOT NULL, author TEXT, at TEXT);
@@ -22,6 +24,8 @@ export const COMMENT_TABLES = `
   CREATE INDEX comments_by_author ON comments(author);
   CREATE TABLE mentioned(id INTEGER, person TEXT, PRIMARY KEY(id, person)) WITHOUT ROWID;
   CREATE INDEX mentioned_by_person ON mentioned(person);
+  CREATE TABLE notices(id INTEGER PRIMARY KEY, notice TEXT NOT NULL, person TEXT NOT NULL, topic TEXT NOT NULL, at TEXT NOT NULL, json TEXT NOT NULL);
+  CREATE INDEX notices_by_person ON notices(person);
   CREATE TABLE read_marks(id INTEGER PRIMARY KEY, person TEXT NOT NULL, comment TEXT NOT NULL);
   CREATE INDEX read_marks_by_person ON read_marks(person, comment);
   CREATE TABLE pins(id INTEGER PRIMARY KEY, origin TEXT NOT NULL, record TEXT NOT NULL);
@@ -41,10 +45,15 @@ const INBOX = `${WITH_ME},
   SELECT record, comment AS id, max(isMention) AS isMention,
     EXISTS (SELECT 1 FROM read_marks r WHERE person IN me AND r.comment = c.comment) AS isRead
   FROM found JOIN comments c ON c.id = found.id WHERE author NOT IN me GROUP BY comment ORDER BY at DESC, comment`;
+const NOTICES = `${WITH_ME},
+  newest AS (SELECT notice, json, max(at || notice) AS rank FROM notices WHERE person IN me GROUP BY topic)
+  SELECT notice AS id, json, EXISTS (SELECT 1 FROM read_marks WHERE person IN me AND comment = notice) AS isRead
+  FROM newest ORDER BY rank DESC`;
 /** A mark whose comment is unknown stays, because the comment may still arrive. */
 const OBSOLETE_MARKS = `${WITH_ME}
   SELECT key FROM read_marks r JOIN keys USING (id)
-  WHERE person IN me AND (SELECT max(author IS NOT NULL) FROM comments c WHERE c.comment = r.comment) = 0`;
+  WHERE person IN me AND (SELECT max(author IS NOT NULL) FROM comments c WHERE c.comment = r.comment) = 0
+  UNION ALL SELECT key FROM notices JOIN keys USING (id) WHERE person IN me AND at < ?`;
 
 /** Whether these tables need the value of an internal key. */
 export function isAboutComments({ bucket, key }: KeyName): boolean {
@@ -63,7 +72,9 @@ export class CommentTables {
     const { run } = this.#sql;
     const name = parseCommentKey(key);
     if (name === undefined) {
-      if (values.length > 0) this.#addMarkOrPin(id, key);
+      const notice = parseNoticeKey(key);
+      if (notice !== undefined) this.#addNotice(id, notice, values);
+      else if (values.length > 0) this.#addMarkOrPin(id, key);
       return undefined;
     }
     if (values.length === 0) run('INSERT INTO comments VALUES (?, ?, ?, NULL, NULL)', id, name.record, name.id);
@@ -75,7 +86,7 @@ export class CommentTables {
   }
 
   forget(id: number): void {
-    for (const table of ['comments', 'mentioned', 'read_marks', 'pins'])
+    for (const table of ['comments', 'mentioned', 'notices', 'read_marks', 'pins'])
       this.#sql.run(`DELETE FROM ${table} WHERE id = ?`, id);
   }
 
@@ -83,8 +94,29 @@ export class CommentTables {
     return this.#sql.all(INBOX, JSON.stringify(names));
   }
 
-  obsoleteMarks(names: readonly string[]): readonly string[] {
-    return this.#sql.all<{ readonly key: string }>(OBSOLETE_MARKS, JSON.stringify(names)).map(({ key }) => key);
+  notices(names: readonly string[]): readonly NoticeRow[] {
+    return this.#sql.all(NOTICES, JSON.stringify(names));
+  }
+
+  obsoleteMarks(names: readonly string[], before: string): readonly string[] {
+    return this.#sql.all<{ readonly key: string }>(OBSOLETE_MARKS, JSON.stringify(names), before).map(({ key }) => key);
+  }
+
+  #addNotice(id: number, name: string, [first]: Document['values']): void {
+    const { run } = this.#sql;
+    if (first === undefined) run("INSERT INTO comments VALUES (?, '', ?, NULL, NULL)", id, name);
+    const json = new TextDecoder().decode(first?.bytes);
+    const notice = decodeNotice(json);
+    if (notice === undefined) return;
+    run(
+      'INSERT INTO notices VALUES (?, ?, ?, ?, ?, ?)',
+      id,
+      name,
+      personKey(notice.cause.to),
+      topicOf(notice),
+      notice.at,
+      json,
+    );
   }
 
   #addMarkOrPin(id: number, key: string): void {

@@ -33,7 +33,7 @@ import { TEXT_TABLE, TextTable } from './text-table.ts';
 import { Vocabulary, VOCABULARY_TABLES } from './vocabulary.ts';
 
 /** Increase this when the tables, the tokenization or the scanning of notes change. */
-const VERSION = 17;
+const VERSION = 18;
 /** The suffix of a marker file written after an error. It triggers an integrity check at the next opening. */
 const DOUBTED = '-doubted';
 /** A transaction is committed after this many keys at the latest. */
@@ -219,7 +219,8 @@ export function openIndex(file: string): IndexCalls {
     cellsWithIds: (targets) => ids.cellsWith(targets),
     idsInCells: () => ids.targets(),
     inbox: (names) => comments.inbox(names),
-    obsoleteMarks: (names) => comments.obsoleteMarks(names),
+    notices: (names) => comments.notices(names),
+    obsoleteMarks: (names, before) => comments.obsoleteMarks(names, before),
     findComments: (query, limit) => all(MATCHING_THREADS, matchesOf(query).at(-1) ?? '', limit),
     dated: (query) => dates.find(query),
     takeDatedChange: () => dates.takeChange(),

@@ -36,6 +36,7 @@ export function startIndex(file: string): Index {
     linkedFiles: ask('linkedFiles'),
     tags: ask('tags'),
     changed: ask('changed'),
+    notices: ask('notices'),
     inbox: ask('inbox'),
     obsoleteMarks: ask('obsoleteMarks'),
     findComments: ask('findComments'),

@@ -112,6 +112,12 @@ export interface InboxRow extends CommentName {
   readonly isRead: 0 | 1;
 }
 
+export interface NoticeRow {
+  readonly id: string;
+  readonly json: string;
+  readonly isRead: 0 | 1;
+}
+
 export interface LinkIndexCalls {
   /** Scans the siblings of one key. */
   readonly scan: (values: readonly Value[], body?: string) => Scanned & Pick<KnownKey, 'isFile'>;
@@ -151,8 +157,10 @@ export interface IndexCalls extends LinkIndexCalls {
   readonly takeDatedChange: () => boolean;
   /** Lists the inbox of the person with these names, newest first. */
   readonly inbox: (names: readonly string[]) => readonly InboxRow[];
-  /** Returns the keys of these names' read marks whose comment is deleted. */
-  readonly obsoleteMarks: (names: readonly string[]) => readonly string[];
+  /** Lists the newest notice of each topic for these names, newest first. */
+  readonly notices: (names: readonly string[]) => readonly NoticeRow[];
+  /** Returns the keys of these names' read marks whose item is deleted, and of their notices before an ISO time. */
+  readonly obsoleteMarks: (names: readonly string[], before: string) => readonly string[];
   /** Returns the newest matching comment of each record id, newest first. */
   readonly findComments: (query: Query, limit: number) => readonly CommentName[];
   readonly save: () => void;

@@ -27,7 +27,7 @@ export interface Search {
 
 export interface LinkIndex extends Pick<
   Index,
-  keyof LinkIndexCalls | 'dated' | 'takeDatedChange' | 'inbox' | 'obsoleteMarks'
+  keyof LinkIndexCalls | 'dated' | 'takeDatedChange' | 'inbox' | 'notices' | 'obsoleteMarks'
 > {
   /** Indexes pending changes, waiting up to about `waitMs`. @returns whether the index is up to date. */
   catchUp(waitMs: number): Promise<boolean>;

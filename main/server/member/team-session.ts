@@ -44,6 +44,7 @@ import { BackupRestores, type BackupSources } from '../../exchange/backup/restor
 import { People, withPeople } from '../../data/people/people.ts';
 import { ALIASES } from '../../data/people/aliases.ts';
 import { Inbox } from '../../data/inbox/inbox.ts';
+import { withNotices } from '../../data/inbox/notice-sender.ts';
 import { followLateLinks, withLinkWrites, type WriteListeners } from '../../data/links/late-links.ts';
 import { readRowTitles } from '../../data/queries/row-titles.ts';
 import { Links } from '../../data/links/links.ts';
@@ -259,7 +260,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
  *
  *     plain             runs commands as they are
  *     marking           also checks access to internal buckets, resolves former names, and adds the marks of origins,
- *                       moved folders and expiry to writes
+ *                       moved folders and expiry to writes, and sends their notices to inboxes
  *     withLocalCopies   also answers from this device's copies while a key's owners are offline
  */
 async function openEngines(scope: Scope, init: SessionInit, team: OpenTeam) {
@@ -272,7 +273,8 @@ async function openEngines(scope: Scope, init: SessionInit, team: OpenTeam) {
   const phoneOrders = new PhoneOrders(scope, { ...init, engine: plain, reports: team.reports, self });
   const people = new People(scope, { engine: plain, reports: team.reports, phoneOrders, level, self });
   const linkWrites: WriteListeners = new Set();
-  const guarded = withLinkWrites(withBucketAccess(plain), linkWrites);
+  const notifying = await withNotices(scope, { engine: withBucketAccess(plain), store, people, self });
+  const guarded = withLinkWrites(notifying, linkWrites);
   const marking = withFolderMarks(
     withOrigins(withPackingLevel(withPeople(withKeptTimes(guarded), people), level), level),
     () => folderMoves.routes,

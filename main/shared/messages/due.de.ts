@@ -18,6 +18,12 @@ export default {
      *[other] { $count } neue Kommentare
     }`,
     commentLine: '{ $by } zu { $title }: { $text }',
+    noticeCount: `{ $count ->
+      [one] Neu in Ihrem Eingang
+     *[other] { $count } neue Einträge in Ihrem Eingang
+    }`,
+    assignedLine: '{ $by } hat Ihnen { $title } zugewiesen',
+    overruledLine: '{ $by } hat { $title } ohne eine Ihrer Änderungen zusammengeführt',
     commentsWithoutNames: 'Öffnen Sie Ringleaf, um mehr zu lesen.',
     line: '{ $title }: { $column }, { $when }',
     count: `{ $count ->

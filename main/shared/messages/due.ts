@@ -16,6 +16,12 @@ export const t = translator('dueText', {
    *[other] { $count } new comments
   }`,
   commentLine: '{ $by } on { $title }: { $text }',
+  noticeCount: `{ $count ->
+    [one] New in your Inbox
+   *[other] { $count } new in your Inbox
+  }`,
+  assignedLine: '{ $by } assigned { $title } to you',
+  overruledLine: '{ $by } merged { $title } without a change of yours',
   commentsWithoutNames: 'Open Ringleaf to read more.',
   line: '{ $title }: { $column }, { $when }',
   count: `{ $count ->

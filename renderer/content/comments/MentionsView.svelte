@@ -1,7 +1,7 @@
 <script lang="ts">
-  /** The Inbox's section of comments. It renders nothing if there are none. */
+  /** The Inbox's section of comments and notices. It renders nothing if there are none. */
   import { Check } from '@lucide/svelte';
-  import type { InboxList, KeyName } from '../../../main/contract/index.ts';
+  import type { InboxList, InboxNotice, KeyName } from '../../../main/contract/index.ts';
   import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { action } from '../../client/action.svelte.ts';
@@ -9,7 +9,7 @@
   import type { LiveQuery } from '../../client/live-query.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import RelativeTime from '../../context/RelativeTime.svelte';
-  import { hrefOfComment } from '../../context/router.svelte.ts';
+  import { hrefOf, hrefOfComment } from '../../context/router.svelte.ts';
   import Avatar from '../../ui/Avatar.svelte';
   import Button from '../../ui/Button.svelte';
   import ErrorText from '../../ui/ErrorText.svelte';
@@ -24,19 +24,39 @@
     /** The title of a row whose table has a title column. */
     titleOf: (name: KeyName) => string | undefined;
     onMore: (limit: number) => void;
+    /** Shows the version that a merge did not take. */
+    onVersion: (notice: InboxNotice) => void;
   }
-  let { query, limit, titleOf, onMore }: Props = $props();
+  let { query, limit, titleOf, onMore, onVersion }: Props = $props();
 
   const app = getApp();
-  const { items, unread, complete } = $derived(query.value ?? { items: [], unread: 0, complete: true });
+  const {
+    items: comments = [],
+    notices = [],
+    unread = 0,
+    complete = true,
+  }: Partial<InboxList> = $derived(query.value ?? {});
+  const items = $derived(
+    [...comments, ...notices]
+      .sort((a, b) => Number(a.isRead) - Number(b.isRead) || b.at.localeCompare(a.at))
+      .slice(0, limit),
+  );
   let heading = $state<HTMLElement>();
 
   /** Without an id, marks all. The pressed button disappears, so `next` takes the focus. */
   const markRead = action(async (next: HTMLElement | null | undefined, id?: string) => {
     next?.focus();
-    await app.client.markRead({ ids: id === undefined ? [...(await unreadIds(app.client))] : [id] });
+    const ids = id === undefined ? [...(await unreadIds(app.client, true))] : [id];
+    await app.client.markRead({ ids: ids.slice(0, ITEMS_MAX) });
     await query.refresh();
   });
+
+  function open(event: MouseEvent, notice: InboxNotice): void {
+    if (!notice.isRead) void markRead.run(null, notice.id);
+    if (notice.version === undefined) return;
+    event.preventDefault();
+    onVersion(notice);
+  }
 </script>
 
 {#if items.length > 0 || query.error !== null}
@@ -55,11 +75,26 @@
         {@const author = app.people.resolve(item.by)}
         <li class={['inline', { read: item.isRead }]} data-testid="mention-row">
           <Avatar name={author} />
-          <a href={hrefOfComment(item)}>
+          <a
+            href={'record' in item
+              ? hrefOfComment(item)
+              : hrefOf({ screen: 'keys', bucket: item.bucket, key: item.key })}
+            onclick={(event) => 'record' in item || open(event, item)}
+          >
             {#if !item.isRead}<span class="dot" role="img" aria-label={t('unread')}></span>{/if}
             <strong>{titleOf(item) ?? visibleTitle(item.key)}</strong>
             <span class="small-print">{placeOf(item)} · {visible(author)} · <RelativeTime at={item.at} /></span>
-            <p class="line-clamp" dir="auto"><CommentText text={item.text} mentions={item.mentions} /></p>
+            <p class="line-clamp" dir="auto">
+              {#if item.reason === 'assigned'}
+                {t('assigned', { column: visible(item.text) })}
+              {:else if item.reason === 'overruled'}
+                {#if item.version === undefined}{t('deletionOverruled')}{:else}
+                  {t('overruled')} <u>{t('showVersion')}</u>
+                {/if}
+              {:else}
+                <CommentText text={item.text} mentions={'record' in item ? item.mentions : app.people.names} />
+              {/if}
+            </p>
           </a>
           {#if !item.isRead}
             <IconButton

@@ -1,4 +1,4 @@
-/** Autocompletion in notes: link targets after `[[`, views after `![[`, tags after `#`, and block types after `/`. */
+/** Autocompletion in notes: links after `[[`, views after `![[`, tags after `#`, people after `@`, and blocks after `/`. */
 import {
   autocompletion,
   type Completion,
@@ -10,6 +10,7 @@ import { keymap } from '@codemirror/view';
 import type { KeyName } from '../../../main/contract/index.ts';
 import { visible } from '../../../main/shared/visible.ts';
 import { withoutKeyMarks } from '../../../main/shared/meaning/rows.ts';
+import { offerMentions } from '../../../main/shared/people/mentions.ts';
 import { completeTag } from '../tags/note-tags.ts';
 import { completeSlashCommand, dismissSlashCommand, justTyped, runSlashCommand } from './slash-commands.ts';
 import { viewLink, viewSource, type LabelledView } from './view-links.ts';
@@ -19,10 +20,11 @@ import { asLinked, folderName } from '../../client/folder-names.ts';
 
 export interface CompletionParts {
   readonly note: KeyName;
+  readonly people: () => readonly string[];
   readonly notesFor: (typed: string) => Promise<readonly (KeyName & { readonly title?: string | undefined })[]>;
 }
 
-export function completions({ note, notesFor }: CompletionParts): Extension {
+export function completions({ note, notesFor, people }: CompletionParts): Extension {
   /** The views are listed once for each `![[`, not for each keystroke after it. */
   let listed: Promise<readonly LabelledView[]> | undefined;
   const viewsFor = async (typed: string): Promise<readonly LabelledView[]> => {
@@ -57,11 +59,17 @@ export function completions({ note, notesFor }: CompletionParts): Extension {
     ];
     return { from: found.from, to: context.pos + (behind === ']]' ? 2 : 0), options, filter: false };
   };
+  const mentions = ({ state, pos }: CompletionContext): CompletionResult | null => {
+    const { from } = state.doc.lineAt(pos);
+    const found = offerMentions(state.sliceDoc(from, pos), people());
+    const options = found?.names.map((name) => offer(visible(name), '', `@${name} `)) ?? [];
+    return found && { from: from + found.from, options, filter: false };
+  };
   return [
     justTyped,
     // Must run before the completion list's own Escape binding.
     Prec.highest(keymap.of([{ key: 'Escape', run: dismissSlashCommand }])),
-    autocompletion({ override: [links, completeSlashCommand, completeTag], icons: false }),
+    autocompletion({ override: [links, mentions, completeSlashCommand, completeTag], icons: false }),
     Prec.high(keymap.of([{ key: 'Enter', run: runSlashCommand }])),
   ];
 }

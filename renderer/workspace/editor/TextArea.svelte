@@ -137,6 +137,7 @@
         onFollow: (target) => void followLink(app, target, entry),
         picture: (target, words) => pictures.element(target, words),
         note: entry,
+        people: () => app.people.names,
         notesFor: (typed) => notesFor(app, typed, entry),
         attach,
         tell: (words) => notify('info', words),

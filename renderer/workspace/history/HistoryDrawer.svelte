@@ -13,6 +13,7 @@
   import { writerOf, writerShort } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { provideFieldLabels } from '../../content/columns/field-labels.ts';
+  import { t as inboxText } from '../../content/comments/messages.ts';
   import { KeyHistory } from './key-history.svelte.ts';
   import { historyPorts } from './ports.ts';
   import Comparison from './Comparison.svelte';
@@ -26,11 +27,13 @@
     entryKey: string;
     /** The `version` of a replaced record in the Trash, whose history is shown instead. */
     replaced?: string | undefined;
+    /** The dot of the user's overruled version, which is selected at first. */
+    wanted?: string | undefined;
     onClose: () => void;
     /** Called after a restore or its undo has written the key. */
     onWritten?: () => void;
   }
-  let { bucket, entryKey, replaced, onClose, onWritten = () => undefined }: Props = $props();
+  let { bucket, entryKey, replaced, wanted, onClose, onWritten = () => undefined }: Props = $props();
 
   const app = getApp();
   const labels = provideFieldLabels(
@@ -43,6 +46,7 @@
         { ...historyPorts(app), columns: () => labels.columns, onWritten: () => onWritten() },
         { bucket, key: entryKey },
         replaced,
+        wanted,
       ),
   );
   onDestroy(() => history.close());
@@ -89,6 +93,9 @@
 <Drawer title={t('historyTitle', { name: history.title })} {description} {onkeydown} testid="history" {onClose}>
   {#if history.query.error !== null && loaded !== null}
     <Banner tone="warn" testid="history-stale"><strong>{t('maybeOld')}</strong> {history.query.error}</Banner>
+  {/if}
+  {#if wanted !== undefined && loaded !== null && !history.versions.some(({ dot }) => dot === wanted)}
+    <Banner tone="info" testid="history-missing">{inboxText('versionGone')}</Banner>
   {/if}
   {#each notes as note (note.kind)}
     <Banner tone={note.kind === 'silent' ? 'warn' : 'info'} testid={`history-${note.kind}`}>{note.text}</Banner>

@@ -105,15 +105,19 @@ export class KeyHistory {
         this.isDeleted),
   );
 
-  /** @param replaced The `version` of a deleted record whose key another record has taken. */
-  constructor(ports: HistoryPorts, name: KeyName, replaced?: string) {
+  /**
+   * @param replaced The `version` of a deleted record whose key another record has taken.
+   * @param wanted The dot of the version to select at first.
+   */
+  constructor(ports: HistoryPorts, name: KeyName, replaced?: string, wanted?: string) {
     this.#replaced = replaced;
     this.#ports = ports;
     this.name = name;
     this.unfinished = this.#brokenOff.get(keyId(name)) ?? null;
     this.query = new LiveQuery(ports, () => this.#load(), {
       when: (event) => isChange(event) && isSameKey(event, name),
-      onValue: ({ history }) => (this.#chosen ??= history.versions[0] ?? null),
+      onValue: ({ history }) =>
+        (this.#chosen ??= history.versions.find(({ dot }) => dot === wanted) ?? history.versions[0] ?? null),
     });
   }
 

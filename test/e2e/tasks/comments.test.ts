@@ -48,7 +48,7 @@ test('a question about a row reaches a colleague, who answers', TIMEOUT, async (
 
   const toast = (page: Page) => page.locator('[data-sonner-toast]').getByRole('button', { name: 'Open' });
   await toast(ben).waitFor();
-  await ben.getByTestId('nav-unread-count').click();
+  await ben.getByTestId('nav-inbox-count').click();
   const row = ben.getByTestId('mention-row').filter({ hasText: question });
   await row.waitFor();
   await screenshot(ben, 'comments-inbox');

@@ -111,7 +111,7 @@ test('a phone ticks a list, adds a photo, and loses access at once when removed'
   await other.ask('PUT', '/v1/buckets/Shed/columns', { body: JSON.stringify({ columns }) });
   await writeToAll(other, '/v1/buckets/Shed/keys/Mower', { headers: JSON_TYPE, body: '{"service":"2020-03-01"}' });
   await page.getByRole('link', { name: 'Back to the list' }).tap();
-  await page.getByTestId('nav-due-count').tap();
+  await page.getByTestId('nav-inbox-count').tap();
   await assertForThumbs(page, 'due', page.getByTestId('due-row'));
   assert.equal(await page.getByText('Nothing to merge').count(), 0);
   const reminder = desk.page.getByText('Mower: Service');

@@ -122,7 +122,7 @@ walk('a reminder is due in the Inbox, and Done sets its next date', async (page)
   await page.getByTestId('reminder-repeats').check();
   await page.getByLabel('Every', { exact: true }).fill('26');
   await page.getByTestId('reminder-unit').selectOption('week');
-  await click(page, 'column-save', 'nav-due-count');
+  await click(page, 'column-save', 'nav-inbox-count');
   await page.getByRole('button', { name: /^Done: Boiler/ }).click();
   await assertStored('Services', 'Boiler', { Service: addDays(due, 26 * 7) });
 });

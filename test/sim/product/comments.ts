@@ -1,6 +1,7 @@
 /** Operations and laws of comments. Step 17 writes the text `c17`. */
 import type { CommentName } from '../../../main/contract/index.ts';
 import { COMMENTS_BUCKET } from '../../../main/base/formats/internal-buckets.ts';
+import { readKey } from '../../../main/shared/reads.ts';
 import { demand } from '../checkers/violation.ts';
 import type { Choices } from './choices.ts';
 import { latest, type Model, saw } from './model.ts';
@@ -76,7 +77,14 @@ export async function* wrongInboxes({ world, view }: { world: World; view: View 
   for (const device of world.names.size > 0 ? world.devices : []) {
     const user = userOf(device);
     const shown = await threadsOf(apiOf(device), view);
-    const { items } = await apiOf(device).inbox({});
+    const { items, notices = [] } = await apiOf(device).inbox({ notices: true });
+    for (const notice of notices) {
+      const { bucket, key, version } = notice;
+      if (version === undefined) continue;
+      const { siblings } = await readKey(apiOf(device), { bucket, key });
+      if (siblings.some(({ dot }) => dot === version))
+        yield `${device.name} reports the current version of ${placeOf(notice)} as overruled`;
+    }
     for (const [step, { id, thing, author, mentioned, readBy, writes }] of world.comments) {
       if (world.model.hasTwin(thing)) continue;
       const at = shown.findIndex((one) => one.id === id);

@@ -1,0 +1,254 @@
+/**
+ * Writes a notice when a write through this member assigns a row, mentions somebody, or overrules a version. Only the
+ * writing member sends it, so replication, upgrades and index rebuilds notify nobody.
+ */
+import { createHash } from 'node:crypto';
+import * as v from 'valibot';
+import { COLUMNS_BUCKET, contextOfToken, covers, EMPTY_CONTEXT, EXPIRED_TYPE } from '../../../p2p/index.ts';
+import { isInternalBucket, union } from '../../../p2p/index.ts';
+import type { KeyCommand, MemberId, Outcome, ReadSibling, Store } from '../../../p2p/index.ts';
+import { APART, MERGED, MOVED } from '../../../p2p/write-id.ts';
+import type { ColumnSpec, KeyName } from '../../contract/index.ts';
+import { isReader } from '../../base/engine/access.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { setUp } from '../../base/engine/internal-buckets.ts';
+import { toIso } from '../../base/engine/outcomes.ts';
+import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
+import { dotOf, hashOf, isLive, storedContext, withContexts } from '../../base/formats/versions.ts';
+import { savedRows, type SavedRows } from '../../base/runtime/saved.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
+import { type Progress, WorkQueue } from '../../base/runtime/work-queue.ts';
+import { languageOf } from '../../shared/content-type.ts';
+import { isProse } from '../../shared/merge/auto-merge.ts';
+import { keyId } from '../../shared/same-key.ts';
+import { readLocalSchema } from '../columns/schemas.ts';
+import { noticeCause, type NoticeCause, noticeKey, type StoredNotice } from '../comments/notice-format.ts';
+import { setFlagKey } from '../comments/read-marks.ts';
+import { Registry } from '../ids/registry.ts';
+import { DEPARTING, originOf } from '../moves/identity.ts';
+import { FOLLOWED, RELINKED, REVIVED } from '../moves/writes.ts';
+import type { People } from '../people/people.ts';
+import { addedCauses, addresseesOf, isPutBack } from './addressees.ts';
+import { isDerived, overruledVersions } from './overruled.ts';
+
+interface SenderInit {
+  readonly engine: Engine;
+  readonly store: Pick<Store, 'meta' | 'commit' | 'list'>;
+  readonly people: Pick<People, 'all' | 'actor' | 'resolve'>;
+  readonly self: MemberId;
+}
+
+const UNSENT = v.object({
+  id: v.string(),
+  name: v.object({ bucket: v.string(), key: v.string() }),
+  /** A context that identifies the record. */
+  past: storedContext,
+  by: v.string(),
+  at: v.string(),
+  cause: noticeCause,
+  /** The hash of an overruled value. */
+  lost: v.exactOptional(v.string()),
+});
+
+type Unsent = v.InferOutput<typeof UNSENT>;
+type Put = Extract<KeyCommand, { readonly kind: 'put' }>;
+
+/** The prefixes of the ids of writes that only carry existing content. */
+const COPIES = [MERGED, APART, MOVED, FOLLOWED, RELINKED, REVIVED, DEPARTING];
+/** Leaves time to finish the sentence, or to save the other version under a new key. */
+const DELAY_MS = 3_000;
+const REMEMBERED_MAX = 10_000;
+const AT_SIGN = 0x40;
+
+/** The wrapper must receive writes with the marks of their origin. */
+export async function withNotices(scope: Scope, init: SenderInit): Promise<Engine> {
+  const sender = new NoticeSender(scope, init);
+  await sender.resume();
+  return { ...init.engine, execute: sender.execute };
+}
+
+class NoticeSender {
+  readonly #scope: Scope;
+  readonly #init: SenderInit;
+  readonly #saved: SavedRows<Unsent>;
+  readonly #queue: WorkQueue<Unsent>;
+  readonly #columns = new Map<string, readonly ColumnSpec[]>();
+  /** The keys that were read with several siblings. A merge follows such a read. */
+  readonly #conflicts = new Map<string, true>();
+  /** The hashes of those siblings, each with the key to which it was copied since. */
+  readonly #copies = new Map<string, string | undefined>();
+  #schemaChanges = 0;
+
+  constructor(scope: Scope, init: SenderInit) {
+    this.#scope = scope;
+    this.#init = init;
+    this.#saved = savedRows(init.store, 'inbox/unsent/', { schema: UNSENT, replacer: withContexts });
+    this.#queue = new WorkQueue<Unsent>(scope, {
+      idOf: ({ id }) => id,
+      run: (unsent) => this.#send(unsent),
+      delayMs: DELAY_MS,
+      isDetached: true,
+      failure: 'A notice for an inbox could not be written.',
+    });
+    scope.onStop(
+      init.engine.onKeyChange(COLUMNS_BUCKET, (bucket) => {
+        this.#schemaChanges += 1;
+        this.#columns.delete(bucket);
+      }),
+    );
+  }
+
+  async resume(): Promise<void> {
+    for (const row of (await this.#saved.all()).values()) if ('value' in row) this.#queue.add(row.value);
+  }
+
+  readonly execute: Engine['execute'] = (command) => {
+    const { engine, people } = this.#init;
+    if (
+      (command.kind !== 'get' && command.kind !== 'put') ||
+      people.all.length === 0 ||
+      isInternalBucket(command.bucket)
+    )
+      return engine.execute(command);
+    if (command.kind === 'get') return engine.execute(command).then((outcome) => this.#noteRead(command, outcome));
+    this.#noteCopy(command);
+    return this.#mayNotify(command) ? this.#write(command) : engine.execute(command);
+  };
+
+  #noteRead(name: KeyName, outcome: Outcome): Outcome {
+    if (outcome.kind !== 'read') return outcome;
+    if (outcome.siblings.length > 1) {
+      remember(this.#conflicts, keyId(name), true);
+      for (const hash of outcome.siblings.map(({ value }) => hashOf(value)))
+        remember(this.#copies, hash, this.#copies.get(hash));
+    }
+    return outcome;
+  }
+
+  #noteCopy(put: Put): void {
+    if (this.#copies.size === 0 || !isLive(put) || this.#conflicts.has(keyId(put))) return;
+    const hash = hashOf(put.value);
+    if (this.#copies.has(hash)) this.#copies.set(hash, keyId(put));
+  }
+
+  /** Lets most writes pass without parsing or reading anything. */
+  #mayNotify(put: Put): boolean {
+    const { bucket, value, contentType, writeId = '' } = put;
+    if (contentType === EXPIRED_TYPE || COPIES.some((prefix) => writeId.startsWith(prefix))) return false;
+    if (this.#conflicts.has(keyId(put))) return true;
+    if (value === undefined) return false;
+    if (languageOf(contentType) !== 'json') return isProse(contentType) && value.includes(AT_SIGN);
+    return (this.#columns.get(bucket)?.some(({ kind }) => kind === 'person') ?? true) || value.includes(AT_SIGN);
+  }
+
+  /** A failure to notify never fails the write. */
+  async #write(put: Put): Promise<Outcome> {
+    const { engine, store } = this.#init;
+    const warn = (error: unknown): undefined =>
+      void this.#scope.log('warn', 'The notices of a write could not be prepared.', { err: error });
+    const notices = (await this.#noticesOf(put).catch(warn)) ?? [];
+    const outcome = await engine.execute(put);
+    // A write that misses its quorum may be stored, and its retry then changes nothing.
+    if (notices.length > 0 && (outcome.kind === 'written' || (outcome.kind === 'unreachable' && outcome.durable > 0))) {
+      await store.commit(notices.map((one) => this.#saved.mutation(one.id, one))).catch(warn);
+      for (const one of notices) this.#queue.add(one);
+    }
+    return outcome;
+  }
+
+  async #noticesOf(put: Put): Promise<readonly Unsent[]> {
+    const { engine, people, self } = this.#init;
+    const { bucket, key, context = '', batch, timeoutMs } = put;
+    const name = { bucket, key };
+    const by = people.actor() ?? engine.nameOf(self);
+    const isColleague = ({ to }: NoticeCause): boolean => to !== by && people.all.some((one) => one.name === to);
+    const columns = await this.#columnsOf(bucket);
+    const now = addresseesOf(put, columns, people.all);
+    const isMerge = this.#conflicts.has(keyId(name));
+    if (!isMerge && !addedCauses(now, []).some(isColleague)) return [];
+
+    const get = {
+      kind: 'get',
+      ...name,
+      ...(batch && { batch }),
+      ...(timeoutMs !== undefined && { timeoutMs }),
+    } as const;
+    const isHere = engine.bucketSettings(bucket).n === 'all';
+    const outcome = await engine.execute({ ...get, r: 'one', isHere, acceptsMiss: true });
+    const read = outcome.kind === 'read' ? outcome : undefined;
+    const siblings = read?.siblings ?? [];
+    // Without the replaced version, an edit cannot be told from an assignment.
+    if (read === undefined && context !== '') return [];
+    const seen = union(put.past ?? EMPTY_CONTEXT, contextOfToken(bucket, key, context));
+    const unsent = (cause: NoticeCause, past = seen): Unsent => {
+      const facts = JSON.stringify([name, cause, past], withContexts);
+      const id = createHash('sha256').update(facts).digest('hex').slice(0, 32);
+      return { id, name, past, by, at: toIso(engine.clock.wallMs()), cause };
+    };
+    const before = siblings.map((one) => addresseesOf(one, columns, people.all));
+    const notices = addedCauses(now, before).map((cause) => unsent(cause));
+    if (read === undefined || siblings.length < 2) this.#conflicts.delete(keyId(name));
+    else {
+      const earlier = siblings.some(isDerived) ? await this.#versionsOf(name) : [];
+      for (const { version, sibling } of overruledVersions({ read, earlier, result: put, seen, columns })) {
+        const to = people.resolve(engine.personOf(version.writtenBy) ?? '');
+        const cause = {
+          reason: 'overruled',
+          to,
+          sibling: sibling.dot,
+          ...(isLive(version) && { dot: version.dot }),
+        } as const;
+        notices.push({ ...unsent(cause, sibling.past), lost: hashOf(sibling.value) });
+      }
+    }
+    return notices.filter(({ cause }) => isColleague(cause));
+  }
+
+  async #send(unsent: Unsent): Promise<Progress> {
+    const { engine } = this.#init;
+    const { id, name, by, at, cause } = unsent;
+    const registry = new Registry(engine);
+    const origin = await originOf(registry.ports, name, unsent);
+    if (origin === undefined) return 'retry';
+    if (!isReader(engine) && (await this.#isNews(unsent, origin))) {
+      // Every release expects the bucket of ids wherever that of comments exists.
+      await registry.create();
+      await setUp(engine, COMMENTS_BUCKET);
+      const notice: StoredNotice = { version: 1, record: { ...name, origin }, by, at, cause };
+      await setFlagKey(engine, noticeKey(id), true, JSON.stringify(notice));
+    }
+    await this.#saved.remove(id);
+    return 'done';
+  }
+
+  async #isNews({ name, past, cause, lost }: Unsent, origin: string): Promise<boolean> {
+    const { engine, people } = this.#init;
+    if (lost !== undefined) return (this.#copies.get(lost) ?? keyId(name)) === keyId(name);
+    const { ports } = new Registry(engine);
+    const columns = await this.#columnsOf(name.bucket);
+    const earlier = [];
+    for (const version of await this.#versionsOf(name))
+      if (covers(past, dotOf(version.dot)) && (await originOf(ports, name, version)) === origin)
+        earlier.push(addresseesOf(version, columns, people.all));
+    return !isPutBack(cause, earlier);
+  }
+
+  async #versionsOf(name: KeyName): Promise<readonly ReadSibling[]> {
+    const outcome = await this.#init.engine.execute({ kind: 'history', ...name, r: 'one', withOlder: true });
+    return outcome.kind === 'history' ? outcome.versions : [];
+  }
+
+  async #columnsOf(bucket: string): Promise<readonly ColumnSpec[]> {
+    const { engine, store } = this.#init;
+    const changes = this.#schemaChanges;
+    const columns = this.#columns.get(bucket) ?? (await readLocalSchema(engine, store, bucket)).columns;
+    if (changes === this.#schemaChanges) remember(this.#columns, bucket, columns);
+    return columns;
+  }
+}
+
+/** Sets an entry, and evicts the oldest one of a full map. */
+function remember<T>(map: Map<string, T>, key: string, value: T): void {
+  map.set(key, value);
+  if (map.size > REMEMBERED_MAX) map.delete(map.keys().next().value ?? '');
+}

@@ -1,0 +1,149 @@
+// @tier ci
+import assert from 'node:assert/strict';
+import { test, type TestContext } from 'node:test';
+import type { KeyName } from '../../main/contract/index.ts';
+import { commentsText } from '../../main/shared/comment-text.ts';
+import { readKey } from '../../main/shared/reads.ts';
+import { isUndone, undoOf, undoStep } from '../../renderer/workspace/conflicts/model/saving.ts';
+import { apiOf } from '../sim/product/view.ts';
+import { type Device, formTeam } from './virtual-team.ts';
+
+const TASK = { bucket: 'lab', key: 'Order' };
+const NOTE = { bucket: 'lab', key: 'Plan.md' };
+const COLUMNS = { bucket: 'lab', columns: [{ field: 'who', label: 'Who', kind: 'person' }] } as const;
+
+async function save(
+  device: Device,
+  name: KeyName,
+  content: string | object,
+  options: { context?: string } = {},
+) {
+  const { context } = await readKey(apiOf(device), name);
+  const [value, contentType] =
+    typeof content === 'string' ? [content, 'text/markdown'] : [JSON.stringify(content), 'application/json'];
+  return device.call('put', { ...name, value, contentType, encoding: 'utf8', ...(context && { context }), ...options });
+}
+
+/** Ben has two computers. */
+async function setUp(t: TestContext) {
+  const formed = await formTeam(t, ['ada', 'desk', 'laptop'], { partitions: 8 });
+  const { team, ada, desk, laptop } = formed;
+  await ada.call('rename', { person: 'Ada' });
+  for (const device of [desk, laptop]) await device.call('rename', { person: 'Ben' });
+  await ada.call('beginBucket', { bucket: 'lab' });
+  await team.pass(5_000);
+  const shows = async (device: Device, ...lines: string[]) => {
+    await team.pass(5_000);
+    return team.until(async () => {
+      const { notices = [], complete } = await device.call('inbox', { notices: true });
+      const shown = notices.map((one) => `${one.isRead ? 'read' : one.reason} ${one.key} ${one.text}`.trim());
+      assert.deepEqual([shown, complete], [lines, true]);
+      return notices;
+    });
+  };
+  const read = async (...lines: string[]) =>
+    desk.call('markRead', { ids: (await shows(desk, ...lines)).map(({ id }) => id) });
+  const disagree = async (name: KeyName) => {
+    const { context } = await save(ada, name, 'Meet on Monday');
+    await save(desk, name, 'Meet on Tuesday', { context });
+    await save(ada, name, 'Meet on Friday', { context });
+    await team.pass(1_000);
+    return ada.call('get', name);
+  };
+  return { ...formed, shows, read, disagree };
+}
+
+test('an assignment notifies once, and an old one never', async (t) => {
+  const { team, ada, desk, laptop, shows, read } = await setUp(t);
+  const old = { ...TASK, key: 'Old' };
+  await save(ada, old, { who: 'Ben' });
+  await ada.call('setColumns', COLUMNS);
+  await save(ada, old, { who: 'Ben', done: true });
+  await save(desk, { ...TASK, key: 'Own' }, { who: 'Ben' });
+  await save(ada, TASK, { who: 'ben' });
+  await ada.crash();
+  await ada.start();
+  await shows(desk, 'assigned Order Who');
+  assert.deepEqual(await desk.call('inbox', {}), { items: [], unread: 0, complete: true });
+  await team.until(async () =>
+    assert.match(commentsText(await desk.call('takeComments', { notices: true }), true).body, /Ada.* assigned .*Order/),
+  );
+  await read('assigned Order Who');
+  await save(ada, TASK, {});
+  await shows(laptop);
+  await save(ada, TASK, { who: 'Ben' });
+  const to = { ...TASK, key: 'Buy' };
+  await ada.call('awaitJob', { id: (await ada.call('startMove', { items: [{ from: TASK, to }] })).id });
+  await save(ada, to, { who: 'Ben', done: true });
+  await shows(laptop, 'read Buy Who');
+  await ada.call('deleteRecord', to);
+  await shows(laptop);
+  await ada.call('undelete', to);
+  await shows(laptop, 'read Buy Who');
+  await save(desk, to, { who: 'Ada' });
+  await shows(ada, 'assigned Buy Who');
+  await ada.call('patch', { ...to, fields: '{"set":{"who":"Ben"}}' });
+  await shows(laptop, 'assigned Buy Who');
+});
+
+test('a mention in a note notifies once, and a further mention again', async (t) => {
+  const { ada, laptop, shows, read } = await setUp(t);
+  await save(ada, NOTE, 'ada@ben.org `@Ben` @Benno\n```\n@Ben\n```');
+  await shows(laptop);
+  await save(ada, NOTE, '- @Ben call');
+  await read('mentioned Plan.md @Ben call');
+  for (const text of ['@Ben call Abcam', 'Cut', 'Pasted\n@Ben call Abcam']) await save(ada, NOTE, text);
+  await shows(laptop, 'read Plan.md @Ben call Abcam');
+  await save(ada, NOTE, '@Ben pay\n@Ben call Abcam');
+  await shows(laptop, 'mentioned Plan.md @Ben pay');
+});
+
+test('an overruled author learns of it after being off, unless the merge is undone', async (t) => {
+  const { ada, desk, shows, disagree } = await setUp(t);
+  const conflict = await disagree(NOTE);
+  await desk.stop();
+  const merged = await save(ada, NOTE, 'Meet on Friday');
+  await shows(ada);
+  await desk.start();
+  const [notice] = await shows(desk, 'overruled Plan.md');
+  const { versions } = await desk.call('history', NOTE);
+  assert.equal(versions.find(({ dot }) => dot === notice?.version)?.value, 'Meet on Tuesday');
+  const api = apiOf(ada);
+  const value = { value: 'Meet on Friday', encoding: 'utf8', contentType: 'text/markdown' } as const;
+  let undo = undoOf(NOTE, conflict, { context: merged.context, newKeys: [], value });
+  for (let step = 0; step < 10 && !isUndone(undo); step += 1) undo = await undoStep(api, undo);
+  await shows(desk);
+  await ada.call('delete', { ...NOTE, context: (await ada.call('get', NOTE)).context });
+  assert.equal((await shows(desk, 'overruled Plan.md'))[0]?.version, notice?.version);
+});
+
+test('a version that is taken, combined or kept as a copy causes no notice', async (t) => {
+  const { ada, desk, shows, disagree } = await setUp(t);
+  for (const key of ['Meet on Tuesday', 'Meet on Friday or Tuesday']) {
+    await disagree({ ...NOTE, key });
+    await save(ada, { ...NOTE, key }, key);
+    await shows(desk);
+  }
+  await disagree(NOTE);
+  await save(ada, { ...NOTE, key: 'Copy.md' }, 'Meet on Tuesday');
+  await save(ada, NOTE, 'Meet on Friday');
+  await shows(desk);
+  await shows(ada);
+});
+
+test('of two rows that were added apart, the dropped one is reported', async (t) => {
+  const { team, ada, desk, laptop, shows } = await setUp(t);
+  await team.separate([ada], [desk, laptop]);
+  for (const device of [ada, desk])
+    await device.call('put', {
+      ...TASK,
+      value: `{"room":"${device.name}"}`,
+      encoding: 'utf8',
+      contentType: 'application/json',
+      w: 'any',
+    });
+  await team.heal();
+  await team.until(async () => assert.equal((await ada.call('get', TASK)).siblings.length, 2));
+  await save(ada, TASK, { room: 'ada' });
+  await shows(desk, 'overruled Order');
+});

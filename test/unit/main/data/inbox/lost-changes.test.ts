@@ -1,0 +1,36 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { losesChange } from '../../../../../main/data/inbox/lost-changes.ts';
+
+type Written = string | object;
+
+const contentOf = (one: Written) =>
+  typeof one === 'string'
+    ? { value: Buffer.from(one), contentType: 'text/markdown' }
+    : { value: Buffer.from(JSON.stringify(one)), contentType: 'application/json' };
+const loses = (base: Written, mine: Written, other: Written, result: Written): boolean =>
+  losesChange(
+    { base: contentOf(base), mine: contentOf(mine), others: [contentOf(other)], result: contentOf(result) },
+    [],
+  );
+
+test('a text loses a change only if its words are dropped or return', () => {
+  assert.ok(!loses('Monday at 9', 'Friday at 9', 'Monday at 10', 'Friday at 10'));
+  assert.ok(!loses('Monday at 9.', 'Friday at 9.', 'Monday at 10.', 'Monday at 10. Friday at 9.'));
+  assert.ok(loses('Monday at 9', 'Friday at 9', 'Monday at 10', 'Monday at 10'));
+  assert.ok(loses('Do not heat', 'Do heat', 'Do not stir', 'Do not stir'));
+  assert.ok(!loses('Do not heat', 'Do heat', 'Do not stir', 'Do stir'));
+});
+
+test('a row loses a change only in a field that its author changed', () => {
+  assert.ok(!loses({ a: 1, b: 1 }, { a: 2, b: 1 }, { a: 1, b: 3 }, { b: 3, a: 2 }));
+  assert.ok(loses({ a: 'Open' }, { a: 'Done' }, { a: 'Not Done' }, { a: 'Not Done' }));
+  assert.ok(loses({ a: 1 }, {}, { a: 3 }, { a: 3 }));
+});
+
+test('sums, unions and joined texts keep every change', () => {
+  assert.ok(!loses({ a: 10 }, { a: 8 }, { a: 7 }, { a: 5 }));
+  assert.ok(!loses({ a: [] }, { a: ['x'] }, { a: ['y'] }, { a: ['y', 'x'] }));
+  assert.ok(!loses({}, { a: 'red' }, { a: 'tall' }, { a: 'tall, red' }));
+  assert.ok(loses({ a: [] }, { a: ['x'] }, { a: ['y'] }, { a: ['y'] }));
+});
