@@ -82,7 +82,7 @@ test('an assignment notifies once, and an old one never', async (t) => {
   await shows(laptop, 'read Buy Who');
   await save(desk, to, { who: 'Ada' });
   await shows(ada, 'assigned Buy Who');
-  await ada.call('patch', { ...to, fields: '{"set":{"who":"Ben"}}' });
+  await save(ada, to, { who: 'Ben' });
   await shows(laptop, 'assigned Buy Who');
 });
 

@@ -17,6 +17,7 @@
   import type { NoteView } from '../../content/notes/note-view.svelte.ts';
   import type { Pictures } from '../../content/files/picture-store.ts';
   import { storedOffset, shownOffset } from '../../content/text/line-endings.ts';
+  import { leavePage } from './leave-page.ts';
   import { textEditor } from './text-chunks.ts';
   import type { TextEditor, TextEditorState, UndoResult } from './codemirror.ts';
   import type { RemoteTyping } from './remote-typing.ts';
@@ -158,7 +159,7 @@
         onRedo: () => turned(edited.redo()),
         onSave: () => void entry.save(),
         remoteTyping: others.extension,
-        onLeave: () => document.querySelector<HTMLElement>('[data-testid="key-rows"]')?.focus(),
+        onLeave: () => leavePage(app, entry),
       });
       onReady?.(editor);
       const ahead = takesTyping ? typedAhead.take(entry) : null;
