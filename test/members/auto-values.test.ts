@@ -30,7 +30,7 @@ const COLUMNS: readonly ColumnSpec[] = [
     field: 'next',
     label: 'Next',
     kind: 'date',
-    reminder: { repeat: { every: 10, unit: 'day', fromDone: true } },
+    reminder: { repeat: { every: 10, unit: 'day' }, fromDone: true },
     onDone: [{ field: 'last', dynamic: 'today' }],
   },
 ];

@@ -68,7 +68,7 @@ export async function markDone(
   const now = datedIn(record, column.field);
   if (now === undefined || !isOpen(target, record, occurrence.date)) return { changed: false, date: now?.date ?? null };
   const others = new Map(doneFields(column, columns, context));
-  const start = repeat?.fromDone === true ? { date: context.today, state: undefined } : now;
+  const start = isFromDone(target) ? { date: context.today, state: undefined } : now;
   // If a status ends the reminder, it needs no state, and starts again when somebody changes the status back.
   const next = endsByCondition(target, new Map([...record, ...others])) ? now : MARK_DONE(start, start.date, repeat);
   const { changes, ...result } = await write(engine, api, target, new Map([...fieldsOf(target, next), ...others]));
@@ -138,8 +138,12 @@ async function write(engine: Engine, api: DoneApi, target: Target, wanted: Field
 }
 
 /** Whether Done replaces values that an undo cannot compute. */
-function overwrites({ others, repeat }: Target): boolean {
-  return others.length > 0 || repeat?.fromDone === true;
+function overwrites(target: Target): boolean {
+  return target.others.length > 0 || isFromDone(target);
+}
+
+function isFromDone({ reminder, repeat }: Target): boolean {
+  return repeat !== undefined && reminder.fromDone === true;
 }
 
 function isOpen(target: Target, record: Fields, occurrence: string): boolean {

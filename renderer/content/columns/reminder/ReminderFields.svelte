@@ -33,18 +33,15 @@
 
   /** Omits the properties that have their default. */
   function change(changes: { readonly [Name in keyof Reminder]?: Reminder[Name] | undefined }): void {
-    const { person, daysBefore, repeat, when, ...others } = { ...reminder, ...changes };
+    const { person, daysBefore, repeat, when, fromDone, ...others } = { ...reminder, ...changes };
     reminder = {
       ...others,
       ...(person !== undefined && person !== '' && { person }),
       ...(daysBefore !== undefined && daysBefore > 0 && { daysBefore }),
       ...(repeat !== undefined && { repeat }),
+      ...(repeat !== undefined && fromDone === true && { fromDone }),
       ...(when !== undefined && { when }),
     };
-  }
-
-  function changeRepeat({ field = '', fromDone = false, ...others }: NonNullable<Reminder['repeat']>): void {
-    change({ repeat: { ...others, ...(field !== '' && { field }), ...(fromDone && { fromDone }) } });
   }
 
   /** Passes on each valid number as it is typed. Leaving the field shows the last valid one. */
@@ -111,7 +108,10 @@
       {#if numbers.length > 0}
         <SelectField
           label={t('interval')}
-          bind:value={() => interval?.field ?? '', (field) => changeRepeat({ ...repeat, field })}
+          bind:value={
+            () => interval?.field ?? '',
+            (field) => change({ repeat: { every: repeat.every, unit: repeat.unit, ...(field !== '' && { field }) } })
+          }
           data-testid="reminder-interval"
         >
           <option value="">{t('sameInterval')}</option>
@@ -145,10 +145,7 @@
         </div>
       </div>
       <label class="tick inline-s form-label">
-        <input
-          type="checkbox"
-          bind:checked={() => repeat.fromDone === true, (fromDone) => changeRepeat({ ...repeat, fromDone })}
-        />
+        <input type="checkbox" bind:checked={() => reminder?.fromDone === true, (fromDone) => change({ fromDone })} />
         {t('fromDone')}
       </label>
       {#if numbers.length === 0}<p class="fine-print">{t('noNumberColumn')}</p>{/if}
