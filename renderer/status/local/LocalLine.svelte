@@ -6,7 +6,6 @@
   import Button from '../../ui/Button.svelte';
   import { localFilesOf } from './local-files.svelte.ts';
   import { blockedText, ICONS, markOf, stateText } from './state-text.ts';
-  import { t } from './messages.ts';
 
   interface Props {
     name: KeyName;

@@ -28,7 +28,6 @@ export default {
     everything: 'Alles auf diesem Gerät behalten',
     everythingHint:
       'Für einen Computer, der eingeschaltet bleibt. Er holt alle Dateien und stellt sie bereit, wenn die anderen Geräte aus sind.',
-    commandGroup: 'Datei',
     heading: 'Dateien, die auf diesem Gerät bleiben',
     explanation:
       'Dateien, die Sie hinzufügen oder öffnen, bleiben bis zu einer Grenze auf diesem Gerät; andere Dateien füllen den Rest. Behaltene Dateien bleiben immer.',

@@ -26,7 +26,6 @@ export const t = translator('localFiles', {
   everything: 'Keep everything on this device',
   everythingHint:
     'For a computer that stays on. It fetches all files, and serves them while the other devices are off.',
-  commandGroup: 'File',
   heading: 'Files kept on this device',
   explanation:
     'Files that you add or open stay on this device up to a limit, and other files fill what is left of it. Kept files always stay.',

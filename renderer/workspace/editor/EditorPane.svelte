@@ -1,6 +1,6 @@
 <script lang="ts">
   import { FileX } from '@lucide/svelte';
-  import { onDestroy, untrack } from 'svelte';
+  import { onDestroy, onMount, untrack } from 'svelte';
   import { isFile } from '../../../main/shared/content-type.ts';
   import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { getApp } from '../../context/app.svelte.ts';
@@ -34,6 +34,10 @@
   const panes = getPanes();
   const entry = untrack(() => new Entry(app, closedEntries, bucket, entryKey));
   onDestroy(() => entry.close());
+  // In a narrow window, the page hides the list or table that has the focus.
+  onMount(() => {
+    if (document.activeElement?.getClientRects().length === 0) focusFirstOf('[data-open-page]');
+  });
   // The focused element may disappear with the page.
   onDestroy(() => recoverFocus());
   $effect(() => app.unsavedTyping.add({ isUnsaved: () => entry.dirty, save: () => entry.flush() }));
@@ -220,9 +224,16 @@
 
 <style>
   .editor:focus-visible {
-    outline: 2px solid var(--accent);
-    outline-offset: -2px;
+    position: relative;
     box-shadow: none;
+  }
+  /* The text's background would cover an outline. */
+  .editor:focus-visible::after {
+    content: '';
+    position: absolute;
+    inset: 0;
+    border: 2px solid var(--accent);
+    pointer-events: none;
   }
   .editor {
     min-width: 0;

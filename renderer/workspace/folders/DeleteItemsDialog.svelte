@@ -22,6 +22,8 @@
     .slice(0, NAMED_MAX)
     .map((item) => visibleTitle(titleOf(item)))
     .join(', ');
+  const oneTitle =
+    items[0]?.isFolder === true ? t('deleteFolderTitle', { folder: names }) : t('deleteOneTitle', { name: names });
   let counted = $state.raw<KeyCount | null>(null);
   const count = action(async () => (counted = await countKeys(client, items)));
   const remove = action(() => moves.delete(items));
@@ -29,7 +31,7 @@
 </script>
 
 <ConfirmDialog
-  title={items.length === 1 ? t('deleteFolderTitle', { folder: names }) : t('deleteItemsTitle')}
+  title={items.length === 1 ? oneTitle : t('deleteItemsTitle')}
   testid="delete-dialog"
   label={t('delete')}
   variant="danger"

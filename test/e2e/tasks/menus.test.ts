@@ -123,7 +123,10 @@ test('a row has one menu in the table and on its card', TIMEOUT, async () => {
   await rightClick(named(page, 'record-name', 'Ethanol'));
   await assertMenu(page);
   await choose(page, 'Duplicate');
+  await page.getByTestId('view-options').click();
   await page.getByTestId('layout-board').click();
+  await page.keyboard.press('Escape');
+  await page.getByTestId('view-options-card').waitFor({ state: 'detached' });
   const card = named(page, 'card', 'Ethanol 2');
   await rightClick(card);
   await assertMenu(page);

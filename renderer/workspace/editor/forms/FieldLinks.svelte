@@ -24,7 +24,7 @@
     display: flex;
     flex-wrap: wrap;
     gap: 0 var(--space-3);
-    padding-inline: var(--space-2);
+    padding-inline: var(--space-3);
   }
   a {
     display: flex;
