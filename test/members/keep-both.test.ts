@@ -21,21 +21,28 @@ async function rowAt(device: Device, key: string): Promise<string> {
   return siblings.map(({ value }) => Object.values(JSON.parse(value ?? '{}') as object).join(' ')).join();
 }
 
-/** Ada and Ben have each added the row and taken from its count, apart. Cleo's device is off. */
-async function setUp(t: TestContext, hasOrigins: boolean) {
+/**
+ * Ada and Ben have each added the row and taken from its count, apart. Cleo's device is off.
+ * @param deleted A key that is deleted first, which raises the team's level.
+ */
+async function setUp(t: TestContext, deleted?: string) {
+  const hasOrigins = deleted !== undefined && deleted !== NAME.key;
   const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo']);
   await ada.call('beginBucket', { bucket });
-  if (hasOrigins) {
-    await ada.call('put', { bucket, key: 'Scrap', value: '{}', ...JSON_VALUE });
-    await ada.call('deleteRecord', { bucket, key: 'Scrap' });
+  if (deleted !== undefined) {
+    await ada.call('put', { bucket, key: deleted, value: '{}', ...JSON_VALUE });
+    await ada.call('deleteRecord', { bucket, key: deleted });
   }
   await team.pass(5_000);
+  const { context } = await read(ada);
+  const creation = { ...NAME, ...JSON_VALUE, ...(context !== '' && { context }) };
   await cleo.stop();
   await team.separate([ada], [ben]);
-  await ada.call('put', { ...NAME, value: '{"room":"A","n":10}', ...JSON_VALUE });
-  await ben.call('put', { ...NAME, value: '{"room":"B","n":50}', ...JSON_VALUE });
+  await ada.call('put', { ...creation, value: '{"room":"A","n":10}' });
+  await ben.call('put', { ...creation, value: '{"room":"B","n":50}' });
   await take(ada, 1);
   await take(ben, 2);
+  if (hasOrigins) await ben.call('addComment', { ...NAME, text: 'On loan' });
   const ids: string[] = [];
   for (const device of [ada, ben]) ids.push((await device.call('recordIds', { bucket, keys: [NAME.key] })).ids[0]!);
   await team.heal();
@@ -58,19 +65,22 @@ async function setUp(t: TestContext, hasOrigins: boolean) {
   return { team, ada, ben, expect };
 }
 
-test('a row that is kept beside another takes along its id, history and count', TIMEOUT, async (t) => {
-  const { ada, expect } = await setUp(t, true);
+test('a row that is kept beside another takes along its id, comments, history and count', TIMEOUT, async (t) => {
+  const { ada, expect } = await setUp(t, 'Scrap');
   const [key = ''] = await keep(ada, 'A');
   assert.equal(await rowAt(ada, NAME.key), 'A 9');
   await expect(['A 9', 'B 48']);
+  const commentsAt = async (at: string) => (await ada.call('comments', { bucket, key: at })).comments.length;
+  assert.deepEqual([await commentsAt(NAME.key), await commentsAt(key)], [0, 1]);
   const { versions } = await ada.call('history', { bucket, key });
   assert.ok(versions.some(({ value }) => value === '{"room":"B","n":50}'));
   assert.ok(!versions.some(({ value }) => value?.includes('"A"')));
 });
 
-for (const hasOrigins of [true, false])
-  test(`keeping both rows apart makes no third row ${hasOrigins ? 'at' : 'below'} level 2`, TIMEOUT, async (t) => {
-    const { team, ada, ben, expect } = await setUp(t, hasOrigins);
+const DELETED = { 'below level 2': undefined, 'at level 3': 'Scrap', 'over a deletion': NAME.key };
+for (const [when, deleted] of Object.entries(DELETED))
+  test(`keeping both rows apart makes no third row ${when}`, TIMEOUT, async (t) => {
+    const { team, ada, ben, expect } = await setUp(t, deleted);
     await team.separate([ada], [ben]);
     for (const device of [ada, ben]) {
       await keep(device, 'A');
@@ -80,7 +90,7 @@ for (const hasOrigins of [true, false])
   });
 
 test('two people who each give their own row the name, apart, get two rows', TIMEOUT, async (t) => {
-  const { team, ada, ben, expect } = await setUp(t, true);
+  const { team, ada, ben, expect } = await setUp(t, 'Scrap');
   await team.separate([ada], [ben]);
   await keep(ada, 'A');
   await keep(ben, 'B');

@@ -19,10 +19,10 @@ import {
 import { encodeValue, mergeVersionOf } from '../../base/formats/values.ts';
 import { areRivalStocktakings } from '../../shared/merge/stocktakings.ts';
 import { groupEqual, kindOf } from '../../shared/merge/versions.ts';
-import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
+import { dotOf, isLive } from '../../base/formats/versions.ts';
 import { homeAfter, lineageOf, partsOf } from './lineage.ts';
 import { deletionsOf, expiryMarksIn, originMark } from './marks.ts';
-import { isFollowedIn, type MovePorts } from './ports.ts';
+import type { MovePorts } from './ports.ts';
 import { lineageSeenBy, originsOf, staysOf } from './origin.ts';
 import type { Content } from './writes.ts';
 
@@ -138,27 +138,6 @@ export async function alignedRead(ports: MovePorts, name: KeyName, read: ReadOut
     siblings,
     sum: sumOf(siblings, latestBases),
   };
-}
-
-/**
- * A sibling with the movements of its own record only. Values that were created at one key apart before level 2 have the
- * same origin, but no common version.
- */
-export async function alignedApart(
-  ports: MovePorts,
-  name: KeyName,
-  read: ReadOutcome,
-  version: ReadSibling,
-): Promise<ReadSibling> {
-  if (!needsAligning(read) || !isFollowedIn(ports, name.bucket)) return version;
-  const lineage = await lineageOf(ports, name, read, (await ports.keys.history(name)).versions);
-  const related = read.siblings.filter(
-    (one) =>
-      lineage.arrivalsOf(covering([one, version])).length > 0 ||
-      lineage.isSameNote(covering([one]), covering([version])),
-  );
-  const others = await Promise.all(related.map((one) => counted(ports, name, one, related)));
-  return aligned(await counted(ports, name, version, related), others).version;
 }
 
 /** Aligns the versions that a deletion has replaced together, so that undeleting one of them loses no movement. */

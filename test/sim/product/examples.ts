@@ -21,8 +21,8 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
     '4 ada create shop/N4.json; 5 ada export-folder shop; 6 ada move t4 shop/A.json; 7 ada edit t4; 8 ada import-export 5',
   'keeping both gives two notes with one title a key each':
     '4 ada create shop/N4.md; 5 ben separate; 6 ada create shop/X.md; 7 ben create-at-same shop/X.md; 8 ada heal; 9 ada keep-both t6',
-  'keeping both takes along the history, comments, label and count of the second row':
-    '4 ada create shop/N4.md; 5 ben separate; 6 ada create shop/X.json; 7 ben create-at-same shop/X.json; 8 ada comment t6; 9 ben comment t7; 10 ada label t6; 11 ben label t7; 12 ben take t7; 13 ben edit t7; 14 ada heal; 15 ada keep-both t6',
+  'rows that were both kept follow their folder, and return from the Trash':
+    '4 ada create shop/N4.md; 5 ben separate; 6 ada create shop/a/X.json; 7 ben create-at-same shop/a/X.json; 8 ben link t4 t7; 9 ben comment t7; 11 ben label t7; 12 ben take t7; 13 ben edit t7; 14 ada heal; 15 ada keep-both t6; 16 ben separate; 17 ada move-folder shop/a/ shop/b/; 18 ben edit t7; 19 ben edit t6; 20 ada heal; 21 ada delete t7; 22 ada delete t6; 23 ben undelete t7; 24 ben undelete t6',
   'keeping one replaces the other note':
     '4 ada create shop/N4.md; 5 ben separate; 6 ada create shop/X.md; 7 ben create-at-same shop/X.md; 8 ada heal; 9 ada keep-one t7',
   'an edit follows the move of a removed device to a new one':

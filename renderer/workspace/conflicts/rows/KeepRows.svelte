@@ -22,7 +22,8 @@
   const isOffered = $derived(
     merge.phase === 'merging' &&
       merge.read !== null &&
-      merge.read.base === undefined &&
+      // At a reused key, the base is a version of the earlier row.
+      (merge.read.base === undefined || (merge.read.baseIsOld === true && count === 2)) &&
       merge.model?.body.kind === 'json' &&
       count > 1 &&
       siblings.every(({ value }) => value !== null && rowOf({ key: name.key, text: value, context: '', siblings: 1 })),
