@@ -54,16 +54,8 @@ export default {
     }`,
     showPictures: 'Anzeigen',
     hidePictures: 'Ausblenden',
-    menuOpen: 'Öffnen',
-    menuMove: 'Umbenennen oder verschieben…',
-    toTeam: 'In ein anderes Team…',
-    menuDuplicate: 'Duplizieren',
-    menuCopyLink: 'Link kopieren',
     menuCopies: 'Wo Kopien liegen',
     menuDelete: 'Löschen…',
-    menuMoveMany: 'Verschieben…',
-    menuAddFavourite: 'Zu Favoriten hinzufügen',
-    menuRemoveFavourite: 'Aus Favoriten entfernen',
     chooseSeveral: 'Mehrere auswählen',
     chooseAll: 'Alle auswählen',
     chooseNone: 'Auswahl beenden',
@@ -73,13 +65,6 @@ export default {
       [one] 1 Element
      *[other] { $count } Elemente
     }`,
-    duplicated: `{ $count ->
-      [one] Die Kopie heißt „{ $title }“.
-     *[other] { $count } Kopien wurden angelegt.
-    }`,
-    notDuplicated: '{ $title } konnte nicht dupliziert werden. { $reason }',
-    linkCopied: 'Kopiert. Fügen Sie den Link in eine Notiz ein.',
-    linkNotCopied: 'Der Link konnte nicht kopiert werden.',
     commandGroup: 'Notizen & Listen',
     commandCopies: 'Wo die Kopien der gewählten Notiz liegen',
     commandMove: 'Auswahl umbenennen oder verschieben',
@@ -87,14 +72,7 @@ export default {
     commandRenameFolder: 'Diesen Ordner umbenennen',
     commandDeleteFolder: 'Diesen Ordner löschen',
     folderMenu: 'Mehr zu diesem Ordner',
-    export: 'Exportieren…',
-    importFile: 'Importieren…',
-    renameFolder: 'Umbenennen…',
-    deleteFolder: 'Ordner löschen…',
-    restoreFolder: 'Auf einen Zeitpunkt zurücksetzen…',
-    trash: 'Papierkorb',
     mirrorFolder: 'Mit einem Ordner auf diesem Computer abgleichen…',
-    folderSettings: 'Ordnereinstellungen',
     removeFolder: 'Diesen Ordner entfernen',
     folderRemoved: '{ $folder } wurde entfernt.',
     folderNotRemoved: '{ $folder } wurde nicht entfernt. { $reason }',
@@ -140,6 +118,7 @@ export default {
     namesAndMore: '{ $names } und { $count } mehr',
     delete: 'Löschen',
     commandNew: `{ $choice ->
+      [bookings] Neue Tabelle für Buchungen
       [table] Neue Tabelle
       [folder] Neuer Ordner
       [stock] Neue Lagerliste

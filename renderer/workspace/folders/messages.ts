@@ -50,16 +50,8 @@ export const t = translator('folders', {
   }`,
   showPictures: 'List',
   hidePictures: 'Leave out',
-  menuOpen: 'Open',
-  menuMove: 'Rename or move…',
-  toTeam: 'To another team…',
-  menuDuplicate: 'Duplicate',
-  menuCopyLink: 'Copy link',
   menuCopies: 'Where its copies are',
   menuDelete: 'Delete…',
-  menuMoveMany: 'Move…',
-  menuAddFavourite: 'Add to favourites',
-  menuRemoveFavourite: 'Remove from favourites',
   chooseSeveral: 'Choose several',
   chooseAll: 'Choose all',
   chooseNone: 'Stop choosing',
@@ -69,13 +61,6 @@ export const t = translator('folders', {
     [one] 1 item
    *[other] { $count } items
   }`,
-  duplicated: `{ $count ->
-    [one] The copy is called “{ $title }”.
-   *[other] { $count } copies are made.
-  }`,
-  notDuplicated: '{ $title } could not be duplicated. { $reason }',
-  linkCopied: 'Copied. Paste it into a note.',
-  linkNotCopied: 'The link could not be copied.',
   commandGroup: 'Notes & lists',
   commandCopies: 'Where the copies of the chosen note are',
   commandMove: 'Rename or move what is chosen',
@@ -83,14 +68,7 @@ export const t = translator('folders', {
   commandRenameFolder: 'Rename this folder',
   commandDeleteFolder: 'Delete this folder',
   folderMenu: 'More of this folder',
-  export: 'Export…',
-  importFile: 'Import…',
-  renameFolder: 'Rename…',
-  deleteFolder: 'Delete folder…',
-  restoreFolder: 'Go back to a time…',
-  trash: 'Trash',
   mirrorFolder: 'Keep in step with a folder on this computer…',
-  folderSettings: 'Folder settings',
   removeFolder: 'Remove this folder',
   folderRemoved: '{ $folder } is gone.',
   folderNotRemoved: '{ $folder } stays. { $reason }',
@@ -136,6 +114,7 @@ export const t = translator('folders', {
   namesAndMore: '{ $names } and { $count } more',
   delete: 'Delete',
   commandNew: `{ $choice ->
+    [bookings] New table of bookings
     [table] New table
     [folder] New folder
     [stock] New stock list

@@ -6,6 +6,7 @@ import { LABELLED_PATCH } from './labels.ts';
 import { UPLOAD } from './large-files.ts';
 import type { Operation } from './operation.ts';
 import { OPERATIONS } from './operations.ts';
+import { PRESS_DONE } from './reminders.ts';
 import { ROUND_TRIP_OPERATIONS } from './round-trips.ts';
 import { STOPPING_OPERATIONS } from './stopping.ts';
 import { TABLE_OPERATIONS } from './tables.ts';
@@ -19,6 +20,7 @@ export const ALL_OPERATIONS: Readonly<Record<string, Operation>> = {
   ...TABLE_OPERATIONS,
   'catch-up': CATCH_UP,
   'patch-by-label': LABELLED_PATCH,
+  'press-done': PRESS_DONE,
   upload: UPLOAD,
 };
 
