@@ -58,7 +58,7 @@ function leastWidths(table: HTMLTableElement): readonly number[] {
   const fontPx = 12;
   const canvas = document.createElement('canvas').getContext('2d');
   if (canvas === null) return [];
-  canvas.font = `bold ${fontPx}px ${getComputedStyle(document.body).fontFamily}`;
+  canvas.font = ['bold', `${fontPx}px`, getComputedStyle(document.body).fontFamily].join(' ');
   const columns: Set<string>[] = [];
   for (const { cells } of table.querySelectorAll('tr'))
     for (const [at, { textContent }] of [...cells].entries())
