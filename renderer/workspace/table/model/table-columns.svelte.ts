@@ -77,7 +77,7 @@ export class TableColumns {
     this.#observe(rows, []);
   }
 
-  /** Adds columns for rows that changed. A declared column stays visible, even if its first value equals the name. */
+  /** Adds columns for rows that changed. A column that the user added stays visible, even if it repeats the name. */
   observeChanged(rows: readonly TableRow[]): void {
     // A row is sampled while it is still blank, so a formula may yield its first number only now.
     const formulas = this.all.filter(({ spec, isNumeric }) => spec?.kind === 'formula' && !isNumeric);
@@ -89,7 +89,9 @@ export class TableColumns {
     const observed = new Set(this.#observed.map(({ name }) => name));
     this.#observe(
       rows,
-      this.#schema.columns.map(({ field }) => field).filter((field) => !observed.has(field)),
+      this.#schema.columns.flatMap(({ field, kind, inferredKind }) =>
+        observed.has(field) || kind === inferredKind ? [] : field,
+      ),
     );
   }
 
