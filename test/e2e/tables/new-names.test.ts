@@ -58,7 +58,7 @@ test('rows may share a name, and a paste creates its suppliers and choices', TIM
   await put(0, 'Instruments/columns', { columns: COLUMNS });
   await put(0, 'Suppliers/keys/Leica', {});
   for (const at of [0, 1]) await put(at, 'Instruments/keys/Plate%20reader', { Room: `Lab ${at + 1}` });
-  const opened = await stage.open('#/merge/Instruments/Plate%20reader');
+  const opened = await stage.open('#/conflicts/Instruments/Plate%20reader');
   const { page } = opened;
   const row = (text: RegExp) => page.getByTestId('record').filter({ hasText: text });
   const input = page.getByTestId('new-record-name');
