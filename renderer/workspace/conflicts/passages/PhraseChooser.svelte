@@ -112,7 +112,12 @@
         title={merge.names[number]}
         aria-pressed={picks[index] === wording}
         data-testid="take-phrase"
-        onclick={() => pick(index, wording)}
+        onmousedown={(event) => event.preventDefault()}
+        onclick={({ currentTarget }) => {
+          // Focusing a field adds tools above this button. On mousedown, that would move it away from the pointer.
+          currentTarget.focus();
+          pick(index, wording);
+        }}
         onkeydown={(event) => onDigit(event, index)}
       >
         <span class="badge" aria-hidden="true"><ColumnLabel {number} /></span>
