@@ -132,17 +132,8 @@ export default {
     exportSelected: 'Als Excel speichern…',
     restoreSelected: 'Zurücksetzen…',
     changeAll: 'Ein Feld bei allen ändern…',
-    open: 'Öffnen',
     move: 'Verschieben…',
-    moveRecords: `{ $count ->
-       [one] Umbenennen oder verschieben…
-      *[other] { $count } Zeilen verschieben…
-    }`,
     delete: 'Löschen…',
-    deleteRecords: `{ $count ->
-       [one] Zeile löschen…
-      *[other] { $count } Zeilen löschen…
-    }`,
     clearInstead: 'Nur die Zellen leeren',
 
     changeRecords: `{ $count ->

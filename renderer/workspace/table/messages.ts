@@ -127,17 +127,8 @@ export const t = translator('table', {
   exportSelected: 'Save them as Excel…',
   restoreSelected: 'Go back to a time…',
   changeAll: 'Change a field of all…',
-  open: 'Open',
   move: 'Move…',
-  moveRecords: `{ $count ->
-     [one] Rename or move…
-    *[other] Move { $count } rows…
-  }`,
   delete: 'Delete…',
-  deleteRecords: `{ $count ->
-     [one] Delete the row…
-    *[other] Delete { $count } rows…
-  }`,
   clearInstead: 'Only empty their cells',
 
   changeRecords: `{ $count ->

@@ -87,6 +87,7 @@ const READING = new Set(
       'Close',
       'Previous month',
       'Next month',
+      'Month or week',
     ),
 );
 
@@ -253,7 +254,10 @@ test('a reader reads notes, lists, files and their versions', TIMEOUT, async () 
     await probe(key);
   }
   await visit('merge', '#/conflicts/Notes/Twice', 'version');
-  assert.deepEqual((await page.locator('[data-testid=version] pre').allInnerTexts()).toSorted(), ['Three', 'Two']);
+  assert.deepEqual((await page.locator('[data-testid=version] [data-testid=note-text]').allInnerTexts()).toSorted(), [
+    'Three',
+    'Two',
+  ]);
   await probe('versions');
   await visit('inbox', '#/conflicts', 'due-row');
   assert.deepEqual(await id('inbox').getByRole('heading', { level: 2 }).allTextContents(), ['Due']);
