@@ -85,7 +85,7 @@ test('a task starts with defaults, Done sets fields, and Home says what changed'
     Status: 'To do',
     Responsible: PEOPLE[1].person,
   });
-  await ask('PATCH', task, { set: { Status: 'Doing' } });
+  await ask('PATCH', task, { set: { Status: 'Done' } });
 
   const order = pathOf('Orders', 'Abcam');
   await ask('PUT', '/v1/buckets/Orders/columns', {
@@ -98,7 +98,7 @@ test('a task starts with defaults, Done sets fields, and Home says what changed'
   await price.waitFor();
   await page
     .getByTestId('row-changes')
-    .filter({ hasText: /To do\s*→\s*Doing/ })
+    .filter({ hasText: /To do\s*→\s*Done/ })
     .waitFor();
   await inspect('home');
   await stage.member(1).ask('DELETE', order, { headers: { 'x-causal-context': context } });
