@@ -16,7 +16,7 @@ export const COMMANDS: readonly Command[] = [
   defineCommand('put', {
     words: 'BUCKET KEY VALUE|-',
     does: 'write a value; - reads it from standard input',
-    options: ['file', 'type', 'context', ...CONDITIONS, ...WRITING],
+    options: ['file', 'type', 'context', 'defaults', ...CONDITIONS, ...WRITING],
     more: `A value of several words stands in quotes. One that begins like an option goes after "--":
   ringleaf put stock temperature -5
   ringleaf put notes flag -- --verbose
@@ -572,6 +572,7 @@ With --from, no member and no key is needed, as where a passphrase is forgotten 
       'quoted-rows',
       'titles',
       'as-new',
+      'defaults',
       'code-page',
       'respelled',
       'amounts',

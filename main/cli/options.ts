@@ -24,6 +24,7 @@ export const OPTIONS = {
   titles: { help: 'name rows by their titles, as the window does' },
   'as-new': { help: 'add every row as a new record, and replace nothing' },
   labels: { help: 'read fields as column labels, values as typed text, and links as titles' },
+  defaults: { help: 'give new records the defaults of the columns that they lack' },
   at: { value: 'TIME', help: 'as it was then' },
   format: { value: 'FORMAT', help: 'instead of a backup: files, zip, or a table as csv or xlsx' },
   dir: { value: 'DIR', help: 'a new or empty folder for the files' },
