@@ -52,6 +52,14 @@ export interface FileCalls {
   ) => { readonly bytes: string; readonly text?: TextReading };
   /** Creates a download link that needs no token. It is relative to the page and expires after 12 hours without use. */
   linkFile: (params: KeyName & { readonly dot: string }) => { readonly path: string };
+  /**
+   * Returns the text that search reads from one version of a document: empty if it has none, and `null` for other
+   * files. `cutAtBytes` is present if the text reaches that limit.
+   */
+  fileText: (params: KeyName & { readonly dot: string }) => {
+    readonly text: string | null;
+    readonly cutAtBytes?: number;
+  };
 }
 
 export interface FileBegun {

@@ -4,9 +4,10 @@
  */
 import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
-import type { KeyName, WriteResult } from '../../contract/index.ts';
+import type { KeyName, Sibling, WriteResult } from '../../contract/index.ts';
 import { expect, readKey, toReadResult, toWriteResult, whoIn } from '../../base/engine/outcomes.ts';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
+import type { Engine } from '../../base/engine/engine.ts';
 import { readBeginning, readText } from '../../base/formats/charset.ts';
 import { decodeManifest, FILE_BYTES_MAX, manifestOf, PART_BYTES, type Manifest } from '../../base/formats/manifest.ts';
 import {
@@ -168,9 +169,9 @@ export function writeKey(
   });
 }
 
-async function loadManifest(host: FilesHost, name: KeyName, dot: string): Promise<Manifest> {
-  const engine = engineOf(host);
-  const version = await findVersion(
+/** Reads a current or an earlier version of a key. */
+export function readVersion(engine: Engine, name: KeyName, dot: string): Promise<Sibling | undefined> {
+  return findVersion(
     {
       get: async (params) => toReadResult(await readKey(engine, params), whoIn(engine)),
       history: (params) => readHistory(engine, params),
@@ -178,6 +179,10 @@ async function loadManifest(host: FilesHost, name: KeyName, dot: string): Promis
     name,
     dot,
   );
+}
+
+async function loadManifest(host: FilesHost, name: KeyName, dot: string): Promise<Manifest> {
+  const version = await readVersion(engineOf(host), name, dot);
   const manifest = version && manifestOf(version);
   if (manifest === undefined) throw new ApiError('NOT_FOUND', t.phrase('noSuchFileVersion'));
   setNewest(host.manifests, dot, manifest, CACHED_MANIFESTS_MAX);

@@ -1,6 +1,6 @@
 /**
- * Provides the text of documents to the search index. A device that has a small document's value parses it. The text of
- * a large file is extracted once and stored beside its parts, because most devices lack those.
+ * Provides the text of documents to the search index and the merge view. A device that has a small document's value
+ * parses it. The text of a large file is extracted once and stored beside its parts, because most devices lack those.
  */
 import type { StoredValue } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
@@ -9,6 +9,7 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { turnOf } from '../../base/engine/turns.ts';
 import type { Log, Scope } from '../../base/runtime/scope.ts';
 import type { Files } from '../../data/files/files.ts';
+import { Semaphore } from '../../data/files/semaphore.ts';
 import { readStoredText, storeText } from '../../data/files/stored-texts.ts';
 import { decodeManifest, fileFactsOf, type Manifest } from '../../base/formats/manifest.ts';
 import type { TextSource } from '../../data/search/text-queue.ts';
@@ -29,11 +30,16 @@ const TURN_MS = 5 * 60_000;
 export class FileTexts implements TextSource {
   readonly #init: FileTextsInit;
   readonly #extractor = openExtractor();
+  readonly #parsing = new Semaphore(1);
+  /** Keeps only one requested file in memory at a time. */
+  readonly #requests = new Semaphore(1);
   readonly #log: Log;
+  readonly #stopped: AbortSignal;
 
   constructor(scope: Scope, init: FileTextsInit) {
     this.#init = init;
     this.#log = scope.log;
+    this.#stopped = scope.signal;
     scope.onStop(() => this.#extractor.close());
   }
 
@@ -57,6 +63,22 @@ export class FileTexts implements TextSource {
     return text ?? '';
   }
 
+  /**
+   * Reads a version's text without waiting for another device's turn, and stores nothing.
+   * @returns `undefined` if the value is no document. @throws ApiError if the file's parts are unavailable.
+   */
+  async read(name: KeyName, version: Pick<StoredValue, 'value' | 'contentType'>): Promise<string | undefined> {
+    const manifest = decodeManifest(version.value, version.contentType);
+    const kind = manifest === undefined ? kindOf(name.key, version.contentType) : documentKind(name.key, version);
+    if (kind === undefined) return undefined;
+    const stored = manifest && (await readStoredText(this.#init.files.parts, manifest));
+    if (stored !== undefined) return stored;
+    return this.#requests.take(async () => {
+      const bytes = manifest ? await this.#bytesOf(manifest, kind, this.#stopped) : Uint8Array.from(version.value);
+      return (await this.#extract(name, { kind, bytes }, this.#stopped)) ?? '';
+    });
+  }
+
   async #bytesOf(manifest: Manifest, kind: DocumentKind, signal: AbortSignal): Promise<Uint8Array<ArrayBuffer>> {
     const bytes = new Uint8Array(kind === 'text' ? Math.min(manifest.size, TEXT_BYTES_MAX) : manifest.size);
     let at = 0;
@@ -70,7 +92,9 @@ export class FileTexts implements TextSource {
 
   async #extract({ bucket }: KeyName, job: Job, signal: AbortSignal): Promise<string | undefined> {
     try {
-      return await this.#extractor.call('textOf', [job], { signal, transfer: [job.bytes.buffer] });
+      return await this.#parsing.take(() =>
+        this.#extractor.call('textOf', [job], { signal, transfer: [job.bytes.buffer] }),
+      );
     } catch (error) {
       if (!signal.aborted) this.#log('warn', 'The text of a file could not be read.', { bucket, err: error });
       return undefined;
@@ -78,7 +102,7 @@ export class FileTexts implements TextSource {
   }
 }
 
-function documentKind(key: string, { contentType }: StoredValue): DocumentKind | undefined {
+function documentKind(key: string, { contentType }: Pick<StoredValue, 'contentType'>): DocumentKind | undefined {
   const facts = fileFactsOf(contentType);
   const kind = kindOf(key, facts?.contentType ?? contentType);
   // The index reads a small text file by itself.

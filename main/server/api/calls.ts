@@ -12,6 +12,7 @@ import { DEVICE_CALLS, type DeviceHost } from '../../base/device/calls.ts';
 import { EDITING_CALLS, type EditingHost } from '../../exchange/working-copies/calls.ts';
 import type { Call } from '../../base/engine/call.ts';
 import { EXPORT_CALLS, type ExportsHost } from '../../exchange/exports/calls.ts';
+import { FILE_TEXT_CALLS, type FileTextHost } from '../../exchange/file-text/calls.ts';
 import { FILE_CALLS, type FilesHost } from '../../data/files/calls.ts';
 import { LOCAL_CALLS, type LocalHost } from '../../data/files/local/calls.ts';
 import { EXPIRY_CALLS, type ExpiryHost } from '../../data/expiry/calls.ts';
@@ -48,6 +49,7 @@ export type CallHost = AccessHost &
   EditingHost &
   ExportsHost &
   FilesHost &
+  FileTextHost &
   FoldersHost &
   ExpiryHost &
   ImportsHost &
@@ -86,6 +88,7 @@ const DECLARED = {
   ...BULK_CALLS,
   ...JOB_CALLS,
   ...FILE_CALLS,
+  ...FILE_TEXT_CALLS,
   ...EDITING_CALLS,
   ...MIRROR_CALLS,
   ...LOCAL_CALLS,

@@ -96,6 +96,7 @@ export interface TeamSession extends OpenTeam {
   readonly emptyings: Emptyings;
   readonly expiry: ExpiryPorts;
   readonly files: Files;
+  readonly documents: FileTexts;
   readonly collector: Pick<Collector, 'free'>;
   localSchema(bucket: string): Promise<TableSchema>;
 }
@@ -128,6 +129,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   reportComments(scope, engine);
   const unreplicated = await UnreplicatedFiles.open(scope, { store, parts: new FileParts(engine) });
   const files = new Files({ engine, roomBytes, local: local.copies, team: local.team, unreplicated, level });
+  const documents = new FileTexts(scope, { engine, files, self });
   const search = openSearch(scope, {
     dataDir,
     store,
@@ -135,7 +137,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     partitions,
     engine,
     comments: engine,
-    documents: new FileTexts(scope, { engine, files, self }),
+    documents,
   });
   const isPaused = (): boolean => isReader(engine);
   const portsOf = (one: Engine) => ({ ...movePortsOf(keepingFiles(one, files)), self, level });
@@ -244,6 +246,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     backupRestores,
     folderExports,
     mirrors,
+    documents,
     collector,
     emptyings,
     expiry,

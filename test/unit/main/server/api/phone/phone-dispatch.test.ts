@@ -73,6 +73,7 @@ test('a phone can make only the calls declared for phones', async () => {
     'due',
     'duplicate',
     'editComment',
+    'fileText',
     'findFolder',
     'findRecord',
     'folderTitles',
