@@ -33,7 +33,7 @@ export const VIEWS: Views = {
   ),
   merge: {
     ...view(
-      () => import('../workspace/conflicts/ConflictScreen.svelte'),
+      () => import('./ConflictScreen.svelte'),
       ({ bucket, key }) => ({ bucket, key }),
     ),
     identityOf: ({ bucket, key }) => [bucket, key],

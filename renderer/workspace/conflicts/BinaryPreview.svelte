@@ -1,8 +1,8 @@
 <script lang="ts">
-  /** A binary version: a picture, or a hex dump around its first difference from another version. */
+  /** A binary version: its kind and size, and its picture if it is one. */
   import { formatSize } from '../../ui/size.ts';
   import { fileKindLabel } from '../../content/files/kinds.ts';
-  import { bytesOf, excerpt } from '../../client/hex-dump.ts';
+  import { bytesOf } from './documents/versions.ts';
   import type { Column } from './model/siblings.ts';
   import { getMerge } from './merge.svelte.ts';
   import Thumbnail from '../../content/files/Thumbnail.svelte';
@@ -12,21 +12,15 @@
     column: Column;
     /** The version's display name. */
     name: string;
-    /** The version to compare with. */
-    against: Column | undefined;
   }
-  let { column, name, against }: Props = $props();
+  let { column, name }: Props = $props();
 
   const PICTURES = /^image\/(png|jpeg|gif|webp|avif|bmp)\b/;
   const PICTURE_CHARS_MAX = 12_000_000;
-  const LINES = 4;
   const merge = getMerge();
   const picture = $derived(
     column.encoding === 'base64' && PICTURES.test(column.contentType) && column.value.length <= PICTURE_CHARS_MAX,
   );
-  const bytes = $derived(column.encoding === 'base64' ? bytesOf(column.value) : new TextEncoder().encode(column.value));
-  const other = $derived(against?.encoding === 'base64' ? bytesOf(against.value) : undefined);
-  const lines = $derived(picture ? [] : excerpt(bytes, other, LINES));
   let size = $state<string | null>(null);
   let broken = $state(false);
 </script>
@@ -42,16 +36,9 @@
         (size = `${(event.currentTarget as HTMLImageElement).naturalWidth} × ${(event.currentTarget as HTMLImageElement).naturalHeight}`)}
       onerror={() => (broken = true)}
     />
-  {:else}
-    {#each lines as { offset, hex, text } (offset)}
-      <span class="line">
-        <span class="offset">{offset.toString(16).padStart(4, '0')}</span>{hex.join(' ')}
-        <span class="text">{text}</span>
-      </span>
-    {/each}
   {/if}
   {#if column.file === undefined}<span class="fine-print">
-      {fileKindLabel(column.contentType) ?? column.contentType} · {formatSize(bytes.length)}{size === null
+      {fileKindLabel(column.contentType) ?? column.contentType} · {formatSize(bytesOf(column).length)}{size === null
         ? ''
         : ` · ${size}`}
     </span>{/if}
@@ -71,17 +58,5 @@
     border-radius: var(--radius-s);
     background: repeating-conic-gradient(var(--bg-sunken) 0 25%, var(--surface) 0 50%) 0 0 / 1rem 1rem;
     object-fit: contain;
-  }
-  .line {
-    font-family: var(--font-mono);
-    font-size: var(--size-xs);
-    white-space: pre-wrap;
-  }
-  .offset {
-    margin-right: var(--space-2);
-    color: var(--text-faint);
-  }
-  .text {
-    color: var(--text-muted);
   }
 </style>

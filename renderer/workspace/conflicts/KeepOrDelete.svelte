@@ -66,7 +66,7 @@
     {@const base = model.base?.deleted === false ? model.base : undefined}
     <div class="text" data-testid="merge-edited">
       {#if model.kind === 'binary'}
-        <BytesShown column={merge.onlyEdit} name={visibleTitle(merge.name.key)} against={undefined} />
+        <BytesShown column={merge.onlyEdit} name={visibleTitle(merge.name.key)} />
       {:else if model.kind === 'json'}
         <RecordFields json={merge.onlyEdit.value} against={base?.value} />
       {:else}

@@ -5,6 +5,8 @@
   import Kbd from '../../ui/Kbd.svelte';
   import Progress from '../../ui/Progress.svelte';
   import { getMerge } from './merge.svelte.ts';
+  import MergePreview from './MergePreview.svelte';
+  import { columnByDot, type Column } from './model/siblings.ts';
   import { bothOf } from './model/keep-both.ts';
   import { isEditable } from './model/resolution.ts';
   import { t } from './messages.ts';
@@ -31,8 +33,27 @@
         ? t('allDecided')
         : t('openOfTotal', { count: merge.openCount, total: decisions.length }),
   );
+  const plan = $derived(merge.outcome?.ready === true ? merge.outcome.plan : null);
+  const hasPreview = $derived(
+    merge.model?.kind !== 'binary' && merge.onlyEdit === undefined && (plan === null || plan.do === 'put'),
+  );
+
+  function keepsTitle([first]: readonly Column[]): string {
+    const column = columnByDot(merge.model?.columns ?? [], first?.authors[0].dot ?? '');
+    return column === merge.ownColumn
+      ? t('yoursKeepsTitle')
+      : t('versionKeepsTitle', { name: merge.names[column + 1] ?? '' });
+  }
 </script>
 
+{#if plan?.do === 'delete'}
+  <p class="small-print" role="status">{t('previewDelete')}</p>
+{:else if plan?.do === 'split'}
+  <p class="small-print" role="status">
+    {keepsTitle(plan.columns)}
+    {t('othersGetTitles', { count: plan.columns.length - 1 })}
+  </p>
+{/if}
 <footer class="inline">
   <Progress label={t('decided')} done={decisions.length === 0 ? 1 : done} of={decisions.length} />
   <span class="words" role="status" data-testid="merge-progress">
@@ -50,6 +71,7 @@
       {#if focused !== undefined && isEditable(focused)}<span><Kbd keys={['e']} /> {t('keyEdit')}</span>{/if}{/if}
   </span>
   <span class="space"></span>
+  {#if hasPreview}<MergePreview />{/if}
   {#if overruled}
     <Button variant="ghost" data-testid="merge-apply-safe" onclick={() => merge.resetToAutomatic()}>
       <Sparkles aria-hidden="true" /><span class="label">{t('resetAllToAuto')}</span>
@@ -91,6 +113,10 @@
 </footer>
 
 <style>
+  p {
+    padding: var(--space-2) var(--space-5);
+    background: var(--bg-sunken);
+  }
   footer {
     gap: var(--space-2) var(--space-3);
     padding: var(--space-2) var(--space-5);

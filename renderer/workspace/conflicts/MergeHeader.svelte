@@ -1,8 +1,11 @@
 <script lang="ts">
   /** The record's name, the authors of its versions, and navigation to other conflicts. */
-  import { ChevronLeft, ChevronRight } from '@lucide/svelte';
+  import { ChevronLeft, ChevronRight, MessageSquare } from '@lucide/svelte';
   import Avatar from '../../ui/Avatar.svelte';
   import Badge from '../../ui/Badge.svelte';
+  import Button from '../../ui/Button.svelte';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { visible } from '../../../main/shared/visible.ts';
   import IconButton from '../../ui/IconButton.svelte';
   import { writerShort } from '../../client/writer.ts';
   import { writersShort, writersText } from '../../client/writer-lists.ts';
@@ -16,14 +19,23 @@
     place: number;
     count: number;
     onNext: (step: 1 | -1) => void;
+    /** Begins a comment with the given text. */
+    onAsk: (question: string) => void;
   }
-  let { place, count, onNext }: Props = $props();
+  let { place, count, onNext, onAsk }: Props = $props();
+  const { people } = getApp();
   const merge = getMerge();
 
   const KINDS = { json: 'kindRecord', text: 'kindText', binary: 'kindFile' } as const;
   const model = $derived(merge.model);
   const authors = $derived(model?.columns.flatMap((column) => column.authors) ?? []);
   const names = $derived([...new Set(authors.map(writerShort))]);
+  /** The other authors who are still in the team, by their current names. */
+  const others = $derived(
+    people.names.filter(
+      (name) => !people.isMe(name) && authors.some(({ person }) => person !== null && people.resolve(person) === name),
+    ),
+  );
 </script>
 
 <header class="one-column">
@@ -41,6 +53,16 @@
       <span class="kind small-print">{t(KINDS[model.kind])}</span>
     {/if}
     <span class="space"></span>
+    {#if merge.phase === 'merging'}
+      <Button
+        data-testid="merge-ask"
+        onclick={() => onAsk([...others.map((name) => `@${name}`), t('askText')].join(' '))}
+      >
+        <MessageSquare aria-hidden="true" /><span class="asked truncate">
+          {t('ask', { count: others.length, name: visible(others[0] ?? '') })}
+        </span>
+      </Button>
+    {/if}
     {#if count > 1}
       <span class="place small-print">
         {place > 0 ? t('progress', { done: place, total: count }) : t('waitingCount', { count })}
@@ -91,6 +113,9 @@
   .kind,
   .place {
     white-space: nowrap;
+  }
+  .asked {
+    max-width: 14rem;
   }
   .space {
     flex: 1;

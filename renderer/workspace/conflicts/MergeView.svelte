@@ -1,18 +1,18 @@
 <script lang="ts">
-  /** The screen for merging one key: a field grid or passage cards, and a preview of the result. */
+  /** The screen for merging one key: a field grid, passage cards or documents, beside the key's comments. */
   import { CircleCheck } from '@lucide/svelte';
-  import { onDestroy, onMount, tick, untrack } from 'svelte';
+  import { onDestroy, onMount, tick, untrack, type Snippet } from 'svelte';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { provideFieldLabels } from '../../content/columns/field-labels.ts';
   import { Merge, setMerge } from './merge.svelte.ts';
   import { editResult, focusBeside, focusPlace, mergeKeys, nextOpen, type MergeNavigation } from './merge-keys.ts';
+  import Documents from './documents/Documents.svelte';
   import MergeBanners from './MergeBanners.svelte';
   import MergeBody from './MergeBody.svelte';
   import MergeFooter from './MergeFooter.svelte';
   import MergeHeader from './MergeHeader.svelte';
-  import MergePreview from './MergePreview.svelte';
   import MergeSaved from './MergeSaved.svelte';
   import Unanswered from '../../context/LoadingState.svelte';
   import { getMergePresence } from './merge-presence.svelte.ts';
@@ -21,8 +21,10 @@
   interface Props {
     bucket: string;
     key: string;
+    comments: Snippet<[onHidden: () => void]>;
+    onAsk: (question: string) => void;
   }
-  let { bucket, key }: Props = $props();
+  let { bucket, key, comments, onAsk }: Props = $props();
   const app = getApp();
   const mergingNow = getMergePresence();
 
@@ -92,10 +94,16 @@
     focusPlace(root, id);
   }
 
+  async function focusButton(testid: string): Promise<void> {
+    await tick();
+    root?.querySelector<HTMLElement>(`[data-testid="${testid}"]`)?.focus();
+  }
+
   const moves: MergeNavigation = {
     leave,
     next,
     focus: (id) => void focus(id),
+    focusSave: () => void focusButton('merge-save'),
     beside: (id, by) => focusBeside(root, id, by),
     edit: (id) => editResult(root, id),
     isCovered: (event) => app.layers.wasCovered(event),
@@ -132,14 +140,34 @@
 
 <svelte:window {onkeydown} />
 
-<div class="merge pane-column" bind:this={root} bind:clientWidth={width} data-testid="merge-view">
+<div class="merge pane-column" bind:this={root} data-testid="merge-view">
   {#if open}
     <div class="middle pane-column">
-      <MergeHeader place={place + 1} count={rows.length} onNext={next} />
+      <MergeHeader place={place + 1} count={rows.length} onNext={next} {onAsk} />
       <MergeBanners />
-      <!-- svelte-ignore a11y_no_noninteractive_tabindex (scrolls by keyboard) -->
-      <div class="work scroll-region" tabindex="0" role="region" aria-label={t('differences')}><MergeBody /></div>
-      {#if merge.onlyEdit === undefined}<div class="preview"><MergePreview /></div>{/if}
+      <div class="panes">
+        <!-- svelte-ignore a11y_no_noninteractive_tabindex (scrolls by keyboard) -->
+        <div
+          class="work scroll-region"
+          tabindex="0"
+          role="region"
+          aria-label={t('differences')}
+          bind:offsetWidth={width}
+        >
+          <MergeBody />
+          {#if merge.model?.kind === 'binary'}
+            {#key merge.read?.context}<Documents
+                name={merge.name}
+                model={merge.model}
+                labels={merge.names.slice(1)}
+              />{/key}
+          {/if}
+        </div>
+        <div class="comments" data-scrolls>
+          <h2 class="visually-hidden">{t('askText')}</h2>
+          {@render comments(() => void focusButton('merge-ask'))}
+        </div>
+      </div>
     </div>
     {#if merge.phase === 'saved' || merge.phase === 'undoing'}
       <MergeSaved {waiting} onNext={() => next(1)} onLeave={leave} />
@@ -147,7 +175,7 @@
       <MergeFooter onLeave={leave} onQuestion={() => void nextOpen(merge, moves)} />
     {/if}
   {:else}
-    <MergeHeader place={place + 1} count={rows.length} onNext={next} />
+    <MergeHeader place={place + 1} count={rows.length} onNext={next} {onAsk} />
     {#if merge.phase === 'calm'}
       <EmptyState title={t('noConflict')} text={t('noConflictText')}>
         {#snippet icon()}<CircleCheck />{/snippet}
@@ -175,17 +203,37 @@
   .work {
     position: relative;
     container: merge / inline-size;
-    flex: 3;
-    min-height: 8rem;
+    flex: 1;
     padding: var(--space-1) var(--space-5) var(--space-5);
     overflow: auto;
   }
-  .preview {
-    display: grid;
+  .panes {
+    display: flex;
     flex: 1;
-    min-height: 7rem;
-    border-top: 1px solid var(--line);
-    background: var(--bg-sunken);
+    min-height: 0;
+  }
+  .comments {
+    position: relative;
+    width: 19rem;
+    padding: var(--space-1) var(--space-5) var(--space-4) 0;
+    overflow: auto;
+  }
+  .comments:not(:has(:global(:is(ol, form)))) {
+    display: none;
+  }
+  .comments > :global(section[data-comments]) {
+    border: 1px solid var(--line);
+    border-radius: var(--radius-l);
+  }
+  @media (max-width: 64rem) {
+    .panes {
+      display: block;
+      overflow: auto;
+    }
+    .comments {
+      width: auto;
+      padding-left: var(--space-5);
+    }
   }
   /* Small windows scroll as a whole, because separate panes would show only a few lines each. */
   @media (max-height: 40rem), (max-width: 37.4375rem) {
@@ -193,12 +241,9 @@
       display: block;
       overflow: auto;
     }
+    .panes,
     .work {
-      min-height: 0;
       overflow: visible;
-    }
-    .preview {
-      min-height: 0;
     }
   }
 </style>

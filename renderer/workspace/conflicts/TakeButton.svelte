@@ -54,11 +54,7 @@
     <span class="visually-hidden">{t(unchanged ? 'takeUnchanged' : 'take', { label })}</span>
     <span class="shown">
       {#if decision.kind === 'whole'}
-        {#if column !== undefined}<BytesShown
-            {column}
-            name={label}
-            against={number === 1 ? merge.model?.columns[1] : merge.model?.columns[0]}
-          />{/if}
+        {#if column !== undefined}<BytesShown {column} name={label} />{/if}
       {:else}
         <ValueText
           {decision}

@@ -1,7 +1,8 @@
 <script lang="ts">
   /** Shows a reader all versions of a key, side by side. */
-  import { untrack } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import { languageOf } from '../../../main/shared/content-type.ts';
+  import { kindOf } from '../../../main/shared/merge/versions.ts';
   import { readKey } from '../../../main/shared/reads.ts';
   import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { visibleText } from '../../../main/shared/visible.ts';
@@ -16,14 +17,18 @@
   import { hrefOf } from '../../context/router.svelte.ts';
   import { provideFieldLabels } from '../../content/columns/field-labels.ts';
   import OpenVersion from '../../content/files/editing/OpenVersion.svelte';
+  import Documents from './documents/Documents.svelte';
+  import { columnNames } from './model/column-names.ts';
+  import { mergeInput } from './model/siblings.ts';
   import RecordFields from './RecordFields.svelte';
   import { t } from './messages.ts';
 
   interface Props {
     bucket: string;
     key: string;
+    comments: Snippet;
   }
-  let { bucket, key }: Props = $props();
+  let { bucket, key, comments }: Props = $props();
 
   /** A longer text is offered as a file. */
   const CHARS_MAX = 100_000;
@@ -47,16 +52,17 @@
       onRetry={() => void query.refresh()}
     />
   {:else}
+    {@const model = mergeInput(read)}
     <p>{t(read.siblings.length > 1 ? 'readerVersions' : 'noConflict')}</p>
     <ul class="stack">
       {#each read.siblings as version (version.dot)}
-        {@const { value, encoding } = asText(version)}
+        {@const { value } = asText(version)}
         <li class="outlined" data-testid="version">
           <h2>{writerText(writerOf(version))}</h2>
           <p>{formatTimestamp(version.writtenAt, app.clock.nowMs)}</p>
           {#if version.deleted}
             <p>{t('deleted')}</p>
-          {:else if encoding === 'utf8' && version.file === undefined && (value ?? '').length <= CHARS_MAX}
+          {:else if kindOf([asText(version)]) !== 'binary' && (value ?? '').length <= CHARS_MAX}
             {@const text = value ?? ''}
             {#if languageOf(version.contentType) === 'json'}
               <RecordFields json={text} />
@@ -69,6 +75,10 @@
         </li>
       {/each}
     </ul>
+    {#if model.kind === 'binary'}
+      {#key read.context}<Documents {name} {model} labels={columnNames(model.columns, '')} />{/key}
+    {/if}
+    <div class="comments">{@render comments()}</div>
   {/if}
 </div>
 
@@ -95,6 +105,10 @@
 
   li {
     padding: var(--space-4);
+  }
+
+  .comments {
+    margin-top: var(--space-4);
   }
 
   pre {

@@ -12,6 +12,7 @@ export interface MergeNavigation {
   /** Opens the next or previous conflict. */
   readonly next: (step: 1 | -1) => void;
   readonly focus: (id: string) => void;
+  readonly focusSave: () => void;
   readonly beside: (id: string, step: 1 | -1) => boolean;
   readonly edit: (id: string) => boolean;
   /** True if a dialog or other layer above the screen handles this key. */
@@ -24,12 +25,19 @@ const DIGITS_MS = 900;
 export function mergeKeys(merge: Merge, moves: MergeNavigation): (event: KeyboardEvent) => void {
   const numbers = new DigitReader();
   return (event) => {
-    if (event.defaultPrevented || moves.isCovered(event)) return;
+    if (event.defaultPrevented || moves.isCovered(event) || belongsToPane(event)) return;
     if ((event.ctrlKey || event.metaKey) && event.key === 'Enter') void merge.save();
     else if (event.key === 'Escape') escape(event, moves);
     else if (isTyping(event) || !(takesAll(event, merge) || plainKey(event, merge, moves, numbers))) return;
     event.preventDefault();
   };
+}
+
+/** Arrow keys scroll a preview or the comments, and Ctrl+Enter in the comments never saves the merge. */
+function belongsToPane({ key, target }: KeyboardEvent): boolean {
+  if (!(target instanceof HTMLElement)) return false;
+  if (key.startsWith('Arrow')) return target.closest('[data-scrolls]') !== null;
+  return key === 'Enter' && target.closest('[data-comments]') !== null;
 }
 
 /** Shift+digit. Uses `code`, because the shifted character depends on the keyboard layout. */
@@ -51,6 +59,11 @@ export class DigitReader {
     this.#before = goesOn ? 0 : digit;
     this.#untilMs = atMs + DIGITS_MS;
     return goesOn ? joined : digit;
+  }
+
+  /** True if a second digit could still change the last number. */
+  isIncomplete(most: number): boolean {
+    return this.#before > 0 && this.#before * 10 <= most;
   }
 }
 
@@ -86,7 +99,7 @@ function plainKey(event: KeyboardEvent, merge: Merge, moves: MergeNavigation, nu
       return true;
     case 'u':
       if (merge.phase === 'saved') void merge.undoSave();
-      else merge.undoChoice();
+      else undoChoice(merge, moves);
       return true;
     default:
       return atDecision(event, merge, moves, numbers);
@@ -100,10 +113,18 @@ function atDecision(event: KeyboardEvent, merge: Merge, moves: MergeNavigation, 
   if (event.key === 'ArrowRight') return moves.beside(decision.id, 1);
   if (event.key === 'ArrowLeft') return moves.beside(decision.id, -1);
   if (event.key === 'e') return moves.edit(decision.id);
-  if (event.key === 'Backspace') merge.clear(decision.id);
-  else if (!answer(event, merge, { model, decision, numbers })) return false;
+  if (event.key !== 'Backspace') return answer(event, merge, moves, { model, decision, numbers });
+  merge.clear(decision.id);
   moves.focus(decision.id);
   return true;
+}
+
+/** Returns to the decision whose answer is undone. */
+function undoChoice(merge: Merge, moves: MergeNavigation): void {
+  const before = merge.resolution.choices;
+  merge.undoChoice();
+  const changed = merge.model?.decisions.find(({ id }) => before[id] !== merge.resolution.choices[id]);
+  if (changed !== undefined) moves.focus(changed.id);
 }
 
 interface Place {
@@ -112,12 +133,18 @@ interface Place {
   readonly numbers: DigitReader;
 }
 
-function answer(event: KeyboardEvent, merge: Merge, place: Place): boolean {
-  const { decision } = place;
+/** Chooses, and moves on to the next open decision or else to Save. A held key answers only once. */
+function answer(event: KeyboardEvent, merge: Merge, moves: MergeNavigation, place: Place): boolean {
+  if (event.repeat || event.ctrlKey || event.metaKey || merge.phase !== 'merging') return false;
+  const { model, decision, numbers } = place;
   const isDigit = /^\d$/.test(event.key);
   const choice = isDigit ? numbered(event, place) : lettered(event.key, decision);
-  if (choice !== undefined) merge.choose(decision.id, choice);
-  return choice !== undefined || isDigit;
+  if (choice === undefined) return isDigit;
+  merge.choose(decision.id, choice);
+  if (isDigit && numbers.isIncomplete(model.columns.length)) moves.focus(decision.id);
+  else if (merge.canSave) moves.focusSave();
+  else nextOpen(merge, moves);
+  return true;
 }
 
 function numbered(event: KeyboardEvent, { model, decision, numbers }: Place): Choice | undefined {

@@ -226,10 +226,13 @@ export default {
     cannotAdd: 'Beim Zusammenführen fehlt eine eindeutige Zahl zum Addieren. Geben Sie das Ergebnis ein.',
     invalidJson: 'Noch kein gültiges JSON. Text braucht "Anführungszeichen".',
     preview: 'Vorschau des Ergebnisses',
-    previewUnsaved: 'wie es gespeichert wird',
-    previewSaved: 'wie es gespeichert wurde',
     previewDelete: 'Der Eintrag wird gelöscht. Das lässt sich nach dem Speichern rückgängig machen.',
-    previewChooseFile: 'Wählen Sie eine Datei oder behalten Sie alle.',
+    ask: `{ $count ->
+      [0] Jemanden fragen
+      [one] { $name } fragen
+     *[other] Die anderen fragen
+    }`,
+    askText: 'Welche Version ist richtig?',
     undecided: '⟨noch zu wählen⟩',
     yoursKeepsTitle: 'Ihre Version behält diesen Titel.',
     versionKeepsTitle: 'Die Version von { $name } behält diesen Titel.',

@@ -219,10 +219,13 @@ export const t = translator('conflicts', {
   cannotAdd: 'A merge has no single number to add to. Type the result.',
   invalidJson: 'Not valid JSON yet. Text needs "quotes".',
   preview: 'Preview of the result',
-  previewUnsaved: 'as it will be saved',
-  previewSaved: 'as it was saved',
   previewDelete: 'It will be deleted. That can be undone after saving.',
-  previewChooseFile: 'Choose one, or keep all.',
+  ask: `{ $count ->
+    [0] Ask somebody
+    [one] Ask { $name }
+   *[other] Ask the others
+  }`,
+  askText: 'Which version is right?',
   undecided: '⟨to be chosen⟩',
   yoursKeepsTitle: 'Yours stays under this title.',
   versionKeepsTitle: 'That of { $name } stays under this title.',

@@ -135,10 +135,7 @@ test('five versions of twenty fields can be merged by keyboard', TIMEOUT, async 
   await soon(async () => assert.equal(await page.getByTestId('merge-column').count(), 6));
   await screenshotThemes(page, 'merge-five');
   await assertUsable(page, 'merge of five');
-  for (let left = 15; left > 0; left -= 1) {
-    await page.keyboard.press('n');
-    await page.keyboard.press('3');
-  }
+  for (let left = 15; left > 0; left -= 1) await page.keyboard.press('3');
   await page.keyboard.press('e');
   await page.keyboard.press('Control+a');
   await page.keyboard.type('typed');

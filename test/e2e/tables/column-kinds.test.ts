@@ -243,7 +243,10 @@ test('a merge offers what fits each column, and shows values as the table does',
   await row('Price').getByText('Not an amount in EUR').waitFor();
   await page.getByTestId('result-edit').fill('€32.50');
   await page.keyboard.press('Escape');
+  await page.getByTestId('merge-show-preview').click();
   assert.match(await page.getByTestId('merge-preview').innerText(), /Price\n€32\.50\n.*Supplier\nSpoke & Co\n/s);
+  await page.keyboard.press('Escape');
+  await page.getByTestId('merge-preview').waitFor({ state: 'detached' });
   await screenshotThemes(page, 'merge-kinds');
   await assertAccessible(page, 'a merge of declared columns');
   await page.keyboard.press('Control+Enter');

@@ -86,7 +86,10 @@ test('a row is merged, typed into, printed and listed with the values of its tab
   await page.getByTestId('result-edit').fill('tomorrow');
   await screenshotThemes(page, 'cells-own-value');
   await page.keyboard.press('Enter');
+  await page.getByTestId('merge-show-preview').click();
   await shows('[data-testid=merge-preview] dd', /€31\.00\|Miller\|Glue\|.*It is loud/s);
+  await page.keyboard.press('Escape');
+  await page.getByTestId('merge-preview').waitFor({ state: 'detached' });
   await page.keyboard.press('Control+Enter');
   await page.getByTestId('merge-saved').waitFor();
   const merged = { ...records[1], f2: today(1), f4: ids[3], f5: 'Glue' };

@@ -270,7 +270,14 @@ test('the conflict list and every kind of merge show payloads as text', TIMEOUT,
       .getByTestId('merge-key')
       .filter({ hasText: `${kind} exe.⟨U+202E⟩fdp` })
       .waitFor();
-    await page.getByTestId(kind === 'deleted' ? 'merge-edited' : 'merge-preview').waitFor();
+    await page.getByTestId(kind === 'deleted' ? 'merge-edited' : 'merge-progress').waitFor();
+    if (await page.getByTestId('merge-show-preview').isVisible()) {
+      await page.getByTestId('merge-show-preview').click();
+      await page.getByTestId('merge-preview').waitFor();
+      await calm(`the preview of ${kind}`);
+      await page.keyboard.press('Escape');
+      await page.getByTestId('merge-preview').waitFor({ state: 'detached' });
+    }
     if (kind === 'fields') await screenshotThemes(page, 'hostile-merge');
     await calm(`merging ${kind}`);
     await page.keyboard.press('v');

@@ -15,7 +15,7 @@
 
 {#if !entry.isNew}
   {#await threadView() then { default: ThreadView }}
-    <ThreadView {entry} {isDocked} />
+    <ThreadView {entry} {isDocked} leadsToMerge={entry.inConflict} />
   {:catch}
     <ErrorText small error={t('commentsNotLoaded')} />
   {/await}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The comments of the open key. They end a row's page, and fold out below a note or a file. */
+  /** The comments of the open key. They end a row's page, fold out below a note or a file, or stand beside a merge. */
   import { ChevronDown, ChevronUp, MessageSquarePlus, X } from '@lucide/svelte';
   import { tick, untrack } from 'svelte';
   import type { KeyName, RecordComment } from '../../../../main/contract/index.ts';
@@ -17,7 +17,15 @@
   import Composer from './Composer.svelte';
   import { Thread } from './thread.svelte.ts';
 
-  let { entry, isDocked }: { entry: KeyName; isDocked: boolean } = $props();
+  interface Props {
+    entry: KeyName;
+    isDocked: boolean;
+    /** A link to a comment opens the merge view, which shows the thread beside the versions. */
+    leadsToMerge?: boolean;
+    /** Takes the focus if the page hides a thread that has become empty. */
+    onHidden?: (() => void) | undefined;
+  }
+  let { entry, isDocked, leadsToMerge = false, onHidden }: Props = $props();
 
   const app = getApp();
   const thread = untrack(() => new Thread(app, entry));
@@ -40,6 +48,7 @@
   $effect(() => {
     const target = app.router.comment;
     if (target === null || keyId(target) !== keyId(entry)) return;
+    if (leadsToMerge) return app.router.replace({ screen: 'merge', bucket: target.bucket, key: target.key });
     app.router.comment = null;
     targetId = undefined;
     void query.refresh().then(() => {
@@ -60,6 +69,12 @@
     isUnfolded = true;
     await tick();
     section?.querySelector<HTMLElement>('ol > :last-child')?.focus();
+  }
+
+  /** Begins a comment with `text`, unless the user has already typed one. */
+  export function suggest(text: string): Promise<void> {
+    if (!fresh?.text) thread.write({ text });
+    return compose();
   }
 
   async function compose(): Promise<void> {
@@ -100,6 +115,7 @@
   async function refocus(): Promise<void> {
     await tick();
     if (document.activeElement === document.body) (addButton ?? composer)?.focus();
+    if (document.activeElement === document.body) onHidden?.();
   }
 
   function remove(comment: RecordComment): void {

@@ -1,7 +1,6 @@
 /** The details that help the user distinguish versions. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { bytesOf, excerpt, firstDifference } from '../../../../../../renderer/client/hex-dump.ts';
 import { RANDOM_LETTERS, spellRecordId } from '../../../../../../main/shared/record-id.ts';
 import { variantDetail, variantView } from '../../../../../../renderer/workspace/conflicts/decision-view.ts';
 import { clockEvidence } from '../../../../../../renderer/workspace/conflicts/model/clock-evidence.ts';
@@ -151,21 +150,6 @@ test('equal cells form one variant, and unchanged cells join the base', () => {
   );
 });
 
-test('the hex dump shows where the bytes differ', () => {
-  const one = bytesOf(btoa(`${'x'.repeat(100)}A`));
-  const two = bytesOf(btoa(`${'x'.repeat(100)}BC`));
-  assert.equal(firstDifference(one, two), 100);
-  assert.equal(firstDifference(one, one), 101);
-  assert.deepEqual(
-    excerpt(two, one, 4).map(({ offset, text }) => [offset, text]),
-    [
-      [88, 'xxxxxxxx'],
-      [96, 'xxxxBC'],
-    ],
-  );
-  assert.deepEqual(excerpt(bytesOf(btoa('\u0000a')), undefined, 4), [{ offset: 0, hex: ['00', '61'], text: '·a' }]);
-});
-
 test('two digits choose one of many versions', () => {
   const numbers = new DigitReader();
   assert.deepEqual([numbers.read(1, 0, 25), numbers.read(2, 500, 25), numbers.read(3, 600, 25)], [1, 12, 3]);
@@ -180,6 +164,7 @@ test('after a save, n goes on to the next record', () => {
     leave: () => undefined,
     next: (step) => asked.push(`record ${step}`),
     focus: (id) => asked.push(id),
+    focusSave: () => undefined,
     beside: () => false,
     edit: () => false,
     isCovered: () => false,

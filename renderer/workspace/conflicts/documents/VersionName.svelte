@@ -1,0 +1,10 @@
+<script lang="ts">
+  import ColumnLabel from '../ColumnLabel.svelte';
+  import type { DocumentVersion } from './versions.ts';
+
+  let { version }: { version: DocumentVersion } = $props();
+</script>
+
+<p class="inline-s fine-print">
+  <ColumnLabel number={version.number} />{#if version.number > 0}<span class="truncate">{version.label}</span>{/if}
+</p>

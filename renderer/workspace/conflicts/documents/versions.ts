@@ -1,0 +1,51 @@
+/** The versions of a file that are compared, and their bytes and texts. */
+import type { Api, KeyName } from '../../../../main/contract/index.ts';
+import { essenceOf } from '../../../../main/shared/content-type.ts';
+import { fromBase64 } from '../../../client/base64.ts';
+import { messageOf } from '../../../client/client.ts';
+import { readRange, type ByteSource } from '../../../content/files/file-ranges.ts';
+import type { Column } from '../model/siblings.ts';
+
+export interface DocumentVersion {
+  /** 0 is the base. */
+  readonly number: number;
+  readonly label: string;
+  readonly column: Column;
+}
+
+export interface VersionText extends DocumentVersion {
+  /** `null` if the file is no document, or after an error. */
+  readonly text: string | null;
+  readonly cutAtBytes?: number;
+  readonly error?: string;
+}
+
+/** Never rejects, so that one unavailable version does not hide the others. */
+export async function withText(
+  api: Pick<Api, 'fileText'>,
+  name: KeyName,
+  version: DocumentVersion,
+): Promise<VersionText> {
+  try {
+    return { ...version, ...(await api.fileText({ ...name, dot: version.column.authors[0].dot })) };
+  } catch (error) {
+    return { ...version, text: null, error: messageOf(error) };
+  }
+}
+
+export function isPdf(key: string, column: Column): boolean {
+  const type = essenceOf((column.file ?? column).contentType);
+  return type === 'application/pdf' || (type === 'application/octet-stream' && /\.pdf$/i.test(key));
+}
+
+export function bytesOf({ value, encoding }: Column): Uint8Array {
+  return encoding === 'base64' ? fromBase64(value) : new TextEncoder().encode(value);
+}
+
+export function sourceOf(api: Pick<Api, 'readFile'>, name: KeyName, column: Column): ByteSource {
+  const { file, authors } = column;
+  if (file !== undefined)
+    return { size: file.size, read: (start, end) => readRange(api, name, authors[0], { start, end }) };
+  const bytes = bytesOf(column);
+  return { size: bytes.length, read: (start, end) => Promise.resolve(bytes.slice(start, end)) };
+}
