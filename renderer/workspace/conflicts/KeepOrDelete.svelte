@@ -1,5 +1,6 @@
 <script lang="ts">
   /** Asks whether to keep a key that one person deleted while another edited it. */
+  import { languageOf } from '../../../main/shared/content-type.ts';
   import type { Decision } from '../../../main/shared/merge/decision.ts';
   import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { writersShort } from '../../client/writer-lists.ts';
@@ -8,7 +9,7 @@
   import ColumnLabel from './ColumnLabel.svelte';
   import { getMerge } from './merge.svelte.ts';
   import type { MergeModel } from './model/merge-model.ts';
-  import ComparedValue from './ComparedValue.svelte';
+  import NoteText from './passages/NoteText.svelte';
   import RecordFields from './RecordFields.svelte';
   import { t } from './messages.ts';
 
@@ -70,7 +71,11 @@
       {:else if model.kind === 'json'}
         <RecordFields json={merge.onlyEdit.value} against={base?.value} />
       {:else}
-        <ComparedValue view={{ shape: 'text', text: merge.onlyEdit.value }} against={base?.value} isWords />
+        <NoteText
+          text={merge.onlyEdit.value}
+          against={base?.value}
+          isMarkdown={languageOf(merge.onlyEdit.contentType) === 'markdown'}
+        />
       {/if}
     </div>
   {/if}

@@ -168,6 +168,8 @@
   @media (max-width: 38rem) {
     footer {
       flex-wrap: wrap;
+      justify-content: flex-end;
+      column-gap: var(--space-1);
     }
     .words {
       flex: 1 1 calc(100% - 7rem);

@@ -1,14 +1,20 @@
 <script lang="ts">
   /** A button that shows the whole note or record as it would be saved. */
   import { Eye } from '@lucide/svelte';
+  import { languageOf } from '../../../main/shared/content-type.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import IconButton from '../../ui/IconButton.svelte';
   import { getMerge } from './merge.svelte.ts';
   import RecordFields from './RecordFields.svelte';
-  import UndecidedText from './UndecidedText.svelte';
+  import NoteText from './passages/NoteText.svelte';
+  import { setNoteName } from './passages/note-context.ts';
   import { t } from './messages.ts';
 
   const merge = getMerge();
+  setNoteName(merge.name);
+  const isMarkdown = $derived(
+    merge.model?.columns.some(({ contentType }) => languageOf(contentType) === 'markdown') === true,
+  );
   const preview = $derived(merge.outcome?.preview ?? '');
   let open = $state(false);
 </script>
@@ -24,11 +30,19 @@
   onClose={() => (open = false)}
 >
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (a long result scrolls by keyboard) -->
-  <div class="scroll-region" tabindex="0" role="group" aria-label={t('result')} data-autofocus>
+  <div class="scroll-region outlined" tabindex="0" role="group" aria-label={t('result')} data-autofocus>
     {#if merge.model?.kind === 'json'}
       <RecordFields json={preview} />
     {:else}
-      <pre class="source-text"><UndecidedText text={preview} /></pre>
+      <NoteText text={preview} {isMarkdown} />
     {/if}
   </div>
 </Dialog>
+
+<style>
+  div {
+    max-height: 60vh;
+    padding: var(--space-3);
+    overflow: auto;
+  }
+</style>

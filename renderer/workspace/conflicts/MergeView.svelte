@@ -146,6 +146,10 @@
       <MergeHeader place={place + 1} count={rows.length} onNext={next} {onAsk} />
       <MergeBanners />
       <div class="panes">
+        <div class="comments" data-scrolls>
+          <h2 class="visually-hidden">{t('askText')}</h2>
+          {@render comments(() => void focusButton('merge-ask'))}
+        </div>
         <!-- svelte-ignore a11y_no_noninteractive_tabindex (scrolls by keyboard) -->
         <div
           class="work scroll-region"
@@ -162,10 +166,6 @@
                 labels={merge.names.slice(1)}
               />{/key}
           {/if}
-        </div>
-        <div class="comments" data-scrolls>
-          <h2 class="visually-hidden">{t('askText')}</h2>
-          {@render comments(() => void focusButton('merge-ask'))}
         </div>
       </div>
     </div>
@@ -210,6 +210,7 @@
   .panes {
     display: flex;
     flex: 1;
+    flex-direction: row-reverse;
     min-height: 0;
   }
   .comments {

@@ -5,7 +5,6 @@
   import { kindOf } from '../../../main/shared/merge/versions.ts';
   import { readKey } from '../../../main/shared/reads.ts';
   import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
-  import { visibleText } from '../../../main/shared/visible.ts';
   import { isSameKey } from '../../../main/shared/same-key.ts';
   import { isChange } from '../../client/client.ts';
   import { liveQuery } from '../../client/live-query.svelte.ts';
@@ -20,6 +19,8 @@
   import Documents from './documents/Documents.svelte';
   import { columnNames } from './model/column-names.ts';
   import { mergeInput } from './model/siblings.ts';
+  import NoteText from './passages/NoteText.svelte';
+  import { setNoteName } from './passages/note-context.ts';
   import RecordFields from './RecordFields.svelte';
   import { t } from './messages.ts';
 
@@ -35,6 +36,7 @@
 
   const app = getApp();
   const name = untrack(() => ({ bucket, key }));
+  setNoteName(name);
   provideFieldLabels(app, name.bucket);
   const query = liveQuery(app, () => readKey(app.client, name, { here: true }), {
     when: (event) => isChange(event) && isSameKey(event, name),
@@ -67,7 +69,7 @@
             {#if languageOf(version.contentType) === 'json'}
               <RecordFields json={text} />
             {:else}
-              <pre>{visibleText(text)}</pre>
+              <NoteText {text} isMarkdown={languageOf(version.contentType) === 'markdown'} />
             {/if}
           {:else}
             <OpenVersion {name} {version} />
@@ -109,10 +111,5 @@
 
   .comments {
     margin-top: var(--space-4);
-  }
-
-  pre {
-    font: inherit;
-    white-space: pre-wrap;
   }
 </style>

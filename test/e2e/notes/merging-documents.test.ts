@@ -92,10 +92,10 @@ test('a question leads a colleague to the merge, where number keys move on', TIM
   await anna.getByTestId('comments').getByRole('button', { name: 'Cancel' }).click();
   await focused(anna, 'merge-ask').press('Enter');
   await focused(anna, 'comment-input').waitFor();
-  await anna.keyboard.type(' 1 or 2?');
+  await anna.keyboard.type(' Lot 2 is urgent.');
   await anna.keyboard.press('Control+Enter');
 
-  const question = '@Ben Ito Which version is right? 1 or 2?';
+  const question = '@Ben Ito Which version is right? Lot 2 is urgent.';
   await ben.getByTestId('mention-row').filter({ hasText: question }).getByRole('link').click();
   await ben.getByTestId('merge-view').locator('[data-testid=comment]:focus').waitFor();
   await ben.getByTestId('add-comment').click();
