@@ -173,6 +173,7 @@
     }
     .words {
       flex: 1 1 calc(100% - 7rem);
+      padding-left: var(--space-2);
     }
   }
 </style>

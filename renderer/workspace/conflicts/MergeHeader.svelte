@@ -53,16 +53,6 @@
       <span class="kind small-print">{t(KINDS[model.kind])}</span>
     {/if}
     <span class="space"></span>
-    {#if merge.phase === 'merging'}
-      <Button
-        data-testid="merge-ask"
-        onclick={() => onAsk([...others.map((name) => `@${name}`), t('askText')].join(' '))}
-      >
-        <MessageSquare aria-hidden="true" /><span class="asked truncate">
-          {t('ask', { count: others.length, name: visible(others[0] ?? '') })}
-        </span>
-      </Button>
-    {/if}
     {#if count > 1}
       <span class="place small-print">
         {place > 0 ? t('progress', { done: place, total: count }) : t('waitingCount', { count })}
@@ -73,6 +63,16 @@
       <IconButton label={t('nextWithKey')} data-testid="merge-next" onclick={() => onNext(1)}>
         <ChevronRight aria-hidden="true" />
       </IconButton>
+    {/if}
+    {#if merge.phase === 'merging'}
+      <Button
+        data-testid="merge-ask"
+        onclick={() => onAsk([...others.map((name) => `@${name}`), t('askText')].join(' '))}
+      >
+        <MessageSquare aria-hidden="true" /><span class="asked truncate">
+          {t('ask', { count: others.length, name: visible(others[0] ?? '') })}
+        </span>
+      </Button>
     {/if}
   </div>
   {#if model !== null && merge.phase !== 'calm'}

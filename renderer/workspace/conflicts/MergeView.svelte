@@ -4,6 +4,7 @@
   import { onDestroy, onMount, tick, untrack, type Snippet } from 'svelte';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
+  import { isFocusFree } from '../../ui/focus.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { provideFieldLabels } from '../../content/columns/field-labels.ts';
   import { Merge, setMerge } from './merge.svelte.ts';
@@ -74,8 +75,7 @@
   async function begin(): Promise<void> {
     await merge.load();
     await tick();
-    const idle = document.activeElement === null || document.activeElement === document.body;
-    if (idle && merge.focused !== null) focusPlace(root, merge.focused);
+    if (isFocusFree() && merge.focused !== null) focusPlace(root, merge.focused);
   }
 
   function leave(): void {
@@ -206,6 +206,9 @@
     flex: 1;
     padding: var(--space-1) var(--space-5) var(--space-5);
     overflow: auto;
+  }
+  .work > :global([data-testid='file-versions']) {
+    margin-bottom: var(--space-3);
   }
   .panes {
     display: flex;
