@@ -38,7 +38,13 @@ const HEAD_PX = 104;
 /** A heading in a crowded table shows its two buttons only on hover or focus. */
 const COMPACT_HEAD = { characterPx: 7.5, paddingPx: 44, minPx: 108 };
 /** These kinds keep room for values that are entered later. */
-const COMPACT_MIN_PX: Partial<Record<ColumnSpec['kind'], number>> = { date: 128, link: 136, person: 136, choice: 136 };
+const COMPACT_MIN_PX: Partial<Record<ColumnSpec['kind'], number>> = {
+  formula: 124,
+  date: 128,
+  link: 136,
+  person: 136,
+  choice: 136,
+};
 /** The names in a crowded table keep at least this width. */
 const NAME_MIN_PX = 200;
 /** The width of the names beside the label of a colour rule. */

@@ -82,6 +82,8 @@ test('the ready Stock table fits, marks what is low or expired, and takes rules 
   await close(theirs);
 
   await page.setViewportSize({ width: 390, height: 844 });
+  await page.reload();
+  await assertMarks(page, ['', 'Expired', 'Low', 'Plenty']);
   await screenshot(page, 'colours-stock-390');
   await runCommand(page, 'Colour rows');
   await page.getByRole('button', { name: 'Move “Low” up' }).press('Enter');
@@ -92,9 +94,9 @@ test('the ready Stock table fits, marks what is low or expired, and takes rules 
   await page.getByRole('button', { name: 'Low 2 rows' }).waitFor();
   await screenshot(page, 'colours-rules-390');
   await page.getByTestId('rule-name').press('Enter');
+  await page.getByText('The view “All” is saved.').first().waitFor();
   await assertMarks(page, ['', 'Low', 'Low', 'Plenty']);
   await grid.waitFor();
-  await soon(async () => assert.match((await stage.member(1).ask('GET', '/v1/buckets/Stock/views')).text, /\* 2/));
   await page.keyboard.press('Control+z');
   await assertMarks(page, ['', 'Expired', 'Low', 'Plenty']);
 

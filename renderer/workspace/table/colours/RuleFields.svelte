@@ -89,6 +89,6 @@
   .pair {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(11rem, 1fr));
-    gap: var(--space-3);
+    gap: var(--space-3) var(--space-2);
   }
 </style>

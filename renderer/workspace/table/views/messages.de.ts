@@ -38,6 +38,13 @@ export default {
     [empty] Leer
    *[other] Keine
   }`,
+    summaryShort: `{ $summary ->
+    [average] Ø
+    [min] Min.
+    [max] Max.
+    [filled] Gefüllt
+   *[other] Leer
+  }`,
     sum: `{ $leftOut ->
     [0] { $name }: { $sum }
     [one] { $name }: { $sum }, ohne 1 Wert, der keine Zahl ist

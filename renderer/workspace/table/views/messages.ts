@@ -36,6 +36,13 @@ export const t = translator('tableViews', {
     [empty] Empty
    *[other] None
   }`,
+  summaryShort: `{ $summary ->
+    [average] Avg
+    [min] Min
+    [max] Max
+    [filled] Filled
+   *[other] Empty
+  }`,
   sum: `{ $leftOut ->
     [0] { $name }: { $sum }
     [one] { $name }: { $sum }, without 1 value that is not a number

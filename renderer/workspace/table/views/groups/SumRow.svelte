@@ -57,7 +57,7 @@
       role="gridcell"
       title={sum === '' ? undefined : text}
     >
-      {#if sum !== '' && summary !== 'sum'}<span class="name truncate">{name}</span>{/if}
+      {#if sum !== '' && summary !== 'sum'}<span class="name truncate">{t('summaryShort', { summary })}</span>{/if}
       <span class="value truncate">{sum}</span>
       {#if leftOut > 0}
         <span role="img" aria-label={text}><TriangleAlert size={13} aria-hidden="true" /></span>
@@ -131,7 +131,6 @@
     color: var(--text-muted);
   }
   .name {
-    font-size: var(--size-xs);
     font-weight: normal;
   }
   .value {
