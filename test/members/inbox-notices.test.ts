@@ -4,20 +4,20 @@ import { test, type TestContext } from 'node:test';
 import type { KeyName } from '../../main/contract/index.ts';
 import { commentsText } from '../../main/shared/comment-text.ts';
 import { readKey } from '../../main/shared/reads.ts';
-import { isUndone, undoOf, undoStep } from '../../renderer/workspace/conflicts/model/saving.ts';
-import { apiOf } from '../sim/product/view.ts';
+import { isUndone, undoOf, undoStep, type WriteApi } from '../../renderer/workspace/conflicts/model/saving.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
 const TASK = { bucket: 'lab', key: 'Order' };
 const NOTE = { bucket: 'lab', key: 'Plan.md' };
 const COLUMNS = { bucket: 'lab', columns: [{ field: 'who', label: 'Who', kind: 'person' }] } as const;
 
-async function save(
-  device: Device,
-  name: KeyName,
-  content: string | object,
-  options: { context?: string } = {},
-) {
+const apiOf = (device: Device): WriteApi => ({
+  get: (params) => device.call('get', params),
+  put: (params) => device.call('put', params),
+  delete: (params) => device.call('delete', params),
+});
+
+async function save(device: Device, name: KeyName, content: string | object, options: { context?: string } = {}) {
   const { context } = await readKey(apiOf(device), name);
   const [value, contentType] =
     typeof content === 'string' ? [content, 'text/markdown'] : [JSON.stringify(content), 'application/json'];
