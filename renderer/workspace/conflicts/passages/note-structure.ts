@@ -1,4 +1,3 @@
-/* eslint-disable ringleaf/no-bare-text -- syntax node names */
 /** Locates the passages of a merge in their note: under which heading, and inside which block. */
 import type { SyntaxNode, Tree } from '@lezer/common';
 import { parser } from '@lezer/markdown';
