@@ -16,7 +16,7 @@ export const PRESS_DONE: Operation = {
     const { api, now } = person;
     const { place, content, texts } = person.open(thing);
     const name = nameOf(place);
-    const [field, state] = [`service${now.step}`, `state${now.step}`];
+    const [field, state] = [`service${now.step}`, `outcome${now.step}`];
     const reminder = { repeat: { every: 1, unit: 'year' } } as const;
     await api.changeSchema({
       bucket: name.bucket,
