@@ -8,7 +8,6 @@
   import { FolderView } from '../workspace/table/folder-view.svelte.ts';
   import EditorPane from '../workspace/editor/EditorPane.svelte';
   import { getPanes } from '../context/panes.svelte.ts';
-  import DeleteDialog from '../workspace/folders/DeleteDialog.svelte';
   import KeyList from '../workspace/folders/KeyList.svelte';
   import NewPage from '../workspace/folders/NewPage.svelte';
   import Later from '../ui/Lazy.svelte';
@@ -43,6 +42,7 @@
   const isAlone = $derived(shown === undefined || (isNew && isTable && app.overlays.newKeyBucket === ''));
   /** Loaded lazily, because not every team has records. */
   const table = () => import('../workspace/table/TableView.svelte');
+  const deleteDialog = import('../workspace/folders/DeleteDialog.svelte').catch(() => null);
   const firstSteps = () => import('./FirstSteps.svelte');
 
   /** Only a table can show a saved view, and only a list a subfolder. */
@@ -132,7 +132,9 @@
   </div>
 {/if}
 {#if !app.isReader}
-  <DeleteDialog {deletion} onDone={afterDelete} />
+  {#await deleteDialog then dialog}
+    {#if dialog !== null}<dialog.default {deletion} onDone={afterDelete} />{/if}
+  {/await}
 {/if}
 
 <style>

@@ -17,7 +17,6 @@
   import CopiesPopover from '../../status/copies/CopiesPopover.svelte';
   import KeyMenu from './KeyMenu.svelte';
   import KeyRows from './KeyRows.svelte';
-  import SelectionBar from './SelectionBar.svelte';
   import { itemMenu } from '../menus/item-menu.ts';
   import { t as menuText } from '../menus/messages.ts';
   import { ListCommands } from './list-commands.svelte.ts';
@@ -37,6 +36,7 @@
   let { bucket, openKey, folder, deletion }: Props = $props();
 
   const app = getApp();
+  const selectionBar = import('./SelectionBar.svelte').catch(() => null);
   const uploads = getUploads();
   const browser = untrack(() => new BucketBrowser(app, bucket, readListOrder(window.localStorage)));
   onDestroy(() => browser.close());
@@ -294,7 +294,9 @@
   <KeyMenu items={menu} onPick={pick}>
     <KeyRows {browser} {selection} {copies} {lines} {openKey} onOpen={open} onCopies={(key) => (copiesOf = key)} />
   </KeyMenu>
-  {#if selection.isActive}<SelectionBar {selection} {commands} />{/if}
+  {#await selectionBar then bar}
+    {#if bar !== null && selection.isActive}<bar.default {selection} {commands} />{/if}
+  {/await}
   {#if copiesOf !== null}
     {@const key = copiesOf}
     <CopiesPopover
