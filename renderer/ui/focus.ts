@@ -3,7 +3,7 @@ import { OPEN_LAYER } from './layers.ts';
 
 export const LIST = '.key-list [role=listbox]';
 /** Best first: the open page, the list, table or cards, and the screen's heading. */
-const PLACES = ['[data-open-page]', LIST, '.records [data-card]', '.records [role=grid]', '.screen h1'];
+const PLACES = ['[data-open-page]', LIST, '.records [data-card]', '.records [role=grid]', 'h1'];
 
 let watch: AbortController | undefined;
 let preferred: readonly string[] = [];
