@@ -45,7 +45,7 @@ test('a task, a mention and an overruled version reach a colleague who was off',
   await anna.keyboard.insertText('about the freezer');
   await saved('Notes', 'Meeting', /@Ben Ito about the freezer/);
   await goTo(anna, '#/keys/Tasks/Order%20tips');
-  await anna.getByTestId('editor').getByLabel('Owner', { exact: true }).click();
+  await anna.getByRole('combobox', { name: 'Owner' }).click();
   await anna.getByRole('option', { name: 'Ben Ito' }).click();
   await saved('Tasks', 'Order tips', /Ben Ito/);
   await goTo(anna, '#/conflicts/Stock/Confocal');
