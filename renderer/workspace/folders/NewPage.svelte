@@ -12,13 +12,12 @@
   import Button from '../../ui/Button.svelte';
   import { freeKey } from '../../client/free-key.ts';
   import { namesakeOf, titledKey } from '../../client/typed-keys.ts';
-  import { withDefaults } from '../../content/columns/defaults/new-row.ts';
   import { fieldsIn, isAmongRecords, recordTemplate } from '../../content/forms/record-template.ts';
   import { kindOfName, templateOf, TEMPLATES } from '../../content/forms/templates.ts';
   import { messageOf } from '../../client/client.ts';
   import { isSameKey } from '../../../main/shared/same-key.ts';
   import { visible } from '../../../main/shared/visible.ts';
-  import type { KeyName } from '../../../main/contract/index.ts';
+  import type { ColumnSpec, KeyName } from '../../../main/contract/index.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { FIRST_FOLDER, validateName } from '../../client/key-name.ts';
   import ErrorText from '../../ui/ErrorText.svelte';
@@ -133,9 +132,21 @@
     open({ bucket: table, key: overlays.newKeyPath + titledKey(title.trim()) }, 'record', await newRow(table));
   }
 
-  async function newRow(table: string): Promise<string> {
+  async function newRow(table: string): Promise<string | null> {
     const { columns } = await app.client.schema({ bucket: table }).catch(() => ({ columns: [] }));
-    return withDefaults(neighbours.record, columns);
+    return rowWithDefaults(columns);
+  }
+
+  /** Returns `null` after reporting an error. */
+  async function rowWithDefaults(columns: readonly ColumnSpec[]): Promise<string | null> {
+    if (columns.every((column) => column.default === undefined)) return neighbours.record;
+    try {
+      const { withDefaults } = await import('../../content/columns/defaults/new-row.ts');
+      return withDefaults(neighbours.record, columns);
+    } catch (error) {
+      notify('error', messageOf(error));
+      return null;
+    }
   }
 
   /** Stays on the blank page if `text` is `null`. */
@@ -150,12 +161,13 @@
   }
 
   /** `undefined` unless the table has a title column, in which titles may repeat. */
-  async function titledRow(table: string, typed: string): Promise<{ name: KeyName; text: string } | undefined> {
+  async function titledRow(table: string, typed: string): Promise<{ name: KeyName; text: string | null } | undefined> {
     const { columns } = await app.client.schema({ bucket: table }).catch(() => ({ columns: [] }));
     const column = titleColumn(columns);
     if (column === undefined) return undefined;
     const name = { bucket: table, key: overlays.newKeyPath + titledKey(typed || UNTITLED) };
-    return { name, text: withField(withDefaults(neighbours.record, columns), column.field, JSON.stringify(typed)) };
+    const row = await rowWithDefaults(columns);
+    return { name, text: row === null ? null : withField(row, column.field, JSON.stringify(typed)) };
   }
 
   function freeKeyFor(name: KeyName): Promise<string> {
