@@ -97,3 +97,28 @@ test('two people who each give their own row the name, apart, get two rows', TIM
   await take(ben, 3);
   await expect(['A 9', 'B 45']);
 });
+
+test('three rows that were added apart each keep their id and count', TIMEOUT, async (t) => {
+  const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo']);
+  await ada.call('beginBucket', { bucket });
+  await ada.call('put', { bucket, key: 'Scrap', value: '{}', ...JSON_VALUE });
+  await ada.call('deleteRecord', { bucket, key: 'Scrap' });
+  await team.pass(5_000);
+  await team.separate([ada], [ben], [cleo]);
+  const ids: string[] = [];
+  for (const [at, device] of [ada, ben, cleo].entries()) {
+    await device.call('put', { ...NAME, value: `{"room":"${device.name}","n":10}`, ...JSON_VALUE });
+    await take(device, at + 1);
+    ids.push((await device.call('recordIds', { bucket, keys: [NAME.key] })).ids[0]!);
+  }
+  await team.heal();
+  await team.pass(30_000);
+  const keys = [NAME.key, ...(await keep(ada, 'ada')).toSorted()];
+  const rows = ['ada 9', 'ben 8', 'cleo 7'];
+  assert.deepEqual(await Promise.all(keys.map((key) => rowAt(ada, key))), rows);
+  await team.pass(30_000);
+  for (const [at, id] of ids.entries()) {
+    const record = await ben.call('findRecord', { id });
+    assert.equal(record.state === 'found' && (await rowAt(ben, record.key)), rows[at]);
+  }
+});
