@@ -42,7 +42,7 @@ export async function resolveTitles(
 /** A text that names no row may be the key of a note or a file. */
 async function idsByTitle(client: Client, bucket: string, titles: readonly string[]): Promise<Map<string, string>> {
   const ids = new Map<string, string>();
-  const rows = await loadTitles(client, bucket);
+  const { titles: rows } = await loadTitles(client, bucket);
   const unambiguous = titles.filter((title) => rows.find(title).length < 2);
   for (const some of chunks(unambiguous, KEYS_PER_REQUEST)) {
     const keys = some.map((title) => rows.find(title)[0] ?? title);
@@ -55,16 +55,22 @@ async function idsByTitle(client: Client, bucket: string, titles: readonly strin
   return ids;
 }
 
-export async function loadTitles(client: Pick<Api, 'rows' | 'schema'>, bucket: string): Promise<RowTitles> {
+/** `isComplete` is false if some rows are only on offline devices. */
+export async function loadTitles(
+  client: Pick<Api, 'rows' | 'schema'>,
+  bucket: string,
+): Promise<{ readonly titles: RowTitles; readonly isComplete: boolean }> {
   const { columns } = await client.schema({ bucket });
   const rows = new Map<string, string>();
   let after: string | undefined;
+  let isComplete = true;
   do {
     const page = await client.rows({ bucket, limit: PAGE_ROWS, ...(after !== undefined && { after }) });
     for (const row of page.rows) rows.set(row.key, titleOfRow(row.key, columns, rowOf(row)?.values ?? {}));
+    isComplete &&= page.partial === undefined;
     after = page.next;
   } while (after !== undefined);
-  return new RowTitles(rows);
+  return { titles: new RowTitles(rows), isComplete };
 }
 
 /** Returns a function that gives the key of the only row that a text can mean. */
@@ -72,7 +78,7 @@ export async function loadKeyFinder(
   client: Pick<Api, 'rows' | 'schema'>,
   bucket: string,
 ): Promise<(title: string) => string | undefined> {
-  const titles = await loadTitles(client, bucket);
+  const { titles } = await loadTitles(client, bucket);
   return (title) => {
     const [key, rival] = titles.find(title);
     return rival === undefined ? key : undefined;

@@ -8,7 +8,7 @@ export type Missing = ({ readonly column: ColumnSpec } | { readonly bucket: stri
   readonly names: readonly string[];
 };
 
-/** An ambiguous name is not missing, and neither is a title in a table that cannot be read. */
+/** An ambiguous name is not missing, and neither is a title in a table that cannot be read in full. */
 export async function findMissing(
   client: Pick<Api, 'rows' | 'schema'>,
   cells: readonly PastedCell[],
@@ -16,8 +16,9 @@ export async function findMissing(
   const missing: Missing[] = [];
   const links = cells.flatMap((cell) => titleIn(cell) ?? []);
   for (const bucket of new Set(links.map((link) => link.bucket))) {
-    const titles = await loadTitles(client, bucket).catch(() => undefined);
-    const unknown = links.filter((link) => link.bucket === bucket && titles?.find(link.key).length === 0);
+    const loaded = await loadTitles(client, bucket).catch(() => undefined);
+    if (loaded?.isComplete !== true) continue;
+    const unknown = links.filter((link) => link.bucket === bucket && loaded.titles.find(link.key).length === 0);
     missing.push({ bucket, names: distinct(unknown.map(({ key }) => key)) });
   }
   for (const column of new Set(cells.map(({ kind }) => kind))) {

@@ -22,3 +22,8 @@ test('each unknown name is missing once, and a known or ambiguous one is not', a
 test('nothing is missing from a table that cannot be read', async () => {
   assert.deepEqual(await findMissing({ ...client, rows: () => Promise.reject(new Error('offline')) }, links), []);
 });
+
+test('nothing is missing from a table with rows on offline devices', async () => {
+  const page = { rows, others: 0, partial: [3] };
+  assert.deepEqual(await findMissing({ ...client, rows: () => Promise.resolve(page) }, links), []);
+});
