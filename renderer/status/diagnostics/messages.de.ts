@@ -44,13 +44,13 @@ export default {
     youChanged: `{ $kind ->
       [delete] Sie haben { $what } gelöscht
       [resolved] Sie haben { $what } zusammengeführt
-     *[put] Sie haben { $what } geschrieben
+     *[put] Sie haben { $what } gespeichert
     }`,
     expired: 'Die Regel des Ordners hat { $what } automatisch gelöscht',
     otherChanged: `{ $kind ->
       [delete] { $name } hat { $what } gelöscht
       [resolved] { $name } hat { $what } zusammengeführt
-     *[put] { $name } hat { $what } geschrieben
+     *[put] { $name } hat { $what } gespeichert
     }`,
     renamed: `{ $who ->
       [you] Sie haben { $from } in { $to } umbenannt

@@ -42,13 +42,13 @@ export const t = translator('diagnostics', {
   youChanged: `{ $kind ->
     [delete] You deleted { $what }
     [resolved] You merged { $what }
-   *[put] You wrote { $what }
+   *[put] You saved { $what }
   }`,
   expired: 'The folder’s rule deleted { $what } automatically',
   otherChanged: `{ $kind ->
     [delete] { $name } deleted { $what }
     [resolved] { $name } merged { $what }
-   *[put] { $name } wrote { $what }
+   *[put] { $name } saved { $what }
   }`,
   renamed: `{ $who ->
     [you] You renamed { $from } to { $to }

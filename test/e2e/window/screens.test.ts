@@ -270,9 +270,9 @@ test('activity updates live and can be filtered and exported', TIMEOUT, async ()
   const line = (words: string | RegExp) => page.getByTestId('activity-line').filter({ hasText: words });
   await page.getByTestId('activity').waitFor();
   await write(member(1), 'diary/monday', 'a', '?w=all');
-  await line(`${writer(1)} wrote diary/monday`).waitFor();
+  await line(`${writer(1)} saved diary/monday`).waitFor();
   for (let count = 0; count < 7; count += 1) await write(member(0), `diary/day-${count}`, 'x');
-  await line('You wrote 7 records in diary').waitFor();
+  await line('You saved 7 records in diary').waitFor();
   await write(member(1), 'diary/monday', 'b', '?w=all');
   await line('diary/monday has versions').waitFor();
 
@@ -335,7 +335,7 @@ test('activity shows an empty state and reports a stopped member', TIMEOUT, asyn
   await page.getByTestId('empty-state').filter({ hasText: 'Quiet so far' }).waitFor();
   await assertAccessible(page, 'quiet activity');
   await write(alone, 'notes/first', 'a');
-  await page.getByTestId('activity-line').filter({ hasText: 'You wrote notes/first' }).waitFor();
+  await page.getByTestId('activity-line').filter({ hasText: 'You saved notes/first' }).waitFor();
   await alone.kill();
   await page.getByTestId('engine-lost').waitFor();
   await soon(async () => assert.equal(await page.getByTestId('activity-line').count(), 1, 'what was known stays'));

@@ -55,10 +55,10 @@ test('successive writes of one person are one line', () => {
     put('z', 'ada', 40),
   ];
   assert.deepEqual(said(entries), [
-    'ada on ADA wrote 3 records in b',
-    'You wrote b/x',
-    'ada on ADA wrote b/y',
-    'ada on ADA wrote b/z',
+    'ada on ADA saved 3 records in b',
+    'You saved b/x',
+    'ada on ADA saved b/y',
+    'ada on ADA saved b/z',
   ]);
   assert.deepEqual(
     linesOf(entries, NAMES, ALL)[0]?.keys.map(({ key }) => key),
@@ -96,7 +96,7 @@ test('automatic merges share one line without an author', () => {
 
 test('several saves of one record are one line', () => {
   const [line] = linesOf([put('a', 'ada', 0, 0, { count: 4 })], NAMES, ALL);
-  assert.deepEqual([line?.words, line?.detail], ['ada on ADA wrote b/a', '4 saves.']);
+  assert.deepEqual([line?.words, line?.detail], ['ada on ADA saved b/a', '4 saves.']);
 });
 
 test('a delayed write is shown as having arrived', () => {
