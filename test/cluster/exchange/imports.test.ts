@@ -107,3 +107,27 @@ test('an invalid layout option is refused, and so is asNew for an archive', TIME
     assert.equal((await post(query, Buffer.from('a,b\n1,2'))).status, 400, query);
   assert.equal((await post('?asNew=true', zipOf([{ name: 'a.md', content: 'a' }]))).status, 400);
 });
+
+test('programs get the defaults of columns only with an option', TIMEOUT, async (t) => {
+  const path = '/v1/buckets/tasks';
+  await anna.ask('PUT', `${path}/columns`, {
+    body: JSON.stringify({ columns: [{ field: 'state', default: { value: 'Open' } }] }),
+    headers: { 'content-type': 'application/json' },
+  });
+  for (const defaults of [false, true]) {
+    const options = defaults ? ['--defaults'] : [];
+    const csv = (key: string) => `key,room\n${key}-${defaults},B2\n`;
+    const file = join(folderWith(t, { 'tasks.csv': csv('file') }), 'tasks.csv');
+    await ringleaf('put', 'tasks', `put-${defaults}`, '{"room":"B2"}', ...options).ended;
+    await ringleaf('import', file, '--bucket', 'tasks', ...options).ended;
+    await anna.ask('POST', `${path}/import${defaults ? '?defaults=true' : ''}`, {
+      body: csv('posted'),
+      headers: { 'content-type': 'text/csv' },
+    });
+    for (const key of ['put', 'file', 'posted']) {
+      const record = (await anna.ask('GET', `${path}/keys/${key}-${defaults}`)).json();
+      assert.deepEqual(record, { room: 'B2', ...(defaults && { state: 'Open' }) }, key);
+    }
+  }
+  assert.match((await ringleaf('put', 'tasks', 'list', '[]', '--defaults').ended).err, /must be a JSON object/);
+});
