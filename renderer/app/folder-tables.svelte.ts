@@ -2,7 +2,7 @@
 import { createContext } from 'svelte';
 import type { ColumnSpec, SavedView, TableSchema } from '../../main/contract/index.ts';
 import { eachLimit } from '../../main/shared/each-limit.ts';
-import { ALL_VIEW } from '../../main/shared/table/colour-rules.ts';
+import { viewsWithTabs } from '../../main/shared/table/colour-rules.ts';
 import { liveQuery } from '../client/live-query.svelte.ts';
 import type { App } from '../context/app.svelte.ts';
 import { readViewSettings } from '../workspace/table/view-settings.ts';
@@ -34,7 +34,7 @@ export class FolderTables {
   }
 
   viewsOf(bucket: string): readonly SavedView[] {
-    return this.#schemas.get(bucket)?.views.filter(({ id }) => id !== ALL_VIEW) ?? [];
+    return viewsWithTabs(this.#schemas.get(bucket)?.views ?? []);
   }
 
   /** Keeps the schemas current until the calling component is destroyed. Only new and changed ones are read. */

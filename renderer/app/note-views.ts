@@ -1,5 +1,6 @@
 /** Lists, draws and opens the views that notes embed. */
 import { flushSync, mount, unmount } from 'svelte';
+import { viewsWithTabs } from '../../main/shared/table/colour-rules.ts';
 import { folderName } from '../client/folder-names.ts';
 import type { Embed } from '../content/files/picture-store.ts';
 import type { LabelledView, ViewName, ViewSource } from '../content/notes/view-links.ts';
@@ -22,7 +23,7 @@ async function viewsOf({ client }: App, bucket: string): Promise<readonly Labell
   const label = folderName(bucket);
   return [
     { bucket, view: '', label },
-    ...views.map(({ id, name }) => ({ bucket, view: id, label: `${label} · ${name}` })),
+    ...viewsWithTabs(views).map(({ id, name }) => ({ bucket, view: id, label: `${label} · ${name}` })),
   ];
 }
 

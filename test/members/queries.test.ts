@@ -378,3 +378,12 @@ test('linked records do not wait for a teammate whose disk has stalled', TIMEOUT
   assert.deepEqual([keysOf(page), codesOf(page)], [['bolt'], []]);
   assert.ok(tookMs < 1_000, `${tookMs} ms`);
 });
+
+test('a view keeps its name when the tab All gets colour rules', TIMEOUT, async (t) => {
+  const { ada } = await formTeam(t, ['ada']);
+  await put(ada, { bolt: { n: 1 }, nut: { n: 2 } });
+  await ada.call('changeSchema', { bucket, changes: [{ view: '@all', set: { name: 'All', colours: [] } }] });
+  assert.deepEqual(keysOf(await query(ada, { view: 'All' })), ['bolt', 'nut']);
+  await ada.call('changeSchema', { bucket, changes: [{ view: 'own', set: { name: 'ALL', search: 'nut' } }] });
+  for (const view of ['All', 'all']) assert.deepEqual(keysOf(await query(ada, { view })), ['nut']);
+});

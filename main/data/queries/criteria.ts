@@ -9,6 +9,7 @@ import { ambiguityOf, reviewFormula, type Review } from '../../shared/formula/re
 import { columnsNamed } from '../../shared/meaning/columns.ts';
 import { t } from '../../shared/messages/queries.ts';
 import { orderOf } from '../../shared/table/arrangement.ts';
+import { viewsWithTabs } from '../../shared/table/colour-rules.ts';
 import { NAME_COLUMN, type Order } from '../../shared/table/rows.ts';
 
 export interface Criteria {
@@ -104,12 +105,15 @@ export function withSuggestion(error: ApiError, review: Review | undefined): Api
   return review?.suggestion === undefined ? error : new ApiError(error.code, `${error.message} — ${review.suggestion}`);
 }
 
+/** The view that holds the colours of "All" comes last, so it never takes the name of another view. */
 function findView(views: readonly SavedView[], name: string): SavedView {
   const [view, ...others] =
     [
       views.filter(({ id }) => id === name),
-      views.filter((one) => one.name === name),
-      views.filter((one) => one.name.toLowerCase() === name.toLowerCase()),
+      ...[viewsWithTabs(views), views].flatMap((some) => [
+        some.filter((one) => one.name === name),
+        some.filter((one) => one.name.toLowerCase() === name.toLowerCase()),
+      ]),
     ].find(({ length }) => length > 0) ?? [];
   if (view === undefined) throw new ApiError('BAD_REQUEST', t.phrase('unknownView', { name }));
   if (others.length === 0) return view;

@@ -5,6 +5,11 @@ import type { ColourRule, RowColour, SavedView } from '../../contract/tables.ts'
 export const ALL_VIEW = '@all';
 export const ROW_COLOURS: readonly RowColour[] = ['red', 'amber', 'green', 'blue', 'grey'];
 
+/** The saved views without `ALL_VIEW`. */
+export function viewsWithTabs(views: readonly SavedView[]): readonly SavedView[] {
+  return views.filter(({ id }) => id !== ALL_VIEW);
+}
+
 export function colourRules(view: SavedView | undefined): readonly ColourRule[] {
   return Array.isArray(view?.colours) ? view.colours.filter(isColourRule) : [];
 }

@@ -11,7 +11,7 @@
     PLAIN,
     suspendedFilters,
   } from '../../../../main/shared/table/arrangement.ts';
-  import { ALL_VIEW } from '../../../../main/shared/table/colour-rules.ts';
+  import { ALL_VIEW, viewsWithTabs } from '../../../../main/shared/table/colour-rules.ts';
   import { visible, visibleText } from '../../../../main/shared/visible.ts';
   import { visibleFolder } from '../../../client/folder-names.ts';
   import Value from '../../../content/columns/values/Value.svelte';
@@ -39,7 +39,9 @@
   onDestroy(() => table.close());
 
   const { schema } = table;
-  const saved = $derived(schema.views.find(({ id }) => id === view) ?? schema.views.find(({ name }) => name === view));
+  const saved = $derived(
+    schema.views.find(({ id }) => id === view) ?? viewsWithTabs(schema.views).find(({ name }) => name === view),
+  );
   const arrangement = $derived(saved === undefined ? PLAIN : arrangementOf(saved, table.allColumns));
   const suspended = $derived(saved === undefined ? [] : suspendedFilters(saved, table.allColumns));
   const isViewGone = $derived(view !== '' && saved === undefined);

@@ -21,7 +21,7 @@ import {
   type Arrangement,
   type Layout,
 } from '../../../../main/shared/table/arrangement.ts';
-import { ALL_VIEW } from '../../../../main/shared/table/colour-rules.ts';
+import { ALL_VIEW, viewsWithTabs } from '../../../../main/shared/table/colour-rules.ts';
 import { layoutColumns } from './layout-columns.ts';
 import { t } from './messages.ts';
 import type { UndoStack } from '../../../context/undo/undo-stack.svelte.ts';
@@ -50,7 +50,7 @@ export class TableViews {
   areColoursOpen = $state(false);
   #isClosed = false;
 
-  readonly all = $derived.by(() => this.#table.schema.views.filter(({ id }) => id !== ALL_VIEW));
+  readonly all = $derived.by(() => viewsWithTabs(this.#table.schema.views));
   readonly open = $derived(this.all.find(({ id }) => id === this.#openId));
   /** The remembered view is still loading. */
   readonly isLoading = $derived.by(() => this.#openId !== null && !this.#table.schema.isLoaded);
