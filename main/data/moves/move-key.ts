@@ -200,7 +200,7 @@ export async function separateRecord(
 ): Promise<Separated | undefined> {
   if (!isFollowedIn(ports, name.bucket)) return undefined;
   const lineage = await lineageOf(ports, name, read);
-  if (!lineage.isComplete) throw stillArriving();
+  if (!lineage.isComplete) return undefined;
   const values = read.siblings.filter(isLive);
   // A departure would rename the stay of a record without an arrival.
   if (values.some(({ past }) => lineage.arrivalsOf(past).length === 0)) return undefined;
