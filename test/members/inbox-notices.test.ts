@@ -147,3 +147,26 @@ test('of two rows that were added apart, the dropped one is reported', async (t)
   await save(ada, TASK, { room: 'ada' });
   await shows(desk, 'overruled Order');
 });
+
+test('editing another record to the same text does not count as keeping a version', async (t) => {
+  const { ada, desk, shows, disagree } = await setUp(t);
+  const other = { ...NOTE, key: 'Other.md' };
+  await save(ada, other, 'Meet soon');
+  await disagree(NOTE);
+  await save(ada, other, 'Meet on Tuesday');
+  await save(ada, NOTE, 'Meet on Friday');
+  await shows(desk, 'overruled Plan.md');
+});
+
+test('a copy that an undo has deleted does not count as keeping a version', async (t) => {
+  const { ada, desk, shows, disagree } = await setUp(t);
+  const conflict = await disagree(NOTE);
+  const copy = await save(ada, { ...NOTE, key: 'Copy.md' }, 'Meet on Tuesday');
+  const { context } = await save(ada, NOTE, 'Meet on Friday');
+  const value = { value: 'Meet on Friday', encoding: 'utf8', contentType: 'text/markdown' } as const;
+  let undo = undoOf(NOTE, conflict, { context, newKeys: [{ key: 'Copy.md', context: copy.context }], value });
+  for (let step = 0; step < 10 && !isUndone(undo); step += 1) undo = await undoStep(apiOf(ada), undo);
+  await shows(desk);
+  await save(ada, NOTE, 'Meet on Friday');
+  await shows(desk, 'overruled Plan.md');
+});

@@ -15,6 +15,7 @@ import { setUp } from '../../base/engine/internal-buckets.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { dotOf, hashOf, isLive, storedContext, withContexts } from '../../base/formats/versions.ts';
+import { setNewest } from '../../base/runtime/newest.ts';
 import { savedRows, type SavedRows } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { type Progress, WorkQueue } from '../../base/runtime/work-queue.ts';
@@ -77,6 +78,8 @@ class NoticeSender {
   readonly #conflicts = new Map<string, true>();
   /** The hashes of those siblings, each with the key to which it was copied since. */
   readonly #copies = new Map<string, string | undefined>();
+  /** The sizes of those siblings, so that writes of other sizes are not hashed. */
+  readonly #sizes = new Map<number, true>();
   #schemaChanges = 0;
 
   constructor(scope: Scope, init: SenderInit) {
@@ -118,17 +121,25 @@ class NoticeSender {
   #noteRead(name: KeyName, outcome: Outcome): Outcome {
     if (outcome.kind !== 'read') return outcome;
     if (outcome.siblings.length > 1) {
-      remember(this.#conflicts, keyId(name), true);
-      for (const hash of outcome.siblings.map(({ value }) => hashOf(value)))
-        remember(this.#copies, hash, this.#copies.get(hash));
+      setNewest(this.#conflicts, keyId(name), true, REMEMBERED_MAX);
+      for (const { value } of outcome.siblings) {
+        if (value === undefined) continue;
+        const hash = hashOf(value);
+        setNewest(this.#copies, hash, this.#copies.get(hash), REMEMBERED_MAX);
+        setNewest(this.#sizes, value.length, true, REMEMBERED_MAX);
+      }
     }
     return outcome;
   }
 
+  /** Only a write without a context makes a copy. The undo of a merge restores the version and deletes its copy. */
   #noteCopy(put: Put): void {
-    if (this.#copies.size === 0 || !isLive(put) || this.#conflicts.has(keyId(put))) return;
-    const hash = hashOf(put.value);
-    if (this.#copies.has(hash)) this.#copies.set(hash, keyId(put));
+    const { value, context = '', writeId = '' } = put;
+    if (value === undefined || !this.#sizes.has(value.length)) return;
+    const isCopy = context === '' && !this.#conflicts.has(keyId(put));
+    if (!isCopy && !writeId.startsWith(APART)) return;
+    const hash = hashOf(value);
+    if (this.#copies.has(hash)) this.#copies.set(hash, isCopy ? keyId(put) : undefined);
   }
 
   /** Lets most writes pass without parsing or reading anything. */
@@ -242,13 +253,7 @@ class NoticeSender {
     const { engine, store } = this.#init;
     const changes = this.#schemaChanges;
     const columns = this.#columns.get(bucket) ?? (await readLocalSchema(engine, store, bucket)).columns;
-    if (changes === this.#schemaChanges) remember(this.#columns, bucket, columns);
+    if (changes === this.#schemaChanges) setNewest(this.#columns, bucket, columns, REMEMBERED_MAX);
     return columns;
   }
-}
-
-/** Sets an entry, and evicts the oldest one of a full map. */
-function remember<T>(map: Map<string, T>, key: string, value: T): void {
-  map.set(key, value);
-  if (map.size > REMEMBERED_MAX) map.delete(map.keys().next().value ?? '');
 }
