@@ -130,15 +130,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   const unreplicated = await UnreplicatedFiles.open(scope, { store, parts: new FileParts(engine) });
   const files = new Files({ engine, roomBytes, local: local.copies, team: local.team, unreplicated, level });
   const documents = new FileTexts(scope, { engine, files, self });
-  const search = openSearch(scope, {
-    dataDir,
-    store,
-    team: teamId,
-    partitions,
-    engine,
-    comments: engine,
-    documents,
-  });
+  const search = openSearch(scope, { dataDir, store, team: teamId, partitions, engine, comments: engine, documents });
   const isPaused = (): boolean => isReader(engine);
   const portsOf = (one: Engine) => ({ ...movePortsOf(keepingFiles(one, files)), self, level });
   const moves = portsOf(engine);
