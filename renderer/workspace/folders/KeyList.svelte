@@ -134,7 +134,12 @@
     return true;
   }
 
-  const SHORTCUTS: Readonly<Record<string, string>> = { open: 'Enter', rename: 'F2', copies: 'c', delete: 'Del' };
+  const SHORTCUTS: Readonly<Record<string, { key: string }>> = {
+    open: { key: 'Enter' },
+    rename: { key: 'F2' },
+    copies: { key: 'c' },
+    delete: { key: 'Del' },
+  };
   const menuOf = itemMenu();
   const menu = $derived.by(() => {
     const [first, other] = selection.targets;
@@ -149,7 +154,7 @@
         note && { id: 'copies', label: t('menuCopies'), run: () => (copiesOf = note.key) },
         !selection.isActive && { id: 'choose', label: t('chooseSeveral'), run: beginChoosing },
       ],
-    }).map((item) => ({ ...item, key: SHORTCUTS[item.id] }));
+    }).map((item) => ({ ...item, ...SHORTCUTS[item.id] }));
   });
 
   function toTeam(): void {
