@@ -28,7 +28,7 @@
       column === undefined || column.deleted ? [] : [{ number, column, label: labels[number - 1] ?? '' }],
     ),
   );
-  const query: LiveQuery<readonly VersionText[]> = liveQuery(
+  const query: LiveQuery<VersionText[]> = liveQuery(
     app,
     () => Promise.all(versions.map((version) => withText(app.client, name, version))),
     { when: ({ type }) => type === 'members' && failed.length > 0, throttleMs: 5_000 },
