@@ -41,13 +41,13 @@ test('a question about a row reaches a colleague, who answers', TIMEOUT, async (
   await assertUsable(anna, 'a comment with its list of people');
   await anna.keyboard.press('Enter');
   await anna.keyboard.insertText('<i>brass</i> or **steel**?');
-  await anna.keyboard.press('Control+Enter');
+  const toast = (page: Page) => page.locator('[data-sonner-toast]').getByRole('button', { name: 'Open' });
+  // A toast closes by itself, so the wait begins before the comment is sent.
+  await Promise.all([toast(ben).waitFor(), anna.keyboard.press('Control+Enter')]);
   await shows(anna, question);
   await focused(anna, 'add-comment').waitFor();
   await goTo(anna, '#/home');
 
-  const toast = (page: Page) => page.locator('[data-sonner-toast]').getByRole('button', { name: 'Open' });
-  await toast(ben).waitFor();
   await ben.getByTestId('nav-inbox-count').click();
   const row = ben.getByTestId('mention-row').filter({ hasText: question });
   await row.waitFor();
@@ -62,9 +62,8 @@ test('a question about a row reaches a colleague, who answers', TIMEOUT, async (
   await ben.keyboard.press('Delete');
   await ben.keyboard.press('Control+Shift+M');
   await focused(ben, 'comment-input').fill('Brass, please.');
-  await ben.getByTestId('comment-send').click();
 
-  await toast(anna).click();
+  await Promise.all([toast(anna).click(), ben.getByTestId('comment-send').click()]);
   await focused(anna, 'comment').getByText('Brass, please.').waitFor();
   await screenshotThemes(anna, 'comments-row');
 
