@@ -19,12 +19,13 @@ import {
 import { encodeValue, mergeVersionOf } from '../../base/formats/values.ts';
 import { areRivalStocktakings } from '../../shared/merge/stocktakings.ts';
 import { groupEqual, kindOf } from '../../shared/merge/versions.ts';
-import { dotOf, isLive } from '../../base/formats/versions.ts';
+import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
+import { isCreation } from './identity.ts';
 import { homeAfter, lineageOf, partsOf } from './lineage.ts';
 import { deletionsOf, expiryMarksIn, originMark } from './marks.ts';
-import type { MovePorts } from './ports.ts';
+import { isFollowedIn, type MovePorts } from './ports.ts';
 import { lineageSeenBy, originsOf, staysOf } from './origin.ts';
-import type { Content } from './writes.ts';
+import { type Content, isByMember } from './writes.ts';
 
 export interface Counted<V extends Content = ReadSibling> {
   readonly version: V;
@@ -194,4 +195,32 @@ export async function homeOf(
 /** The stay that the movements of a write with context `past` belong to. */
 export async function stayAt(ports: MovePorts, name: KeyName, past: CausalContext): Promise<string> {
   return staysOf(await lineageSeenBy(ports, name, past), past)[0];
+}
+
+/**
+ * Gives a sibling the movements of those siblings that descend from the same creation. This separates the counts of
+ * values that were created at one key apart and still have the same origin: those from before level 2, and those
+ * written over the same deletion.
+ */
+export async function alignedApart(
+  ports: MovePorts,
+  name: KeyName,
+  read: ReadOutcome,
+  version: ReadSibling,
+): Promise<ReadSibling> {
+  if (!needsAligning(read) || !isFollowedIn(ports, name.bucket)) return version;
+  const { versions } = await ports.keys.history(name);
+  const lineage = await lineageOf(ports, name, read, versions);
+  const creations = [...read.siblings, ...versions].filter(
+    (one) => isLive(one) && !isByMember(one) && one.origin === undefined && isCreation(name, one),
+  );
+  const hasOwnCreation = (one: ReadSibling, other: ReadSibling): boolean =>
+    creations.some(({ dot }) => covers(covering([one]), dotOf(dot)) && !covers(covering([other]), dotOf(dot)));
+  const related = read.siblings.filter((one) =>
+    lineage.arrivalsOf(covering([one, version])).length === 0
+      ? lineage.isSameNote(covering([one]), covering([version]))
+      : !(hasOwnCreation(one, version) && hasOwnCreation(version, one)),
+  );
+  const others = await Promise.all(related.map((one) => counted(ports, name, one, related)));
+  return aligned(await counted(ports, name, version, related), others).version;
 }

@@ -5,7 +5,7 @@ import type { KeyName } from '../../contract/index.ts';
 import { splitExtension } from '../../base/formats/name-type.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
 import { unusedKey } from '../../data/moves/unused-key.ts';
-import { alignedApart } from '../../data/moves/own-counts.ts';
+import { alignedApart } from '../../data/moves/counted.ts';
 import { followAndSeparate, separateRecord } from '../../data/moves/move-key.ts';
 import { covering, isLive } from '../../base/formats/versions.ts';
 import type { MovePorts } from '../../data/moves/ports.ts';
