@@ -20,6 +20,7 @@ export default {
     treeMove: 'Durch die Ordner gehen',
     treeExpand: 'Unterordner und Ansichten ein- oder ausblenden',
     treeOpen: 'Öffnen',
+    linkMenu: 'Menü der verlinkten Notiz, Zeile oder Datei',
     treeMenu: 'Menü des Ordners',
     editor: 'Editor',
     save: 'Speichern',

@@ -18,6 +18,7 @@ export const t = translator('help', {
   treeMove: 'Move through the folders',
   treeExpand: 'Show or hide subfolders and views',
   treeOpen: 'Open',
+  linkMenu: 'The menu of a linked note, row or file',
   treeMenu: 'The folder’s menu',
   editor: 'Editor',
   save: 'Save',

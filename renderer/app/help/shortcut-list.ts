@@ -39,6 +39,7 @@ export const shortcutGroups = (): readonly ShortcutGroup[] => [
       ...ALL_SCREENS.flatMap(({ screen, label, letter }) =>
         label === null || letter === null ? [] : [row(`g ${letter}`, t('goTo', { screen: label() }), screen)],
       ),
+      row('Shift F10', t('linkMenu')),
       row('?', t('thisHelp'), 'help'),
     ],
   },

@@ -27,6 +27,7 @@ const GROUPS_BY_PATH: Readonly<Record<string, readonly string[]>> = {
   'ui/Drawer.svelte': ['Everywhere'],
   'ui/': ['Editor'],
   'app/PaletteDialog.svelte': [],
+  'app/LinkMenu.svelte': ['Everywhere'],
   'app/tree/': ['Sidebar'],
   'workspace/editor/': ['Editor'],
   'workspace/editor/typed-ahead.ts': [],

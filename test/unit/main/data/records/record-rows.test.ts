@@ -30,6 +30,7 @@ test('a page has its records’ values and counts the rest', async () => {
       { key: 'b', text: '{"n":3}', context: 'seen', siblings: 2 },
     ],
     others: 1,
+    files: ['note.md'],
     next: 'last',
   });
 });
