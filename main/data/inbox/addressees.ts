@@ -29,6 +29,15 @@ export function rowOf({ value, contentType }: Content): Readonly<Record<string, 
   return languageOf(contentType) === 'json' ? parseJsonOrNull(ROW, DECODER.decode(value)) : null;
 }
 
+/** Whether any field of a row holds a person's name. */
+export function namesPerson(content: Content, people: readonly Pick<Person, 'name' | 'aliases'>[]): boolean {
+  const resolve = nameResolver(people);
+  const texts = Object.values(rowOf(content) ?? {})
+    .flat()
+    .filter((cell) => typeof cell === 'string');
+  return texts.map((text) => resolve(text)).some((text) => people.some(({ name }) => name === text));
+}
+
 export function addresseesOf(
   content: Content,
   columns: readonly ColumnSpec[],

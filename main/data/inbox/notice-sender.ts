@@ -29,7 +29,7 @@ import { Registry } from '../ids/registry.ts';
 import { DEPARTING, originOf } from '../moves/identity.ts';
 import { FOLLOWED, RELINKED, REVIVED } from '../moves/writes.ts';
 import type { People } from '../people/people.ts';
-import { addedCauses, addresseesOf, isPutBack } from './addressees.ts';
+import { addedCauses, addresseesOf, isPutBack, namesPerson } from './addressees.ts';
 import { isDerived, overruledVersions } from './overruled.ts';
 
 interface SenderInit {
@@ -149,7 +149,17 @@ class NoticeSender {
     if (this.#conflicts.has(keyId(put))) return true;
     if (value === undefined) return false;
     if (languageOf(contentType) !== 'json') return isProse(contentType) && value.includes(AT_SIGN);
-    return (this.#columns.get(bucket)?.some(({ kind }) => kind === 'person') ?? true) || value.includes(AT_SIGN);
+    return value.includes(AT_SIGN) || this.#mayAssign(put);
+  }
+
+  /** Only a row that names somebody waits for its bucket's columns, so that other writes keep their order. */
+  #mayAssign(put: Put): boolean {
+    const columns = this.#columns.get(put.bucket);
+    if (columns !== undefined) return columns.some(({ kind }) => kind === 'person');
+    if (namesPerson(put, this.#init.people.all)) return true;
+    // After a failure, the next write tries again.
+    this.#columnsOf(put.bucket).catch(() => undefined);
+    return false;
   }
 
   /** A failure to notify never fails the write. */
