@@ -168,7 +168,7 @@ test('a service date is marked as done on its page', TIMEOUT, async () => {
   const state = page.getByTestId('reminder-state');
   await state.getByRole('button', { name: 'Done' }).press('Enter');
   await shows('2021-03-01');
-  await page.getByText('Done only moves this date.').waitFor();
+  await state.getByRole('button', { name: 'Undo' }).waitFor();
   await screenshot(page, 'record-page-done');
   await assertUsable(page, 'a page with a reminder');
   await state.getByRole('button', { name: 'Undo' }).press('Enter');
