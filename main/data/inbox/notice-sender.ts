@@ -144,7 +144,7 @@ class NoticeSender {
 
   /** Lets most writes pass without parsing or reading anything. */
   #mayNotify(put: Put): boolean {
-    const { bucket, value, contentType, writeId = '' } = put;
+    const { value, contentType, writeId = '' } = put;
     if (contentType === EXPIRED_TYPE || COPIES.some((prefix) => writeId.startsWith(prefix))) return false;
     if (this.#conflicts.has(keyId(put))) return true;
     if (value === undefined) return false;
