@@ -122,3 +122,31 @@ test('three rows that were added apart each keep their id and count', TIMEOUT, a
     assert.equal(record.state === 'found' && (await rowAt(ben, record.key)), rows[at]);
   }
 });
+
+test('a row that equals the kept row joins it with its id and comments', TIMEOUT, async (t) => {
+  const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo']);
+  await ada.call('beginBucket', { bucket });
+  await ada.call('put', { bucket, key: 'Scrap', value: '{}', ...JSON_VALUE });
+  await ada.call('deleteRecord', { bucket, key: 'Scrap' });
+  await team.pass(5_000);
+  await team.separate([ada], [ben], [cleo]);
+  const ids: string[] = [];
+  for (const device of [ada, ben, cleo]) {
+    await device.call('put', { ...NAME, value: `{"room":"${device === ben ? 'B' : 'A'}"}`, ...JSON_VALUE });
+    await device.call('addComment', { ...NAME, text: device.name });
+    ids.push((await device.call('recordIds', { bucket, keys: [NAME.key] })).ids[0]!);
+  }
+  await team.heal();
+  await team.pass(30_000);
+  assert.equal((await keep(ada, 'A')).length, 1);
+  await team.pass(30_000);
+  const found: string[] = [];
+  for (const id of ids) {
+    const record = await ben.call('findRecord', { id });
+    assert.ok(record.state === 'found');
+    const { comments } = await ben.call('comments', { bucket, key: record.key });
+    const texts = comments.map(({ text }) => text).toSorted();
+    found.push(`${await rowAt(ben, record.key)}: ${texts.join()}`);
+  }
+  assert.deepEqual(found, ['A: ada,cleo', 'B: ben', 'A: ada,cleo']);
+});

@@ -19,7 +19,8 @@ export interface KeepBoth extends KeyName {
 
 /**
  * Moves the other records away, and copies the other versions of the kept record. If it is interrupted, the conflict
- * remains, and a second call finds the new keys. A sibling that is not named in `others` stays.
+ * remains, and a second call finds the new keys. A sibling that is not named in `others` stays, and one with the kept
+ * value is merged into the kept record.
  * @param writerOf Returns the name of a member for the new key, as in `Budget (Ben).xlsx`.
  * @throws ApiError `CHANGED_MEANWHILE` if a named version is no longer a sibling.
  */
@@ -41,8 +42,9 @@ export async function keepBoth(
   const copied = [own];
   const moved: ReadSibling[] = [];
   for (const sibling of rest.filter(isLive)) {
+    if (moved.includes(sibling)) continue;
     const version = await alignedApart(ports, name, read, sibling);
-    if (moved.includes(sibling) || copied.some((one) => hasSameValue(one, version))) continue;
+    if (copied.some((one) => hasSameValue(one, version))) continue;
     const writer = writerOf(asLastChanged(version).writtenBy).replaceAll('/', '-');
     const wanted = { bucket: name.bucket, key: writer === '' ? name.key : `${stem} (${writer})${extension}` };
     const separated = await separateRecord(ports, name, read, { version: sibling, wanted, movable: rest });
