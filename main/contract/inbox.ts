@@ -1,4 +1,4 @@
-/** What concerns one person: comments that mention or answer them, and notices about records. */
+/** A person's inbox: comments that mention or answer them, and notices about records. */
 import type { RecordComment } from './comments.ts';
 import type { KeyName } from './records.ts';
 

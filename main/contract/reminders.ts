@@ -68,7 +68,7 @@ export interface DoneResult {
   readonly changed: boolean;
   /** The record's day after the call. `null` if the field holds no date. */
   readonly date: string | null;
-  /** What `markDone` wrote, if the column has `onDone` or `reminder.fromDone`. */
+  /** The values that `markDone` wrote, if the column has `onDone` or `reminder.fromDone`. */
   readonly changes?: readonly DoneChange[];
 }
 

@@ -63,7 +63,7 @@ export interface ColumnSpec {
   readonly onDone?: readonly ({ readonly field: string } & AutoValue)[];
   /** The value of a new row that has none. */
   readonly default?: AutoValue;
-  /** What a table shows below the column and for each group. Default: `sum` for numbers, or else `none`. */
+  /** The summary below the column and for each group. Default: `sum` for numbers, or else `none`. */
   readonly summary?: ColumnSummary;
 }
 

@@ -9,7 +9,7 @@ import { commentTime } from './format.ts';
 const KEY = /^notice\/([0-9a-f]{32})$/;
 const to = v.string();
 
-/** Who is notified, and why. */
+/** The recipient of a notice, and its reason. */
 export const noticeCause = v.variant('reason', [
   v.object({ reason: v.literal('assigned'), to, field: v.string() }),
   // The mention is at `position` among the `count` mentions of the person. `line` is the hash of its line.

@@ -38,7 +38,7 @@ export const sheetBasis = v.object({
   respelled: v.pipe(v.array(reported<NonNullable<SheetReport['respelled']>[number]>(ROW)), v.readonly()),
 });
 
-/** What `row-matches.ts` has decided about a row. */
+/** The decision of `row-matches.ts` about a row. */
 export interface RowMatch {
   readonly row: number;
   /** Replaces the row's own key, under which its base is stored. */

@@ -40,7 +40,7 @@ export function withFields(record: string, fields: FieldValues): string {
   return fields.reduce((text, [field, written]) => withField(text, field, written), record);
 }
 
-/** What Done on `date` enters into `column`, if anything. */
+/** Returns the value that Done on `date` enters into `column`, if any. */
 export function doneValue(date: ColumnSpec, column: ColumnSpec): AutoValue | undefined {
   const entries: readonly ({ readonly field?: unknown } | null)[] = Array.isArray(date.onDone) ? date.onDone : [];
   // A count changes by movements, which an undo could not tell from those of teammates.

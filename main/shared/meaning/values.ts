@@ -12,7 +12,7 @@ import { splitTime } from '../fields/spellings.ts';
 import { relativeDay } from '../fields/relative-day.ts';
 
 export interface ValueContext {
-  /** What is known of the writer's notation. Text whose value depends on a missing part is ambiguous. */
+  /** The known parts of the writer's notation. Text whose value depends on a missing part is ambiguous. */
   readonly notation: { readonly [Part in keyof Notation]?: Notation[Part] | undefined };
   /** ISO 8601. Enables dates such as `tomorrow 14:00` and `15 Feb`. */
   readonly today?: string | undefined;

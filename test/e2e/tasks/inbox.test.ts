@@ -1,5 +1,5 @@
 // @tier full
-/** What a person finds in the Inbox after their device was off. */
+/** The Inbox of a person whose device was off. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { soon } from '../../cluster/harness/member-harness.ts';

@@ -11,7 +11,7 @@ export interface Preview {
   readonly value: FormulaValue;
   /** The place of the error in the editor's text. It is not set for an error that the sample's values cause. */
   readonly span?: Span;
-  /** What can hardly be meant, and what was probably meant. */
+  /** Likely mistakes, with their corrections. */
   readonly hints: readonly string[];
 }
 

@@ -72,7 +72,7 @@
   let anchor = $state(localToday());
   /** The start of the booking that is being added. */
   let adding = $state<string | null>(null);
-  /** What the panel lists: a day, `NO_DATE` or `OVERLAPS`. */
+  /** The panel's subject: a day, `NO_DATE` or `OVERLAPS`. */
   let listed = $state<string | null>(null);
   let panel = $state<HTMLElement>();
   let opener: Element | null = null;

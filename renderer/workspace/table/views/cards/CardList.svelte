@@ -21,7 +21,7 @@
     rows: readonly TableRow[];
     /** The values below a card's title. */
     columns?: readonly Column[];
-    /** What a calendar adds to a card's title. Each text may be empty. */
+    /** The texts that a calendar adds to a card's title. Each text may be empty. */
     describe?: (row: TableRow) => { readonly time: string; readonly resource: string; readonly warning: string };
     openKey: string | undefined;
     /** The key of a card that is rendered even if it lies beyond the limit. */
