@@ -6,9 +6,9 @@ const DAY_MS = 24 * 60 * 60_000;
 
 const STOCK_COLUMNS: readonly ColumnSpec[] = [
   { field: 'stock', label: 'In stock', kind: 'count' },
-  { field: 'minimum', label: 'Minimum', kind: 'number' },
+  { field: 'minimum', label: 'Minimum', kind: 'number', summary: 'none' },
   { field: 'low', label: 'Reorder', kind: 'formula', formula: 'stock < minimum' },
-  { field: 'price', label: 'Price', kind: 'money', currency: 'EUR' },
+  { field: 'price', label: 'Price', kind: 'money', currency: 'EUR', summary: 'none' },
   { field: 'value', label: 'Value', kind: 'formula', formula: 'stock * price' },
   { field: 'supplier', label: 'Supplier', kind: 'link', folder: 'suppliers' },
   { field: 'shelf', label: 'Shelf', kind: 'choice', choices: ['Abrasives', 'Blades', 'Fasteners', 'Fluids'] },
@@ -37,7 +37,7 @@ const STOCK: readonly (readonly [
 ];
 
 const SUPPLIER_COLUMNS: readonly ColumnSpec[] = [
-  { field: 'days', label: 'Delivery days', kind: 'number' },
+  { field: 'days', label: 'Delivery days', kind: 'number', summary: 'none' },
   { field: 'parts', label: 'Parts', kind: 'formula', formula: 'COUNT(stock[supplier])' },
   { field: 'value', label: 'Value in stock', kind: 'formula', formula: 'SUM(stock[supplier].value)' },
   { field: 'body', label: 'Text', kind: 'text', role: 'body' },
