@@ -42,8 +42,9 @@ async function declare(app: App, bucket: string, { columns, views }: TableSchema
     ...columns.map(({ field, ...set }) => ({ column: field, set })),
     ...views.map(({ id, ...set }) => ({ view: id, set })),
   ];
-  await app.client.changeSchema({ bucket, changes });
+  // The window shows a team's first folder as soon as it exists, which can be before the call returns.
   saveViewSettings(window.localStorage, app.status?.team?.teamId ?? '', bucket, { view: 'table' });
+  await app.client.changeSchema({ bucket, changes });
 }
 
 /** Never deletes content, which a teammate may have added. */
