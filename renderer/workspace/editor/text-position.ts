@@ -3,6 +3,7 @@ import { ChangeSet, type EditorSelection, type Extension, type StateEffect, type
 import { EditorView } from '@codemirror/view';
 import { isTableFocused } from '../../content/notes/table-focus.ts';
 import { wordSplices } from '../../content/text/word-splices.ts';
+import { isFocusFree } from '../../ui/focus.ts';
 
 const TEXTS_MAX = 50;
 
@@ -44,7 +45,7 @@ export class TextPosition {
     view.dispatch({ selection: selection.map(changes), effects });
     keepScrolled(view, effects);
     // Going back after following a link leaves the focus nowhere.
-    if (hasFocus && document.activeElement === document.body) view.focus();
+    if (hasFocus && isFocusFree()) view.focus();
   }
 
   #recordSoon(view: EditorView): void {
