@@ -18,7 +18,7 @@ const LAYERS = {
     ['reads', 'handoff', 'readers'],
     ['node'],
   ],
-  storage: [['base'], ['tables'], ['level'], ['rows'], ['parts'], ['recovery']],
+  storage: [['base', 'cipher'], ['tables'], ['level'], ['rows'], ['parts'], ['recovery']],
   main: [
     ['contract'],
     ['shared'],
@@ -63,6 +63,7 @@ const PRODUCT = '^(p2p|storage|main|renderer)/';
 const PURE = '^p2p/(?!libp2p/|index\\.ts$)';
 const DRIVER = '^p2p/node/driver\\.ts$';
 const WRITE_ID = '^p2p/write-id\\.ts$';
+const DATA_KEY = '^storage/cipher/data-key\\.ts$';
 const ELECTRON = ['node_modules/electron/', '^electron$'];
 
 /** @param {string} name @param {string} comment @param {object} from @param {object} to */
@@ -183,7 +184,7 @@ module.exports = {
       'storage-public-api',
       'Modules outside the public API may change freely.',
       { path: '^main/' },
-      { path: '^storage/', pathNot: '^storage/index\\.ts$' },
+      { path: '^storage/', pathNot: ['^storage/index\\.ts$', DATA_KEY] },
     ),
     forbid(
       'identity-public-api',
@@ -205,7 +206,7 @@ module.exports = {
           'exchange/working-copies',
         ]),
       },
-      { path: '^(storage|p2p/libp2p)/' },
+      { path: '^(storage|p2p/libp2p)/', pathNot: DATA_KEY },
     ),
 
     forbid(
