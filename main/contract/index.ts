@@ -8,6 +8,7 @@ import type { ChangeCalls } from './changes.ts';
 import type { CommentCalls } from './comments.ts';
 import type { CountCalls } from './counts.ts';
 import type { DailyBackupCalls } from './daily-backups.ts';
+import type { Conversion, DataEncryptionCalls } from './data-encryption.ts';
 import type { DeviceCalls } from './device.ts';
 import type { EditingCalls } from './editing.ts';
 import type { ApiErrorBody } from './error-code.ts';
@@ -48,6 +49,7 @@ export type * from './closing.ts';
 export type * from './comments.ts';
 export type * from './counts.ts';
 export type * from './daily-backups.ts';
+export type * from './data-encryption.ts';
 export type * from './device.ts';
 export type * from './editing.ts';
 export type * from './encryption.ts';
@@ -122,6 +124,7 @@ export type Calls = RecordCalls &
   RelayCalls &
   TeamsCalls &
   DeviceCalls &
+  DataEncryptionCalls &
   TokenCalls &
   StatusCalls;
 
@@ -180,6 +183,8 @@ export type ApiEvent =
   | { readonly type: 'phones' }
   /** The `activity` call has new entries. Sent at most twice a second. */
   | { readonly type: 'activity' }
+  /** A conversion of the data folder began, made progress or ended. A `team` event precedes the last one. */
+  | { readonly type: 'dataEncryption'; readonly converting: Conversion | null }
   /** This device entered or left a team. */
   | { readonly type: 'team' }
   /** A team of this device was added, removed, renamed, started or stopped. */

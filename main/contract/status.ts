@@ -3,6 +3,7 @@ import type { TeamAccess } from './access.ts';
 import type { ActivityPage } from './activity.ts';
 import type { Closing } from './closing.ts';
 import type { BackupSummary } from './daily-backups.ts';
+import type { Conversion } from './data-encryption.ts';
 import type { AccessInfo } from './device.ts';
 import type { DoctorReport } from './doctor-report.ts';
 import type { DiskEncryption } from './encryption.ts';
@@ -108,6 +109,8 @@ export interface Status {
   /** Why this device is quarantined, or `null`: a clone of its data folder is running, or the folder is an old copy. */
   readonly quarantine: string | null;
   readonly closing: Closing;
+  /** Present while the data folder is converted. The other fields then date from the start of the conversion. */
+  readonly converting?: Conversion;
   /** Absent while daily backups are off. */
   readonly backup?: BackupSummary;
   readonly warnings: readonly string[];
