@@ -5,6 +5,9 @@
  *
  * The owner is the database key of the object, so that a file can be traced to its rows. The first byte of a name is
  * its folder. Consecutive files go to one folder, and so share its sync.
+ *
+ * An encrypted store encrypts the owner and the object separately, so that the sweep reads only the start of a file.
+ * The name, which is random, is the associated data of the owner, and the owner that of the object.
  */
 import { randomBytes, randomInt } from 'node:crypto';
 import { existsSync } from 'node:fs';
@@ -12,6 +15,7 @@ import { mkdir, readdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { describeError } from '../base/errors.ts';
+import { type Cipher, type DataKey, OVERHEAD_BYTES } from '../cipher/data-key.ts';
 import { NAME_BYTES, type Pointer } from '../rows/pointer.ts';
 import { type OpenFile, type PartDisk, systemDisk } from './part-disk.ts';
 
@@ -39,6 +43,7 @@ export class PartFiles {
   onOrphan: () => void = () => undefined;
   readonly #dir: string;
   readonly #disk: PartDisk;
+  readonly #cipher: Cipher | undefined;
   readonly #writers = new Slots(WRITERS);
   readonly #reader = new Slots(1);
   readonly #uncommitted = new Set<string>();
@@ -49,8 +54,9 @@ export class PartFiles {
   #written = randomInt(FOLDERS) * FILES_PER_TURN;
   #folder: { readonly name: string; readonly made: Promise<void> } | undefined;
 
-  constructor(dir: string, disk: PartDisk = systemDisk) {
+  constructor(dir: string, disk: PartDisk = systemDisk, key?: DataKey) {
     this.#dir = dir;
+    this.#cipher = key?.cipher('parts');
     this.#disk = disk;
   }
 
@@ -61,7 +67,7 @@ export class PartFiles {
     this.#uncommitted.add(name);
     try {
       await folder.made;
-      await this.#writers.run(() => this.#create(name, [headerOf(owner), object]));
+      await this.#writers.run(() => this.#create(name, owner, object));
       await this.#syncFolder(join(this.#dir, folder.name));
       return { name, length: object.length, crc: crc32(object) };
     } catch (error) {
@@ -70,6 +76,16 @@ export class PartFiles {
       this.committed(name);
       throw error;
     }
+  }
+
+  /** Writes a file under the name that it has in another store. The caller syncs the folders. */
+  async writeAs(name: string, owner: Buffer, object: Uint8Array): Promise<void> {
+    await mkdir(dirname(this.#pathOf(name)), { recursive: true, mode: 0o700 });
+    await this.#create(name, owner, object);
+  }
+
+  has(name: string): boolean {
+    return existsSync(this.#pathOf(name));
   }
 
   /** Call this once the commit that was to refer to the file has succeeded or failed. */
@@ -87,19 +103,19 @@ export class PartFiles {
    * @throws if the file cannot be read at present.
    */
   async read(owner: Buffer, { name, length, crc }: Pointer): Promise<Uint8Array | undefined> {
-    const expected = headerOf(owner);
-    const bytes = await this.#readStart(name, expected.length + length);
-    const object = new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length).subarray(expected.length);
-    if (object.length !== length || !expected.equals(bytes.subarray(0, expected.length)) || crc32(object) !== crc)
+    const overhead = this.#cipher === undefined ? 0 : OVERHEAD_BYTES;
+    const start = LENGTH_BYTES + owner.length + overhead;
+    const bytes = await this.#readStart(name, start + length + overhead);
+    const object = this.#decrypt(bytes.subarray(start), owner);
+    if (object.length !== length || !owner.equals(this.#ownerIn(name, bytes)) || crc32(object) !== crc)
       return undefined;
     this.#damaged.delete(name);
-    return object;
+    return new Uint8Array(object.buffer, object.byteOffset, length);
   }
 
   /** Returns the owner that the file names, which is not verified. */
   async ownerOf(name: string): Promise<Buffer> {
-    const bytes = await this.#readStart(name, HEADER_BYTES_MAX);
-    return bytes.subarray(LENGTH_BYTES, LENGTH_BYTES + (bytes.length < LENGTH_BYTES ? 0 : bytes.readUInt16BE(0)));
+    return this.#ownerIn(name, await this.#readStart(name, HEADER_BYTES_MAX));
   }
 
   /** Remembers that a row refers to a damaged file. Returns false if that was known. */
@@ -141,6 +157,16 @@ export class PartFiles {
     }
   }
 
+  #ownerIn(name: string, file: Buffer): Buffer {
+    const length = file.length < LENGTH_BYTES ? 0 : file.readUInt16BE(0);
+    return this.#decrypt(file.subarray(LENGTH_BYTES, LENGTH_BYTES + length), Buffer.from(name));
+  }
+
+  /** Returns no bytes if the decryption fails. */
+  #decrypt(stored: Buffer, associated: Buffer): Buffer {
+    return this.#cipher === undefined ? stored : (this.#cipher.decrypt(stored, associated) ?? Buffer.alloc(0));
+  }
+
   #pathOf(name: string): string {
     return join(this.#dir, name.slice(0, 2), name);
   }
@@ -158,7 +184,11 @@ export class PartFiles {
     await Promise.all([this.#syncFolder(this.#dir), this.#syncFolder(dirname(this.#dir))]);
   }
 
-  async #create(name: string, pieces: readonly Uint8Array[]): Promise<void> {
+  async #create(name: string, owner: Buffer, object: Uint8Array): Promise<void> {
+    const pieces: readonly Uint8Array[] = [
+      headerOf(this.#cipher?.encrypt(owner, Buffer.from(name)) ?? owner),
+      this.#cipher?.encrypt(object, owner) ?? object,
+    ];
     const file = await this.#disk.open(this.#pathOf(name), 'wx', 0o600);
     try {
       // A disk that fills up takes the first bytes without an error, and refuses the next write.
