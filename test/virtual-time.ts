@@ -2,6 +2,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { type Cancel, type Clock, systemClock } from '../main/base/runtime/clock.ts';
 import { Scope } from '../main/base/runtime/scope.ts';
+import { PLAIN_FILES } from '../main/base/runtime/data-files.ts';
 import type { ApiEvent } from '../main/contract/index.ts';
 
 interface Timer {
@@ -94,6 +95,7 @@ export function testScope(clock: Clock = systemClock): TestScope {
   const events: ApiEvent[] = [];
   const warnings: string[] = [];
   const scope = new Scope({
+    files: PLAIN_FILES,
     clock,
     emit: (event) => void events.push(event),
     log: (level, message) => void ((level === 'warn' || level === 'error') && warnings.push(message)),

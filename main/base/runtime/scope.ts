@@ -4,6 +4,7 @@
  */
 import type { ApiEvent } from '../../contract/index.ts';
 import { type Cancel, type Clock, every } from './clock.ts';
+import type { DataFiles } from './data-files.ts';
 
 export type Log = (level: 'debug' | 'info' | 'warn' | 'error', message: string, facts?: object) => void;
 
@@ -12,6 +13,7 @@ export interface ScopePorts {
   readonly log: Log;
   /** Sends an event to the member's clients. */
   readonly emit: (event: ApiEvent) => void;
+  readonly files: DataFiles;
 }
 
 type Stop = () => void | Promise<void>;
@@ -20,14 +22,16 @@ export class Scope implements ScopePorts {
   readonly clock: Clock;
   readonly log: Log;
   readonly emit: ScopePorts['emit'];
+  readonly files: DataFiles;
   readonly #stops = new Set<Stop>();
   readonly #stopping = new AbortController();
   #stopped: Promise<void> | undefined;
 
-  constructor({ clock, log, emit }: ScopePorts) {
+  constructor({ clock, log, emit, files }: ScopePorts) {
     this.clock = clock;
     this.log = log;
     this.emit = emit;
+    this.files = files;
   }
 
   /** Aborts when `stop` is called, before any registered function runs. */

@@ -12,6 +12,7 @@ import { nameOf, TITLES } from '../moves/users.ts';
 import { systemClock } from '../../../main/base/runtime/clock.ts';
 import { Scope } from '../../../main/base/runtime/scope.ts';
 import { KeyOrder } from '../../../main/base/engine/key-order.ts';
+import { PLAIN_FILES } from '../../../main/base/runtime/data-files.ts';
 
 export class Device {
   readonly handlers = new Set<(notice: Notice) => void>();
@@ -38,6 +39,7 @@ export class Device {
         ),
     };
     const scope = new Scope({
+      files: PLAIN_FILES,
       clock: {
         ...systemClock,
         nowMs: () => team.sim.queue.nowMs,

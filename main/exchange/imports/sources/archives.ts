@@ -8,7 +8,7 @@ import type { Phrase } from '../../../contract/index.ts';
 import { BOMB, isBomb, overlap, rangeOf, unpack, zipEntries, ZipError } from '../../../base/formats/zip.ts';
 import type { ZipEntry } from '../../../base/formats/zip.ts';
 import { t } from '../../../shared/messages/imports.ts';
-import { openBytes } from './disk-bytes.ts';
+import { openBytes } from '../../../base/disk/disk-bytes.ts';
 import { streamed, type Entry } from './entry.ts';
 import type { ZipNames } from './zip-names.ts';
 

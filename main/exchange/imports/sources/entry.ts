@@ -4,7 +4,7 @@ import type { LeftOutReason } from '../../../contract/index.ts';
 import { rangeOf } from '../../../base/formats/zip.ts';
 import { t } from '../../../shared/messages/imports.ts';
 import type { SourceFile } from '../reader.ts';
-import { openBytes } from './disk-bytes.ts';
+import { openBytes } from '../../../base/disk/disk-bytes.ts';
 import { messageOf } from '../../../shared/message-of.ts';
 
 /** A path as its folder or archive spells it, with `/` between segments. */

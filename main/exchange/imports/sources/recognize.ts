@@ -2,7 +2,7 @@
 import { constants, gunzipSync } from 'node:zlib';
 import { MANIFEST_NAME } from '../../exports/manifest.ts';
 import { bufferSource, nameOfEntry, zipEntries, type ByteSource } from '../../../base/formats/zip.ts';
-import { openBytes } from './disk-bytes.ts';
+import { openBytes } from '../../../base/disk/disk-bytes.ts';
 
 /** `other` includes spreadsheets, and office documents that are not Word's. */
 export type Format = 'zip' | 'tar' | 'tgz' | 'docx' | 'enex' | 'other';

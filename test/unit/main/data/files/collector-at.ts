@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { Scope } from '../../../../../main/base/runtime/scope.ts';
+import { PLAIN_FILES } from '../../../../../main/base/runtime/data-files.ts';
 import { Collector, type CollectorInit } from '../../../../../main/data/files/collector.ts';
 import { VirtualClock } from '../../../../virtual-time.ts';
 
@@ -10,6 +11,6 @@ export function collectorAt(
   warned: (line: string) => void = (line) => assert.fail(line),
 ): Collector {
   const clock = Object.assign(new VirtualClock(), { wallMs, sleep: () => Promise.resolve() });
-  const scope = new Scope({ clock, emit: () => undefined, log: (_level, line) => warned(line) });
+  const scope = new Scope({ files: PLAIN_FILES, clock, emit: () => undefined, log: (_level, line) => warned(line) });
   return new Collector(scope, { earliestMs: wallMs, hasOlderWriter: () => false, ...init });
 }

@@ -10,6 +10,7 @@ import { Reminders } from '../../../../../main/data/reminders/reminders.ts';
 import { openIndex } from '../../../../../main/data/search/index-file.ts';
 import type { Notice } from '../../../../../p2p/index.ts';
 import { Scope } from '../../../../../main/base/runtime/scope.ts';
+import { PLAIN_FILES } from '../../../../../main/base/runtime/data-files.ts';
 import { VirtualClock } from '../../../../virtual-time.ts';
 
 const BUCKET = 'Machines';
@@ -46,7 +47,7 @@ function device(t: TestContext, firstColumns: readonly ColumnSpec[]) {
       state.events += 1;
       isPrompted = true;
     };
-    scope = new Scope({ clock, emit, log: (_level, line) => assert.fail(line) });
+    scope = new Scope({ files: PLAIN_FILES, clock, emit, log: (_level, line) => assert.fail(line) });
     isPrompted = true;
     return new Reminders(scope, {
       people: {

@@ -1,6 +1,6 @@
 /** Reads files synchronously, which is several times faster for many small reads. */
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
-import type { ByteSource } from '../../../base/formats/zip.ts';
+import type { ByteSource } from '../formats/zip.ts';
 
 export interface OpenFile extends ByteSource {
   close(): void;
