@@ -266,7 +266,7 @@ export class BatchBuilder {
     pushFor(from.ref, draft, row);
     draft.leaves.fold(from.ref.partition, from.ref.bucket, from.ref.leaf, from.leafDelta);
     const wasInConflict = this.#isInConflict(draft, conflict.key);
-    count(draft, prepared, wasInConflict);
+    count(this.#database, draft, prepared, wasInConflict);
     draft.logSteps?.push(writeStep(from, wasInConflict));
     if (conflict.value !== undefined) this.#conflictRows = true;
     if (conflict.value !== undefined || wasInConflict) push(draft, conflict);
@@ -287,7 +287,7 @@ export class BatchBuilder {
     this.#dropHistory(draft, from.ref.id);
     draft.leaves.fold(from.ref.partition, from.ref.bucket, from.ref.leaf, from.leafDelta);
     const wasInConflict = this.#isInConflict(draft, conflict.key);
-    count(draft, prepared, wasInConflict);
+    count(this.#database, draft, prepared, wasInConflict);
     if (!wasInConflict) {
       pushFor(from.ref, draft, object);
       return;
@@ -299,7 +299,8 @@ export class BatchBuilder {
   /** Removes a replaced record from the key count. */
   #uncount(draft: Draft, { id, bucket }: KeyRef): void {
     const key = indexKey(id);
-    if (this.#isListed(key) && isCounted(draft.recountPosition, key)) draft.counters.addKeys(bucket, -1);
+    if (this.#isListed(key) && isCounted(this.#database, draft.recountPosition, key))
+      draft.counters.addKeys(bucket, -1);
   }
 
   /** Whether an index row shows a live key, which the writer of a damaged record cannot know. A damaged row counts. */
@@ -316,7 +317,7 @@ export class BatchBuilder {
     const row = file === undefined || this.#isUsable(draft, from.ref, file) ? prepared : undefined;
     const key = hintKey(from.target, from.ref.id);
     const kept = this.#storedHint(draft, from.target, key);
-    if (isCounted(draft.recountPosition, key))
+    if (isCounted(this.#database, draft.recountPosition, key))
       draft.counters.addHint(from.target, Number(kept === undefined), from.object.length - (kept?.bytes ?? 0));
     for (const operation of hintRows(from, row, kept, (one) => this.#find(draft, one))) push(draft, operation);
   }
@@ -331,7 +332,7 @@ export class BatchBuilder {
             isDamaged: ({ name }) => this.#rows.files.isDamaged(name),
           });
     if (kept === undefined || dropped.length === 0) return;
-    if (isCounted(draft.recountPosition, row.key)) draft.counters.addHint(from.target, -1, -kept.bytes);
+    if (isCounted(this.#database, draft.recountPosition, row.key)) draft.counters.addHint(from.target, -1, -kept.bytes);
     for (const operation of dropped) push(draft, operation);
   }
 
@@ -357,7 +358,7 @@ export class BatchBuilder {
     );
     draft.operations.push(...changes.operations);
     for (const { key, bytes } of changes.sizes)
-      if (isCounted(draft.recountPosition, key)) draft.counters.addFileBytes(bytes);
+      if (isCounted(this.#database, draft.recountPosition, key)) draft.counters.addFileBytes(bytes);
     if (changes.freed.length > 0)
       draft.operations.push(removingOperation([...this.#rows.files.removing, ...changes.freed]));
     draft.freed = changes.freed;
@@ -434,12 +435,13 @@ export class BatchBuilder {
 
 /** The count of conflicts follows the stored conflict rows, which can differ from what the writer read. */
 function count(
+  database: Database,
   draft: Draft,
   { from, row, conflict }: Prepared<'object'> | Prepared<'drop'>,
   wasInConflict: boolean,
 ): void {
-  if (isCounted(draft.recountPosition, row.key)) draft.counters.addKeys(from.ref.bucket, from.keysDelta);
-  if (isCounted(draft.recountPosition, conflict.key))
+  if (isCounted(database, draft.recountPosition, row.key)) draft.counters.addKeys(from.ref.bucket, from.keysDelta);
+  if (isCounted(database, draft.recountPosition, conflict.key))
     draft.counters.addConflicts(from.ref.bucket, Number(conflict.value !== undefined) - Number(wasInConflict));
 }
 

@@ -6,6 +6,8 @@ import { existsSync, mkdirSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describeError } from './base/errors.ts';
 import type { Level, LevelFactory } from './level/level.ts';
+import { keyCheckOf, saveKeyCheck } from './key-check.ts';
+import type { RowCodec } from './level/row-codec.ts';
 import { finishRepair, repairStore } from './recovery/repair.ts';
 import { copyNote, salvageCount, archiveStore, unreportedArchives } from './recovery/archive.ts';
 import { lockedOr, assertUnlocked } from './base/store-lock.ts';
@@ -25,26 +27,37 @@ export interface Opened {
  * rows, or by an empty store.
  * @throws StoreLockedError, or LevelDB's error if the directory is not damaged.
  */
-export async function openOrArchive(dir: string, create: LevelFactory, checks: TableChecks): Promise<Opened> {
+export async function openOrArchive(
+  dir: string,
+  create: LevelFactory,
+  checks: TableChecks,
+  codec: RowCodec,
+): Promise<Opened> {
   await assertUnlocked(dir);
   await finishRepair(dir, create);
   await checks.beforeOpening();
   // If only CURRENT is missing, LevelDB would silently create an empty database.
-  if (hasDataWithoutCurrent(dir)) return rebuild(dir, create, checks, 'its CURRENT file is missing');
+  if (hasDataWithoutCurrent(dir)) return rebuild(dir, create, { checks, codec }, 'its CURRENT file is missing');
   const level = create(dir);
   try {
     await level.open();
   } catch (error) {
     const { code, message } = describeError(error);
     if (!isDamage(dir, code)) throw lockedOr(error, dir);
-    return rebuild(dir, create, checks, message);
+    return rebuild(dir, create, { checks, codec }, message);
   }
   if (!checks.hasOneState) await joinSplitRows(dir, level);
   return opened(dir, level);
 }
 
-async function rebuild(dir: string, create: LevelFactory, checks: TableChecks, why: string): Promise<Opened> {
-  const aside = (await repairStore(dir, create, (hasGaps) => checks.rebuilt(hasGaps))) ?? archiveAndRecreate(dir);
+async function rebuild(
+  dir: string,
+  create: LevelFactory,
+  { checks, codec }: { readonly checks: TableChecks; readonly codec: RowCodec },
+  why: string,
+): Promise<Opened> {
+  const aside =
+    (await repairStore(dir, create, (hasGaps) => checks.rebuilt(hasGaps), { codec })) ?? archiveAndRecreate(dir);
   const level = create(dir);
   await level.open();
   return opened(dir, level, { aside, why });
@@ -54,6 +67,7 @@ async function rebuild(dir: string, create: LevelFactory, checks: TableChecks, w
 function archiveAndRecreate(dir: string): string {
   const aside = archiveStore(dir);
   mkdirSync(dir, { mode: 0o700 });
+  saveKeyCheck(dir, keyCheckOf(aside));
   copyNote(aside, dir);
   return aside;
 }

@@ -18,6 +18,11 @@ export function seal(key: Buffer, ...parts: readonly Uint8Array[]): Buffer {
     sealed.set(part, offset);
     offset += part.length;
   }
+  return sealInPlace(key, sealed);
+}
+
+/** Writes the checksum into the bytes reserved before the payload. */
+export function sealInPlace(key: Buffer, sealed: Buffer): Buffer {
   sealed.writeUInt32BE(crc32(sealed.subarray(CRC_BYTES), crc32(key)), 0);
   return sealed;
 }

@@ -10,6 +10,21 @@ export class StoreSchemaError extends Error {
   readonly code = 'STORE_SCHEMA_NEWER';
 }
 
+const KEY_MESSAGES = {
+  missing: 'the store is encrypted, and its key is missing',
+  wrong: 'the store is not encrypted with this key',
+  plain: 'the store is not encrypted, but a key was given',
+};
+
+/** The data key does not match the store. */
+export class StoreKeyError extends Error {
+  readonly code = 'STORE_KEY';
+
+  constructor(reason: keyof typeof KEY_MESSAGES) {
+    super(KEY_MESSAGES[reason]);
+  }
+}
+
 /** The store is closed, or could not be reopened after a disk failure. Retry later. */
 export class StoreUnavailableError extends Error {
   readonly code = 'STORE_UNAVAILABLE';

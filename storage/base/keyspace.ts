@@ -174,6 +174,8 @@ function withSequence(prefix: string, sequence: number): Buffer {
 export const metaKey = (name: string): Buffer => Buffer.from(`m${name}`);
 export const metaRange = (prefix: string): KeyRange => prefixRange(Buffer.from(`m${prefix}`));
 export const systemKey = (name: string): Buffer => Buffer.from(`s${name}`);
+export const SCHEMA_KEY = systemKey('schema');
+export const KEY_CHECK_KEY = systemKey('key-check');
 
 export function startAfter(range: KeyRange, after: Buffer | undefined): KeyRange {
   if (after === undefined || Buffer.compare(after, range.gte) < 0) return range;

@@ -32,6 +32,26 @@ function readNote(dir: string): Buffer {
   }
 }
 
+/** The working folders of `repair.ts`. */
+export interface RepairFolders {
+  readonly work: string;
+  readonly lock: string;
+  readonly files: string;
+  readonly fresh: string;
+  readonly ready: string;
+}
+
+export function repairFolders(dir: string): RepairFolders {
+  const work = `${dir}.mending`;
+  return {
+    work,
+    lock: join(work, 'lock'),
+    files: join(work, 'files'),
+    fresh: join(work, 'new'),
+    ready: join(work, 'ready'),
+  };
+}
+
 /** Renames the directory to the next free archive name, and returns that path. */
 export function archiveStore(dir: string): string {
   const aside = archiveNames(dir).free;

@@ -26,6 +26,7 @@ const CHUNK_ROWS = 256;
 /** The position of a recount. All earlier families, and the rows of this family before `from`, have been counted. */
 export interface RecountPosition {
   readonly family: number;
+  /** A stored key. Counting in stored order loads no keys into memory. */
   readonly from: Buffer;
 }
 
@@ -37,10 +38,10 @@ export const RECOUNT_CONFLICTS: RecountPosition = { family: 3, from: familyRange
  * Whether a change to this row must update the counters.
  * @param uncounted `undefined` if no recount is running.
  */
-export function isCounted(uncounted: RecountPosition | undefined, key: Buffer): boolean {
+export function isCounted({ codec }: Database, uncounted: RecountPosition | undefined, key: Buffer): boolean {
   if (uncounted === undefined) return true;
   const family = FAMILIES.findIndex((letter) => letter.charCodeAt(0) === key[0]);
-  return family < uncounted.family || (family === uncounted.family && key.compare(uncounted.from) < 0);
+  return family < uncounted.family || (family === uncounted.family && codec.storedKey(key).compare(uncounted.from) < 0);
 }
 
 /** Whether the hint counts are complete. */
@@ -59,9 +60,9 @@ export async function countSlice(
     if (family < uncounted.family) continue;
     const { gte, lt } = familyRange(letter);
     let from = family === uncounted.family ? uncounted.from : gte;
-    await database.walk({ gte: from, lt }, CHUNK_ROWS, (key, payload) => {
-      countRow(database, counters, { key, payload });
-      from = justAfter(key);
+    await database.walkStored({ gte: from, lt }, CHUNK_ROWS, ({ stored, key, payload }) => {
+      if (key !== undefined) countRow(database, counters, { key, payload });
+      from = justAfter(stored);
       left -= 1;
       return left > 0;
     });

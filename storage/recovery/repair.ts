@@ -16,14 +16,22 @@ import { existsSync, mkdirSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ClassicLevel } from 'classic-level';
-import { unseal } from '../base/envelope.ts';
 import { StoreUnavailableError } from '../base/errors.ts';
 import { defaultFlush } from '../level/flush-drive.ts';
 import { isHintKey, parseRowKey } from '../base/keyspace.ts';
 import { type Level, type LevelFactory, USUAL_BUFFER_BYTES } from '../level/level.ts';
+import { keyCheckOf, saveKeyCheck } from '../key-check.ts';
+import { PLAIN_ROWS, type RowCodec } from '../level/row-codec.ts';
 import { linkParts } from '../parts/link-parts.ts';
 import { decodeSummary } from '../rows/records.ts';
-import { copyNote, clearSalvageCount, saveSalvageCount, archiveStore } from './archive.ts';
+import {
+  copyNote,
+  clearSalvageCount,
+  saveSalvageCount,
+  archiveStore,
+  type RepairFolders,
+  repairFolders,
+} from './archive.ts';
 import { lockedOr } from '../base/store-lock.ts';
 import { type ReadAt, readAt } from '../tables/read-table.ts';
 import { copySound, linkOrCopy } from '../tables/sound-table.ts';
@@ -38,7 +46,7 @@ const MIB = 1024 * 1024;
  * @throws StoreLockedError
  */
 export async function finishRepair(dir: string, create: LevelFactory): Promise<void> {
-  const { work, ready } = foldersOf(dir);
+  const { work, ready } = repairFolders(dir);
   if (!existsSync(work)) return;
   await withRepairLock(dir, create, () => {
     if (!existsSync(dir) && existsSync(ready)) renameWithRetrySync(ready, dir);
@@ -56,17 +64,19 @@ export async function repairStore(
   dir: string,
   create: LevelFactory,
   beforeSwap: (hasGaps: boolean) => void,
-  read: ReadAt = readAt,
+  { read = readAt, codec = PLAIN_ROWS }: { readonly read?: ReadAt; readonly codec?: RowCodec } = {},
 ): Promise<string | undefined> {
   return withRepairLock(dir, create, async ({ files, fresh, ready }) => {
     clearSalvageCount(dir);
     const hasGaps = await gather(dir, files, read);
-    const { kept, records } = readdirSync(files).length === 0 ? NO_ROWS : await copyRepaired(create, files, fresh);
+    const { kept, records } =
+      readdirSync(files).length === 0 ? NO_ROWS : await copyRepaired(create, files, fresh, codec);
     if (kept === 0) {
       if (hasGaps) beforeSwap(hasGaps);
       return undefined;
     }
     copyNote(dir, fresh);
+    saveKeyCheck(fresh, keyCheckOf(dir));
     await linkParts(dir, fresh);
     renameWithRetrySync(fresh, ready);
     beforeSwap(hasGaps);
@@ -78,32 +88,13 @@ export async function repairStore(
   });
 }
 
-interface Folders {
-  readonly work: string;
-  readonly lock: string;
-  readonly files: string;
-  readonly fresh: string;
-  readonly ready: string;
-}
-
-function foldersOf(dir: string): Folders {
-  const work = `${dir}.mending`;
-  return {
-    work,
-    lock: join(work, 'lock'),
-    files: join(work, 'files'),
-    fresh: join(work, 'new'),
-    ready: join(work, 'ready'),
-  };
-}
-
 /** Runs `work` exclusively. The damaged store cannot be locked, so an empty database next to it serves as the lock. */
 async function withRepairLock<Result>(
   dir: string,
   create: LevelFactory,
-  work: (folders: Folders) => Promise<Result>,
+  work: (folders: RepairFolders) => Promise<Result>,
 ): Promise<Result> {
-  const folders = foldersOf(dir);
+  const folders = repairFolders(dir);
   mkdirSync(folders.work, { recursive: true, mode: 0o700 });
   const lock = create(folders.lock);
   await lock.open().catch((error: unknown) => {
@@ -153,13 +144,13 @@ interface Copied {
 
 const NO_ROWS: Copied = { kept: 0, records: 0 };
 
-async function copyRepaired(create: LevelFactory, files: string, fresh: string): Promise<Copied> {
+async function copyRepaired(create: LevelFactory, files: string, fresh: string, codec: RowCodec): Promise<Copied> {
   await ClassicLevel.repair(files);
-  return copyRows(create(files), create(fresh), fresh);
+  return copyRows(create(files), create(fresh), fresh, codec);
 }
 
 /** Copies rows verbatim with their checksums, so that a damaged row stays damaged instead of becoming absent. */
-async function copyRows(from: Level, to: Level, dir: string): Promise<Copied> {
+async function copyRows(from: Level, to: Level, dir: string, codec: RowCodec): Promise<Copied> {
   let [kept, records, bytes] = [0, 0, 0];
   rmSync(dir, { recursive: true, force: true });
   try {
@@ -174,7 +165,7 @@ async function copyRows(from: Level, to: Level, dir: string): Promise<Copied> {
       batch.put(key, sealed);
       bytes += key.length + sealed.length;
       if (key[0] === 0x6f || isHintKey(key)) kept += 1;
-      if (isRecord(key, sealed)) records += 1;
+      if (isRecord(codec, key, sealed)) records += 1;
       if (bytes >= BATCH_BYTES) await write();
     }
     await write();
@@ -186,8 +177,9 @@ async function copyRows(from: Level, to: Level, dir: string): Promise<Copied> {
 }
 
 /** Whether this is the index row of a live record that the count of keys includes. */
-function isRecord(key: Buffer, sealed: Buffer): boolean {
-  if (key[0] !== 0x69 || isInternalBucket(parseRowKey(key)?.bucket ?? '')) return false;
-  const payload = unseal(key, sealed);
+function isRecord(codec: RowCodec, stored: Buffer, sealed: Buffer): boolean {
+  const key = stored[0] === 0x69 ? codec.plainKey(stored) : undefined;
+  if (key === undefined || isInternalBucket(parseRowKey(key)?.bucket ?? '')) return false;
+  const payload = codec.payload(stored, sealed);
   return payload !== undefined && decodeSummary(payload).live > 0;
 }

@@ -10,7 +10,6 @@
  * emptied block is compacted away, and reads need no extra check.
  */
 import type { Database, Operation } from '../level/database.ts';
-import { invalidatedRow } from '../base/envelope.ts';
 import * as keyspace from '../base/keyspace.ts';
 import { MerkleLeaves } from '../rows/merkle-leaves.ts';
 import { decodeSummary, hashOf } from '../rows/records.ts';
@@ -21,19 +20,27 @@ const CHUNK_ROWS = 64;
 
 /**
  * No other write may run meanwhile.
- * @param lost The key ranges of the removed blocks.
+ * @param lost The stored key ranges of the removed blocks.
  */
 export async function invalidateStaleRows(database: Database, lost: readonly RowSpan[]): Promise<void> {
+  const { codec } = database;
   const refused = new Map<string, Operation>();
   const records = keyspace.familyRange('o');
   for (const { from, to } of lost) {
     const range = { gte: higher(from, records.gte), lt: lower(keyspace.justAfter(to), records.lt) };
-    for (const { ref, key, payload } of range.gte.compare(range.lt) < 0 ? await differing(database, range) : []) {
+    for (const { ref, stored, payload } of range.gte.compare(range.lt) < 0 ? await differing(database, range) : []) {
       const row = keyspace.indexKey(ref.id);
       // Check again, because a compaction may have made the index row readable in the meantime.
-      if (isSameWrite(database.find(row), payload) || (isWithin(lost, row) && (await isCounted(database, ref))))
+      if (
+        isSameWrite(database.find(row), payload) ||
+        (isWithin(lost, codec.storedKey(row)) && (await isCounted(database, ref)))
+      )
         continue;
-      refused.set(key.toString('latin1'), { key, value: invalidatedRow(key, payload) });
+      refused.set(stored.toString('latin1'), {
+        key: stored,
+        value: codec.invalidValue(stored, payload),
+        isStored: true,
+      });
     }
   }
   if (refused.size > 0) await database.write([...refused.values()]);
@@ -41,17 +48,17 @@ export async function invalidateStaleRows(database: Database, lost: readonly Row
 
 interface Differing {
   readonly ref: KeyRef;
-  readonly key: Buffer;
+  readonly stored: Buffer;
   readonly payload: Buffer;
 }
 
 /** Finds records whose index row is damaged or comes from a different write. */
 async function differing(database: Database, range: keyspace.KeyRange): Promise<readonly Differing[]> {
   const found: Differing[] = [];
-  await database.walk(range, CHUNK_ROWS, (key, payload) => {
-    const ref = keyspace.parseObjectKey(key);
+  await database.walkStored(range, CHUNK_ROWS, ({ stored, key, payload }) => {
+    const ref = key && keyspace.parseObjectKey(key);
     if (ref !== undefined && payload !== undefined && !isSameWrite(database.find(keyspace.indexKey(ref.id)), payload))
-      found.push({ ref, key, payload });
+      found.push({ ref, stored, payload });
     return true;
   });
   return found;

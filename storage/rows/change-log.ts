@@ -164,7 +164,8 @@ export class StoredChangeLog implements ChangeLog {
     let after: Buffer | undefined;
     while (!this.isOn && !this.#isSwept) {
       const keys: Buffer[] = [];
-      await this.#init.rows.walk(startAfter(changeLogRange(), after), SLICE_ROWS, (key) => keys.push(key) < SLICE_ROWS);
+      const range = startAfter(changeLogRange(), after);
+      await this.#init.rows.walkStored(range, SLICE_ROWS, ({ stored }) => keys.push(stored) < SLICE_ROWS);
       after = keys.at(-1);
       if (after === undefined) this.#isSwept = true;
       else await this.commit({ kind: 'sweep', keys });

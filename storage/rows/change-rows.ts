@@ -8,7 +8,7 @@
 import type { ChangeType, Mutation } from '../../p2p/ports.ts';
 import type { KeyRef } from '../../p2p/types.ts';
 import { changeKey, keyChangeKey, keyChangesRange, sequenceOf, systemKey } from '../base/keyspace.ts';
-import { type Database, deleteOperation, type Operation, putOperation } from '../level/database.ts';
+import { type Database, deleteOperation, deleteStored, type Operation, putOperation } from '../level/database.ts';
 import { NONCE_BYTES } from './change-cursor.ts';
 
 /** The version of the rows, the state and the cursors. Opening a store with another version resets its log. */
@@ -20,7 +20,7 @@ export const SLICE_ROWS = 1_000;
 const TYPES: readonly ChangeType[] = ['put', 'delete', 'conflict', 'resolved', 'dropped'];
 const TYPE_AT = NONCE_BYTES + 8;
 
-export type LogRows = Pick<Database, 'ready' | 'get' | 'walk'>;
+export type LogRows = Pick<Database, 'ready' | 'get' | 'walk' | 'walkStored'>;
 
 export interface LogState {
   /** The identity's `logEpoch` when the log was started. */
@@ -49,7 +49,7 @@ export type LogStep =
   | { readonly kind: 'start'; readonly epoch: string; readonly secret: string }
   /** Removes the rows before `first`, and erases the key of that row, which no cursor can precede. */
   | { readonly kind: 'trim'; readonly first: number }
-  /** Removes rows of a log that was reset. */
+  /** Removes rows of a log that was reset, by their stored keys. */
   | { readonly kind: 'sweep'; readonly keys: readonly Buffer[] };
 
 export const MARKER = { kind: 'append', type: 'put', name: { bucket: '', key: '' } } as const;
@@ -116,7 +116,7 @@ export class LogDraft {
   }
 
   #addWhileOff(step: LogStep): void {
-    if (step.kind === 'sweep') this.operations.push(...step.keys.map(deleteOperation));
+    if (step.kind === 'sweep') this.operations.push(...step.keys.map(deleteStored));
     if (step.kind === 'start') this.#append({ epoch: step.epoch, secret: step.secret, first: 1, last: 0 }, MARKER);
   }
 

@@ -34,8 +34,11 @@ export class FileReader {
   readonly #runs: readonly (readonly LiveTable[])[];
   readonly #indexes = new Map<number, readonly format.DataBlock[]>();
 
-  /** @throws if the manifest cannot be read. */
-  constructor(dir: string) {
+  /**
+   * @param batchesPerLog Later writes in each log are ignored.
+   * @throws if the manifest cannot be read.
+   */
+  constructor(dir: string, batchesPerLog = Infinity) {
     const manifest = readManifest(dir);
     if (manifest === undefined) throw damaged('the manifest');
     const runs = new Map<string, LiveTable[]>();
@@ -44,9 +47,9 @@ export class FileReader {
       runs.set(name, [...(runs.get(name) ?? []), table]);
     }
     const logs = readdirSync(dir).filter(
-      (name) => /^\d+\.log$/.test(name) && Number.parseInt(name, 10) >= manifest.logNumber,
+      (name) => batchesPerLog > 0 && /^\d+\.log$/.test(name) && Number.parseInt(name, 10) >= manifest.logNumber,
     );
-    const batches = logs.flatMap((name) => [...logRecords(readFileSync(join(dir, name)))]);
+    const batches = logs.flatMap((name) => [...logRecords(readFileSync(join(dir, name))).take(batchesPerLog)]);
     this.#dir = dir;
     this.#runs = [...runs.values()];
     this.#logged = batches

@@ -60,6 +60,8 @@ const ALL_ROWS: RowSpan = { from: Buffer.of(0), to: Buffer.of(0xff) };
 export class TableChecks {
   /** Called before damaged blocks are removed. */
   onLoss: () => void = () => undefined;
+  /** Called after a check has corrected or fenced blocks. */
+  onDamage: () => void = () => undefined;
   /** Messages for the user about the damage found. */
   readonly warnings: string[] = [];
   readonly #dir: string;
@@ -199,13 +201,14 @@ export class TableChecks {
   async #fence(tables: readonly LiveTable[], access: Access): Promise<readonly LiveTable[]> {
     const { lost, lostRows, warnings } = await fenceTables(this.#dir, tables, access, this.#readAt);
     this.warnings.push(...warnings.slice(0, Math.max(WARNINGS_MAX - this.warnings.length, 0)));
-    if (lost.length > 0 || warnings.length > 0)
-      this.#save({
-        hasLost: this.hasLost || lost.length > 0,
-        hasGaps: this.hasGaps || lostRows.some(mayHaveObjects),
-        lostRows: [...this.lostRows, ...lostRows],
-        warnings: this.warnings,
-      });
+    if (lost.length === 0 && warnings.length === 0) return lost;
+    this.onDamage();
+    this.#save({
+      hasLost: this.hasLost || lost.length > 0,
+      hasGaps: this.hasGaps || lostRows.some(mayHaveObjects),
+      lostRows: [...this.lostRows, ...lostRows],
+      warnings: this.warnings,
+    });
     return lost;
   }
 

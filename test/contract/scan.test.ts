@@ -9,25 +9,27 @@ import { EventQueue } from '../sim/world/queue.ts';
 import { SeededRandom } from '../sim/world/random.ts';
 import { scanContract } from './scan-contract.ts';
 import { spoilRow } from './spoil-row.ts';
+import { FORMATS } from './store-formats.ts';
 
-scanContract('classic-level', async () => {
-  const root = await mkdtemp(join(tmpdir(), 'ringleaf-scan-'));
-  const dir = join(root, 'store');
-  let store = await openStore({ dir });
-  return {
-    commit: (batch) => store.commit(batch),
-    scan: (from, recordsMax) => store.scan(from, recordsMax),
-    damage: async (ref) => {
-      await store.close();
-      await spoilRow(dir, objectKey(ref));
-      store = await openStore({ dir });
-    },
-    cleanup: async () => {
-      await store.close();
-      await rm(root, { recursive: true });
-    },
-  };
-});
+for (const { name, key, codec } of FORMATS)
+  scanContract(name, async () => {
+    const root = await mkdtemp(join(tmpdir(), 'ringleaf-scan-'));
+    const dir = join(root, 'store');
+    let store = await openStore({ dir, key });
+    return {
+      commit: (batch) => store.commit(batch),
+      scan: (from, recordsMax) => store.scan(from, recordsMax),
+      damage: async (ref) => {
+        await store.close();
+        await spoilRow(dir, codec.storedKey(objectKey(ref)));
+        store = await openStore({ dir, key });
+      },
+      cleanup: async () => {
+        await store.close();
+        await rm(root, { recursive: true });
+      },
+    };
+  });
 
 scanContract('the simulated disk', () => {
   const queue = new EventQueue();

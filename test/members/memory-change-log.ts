@@ -14,6 +14,8 @@ export function memoryChangeLog(saved: Map<string, Buffer>, bootNonce: string, w
       for (const key of [...saved.keys()].filter((one) => one >= from && one < to).sort())
         if (!visit(Buffer.from(key, 'hex'), saved.get(key))) return;
     },
+    walkStored: (range, chunkRows, visit) =>
+      rows.walk(range, chunkRows, (key, payload) => visit({ stored: key, key, payload })),
   };
   let draws = 0;
   const randomBytes = (length: number): Buffer =>

@@ -239,7 +239,7 @@ describe('one owner', () => {
     const level = createLevel(dir);
     await level.open();
     const database = new Database(dir, createLevel, level);
-    await database.write([putOperation(systemKey('schema'), Buffer.from('4'))]);
+    await database.write([putOperation(systemKey('schema'), Buffer.from('5'))]);
     await database.close();
     await assert.rejects(openStore({ dir }), { code: 'STORE_SCHEMA_NEWER', message: /version 4.*up to 3/ });
   });
