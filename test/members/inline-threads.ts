@@ -3,7 +3,10 @@ import { EventEmitter } from 'node:events';
 import { syncBuiltinESMExports } from 'node:module';
 import threads, { type WorkerOptions } from 'node:worker_threads';
 import { serveThread } from '../../main/base/runtime/thread.ts';
+import { openEncryptedIndex } from '../../main/data/search/encrypted-index.ts';
 import { openIndex } from '../../main/data/search/index-file.ts';
+import type { IndexCalls, IndexInit } from '../../main/data/search/protocol.ts';
+import { DataKey } from '../../storage/cipher/data-key.ts';
 
 type Listener = (message: { readonly id: unknown }) => void;
 
@@ -33,12 +36,25 @@ class InlineWorker extends EventEmitter {
   async terminate(): Promise<void> {}
 }
 
+function indexWorker(open: typeof openIndex, { file, secret }: IndexInit): InlineWorker {
+  const serve = (index: IndexCalls): Listener => {
+    serveThread(index);
+    return lastListener;
+  };
+  if (secret === undefined) return new InlineWorker(serve(open(file)));
+  const worker: InlineWorker = new InlineWorker((message) => void serving.then((listener) => listener?.(message)));
+  const serving = DataKey.from(secret)
+    .then((key) => serve(openEncryptedIndex(file, key)))
+    .catch((error: unknown) => void worker.emit('error', error));
+  return worker;
+}
+
 const INLINE = {
   Worker: new Proxy(REAL.Worker, {
     construct(Worker, [script, options]: [URL, WorkerOptions]) {
       const open = indexes.get(script.href);
-      if (open !== undefined) serveThread(open((options.workerData as { readonly file: string }).file));
-      const listener = open === undefined ? listeners.get(script.href) : lastListener;
+      if (open !== undefined) return indexWorker(open, options.workerData as IndexInit);
+      const listener = listeners.get(script.href);
       return listener === undefined ? new Worker(script, options) : new InlineWorker(listener);
     },
   }),

@@ -64,7 +64,7 @@ export class Follower {
   readonly #scope: Scope;
   /** True once the initial comparison has finished. */
   #isWhole = false;
-  /** True if there were more than `CHANGED_MAX` pending keys. */
+  /** True if there were more than `CHANGED_MAX` pending keys, or the index has lost keys. */
   #isBehind = false;
   /** Changes during the current pause. */
   #changes = 0;
@@ -105,6 +105,12 @@ export class Follower {
     // `keyRef` is cheap here, because the write has just computed it for the same key.
     const ref = keyRef(bucket, key, this.#init.partitions);
     this.#changed.set(ref.id, ref);
+  }
+
+  /** Marks the index as incomplete until it has been compared with the store. */
+  compareAgain(): void {
+    this.#isBehind = true;
+    this.#endPause();
   }
 
   /** Indexes pending changes now, for a query. @returns whether the index is up to date. */

@@ -90,8 +90,8 @@ interface FoundRow extends KeyName {
 /** Caches `placeOf`, because many keys share few folders. */
 const places = new Map<string, string>();
 
-export function openIndex(file: string): IndexCalls {
-  const database = open(file);
+export function openIndex(file: string, connect = (): Database => new sqlite.Database(file)): IndexCalls {
+  const database = open(file, connect);
   const statements = new Map<string, Statement>();
   const prepare = (sql: string): Statement => {
     const statement = statements.get(sql) ?? database.prepare(sql);
@@ -300,7 +300,7 @@ export function openIndex(file: string): IndexCalls {
  * Opens or recreates the index. The write-ahead log makes it crash-safe, so no integrity check is needed after a kill
  * or a power failure.
  */
-function open(file: string): Database {
+function open(file: string, connect: () => Database): Database {
   const dir = dirname(file);
   mkdirSync(dir, { recursive: true });
   // These indexes belong to a team that this device has left.
@@ -308,8 +308,10 @@ function open(file: string): Database {
     if (!name.startsWith(basename(file))) rmSync(join(dir, name), { recursive: true, force: true });
   // A killed process leaves this lock behind. The store's lock already excludes other processes.
   rmSync(`${file}.lock`, { recursive: true, force: true });
+  let database: Database | undefined;
   try {
-    const database = prepared(file);
+    database = connect();
+    configure(database);
     if (
       pragma(database, 'user_version') === VERSION &&
       (!existsSync(`${file}${DOUBTED}`) || pragma(database, 'quick_check') === 'ok')
@@ -317,23 +319,22 @@ function open(file: string): Database {
       rmSync(`${file}${DOUBTED}`, { force: true });
       return database;
     }
-    database.close();
   } catch {
-    // The file is missing or broken, and is recreated below.
+    // The file is broken or has another key, and is recreated below.
   }
+  database?.close();
   for (const name of readdirSync(dir)) rmSync(join(dir, name), { recursive: true, force: true });
-  const fresh = prepared(file);
+  const fresh = connect();
+  configure(fresh);
   fresh.exec(TABLES);
   return fresh;
 }
 
-function prepared(file: string): Database {
-  const database = new sqlite.Database(file);
+function configure(database: Database): void {
   // This SQLite build has no shared memory, so WAL needs exclusive locking. The log is synced once for many changes.
   database.exec(
-    'PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA cache_size = -8000;',
+    'PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA cache_size = -8000; PRAGMA temp_store = MEMORY;',
   );
-  return database;
 }
 
 function pragma(database: Database, name: string): unknown {

@@ -1,6 +1,6 @@
 /** The member's proxy for the index. Each call is a message to the worker thread. */
 import { openThread, threadScript } from '../../base/runtime/thread.ts';
-import type { IndexCalls } from './protocol.ts';
+import { INDEX_DAMAGED, type IndexCalls, type IndexInit } from './protocol.ts';
 
 type Op = keyof IndexCalls;
 
@@ -12,12 +12,15 @@ const SCRIPT = threadScript(import.meta.url, './worker.ts', 'search-worker');
 const HEAP = { youngMib: 6, heapMib: 512 };
 
 /** After a crash of the thread, the next call opens the file again. */
-export function startIndex(file: string): Index {
-  const thread = openThread<IndexCalls>(SCRIPT, { ...HEAP, workerData: { file } });
+export function startIndex(workerData: IndexInit, onDamage: () => void): Index {
+  const thread = openThread<IndexCalls>(SCRIPT, { ...HEAP, workerData });
   const ask =
     <O extends Op>(op: O) =>
     (...args: Parameters<IndexCalls[O]>) =>
-      thread.call(op, args);
+      thread.call(op, args).catch((error: unknown) => {
+        if (error instanceof Error && error.message === INDEX_DAMAGED) onDamage();
+        throw error;
+      });
   return {
     sums: ask('sums'),
     compare: ask('compare'),

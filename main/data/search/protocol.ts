@@ -172,3 +172,12 @@ export interface IndexCalls extends LinkIndexCalls {
   ) => readonly (Found | undefined)[];
   readonly close: () => void;
 }
+
+export interface IndexInit {
+  readonly file: string;
+  /** The data key's secret, or `undefined` if the data folder is not encrypted. */
+  readonly secret: Uint8Array | undefined;
+}
+
+/** The message of an error after which the index must be compared with the store. Error codes do not cross threads. */
+export const INDEX_DAMAGED = 'The search index is damaged and will be rebuilt.';

@@ -95,9 +95,17 @@ function openIndexOf(
   { dataDir, store, team, partitions, engine, comments, documents }: SearchInit,
 ): Opened {
   const showsLatest = (bucket: string): boolean => engine.bucketSettings(bucket).resolution === 'lww';
-  const index = startIndex(join(dataDir, INDEX_DIR, `${team}.sqlite`));
+  const file = join(dataDir, INDEX_DIR, `${team}.sqlite`);
+  const index = startIndex({ file, secret: scope.files.key?.secret }, () => follower.compareAgain());
   scope.onStop(() => index.close().catch(() => undefined));
-  const follower = new Follower(scope, { store, index, partitions, showsLatest, documents, isBusy: loopWatch() });
+  const follower: Follower = new Follower(scope, {
+    store,
+    index,
+    partitions,
+    showsLatest,
+    documents,
+    isBusy: loopWatch(),
+  });
   scope.onStop(
     engine.onNotice((notice) => {
       if (CHANGES.has(notice.kind) && 'key' in notice) follower.changed(notice.bucket, notice.key);
