@@ -2,16 +2,14 @@
  * `npm run bench:peers`: compares Ringleaf, through its typed client and plain HTTP, with etcd over gRPC, and prints a
  * Markdown table. docs/benchmarks.md has the method and the options.
  */
-import { existsSync } from 'node:fs';
-import { mkdir, rename } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { build, PROJECT_ROOT } from '../../main/scripts/build.ts';
-import { removeDir, temporaryDir, until } from '../cluster/harness/member-harness.ts';
+import { removeDir, temporaryDir } from '../cluster/harness/member-harness.ts';
 import { startEtcd } from './etcd.ts';
 import { startFloor } from './floor-over-http.ts';
 import { chosen, percentiles, positive, printHeader, printRow } from './peer-cli.ts';
 import type { PeerSystem } from './peer-system.ts';
+import { enableProfiles, profiled } from './profiles.ts';
 import { RINGLEAF_CLIENTS, startRingleaf, type Ringleaf } from './ringleaf.ts';
 import { runLine, runPreload, timeRatio, total, turnsOf, type Contender, type Round } from './turns.ts';
 import { workloads } from './workloads.ts';
@@ -39,21 +37,6 @@ const workload = workloads(positive('scale', options.scale), options.text);
 const lines = chosen(workload.lines, options.lines);
 const selected = chosen([...RINGLEAF_CLIENTS, ...OTHER_SYSTEMS], options.only);
 
-/** Saves the profiles as `put64-m1.cpuprofile` and so on. */
-async function profiled<T>(dir: string, name: string, { pids }: PeerSystem, work: () => Promise<T>): Promise<T> {
-  const fileOf = (pid: number): string => join(dir, `${pid}.cpuprofile`);
-  for (const pid of pids) process.kill(pid, 'SIGUSR2');
-  await until('the profilers run', () => Promise.resolve(pids.every((pid) => existsSync(`${fileOf(pid)}.part`))));
-  const result = await work();
-  for (const pid of pids) process.kill(pid, 'SIGUSR2');
-  for (const [index, pid] of pids.entries()) {
-    const file = fileOf(pid);
-    await until('a profile is saved', () => Promise.resolve(existsSync(file)));
-    await rename(file, join(dir, `${name}-m${index + 1}.cpuprofile`));
-  }
-  return result;
-}
-
 function printLine(line: string, rounds: readonly Round[]): void {
   const hasEtcd = turnsOf(rounds, 'etcd').length > 0;
   for (const { name, title } of selected) {
@@ -73,11 +56,7 @@ function printLine(line: string, rounds: readonly Round[]): void {
 }
 
 async function main(): Promise<void> {
-  if (profile !== undefined) {
-    await mkdir(profile, { recursive: true });
-    process.env['BENCH_PROFILE_DIR'] = resolve(profile);
-    process.env['NODE_OPTIONS'] = `--import=${new URL('profiled.ts', import.meta.url).href}`;
-  }
+  if (profile !== undefined) await enableProfiles(profile);
   const dir = await temporaryDir();
   const contenders: Contender[] = [];
   const others: PeerSystem[] = [];

@@ -9,6 +9,7 @@ import { KeptConnections, type HttpAnswer } from './kept-connections.ts';
 import { MEMBERS, type PeerClient, type PeerSystem } from './peer-system.ts';
 
 export interface Ringleaf extends PeerSystem {
+  readonly members: readonly RunningMember[];
   connectTyped(): Promise<PeerClient>;
 }
 
@@ -33,6 +34,7 @@ export async function startRingleaf(
   }));
   let clients: readonly Client[] = [];
   return {
+    members,
     pids: members.flatMap(({ child }) => child.pid ?? []),
     client: httpClient(endpoints, contentType),
     async connectTyped() {
