@@ -10,7 +10,8 @@ import { fileURLToPath } from 'node:url';
 import { differences } from '../../replay/compare.ts';
 import type { Json } from '../../replay/normalize.ts';
 import { partFilesOf } from '../../unit/storage/parts/part-samples.ts';
-import { removeDir, soon, startMember, temporaryDir, type RunningMember } from '../harness/member-harness.ts';
+import { protectKey, setEncryption, UNLOCKING_NODE } from '../harness/encryption-steps.ts';
+import { LAUNCHER, removeDir, soon, startMember, temporaryDir, type RunningMember } from '../harness/member-harness.ts';
 
 const FIXTURES = fileURLToPath(new URL('../../fixtures', import.meta.url));
 
@@ -63,10 +64,25 @@ const CORRECTIONS: Readonly<Record<string, Partial<Exchange>>> = {
 
 const sha256 = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex');
 
-for (const release of ['4a5ccde', '8983cfe2', 'b48c349a', 'd6e6b334'])
+for (const release of ['4a5ccde', '8983cfe2', 'b48c349a', 'd6e6b334']) {
   test(`ST-129 a data folder from release ${release} opens without loss`, () => opensWithoutLoss(release));
 
-async function opensWithoutLoss(release: string): Promise<void> {
+  test(`a data folder from release ${release} is encrypted and decrypted without loss`, () =>
+    opensWithoutLoss(release, ['encrypt', 'open', 'decrypt']));
+}
+
+// @tier full
+test('the contexts, write ids and undo of 0.4 work in an encrypted folder', () =>
+  opensWithoutLoss('d6e6b334', ['encrypt', 'open']));
+
+/**
+ * @param starts What each start does before the comparison. The second start reads the tables that the first built from
+ * the log, and compacts the old ones. Only the last start writes.
+ */
+async function opensWithoutLoss(
+  release: string,
+  starts: readonly ('open' | 'encrypt' | 'decrypt')[] = ['open', 'open'],
+): Promise<void> {
   const expected = JSON.parse(readFileSync(join(FIXTURES, `store-${release}.json`), 'utf8')) as Expected;
   const dir = await temporaryDir();
   execFileSync('tar', ['-xzf', join(FIXTURES, `store-${release}.tar.gz`), '-C', dir]);
@@ -82,12 +98,13 @@ async function opensWithoutLoss(release: string): Promise<void> {
   if (backup !== undefined) {
     const settings = join(dir, 'member', 'backups.json');
     writeFileSync(settings, readFileSync(settings, 'utf8').replaceAll(backup.root, JSON.stringify(dir).slice(1, -1)));
-    await restoresBackup(dir, backup);
+    if (!starts.includes('encrypt')) await restoresBackup(dir, backup);
   }
-  // Start twice: the second start reads the tables that the first built from the log, and compacts the old ones.
-  for (let start = 0; start < 2; start += 1) {
-    const member = await startMember(join(dir, 'member'), 'depot');
+  for (const [start, step] of starts.entries()) {
+    const member = await startMember(join(dir, 'member'), 'depot', [], LAUNCHER, UNLOCKING_NODE);
     try {
+      if (step === 'encrypt') await protectKey(member);
+      if (step !== 'open') await setEncryption(member, step === 'encrypt');
       const lines = (await member.ask('GET', '/v1/export')).text.trimEnd().split('\n');
       assert.deepEqual(
         lines
@@ -122,7 +139,10 @@ async function opensWithoutLoss(release: string): Promise<void> {
       // The second start reads the parts from their files.
       await soon(async () => assert.ok(partFilesOf(join(dir, 'member', 'store')).length >= 4));
       const firstWrite = asks.findIndex(({ method }) => method !== 'GET');
-      await assertAnswers(member, start === 0 ? asks.slice(0, firstWrite) : [...asks, ...(job?.asks ?? [])]);
+      await assertAnswers(
+        member,
+        start < starts.length - 1 ? asks.slice(0, firstWrite) : [...asks, ...(job?.asks ?? [])],
+      );
     } finally {
       await member.stop();
     }

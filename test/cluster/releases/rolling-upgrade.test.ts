@@ -1,5 +1,8 @@
 // @tier full: waits in real time; the simulator covers the logic
-/** Updates a team of an earlier release one member at a time, while every member is given writes. */
+/**
+ * Updates a team of an earlier release one member at a time, while every member is given writes. In a team of 0.4, the
+ * first updated member also encrypts its data folder.
+ */
 import assert from 'node:assert/strict';
 import { randomBytes, randomUUID } from 'node:crypto';
 import { join } from 'node:path';
@@ -7,9 +10,11 @@ import { test, type TestContext } from 'node:test';
 import type { ReadResult } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { provideRelease } from '../../provide/release.ts';
+import { protectKey, setEncryption, UNLOCKING_NODE } from '../harness/encryption-steps.ts';
 import {
   type Answer,
   type AskOptions,
+  LAUNCHER,
   removeDir,
   type RunningMember,
   samePlace,
@@ -96,12 +101,23 @@ async function upgradeFrom(t: TestContext, release: string): Promise<void> {
       await Promise.race([writing, until('the member has taken more writes', async () => items.length >= goal)]);
     }
   };
-  await allHaveWritten();
-  for (const [index, writer] of writers.entries()) {
-    await writer.member.stop();
-    writer.member = await startMember(writer.member.dataDir, `m${index + 1}`, samePlace(writer.member));
+  const restart = async (writer: Writer): Promise<void> => {
+    const { member } = writer;
+    await member.stop();
+    const name = `m${writers.indexOf(writer) + 1}`;
+    writer.member = await startMember(member.dataDir, name, samePlace(member), LAUNCHER, UNLOCKING_NODE);
     await allSeeAll(members());
     await allHaveWritten();
+  };
+  await allHaveWritten();
+  for (const writer of writers) {
+    await restart(writer);
+    if (writer !== first || release !== 'd6e6b334') continue;
+    await protectKey(writer.member);
+    await setEncryption(writer.member, true);
+    await allSeeAll(members());
+    await allHaveWritten();
+    await restart(writer);
   }
   // A title needs level 2, which changes how origins, contexts and parts are written. A team of 0.4 has
   // reached that level with its first file.
