@@ -25,7 +25,11 @@ export const COMMON_RULES: Rules = {
   'no-var': 'error',
 };
 
+const RAW_STORAGES = ['localStorage', 'sessionStorage', 'indexedDB'];
+const USE_WINDOW_STORAGE = 'An encrypted device must store nothing in plain text. Use windowStorage.';
+
 export const WINDOW_RULES: Rules = {
+  'no-restricted-globals': ['error', ...RAW_STORAGES.map((name) => ({ name, message: USE_WINDOW_STORAGE }))],
   'no-restricted-properties': [
     'error',
     {
@@ -33,6 +37,7 @@ export const WINDOW_RULES: Rules = {
       property: 'createObjectURL',
       message: 'A blob: URL has the origin of the window. Use renderer/ui/blob-url.ts.',
     },
+    ...RAW_STORAGES.map((property) => ({ property, message: USE_WINDOW_STORAGE })),
   ],
 };
 
@@ -139,6 +144,11 @@ export default defineConfig({
       rules: RENAME_RULES,
     },
     { files: ['renderer/**'], rules: WINDOW_RULES },
+    {
+      // The wrapper itself, and the token, theme and language, which the window needs before it has a key.
+      files: ['renderer/client/{window-storage,preconnect}.ts', 'renderer/ui/{theme,language}.svelte.ts'],
+      rules: { 'no-restricted-globals': 'off' },
+    },
     {
       files: ['renderer/**', 'main/desktop/**', 'main/index.ts'],
       excludeFiles: ['**/messages*.ts'],

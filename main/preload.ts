@@ -10,13 +10,14 @@ ipcRenderer.on('ringleaf-port', (event) => {
   window.postMessage({ type: 'ringleaf-port' }, window.location.origin, [...event.ports]);
 });
 
-/** Forward the app's state, menu commands, download progress and chosen folders to the page. */
+/** Forward the app's state, menu commands, download progress and replies to the page. */
 for (const type of [
   'ringleaf-desktop-state',
   'ringleaf-desktop-command',
   'ringleaf-desktop-saving',
   'ringleaf-desktop-saved',
   'ringleaf-desktop-folder',
+  'ringleaf-desktop-erased',
 ]) {
   ipcRenderer.on(type, (_event, detail: unknown) => window.postMessage({ type, detail }, window.location.origin));
 }

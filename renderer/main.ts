@@ -8,14 +8,16 @@ import Root from './app/Root.svelte';
 import { App } from './context/app.svelte.ts';
 import { connect } from './client/client.ts';
 import { followKeyboard } from './ui/phone-keyboard.ts';
-import { restoreLastRoute } from './app/last-route.ts';
+import { rememberRoutes, restoreLastRoute } from './app/last-route.ts';
 import { Features } from './app/features.ts';
 import { WindowLanguage } from './ui/language.svelte.ts';
+import { windowStorage } from './client/window-storage.ts';
 
 const target = document.getElementById('app');
 if (target === null) throw new TypeError('index.html has no #app');
 followKeyboard();
-restoreLastRoute(window);
+restoreLastRoute(window, windowStorage);
+rememberRoutes(window, windowStorage);
 const language = new WindowLanguage({ de: () => import('./app/german.ts') });
 const app = new App(connect());
 const features = new Features(app);

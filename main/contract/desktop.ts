@@ -26,6 +26,8 @@ export type DesktopRequest =
   | { readonly type: 'language'; readonly choice: string }
   /** The screens to list in the Go menu, labelled in the current language. A read-only page is offered no writing. */
   | { readonly type: 'go-menu'; readonly entries: readonly GoMenuEntry[]; readonly isReadOnly?: boolean | undefined }
+  /** Erases the files of `localStorage`. The app replies whether it did, and the page then writes `items` back. */
+  | { readonly type: 'erase-storage'; readonly items: StorageItems }
   /** Reports whether the page is uploading files. */
   | { readonly type: 'adding'; readonly isAdding: boolean }
   /** Reports whether the page has typing that is not saved. */
@@ -90,4 +92,15 @@ export interface FileSaved {
   readonly path: string;
   /** The error message, if reading the file failed. */
   readonly trouble?: string;
+}
+
+/** The content of the page's `localStorage`. */
+export type StorageItems = readonly (readonly [name: string, value: string])[];
+
+/** The keys of a window's storage, in base64. */
+export interface WindowKeys {
+  /** `null` while the device is unencrypted. */
+  readonly current: string | null;
+  /** The keys of earlier periods of encryption, the oldest first. */
+  readonly former: readonly string[];
 }

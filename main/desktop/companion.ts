@@ -54,7 +54,11 @@ export class Companion {
     this.watches = new TeamWatches({
       connect: parts.connect,
       partsOf: (team) => ({
-        onFacts: () => this.#drawTray(),
+        onFacts: () => {
+          const { isAnyEncrypted } = this.watches;
+          if (isAnyEncrypted !== undefined) parts.log.setRedacted(isAnyEncrypted);
+          this.#drawTray();
+        },
         onConflicts: (keys, folders) =>
           this.#notify(team, notificationText(keys, this.#settings.now.keyNames, folders)),
         onUnstored: (name, folders) => this.#notify(team, unstoredText(name, this.#settings.now.keyNames, folders)),

@@ -142,7 +142,9 @@ export function redactedLine(line: string): unknown {
 function redactedError(error: Readonly<Record<string, unknown>>): unknown {
   const stack =
     typeof error['stack'] === 'string' ? error['stack'].split('\n').filter((line) => /^\s+at /.test(line)) : [];
-  return { ...picked(error, ['type', 'code']), at: stack.slice(0, 20).map(placeOf) };
+  // The log of an encrypted device is already redacted.
+  const frames = v.is(v.array(v.string()), error['at']) && error['stack'] === undefined ? error['at'] : stack;
+  return { ...picked(error, ['type', 'code']), at: frames.slice(0, 20).map(placeOf) };
 }
 
 /** Strips the directory from a stack frame. */

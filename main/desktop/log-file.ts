@@ -1,7 +1,21 @@
-import { appendFileSync, closeSync, fstatSync, mkdirSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
-import { dirname } from 'node:path';
+import {
+  appendFileSync,
+  closeSync,
+  existsSync,
+  fstatSync,
+  mkdirSync,
+  openSync,
+  readFileSync,
+  readSync,
+  rmSync,
+  statSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
+import { dirname, join } from 'node:path';
 import { isMissing } from '../base/disk/local-file.ts';
 import { renameWithRetrySync } from '../base/disk/rename.ts';
+import { redactedLine } from './diagnostics.ts';
 
 export const LOG_FILE_BYTES_MAX = 1024 * 1024;
 export const LOG_FILES_KEPT = 3;
@@ -50,6 +64,15 @@ export class LogFile {
     const left = bytesMax - Buffer.byteLength(now);
     const before = left > 0 ? tailOf(`${this.#file}.1`, left) : '';
     return (before + now).split('\n').filter((line) => line !== '');
+  }
+
+  /** Empties all files. Windows would refuse to delete a file that a log viewer holds. */
+  clear(): void {
+    for (let nth = LOG_FILES_KEPT; nth >= 0; nth -= 1) {
+      const file = nth === 0 ? this.#file : `${this.#file}.${nth}`;
+      if (sizeOf(file) > 0) truncateSync(file);
+    }
+    this.#bytes = 0;
   }
 
   #rotate(): void {
@@ -110,12 +133,40 @@ export type ShellLevel = keyof typeof LEVELS;
 export class ShellLog {
   readonly file: LogFile;
   readonly #cut: (text: string) => void;
+  /** This file exists while all log files are redacted, so that a start redacts from its first line. */
+  readonly #marker: string;
+  #isRedacted: boolean;
+  #isMarked: boolean;
 
   constructor(path: string) {
     this.file = new LogFile(path);
-    this.#cut = lineSplitter((line) => this.file.write(line));
+    this.#marker = join(dirname(path), 'redacted');
+    this.#isRedacted = this.#isMarked = existsSync(this.#marker);
+    this.#cut = lineSplitter((line) => {
+      if (!this.#isRedacted) return this.file.write(line);
+      const redacted = redactedLine(line);
+      const text = typeof redacted === 'string' ? redacted : JSON.stringify(redacted);
+      process.stderr.write(`${text}\n`);
+      this.file.write(text);
+    });
     // The terminal that started the app may have been closed.
     process.stderr.on('error', () => undefined);
+  }
+
+  /** A redacted log holds only what the diagnostics would. Earlier lines can hold titles, so they are deleted. */
+  setRedacted(isRedacted: boolean): void {
+    this.#isRedacted = isRedacted;
+    if (isRedacted === this.#isMarked) return;
+    try {
+      if (isRedacted) {
+        this.file.clear();
+        writeFileSync(this.#marker, '');
+      } else rmSync(this.#marker, { force: true });
+      this.#isMarked = isRedacted;
+    } catch {
+      // The next call retries.
+      this.#isRedacted = true;
+    }
   }
 
   /** @param message A constant string. Variable data belongs in `facts`. */
@@ -127,7 +178,7 @@ export class ShellLog {
 
   /** Appends raw output from the member. */
   append(text: string): void {
-    process.stderr.write(text);
+    if (!this.#isRedacted) process.stderr.write(text);
     this.#cut(text);
   }
 }

@@ -26,6 +26,7 @@ const statusSchema = v.object({
   hints: v.record(v.string(), count),
   disk: v.object({ readOnly: v.nullable(v.string()) }),
   quarantine: v.nullish(v.string()),
+  windowKeys: v.optional(v.object({ current: v.nullable(v.string()) })),
   closing: v.object({
     verdict: v.string(),
     isSafe: v.boolean(),

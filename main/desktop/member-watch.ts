@@ -79,6 +79,11 @@ export class MemberWatch {
     });
   }
 
+  /** Whether the team's data folder is encrypted. `undefined` until the member has responded. */
+  get isEncrypted(): boolean | undefined {
+    return this.#status === null ? undefined : typeof this.#status.windowKeys?.current === 'string';
+  }
+
   attach(link: MemberLink): void {
     this.#link = link;
     this.#phase = 'running';

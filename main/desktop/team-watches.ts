@@ -42,6 +42,12 @@ export class TeamWatches {
     });
   }
 
+  /** Whether any team is encrypted. `undefined` while the answer depends on a team that has not responded. */
+  get isAnyEncrypted(): boolean | undefined {
+    const states = [...this.#watches.values()].map(({ isEncrypted }) => isEncrypted);
+    return states.includes(true) || (states.includes(undefined) ? undefined : false);
+  }
+
   of(team: string): MemberWatch | undefined {
     return this.#watches.get(team);
   }

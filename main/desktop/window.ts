@@ -1,5 +1,6 @@
+import { once } from 'node:events';
 import { join } from 'node:path';
-import { BrowserWindow, nativeImage, screen } from 'electron';
+import { BrowserWindow, nativeImage, screen, type WebContents } from 'electron';
 import { replaceFileSync } from '../base/disk/durable.ts';
 import { readTextOrEmpty } from '../base/disk/local-file.ts';
 import { isHomeUrl } from './app-files.ts';
@@ -81,6 +82,17 @@ export function showPage(window: BrowserWindow, url: string): void {
   window.loadURL(url).catch((error: unknown) => {
     if (!window.isDestroyed()) console.error(`cannot show ${url}: ${String(error)}`);
   });
+}
+
+/** Rejects if the page goes away first. Electron's own promise would then never settle. */
+export function runInPage(contents: WebContents, script: string): Promise<unknown> {
+  const done = new AbortController();
+  const result = contents.mainFrame.executeJavaScript(script);
+  const gone = ['did-navigate', 'render-process-gone', 'destroyed'].map(async (event) => {
+    await once(contents, event, { signal: done.signal });
+    throw new Error(event);
+  });
+  return Promise.race([result, ...gone]).finally(() => done.abort());
 }
 
 function rememberPlace(window: BrowserWindow, stateFile: string): void {

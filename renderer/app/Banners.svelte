@@ -16,6 +16,7 @@
   import { getFirstSync } from '../manage/team/first-sync.svelte.ts';
   import { t } from './messages.ts';
   import { folderName } from '../client/folder-names.ts';
+  import { windowStorage } from '../client/window-storage.ts';
 
   const app = getApp();
   const firstSync = getFirstSync();
@@ -28,14 +29,13 @@
   let dismissedArchives = $state.raw<readonly string[]>([]);
   const archive = $derived(
     app.status?.setAside?.find(
-      ({ folder }) =>
-        !dismissedArchives.includes(folder) && window.localStorage.getItem(DISMISSED_ARCHIVE + folder) === null,
+      ({ folder }) => !dismissedArchives.includes(folder) && windowStorage.getItem(DISMISSED_ARCHIVE + folder) === null,
     ),
   );
 
   function dismissArchive(folder: string): void {
     dismissedArchives = [...dismissedArchives, folder];
-    window.localStorage.setItem(DISMISSED_ARCHIVE + folder, 'yes');
+    windowStorage.setItem(DISMISSED_ARCHIVE + folder, 'yes');
   }
   /** Excludes the open note, which shows its own banner. */
   const unsaved = $derived(

@@ -17,6 +17,7 @@
   import { SCREENS } from '../context/screens.ts';
   import { t } from './messages.ts';
   import Message from '../ui/Message.svelte';
+  import { windowStorage } from '../client/window-storage.ts';
 
   interface Props {
     bucket: string | undefined;
@@ -34,7 +35,7 @@
   const folder = $derived.by(() => {
     // An import can change the folder's stored view, so read it again after each import.
     void app.overlays.sheetImports;
-    return new FolderView(team, shown ?? '', window.localStorage);
+    return new FolderView(team, shown ?? '', windowStorage);
   });
   const isNew = $derived(app.overlays.open === 'new-key');
   const isTable = $derived(folder.view === 'table');

@@ -15,6 +15,7 @@ import { Panes, setPanes } from '../context/panes.svelte.ts';
 import { Isolation, setIsolation } from '../status/copies/isolated.svelte.ts';
 import { FirstSync, setFirstSync } from '../manage/team/first-sync.svelte.ts';
 import { FolderTables, setFolderTables } from './folder-tables.svelte.ts';
+import { windowStorage } from '../client/window-storage.ts';
 
 export class Features {
   readonly mergingNow: MergePresence;
@@ -35,7 +36,7 @@ export class Features {
     const { client } = app;
     this.mergingNow = new MergePresence(client);
     this.everywhere = new Everywhere(client);
-    this.favourites = new Favourites(client, window.localStorage);
+    this.favourites = new Favourites(client, windowStorage);
     this.tables = new FolderTables(app);
     this.offlineDevices = new OfflineDevices(client);
     this.leftDrafts = new UnsavedDrafts(client);
@@ -47,7 +48,7 @@ export class Features {
       client,
       beginBucket: (bucket) => app.beginBucket(bucket),
       isWithoutFolders: () => app.buckets?.length === 0,
-      left: new UnfinishedUploads(window.localStorage, newWriteId()),
+      left: new UnfinishedUploads(windowStorage, newWriteId()),
     });
     app.onRefreshed('status', () => {
       this.isolation.update(app.status, performance.now());

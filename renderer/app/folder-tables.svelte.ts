@@ -6,6 +6,7 @@ import { viewsWithTabs } from '../../main/shared/table/colour-rules.ts';
 import { liveQuery } from '../client/live-query.svelte.ts';
 import type { App } from '../context/app.svelte.ts';
 import { readViewSettings } from '../workspace/table/view-settings.ts';
+import { windowStorage } from '../client/window-storage.ts';
 
 export const [getFolderTables, setFolderTables] = createContext<FolderTables>();
 
@@ -24,7 +25,7 @@ export class FolderTables {
   isTable(bucket: string): boolean {
     // The stored choice is not reactive, but each switch between list and table sets the place.
     void this.#app.router.place;
-    const { view } = readViewSettings(window.localStorage, this.#team, bucket);
+    const { view } = readViewSettings(windowStorage, this.#team, bucket);
     if (view !== undefined) return view === 'table';
     return this.columnsOf(bucket).some(({ deleted, role }) => deleted !== true && role !== 'body');
   }

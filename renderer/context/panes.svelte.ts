@@ -1,5 +1,6 @@
 /** The panes that are shown beside the open key. This device remembers the choice. */
 import { createContext } from 'svelte';
+import { windowStorage } from '../client/window-storage.ts';
 
 export const [getPanes, setPanes] = createContext<Panes>();
 
@@ -9,7 +10,7 @@ class StoredSwitch {
 
   constructor(name: string) {
     this.#name = name;
-    this.#isOn = $state(localStorage.getItem(name) === 'on');
+    this.#isOn = $state(windowStorage.getItem(name) === 'on');
   }
 
   get isOn(): boolean {
@@ -18,7 +19,7 @@ class StoredSwitch {
 
   toggle(): void {
     this.#isOn = !this.#isOn;
-    localStorage.setItem(this.#name, this.#isOn ? 'on' : 'off');
+    windowStorage.setItem(this.#name, this.#isOn ? 'on' : 'off');
   }
 }
 

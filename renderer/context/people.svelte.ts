@@ -5,11 +5,12 @@ import { perTeam } from '../client/preconnect.ts';
 import { compareNames } from '../ui/name-order.ts';
 import { oneAtATime } from '../ui/one-at-a-time.ts';
 import type { Client } from '../client/client.ts';
+import { windowStorage } from '../client/window-storage.ts';
 
 export class People {
   readonly #client: Pick<Client, 'people'>;
   readonly #newcomerItem = perTeam('ringleaf.newcomer');
-  #isNewcomer = $state(window.localStorage.getItem(this.#newcomerItem) !== null);
+  #isNewcomer = $state(windowStorage.getItem(this.#newcomerItem) !== null);
   /** Sorted by name. Requests use these names, so the code that displays them calls `visible()`. */
   all = $state.raw<readonly Person[]>([]);
   unnamed = $state.raw<readonly PersonDevice[]>([]);
@@ -41,8 +42,8 @@ export class People {
 
   set isNewcomer(isNewcomer: boolean) {
     this.#isNewcomer = isNewcomer;
-    if (isNewcomer) window.localStorage.setItem(this.#newcomerItem, 'yes');
-    else window.localStorage.removeItem(this.#newcomerItem);
+    if (isNewcomer) windowStorage.setItem(this.#newcomerItem, 'yes');
+    else windowStorage.removeItem(this.#newcomerItem);
   }
 
   isMe(name: string): boolean {

@@ -3,8 +3,8 @@ import type { Api, KeyName } from '../../main/contract/index.ts';
 import { guessContentType } from '../../main/shared/content-type.ts';
 import { readKey } from '../../main/shared/reads.ts';
 import { isSameKey } from '../../main/shared/same-key.ts';
+import { RECENT_ITEM } from '../client/storage-items.ts';
 
-const STORAGE_KEY = 'ringleaf.recent';
 const VISITS_MAX = 30;
 
 interface Visit extends KeyName {
@@ -26,7 +26,7 @@ export class RecentPages {
     const visit = { team, bucket, key };
     const others = this.#visits().filter((one) => !isSame(one, visit));
     try {
-      this.#storage.setItem(STORAGE_KEY, JSON.stringify([visit, ...others].slice(0, VISITS_MAX)));
+      this.#storage.setItem(RECENT_ITEM, JSON.stringify([visit, ...others].slice(0, VISITS_MAX)));
     } catch {
       // localStorage is full. Drafts matter more than this list.
     }
@@ -41,7 +41,7 @@ export class RecentPages {
 
   #visits(): readonly Visit[] {
     try {
-      const stored: unknown = JSON.parse(this.#storage.getItem(STORAGE_KEY) ?? '[]');
+      const stored: unknown = JSON.parse(this.#storage.getItem(RECENT_ITEM) ?? '[]');
       return Array.isArray(stored) ? stored.filter(isVisit) : [];
     } catch {
       return [];

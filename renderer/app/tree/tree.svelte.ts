@@ -10,6 +10,7 @@ import type { Place } from '../../context/router.svelte.ts';
 import { bucketIn } from '../../context/screens.ts';
 import { changesSubfolders, listSubfolders, type Subfolders } from './subfolders.ts';
 import { folderId, isFolderRow, treeRows, type TreeRow, type TreeSource } from './tree-rows.ts';
+import { windowStorage } from '../../client/window-storage.ts';
 
 /** The pages that an expanded folder reads at first. Each "more" multiplies them by `MORE_FACTOR`. */
 const EXPANDED_PAGES = 20;
@@ -77,7 +78,7 @@ export class Tree {
     const ids = isExpanded ? [...others, id].slice(-EXPANDED_MAX) : others;
     this.#expanded = new Set(ids);
     try {
-      window.localStorage.setItem(this.#storageKey, JSON.stringify(ids));
+      windowStorage.setItem(this.#storageKey, JSON.stringify(ids));
     } catch {
       // If the storage is full, only a preference is lost.
     }
@@ -128,7 +129,7 @@ export class Tree {
 
   #readExpanded(): readonly string[] {
     try {
-      const stored: unknown = JSON.parse(window.localStorage.getItem(this.#storageKey) ?? '[]');
+      const stored: unknown = JSON.parse(windowStorage.getItem(this.#storageKey) ?? '[]');
       return Array.isArray(stored) ? stored.filter((id) => typeof id === 'string') : [];
     } catch {
       return [];

@@ -5,6 +5,7 @@
  *     ringleaf.uploads:WINDOW    {"seenMs", "files": [{"title", "size", "bucket"}]}
  */
 import { perTeam } from '../../client/preconnect.ts';
+import { namesIn, UPLOADS_ITEM, type ItemStorage } from '../../client/storage-items.ts';
 
 export interface UnfinishedUpload {
   readonly title: string;
@@ -12,17 +13,17 @@ export interface UnfinishedUpload {
   readonly bucket: string;
 }
 
-const NAME = `${perTeam('ringleaf.uploads')}:`;
+const NAME = `${perTeam(UPLOADS_ITEM)}:`;
 export const HEARTBEAT_EVERY_MS = 10_000;
 /** Generous, because browsers throttle timers in background windows. */
 export const HEARTBEAT_TIMEOUT_MS = 90_000;
 
 export class UnfinishedUploads {
-  readonly #storage: Storage;
+  readonly #storage: ItemStorage;
   readonly #name: string;
 
   /** @param window A unique id for this window. */
-  constructor(storage: Storage, window: string) {
+  constructor(storage: ItemStorage, window: string) {
     [this.#storage, this.#name] = [storage, NAME + window];
   }
 
@@ -38,8 +39,7 @@ export class UnfinishedUploads {
 
   /** Removes and returns the uploads of closed windows. */
   take(wallMs: number): readonly UnfinishedUpload[] {
-    const names = Array.from({ length: this.#storage.length }, (_, at) => this.#storage.key(at) ?? '');
-    return names
+    return namesIn(this.#storage)
       .filter((name) => name.startsWith(NAME) && name !== this.#name)
       .flatMap((name) => {
         const { seenMs, files } = JSON.parse(this.#storage.getItem(name) ?? '{"seenMs":0,"files":[]}') as {

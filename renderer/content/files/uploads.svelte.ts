@@ -106,9 +106,9 @@ export class Uploads {
 
   constructor(init: UploadsInit) {
     this.#init = init;
-    this.#adoptUnfinished();
+    this.adoptUnfinished();
     // Check again later, because the heartbeat of a recently closed window has not expired yet.
-    if (init.left !== undefined) setTimeout(() => this.#adoptUnfinished(), HEARTBEAT_TIMEOUT_MS);
+    if (init.left !== undefined) setTimeout(() => this.adoptUnfinished(), HEARTBEAT_TIMEOUT_MS);
   }
 
   /** Makes `place` the destination of drops, until the returned function is called. */
@@ -213,7 +213,8 @@ export class Uploads {
     for (const { id, stage } of this.all) if (stage === 'done') this.dismiss(id);
   }
 
-  #adoptUnfinished(): void {
+  /** Lists the uploads that closed windows left unfinished. */
+  adoptUnfinished(): void {
     for (const left of this.#init.left?.take(Date.now()) ?? []) {
       const { title, size, bucket } = left;
       const trouble = t('uploadLost', { folder: visibleFolder(bucket) });

@@ -13,6 +13,7 @@
   import LabelPage from './LabelPage.svelte';
   import { LABELS_MAX, LabelSource } from './label-source.svelte.ts';
   import { t } from './messages.ts';
+  import { windowStorage } from '../../client/window-storage.ts';
 
   interface Props {
     bucket: string;
@@ -27,7 +28,7 @@
   const source = untrack(() => new LabelSource(app, bucket, isTooMany ? [] : keys));
   onDestroy(() => source.close());
 
-  let formatId = $state(formatOf(localStorage.getItem(FORMAT_ITEM), navigator.language).id);
+  let formatId = $state(formatOf(windowStorage.getItem(FORMAT_ITEM), navigator.language).id);
   let field = $state<string | null>(null);
   let startText = $state('1');
   let isPrinting = $state(false);
@@ -44,7 +45,7 @@
 
   function print(): void {
     if (!canPrint) return;
-    localStorage.setItem(FORMAT_ITEM, format.id);
+    windowStorage.setItem(FORMAT_ITEM, format.id);
     window.print();
   }
 

@@ -29,6 +29,7 @@
   import { bucketIn } from '../../context/screens.ts';
   import { t } from './messages.ts';
   import { visibleFolder } from '../../client/folder-names.ts';
+  import { windowStorage } from '../../client/window-storage.ts';
 
   const app = getApp();
   const bucket = $derived(bucketIn(app));
@@ -38,9 +39,7 @@
   const folder = (format === null ? unwatched : undefined) ?? new FolderExporting(app);
   let isWhole = $derived(bucket === '');
   let chosenForm = $state<(typeof FORMS)[number]['as']>();
-  const isTable = $derived(
-    readViewSettings(window.localStorage, app.status?.team?.teamId ?? '', bucket).view === 'table',
-  );
+  const isTable = $derived(readViewSettings(windowStorage, app.status?.team?.teamId ?? '', bucket).view === 'table');
   let dir = $state('');
   // A spreadsheet export starts at once, because the table already chose its records and format.
   if (format !== null) begin();

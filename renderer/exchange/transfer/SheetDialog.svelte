@@ -23,6 +23,7 @@
   import { translate } from '../../../main/shared/i18n/translator.ts';
   import type { RowMessage, SheetReport } from '../../../main/contract/sheet-report.ts';
   import { visibleFolder } from '../../client/folder-names.ts';
+  import { windowStorage } from '../../client/window-storage.ts';
 
   const app = getApp();
   const uploads = getUploads();
@@ -97,7 +98,7 @@
     if (sheet.folderError !== null) return;
     const imported = await sheet.importNow();
     if (imported === null) return;
-    saveViewSettings(window.localStorage, app.status?.team?.teamId ?? '', imported.folder, { view: 'table' });
+    saveViewSettings(windowStorage, app.status?.team?.teamId ?? '', imported.folder, { view: 'table' });
     app.overlays.sheetImports += 1;
     app.router.go({ screen: 'keys', bucket: imported.folder });
     app.overlays.importedInto = imported.folder;

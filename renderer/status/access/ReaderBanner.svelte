@@ -7,6 +7,7 @@
   import Button from '../../ui/Button.svelte';
   import { whomToAsk } from './access-text.ts';
   import { t } from './messages.ts';
+  import { windowStorage } from '../../client/window-storage.ts';
 
   interface Props {
     /** An archived store that may have records which the team lacks. */
@@ -16,21 +17,21 @@
 
   const app = getApp();
   const item = $derived(`ringleaf.reader-explained:${app.status?.team?.teamId ?? ''}`);
-  let isDismissed = $derived(app.isReader && window.localStorage.getItem(item) !== null);
+  let isDismissed = $derived(app.isReader && windowStorage.getItem(item) !== null);
   // The offer to import the archive has its own item, so that it still appears after a promotion.
   const archiveItem = $derived(`${item}:${archive?.folder ?? ''}`);
-  let isArchiveDismissed = $derived(window.localStorage.getItem(archiveItem) !== null);
+  let isArchiveDismissed = $derived(windowStorage.getItem(archiveItem) !== null);
 
-  $effect(() => void (app.isReader || window.localStorage.removeItem(item)));
+  $effect(() => void (app.isReader || windowStorage.removeItem(item)));
 
   function dismiss(): void {
     isDismissed = true;
-    window.localStorage.setItem(item, 'yes');
+    windowStorage.setItem(item, 'yes');
   }
 
   function dismissArchive(): void {
     isArchiveDismissed = true;
-    window.localStorage.setItem(archiveItem, 'yes');
+    windowStorage.setItem(archiveItem, 'yes');
   }
 </script>
 

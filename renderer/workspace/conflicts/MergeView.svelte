@@ -18,6 +18,7 @@
   import Unanswered from '../../context/LoadingState.svelte';
   import { getMergePresence } from './merge-presence.svelte.ts';
   import { t } from './messages.ts';
+  import { windowStorage } from '../../client/window-storage.ts';
 
   interface Props {
     bucket: string;
@@ -36,7 +37,7 @@
         {
           api: app.client,
           undo: app.undo,
-          storage: window.localStorage,
+          storage: windowStorage,
           onEvent: (handler) => app.onEvent(handler),
           team: app.status?.team?.teamId ?? '',
           self: app.status?.memberId ?? '',

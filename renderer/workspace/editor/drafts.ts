@@ -3,6 +3,7 @@
  * followed by its owner, which begins with a window id. Drafts of earlier releases have no owner.
  */
 import type { KeyName } from '../../../main/contract/index.ts';
+import { namesIn, type ItemStorage } from '../../client/storage-items.ts';
 
 /** Text typed into a form field that is not a valid value yet. */
 export interface InvalidInput {
@@ -34,7 +35,7 @@ export interface DraftFormat<T> {
   decode(json: unknown): T | null;
 }
 
-export type DraftStorage = Pick<Storage, 'length' | 'key' | 'getItem' | 'setItem' | 'removeItem'>;
+export type DraftStorage = ItemStorage;
 
 export interface StoredItem {
   readonly item: string;
@@ -86,7 +87,7 @@ export function draftsIn(storage: DraftStorage, team: string): readonly StoredDr
 }
 
 export function itemsIn(storage: DraftStorage, prefix: string): readonly StoredItem[] {
-  return Array.from({ length: storage.length }, (_, index) => storage.key(index) ?? '').flatMap((item) => {
+  return namesIn(storage).flatMap((item) => {
     const stored = item.startsWith(prefix) ? storage.getItem(item) : null;
     return stored === null ? [] : [{ item, stored }];
   });

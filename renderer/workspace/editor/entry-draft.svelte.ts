@@ -8,6 +8,7 @@ import type { EntrySaving } from './entry-saving.svelte.ts';
 import type { KeyText } from './key-text.svelte.ts';
 import { t } from './messages.ts';
 import { hasArrived, wasSaved } from './was-saved.ts';
+import { windowStorage } from '../../client/window-storage.ts';
 
 interface DraftContext extends EntryContext {
   readonly saving: Readonly<EntrySaving>;
@@ -134,7 +135,7 @@ export class EntryDraft {
   #newSlot(): DraftSlot<Draft> {
     const { app, name } = this.#context;
     const prefix = textPrefix(app.status?.team?.teamId ?? '', name());
-    return new DraftSlot({ storage: localStorage, life: app.presence, format: TEXT_FORMAT, prefix });
+    return new DraftSlot({ storage: windowStorage, life: app.presence, format: TEXT_FORMAT, prefix });
   }
 
   #remove(): void {

@@ -9,6 +9,7 @@ import { readKey } from '../../../main/shared/reads.ts';
 import { asText, newest } from '../../client/sibling.ts';
 import { splitBom, wasSaved } from './was-saved.ts';
 import { createContext } from 'svelte';
+import { windowStorage } from '../../client/window-storage.ts';
 
 /** Wait this long before reporting drafts as unsaved; another open window may still save them. */
 const GRACE_MS = 10_000;
@@ -27,7 +28,7 @@ export class UnsavedDrafts {
   /** Call on every status update from the member. */
   check(team: string, nowMs: number): void {
     if (this.#isChecked && this.all.length === 0) return;
-    const drafts = draftsIn(localStorage, team);
+    const drafts = draftsIn(windowStorage, team);
     this.#first ??= { atMs: nowMs, drafts };
     if (this.#isChecked) this.all = this.all.filter((name) => drafts.some((draft) => isSameKey(draft.name, name)));
     else if (nowMs - this.#first.atMs >= GRACE_MS) {
@@ -47,7 +48,7 @@ export class UnsavedDrafts {
       if (draft === null && !isTable) continue;
       // A draft that cannot be checked now counts as unsaved.
       if (draft !== null && (await this.#isSaved(name, draft).catch(() => false)))
-        removeIfUnchanged(localStorage, { item, stored });
+        removeIfUnchanged(windowStorage, { item, stored });
       else if (!this.all.some((one) => isSameKey(one, name))) this.all = [...this.all, name];
     }
   }

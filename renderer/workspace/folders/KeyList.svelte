@@ -26,6 +26,7 @@
   import { loadLocal } from '../../status/local/lazy.svelte.ts';
   import { t } from './messages.ts';
   import { visibleFolder } from '../../client/folder-names.ts';
+  import { windowStorage } from '../../client/window-storage.ts';
 
   interface Props {
     bucket: string;
@@ -38,7 +39,7 @@
   const app = getApp();
   const selectionBar = import('./SelectionBar.svelte').catch(() => null);
   const uploads = getUploads();
-  const browser = untrack(() => new BucketBrowser(app, bucket, readListOrder(window.localStorage)));
+  const browser = untrack(() => new BucketBrowser(app, bucket, readListOrder(windowStorage)));
   onDestroy(() => browser.close());
   untrack(() =>
     followPlace(
@@ -164,7 +165,7 @@
 
   function sortBy(order: ListOrder): void {
     browser.order = order;
-    saveListOrder(window.localStorage, order);
+    saveListOrder(windowStorage, order);
   }
 
   function beginChoosing(): void {

@@ -25,6 +25,7 @@
   import { readViewSettings } from '../table/view-settings.ts';
   import { t } from './messages.ts';
   import { READY_TABLES, type TableChoice } from './new-commands.ts';
+  import { windowStorage } from '../../client/window-storage.ts';
 
   interface Props {
     bucket: string;
@@ -52,7 +53,7 @@
   const STEPS: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 };
 
   let list = $state<HTMLElement>();
-  const view = $derived(readViewSettings(window.localStorage, app.status?.team?.teamId ?? '', bucket).view);
+  const view = $derived(readViewSettings(windowStorage, app.status?.team?.teamId ?? '', bucket).view);
   /** A table that this device has never opened has columns, but no stored view. */
   const schema = liveQuery(app, async () => (bucket === '' ? undefined : app.client.schema({ bucket })), {
     when: (event) => event.type === 'schema' && event.bucket === bucket,

@@ -7,6 +7,7 @@ import { saveViewSettings } from '../table/view-settings.ts';
 import { notify } from '../../ui/notices.ts';
 import { t } from './messages.ts';
 import { withPlainReminders } from './ready-tables.ts';
+import { windowStorage } from '../../client/window-storage.ts';
 
 export interface NewFolder {
   readonly bucket: string;
@@ -43,7 +44,7 @@ async function declare(app: App, bucket: string, { columns, views }: TableSchema
     ...views.map(({ id, ...set }) => ({ view: id, set })),
   ];
   // The window shows a team's first folder as soon as it exists, which can be before the call returns.
-  saveViewSettings(window.localStorage, app.status?.team?.teamId ?? '', bucket, { view: 'table' });
+  saveViewSettings(windowStorage, app.status?.team?.teamId ?? '', bucket, { view: 'table' });
   await app.client.changeSchema({ bucket, changes });
 }
 

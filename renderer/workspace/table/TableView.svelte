@@ -39,6 +39,7 @@
   import FirstPaste from './adding/FirstPaste.svelte';
   import NewRowDialog from './adding/NewRowDialog.svelte';
   import PasteOfferDialog from './pasting/PasteOfferDialog.svelte';
+  import { windowStorage } from '../../client/window-storage.ts';
 
   interface Props {
     bucket: string;
@@ -57,6 +58,7 @@
       onLateResult: ({ tone, text }, takeBack) =>
         notify(tone, text, takeBack === null ? undefined : { label: t('undo'), onClick: takeBack }),
       page: window,
+      storage: windowStorage,
     }),
   );
   onDestroy(() => session.leave(app));

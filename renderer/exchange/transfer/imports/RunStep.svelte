@@ -14,6 +14,7 @@
   import { t } from './messages.ts';
   import { runText } from './run-text.ts';
   import { importRunsOf, isRunning, isUndoable } from './runs.svelte.ts';
+  import { windowStorage } from '../../../client/window-storage.ts';
 
   let { run }: { run: FileImport } = $props();
   const app = getApp();
@@ -38,7 +39,7 @@
     const { bucket, tables, counts } = run;
     // A folder with columns opens as a table, which would hide the notes of a workspace that has one small database.
     if (tables.includes(bucket) && counts.notes > 2 * counts.records) {
-      saveViewSettings(window.localStorage, app.status?.team?.teamId ?? '', bucket, { view: 'list' });
+      saveViewSettings(windowStorage, app.status?.team?.teamId ?? '', bucket, { view: 'list' });
       app.overlays.sheetImports += 1;
     }
     await app.refreshBuckets();

@@ -3,6 +3,7 @@ import type { Api, FileImport } from '../../../../main/contract/index.ts';
 import type { App } from '../../../context/app.svelte.ts';
 import { followJob, type JobEvents } from '../../../client/follow-job.ts';
 import { perTeam } from '../../../client/preconnect.ts';
+import { windowStorage } from '../../../client/window-storage.ts';
 
 type RunsApp = JobEvents & { readonly client: Pick<Api, 'fileImports'> };
 
@@ -89,7 +90,7 @@ const runsByApp = new WeakMap<App, ImportRuns>();
 /** The window's imports. They are created on first use, so that this module stays out of the first script. */
 export function importRunsOf(app: App): ImportRuns {
   // An undo can leave a folder empty, which then leaves the menu.
-  const runs = runsByApp.get(app) ?? new ImportRuns(app, window.localStorage, () => void app.refreshBuckets());
+  const runs = runsByApp.get(app) ?? new ImportRuns(app, windowStorage, () => void app.refreshBuckets());
   runsByApp.set(app, runs);
   return runs;
 }

@@ -8,6 +8,7 @@ import { t } from '../../../content/comments/messages.ts';
 import { unreadIds } from '../../../content/comments/unread.ts';
 import type { App } from '../../../context/app.svelte.ts';
 import { CommentDrafts } from './comment-drafts.svelte.ts';
+import { windowStorage } from '../../../client/window-storage.ts';
 
 export class Thread {
   readonly #app: App;
@@ -29,7 +30,7 @@ export class Thread {
     this.#app = app;
     this.#name = { bucket: open.bucket, key: open.key };
     const team = app.status?.team?.teamId ?? '';
-    this.drafts = new CommentDrafts({ storage: localStorage, life: app.presence, team });
+    this.drafts = new CommentDrafts({ storage: windowStorage, life: app.presence, team });
     // Most keys have no comments, and cause no query of the Inbox.
     let hasComments = false;
     this.unread = liveQuery(app, async () => (hasComments ? unreadIds(app.client) : new Set<string>()), {

@@ -25,7 +25,8 @@ export interface SessionOptions {
   readonly onUnsaved: (text: string, saveAgain: () => void) => void;
   /** Reports the result of changes that were saved late: by a retry, or from a closed window's draft. */
   readonly onLateResult: (notice: StepNotice, undo: (() => void) | null) => void;
-  readonly page: Pick<Window, 'addEventListener' | 'removeEventListener'> & { readonly localStorage: DraftStorage };
+  readonly page: Pick<Window, 'addEventListener' | 'removeEventListener'>;
+  readonly storage: DraftStorage;
 }
 
 /** Kept outside `App`, because the table's code is loaded lazily. */
@@ -65,7 +66,7 @@ export class TableSession {
   private constructor(
     app: App,
     bucket: string,
-    { look, onUnsaved, onLateResult, page }: SessionOptions,
+    { look, onUnsaved, onLateResult, page, storage }: SessionOptions,
     destroy: () => void,
   ) {
     const table = (this.table = new RecordTable(app, bucket, look));
@@ -90,7 +91,7 @@ export class TableSession {
       onUndone: (step) => app.undo.offerRedo(windowStep(table, editing, step)),
     }));
     const drafts = (this.#drafts = new DraftSlot({
-      storage: page.localStorage,
+      storage,
       life: app.presence,
       format: CELLS_FORMAT,
       prefix: cellsPrefix(app.status?.team?.teamId ?? '', bucket),

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { restoreLastRoute } from '../../../../renderer/app/last-route.ts';
+import { rememberRoutes, restoreLastRoute } from '../../../../renderer/app/last-route.ts';
 
 function windowAt(hash: string, kept: Map<string, string>) {
   const location = { hash };
@@ -12,7 +12,8 @@ function windowAt(hash: string, kept: Map<string, string>) {
       setItem: (name: string, value: string) => void kept.set(name, value),
     },
   });
-  restoreLastRoute(page as unknown as Window);
+  restoreLastRoute(page as unknown as Window, page.localStorage);
+  rememberRoutes(page as unknown as Window, page.localStorage);
   return {
     location,
     goTo(to: string, event = 'hashchange'): void {

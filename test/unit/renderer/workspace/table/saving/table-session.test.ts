@@ -42,7 +42,7 @@ async function stopped(records: Parameters<typeof openTable>[0]) {
   const told: string[] = [];
   const kept = new Map<string, string>();
   const room = { chars: Infinity };
-  const localStorage = {
+  const storage = {
     get length() {
       return kept.size;
     },
@@ -54,7 +54,7 @@ async function stopped(records: Parameters<typeof openTable>[0]) {
     },
     removeItem: (name: string) => void kept.delete(name),
   };
-  const page = Object.assign(new EventTarget(), { localStorage });
+  const page = new EventTarget();
   const living = new Set<string>();
   const open = (window = app) => {
     const id = windowIds.get(window) ?? newWriteId();
@@ -66,6 +66,7 @@ async function stopped(records: Parameters<typeof openTable>[0]) {
       onUnsaved: (words) => told.push(words),
       onLateResult: ({ text }) => told.push(text),
       page,
+      storage,
     });
   };
   /** Simulates the browser closing the page. */
