@@ -4,6 +4,8 @@ import { homedir } from 'node:os';
 import { join, resolve, win32 } from 'node:path';
 import { existsSync } from 'node:fs';
 
+/** Exists in an encrypted data folder. See `folder-keys.ts`. */
+export const RECOVERY_FILE = 'identity.recovery';
 type Env = Readonly<Record<string, string | undefined>>;
 
 /** `sun_path` holds 104 bytes on macOS and 108 on Linux, including the terminating zero. */

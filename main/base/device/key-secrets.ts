@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { KEYCHAIN_SECRET_BYTES } from '../../../p2p/bounds.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyChoice } from '../../contract/index.ts';
-import type { KeyOpeners, KeyProtection } from '../engine/engine.ts';
+import type { KeyOpeners, KeyProtection, Recovery } from '../engine/engine.ts';
 import { KEYCHAIN_FORGOT } from './keychain-messages.ts';
 import { StartError } from '../engine/start-error.ts';
 import { t } from '../../shared/messages/membership.ts';
@@ -28,18 +28,21 @@ export interface KeySources {
   readonly passphrase: AskPassphrase;
   /** `undefined` outside the desktop app. */
   readonly keychain: Keychain | undefined;
+  /** Restores the key file instead of opening it. */
+  readonly recovery?: Recovery | undefined;
 }
 
-export function openersOf({ passphrase, keychain }: KeySources, dataDir: string): KeyOpeners {
+/** @param isEncrypted Omits the advice that holds only for an unencrypted data folder. */
+export function openersOf({ passphrase, keychain }: KeySources, dataDir: string, isEncrypted = false): KeyOpeners {
   return {
     passphrase,
     keychain: async (sealed, wasWrong) => {
       if (keychain === undefined) throw new StartError(5, onlyTheDesktop(dataDir));
-      if (wasWrong) throw new StartError(5, refused(KEYCHAIN_FORGOT, dataDir));
+      if (wasWrong) throw new StartError(5, refused(KEYCHAIN_FORGOT, dataDir, isEncrypted));
       try {
         return await keychain.open(sealed);
       } catch (error) {
-        if (error instanceof KeychainError) throw new StartError(5, refused(error.message, dataDir));
+        if (error instanceof KeychainError) throw new StartError(5, refused(error.message, dataDir, isEncrypted));
         throw error;
       }
     },
@@ -65,11 +68,14 @@ function onlyTheDesktop(dataDir: string): string {
 }
 
 /** The message has paragraphs because the safe mode page shows it. */
-function refused(why: string, dataDir: string): string {
-  return [
+function refused(why: string, dataDir: string, isEncrypted: boolean): string {
+  const cause = [
     `This computer's keychain does not open this device's key. ${why}`,
     'Nothing was changed. Once the keychain is as it was when it was chosen, quit Ringleaf and start it again: what a keychain refused once is remembered until then.',
+  ];
+  const rejoin = [
     'If it is lost, this device joins its team anew, and its records come along. Quit Ringleaf, and run, with an invite from another device:',
     `ringleaf start --new-identity --data-dir ${dataDir} --join INVITE`,
-  ].join('\n\n');
+  ];
+  return (isEncrypted ? cause : [...cause, ...rejoin]).join('\n\n');
 }

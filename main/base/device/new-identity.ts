@@ -20,8 +20,15 @@ export const KEY_FILE = 'identity.key';
 /** Files inherited from the original folder. The last two are recreated at startup. */
 const OWN_FILES = [CREDENTIALS_FILE, 'http-token', 'machine-id'];
 
-/** Call with the store's lock held, before reading the identity. Safe to repeat after a crash. */
-export async function takeNewIdentity(dataDir: string, store: Store): Promise<void> {
+/**
+ * Call with the store's lock held, before using the identity. Safe to repeat after a crash.
+ * @param replaceKey Replaces a key file that holds the data key. By default, the file is only archived.
+ */
+export async function takeNewIdentity(
+  dataDir: string,
+  store: Store,
+  replaceKey?: () => Promise<unknown>,
+): Promise<void> {
   const [team] = await rowsOf(store, CREDENTIALS_ROW);
   const own = (await Promise.all(OWN_ROWS.map((prefix) => store.meta(prefix)))).flat();
   const batch: Mutation[] = own.map(({ name }) => ({ kind: 'meta', name, bytes: undefined }));
@@ -35,7 +42,8 @@ export async function takeNewIdentity(dataDir: string, store: Store): Promise<vo
   // Move the key last. After a crash, an old key without a team can rejoin, but a team with a new key would be a member
   // that was never admitted.
   const key = join(dataDir, KEY_FILE);
-  if (existsSync(key)) await archivePath(key, 'former');
+  if (replaceKey !== undefined) await replaceKey();
+  else if (existsSync(key)) await archivePath(key, 'former');
   for (const file of OWN_FILES) await rm(join(dataDir, file), { force: true });
 }
 

@@ -5,6 +5,7 @@
 import type { Host, HostInit as NetInit } from '../../../p2p/libp2p/host.ts';
 import type { Invite } from '../../../p2p/libp2p/joining/invite.ts';
 import type { JoinRequest } from '../../../p2p/libp2p/joining/join.ts';
+import type { DataKey } from '../../../storage/cipher/data-key.ts';
 import type { Access } from '../../contract/team.ts';
 import type { Probed } from '../encryption/probe.ts';
 import type { Clock } from '../runtime/clock.ts';
@@ -231,12 +232,26 @@ export interface MembershipInit {
 
 export type { PairingPrompt, JoinerNames, KeyOpeners, KeyProtection, Neighbour, Offer, PairingEnd };
 
+/** The key that the unlock words spell, and the new passphrase. */
+export interface Recovery {
+  readonly key: DataKey;
+  readonly passphrase: string;
+}
+
 /** This device's key file. */
 export interface DeviceKey {
   readonly identity: Identity;
   /** How the key file is encrypted; `null` if it is not. */
   readonly protectedBy: KeyProtection['by'] | null;
-  /** Re-encrypts the key file atomically; `null` stores it unencrypted. */
+  /** The folder's data key. It is also set while a conversion is unfinished. */
+  readonly dataKey: DataKey | undefined;
+  /** `dataKey`, and the earlier keys that archived stores need. */
+  readonly dataKeys: readonly DataKey[];
+  /** Saves the key durably, and locks the folder. @throws ApiError `BAD_REQUEST` if the file is not protected. */
+  setDataKey(key: DataKey | undefined): Promise<void>;
+  /** Releases the folder's lock, which only a file with data keys takes. */
+  close(): Promise<void>;
+  /** Re-encrypts the key file atomically; `null` stores it unencrypted, and is refused if it holds data keys. */
   protect(protection: KeyProtection | null): Promise<void>;
   /** Archives the current key and stores a new one with the same protection. @returns the path of the archived key. */
   replace(identity: Identity, why: string): Promise<string>;
@@ -248,14 +263,14 @@ type WithOwnPorts<Request> = Omit<Request, 'identity' | 'log'> & { readonly iden
 /** Everything that the composition root needs from storage, libp2p and the engine. */
 export interface Parts {
   readonly clock: Clock;
-  openStore(dir: string): Promise<Store>;
+  openStore(dir: string, key?: DataKey): Promise<Store>;
   /** Asks the system whether it encrypts the folder's disk. Never rejects. */
   probeEncryption(dir: string, signal: AbortSignal): Promise<Probed>;
   /**
    * Reads the device's key, or creates it on first start.
    * @throws any error from `openers`.
    */
-  openKey(dataDir: string, openers: KeyOpeners): Promise<DeviceKey>;
+  openKey(dataDir: string, openers: KeyOpeners, recovery?: Recovery): Promise<DeviceKey>;
   /** Generates a key without storing it. */
   newIdentity(): Promise<Identity>;
   foundTeam(init: { readonly identity: Identity; readonly name: string; readonly partitions: number }): TeamCredentials;

@@ -1,13 +1,16 @@
 /** Keeps V8's compile cache in the data folder, because the installation may be read-only or shared by several users. */
-import { statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import * as nodeModule from 'node:module';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { memberDataDir } from '../../base/device/data-dir-name.ts';
+import { memberDataDir, RECOVERY_FILE } from '../../base/device/data-dir-name.ts';
 
 /** Available from Node 22.8. Without the cache, startup is only slower. */
 const { enableCompileCache } = nodeModule as Partial<Pick<typeof nodeModule, 'enableCompileCache'>>;
 const WRITABLE_BY_OTHERS = 0o022;
+
+/** Node writes the cache even after a failed start, so an encrypted folder gets it only once it is unlocked. */
+let lockedDir: string | undefined;
 
 /** Call this with the options of `start`, before importing the member. It never creates the data folder. */
 export function useCompileCache(argv: readonly string[], env: NodeJS.ProcessEnv): void {
@@ -16,10 +19,16 @@ export function useCompileCache(argv: readonly string[], env: NodeJS.ProcessEnv)
   if (typeof given === 'boolean') return;
   try {
     const dataDir = memberDataDir(given, env);
-    if (isPrivate(dataDir)) enableCompileCache?.(join(dataDir, 'compiled'));
+    if (!isPrivate(dataDir)) return;
+    lockedDir = dataDir;
+    if (!argv.includes('--recover') && !existsSync(join(dataDir, RECOVERY_FILE))) onUnlocked(dataDir);
   } catch {
     // The member creates a missing folder, and reports an unusable one.
   }
+}
+
+export function onUnlocked(dataDir: string): void {
+  if (dataDir === lockedDir) enableCompileCache?.(join(dataDir, 'compiled'));
 }
 
 /** The cache is executable code, so no other user may supply it. Node reports no owners on Windows. */

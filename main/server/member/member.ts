@@ -1,12 +1,11 @@
 /**
- * The composition root of a member process. It takes the store's lock first, which keeps other processes out. Then it
- * loads the identity, starts the engine and the network if there is a team, and finally opens the client endpoints.
+ * The composition root of a member process. It opens the data folder first, which keeps other processes out. Then it
+ * starts the engine and the network if there is a team, and finally opens the client endpoints.
  */
 import { chmod } from 'node:fs/promises';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Store } from '../../../p2p/index.ts';
 import { codeOf } from '../../base/disk/local-file.ts';
 import { createDispatch, type Dispatch } from '../api/dispatch.ts';
 import { socketGuard, tcpGuard } from '../api/http/guard.ts';
@@ -30,10 +29,10 @@ import {
 import { socketPath } from '../../base/device/data-dir-name.ts';
 import type { Parts } from '../../base/engine/engine.ts';
 import { type Log, Scope } from '../../base/runtime/scope.ts';
-import { type KeySources, openersOf } from '../../base/device/key-secrets.ts';
+import type { KeySources } from '../../base/device/key-secrets.ts';
 import { stablePort } from '../../base/device/listen-ports.ts';
 import { machineId } from '../../base/device/machine-id.ts';
-import { takeNewIdentity } from '../../base/device/new-identity.ts';
+import { inUse, openFolder } from './open-folder.ts';
 import { LocalState } from './local-state.ts';
 import type { StartOptions } from '../../base/device/options.ts';
 import { OwnNames } from '../../base/device/own-names.ts';
@@ -137,16 +136,11 @@ export function openMember(
     await makeDataDir(dataDir).catch(async (error: unknown) => {
       throw new StartError(5, `The data folder ${dataDir} cannot be used: ${await explainFolderError(dataDir, error)}`);
     });
-    const store = await openOwnStore(dataDir, parts);
-    // `LocalState` may replace the store.
-    let storeOwner: Pick<Store, 'close'> = store;
-    scope.onStop(() => storeOwner.close());
-    if (options.newIdentity) await takeNewIdentity(dataDir, store);
-    const key = await parts.openKey(dataDir, openersOf(asking, dataDir));
+    const { store, key, setStoreOwner } = await openFolder(scope, options, asking, parts);
     const machine = options.machine ?? (await machineId(dataDir));
     const names = await OwnNames.open(dataDir, options);
     const localState = await LocalState.open({ dataDir, parts, log, store, key });
-    storeOwner = localState;
+    setStoreOwner(localState);
     const place = await openPlace(options, localState.store, key.identity.signer.member, log);
     const phonesFile = await openPhonesFile(dataDir);
     const phones = new OwnPhones(scope, { file: phonesFile, at: options.phones });
@@ -172,19 +166,6 @@ export function openMember(
     await enterTeam(backend, options, log, parts);
     return { backend, dispatch: createDispatch(backend), phones };
   });
-}
-
-function inUse(dataDir: string): StartError {
-  return new StartError(5, `Another Ringleaf runs on ${dataDir} already. Stop it first, or use another --data-dir.`);
-}
-
-async function openOwnStore(dataDir: string, parts: Parts): Promise<Store> {
-  try {
-    return await parts.openStore(join(dataDir, STORE_DIR));
-  } catch (error) {
-    if (codeOf(error) === 'STORE_LOCKED') throw inUse(dataDir);
-    throw new StartError(5, `The store in ${dataDir} cannot be opened: ${await explainFolderError(dataDir, error)}`);
-  }
 }
 
 /** Applies `--create-team` or `--join`. Both are ignored if this device is in a team, but apply if it was removed. */

@@ -11,7 +11,6 @@ import {
   admitMember,
 } from '../../../p2p/index.ts';
 import type { MemberId, NodeConfig, Signer } from '../../../p2p/index.ts';
-import { DeviceKey } from '../../../p2p/libp2p/keys/device-key.ts';
 import type { Identity as NetIdentity } from '../../../p2p/libp2p/keys/identity.ts';
 import { newIdentity } from '../../../p2p/libp2p/keys/identity.ts';
 import { decodeInvite, encodeInvite, InviteInvalidError } from '../../../p2p/libp2p/joining/invite.ts';
@@ -22,6 +21,7 @@ import { openStore } from '../../../storage/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { withoutKept } from '../../team/access/kept-writes.ts';
 import { joinAdvicePhrase } from '../../base/formats/dial-messages.ts';
+import { FolderKeys } from '../../base/device/folder-keys.ts';
 import { admitJoiner, asReturning, decodeCredentials, encodeCredentials } from '../../base/device/team-credentials.ts';
 import type { StoredCredentials } from '../../base/device/team-credentials.ts';
 import type { TeamCredentials, Engine, Identity, Membership, MembershipInit, Parts } from '../../base/engine/engine.ts';
@@ -38,12 +38,12 @@ import { type Clock, systemClock } from '../../base/runtime/clock.ts';
 const netIdentities = new WeakMap<Signer, NetIdentity>();
 
 const fixedParts: Omit<Parts, 'clock' | 'foundTeam' | 'openMembership'> = {
-  openStore: (dir) => openStore({ dir }),
+  openStore: (dir, key) => openStore({ dir, ...(key && { key }) }),
 
   probeEncryption: (dir, signal) => probeEncryption(realSystem(signal), dir),
 
-  openKey: async (dataDir, openers) => {
-    const key = await DeviceKey.open(dataDir, openers);
+  openKey: async (dataDir, openers, recovery) => {
+    const key = await FolderKeys.open(dataDir, openers, recovery);
     return {
       get identity() {
         return known(key.identity);
@@ -51,6 +51,14 @@ const fixedParts: Omit<Parts, 'clock' | 'foundTeam' | 'openMembership'> = {
       get protectedBy() {
         return key.protectedBy;
       },
+      get dataKey() {
+        return key.dataKey;
+      },
+      get dataKeys() {
+        return key.dataKeys;
+      },
+      setDataKey: (dataKey) => key.setDataKey(dataKey),
+      close: () => key.close(),
       protect: (protection) => key.protect(protection),
       replace: (identity, why) => key.replace(netIdentityOf(identity), why),
     };

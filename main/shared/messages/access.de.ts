@@ -12,6 +12,12 @@ export default {
       'Die Rechte lassen sich nicht ausschalten. Damit alle alles dürfen, machen Sie jedes Gerät zum Administrator.',
     wordCount: 'Es sind 12 Notfallwörter, und Sie haben { $count } eingegeben.',
     wordUnknown: 'Wort { $position } ist kein Notfallwort. Prüfen Sie die Schreibweise.',
+    unlockWordCount: 'Es sind 12 Entsperrwörter, und Sie haben { $count } eingegeben.',
+    unlockWordUnknown: 'Wort { $position } ist kein Entsperrwort. Prüfen Sie die Schreibweise.',
+    notRecoveryWords:
+      'Das sieht nach den Entsperrwörtern eines Computers aus. Geben Sie die Notfallwörter des Teams ein und vergleichen Sie mit dem Blatt.',
+    notUnlockWords:
+      'Das sieht nach den Notfallwörtern eines Teams aus. Geben Sie die Entsperrwörter dieses Computers ein und vergleichen Sie mit dem Blatt.',
     wordsMistyped: 'Ein Wort oder die Reihenfolge stimmt nicht. Vergleichen Sie mit dem Blatt.',
     wordsRefused:
       'Diese Wörter gelten hier nicht. Sie wurden widerrufen, gehören zu einem anderen Team oder sind vertippt.',

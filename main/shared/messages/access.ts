@@ -9,6 +9,12 @@ export const t = translator('accessErrors', {
   accessStaysOn: 'Access cannot be switched off. To let everybody do everything, make every device an administrator.',
   wordCount: 'There are 12 recovery words, and you entered { $count }.',
   wordUnknown: 'Word { $position } is not a recovery word. Check its spelling.',
+  unlockWordCount: 'There are 12 unlock words, and you entered { $count }.',
+  unlockWordUnknown: 'Word { $position } is not an unlock word. Check its spelling.',
+  notRecoveryWords:
+    'These look like the unlock words of a computer. Enter the recovery words of the team, and compare them with the sheet.',
+  notUnlockWords:
+    'These look like the recovery words of a team. Enter the unlock words of this computer, and compare them with the sheet.',
   wordsMistyped: 'A word is wrong, or the order is. Compare them with the sheet.',
   wordsRefused: 'These words are not valid here. They were revoked, belong to another team, or are mistyped.',
 });

@@ -36,6 +36,12 @@ export default {
       'Dieses Gerät kann { $address } nicht öffnen: Ein anderes Programm belegt die Adresse. Beenden Sie es oder starten Sie Ringleaf mit einem anderen --listen.',
     cannotListen:
       'Dieses Gerät kann { $address } nicht öffnen: { $reason }. Beheben Sie das oder starten Sie Ringleaf mit einem anderen --listen.',
+    protectionNeeded:
+      'Verschlüsselte Daten brauchen eine Passphrase oder den Schlüsselbund. Um darauf zu verzichten, schalten Sie zuerst die Verschlüsselung aus.',
+    archiveNeedsProtection:
+      'Der Ordner { $folder } im Datenordner ist noch verschlüsselt und braucht eine Passphrase oder den Schlüsselbund. Holen Sie zuerst seine Einträge zurück und löschen Sie ihn.',
+    otherUnlockWords:
+      'Diese Entsperrwörter öffnen diese Daten nicht. Sie gehören zu einem anderen Computer oder Team, stammen von einem früheren Blatt oder sind vertippt.',
     keychainNeedsDesktop:
       'Nur die Desktop-App kann den Schlüsselbund dieses Computers verwenden. Eine Passphrase funktioniert überall.',
   },

@@ -32,5 +32,10 @@ export const t = translator('membership', {
     'This device cannot listen on { $address }: something else listens there. Stop it, or start Ringleaf with another --listen.',
   cannotListen:
     'This device cannot listen on { $address }: { $reason }. Mend that, or start Ringleaf with another --listen.',
+  protectionNeeded: 'Encrypted data needs a passphrase or the keychain. To go without, switch encryption off first.',
+  archiveNeedsProtection:
+    'The folder { $folder } in the data folder is still encrypted, and needs a passphrase or the keychain. Bring its records back and delete it first.',
+  otherUnlockWords:
+    'These unlock words do not open this data. They are for another computer or team, are from an earlier sheet, or are mistyped.',
   keychainNeedsDesktop: 'Only the desktop app can use the keychain of this computer. A passphrase works everywhere.',
 });

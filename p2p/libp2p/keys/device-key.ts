@@ -3,16 +3,26 @@
  * keychain has sealed and that is stored in the same file (`wrapped-key.ts`). Every change replaces the file atomically
  * (`durable-file.ts`), so a crash leaves either the old or the new protection. An attempt to unlock the key writes
  * nothing.
+ *
+ * Version 2 is always encrypted, and contains `length of the device key 1 │ device key │ data keys`.
  */
 import { mkdir, readdir, readFile, rm, stat } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { existsSync } from 'node:fs';
 import { privateKeyFromProtobuf, privateKeyToProtobuf } from '@libp2p/crypto/keys';
 import type { Ed25519PrivateKey } from '@libp2p/interface';
 import { writeDurably } from './durable-file.ts';
 import { identityOf, newIdentity } from './identity.ts';
 import type { Identity } from './identity.ts';
-import { isWrapped, keychainLock, passphraseLock, readWrapped, type ScryptCost } from './wrapped-key.ts';
+import {
+  isWrapped,
+  keychainLock,
+  passphraseLock,
+  readWrapped,
+  type ScryptCost,
+  versionOf,
+  WRAPPED_BYTES_MAX,
+} from './wrapped-key.ts';
 import type { KeyLock, Unwrapped, WrappedKey } from './wrapped-key.ts';
 
 /**
@@ -33,27 +43,25 @@ export type KeyProtection =
   | { readonly by: 'keychain'; readonly secret: Uint8Array; readonly sealed: Uint8Array };
 
 const KEY_FILE = 'identity.key';
-/** Far larger than any key file, encrypted or not. */
-const KEY_FILE_BYTES_MAX = 4_096;
+const NO_DATA_KEYS = new Uint8Array();
 /** Matches temporary files that `writeDurably` left behind in a crash. */
 const TEMP_FILE = /^identity\.key\.[0-9a-f]{12}$/;
 
 interface Opened {
   readonly identity: Identity;
+  readonly dataKeys: Uint8Array;
   readonly lock: KeyLock | undefined;
 }
 
 export class DeviceKey {
   readonly #path: string;
-  #identity: Identity;
-  #lock: KeyLock | undefined;
+  #opened: Opened;
   /** The most recent change. Changes are serialized. */
   #changing: Promise<unknown> = Promise.resolve();
 
-  private constructor(path: string, { identity, lock }: Opened) {
+  private constructor(path: string, opened: Opened) {
     this.#path = path;
-    this.#identity = identity;
-    this.#lock = lock;
+    this.#opened = opened;
   }
 
   /**
@@ -62,56 +70,99 @@ export class DeviceKey {
    */
   static async open(dataDir: string, openers: KeyOpeners): Promise<DeviceKey> {
     const path = join(dataDir, KEY_FILE);
+    const key = (await DeviceKey.read(dataDir, openers)) ?? new DeviceKey(path, await madeIn(dataDir, path));
+    await key.removeTempFiles();
+    return key;
+  }
+
+  /** Like `open`, but writes nothing. Returns `undefined` if the file is missing. */
+  static async read(dataDir: string, openers: KeyOpeners): Promise<DeviceKey | undefined> {
+    const path = join(dataDir, KEY_FILE);
     const stored = await readIfThere(path);
-    const opened =
-      stored === undefined
-        ? { identity: await madeIn(dataDir, path), lock: undefined }
-        : await openStored(stored, path, openers);
-    await removeTempFiles(dataDir);
-    return new DeviceKey(path, opened);
+    return stored && new DeviceKey(path, await openStored(stored, path, openers));
+  }
+
+  /** Creates a key from the result of `encodeContents`. Nothing is written before `install`. */
+  static async from(dataDir: string, contents: Uint8Array, protection: KeyProtection): Promise<DeviceKey> {
+    const path = join(dataDir, KEY_FILE);
+    return new DeviceKey(path, { ...decodeContents(contents, path), lock: await lockBy(protection) });
   }
 
   get identity(): Identity {
-    return this.#identity;
+    return this.#opened.identity;
+  }
+
+  /** The member defines these bytes. They are empty in a file of version 1. */
+  get dataKeys(): Uint8Array {
+    return this.#opened.dataKeys;
   }
 
   /** `null` if the key is unencrypted. */
   get protectedBy(): KeyLock['by'] | null {
-    return this.#lock?.by ?? null;
+    return this.#opened.lock?.by ?? null;
   }
 
-  /** Re-encrypts the key file. `null` removes the encryption. */
+  /** Re-encrypts the key file. `null` removes the encryption, and fails if there are data keys. */
   protect(protection: KeyProtection | null): Promise<void> {
-    return this.#inTurn(async () => {
-      const lock = protection === null ? undefined : await lockBy(protection);
-      const bytes = bytesOf(this.#identity, lock);
-      try {
-        await writeDurably(this.#path, bytes);
-        this.#lock = lock;
-      } catch (error) {
-        // The rename may have succeeded before the failure.
-        if (Buffer.from(bytes).equals((await readIfThere(this.#path)) ?? new Uint8Array())) this.#lock = lock;
-        throw error;
-      }
-    });
+    return this.#inTurn(async () => this.#save({ lock: protection === null ? undefined : await lockBy(protection) }));
+  }
+
+  setDataKeys(dataKeys: Uint8Array): Promise<void> {
+    return this.#inTurn(() => this.#save({ dataKeys }));
   }
 
   /**
-   * Replaces the data directory's identity, keeping the same protection. The old key file is archived next to it.
+   * Replaces the data directory's identity, keeping the protection and the data keys. The old key is archived next to
+   * it without the data keys, because a later change of the passphrase does not reach the archived file.
    * @param why A label for the archived file's name.
    * @returns The archived file's path.
    */
   replace(identity: Identity, why: string): Promise<string> {
     return this.#inTurn(async () => {
-      let n = 1;
-      while ((await readIfThere(`${this.#path}.${why}-${n}`)) !== undefined) n += 1;
-      const archived = `${this.#path}.${why}-${n}`;
-      const former = await readIfThere(this.#path);
+      const archived = this.#archivePath(why);
+      const former =
+        this.dataKeys.length > 0 ? bytesOf({ ...this.#opened, dataKeys: NO_DATA_KEYS }) : await readIfThere(this.#path);
       if (former !== undefined) await writeDurably(archived, former);
-      await writeDurably(this.#path, bytesOf(identity, this.#lock));
-      this.#identity = identity;
+      await this.#save({ identity });
       return archived;
     });
+  }
+
+  /** Writes the key file. @param why If given, an existing file is archived with this label. */
+  install(why?: string): Promise<void> {
+    return this.#inTurn(async () => {
+      if (why !== undefined && existsSync(this.#path))
+        await writeDurably(this.#archivePath(why), await readFile(this.#path));
+      await this.#save({});
+    });
+  }
+
+  /** Deletes leftover temporary files, which may contain the key unencrypted. */
+  async removeTempFiles(): Promise<void> {
+    const dataDir = dirname(this.#path);
+    for (const name of await readdir(dataDir)) {
+      if (TEMP_FILE.test(name)) await rm(join(dataDir, name), { force: true });
+    }
+  }
+
+  #archivePath(why: string): string {
+    let n = 1;
+    while (existsSync(`${this.#path}.${why}-${n}`)) n += 1;
+    return `${this.#path}.${why}-${n}`;
+  }
+
+  async #save(change: Partial<Opened>): Promise<void> {
+    const next = { ...this.#opened, ...change };
+    const bytes = bytesOf(next);
+    if (bytes.length > WRAPPED_BYTES_MAX) throw new RangeError('The key file cannot hold so many data keys.');
+    try {
+      await writeDurably(this.#path, bytes);
+      this.#opened = next;
+    } catch (error) {
+      // The rename may have succeeded before the failure.
+      if (Buffer.from(bytes).equals((await readIfThere(this.#path)) ?? new Uint8Array())) this.#opened = next;
+      throw error;
+    }
   }
 
   #inTurn<T>(change: () => Promise<T>): Promise<T> {
@@ -121,22 +172,41 @@ export class DeviceKey {
   }
 }
 
-async function madeIn(dataDir: string, path: string): Promise<Identity> {
-  const made = await newIdentity();
+/** Whether the folder has an intact key file of version 2. */
+export async function holdsDataKeys(dataDir: string): Promise<boolean> {
+  const stored = await readIfThere(join(dataDir, KEY_FILE)).catch(() => undefined);
+  return stored !== undefined && readWrapped(stored) !== undefined && versionOf(stored) === 2;
+}
+
+export function encodeContents({ privateKey }: Identity, dataKeys: Uint8Array): Uint8Array {
+  const key = privateKeyToProtobuf(privateKey);
+  return Buffer.concat([Uint8Array.of(key.length), key, dataKeys]);
+}
+
+export function decodeContents(contents: Uint8Array, path: string): Omit<Opened, 'lock'> {
+  const end = 1 + (contents[0] ?? 0);
+  return { identity: identityOf(decodeKey(contents.subarray(1, end), path)), dataKeys: contents.subarray(end) };
+}
+
+async function madeIn(dataDir: string, path: string): Promise<Opened> {
+  const made = { identity: await newIdentity(), dataKeys: NO_DATA_KEYS, lock: undefined };
   // Windows refuses `mkdir` for the root of a drive.
   if (!existsSync(dataDir)) await mkdir(dataDir, { recursive: true });
-  await writeDurably(path, bytesOf(made, undefined));
+  await writeDurably(path, bytesOf(made));
   return made;
 }
 
 async function openStored(stored: Uint8Array, path: string, openers: KeyOpeners): Promise<Opened> {
-  if (!isWrapped(stored)) return { identity: identityOf(decodeKey(stored, path)), lock: undefined };
+  if (!isWrapped(stored))
+    return { identity: identityOf(decodeKey(stored, path)), dataKeys: NO_DATA_KEYS, lock: undefined };
   const wrapped = readWrapped(stored);
   if (wrapped === undefined) throw noKeyIn(path);
   for (let wasWrong = false; ; wasWrong = true) {
     const unwrapped = await attempt(wrapped, openers, wasWrong);
-    if (unwrapped.outcome === 'opened')
-      return { identity: identityOf(decodeKey(unwrapped.plain, path)), lock: unwrapped.lock };
+    if (unwrapped.outcome === 'wrong') continue;
+    const { plain, lock } = unwrapped;
+    if (versionOf(stored) === 2) return { ...decodeContents(plain, path), lock };
+    return { identity: identityOf(decodeKey(plain, path)), dataKeys: NO_DATA_KEYS, lock };
   }
 }
 
@@ -151,15 +221,12 @@ async function lockBy(protection: KeyProtection): Promise<KeyLock> {
     : keychainLock(protection.secret, protection.sealed);
 }
 
-/** Deletes leftover temporary files, which may contain the key unencrypted. */
-async function removeTempFiles(dataDir: string): Promise<void> {
-  for (const name of await readdir(dataDir)) {
-    if (TEMP_FILE.test(name)) await rm(join(dataDir, name), { force: true });
+function bytesOf({ identity, dataKeys, lock }: Opened): Uint8Array {
+  if (dataKeys.length > 0) {
+    if (lock === undefined) throw new Error('A data key is never stored without protection.');
+    return lock.wrap(encodeContents(identity, dataKeys), 2);
   }
-}
-
-function bytesOf({ privateKey }: Identity, lock: KeyLock | undefined): Uint8Array {
-  const plain = privateKeyToProtobuf(privateKey);
+  const plain = privateKeyToProtobuf(identity.privateKey);
   return lock === undefined ? plain : lock.wrap(plain);
 }
 
@@ -181,7 +248,7 @@ function noKeyIn(path: string): Error {
 
 async function readIfThere(path: string): Promise<Uint8Array | undefined> {
   try {
-    if ((await stat(path)).size > KEY_FILE_BYTES_MAX) throw noKeyIn(path);
+    if ((await stat(path)).size > WRAPPED_BYTES_MAX) throw noKeyIn(path);
     return await readFile(path);
   } catch (error) {
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return undefined;

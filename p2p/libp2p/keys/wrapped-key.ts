@@ -6,6 +6,8 @@
  *     "RINGKEY" │ version │ 1 │ log2 N │ r │ p │ salt 16 │ nonce 12 │ ciphertext │ tag 16 │ check 8
  *     "RINGKEY" │ version │ 2 │ length 2 │ sealed secret │ nonce 12 │ ciphertext │ tag 16 │ check 8
  *
+ * Version 1 encrypts the device key alone, and version 2 also data keys (`device-key.ts`).
+ *
  * `check` is a checksum of all preceding bytes. It distinguishes a damaged file from a wrong passphrase or a lost
  * keychain entry; security comes from the tag. The file is untrusted, so lengths and costs are validated before use.
  */
@@ -22,7 +24,7 @@ export interface ScryptCost {
 /** Encrypts with previously supplied credentials, without prompting again. */
 export interface KeyLock {
   readonly by: 'passphrase' | 'keychain';
-  wrap(plain: Uint8Array): Uint8Array;
+  wrap(plain: Uint8Array, version?: 1 | 2): Uint8Array;
 }
 
 export type Unwrapped =
@@ -40,7 +42,7 @@ export type WrappedKey =
       readonly open: (secret: Uint8Array) => Unwrapped;
     };
 
-export const WRAPPED_BYTES_MAX = 1_024;
+export const WRAPPED_BYTES_MAX = 4_096;
 
 /** 128 MiB and about half a second: OWASP's minimum, and already noticeable at startup. */
 const COST: ScryptCost = { log2N: 17, r: 8, p: 1 };
@@ -49,7 +51,6 @@ const COST_MAX: ScryptCost = { log2N: 18, r: 16, p: 4 };
 const LOG2_N_MIN = 10;
 
 const MAGIC = Buffer.from('RINGKEY', 'latin1');
-const VERSION = 1;
 const BY_PASSPHRASE = 1;
 const BY_KEYCHAIN = 2;
 const BY_AT = MAGIC.length + 1;
@@ -67,12 +68,16 @@ export function isWrapped(bytes: Uint8Array): boolean {
   return MAGIC.equals(bytes.subarray(0, MAGIC.length));
 }
 
+export function versionOf(wrapped: Uint8Array): number {
+  return wrapped[MAGIC.length] ?? 0;
+}
+
 /** Returns `undefined` if the file is damaged or has a newer format. */
 export function readWrapped(bytes: Uint8Array): WrappedKey | undefined {
   const { byteLength } = bytes;
   if (!isWrapped(bytes) || byteLength < PARAMS_AT + CHECK_BYTES || byteLength > WRAPPED_BYTES_MAX) return undefined;
   const body = bytes.subarray(0, byteLength - CHECK_BYTES);
-  if (!checkOf(body).equals(bytes.subarray(byteLength - CHECK_BYTES)) || body[MAGIC.length] !== VERSION)
+  if (!checkOf(body).equals(bytes.subarray(byteLength - CHECK_BYTES)) || ![1, 2].includes(versionOf(body)))
     return undefined;
   if (body[BY_AT] === BY_PASSPHRASE) return ofPassphrase(body);
   return body[BY_AT] === BY_KEYCHAIN ? ofKeychain(body) : undefined;
@@ -92,7 +97,7 @@ export function keychainLock(secret: Uint8Array, sealed: Uint8Array): KeyLock {
     throw new RangeError('what the keychain sealed is of no such length');
   const length = Buffer.alloc(2);
   length.writeUInt16BE(sealed.byteLength);
-  return lockOf('keychain', secret, Buffer.concat([MAGIC, Buffer.from([VERSION, BY_KEYCHAIN]), length, sealed]));
+  return lockOf('keychain', secret, Buffer.concat([Buffer.from([BY_KEYCHAIN]), length, sealed]));
 }
 
 function ofPassphrase(body: Uint8Array): WrappedKey | undefined {
@@ -147,16 +152,16 @@ function opened(body: Uint8Array, nonceAt: number, key: Uint8Array, lock: () => 
 }
 
 function passphraseLockOf(key: Uint8Array, salt: Buffer, { log2N, r, p }: ScryptCost): KeyLock {
-  return lockOf('passphrase', key, Buffer.concat([MAGIC, Buffer.from([VERSION, BY_PASSPHRASE, log2N, r, p]), salt]));
+  return lockOf('passphrase', key, Buffer.concat([Buffer.from([BY_PASSPHRASE, log2N, r, p]), salt]));
 }
 
 function lockOf(by: KeyLock['by'], key: Uint8Array, header: Buffer): KeyLock {
   return {
     by,
-    wrap(plain) {
+    wrap(plain, version = 1) {
       // A random nonce is safe, since one key encrypts only a few files.
       const nonce = randomBytes(NONCE_BYTES);
-      const head = Buffer.concat([header, nonce]);
+      const head = Buffer.concat([MAGIC, Buffer.from([version]), header, nonce]);
       const cipher = createCipheriv('aes-256-gcm', key, nonce, { authTagLength: TAG_BYTES });
       cipher.setAAD(head);
       const body = Buffer.concat([head, cipher.update(plain), cipher.final(), cipher.getAuthTag()]);

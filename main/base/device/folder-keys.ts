@@ -1,0 +1,256 @@
+/**
+ * The keys of a data folder. `identity.key` holds the device key and, in version 2, these data keys:
+ *
+ *     1 if the first key is the folder's, else 0 │ secret 16 │ secret 16 …
+ *
+ * The other keys are retired, and stay while an archived store needs them. `identity.recovery` is a copy of the key
+ * file's contents, encrypted with the folder's data key, so that the unlock words restore the same member:
+ *
+ *     "RINGREC1" │ key check in hex 32 │ nonce 24 │ ciphertext │ tag 16
+ *
+ * The copy exists only while the key file holds its data key.
+ */
+import { readdir, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { decodeContents, DeviceKey, encodeContents, holdsDataKeys } from '../../../p2p/libp2p/keys/device-key.ts';
+import { type Identity, newIdentity } from '../../../p2p/libp2p/keys/identity.ts';
+import { takeLock } from '../../../storage/base/folder-lock.ts';
+import { DataKey, SECRET_BYTES } from '../../../storage/cipher/data-key.ts';
+import { keyCheckOf } from '../../../storage/index.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import { messageOf } from '../../shared/message-of.ts';
+import { t } from '../../shared/messages/membership.ts';
+import { SerialQueue } from '../../shared/serial-queue.ts';
+import { writeDurably } from '../disk/durable.ts';
+import { unlessMissing } from '../disk/local-file.ts';
+import type { KeyOpeners, KeyProtection, Recovery } from '../engine/engine.ts';
+import { StartError } from '../engine/start-error.ts';
+import { RECOVERY_FILE } from './data-dir-name.ts';
+import { readIfExists, STORE_DIR } from './data-dir.ts';
+import { KEY_FILE } from './new-identity.ts';
+
+const LOCK_DIR = 'lock';
+const MAGIC = Buffer.from('RINGREC1');
+const HEADER_BYTES = MAGIC.length + 32;
+const ARCHIVE = /^store\.[a-z]+-\d+$/;
+
+interface DataKeys {
+  readonly current: DataKey | undefined;
+  /** Starts with `current`, if there is one. */
+  readonly all: readonly DataKey[];
+}
+
+/** An encrypted data folder could not be unlocked. Nothing in it was changed. */
+export class FolderLockedError extends StartError {
+  constructor(why: string, dataDir: string) {
+    const paragraphs = [
+      why,
+      "The data folder is encrypted, and is unchanged. This computer's 12 unlock words open it. Enter them in the desktop app, or run:",
+      `ringleaf start --recover --data-dir ${dataDir}`,
+      'Without the words, give the data folder another name, and join the team again with an invite.',
+    ];
+    super(5, paragraphs.join('\n\n'));
+  }
+}
+
+export class FolderKeys {
+  readonly #dataDir: string;
+  readonly #file: DeviceKey;
+  readonly #changes = new SerialQueue();
+  #keys: DataKeys;
+  /** A conversion closes and renames the store, so a folder with data keys needs a lock of its own. */
+  #releaseLock: (() => Promise<void>) | undefined;
+
+  private constructor(dataDir: string, file: DeviceKey, keys: DataKeys) {
+    this.#dataDir = dataDir;
+    this.#file = file;
+    this.#keys = keys;
+  }
+
+  /**
+   * Verifies the key before it writes anything. For a folder without data keys, call with the store's lock held.
+   * @throws FolderLockedError, StoreLockedError, or an error of `openers`.
+   */
+  static async open(dataDir: string, openers: KeyOpeners, recovery?: Recovery): Promise<FolderKeys> {
+    if (recovery !== undefined) return FolderKeys.#recover(dataDir, recovery);
+    const before = await fingerprintOf(dataDir);
+    const check = await folderKeyCheck(dataDir);
+    const file = await (check === undefined ? DeviceKey.open(dataDir, openers) : unlock(dataDir, openers, check));
+    const keys = new FolderKeys(dataDir, file, await decodeKeys(file.dataKeys));
+    if (keys.dataKeys.length === 0) return keys;
+    return keys.#lockAnd(before, async () => {
+      await file.removeTempFiles();
+      // A full disk must not prevent the start. The next start tries again.
+      await keys.#saveCopy(file.identity).catch(() => undefined);
+    });
+  }
+
+  static async #recover(dataDir: string, { key, passphrase }: Recovery): Promise<FolderKeys> {
+    const before = await fingerprintOf(dataDir);
+    await assertOpens(dataDir, key);
+    const copy = await readCopy(dataDir, key);
+    const contents = copy ?? encodeContents(await newIdentity(), encodeKeys({ current: key, all: [key] }));
+    const file = await DeviceKey.from(dataDir, contents, { by: 'passphrase', passphrase });
+    const keys = new FolderKeys(dataDir, file, await decodeKeys(file.dataKeys));
+    return keys.#lockAnd(before, async () => {
+      // The folder's own key file is not archived, because the lost passphrase would still open the data.
+      await file.install(copy === undefined || !(await holdsDataKeys(dataDir)) ? 'former' : undefined);
+      await keys.#saveCopy(file.identity);
+    });
+  }
+
+  get identity(): Identity {
+    return this.#file.identity;
+  }
+
+  get protectedBy(): KeyProtection['by'] | null {
+    return this.#file.protectedBy;
+  }
+
+  get dataKey(): DataKey | undefined {
+    return this.#keys.current;
+  }
+
+  get dataKeys(): readonly DataKey[] {
+    return this.#keys.all;
+  }
+
+  setDataKey(key: DataKey | undefined): Promise<void> {
+    return this.#changes.run(async () => {
+      if (key !== undefined) {
+        if (this.protectedBy === null) throw new ApiError('BAD_REQUEST', t.phrase('protectionNeeded'));
+        this.#releaseLock ??= await takeLock(join(this.#dataDir, LOCK_DIR));
+      }
+      if (key?.check !== this.dataKey?.check) await rm(join(this.#dataDir, RECOVERY_FILE), { force: true });
+      await this.#saveKeys(key);
+      await this.#saveCopy(this.identity);
+    });
+  }
+
+  protect(protection: KeyProtection | null): Promise<void> {
+    return this.#changes.run(async () => {
+      if (protection === null && this.dataKeys.length > 0) {
+        if (this.dataKey !== undefined) throw new ApiError('BAD_REQUEST', t.phrase('protectionNeeded'));
+        const [folder] = await this.#saveKeys(undefined);
+        if (folder !== undefined) throw new ApiError('BAD_REQUEST', t.phrase('archiveNeedsProtection', { folder }));
+      }
+      await this.#file.protect(protection);
+    });
+  }
+
+  replace(identity: Identity, why: string): Promise<string> {
+    return this.#changes.run(async () => {
+      await this.#saveCopy(identity);
+      return this.#file.replace(identity, why);
+    });
+  }
+
+  close(): Promise<void> {
+    return this.#changes.run(async () => this.#releaseLock?.());
+  }
+
+  /** Taking the lock writes files, so it follows the unlocking. Another process may have changed the keys meanwhile. */
+  async #lockAnd(before: string, step: () => Promise<void>): Promise<this> {
+    this.#releaseLock = await takeLock(join(this.#dataDir, LOCK_DIR));
+    try {
+      if ((await fingerprintOf(this.#dataDir)) !== before)
+        throw new StartError(5, `${KEY_FILE} changed while it was being unlocked. Start again.`);
+      await step();
+      return this;
+    } catch (error) {
+      await this.close();
+      throw error;
+    }
+  }
+
+  /** Drops the retired keys that no archive needs. @returns The archives that need the remaining ones. */
+  async #saveKeys(current: DataKey | undefined): Promise<readonly string[]> {
+    const archives = await encryptedStores(this.#dataDir, (name) => ARCHIVE.test(name));
+    const retired = this.dataKeys.filter(({ check }) => check !== current?.check && archives.has(check));
+    try {
+      await this.#file.setDataKeys(encodeKeys({ current, all: current ? [current, ...retired] : retired }));
+    } finally {
+      this.#keys = await decodeKeys(this.#file.dataKeys);
+    }
+    return retired.flatMap(({ check }) => archives.get(check) ?? []);
+  }
+
+  async #saveCopy(identity: Identity): Promise<void> {
+    const key = this.dataKey;
+    if (key === undefined) return;
+    const contents = encodeContents(identity, this.#file.dataKeys);
+    if ((await readCopy(this.#dataDir, key))?.equals(contents) === true) return;
+    const bytes = Buffer.concat([MAGIC, Buffer.from(key.check), key.cipher('files').encrypt(contents, MAGIC)]);
+    await writeDurably(join(this.#dataDir, RECOVERY_FILE), bytes, { mode: 0o600 });
+  }
+}
+
+/** Identifies the data key that the folder needs, also during a conversion or after the loss of its store. */
+export async function folderKeyCheck(dataDir: string): Promise<string | undefined> {
+  const [ofStore] = (await encryptedStores(dataDir, (name) => name === STORE_DIR)).keys();
+  if (ofStore !== undefined) return ofStore;
+  const copy = await readIfExists(join(dataDir, RECOVERY_FILE));
+  return copy && Buffer.from(copy).toString('latin1', MAGIC.length, HEADER_BYTES);
+}
+
+/** Whether a start must open the key file before the store. */
+export async function needsKeyFirst(dataDir: string, takesNewIdentity: boolean): Promise<boolean> {
+  // An unencrypted folder can take a new identity without the passphrase.
+  return (await folderKeyCheck(dataDir)) !== undefined || (!takesNewIdentity && (await holdsDataKeys(dataDir)));
+}
+
+/** @throws StartError unless `key` is the folder's data key. */
+export async function assertOpens(dataDir: string, key: DataKey): Promise<void> {
+  const check = await folderKeyCheck(dataDir);
+  if (check === undefined) throw new StartError(5, `${dataDir} is not encrypted, so it has no unlock words.`);
+  if (check !== key.check) throw new FolderLockedError(t('otherUnlockWords'), dataDir);
+}
+
+/** Returns the current and the retired data keys, without writing anything. */
+export async function readDataKeys(dataDir: string, by: KeyOpeners | DataKey): Promise<readonly DataKey[]> {
+  if (!(by instanceof DataKey)) return (await decodeKeys((await DeviceKey.read(dataDir, by))?.dataKeys)).all;
+  const copy = await readCopy(dataDir, by);
+  return copy === undefined ? [by] : (await decodeKeys(decodeContents(copy, RECOVERY_FILE).dataKeys)).all;
+}
+
+async function unlock(dataDir: string, openers: KeyOpeners, check: string): Promise<DeviceKey> {
+  try {
+    // Renaming a damaged key file, as its error advises, does not help here.
+    const file = (await holdsDataKeys(dataDir)) ? await DeviceKey.read(dataDir, openers) : undefined;
+    if (file !== undefined && (await decodeKeys(file.dataKeys)).current?.check === check) return file;
+  } catch (error) {
+    throw new FolderLockedError(messageOf(error), dataDir);
+  }
+  throw new FolderLockedError(`${KEY_FILE} is missing, is damaged, or does not belong to this data.`, dataDir);
+}
+
+/** Maps each key check to the name of a store that has it. */
+async function encryptedStores(dataDir: string, isWanted: (name: string) => boolean): Promise<Map<string, string>> {
+  const stores = new Map<string, string>();
+  for (const name of ((await unlessMissing(readdir(dataDir))) ?? []).filter(isWanted)) {
+    const check = await keyCheckOf(join(dataDir, name));
+    if (check !== undefined) stores.set(check, name);
+  }
+  return stores;
+}
+
+async function fingerprintOf(dataDir: string): Promise<string> {
+  return (await holdsDataKeys(dataDir)) ? String((await readIfExists(join(dataDir, KEY_FILE)))?.join()) : '';
+}
+
+async function readCopy(dataDir: string, key: DataKey): Promise<Buffer | undefined> {
+  const copy = await readIfExists(join(dataDir, RECOVERY_FILE));
+  return copy && key.cipher('files').decrypt(copy.subarray(HEADER_BYTES), MAGIC);
+}
+
+function encodeKeys({ current, all }: DataKeys): Uint8Array {
+  if (all.length === 0) return new Uint8Array();
+  return Buffer.concat([Uint8Array.of(current === undefined ? 0 : 1), ...all.map(({ secret }) => secret)]);
+}
+
+async function decodeKeys(bytes: Uint8Array = new Uint8Array()): Promise<DataKeys> {
+  const all: DataKey[] = [];
+  for (let at = 1; at < bytes.length; at += SECRET_BYTES)
+    all.push(await DataKey.from(bytes.subarray(at, at + SECRET_BYTES)));
+  return { current: bytes[0] === 1 ? all[0] : undefined, all };
+}
