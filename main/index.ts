@@ -37,6 +37,7 @@ import {
   unlockPage,
   SAFE_MODE_URL,
   UNLOCK_URL,
+  USE_WORDS_URL,
 } from './desktop/pages.ts';
 import { isWorkingCopy, openWithProgram, type Programs } from './desktop/programs.ts';
 import { Quitting } from './desktop/quitting.ts';
@@ -106,7 +107,7 @@ class Desktop {
       clock: systemClock,
       onReady: () => this.#onMemberReady(),
       onDown: () => this.#onMemberDown(),
-      onLocked: (wasWrong) => this.#unlocking.onLocked(wasWrong),
+      onLocked: (wasWrong, isEncrypted) => this.#unlocking.onLocked(wasWrong, isEncrypted),
       onKeychain: (ask) => keychain.answer(ask),
       onSafeMode: (reason) => this.#enterSafeMode(reason),
       onTeams: (teams) => this.#companion.setTeams(teams),
@@ -159,7 +160,8 @@ class Desktop {
       safeModePage: (nonce) =>
         safeModePage({ reason: this.#safeModeReason ?? t('noReason'), dataDir: this.#launch.dataDir, nonce }),
       quitPage: (nonce) => quitPage({ ...this.#quitting.shown, nonce }),
-      unlockPage: (nonce) => unlockPage({ phase: this.#unlocking.phase, nonce }),
+      unlockPage: (nonce) =>
+        unlockPage({ phase: this.#unlocking.phase, nonce, isEncrypted: this.#unlocking.isEncrypted }),
       onPassphrase: (passphrase) => this.#unlocking.onPassphrase(passphrase),
       teamFiles,
     });
@@ -233,6 +235,7 @@ class Desktop {
 
   onPlainPageAction(url: string): void {
     this.#quitting.onAction(url);
+    if (url === USE_WORDS_URL) this.#host.unlock(null);
     if (url === SHOW_DATA_URL) void shell.openPath(this.#launch.dataDir);
     if (url !== RETRY_URL || this.#safeModeReason === null) return;
     this.#safeModeReason = null;

@@ -14,8 +14,11 @@ export interface TeamsCalls {
    * it is in no team yet.
    */
   addTeam: (params: { readonly name?: string; readonly invite?: string }) => LocalTeam;
-  /** Starts a team that is locked or has failed. `team` is an id or a name. */
-  openTeam: (params: { readonly team: string; readonly passphrase?: string }) => LocalTeam;
+  /**
+   * Starts a team that is locked or has failed. `team` is an id or a name. With the unlock `words` of an encrypted data
+   * folder, `passphrase` is the new passphrase.
+   */
+  openTeam: (params: { readonly team: string; readonly passphrase?: string; readonly words?: string }) => LocalTeam;
   /** Takes a team off the list, unless this device is still its member. Its data folder stays on disk. */
   removeTeam: (params: { readonly team: string }) => {
     /** `null` if the folder never held a team, and was deleted. */
@@ -68,6 +71,8 @@ export interface LocalTeam {
   readonly current: boolean;
   /** A `locked` team waits for the passphrase of its key. */
   readonly state: 'starting' | 'running' | 'locked' | 'failed';
+  /** Present while an encrypted data folder is not unlocked. `openTeam` then takes the unlock words. */
+  readonly isEncrypted?: boolean;
   readonly dataDir: string;
   /** The member's own HTTP address, if it has one. */
   readonly http: string | null;

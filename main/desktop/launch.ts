@@ -7,7 +7,9 @@ import { FLAG_OPTIONS, LIST_OPTIONS, TEXT_OPTIONS } from '../base/device/option-
 /** The desktop app's options that take a value. */
 export const WITH_VALUE = [...TEXT_OPTIONS, ...LIST_OPTIONS].map((name) => `--${name}`);
 /** One-time actions are not passed on, because each restart of the member would repeat them. */
-const FLAGS = FLAG_OPTIONS.filter((name) => name !== 'open' && name !== 'new-identity').map((name) => `--${name}`);
+const FLAGS = FLAG_OPTIONS.filter((name) => !['open', 'new-identity', 'recover'].includes(name)).map(
+  (name) => `--${name}`,
+);
 
 export interface Launch {
   readonly dataDir: string;

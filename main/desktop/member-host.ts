@@ -22,7 +22,7 @@ export interface MemberProcess<Port> {
   readonly setAsleep: (isAsleep: boolean) => void;
   readonly kill: () => void;
   readonly addClient: (port: Port, team?: string) => void;
-  readonly unlock: (passphrase: string) => void;
+  readonly unlock: (passphrase: string | null) => void;
   readonly answer: (answer: KeychainResponse) => void;
 }
 
@@ -33,7 +33,7 @@ export interface MemberHostParts<Port> {
   readonly onReady: () => void;
   readonly onDown: () => void;
   /** Called when the member needs the passphrase. Reply with `unlock`. */
-  readonly onLocked: (wasWrong: boolean) => void;
+  readonly onLocked: (wasWrong: boolean, isEncrypted?: boolean) => void;
   /** Never rejects. May wait for the user to unlock the keychain. */
   readonly onKeychain: (ask: KeychainRequest) => Promise<KeychainResponse>;
   readonly onSafeMode: (reason: string) => void;
@@ -49,7 +49,11 @@ const messageSchema = v.variant('type', [
   v.object({ type: v.literal('ready') }),
   v.object({ type: v.literal('teams'), teams: teamsSchema }),
   // The device key is encrypted, and the member is waiting for the passphrase.
-  v.object({ type: v.literal('locked'), wasWrong: v.fallback(v.boolean(), false) }),
+  v.object({
+    type: v.literal('locked'),
+    wasWrong: v.fallback(v.boolean(), false),
+    isEncrypted: v.optional(v.boolean()),
+  }),
   v.object({
     type: v.literal('failed'),
     exitCode: v.fallback(v.pipe(v.number(), v.integer()), -1),
@@ -100,7 +104,8 @@ export class MemberHost<Port> {
     this.#process?.setAsleep(isAsleep);
   }
 
-  unlock(passphrase: string): void {
+  /** With `null`, the member serves with its team locked, so that the window can ask for the unlock words. */
+  unlock(passphrase: string | null): void {
     this.#process?.unlock(passphrase);
   }
 
@@ -156,7 +161,7 @@ export class MemberHost<Port> {
     if (message === null) return;
     if (message.type === 'ready') this.#apply({ type: 'ready' });
     else if (message.type === 'teams') this.#parts.onTeams(message.teams);
-    else if (message.type === 'locked') this.#parts.onLocked(message.wasWrong);
+    else if (message.type === 'locked') this.#parts.onLocked(message.wasWrong, message.isEncrypted);
     else if (message.type === 'keychain') void this.#askKeychain(message);
     else this.#apply({ type: 'failed', failure: message });
   }

@@ -170,6 +170,11 @@ export default {
     unlocking: 'Schlüssel wird entsperrt…',
     wrongPassphrase: 'Die Passphrase ist falsch. Nichts wurde geändert: Versuchen Sie es erneut.',
     lostHeading: 'Wenn die Passphrase verloren ist',
+    lostEncrypted:
+      'Die Einträge auf diesem Computer sind verschlüsselt. Seine 12 Entsperrwörter öffnen sie, und Sie wählen eine neue Passphrase.',
+    useWords: 'Entsperrwörter verwenden…',
+    lostWords:
+      'Ohne die Wörter kann niemand sie lesen. Beenden Sie Ringleaf, benennen Sie den Datenordner um und treten Sie Ihrem Team mit einer neuen Einladung bei. Sie erhalten alles, was die anderen Geräte haben.',
     lostIntro: 'Niemand kann sie wiederherstellen, aber die Einträge auf diesem Gerät sind auch ohne sie lesbar:',
     lostQuit: 'Öffnen Sie den Datenordner und beenden Sie Ringleaf.',
     lostRename: 'Benennen Sie die Datei <code>identity.key</code> um, etwa in <code>identity.key.old</code>.',

@@ -166,6 +166,11 @@ export const t = translator('desktop', {
   unlocking: 'Opening the key…',
   wrongPassphrase: 'That is not the passphrase. Nothing was changed: try again.',
   lostHeading: 'If the passphrase is lost',
+  lostEncrypted:
+    'The records on this computer are encrypted. Its 12 unlock words open them, and you choose a new passphrase.',
+  useWords: 'Use the unlock words…',
+  lostWords:
+    'Without the words, nobody can read them. Quit Ringleaf, give the data folder another name, and join your team with a new invitation. You get everything that the other devices have.',
   lostIntro: 'Nobody can bring it back, but the records on this device can be read without it:',
   lostQuit: 'Open the data folder, and quit Ringleaf.',
   lostRename: 'Give the file <code>identity.key</code> another name, such as <code>identity.key.old</code>.',

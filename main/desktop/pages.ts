@@ -17,6 +17,7 @@ export const QUIT_WAIT_URL = `${APP_ORIGIN}/quitting/wait`;
 export const QUIT_STAY_URL = `${APP_ORIGIN}/quitting/stay`;
 /** The passphrase form posts to its own URL. */
 export const UNLOCK_URL = `${APP_ORIGIN}/unlock`;
+export const USE_WORDS_URL = `${APP_ORIGIN}/unlock/words`;
 /** Fits the longest passphrase, at three bytes per character and `%XX` per byte. */
 export const UNLOCK_BODY_BYTES_MAX = 16_384;
 
@@ -76,17 +77,18 @@ export function quitPage({ words, detail, nonce }: Fields<'words' | 'detail' | '
   return page({ title: t('quitTitle'), nonce, style: QUIT_STYLE, body });
 }
 
-export function unlockPage({ phase, nonce }: { readonly phase: UnlockPhase; readonly nonce: string }): string {
+interface UnlockFields {
+  readonly phase: UnlockPhase;
+  readonly nonce: string;
+  readonly isEncrypted?: boolean;
+}
+
+export function unlockPage({ phase, nonce, isEncrypted = false }: UnlockFields): string {
   const body = `<h1>${escaped(t('unlockHeading'))}</h1>
 <p>${escaped(t('unlockIntro'))}</p>
 ${unlockForm(phase)}
 <h2>${escaped(t('lostHeading'))}</h2>
-<p>${escaped(t('lostIntro'))}</p>
-<ol>
-<li>${escaped(t('lostQuit'))}</li>
-<li>${markup(t.rich('lostRename'))}</li>
-<li>${escaped(t('lostRejoin'))}</li>
-</ol>
+${isEncrypted ? lostWithWords() : lostWithoutWords()}
 <p>${link(SHOW_DATA_URL, t('showDataFolder'))}</p>`;
   return page({ title: t('unlockTitle'), nonce, style: UNLOCK_STYLE, body });
 }
@@ -95,6 +97,21 @@ ${unlockForm(phase)}
 export function passphraseIn(body: string): string | null {
   const passphrase = new URLSearchParams(body).get(FIELD) ?? '';
   return passphrase === '' || passphrase.length > PASSPHRASE_CHARS_MAX ? null : passphrase;
+}
+
+function lostWithWords(): string {
+  return `<p>${escaped(t('lostEncrypted'))}</p>
+<p>${link(USE_WORDS_URL, t('useWords'))}</p>
+<p>${escaped(t('lostWords'))}</p>`;
+}
+
+function lostWithoutWords(): string {
+  return `<p>${escaped(t('lostIntro'))}</p>
+<ol>
+<li>${escaped(t('lostQuit'))}</li>
+<li>${markup(t.rich('lostRename'))}</li>
+<li>${escaped(t('lostRejoin'))}</li>
+</ol>`;
 }
 
 function unlockForm(phase: UnlockPhase): string {

@@ -13,6 +13,8 @@ export interface UnlockingParts {
  * can restart unattended.
  */
 export class Unlocking {
+  /** Whether the data folder is encrypted, and has unlock words. */
+  isEncrypted = false;
   readonly #parts: UnlockingParts;
   #phase: UnlockPhase = 'asking';
   #isShown = false;
@@ -30,7 +32,8 @@ export class Unlocking {
     return this.#isShown;
   }
 
-  onLocked(wasWrong: boolean): void {
+  onLocked(wasWrong: boolean, isEncrypted = false): void {
+    this.isEncrypted = isEncrypted;
     if (!wasWrong && this.#passphrase !== null) {
       this.#parts.send(this.#passphrase);
       return;

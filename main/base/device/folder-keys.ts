@@ -199,11 +199,16 @@ export async function needsKeyFirst(dataDir: string, takesNewIdentity: boolean):
   return (await folderKeyCheck(dataDir)) !== undefined || (!takesNewIdentity && (await holdsDataKeys(dataDir)));
 }
 
-/** @throws StartError unless `key` is the folder's data key. */
-export async function assertOpens(dataDir: string, key: DataKey): Promise<void> {
+/** @throws StartError if the folder is not encrypted. */
+export async function requireKeyCheck(dataDir: string): Promise<string> {
   const check = await folderKeyCheck(dataDir);
   if (check === undefined) throw new StartError(5, `${dataDir} is not encrypted, so it has no unlock words.`);
-  if (check !== key.check) throw new FolderLockedError(t('otherUnlockWords'), dataDir);
+  return check;
+}
+
+/** @throws StartError unless `key` is the folder's data key. */
+export async function assertOpens(dataDir: string, key: DataKey): Promise<void> {
+  if ((await requireKeyCheck(dataDir)) !== key.check) throw new FolderLockedError(t('otherUnlockWords'), dataDir);
 }
 
 /** Returns the current and the retired data keys, without writing anything. */

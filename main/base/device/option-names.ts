@@ -24,4 +24,5 @@ export const FLAG_OPTIONS = [
   'open',
   'hide-token',
   'new-identity',
+  'recover',
 ] as const;

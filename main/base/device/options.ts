@@ -61,6 +61,8 @@ export interface StartOptions {
   readonly open: boolean;
   /** Become a new member and keep the records. It is a one-time action, so it has no environment variable. */
   readonly newIdentity: boolean;
+  /** Restore the key file from the unlock words. It has no environment variable either. */
+  readonly recover: boolean;
 }
 
 type Env = Readonly<Record<string, string | undefined>>;
@@ -108,6 +110,7 @@ export function parseStartOptions(argv: readonly string[], env: Env): StartOptio
     partitions: toPartitions(text('partitions')),
     open: flag('open'),
     newIdentity: given.has('new-identity'),
+    recover: given.has('recover'),
   };
   if (options.createTeam !== undefined && options.join !== undefined) {
     throw new StartError(1, '--create-team and --join exclude each other');

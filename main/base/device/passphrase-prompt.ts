@@ -18,6 +18,8 @@ export class PassphrasePrompt {
   /** Handles `unlock` and `stop` messages from the main process, and ignores all others. */
   receive(message: { readonly type: unknown; readonly passphrase?: unknown }): void {
     if (message.type === 'unlock' && typeof message.passphrase === 'string') this.#asked?.resolve(message.passphrase);
+    if (message.type === 'unlock' && message.passphrase === null)
+      this.#asked?.reject(new StartError(5, 'No passphrase was given.'));
     if (message.type === 'stop') this.#asked?.reject(new StartError(5, 'It was stopped before its key was opened.'));
   }
 }

@@ -10,6 +10,7 @@ import { ApiError } from '../../contract/api-error.ts';
 import { t } from '../../shared/messages/access.ts';
 
 const WORDS = 12;
+export const WORDS_CHARS_MAX = 1_000;
 /** The checksum's bits in the index of the last word. */
 const CHECKSUM_MASK = 0b1111;
 const MESSAGES = {

@@ -1,6 +1,8 @@
-/** `ringleaf export --from FOLDER`: backs up a store directly from disk, without the member or its key. */
+/** `ringleaf export --from FOLDER`: backs up a store directly from disk, without the member. */
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
+import { askDataKey } from '../../base/device/recovery-input.ts';
+import { StartError } from '../../base/engine/start-error.ts';
 import { codeOf } from '../../base/disk/local-file.ts';
 import { explainFolderError } from '../../server/status/folder.ts';
 import { openStoredRecords, type StoredRecords } from '../../exchange/backup/stored-records.ts';
@@ -32,7 +34,8 @@ export async function exportStored(call: Invocation, folder: string): Promise<Ex
 }
 
 async function opened(folder: string): Promise<StoredRecords> {
-  const records = await openStoredRecords(folder).catch(async (error: unknown) => {
+  const records = await openStoredRecords(folder, undefined, { keyOf: askDataKey }).catch(async (error: unknown) => {
+    if (error instanceof StartError) throw new CliError(5, error.message);
     const isInUse = codeOf(error) === 'STORE_LOCKED';
     throw new CliError(
       5,

@@ -28,8 +28,9 @@ const START = `ringleaf start [options]: run a member in the foreground
   --weight X           how much this device keeps compared to others, 0 to 64; saved
   --machine ID         machine id, for several members on one machine
   --new-identity       join as another member with the records that are here
+  --recover            read the unlock words from standard input, and set a new passphrase
 
-Each but --new-identity is an environment variable too: --data-dir is RINGLEAF_DATA_DIR.
+Each but the last two is an environment variable too: --data-dir is RINGLEAF_DATA_DIR.
 `;
 
 const COLUMN = 36;

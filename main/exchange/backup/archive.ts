@@ -18,6 +18,8 @@ import { codeOf } from '../../base/disk/local-file.ts';
 import { NOTE_FILE } from '../../../storage/index.ts';
 import { savedFile, type SavedFile } from '../../base/runtime/saved.ts';
 import { openStoredRecords, type StoredRecords } from './stored-records.ts';
+import type { DeviceKey } from '../../base/engine/engine.ts';
+import { t as keyMessages } from '../../shared/messages/membership.ts';
 import { t } from '../../shared/messages/errors.ts';
 
 const FOLDER = /^store\.(?:removed|foreign|left|behind)-\d+$/;
@@ -47,9 +49,11 @@ const NO_WRITES: Note = { team: null, isDone: true, writes: [] };
 
 export class ArchivedStores {
   readonly #dataDir: string;
+  readonly #keys: Pick<DeviceKey, 'dataKeys'>;
   #all: readonly SetAsideStore[] = [];
 
-  constructor(dataDir: string) {
+  constructor(dataDir: string, keys: Pick<DeviceKey, 'dataKeys'>) {
+    this.#keys = keys;
     this.#dataDir = dataDir;
   }
 
@@ -75,12 +79,15 @@ export class ArchivedStores {
 
   /**
    * Also opens a store that is no longer offered, since the user may want values that the team has replaced.
-   * @throws ApiError `NOT_FOUND`, `OVERLOADED`.
+   * @throws ApiError `BAD_REQUEST`, `NOT_FOUND`, `OVERLOADED`.
    */
   async open(folder: string): Promise<StoredRecords> {
     if (!FOLDER.test(folder)) throw new ApiError('NOT_FOUND', t.phrase('notAnArchive', { folder }));
     const { writes } = await this.#noteIn(folder);
-    const records = await openStoredRecords(join(this.#dataDir, folder), writes).catch((error: unknown) => {
+    const keyOf = (check: string) => this.#keys.dataKeys.find((key) => key.check === check);
+    const records = await openStoredRecords(join(this.#dataDir, folder), writes, { keyOf }).catch((error: unknown) => {
+      if (codeOf(error) === 'STORE_KEY')
+        throw new ApiError('BAD_REQUEST', keyMessages.phrase('archiveLocked', { folder }));
       throw codeOf(error) === 'STORE_LOCKED' ? new ApiError('OVERLOADED', t.phrase('archiveInUse')) : error;
     });
     if (records === undefined) throw new ApiError('NOT_FOUND', t.phrase('archiveEmpty', { folder }));

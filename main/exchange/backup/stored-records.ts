@@ -1,6 +1,6 @@
 /**
- * Reads a data folder or an archived store as a backup, without a running member. Records are not encrypted on disk, so
- * this works even if the device's key is lost.
+ * Reads a data folder or an archived store as a backup, without a running member. An unencrypted store needs no key,
+ * and an encrypted store needs only its data key.
  *
  * The backup has what an export would have, plus the hints for offline members and the kept changes. Importing it
  * merges by causal context, so old values never undo newer ones.
@@ -11,7 +11,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { access, constants, mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import {
   contextOfToken,
   decodeBucketRecord,
@@ -30,7 +30,8 @@ import { PARTITIONS_MAX } from '../../../p2p/bounds.ts';
 import { codeOf } from '../../base/disk/local-file.ts';
 import { manifestsIn } from '../../base/formats/manifest.ts';
 import { internalBucket } from '../../base/formats/internal-buckets.ts';
-import { openStore, PARTS_DIR, readAt, readTable, type ReadAt } from '../../../storage/index.ts';
+import { keyCheckOf, openStore, PARTS_DIR, readAt, readTable, type ReadAt } from '../../../storage/index.ts';
+import type { DataKey } from '../../../storage/cipher/data-key.ts';
 import { isBackedUp, keyLine, settingsLine } from './backup-line.ts';
 import { decodeCredentials } from '../../base/device/team-credentials.ts';
 import { readIfExists, STORE_DIR } from '../../base/device/data-dir.ts';
@@ -61,11 +62,16 @@ export interface StoredRecords {
 export async function openStoredRecords(
   folder: string,
   writes?: readonly WritesOfActor[],
-  disk: Disk = { isReadOnly, readAt },
+  sources: Partial<Disk> & { readonly keyOf?: KeyOf } = {},
 ): Promise<StoredRecords | undefined> {
   const dir = [join(folder, STORE_DIR), folder].find(isStore);
   if (dir === undefined) return undefined;
-  const { store, hasGaps, close } = (await disk.isReadOnly(dir)) ? await openCopy(dir, disk) : await openInPlace(dir);
+  const disk = { isReadOnly, readAt, ...sources };
+  const check = await keyCheckOf(dir);
+  const key = check === undefined ? undefined : await sources.keyOf?.(check, dirname(resolve(dir)));
+  const { store, hasGaps, close } = (await disk.isReadOnly(dir))
+    ? await openCopy(dir, key, disk)
+    : await openInPlace(dir, key);
   let isWhole = !hasGaps;
   const all = { ...(await teamOf(store, dir)), writes, onMissing: () => (isWhole = false) };
   return {
@@ -81,6 +87,9 @@ function isStore(dir: string): boolean {
   return existsSync(dir) && readdirSync(dir).some((name) => /^\d+\.(ldb|log)$/.test(name));
 }
 
+/** Finds the key of an encrypted store in this data folder. */
+type KeyOf = (check: string, dataDir: string) => DataKey | undefined | Promise<DataKey>;
+
 interface Disk {
   readonly isReadOnly: (dir: string) => Promise<boolean>;
   readonly readAt: ReadAt;
@@ -93,16 +102,16 @@ interface Opened {
   readonly close: () => Promise<void>;
 }
 
-async function openInPlace(dir: string, partsIn = dir): Promise<Opened> {
-  const store = await openStore({ dir, archive: { partsIn } });
+async function openInPlace(dir: string, key: DataKey | undefined, partsIn = dir): Promise<Opened> {
+  const store = await openStore({ dir, archive: { partsIn }, ...(key && { key }) });
   return { store, hasGaps: store.identity.hasGaps === true, close: () => store.close() };
 }
 
 /**
  * Opens a temporary copy of the database. Opening a store writes to it, and a failing disk may be read-only but mostly
- * readable. Part files are read in place.
+ * readable. Part files are read in place. The copy of an encrypted store is encrypted too.
  */
-async function openCopy(dir: string, disk: Disk): Promise<Opened> {
+async function openCopy(dir: string, key: DataKey | undefined, disk: Disk): Promise<Opened> {
   const folder = await mkdtemp(join(tmpdir(), 'ringleaf-'));
   const remove = (): Promise<void> => rm(folder, { recursive: true, force: true });
   try {
@@ -117,7 +126,7 @@ async function openCopy(dir: string, disk: Disk): Promise<Opened> {
       lacksLog ||= file.hasGaps && name.endsWith('.log');
       await writeFile(join(copy, name), file.bytes, { mode: 0o600 });
     }
-    const { store, hasGaps, close } = await openInPlace(copy, dir);
+    const { store, hasGaps, close } = await openInPlace(copy, key, dir);
     return { store, hasGaps: hasGaps || lacksLog, close: () => close().finally(remove) };
   } catch (error) {
     await remove();

@@ -4,6 +4,7 @@ import { PASSPHRASE_CHARS_MAX, TEAM_NAME_BYTES_MAX } from '../../../p2p/bounds.t
 import { ApiError } from '../../contract/api-error.ts';
 import type { LocalTeam, Params, Result, TeamList } from '../../contract/index.ts';
 import { defineCalls, type EngineHost } from '../../base/engine/call.ts';
+import { WORDS_CHARS_MAX } from '../../base/formats/printed-words.ts';
 import {
   flag,
   hexId,
@@ -42,6 +43,7 @@ const team = text(TEAM_NAME_BYTES_MAX);
 const byId = v.strictObject({ id: hexId(16) });
 /** Valibot's default messages quote the input. */
 const passphrase = v.pipe(v.string('a text'), v.maxLength(PASSPHRASE_CHARS_MAX, 'too long'));
+const words = v.pipe(v.string('a text'), v.maxLength(WORDS_CHARS_MAX, 'too long'));
 
 function plainTeam({ closing, ...rest }: LocalTeam): object {
   return { ...rest, closing: closing && { ...closing, phrases: undefined } };
@@ -100,7 +102,7 @@ export const TEAM_LIST_CALLS = defineCalls<TeamsHost>()({
   },
   openTeam: {
     needs: 'reader',
-    params: v.strictObject({ team, passphrase: optional(passphrase) }),
+    params: v.strictObject({ team, passphrase: optional(passphrase), words: optional(words) }),
     http: {
       method: 'POST',
       path: '/v1/teams/:team/open',

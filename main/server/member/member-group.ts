@@ -10,6 +10,7 @@ import type { TeamDispatches } from '../api/team-dispatch.ts';
 import { ApiError, errorWithPhrase } from '../../contract/api-error.ts';
 import type { LocalTeam, Params, Result, TeamList } from '../../contract/index.ts';
 import { makeDataDir } from '../../base/device/data-dir.ts';
+import { recoveryOf } from '../../base/device/recovery-input.ts';
 import type { AskPassphrase, KeySources } from '../../base/device/key-secrets.ts';
 import { furtherOptions, type StartOptions } from '../../base/device/options.ts';
 import {
@@ -24,7 +25,7 @@ import {
   type ListedTeam,
 } from '../../base/device/team-list.ts';
 import { writeDurably } from '../../base/disk/durable.ts';
-import type { Parts } from '../../base/engine/engine.ts';
+import type { Parts, Recovery } from '../../base/engine/engine.ts';
 import type { Log } from '../../base/runtime/scope.ts';
 import { StartError } from '../../base/engine/start-error.ts';
 import { t } from '../../shared/messages/teams.ts';
@@ -85,11 +86,12 @@ export class MemberGroup implements TeamDispatches {
   /**
    * Starts the lead, and then each other team, even if the lead fails.
    * @param ask Asks for the lead's passphrase. The other teams try its last answer, or else `given`.
+   * @param recovery Restores the lead's key file.
    * @throws StartError of the lead.
    */
-  start(ask: AskPassphrase, given?: string): Promise<Member> {
-    let passphrase = given;
-    const lead = this.#lead.start(async (wasWrong) => (passphrase = await ask(wasWrong)));
+  start(ask: AskPassphrase, given?: string, recovery?: Recovery): Promise<Member> {
+    let passphrase = recovery?.passphrase ?? given;
+    const lead = this.#lead.start(async (wasWrong) => (passphrase = await ask(wasWrong)), undefined, recovery);
     let previous: Promise<unknown> = lead.catch(() => undefined);
     for (const slot of this.#slots.filter((one) => one !== this.#lead))
       previous = slot
@@ -156,14 +158,14 @@ export class MemberGroup implements TeamDispatches {
       id === FIRST_TEAM
         ? this.#init.log
         : (level, text, facts) => this.#init.log(level, text, { ...facts, localTeam: id });
-    const start = (passphrase: AskPassphrase): Promise<Member> => {
+    const start = (passphrase: AskPassphrase, recovery?: Recovery): Promise<Member> => {
       if (this.#isStopped) throw new StartError(5, 'Ringleaf is stopping.');
       const isLead = dataDir === options.dataDir;
       // An empty member in its place would hide the loss.
       if (!isLead && !isNew && id !== FIRST_TEAM && !existsSync(dataDir))
         throw new StartError(5, `The data folder ${dataDir} is missing.`);
       const own = isLead ? options : furtherOptions(options, dataDir);
-      return startMember(own, log, { passphrase, keychain }, parts, { id, all: this });
+      return startMember(own, log, { passphrase, keychain, recovery }, parts, { id, all: this });
     };
     const idOf = (team: string): string => this.#named(team).id;
     const ports = { id, dataDir, idOf, team: async (other: string) => this.#slot(other).copyTeam() };
@@ -211,10 +213,11 @@ export class MemberGroup implements TeamDispatches {
     return slot;
   }
 
-  async #open({ team, passphrase }: Params<'openTeam'>): Promise<TeamSlot> {
+  async #open({ team, passphrase, words }: Params<'openTeam'>): Promise<TeamSlot> {
     const slot = this.#named(team);
+    const recovery = words === undefined ? undefined : await recoveryOf(slot.dataDir, words, passphrase ?? '');
     const isDown = slot.state === 'locked' || slot.state === 'failed';
-    await (isDown ? slot.start(offer(passphrase)) : slot.running()).catch(() => undefined);
+    await (isDown ? slot.start(offer(passphrase), undefined, recovery) : slot.running()).catch(() => undefined);
     if (slot.state === 'locked' && passphrase !== undefined)
       throw new ApiError('BAD_REQUEST', t.phrase('wrongPassphrase'));
     return slot;

@@ -9,6 +9,7 @@ import { tuneHeap } from './heap.ts';
 import { MemberGroup } from './member-group.ts';
 import { askAtTerminal, askGiven, takePassphrase } from '../../base/device/passphrase.ts';
 import { parseStartOptions, type StartOptions } from '../../base/device/options.ts';
+import { askRecovery } from '../../base/device/recovery-input.ts';
 import { realParts } from './parts.ts';
 import { StartError } from '../../base/engine/start-error.ts';
 import { messageOf } from '../../shared/message-of.ts';
@@ -40,8 +41,9 @@ export async function start(
       Promise.reject(new StartError(5, 'It was stopped before its key was opened.')),
     );
     stopped.catch(() => undefined);
+    const recovery = options.recover ? await Promise.race([askRecovery(options.dataDir, given), stopped]) : undefined;
     const group = new MemberGroup({ options, log, keychain: undefined, parts });
-    const lead = group.start((wasWrong) => Promise.race([ask(wasWrong), stopped]), given);
+    const lead = group.start((wasWrong) => Promise.race([ask(wasWrong), stopped]), given, recovery);
     await lead
       .then(({ online }) => online)
       .catch(async (error: unknown) => {

@@ -5,6 +5,8 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { LocalTeam } from '../../contract/index.ts';
 import type { AskPassphrase } from '../../base/device/key-secrets.ts';
 import type { ListedTeam } from '../../base/device/team-list.ts';
+import { FolderLockedError } from '../../base/device/folder-keys.ts';
+import type { Recovery } from '../../base/engine/engine.ts';
 import { StartError } from '../../base/engine/start-error.ts';
 import type { Jobs } from '../../base/runtime/jobs.ts';
 import { COPIES_DIR } from '../../data/undo/journal.ts';
@@ -17,7 +19,7 @@ import { messageOf } from '../../shared/message-of.ts';
 
 export interface SlotInit extends ListedTeam {
   readonly ports: CopyPorts;
-  readonly start: (passphrase: AskPassphrase) => Promise<Member>;
+  readonly start: (passphrase: AskPassphrase, recovery?: Recovery) => Promise<Member>;
   /** Called when the state or the name has changed. */
   readonly onChange: () => void;
 }
@@ -37,6 +39,7 @@ export class TeamSlot implements ListedTeam {
   });
   #member: Member | undefined;
   #error: string | undefined;
+  #takesWords = false;
   #settled: Promise<unknown> = Promise.resolve();
   /** The copies belong to the member's current session. */
   #copies: { readonly jobs: Jobs; readonly opened: Promise<Copies> } | undefined;
@@ -63,7 +66,7 @@ export class TeamSlot implements ListedTeam {
    * @param after The start waits for this.
    * @throws the cause, which also becomes the team's state.
    */
-  start(passphrase: AskPassphrase, after: Promise<unknown> = Promise.resolve()): Promise<Member> {
+  start(passphrase: AskPassphrase, after: Promise<unknown> = Promise.resolve(), recovery?: Recovery): Promise<Member> {
     let isLocked = false;
     const ask: AskPassphrase = (wasWrong) =>
       passphrase(wasWrong).catch((error: unknown) => {
@@ -73,7 +76,7 @@ export class TeamSlot implements ListedTeam {
     this.state = 'starting';
     this.#error = undefined;
     const started = after
-      .then(() => this.#init.start(ask))
+      .then(() => this.#init.start(ask, recovery))
       .then((member) => this.#resumeCopies(member))
       .then(
         (member) => this.#onStarted(member),
@@ -145,6 +148,7 @@ export class TeamSlot implements ListedTeam {
           : 0,
       closing: status?.closing ?? null,
       ...(this.#error !== undefined && { error: this.#error }),
+      ...(this.#takesWords && { isEncrypted: true }),
     };
   }
 
@@ -163,6 +167,7 @@ export class TeamSlot implements ListedTeam {
   #onStarted(member: Member): Member {
     this.#member = member;
     this.state = 'running';
+    this.#takesWords = false;
     const onTeam = (): void => {
       this.name = member.backend.team()?.name ?? this.name;
       // Each session has its own jobs.
@@ -181,6 +186,7 @@ export class TeamSlot implements ListedTeam {
 
   #onFailed(error: unknown, isLocked: boolean): void {
     this.state = isLocked ? 'locked' : 'failed';
+    this.#takesWords ||= error instanceof FolderLockedError;
     if (!isLocked) this.#error = messageOf(error);
     this.#init.onChange();
   }

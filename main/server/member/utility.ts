@@ -1,5 +1,6 @@
 /** Runs the members of all teams as one Electron utility process. The parent passes clients as MessagePorts and requests shutdown. */
 import { openSession } from '../api/socket/frames.ts';
+import { folderKeyCheck, FolderLockedError } from '../../base/device/folder-keys.ts';
 import { KeychainProxy } from '../../base/device/keychain-proxy.ts';
 import { openLog } from '../../base/engine/log.ts';
 import { tuneHeap } from './heap.ts';
@@ -50,10 +51,17 @@ async function main(): Promise<void> {
     log('error', 'This is the member of the desktop app: run "ringleaf start" instead.');
     process.exit(1);
   }
-  const person = new PassphrasePrompt((message) => parent.postMessage(message));
+  const options = parseOptions(parent);
+  const isEncrypted = folderKeyCheck(options.dataDir).then(
+    (check) => check !== undefined,
+    () => false,
+  );
+  const person = new PassphrasePrompt(
+    (message) => void isEncrypted.then((is) => parent.postMessage({ ...message, isEncrypted: is })),
+  );
   const keychain = new KeychainProxy((message) => parent.postMessage(message));
   const given = takePassphrase(process.env);
-  const group = new MemberGroup({ options: parseOptions(parent), log, keychain });
+  const group = new MemberGroup({ options, log, keychain });
   // With several teams, the window shows which of them are locked or have failed, and the others keep running.
   const isAlone = group.teams.length === 1;
   const running = group.start(isAlone ? askGiven(given, (wasWrong) => person.ask(wasWrong)) : offer(given), given);
@@ -72,7 +80,8 @@ async function main(): Promise<void> {
     for (const port of ports) serve(group, team, port);
   });
   exitWithParent(group);
-  if (!isAlone) {
+  // The window also takes the unlock words of an only team.
+  if (!isAlone || (await running.catch((error: unknown) => error)) instanceof FolderLockedError) {
     running.catch((error: unknown) => log('warn', 'The first team is not open.', { err: error }));
     parent.postMessage({ type: 'ready', pid: process.pid });
     await group.settled();

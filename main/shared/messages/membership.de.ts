@@ -42,6 +42,9 @@ export default {
       'Der Ordner { $folder } im Datenordner ist noch verschlüsselt und braucht eine Passphrase oder den Schlüsselbund. Holen Sie zuerst seine Einträge zurück und löschen Sie ihn.',
     otherUnlockWords:
       'Diese Entsperrwörter öffnen diese Daten nicht. Sie gehören zu einem anderen Computer oder Team, stammen von einem früheren Blatt oder sind vertippt.',
+    newPassphraseShort: 'Die neue Passphrase braucht mindestens { $min } Zeichen.',
+    archiveLocked:
+      'Der Ordner { $folder } ist mit anderen Entsperrwörtern verschlüsselt. „ringleaf export --from“ liest ihn mit diesen Wörtern.',
     keychainNeedsDesktop:
       'Nur die Desktop-App kann den Schlüsselbund dieses Computers verwenden. Eine Passphrase funktioniert überall.',
   },

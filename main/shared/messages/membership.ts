@@ -37,5 +37,8 @@ export const t = translator('membership', {
     'The folder { $folder } in the data folder is still encrypted, and needs a passphrase or the keychain. Bring its records back and delete it first.',
   otherUnlockWords:
     'These unlock words do not open this data. They are for another computer or team, are from an earlier sheet, or are mistyped.',
+  newPassphraseShort: 'The new passphrase needs at least { $min } characters.',
+  archiveLocked:
+    'The folder { $folder } is encrypted with other unlock words. "ringleaf export --from" reads it with those words.',
   keychainNeedsDesktop: 'Only the desktop app can use the keychain of this computer. A passphrase works everywhere.',
 });

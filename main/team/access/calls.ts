@@ -8,6 +8,7 @@ import { execute, expect } from '../../base/engine/outcomes.ts';
 import { access, flag, memberId, noParams } from '../../base/formats/schemas.ts';
 import { t } from '../../shared/messages/access.ts';
 import type { KeptWrites } from './kept-writes.ts';
+import { WORDS_CHARS_MAX } from '../../base/formats/printed-words.ts';
 import { newRecoveryWords, recoverySigner } from './recovery-words.ts';
 import { teamAccessOf } from './team-access.ts';
 
@@ -18,8 +19,6 @@ export interface AccessHost extends MembersHost {
     readonly level: { require(feature: 'access'): Promise<void> };
   };
 }
-
-const WORDS_CHARS_MAX = 1_000;
 
 export const ACCESS_CALLS = defineCalls<AccessHost>()({
   teamAccess: {

@@ -172,7 +172,7 @@ test('RP-13 writes made on two restored machines are offered for recovery', TIME
     const lines: string[] = [];
     for (const [name, [folder]] of Object.entries(folders)) {
       if (folder === undefined) continue;
-      const records = await new ArchivedStores(join(dir, name)).open(folder);
+      const records = await new ArchivedStores(join(dir, name), { dataKeys: [] }).open(folder);
       for await (const line of records.lines) lines.push((JSON.parse(line) as { readonly key: string }).key);
       await records.close();
     }
