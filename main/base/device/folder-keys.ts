@@ -16,7 +16,7 @@ import { decodeContents, DeviceKey, encodeContents, holdsDataKeys } from '../../
 import { type Identity, newIdentity } from '../../../p2p/libp2p/keys/identity.ts';
 import { takeLock } from '../../../storage/base/folder-lock.ts';
 import { DataKey, SECRET_BYTES } from '../../../storage/cipher/data-key.ts';
-import { keyCheckOf } from '../../../storage/index.ts';
+import { keyCheckOf } from '../../../storage/key-check.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { messageOf } from '../../shared/message-of.ts';
 import { t } from '../../shared/messages/membership.ts';
@@ -233,7 +233,7 @@ async function unlock(dataDir: string, openers: KeyOpeners, check: string): Prom
 async function encryptedStores(dataDir: string, isWanted: (name: string) => boolean): Promise<Map<string, string>> {
   const stores = new Map<string, string>();
   for (const name of ((await unlessMissing(readdir(dataDir))) ?? []).filter(isWanted)) {
-    const check = await keyCheckOf(join(dataDir, name));
+    const check = keyCheckOf(join(dataDir, name));
     if (check !== undefined) stores.set(check, name);
   }
   return stores;

@@ -30,11 +30,13 @@ import { PARTITIONS_MAX } from '../../../p2p/bounds.ts';
 import { codeOf } from '../../base/disk/local-file.ts';
 import { manifestsIn } from '../../base/formats/manifest.ts';
 import { internalBucket } from '../../base/formats/internal-buckets.ts';
-import { keyCheckOf, openStore, PARTS_DIR, readAt, readTable, type ReadAt } from '../../../storage/index.ts';
+import { keyCheckOf } from '../../../storage/key-check.ts';
+import { openStore, PARTS_DIR, readAt, readTable, type ReadAt } from '../../../storage/index.ts';
 import type { DataKey } from '../../../storage/cipher/data-key.ts';
+import { DataFiles } from '../../base/runtime/data-files.ts';
 import { isBackedUp, keyLine, settingsLine } from './backup-line.ts';
 import { decodeCredentials } from '../../base/device/team-credentials.ts';
-import { readIfExists, STORE_DIR } from '../../base/device/data-dir.ts';
+import { STORE_DIR } from '../../base/device/data-dir.ts';
 import { CREDENTIALS_FILE, CREDENTIALS_ROW, formerTeam } from '../../base/device/new-identity.ts';
 
 /** Objects per page. The number is small because each may be a file part. */
@@ -67,13 +69,13 @@ export async function openStoredRecords(
   const dir = [join(folder, STORE_DIR), folder].find(isStore);
   if (dir === undefined) return undefined;
   const disk = { isReadOnly, readAt, ...sources };
-  const check = await keyCheckOf(dir);
+  const check = keyCheckOf(dir);
   const key = check === undefined ? undefined : await sources.keyOf?.(check, dirname(resolve(dir)));
   const { store, hasGaps, close } = (await disk.isReadOnly(dir))
     ? await openCopy(dir, key, disk)
     : await openInPlace(dir, key);
   let isWhole = !hasGaps;
-  const all = { ...(await teamOf(store, dir)), writes, onMissing: () => (isWhole = false) };
+  const all = { ...(await teamOf(store, dirname(resolve(dir)), key)), writes, onMissing: () => (isWhole = false) };
   return {
     lines: linesOf(store, all),
     warnings: store.identity.warnings,
@@ -145,9 +147,15 @@ function isReadOnly(dir: string): Promise<boolean> {
  * Reads the store's team, which is needed to seal context tokens. Without credentials, the store is treated as another
  * team's.
  */
-async function teamOf(store: Store, dir: string): Promise<Pick<Team, 'nonce' | 'partitions'>> {
+async function teamOf(
+  store: Store,
+  dataDir: string,
+  key: DataKey | undefined,
+): Promise<Pick<Team, 'nonce' | 'partitions'>> {
   const row = (await store.meta(CREDENTIALS_ROW)).find(({ name }) => name === CREDENTIALS_ROW);
-  const charter = row?.bytes ?? (await formerTeam(store)) ?? (await readIfExists(join(dirname(dir), CREDENTIALS_FILE)));
+  // An archived store may have another key than the file.
+  const readFile = () => new DataFiles(dataDir, key).read(join(dataDir, CREDENTIALS_FILE)).catch(() => undefined);
+  const charter = row?.bytes ?? (await formerTeam(store)) ?? (await readFile());
   return charter === undefined
     ? { nonce: new Uint8Array(TEAM_NONCE_BYTES), partitions: PARTITIONS_MAX }
     : decodeCredentials(charter).team;

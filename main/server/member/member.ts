@@ -28,6 +28,7 @@ import {
 } from '../../base/device/data-dir.ts';
 import { socketPath } from '../../base/device/data-dir-name.ts';
 import type { Parts } from '../../base/engine/engine.ts';
+import { DataFiles } from '../../base/runtime/data-files.ts';
 import { type Log, Scope } from '../../base/runtime/scope.ts';
 import type { KeySources } from '../../base/device/key-secrets.ts';
 import { stablePort } from '../../base/device/listen-ports.ts';
@@ -132,7 +133,7 @@ export function openMember(
   const { dataDir } = options;
   const handlers = new Set<(event: ApiEvent) => void>();
   const emit = (event: ApiEvent): void => handlers.forEach((handler) => handler(event));
-  return new Scope({ clock: parts.clock, log, emit }).start(async (scope) => {
+  return new Scope({ clock: parts.clock, log, emit, files: DataFiles.locked(dataDir) }).start(async (scope) => {
     await makeDataDir(dataDir).catch(async (error: unknown) => {
       throw new StartError(5, `The data folder ${dataDir} cannot be used: ${await explainFolderError(dataDir, error)}`);
     });
