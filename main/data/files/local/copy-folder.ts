@@ -6,24 +6,25 @@
  *     local/TEAM/ID-OF-A-FILE/upload      empty; some parts are still waiting for their manifest
  *     local/TEAM/HASH-OF-A-NAME.key       a key: see key-copy.ts
  *
- * An item is a key's file or a folder of parts. Its modification time is the time of its last use.
+ * An item is a key's file or a folder of parts. Its modification time is the time of its last use. In an
+ * encrypted data folder, the contents and all names below TEAM are encrypted: see copy-format.ts.
  */
 import { createHash, randomUUID } from 'node:crypto';
 import { mkdir, open, readdir, readFile, rm, stat, utimes, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import type { DataKey } from '../../../../storage/cipher/data-key.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import type { StoredPart } from '../../../base/formats/manifest.ts';
+import { CopyFormat } from './copy-format.ts';
 import { decodeHead, decodeKeyCopy, headLength, type KeyCopy, type KeyHead } from './key-copy.ts';
 import { renameWithRetry } from '../../../base/disk/rename.ts';
 
-const LOCAL_DIR = 'local';
+export const LOCAL_DIR = 'local';
 /** Releases up to 8983cfe2 cached parts here. */
 const EARLIER_DIR = 'opened';
 export const UPLOAD_MARK = 'upload';
 const KEY_SUFFIX = '.key';
 const UNFINISHED_SUFFIX = '.tmp';
-const HEAD_BYTES_USUAL = 2_048;
-const HEAD_BYTES_MAX = 16 * 1024 * 1024;
 const PART_NAME = /^[0-9a-f]{64}-(\d+)$/;
 
 export function keyItem({ bucket, key }: KeyName): string {
@@ -52,29 +53,39 @@ export class CopyFolder {
   readonly #dataDir: string;
   readonly #team: string;
   readonly #dir: string;
+  readonly format: CopyFormat;
 
-  constructor(dataDir: string, team: string) {
+  constructor(dataDir: string, team: string, key: DataKey | undefined) {
+    this.format = new CopyFormat(key);
     this.#dataDir = dataDir;
     this.#team = team;
     this.#dir = join(dataDir, LOCAL_DIR, team);
   }
 
-  /** Deletes the copies of former teams and the cache of earlier releases. */
+  pathOf(...path: readonly string[]): string {
+    return join(this.#dir, ...path.map((name) => this.format.encodeName(name)));
+  }
+
+  /** Deletes the copies of former teams, those in another format, and the cache of earlier releases. */
   async removeObsolete(): Promise<void> {
     const teams = await readdir(join(this.#dataDir, LOCAL_DIR)).catch(() => []);
     const paths = teams.filter((team) => team !== this.#team).map((team) => join(LOCAL_DIR, team));
+    for (const name of await readdir(this.#dir).catch(() => []))
+      if (this.format.decodeName(name) === undefined) paths.push(join(LOCAL_DIR, this.#team, name));
     for (const path of [...paths, join(EARLIER_DIR, this.#team)])
       await rm(join(this.#dataDir, path), { recursive: true, force: true }).catch(() => undefined);
   }
 
   /** Lists the items, or the parts in one item. */
-  list(item = ''): Promise<readonly string[]> {
-    return readdir(join(this.#dir, item)).catch(() => []);
+  async list(...path: readonly string[]): Promise<readonly string[]> {
+    const names = await readdir(this.pathOf(...path)).catch(() => []);
+    return names.flatMap((name) => this.format.decodeName(name) ?? []);
   }
 
-  /** Returns `undefined` if the file is missing. */
-  read(...path: readonly string[]): Promise<Buffer | undefined> {
-    return readFile(join(this.#dir, ...path)).catch(() => undefined);
+  /** Returns `undefined` if the file is missing, and no bytes if it cannot be decrypted. */
+  async read(...path: readonly string[]): Promise<Buffer | undefined> {
+    const stored = await readFile(this.pathOf(...path)).catch(() => undefined);
+    return stored && this.format.decode(stored);
   }
 
   /** Returns `undefined` if the file is missing or damaged. */
@@ -85,16 +96,13 @@ export class CopyFolder {
 
   /** Reads a key's file without its values. Returns `undefined` if it is missing or unreadable. */
   async readHead(item: string): Promise<KeyHead | undefined> {
-    const file = await open(join(this.#dir, item)).catch(() => undefined);
+    const file = await open(this.pathOf(item)).catch(() => undefined);
     if (file === undefined) return undefined;
-    const start = async (length: number): Promise<Buffer> => {
-      const { buffer, bytesRead } = await file.read({ buffer: Buffer.allocUnsafe(length), position: 0 });
-      return buffer.subarray(0, bytesRead);
-    };
+    const { format } = this;
     try {
-      const first = await start(HEAD_BYTES_USUAL);
-      const length = Math.min(headLength(first), HEAD_BYTES_MAX);
-      return decodeHead(length > first.length ? await start(length) : first);
+      const { buffer, bytesRead } = await file.read({ buffer: Buffer.allocUnsafe(format.startBytes), position: 0 });
+      const start = format.decode(buffer.subarray(0, bytesRead));
+      return decodeHead(headLength(start) > start.length ? ((await this.read(item)) ?? start) : start);
     } catch {
       return undefined;
     } finally {
@@ -107,7 +115,7 @@ export class CopyFolder {
     const name = randomUUID() + UNFINISHED_SUFFIX;
     await mkdir(this.#dir, { recursive: true });
     try {
-      await writeFile(join(this.#dir, name), bytes, { flush: true });
+      await writeFile(this.pathOf(name), this.format.encode(bytes), { flush: true });
       return name;
     } catch (error) {
       await this.remove(name);
@@ -117,26 +125,27 @@ export class CopyFolder {
 
   /** Gives a prepared file its name. */
   async install(prepared: string, ...path: readonly string[]): Promise<void> {
-    const target = join(this.#dir, ...path);
+    const target = this.pathOf(...path);
     await mkdir(dirname(target), { recursive: true });
-    await renameWithRetry(join(this.#dir, prepared), target);
+    await renameWithRetry(this.pathOf(prepared), target);
   }
 
   async markUpload(item: string): Promise<void> {
-    await writeFile(join(this.#dir, item, UPLOAD_MARK), '');
+    await writeFile(this.pathOf(item, UPLOAD_MARK), '');
   }
 
   remove(...path: readonly string[]): Promise<void> {
-    return rm(join(this.#dir, ...path), { recursive: true, force: true });
+    return rm(this.pathOf(...path), { recursive: true, force: true });
   }
 
-  /** Returns `undefined` if the file is missing. */
-  stat(...path: readonly string[]): Promise<{ readonly size: number; readonly mtimeMs: number } | undefined> {
-    return stat(join(this.#dir, ...path)).catch(() => undefined);
+  /** Returns `undefined` if the file is missing. The size is that of the plain contents. */
+  async stat(...path: readonly string[]): Promise<{ readonly size: number; readonly mtimeMs: number } | undefined> {
+    const found = await stat(this.pathOf(...path)).catch(() => undefined);
+    return found && { size: this.format.plainSize(found.size), mtimeMs: found.mtimeMs };
   }
 
   async touch(item: string, wallMs: number): Promise<void> {
     const now = new Date(wallMs);
-    await utimes(join(this.#dir, item), now, now).catch(() => undefined);
+    await utimes(this.pathOf(item), now, now).catch(() => undefined);
   }
 }

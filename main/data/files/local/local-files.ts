@@ -93,7 +93,7 @@ export class LocalFiles {
     this.#scope = scope;
     this.#init = init;
     this.#choices = choices;
-    this.#folder = new CopyFolder(init.dataDir, team.id);
+    this.#folder = new CopyFolder(init.dataDir, team.id, scope.files.key);
     const own = new OwnStore({ store, partitions: team.partitions, engine });
     const onChange = (): void => this.#changed();
     const copies = new LocalCopies({

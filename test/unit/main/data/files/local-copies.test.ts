@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { ApiError } from '../../../../../main/contract/api-error.ts';
+import { convertLocalCopies } from '../../../../../main/data/files/local/convert-copies.ts';
 import { CopyFolder, fileItem, keyItem, partName } from '../../../../../main/data/files/local/copy-folder.ts';
 import { Fetcher } from '../../../../../main/data/files/local/fetcher.ts';
 import { LocalCopies, MARGIN_BYTES } from '../../../../../main/data/files/local/local-copies.ts';
@@ -15,8 +16,11 @@ import { OBSTACLES } from '../../../../../main/data/files/local/key-queue.ts';
 import { sha256 } from '../../../../../main/data/files/parts.ts';
 import { encodeManifest, manifestWith, partKey, storedTypeOf } from '../../../../../main/base/formats/manifest.ts';
 import { EMPTY_CONTEXT } from '../../../../../p2p/index.ts';
+import { DataKey } from '../../../../../storage/cipher/data-key.ts';
+import { findPlainText } from '../../../../plain-text.ts';
 import { testScope, VirtualClock } from '../../../../virtual-time.ts';
 
+const KEY = await DataKey.from(randomBytes(16));
 const PART = 100_000;
 const newId = (): string => randomBytes(16).toString('base64url');
 const newParts = (count: number): readonly Buffer[] => Array.from({ length: count }, () => randomBytes(PART));
@@ -33,10 +37,10 @@ function fileOf(key: string, contents = newParts(2), id = newId()) {
 }
 type File = ReturnType<typeof fileOf>;
 
-async function device(t: TestContext) {
+async function device(t: TestContext, dataKey?: DataKey) {
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-local-'));
   t.after(() => rm(dir, { recursive: true }));
-  const state = { bytesMax: Infinity, diskBytes: Infinity, nowMs: Date.now() };
+  const state = { bytesMax: Infinity, diskBytes: Infinity, nowMs: Date.now(), dataKey };
   const [kept, owned] = [new Set<string>(), new Set<string>()];
   const ports = {
     own: { partsOf: () => Promise.resolve(owned), valuesOf: () => Promise.resolve(undefined) },
@@ -47,7 +51,7 @@ async function device(t: TestContext) {
   const start = (): LocalCopies =>
     new LocalCopies({
       ...ports,
-      folder: new CopyFolder(dir, 'team'),
+      folder: new CopyFolder(dir, 'team', state.dataKey),
       self: 'me',
       bytesMax: () => state.bytesMax,
       roomBytes: () => Promise.resolve(MARGIN_BYTES + state.diskBytes - self.copies.ledger.bytes),
@@ -88,21 +92,69 @@ async function device(t: TestContext) {
   return self;
 }
 
-test('an opened file is read from its copies after a restart, unless they are damaged', async (t) => {
+for (const [kind, dataKey] of Object.entries({ plain: undefined, encrypted: KEY })) {
+  test(`an opened file is read from its ${kind} copies after a restart, unless they are damaged`, async (t) => {
+    const ada = await device(t, dataKey);
+    const folder = new CopyFolder(ada.dir, 'team', dataKey);
+    const file = fileOf('a');
+    await ada.open(file);
+    const { bytes } = ada.copies.ledger;
+    await mkdir(join(ada.dir, 'opened', 'team', 'old'), { recursive: true });
+    await ada.restart();
+    assert.deepEqual([ada.copies.ledger.bytes, existsSync(join(ada.dir, 'opened', 'team'))], [bytes, false]);
+    const part = file.parts[0] ?? assert.fail();
+    assert.deepEqual(await ada.copies.readPart(file.id, part), part.bytes);
+    await writeFile(folder.pathOf(fileItem(file.id), partName(part)), Buffer.alloc(PART));
+    assert.equal((await ada.copies.readPart(file.id, part))?.length, undefined);
+    assert.deepEqual([await ada.states(file), ada.copies.ledger.bytes], [['partly'], bytes - PART]);
+    await writeFile(folder.pathOf(keyItem(file)), 'x');
+    assert.deepEqual(await ada.states(file), ['elsewhere']);
+  });
+}
+
+test('a conversion keeps every copy and its time of use, and hides titles, contents and hashes', async (t) => {
   const ada = await device(t);
-  const file = fileOf('a');
-  await ada.open(file);
-  const { bytes } = ada.copies.ledger;
-  await mkdir(join(ada.dir, 'opened', 'team', 'old'), { recursive: true });
-  await ada.restart();
-  assert.deepEqual([ada.copies.ledger.bytes, existsSync(join(ada.dir, 'opened', 'team'))], [bytes, false]);
+  const [file, longHead, upload] = [fileOf('diagnosis'), fileOf('x'.repeat(3_000)), fileOf('upload')];
+  await ada.open(file, longHead);
+  await ada.keepParts(upload, 'upload');
+  await ada.copies.markUnopened(longHead);
   const part = file.parts[0] ?? assert.fail();
-  assert.deepEqual(await ada.copies.readPart(file.id, part), part.bytes);
-  await writeFile(join(ada.dir, 'local', 'team', fileItem(file.id), partName(part)), Buffer.alloc(PART));
-  assert.equal((await ada.copies.readPart(file.id, part))?.length, undefined);
-  assert.deepEqual([await ada.states(file), ada.copies.ledger.bytes], [['partly'], bytes - PART]);
-  await writeFile(join(ada.dir, 'local', 'team', keyItem(file)), 'x');
-  assert.deepEqual(await ada.states(file), ['elsewhere']);
+  await new CopyFolder(ada.dir, 'team', undefined).prepare(part.bytes);
+  const markers = [file.key, keyItem(file), fileItem(file.id), part.hash, part.bytes.subarray(-16)];
+  const { bytes } = ada.copies.ledger;
+  for (const toKey of [KEY, undefined]) {
+    await convertLocalCopies({ dataDir: ada.dir, fromKey: ada.state.dataKey, toKey });
+    const found = new Set(findPlainText(ada.dir, markers).map(({ marker }) => marker));
+    assert.equal(found.size, toKey === undefined ? markers.length : 0);
+    ada.state.dataKey = toKey;
+    await ada.restart();
+    await ada.pruneAfter(60);
+    assert.deepEqual(
+      [await ada.states(file, longHead), await ada.partCount(upload), ada.copies.ledger.bytes],
+      [['here', 'here'], 2, bytes],
+    );
+    assert.deepEqual([ada.copies.wasOpened(file), ada.copies.wasOpened(longHead)], [true, false]);
+    assert.deepEqual(await ada.copies.readPart(file.id, part), part.bytes);
+  }
+});
+
+test('a conversion that fails at any file can be repeated or reversed', async (t) => {
+  for (const step of ['prepare', 'install', 'remove'] as const) {
+    for (const [call, toKey] of [0, 1, 2].flatMap((one) => [[one, KEY] as const, [one, undefined] as const])) {
+      const ada = await device(t);
+      const file = fileOf('diagnosis');
+      await ada.open(file);
+      const { mock } = t.mock.method(CopyFolder.prototype, step);
+      mock.mockImplementationOnce(() => Promise.reject(new Error('ENOSPC')), call);
+      await assert.rejects(convertLocalCopies({ dataDir: ada.dir, fromKey: undefined, toKey: KEY }), /ENOSPC/);
+      mock.restore();
+      await convertLocalCopies({ dataDir: ada.dir, fromKey: toKey === undefined ? KEY : undefined, toKey });
+      ada.state.dataKey = toKey;
+      await ada.restart();
+      assert.deepEqual(await ada.states(file), ['here']);
+      for (const part of file.parts) assert.deepEqual(await ada.copies.readPart(file.id, part), part.bytes);
+    }
+  }
 });
 
 test('an owned part is not copied, and its copy goes once the store has it', async (t) => {

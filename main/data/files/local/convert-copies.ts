@@ -1,0 +1,96 @@
+/**
+ * Encrypts or decrypts the folder of local copies in place, one file at a time:
+ *
+ *     write and sync ── read back ── rename ── sync the folder ── delete the original
+ *
+ * A name shows its format, so an interrupted conversion can be repeated, or reversed by swapping the keys. One of the two
+ * must finish before the copies are loaded, because loading deletes those in another format.
+ */
+import { readdir, readFile, stat } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import type { DataKey } from '../../../../storage/cipher/data-key.ts';
+import { syncFolder } from '../../../base/disk/durable.ts';
+import { codeOf } from '../../../base/disk/local-file.ts';
+import { CopyFolder, LOCAL_DIR } from './copy-folder.ts';
+
+export interface CopiesConversion {
+  readonly dataDir: string;
+  readonly fromKey: DataKey | undefined;
+  readonly toKey: DataKey | undefined;
+  /** Counts keys and files. */
+  readonly onProgress?: ((done: number, total: number) => void) | undefined;
+  readonly signal?: AbortSignal | undefined;
+}
+
+interface Folders {
+  readonly from: CopyFolder;
+  readonly to: CopyFolder;
+}
+
+/** Matches the names that copy-folder.ts describes, and no unfinished file. */
+const COPY_NAME = /^(?:[0-9a-f]{1,64}(?:\.key|-\d{1,12})?|upload)$/;
+/** Errors that mean that the content is gone. */
+const LOST = new Set(['ENOENT', 'ENOTDIR', 'EIO']);
+
+export async function convertLocalCopies({
+  dataDir,
+  fromKey,
+  toKey,
+  onProgress,
+  signal,
+}: CopiesConversion): Promise<void> {
+  if (fromKey?.check === toKey?.check) return;
+  const items: { readonly folders: Folders; readonly item: string }[] = [];
+  for (const team of (await unlessLost(readdir(join(dataDir, LOCAL_DIR)))) ?? []) {
+    const folders = { from: new CopyFolder(dataDir, team, fromKey), to: new CopyFolder(dataDir, team, toKey) };
+    for (const item of await namesIn(folders.from, [])) items.push({ folders, item });
+  }
+  for (const [index, { folders, item }] of items.entries()) {
+    await convert(folders, [item], signal);
+    onProgress?.(index + 1, items.length);
+  }
+  for (const { to } of new Set(items.map(({ folders }) => folders))) await syncFolder(to.pathOf());
+}
+
+async function convert(
+  folders: Folders,
+  path: readonly [string, ...string[]],
+  signal: AbortSignal | undefined,
+): Promise<void> {
+  signal?.throwIfAborted();
+  const { from, to } = folders;
+  const found = path.every((name) => COPY_NAME.test(name)) ? await unlessLost(stat(from.pathOf(...path))) : undefined;
+  if (found !== undefined) {
+    if (found.isFile()) await convertFile(folders, path);
+    else for (const name of await namesIn(from, path)) await convert(folders, [...path, name], signal);
+    if (path.length === 1) await to.touch(path[0], found.mtimeMs);
+  }
+  await from.remove(...path);
+}
+
+/** A damaged copy stays damaged, and its next reader replaces it. */
+async function convertFile({ from, to }: Folders, path: readonly string[]): Promise<void> {
+  const stored = await unlessLost(readFile(from.pathOf(...path)));
+  if (stored === undefined) return;
+  const bytes = from.format.decode(stored);
+  const prepared = await to.prepare(bytes);
+  if ((await to.read(prepared))?.equals(bytes) !== true)
+    throw new Error('A converted local copy differs from its original.');
+  await to.install(prepared, ...path);
+  for (const folder of new Set([dirname(to.pathOf(...path)), to.pathOf()])) await syncFolder(folder);
+}
+
+/** Unlike `CopyFolder.list`, throws if the folder cannot be read at present. */
+async function namesIn(folder: CopyFolder, path: readonly string[]): Promise<readonly string[]> {
+  const names = (await unlessLost(readdir(folder.pathOf(...path)))) ?? [];
+  return names.flatMap((name) => folder.format.decodeName(name) ?? []);
+}
+
+async function unlessLost<Result>(reading: Promise<Result>): Promise<Result | undefined> {
+  try {
+    return await reading;
+  } catch (error) {
+    if (LOST.has(codeOf(error))) return undefined;
+    throw error;
+  }
+}
