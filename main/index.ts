@@ -42,7 +42,8 @@ import {
 import { isWorkingCopy, openWithProgram, type Programs } from './desktop/programs.ts';
 import { Quitting } from './desktop/quitting.ts';
 import { type Downloads, handleDownloads } from './desktop/downloads.ts';
-import { ShellLog } from './desktop/log-file.ts';
+import { errorFacts, ShellLog } from './desktop/log-file.ts';
+import { StorageEraser } from './desktop/storage-eraser.ts';
 import { TeamFiles } from './desktop/team-files.ts';
 import { Unlocking } from './desktop/unlocking.ts';
 import { explainFolderError } from './server/status/folder.ts';
@@ -56,7 +57,7 @@ import {
   registerAppScheme,
   serveApp,
 } from './desktop/security.ts';
-import { bringToFront, forgetUnlock, openWindow, showPage } from './desktop/window.ts';
+import { bringToFront, forgetUnlock, openWindow, runInPage, showPage } from './desktop/window.ts';
 import { applyLanguage } from './desktop/language.ts';
 import { t } from './desktop/messages.ts';
 import { translate } from './shared/i18n/translator.ts';
@@ -76,6 +77,7 @@ class Desktop {
   /** Folder of the read-only copies that are opened with other programs. */
   readonly #copies: string;
   readonly #log: ShellLog;
+  readonly #eraser: StorageEraser;
   readonly #host: MemberHost<MessagePortMain>;
   readonly #companion: Companion;
   readonly #quitting: Quitting;
@@ -97,6 +99,11 @@ class Desktop {
     this.#copies = join(launch.dataDir, 'opened');
     const keychain = new SystemKeychain(process.platform, safeStorage);
     this.#log = new ShellLog(join(launch.dataDir, 'logs', 'ringleaf.log'));
+    this.#eraser = new StorageEraser({
+      file: join(launch.dataDir, 'window', 'storage-snapshot.json'),
+      clear: () => session.defaultSession.clearStorageData({ storages: ['localstorage'] }),
+      onError: (error) => this.#log.write('warn', 'The storage of the window was not rewritten.', errorFacts(error)),
+    });
     this.#route = launch.link === null ? '' : welcomeRoute(launch.link);
     this.#host = new MemberHost<MessagePortMain>({
       spawn: (events) =>
@@ -173,19 +180,22 @@ class Desktop {
     });
     ipcMain.on('ringleaf-desktop-ask', (event, raw: unknown) => {
       const request = this.#isFromPage(event) ? pageRequestOf(raw) : null;
-      if (request?.type === 'open-file') saving.opens(request.url);
-      if (request?.type === 'working-copy' && isWorkingCopy(request.path, this.#shownDataDir)) {
+      if (request === null) return;
+      if (request.type === 'erase-storage')
+        void this.#eraser.erase(request.items).then((isErased) => this.#toPage('ringleaf-desktop-erased', isErased));
+      if (request.type === 'open-file') saving.opens(request.url);
+      if (request.type === 'working-copy' && isWorkingCopy(request.path, this.#shownDataDir)) {
         if (request.action === 'open') void openWithProgram(request.path, PROGRAMS);
         else PROGRAMS.showInFolder(request.path);
       }
-      if (request?.type === 'stop-file') saving.stop(request.url);
-      if (request?.type === 'adding') this.#isAdding = request.isAdding;
-      if (request?.type === 'go-menu') {
+      if (request.type === 'stop-file') saving.stop(request.url);
+      if (request.type === 'adding') this.#isAdding = request.isAdding;
+      if (request.type === 'go-menu') {
         this.#screens = request.entries;
         this.#isReadOnly = request.isReadOnly === true;
         this.#setMenu();
       }
-      if (request !== null && this.#window !== null) this.#companion.onRequest(request, this.#window);
+      if (this.#window !== null) this.#companion.onRequest(request, this.#window);
     });
     this.#setMenu();
     quitAtShutdown(powerMonitor, () => this.#quitting.begin(false));
@@ -408,6 +418,13 @@ class Desktop {
 
   /** Gives the page and the member a direct channel once both are ready. Their traffic bypasses the main process. */
   #connectPage(): void {
+    const contents = this.#pageListens ? this.#window?.webContents : undefined;
+    if (contents === undefined || !this.#eraser.hasSnapshot) return this.#sendPort();
+    if (!this.#host.serving) return;
+    void this.#eraser.restore((script) => runInPage(contents, script)).then(() => this.#sendPort());
+  }
+
+  #sendPort(): void {
     if (this.#window === null || !this.#pageListens || !this.#host.serving) return;
     const { port1, port2 } = new MessageChannelMain();
     const { webContents } = this.#window;
