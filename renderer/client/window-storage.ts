@@ -3,6 +3,7 @@
  * with the member's status and stays in memory. A phone gets no key, so its items are plain.
  */
 import type { Status } from '../../main/contract/index.ts';
+import { SerialQueue } from '../../main/shared/serial-queue.ts';
 import type { EncryptedStorage } from './encrypted-storage.ts';
 import type { WindowPresence } from './window-presence.ts';
 import { ENCRYPTED_PREFIX, namesIn, PREFERENCES, type ItemStorage } from './storage-items.ts';
@@ -15,7 +16,7 @@ export class WindowStorage implements ItemStorage {
   #encrypted: EncryptedStorage | undefined;
   #isLocked = false;
   #onUnlock: (() => void) | undefined;
-  #following: Promise<unknown> = Promise.resolve();
+  readonly #statuses = new SerialQueue();
 
   constructor(raw: () => ItemStorage) {
     this.#raw = raw;
@@ -55,9 +56,7 @@ export class WindowStorage implements ItemStorage {
 
   /** Applies the keys of a status, and converts the existing items. Calls settle in order. */
   follow(status: StorageStatus, presence: Presence): Promise<void> {
-    const applied = this.#following.then(() => this.#apply(status, presence));
-    this.#following = applied.catch(() => undefined);
-    return applied;
+    return this.#statuses.run(() => this.#apply(status, presence));
   }
 
   async #apply({ team, windowKeys }: StorageStatus, presence: Presence): Promise<void> {
