@@ -87,6 +87,37 @@ const REAL_TIME = [
   'main/server/status/folder.ts',
 ];
 
+/** The modules of `main` that may open or write a file without the member's `DataFiles`. */
+const PLAIN_WRITERS = [
+  // They implement it.
+  'main/base/disk/{disk-bytes,durable}.ts',
+  'main/base/runtime/{block-file,data-files}.ts',
+  // They encrypt their files themselves.
+  'main/data/files/local/copy-folder.ts',
+  'main/data/search/index-file.ts',
+  // Their files hold nothing of the team's content, and most are read without the key.
+  'main/base/device/{data-dir,folder-keys,machine-id}.ts',
+  'main/exchange/backup/archive.ts',
+  'main/server/member/member-group.ts',
+  'main/desktop/{autostart,log-file,settings,window}.ts',
+  'main/index.ts',
+  // They write for other programs, or to a place that the user has chosen.
+  'main/base/disk/quarantine.ts',
+  'main/cli/{input/files,records/large-files,team/follow}.ts',
+  'main/desktop/{companion,opened-copies}.ts',
+  'main/exchange/backup/daily/{backup-set,set-up,verified-file,write-backup}.ts',
+  'main/exchange/{exports/directory,mirror/node-disk,working-copies/checkout}.ts',
+  // It copies a store's tables as they are.
+  'main/exchange/backup/stored-records.ts',
+  // They open files only to read them.
+  'main/base/{disk/local-file,encryption/system}.ts',
+  'main/exchange/backup/daily/age.ts',
+  'main/exchange/imports/{plan-writer,sources/source}.ts',
+  'main/server/status/folder.ts',
+  // They do not ship.
+  'main/scripts/**',
+];
+
 const RENAME_RULES: Rules = {
   'no-restricted-imports': [
     'error',
@@ -117,7 +148,7 @@ const TEST_RULES: Rules = {
 
 export default defineConfig({
   plugins: ['typescript', 'oxc', 'node'],
-  jsPlugins: ['./test/lint/text-rules.js', './test/lint/time-rules.js'],
+  jsPlugins: ['./test/lint/text-rules.js', './test/lint/time-rules.js', './test/lint/disk-rules.js'],
   categories: { correctness: 'off' },
   options: { typeAware: true, reportUnusedDisableDirectives: 'error' },
   ignorePatterns: ['**/*.{svelte,js,cjs,d.ts}', 'build'],
@@ -143,6 +174,7 @@ export default defineConfig({
       excludeFiles: ['main/base/disk/rename.ts', 'storage/base/rename.ts', 'p2p/libp2p/keys/durable-file.ts'],
       rules: RENAME_RULES,
     },
+    { files: ['main/**'], excludeFiles: PLAIN_WRITERS, rules: { 'disk/no-plain-write': 'error' } },
     { files: ['renderer/**'], rules: WINDOW_RULES },
     {
       // The wrapper itself, and the token, theme and language, which the window needs before it has a key.

@@ -91,11 +91,11 @@ export interface TestScope extends Scope {
   readonly warnings: string[];
 }
 
-export function testScope(clock: Clock = systemClock): TestScope {
+export function testScope(clock: Clock = systemClock, files = PLAIN_FILES): TestScope {
   const events: ApiEvent[] = [];
   const warnings: string[] = [];
   const scope = new Scope({
-    files: PLAIN_FILES,
+    files,
     clock,
     emit: (event) => void events.push(event),
     log: (level, message) => void ((level === 'warn' || level === 'error') && warnings.push(message)),

@@ -60,7 +60,13 @@ export async function openTeam(scope: Scope, init: TeamInit): Promise<OpenTeam> 
   const reports = new DeviceReports(membership, self);
   reportEncryption(scope, reports, () => parts.probeEncryption(options.dataDir, scope.signal));
   const invites = new Invites(store, scope.clock, scope.log);
-  const relay = await RelaySetting.open({ options, self, host: () => network.host, log: scope.log });
+  const relay = await RelaySetting.open({
+    options,
+    files: scope.files,
+    self,
+    host: () => network.host,
+    log: scope.log,
+  });
   const network: TeamNetwork = new TeamNetwork(networkScope, {
     parts,
     options,

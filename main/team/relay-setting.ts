@@ -13,6 +13,7 @@ import type { Log } from '../base/runtime/scope.ts';
 import { publicMultiaddr } from '../base/formats/dial-address.ts';
 import { t } from '../shared/messages/relay.ts';
 import { openSettings, type SettingsFile } from '../base/device/settings-file.ts';
+import type { DataFiles } from '../base/runtime/data-files.ts';
 import { SerialQueue } from '../shared/serial-queue.ts';
 
 const FORM = v.object({
@@ -26,7 +27,8 @@ type Saved = v.InferOutput<typeof FORM>;
 const UNSET: Saved = { version: 1, enabled: false, address: null, port: null };
 
 export interface RelaySettingInit {
-  readonly options: Pick<StartOptions, 'dataDir' | 'listen' | 'relay' | 'announce'>;
+  readonly options: Pick<StartOptions, 'listen' | 'relay' | 'announce'>;
+  readonly files: DataFiles;
   readonly self: MemberId;
   /** `undefined` while the network is not running. */
   readonly host: () => Pick<RunningHost, 'addresses' | 'setRelay' | 'relayLoad'> | undefined;
@@ -48,7 +50,7 @@ export class RelaySetting {
   }
 
   static async open(init: RelaySettingInit): Promise<RelaySetting> {
-    return new RelaySetting(init, await openSettings(init.options.dataDir, 'relay.json', FORM));
+    return new RelaySetting(init, await openSettings(init.files, 'relay.json', FORM));
   }
 
   get unreadable(): readonly string[] {

@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { OwnNames } from '../../main/base/device/own-names.ts';
+import { DataFiles } from '../../main/base/runtime/data-files.ts';
 import { readAliases } from '../../main/data/people/aliases.ts';
 import { exportTable } from '../../main/exchange/sheets/index.ts';
 import { phoneDispatch } from '../../main/server/api/phone/phone-dispatch.ts';
@@ -144,7 +145,7 @@ test('the alias of a reader that started with another --person is stored after a
   await ada.call('setMembersAccess', { members: [idOf(ben)], access: 'reader' });
   await team.pass(10_000);
   await ben.stop();
-  await OwnNames.open(ben.dataDir, { name: 'ben', isNamed: true, person: 'Benno' });
+  await OwnNames.open(new DataFiles(ben.dataDir), { name: 'ben', isNamed: true, person: 'Benno' });
   await ben.start();
   await agree('Ada', 'Benno=Ben');
   await assert.rejects(ben.call('mergePeople', { from: 'B.', to: 'Ben' }), { code: 'FORBIDDEN' });

@@ -11,6 +11,7 @@ import { isPersonName } from '../../../p2p/index.ts';
 import { storedTitle } from '../formats/schemas.ts';
 import type { StartOptions } from './options.ts';
 import { openSettings, type SettingsFile } from './settings-file.ts';
+import type { DataFiles } from '../runtime/data-files.ts';
 
 const form = v.object({
   name: v.exactOptional(storedTitle),
@@ -44,8 +45,8 @@ export class OwnNames {
     this.#now = now;
   }
 
-  static async open(dataDir: string, start: Pick<StartOptions, 'name' | 'isNamed' | 'person'>): Promise<OwnNames> {
-    const file = await openSettings(dataDir, 'names.json', form);
+  static async open(files: DataFiles, start: Pick<StartOptions, 'name' | 'isNamed' | 'person'>): Promise<OwnNames> {
+    const file = await openSettings(files, 'names.json', form);
     const name = start.isNamed ? start.name : (file.value?.name ?? start.name);
     const names = new OwnNames(file, { name, person: file.value?.person });
     if (start.person !== undefined && start.person !== names.current.person)

@@ -8,6 +8,7 @@ import { decodeRecord, MEMBER_ROW, type MemberId, type MemberRecord, type Store 
 import type { Log } from '../runtime/scope.ts';
 import type { StartOptions } from './options.ts';
 import { openSettings } from './settings-file.ts';
+import type { DataFiles } from '../runtime/data-files.ts';
 
 type Place = Pick<MemberRecord, 'zone' | 'weight'>;
 
@@ -20,8 +21,14 @@ const savedPlace = v.object({
 });
 
 /** Returns the place for this start, and saves it. A failed save is only logged, so that a full disk stops no start. */
-export async function openPlace(options: StartOptions, store: Store, self: MemberId, log: Log): Promise<Place> {
-  const file = await openSettings(options.dataDir, 'place.json', savedPlace);
+export async function openPlace(
+  files: DataFiles,
+  options: StartOptions,
+  store: Store,
+  self: MemberId,
+  log: Log,
+): Promise<Place> {
+  const file = await openSettings(files, 'place.json', savedPlace);
   for (const path of file.unreadable()) log('warn', 'A file with the zone and weight is unreadable.', { path });
   const saved = file.value && { zone: file.value.zone ?? undefined, weight: file.value.weight };
   const known = saved ?? (await recordedPlace(store, self));

@@ -7,6 +7,7 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Format, savedFile, valueOf } from '../runtime/saved.ts';
 import { archivePath } from './data-dir.ts';
+import type { DataFiles } from '../runtime/data-files.ts';
 
 export interface SettingsFile<T> {
   /** The content at startup. `undefined` if the file was missing or unreadable. */
@@ -18,23 +19,24 @@ export interface SettingsFile<T> {
 }
 
 export async function openSettings<T>(
-  dataDir: string,
+  files: DataFiles,
   name: string,
   schema: Format<T>['schema'],
   latestVersion = 1,
 ): Promise<SettingsFile<T>> {
-  const path = join(dataDir, name);
-  const file = savedFile(path, { schema, version: ['version', latestVersion] }, { mode: 0o600 });
+  const path = join(files.dir, name);
+  const file = savedFile(files, path, { schema, version: ['version', latestVersion] }, { mode: 0o600 });
   const read = await file.read();
-  const archived = (await readdir(dataDir))
+  const archived = (await readdir(files.dir))
     .filter((one) => one.startsWith(`${name}.unreadable-`))
-    .map((one) => join(dataDir, one));
+    .map((one) => join(files.dir, one));
   let isUnreadable = 'problem' in read && read.problem !== 'missing';
   return {
     value: valueOf(read),
     unreadable: () => (isUnreadable ? [...archived, path] : archived),
     async write(value) {
-      if (isUnreadable && existsSync(path)) archived.push(await archivePath(path, 'unreadable'));
+      if (isUnreadable && existsSync(path))
+        archived.push(await files.inTurn(path, () => archivePath(path, 'unreadable')));
       isUnreadable = false;
       await file.write(value);
     },

@@ -18,6 +18,7 @@ import { type Cancel, within } from './clock.ts';
 import { type JobProgress, NO_PROGRESS } from './job-progress.ts';
 import type { SavedFile } from './saved.ts';
 import type { Scope } from './scope.ts';
+import type { DataFiles } from './data-files.ts';
 
 export interface JobKind<State extends JobProgress> {
   readonly name: JobSubject['kind'];
@@ -83,12 +84,16 @@ const PROGRESS_MS = 200;
 /** Requests in flight may wait for offline devices. A shutdown does not, since a job survives even a crash. */
 const CLOSE_MS = 2_000;
 
+export type JobFolder = Pick<Job, 'files' | 'folder'>;
+
 export class Job<State extends JobProgress = JobProgress> {
   readonly id: string;
   /** Holds the job's files until the job expires. It exists after `makeFolder` or a checkpoint. */
   readonly folder: string;
   /** For files that only the run needs. It is deleted when the job is done or undone, and after an idle hour. */
   readonly scratch: string;
+  /** Reads and writes the files in both folders. */
+  readonly files: DataFiles;
   /** The member was restarted since the job began, so its next steps may have been made already. */
   isResumed = false;
   /** Monotonic time of the last report. */
@@ -108,6 +113,7 @@ export class Job<State extends JobProgress = JobProgress> {
     this.#record = record;
     this.#isSaved = record.status !== 'open';
     this.id = init.id;
+    this.files = init.scope.files;
     this.folder = init.folder;
     this.scratch = join(init.folder, 'scratch');
     this.usedMs = init.scope.clock.nowMs();

@@ -179,7 +179,7 @@ export class JobRunner<State extends JobProgress> {
 
   #fileOf(id: string): SavedFile<JobRecord<State>> {
     const format = { schema: this.#schema, version: ['format', this.#kind.version] } as const;
-    return savedFile(join(this.#root, id, this.#fileName), format);
+    return savedFile(this.#scope.files, join(this.#root, id, this.#fileName), format);
   }
 
   #add(id: string, record: JobRecord<State>): Job<State> {

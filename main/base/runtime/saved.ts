@@ -2,14 +2,14 @@
  * State that outlives the process, as JSON in a file or in rows of the store. A read validates what it finds. It
  * tells state of a later release from damaged state, so that the caller can keep and report both.
  */
-import { readFile, rm } from 'node:fs/promises';
 import * as v from 'valibot';
 import type { Mutation, Store } from '../../../p2p/index.ts';
-import { writeDurably, type WriteOptions } from '../disk/durable.ts';
+import type { WriteOptions } from '../disk/durable.ts';
 import { isMissing } from '../disk/local-file.ts';
 import { parseJson } from '../formats/parse.ts';
+import type { DataFiles } from './data-files.ts';
 
-/** `cause` is the error of the file system, if the bytes could not be read. */
+/** `cause` is the error, if the bytes could not be read or decrypted. */
 export type Read<T> =
   | { readonly value: T }
   | { readonly problem: 'missing' | 'unreadable' | 'newer'; readonly cause?: unknown };
@@ -42,15 +42,15 @@ export interface SavedRows<T> extends SavedSet<T> {
   mutation(id: string, value: T | undefined): Extract<Mutation, { readonly kind: 'meta' }>;
 }
 
-export function savedFile<T>(path: string, format: Format<T>, options?: WriteOptions): SavedFile<T> {
+export function savedFile<T>(files: DataFiles, path: string, format: Format<T>, options?: WriteOptions): SavedFile<T> {
   return {
     read: () =>
-      readFile(path).then(
+      files.read(path).then(
         (bytes) => decode(bytes, format),
         (error: unknown) => (isMissing(error) ? { problem: 'missing' } : { problem: 'unreadable', cause: error }),
       ),
-    write: (value) => writeDurably(path, `${JSON.stringify(value, format.replacer)}\n`, options),
-    remove: () => rm(path, { force: true }),
+    write: (value) => files.replace(path, `${JSON.stringify(value, format.replacer)}\n`, options),
+    remove: () => files.remove(path),
   };
 }
 

@@ -149,7 +149,7 @@ async function planRecords({ engine }: UndoPorts, job: RenameJob): Promise<void>
       }
     }
   }
-  await writeRecords(job, records, 'w');
+  await writeRecords(job, records, 'replace');
   await syncFolder(job.scratch);
   await job.checkpoint({ reached: 'plan', total: records.length });
 }

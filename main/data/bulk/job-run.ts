@@ -65,7 +65,9 @@ export class JobRun {
           : { inherit: (source) => init.folderMoves.renameMarks(from, to, source) },
       isResumed: job.isResumed,
       startedAt: plan.startedAt,
-      journal: new UndoJournal(request.kind === 'undeletion' ? join(dirname(job.folder), undoes ?? '') : job.folder),
+      journal: new UndoJournal(
+        request.kind === 'undeletion' ? { files: job.files, folder: join(dirname(job.folder), undoes ?? '') } : job,
+      ),
     };
   }
 

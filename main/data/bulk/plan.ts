@@ -4,6 +4,7 @@ import * as v from 'valibot';
 import type { JobRequest, KeyName } from '../../contract/index.ts';
 import { type JobProgress, PROGRESS, reported } from '../../base/runtime/job-progress.ts';
 import { savedFile, type SavedFile } from '../../base/runtime/saved.ts';
+import type { JobFolder } from '../../base/runtime/job.ts';
 import type { CarryPlan } from '../columns/carry.ts';
 import { FOLDER_MOVE, type FolderMove } from '../folder-moves/entries.ts';
 import type { RelinkPlan } from '../links/links.ts';
@@ -96,11 +97,11 @@ export const EARLIER_ROW = v.pipe(
   v.object({ request, plan, undoes: v.optional(v.string()) }),
 );
 
-export function planFile(job: { readonly folder: string }): SavedFile<BulkPlan> {
-  return savedFile<BulkPlan>(join(job.folder, 'plan.json'), { schema: plan });
+export function planFile(job: JobFolder): SavedFile<BulkPlan> {
+  return savedFile<BulkPlan>(job.files, join(job.folder, 'plan.json'), { schema: plan });
 }
 
-export async function readPlan(job: { readonly folder: string }): Promise<BulkPlan> {
+export async function readPlan(job: JobFolder): Promise<BulkPlan> {
   const read = await planFile(job).read();
   if ('value' in read) return read.value;
   throw new Error(`The plan in ${job.folder} is ${read.problem}.`);

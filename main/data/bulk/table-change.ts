@@ -1,5 +1,5 @@
 /** The job that changes, creates, deletes or merges many records. Its input is a file with one record a line. */
-import { mkdir, writeFile } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { contextOfToken, covers, difference, type ReadOutcome, type WriteOutcome } from '../../../p2p/index.ts';
@@ -20,9 +20,10 @@ import { t } from '../../shared/messages/errors.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { keepingFiles } from '../files/keeping-files.ts';
 import { dotOf, isLive } from '../../base/formats/versions.ts';
+import { linesIn } from '../../base/runtime/data-files.ts';
 import { withCounts } from '../moves/reads.ts';
 import { fieldPatches, parseRecord, recordOf } from '../records/patch.ts';
-import { DELETION, linesOf, storedOf } from '../undo/journal.ts';
+import { DELETION, storedOf } from '../undo/journal.ts';
 import { revertJournal, type UndoPorts } from '../undo/revert.ts';
 import { refuseLater, type SteppedJob, Steps, type StepWrite } from '../undo/steps.ts';
 
@@ -84,20 +85,20 @@ export async function startTableChange(
   const job = id === undefined ? runner.create({ ...NO_TALLY, bucket, hasWritten: false }) : runner.get(id);
   if (job.status !== 'open' || job.state.bucket !== bucket)
     throw new ApiError('BAD_REQUEST', 'id: this job does not wait for records of this bucket');
-  await writeRecords(job, records, 'a');
+  await writeRecords(job, records, 'append');
   job.report({ total: job.state.total + records.length });
   return more ? job : job.begin(() => syncFolder(job.scratch));
 }
 
-/** Replaces (`w`) or extends (`a`) the input of `changeRecords`. */
+/** Replaces or extends the input of `changeRecords`. */
 export async function writeRecords(
-  { scratch }: Pick<Job, 'scratch'>,
+  { files, scratch }: Pick<Job, 'files' | 'scratch'>,
   records: readonly RecordChange[],
-  flag: 'w' | 'a',
+  mode: 'replace' | 'append',
 ): Promise<void> {
   await mkdir(scratch, { recursive: true, mode: 0o700 });
   const lines = records.map((record) => `${JSON.stringify(record)}\n`);
-  await writeFile(join(scratch, INPUT_FILE), lines.join(''), { flag, flush: true });
+  await files[mode](join(scratch, INPUT_FILE), Buffer.from(lines.join('')), { sync: true });
 }
 
 /** With `skipsChanged`, a record that no longer is as its change expects counts as done. */
@@ -123,7 +124,7 @@ export async function changeRecords(
     const outcome = planned.write && (await steps.write(keys, at, { ...name, ...planned.write }));
     return { ...planned, isWritten: outcome !== undefined, outcome };
   };
-  for await (const group of groupsIn(join(job.scratch, INPUT_FILE), bucket, progress.done)) {
+  for await (const group of groupsIn(job.files.stream(join(job.scratch, INPUT_FILE)), bucket, progress.done)) {
     await giveWay();
     job.signal.throwIfAborted();
     steps.reach(progress);
@@ -161,12 +162,15 @@ interface Input {
   readonly isRepeated: boolean;
 }
 
-async function* groupsIn(path: string, bucket: string, from: number): AsyncGenerator<readonly Input[], void> {
+async function* groupsIn(
+  input: AsyncIterable<Buffer>,
+  bucket: string,
+  from: number,
+): AsyncGenerator<readonly Input[], void> {
   const seen = new Set<string>();
   const group: Input[] = [];
   let at = 0;
-  for await (const { bytes } of linesOf(path)) {
-    if (bytes.length === 0) continue;
+  for await (const { bytes } of linesIn(input)) {
     const change = v.parse(inputLine, bytes.toString());
     const name = { bucket: ('merge' in change ? change.bucket : undefined) ?? bucket, key: change.key };
     if (at >= from) group.push({ name, change, isRepeated: seen.has(keyId(name)) });

@@ -132,7 +132,7 @@ export class Restores {
       // The keys after the last checkpoint may have been written.
       hasChanged: ({ restored, columns, isComplete }) => restored > 0 || columns !== undefined || !isComplete,
       async run(job) {
-        await restoreColumns(ports.engine, new UndoJournal(job.folder), job.state);
+        await restoreColumns(ports.engine, new UndoJournal(job), job.state);
         await restoreSteps(ports, job, await planOf(job), false);
         job.report({ isComplete: true });
       },
@@ -300,7 +300,7 @@ async function restoreSteps(
   const { bucket, at, fallback, done, away } = job.state;
   // A restored version of a file may come from an earlier key.
   const batched = inBatches(keepingFiles(engine, files));
-  const writer = dryRun ? batched : journaling(batched, new UndoJournal(job.folder));
+  const writer = dryRun ? batched : journaling(batched, new UndoJournal(job));
   // After a restart, the other devices may not have connected yet.
   const restorer = new KeyRestorer(writer, fallback || job.isResumed);
   restorer.away.note({ away });
@@ -364,8 +364,8 @@ function added<T>(list: T[], item: T, lengthMax: number): T[] {
   return list.length < lengthMax ? [...list, item] : list;
 }
 
-function planFile({ scratch }: Job<State>): SavedFile<readonly Step[]> {
-  return savedFile<readonly Step[]>(join(scratch, 'plan.json'), { schema: v.array(STEP) });
+function planFile({ files, scratch }: Job<State>): SavedFile<readonly Step[]> {
+  return savedFile<readonly Step[]>(files, join(scratch, 'plan.json'), { schema: v.array(STEP) });
 }
 
 async function savePlan(job: Job<State>, steps: readonly Step[]): Promise<void> {

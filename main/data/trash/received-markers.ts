@@ -5,6 +5,7 @@
 import type { RowName, Store } from '../../../p2p/index.ts';
 import { executeWithRetry, expectWithRetry } from '../../base/engine/backoff.ts';
 import { savedRows, type SavedSet } from '../../base/runtime/saved.ts';
+import type { DataFiles } from '../../base/runtime/data-files.ts';
 import { eraseFromJournals } from '../undo/journal.ts';
 import { type Marker, MARKER_FORMAT, type TrashEngine } from './trash-records.ts';
 
@@ -20,7 +21,7 @@ export class ReceivedMarkers {
   readonly #engine: TrashEngine;
   readonly #rows: SavedSet<Marker>;
   readonly #changes: MarkerStore['changes'];
-  readonly #dataDir: string;
+  readonly #files: DataFiles;
   /** The markers whose versions are gone from the undo journals and the local copies. */
   readonly #erased = new WeakSet<Marker>();
   readonly #markers = new Map<string, Marker>();
@@ -28,16 +29,16 @@ export class ReceivedMarkers {
   readonly #unswept = new Map<string, readonly RowName[]>();
   #eraseCopies: EraseCopies | undefined;
 
-  private constructor(engine: TrashEngine, store: MarkerStore, dataDir: string) {
-    this.#dataDir = dataDir;
+  private constructor(engine: TrashEngine, store: MarkerStore, files: DataFiles) {
+    this.#files = files;
     this.#engine = engine;
     this.#changes = store.changes;
     this.#rows = savedRows(store, ROW, MARKER_FORMAT);
   }
 
   /** Call this before the network starts, so that no peer can give forgotten versions back. */
-  static async open(engine: TrashEngine, store: MarkerStore, dataDir: string): Promise<ReceivedMarkers> {
-    const received = new ReceivedMarkers(engine, store, dataDir);
+  static async open(engine: TrashEngine, store: MarkerStore, files: DataFiles): Promise<ReceivedMarkers> {
+    const received = new ReceivedMarkers(engine, store, files);
     for (const [id, read] of await received.#rows.all()) if ('value' in read) await received.#apply(id, read.value);
     return received;
   }
@@ -65,7 +66,7 @@ export class ReceivedMarkers {
     const marker = this.#markers.get(id);
     if (marker !== undefined && !this.#erased.has(marker)) {
       await this.#eraseCopies?.(marker.versions);
-      await eraseFromJournals(this.#dataDir, marker.versions);
+      await eraseFromJournals(this.#files, marker.versions);
       this.#erased.add(marker);
     }
     const keys = this.#unswept.get(id) ?? [];

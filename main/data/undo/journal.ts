@@ -3,10 +3,8 @@
  * replaced even after a crash. An undo does not depend on the bucket's history.
  */
 import { createHash } from 'node:crypto';
-import { createReadStream } from 'node:fs';
-import { appendFile, open, readdir } from 'node:fs/promises';
+import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { buffer } from 'node:stream/consumers';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import * as v from 'valibot';
 import { type CausalContext, covers, EMPTY_CONTEXT, parseDot, type ReadSibling } from '../../../p2p/index.ts';
@@ -18,6 +16,8 @@ import { JOBS_DIR } from '../../base/runtime/jobs.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import { isLive } from '../../base/formats/versions.ts';
+import type { DataFiles, Range } from '../../base/runtime/data-files.ts';
+import type { JobFolder } from '../../base/runtime/job.ts';
 import { identityMarks } from '../moves/write-marks.ts';
 import { isDeparture } from '../moves/writes.ts';
 
@@ -70,11 +70,6 @@ export type WriteEntry = v.InferOutput<typeof writeEntry>;
 export type SchemaEntry = v.InferOutput<typeof schemaEntry>;
 export type JournalEntry = v.InferOutput<typeof journalLine>;
 
-interface Line {
-  readonly start: number;
-  readonly bytes: Buffer;
-}
-
 const JOURNAL_FILE = 'journal.jsonl';
 /** Imports and copies keep the folders that they had in release 0.3.0. */
 export const IMPORTS_DIR = 'imports';
@@ -121,15 +116,16 @@ export function versionOf({ value, contentType }: WriteEntry['before'][number]):
 }
 
 export class UndoJournal {
+  readonly #files: DataFiles;
   readonly #folder: string;
   readonly #path: string;
   readonly #queue = new SerialQueue();
   #next: { readonly lines: string[]; readonly synced: Promise<void> } | undefined;
   #isNameSynced = false;
-  #places: Promise<ReadonlyMap<string, { readonly start: number; readonly end: number }>> | undefined;
+  #places: Promise<ReadonlyMap<string, Range>> | undefined;
 
-  /** @param folder The job's folder. */
-  constructor(folder: string) {
+  constructor({ files, folder }: JobFolder) {
+    this.#files = files;
     this.#folder = folder;
     this.#path = join(folder, JOURNAL_FILE);
   }
@@ -137,19 +133,18 @@ export class UndoJournal {
   /** Resolves when the entries are on disk. Concurrent calls share one sync. */
   append(entries: readonly JournalEntry[]): Promise<void> {
     const next = (this.#next ??= { lines: [], synced: this.#queue.run(() => this.#flush()) });
-    // The leading line break ends a line that a crash has torn.
-    for (const entry of entries) next.lines.push(`\n${JSON.stringify(entry)}`);
+    for (const entry of entries) next.lines.push(JSON.stringify(entry));
     return next.synced;
   }
 
   async *entries(): AsyncGenerator<JournalEntry, void> {
-    for await (const { bytes } of linesOf(this.#path)) yield* parsed(bytes);
+    for await (const { bytes } of this.#files.lines(this.#path)) yield* parsed(bytes);
   }
 
   /** The values that the job's last write to a key has replaced. Entries after the first call are not seen. */
   async replaced(key: KeyName): Promise<readonly Version[]> {
     const place = (await (this.#places ??= this.#findPlaces())).get(keyId(key));
-    const [entry] = place === undefined ? [] : parsed(await buffer(createReadStream(this.#path, place)));
+    const [entry] = place === undefined ? [] : parsed(await this.#files.lineAt(this.#path, place));
     return entry?.kind === 'write' ? versionsBefore(entry) : [];
   }
 
@@ -157,16 +152,15 @@ export class UndoJournal {
     await nextTurn();
     const lines = this.#next?.lines ?? [];
     this.#next = undefined;
-    await appendFile(this.#path, lines.join(''), { flush: true });
+    await this.#files.appendLines(this.#path, lines, { sync: true });
     if (!this.#isNameSynced) await syncFolder(this.#folder);
     this.#isNameSynced = true;
   }
 
-  async #findPlaces(): Promise<ReadonlyMap<string, { readonly start: number; readonly end: number }>> {
-    const places = new Map<string, { start: number; end: number }>();
-    for await (const { start, bytes } of linesOf(this.#path))
-      for (const entry of parsed(bytes))
-        if (entry.kind === 'write') places.set(keyId(entry), { start, end: start + bytes.length - 1 });
+  async #findPlaces(): Promise<ReadonlyMap<string, Range>> {
+    const places = new Map<string, Range>();
+    for await (const { bytes, ...place } of this.#files.lines(this.#path))
+      for (const entry of parsed(bytes)) if (entry.kind === 'write') places.set(keyId(entry), place);
     return places;
   }
 }
@@ -176,7 +170,7 @@ export class UndoJournal {
  * place, so a job may append meanwhile.
  */
 export async function eraseFromJournals(
-  dataDir: string,
+  files: DataFiles,
   versions: readonly (KeyName & { readonly context: CausalContext })[],
 ): Promise<void> {
   const contexts = new Map(versions.map((version) => [keyId(version), version.context]));
@@ -187,23 +181,12 @@ export async function eraseFromJournals(
     return context !== undefined && dots.some((dot) => covers(context, dot));
   };
   for (const root of [
-    join(dataDir, IMPORTS_DIR),
-    join(dataDir, COPIES_DIR),
-    ...(await pathsIn(join(dataDir, JOBS_DIR))),
+    join(files.dir, IMPORTS_DIR),
+    join(files.dir, COPIES_DIR),
+    ...(await pathsIn(join(files.dir, JOBS_DIR))),
   ])
-    for (const path of (await pathsIn(root)).map((folder) => join(folder, JOURNAL_FILE))) {
-      const places: { start: number; length: number }[] = [];
-      for await (const { start, bytes } of linesOf(path))
-        if (parsed(bytes).some(isForgotten)) places.push({ start, length: bytes.length });
-      if (places.length === 0) continue;
-      const file = await open(path, 'r+');
-      try {
-        for (const { start, length } of places) await file.write(Buffer.alloc(length, ' '), 0, length, start);
-        await file.sync();
-      } finally {
-        await file.close();
-      }
-    }
+    for (const path of (await pathsIn(root)).map((folder) => join(folder, JOURNAL_FILE)))
+      if (files.holds(path)) await files.eraseLines(path, (line) => parsed(line).some(isForgotten));
 }
 
 async function pathsIn(folder: string): Promise<readonly string[]> {
@@ -212,28 +195,6 @@ async function pathsIn(folder: string): Promise<readonly string[]> {
     return [];
   });
   return entries.filter((entry) => entry.isDirectory()).map((entry) => join(folder, entry.name));
-}
-
-/** A missing file has no lines. */
-export async function* linesOf(path: string): AsyncGenerator<Line, void> {
-  let start = 0;
-  let pieces: Buffer[] = [];
-  try {
-    for await (const chunk of createReadStream(path) as AsyncIterable<Buffer>) {
-      let from = 0;
-      for (let end = chunk.indexOf('\n'); end >= 0; end = chunk.indexOf('\n', from)) {
-        const bytes = Buffer.concat([...pieces, chunk.subarray(from, end)]);
-        yield { start, bytes };
-        start += bytes.length + 1;
-        pieces = [];
-        from = end + 1;
-      }
-      pieces.push(chunk.subarray(from));
-    }
-  } catch (error) {
-    if (!isMissing(error)) throw error;
-  }
-  yield { start, bytes: Buffer.concat(pieces) };
 }
 
 /** A line without an entry was erased, or torn by a crash before its change was made. */

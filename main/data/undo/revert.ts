@@ -74,7 +74,7 @@ interface Change {
 type Result = 'reverted' | 'kept' | KeyFailure;
 /** With `movedTo`, the record is under another key than the one that the attempt holds. */
 type Attempt = Result | 'postponed' | { readonly movedTo: KeyName };
-type Reverted = Pick<Job, 'id' | 'folder' | 'signal' | 'startedAt'> & { report(progress: JobProgress): void };
+type Reverted = Pick<Job, 'id' | 'files' | 'folder' | 'signal' | 'startedAt'> & { report(progress: JobProgress): void };
 
 /** A moved record takes two attempts, and one more each time that it moves during the undo. */
 const ATTEMPTS_MAX = 5;
@@ -84,7 +84,7 @@ const MOVED_AWAY = hashOfVersion(DEPARTED);
 /** Can be repeated. @throws the signal's reason, or an ApiError that concerns all keys. */
 export async function revertJournal(ports: UndoPorts, job: Reverted, options: UndoOptions = {}): Promise<void> {
   const { fallback = true, writeId = `undo-${job.id}` } = options;
-  const journal = new UndoJournal(job.folder);
+  const journal = new UndoJournal(job);
   const keys = new BulkAccess(keepingFiles(inBatches(ports.engine), ports.files), fallback);
   const moves = { ...movePortsOf(ports.engine), keys };
   const undo = { ports: moves, writeId, hasOrigins: async () => (await ports.level?.reach('origins')) ?? false };

@@ -8,12 +8,12 @@ import type { CausalContext, ReadOutcome, WriteOutcome } from '../../../p2p/inde
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import type { JobFolder } from '../../base/runtime/job.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { dotsOf, entryOf, hashOfVersion, UndoJournal, type Version, type WriteEntry } from './journal.ts';
 
-export interface SteppedJob {
-  readonly folder: string;
+export interface SteppedJob extends JobFolder {
   /** Wall time in ms. */
   readonly startedAt: number;
   readonly isResumed: boolean;
@@ -53,7 +53,7 @@ export class Steps<Tally extends { readonly done: number }> {
 
   private constructor(job: SteppedJob) {
     this.#job = job;
-    this.journal = new UndoJournal(job.folder);
+    this.journal = new UndoJournal(job);
   }
 
   static async open<Tally extends { readonly done: number }>(

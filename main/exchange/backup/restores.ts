@@ -2,7 +2,6 @@
  * Restores backups as jobs: an export that a client uploads, a daily backup, or an archived store. An interrupted job
  * reads its source again, and skips the lines that are done.
  */
-import { createReadStream } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { ApiError, errorBody } from '../../contract/api-error.ts';
@@ -20,7 +19,7 @@ import type { ImportLevel } from '../../data/files/returning-files.ts';
 import { UndoJournal } from '../../data/undo/journal.ts';
 import { revertJournal, type UndoPorts } from '../../data/undo/revert.ts';
 import { t } from '../../shared/messages/errors.ts';
-import { Scratch, syncFile } from '../imports/scratch.ts';
+import { Scratch } from '../imports/scratch.ts';
 import type { ArchivedStores } from './archive.ts';
 import { LINE_BYTES_MAX } from './backup-line.ts';
 import type { DailyBackups } from './daily/daily-backups.ts';
@@ -114,7 +113,7 @@ export class BackupRestores {
         // The archive may again have the only copy of some records.
         if (source.kind === 'archive') await ports.archives.settle(source.folder, false).catch(() => undefined);
         await revertJournal(ports, job);
-        await revertTitles(ports.engine, new UndoJournal(job.folder));
+        await revertTitles(ports.engine, new UndoJournal(job));
       },
     });
     return new BackupRestores(ports, runner);
@@ -161,7 +160,7 @@ export class BackupRestores {
       report,
       isComplete: false,
     });
-    await new Scratch(job.scratch).create();
+    await new Scratch(job.files, job.scratch).create();
     if (daily?.identity !== undefined) await identityFile(job).write(daily.identity);
     return job.id;
   }
@@ -176,7 +175,7 @@ export class BackupRestores {
         yield chunk;
       }
     };
-    await new Scratch(job.scratch).append(uploadPath(job), used());
+    await new Scratch(job.files, job.scratch).append(uploadPath(job), used());
   }
 
   /** Starts a dry run. It can be repeated. */
@@ -198,11 +197,11 @@ export class BackupRestores {
     job.run(async () => {
       const { source, total } = job.state;
       if (source.kind !== 'upload') return;
-      await syncFile(uploadPath(job));
+      await job.files.sync(uploadPath(job));
       await syncFolder(job.scratch);
       if (total > 0 || source.isPartial === true) return;
       let lines = 0;
-      for await (const _ of splitLines(toUtf8(createReadStream(uploadPath(job)), source.contentType), LINE_BYTES_MAX))
+      for await (const _ of splitLines(toUtf8(job.files.stream(uploadPath(job)), source.contentType), LINE_BYTES_MAX))
         lines += 1;
       job.report({ total: lines });
     });
@@ -237,7 +236,7 @@ export class BackupRestores {
 async function importSource(ports: BackupRestorePorts, job: Job<State>, dryRun: boolean): Promise<void> {
   const { source, bringBack, fallback, line, report: soFar } = job.state;
   const records = await recordsOf(ports, job);
-  const journal = new UndoJournal(job.folder);
+  const journal = new UndoJournal(job);
   const report = await importLines(ports.engine, records.lines, {
     // After a restart, the other devices may not have connected yet.
     ...importChoice(ports, { bringBack, fallback: fallback || job.isResumed }, dryRun),
@@ -319,7 +318,7 @@ function withFailure(report: ImportReport, message: string): ImportReport {
 }
 
 async function* uploadOf(job: Job<State>): AsyncGenerator<Buffer, void> {
-  yield* createReadStream(uploadPath(job)) as AsyncIterable<Buffer>;
+  yield* job.files.stream(uploadPath(job));
   yield* rests.get(job) ?? [];
 }
 
@@ -328,6 +327,6 @@ function uploadPath({ scratch }: Job<State>): string {
 }
 
 /** The age identity lets a job continue without the passphrase. It is deleted with the job's other scratch files. */
-function identityFile({ scratch }: Job<State>): SavedFile<string> {
-  return savedFile(join(scratch, 'identity.json'), { schema: v.string() }, { mode: 0o600 });
+function identityFile({ files, scratch }: Job<State>): SavedFile<string> {
+  return savedFile(files, join(scratch, 'identity.json'), { schema: v.string() }, { mode: 0o600 });
 }

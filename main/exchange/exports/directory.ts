@@ -1,12 +1,12 @@
 /** Writes an export into a directory. It creates every file and subdirectory itself, so it follows no link. */
-import { appendFile, lstat, mkdir, open, readdir, rm, rmdir, stat, writeFile } from 'node:fs/promises';
+import { lstat, mkdir, open, readdir, rm, rmdir, stat, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
 import { makeFolder, syncFolder } from '../../base/disk/durable.ts';
 import { codeOf } from '../../base/disk/local-file.ts';
 import { markAsDownloaded, needsMark } from '../../base/disk/quarantine.ts';
-import { linesOf } from '../../data/undo/journal.ts';
+import type { DataFiles } from '../../base/runtime/data-files.ts';
 import { isLitter } from '../../shared/litter.ts';
 import { t } from '../../shared/messages/exports.ts';
 import type { ExportedFile } from './plain-export.ts';
@@ -19,13 +19,19 @@ const TIME_STEP_MS = 2_000;
 const logEntry = v.object({ path: v.string(), modifiedMs: v.optional(v.number()) });
 const logLine = v.pipe(v.string(), v.parseJson(), logEntry);
 
+/** A log in the data folder. */
+interface ExportLog {
+  readonly files: DataFiles;
+  readonly path: string;
+}
+
 export class ExportDirectory {
   readonly path: string;
   /** The directories that this export has created, parents first. */
   readonly #folders = new Set<string>();
   readonly #files: string[] = [];
   #syncs: Promise<unknown>[] = [];
-  #log: string | undefined;
+  #log: ExportLog | undefined;
 
   private constructor(path: string) {
     this.path = path;
@@ -62,11 +68,11 @@ export class ExportDirectory {
    * Like `open`, but first removes what an interrupted export has listed in `log`. It removes nothing if somebody has
    * edited or replaced one of those files.
    */
-  static async reopen(dir: string, log: string): Promise<ExportDirectory> {
+  static async reopen(dir: string, log: ExportLog): Promise<ExportDirectory> {
     await requireFolder(dirname(dir));
     const earlier = new ExportDirectory(dir);
     const files = new Map<string, number>();
-    for await (const { bytes } of linesOf(log)) {
+    for await (const { bytes } of log.files.lines(log.path)) {
       const line = v.safeParse(logLine, bytes.toString());
       if (!line.success) continue;
       const { path, modifiedMs } = line.output;
@@ -76,7 +82,7 @@ export class ExportDirectory {
     for (const [path, modifiedMs] of files) {
       const isLast = earlier.#files.push(path) === files.size;
       // The last file may be unfinished. It was then written together with the log.
-      const times = isLast ? [modifiedMs, (await stat(log)).mtimeMs] : [modifiedMs];
+      const times = isLast ? [modifiedMs, (await stat(log.path)).mtimeMs] : [modifiedMs];
       const found = await lstat(path).catch(() => undefined);
       if (found !== undefined && found.size > 0 && times.every((ms) => Math.abs(found.mtimeMs - ms) > TIME_STEP_MS))
         throw new ApiError('BAD_REQUEST', t.phrase('notEmpty', { dir }));
@@ -90,7 +96,7 @@ export class ExportDirectory {
    * Resolves when all files are on disk. After a failure, it removes what it has written.
    * @param log The file that lists each path before it is created, for `reopen`.
    */
-  async write(files: AsyncIterable<ExportedFile>, log?: string): Promise<void> {
+  async write(files: AsyncIterable<ExportedFile>, log?: ExportLog): Promise<void> {
     this.#log = log;
     try {
       for (const folder of this.#folders) await this.#announce({ path: folder });
@@ -139,7 +145,7 @@ export class ExportDirectory {
 
   /** An export goes on if the data folder's disk is full. It then cannot continue after a crash. */
   async #announce(entry: v.InferOutput<typeof logEntry>): Promise<void> {
-    if (this.#log !== undefined) await appendFile(this.#log, `\n${JSON.stringify(entry)}`).catch(() => undefined);
+    await this.#log?.files.appendLines(this.#log.path, [JSON.stringify(entry)]).catch(() => undefined);
   }
 
   async #synced(): Promise<void> {
@@ -152,7 +158,7 @@ export class ExportDirectory {
     await Promise.allSettled(this.#syncs);
     for (const file of this.#files) await rm(file, { force: true }).catch(() => undefined);
     for (const folder of [...this.#folders].reverse()) await rmdir(folder).catch(() => undefined);
-    if (this.#log !== undefined) await rm(this.#log, { force: true }).catch(() => undefined);
+    await this.#log?.files.remove(this.#log.path).catch(() => undefined);
   }
 }
 

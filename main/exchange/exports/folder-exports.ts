@@ -55,7 +55,7 @@ export async function startFolderExports(jobs: Jobs, team: Team): Promise<Folder
     },
     async run(job) {
       const { ExportDirectory, plainExport } = await import('./index.ts');
-      const log = join(job.folder, 'written.jsonl');
+      const log = { files: job.files, path: join(job.folder, 'written.jsonl') };
       const directory = directories.get(job) ?? (await ExportDirectory.reopen(job.state.dir, log));
       directories.delete(job);
       const exported = plainExport(team, job.state, job.signal);

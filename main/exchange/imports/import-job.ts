@@ -53,7 +53,7 @@ export class ImportJob {
     this.#team = team;
     this.#source = source;
     this.#codePage = source.codePage;
-    this.#uploaded = new Scratch(join(job.scratch, 'uploads'));
+    this.#uploaded = new Scratch(job.files, join(job.scratch, 'uploads'));
     this.#planFolder = join(job.scratch, 'plan');
     this.#isRead = job.isSaved;
   }
@@ -139,16 +139,16 @@ export class ImportJob {
   }
 
   runPlan(dryRun: boolean): Promise<void> {
-    const { folder, signal, state, isResumed } = this.job;
+    const { files, signal, state, isResumed } = this.job;
     return runPlan({
       job: this.job,
       team: this.#team,
-      journal: new UndoJournal(folder),
+      journal: new UndoJournal(this.job),
       // After a restart, other devices may not have been found yet, and no client is waiting for a quorum.
       fallback: state.fallback || isResumed,
       signal,
       onTally: (tally) => this.job.report(tally),
-      plan: new Plan(this.#planFolder),
+      plan: new Plan(files, this.#planFolder),
       bucket: state.bucket,
       dryRun,
       makesFolders: state.makesFolders,
@@ -170,7 +170,7 @@ export class ImportJob {
   async #read(): Promise<void> {
     await this.#uploading.settled();
     const { paths, items } = this.#source;
-    const { folder, signal, state, error } = this.job;
+    const { files, folder, signal, state, error } = this.job;
     if (error !== undefined) throw new ApiError(error.code, error.phrase ?? error.message);
     const given =
       paths === undefined
@@ -182,10 +182,11 @@ export class ImportJob {
     const options = { signal, onSteps: (done: number) => this.job.report({ done }) };
     const summary = await (items === undefined
       ? readInWorker(
+          files,
           { ...read, codePage: this.#codePage, tables: await this.#tables(), bodies: this.#source.titles },
           options,
         )
-      : (await import('./plan-writer.ts')).planOfItems(items, read, options));
+      : (await import('./plan-writer.ts')).planOfItems(files, items, read, options));
     this.#isRead = true;
     this.job.report({ ...summary, done: 0 });
   }

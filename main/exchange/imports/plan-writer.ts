@@ -1,5 +1,4 @@
 /** Checks the items of a reader and writes them as a plan. For files, it runs in the worker. */
-import { closeSync, ftruncateSync, openSync, writeSync } from 'node:fs';
 import { open, realpath } from 'node:fs/promises';
 import { dirname, join, sep } from 'node:path';
 import { isInternalBucket } from '../../../p2p/index.ts';
@@ -13,10 +12,12 @@ import { hashOfBytes } from '../../base/formats/content-hash.ts';
 import { FILE_BYTES_MAX, isFileType } from '../../base/formats/manifest.ts';
 import { toBucket, toKey } from '../../base/formats/names.ts';
 import { DEFAULT_CONTENT_TYPE } from '../../base/formats/values.ts';
+import type { FileWriter } from '../../base/runtime/block-file.ts';
+import type { DataFiles } from '../../base/runtime/data-files.ts';
 import { CONTENT_FILE, PLAN_FILE, type PlanSummary, type Step, type ValueStep } from './plan.ts';
 import type { ReadJob, ReadOptions } from './read-thread.ts';
 import type { Item, ReadContext, TableItem, ValueItem } from './reader.ts';
-import { Scratch, syncFile } from './scratch.ts';
+import { Scratch } from './scratch.ts';
 import { ArchiveError } from './sources/archives.ts';
 import { diskEntry, streamed, type FileEntry } from './sources/entry.ts';
 
@@ -26,11 +27,12 @@ const NAME_CHARS_MAX = 1_024;
 
 /** Writes the plan of items that need no parsing, in the member's own thread. */
 export async function planOfItems(
+  files: DataFiles,
   items: AsyncIterable<Item>,
   { folder, bucket, prefix }: Omit<ReadJob, 'given'>,
   { signal, onSteps }: ReadOptions,
 ): Promise<PlanSummary> {
-  const scratch = new Scratch(folder);
+  const scratch = new Scratch(files, folder);
   await scratch.create();
   const writer: PlanWriter = new PlanWriter(scratch, { bucket, prefix }, () => {
     signal.throwIfAborted();
@@ -49,8 +51,8 @@ export class PlanWriter {
   readonly #scratch: Scratch;
   readonly #target: Pick<ReadContext, 'bucket' | 'prefix'>;
   readonly #onProgress: () => void;
-  readonly #plan: number;
-  readonly #content: number;
+  readonly #plan: FileWriter;
+  readonly #content: FileWriter;
   /** The files that the plan needs. */
   readonly #needed: Set<string>;
   readonly #keys = new Set<string>();
@@ -60,7 +62,6 @@ export class PlanWriter {
   readonly #leftOut: LeftOutFile[] = [];
   readonly #leftOutCounts: Partial<Record<LeftOutReason, number>> = {};
   #steps = 0;
-  #planBytes = 0;
   #contentBytes = 0;
 
   constructor(scratch: Scratch, target: Pick<ReadContext, 'bucket' | 'prefix'>, onProgress: () => void) {
@@ -69,8 +70,8 @@ export class PlanWriter {
     this.#onProgress = onProgress;
     const plan = join(scratch.folder, PLAN_FILE);
     const content = join(scratch.folder, CONTENT_FILE);
-    this.#plan = openSync(plan, 'w');
-    this.#content = openSync(content, 'w');
+    this.#plan = scratch.files.create(plan);
+    this.#content = scratch.files.create(content);
     this.#needed = new Set([plan, content]);
   }
 
@@ -91,16 +92,19 @@ export class PlanWriter {
   }
 
   close(): void {
-    for (const fd of [this.#plan, this.#content]) closeSync(fd);
+    for (const file of [this.#plan, this.#content]) file.close();
   }
 
   async finish(app: ImportApp): Promise<PlanSummary> {
-    ftruncateSync(this.#content, this.#contentBytes);
-    this.close();
+    try {
+      for (const file of [this.#plan, this.#content]) file.end();
+    } finally {
+      this.close();
+    }
     await this.#scratch.keepOnly(this.#needed, this.#onProgress);
     // A run that continues after a power failure reads these files. The user's own files are never opened for writing.
     for (const path of this.#needed) {
-      if (path.startsWith(dirname(this.#scratch.folder) + sep)) await syncFile(path);
+      if (path.startsWith(dirname(this.#scratch.folder) + sep)) await this.#scratch.files.sync(path);
       this.#onProgress();
     }
     await syncFolder(this.#scratch.folder);
@@ -124,13 +128,14 @@ export class PlanWriter {
     const id = `${name?.bucket}\0${name?.key}`;
     if (name === undefined || (this.#keys.has(id) && item.isSibling !== true))
       return this.leaveOut({ name: item.key, reason: 'name' });
-    const file = fileOf(item);
+    const file = fileOf(this.#scratch.files, item);
     if (file.size > FILE_BYTES_MAX) return this.leaveOut({ name: item.key, reason: 'size' });
     let kept: Pick<ValueStep, 'size' | 'content'>;
     try {
       kept = (await this.#refer(file)) ?? (await this.#copy(file));
     } catch (error) {
       if (!(error instanceof ApiError) || error instanceof ArchiveError || error.code !== 'BAD_REQUEST') throw error;
+      this.#content.truncate(this.#contentBytes);
       return this.leaveOut({ name: item.key, reason: 'damaged' });
     }
     const isValidType = /^[\x20-\x7e]{1,255}$/.test(item.contentType) && !isFileType(item.contentType);
@@ -176,6 +181,12 @@ export class PlanWriter {
   /** A large file on disk is not copied. */
   async #refer({ onDisk, size }: FileEntry): Promise<Pick<ValueStep, 'size' | 'content'> | undefined> {
     if (onDisk === undefined || size <= VALUE_BYTES_MAX) return undefined;
+    const { files } = this.#scratch;
+    if (files.key !== undefined && files.holds(onDisk)) {
+      this.#needed.add(onDisk);
+      // No file has this stamp, so the plan never reads the encrypted bytes as a file of the user.
+      return { size, content: { path: onDisk, stamp: '' } };
+    }
     // The user may have named a symbolic link, whose own stamp says nothing about the content.
     const path = await realpath(onDisk).catch(() => onDisk);
     // Opening fails for a locked file, which the preview must name.
@@ -192,7 +203,7 @@ export class PlanWriter {
     const offset = this.#contentBytes;
     let size = 0;
     for await (const chunk of file.chunks()) {
-      await this.#put(this.#content, chunk, offset + size);
+      await this.#put(this.#content, chunk);
       size += chunk.length;
       this.#onProgress();
     }
@@ -202,23 +213,22 @@ export class PlanWriter {
 
   async #write(step: Step): Promise<void> {
     const line = Buffer.from(`${JSON.stringify(step)}\n`);
-    await this.#put(this.#plan, line, this.#planBytes);
-    this.#planBytes += line.length;
+    await this.#put(this.#plan, line);
     this.#steps += 1;
   }
 
-  async #put(fd: number, bytes: Uint8Array, position: number): Promise<void> {
+  async #put(file: FileWriter, bytes: Uint8Array): Promise<void> {
     await this.#scratch.reserve(bytes.length);
-    for (let at = 0; at < bytes.length;) at += writeSync(fd, bytes, at, bytes.length - at, position + at);
+    file.write(bytes);
   }
 }
 
-function fileOf({ key, content }: ValueItem): FileEntry {
+function fileOf(files: DataFiles, { key, content }: ValueItem): FileEntry {
   if (typeof content === 'string' || content instanceof Uint8Array) {
     const bytes = typeof content === 'string' ? Buffer.from(content) : content;
     return { path: key, size: bytes.length, modifiedMs: undefined, chunks: () => streamed([bytes]) };
   }
-  return 'spooled' in content ? diskEntry(key, content.spooled, content.size, undefined) : content;
+  return 'spooled' in content ? diskEntry(files, key, content.spooled, content.size, undefined) : content;
 }
 
 function categoryOf(contentType: string): Exclude<keyof ImportCounts, 'bytes'> {

@@ -4,14 +4,12 @@
  *     plan.jsonl   one `Step` a line
  *     content      the bytes of the steps, except those of large files that are on disk already
  */
-import { createReadStream } from 'node:fs';
-import { open } from 'node:fs/promises';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { ApiError } from '../../contract/api-error.ts';
 import type { FileImport, KeyName } from '../../contract/index.ts';
 import { stateOf } from '../../base/disk/local-file.ts';
 import { GROUP_KEYS } from '../../base/engine/groups.ts';
+import { type DataFiles, linesIn } from '../../base/runtime/data-files.ts';
 import { t } from '../../shared/messages/imports.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import type { ExportedVersion, TableItem } from './reader.ts';
@@ -47,21 +45,13 @@ export type PlanSummary = Required<
 
 export const PLAN_FILE = 'plan.jsonl';
 export const CONTENT_FILE = 'content';
-const CHUNK_BYTES = 1024 * 1024;
-
-export async function* linesOf(path: string): AsyncGenerator<string, void> {
-  const input = createReadStream(path);
-  try {
-    yield* createInterface({ input });
-  } finally {
-    input.destroy();
-  }
-}
 
 export class Plan {
+  readonly #files: DataFiles;
   readonly #folder: string;
 
-  constructor(folder: string) {
+  constructor(files: DataFiles, folder: string) {
+    this.#files = files;
     this.#folder = folder;
   }
 
@@ -71,8 +61,8 @@ export class Plan {
    */
   async *pages(from: number): AsyncGenerator<TableStep | readonly ValueStep[], void> {
     let page: ValueStep[] = [];
-    for await (const line of linesOf(join(this.#folder, PLAN_FILE))) {
-      const step = JSON.parse(line) as Step;
+    for await (const { bytes } of linesIn(this.#files.stream(join(this.#folder, PLAN_FILE)))) {
+      const step = JSON.parse(bytes.toString()) as Step;
       if (step.at < from) continue;
       if (
         step.kind === 'table' ||
@@ -99,10 +89,8 @@ export class Plan {
   async bytesOf(steps: readonly ValueStep[]): Promise<ReadonlyMap<ValueStep, Buffer>> {
     const placed = steps.flatMap((step) => ('offset' in step.content ? { step, offset: step.content.offset } : []));
     const start = placed[0]?.offset ?? 0;
-    const buffer = Buffer.allocUnsafe(placed.reduce((sum, { step }) => sum + step.size, 0));
-    const file = await open(join(this.#folder, CONTENT_FILE));
-    const { bytesRead } = await file.read(buffer, 0, buffer.length, start).finally(() => file.close());
-    if (bytesRead < buffer.length) throw new Error('The content of an import is truncated.');
+    const length = placed.reduce((sum, { step }) => sum + step.size, 0);
+    const buffer = await this.#files.range(join(this.#folder, CONTENT_FILE), { start, length });
     // Each value is copied, so that the store's cache does not retain the whole buffer.
     return new Map(
       placed.map(({ step, offset }) => [
@@ -115,12 +103,25 @@ export class Plan {
   /** Streams the content of a large step. @throws ApiError `CHANGED_MEANWHILE` if its file has changed. */
   async *chunksOf({ key, size, content }: ValueStep, signal: AbortSignal): AsyncGenerator<Buffer, void> {
     const check = async (): Promise<void> => {
-      if ('path' in content && (await stateOf(content.path))?.stamp !== content.stamp)
+      // Nobody edits the job's own files, and encrypting them changes their stamps.
+      if (
+        'path' in content &&
+        !this.#files.holds(content.path) &&
+        (await stateOf(content.path))?.stamp !== content.stamp
+      )
         throw new ApiError('CHANGED_MEANWHILE', t.phrase('changedOnDisk', { name: key }));
     };
     const [path, start] = 'path' in content ? [content.path, 0] : [join(this.#folder, CONTENT_FILE), content.offset];
     await check();
-    yield* createReadStream(path, { start, end: start + size - 1, highWaterMark: CHUNK_BYTES, signal });
+    try {
+      for await (const chunk of this.#files.readerOf(path).stream(path, { start, length: size })) {
+        signal.throwIfAborted();
+        yield chunk;
+      }
+    } catch (error) {
+      await check();
+      throw error;
+    }
     await check();
   }
 }

@@ -2,6 +2,7 @@
 import { ApiError } from '../../contract/api-error.ts';
 import { t } from '../../shared/messages/imports.ts';
 import { openThread, threadScript } from '../../base/runtime/thread.ts';
+import type { DataFiles, SharedFiles } from '../../base/runtime/data-files.ts';
 import type { PlanSummary } from './plan.ts';
 import type { ReadContext } from './reader.ts';
 import type { Given } from './sources/source.ts';
@@ -16,7 +17,7 @@ export interface ReadJob extends Pick<ReadContext, 'tables' | 'bodies'> {
 }
 
 export interface ReadCalls {
-  readonly read: (job: ReadJob) => Promise<PlanSummary>;
+  readonly read: (files: SharedFiles, job: ReadJob) => Promise<PlanSummary>;
 }
 
 export interface ReadOptions {
@@ -30,7 +31,7 @@ const SILENT_MS_MAX = 120_000;
 const SCRIPT = threadScript(import.meta.url, './read-worker.ts', 'import-worker');
 
 /** Resolves once the worker has ended. @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`, or the signal's reason. */
-export async function readInWorker(job: ReadJob, options: ReadOptions): Promise<PlanSummary> {
+export async function readInWorker(files: DataFiles, job: ReadJob, options: ReadOptions): Promise<PlanSummary> {
   const { signal, onSteps, heapMibMax = 1_024 } = options;
   const thread = openThread<ReadCalls>(SCRIPT, {
     heapMib: heapMibMax,
@@ -40,5 +41,5 @@ export async function readInWorker(job: ReadJob, options: ReadOptions): Promise<
         ? new ApiError('VALUE_TOO_LARGE', t.phrase('outOfMemory', { mib: limit }))
         : new ApiError('BAD_REQUEST', t.phrase('stalled', { seconds: limit })),
   });
-  return thread.call('read', [job], { signal, onProgress: onSteps }).finally(() => thread.close());
+  return thread.call('read', [files.share(), job], { signal, onProgress: onSteps }).finally(() => thread.close());
 }

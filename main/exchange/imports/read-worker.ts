@@ -3,6 +3,7 @@ import { ApiError, fromDiskError } from '../../contract/api-error.ts';
 import { t } from '../../shared/messages/imports.ts';
 import { systemClock } from '../../base/runtime/clock.ts';
 import { type Caller, serveThread } from '../../base/runtime/thread.ts';
+import { DataFiles, type SharedFiles } from '../../base/runtime/data-files.ts';
 import { messageOf } from '../../shared/message-of.ts';
 import type { PlanSummary } from './plan.ts';
 import { PlanWriter } from './plan-writer.ts';
@@ -18,6 +19,7 @@ import { ZipNames } from './sources/zip-names.ts';
 const PROGRESS_MS = 200;
 
 async function read(
+  shared: SharedFiles,
   { given, folder, bucket, prefix, codePage, tables, bodies }: ReadJob,
   caller: Caller,
 ): Promise<PlanSummary> {
@@ -39,12 +41,12 @@ async function read(
       throw error;
     }
   }
-  const scratch = new Scratch(folder);
+  const scratch = new Scratch(await DataFiles.from(shared), folder);
   await scratch.create();
   const writer = new PlanWriter(scratch, { bucket, prefix }, onProgress);
   const spool: ReadContext['spool'] = (chunks) => scratch.spool(watched(chunks));
   const zipNames = new ZipNames(codePage);
-  const { files, leftOut } = await listSource(given, { spool, onProgress, zipNames });
+  const { files, leftOut } = await listSource(given, { files: scratch.files, spool, onProgress, zipNames });
   for (const one of leftOut) writer.leaveOut(one);
   const source = { files: files.map((file): FileEntry => ({ ...file, chunks: () => watched(file.chunks()) })) };
   const reader = await readerOf(source);
@@ -59,8 +61,8 @@ async function read(
 }
 
 serveThread<ReadCalls>({
-  read(this: Caller, job) {
-    return read(job, this).catch((thrown: unknown) => {
+  read(this: Caller, shared, job) {
+    return read(shared, job, this).catch((thrown: unknown) => {
       const error = fromDiskError(thrown);
       throw error instanceof ApiError
         ? error

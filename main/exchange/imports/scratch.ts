@@ -1,22 +1,27 @@
 /** Files that an import needs only until it has been written. They respect the disk's reserve. */
-import { mkdir, open, readdir, rm } from 'node:fs/promises';
+import { mkdir, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { RESERVE_BYTES } from '../../../p2p/bounds.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { roomForFiles } from '../../data/files/disk-room.ts';
 import { t } from '../../shared/messages/imports.ts';
 import type { Spooled } from './reader.ts';
+import type { DataFiles } from '../../base/runtime/data-files.ts';
 
 const MIB = 1024 ** 2;
 /** Free space is measured again after this many bytes, because other writes use the disk too. */
 const CHECK_BYTES = 16 * MIB;
+/** Each append opens the file, and rewrites its last block if it is encrypted. */
+const BATCH_BYTES = MIB;
 
 export class Scratch {
+  readonly files: DataFiles;
   readonly folder: string;
   #count = 0;
   #creditBytes = 0;
 
-  constructor(folder: string) {
+  constructor(files: DataFiles, folder: string) {
+    this.files = files;
     this.folder = folder;
   }
 
@@ -41,17 +46,16 @@ export class Scratch {
 
   /** Appends to a file, and returns the number of bytes that were added. */
   async append(path: string, chunks: Iterable<Uint8Array> | AsyncIterable<Uint8Array>): Promise<number> {
-    const file = await open(path, 'a');
-    let size = 0;
-    try {
-      for await (const chunk of chunks) {
-        await this.reserve(chunk.length);
-        await file.appendFile(chunk);
-        size += chunk.length;
-      }
-    } finally {
-      await file.close();
+    const batch: Uint8Array[] = [];
+    let [size, written] = [0, 0];
+    for await (const chunk of chunks) {
+      await this.reserve(chunk.length);
+      batch.push(chunk);
+      if ((size += chunk.length) - written < BATCH_BYTES) continue;
+      await this.files.append(path, Buffer.concat(batch.splice(0)));
+      written = size;
     }
+    await this.files.append(path, Buffer.concat(batch));
     return size;
   }
 
@@ -69,9 +73,4 @@ export class Scratch {
       onProgress();
     }
   }
-}
-
-export async function syncFile(path: string): Promise<void> {
-  const file = await open(path, 'r+');
-  await file.sync().finally(() => file.close());
 }

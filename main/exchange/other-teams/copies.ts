@@ -69,7 +69,7 @@ export async function startCopies(jobs: Jobs, ports: CopyPorts): Promise<Copies>
     const keys = readKeysOf.get(job);
     await importOf(ports, job);
     await job.makeFolder();
-    if (keys !== undefined) await keysFile(job.folder).write(keys);
+    if (keys !== undefined) await keysFile(job).write(keys);
     readKeysOf.delete(job);
     job.report({ phase: 'copying', done: 0, written: 0 });
   };
@@ -163,7 +163,7 @@ async function write(ports: CopyPorts, job: CopyJob): Promise<void> {
   const result = await follow(job, imported);
   if (!job.state.move) return;
   const source = await ports.team(ports.id);
-  const { selected, copied } = await readKeys(job.folder);
+  const { selected, copied } = await readKeys(job);
   await job.checkpoint({ phase: 'removing', done: 0, total: copied.length, removed: 0, shared: 0 });
   const failed = new Set(result.failures.map(({ key }) => key));
   const keys = new Set(selected.keys);
@@ -177,7 +177,7 @@ async function write(ports: CopyPorts, job: CopyJob): Promise<void> {
       isSelected: ({ bucket, key }: KeyName) =>
         bucket === selected.bucket && (keys.has(key) || selected.folders.some((prefix) => key.startsWith(prefix))),
       isNamed: ({ bucket, key }) => bucket === selected.bucket && keys.has(key),
-      folder: job.folder,
+      job,
       signal: job.signal,
       onResults: (results) => count(job, results),
     },
@@ -187,18 +187,18 @@ async function write(ports: CopyPorts, job: CopyJob): Promise<void> {
 
 /** The source is restored first, so that a failure leaves the keys in both teams. */
 async function revert(ports: CopyPorts, job: CopyJob): Promise<void> {
-  const { folder, signal } = job;
+  const { signal } = job;
   const source = await ports.team(ports.id);
-  const places = await restoreRemoved(source, folder, signal);
+  const places = await restoreRemoved(source, job, signal);
   job.report({ removed: 0 });
   const { target, imported } = await importOf(ports, job);
   await imported.job.stop();
-  const { selected, copied } = await readKeys(folder);
-  const comments = await MovedComments.open(source, target, folder);
+  const { selected, copied } = await readKeys(job);
+  const comments = await MovedComments.open(source, target, job);
   await comments.restore();
   await imported.undo([
     ...(await onlyInTarget({ source, target, targetOf: (name) => targetOf(name, selected), signal }, copied, places)),
-    ...(await comments.commentedInTarget(imported.job.folder)),
+    ...(await comments.commentedInTarget(imported.job)),
   ]);
   const { failures, failed, kept = 0 } = await follow(job, imported);
   await comments.eraseCopies();

@@ -5,6 +5,7 @@ import type { TeamCopy } from '../../contract/index.ts';
 import { type Failures, PROGRESS, reported, savedError } from '../../base/runtime/job-progress.ts';
 import type { JobRecord } from '../../base/runtime/job.ts';
 import { savedFile, type SavedFile } from '../../base/runtime/saved.ts';
+import type { JobFolder } from '../../base/runtime/job.ts';
 import type { CopiedKey, Selected } from './selection.ts';
 
 export interface CopyState extends Omit<TeamCopy, 'id' | 'state' | 'error'> {
@@ -66,12 +67,12 @@ const savedKeys = v.object({
   copied: v.array(v.object({ bucket: v.string(), key: v.string(), role: v.picklist(['note', 'file', 'attachment']) })),
 });
 
-export function keysFile(folder: string): SavedFile<SavedKeys> {
-  return savedFile<SavedKeys>(join(folder, 'keys.json'), { schema: savedKeys });
+export function keysFile({ files, folder }: JobFolder): SavedFile<SavedKeys> {
+  return savedFile<SavedKeys>(files, join(folder, 'keys.json'), { schema: savedKeys });
 }
 
-export async function readKeys(folder: string): Promise<SavedKeys> {
-  const read = await keysFile(folder).read();
+export async function readKeys(job: JobFolder): Promise<SavedKeys> {
+  const read = await keysFile(job).read();
   if ('value' in read) return read.value;
-  throw new Error(`The list of keys in ${folder} is ${read.problem}.`);
+  throw new Error(`The list of keys in ${job.folder} is ${read.problem}.`);
 }

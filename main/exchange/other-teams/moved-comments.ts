@@ -20,6 +20,7 @@ import { commentOf, commentsUnder, copiesOf, readThread, type StoredComment } fr
 import { findRecord, Ids } from '../../data/ids/ids.ts';
 import { DEPARTING } from '../../data/moves/identity.ts';
 import { isLive } from '../../base/formats/versions.ts';
+import type { JobFolder } from '../../base/runtime/job.ts';
 import { DELETION, UndoJournal } from '../../data/undo/journal.ts';
 import { mapLimit } from '../../shared/each-limit.ts';
 import { t } from '../../shared/messages/teams.ts';
@@ -43,17 +44,19 @@ export class MovedComments {
   readonly #threads = new Map<string, Thread>();
   #needsSave = false;
 
-  private constructor(source: CopyTeam, target: CopyTeam, folder: string) {
+  private constructor(source: CopyTeam, target: CopyTeam, job: JobFolder) {
     this.#source = { ...source, access: new BulkAccess(source.engine, true) };
     this.#target = { ...target, access: new BulkAccess(target.engine, true) };
-    this.#file = savedFile(join(folder, 'comments.json'), { schema: v.object({ threads: v.array(THREAD) }) });
+    this.#file = savedFile(job.files, join(job.folder, 'comments.json'), {
+      schema: v.object({ threads: v.array(THREAD) }),
+    });
   }
 
-  static async open(source: CopyTeam, target: CopyTeam, folder: string): Promise<MovedComments> {
-    const moved = new MovedComments(source, target, folder);
+  static async open(source: CopyTeam, target: CopyTeam, job: JobFolder): Promise<MovedComments> {
+    const moved = new MovedComments(source, target, job);
     const read = await moved.#file.read();
     if ('value' in read) for (const thread of read.value.threads) moved.#threads.set(keyId(thread), thread);
-    else if (read.problem !== 'missing') throw new Error(`The list of comments in ${folder} is ${read.problem}.`);
+    else if (read.problem !== 'missing') throw new Error(`The list of comments in ${job.folder} is ${read.problem}.`);
     return moved;
   }
 
@@ -107,12 +110,12 @@ export class MovedComments {
    * Lists the records that the import has created and that have gained comments in the target. An undo keeps them, as it
    * keeps edited records.
    */
-  async commentedInTarget(importFolder: string): Promise<readonly KeyName[]> {
+  async commentedInTarget(imported: JobFolder): Promise<readonly KeyName[]> {
     const { engine } = this.#target;
     if (!hasComments(engine)) return [];
     const moved = new Set([...this.#threads.values()].flatMap(({ comments }) => comments.map(({ id }) => id)));
     const created: KeyName[] = [];
-    for await (const entry of new UndoJournal(importFolder).entries())
+    for await (const entry of new UndoJournal(imported).entries())
       if (entry.kind === 'write' && entry.before.length === 0) created.push({ bucket: entry.bucket, key: entry.key });
     const isCommented = await mapLimit(created, UNSIZED_KEYS, async (name) =>
       (await readThread(engine, name)).comments.some(({ id }) => !moved.has(id)),

@@ -25,12 +25,13 @@ import { keepingFiles } from '../../data/files/keeping-files.ts';
 import { Ids } from '../../data/ids/ids.ts';
 import { DEPARTING, locate, originOf } from '../../data/moves/identity.ts';
 import { contextOf, covering, hashOf, isLive } from '../../base/formats/versions.ts';
+import type { JobFolder } from '../../base/runtime/job.ts';
 import { isFollowedIn, type MovePorts, movePortsOf } from '../../data/moves/ports.ts';
 import { marksToDepart } from '../../data/moves/write-marks.ts';
 import { withCounts } from '../../data/moves/reads.ts';
 import { revive } from '../../data/moves/revive.ts';
 import { isDeparture } from '../../data/moves/writes.ts';
-import { DELETION, dotsOf, entryOf, linesOf, UndoJournal, type WriteEntry } from '../../data/undo/journal.ts';
+import { DELETION, dotsOf, entryOf, UndoJournal, type WriteEntry } from '../../data/undo/journal.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { t } from '../../shared/messages/teams.ts';
 import { MovedComments } from './moved-comments.ts';
@@ -50,8 +51,8 @@ export interface RemovalInit {
   readonly isSelected: (name: KeyName) => boolean;
   /** Whether the user selected this key by its own name, and not as part of a folder. */
   readonly isNamed: (name: KeyName) => boolean;
-  /** The job's folder, whose journal lists each key before it is deleted. */
-  readonly folder: string;
+  /** The job's journal lists each key before it is deleted. */
+  readonly job: JobFolder;
   readonly signal: AbortSignal;
   readonly onResults: (results: readonly Removal[]) => void;
 }
@@ -67,11 +68,11 @@ interface Deletion extends KeyName {
 }
 
 export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]): Promise<void> {
-  const { source, target, folder, signal, onResults } = init;
-  const journal = new UndoJournal(folder);
+  const { source, target, job, signal, onResults } = init;
+  const journal = new UndoJournal(job);
   for (const bucket of await setUpUsed(source.engine, [IDS_BUCKET, COMMENTS_BUCKET]))
     await fetchMissed(source.engine, bucket);
-  const comments = await MovedComments.open(source, target, folder);
+  const comments = await MovedComments.open(source, target, job);
   const engine = inBatches(source.engine);
   const ports = movePortsOf(engine);
   const here = ports.keys;
@@ -136,12 +137,12 @@ export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]
  */
 export async function restoreRemoved(
   { engine, files }: CopyTeam,
-  folder: string,
+  job: JobFolder,
   signal: AbortSignal,
 ): Promise<ReadonlyMap<string, KeyName>> {
   // The journal may have a file whose parts were collected since.
   const ports = movePortsOf(keepingFiles(inBatches(engine), files));
-  const journal = new UndoJournal(folder);
+  const journal = new UndoJournal(job);
   const ids = new Ids(engine);
   const places = new Map<string, KeyName>();
   const restore = async ({ dots, ...name }: Removed): Promise<void> => {
@@ -155,7 +156,7 @@ export async function restoreRemoved(
       throw new ApiError(code, t.phrase('notRestored', { key: name.key, reason: phrase ?? message }));
     }
   };
-  for (const group of groupsOf(await removedKeys(folder), () => UNSIZED_BYTES)) {
+  for (const group of groupsOf(await removedKeys(job), () => UNSIZED_BYTES)) {
     signal.throwIfAborted();
     const failed = (await Promise.allSettled(group.map(restore))).find((one) => one.status === 'rejected');
     if (failed !== undefined) throw failed.reason;
@@ -244,14 +245,14 @@ async function isNeeded({ source, isSelected, isNamed }: RemovalInit, { role, ..
 /** Release 0.3.0 listed the keys without their values, in a file of its own. */
 const earlierLine = v.object({ bucket: v.string(), key: v.string(), dots: v.array(v.string()) });
 
-async function removedKeys(folder: string): Promise<readonly Removed[]> {
+async function removedKeys(job: JobFolder): Promise<readonly Removed[]> {
   const removed = new Map<string, Removed>();
-  for await (const { bytes } of linesOf(join(folder, 'removed.jsonl'))) {
+  for await (const { bytes } of job.files.lines(join(job.folder, 'removed.jsonl'))) {
     const line = parseJsonOrNull(earlierLine, bytes.toString());
     // The key of a torn line was never deleted.
     if (line !== null) removed.set(keyId(line), line);
   }
-  for await (const entry of new UndoJournal(folder).entries())
+  for await (const entry of new UndoJournal(job).entries())
     if (entry.kind === 'write')
       removed.set(keyId(entry), { bucket: entry.bucket, key: entry.key, dots: entry.dots.split(',') });
   return [...removed.values()];

@@ -242,7 +242,7 @@ interface Basis {
 /** Reads the folder, unless the job has saved it before a restart. */
 async function basisOf(engine: Engine, { bucket, job }: SheetImport): Promise<Basis> {
   if (job === undefined) return { folder: await readFolder(engine, bucket) };
-  const file = savedFile(join(job.scratch, 'basis.json'), { schema: sheetBasis });
+  const file = savedFile(job.files, join(job.scratch, 'basis.json'), { schema: sheetBasis });
   const saved = valueOf(await file.read());
   if (saved !== undefined)
     return {

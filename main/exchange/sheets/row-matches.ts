@@ -20,6 +20,7 @@ import { pagesOf } from '../../base/engine/every-key.ts';
 import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { savedFile, valueOf } from '../../base/runtime/saved.ts';
+import type { DataFiles } from '../../base/runtime/data-files.ts';
 import { movePortsOf } from '../../data/moves/ports.ts';
 import { cellToText } from '../../shared/fields/cell.ts';
 import { groupBy } from '../../shared/group-by.ts';
@@ -60,7 +61,7 @@ export interface MatchOptions {
   /** The fields from which the bucket's records have their keys. */
   readonly keyFields?: readonly string[];
   readonly rowIds?: Table['ids'];
-  readonly job?: { readonly scratch: string };
+  readonly job?: { readonly files: DataFiles; readonly scratch: string };
 }
 
 interface MatchContext extends MatchOptions {
@@ -75,7 +76,8 @@ interface MatchContext extends MatchOptions {
 
 /** Returns the table with a `match` in each row that needs one. */
 export async function withMatches(table: KeyedTable, context: MatchContext): Promise<KeyedTable> {
-  const file = context.job && savedFile(join(context.job.scratch, 'matches.json'), { schema: rowMatches });
+  const file =
+    context.job && savedFile(context.job.files, join(context.job.scratch, 'matches.json'), { schema: rowMatches });
   const saved = file && valueOf(await file.read())?.matches;
   const matches = saved ?? (context.hasWritten ? [] : await decide(table, context));
   if (saved === undefined && matches.length > 0) await file?.write({ matches });

@@ -22,7 +22,7 @@ const schema = v.object({ renames: v.pipe(v.array(rename), v.readonly()) });
 
 export type Rename = v.InferOutput<typeof rename>;
 type FailedRename = Rename & { readonly error: unknown };
-type RenamingJob = Pick<Job, 'folder' | 'signal'>;
+type RenamingJob = Pick<Job, 'files' | 'folder' | 'signal'>;
 
 export interface Renamed {
   readonly failed: readonly FailedRename[];
@@ -36,7 +36,7 @@ export interface RenamePorts {
   readonly folderMoves: Pick<FolderMoves, 'renameMarks'>;
 }
 
-const fileOf = ({ folder }: RenamingJob) => savedFile(join(folder, 'renames.json'), { schema });
+const fileOf = ({ files, folder }: RenamingJob) => savedFile(files, join(folder, 'renames.json'), { schema });
 
 /** Can be repeated. */
 export async function renameRows(ports: RenamePorts, job: RenamingJob, renames: readonly Rename[]): Promise<Renamed> {

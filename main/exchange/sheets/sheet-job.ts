@@ -1,5 +1,5 @@
 /** The job that imports a spreadsheet. It keeps the file until it is done, and reads it again after a restart. */
-import { appendFile, mkdir, readFile, stat } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
@@ -102,12 +102,12 @@ export function sheetImportKind(
       }),
     hasChanged: ({ hasWritten }) => hasWritten,
     async undo(job) {
-      const { id, folder, signal, startedAt } = job;
+      const { id, files, folder, signal, startedAt } = job;
       let progress: JobProgress = NO_PROGRESS;
       const report = (next: JobProgress): void => job.report((progress = next));
       await undoImport(
         ports,
-        { id, folder, signal, startedAt, report },
+        { id, files, folder, signal, startedAt, report },
         { fallback: job.state.request.isHereEnough === true, writeId: UNDO_PREFIX + id },
       );
       const { count, failed } = await undoRenames(ports, job);
@@ -147,8 +147,8 @@ export async function upload(
   const path = join(job.scratch, INPUT_FILE);
   try {
     await mkdir(job.scratch, { recursive: true, mode: 0o700 });
-    await appendFile(path, bytes, { flush: isLast && !job.state.request.dryRun });
-    if ((await stat(path)).size > SHEET_BYTES_MAX)
+    await job.files.append(path, bytes, { sync: isLast && !job.state.request.dryRun });
+    if ((await job.files.size(path)) > SHEET_BYTES_MAX)
       throw new ApiError('VALUE_TOO_LARGE', sheetText.phrase('fileTooLarge', { bytes: String(SHEET_BYTES_MAX) }));
   } catch (error) {
     await job.forget();
@@ -185,7 +185,7 @@ async function runImport(
 ): Promise<void> {
   const { importSheet } = await sheets();
   const { columns = [], makesFolder, ...options } = job.state.request;
-  const bytes = await readFile(join(job.scratch, INPUT_FILE)).catch((error: unknown) => {
+  const bytes = await job.files.read(join(job.scratch, INPUT_FILE)).catch((error: unknown) => {
     throw isMissing(error) ? new ApiError('NOT_FOUND', t.phrase('jobInputLost')) : error;
   });
   const withDetails = (change: Partial<SheetDetails>): Pick<SheetState, 'details'> => ({

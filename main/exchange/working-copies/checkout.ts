@@ -14,6 +14,7 @@ import { journalOf, writeJournal, type CopyRecord, type Journal } from './journa
 import { stateOf } from '../../base/disk/local-file.ts';
 import { markAsDownloaded } from '../../base/disk/quarantine.ts';
 import { renameWithRetry } from '../../base/disk/rename.ts';
+import type { DataFiles } from '../../base/runtime/data-files.ts';
 import type { EditingTeam } from './ports.ts';
 import { hashOfValue } from './target.ts';
 
@@ -24,6 +25,7 @@ const BACKDATE_MS = 4_000;
 const MEBIBYTE = 1024 * 1024;
 
 export interface Checkout {
+  readonly files: DataFiles;
   readonly root: string;
   readonly team: EditingTeam;
   readonly name: KeyName;
@@ -67,7 +69,7 @@ export async function checkOut(checkout: Checkout): Promise<{ readonly folder: s
       isDone: false,
     };
     const journal = { team: team.id, copies: [record] };
-    await writeJournal(folder, journal);
+    await writeJournal(checkout.files, folder, journal);
     await renameWithRetry(folder + INCOMPLETE, folder);
     return { folder, journal };
   } catch (error) {

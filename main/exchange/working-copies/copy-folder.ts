@@ -142,7 +142,7 @@ export class CopyFolder {
     await this.#journalWrites.settled();
     for (const name of names) await rm(join(folder, name), { force: true });
     await rmdir(folder).catch(() => undefined);
-    await rm(journalOf(folder), { force: true });
+    await this.#ports.files.remove(journalOf(folder));
   }
 
   /** A file that was saved under another name goes into the same folder of the team as the first copy. */
@@ -173,7 +173,10 @@ export class CopyFolder {
 
   #persist(): Promise<void> {
     return this.#journalWrites.run(() =>
-      writeJournal(this.#ports.folder, { team: this.team, copies: this.#copies.map(({ record }) => record) }),
+      writeJournal(this.#ports.files, this.#ports.folder, {
+        team: this.team,
+        copies: this.#copies.map(({ record }) => record),
+      }),
     );
   }
 

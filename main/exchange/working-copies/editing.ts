@@ -56,7 +56,7 @@ export class Editing {
     this.#scope = scope;
     this.#root = join(dataDir, EDITING_DIR);
     this.#roomBytes = roomBytes;
-    this.#ports = { team, clock: scope.clock, log: scope.log, signal: scope.signal };
+    this.#ports = { team, clock: scope.clock, files: scope.files, log: scope.log, signal: scope.signal };
     scope.onStop(async () => {
       this.#notices?.stop();
       await Promise.all([...this.#folders].map((folder) => folder.close()));
@@ -71,7 +71,7 @@ export class Editing {
         if (name.endsWith(INCOMPLETE)) await rm(join(this.#root, name), { recursive: true, force: true });
         if (id === undefined) continue;
         const path = join(this.#root, id);
-        const journal = await readJournal(path).catch((error: unknown) => {
+        const journal = await readJournal(this.#scope.files, path).catch((error: unknown) => {
           this.unreadable.push(path);
           throw error;
         });
@@ -151,7 +151,8 @@ export class Editing {
     if (current !== undefined) return reopened(current);
     const roomBytes = await this.#roomBytes();
     const wallMs = this.#scope.clock.wallMs();
-    const made = await checkOut({ root: this.#root, team, name, read, version, roomBytes, wallMs, ...fetching });
+    const { files } = this.#scope;
+    const made = await checkOut({ files, root: this.#root, team, name, read, version, roomBytes, wallMs, ...fetching });
     for (const outdated of existing()) if (outdated.info.open === 'maybe') await outdated.markDone();
     const [copy] = this.#add(made.folder, made.journal).copies;
     if (copy === undefined) throw new Error('a checkout has no copy');

@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { storedContext, withContexts } from '../../base/formats/versions.ts';
 import { savedFile, type SavedFile } from '../../base/runtime/saved.ts';
+import type { DataFiles } from '../../base/runtime/data-files.ts';
 
 const FORMAT = 1;
 
@@ -39,19 +40,19 @@ export type CopyRecord = v.InferOutput<typeof copyRecord>;
 export type Journal = Omit<v.InferOutput<typeof journal>, 'version'>;
 
 /** @throws if the journal is damaged or has a later format. */
-export async function readJournal(folder: string): Promise<Journal> {
-  const read = await fileOf(folder).read();
+export async function readJournal(files: DataFiles, folder: string): Promise<Journal> {
+  const read = await fileOf(files, folder).read();
   if ('problem' in read) throw new Error(`The journal is ${read.problem}.`);
   return read.value;
 }
 
-export function writeJournal(folder: string, { team, copies }: Journal): Promise<void> {
-  return fileOf(folder).write({ version: FORMAT, team, copies });
+export function writeJournal(files: DataFiles, folder: string, { team, copies }: Journal): Promise<void> {
+  return fileOf(files, folder).write({ version: FORMAT, team, copies });
 }
 
-function fileOf(folder: string): SavedFile<v.InferOutput<typeof journal>> {
+function fileOf(files: DataFiles, folder: string): SavedFile<v.InferOutput<typeof journal>> {
   const format = { schema: journal, version: ['version', FORMAT], replacer: withContexts } as const;
-  return savedFile(journalOf(folder), format, { mode: 0o600 });
+  return savedFile(files, journalOf(folder), format, { mode: 0o600 });
 }
 
 export function journalOf(folder: string): string {

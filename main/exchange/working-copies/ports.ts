@@ -12,7 +12,7 @@ export interface EditingTeam {
   readonly files: Pick<Files, 'read' | 'uploads'>;
 }
 
-export interface EditingPorts extends Pick<Scope, 'clock' | 'log' | 'signal'> {
+export interface EditingPorts extends Pick<Scope, 'clock' | 'files' | 'log' | 'signal'> {
   /** `undefined` without a team. Working copies outlive a team. */
   readonly team: () => EditingTeam | undefined;
 }

@@ -86,7 +86,7 @@ export class ActivityFile {
   constructor(scope: Scope, dataDir: string, activity: ActivityLog) {
     this.#scope = scope;
     this.#path = join(dataDir, ACTIVITY_FILE);
-    this.#file = savedFile(this.#path, { schema: fileSchema }, { mode: 0o600, sync: false });
+    this.#file = savedFile(scope.files, this.#path, { schema: fileSchema }, { mode: 0o600, sync: false });
     this.#activity = activity;
     scope.onStop(() => this.#close());
   }

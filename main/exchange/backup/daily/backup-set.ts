@@ -17,6 +17,7 @@ import {
   SET_PREFIX,
 } from './layout.ts';
 import { unlessFolder } from '../../../base/disk/durable.ts';
+import { PLAIN_FILES } from '../../../base/runtime/data-files.ts';
 
 const MARKER = v.object({
   format: v.number(),
@@ -48,11 +49,11 @@ export interface StoredBackup extends BackupName {
 }
 
 export function markerFile(set: string): SavedFile<Marker> {
-  return savedFile(join(set, MARKER_FILE), { schema: MARKER, version: ['format', SET_FORMAT] });
+  return savedFile(PLAIN_FILES, join(set, MARKER_FILE), { schema: MARKER, version: ['format', SET_FORMAT] });
 }
 
 export function receiptFile(set: string, stem: string): SavedFile<Receipt> {
-  return savedFile(receiptPath(set, stem), { schema: RECEIPT });
+  return savedFile(PLAIN_FILES, receiptPath(set, stem), { schema: RECEIPT });
 }
 
 /** Returns `undefined` if the marker is missing or damaged. @throws ApiError for a later format. */

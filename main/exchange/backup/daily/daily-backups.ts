@@ -55,7 +55,7 @@ export class DailyBackups {
   constructor(scope: Scope, init: DailyBackupsInit) {
     this.#scope = scope;
     this.#init = init;
-    this.#file = settingsFile(init.dataDir);
+    this.#file = settingsFile(scope.files, init.dataDir);
     this.#checkedWallMs = scope.clock.wallMs();
     scope.onStop(async () => {
       this.#running?.abort.abort();

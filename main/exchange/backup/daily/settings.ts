@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { savedFile, type SavedFile } from '../../../base/runtime/saved.ts';
+import type { DataFiles } from '../../../base/runtime/data-files.ts';
 
 const FILE = 'backups.json';
 export const FORMAT = 1;
@@ -39,6 +40,6 @@ const SETTINGS = v.object({
 export type BackupSettings = Readonly<v.InferOutput<typeof SETTINGS>>;
 
 /** The file is missing while backups are off. It holds the age identity, so only its owner can read it. */
-export function settingsFile(dataDir: string): SavedFile<BackupSettings> {
-  return savedFile(join(dataDir, FILE), { schema: SETTINGS, version: ['format', FORMAT] }, { mode: 0o600 });
+export function settingsFile(files: DataFiles, dataDir: string): SavedFile<BackupSettings> {
+  return savedFile(files, join(dataDir, FILE), { schema: SETTINGS, version: ['format', FORMAT] }, { mode: 0o600 });
 }

@@ -1,20 +1,20 @@
 /** Lists the entries of zip and tar archives. An archive stays open until the worker ends. */
-import { createReadStream } from 'node:fs';
-import { pipeline } from 'node:stream';
+import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { extract } from 'tar-stream';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { Phrase } from '../../../contract/index.ts';
 import { BOMB, isBomb, overlap, rangeOf, unpack, zipEntries, ZipError } from '../../../base/formats/zip.ts';
 import type { ZipEntry } from '../../../base/formats/zip.ts';
+import type { DataFiles } from '../../../base/runtime/data-files.ts';
 import { t } from '../../../shared/messages/imports.ts';
-import { openBytes } from '../../../base/disk/disk-bytes.ts';
 import { streamed, type Entry } from './entry.ts';
 import type { ZipNames } from './zip-names.ts';
 
 export interface Archive {
   readonly name: string;
   readonly onDisk: string;
+  readonly files: DataFiles;
   /** The size of the outermost file that contains this archive. */
   readonly packedBytes: number;
   /** Called while a long listing advances. */
@@ -30,8 +30,11 @@ const UNIX = 3;
 const FILE_TYPE = { mask: 0o170000, link: 0o120000 } as const;
 
 /** @throws ArchiveError */
-export async function listZip({ name, onDisk, onProgress }: Archive, names: ZipNames): Promise<readonly Entry[]> {
-  const source = openBytes(onDisk);
+export async function listZip(
+  { name, onDisk, files, onProgress }: Archive,
+  names: ZipNames,
+): Promise<readonly Entry[]> {
+  const source = files.readerOf(onDisk).openBytes(onDisk);
   const entries: ZipEntry[] = [];
   try {
     for await (const entry of zipEntries(source)) {
@@ -62,12 +65,13 @@ export async function listZip({ name, onDisk, onProgress }: Archive, names: ZipN
 }
 
 /** @throws ArchiveError */
-export async function listTar({ name, onDisk, onProgress }: Archive): Promise<readonly Entry[]> {
-  const source = openBytes(onDisk);
+export async function listTar({ name, onDisk, files, onProgress }: Archive): Promise<readonly Entry[]> {
+  const source = files.readerOf(onDisk).openBytes(onDisk);
   const entries: Entry[] = [];
   let end = 0;
   const tar = extract();
-  const input = createReadStream(onDisk, { highWaterMark: MIB }).on('data', onProgress);
+  const whole = files.readerOf(onDisk).stream(onDisk, { start: 0, length: source.size });
+  const input = Readable.from(whole, { objectMode: false }).on('data', onProgress);
   pipeline(input, tar, () => undefined);
   try {
     for await (const entry of tar) {
@@ -95,9 +99,10 @@ export async function listTar({ name, onDisk, onProgress }: Archive): Promise<re
 }
 
 /** Streams the content of a gzip file. @throws ArchiveError */
-export async function* gunzipped({ name, onDisk, packedBytes }: Archive): AsyncGenerator<Buffer, void> {
+export async function* gunzipped({ name, onDisk, files, packedBytes }: Archive): AsyncGenerator<Buffer, void> {
   const gunzip = createGunzip({ chunkSize: MIB });
-  const chunks: AsyncIterable<Buffer> = pipeline(createReadStream(onDisk), gunzip, () => undefined);
+  const input = Readable.from(files.readerOf(onDisk).stream(onDisk), { objectMode: false });
+  const chunks: AsyncIterable<Buffer> = pipeline(input, gunzip, () => undefined);
   let size = 0;
   try {
     for await (const chunk of chunks) {

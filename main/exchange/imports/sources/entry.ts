@@ -2,9 +2,9 @@
 import { ApiError } from '../../../contract/api-error.ts';
 import type { LeftOutReason } from '../../../contract/index.ts';
 import { rangeOf } from '../../../base/formats/zip.ts';
+import type { DataFiles } from '../../../base/runtime/data-files.ts';
 import { t } from '../../../shared/messages/imports.ts';
 import type { SourceFile } from '../reader.ts';
-import { openBytes } from '../../../base/disk/disk-bytes.ts';
 import { messageOf } from '../../../shared/message-of.ts';
 
 /** A path as its folder or archive spells it, with `/` between segments. */
@@ -15,9 +15,15 @@ export interface FileEntry extends SourceFile {
   readonly onDisk?: string;
 }
 
-export function diskEntry(path: string, onDisk: string, size: number, modifiedMs: number | undefined): FileEntry {
+export function diskEntry(
+  files: DataFiles,
+  path: string,
+  onDisk: string,
+  size: number,
+  modifiedMs: number | undefined,
+): FileEntry {
   function* read(): Generator<Buffer, void> {
-    const file = openBytes(onDisk);
+    const file = files.readerOf(onDisk).openBytes(onDisk);
     try {
       yield* rangeOf(file, 0, file.size);
     } finally {

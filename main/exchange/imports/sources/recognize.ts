@@ -3,6 +3,7 @@ import { constants, gunzipSync } from 'node:zlib';
 import { MANIFEST_NAME } from '../../exports/manifest.ts';
 import { bufferSource, nameOfEntry, zipEntries, type ByteSource } from '../../../base/formats/zip.ts';
 import { openBytes } from '../../../base/disk/disk-bytes.ts';
+import type { DataFiles } from '../../../base/runtime/data-files.ts';
 
 /** `other` includes spreadsheets, and office documents that are not Word's. */
 export type Format = 'zip' | 'tar' | 'tgz' | 'docx' | 'enex' | 'other';
@@ -44,8 +45,9 @@ export function formatOfBytes(bytes: Uint8Array): Promise<Format> {
   return formatOf(bufferSource(bytes));
 }
 
-export async function formatOfFile(path: string): Promise<Format> {
-  const file = openBytes(path);
+/** @param files Needed if the file may be an upload. */
+export async function formatOfFile(path: string, files?: DataFiles): Promise<Format> {
+  const file = files?.holds(path) ? files.openBytes(path) : openBytes(path);
   try {
     return await formatOf(file);
   } finally {

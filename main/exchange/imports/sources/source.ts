@@ -12,6 +12,7 @@ import { isMissing } from '../../../base/disk/local-file.ts';
 import { evictedPathOf, isDisposable } from '../../../base/disk/program-files.ts';
 import { walk } from '../../../base/disk/walk.ts';
 import { splitExtension } from '../../../base/formats/name-type.ts';
+import { type DataFiles, PLAIN_FILES } from '../../../base/runtime/data-files.ts';
 import { t } from '../../../shared/messages/imports.ts';
 import { MANIFEST_NAME } from '../../exports/manifest.ts';
 import type { ReadContext } from '../reader.ts';
@@ -39,6 +40,7 @@ export interface Listing {
 }
 
 interface Ports extends Pick<ReadContext, 'spool'> {
+  readonly files: DataFiles;
   readonly zipNames: ZipNames;
   readonly onProgress: () => void;
 }
@@ -50,7 +52,7 @@ const ZIP_NAME = /\.zip$/i;
 export async function listSource(given: Given, ports: Ports): Promise<Listing> {
   if ('uploads' in given) {
     const entries = given.uploads.map(({ path, onDisk, size, modifiedMs }) =>
-      diskEntry(path, onDisk, size, modifiedMs),
+      diskEntry(ports.files, path, onDisk, size, modifiedMs),
     );
     const unread = new Set(given.unreadable);
     const all = [
@@ -75,7 +77,7 @@ export async function listSource(given: Given, ports: Ports): Promise<Listing> {
           ports.onProgress();
         }
         if (folder === '') return checked(entries);
-      } else if (found.isFile()) entries.push(diskEntry(name, path, found.size, found.mtimeMs));
+      } else if (found.isFile()) entries.push(diskEntry(PLAIN_FILES, name, path, found.size, found.mtimeMs));
       else entries.push({ path: name, leftOut: 'unsupported' });
     } catch (error) {
       if (given.paths.length === 1 || isMissing(error)) throw unreadable(path, error);
@@ -87,7 +89,7 @@ export async function listSource(given: Given, ports: Ports): Promise<Listing> {
 async function* entriesBelow(root: string, isPrivate: (path: string) => boolean): AsyncGenerator<Entry, void> {
   const skips = (path: string): boolean => isLitter(path) || isPrivate(join(root, path));
   for await (const { path, kind, size, modifiedMs } of walk(root, skips))
-    if (kind === 'file') yield diskEntry(path, join(root, path), size, modifiedMs);
+    if (kind === 'file') yield diskEntry(PLAIN_FILES, path, join(root, path), size, modifiedMs);
     else if (kind === 'unreadable') yield { path, leftOut: 'damaged' };
     else yield { path, leftOut: kind === 'link' ? 'link' : skips(path) ? 'system' : 'unsupported' };
 }
@@ -101,12 +103,12 @@ async function opened(entries: readonly Entry[], ports: Ports): Promise<readonly
   for (const entry of entries) {
     if ('leftOut' in entry || entry.onDisk === undefined) return undefined;
     const { path: name, onDisk, size } = entry;
-    const format = await formatOfFile(onDisk).catch((error: unknown) => {
+    const format = await formatOfFile(onDisk, ports.files).catch((error: unknown) => {
       throw unreadable(name, error);
     });
     if (isAlone && (format === 'docx' || format === 'enex'))
       return [{ ...entry, path: name.toLowerCase().endsWith(`.${format}`) ? name : `${name}.${format}` }];
-    const archive = { name, onDisk, packedBytes: size, onProgress: ports.onProgress };
+    const archive = { name, onDisk, files: ports.files, packedBytes: size, onProgress: ports.onProgress };
     if (format === 'tar') contents.push(await listTar(archive));
     else if (format === 'tgz') {
       const { spooled } = await ports.spool(gunzipped(archive));

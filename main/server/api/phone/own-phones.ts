@@ -30,6 +30,7 @@ import { t } from '../../../shared/messages/errors.ts';
 import { SerialQueue } from '../../../shared/serial-queue.ts';
 import type { Cancel } from '../../../base/runtime/clock.ts';
 import { openSettings, type SettingsFile } from '../../../base/device/settings-file.ts';
+import type { DataFiles } from '../../../base/runtime/data-files.ts';
 import { messageOf } from '../../../shared/message-of.ts';
 import type { Phrase } from '../../../contract/phrase.ts';
 import { t as certificateText } from '../../../shared/messages/certificates.ts';
@@ -85,8 +86,8 @@ const form = v.object({
 export type SavedPhones = v.InferOutput<typeof form>;
 
 /** Opens the list of authorized phones and their key hashes. */
-export function openPhonesFile(dataDir: string): Promise<SettingsFile<SavedPhones>> {
-  return openSettings(dataDir, 'phones.json', form, TLS_VERSION);
+export function openPhonesFile(files: DataFiles): Promise<SettingsFile<SavedPhones>> {
+  return openSettings(files, 'phones.json', form, TLS_VERSION);
 }
 
 /** Emits `phones` when a phone is added, removed, connected or disconnected. */

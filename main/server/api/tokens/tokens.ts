@@ -8,6 +8,7 @@ import { type Grant, grantOf } from '../../../base/engine/grant.ts';
 import { toIso } from '../../../base/engine/outcomes.ts';
 import { hexId, storedTitle } from '../../../base/formats/schemas.ts';
 import type { Scope } from '../../../base/runtime/scope.ts';
+import type { DataFiles } from '../../../base/runtime/data-files.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { NewToken, Params, TokenInfo } from '../../../contract/index.ts';
 import { SerialQueue } from '../../../shared/serial-queue.ts';
@@ -52,8 +53,8 @@ export interface TokensInit {
   readonly issuer: () => string | undefined;
 }
 
-export function openTokensFile(dataDir: string): Promise<TokensFile> {
-  return openSettings(dataDir, 'tokens.json', savedTokens);
+export function openTokensFile(files: DataFiles): Promise<TokensFile> {
+  return openSettings(files, 'tokens.json', savedTokens);
 }
 
 export class Tokens {

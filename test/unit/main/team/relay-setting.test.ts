@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { parseStartOptions } from '../../../../main/base/device/options.ts';
+import { DataFiles } from '../../../../main/base/runtime/data-files.ts';
 import { isAnnounced } from '../../../../main/team/relay-addresses.ts';
 import { RelaySetting } from '../../../../main/team/relay-setting.ts';
 import { addressesToAdvertise, relayMark } from '../../../../p2p/index.ts';
@@ -21,7 +22,13 @@ async function device(t: TestContext): Promise<(...argv: string[]) => Promise<Re
   t.after(() => rm(dataDir, { recursive: true }));
   return (...argv) => {
     const options = parseStartOptions(['--data-dir', dataDir, ...argv], {});
-    return RelaySetting.open({ options, self: 'ada', host: () => host, log: () => undefined });
+    return RelaySetting.open({
+      options,
+      files: new DataFiles(options.dataDir),
+      self: 'ada',
+      host: () => host,
+      log: () => undefined,
+    });
   };
 }
 

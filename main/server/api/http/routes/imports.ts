@@ -46,7 +46,7 @@ export async function importBody(
       name.replaceAll('/', '-'),
       Buffer.isBuffer(body) ? [body] : recognized(body, notSheet),
     );
-    if ((await formatOfFile(onDisk)) === 'other') throw notSheet;
+    if ((await formatOfFile(onDisk, job.job.files)) === 'other') throw notSheet;
     job[dryRun ? 'preview' : 'run']();
     const ended = await job.ended();
     if (ended.error === undefined) return reportOf(ended, dryRun);

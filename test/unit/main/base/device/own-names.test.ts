@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { parseStartOptions } from '../../../../../main/base/device/options.ts';
 import { OwnNames } from '../../../../../main/base/device/own-names.ts';
+import { DataFiles } from '../../../../../main/base/runtime/data-files.ts';
 import { removeDir, temporaryDir } from '../../../../cluster/harness/member-harness.ts';
 
 const HOST = parseStartOptions([], {}).name;
@@ -16,7 +17,7 @@ async function inDir(
 ): Promise<void> {
   const dir = await temporaryDir();
   try {
-    await run(dir, (argv = [], env = {}) => OwnNames.open(dir, parseStartOptions(argv, env)));
+    await run(dir, (argv = [], env = {}) => OwnNames.open(new DataFiles(dir), parseStartOptions(argv, env)));
   } finally {
     await removeDir(dir);
   }

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import * as v from 'valibot';
 import { savedFile, savedRows } from '../../../../../main/base/runtime/saved.ts';
+import { PLAIN_FILES } from '../../../../../main/base/runtime/data-files.ts';
 import { openStore } from '../../../../../storage/index.ts';
 
 const FORMAT = { schema: v.object({ format: v.literal(1), name: v.string() }), version: ['format', 1] } as const;
@@ -14,7 +15,7 @@ test('a saved file tells missing, damaged and newer state apart', async (t) => {
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-saved-'));
   t.after(() => rm(dir, { recursive: true }));
   const path = join(dir, 'state.json');
-  const file = savedFile(path, FORMAT, { mode: 0o600 });
+  const file = savedFile(PLAIN_FILES, path, FORMAT, { mode: 0o600 });
   assert.deepEqual(await file.read(), { problem: 'missing' });
   await file.write(VALUE);
   assert.deepEqual([await file.read(), (await stat(path)).mode & 0o777], [{ value: VALUE }, 0o600]);

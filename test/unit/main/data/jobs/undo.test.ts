@@ -7,6 +7,7 @@ import * as v from 'valibot';
 import { BulkAccess } from '../../../../../main/base/engine/offline-fallback.ts';
 import { NO_PROGRESS, PROGRESS } from '../../../../../main/base/runtime/job-progress.ts';
 import { Jobs, UNDO_MS } from '../../../../../main/base/runtime/jobs.ts';
+import { PLAIN_FILES } from '../../../../../main/base/runtime/data-files.ts';
 import { readSchema } from '../../../../../main/data/columns/schemas.ts';
 import { UndoJournal } from '../../../../../main/data/undo/journal.ts';
 import { changeColumns, declareColumns, journaling } from '../../../../../main/data/undo/journaling.ts';
@@ -28,11 +29,12 @@ test('an undo restores a conflict, and keeps the files and columns that later re
   const job = {
     id: 'one',
     startedAt: Date.now(),
+    files: PLAIN_FILES,
     folder: folderWith(t),
     signal: new AbortController().signal,
     report: () => undefined,
   };
-  const journal = new UndoJournal(job.folder);
+  const journal = new UndoJournal(job);
   const keys = new BulkAccess(journaling(engine, journal), false);
   const write = async (key: string, text: string, contentType: string): Promise<unknown> =>
     keys.write({
@@ -69,9 +71,16 @@ test('an undo keeps a changed column that a later import of an old file uses', a
     columns: fields.map((field) => ({ field, label: field, kind: 'text' })),
   });
   const { signal } = new AbortController();
-  const job = { id: 'one', startedAt: Date.now(), folder: folderWith(t), signal, report: () => undefined };
+  const job = {
+    id: 'one',
+    startedAt: Date.now(),
+    files: PLAIN_FILES,
+    folder: folderWith(t),
+    signal,
+    report: () => undefined,
+  };
   const changes = fields.map((column) => ({ column, set: { kind: 'number' } }) as const);
-  await changeColumns(engine, new UndoJournal(job.folder), { bucket, changes, used: [] });
+  await changeColumns(engine, new UndoJournal(job), { bucket, changes, used: [] });
   await new BulkAccess(engine, false).put({
     bucket,
     key: 'old.json',

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
+import { DataFiles } from '../../../../../main/base/runtime/data-files.ts';
 import { Emptyings } from '../../../../../main/data/trash/emptyings.ts';
 import { ReceivedMarkers } from '../../../../../main/data/trash/received-markers.ts';
 import { type Command, DEFAULT_SETTINGS, type Notice, type Store } from '../../../../../p2p/index.ts';
@@ -71,7 +72,7 @@ async function setUp(t: TestContext) {
     received: await ReceivedMarkers.open(
       engine,
       { ...store, changes: { eraseDropped: async () => undefined } },
-      join(import.meta.dirname, 'no-data'),
+      new DataFiles(join(import.meta.dirname, 'no-data')),
     ),
     self: 'ada',
     free: (files) => (world.freed.push(files), Promise.resolve(world.isBenOnline)),

@@ -14,6 +14,7 @@ import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { ExportDirectory } from '../../../../../main/exchange/exports/directory.ts';
 import { markedFiles } from '../../base/disk/marked-files.ts';
+import { PLAIN_FILES } from '../../../../../main/base/runtime/data-files.ts';
 import type { ExportedFile } from '../../../../../main/exchange/exports/plain-export.ts';
 
 const AT = Date.UTC(2026, 2, 4);
@@ -58,7 +59,7 @@ test('a file or a directory that appears meanwhile fails the export, and stays a
 
 test('an export that begins again removes its unfinished file, but nothing if a file was edited', async (t) => {
   for (const edited of [undefined, 'a/done.md', 'unfinished.md']) {
-    const [dir, log] = [temporary(t), join(temporary(t), 'log')];
+    const [dir, log] = [temporary(t), { files: PLAIN_FILES, path: join(temporary(t), 'log') }];
     const interrupted = Promise.withResolvers<void>();
     async function* content(): AsyncGenerator<Uint8Array, void> {
       yield Buffer.from('begun');

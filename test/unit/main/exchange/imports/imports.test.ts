@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { changeSchema, readSchema } from '../../../../../main/data/columns/schemas.ts';
 import { expect } from '../../../../../main/base/engine/outcomes.ts';
+import { PLAIN_FILES } from '../../../../../main/base/runtime/data-files.ts';
 import { UndoJournal } from '../../../../../main/data/undo/journal.ts';
 import { revertJournal } from '../../../../../main/data/undo/revert.ts';
 import { PlanWriter } from '../../../../../main/exchange/imports/plan-writer.ts';
@@ -160,20 +161,20 @@ test('columns, views and further versions are imported and undone', async (t) =>
     { ...value, key: 'k'.repeat(2_000), content: '' },
   ];
   const folder = folderWith(t);
-  const writer = new PlanWriter(new Scratch(folder), { bucket: 'b', prefix: '' }, () => undefined);
+  const writer = new PlanWriter(new Scratch(PLAIN_FILES, folder), { bucket: 'b', prefix: '' }, () => undefined);
   for (const item of items) await writer.add(item);
   assert.deepEqual((await writer.finish('files')).leftOutCounts, { name: 2 });
-  const [journal, { signal }] = [new UndoJournal(folder), new AbortController()];
+  const [journal, { signal }] = [new UndoJournal({ files: PLAIN_FILES, folder }), new AbortController()];
   const job = { id: 'one', startedAt: 0, isResumed: false };
   const pass = { job, team, journal, signal, fallback: false, onTally: () => undefined };
   const state = async () => {
     const schema = await readSchema(team.engine, 'b');
     return [schema.columns.map(({ field, kind }) => `${field} ${kind}`), schema.views.length, await texts('a.md')];
   };
-  await runPlan({ ...pass, plan: new Plan(folder), bucket: 'b', dryRun: false, makesFolders: false });
+  await runPlan({ ...pass, plan: new Plan(PLAIN_FILES, folder), bucket: 'b', dryRun: false, makesFolders: false });
   assert.deepEqual(await state(), [['own number', 'new text', 'edited text'], 1, ['x,y']]);
   await changeSchema(team.engine, 'b', [{ column: 'edited', set: { kind: 'date' } }]);
-  await revertJournal(team, { ...job, folder, signal, report: () => undefined });
+  await revertJournal(team, { ...job, files: PLAIN_FILES, folder, signal, report: () => undefined });
   assert.deepEqual(await state(), [['own number', 'edited date'], 0, ['(deleted)']]);
 });
 
@@ -189,5 +190,7 @@ test('reading that exceeds its memory ends with that cause', async (t) => {
     prefix: '',
   };
   const options = { signal: new AbortController().signal, onSteps: () => undefined };
-  await assert.rejects(readInWorker(job, { ...options, heapMibMax: 32 }), { message: /more than 32 MiB of memory/ });
+  await assert.rejects(readInWorker(PLAIN_FILES, job, { ...options, heapMibMax: 32 }), {
+    message: /more than 32 MiB of memory/,
+  });
 });

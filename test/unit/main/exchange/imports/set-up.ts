@@ -4,8 +4,10 @@ import type { TestContext } from 'node:test';
 import type { FileImport } from '../../../../../main/contract/index.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { Jobs } from '../../../../../main/base/runtime/jobs.ts';
+import { DataFiles } from '../../../../../main/base/runtime/data-files.ts';
 import { type NewImport, startImports } from '../../../../../main/exchange/imports/imports.ts';
 import type { ImportTeam } from '../../../../../main/exchange/imports/ports.ts';
+import type { DataKey } from '../../../../../storage/cipher/data-key.ts';
 import { testScope } from '../../../../virtual-time.ts';
 import { Office } from '../working-copies/office.ts';
 
@@ -13,7 +15,7 @@ export const at = (key: string) => ({ bucket: 'b', key });
 export const numbers = ({ state, written, changed, unchanged, failed }: FileImport) =>
   `${state}: ${written} written, ${changed} changed, ${unchanged} unchanged, ${failed} failed`;
 
-export async function setUp(t: TestContext) {
+export async function setUp(t: TestContext, key?: DataKey) {
   const office = new Office(t, 'people');
   const team: ImportTeam = {
     engine: office.ada.engine as Engine,
@@ -27,7 +29,7 @@ export async function setUp(t: TestContext) {
     log: assert.fail,
   };
   const open = async (dataDir = office.dataDir) => {
-    const scope = testScope();
+    const scope = testScope(undefined, new DataFiles(dataDir, key));
     const ready = Promise.resolve();
     const jobs = new Jobs(scope, {
       dataDir,

@@ -13,11 +13,12 @@ import { listSource } from '../../../../../main/exchange/imports/sources/source.
 import { ZipNames } from '../../../../../main/exchange/imports/sources/zip-names.ts';
 import { tarOf, zipOf } from './archives.ts';
 import { folderWith } from './folders.ts';
+import { PLAIN_FILES } from '../../../../../main/base/runtime/data-files.ts';
 
 async function read(t: TestContext, paths: readonly string[], dataDir = folderWith(t)) {
-  const scratch = new Scratch(folderWith(t));
+  const scratch = new Scratch(PLAIN_FILES, folderWith(t));
   const ports = { spool: (chunks: AsyncIterable<Uint8Array>) => scratch.spool(chunks), onProgress: () => undefined };
-  const listing = await listSource({ paths, dataDir }, { ...ports, zipNames: new ZipNames() });
+  const listing = await listSource({ paths, dataDir }, { ...ports, files: PLAIN_FILES, zipNames: new ZipNames() });
   const files: Record<string, string> = {};
   for (const file of listing.files) files[file.path] = await text(file.chunks());
   return { files, leftOut: listing.leftOut.map(({ name, reason }) => `${reason} ${name}`).sort() };

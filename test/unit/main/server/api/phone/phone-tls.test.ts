@@ -8,6 +8,7 @@ import { test, type TestContext } from 'node:test';
 import * as v from 'valibot';
 import { WebSocket } from 'ws';
 import { openSettings } from '../../../../../../main/base/device/settings-file.ts';
+import { DataFiles } from '../../../../../../main/base/runtime/data-files.ts';
 import type { Dispatch } from '../../../../../../main/server/api/dispatch.ts';
 import { openPhonesFile, OwnPhones } from '../../../../../../main/server/api/phone/own-phones.ts';
 import { NO_KEY } from '../../../../../../main/server/api/phone/phone-server.ts';
@@ -37,7 +38,7 @@ async function setUp(t: TestContext, startMs = Date.now()) {
   async function restart(): Promise<OwnPhones> {
     await scope.stop();
     scope = testScope(clock);
-    const file = await openPhonesFile(dir);
+    const file = await openPhonesFile(new DataFiles(dir));
     const phones = new OwnPhones(scope, {
       file: { ...file, write: (value) => (disk.isFull ? Promise.reject(new Error('ENOSPC')) : file.write(value)) },
       at: { host: '127.0.0.1', port: 0 },
@@ -78,7 +79,8 @@ async function accepts(phones: OwnPhones, key: string): Promise<boolean> {
 
 test('a key of release 0.4 works until HTTPS is switched on, and no key is valid in both modes', TIMEOUT, async (t) => {
   const { dir, disk, restart, choice } = await setUp(t, RELEASED_MS);
-  const opensAsVersion1 = async () => (await openSettings(dir, 'phones.json', v.unknown())).value !== undefined;
+  const opensAsVersion1 = async () =>
+    (await openSettings(new DataFiles(dir), 'phones.json', v.unknown())).value !== undefined;
   copyFileSync(new URL('../../../../../fixtures/phones-d6e6b334.json', import.meta.url), join(dir, 'phones.json'));
   let phones = await restart();
   await assert.rejects(phones.setTls({ ...choice, name: 'other.test' }), /not valid for the name other.test/);
