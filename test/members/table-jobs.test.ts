@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import * as v from 'valibot';
 import { BulkAccess } from '../../main/base/engine/offline-fallback.ts';
+import { PLAIN_FILES } from '../../main/base/runtime/data-files.ts';
 import type { Job, KeyName, Params, RecordChange } from '../../main/contract/index.ts';
 import { Steps } from '../../main/data/undo/steps.ts';
 import { TIMEOUT } from '../patience.ts';
@@ -194,6 +195,7 @@ test('a resumed step is not written over a later edit in a bucket without histor
   const keys = new BulkAccess(ada.member.dispatch.engine(), false);
   const job = {
     folder: team.dir,
+    files: PLAIN_FILES,
     startedAt: team.clock.wallMs(),
     isResumed: true,
     checkpoint: () => Promise.resolve(),
