@@ -19,6 +19,7 @@ import { NOTE_FILE } from '../../../storage/index.ts';
 import { savedFile, type SavedFile } from '../../base/runtime/saved.ts';
 import { openStoredRecords, type StoredRecords } from './stored-records.ts';
 import type { DeviceKey } from '../../base/engine/engine.ts';
+import { PLAIN_FILES } from '../../base/runtime/data-files.ts';
 import { t as keyMessages } from '../../shared/messages/membership.ts';
 import { t } from '../../shared/messages/errors.ts';
 
@@ -108,6 +109,6 @@ export class ArchivedStores {
   }
 
   #noteFile(folder: string): SavedFile<Note> {
-    return savedFile<Note>(join(this.#dataDir, folder, NOTE_FILE), { schema: NOTE }, { mode: 0o600 });
+    return savedFile<Note>(PLAIN_FILES, join(this.#dataDir, folder, NOTE_FILE), { schema: NOTE }, { mode: 0o600 });
   }
 }

@@ -139,11 +139,11 @@ export function openMember(
     });
     const { store, key, setStoreOwner } = await openFolder(scope, options, asking, parts);
     const machine = options.machine ?? (await machineId(dataDir));
-    const names = await OwnNames.open(dataDir, options);
+    const names = await OwnNames.open(scope.files, options);
     const localState = await LocalState.open({ dataDir, parts, log, store, key });
     setStoreOwner(localState);
-    const place = await openPlace(options, localState.store, key.identity.signer.member, log);
-    const phonesFile = await openPhonesFile(dataDir);
+    const place = await openPlace(scope.files, options, localState.store, key.identity.signer.member, log);
+    const phonesFile = await openPhonesFile(scope.files);
     const phones = new OwnPhones(scope, { file: phonesFile, at: options.phones });
     const backend = await openBackend(scope, {
       parts,
@@ -152,7 +152,7 @@ export function openMember(
       names,
       phones,
       phonesFile,
-      tokensFile: await openTokensFile(dataDir),
+      tokensFile: await openTokensFile(scope.files),
       place: { machine, ...place },
       keychain: asking.keychain,
       log,

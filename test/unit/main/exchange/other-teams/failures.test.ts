@@ -13,28 +13,29 @@ import { Device } from './device.ts';
 
 test('unreadable and newer journals are kept, and the status names them until they are deleted', async (t) => {
   const device = await Device.start(t);
+  const [cut, hollow, newer, unbegun] = [...'abcd'].map((digit) => digit.repeat(16));
   const files = {
-    'imports/cut/import.json': '{"format":1,"te',
-    'imports/cut/journal.jsonl': 'undo',
-    'imports/hollow/import.json': '{"format":1}',
-    'imports/newer/import.json': '{"format":2}',
-    'imports/newer/journal.jsonl': 'undo',
-    'team-copies/hollow/copy.json': '{"version":1}',
-    'team-copies/newer/copy.json': '{"version":2}',
+    [`imports/${cut}/import.json`]: '{"format":1,"te',
+    [`imports/${cut}/journal.jsonl`]: 'undo',
+    [`imports/${hollow}/import.json`]: '{"format":1}',
+    [`imports/${newer}/import.json`]: '{"format":2}',
+    [`imports/${newer}/journal.jsonl`]: 'undo',
+    [`team-copies/${hollow}/copy.json`]: '{"version":1}',
+    [`team-copies/${newer}/copy.json`]: '{"version":2}',
     'editing/ab.json': '{"version":2}',
     'editing/ab/Plan.odt': 'saved',
   };
   const at = (path: string): string => join(device.dataDir, path);
-  for (const [path, text] of Object.entries({ ...files, 'imports/unbegun/scratch/1': '' })) {
+  for (const [path, text] of Object.entries({ ...files, [`imports/${unbegun}/scratch/1`]: '' })) {
     mkdirSync(dirname(at(path)), { recursive: true });
     writeFileSync(at(path), text);
   }
   await device.restart();
   for (const [path, text] of Object.entries(files)) assert.equal(readFileSync(at(path), 'utf8'), text);
-  assert.equal(existsSync(at('imports/unbegun')), false);
+  assert.equal(existsSync(at(`imports/${unbegun}`)), false);
 
-  const imports = ['cut', 'hollow', 'newer'].map((name) => `imports/${name}`);
-  const folders = [...imports, 'team-copies/hollow', 'team-copies/newer', 'editing/ab'].map(at);
+  const imports = [cut, hollow, newer].map((name) => `imports/${name}`);
+  const folders = [...imports, `team-copies/${hollow}`, `team-copies/${newer}`, 'editing/ab'].map(at);
   const warnings = async (): Promise<readonly string[]> => (await device.window()('status', {})).warnings;
   await soon(async () => {
     const text = (await warnings()).join();
