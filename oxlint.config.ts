@@ -94,12 +94,12 @@ const PLAIN_WRITERS = [
   'main/base/runtime/{block-file,data-files}.ts',
   // They encrypt their files themselves.
   'main/data/files/local/copy-folder.ts',
-  'main/data/search/index-file.ts',
+  'main/data/search/{block-file,index-file}.ts',
   // Their files hold nothing of the team's content, and most are read without the key.
   'main/base/device/{data-dir,folder-keys,machine-id}.ts',
   'main/exchange/backup/archive.ts',
-  'main/server/member/member-group.ts',
-  'main/desktop/{autostart,log-file,settings,window}.ts',
+  'main/server/{encryption/settle,member/member-group}.ts',
+  'main/desktop/{autostart,log-file,settings,storage-eraser,window}.ts',
   'main/index.ts',
   // They write for other programs, or to a place that the user has chosen.
   'main/base/disk/quarantine.ts',
