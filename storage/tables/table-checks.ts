@@ -193,6 +193,17 @@ export class TableChecks {
     if (!this.hasOneState) this.#save({ hasOneState: true });
   }
 
+  /**
+   * Durably saves a state that holds for both the store and its converted copy. Stale rows must have been invalidated.
+   * @param hasSkipped The copy lacks unreadable rows.
+   * @throws If the disk refuses the change.
+   */
+  converted(hasSkipped: boolean): void {
+    const [hasLost, hasGaps] = [this.hasLost || hasSkipped, this.hasGaps || hasSkipped];
+    this.#state = { ...this.#state, hasLost, hasGaps, lostRows: [], next: 0, uncleanEnds: 0 };
+    replaceFile(this.#file, textOf(this.#state), true);
+  }
+
   /** Records a clean close. The warnings were shown during this run, so they are cleared. */
   closed(): void {
     this.#save({ uncleanEnds: 0, warnings: [] });
