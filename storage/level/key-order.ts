@@ -103,7 +103,7 @@ export class KeyOrder {
     if (walk.gte >= walk.lt) return;
     if (walk.gte.startsWith('q')) return this.#rows.walkRows(range, chunkRows, visit);
     for await (const group of this.#groupsIn(walk)) {
-      if (!isSorted) await this.#walkUnsorted(group, walk);
+      if (!isSorted || isSingle(group)) await this.#walkUnsorted(group, walk);
       else if (SORTED_PER_WALK.test(group)) await this.#walkLeaves(group, walk);
       else await this.#walkLoaded(group, walk);
       if (walk.isOver) return;
@@ -118,7 +118,7 @@ export class KeyOrder {
         .at(0);
       if (group === undefined) return;
       yield group;
-      from = nameOf(prefixRange(keyOf(group)).lt);
+      from = isSingle(group) ? `${group}\0` : nameOf(prefixRange(keyOf(group)).lt);
     }
   }
 
@@ -128,10 +128,10 @@ export class KeyOrder {
       const gte: Buffer = next;
       next = undefined;
       await this.#rows.walkKeys({ gte, lt: all.lt }, 1, ({ key, stored }) => {
-        const group = groupOf(nameOf(key));
         // A seek in a damaged block can land too early.
-        if (group === undefined || stored.compare(gte) < 0) return true;
-        groups.add(group);
+        if (stored.compare(gte) < 0) return true;
+        const name = nameOf(key);
+        groups.add(groupOf(name) ?? name);
         next = prefixRange(stored.subarray(0, HEAD_BYTES)).lt;
         return false;
       });
@@ -211,6 +211,7 @@ export class KeyOrder {
   }
 }
 
+const isSingle = (group: string): boolean => groupOf(group) === undefined;
 const includes = ({ gte, lt }: Walk, name: string): boolean => name >= gte && name < lt;
 
 /** Returns a complete set. Concurrent callers share one load, and writes update the set while it loads. */

@@ -110,8 +110,8 @@ export const nameOf = (key: Buffer): string => key.toString('latin1');
 export const keyOf = (name: string): Buffer => Buffer.from(name, 'latin1');
 
 /**
- * Returns the prefix that names the partition, the bucket, the hint's target or the record; otherwise the family. Only
- * the bound of a range can be too short to have a group. The groups are part of the stored format.
+ * Returns the prefix that names the partition, the bucket, the hint's target, the record or the kind of metadata;
+ * otherwise the family. A name without such a prefix is a group by itself. The groups are part of the stored format.
  */
 export function groupOf(name: string): string | undefined {
   const length = groupLength(name);
@@ -122,6 +122,7 @@ function groupLength(name: string): number {
   const family = name.charAt(0);
   if (family === 'o' || family === 'l') return 3;
   if (family === 'p') return name.startsWith('po') ? 4 : 2;
+  if (family === 'm') return name.indexOf('/') + 1;
   if (family === 'r') return name.indexOf('\0', name.indexOf('\0') + 1) + 1;
   return 'icadwh'.includes(family) ? name.indexOf('\0') + 1 : 1;
 }
