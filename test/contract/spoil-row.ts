@@ -1,9 +1,11 @@
 /** Flips a bit in one row's value, or deletes the row. The store must be closed. */
 import { ClassicLevel } from 'classic-level';
+import { stored } from './tested-store.ts';
 
 const BUFFERS = { keyEncoding: 'buffer', valueEncoding: 'buffer' } as const;
 
-export async function spoilRow(dir: string, key: Buffer): Promise<void> {
+export async function spoilRow(dir: string, plain: Buffer): Promise<void> {
+  const key = stored(plain);
   const level = new ClassicLevel<Buffer, Buffer>(dir, BUFFERS);
   await level.open();
   const value = await level.get(key);
@@ -13,7 +15,8 @@ export async function spoilRow(dir: string, key: Buffer): Promise<void> {
   await level.close();
 }
 
-export async function loseRow(dir: string, key: Buffer): Promise<void> {
+export async function loseRow(dir: string, plain: Buffer): Promise<void> {
+  const key = stored(plain);
   const level = new ClassicLevel<Buffer, Buffer>(dir, BUFFERS);
   await level.open();
   await level.del(key, { ...BUFFERS, sync: true });

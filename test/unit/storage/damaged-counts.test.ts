@@ -7,7 +7,7 @@ import { after, describe, it } from 'node:test';
 import type { Mutation, Store } from '../../../p2p/ports.ts';
 import { CorruptRecordError } from '../../../p2p/ports.ts';
 import type { KeyRef } from '../../../p2p/types.ts';
-import { openStore } from '../../../storage/index.ts';
+import { openStore } from '../../contract/tested-store.ts';
 import { conflictKey, hintKey, indexKey, objectKey } from '../../../storage/base/keyspace.ts';
 import { spoilRow } from '../../contract/spoil-row.ts';
 import { bytesOf, hint, keyRef, objectMutation } from '../../contract/store-samples.ts';

@@ -4,11 +4,11 @@ import { existsSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { flushDrive } from '../../../storage/level/flush-drive.ts';
-import { openStore } from '../../../storage/index.ts';
+import { openStore } from '../../contract/tested-store.ts';
 import { createLevel } from '../../../storage/level/level.ts';
 import { type ReadAt, readAt } from '../../../storage/tables/read-table.ts';
 import { TableChecks } from '../../../storage/tables/table-checks.ts';
-import { KEYS, REFS, type Sample, layoutOf, makeSample, put, valueOf } from './tables/table-samples.ts';
+import { KEYS, REFS, type Sample, layoutOf, makeSample, put, recordBlocks, valueOf } from './tables/table-samples.ts';
 
 async function withSample(use: (sample: Sample) => Promise<void>): Promise<void> {
   const sample = await makeSample();
@@ -19,11 +19,11 @@ async function withSample(use: (sample: Sample) => Promise<void>): Promise<void>
   }
 }
 
-/** A reader that fails on the first sector of a file, even if the file is renamed. */
-function badSector(path: string): ReadAt {
+/** A reader that fails on the sector with a file's byte `at`, even if the file is renamed. */
+function badSector(path: string, at = 0): ReadAt {
   const { ino } = statSync(path);
   return async (file, into, offset) => {
-    if ((await file.stat()).ino === ino && offset < 4096)
+    if ((await file.stat()).ino === ino && offset <= at && at < offset + into.length)
       throw Object.assign(new Error('Eingabe-/Ausgabefehler'), { code: 'EIO' });
     return readAt(file, into, offset);
   };
@@ -32,7 +32,7 @@ function badSector(path: string): ReadAt {
 test('ST-125 a partly unreadable table is replaced by its readable parts', () =>
   withSample(async ({ dir, name, bytes }) => {
     const path = join(dir, name);
-    const [before, read] = [statSync(path).ino, badSector(path)];
+    const [before, read] = [statSync(path).ino, badSector(path, recordBlocks(bytes)[0]?.offset)];
     const store = await openStore({ dir, readAt: read });
     assert.ok(store.identity.hasLost);
     assert.match(store.identity.warnings.join(), /cannot be read; what was in it is damaged: .*damaged-tables/);

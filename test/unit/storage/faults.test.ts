@@ -12,8 +12,7 @@ import { ClassicLevel } from 'classic-level';
 import type { Store } from '../../../p2p/ports.ts';
 import { CorruptRecordError } from '../../../p2p/ports.ts';
 import type { KeyRef } from '../../../p2p/types.ts';
-import { seal } from '../../../storage/base/envelope.ts';
-import { openStore } from '../../../storage/index.ts';
+import { codec, openStore, stored } from '../../contract/tested-store.ts';
 import { hint, keyRef, objectMutation } from '../../contract/store-samples.ts';
 import { copyStore } from './copy-store.ts';
 
@@ -48,10 +47,10 @@ describe('a store written by an earlier release', () => {
     ]);
     await before.close();
     const level = new ClassicLevel<Buffer, Buffer>(dir, { keyEncoding: 'buffer', valueEncoding: 'buffer' });
-    const key = Buffer.from('scounters');
+    const key = stored(Buffer.from('scounters'));
     await level.put(
       key,
-      seal(
+      codec.storedValue(
         key,
         Buffer.from(
           JSON.stringify({
@@ -241,7 +240,7 @@ describe('one owner', () => {
     const database = new Database(dir, createLevel, level);
     await database.write([putOperation(systemKey('schema'), Buffer.from('5'))]);
     await database.close();
-    await assert.rejects(openStore({ dir }), { code: 'STORE_SCHEMA_NEWER', message: /version 4.*up to 3/ });
+    await assert.rejects(openStore({ dir }), { code: 'STORE_SCHEMA_NEWER', message: /version 5.*up to 4/ });
   });
 });
 

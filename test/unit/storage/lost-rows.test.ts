@@ -10,12 +10,22 @@ import { after, describe, it } from 'node:test';
 import type { Store } from '../../../p2p/ports.ts';
 import { CorruptRecordError } from '../../../p2p/ports.ts';
 import { PARTS_BUCKET } from '../../../p2p/buckets.ts';
-import { openStore } from '../../../storage/index.ts';
+import { openStore } from '../../contract/tested-store.ts';
 import { objectKey } from '../../../storage/base/keyspace.ts';
 import type { Handle } from '../../../storage/tables/table-format.ts';
 import { loseRow } from '../../contract/spoil-row.ts';
 import { keyRef, objectMutation } from '../../contract/store-samples.ts';
-import { KEYS, REFS, forgetChecks, hashOf, layoutOf, makeSample, spoil, tablesOf } from './tables/table-samples.ts';
+import {
+  KEYS,
+  REFS,
+  forgetChecks,
+  hashOf,
+  layoutOf,
+  makeSample,
+  recordBlocks,
+  spoil,
+  tablesOf,
+} from './tables/table-samples.ts';
 
 const roots: string[] = [];
 after(() => roots.forEach((root) => rmSync(root, { recursive: true, force: true })));
@@ -97,7 +107,7 @@ describe('ST-33 records that were in a lost part of a table', () => {
   it('stay damaged after compactions where nothing is left', async () => {
     const { root, dir, name, bytes } = await makeSample();
     roots.push(root);
-    const block = layoutOf(bytes).data.at(-2);
+    const block = recordBlocks(bytes).at(-1);
     assert.ok(block !== undefined);
     spoil(dir, name, [
       [block.offset + 7, 0x35],

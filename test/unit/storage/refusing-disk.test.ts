@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { after, describe, it, test } from 'node:test';
 import type { ClassicLevel } from 'classic-level';
 import { Database } from '../../../storage/level/database.ts';
-import { openStore } from '../../../storage/index.ts';
+import { openStore } from '../../contract/tested-store.ts';
 import { createLevel } from '../../../storage/level/level.ts';
 import { keyRef, objectMutation } from '../../contract/store-samples.ts';
 

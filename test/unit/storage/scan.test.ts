@@ -8,7 +8,7 @@ import { after, describe, it } from 'node:test';
 import { ClassicLevel } from 'classic-level';
 import type { LeafPlace, ScanPage, Store } from '../../../p2p/ports.ts';
 import type { KeyRef } from '../../../p2p/types.ts';
-import { openStore } from '../../../storage/index.ts';
+import { openStore, stored } from '../../contract/tested-store.ts';
 import { conflictKey, indexKey, leafRowKey } from '../../../storage/base/keyspace.ts';
 import { loseRow, spoilRow } from '../../contract/spoil-row.ts';
 import { keyRef, objectMutation } from '../../contract/store-samples.ts';
@@ -89,11 +89,11 @@ describe('scan of real files', () => {
     const rewritten = (ref: KeyRef, siblings: number) =>
       objectMutation(ref, 'anew', { hash: hashOf(refs.indexOf(ref)), siblings }, { keysDelta: 0 });
     const level = new ClassicLevel<Buffer, Buffer>(dir, { keyEncoding: 'buffer', valueEncoding: 'buffer' });
-    const stale = await level.get(conflictKey(resolved.id));
+    const stale = await level.get(stored(conflictKey(resolved.id)));
     await level.close();
     await withStore(dir, (store) => store.commit([rewritten(resolved, 1)]));
     await level.open();
-    await level.put(conflictKey(resolved.id), stale!);
+    await level.put(stored(conflictKey(resolved.id)), stale!);
     await level.close();
     await loseRow(dir, conflictKey(missing.id));
     await withStore(dir, async (store) => {

@@ -1,6 +1,6 @@
 /** Commits until it is killed; prints its actor, then each key once it is acknowledged. */
 import { writeSync } from 'node:fs';
-import { openStore } from '../../../storage/index.ts';
+import { openStore } from '../../contract/tested-store.ts';
 import { keyRef, objectMutation } from '../../contract/store-samples.ts';
 
 const store = await openStore({ dir: process.argv[2] ?? '' });

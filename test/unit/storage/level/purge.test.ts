@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import { ClassicLevel } from 'classic-level';
 import type { Mutation, Store } from '../../../../p2p/ports.ts';
 import { StoreUnavailableError } from '../../../../storage/base/errors.ts';
-import { openStore } from '../../../../storage/index.ts';
+import { openStore, stored } from '../../../contract/tested-store.ts';
 import { hintKey, metaKey, objectKey } from '../../../../storage/base/keyspace.ts';
 import type { Level } from '../../../../storage/level/level.ts';
 import { createLevel } from '../../../../storage/level/level.ts';
@@ -50,7 +50,7 @@ function allStates({ dir }: Sample): ReadonlyMap<string, readonly number[]> {
 }
 
 const statesOf = (sample: Sample, key: Buffer): readonly number[] =>
-  allStates(sample).get(key.toString('latin1')) ?? [];
+  allStates(sample).get(stored(key).toString('latin1')) ?? [];
 
 /** Text that does not compress. */
 const noise = (length: number): string => randomBytes(length / 2).toString('hex');
@@ -111,7 +111,7 @@ test('ST-14 partly overwritten tables end with one state a row', () =>
       [...states].filter(([, bytes]) => bytes.length !== 1),
       [],
     );
-    assert.ok(tablesOf(dir).length > 2 && REFS.every((ref) => states.has(objectKey(ref).toString('latin1'))));
+    assert.ok(tablesOf(dir).length > 2 && REFS.every((ref) => states.has(stored(objectKey(ref)).toString('latin1'))));
     assert.equal(
       (await store.list({ bucket: 'tables', prefix: '', after: undefined, limit: 1_000, conflictsOnly: false })).length,
       REFS.length,
@@ -132,7 +132,7 @@ test('ST-14 dropped keys and delivered hints are in no table', () =>
 
 /** Damages the block with the key's tombstone, and returns what a read gives after a compaction. */
 async function afterDamage(sample: Sample): Promise<Uint8Array | undefined> {
-  const end = objectKey(REF);
+  const end = stored(objectKey(REF));
   const hasEnd = (name: string): boolean => {
     const bytes = readFileSync(join(sample.dir, name));
     const [first] = layoutOf(bytes).data;

@@ -9,8 +9,7 @@ import { ClassicLevel } from 'classic-level';
 import type { Mutation, Store } from '../../../../p2p/ports.ts';
 import { hintBytesAtMost } from '../../../../p2p/ports.ts';
 import { PARTS_BUCKET } from '../../../../p2p/buckets.ts';
-import { seal } from '../../../../storage/base/envelope.ts';
-import { openStore } from '../../../../storage/index.ts';
+import { codec, openStore, stored } from '../../../contract/tested-store.ts';
 import { SLICE_ROWS } from '../../../../storage/recovery/recount.ts';
 import { bytesOf, hint, keyRef, objectMutation } from '../../../contract/store-samples.ts';
 
@@ -27,14 +26,17 @@ async function freshDir(): Promise<string> {
 /** Overwrites the counters row, or deletes it if `counters` is `undefined`. */
 async function setCounters(dir: string, counters: object | undefined): Promise<void> {
   const level = new ClassicLevel<Buffer, Buffer>(dir, { keyEncoding: 'buffer', valueEncoding: 'buffer' });
-  if (counters === undefined) await level.del(COUNTERS, { sync: true });
-  else await level.put(COUNTERS, seal(COUNTERS, Buffer.from(JSON.stringify(counters))), { sync: true });
+  if (counters === undefined) await level.del(stored(COUNTERS), { sync: true });
+  else
+    await level.put(stored(COUNTERS), codec.storedValue(stored(COUNTERS), Buffer.from(JSON.stringify(counters))), {
+      sync: true,
+    });
   await level.close();
 }
 
 async function countersRow(dir: string): Promise<boolean> {
   const level = new ClassicLevel<Buffer, Buffer>(dir, { keyEncoding: 'buffer', valueEncoding: 'buffer' });
-  const row = await level.get(COUNTERS);
+  const row = await level.get(stored(COUNTERS));
   await level.close();
   return row !== undefined;
 }
@@ -172,14 +174,11 @@ test('HH-21 counters that may be old are recounted, also across restarts', async
   const store = await openStore({ dir });
   assert.deepEqual([store.identity.hasLost, await store.isHinted(refOf(9))], [false, true]);
   await counted(store);
-  assert.deepEqual(
-    [...store.counts().hints],
-    [
-      ['ben', 2 * SLICE_ROWS],
-      ['cleo', Math.ceil((2 * SLICE_ROWS) / 5)],
-      ['dan', 1],
-    ],
-  );
+  assert.deepEqual(Object.fromEntries(store.counts().hints), {
+    ben: 2 * SLICE_ROWS,
+    cleo: Math.ceil((2 * SLICE_ROWS) / 5),
+    dan: 1,
+  });
   await store.close();
 });
 

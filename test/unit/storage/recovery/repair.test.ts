@@ -17,7 +17,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import type { Store } from '../../../../p2p/ports.ts';
-import { openStore } from '../../../../storage/index.ts';
+import { openStore } from '../../../contract/tested-store.ts';
 import { createLevel } from '../../../../storage/level/level.ts';
 import { bytesOf, hint, keyRef, objectMutation, version } from '../../../contract/store-samples.ts';
 import { copyStore } from '../copy-store.ts';

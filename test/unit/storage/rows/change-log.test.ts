@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, it } from 'node:test';
 import type { Store } from '../../../../p2p/ports.ts';
 import { changeKey, changeLogRange } from '../../../../storage/base/keyspace.ts';
-import { openStore } from '../../../../storage/index.ts';
+import { codec, openStore, stored } from '../../../contract/tested-store.ts';
 import { createLevel, type Level } from '../../../../storage/level/level.ts';
 import { LOG_VERSION, STATE_KEY } from '../../../../storage/rows/change-rows.ts';
 import { changesAfter, cursorNow, drop, EVERY_CHANGE, put, remove } from '../../../contract/change-samples.ts';
@@ -36,7 +36,10 @@ describe('the change log on disk', () => {
     await open();
   };
   const logRows = async () => (await level.keys(changeLogRange()).all()).length;
-  const hasText = async (text: string) => (await level.iterator().all()).flat().some((bytes) => bytes.includes(text));
+  const hasText = async (text: string) =>
+    (await level.iterator().all())
+      .flatMap(([key, value]) => [codec.plainKey(key) ?? key, codec.payload(key, value) ?? value])
+      .some((bytes) => bytes.includes(text));
   beforeEach(() => {
     root = mkdtempSync(join(tmpdir(), 'ringleaf-changes-'));
     dir = join(root, 'store');
@@ -50,15 +53,15 @@ describe('the change log on disk', () => {
   it('ST-170 writes no row until a cursor is taken', async () => {
     await store.commit([put('a')]);
     await store.changes.trim(0, 1);
-    assert.deepEqual([await logRows(), await level.get(STATE_KEY)], [0, undefined]);
+    assert.deepEqual([await logRows(), await level.get(stored(STATE_KEY))], [0, undefined]);
   });
 
   it('ST-171 refuses a cursor whose number a rolled back disk has used again', async () => {
     const start = await cursorNow(store);
-    const state = (await level.get(STATE_KEY))!;
+    const state = (await level.get(stored(STATE_KEY)))!;
     await store.commit([put('lost')]);
     const lost = await cursorNow(store);
-    await level.put(STATE_KEY, state);
+    await level.put(stored(STATE_KEY), state);
     await whileClosed(() => loseRow(dir, changeKey(2)));
     await store.commit([put('a'), put('b')]);
     assert.equal(await changesAfter(store, lost), 'expired');

@@ -11,8 +11,7 @@ import { encodeObject } from '../../../../p2p/causality/object-codec.ts';
 import type { KeyObject } from '../../../../p2p/causality/sibling.ts';
 import { CorruptRecordError, type Mutation, type Store } from '../../../../p2p/ports.ts';
 import type { KeyRef } from '../../../../p2p/types.ts';
-import { seal } from '../../../../storage/base/envelope.ts';
-import { openStore } from '../../../../storage/index.ts';
+import { codec, openStore, SCHEMA_VERSION, stored } from '../../../contract/tested-store.ts';
 import { hintKey, objectKey, chunkKey } from '../../../../storage/base/keyspace.ts';
 import { createLevel, type Level } from '../../../../storage/level/level.ts';
 import { spoilRow } from '../../../contract/spoil-row.ts';
@@ -63,7 +62,7 @@ async function rowsOf(dir: string, family: string): Promise<readonly Buffer[]> {
   const level = new ClassicLevel<Buffer, Buffer>(dir, BUFFERS);
   const keys = await level.keys({ gte: Buffer.from(family), lt: Buffer.from([family.charCodeAt(0) + 1]) }).all();
   await level.close();
-  return keys;
+  return keys.map((key) => codec.plainKey(key) ?? assert.fail());
 }
 
 // @tier ci
@@ -192,7 +191,7 @@ test('ST-131 orphaned parts are deleted when the leaf is recounted', async () =>
   const other = await grow(store, 120, { ref: keyRef('siblings', 'k2') });
   await store.close();
   const level = new ClassicLevel<Buffer, Buffer>(dir, BUFFERS);
-  await level.del(objectKey(REF));
+  await level.del(stored(objectKey(REF)));
   await level.close();
   store = await openStore({ dir });
   await store.commit([{ kind: 'recount', partition: 1, leaf: 2 }]);
@@ -258,7 +257,7 @@ test('ST-130 a torn log shows the last whole batch', async () => {
   await store.close();
 });
 
-test('ST-132 a store has version 3 from its first open', async () => {
+test('ST-132 a store has its version from its first open', async () => {
   const dir = await freshDir();
   const version = async (): Promise<string | undefined> => {
     const level = new ClassicLevel<Buffer, Buffer>(dir, BUFFERS);
@@ -268,7 +267,7 @@ test('ST-132 a store has version 3 from its first open', async () => {
   };
   let store = await openStore({ dir });
   await store.close();
-  assert.equal(await version(), '3');
+  assert.equal(await version(), SCHEMA_VERSION);
   store = await openStore({ dir });
   const many = await grow(store, 60);
   await store.close();
@@ -278,7 +277,7 @@ test('ST-132 a store has version 3 from its first open', async () => {
   store = await openStore({ dir });
   assert.deepEqual(await store.read(REF), encodeObject(many));
   await store.close();
-  assert.equal(await version(), '3', 'also when damage took the row');
+  assert.equal(await version(), SCHEMA_VERSION, 'also when damage took the row');
 });
 
 test('ST-132 whole objects of earlier releases are read, then split', async () => {
@@ -289,7 +288,10 @@ test('ST-132 whole objects of earlier releases are read, then split', async () =
   await store.close();
   const level = new ClassicLevel<Buffer, Buffer>(dir, BUFFERS);
   const key = objectKey(REF);
-  await level.put(key, seal(key, Buffer.of(summary.hash.length), summary.hash, encodeObject(object)));
+  await level.put(
+    stored(key),
+    codec.storedValue(stored(key), Buffer.concat([Buffer.of(summary.hash.length), summary.hash, encodeObject(object)])),
+  );
   for (const part of await level.keys({ gte: Buffer.from('p'), lt: Buffer.from('q') }).all()) await level.del(part);
   await level.close();
   store = await openStore({ dir });

@@ -9,7 +9,7 @@
 import assert from 'node:assert/strict';
 import { cpSync, rmSync, writeSync } from 'node:fs';
 import type { LeafPlace, Store } from '../../../../p2p/ports.ts';
-import { openStore } from '../../../../storage/index.ts';
+import { openStore } from '../../../contract/tested-store.ts';
 import { type Level, createLevel } from '../../../../storage/level/level.ts';
 import { type Flips, KEYS, REFS, hashOf, put, spoil, valueOf } from './table-samples.ts';
 

@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path';
 import { after, describe, it } from 'node:test';
 import type { Store } from '../../../../p2p/ports.ts';
 import type { KeyRef } from '../../../../p2p/types.ts';
-import { openStore } from '../../../../storage/index.ts';
+import { openStore } from '../../../contract/tested-store.ts';
 import { type Level, createLevel } from '../../../../storage/level/level.ts';
 import { fenceTables, whileOpen } from '../../../../storage/tables/check-tables.ts';
 import { liveTables } from '../../../../storage/tables/manifest.ts';
@@ -22,6 +22,7 @@ import {
   layoutOf,
   makeSample,
   put,
+  recordBlocks,
   spoil,
   tablesOf,
   valueOf,
@@ -131,8 +132,7 @@ async function openToSpoil() {
     return levels.at(-1) as Level;
   };
   const store = await openStore({ dir, nowMs: () => clock.nowMs, reopenIntervalMs: 1000, createLevel: create });
-  // These blocks hold only records; the tree rows are in earlier blocks.
-  const [wrongTwice, wrongOnce] = [layoutOf(bytes).data.at(-2), layoutOf(bytes).data.at(-3)];
+  const [wrongTwice, wrongOnce] = recordBlocks(bytes).toReversed();
   assert.ok(wrongTwice !== undefined && wrongOnce !== undefined);
   const spoilBlocks = () =>
     spoilInPlace(
@@ -241,7 +241,7 @@ describe('ST-13 damage that occurs while the store is open', () => {
 describe('ST-13 data loss', () => {
   /** Opens the store, which detects the loss, and kills the process before the loss is reported. */
   const die = (dir: string) => {
-    const text = `import { openStore } from '${new URL('../../../../storage/index.ts', import.meta.url).href}';
+    const text = `import { openStore } from '${new URL('../../../contract/tested-store.ts', import.meta.url).href}';
       await openStore({ dir: ${JSON.stringify(dir)} });
       process.kill(process.pid, 'SIGKILL');`;
     const { stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', text], { encoding: 'utf8' });

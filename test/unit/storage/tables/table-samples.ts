@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ClassicLevel } from 'classic-level';
 import type { KeyRef } from '../../../../p2p/types.ts';
-import { openStore } from '../../../../storage/index.ts';
+import { openStore } from '../../../contract/tested-store.ts';
 import {
   type DataBlock,
   type Footer,
@@ -76,6 +76,10 @@ export function layoutOf(table: Buffer): Layout {
   if (footer === undefined || data === undefined) throw new Error('this is no table');
   return { ...footer, data };
 }
+
+/** The data blocks that hold nothing but records. */
+export const recordBlocks = (table: Buffer): readonly DataBlock[] =>
+  layoutOf(table).data.filter(({ from, to }) => from[0] === 0x6f && to[0] === 0x6f);
 
 /** Bit masks to flip, by byte offset. */
 export type Flips = readonly (readonly [at: number, bits: number])[];
