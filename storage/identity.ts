@@ -16,12 +16,13 @@ import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { StoreIdentity } from '../p2p/ports.ts';
 import { type Database, type Operation, putOperation } from './level/database.ts';
+import { StoreUnavailableError } from './base/errors.ts';
 import { familyRange, systemKey } from './base/keyspace.ts';
-import { placeMarker, prepareMarker, readMarker, withBirthTimeOf } from './marker-file.ts';
+import { placeMarker, prepareMarker, readMarker, withBirthTimeOf, withoutFolder } from './marker-file.ts';
 import type { TableChecks } from './tables/table-checks.ts';
 import { LOG_VERSION } from './rows/change-rows.ts';
 
-const IDENTITY_KEY = systemKey('identity');
+export const IDENTITY_KEY = systemKey('identity');
 const ID_BYTES = 8;
 /** The prefix of a file whose name records the number of an open that could not write its identity. */
 const BOOT_FILE = 'ringleaf-boot-';
@@ -47,6 +48,8 @@ export interface SavedIdentity {
   readonly marker: string | undefined;
   /** The previous marker, which is still valid if a crash prevented the new one from being renamed into place. */
   readonly formerMarker?: string | undefined;
+  /** Set by a conversion, whose directory is renamed before the next open. Every release clears it on open. */
+  readonly isRenamed?: boolean;
   /** The value of `boots` when the directory was last detected as copied or restored. */
   readonly restoredAt?: number;
 }
@@ -135,6 +138,26 @@ async function remember(
   return placed;
 }
 
+/**
+ * Gives a converted store its own marker file, and returns the payload of its identity row. The conversion of a copied
+ * or restored store gets no marker, so its next open still detects the restore.
+ */
+export function transferIdentity(from: string, to: string, payload: Buffer): Buffer {
+  const saved = JSON.parse(payload.toString()) as SavedIdentity;
+  if (isCopied(saved, readMarker(from))) return payload;
+  prepareMarker(to, randomBytes(ID_BYTES).toString('base64url'));
+  placeMarker(to);
+  const marker = readMarker(to);
+  if (marker === undefined) throw new StoreUnavailableError('the new marker file cannot be read');
+  return Buffer.from(
+    JSON.stringify({ ...saved, marker, formerMarker: undefined, isRenamed: true } satisfies SavedIdentity),
+  );
+}
+
+export function copyBootFiles(from: string, to: string): void {
+  for (const name of bootFiles(from)) writeFileSync(join(to, name), '', { mode: 0o600, flush: true });
+}
+
 export function identityOperation(saved: SavedIdentity): Operation {
   return putOperation(IDENTITY_KEY, Buffer.from(JSON.stringify(saved)));
 }
@@ -162,7 +185,10 @@ async function isDamaged(database: Database): Promise<boolean> {
 }
 
 /** Whether this directory is a copy, or an older state, of the one that was last open. */
-function isCopied({ marker, formerMarker }: SavedIdentity, found: string | undefined): boolean {
+function isCopied({ marker, formerMarker, isRenamed }: SavedIdentity, found: string | undefined): boolean {
+  // A rename can change a directory's inode (FAT) or birth time (NTFS).
+  if (isRenamed === true && marker !== undefined && found !== undefined)
+    return withoutFolder(marker) !== withoutFolder(found);
   // An earlier release, or a crash after the rename, leaves an inherited birth time unrecorded.
   const inherited = marker && formerMarker && withBirthTimeOf(marker, formerMarker);
   return found === undefined || ![marker, formerMarker, inherited].includes(found);

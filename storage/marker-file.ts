@@ -21,6 +21,7 @@ const FILE = 'ringleaf-store';
 const NEXT = 'ringleaf-store.next';
 /** The position of the file's birth time in a marker. */
 const BIRTH_TIME_FIELD = 3;
+const FOLDER_FIELDS = 2;
 
 /** Returns the marker as one opaque string, or `undefined` if there is no marker file. */
 export function readMarker(dir: string): string | undefined {
@@ -51,6 +52,11 @@ export function withBirthTimeOf(marker: string, replaced: string): string {
     .split(' ')
     .with(BIRTH_TIME_FIELD, replaced.split(' ')[BIRTH_TIME_FIELD] ?? '')
     .join(' ');
+}
+
+/** Returns the fields of a marker that renaming the store's directory cannot change. */
+export function withoutFolder(marker: string): string {
+  return marker.split(' ').slice(FOLDER_FIELDS).join(' ');
 }
 
 function markerOf(path: string): string | undefined {
