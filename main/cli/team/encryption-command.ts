@@ -1,4 +1,4 @@
-/** The `encryption` command, which lists each device's last report of its disk encryption. */
+/** The `encryption` command, which lists each device's last report on its disk and its data folder. */
 import type { ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
 import { table } from '../output/table.ts';
@@ -8,16 +8,18 @@ const STEPS = {
   macos: 'macOS: turn on FileVault in System Settings, under Privacy & Security.',
   linux: 'Linux: back up, then reinstall with disk encryption (LUKS) or move the data folder to an encrypted disk.',
 };
+const OWN_STEP = 'Or run "ringleaf encrypt on" on that device, which encrypts only its data folder.';
 
 export async function encryption(call: Invocation): Promise<ExitCode> {
   return call.print(await call.api.members({}), (members) => {
     const steps = new Set<string>();
     const rows = members.map(({ name, person, status, encryption: report }) => {
-      const { state = 'unknown', system, at } = report ?? {};
-      if (system && state !== 'on' && status !== 'left' && status !== 'removed') steps.add(`${STEPS[system]}\n`);
-      return [name, person, status, state, system, at];
+      const { state = 'unknown', dataFolder = 'unknown', system, at } = report ?? {};
+      const isProtected = state === 'on' || dataFolder === 'on';
+      if (system && !isProtected && status !== 'left' && status !== 'removed') steps.add(`${STEPS[system]}\n`);
+      return [name, person, status, state, system, at, dataFolder];
     });
-    const advice = steps.size === 0 ? '' : `\nTo switch it on:\n${[...steps].join('')}`;
-    return table(['name', 'person', 'status', 'encryption', 'system', 'reported'], rows) + advice;
+    const advice = steps.size === 0 ? '' : `\nTo switch it on:\n${[...steps].join('')}${OWN_STEP}\n`;
+    return table(['name', 'person', 'status', 'encryption', 'system', 'reported', 'folder'], rows) + advice;
   });
 }

@@ -105,6 +105,7 @@ export async function status(call: Invocation): Promise<ExitCode> {
         ['read only', now.disk.readOnly],
         ['quarantine', now.quarantine],
         ['disk encryption', now.disk.encryption?.state],
+        ['data encryption', now.disk.encryption?.dataFolder],
         ...now.listen.map((address) => ['listens', address]),
         ...now.warnings.map((warning) => ['warning', warning]),
         ...absent,
@@ -183,7 +184,7 @@ export async function members(call: Invocation): Promise<ExitCode> {
             'hints',
             'connection',
             'member',
-            ...(isWide(call) ? ['zone', 'weight'] : []),
+            ...(isWide(call) ? ['zone', 'weight', 'encrypted'] : []),
           ],
           all.map((one) => [
             nameOf(one),
@@ -195,7 +196,7 @@ export async function members(call: Invocation): Promise<ExitCode> {
             one.hintsFor,
             connectionOf(one, all),
             one.memberId,
-            ...(isWide(call) ? [one.zone, one.weight] : []),
+            ...(isWide(call) ? [one.zone, one.weight, one.encryption?.dataFolder] : []),
           ]),
         ),
   );

@@ -10,6 +10,8 @@ import { ALIAS_MEMBERS_MAX, PHONE_ORDERS_MAX, REPORTED_ALIASES_MAX, STAMP_MAX } 
 
 const ENCRYPTION = v.object({
   state: v.picklist(['on', 'off', 'unknown']),
+  /** Absent if the data folder is plain. Release 0.4 ignores the field, and relays the report's signed bytes. */
+  dataFolder: v.exactOptional(v.fallback(v.picklist(['on', 'unknown']), 'unknown')),
   system: v.fallback(v.nullable(v.picklist(['linux', 'macos', 'windows'])), null),
   at: v.pipe(
     v.string(),
@@ -76,8 +78,14 @@ export class DeviceReports {
     return report;
   }
 
+  get ownEncryption(): DiskEncryption {
+    return this.encryptionOf(this.#self);
+  }
+
   encryptionOf(member: MemberId): DiskEncryption {
-    return this.of(member).encryption ?? { state: 'unknown', system: null, at: null };
+    const report = this.of(member).encryption;
+    if (report === undefined) return { state: 'unknown', dataFolder: 'unknown', system: null, at: null };
+    return { ...report, dataFolder: report.dataFolder ?? 'off' };
   }
 
   /** Replaces these fields of this device's report, unless they are unchanged. */

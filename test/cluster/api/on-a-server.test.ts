@@ -94,8 +94,8 @@ test('in a pipe, the rows of the members and the ring end with an id', TIMEOUT, 
     assert.match(await ringleaf(command), new RegExp(` ${member.memberId}\n$`));
 });
 
-test('with --wide, the members end with zone and weight, and the ring with names', TIMEOUT, async () => {
-  assert.match(await ringleaf('members', '--wide'), / member +zone +weight\n.* attic +2\n$/);
+test('with --wide, the members end with zone, weight and encryption, and the ring with names', TIMEOUT, async () => {
+  assert.match(await ringleaf('members', '--wide'), / member +zone +weight +encrypted\n.* attic +2 +(off|unknown)\n$/);
   assert.match(
     await ringleaf('ring', '--wide'),
     new RegExp(`\npartition +owners +names\n0 +${member.memberId} +nas\n`),

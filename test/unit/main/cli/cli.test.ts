@@ -934,11 +934,13 @@ test('encryption lists the reports, with steps only for current devices that nee
     { name: 'Book', status: 'up', encryption: { state: 'off', system: 'macos', at: 'then' } },
     { name: 'Lost', status: 'removed', encryption: { state: 'off', system: 'windows', at: 'then' } },
     { name: 'Old', status: 'up' },
+    { name: 'Safe', status: 'up', encryption: { state: 'off', dataFolder: 'on', system: 'linux', at: 'then' } },
   ];
   const answer: RequestListener = (_, response) => response.end(JSON.stringify(members));
   await withMember(answer, async (dir) => {
     const { out } = await run(dir, 'encryption');
-    assert.match(out, /Lost +- +removed +off +windows +then\nOld +- +up +unknown +- +-\n/);
-    assert.match(out, /To switch it on:\nmacOS: .*\n$/);
+    assert.match(out, /Lost +- +removed +off +windows +then +unknown\nOld +- +up +unknown +- +- +unknown\n/);
+    assert.match(out, /Safe +- +up +off +linux +then +on\n/);
+    assert.match(out, /To switch it on:\nmacOS: .*\nOr run "ringleaf encrypt on".*\n$/);
   });
 });
