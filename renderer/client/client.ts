@@ -1,6 +1,6 @@
 /**
  * The window's API client. It numbers each call and matches the response to it. When the connection is lost, it rejects
- * all pending calls immediately.
+ * all pending calls immediately. A call that is refused during a conversion of the data folder is sent again.
  */
 import type {
   Api,
@@ -55,6 +55,8 @@ export interface Client extends Api {
 interface Pending {
   readonly resolve: (result: unknown) => void;
   readonly reject: (error: CallError) => void;
+  /** Sends the call again, with a new timeout. */
+  readonly resend: () => void;
   readonly timer: ReturnType<typeof setTimeout>;
 }
 
@@ -63,6 +65,8 @@ export const CALL_TIMEOUT_MS = 90_000;
 
 /** The member closes the connection on a larger frame (`main/server/api/socket/socket.ts`). The largest text value fits. */
 const CALL_BYTES_MAX = 8_000_000;
+
+const RESEND_MS = 1_000;
 
 export function connect(): Client {
   const pending = new Map<number, Pending>();
@@ -75,9 +79,21 @@ export function connect(): Client {
   let lossMessage = (): string => connectionLostText(null);
   const unreachable = (): CallError => new CallError('ENGINE_UNREACHABLE', lossMessage());
 
+  /** The ids of pending calls that were refused with `CONVERTING`, and so have had no effect. */
+  const held: number[] = [];
+
+  function hold(id: number): void {
+    if (held.push(id) === 1) setTimeout(resendHeld, RESEND_MS);
+  }
+
+  function resendHeld(): void {
+    for (const id of held.splice(0).sort((a, b) => a - b)) pending.get(id)?.resend();
+  }
+
   const connection = openConnection({
     onFrame(frame) {
       if ('event' in frame) for (const handler of eventHandlers) handler(frame.event);
+      else if ('error' in frame && frame.error.code === 'CONVERTING') hold(frame.id);
       else settle(pending, frame);
       if (!hasTimedOut) return;
       hasTimedOut = false;
@@ -109,18 +125,24 @@ export function connect(): Client {
         const first = preconnectIds.get(call);
         preconnectIds.delete(call);
         const id = first ?? ++lastId;
-        const timer = setTimeout(() => {
+        const onTimeout = (): void => {
           pending.delete(id);
           hasTimedOut = true;
           reject(new CallError('ENGINE_SILENT', t('timedOut')));
-        }, CALL_TIMEOUT_MS);
+        };
         const onResult = (result: unknown): void => {
           resolve(withVisibleNames(name, result as Result<C>));
           const answer: unknown = { call: name, params, result };
           for (const handler of answerHandlers) handler(answer as Answer);
         };
-        pending.set(id, { resolve: onResult, reject, timer });
-        if (first === undefined && !connection.send({ id, call: name, params })) rejectOne(pending, id, unreachable());
+        const send = (isSent = false): void => {
+          clearTimeout(pending.get(id)?.timer);
+          pending.set(id, { resolve: onResult, reject, resend: send, timer: setTimeout(onTimeout, CALL_TIMEOUT_MS) });
+          if (!isSent && !connection.send({ id, call: name, params })) rejectOne(pending, id, unreachable());
+        };
+        // A new call must not overtake those that wait.
+        resendHeld();
+        send(first !== undefined);
       });
   }
 

@@ -87,3 +87,34 @@ test('a phone without a status reports the computer as unreachable', () => {
     'The computer with your notes is not reached.',
   );
 });
+
+test('calls outlast a conversion, and then arrive once and in order', async (t) => {
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  const page = Object.assign(new EventTarget(), { ringleaf: { desktop: true }, postMessage: () => undefined });
+  Object.assign(globalThis, { window: page });
+  const { port1, port2 } = new MessageChannel();
+  t.after(() => port1.close());
+  let isConverting = true;
+  const served: string[] = [];
+  port1.onmessage = ({ data }: MessageEvent<ClientFrame>) => {
+    if (!('call' in data)) return;
+    const isRefused = isConverting && data.call !== 'dataEncryption';
+    if (!isConverting) served.push(data.call);
+    port1.postMessage({
+      id: data.id,
+      ...(isRefused ? { error: { code: 'CONVERTING', message: '' } } : { result: [] }),
+    });
+  };
+  const client = connect();
+  page.dispatchEvent(
+    Object.assign(new Event('message'), { source: page, data: { type: 'ringleaf-port' }, ports: [port2] }),
+  );
+  const waiting = Promise.all([client.ring({}), client.members({})]);
+  for (let round = 0; round < 4; round += 1) {
+    t.mock.timers.tick(CALL_TIMEOUT_MS / 2);
+    await client.dataEncryption({});
+  }
+  isConverting = false;
+  await Promise.all([client.dataEncryption({}), waiting]);
+  assert.deepEqual(served, ['ring', 'members', 'dataEncryption']);
+});
