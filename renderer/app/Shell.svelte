@@ -69,6 +69,12 @@
     export: () => import('../exchange/transfer/ExportDialog.svelte'),
   };
   const plain = $derived(app.overlays.open === null ? undefined : PLAIN[app.overlays.open]);
+
+  /** The banner stays after a conversion, to show a failure. */
+  let hasSeenConversion = $state(false);
+  $effect(() => {
+    if (app.status?.converting) hasSeenConversion = true;
+  });
 </script>
 
 <svelte:window onkeydown={globalShortcuts(app)} />
@@ -78,6 +84,9 @@
   <Sidebar {isCompact} />
   <div class="screen">
     <Banners />
+    {#if hasSeenConversion}
+      {#await import('../status/encryption/ConversionBanner.svelte') then banner}<banner.default />{/await}
+    {/if}
     <main>
       {@render children()}
       {#await linkMenu then menu}{#if menu !== null}<menu.default />{/if}{/await}

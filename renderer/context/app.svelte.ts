@@ -33,6 +33,7 @@ import { Theme } from '../ui/theme.svelte.ts';
 import { UndoStack } from './undo/undo-stack.svelte.ts';
 import { UnsavedTyping } from './unsaved-typing.svelte.ts';
 import { WindowPresence } from '../client/window-presence.ts';
+import { windowStorage } from '../client/window-storage.ts';
 import type { FolderTitles } from '../../main/shared/folder-titles.ts';
 import { folderName, folderNamesOf, provideFolderNames, type FolderNames } from '../client/folder-names.ts';
 
@@ -82,7 +83,7 @@ export class App {
   readonly #phoneKey = new KeyRenewal();
   readonly firstPage = new FirstPage();
   readonly readAhead = new ReadAhead();
-  readonly recent = new RecentPages(window.localStorage);
+  readonly recent = new RecentPages(windowStorage);
   readonly unsavedTyping = new UnsavedTyping();
   readonly desktop = new Desktop(
     this.overlays,
@@ -244,12 +245,16 @@ export class App {
   async refreshTeam(): Promise<void> {
     await this.#attempt('team', async () => {
       const status = this.client.status({});
-      const members = this.status?.team === null ? undefined : this.client.members({});
+      const members = this.status?.team === null || this.status?.converting ? undefined : this.client.members({});
       // If both calls fail, the error of `status` is reported.
       members?.catch(() => undefined);
-      this.status = await status;
+      const answer = await status;
+      await windowStorage.follow(answer, this.presence);
+      this.status = answer;
       this.isTeamDown = false;
       this.#refreshed('status');
+      // Other calls wait for the end of a conversion, so each poll would add to them.
+      if (this.status.converting) return;
       this.members = this.status.team === null ? [] : await (members ?? this.client.members({}));
       if (this.status.team !== null) void this.createdFolders.refresh();
       if (this.#areFoldersPartial) void this.#findNewFolder();
@@ -329,6 +334,11 @@ export class App {
       case 'team':
       case 'missed':
         void this.refresh();
+        return;
+      case 'dataEncryption':
+        if (this.status !== null && event.converting !== null)
+          this.status = { ...this.status, converting: event.converting };
+        else void this.refreshTeam();
         return;
       case 'members':
         void this.refreshTeam();

@@ -7,14 +7,16 @@
   import ErrorText from '../../ui/ErrorText.svelte';
   import Field from '../../ui/Field.svelte';
   import TeamSwitcher from './TeamSwitcher.svelte';
+  import UnlockWordsDialog from './UnlockWordsDialog.svelte';
   import { t } from './messages.ts';
-  import { nameOf, teamsOf } from './teams.svelte.ts';
+  import { isRemovable, nameOf, teamsOf } from './teams.svelte.ts';
 
   const app = getApp();
   const teams = teamsOf(app);
   const team = $derived(teams.current);
   const isLocked = $derived(team?.state === 'locked');
   let passphrase = $state('');
+  let usesWords = $state(false);
   const opening = action((id: string) => app.client.openTeam({ team: id, ...(isLocked && { passphrase }) }));
 
   async function open(event: SubmitEvent): Promise<void> {
@@ -30,7 +32,10 @@
   <main class="stack" data-testid="team-down">
     {#if team !== undefined}
       <h1>{nameOf(team)}</h1>
-      <p>{isLocked ? t('lockedText') : t('failedText')}</p>
+      <p>
+        {isLocked ? t('lockedText') : t('failedText')}
+        {#if app.otherTeams.some(({ state }) => state === 'running')}{t('othersWork')}{/if}
+      </p>
       <form class="stack" onsubmit={(event) => void open(event)}>
         {#if isLocked}
           <Field
@@ -44,12 +49,20 @@
         {:else}
           <div class="cause"><ErrorText error={opening.error ?? visible(team.error ?? '')} /></div>
         {/if}
-        <div>
+        <div class="button-row">
           <Button variant="primary" type="submit" busy={opening.isBusy} data-testid="open-team">
             {isLocked ? t('unlock') : t('tryAgain')}
           </Button>
+          {#if team.isEncrypted}<Button onclick={() => (usesWords = true)}>{t('useWords')}</Button>{/if}
         </div>
       </form>
+      {#if team.isEncrypted}
+        <details class="small-print">
+          <summary>{t('noWords')}</summary>
+          <p>{t('noWordsText')} {t(isRemovable(team) ? 'unlistFirst' : 'renameFirst')}</p>
+        </details>
+      {/if}
+      {#if usesWords}<UnlockWordsDialog {team} onClose={() => (usesWords = false)} />{/if}
       <p class="small-print">{t('dataFolder', { path: team.dataDir })}</p>
     {/if}
   </main>
@@ -70,6 +83,10 @@
   }
   h1 {
     font-size: var(--size-2xl);
+  }
+  summary {
+    padding-block: var(--space-1);
+    cursor: pointer;
   }
   .cause {
     white-space: pre-line;

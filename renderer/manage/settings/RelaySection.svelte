@@ -3,12 +3,12 @@
   import { untrack } from 'svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import Button from '../../ui/Button.svelte';
-  import ErrorText from '../../ui/ErrorText.svelte';
   import Field from '../../ui/Field.svelte';
   import Message from '../../ui/Message.svelte';
   import { notify } from '../../ui/notices.ts';
   import { t } from './messages.ts';
   import { RelayForm } from './relay-form.svelte.ts';
+  import SwitchRow from './SwitchRow.svelte';
 
   const app = getApp();
   const form = new RelayForm(app.client);
@@ -35,24 +35,17 @@
 <section aria-labelledby="settings-relay" data-testid="settings-relay">
   <h2 class="card-title" id="settings-relay">{t('relayTitle')}</h2>
   <div class="card outlined">
-    <div class="switch">
-      <label class="inline">
-        <input
-          type="checkbox"
-          role="switch"
-          checked={form.info?.enabled ?? false}
-          disabled={form.info === null}
-          aria-describedby="relay-hint"
-          data-testid="relay-switch"
-          {onchange}
-        />
-        <span>{t('relaySwitch')}</span>
-      </label>
-      <p class="hint fine-print" id="relay-hint">
-        {others[0] === undefined || form.info?.enabled ? t('relayHint') : t('relayElsewhere', { name: others[0].name })}
-      </p>
-      <ErrorText error={form.switching.error} small />
-    </div>
+    <SwitchRow
+      label={t('relaySwitch')}
+      hint={others[0] === undefined || form.info?.enabled
+        ? t('relayHint')
+        : t('relayElsewhere', { name: others[0].name })}
+      error={form.switching.error}
+      checked={form.info?.enabled ?? false}
+      disabled={form.info === null}
+      data-testid="relay-switch"
+      {onchange}
+    />
     {#if form.info?.enabled}
       {@const { port, localHosts, announced, circuits } = form.info}
       {#if port !== null}
@@ -92,20 +85,5 @@
     gap: var(--space-4);
     padding: var(--space-3) var(--space-4);
     overflow-wrap: anywhere;
-  }
-  .switch {
-    display: grid;
-    gap: var(--space-1);
-  }
-  label {
-    font-weight: var(--weight-medium);
-  }
-  input {
-    flex: none;
-    width: 1rem;
-    height: 1rem;
-  }
-  .hint {
-    padding-left: calc(1rem + var(--space-3));
   }
 </style>

@@ -4,6 +4,7 @@
   import { SCREENS } from '../../context/screens.ts';
   import BackupsSection from '../../exchange/backups/BackupsSection.svelte';
   import DesktopSection from './DesktopSection.svelte';
+  import EncryptionSection from './encryption/EncryptionSection.svelte';
   import NamesSection from './NamesSection.svelte';
   import RelaySection from './RelaySection.svelte';
   import SettingsPage from './SettingsPage.svelte';
@@ -16,6 +17,7 @@
 <SettingsPage title={t('settings')} testid="settings">
   <NamesSection />
   <BackupsSection />
+  <EncryptionSection />
   <RelaySection />
   <AppearanceSection />
   <DesktopSection />

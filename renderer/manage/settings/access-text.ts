@@ -31,9 +31,17 @@ export function keyText({ key: { file, mode, protectedBy } }: AccessInfo): Acces
 }
 
 /** @param keychain `null` in a browser, which has no access to the keychain. */
-export function protectionChoices(keychain: KeychainStatus | null): readonly ProtectionChoice[] {
+export function protectionChoices(
+  keychain: KeychainStatus | null,
+  isDataEncrypted = false,
+): readonly ProtectionChoice[] {
   return [
-    { value: 'nothing', label: t('noProtection'), detail: t('noProtectionHint'), canChoose: true },
+    {
+      value: 'nothing',
+      label: t('noProtection'),
+      detail: t(isDataEncrypted ? 'protectionNeeded' : 'noProtectionHint'),
+      canChoose: !isDataEncrypted,
+    },
     {
       value: 'keychain',
       label: t('keychainProtection'),

@@ -163,6 +163,10 @@ export default {
       'Wird der Schlüsselbund zurückgesetzt oder der Datenordner auf ein anderes Konto oder einen anderen Computer übertragen, lässt sich der Schlüssel nicht mehr öffnen: Dieses Gerät muss dem Team dann mit einer Einladung neu beitreten. Die Einträge des Teams liegen auf dessen anderen Geräten. Mit dem Schlüsselbund kann nur die Desktop-App Ringleaf in diesem Ordner starten.',
     passphraseWarning:
       'Eine verlorene Passphrase lässt sich nicht wiederherstellen. Dieses Gerät muss dem Team dann mit einer Einladung neu beitreten; die Einträge des Teams liegen auf dessen anderen Geräten. Solange Ringleaf noch läuft, können Sie hier eine andere Passphrase setzen oder sie entfernen.',
+    protectionNeeded:
+      'Dann könnte jeder die verschlüsselten Daten öffnen. Schalten Sie zuerst in den Einstellungen die Verschlüsselung aus.',
+    unlocksData:
+      'Dies entsperrt auch die verschlüsselten Daten. Geht die Passphrase verloren oder wird der Schlüsselbund zurückgesetzt, brauchen Sie die Entsperrwörter dieses Computers. Sie bleiben gleich, wenn Sie den Schutz ändern.',
     protectionLimits: 'Einträge werden dadurch nicht verschlüsselt, frühere Kopien des Schlüssels auch nicht.',
 
     protectionChanged: `{ $protection ->

@@ -155,6 +155,9 @@ export const t = translator('settings', {
     'Where the keychain is reset, or the data folder goes to another account or computer, the key opens no more: this device then has to join the team anew, with an invitation. The team’s records are on its other devices. Only the desktop app starts Ringleaf on this folder then.',
   passphraseWarning:
     'Nobody can bring a lost passphrase back. This device then has to join the team anew, with an invitation; the team’s records are on its other devices. While Ringleaf still runs, you can set another passphrase here or take it off.',
+  protectionNeeded: 'Anybody could then open the encrypted data. Switch encryption off in Settings first.',
+  unlocksData:
+    'This also unlocks the encrypted data. If the passphrase is lost or the keychain is reset, you need this computer’s unlock words. They stay the same when you change the protection.',
   protectionLimits: 'Records are not encrypted by this, nor are copies of the key that were made before.',
 
   protectionChanged: `{ $protection ->

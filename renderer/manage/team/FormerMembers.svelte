@@ -2,7 +2,7 @@
   import type { MemberInfo } from '../../../main/contract/index.ts';
 
   import { writerAt, writerBy, writerText } from '../../client/writer.ts';
-  import DiskEncryption from '../../status/encryption/DiskEncryption.svelte';
+  import DeviceEncryption from '../../status/encryption/DeviceEncryption.svelte';
   import TimeMessage from './TimeMessage.svelte';
   import { t } from './messages.ts';
 
@@ -28,7 +28,7 @@
             at={member.removed.at}
           />
         {/if}
-        <span><DiskEncryption {member} /></span>
+        <span><DeviceEncryption {member} /></span>
       </li>
     {/each}
   </ul>

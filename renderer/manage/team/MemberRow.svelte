@@ -10,7 +10,7 @@
   import { hrefOf } from '../../context/router.svelte.ts';
   import MemberAccess from '../../status/access/MemberAccess.svelte';
   import MemberNotices from '../../status/access/MemberNotices.svelte';
-  import DiskEncryption from '../../status/encryption/DiskEncryption.svelte';
+  import DeviceEncryption from '../../status/encryption/DeviceEncryption.svelte';
   import Liveness from './Liveness.svelte';
   import { t } from './messages.ts';
 
@@ -65,7 +65,7 @@
       </Button>
     {/if}
   </div>
-  <div class="words"><MemberWords words={member.words} /><DiskEncryption {member} /></div>
+  <div class="words"><MemberWords words={member.words} /><DeviceEncryption {member} /></div>
   <MemberNotices {member} />
 </li>
 

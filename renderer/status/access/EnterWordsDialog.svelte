@@ -4,6 +4,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
   import { notify } from '../../ui/notices.ts';
+  import WordsField from '../../ui/WordsField.svelte';
   import { t } from './messages.ts';
 
   const { onClose }: { onClose: () => void } = $props();
@@ -30,27 +31,10 @@
   onConfirm={() => use.run()}
   {onClose}
 >
-  <label class="stack-s">
-    {t('twelveWords')}
-    <!-- Browsers store a field with autocomplete, and may send its text to a spelling service. -->
-    <textarea
-      class="text-box"
-      rows="4"
-      autocomplete="off"
-      autocapitalize="off"
-      spellcheck="false"
-      aria-invalid={use.error !== null}
-      data-autofocus
-      bind:value={words}
-      oninput={() => use.clearError()}></textarea>
-  </label>
+  <WordsField
+    label={t('twelveWords')}
+    bind:value={words}
+    isInvalid={use.error !== null}
+    oninput={() => use.clearError()}
+  />
 </ConfirmDialog>
-
-<style>
-  textarea {
-    height: auto;
-    padding: var(--space-2) var(--space-3);
-    font-family: var(--font-mono);
-    resize: vertical;
-  }
-</style>

@@ -6,8 +6,8 @@
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import ErrorText from '../../ui/ErrorText.svelte';
+  import WordsSheet from '../../ui/WordsSheet.svelte';
   import { t } from './messages.ts';
-  import WordsSheet from './WordsSheet.svelte';
 
   interface Props {
     replaces?: boolean;
@@ -38,7 +38,16 @@
   onClose={dismiss}
 >
   {#if words !== null}
-    <WordsSheet {words} />
+    <WordsSheet {words} testid="recovery-words">
+      {#snippet sheet(list)}
+        <h1>{t('sheetTitle', { team: app.status?.team?.name ?? '' })}</h1>
+        <p>{t('wordsKeep')}</p>
+        {@render list()}
+        <h2>{t('sheetLost')}</h2>
+        <p>{t('sheetSteps')}</p>
+        <p>{t('sheetLimits')}</p>
+      {/snippet}
+    </WordsSheet>
     <p class="small-print">{t('wordsKeep')}</p>
   {:else if hadWords}
     <p>{t('wordsReplace')}</p>

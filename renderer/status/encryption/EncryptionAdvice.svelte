@@ -2,14 +2,25 @@
   /** Explains a device's report, and lists the steps for its system. */
   import type { DiskEncryption } from '../../../main/contract/index.ts';
   import { exactTime } from '../../ui/time.ts';
+  import { indicatorOf } from './indicator.ts';
   import { t } from './messages.ts';
 
   const { encryption, isFormer = false }: { encryption: DiskEncryption | undefined; isFormer?: boolean } = $props();
-  const system = $derived(isFormer || encryption?.state === 'on' ? null : encryption?.system);
+  const state = $derived(indicatorOf(encryption));
+  const needsAdvice = $derived(!isFormer && (state === 'off' || state === 'unknown'));
+  const system = $derived(needsAdvice ? encryption?.system : null);
 </script>
 
 <div class="stack-s" data-testid="encryption-advice">
-  <p>{t('meaning', { state: encryption?.state ?? 'unknown' })}</p>
+  <p>{t('meaning', { state })}</p>
+  {#if encryption?.dataFolder === 'on'}
+    <p>{t('otherFiles', { disk: encryption.state })}</p>
+  {:else if encryption?.dataFolder === 'off'}
+    <p>
+      {t('dataPlain')}
+      {#if needsAdvice}{t('dataAdvice')}{/if}
+    </p>
+  {/if}
   {#if system}
     <p><strong>{t('steps', { system })}</strong></p>
     <ol>

@@ -1,11 +1,13 @@
 <script lang="ts">
   import { ShieldCheck, ShieldOff, ShieldQuestionMark } from '@lucide/svelte';
-  import type { EncryptionState } from '../../../main/contract/index.ts';
+  import type { DiskEncryption } from '../../../main/contract/index.ts';
+  import { indicatorOf } from './indicator.ts';
   import { t } from './messages.ts';
 
-  const ICONS = { on: ShieldCheck, off: ShieldOff, unknown: ShieldQuestionMark };
+  const ICONS = { data: ShieldCheck, on: ShieldCheck, off: ShieldOff, unknown: ShieldQuestionMark };
 
-  const { state = 'unknown' }: { state: EncryptionState | undefined } = $props();
+  const { encryption }: { encryption: DiskEncryption | undefined } = $props();
+  const state = $derived(indicatorOf(encryption));
   const Icon = $derived(ICONS[state]);
   const label = $derived(t('state', { state }));
 </script>

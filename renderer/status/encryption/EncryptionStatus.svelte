@@ -1,7 +1,8 @@
 <script lang="ts">
-  /** This device's disk encryption, in the status panel. */
+  /** This device's encryption, in the status panel. */
   import { getApp } from '../../context/app.svelte.ts';
   import EncryptionAdvice from './EncryptionAdvice.svelte';
+  import { indicatorOf } from './indicator.ts';
   import { t } from './messages.ts';
 
   const app = getApp();
@@ -12,7 +13,7 @@
   <section>
     <h3>{t('heading')}</h3>
     <details>
-      <summary data-testid="own-encryption">{t('state', { state: encryption.state })}</summary>
+      <summary data-testid="own-encryption">{t('state', { state: indicatorOf(encryption) })}</summary>
       <EncryptionAdvice {encryption} />
     </details>
   </section>

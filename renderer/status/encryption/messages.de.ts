@@ -5,22 +5,38 @@ export default {
   encryption: {
     heading: 'Falls dieser Computer verloren geht',
     state: `{ $state ->
+      [data] Daten verschlüsselt
       [on] Festplatte verschlüsselt
-      [off] Festplatte nicht verschlüsselt
+      [off] Nicht verschlüsselt
      *[unknown] Verschlüsselung unbekannt
     }`,
     stateOf: '{ $state }: { $name }',
     meaning: `{ $state ->
+      [data] Ringleaf verschlüsselt die Daten dieses Teams auf dem Computer. Solange er ausgeschaltet ist, lassen sie sich nur mit seiner Passphrase, seinem Schlüsselbund oder seinen Entsperrwörtern lesen.
       [on] Solange der Computer ausgeschaltet ist, lässt sich seine Festplatte nur mit Passwort oder Schlüssel lesen.
       [off] Das System schützt die Festplatte nicht. Rechnen Sie damit, dass ein Finder die Einträge des Teams lesen kann.
      *[unknown] Ringleaf kann nicht feststellen, ob das System die Festplatte mit den Einträgen des Teams verschlüsselt.
     }`,
+    otherFiles: `{ $disk ->
+      [on] Das System verschlüsselt außerdem die ganze Festplatte.
+      [off] Die Festplatte selbst ist nicht verschlüsselt. Exporte, andere Dateien und Spuren von früher können lesbar sein.
+     *[unknown] Exporte, andere Dateien und Spuren von früher können lesbar sein, falls das System die Festplatte nicht verschlüsselt.
+    }`,
+    dataPlain: 'Die Verschlüsselung von Ringleaf ist ausgeschaltet.',
+    dataAdvice: 'Schalten Sie sie auf dem Computer in den Einstellungen ein. Ringleaf 0.4 braucht zuvor ein Update.',
+    converting: `{ $to ->
+      [encrypted] Die Daten auf { $name } werden verschlüsselt …
+     *[plain] Die Verschlüsselung auf { $name } wird entfernt …
+    }`,
+    convertingHint: 'Lassen Sie dieses Fenster offen: Ihre Eingaben werden danach gespeichert.',
+    conversionFailed: 'Die Umstellung der Verschlüsselung wurde nicht abgeschlossen.',
+    dismiss: 'Schließen',
     reported: 'Vom Computer gemeldet am { $time }.',
     notReported: 'Es liegt keine Meldung vor. Ein Computer sendet sie, wenn auf ihm Ringleaf 0.4 oder neuer läuft.',
     steps: `{ $system ->
-      [windows] Unter Windows einschalten
-      [macos] Unter macOS einschalten
-     *[linux] Unter Linux einschalten
+      [windows] Oder unter Windows die ganze Festplatte verschlüsseln
+      [macos] Oder unter macOS die ganze Festplatte verschlüsseln
+     *[linux] Oder unter Linux die ganze Festplatte verschlüsseln
     }`,
     firstStep: `{ $system ->
       [windows] Suchen Sie im Startmenü nach „Geräteverschlüsselung“ oder „BitLocker verwalten“.

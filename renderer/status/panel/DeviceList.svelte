@@ -40,7 +40,7 @@
             ? t('awayFor', { span: formatDuration(lastHeardMs) })
             : t(liveness === 'alive' ? 'here' : 'away')}
         </span>
-        <EncryptionIcon state={encryption?.state} />
+        <EncryptionIcon {encryption} />
       </li>
     {/each}
   </ul>

@@ -10,7 +10,7 @@ import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
 const stage = setStage(2);
-const LABELS = { on: 'Disk encrypted', off: 'Disk not encrypted', unknown: 'Disk encryption unknown' };
+const LABELS = { on: 'Disk encrypted', off: 'Not encrypted', unknown: 'Encryption unknown' };
 
 test("Status and Team show each disk's encryption, also after a removal", TIMEOUT, async () => {
   let members: MemberInfo[] = [];

@@ -25,6 +25,7 @@ const ON_COMPUTERS = [
   'answerDoor',
   'answerEverywhere',
   'closeDoor',
+  'dataEncryption',
   'door',
   'edit',
   'edits',

@@ -1,16 +1,17 @@
 <script lang="ts">
-  /** A device's disk encryption in Team, as a button that opens the explanation. */
+  /** A device's encryption in Team, as a button that opens the explanation. */
   import type { MemberInfo } from '../../../main/contract/index.ts';
   import { writerAt, writerText } from '../../client/writer.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import EncryptionAdvice from './EncryptionAdvice.svelte';
   import EncryptionIcon from './EncryptionIcon.svelte';
+  import { indicatorOf } from './indicator.ts';
   import { t } from './messages.ts';
 
   const { member }: { member: MemberInfo } = $props();
   const { encryption, status } = $derived(member);
   const name = $derived(writerText(writerAt(member)));
-  const title = $derived(t('state', { state: encryption?.state ?? 'unknown' }));
+  const title = $derived(t('state', { state: indicatorOf(encryption) }));
   let isOpen = $state(false);
 </script>
 
@@ -21,7 +22,7 @@
   aria-label={t('stateOf', { state: title, name })}
   onclick={() => (isOpen = true)}
 >
-  <EncryptionIcon state={encryption?.state} />{title}
+  <EncryptionIcon {encryption} />{title}
 </button>
 <Dialog open={isOpen} {title} description={name} onClose={() => (isOpen = false)}>
   <EncryptionAdvice {encryption} isFormer={status === 'left' || status === 'removed'} />

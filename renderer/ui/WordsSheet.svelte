@@ -1,12 +1,16 @@
 <script lang="ts">
-  /** Shows recovery words, and provides the sheet that is printed instead of the page. */
+  /** Shows secret words, and provides the sheet that is printed instead of the page. */
   import { Portal } from 'bits-ui';
-  import { getApp } from '../../context/app.svelte.ts';
-  import { exactTime } from '../../ui/time.ts';
-  import { t } from './messages.ts';
+  import type { Snippet } from 'svelte';
+  import { exactTime } from './time.ts';
 
-  const { words }: { words: readonly string[] } = $props();
-  const app = getApp();
+  interface Props {
+    words: readonly string[];
+    testid: string;
+    /** The content of the printed sheet. It receives the list of words. */
+    sheet: Snippet<[list: Snippet]>;
+  }
+  const { words, testid, sheet }: Props = $props();
   const createdAt = new Date().toISOString();
 </script>
 
@@ -16,16 +20,11 @@
   </ol>
 {/snippet}
 
-<div data-testid="recovery-words">{@render list()}</div>
+<div data-testid={testid}>{@render list()}</div>
 <Portal>
   <article data-print-sheet="words">
     <header>{exactTime(createdAt)}</header>
-    <h1>{t('sheetTitle', { team: app.status?.team?.name ?? '' })}</h1>
-    <p>{t('wordsKeep')}</p>
-    {@render list()}
-    <h2>{t('sheetLost')}</h2>
-    <p>{t('sheetSteps')}</p>
-    <p>{t('sheetLimits')}</p>
+    {@render sheet(list)}
   </article>
 </Portal>
 
