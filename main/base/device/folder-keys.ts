@@ -6,7 +6,7 @@
  * The other keys are retired, and stay while an archived store needs them. `identity.recovery` is a copy of the key
  * file's contents, encrypted with the folder's data key, so that the unlock words restore the same member:
  *
- *     "RINGREC1" │ key check in hex 32 │ nonce 24 │ ciphertext │ tag 16
+ *     "RINGREC1" │ key check in hex 32 │ the check again 32 │ nonce 24 │ ciphertext │ tag 16
  *
  * The copy exists only while the key file holds its data key.
  */
@@ -31,7 +31,9 @@ import { KEY_FILE } from './new-identity.ts';
 
 const LOCK_DIR = 'lock';
 const MAGIC = Buffer.from('RINGREC1');
-const HEADER_BYTES = MAGIC.length + 32;
+const HEADER_BYTES = MAGIC.length + 64;
+/** The repetition reveals a damaged check, which would refuse the right key. */
+const CHECKS = /^([0-9a-f]{32})\1$/;
 const ARCHIVE = /^store\.[a-z]+-\d+$/;
 
 interface DataKeys {
@@ -180,7 +182,11 @@ export class FolderKeys {
     if (key === undefined) return;
     const contents = encodeContents(identity, this.#file.dataKeys);
     if ((await readCopy(this.#dataDir, key))?.equals(contents) === true) return;
-    const bytes = Buffer.concat([MAGIC, Buffer.from(key.check), key.cipher('files').encrypt(contents, MAGIC)]);
+    const bytes = Buffer.concat([
+      MAGIC,
+      Buffer.from(key.check.repeat(2)),
+      key.cipher('files').encrypt(contents, MAGIC),
+    ]);
     await writeDurably(join(this.#dataDir, RECOVERY_FILE), bytes, { mode: 0o600 });
   }
 }
@@ -190,7 +196,7 @@ export async function folderKeyCheck(dataDir: string): Promise<string | undefine
   const [ofStore] = (await encryptedStores(dataDir, (name) => name === STORE_DIR)).keys();
   if (ofStore !== undefined) return ofStore;
   const copy = await readIfExists(join(dataDir, RECOVERY_FILE));
-  return copy && Buffer.from(copy).toString('latin1', MAGIC.length, HEADER_BYTES);
+  return copy && CHECKS.exec(Buffer.from(copy).toString('latin1', MAGIC.length, HEADER_BYTES))?.[1];
 }
 
 /** Whether a start must open the key file before the store. */

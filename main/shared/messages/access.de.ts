@@ -15,9 +15,9 @@ export default {
     unlockWordCount: 'Es sind 12 Entsperrwörter, und Sie haben { $count } eingegeben.',
     unlockWordUnknown: 'Wort { $position } ist kein Entsperrwort. Prüfen Sie die Schreibweise.',
     notRecoveryWords:
-      'Das sieht nach den Entsperrwörtern eines Computers aus. Geben Sie die Notfallwörter des Teams ein und vergleichen Sie mit dem Blatt.',
+      'Das sieht nach den Entsperrwörtern eines Computers aus. Geben Sie die Notfallwörter des Teams ein. Falls Sie das getan haben, stimmt ein Wort nicht.',
     notUnlockWords:
-      'Das sieht nach den Notfallwörtern eines Teams aus. Geben Sie die Entsperrwörter dieses Computers ein und vergleichen Sie mit dem Blatt.',
+      'Das sieht nach den Notfallwörtern eines Teams aus. Geben Sie die Entsperrwörter dieses Computers ein. Falls Sie das getan haben, stimmt ein Wort nicht.',
     wordsMistyped: 'Ein Wort oder die Reihenfolge stimmt nicht. Vergleichen Sie mit dem Blatt.',
     wordsRefused:
       'Diese Wörter gelten hier nicht. Sie wurden widerrufen, gehören zu einem anderen Team oder sind vertippt.',

@@ -12,9 +12,9 @@ export const t = translator('accessErrors', {
   unlockWordCount: 'There are 12 unlock words, and you entered { $count }.',
   unlockWordUnknown: 'Word { $position } is not an unlock word. Check its spelling.',
   notRecoveryWords:
-    'These look like the unlock words of a computer. Enter the recovery words of the team, and compare them with the sheet.',
+    'These look like the unlock words of a computer. Enter the recovery words of the team. If you did, a word is wrong.',
   notUnlockWords:
-    'These look like the recovery words of a team. Enter the unlock words of this computer, and compare them with the sheet.',
+    'These look like the recovery words of a team. Enter the unlock words of this computer. If you did, a word is wrong.',
   wordsMistyped: 'A word is wrong, or the order is. Compare them with the sheet.',
   wordsRefused: 'These words are not valid here. They were revoked, belong to another team, or are mistyped.',
 });

@@ -43,6 +43,8 @@ export type WrappedKey =
     };
 
 export const WRAPPED_BYTES_MAX = 4_096;
+/** The largest file of each version. */
+const BYTES_MAX: Readonly<Record<number, number>> = { 1: 1_024, 2: WRAPPED_BYTES_MAX };
 
 /** 128 MiB and about half a second: OWASP's minimum, and already noticeable at startup. */
 const COST: ScryptCost = { log2N: 17, r: 8, p: 1 };
@@ -75,10 +77,10 @@ export function versionOf(wrapped: Uint8Array): number {
 /** Returns `undefined` if the file is damaged or has a newer format. */
 export function readWrapped(bytes: Uint8Array): WrappedKey | undefined {
   const { byteLength } = bytes;
-  if (!isWrapped(bytes) || byteLength < PARAMS_AT + CHECK_BYTES || byteLength > WRAPPED_BYTES_MAX) return undefined;
-  const body = bytes.subarray(0, byteLength - CHECK_BYTES);
-  if (!checkOf(body).equals(bytes.subarray(byteLength - CHECK_BYTES)) || ![1, 2].includes(versionOf(body)))
+  if (!isWrapped(bytes) || byteLength < PARAMS_AT + CHECK_BYTES || byteLength > (BYTES_MAX[versionOf(bytes)] ?? 0))
     return undefined;
+  const body = bytes.subarray(0, byteLength - CHECK_BYTES);
+  if (!checkOf(body).equals(bytes.subarray(byteLength - CHECK_BYTES))) return undefined;
   if (body[BY_AT] === BY_PASSPHRASE) return ofPassphrase(body);
   return body[BY_AT] === BY_KEYCHAIN ? ofKeychain(body) : undefined;
 }

@@ -73,7 +73,7 @@ test('SC-13 authenticated parts resist change, and excessive cost is refused', a
     ),
   );
   for (const [version, by, log2N, r, p] of [
-    [2, 1, 10, 1, 1],
+    [3, 1, 10, 1, 1],
     [1, 2, 10, 1, 1],
     [1, 1, 9, 1, 1],
     [1, 1, 19, 1, 1],

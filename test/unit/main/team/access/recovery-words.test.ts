@@ -27,7 +27,7 @@ test('an error names the mistake, and quotes no word', async () => {
   for (const [typed, message] of [
     ['legal winner', 'There are 12 recovery words, and you entered 2.'],
     [SHEET.replace('sausage', 'sosage'), 'Word 6 is not a recovery word. Check its spelling.'],
-    [SHEET.replace('yellow', 'year'), 'A word is wrong, or the order is. Compare them with the sheet.'],
+    [SHEET.replace('yellow', 'you'), 'A word is wrong, or the order is. Compare them with the sheet.'],
   ] as const)
     await assert.rejects(keyOf(typed), { code: 'BAD_REQUEST', message });
 });

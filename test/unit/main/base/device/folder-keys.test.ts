@@ -1,0 +1,85 @@
+import assert from 'node:assert/strict';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { test, type TestContext } from 'node:test';
+import { FolderKeys, readDataKeys } from '../../../../../main/base/device/folder-keys.ts';
+import { newDataKey } from '../../../../../main/base/formats/printed-words.ts';
+import { ArchivedStores } from '../../../../../main/exchange/backup/archive.ts';
+import { newIdentity } from '../../../../../p2p/libp2p/keys/identity.ts';
+import { openStore } from '../../../../../storage/index.ts';
+import { answering, KEYCHAIN, openersOf, protectionOf } from '../../../p2p/libp2p/openers.ts';
+import { encryptEmptyFolder, PASSPHRASE } from './encrypted-folder.ts';
+
+async function encrypted(t: TestContext) {
+  const dir = mkdtempSync(join(tmpdir(), 'ringleaf-keys-'));
+  let keys: FolderKeys | undefined;
+  t.after(async () => {
+    await keys?.close();
+    rmSync(dir, { recursive: true, force: true });
+  });
+  const reopen = async (by = PASSPHRASE): Promise<FolderKeys> => {
+    await keys?.close();
+    return (keys = await FolderKeys.open(dir, openersOf(by)));
+  };
+  return { dir, key: await encryptEmptyFolder(dir), reopen };
+}
+
+const versionOf = (...path: readonly string[]) => readFileSync(join(...path))[7];
+
+test('the data key survives a new protection and a new identity, and is never unprotected', async (t) => {
+  const { dir, key, reopen } = await encrypted(t);
+  let keys = await reopen();
+  await assert.rejects(keys.protect(null), { code: 'BAD_REQUEST' });
+  await keys.protect(protectionOf(KEYCHAIN));
+  assert.equal(versionOf(await keys.replace(await newIdentity(), 'removed')), 1);
+  assert.equal(versionOf(dir, 'identity.key'), 2);
+  keys = await reopen(KEYCHAIN);
+  assert.equal(keys.dataKey?.check, key.check);
+  await keys.setDataKey(undefined);
+  assert.equal(versionOf(dir, 'identity.key'), 1);
+  await keys.protect(null);
+  await assert.rejects(keys.setDataKey(key), { code: 'BAD_REQUEST' });
+  await keys.close();
+  assert.deepEqual(readdirSync(dir).toSorted(), ['identity.key', 'identity.key.removed-1']);
+});
+
+test('archives open after encryption is switched off and on again', async (t) => {
+  const { dir, key, reopen } = await encrypted(t);
+  await (await openStore({ dir: join(dir, 'store.left-1') })).close();
+  await (await openStore({ dir: join(dir, 'store.left-2'), key })).close();
+  for (const next of [undefined, await newDataKey(), undefined]) {
+    await (await reopen()).setDataKey(next);
+    const archives = new ArchivedStores(dir, await reopen());
+    for (const folder of ['store.left-1', 'store.left-2']) await (await archives.open(folder)).close();
+    if (next !== undefined) assert.equal((await readDataKeys(dir, next)).at(-1)?.check, key.check);
+  }
+  await assert.rejects(new ArchivedStores(dir, { dataKeys: [] }).open('store.left-2'), /other unlock words/);
+  const keys = await reopen();
+  await assert.rejects(keys.protect(null), /store\.left-2/);
+  rmSync(join(dir, 'store.left-2'), { recursive: true });
+  await keys.protect(null);
+});
+
+test('a start repairs a damaged copy of the keys', async (t) => {
+  const { dir, reopen } = await encrypted(t);
+  const path = join(dir, 'identity.recovery');
+  const intact = readFileSync(path);
+  for (const damaged of [Buffer.alloc(0), Buffer.from(intact).fill('0', 8, 40), intact.subarray(0, -1)]) {
+    writeFileSync(path, damaged);
+    await reopen();
+    assert.notDeepEqual(readFileSync(path), damaged);
+  }
+});
+
+test('the folder is locked without its store, and a key that changes during the prompt is refused', async (t) => {
+  const { dir, reopen } = await encrypted(t);
+  const keys = await reopen();
+  await assert.rejects(FolderKeys.open(dir, answering(PASSPHRASE)), { code: 'STORE_LOCKED' });
+  const passphrase = async (): Promise<string> => {
+    await keys.setDataKey(undefined);
+    await keys.close();
+    return PASSPHRASE;
+  };
+  await assert.rejects(FolderKeys.open(dir, { ...answering(), passphrase }), /changed while/);
+});
