@@ -7,7 +7,8 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import type { Mutation } from '../../../../p2p/ports.ts';
-import { openStore } from '../../../../storage/index.ts';
+import { codec, openStore, stored } from '../../../contract/tested-store.ts';
+import { CRC_BYTES } from '../../../../storage/base/envelope.ts';
 import { systemKey } from '../../../../storage/base/keyspace.ts';
 import { putOperation } from '../../../../storage/level/database.ts';
 import { createLevel } from '../../../../storage/level/level.ts';
@@ -47,10 +48,10 @@ async function earlierStore(dir: string, parts: number, bytes = PART_BYTES): Pro
         : mutation.kind === 'object'
           ? wholeObject(mutation)
           : assert.fail();
-    await level.put(key, value ?? assert.fail());
+    await level.put(stored(key), codec.storedValue(stored(key), value?.subarray(CRC_BYTES) ?? assert.fail()));
   }
   await level.put(systemKey('schema'), putOperation(systemKey('schema'), Buffer.from('1')).value ?? assert.fail());
-  await level.del(systemKey('counters'));
+  await level.del(stored(systemKey('counters')));
   await level.compactRange(Buffer.of(0), Buffer.of(0xff));
   await level.close();
 }

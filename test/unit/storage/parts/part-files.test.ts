@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
-import { openStore } from '../../../../storage/index.ts';
+import { openStore, stored } from '../../../contract/tested-store.ts';
 import { fileKey, systemKey } from '../../../../storage/base/keyspace.ts';
 import { createLevel } from '../../../../storage/level/level.ts';
 import { soon } from '../../../cluster/harness/member-harness.ts';
@@ -225,7 +225,9 @@ test('ST-158 the sweep removes orphans, keeps files in use, and reports missing 
   const [missing = ''] = partFilesOf(dir).filter((path) => path !== unlisted);
   await before.close();
   const level = createLevel(dir);
-  await level.batch([fileKey(unlisted.slice(-24)), systemKey('counters')].map((key) => ({ type: 'del', key })));
+  await level.batch(
+    [fileKey(unlisted.slice(-24)), systemKey('counters')].map((key) => ({ type: 'del', key: stored(key) })),
+  );
   await level.close();
   rmSync(missing);
   mkdirSync(join(dir, 'parts', 'ff'), { recursive: true });

@@ -1,7 +1,7 @@
 /** Keeps a store open until it is killed. With `write`, it rewrites eight parts and prints each acknowledged write. */
 import { writeSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
-import { openStore } from '../../../../storage/index.ts';
+import { openStore } from '../../../contract/tested-store.ts';
 import { partBytes, putPart } from './part-samples.ts';
 
 const [dir = '', mode] = process.argv.slice(2);
