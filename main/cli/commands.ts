@@ -376,6 +376,18 @@ The setting is saved. "ringleaf start --keep-everything" switches it on at each 
     options: ['words', 'wide'],
     load: async () => (await import('./team/team-commands.ts')).members,
   }),
+  defineCommand('encrypt', {
+    // Further arguments reach the handler, which refuses them without quoting them.
+    words: '[ACTION] …',
+    does: 'show or switch the encryption of the data folder',
+    more: `  ringleaf encrypt       show whether the data folder is encrypted, and what stays plain
+  ringleaf encrypt on    print the unlock words, read them back from standard input, and encrypt
+  ringleaf encrypt off   decrypt
+
+With --json and empty input, "on" only prints the words. Repeat it with the words as input.`,
+    isBulk: (call) => call.words.length > 0,
+    load: async () => (await import('./team/encrypt-command.ts')).encrypt,
+  }),
   defineCommand('encryption', {
     does: 'show which devices have an encrypted disk',
     load: async () => (await import('./team/encryption-command.ts')).encryption,

@@ -39,6 +39,7 @@ const BY_ERROR: Readonly<Record<ErrorCode, ExitCode>> = {
   CANNOT_LISTEN: 4,
   KEYCHAIN_UNAVAILABLE: 4,
   TEAM_UNAVAILABLE: 4,
+  CONVERTING: 4,
   NOT_YET: 4,
   INTERNAL: 5,
 };

@@ -27,7 +27,7 @@ export interface DataEncryptionAnswer extends DataEncryption {
   readonly words?: string;
 }
 
-/** While a conversion runs, other calls than `status` and those above fail with `TEAM_UNAVAILABLE`. */
+/** While a conversion runs, other calls than `status` and those above fail with `CONVERTING`, and have no effect. */
 export interface Conversion {
   readonly to: 'encrypted' | 'plain';
   /** From 0 to 100. */

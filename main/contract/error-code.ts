@@ -16,6 +16,7 @@ export type ErrorCode =
   | 'QUORUM_UNREACHABLE'
   | 'NO_TEAM'
   | 'TEAM_UNAVAILABLE'
+  | 'CONVERTING'
   | 'STORE_READ_ONLY'
   | 'QUARANTINED'
   | 'ALREADY_IN_TEAM'

@@ -73,7 +73,7 @@ export interface UploadProgress {
 }
 
 export interface Readiness {
-  readonly status: 'ready' | 'no-team' | 'removed' | 'quarantined' | 'read-only' | 'no-quorum';
+  readonly status: 'ready' | 'no-team' | 'removed' | 'quarantined' | 'read-only' | 'no-quorum' | 'converting';
   /** Why the member is not ready. */
   readonly message?: string;
 }

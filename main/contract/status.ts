@@ -4,6 +4,7 @@ import type { ActivityPage } from './activity.ts';
 import type { Closing } from './closing.ts';
 import type { BackupSummary } from './daily-backups.ts';
 import type { Conversion } from './data-encryption.ts';
+import type { WindowKeys } from './desktop.ts';
 import type { AccessInfo } from './device.ts';
 import type { DoctorReport } from './doctor-report.ts';
 import type { DiskEncryption } from './encryption.ts';
@@ -116,6 +117,8 @@ export interface Status {
   readonly warnings: readonly string[];
   /** @internal `warnings` in translatable form, in the same order. Not sent over HTTP or to phones. */
   readonly warningPhrases?: readonly (Phrase | string)[];
+  /** @internal Absent unless this device is or was encrypted. Not sent over HTTP or to phones. */
+  readonly windowKeys?: WindowKeys;
   /** Present if there are any. */
   readonly setAside?: readonly SetAsideStore[];
   /** Present if the caller is a phone, which may make fewer calls than the desktop window. */

@@ -24,6 +24,7 @@ export default {
     QUORUM_UNREACHABLE: 'Zu wenige Geräte sind erreichbar.',
     NO_TEAM: 'Dieses Gerät ist in keinem Team.',
     STORE_READ_ONLY: 'Dieses Gerät kann zurzeit nicht speichern.',
+    CONVERTING: 'Dieser Computer ver- oder entschlüsselt gerade seine Daten.',
     TEAM_UNAVAILABLE: 'Dieses Team ist nicht geöffnet.',
     QUARANTINED: 'Dieses Gerät ist gesperrt, weil anderswo eine Kopie seines Datenordners läuft.',
     ALREADY_IN_TEAM: 'Dieses Gerät ist bereits in einem Team.',

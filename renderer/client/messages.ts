@@ -21,6 +21,7 @@ export const t = translator('client', {
   QUORUM_UNREACHABLE: 'Too few devices are reachable.',
   NO_TEAM: 'This device is in no team.',
   STORE_READ_ONLY: 'This device cannot save at the moment.',
+  CONVERTING: 'This computer is encrypting or decrypting its data.',
   TEAM_UNAVAILABLE: 'This team is not open.',
   QUARANTINED: 'This device is locked, because a copy of its data folder runs elsewhere.',
   ALREADY_IN_TEAM: 'This device is in a team already.',

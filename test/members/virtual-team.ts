@@ -15,7 +15,7 @@ import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promi
 import { generateKeyPairFromSeed, privateKeyToProtobuf } from '@libp2p/crypto/keys';
 import { parseStartOptions } from '../../main/base/device/options.ts';
 import { isReader } from '../../main/base/engine/access.ts';
-import type { Parts } from '../../main/base/engine/engine.ts';
+import type { DeviceKey, Parts } from '../../main/base/engine/engine.ts';
 import type { Log } from '../../main/base/runtime/scope.ts';
 import type { ApiEvent, CallName, Params, Result } from '../../main/contract/index.ts';
 import type { Teams } from '../../main/exchange/other-teams/calls.ts';
@@ -24,6 +24,7 @@ import type { TeamDispatches } from '../../main/server/api/team-dispatch.ts';
 import { openMember } from '../../main/server/member/member.ts';
 import { partsWith } from '../../main/server/member/parts.ts';
 import { DEFAULT_CONFIG, type NodeConfig, type Store } from '../../p2p/index.ts';
+import { saveKeyCheck } from '../../storage/key-check.ts';
 import { PATIENCE_MS } from '../patience.ts';
 import { SeededRandom } from '../sim/world/random.ts';
 import { VirtualClock } from '../virtual-time.ts';
@@ -55,6 +56,7 @@ const POLL_MS = 250;
 const AWAKE_MS = 3_000;
 /** Node's names for a pending turn, a file operation and a call to a worker thread. */
 const WORK = /^(Immediate|FSReq|CloseReq|MessagePort)/;
+const KEYCHAIN = { seal: async (secret: Uint8Array) => secret, open: async (sealed: Uint8Array) => sealed };
 
 export class VirtualTeam {
   readonly clock = new VirtualClock();
@@ -113,9 +115,21 @@ export class VirtualTeam {
     const parts: Parts = {
       ...real,
       ...this.network.partsFor(name),
-      openStore: async (dir) => this.#disks.open(dir),
+      // Rows in memory are never encrypted. A store's folder only names its key.
+      openStore: async (dir, key) => {
+        const store = this.#disks.open(dir);
+        saveKeyCheck(dir, key?.check);
+        return store;
+      },
+      conversion: {
+        ...real.conversion,
+        async convertStore({ from, to, toKey }) {
+          cpSync(join(from, 'disk'), join(to, 'disk'));
+          saveKeyCheck(to, toKey?.check);
+        },
+      },
       probeEncryption: async () => ({ state: 'unknown', system: null }),
-      openKey: (...args) => this.#track(openKey(...args)),
+      openKey: (...args) => this.#track(openKey(...args)).then((key) => this.#tracking(key)),
       newIdentity: () => this.#track(newIdentity()),
     };
     return this.#adapt?.(parts, name) ?? parts;
@@ -215,6 +229,15 @@ export class VirtualTeam {
       assert.ok(this.clock.fireNext() || this.#runs > runs, 'the work waits, but no timer is set');
   }
 
+  #tracking(key: DeviceKey): DeviceKey {
+    const real = { ...key };
+    return Object.assign<DeviceKey, Partial<DeviceKey>>(key, {
+      protect: (protection) => this.#track(real.protect(protection)),
+      setDataKey: (dataKey) => this.#track(real.setDataKey(dataKey)),
+      close: () => this.#track(real.close()),
+    });
+  }
+
   #track<T>(work: Promise<T>): Promise<T> {
     this.#unlisted += 1;
     return work.finally(() => (this.#unlisted -= 1));
@@ -262,6 +285,24 @@ export class Device {
     return this.#team.run(this.member.dispatch.call(name, params));
   }
 
+  /** Protects the key with a keychain, and converts the data folder. Returns the unlock words of a new key. */
+  async setEncryption(enabled: boolean): Promise<string | undefined> {
+    await this.call('protectKey', { keychain: true });
+    const { words } = await this.call('setDataEncryption', { enabled });
+    if (words !== undefined) await this.call('setDataEncryption', { enabled, words });
+    const state = await this.conversionEnded();
+    assert.deepEqual([state.error, state.enabled], [null, enabled]);
+    return words;
+  }
+
+  conversionEnded(): Promise<Result<'dataEncryption'>> {
+    return this.#team.until(async () => {
+      const state = await this.call('dataEncryption', {});
+      assert.equal(state.converting, null, state.error?.message ?? 'still converting');
+      return state;
+    });
+  }
+
   /** @param args Further options of `ringleaf start`. */
   async start(args: readonly string[] = []): Promise<void> {
     assert.ok(!this.isRunning, `${this.name} is running already`);
@@ -269,10 +310,10 @@ export class Device {
     const release = this.release ?? CURRENT;
     const parts = this.#parts.get(release) ?? this.#partsOf(release);
     this.#parts.set(release, parts);
-    const openStore: Parts['openStore'] = async (dir) => (this.#store = await parts.openStore(dir));
+    const openStore: Parts['openStore'] = async (dir, key) => (this.#store = await parts.openStore(dir, key));
     const options = { ...release.parseStartOptions([...argv, ...args], {}), listen: [] };
     const log: Log = (level, message) => void (level === 'error' && !this.#isCrashing && this.errors.push(message));
-    const keys = { passphrase: () => assert.fail('the key has no passphrase'), keychain: undefined };
+    const keys = { passphrase: () => assert.fail('the key has no passphrase'), keychain: KEYCHAIN };
     const teamsFor = (): Partial<Teams> => ({ copies: () => (this.#copies ??= this.#startCopies()) });
     const teams = { id: this.name, all: { teamsFor } as unknown as TeamDispatches };
     this.#copies = undefined;

@@ -11,6 +11,7 @@ import { COUNT_CALLS, type CountsHost } from '../../data/counts/calls.ts';
 import { DEVICE_CALLS, type DeviceHost } from '../../base/device/calls.ts';
 import { EDITING_CALLS, type EditingHost } from '../../exchange/working-copies/calls.ts';
 import type { Call } from '../../base/engine/call.ts';
+import { ENCRYPTION_CALLS, type EncryptionHost } from '../encryption/calls.ts';
 import { EXPORT_CALLS, type ExportsHost } from '../../exchange/exports/calls.ts';
 import { FILE_TEXT_CALLS, type FileTextHost } from '../../exchange/file-text/calls.ts';
 import { FILE_CALLS, type FilesHost } from '../../data/files/calls.ts';
@@ -47,6 +48,7 @@ export type CallHost = AccessHost &
   InboxHost &
   DeviceHost &
   EditingHost &
+  EncryptionHost &
   ExportsHost &
   FilesHost &
   FileTextHost &
@@ -106,6 +108,7 @@ const DECLARED = {
   ...TEAM_LIST_CALLS,
   ...TEAM_COPY_CALLS,
   ...DEVICE_CALLS,
+  ...ENCRYPTION_CALLS,
   ...TOKEN_CALLS,
   ...STATUS_CALLS,
 };

@@ -21,6 +21,7 @@ import type { CountedRead } from '../../base/formats/entity-tags.ts';
 import { checkParams } from '../../base/formats/schemas.ts';
 import { readCounted, withMoves } from '../../data/moves/reads.ts';
 import { conditionalParams, putKey } from '../../data/records/conditions.ts';
+import type { CallGate } from '../encryption/gate.ts';
 import type { Metrics } from '../status/metrics.ts';
 import { CALLS, type CallHost } from './calls.ts';
 import { expandTokens, packTokens } from './packed-tokens.ts';
@@ -28,6 +29,7 @@ import { expandTokens, packTokens } from './packed-tokens.ts';
 /** The member as the API sees it, with or without a team. `member/` implements it. */
 export type Backend = CallHost & {
   readonly metrics: Metrics;
+  readonly gate: CallGate;
   /** Subscribes to the events that features emit. Returns a function that unsubscribes. */
   onEvent(handler: (event: ApiEvent) => void): () => void;
 };
@@ -78,16 +80,19 @@ export interface BytesRead {
 
 export function createDispatch(backend: Backend): Dispatch {
   const { clock } = backend.scope;
+  const { gate } = backend;
   const measured = async <T>(name: CallName, run: () => T | Promise<T>): Promise<T> => {
     const startMs = clock.nowMs();
     let code = 'OK';
     try {
+      gate.enter(name);
       return await run();
     } catch (thrown) {
-      const error = fromDiskError(thrown);
+      const error = gate.explain(fromDiskError(thrown));
       ({ code } = errorBody(error));
       throw error;
     } finally {
+      gate.leave();
       backend.metrics.observeCall(name, code, (clock.nowMs() - startMs) / 1_000);
     }
   };
@@ -127,8 +132,14 @@ export function createDispatch(backend: Backend): Dispatch {
       measured('put', () =>
         withWholeTokens(checkParams(conditionalParams, params), (whole) => putKey(backend, whole, value)),
       ),
-    engine,
-    session: () => backend.session,
+    engine() {
+      gate.check();
+      return engine();
+    },
+    session() {
+      gate.check();
+      return backend.session;
+    },
     links: backend.links,
     tokens: backend.tokens,
     onEvent: (handler, isHidden) => subscribe(backend, handler, isHidden),

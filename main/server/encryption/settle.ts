@@ -20,7 +20,7 @@ import type { Conversion } from '../../contract/index.ts';
 import { INDEX_DIR } from '../../data/search/search.ts';
 
 export type Direction = Conversion['to'];
-export type KeyHolder = Pick<DeviceKey, 'dataKey' | 'setDataKey'>;
+type KeyHolder = Pick<DeviceKey, 'dataKey' | 'setDataKey'>;
 
 interface State {
   readonly to: Direction;
@@ -60,9 +60,12 @@ export async function commit(dataDir: string, to: Direction): Promise<void> {
 }
 
 /** Call this before `settleConversion`, which removes the evidence. */
-export async function interruptedConversion(dataDir: string, { dataKey }: KeyHolder): Promise<Interrupted | undefined> {
+export async function interruptedConversion(
+  dataDir: string,
+  key: DataKey | undefined,
+): Promise<Interrupted | undefined> {
   const state = await stateOf(dataDir);
-  return state?.isCommitted === false ? { to: state.to, key: dataKey } : undefined;
+  return state?.isCommitted === false ? { to: state.to, key } : undefined;
 }
 
 /**
@@ -105,10 +108,13 @@ export async function replaceOriginals(dataDir: string, { dataKey }: KeyHolder):
 export async function cleanUp(dataDir: string, deviceKey: KeyHolder): Promise<void> {
   const state = await stateOf(dataDir);
   if (state === undefined) return;
-  await rm(stagingOf(dataDir).root, WHOLE);
+  const { root, folders } = stagingOf(dataDir);
+  // A start without the key file skips `replaceOriginals`, and the copies may be all that is left.
+  if (state.isCommitted && ((await unlessMissing(readdir(folders))) ?? []).length > 0)
+    throw new Error(`${root} holds data that is not in place yet.`);
+  await rm(root, WHOLE);
   await syncFolder(dataDir);
-  // This also runs without a key in memory, because a save that reported a failure may have reached the disk.
-  if (isPlain(state)) await deviceKey.setDataKey(undefined);
+  if (isPlain(state) && deviceKey.dataKey !== undefined) await deviceKey.setDataKey(undefined);
   await rm(join(dataDir, nameOf(state)), WHOLE);
   await syncFolder(dataDir);
 }

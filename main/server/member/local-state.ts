@@ -10,15 +10,16 @@
  * the same member.
  */
 import { join } from 'node:path';
-import { rm } from 'node:fs/promises';
 import type { MemberRecord, Store, Team, WritesOfActor } from '../../../p2p/index.ts';
-import { readIfExists, archivePath, STORE_DIR } from '../../base/device/data-dir.ts';
+import { archivePath, STORE_DIR } from '../../base/device/data-dir.ts';
 import type { TeamCredentials, DeviceKey, Identity, Parts } from '../../base/engine/engine.ts';
 import type { Log } from '../../base/runtime/scope.ts';
 import { CREDENTIALS_FILE, CREDENTIALS_ROW, formerTeam } from '../../base/device/new-identity.ts';
 import { ArchivedStores } from '../../exchange/backup/archive.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
-import { writeDurably } from '../../base/disk/durable.ts';
+import { unlessMissing } from '../../base/disk/local-file.ts';
+import type { DataFiles } from '../../base/runtime/data-files.ts';
+import { DamagedFileError } from '../../base/runtime/frames.ts';
 import { messageOf } from '../../shared/message-of.ts';
 
 export interface LocalStateInit {
@@ -28,6 +29,7 @@ export interface LocalStateInit {
   /** Already open. Its lock keeps other processes out of the whole data folder. */
   readonly store: Store;
   readonly key: DeviceKey;
+  readonly files: DataFiles;
 }
 
 /** Delay between attempts to create a new store. */
@@ -56,7 +58,7 @@ export class LocalState {
   private constructor(init: LocalStateInit) {
     this.#init = init;
     this.#store = init.store;
-    this.setAside = new ArchivedStores(init.dataDir);
+    this.setAside = new ArchivedStores(init.dataDir, init.key);
   }
 
   static async open(init: LocalStateInit): Promise<LocalState> {
@@ -105,7 +107,7 @@ export class LocalState {
     this.#credentials = credentials;
     // The store is authoritative. If this copy fails, `remember` writes it again later.
     await this.#writes
-      .run(() => writeDurably(this.#credentialsPath, credentials.bytes, { mode: 0o600 }))
+      .run(() => this.#init.files.replace(this.#credentialsPath, credentials.bytes, { mode: 0o600 }))
       .catch((error: unknown) => this.#init.log('warn', 'The charter file could not be written.', { err: error }));
   }
 
@@ -113,7 +115,7 @@ export class LocalState {
   async remember(records: readonly MemberRecord[], statements: Uint8Array): Promise<void> {
     await this.#writes.run(async () => {
       if (this.#credentials === undefined) return;
-      await writeDurably(
+      await this.#init.files.replace(
         this.#credentialsPath,
         this.#init.parts.introduce(this.#credentials, records, statements).bytes,
         { mode: 0o600 },
@@ -130,7 +132,7 @@ export class LocalState {
     const { team } = this.#credentials ?? {};
     this.#credentials = undefined;
     // Remove the file first. With the file and an empty store, the device would rejoin the team.
-    await this.#writes.run(() => rm(this.#credentialsPath, { force: true }));
+    await this.#writes.run(() => this.#init.files.remove(this.#credentialsPath));
     const aside = isOnlyHere ? await this.#offerStore('left', team?.name ?? null) : await this.#freshStore('left');
     this.#warnings = [];
     this.#departure = {
@@ -179,6 +181,14 @@ export class LocalState {
     await this.#store.close();
   }
 
+  /** Opens the store again after a conversion, with the key that is now in effect. */
+  async reopen(): Promise<void> {
+    const { dataDir, parts, files } = this.#init;
+    // The conversion has reported a failure to close.
+    await this.close().catch(() => undefined);
+    this.#store = await parts.openStore(join(dataDir, STORE_DIR), files.key);
+  }
+
   async #find(): Promise<void> {
     const { parts, log } = this.#init;
     const left = await formerTeam(this.#store);
@@ -192,7 +202,11 @@ export class LocalState {
         `The store belonged to another key than this device's. It was set aside: ${aside}. ${HOW_TO_READ}`,
       ];
     }
-    const bytes = await readIfExists(this.#credentialsPath);
+    const bytes = await unlessMissing(this.#init.files.read(this.#credentialsPath)).catch((error: unknown) => {
+      if (!(error instanceof DamagedFileError)) throw error;
+      log('warn', 'The charter file is damaged.');
+      return undefined;
+    });
     const kept = bytes && parts.readCredentials(bytes, this.identity);
     if (kept === undefined) return;
     await this.take(parts.reenter(kept, this.identity));
@@ -218,7 +232,7 @@ export class LocalState {
     const dir = join(this.#init.dataDir, STORE_DIR);
     await this.#store.close();
     const aside = await this.#untilDone(() => archivePath(dir, why));
-    this.#store = await this.#untilDone(() => this.#init.parts.openStore(dir));
+    this.#store = await this.#untilDone(() => this.#init.parts.openStore(dir, this.#init.files.key));
     this.#former = undefined;
     this.#init.log('warn', 'A store was set aside.', { aside, why });
     return aside;

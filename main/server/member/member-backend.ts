@@ -17,6 +17,8 @@ import type {
   NewInvite,
   Params,
   PhoneRegistry,
+  PlainPlace,
+  Status,
   TeamInfo,
 } from '../../contract/index.ts';
 import type { Certificate } from '../api/tls/certificate.ts';
@@ -40,6 +42,7 @@ import type { NewTeam } from '../../team/calls.ts';
 import { KEY_FILE } from '../../base/device/new-identity.ts';
 import { PairingGuest } from '../../team/pairing-guest.ts';
 import type { NameChange } from '../../base/device/own-names.ts';
+import { WindowKeyring } from '../../base/device/window-keys.ts';
 import { peerWarnings } from '../../base/device/peer-address.ts';
 import type { ArchivedStores } from '../../exchange/backup/archive.ts';
 import { DailyBackups } from '../../exchange/backup/daily/daily-backups.ts';
@@ -51,10 +54,16 @@ import type { TeamSession } from './team-session.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import type { SettingsFile } from '../../base/device/settings-file.ts';
+import { isRunning } from '../../shared/jobs.ts';
+import type { CallGate } from '../encryption/gate.ts';
+import type { Interrupted } from '../encryption/settle.ts';
+import { EncryptionSwitch } from '../encryption/switch.ts';
+import { statusFrom } from '../status/status.ts';
 
 export interface BackendInit extends Omit<LifecycleInit, 'backups' | 'trace' | 'onStarted'> {
   readonly phonesFile: Pick<SettingsFile<unknown>, 'unreadable'>;
   readonly tokensFile: TokensFile;
+  readonly interrupted: Interrupted | undefined;
   /** `undefined` if no keychain is available. */
   readonly keychain: Keychain | undefined;
   /** `undefined` for a member that was started outside a `MemberGroup`. */
@@ -63,6 +72,7 @@ export interface BackendInit extends Omit<LifecycleInit, 'backups' | 'trace' | '
 
 export interface MemberBackend extends Backend {
   readonly scope: Scope;
+  readonly isConverting: boolean;
   /** @throws ApiError `NO_TEAM`, also after this device was removed. */
   readonly activeSession: TeamSession;
   /** Records the address of the HTTP server, and the certificate whose warnings the status shows. */
@@ -81,6 +91,8 @@ export async function openBackend(scope: Scope, init: BackendInit): Promise<Memb
 class LocalBackend implements MemberBackend {
   readonly scope: Scope;
   readonly metrics: Metrics;
+  readonly encryption: EncryptionSwitch;
+  readonly gate: CallGate;
   readonly editing: Editing;
   readonly backups: DailyBackups;
   readonly activity: ActivityLog;
@@ -101,15 +113,21 @@ class LocalBackend implements MemberBackend {
   readonly #pairingGuest: PairingGuest;
   readonly #lifecycle: TeamLifecycle;
   readonly #entering: Entering;
+  readonly #windowKeys: WindowKeyring;
   readonly #renames = new SerialQueue();
   #certificate: Certificate | undefined;
   #http: string | undefined;
+  /** The last status before a conversion stopped the session. The device is still in its team. */
+  #suspended: Status | undefined;
+  /** The calls of `createTeam` and `join` that are running. */
+  #entries = 0;
 
   constructor(scope: Scope, init: BackendInit) {
     this.onEvent = init.onEvent;
     this.#init = init;
     const { parts, options, localState, names, log } = init;
     this.scope = scope;
+    this.#windowKeys = new WindowKeyring(scope.files);
     this.phones = init.phones;
     this.version = init.version;
     this.dataDir = options.dataDir;
@@ -173,6 +191,22 @@ class LocalBackend implements MemberBackend {
       lifecycle: this.#lifecycle,
       namePerson: (person) => this.rename({ person, samePerson: false }),
     });
+    this.encryption = this.#openSwitch();
+    this.gate = this.encryption.gate;
+  }
+
+  get isConverting(): boolean {
+    return this.encryption.converting !== undefined;
+  }
+
+  status(): Status {
+    const { converting } = this.encryption;
+    const windowKeys = this.#windowKeys.keys;
+    return {
+      ...(this.#suspended ?? statusFrom(this)),
+      ...(converting && { converting }),
+      ...(windowKeys && { windowKeys }),
+    };
   }
 
   /** @throws ApiError `NO_TEAM`. */
@@ -217,11 +251,14 @@ class LocalBackend implements MemberBackend {
   }
 
   async protectKey(choice: KeyChoice): Promise<AccessInfo> {
-    await this.#init.localState.key.protect(await protectionOf(choice, this.#init.keychain));
+    const protection = await protectionOf(choice, this.#init.keychain);
+    await this.encryption.changeKey(() => this.#init.localState.key.protect(protection));
     return this.access();
   }
 
   async resume(): Promise<void> {
+    await this.encryption.cleanUp();
+    await this.#windowKeys.load();
     await this.#lifecycle.resume();
     const { names, log } = this.#init;
     if (names.formerPerson !== undefined) {
@@ -246,7 +283,7 @@ class LocalBackend implements MemberBackend {
 
   team(): TeamInfo | undefined {
     const { session } = this.#lifecycle;
-    return session && infoOf(session.credentials);
+    return this.#suspended?.team ?? (session && infoOf(session.credentials));
   }
 
   founder(): MemberId | undefined {
@@ -258,7 +295,7 @@ class LocalBackend implements MemberBackend {
   }
 
   membership(): MembershipInfo | undefined {
-    return this.#lifecycle.membership();
+    return this.#suspended?.membership ?? this.#lifecycle.membership();
   }
 
   counts(): StoreCounts {
@@ -271,6 +308,7 @@ class LocalBackend implements MemberBackend {
     return [
       ...(standing?.status === 'removed' ? [removedPhrase(standing)] : []),
       ...localState.warnings,
+      ...this.encryption.warnings,
       ...peerWarnings(options.peers),
       ...(this.#certificate?.warnings() ?? []),
       ...this.phones.warnings(),
@@ -301,11 +339,11 @@ class LocalBackend implements MemberBackend {
   }
 
   async createTeam(choices: NewTeam): Promise<TeamInfo> {
-    return infoOf(await this.#entering.create(choices));
+    return this.#enter(() => this.#entering.create(choices));
   }
 
   async join(invitation: Params<'join'>): Promise<TeamInfo> {
-    return infoOf(await this.#entering.join(invitation));
+    return this.#enter(() => this.#entering.join(invitation));
   }
 
   pairingGuest(): PairingGuest {
@@ -333,6 +371,52 @@ class LocalBackend implements MemberBackend {
 
   leave(choice: Required<Params<'leave'>>): Promise<LeaveResult> {
     return this.#lifecycle.leave(choice);
+  }
+
+  async #enter(enter: () => Promise<TeamCredentials>): Promise<TeamInfo> {
+    // Pairing joins without a call.
+    this.gate.check();
+    this.#entries += 1;
+    return infoOf(await enter().finally(() => (this.#entries -= 1)));
+  }
+
+  #openSwitch(): EncryptionSwitch {
+    const { parts, localState, interrupted } = this.#init;
+    const lifecycle = this.#lifecycle;
+    return new EncryptionSwitch(this.scope, {
+      dataDir: this.dataDir,
+      disk: parts.conversion,
+      deviceKey: localState.key,
+      interrupted,
+      activity: () => {
+        const isLeaving = lifecycle.isLeaving || this.membership()?.status === 'leaving';
+        if (this.#entries > 0 || isLeaving || lifecycle.renewing !== undefined) return 'busy';
+        const hasJob = lifecycle.session?.jobs.list().some(isRunning) === true;
+        return hasJob || this.backups.state().running !== undefined ? 'jobRunning' : undefined;
+      },
+      plainOutside: async () => {
+        const mirrors = (await lifecycle.session?.mirrors.list()) ?? [];
+        const places = mirrors.map(({ dir }): PlainPlace => ({ kind: 'mirror', path: dir }));
+        const { dir, encrypted } = this.backups.state();
+        return dir === null || encrypted ? places : [...places, { kind: 'backups', path: dir }];
+      },
+      suspend: async () => {
+        this.#suspended = statusFrom(this);
+        await this.#windowKeys.keepCurrent();
+        await lifecycle.end();
+        await localState.close();
+      },
+      resume: async () => {
+        await this.#windowKeys.load();
+        await lifecycle.end();
+        await localState.reopen();
+        await lifecycle.resume();
+        // Watchers subscribe to the new engine before it hears from other devices.
+        lifecycle.emitTeam();
+        await this.online();
+        this.#suspended = undefined;
+      },
+    });
   }
 
   async #rename(change: NameChange): Promise<void> {

@@ -137,10 +137,10 @@ export function openMember(
     await makeDataDir(dataDir).catch(async (error: unknown) => {
       throw new StartError(5, `The data folder ${dataDir} cannot be used: ${await explainFolderError(dataDir, error)}`);
     });
-    const { store, key, setStoreOwner } = await openFolder(scope, options, asking, parts);
+    const { store, key, interrupted, setStoreOwner } = await openFolder(scope, options, asking, parts);
     const machine = options.machine ?? (await machineId(dataDir));
     const names = await OwnNames.open(scope.files, options);
-    const localState = await LocalState.open({ dataDir, parts, log, store, key });
+    const localState = await LocalState.open({ dataDir, parts, log, store, key, files: scope.files });
     setStoreOwner(localState);
     const place = await openPlace(scope.files, options, localState.store, key.identity.signer.member, log);
     const phonesFile = await openPhonesFile(scope.files);
@@ -149,6 +149,7 @@ export function openMember(
       parts,
       options,
       localState,
+      interrupted,
       names,
       phones,
       phonesFile,

@@ -13,7 +13,7 @@ import { codeOf } from '../../base/disk/local-file.ts';
 import type { DeviceKey, Parts } from '../../base/engine/engine.ts';
 import { StartError } from '../../base/engine/start-error.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
-import { settleConversion } from '../encryption/settle.ts';
+import { type Interrupted, interruptedConversion, settleConversion } from '../encryption/settle.ts';
 import { explainFolderError } from '../status/folder.ts';
 import { onUnlocked } from './compile-cache.ts';
 
@@ -22,6 +22,7 @@ type StoreOwner = Pick<Store, 'close'>;
 interface OpenFolder {
   readonly store: Store;
   readonly key: DeviceKey;
+  readonly interrupted: Interrupted | undefined;
   /** Makes the scope close this owner, which may replace the store. */
   readonly setStoreOwner: (owner: StoreOwner) => void;
 }
@@ -46,6 +47,7 @@ export async function openFolder(
   let key = unlocked;
   scope.onStop(async () => key?.close());
   onUnlocked(dataDir);
+  const interrupted = await interruptedConversion(dataDir, unlocked?.dataKey).catch(cannotOpen);
   const dataKey = unlocked && (await settleConversion(dataDir, unlocked).catch(cannotOpen));
   scope.files.use(dataKey);
 
@@ -55,7 +57,7 @@ export async function openFolder(
   const replaceKey = unlocked && (async () => unlocked.replace(await parts.newIdentity(), 'former'));
   if (newIdentity) await takeNewIdentity(dataDir, store, replaceKey);
   key ??= await openKey();
-  return { store, key, setStoreOwner: (owner) => void (storeOwner = owner) };
+  return { store, key, interrupted, setStoreOwner: (owner) => void (storeOwner = owner) };
 }
 
 export function inUse(dataDir: string): StartError {

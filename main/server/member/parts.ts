@@ -17,7 +17,9 @@ import { decodeInvite, encodeInvite, InviteInvalidError } from '../../../p2p/lib
 import type { NetLog } from '../../../p2p/libp2p/log.ts';
 import { PairingDiscovery } from '../../../p2p/libp2p/discovery/pairing-discovery.ts';
 import { randomBytes } from 'node:crypto';
-import { openStore } from '../../../storage/index.ts';
+import { statfs } from 'node:fs/promises';
+import { isWrapped } from '../../../p2p/libp2p/keys/wrapped-key.ts';
+import { bytesToConvert, convertStore, keyCheckOf, openStore } from '../../../storage/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { withoutKept } from '../../team/access/kept-writes.ts';
 import { joinAdvicePhrase } from '../../base/formats/dial-messages.ts';
@@ -39,6 +41,14 @@ const netIdentities = new WeakMap<Signer, NetIdentity>();
 
 const fixedParts: Omit<Parts, 'clock' | 'foundTeam' | 'openMembership'> = {
   openStore: (dir, key) => openStore({ dir, ...(key && { key }) }),
+
+  conversion: {
+    convertStore,
+    bytesToConvert,
+    freeBytes: (dir) => statfs(dir).then(({ bavail, bsize }) => bavail * bsize),
+    keyCheckOf,
+    isKeyProtected: isWrapped,
+  },
 
   probeEncryption: (dir, signal) => probeEncryption(realSystem(signal), dir),
 

@@ -150,7 +150,7 @@ export class TeamLifecycle {
     }
   }
 
-  /** Ends the session of a removed member that is about to take a new identity. */
+  /** Ends the session, before the store is converted or a removed member takes a new identity. */
   async end(): Promise<void> {
     const former = this.#session;
     this.#session = undefined;

@@ -274,7 +274,7 @@ async function openEngines(scope: Scope, init: SessionInit, team: OpenTeam) {
     withOrigins(withPackingLevel(withPeople(withKeptTimes(guarded), people), level), level),
     () => folderMoves.routes,
   );
-  const received = await ReceivedMarkers.open(marking, store, dataDir);
+  const received = await ReceivedMarkers.open(marking, store, scope.files);
   network.start();
 
   const newFollower = sharedFollowing(membership.ownership);

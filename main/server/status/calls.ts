@@ -8,9 +8,10 @@ import { defineCalls, engineOf } from '../../base/engine/call.ts';
 import { bucket, integer, KEYS_LIMIT_MAX, noParams, optional, pageLimit } from '../../base/formats/schemas.ts';
 import type { ActivityLog } from './activity.ts';
 import { memberReport, type ReportSource } from './member-report.ts';
-import { statusFrom, type StatusSource } from './status.ts';
+import type { StatusSource } from './status.ts';
 
-export type StatusHost = StatusSource & ReportSource & { readonly activity: Pick<ActivityLog, 'page'> };
+export type StatusHost = StatusSource &
+  ReportSource & { readonly activity: Pick<ActivityLog, 'page'>; status(): Status };
 
 // The HTTP bodies leave out phrases, which are for the window only. `JSON.stringify` omits undefined fields.
 export const STATUS_CALLS = defineCalls<StatusHost>()({
@@ -21,14 +22,18 @@ export const STATUS_CALLS = defineCalls<StatusHost>()({
       method: 'GET',
       path: '/v1/status',
       summary: 'Read the status of this member',
-      body: (status) => ({ ...status, closing: { ...status.closing, phrases: undefined }, warningPhrases: undefined }),
+      body: ({ windowKeys: _, ...status }) => ({
+        ...status,
+        closing: { ...status.closing, phrases: undefined },
+        warningPhrases: undefined,
+      }),
     },
-    phone: (status, { name, isReadOnly }) => ({
+    phone: ({ windowKeys: _, ...status }, { name, isReadOnly }) => ({
       ...withoutSetup(status),
       teamAccess: { ...status.teamAccess, kept: 0, ...(isReadOnly && { own: 'reader' }) },
       phone: { name },
     }),
-    handle: statusFrom,
+    handle: (host) => host.status(),
   },
   commandLine: { needs: 'reader', params: noParams, handle: (host) => ({ ...ownCommand(), dataDir: host.dataDir }) },
   doctor: {

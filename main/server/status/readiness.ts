@@ -4,12 +4,15 @@ import type { Engine } from '../../base/engine/engine.ts';
 import type { Readiness } from '../../contract/http.ts';
 
 export interface ReadinessSource {
+  readonly isConverting?: boolean;
   counts(): StoreCounts;
   engine(): Engine | undefined;
 }
 
 /** The messages name no team, device or path, because `/readyz` needs no token. */
 export function readinessOf(source: ReadinessSource): Readiness {
+  if (source.isConverting === true)
+    return { status: 'converting', message: 'This member is encrypting or decrypting its data.' };
   const engine = source.engine();
   const status = engine?.standing().status;
   if (status === 'removed') return { status, message: 'This member was removed from its team.' };

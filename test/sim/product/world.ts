@@ -1,7 +1,7 @@
 /** The devices of a run, what each has received, and what people keep outside the team. */
 import { createHash } from 'node:crypto';
 import { generateKeyPairFromSeed } from '@libp2p/crypto/keys';
-import type { Parts } from '../../../main/base/engine/engine.ts';
+import type { DeviceKey, Parts } from '../../../main/base/engine/engine.ts';
 import { identityOf } from '../../../p2p/libp2p/keys/identity.ts';
 import { loadRelease } from '../../members/releases.ts';
 import { type Device, formTeam, type Release, type VirtualTeam } from '../../members/virtual-team.ts';
@@ -196,6 +196,7 @@ export class World {
 
   #adapt(parts: Parts, name: string): Parts {
     const refuse = () => Promise.reject(new Error('the key comes from the seed'));
+    let dataKey: DeviceKey['dataKey'];
     return {
       ...parts,
       probeEncryption: async () => ({ state: this.encrypted.has(name) ? 'on' : 'off', system: 'linux' }),
@@ -208,10 +209,21 @@ export class World {
         const fake = fakeSigner(real.peerId);
         // Recovery words sign with a real key.
         const verify: typeof fake.verify = (...signed) => fake.verify(...signed) || real.signer.verify(...signed);
-        return { identity: { signer: { ...fake, verify } }, protectedBy: null, protect: refuse, replace: refuse };
+        return {
+          identity: { signer: { ...fake, verify } },
+          protectedBy: 'keychain',
+          get dataKey() {
+            return dataKey;
+          },
+          dataKeys: [],
+          setDataKey: async (next) => void (dataKey = next),
+          protect: async () => undefined,
+          replace: refuse,
+          close: async () => undefined,
+        };
       },
-      openStore: async (dir) => {
-        const store = await parts.openStore(dir);
+      openStore: async (dir, key) => {
+        const store = await parts.openStore(dir, key);
         return {
           ...store,
           commit: (batch) => {

@@ -235,7 +235,7 @@ export function sendError(response: ServerResponse, error: unknown): void {
   }
   const body = errorBody(error);
   if (body.code === 'UNAUTHORIZED') response.setHeader('WWW-Authenticate', 'Bearer');
-  if (body.code === 'OVERLOADED') response.setHeader('Retry-After', '1');
+  if (body.code === 'OVERLOADED' || body.code === 'CONVERTING') response.setHeader('Retry-After', '1');
   const bytes = Buffer.from(JSON.stringify(body));
   const { req: request } = response;
   setBytes(response, statusOf(body.code), JSON_TYPE, bytes);

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { CALL_NAMES, CALLS } from '../../../../../main/server/api/calls.ts';
 import { type Backend, createDispatch } from '../../../../../main/server/api/dispatch.ts';
+import { CallGate } from '../../../../../main/server/encryption/gate.ts';
 import type { Exchange } from '../../../../../main/server/api/http/exchange.ts';
 import { allRoutes } from '../../../../../main/server/api/http/routes/index.ts';
 import type { Access } from '../../../../../main/contract/index.ts';
@@ -13,7 +14,12 @@ function memberWith(access: Access, status = 'up') {
     standing: () => ({ status, access }),
     members: () => [{ access: 'admin', record: { status: 'up', name: 'Office', person: 'Ada' } }],
   };
-  const backend = { scope: testScope(), engine: () => engine, metrics: { observeCall: () => undefined } };
+  const backend = {
+    scope: testScope(),
+    engine: () => engine,
+    gate: new CallGate(),
+    metrics: { observeCall: () => undefined },
+  };
   return createDispatch(backend as unknown as Backend);
 }
 

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createDispatch, type Backend } from '../../../../../main/server/api/dispatch.ts';
+import { CallGate } from '../../../../../main/server/encryption/gate.ts';
 import { errorBody } from '../../../../../main/contract/api-error.ts';
 import type { ApiEvent, ServerFrame } from '../../../../../main/contract/index.ts';
 import { openSession } from '../../../../../main/server/api/socket/frames.ts';
@@ -36,6 +37,7 @@ function fakeMember(answer: (command: Command) => Outcome) {
   const backend = {
     memberId: 'm1',
     engine: () => (state.inTeam ? engine : undefined),
+    gate: new CallGate(),
     metrics: { observeCall: () => undefined },
     activity,
     scope: { clock },

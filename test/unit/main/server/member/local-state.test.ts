@@ -7,6 +7,7 @@ import { test, type TestContext } from 'node:test';
 import { realParts } from '../../../../../main/server/member/parts.ts';
 import { STORE_DIR } from '../../../../../main/base/device/data-dir.ts';
 import { CREDENTIALS_FILE } from '../../../../../main/base/device/new-identity.ts';
+import { DataFiles } from '../../../../../main/base/runtime/data-files.ts';
 import { LocalState } from '../../../../../main/server/member/local-state.ts';
 import { keyRef } from '../../../../../p2p/ring/position.ts';
 import { answering } from '../../../p2p/libp2p/openers.ts';
@@ -20,7 +21,14 @@ const newDir = (): Promise<string> => mkdtemp(join(tmpdir(), 'ringleaf-seat-'));
 async function seatedIn(dataDir: string, context: TestContext): Promise<LocalState> {
   const key = await realParts.openKey(dataDir, answering());
   const store = await realParts.openStore(join(dataDir, STORE_DIR));
-  const localState = await LocalState.open({ dataDir, parts: realParts, log: () => undefined, store, key });
+  const localState = await LocalState.open({
+    dataDir,
+    parts: realParts,
+    log: () => undefined,
+    store,
+    key,
+    files: new DataFiles(dataDir),
+  });
   context.after(async () => {
     await localState.close();
     await rm(dataDir, { recursive: true, force: true });

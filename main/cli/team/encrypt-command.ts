@@ -1,0 +1,92 @@
+/** The `encrypt` command. The words are never an argument, which the shell's history and the process list would show. */
+import { text } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { standardInput } from '../../base/device/standard-input.ts';
+import { toUtf8 } from '../../base/formats/utf8-body.ts';
+import type { Conversion, DataEncryption, PlainPlace } from '../../contract/index.ts';
+import { CliError, type ExitCode, jobError } from '../exit-codes.ts';
+import type { Invocation } from '../invocation.ts';
+
+const POLL_MS = 200;
+const WORDS = 12;
+const PLACES: Readonly<Record<PlainPlace['kind'], string>> = {
+  archive: 'an earlier store',
+  damagedTables: 'damaged database files',
+  formerKey: 'a former device key',
+  workingCopies: 'working copies',
+  opened: 'opened files',
+  mirror: 'a mirror',
+  backups: 'backups without a passphrase',
+};
+
+export async function encrypt(call: Invocation): Promise<ExitCode> {
+  switch (call.words.join(' ')) {
+    case '':
+      return call.print(await call.api.dataEncryption({}), describe);
+    case 'on':
+      return switchOn(call);
+    case 'off':
+      return follow(call, await call.api.setDataEncryption({ enabled: false }), false);
+    default:
+      throw new CliError(1, 'ACTION is "on" or "off"; "on" reads the unlock words from standard input');
+  }
+}
+
+async function switchOn(call: Invocation): Promise<ExitCode> {
+  const offer = await call.api.setDataEncryption({ enabled: true });
+  if (offer.words === undefined) return follow(call, offer, true);
+  const { isTTY } = standardInput();
+  // With --json the output is one document, so a program gets the words from a run without input.
+  if (!call.json) {
+    call.warn("write this computer's unlock words on paper; they are not the team's recovery words");
+    call.out(`${offer.words}\n`);
+    if (isTTY) call.warn('type the twelve words from your paper, then press Enter');
+  }
+  const words = call.json && isTTY ? '' : await readWords();
+  if (words.trim() !== '') return follow(call, await call.api.setDataEncryption({ enabled: true, words }), true);
+  if (call.json) return call.print(offer, describe);
+  throw new CliError(1, 'nothing is encrypted yet: repeat the command with the words on standard input');
+}
+
+async function readWords(): Promise<string> {
+  const input = standardInput();
+  if (!input.isTTY) return text(toUtf8(input, undefined));
+  let typed = '';
+  for await (const line of input) {
+    typed += String(line);
+    if (String(line).trim() === '' || (typed.match(/\p{L}+/gu) ?? []).length >= WORDS) break;
+  }
+  return typed;
+}
+
+/** Ctrl+C ends the command, and the conversion goes on. */
+async function follow(call: Invocation, first: DataEncryption, enabled: boolean): Promise<ExitCode> {
+  const show = (line: string): void => void (process.stderr.isTTY && process.stderr.write(`\r\x1b[K${line}`));
+  let state = first;
+  try {
+    while (state.converting !== null && state.error === null) {
+      show(progressOf(state.converting));
+      await sleep(POLL_MS);
+      state = await call.api.dataEncryption({});
+    }
+  } finally {
+    show('');
+  }
+  if (state.error !== null) throw jobError(state.error);
+  if (state.enabled !== enabled) throw new CliError(4, 'the conversion did not finish; repeat the command');
+  return call.print(state, describe);
+}
+
+function describe({ enabled, converting, error, obstacle, staysPlain }: DataEncryption): string {
+  const lines = [
+    converting === null ? `the data folder is ${enabled ? '' : 'not '}encrypted` : progressOf(converting),
+    ...(error === null ? [] : [error.message]),
+    ...(obstacle === null || enabled ? [] : [obstacle.error.message]),
+    ...staysPlain.map(({ kind, path }) => `not covered by encryption: ${path} (${PLACES[kind]})`),
+  ];
+  return `${lines.join('\n')}\n`;
+}
+
+function progressOf({ to, percent }: Conversion): string {
+  return `${to === 'encrypted' ? 'encrypting' : 'decrypting'}: ${percent}%`;
+}
