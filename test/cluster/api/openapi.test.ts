@@ -93,6 +93,8 @@ test('responses fit the document: without a team', TIMEOUT, async () => {
   await send('DELETE /v1/neighbours/asked');
   await send('PUT /v1/names', { body: { name: 'Desk', person: 'Anna Berg' } });
   await send('PUT /v1/key-protection', { body: { passphrase: null } });
+  await send('GET /v1/data-encryption');
+  await send('PUT /v1/data-encryption', { body: { enabled: false } });
 });
 
 test('responses fit the document: the team', TIMEOUT, async () => {

@@ -24,6 +24,17 @@ export const DEVICE_OPERATIONS: Readonly<Record<string, Operation>> = {
       await world.settle();
     },
   },
+  /** Encrypts or decrypts the data folder, which changes nothing that people see. */
+  convert: {
+    weight: 1,
+    isForAll: true,
+    async run({ world, device }) {
+      if (!device.isRunning || device.release !== undefined) skip();
+      const { enabled, obstacle } = await device.call('dataEncryption', {});
+      await (obstacle === null ? device.setEncryption(!enabled) : skip());
+      await world.settle();
+    },
+  },
   /** The device is lost for good, after the founder has received its work. Other devices may be apart. */
   'remove-device': {
     weight: 1,

@@ -31,6 +31,8 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
     '1 ada join-older; 4 ada create shop/N4.md; 5 cleo separate; 6 ada move t4 shop/A.md; 7 cleo move t4 shop/B.md; 8 cleo edit t4; 9 ada edit t4; 10 ada heal; 11 cleo update; 12 cleo move t4 shop/C.md',
   'a large file outlives the history of its former key':
     '4 ada upload shop/a/N4.png; 5 ben separate; 6 ada delete t4; 7 ben move t4 shop/A.png; 8 ada empty-trash; 9 ada collect',
+  'an import is undone after its device was encrypted, and has crashed':
+    '4 ada create shop/N4.json; 5 ada import-by-title t4; 6 ada convert; 7 ada crash; 8 ada start; 9 ada undo 5; 10 ada convert; 11 ben edit t4',
   'a row is imported by title and as new, despite crashes':
     '4 ada create shop/N4.json; 5 ada import-by-title t4 crash=1; 6 ben import-as-new t4 crash=1; 7 ben undo 6; 8 ada undo 5',
   'a sheet renames a row despite a crash, and a link and a late edit follow':

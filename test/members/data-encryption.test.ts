@@ -1,0 +1,157 @@
+/** The switch that encrypts a data folder, among whole members. */
+import assert from 'node:assert/strict';
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test, type TestContext } from 'node:test';
+import type { Parts } from '../../main/base/engine/engine.ts';
+import { newDataKey, wordsOf } from '../../main/base/formats/printed-words.ts';
+import { CALLS } from '../../main/server/api/calls.ts';
+import { readinessOf } from '../../main/server/status/readiness.ts';
+import { keyCheckOf } from '../../storage/key-check.ts';
+import { TIMEOUT } from '../patience.ts';
+import { findPlainText } from '../plain-text.ts';
+import { type Device, formTeam, VirtualTeam } from './virtual-team.ts';
+
+const NAME = { bucket: 'notes', key: 'Zanzibarite' };
+
+const put = (device: Device) =>
+  device.call('put', { ...NAME, value: 'text', encoding: 'utf8', contentType: 'text/plain' });
+const offer = async (device: Device) => (await device.call('setDataEncryption', { enabled: true })).words!;
+const confirm = (device: Device, words: string) => device.call('setDataEncryption', { enabled: true, words });
+
+/** Starts encrypting a store whose copy takes a minute. */
+async function slowConversion(t: TestContext) {
+  const adapt = (parts: Parts): Parts => ({
+    ...parts,
+    conversion: {
+      ...parts.conversion,
+      async convertStore(options) {
+        options.onProgress?.(1, 2);
+        await parts.clock.sleep(60_000, options.signal);
+        options.signal?.throwIfAborted();
+        await parts.conversion.convertStore(options);
+      },
+    },
+  });
+  const { team, ada } = await formTeam(t, ['ada'], { adapt });
+  await ada.call('protectKey', { keychain: true });
+  const words = await offer(ada);
+  await confirm(ada, words);
+  await team.until(async () => assert.ok((await ada.call('dataEncryption', {})).converting!.percent > 0));
+  return { team, ada, words };
+}
+
+test('only the words that were shown start a conversion', TIMEOUT, async (t) => {
+  const ada = await new VirtualTeam(t).add('ada');
+  await assert.rejects(offer(ada), /Protect the key/);
+  await ada.call('protectKey', { keychain: true });
+  const before = readdirSync(ada.dataDir);
+  const [first, second] = await Promise.all([offer(ada), offer(ada)]);
+  assert.match(first, /^(?:[a-z]+ ){11}[a-z]+$/);
+  assert.equal(second, first);
+  await assert.rejects(confirm(ada, wordsOf(await newDataKey())), /not the unlock words/);
+  assert.deepEqual(readdirSync(ada.dataDir), before);
+  await ada.stop();
+  await ada.start();
+  await assert.rejects(confirm(ada, first), /Discard them/);
+
+  const words = (await ada.setEncryption(true))!;
+  assert.equal(await offer(ada), undefined);
+  assert.equal((await confirm(ada, words)).enabled, true);
+  await assert.rejects(confirm(ada, first), /not the unlock words/);
+  await assert.rejects(ada.call('protectKey', { passphrase: null }), { code: 'BAD_REQUEST' });
+  await ada.setEncryption(false);
+  assert.notEqual(await offer(ada), words);
+  await ada.call('protectKey', { passphrase: null });
+});
+
+test('phones and scoped tokens cannot reach the switch', () => {
+  for (const { phone, scoped } of [CALLS.dataEncryption, CALLS.setDataEncryption])
+    assert.equal(phone ?? scoped, undefined);
+});
+
+test('a converting member stays in its team, and refuses other calls', TIMEOUT, async (t) => {
+  const { team, ada, words } = await slowConversion(t);
+  const status = await ada.call('status', {});
+  assert.deepEqual([status.team?.name, status.membership?.status, status.converting?.to], ['Test', 'up', 'encrypted']);
+  assert.equal(readinessOf(ada.member.backend).status, 'converting');
+  for (const refused of [
+    () => put(ada),
+    () => ada.call('leave', {}),
+    () => ada.call('createTeam', { name: 'Other' }),
+    () => ada.call('protectKey', { passphrase: null }),
+    () => ada.call('setDataEncryption', { enabled: false }),
+    async () => ada.member.dispatch.session(),
+    async () => ada.member.dispatch.engine(),
+  ])
+    await assert.rejects(refused, { code: 'CONVERTING' });
+  assert.equal((await confirm(ada, words)).enabled, false);
+  await team.until(() => put(ada));
+  assert.equal((await ada.call('dataEncryption', {})).enabled, true);
+  assert.ok(ada.events.some((event) => event.type === 'dataEncryption' && event.converting === null));
+  assert.ok(ada.events.some(({ type }) => type === 'put'));
+  assert.deepEqual(ada.errors, []);
+});
+
+test('a stop aborts a conversion, and the next start reports it and accepts the same words', TIMEOUT, async (t) => {
+  const { team, ada, words } = await slowConversion(t);
+  const startMs = team.clock.nowMs();
+  await ada.stop();
+  assert.ok(team.clock.nowMs() - startMs < 1_000);
+  await ada.start();
+  assert.match((await ada.call('status', {})).warnings.join(), /Encrypting was interrupted/);
+  assert.equal(await ada.setEncryption(true), words);
+  assert.deepEqual((await ada.call('status', {})).warnings, []);
+});
+
+test('a conversion needs free space and no running job', TIMEOUT, async (t) => {
+  let free = 0;
+  const adapt = (parts: Parts): Parts => ({
+    ...parts,
+    conversion: { ...parts.conversion, freeBytes: async () => free },
+  });
+  const { ada } = await formTeam(t, ['ada'], { adapt });
+  await ada.call('protectKey', { keychain: true });
+  await assert.rejects(offer(ada), { code: 'STORE_READ_ONLY', message: /Free another \d+ MB/ });
+  free = Infinity;
+  const words = await offer(ada);
+  t.mock.method(ada.member.backend.activeSession.jobs, 'list', () => [{ state: 'running' }]);
+  assert.equal((await ada.call('dataEncryption', {})).obstacle?.reason, 'jobRunning');
+  await assert.rejects(confirm(ada, words), { code: 'OVERLOADED' });
+});
+
+test('a reader encrypts, and its stores stay encrypted after leaving and removal', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada']);
+  await ada.call('enableAccess', { enabled: true });
+  const ben = await team.join('ben', ada, { access: 'reader' });
+  await put(ada);
+  writeFileSync(join(ben.dataDir, '.ringleaf-0123456789ab.tmp'), NAME.key);
+  await ben.setEncryption(true);
+  await team.until(() => ben.call('get', NAME));
+  const rejoin = async () => ben.call('join', { invite: (await ada.call('invite', {})).invite });
+  await ben.call('leave', {});
+  await team.until(rejoin);
+  await team.until(async () => assert.equal(ben.member.backend.membership()?.status, 'up'));
+  await ada.call('removeMember', { member: ben.member.backend.memberId });
+  await team.until(async () => assert.equal(ben.member.backend.membership()?.status, 'removed'));
+  await rejoin();
+  for (const name of ['store', 'store.left-1', 'store.removed-1']) assert.ok(keyCheckOf(join(ben.dataDir, name)), name);
+  assert.deepEqual((await ben.call('dataEncryption', {})).staysPlain, []);
+  assert.deepEqual(findPlainText(ben.dataDir, [NAME.key, 'firstStatus']), []);
+});
+
+test('the state lists what stays plain', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada']);
+  await put(ada);
+  for (const folder of ['store.left-1', 'store.damaged-tables', 'editing', 'opened']) {
+    mkdirSync(join(ada.dataDir, folder));
+    writeFileSync(join(ada.dataDir, folder, 'file'), '');
+  }
+  writeFileSync(join(ada.dataDir, 'identity.key.former-1'), 'plain');
+  await ada.call('startMirror', { bucket: NAME.bucket, dir: join(team.dir, 'mirror') });
+  await ada.call('setBackups', { dir: join(team.dir, 'backups') });
+  assert.deepEqual(
+    (await ada.call('dataEncryption', {})).staysPlain.map(({ kind }) => kind),
+    ['workingCopies', 'formerKey', 'opened', 'damagedTables', 'archive', 'mirror', 'backups'],
+  );
+});
