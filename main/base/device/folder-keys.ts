@@ -14,15 +14,13 @@ import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { decodeContents, DeviceKey, encodeContents, holdsDataKeys } from '../../../p2p/libp2p/keys/device-key.ts';
 import { type Identity, newIdentity } from '../../../p2p/libp2p/keys/identity.ts';
-import { takeLock } from '../../../storage/base/folder-lock.ts';
 import { DataKey, SECRET_BYTES } from '../../../storage/cipher/data-key.ts';
-import { keyCheckOf } from '../../../storage/key-check.ts';
+import { keyCheckOf, takeLock } from '../../../storage/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { messageOf } from '../../shared/message-of.ts';
 import { t } from '../../shared/messages/membership.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import { writeDurably } from '../disk/durable.ts';
-import { unlessMissing } from '../disk/local-file.ts';
 import type { KeyOpeners, KeyProtection, Recovery } from '../engine/engine.ts';
 import { StartError } from '../engine/start-error.ts';
 import { RECOVERY_FILE } from './data-dir-name.ts';
@@ -167,7 +165,7 @@ export class FolderKeys {
 
   /** Drops the retired keys that no archive needs. @returns The archives that need the remaining ones. */
   async #saveKeys(current: DataKey | undefined): Promise<readonly string[]> {
-    const archives = await encryptedStores(this.#dataDir, (name) => ARCHIVE.test(name));
+    const archives = await encryptedArchives(this.#dataDir);
     const retired = this.dataKeys.filter(({ check }) => check !== current?.check && archives.has(check));
     try {
       await this.#file.setDataKeys(encodeKeys({ current, all: current ? [current, ...retired] : retired }));
@@ -181,7 +179,8 @@ export class FolderKeys {
     const key = this.dataKey;
     if (key === undefined) return;
     const contents = encodeContents(identity, this.#file.dataKeys);
-    if ((await readCopy(this.#dataDir, key))?.equals(contents) === true) return;
+    const isSame = (await readCopy(this.#dataDir, key))?.equals(contents) === true;
+    if (isSame && (await checkOfCopy(this.#dataDir)) === key.check) return;
     const bytes = Buffer.concat([
       MAGIC,
       Buffer.from(key.check.repeat(2)),
@@ -193,8 +192,10 @@ export class FolderKeys {
 
 /** Identifies the data key that the folder needs, also during a conversion or after the loss of its store. */
 export async function folderKeyCheck(dataDir: string): Promise<string | undefined> {
-  const [ofStore] = (await encryptedStores(dataDir, (name) => name === STORE_DIR)).keys();
-  if (ofStore !== undefined) return ofStore;
+  return keyCheckOf(join(dataDir, STORE_DIR)) ?? checkOfCopy(dataDir);
+}
+
+async function checkOfCopy(dataDir: string): Promise<string | undefined> {
   const copy = await readIfExists(join(dataDir, RECOVERY_FILE));
   return copy && CHECKS.exec(Buffer.from(copy).toString('latin1', MAGIC.length, HEADER_BYTES))?.[1];
 }
@@ -235,10 +236,10 @@ async function unlock(dataDir: string, openers: KeyOpeners, check: string): Prom
   throw new FolderLockedError(`${KEY_FILE} is missing, is damaged, or does not belong to this data.`, dataDir);
 }
 
-/** Maps each key check to the name of a store that has it. */
-async function encryptedStores(dataDir: string, isWanted: (name: string) => boolean): Promise<Map<string, string>> {
+/** Maps each key check to the name of an archived store that has it. */
+async function encryptedArchives(dataDir: string): Promise<Map<string, string>> {
   const stores = new Map<string, string>();
-  for (const name of ((await unlessMissing(readdir(dataDir))) ?? []).filter(isWanted)) {
+  for (const name of (await readdir(dataDir)).filter((one) => ARCHIVE.test(one))) {
     const check = keyCheckOf(join(dataDir, name));
     if (check !== undefined) stores.set(check, name);
   }

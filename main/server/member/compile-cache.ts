@@ -1,5 +1,5 @@
 /** Keeps V8's compile cache in the data folder, because the installation may be read-only or shared by several users. */
-import { existsSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import * as nodeModule from 'node:module';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -21,7 +21,7 @@ export function useCompileCache(argv: readonly string[], env: NodeJS.ProcessEnv)
     const dataDir = memberDataDir(given, env);
     if (!isPrivate(dataDir)) return;
     lockedDir = dataDir;
-    if (!argv.includes('--recover') && !existsSync(join(dataDir, RECOVERY_FILE))) onUnlocked(dataDir);
+    if (!isEncrypted(dataDir)) onUnlocked(dataDir);
   } catch {
     // The member creates a missing folder, and reports an unusable one.
   }
@@ -29,6 +29,13 @@ export function useCompileCache(argv: readonly string[], env: NodeJS.ProcessEnv)
 
 export function onUnlocked(dataDir: string): void {
   if (dataDir === lockedDir) enableCompileCache?.(join(dataDir, 'compiled'));
+}
+
+/** Checks only file names, because importing the storage modules here would keep them out of the cache. */
+function isEncrypted(dataDir: string): boolean {
+  if (existsSync(join(dataDir, RECOVERY_FILE))) return true;
+  const store = join(dataDir, 'store');
+  return existsSync(store) && readdirSync(store).some((name) => name.startsWith('ringleaf-key-'));
 }
 
 /** The cache is executable code, so no other user may supply it. Node reports no owners on Windows. */

@@ -49,7 +49,7 @@ async function running<T>(
 async function onlyDevice(dir: string) {
   const key = await encryptEmptyFolder(dir);
   const memberId = await running(dir, { args: CREATE }, async ({ dispatch, ready }) => {
-    await dispatch.call('put', { ...RECORD, value: 'healthy', encoding: 'utf8' });
+    await dispatch.call('put', { ...RECORD, value: 'healthy', encoding: 'utf8', contentType: 'text/plain' });
     return ready.memberId;
   });
   return { dir, key, memberId };
@@ -93,7 +93,9 @@ test('a wrong key changes no byte, and the words restore the same member', TIMEO
   cpSync(join(root, 'other', 'identity.key'), join(dir, 'identity.key'));
   await refused(/does not belong[^]*--recover/, start, PASSPHRASE);
   rmSync(join(dir, 'identity.key'));
+  renameSync(join(dir, 'identity.recovery'), join(root, 'copy'));
   await refused(/is missing[^]*--recover/, start);
+  renameSync(join(root, 'copy'), join(dir, 'identity.recovery'));
   assert.match((await command(['export', '--from', dir], '', wordsOf(key))).output, /diagnosis/);
 
   assert.match((await command([...start, '--recover'], NEW, wordsOf(key))).output, /"event":"ready"/);
