@@ -16,6 +16,11 @@ import { windowStorage } from './client/window-storage.ts';
 const target = document.getElementById('app');
 if (target === null) throw new TypeError('index.html has no #app');
 followKeyboard();
+// The first status unlocks the storage, and makes encrypted items readable.
+windowStorage.lock(() => {
+  if (restoreLastRoute(window, windowStorage)) window.dispatchEvent(new HashChangeEvent('hashchange'));
+  features.uploads.adoptUnfinished();
+});
 restoreLastRoute(window, windowStorage);
 rememberRoutes(window, windowStorage);
 const language = new WindowLanguage({ de: () => import('./app/german.ts') });
