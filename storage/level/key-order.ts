@@ -1,7 +1,8 @@
 /**
  * Restores the order of encrypted keys, which LevelDB sorts only by group and leaf (`row-codec.ts`). An open loads nothing.
  *
- *     o, po, l, r    each walk decrypts and sorts the keys, a few leaves at a time
+ *     l, r           each walk reads and sorts the whole group, which is small
+ *     o, po          each walk decrypts and sorts the keys, a few leaves at a time
  *     q              stored in order
  *     other groups   the first walk loads the group's keys into memory, and writes keep them current
  *
@@ -55,7 +56,8 @@ interface Walk {
 
 /** Decrypting this many keys takes a few milliseconds. */
 const LOAD_ROWS = 512;
-const SORTED_PER_WALK = /^(?:[olr]|po)/;
+const IS_SMALL = /^[lr]/;
+const HAS_LEAVES = /^p?o/;
 
 export class KeyOrder {
   readonly #codec: EncryptedRows;
@@ -104,7 +106,8 @@ export class KeyOrder {
     if (walk.gte.startsWith('q')) return this.#rows.walkRows(range, chunkRows, visit);
     for await (const group of this.#groupsIn(walk)) {
       if (!isSorted || isSingle(group)) await this.#walkUnsorted(group, walk);
-      else if (SORTED_PER_WALK.test(group)) await this.#walkLeaves(group, walk);
+      else if (IS_SMALL.test(group)) await this.#walkWhole(group, walk);
+      else if (HAS_LEAVES.test(group)) await this.#walkLeaves(group, walk);
       else await this.#walkLoaded(group, walk);
       if (walk.isOver) return;
     }
@@ -141,6 +144,16 @@ export class KeyOrder {
   #walkUnsorted(group: string, walk: Walk): Promise<void> {
     const visit: Visit = (key, payload) => !includes(walk, nameOf(key)) || walk.visit(key, payload);
     return this.#rows.walkRows(this.#rangeOf(group), walk.chunkRows, visit);
+  }
+
+  async #walkWhole(group: string, walk: Walk): Promise<void> {
+    const rows: { readonly name: string; readonly key: Buffer; readonly payload: Buffer | undefined }[] = [];
+    await this.#rows.walkRows(this.#rangeOf(group), LOAD_ROWS, (key, payload) => {
+      const name = nameOf(key);
+      if (name.startsWith(group) && includes(walk, name)) rows.push({ name, key, payload });
+      return true;
+    });
+    for (const { key, payload } of rows.sort(byName)) if (!walk.visit(key, payload)) return;
   }
 
   async #walkLoaded(group: string, walk: Walk): Promise<void> {
@@ -190,10 +203,7 @@ export class KeyOrder {
         else if (includes(walk, name)) rows.push({ key, stored, name });
         return next === undefined;
       });
-      await this.#visitAll(
-        rows.sort((a, b) => (a.name < b.name ? -1 : 1)),
-        walk,
-      );
+      await this.#visitAll(rows.sort(byName), walk);
     }
   }
 
@@ -211,6 +221,7 @@ export class KeyOrder {
   }
 }
 
+const byName = (a: { readonly name: string }, b: { readonly name: string }): number => (a.name < b.name ? -1 : 1);
 const isSingle = (group: string): boolean => groupOf(group) === undefined;
 const includes = ({ gte, lt }: Walk, name: string): boolean => name >= gte && name < lt;
 
