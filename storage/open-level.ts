@@ -57,7 +57,11 @@ async function rebuild(
   why: string,
 ): Promise<Opened> {
   const aside =
-    (await repairStore(dir, create, (hasGaps) => checks.rebuilt(hasGaps), { codec })) ?? archiveAndRecreate(dir);
+    (await repairStore(dir, create, {
+      codec,
+      addFiles: (to) => saveKeyCheck(to, keyCheckOf(dir)),
+      beforeSwap: (hasGaps) => checks.rebuilt(hasGaps),
+    })) ?? archiveAndRecreate(dir);
   const level = create(dir);
   await level.open();
   return opened(dir, level, { aside, why });

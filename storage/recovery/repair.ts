@@ -20,8 +20,7 @@ import { StoreUnavailableError } from '../base/errors.ts';
 import { defaultFlush } from '../level/flush-drive.ts';
 import { isHintKey, parseRowKey } from '../base/keyspace.ts';
 import { type Level, type LevelFactory, USUAL_BUFFER_BYTES } from '../level/level.ts';
-import { keyCheckOf, saveKeyCheck } from '../key-check.ts';
-import { PLAIN_ROWS, type RowCodec } from '../level/row-codec.ts';
+import type { RowCodec } from '../level/row-codec.ts';
 import { linkParts } from '../parts/link-parts.ts';
 import { decodeSummary } from '../rows/records.ts';
 import {
@@ -54,17 +53,23 @@ export async function finishRepair(dir: string, create: LevelFactory): Promise<v
   });
 }
 
+interface RepairOptions {
+  readonly codec: RowCodec;
+  /** Adds the caller's files to the new store. */
+  readonly addFiles: (to: string) => void;
+  /** Called before the new store replaces the old one, and also if unreadable blocks left nothing to salvage. */
+  readonly beforeSwap: (hasGaps: boolean) => void;
+}
+
 /**
- * @param beforeSwap Called before the new store replaces the old one, and also if unreadable blocks left nothing to
- * salvage.
  * @returns The path of the archived store, or `undefined` if it held no records and was left unchanged.
  * @throws On an environment error such as no space or no permission. The store is then unchanged.
  */
 export async function repairStore(
   dir: string,
   create: LevelFactory,
-  beforeSwap: (hasGaps: boolean) => void,
-  { read = readAt, codec = PLAIN_ROWS }: { readonly read?: ReadAt; readonly codec?: RowCodec } = {},
+  { codec, addFiles, beforeSwap }: RepairOptions,
+  read: ReadAt = readAt,
 ): Promise<string | undefined> {
   return withRepairLock(dir, create, async ({ files, fresh, ready }) => {
     clearSalvageCount(dir);
@@ -76,7 +81,7 @@ export async function repairStore(
       return undefined;
     }
     copyNote(dir, fresh);
-    saveKeyCheck(fresh, keyCheckOf(dir));
+    addFiles(fresh);
     await linkParts(dir, fresh);
     renameWithRetrySync(fresh, ready);
     beforeSwap(hasGaps);

@@ -49,7 +49,11 @@ export class FileReader {
     const logs = readdirSync(dir).filter(
       (name) => batchesPerLog > 0 && /^\d+\.log$/.test(name) && Number.parseInt(name, 10) >= manifest.logNumber,
     );
-    const batches = logs.flatMap((name) => [...logRecords(readFileSync(join(dir, name))).take(batchesPerLog)]);
+    const batches = logs.flatMap((name) => {
+      const records: (Buffer | undefined)[] = [];
+      for (const record of logRecords(readFileSync(join(dir, name)))) if (records.push(record) >= batchesPerLog) break;
+      return records;
+    });
     this.#dir = dir;
     this.#runs = [...runs.values()];
     this.#logged = batches

@@ -114,6 +114,9 @@ describe('ST-33 records that were in a lost part of a table', () => {
       [block.offset + 99, 0x53],
     ]);
     const store = await openStore({ dir });
+    // The open counts the block itself if a seek lands in it, which depends on the keys in the table's index.
+    const blocks = store.counts().corrupt;
+    assert.ok(blocks <= 1);
     await store.purge();
     const read = await Promise.allSettled(REFS.map((ref) => store.read(ref)));
     assert.ok(
@@ -122,7 +125,7 @@ describe('ST-33 records that were in a lost part of a table', () => {
     );
     const lost = REFS.filter((_, index) => read[index]?.status === 'rejected');
     assert.ok(lost.length > 0 && lost.length < KEYS / 2);
-    assert.equal(store.counts().corrupt, lost.length);
+    assert.equal(store.counts().corrupt, blocks + lost.length);
     const [first] = lost;
     assert.ok(first !== undefined);
     await store.commit([objectMutation(first, 'a copy')]);
