@@ -11,6 +11,7 @@ import { DEFAULT_SETTINGS, keyRef, LEAVES_PER_PARTITION, type Notice } from '../
 import { openStore } from '../../../storage/index.ts';
 import { median, quantile } from '../ratios.ts';
 import { systemClock } from '../../../main/base/runtime/clock.ts';
+import { DataFiles } from '../../../main/base/runtime/data-files.ts';
 import { Scope } from '../../../main/base/runtime/scope.ts';
 import { BUCKET, EXACT, LOOSE, mutation, nameOf, PARTITIONS } from './corpus.ts';
 
@@ -106,6 +107,7 @@ interface Round {
 
 function open(): Search {
   scope = new Scope({
+    files: new DataFiles(dir),
     clock: systemClock,
     emit: () => undefined,
     log: (_, text, fields) => console.error(text, fields),
