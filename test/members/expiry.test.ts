@@ -435,3 +435,16 @@ test('a rule stops while its column is deleted or holds no dates', TIMEOUT, asyn
   await ada.call('setExpiry', { bucket, field });
   await team.until(async () => assert.deepEqual(await keysOn(ada), []));
 });
+
+test('a file does not expire while the search index is being rebuilt', TIMEOUT, async (t) => {
+  const { team, ada } = await form(t, ['ada']);
+  const index = ada.member.backend.activeSession.search.linkIndex();
+  const rebuilding = t.mock.method(index, 'catchUp', () => Promise.resolve(false));
+  await ada.call('put', { bucket, key: 'plan.png', value: 'AAEC', encoding: 'base64', contentType: 'image/png' });
+  await ada.call('setExpiry', { bucket, afterS: 100 });
+  await team.pass(3 * MINUTE_MS);
+  assert.deepEqual(await keysOn(ada), ['plan.png']);
+  assert.equal((await run(ada)).complete, false);
+  rebuilding.mock.restore();
+  await team.until(async () => assert.deepEqual(await keysOn(ada), []));
+});

@@ -231,16 +231,16 @@ export class Links {
 
   /**
    * Returns those of a bucket's `files` that a note or record links to, apart from the bucket's keys `without`. Keys of
-   * other buckets count only if this device has indexed them.
+   * other buckets count only if this device stores them. Returns `undefined` while the index is catching up.
    * @throws ApiError `QUORUM_UNREACHABLE` if only offline devices have a part of the bucket.
    */
   async linkedFiles(
     bucket: string,
     files: readonly string[],
     without: readonly string[],
-  ): Promise<ReadonlySet<string>> {
+  ): Promise<ReadonlySet<string> | undefined> {
     const index = this.#search.linkIndex();
-    await index.catchUp(WAIT_MS);
+    if (!(await index.catchUp(WAIT_MS))) return undefined;
     const known = { folders: await listTitles(this.#engine), bodies: bodiesOf(await this.#tables()) };
     const nameOf = (key: string): KeyName => ({ bucket, key });
     const find = (keys: readonly KnownKey[]) =>
