@@ -4,6 +4,7 @@
  * `node:fs` are unaffected. The instance gets no function that writes plain bytes: if a later version of the package
  * needs another function or module, it fails.
  */
+// eslint-disable-next-line no-restricted-imports -- SQLite needs random access, which BlockFile encrypts.
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, dirname } from 'node:path';
