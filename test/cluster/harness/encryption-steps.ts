@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { DataEncryption, DataEncryptionAnswer } from '../../../main/contract/data-encryption.ts';
 import { PATIENCE_MS } from '../../patience.ts';
+import { soon } from './member-harness.ts';
 import type { Asked } from './team-steps.ts';
 
 const PASSPHRASE = 'correct horse battery';
@@ -24,6 +25,7 @@ export async function setEncryption(member: Asked, enabled: boolean, withinMs = 
     assert.equal(answer.status, 200, answer.text);
     return answer.json();
   };
+  await soon(async () => assert.equal((await member.ask('GET', PATH)).json().obstacle, null));
   let state: DataEncryption = await put(enabled ? (await put()).words : undefined);
   const deadline = performance.now() + withinMs;
   while (state.converting !== null && performance.now() < deadline) {

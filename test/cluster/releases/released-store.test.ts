@@ -67,11 +67,11 @@ const sha256 = (bytes: Uint8Array): string => createHash('sha256').update(bytes)
 for (const release of ['4a5ccde', '8983cfe2', 'b48c349a', 'd6e6b334']) {
   test(`ST-129 a data folder from release ${release} opens without loss`, () => opensWithoutLoss(release));
 
+  // @tier full
   test(`a data folder from release ${release} is encrypted and decrypted without loss`, () =>
     opensWithoutLoss(release, ['encrypt', 'open', 'decrypt']));
 }
 
-// @tier full
 test('the contexts, write ids and undo of 0.4 work in an encrypted folder', () =>
   opensWithoutLoss('d6e6b334', ['encrypt', 'open']));
 
