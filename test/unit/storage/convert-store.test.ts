@@ -22,6 +22,7 @@ import { IDENTITY_KEY } from '../../../storage/identity.ts';
 import { keyCheckOf, NOTE_FILE, openStore } from '../../../storage/index.ts';
 import { createLevel, type Level } from '../../../storage/level/level.ts';
 import { rowCodec } from '../../../storage/level/row-codec.ts';
+import { TEST_KEY as KEY } from '../../contract/store-formats.ts';
 import { bytesOf, keyRef, objectMutation } from '../../contract/store-samples.ts';
 import { findPlainText } from '../../plain-text.ts';
 import {
@@ -37,7 +38,6 @@ import {
 } from './parts/part-samples.ts';
 import { layoutOf, spoil, tablesOf } from './tables/table-samples.ts';
 
-const KEY = await DataKey.from(randomBytes(16));
 const NOTE = keyRef('patients', 'diagnosis');
 const TEXT = 'confidential';
 const CORRUPT = { code: 'CORRUPT_RECORD' };

@@ -16,11 +16,11 @@ import { OBSTACLES } from '../../../../../main/data/files/local/key-queue.ts';
 import { sha256 } from '../../../../../main/data/files/parts.ts';
 import { encodeManifest, manifestWith, partKey, storedTypeOf } from '../../../../../main/base/formats/manifest.ts';
 import { EMPTY_CONTEXT } from '../../../../../p2p/index.ts';
-import { DataKey } from '../../../../../storage/cipher/data-key.ts';
+import type { DataKey } from '../../../../../storage/cipher/data-key.ts';
+import { TEST_KEY as KEY } from '../../../../contract/store-formats.ts';
 import { findPlainText } from '../../../../plain-text.ts';
 import { testScope, VirtualClock } from '../../../../virtual-time.ts';
 
-const KEY = await DataKey.from(randomBytes(16));
 const PART = 100_000;
 const newId = (): string => randomBytes(16).toString('base64url');
 const newParts = (count: number): readonly Buffer[] => Array.from({ length: count }, () => randomBytes(PART));
