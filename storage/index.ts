@@ -5,5 +5,4 @@ export { NOTE_FILE } from './recovery/archive.ts';
 export { readAt, readTable, type ReadAt } from './tables/read-table.ts';
 export { keyCheckOf } from './key-check.ts';
 export { takeLock } from './base/folder-lock.ts';
-export { StoreKeyError } from './base/errors.ts';
 export { bytesToConvert, convertStore } from './convert-store.ts';
