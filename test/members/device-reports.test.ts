@@ -70,3 +70,27 @@ test('an unreadable field of a report counts as absent, and the others stay', TI
   await sees(ada, 'ben', 'unknown');
   assert.deepEqual(ada.member.backend.activeSession.reports.of(ben.member.backend.memberId).phones, phones);
 });
+
+test('a conversion is reported without a probe, and the report outlives the device', TIMEOUT, async (t) => {
+  const { team, ada, ben } = await formTeam(t, ['ada', 'ben'], {
+    adapt: (parts) => ({
+      ...parts,
+      probeEncryption: async (_dir, signal) => {
+        await parts.clock.sleep(HOUR_MS, signal).catch(() => undefined);
+        return { state: 'off', system: 'linux' };
+      },
+    }),
+  });
+  const sees = (device: Device, state: EncryptionState) =>
+    team.until(async () => assert.equal((await reportAt(device, 'ben'))?.dataFolder, state), 60_000);
+  await sees(ada, 'unknown');
+  for (const state of ['on', 'off', 'on'] as const) {
+    await ben.setEncryption(state === 'on');
+    assert.equal((await ben.call('status', {})).disk.encryption?.dataFolder, state);
+    await sees(ada, state);
+  }
+  const { memberId } = await ben.call('status', {});
+  await ben.crash();
+  await ada.call('removeMember', { member: memberId });
+  await sees(await team.join('cleo', ada), 'on');
+});
