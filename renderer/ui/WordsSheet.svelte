@@ -45,7 +45,7 @@
   div li::marker {
     color: var(--text-muted);
   }
-  article ol {
+  article :global(ol) {
     font-size: 15pt;
   }
   /* A note that is open behind the dialog adds a sheet of its own. */

@@ -9,7 +9,7 @@
 
 <WordsSheet {words} testid="unlock-words">
   {#snippet sheet(list)}
-    <div class="frame">
+    <div class="frame stack">
       <Laptop size={64} aria-hidden="true" />
       <h1>{t('sheetTitle', { name })}</h1>
       <p><strong>{t('wordsScope', { name, team })}</strong></p>
