@@ -116,11 +116,11 @@ for (const enabled of [true, false]) {
       async (t) => {
         const { ada, save, load, convert, assertWhole, assertClean } = await prepare(t, enabled);
         const saved = save('saved');
-        for (let failing = 1, steps = 1; failing <= steps; failing += 1) {
+        for (let failing = 1; ; failing += 1) {
           assert.ok(failing < STEPS_MAX);
           await load(saved);
           await ada.start();
-          steps = 0;
+          let steps = 0;
           const fail = (needsSpace: boolean): void => {
             if (staysFull ? needsSpace && (steps += 1) >= failing : (steps += 1) === failing) noSpace();
           };
@@ -132,6 +132,7 @@ for (const enabled of [true, false]) {
           await ada.start();
           assert.equal(await assertWhole(), state.enabled);
           await assertClean();
+          if (steps < failing) return assert.ok(steps > 10 && state.enabled === enabled);
         }
       },
     );

@@ -215,6 +215,8 @@ class LocalBackend implements MemberBackend {
   }
 
   get activeSession(): TeamSession {
+    // Another team's copy arrives without a call.
+    this.gate.check();
     return this.#lifecycle.activeSession;
   }
 

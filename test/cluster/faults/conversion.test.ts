@@ -14,6 +14,7 @@ import {
   LAUNCHER,
   removeDir,
   type RunningMember,
+  socketOf,
   startMember,
   temporaryDir,
   until,
@@ -104,6 +105,39 @@ test('a conversion survives kill -9 before and after its commit', LINUX, async (
   await setEncryption(device.member, true);
   await device.member.kill();
   assert.deepEqual(findPlainText(device.member.dataDir, [MARKER]), []);
+});
+
+test('a conversion keeps acknowledged writes, and refuses others as retryable', LINUX, async (t) => {
+  const { member } = await temporaryDevice(t);
+  const statuses = new Map<string, number>();
+  let isDone = false;
+  const write = async (writer: number): Promise<void> => {
+    for (let n = 0; !isDone; n += 1) {
+      const path = `/v1/buckets/load/keys/${writer}-${n}`;
+      const answer = await member.ask('PUT', path, { body: 'text' });
+      if (answer.status < 300) statuses.set(path, 200);
+      else if (answer.json().code === 'CONVERTING') statuses.set(path, 404);
+      else assert.match(answer.json().code, /OVERLOADED|QUORUM_UNREACHABLE/);
+      assert.equal((await member.ask('GET', '/v1/status')).json().team.name, 'Test');
+      for (const probe of ['/healthz', '/metrics']) assert.equal((await member.ask('GET', probe)).status, 200);
+    }
+  };
+  const conversions = setEncryption(member, true).then(() => setEncryption(member, false));
+  await Promise.all([write(1), write(2), conversions.finally(() => (isDone = true))]);
+  for (const [path, status] of statuses)
+    await until(path, async () => (await member.ask('GET', path)).status === status);
+});
+
+test('no second process opens the folder while its store is closed', LINUX, async (t) => {
+  const { member } = await temporaryDevice(t);
+  await convertUntil(member, true, 'store.converting/files');
+  member.child.kill('SIGSTOP');
+  // Without the socket, only the lock protects the folder.
+  rmSync(socketOf(member.dataDir));
+  const second = startMember(member.dataDir, 'desk', [], LAUNCHER, UNLOCKING_NODE).then((started) => started.kill());
+  await assert.rejects(second, /Another Ringleaf runs/);
+  member.child.kill('SIGCONT');
+  await setEncryption(member, true);
 });
 
 // @tier full: mounts a disk
