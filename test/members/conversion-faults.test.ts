@@ -1,7 +1,7 @@
 // @tier ci
 /** A crash and a full disk at each file operation of a conversion. The rows are in memory; all other files are real. */
 import assert from 'node:assert/strict';
-import { cpSync, promises, readdirSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, promises, readdirSync, rmSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
@@ -23,7 +23,8 @@ async function intercepting<T>(dir: string, before: (needsSpace: boolean) => voi
   const real = Object.fromEntries(OPERATIONS.map((name) => [name, promises[name]]));
   for (const name of OPERATIONS)
     Reflect.set(promises, name, async (path: unknown, ...rest: unknown[]) => {
-      const isRead = name === 'open' && rest[0] === undefined;
+      // A folder is opened only to sync it.
+      const isRead = name === 'open' && (rest[0] ?? 'r') === 'r' && !existsSync(`${String(path)}/`);
       if (String(path).startsWith(dir) && !isRead) before(name !== 'rename' && name !== 'rm' && rest[0] !== 'r');
       return Reflect.apply(real[name]!, promises, [path, ...rest]);
     });
