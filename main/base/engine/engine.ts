@@ -6,7 +6,7 @@ import type { Host, HostInit as NetInit } from '../../../p2p/libp2p/host.ts';
 import type { Invite } from '../../../p2p/libp2p/joining/invite.ts';
 import type { JoinRequest } from '../../../p2p/libp2p/joining/join.ts';
 import type { DataKey } from '../../../storage/cipher/data-key.ts';
-import type { ConvertOptions } from '../../../storage/convert-store.ts';
+import type { convertStore } from '../../../storage/index.ts';
 import type { Access } from '../../contract/team.ts';
 import type { Probed } from '../encryption/probe.ts';
 import type { Clock } from '../runtime/clock.ts';
@@ -267,7 +267,7 @@ export interface Parts {
   openStore(dir: string, key?: DataKey): Promise<Store>;
   /** What encrypting or decrypting the data folder needs. */
   readonly conversion: {
-    convertStore(options: ConvertOptions): Promise<void>;
+    readonly convertStore: typeof convertStore;
     bytesToConvert(dir: string): Promise<number>;
     freeBytes(dir: string): Promise<number>;
     keyCheckOf(dir: string): string | undefined;
