@@ -21,8 +21,8 @@ export interface FileConversion {
   readonly onProgress?: ((bytes: number) => void) | undefined;
 }
 
-/** A crash in `writeDurably` leaves such a file, which may be plain. */
-const LEFTOVER = /^\.ringleaf-[0-9a-f]{12}\.tmp$/;
+/** A crash in `writeDurably`, or in release 0.3.0 while it saved the activity, leaves such a file. It may be plain. */
+const LEFTOVER = /^(?:\.ringleaf-[0-9a-f]{12}\.tmp|activity\.json\.new)$/;
 const BATCH_BYTES = 1024 * 1024;
 
 /** The size of the originals. An encrypted log needs a third more, and 58 bytes for each line. */
@@ -33,8 +33,9 @@ export async function fileBytesToConvert(dataDir: string): Promise<number> {
 }
 
 /**
- * Writes verified and synced copies into `to`, and changes no original.
- * @returns The names of the files that `fromKey` does not decrypt. They get no copy, and so stay as they are.
+ * Writes verified and synced copies into `to`, and changes no original. The copy of a log omits the lines that
+ * `fromKey` does not decrypt.
+ * @returns The names of the other files that `fromKey` does not decrypt. They get no copy, and so stay as they are.
  */
 export async function convertFiles({
   dataDir,

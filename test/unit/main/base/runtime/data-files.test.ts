@@ -171,7 +171,7 @@ test('a conversion covers the listed files in both directions, and no others', a
   const { dir, at, files, log, texts, convert } = setUp(t, undefined);
   const own = ['team.charter', 'names.json.unreadable-1', 'editing/0a.json', `${JOB}/job.json`, `${JOB}/scratch/a/1`];
   const others = ['cert.pem', 'export/names.json', 'editing/0a/a.json', 'jobs/2026/May/a.json', 'identity.key'];
-  for (const name of [...own, '.ringleaf-0123456789ab.tmp']) writeFileSync(at(name), TITLE);
+  for (const name of [...own, '.ringleaf-0123456789ab.tmp', 'activity.json.new']) writeFileSync(at(name), TITLE);
   for (const name of others) writeFileSync(at(name), name);
   await files.appendLines(log, [TITLE, 'two']);
   await convert(KEY);
