@@ -1,5 +1,6 @@
 /** The jobs of a member in one team. Each has a folder `jobs/KIND/ID` in the data folder. */
 import { randomBytes } from 'node:crypto';
+import { existsSync } from 'node:fs';
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as v from 'valibot';
@@ -124,12 +125,14 @@ export class JobRunner<State extends JobProgress> {
     const entries = await readdir(this.#root, { withFileTypes: true }).catch(() => []);
     for (const entry of entries) {
       const folder = join(this.#root, entry.name);
+      const record = join(folder, this.#fileName);
       const read = entry.isDirectory() ? await this.#fileOf(entry.name).read() : { problem: 'missing' };
       if ('value' in read && read.value.team === this.#init.team) this.#add(entry.name, read.value);
       // Without its record, a job has changed nothing.
       else if ('value' in read || read.problem === 'missing')
         await rm(folder, { recursive: true, force: true }).catch(() => undefined);
-      else {
+      // Other programs add folders, such as the `@eaDir` of a NAS.
+      else if (this.#scope.files.holds(record) || existsSync(record)) {
         this.#scope.log('warn', 'The record of a job cannot be read.', { folder, problem: read.problem });
         this.unreadable.push(folder);
       }
