@@ -187,7 +187,9 @@ test('a conversion covers the listed files in both directions, and no others', a
 
 test('writes before and during a conversion are kept and encrypted', async (t) => {
   const { dir, files, log, texts, convert } = setUp(t, undefined);
-  await Promise.all([files.appendLines(log, [TITLE]), convert(KEY), files.appendLines(log, [TITLE])]);
+  const write = () => files.appendLines(log, [TITLE]).then(() => files.key);
+  const [keyBefore, , keyDuring] = await Promise.all([write(), convert(KEY), write()]);
+  assert.deepEqual([keyBefore, keyDuring], [undefined, KEY]);
   assert.deepEqual([await texts(), findPlainText(dir, [TITLE])], [[TITLE, TITLE], []]);
 });
 
