@@ -2,7 +2,7 @@
  * Records which key encrypts a store. `DataKey.check` is kept twice: in a plain row, and in the name of an empty file,
  * which is readable even if LevelDB's files are not. Each open restores a lost copy. This module does not load LevelDB.
  */
-import { existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { unseal } from './base/envelope.ts';
 import { StoreKeyError } from './base/errors.ts';
@@ -38,17 +38,21 @@ export function assertKey(dir: string, key: DataKey | undefined): void {
 /** Does nothing for a plain store. */
 export function saveKeyCheck(dir: string, check: string | undefined): void {
   if (check === undefined) return;
-  const path = join(dir, FILE_PREFIX + check);
-  if (!existsSync(path)) writeFileSync(path, '', { mode: 0o600, flush: true });
+  const [file, found] = [FILE_PREFIX + check, checkFiles(dir)];
+  if (!found.includes(file)) writeFileSync(join(dir, file), '', { mode: 0o600, flush: true });
+  for (const name of found) if (name !== file) rmSync(join(dir, name), { force: true });
 }
+
+const checkFiles = (dir: string): readonly string[] => readdirSync(dir).filter((name) => FILE_NAME.test(name));
 
 function find(store: string): Found | undefined {
   const dir = [store, repairFolders(store).ready].find((path) => existsSync(path));
   if (dir === undefined) return undefined;
-  const file = readdirSync(dir).find((name) => FILE_NAME.test(name));
-  if (file !== undefined) return { check: file.slice(FILE_PREFIX.length) };
   // The rows are a store's first write, so they are in a table or at the start of the log.
-  return findInRows(dir, 0) ?? findInRows(dir, 1);
+  const inRows = findInRows(dir, 0) ?? findInRows(dir, 1);
+  // The row takes precedence: it has a checksum, and a backup restored in place can leave another key's file behind.
+  const check = inRows?.check ?? checkFiles(dir)[0]?.slice(FILE_PREFIX.length);
+  return check === undefined ? inRows : { check };
 }
 
 function findInRows(dir: string, batchesPerLog: number): Found | undefined {

@@ -2,10 +2,11 @@
  * The version of the on-disk format: 1 at first, 2 with chunked objects, 3 with part files, 4 if encrypted. This release
  * reads all four, and raises a plain store to 3 before it writes anything else.
  */
+import { isUtf8 } from 'node:buffer';
 import type { Database, Operation } from '../level/database.ts';
 import { seal } from '../base/envelope.ts';
 import { StoreKeyError, StoreSchemaError } from '../base/errors.ts';
-import { familyRange, KEY_CHECK_KEY, SCHEMA_KEY } from '../base/keyspace.ts';
+import { familyRange, KEY_CHECK_KEY, prefixRange, SCHEMA_KEY } from '../base/keyspace.ts';
 import type { DataKey } from '../cipher/data-key.ts';
 
 const PLAIN_VERSION = 3;
@@ -21,7 +22,8 @@ export async function checkSchema(database: Database, key: DataKey | undefined):
   if (key === undefined && version === PLAIN_VERSION) return;
   const check = database.get(KEY_CHECK_KEY)?.toString();
   if (key === undefined) {
-    if (version === ENCRYPTED_VERSION || check !== undefined) throw new StoreKeyError('missing');
+    if (version === ENCRYPTED_VERSION || check !== undefined || (version === 0 && (await hasEncryptedKeys(database))))
+      throw new StoreKeyError('missing');
   } else if (check === undefined ? await hasOnlyForeignRows(database) : check !== key.check)
     throw new StoreKeyError('wrong');
 }
@@ -42,6 +44,15 @@ export function formatRows(key: DataKey | undefined): readonly { readonly key: B
   const row = (name: Buffer, text: string | number) => ({ key: name, value: seal(name, Buffer.from(String(text))) });
   if (key === undefined) return [row(SCHEMA_KEY, PLAIN_VERSION)];
   return [row(SCHEMA_KEY, ENCRYPTED_VERSION), row(KEY_CHECK_KEY, key.check)];
+}
+
+/** Plain keys of these families are always UTF-8, and encrypted ones have at least 40 random bytes. */
+async function hasEncryptedKeys(database: Database): Promise<boolean> {
+  for (const family of 'imhs') {
+    const isText = await database.first(prefixRange(Buffer.from(family)), (key) => isUtf8(key));
+    if (isText !== undefined) return !isText;
+  }
+  return false;
 }
 
 /** Whether the store has rows, and the key decrypts none of them. */

@@ -62,7 +62,10 @@ async function assertWhole(dir: string): Promise<void> {
   const found = [await store.read(REF), (await list(store)).length];
   await store.close();
   assert.deepEqual(found, [bytesOf(SECRET), 3]);
-  assert.ok(readdirSync(dir).includes(CHECK_FILE));
+  assert.deepEqual(
+    readdirSync(dir).filter((name) => name.startsWith('ringleaf-key-')),
+    [CHECK_FILE],
+  );
   loseFile(dir);
   assert.equal(keyCheckOf(dir), key.check, 'the row is restored too');
 }
@@ -98,6 +101,8 @@ const LOSSES: Readonly<Record<string, (dir: string) => unknown>> = {
   nothing: () => undefined,
   'the check file': loseFile,
   'the check file, once there are tables': (dir) => withLevel(dir, async () => loseFile(dir)),
+  'the name of the check file': (dir) =>
+    renameSync(join(dir, CHECK_FILE), join(dir, `ringleaf-key-${OTHER_KEY.check}`)),
   'the format rows': loseRows,
   CURRENT: (dir) => rmSync(join(dir, 'CURRENT')),
   'the last rename of a repair': (dir) => {
@@ -122,8 +127,17 @@ test('ST-182 without any key check, the rows show which key is right', async () 
   const dir = await filled(key);
   await loseRows(dir);
   await withLevel(dir, async () => loseFile(dir));
-  await assert.rejects(openStore({ dir, key: OTHER_KEY }), { code: 'STORE_KEY' });
+  for (const wrong of [undefined, OTHER_KEY])
+    await assert.rejects(openStore({ dir, key: wrong }), { code: 'STORE_KEY' });
   await assertWhole(dir);
+});
+
+test('ST-182 a plain store without its format row stays plain', async () => {
+  const dir = await filled(undefined);
+  await loseRows(dir);
+  await assert.rejects(openStore({ dir, key }), { code: 'STORE_KEY' });
+  const store = await openStore({ dir });
+  assert.deepEqual(await store.read(REF).finally(() => store.close()), bytesOf(SECRET));
 });
 
 test('ST-182 a plain store refuses a key', async () => {
