@@ -9,6 +9,7 @@
 import { createHash } from 'node:crypto';
 import { mkdir, readdir, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { CRC_BYTES } from './base/envelope.ts';
 import { describeError, StoreUnavailableError } from './base/errors.ts';
 import { isHintKey, justAfter, objectKey } from './base/keyspace.ts';
@@ -18,6 +19,7 @@ import { assertKey, saveKeyCheck } from './key-check.ts';
 import { Database } from './level/database.ts';
 import { defaultFlush } from './level/flush-drive.ts';
 import { createLevel, type Level, type LevelFactory, USUAL_BUFFER_BYTES } from './level/level.ts';
+import { PURGE_ROOM_BYTES } from './level/purge.ts';
 import { isFormatKey, type RowCodec, rowCodec } from './level/row-codec.ts';
 import { openOrArchive } from './open-level.ts';
 import { beginMigration } from './parts/migration.ts';
@@ -28,6 +30,8 @@ import { invalidateStaleRows } from './recovery/stale-rows.ts';
 import type { Pointer } from './rows/pointer.ts';
 import { hintRef, pointerIn } from './rows/records.ts';
 import { checkSchema, formatRows, raiseSchema } from './rows/schema.ts';
+import { FileReader } from './tables/file-reader.ts';
+import { liveTables } from './tables/manifest.ts';
 import { TableChecks } from './tables/table-checks.ts';
 
 export interface ConvertOptions {
@@ -52,14 +56,35 @@ interface Row {
 
 const CHUNK_ROWS = 4_096;
 const CHUNK_BYTES = 1024 * 1024;
-/** Encrypted rows do not compress and have longer keys, and compactions need temporary space. */
-const TABLE_GROWTH = 3;
+/** Encryption adds up to 82 bytes to a row, and a table's entry and filter about 14. */
+const ROW_GROWTH_BYTES = 96;
+/** The assumed growth of files whose rows are not measured, such as the uncompressed log. */
+const FILE_GROWTH = 2;
 const FIRST_KEY: Buffer = Buffer.of(0);
 const OBJECT_FAMILY = 0x6f;
 
 /** Estimates the free space that a conversion needs. The store may be open. */
 export async function bytesToConvert(dir: string): Promise<number> {
-  return TABLE_GROWTH * (await bytesIn(dir)) + (await partBytesIn(dir));
+  const rowBytes = await encryptedRowBytes(dir);
+  const compactionBytes = Math.min(rowBytes, PURGE_ROOM_BYTES);
+  return rowBytes + compactionBytes + (await partBytesIn(dir));
+}
+
+/** Encrypted rows do not compress, so a table can grow twentyfold. */
+async function encryptedRowBytes(dir: string): Promise<number> {
+  let total = FILE_GROWTH * (await bytesIn(dir));
+  let reader: FileReader | undefined;
+  for (const table of liveTables(dir) ?? []) {
+    try {
+      reader ??= new FileReader(dir, 0);
+      const { rows, bytes } = reader.measure(table);
+      total += bytes + rows * ROW_GROWTH_BYTES - FILE_GROWTH * table.size;
+    } catch {
+      // A compaction has removed the table, or it is unreadable. The assumed growth applies.
+    }
+    await setImmediate();
+  }
+  return Math.ceil(total);
 }
 
 /** @throws StoreKeyError before any file is changed, StoreLockedError, the signal's reason, or an I/O error. */

@@ -25,6 +25,7 @@ const SEQUENCE_BYTES = 6;
 /** A batch begins with its sequence number (8 bytes) and its number of rows (4). */
 const BATCH_HEADER_BYTES = 12;
 const INDEXES_CACHED = 64;
+const BLOCKS_SAMPLED = 32;
 
 export class FileReader {
   readonly status = 'open';
@@ -87,6 +88,17 @@ export class FileReader {
       nextv: (rowsMax) => new Promise((resolve) => setImmediate(resolve)).then(() => nextChunk(rowsMax)),
       close: () => Promise.resolve(),
     };
+  }
+
+  /** Estimates the number and the uncompressed size of a table's rows from evenly spaced blocks. */
+  measure(table: LiveTable): { readonly rows: number; readonly bytes: number } {
+    const index = this.#indexOf(table);
+    const step = Math.ceil(index.length / BLOCKS_SAMPLED);
+    const sample = index.filter((_, at) => at % step === 0);
+    const rows = sample.flatMap((block) => rowsOfBlock(this.#content(table, block)));
+    const bytes = rows.reduce((sum, { key, value }) => sum + key.length + (value?.length ?? 0), 0);
+    const scale = index.length / Math.max(sample.length, 1);
+    return { rows: rows.length * scale, bytes: Math.max(bytes * scale, table.size) };
   }
 
   close(): Promise<void> {

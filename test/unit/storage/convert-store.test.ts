@@ -17,7 +17,7 @@ import { test, type TestContext } from 'node:test';
 import type { Store } from '../../../p2p/ports.ts';
 import { objectKey } from '../../../storage/base/keyspace.ts';
 import { DataKey } from '../../../storage/cipher/data-key.ts';
-import { type ConvertOptions, convertStore } from '../../../storage/convert-store.ts';
+import { bytesToConvert, type ConvertOptions, convertStore } from '../../../storage/convert-store.ts';
 import { IDENTITY_KEY } from '../../../storage/identity.ts';
 import { keyCheckOf, NOTE_FILE, openStore } from '../../../storage/index.ts';
 import { createLevel, type Level } from '../../../storage/level/level.ts';
@@ -97,6 +97,18 @@ async function convert(dir: string, options: Omit<ConvertOptions, 'from' | 'to'>
   rmSync(dir, { recursive: true });
   renameSync(`${dir}.converting`, dir);
 }
+
+test('ST-185 the required space covers rows that compress well', async (t) => {
+  const dir = storeDir(t);
+  const notes = Array.from({ length: 400 }, (_, at) => objectMutation(keyRef('notes', `${at}`), TEXT.repeat(400)));
+  await withStore(dir, undefined, (store) => store.commit(notes));
+  // Reopening turns the log into a table.
+  await withLevel(dir, () => Promise.resolve());
+  const required = await bytesToConvert(dir);
+  await convert(dir, { fromKey: undefined, toKey: KEY });
+  const used = tablesOf(dir).reduce((sum, name) => sum + readFileSync(join(dir, name)).length, 0);
+  assert.ok(required > used && required < 3 * used, `${required} bytes required, ${used} used`);
+});
 
 for (const { name, ...keys } of DIRECTIONS) {
   const { fromKey, toKey } = keys;
