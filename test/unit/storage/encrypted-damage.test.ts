@@ -12,6 +12,7 @@ const SUBJECTS = [
   'faults',
   'level/purge',
   'lost-rows',
+  'overwritten-rows',
   'parts/crashes',
   'parts/migration',
   'parts/part-files',

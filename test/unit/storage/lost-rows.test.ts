@@ -10,8 +10,9 @@ import { after, describe, it } from 'node:test';
 import type { Store } from '../../../p2p/ports.ts';
 import { CorruptRecordError } from '../../../p2p/ports.ts';
 import { PARTS_BUCKET } from '../../../p2p/buckets.ts';
-import { openStore } from '../../contract/tested-store.ts';
+import { codec, openStore } from '../../contract/tested-store.ts';
 import { objectKey } from '../../../storage/base/keyspace.ts';
+import { PLAIN_ROWS } from '../../../storage/level/row-codec.ts';
 import type { Handle } from '../../../storage/tables/table-format.ts';
 import { loseRow } from '../../contract/spoil-row.ts';
 import { keyRef, objectMutation } from '../../contract/store-samples.ts';
@@ -107,16 +108,17 @@ describe('ST-33 records that were in a lost part of a table', () => {
   it('stay damaged after compactions where nothing is left', async () => {
     const { root, dir, name, bytes } = await makeSample();
     roots.push(root);
-    const block = recordBlocks(bytes).at(-1);
+    // The open seeks to `from`. If LevelDB has shortened that key, the seek lands in the block and counts it too.
+    const block =
+      codec === PLAIN_ROWS
+        ? layoutOf(bytes).data.at(-2)
+        : recordBlocks(bytes).find(({ from }) => codec.plainKey(from) !== undefined);
     assert.ok(block !== undefined);
     spoil(dir, name, [
       [block.offset + 7, 0x35],
       [block.offset + 99, 0x53],
     ]);
     const store = await openStore({ dir });
-    // The open counts the block itself if a seek lands in it, which depends on the keys in the table's index.
-    const blocks = store.counts().corrupt;
-    assert.ok(blocks <= 1);
     await store.purge();
     const read = await Promise.allSettled(REFS.map((ref) => store.read(ref)));
     assert.ok(
@@ -125,7 +127,7 @@ describe('ST-33 records that were in a lost part of a table', () => {
     );
     const lost = REFS.filter((_, index) => read[index]?.status === 'rejected');
     assert.ok(lost.length > 0 && lost.length < KEYS / 2);
-    assert.equal(store.counts().corrupt, blocks + lost.length);
+    assert.equal(store.counts().corrupt, lost.length);
     const [first] = lost;
     assert.ok(first !== undefined);
     await store.commit([objectMutation(first, 'a copy')]);

@@ -9,7 +9,6 @@ import { test } from 'node:test';
 import type { Iterator } from 'classic-level';
 import type { Store } from '../../../p2p/ports.ts';
 import { Database, type Operation, putOperation } from '../../../storage/level/database.ts';
-import { openStore } from '../../../storage/index.ts';
 import { indexKey, objectKey, prefixRange } from '../../../storage/base/keyspace.ts';
 import { type Level, createLevel } from '../../../storage/level/level.ts';
 import { encodeSummary, objectPrefix } from '../../../storage/rows/records.ts';
@@ -17,6 +16,7 @@ import { joinSplitRows } from '../../../storage/recovery/split-rows.ts';
 import { liveTables } from '../../../storage/tables/manifest.ts';
 import { soon } from '../../cluster/harness/member-harness.ts';
 import { keyRef, objectMutation } from '../../contract/store-samples.ts';
+import { codec, openStore, stored } from '../../contract/tested-store.ts';
 
 const MIB = 1024 * 1024;
 
@@ -91,8 +91,14 @@ test('ST-124 a list interrupted by writes shows every row once', async () => {
 });
 
 const K = keyRef('b', 'k');
-/** Offset of the test's version byte, after the checksum and the hash. */
-const TURN_AT = 13;
+/** Offset of the test's version byte, after the hash. */
+const TURN_AT = 9;
+const ROW = stored(objectKey(K));
+const turnIn = (level: Level) => codec.payload(ROW, level.getSync(ROW) ?? assert.fail())?.[TURN_AT];
+const storedRow = (key: Buffer, ...parts: readonly Uint8Array[]): Operation => ({
+  key,
+  value: codec.storedValue(key, Buffer.concat(parts)),
+});
 
 /**
  * Creates a store as earlier releases could write it while a list was open: two states of K lie in adjacent tables.
@@ -114,8 +120,8 @@ async function storeWithSplitRow(dir: string, isDown: boolean): Promise<void> {
     const mutation = objectMutation(K, '', { hash });
     assert.ok(mutation.kind === 'object');
     return [
-      putOperation(objectKey(K), objectPrefix(hash), Buffer.of(turn), randomBytes(mebibytes * MIB)),
-      putOperation(indexKey(K.id), encodeSummary(mutation.summary)),
+      storedRow(ROW, objectPrefix(hash), Buffer.of(turn), randomBytes(mebibytes * MIB)),
+      storedRow(stored(indexKey(K.id)), encodeSummary(mutation.summary)),
     ];
   };
   await write(filler(isDown ? 'z1' : 'a', 1), filler('z9', 1));
@@ -130,9 +136,7 @@ async function storeWithSplitRow(dir: string, isDown: boolean): Promise<void> {
   await level.compactRange(Buffer.from('a'), Buffer.from(isDown ? 'a' : 'z9'));
   await list.close();
   // LevelDB moves the table down in the background.
-  await soon(() =>
-    Promise.resolve(level.getSync(objectKey(K))?.[TURN_AT]).then((turnRead) => assert.equal(turnRead, isDown ? 1 : 2)),
-  );
+  await soon(() => Promise.resolve(turnIn(level)).then((turnRead) => assert.equal(turnRead, isDown ? 1 : 2)));
   await level.close();
 }
 
@@ -153,12 +157,11 @@ test('ST-121 a row that an earlier release split is rewritten', () =>
     await level.open();
     await joinSplitRows(dir, level);
     await level.compactRange(Buffer.of(0), Buffer.of(0));
-    const key = objectKey(K);
     const levels = (liveTables(dir) ?? [])
-      .filter(({ firstKey, lastKey }) => firstKey.compare(key) <= 0 && lastKey.compare(key) >= 0)
+      .filter(({ firstKey, lastKey }) => firstKey.compare(ROW) <= 0 && lastKey.compare(ROW) >= 0)
       .map((table) => table.level);
     assert.deepEqual(levels.sort(), [1, 2, 2]);
-    assert.equal(level.getSync(key)?.[TURN_AT], 2);
+    assert.equal(turnIn(level), 2);
     await level.close();
   }));
 
