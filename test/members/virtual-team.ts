@@ -319,6 +319,8 @@ export class Device {
     this.#copies = undefined;
     this.#member = await this.#team.run(release.openMember(options, log, keys, { ...parts, openStore }, teams));
     this.#member.dispatch.onEvent((event) => this.#isCrashing || this.events.push(event));
+    // A conversion starts another session, which has its own jobs.
+    this.#member.backend.onEvent(({ type }) => type === 'dataEncryption' && (this.#copies = undefined));
   }
 
   async stop(): Promise<void> {
