@@ -120,7 +120,13 @@ export class Follower {
     const { promise, resolve } = Promise.withResolvers<boolean>();
     this.#waitingQueries.push(() => resolve(true));
     this.#endPause();
-    return (await within(this.#scope.clock, SOUGHT_MS_MAX, promise)) === true && !this.#isBehind;
+    const isIndexed = (await within(this.#scope.clock, SOUGHT_MS_MAX, promise)) === true;
+    // A rebuild may have begun meanwhile.
+    return isIndexed && this.#isCurrent();
+  }
+
+  #isCurrent(): boolean {
+    return this.#isWhole && !this.#isBehind;
   }
 
   /** Retries after errors, since a full disk or a damaged row may be temporary. */
