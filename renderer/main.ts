@@ -16,9 +16,11 @@ import { windowStorage } from './client/window-storage.ts';
 const target = document.getElementById('app');
 if (target === null) throw new TypeError('index.html has no #app');
 followKeyboard();
+/** A phone's code is removed from the URL before the first status. */
+const hadHash = window.location.hash !== '';
 // The first status unlocks the storage, and makes encrypted items readable.
 windowStorage.lock(() => {
-  if (restoreLastRoute(window, windowStorage)) window.dispatchEvent(new HashChangeEvent('hashchange'));
+  if (!hadHash && restoreLastRoute(window, windowStorage)) window.dispatchEvent(new HashChangeEvent('hashchange'));
   features.uploads.adoptUnfinished();
 });
 restoreLastRoute(window, windowStorage);
