@@ -8,7 +8,9 @@ import type { ElectronApplication, Page } from 'playwright-core';
 import { build } from '../../../main/scripts/build.ts';
 import { removeDir, soon, temporaryDir, until } from '../../cluster/harness/member-harness.ts';
 import { DeviceKey } from '../../../p2p/libp2p/keys/device-key.ts';
-import { answering, protectionOf } from '../../unit/p2p/libp2p/openers.ts';
+import { wordsOf } from '../../../main/base/formats/printed-words.ts';
+import { encryptEmptyFolder } from '../../unit/main/base/device/encrypted-folder.ts';
+import { answering, KEYCHAIN, protectionOf } from '../../unit/p2p/libp2p/openers.ts';
 import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
 import { assertAccessible, goTo } from '../harness/browser.ts';
 import { untilShown, withDesktop } from './electron-harness.ts';
@@ -99,3 +101,25 @@ test('quitting at the unlock page leaves only the unchanged key', TIMEOUT, async
     await removeDir(dataDir);
   }
 });
+
+for (const by of [PASSPHRASE, KEYCHAIN])
+  test(`the unlock words replace a lost ${by === KEYCHAIN ? by : 'passphrase'}`, TIMEOUT, async () => {
+    const dataDir = await temporaryDir();
+    try {
+      const words = wordsOf(await encryptEmptyFolder(dataDir, by));
+      await withDesktop({ env: ENV, dataDir }, async ({ page }) => {
+        const name = 'Use the unlock words';
+        if (by === PASSPHRASE) await page.getByRole('link', { name }).click({ ...WAIT, noWaitAfter: true });
+        await page.getByRole('button', { name }).click(WAIT);
+        const dialog = page.getByRole('dialog');
+        await dialog.getByLabel('The twelve unlock words').fill(words);
+        for (const label of ['New passphrase', 'The same again']) await dialog.getByLabel(label).fill('a new one');
+        await dialog.getByRole('button', { name: 'Unlock' }).click();
+        await page.getByTestId('team-name').waitFor(WAIT);
+      });
+      assert.equal((await DeviceKey.open(dataDir, answering('a new one'))).protectedBy, 'passphrase');
+      assert.equal(readFileSync(join(dataDir, 'logs', 'ringleaf.log'), 'utf8').includes(words), false);
+    } finally {
+      await removeDir(dataDir);
+    }
+  });
