@@ -42,6 +42,9 @@ interface DataKeys {
 
 /** An encrypted data folder could not be unlocked. Nothing in it was changed. */
 export class FolderLockedError extends StartError {
+  /** The cause on one line, without the advice for a terminal. */
+  readonly reason: string;
+
   constructor(why: string, dataDir: string) {
     const paragraphs = [
       why,
@@ -50,6 +53,7 @@ export class FolderLockedError extends StartError {
       'Without the words, give the data folder another name, and join the team again with an invite.',
     ];
     super(5, paragraphs.join('\n\n'));
+    this.reason = why.replaceAll('\n\n', ' ');
   }
 }
 

@@ -187,7 +187,7 @@ export class TeamSlot implements ListedTeam {
   #onFailed(error: unknown, isLocked: boolean): void {
     this.state = isLocked ? 'locked' : 'failed';
     this.#takesWords ||= error instanceof FolderLockedError;
-    if (!isLocked) this.#error = messageOf(error);
+    if (!isLocked) this.#error = error instanceof FolderLockedError ? error.reason : messageOf(error);
     this.#init.onChange();
   }
 }
