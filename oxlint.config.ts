@@ -94,7 +94,7 @@ const PLAIN_WRITERS = [
   'main/base/runtime/{block-file,data-files}.ts',
   // They encrypt their files themselves.
   'main/data/files/local/copy-folder.ts',
-  'main/data/search/{block-file,index-file}.ts',
+  'main/data/search/{block-file,encrypted-sqlite,index-file}.ts',
   // Their files hold nothing of the team's content, and most are read without the key.
   'main/base/device/{data-dir,folder-keys,machine-id}.ts',
   'main/exchange/backup/archive.ts',

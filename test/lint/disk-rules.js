@@ -4,6 +4,8 @@ const WRITES = '/^(appendFile|copyFile|cp|createWriteStream|mkdtemp|open|write|w
 const USES = [
   `ImportDeclaration[source.value=${FS}] > ImportSpecifier[imported.name=${WRITES}]`,
   `ImportDeclaration[source.value=${FS}] > ImportNamespaceSpecifier`,
+  `ImportDeclaration[source.value=${FS}] > ImportDefaultSpecifier`,
+  `ImportDeclaration[source.value=${FS}] > ImportSpecifier[imported.name=promises]`,
   `ImportExpression[source.value=${FS}]`,
   'ImportSpecifier[imported.name=/^(PLAIN_FILES|replaceFileSync|tmpdir|writeDurably)$/]',
 ];
