@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { FolderKeys, readDataKeys } from '../../../../../main/base/device/folder-keys.ts';
-import { newDataKey } from '../../../../../main/base/formats/printed-words.ts';
+import { keyOfWords, newDataKey } from '../../../../../main/base/formats/printed-words.ts';
 import { ArchivedStores } from '../../../../../main/exchange/backup/archive.ts';
 import { newIdentity } from '../../../../../p2p/libp2p/keys/identity.ts';
 import { openStore } from '../../../../../storage/index.ts';
@@ -82,4 +82,20 @@ test('the folder is locked without its store, and a key that changes during the 
     return PASSPHRASE;
   };
   await assert.rejects(FolderKeys.open(dir, { ...answering(), passphrase }), /changed while/);
+});
+
+test('stored files of version 2 open with their passphrase and with their words', async (t) => {
+  const { dir, reopen } = await encrypted(t);
+  const key = await keyOfWords('alarm already parade license swarm language uncle daring drop better pledge oven');
+  const files = {
+    'identity.key':
+      'UklOR0tFWQIBCgEBY5LpNloggxgUhXSZ0YB1xBRSt+YLRhd8sm2gwr0yvmHisN+JvXVRAa06EifdjJNH7lxpB57Tq1zJTpq1TXUrTjxe1TqtuItFYNnoTk6gQm5DZQwZzMr2Z80NyqgnvdkqXndzWQdD+swEwVl/WrqO6fppTqVnEI6MSaVDyNOKKhc1EGHH1biEJpgy',
+    'identity.recovery':
+      'UklOR1JFQzE4ZGYyZWVmNzgyOTdkMjJhMzkwYjQ5YzkyNzg3OGU4YzhkZjJlZWY3ODI5N2QyMmEzOTBiNDljOTI3ODc4ZThjGko19rWiYV75mv2S3iZ7rP2yf6ZCJbr7DWEtxBqqhfrROxyWr/Fp7gWtJ51vx1F0MPCdVoOPqzJBq3t0hGBH2/xtclUbu+DR105rIz8VkaT4dpNoSUpQK9EptKQ1tyHlv35jUvnf1lN4kZCh7KMLCw3V5VyUEhPqIXkrFxAG',
+  };
+  for (const [name, bytes] of Object.entries(files)) writeFileSync(join(dir, name), bytes, 'base64');
+  const recovered = await FolderKeys.open(dir, answering(), { key, passphrase: 'another horse' });
+  await recovered.close();
+  writeFileSync(join(dir, 'identity.key'), files['identity.key'], 'base64');
+  assert.equal((await reopen()).identity.peerId, recovered.identity.peerId);
 });
