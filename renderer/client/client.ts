@@ -55,8 +55,8 @@ export interface Client extends Api {
 interface Pending {
   readonly resolve: (result: unknown) => void;
   readonly reject: (error: CallError) => void;
-  /** Sends the call again, with a new timeout. */
-  readonly resend: () => void;
+  /** Sends the call again, with a new timeout. `undefined` for an announcement. */
+  readonly resend: (() => void) | undefined;
   readonly timer: ReturnType<typeof setTimeout>;
 }
 
@@ -67,6 +67,11 @@ export const CALL_TIMEOUT_MS = 90_000;
 const CALL_BYTES_MAX = 8_000_000;
 
 const RESEND_MS = 1_000;
+/**
+ * These calls fail during a conversion, and their senders repeat them. Holding one for each keystroke would exceed the
+ * member's limit of concurrent calls.
+ */
+const ANNOUNCEMENTS: ReadonlySet<CallName> = new Set(['sayTyping', 'sayMerging']);
 
 export function connect(): Client {
   const pending = new Map<number, Pending>();
@@ -87,13 +92,13 @@ export function connect(): Client {
   }
 
   function resendHeld(): void {
-    for (const id of held.splice(0).sort((a, b) => a - b)) pending.get(id)?.resend();
+    for (const id of held.splice(0).sort((a, b) => a - b)) pending.get(id)?.resend?.();
   }
 
   const connection = openConnection({
     onFrame(frame) {
       if ('event' in frame) for (const handler of eventHandlers) handler(frame.event);
-      else if ('error' in frame && frame.error.code === 'CONVERTING') hold(frame.id);
+      else if ('error' in frame && frame.error.code === 'CONVERTING' && pending.get(frame.id)?.resend) hold(frame.id);
       else settle(pending, frame);
       if (!hasTimedOut) return;
       hasTimedOut = false;
@@ -137,11 +142,12 @@ export function connect(): Client {
         };
         const send = (isSent = false): void => {
           clearTimeout(pending.get(id)?.timer);
-          pending.set(id, { resolve: onResult, reject, resend: send, timer: setTimeout(onTimeout, CALL_TIMEOUT_MS) });
+          pending.set(id, { resolve: onResult, reject, resend, timer: setTimeout(onTimeout, CALL_TIMEOUT_MS) });
           if (!isSent && !connection.send({ id, call: name, params })) rejectOne(pending, id, unreachable());
         };
+        const resend = ANNOUNCEMENTS.has(name) ? undefined : send;
         // A new call must not overtake those that wait.
-        resendHeld();
+        if (resend) resendHeld();
         send(first !== undefined);
       });
   }

@@ -88,7 +88,7 @@ test('a phone without a status reports the computer as unreachable', () => {
   );
 });
 
-test('calls outlast a conversion, and then arrive once and in order', async (t) => {
+test('calls other than announcements outlast a conversion, and then arrive once and in order', async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] });
   const page = Object.assign(new EventTarget(), { ringleaf: { desktop: true }, postMessage: () => undefined });
   Object.assign(globalThis, { window: page });
@@ -112,6 +112,7 @@ test('calls outlast a conversion, and then arrive once and in order', async (t) 
   const waiting = Promise.all([client.ring({}), client.members({})]);
   for (let round = 0; round < 4; round += 1) {
     t.mock.timers.tick(CALL_TIMEOUT_MS / 2);
+    client.sayTyping({ bucket: 'notes', key: 'plan', window: 'one', unsaved: null }).catch(() => undefined);
     await client.dataEncryption({});
   }
   isConverting = false;
