@@ -85,7 +85,7 @@ export const OPTIONS = {
   words: { help: 'the six words by which people compare their devices' },
   summary: { help: 'one row for each member, with its virtual nodes and its share' },
   list: { help: 'list the invites of this device, or the records in the Trash' },
-  wide: { help: "add the columns that a terminal shows: zone and weight, or the owners' names" },
+  wide: { help: "add the columns that a terminal shows: zone, weight and encryption, or the owners' names" },
   stop: { help: 'stop; the files and the keys stay' },
   answer: { value: 'WORD', help: 'restore brings missing files back; delete deletes them in the team too' },
   access: { value: 'ACCESS', help: 'what the new device may do: admin, editor (default) or reader' },

@@ -31,7 +31,7 @@
   <TeamSwitcher onPage />
   <main class="stack" data-testid="team-down">
     {#if team !== undefined}
-      <h1>{nameOf(team)}</h1>
+      <h1>{team.name === null && team.isEncrypted === true ? t('unlockHeading') : nameOf(team)}</h1>
       <p>
         {isLocked ? t('lockedText') : t('failedText')}
         {#if app.otherTeams.some(({ state }) => state === 'running')}{t('othersWork')}{/if}
@@ -59,7 +59,7 @@
       {#if team.isEncrypted}
         <details class="small-print">
           <summary>{t('noWords')}</summary>
-          <p>{t('noWordsText')} {t(isRemovable(team) ? 'unlistFirst' : 'renameFirst')}</p>
+          <p>{t('noWordsText', { firstStep: t(isRemovable(team) ? 'unlistFirst' : 'renameFirst') })}</p>
         </details>
       {/if}
       {#if usesWords}<UnlockWordsDialog {team} onClose={() => (usesWords = false)} />{/if}

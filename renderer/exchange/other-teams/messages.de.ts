@@ -34,6 +34,7 @@ export default {
     lockedText: 'Der Schlüssel dieses Teams ist verschlüsselt.',
     failedText: 'Dieses Team konnte nicht starten.',
     passphrase: 'Passphrase',
+    unlockHeading: 'Dieses Gerät entsperren',
     useWords: 'Entsperrwörter verwenden …',
     wordsTitle: 'Entsperrwörter dieses Computers',
     wordsText:
@@ -42,11 +43,11 @@ export default {
     newPassphrase: 'Neue Passphrase mit mindestens 8 Zeichen',
     repeatPassphrase: 'Noch einmal',
     passphrasesDiffer: 'Die Eingaben stimmen nicht überein.',
-    noWords: 'Wenn auch die Wörter verloren sind',
+    noWords: 'Wenn Sie weder Passphrase noch Wörter haben',
     noWordsText:
-      'Dann kann niemand die Daten auf diesem Computer lesen. Mit einer neuen Einladung erhalten Sie alles, was die anderen Computer des Teams haben. Entfernen Sie danach unter „Team“ den alten Eintrag dieses Computers.',
-    renameFirst: 'Bevor Sie neu beitreten, beenden Sie Ringleaf und benennen den Datenordner um.',
-    unlistFirst: 'Bevor Sie neu beitreten, klicken Sie auf den Namen des Teams und nehmen es von der Liste.',
+      'Dann kann niemand die Daten dieses Teams auf diesem Computer lesen. { $firstStep } Mit einer neuen Einladung erhalten Sie alles, was die anderen Computer des Teams haben. Entfernen Sie danach unter „Team“ den alten Eintrag dieses Computers.',
+    renameFirst: 'Beenden Sie Ringleaf und benennen Sie den Datenordner um.',
+    unlistFirst: 'Klicken Sie auf den Namen des Teams und nehmen Sie es von der Liste.',
     unlock: 'Entsperren',
     tryAgain: 'Erneut versuchen',
     dataFolder: 'Die Daten liegen in { $path }.',

@@ -26,7 +26,6 @@
   </Banner>
 {:else if failure.value}
   <Banner tone="warn" testid="conversion-failed">
-    <strong>{t('conversionFailed')}</strong>
     {errorText(failure.value)}
     {#snippet actions()}<Button onclick={() => failure.set(null)}>{t('dismiss')}</Button>{/snippet}
   </Banner>

@@ -29,7 +29,6 @@ export default {
      *[plain] Die Verschlüsselung auf { $name } wird entfernt …
     }`,
     convertingHint: 'Lassen Sie dieses Fenster offen: Ihre Eingaben werden danach gespeichert.',
-    conversionFailed: 'Die Umstellung der Verschlüsselung wurde nicht abgeschlossen.',
     dismiss: 'Schließen',
     reported: 'Vom Computer gemeldet am { $time }.',
     notReported: 'Es liegt keine Meldung vor. Ein Computer sendet sie, wenn auf ihm Ringleaf 0.4 oder neuer läuft.',

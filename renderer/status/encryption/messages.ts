@@ -27,7 +27,6 @@ export const t = translator('encryption', {
    *[plain] Removing the encryption on { $name }…
   }`,
   convertingHint: 'Keep this window open: what you type is saved afterwards.',
-  conversionFailed: 'The change of encryption did not finish.',
   dismiss: 'Close',
   reported: 'Reported by the computer on { $time }.',
   notReported: 'No report has arrived. A computer sends one while it runs Ringleaf 0.4 or later.',

@@ -65,7 +65,7 @@ async function recoverFurtherTeam(): Promise<void> {
   const opened = await stage.open('', await stage.startAgain(1));
   const { page } = opened;
   await page.goto(`${stage.member(1).url}/?team=${id}`);
-  await page.getByText('If the words are lost too').click();
+  await page.getByText('If you have neither passphrase nor words').click();
   await inspect(page, 'locked');
   await page.getByRole('button', { name: 'Use the unlock words…' }).press('Enter');
   await page.getByLabel('The twelve unlock words').fill(words);

@@ -10,6 +10,8 @@
   import PlainList from './PlainList.svelte';
   import { encryptionQuery } from './query.ts';
 
+  const POLL_MS = 4_000;
+
   const app = getApp();
   const query = encryptionQuery(app);
   const encryption = $derived(query.value);
@@ -29,6 +31,14 @@
     isAsking = false;
   });
 
+  // No event reports that an obstacle, such as a full disk, has come or gone.
+  $effect(() => {
+    if (!isAsking) return;
+    void query.refresh();
+    const timer = setInterval(() => void query.refresh(), POLL_MS);
+    return () => clearInterval(timer);
+  });
+
   /** The switch moves only when a conversion has ended. */
   function onclick(event: MouseEvent): void {
     event.preventDefault();
@@ -43,7 +53,7 @@
     <SwitchRow
       label={t('switch')}
       hint={t(`${phase}Hint`)}
-      error={encryption?.error ? t('failed', { reason: errorText(encryption.error) }) : query.error}
+      error={encryption?.error ? errorText(encryption.error) : query.error}
       checked={encryption?.enabled ?? false}
       disabled={encryption === null}
       aria-disabled={phase === 'converting'}

@@ -9,6 +9,7 @@
     'plainExports',
     'plainBackups',
     'plainHistory',
+    'plainDrafts',
     'plainTraces',
     'plainPhones',
     'plainOthers',

@@ -6,7 +6,6 @@ export const t = translator('encryptionSwitch', {
   offHint: 'Keeps whoever finds or steals the computer from reading your notes, tables and files.',
   onHint: 'The data is encrypted. Keep the sheet with the unlock words apart from the computer.',
   convertingHint: 'The change is in progress. Syncing and saving wait until it is done.',
-  failed: 'The last change did not finish. { $reason }',
   aboutTitle: 'Encrypt the data on this computer',
   aboutText:
     'Ringleaf encrypts the notes, tables, files and drafts of “{ $team }”, with their titles. You work as before.',
@@ -15,6 +14,7 @@ export const t = translator('encryptionSwitch', {
   plainExports: 'Exports, and folders kept in step with Ringleaf',
   plainBackups: 'Backups without a passphrase, and earlier archives',
   plainHistory: 'Your browser’s history, notifications, the spelling dictionary and team names',
+  plainDrafts: 'Earlier drafts and titles that a web browser has stored',
   plainTraces: 'Traces on the disk from before, which special tools can find',
   plainPhones: 'What phones have stored',
   plainOthers: 'Other computers, and other teams on this one: each has its own switch',

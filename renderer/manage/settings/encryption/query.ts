@@ -2,12 +2,6 @@ import type { DataEncryption } from '../../../../main/contract/index.ts';
 import { liveQuery, type LiveQuery } from '../../../client/live-query.svelte.ts';
 import type { App } from '../../../context/app.svelte.ts';
 
-/** No event reports that an obstacle, such as a full disk, has gone. */
-const POLL_MS = 4_000;
-
 export function encryptionQuery(app: App): LiveQuery<DataEncryption> {
-  return liveQuery(app, () => app.client.dataEncryption({}), {
-    when: ({ type }) => type === 'dataEncryption',
-    everyMs: POLL_MS,
-  });
+  return liveQuery(app, () => app.client.dataEncryption({}), { when: ({ type }) => type === 'dataEncryption' });
 }
