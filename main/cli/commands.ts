@@ -389,7 +389,8 @@ With --json and empty input, "on" only prints the words. Repeat it with the word
     load: async () => (await import('./team/encrypt-command.ts')).encrypt,
   }),
   defineCommand('encryption', {
-    does: 'show which devices have an encrypted disk',
+    does: 'show which devices have an encrypted disk or data folder',
+    options: ['wide'],
     load: async () => (await import('./team/encryption-command.ts')).encryption,
   }),
   defineCommand('ring', {

@@ -105,7 +105,7 @@ export async function status(call: Invocation): Promise<ExitCode> {
         ['read only', now.disk.readOnly],
         ['quarantine', now.quarantine],
         ['disk encryption', now.disk.encryption?.state],
-        ['data encryption', now.disk.encryption?.dataFolder],
+        ...(now.disk.encryption?.dataFolder === 'on' ? [['data folder', 'encrypted']] : []),
         ...now.listen.map((address) => ['listens', address]),
         ...now.warnings.map((warning) => ['warning', warning]),
         ...absent,
@@ -161,7 +161,7 @@ function levelRows({ level, version }: Status): readonly (readonly [string, stri
 }
 
 /** Whether a table gets its extra columns. Scripts read the last field of a row, so a pipe needs `--wide`. */
-function isWide(call: Invocation): boolean {
+export function isWide(call: Invocation): boolean {
   return call.has('wide') || process.stdout.isTTY;
 }
 
