@@ -69,7 +69,8 @@ async function readSecret(prompt: string): Promise<string> {
   return text.slice(0, WORDS_CHARS_MAX);
 }
 
-async function askNewPassphrase(): Promise<string> {
+/** @throws StartError */
+export async function askNewPassphrase(): Promise<string> {
   if (!standardInput().isTTY) throw unchanged('Give a new passphrase in RINGLEAF_PASSPHRASE, or start in a terminal.');
   const passphrase = await readSecret('New passphrase');
   if (passphrase !== (await readSecret('New passphrase again'))) throw unchanged('The passphrases differ.');

@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { standardInput } from '../../base/device/standard-input.ts';
 import { toUtf8 } from '../../base/formats/utf8-body.ts';
 import type { Conversion, DataEncryption, PlainPlace } from '../../contract/index.ts';
+import { messageOf } from '../../shared/message-of.ts';
 import { CliError, type ExitCode, jobError } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
 
@@ -33,6 +34,7 @@ export async function encrypt(call: Invocation): Promise<ExitCode> {
 }
 
 async function switchOn(call: Invocation): Promise<ExitCode> {
+  if ((await call.api.dataEncryption({})).obstacle?.reason === 'keyUnprotected') await protectKey(call);
   const offer = await call.api.setDataEncryption({ enabled: true });
   if (offer.words === undefined) return follow(call, offer, true);
   const { isTTY } = standardInput();
@@ -46,6 +48,17 @@ async function switchOn(call: Invocation): Promise<ExitCode> {
   if (words.trim() !== '') return follow(call, await call.api.setDataEncryption({ enabled: true, words }), true);
   if (call.json) return call.print(offer, describe);
   throw new CliError(1, 'nothing is encrypted yet: repeat the command with the words on standard input');
+}
+
+async function protectKey(call: Invocation): Promise<void> {
+  if (call.json || !standardInput().isTTY)
+    return call.warn('to set a passphrase, run "ringleaf encrypt on" in a terminal, or use PUT /v1/key-protection');
+  call.warn('choose a passphrase; each start needs it, typed or in RINGLEAF_PASSPHRASE');
+  const { askNewPassphrase } = await import('../../base/device/recovery-input.ts');
+  const passphrase = await askNewPassphrase().catch((error: unknown) => {
+    throw new CliError(1, messageOf(error));
+  });
+  await call.api.protectKey({ passphrase });
 }
 
 async function readWords(): Promise<string> {

@@ -938,7 +938,8 @@ test('encryption lists the reports, with steps only for current devices that nee
   ];
   const answer: RequestListener = (_, response) => response.end(JSON.stringify(members));
   await withMember(answer, async (dir) => {
-    const { out } = await run(dir, 'encryption');
+    assert.match((await run(dir, 'encryption')).out, /Lost +- +removed +off +windows +then\n/);
+    const { out } = await run(dir, 'encryption', '--wide');
     assert.match(out, /Lost +- +removed +off +windows +then +unknown\nOld +- +up +unknown +- +- +unknown\n/);
     assert.match(out, /Safe +- +up +off +linux +then +on\n/);
     assert.match(out, /To switch it on:\nmacOS: .*\nOr run "ringleaf encrypt on".*\n$/);
