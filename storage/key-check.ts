@@ -25,6 +25,16 @@ export function keyCheckOf(dir: string): string | undefined {
   return find(dir)?.check;
 }
 
+/** Returns false only if the store is known to be plain or to have another key. */
+export function mayNeedKey(dir: string, key: DataKey): boolean {
+  try {
+    const found = find(dir);
+    return found === undefined || found.check === key.check;
+  } catch {
+    return true;
+  }
+}
+
 /**
  * Writes nothing. A store that is new or too damaged to tell passes, and `checkSchema` examines it once it is open.
  * @throws StoreKeyError

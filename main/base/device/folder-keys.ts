@@ -3,8 +3,9 @@
  *
  *     1 if the first key is the folder's, else 0 │ secret 16 │ secret 16 …
  *
- * The other keys are retired, and stay while an archived store needs them. `identity.recovery` is a copy of the key
- * file's contents, encrypted with the folder's data key, so that the unlock words restore the same member:
+ * The other keys are retained for archived stores, and may repeat the folder's key. They outlast their archives, which
+ * may only have been moved, until the user removes the protection. `identity.recovery` is a copy of the key file's
+ * contents, encrypted with the folder's data key, so that the unlock words restore the same member:
  *
  *     "RINGREC1" │ key check in hex 32 │ the check again 32 │ nonce 24 │ ciphertext │ tag 16
  *
@@ -15,7 +16,7 @@ import { join } from 'node:path';
 import { decodeContents, DeviceKey, encodeContents, holdsDataKeys } from '../../../p2p/libp2p/keys/device-key.ts';
 import { type Identity, newIdentity } from '../../../p2p/libp2p/keys/identity.ts';
 import { DataKey, SECRET_BYTES } from '../../../storage/cipher/data-key.ts';
-import { keyCheckOf, takeLock } from '../../../storage/index.ts';
+import { keyCheckOf, mayNeedKey, takeLock } from '../../../storage/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { messageOf } from '../../shared/message-of.ts';
 import { t } from '../../shared/messages/membership.ts';
@@ -85,7 +86,7 @@ export class FolderKeys {
     return keys.#lockAnd(before, async () => {
       await file.removeTempFiles();
       // A full disk must not prevent the start. The next start tries again.
-      await keys.#saveCopy(file.identity).catch(() => undefined);
+      await keys.#refresh().catch(() => undefined);
     });
   }
 
@@ -126,7 +127,7 @@ export class FolderKeys {
         this.#releaseLock ??= await takeLock(join(this.#dataDir, LOCK_DIR));
       }
       if (key?.check !== this.dataKey?.check) await rm(join(this.#dataDir, RECOVERY_FILE), { force: true });
-      await this.#saveKeys(key);
+      await this.#saveKeys(key, await this.#keysToRetain());
       await this.#saveCopy(this.identity);
     });
   }
@@ -135,8 +136,9 @@ export class FolderKeys {
     return this.#changes.run(async () => {
       if (protection === null && this.dataKeys.length > 0) {
         if (this.dataKey !== undefined) throw new ApiError('BAD_REQUEST', t.phrase('protectionNeeded'));
-        const [folder] = await this.#saveKeys(undefined);
+        const folder = await archiveNeeding(this.#dataDir, this.dataKeys);
         if (folder !== undefined) throw new ApiError('BAD_REQUEST', t.phrase('archiveNeedsProtection', { folder }));
+        await this.#saveKeys(undefined, []);
       }
       await this.#file.protect(protection);
     });
@@ -167,16 +169,28 @@ export class FolderKeys {
     }
   }
 
-  /** Drops the retired keys that no archive needs. @returns The archives that need the remaining ones. */
-  async #saveKeys(current: DataKey | undefined): Promise<readonly string[]> {
-    const archives = await encryptedArchives(this.#dataDir);
-    const retired = this.dataKeys.filter(({ check }) => check !== current?.check && archives.has(check));
+  /** Retains the folder's key if a new archive needs it, and repairs the copy. */
+  async #refresh(): Promise<void> {
+    const retained = await this.#keysToRetain();
+    if (this.dataKey !== undefined && retained.length === this.dataKeys.length)
+      await this.#saveKeys(this.dataKey, retained);
+    await this.#saveCopy(this.identity);
+  }
+
+  async #keysToRetain(): Promise<readonly DataKey[]> {
+    const { current, all } = this.#keys;
+    if (current === undefined) return all;
+    const retained = all.slice(1);
+    if (retained.some(({ check }) => check === current.check)) return retained;
+    return (await archiveNeeding(this.#dataDir, [current])) === undefined ? retained : all;
+  }
+
+  async #saveKeys(current: DataKey | undefined, retained: readonly DataKey[]): Promise<void> {
     try {
-      await this.#file.setDataKeys(encodeKeys({ current, all: current ? [current, ...retired] : retired }));
+      await this.#file.setDataKeys(encodeKeys({ current, all: current ? [current, ...retained] : retained }));
     } finally {
       this.#keys = await decodeKeys(this.#file.dataKeys);
     }
-    return retired.flatMap(({ check }) => archives.get(check) ?? []);
   }
 
   async #saveCopy(identity: Identity): Promise<void> {
@@ -222,7 +236,7 @@ export async function assertOpens(dataDir: string, key: DataKey): Promise<void> 
   if ((await requireKeyCheck(dataDir)) !== key.check) throw new FolderLockedError(t('otherUnlockWords'), dataDir);
 }
 
-/** Returns the current and the retired data keys, without writing anything. */
+/** Returns the current and the retained data keys, without writing anything. */
 export async function readDataKeys(dataDir: string, by: KeyOpeners | DataKey): Promise<readonly DataKey[]> {
   if (!(by instanceof DataKey)) return (await decodeKeys((await DeviceKey.read(dataDir, by))?.dataKeys)).all;
   const copy = await readCopy(dataDir, by);
@@ -240,14 +254,10 @@ async function unlock(dataDir: string, openers: KeyOpeners, check: string): Prom
   throw new FolderLockedError(`${KEY_FILE} is missing, is damaged, or does not belong to this data.`, dataDir);
 }
 
-/** Maps each key check to the name of an archived store that has it. */
-async function encryptedArchives(dataDir: string): Promise<Map<string, string>> {
-  const stores = new Map<string, string>();
-  for (const name of (await readdir(dataDir)).filter((one) => ARCHIVE.test(one))) {
-    const check = keyCheckOf(join(dataDir, name));
-    if (check !== undefined) stores.set(check, name);
-  }
-  return stores;
+/** Returns the name of an archived store that may need one of the keys. */
+async function archiveNeeding(dataDir: string, keys: readonly DataKey[]): Promise<string | undefined> {
+  const archives = (await readdir(dataDir)).filter((name) => ARCHIVE.test(name));
+  return archives.find((name) => keys.some((key) => mayNeedKey(join(dataDir, name), key)));
 }
 
 async function fingerprintOf(dataDir: string): Promise<string> {

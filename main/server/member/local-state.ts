@@ -232,7 +232,10 @@ export class LocalState {
     const dir = join(this.#init.dataDir, STORE_DIR);
     await this.#store.close();
     const aside = await this.#untilDone(() => archivePath(dir, why));
-    this.#store = await this.#untilDone(() => this.#init.parts.openStore(dir, this.#init.files.key));
+    // Saving the key again retains it for the archive. After a failure, the next start or conversion retains it.
+    const { key, files } = this.#init;
+    if (files.key !== undefined) await key.setDataKey(files.key).catch(() => undefined);
+    this.#store = await this.#untilDone(() => this.#init.parts.openStore(dir, files.key));
     this.#former = undefined;
     this.#init.log('warn', 'A store was set aside.', { aside, why });
     return aside;

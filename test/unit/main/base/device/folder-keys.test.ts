@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
@@ -59,6 +59,34 @@ test('archives open after encryption is switched off and on again', async (t) =>
   await assert.rejects(keys.protect(null), /store\.left-2/);
   rmSync(join(dir, 'store.left-2'), { recursive: true });
   await keys.protect(null);
+});
+
+test('a key stays if an archive is unreadable, but not for a plain archive', async (t) => {
+  const { dir, key, reopen } = await encrypted(t);
+  const keys = await reopen();
+  await (await openStore({ dir: join(dir, 'store.left-1') })).close();
+  await keys.setDataKey(undefined);
+  assert.equal(versionOf(dir, 'identity.key'), 1);
+
+  await keys.setDataKey(key);
+  mkdirSync(join(dir, 'store.damaged-1'));
+  writeFileSync(join(dir, 'store.damaged-1', '000003.log'), 'damaged');
+  await keys.setDataKey(undefined);
+  await assert.rejects(keys.protect(null), /store\.damaged-1/);
+  assert.equal((await reopen()).dataKeys[0]?.check, key.check);
+});
+
+test('a key stays while its archive is moved away', async (t) => {
+  const { dir, key, reopen } = await encrypted(t);
+  const [archive, away] = [join(dir, 'store.left-1'), join(dir, 'away')];
+  await (await openStore({ dir: archive, key })).close();
+  await reopen();
+  renameSync(archive, away);
+  for (const next of [undefined, await newDataKey(), undefined]) await (await reopen()).setDataKey(next);
+  renameSync(away, archive);
+  const keys = await reopen();
+  assert.equal(keys.dataKeys.length, 1);
+  await (await new ArchivedStores(dir, keys).open('store.left-1')).close();
 });
 
 test('a start repairs a damaged copy of the keys', async (t) => {
