@@ -132,6 +132,9 @@ test('a new identity keeps the data key and the words', TIMEOUT, async () => {
   assert.notEqual(renewed, memberId);
   assert.equal(await running(dir, {}, idOf), renewed);
   assert.equal(await running(dir, { recovery: { key, passphrase: NEW } }, idOf), renewed);
+  const third = await running(dir, { args: ['--new-identity'], recovery: { key, passphrase: NEW } }, idOf);
+  assert.notEqual(third, renewed);
+  assert.equal(await running(dir, { passphrase: NEW }, idOf), third);
 });
 
 test('a locked further team opens with its words while the first runs', TIMEOUT, async () => {
