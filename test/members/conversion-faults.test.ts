@@ -9,6 +9,7 @@ import { CopyFolder } from '../../main/data/files/local/copy-folder.ts';
 import { keyCheckOf } from '../../storage/key-check.ts';
 import { PATIENCE_MS } from '../patience.ts';
 import { findPlainText } from '../plain-text.ts';
+import { inlineFiles } from '../sim/product/determinism.ts';
 import { formTeam } from './virtual-team.ts';
 
 const MARKER = 'Zanzibarite';
@@ -17,6 +18,9 @@ const COPY = ['ab'.repeat(16), `${'cd'.repeat(32)}-${MARKER.length}`] as const;
 const LONG = { timeout: 10 * PATIENCE_MS };
 const OPERATIONS = ['writeFile', 'appendFile', 'mkdir', 'link', 'copyFile', 'open', 'rename', 'rm'] as const;
 const STEPS_MAX = 500;
+
+// The thread pool and the syncs would take most of the time.
+inlineFiles();
 
 /** Calls `before` ahead of each operation that may change `dir`, until `work` has ended. */
 async function intercepting<T>(dir: string, before: (needsSpace: boolean) => void, work: () => Promise<T>): Promise<T> {

@@ -31,10 +31,10 @@ export async function makeDeterministic(): Promise<void> {
   inlineFiles();
   // Long loops yield according to this clock.
   performance.now = () => 0;
-  syncBuiltinESMExports();
 }
 
-function inlineFiles(): void {
+/** Runs file operations on the main thread, and skips syncs. */
+export function inlineFiles(): void {
   for (const name of PATH_CALLS.split(' '))
     Object.assign(fs.promises, { [name]: (...args: unknown[]) => inTurn(name, ...args) });
   for (const name of STREAM_CALLS) {
@@ -46,6 +46,7 @@ function inlineFiles(): void {
   }
   Object.assign(fs.promises, { open, writeFile });
   Object.assign(fs, { fsyncSync: () => undefined });
+  syncBuiltinESMExports();
 }
 
 /** Calls the synchronous form of a function of `fs` in the next turn. */
@@ -64,6 +65,7 @@ async function open(path: string, flags: string | number = 'r', mode?: number) {
     read: async (...args: unknown[]) => ({ bytesRead: await call('read')(...args), buffer: args[0] }),
     write: async (...args: unknown[]) => ({ bytesWritten: await call('write')(...args) }),
     appendFile: call('writeFile'),
+    writeFile: call('writeFile'),
     stat: call('fstat'),
     chmod: call('fchmod'),
     utimes: call('futimes'),
