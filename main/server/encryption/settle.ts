@@ -8,9 +8,11 @@
  * Before the commit, no original has changed. After it, `store.converting/` holds a verified copy of everything that has
  * not been replaced yet. The file is deleted last, and every step may be repeated.
  */
+import { existsSync } from 'node:fs';
 import { readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { DataKey } from '../../../storage/cipher/data-key.ts';
+import { archivePath, STORE_DIR } from '../../base/device/data-dir.ts';
 import { syncFolder } from '../../base/disk/durable.ts';
 import { unlessMissing } from '../../base/disk/local-file.ts';
 import { renameWithRetry } from '../../base/disk/rename.ts';
@@ -88,10 +90,12 @@ export async function replaceOriginals(dataDir: string, { dataKey }: KeyHolder):
     await syncFolder(dataDir);
     for (const name of (await unlessMissing(readdir(folders))) ?? []) {
       const original = join(root, `original-${name}`);
-      // If both exist, an earlier release has created an empty store between the two renames.
-      await rm(original, WHOLE);
-      await unlessMissing(renameWithRetry(join(dataDir, name), original));
-      await renameWithRetry(join(folders, name), join(dataDir, name));
+      const path = join(dataDir, name);
+      if (!existsSync(original)) await unlessMissing(renameWithRetry(path, original));
+      // An earlier release that started between the two renames has created another store, which may hold writes.
+      else if (name === STORE_DIR) await unlessMissing(archivePath(path, 'stray'));
+      else await rm(path, WHOLE);
+      await renameWithRetry(join(folders, name), path);
       for (const folder of [dataDir, folders]) await syncFolder(folder);
     }
     await commitFiles(dataDir, files);
