@@ -108,7 +108,6 @@ const PLAIN_WRITERS = [
   'main/exchange/backup/daily/{backup-set,set-up,verified-file,write-backup}.ts',
   'main/exchange/{exports/directory,mirror/node-disk,working-copies/checkout}.ts',
   // They copy files as they are.
-  'main/server/encryption/stage.ts',
   'main/exchange/backup/stored-records.ts',
   // They open files only to read them.
   'main/base/{disk/local-file,encryption/system}.ts',

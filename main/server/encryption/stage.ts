@@ -1,6 +1,6 @@
 /** Writes converted copies of the store and of `local/`. No original changes. */
 import { existsSync } from 'node:fs';
-import { copyFile, link, mkdir, readdir, stat, utimes } from 'node:fs/promises';
+import { mkdir, readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { DataKey } from '../../../storage/cipher/data-key.ts';
 import { STORE_DIR } from '../../base/device/data-dir.ts';
@@ -44,10 +44,13 @@ export async function stageFolders(staging: Staging, onProgress: (share: number)
     const report = (done: number, total: number): void =>
       onProgress((doneBytes + bytes * Math.min(1, done / Math.max(1, total))) / totalBytes);
     const options = { fromKey, toKey, signal, onProgress: report };
-    if (name === LOCAL_DIR) {
-      await linkTree(from, to, signal);
-      await convertLocalCopies({ dataDir: folders, ...options });
-    } else await disk.convertStore({ from, to, ...options });
+    if (name === LOCAL_DIR) await convertLocalCopies({ from: dataDir, to: folders, ...options });
+    else
+      await disk.convertStore({ from, to, ...options }).catch(async (cause: unknown) => {
+        // LevelDB has no error code for a full disk, and its messages are localized. The failed copy is deleted by now.
+        if ((await disk.freeBytes(dataDir)) >= bytes) throw cause;
+        throw Object.assign(new Error('There is no room for the converted store.', { cause }), { code: 'ENOSPC' });
+      });
     doneBytes += bytes;
   }
 }
@@ -57,18 +60,6 @@ async function foldersOf({ dataDir, disk }: Source): Promise<ReadonlyMap<string,
   const sizes = new Map([[STORE_DIR, await disk.bytesToConvert(join(dataDir, STORE_DIR))]]);
   const local = join(dataDir, LOCAL_DIR);
   return existsSync(local) ? sizes.set(LOCAL_DIR, await treeBytes(local)) : sizes;
-}
-
-/** `convertLocalCopies` replaces files and never writes into one, so it can work on hard links. */
-async function linkTree(from: string, to: string, signal: AbortSignal): Promise<void> {
-  signal.throwIfAborted();
-  const found = await stat(from);
-  if (found.isDirectory()) {
-    await mkdir(to, { mode: 0o700 });
-    for (const name of await readdir(from)) await linkTree(join(from, name), join(to, name), signal);
-  } else await link(from, to).catch(() => copyFile(from, to));
-  // The times decide which copies are evicted first.
-  await utimes(to, found.atime, found.mtime);
 }
 
 async function treeBytes(path: string): Promise<number> {

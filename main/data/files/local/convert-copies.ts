@@ -1,20 +1,16 @@
-/**
- * Encrypts or decrypts the folder of local copies in place, one file at a time:
- *
- *     write and sync ── read back ── rename ── sync the folder ── delete the original
- *
- * A name shows its format, so an interrupted conversion can be repeated, or reversed by swapping the keys. One of the two
- * must finish before the copies are loaded, because loading deletes those in another format.
- */
-import { readdir, readFile, stat } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+/** Writes an encrypted or decrypted duplicate of the folder of local copies, and verifies it. No original changes. */
+import { mkdir, readdir, readFile, stat } from 'node:fs/promises';
+import { join } from 'node:path';
 import type { DataKey } from '../../../../storage/cipher/data-key.ts';
 import { syncFolder } from '../../../base/disk/durable.ts';
-import { codeOf } from '../../../base/disk/local-file.ts';
+import { codeOf, unlessMissing } from '../../../base/disk/local-file.ts';
 import { CopyFolder, LOCAL_DIR } from './copy-folder.ts';
 
 export interface CopiesConversion {
-  readonly dataDir: string;
+  /** The folder that contains `local/`. */
+  readonly from: string;
+  /** The folder in which the converted `local/` is created. */
+  readonly to: string;
   readonly fromKey: DataKey | undefined;
   readonly toKey: DataKey | undefined;
   /** Counts keys and files. */
@@ -33,23 +29,25 @@ const COPY_NAME = /^(?:[0-9a-f]{1,64}(?:\.key|-\d{1,12})?|upload)$/;
 const LOST = new Set(['ENOENT', 'ENOTDIR', 'EIO']);
 
 export async function convertLocalCopies({
-  dataDir,
+  from,
+  to,
   fromKey,
   toKey,
   onProgress,
   signal,
 }: CopiesConversion): Promise<void> {
-  if (fromKey?.check === toKey?.check) return;
+  await mkdir(join(to, LOCAL_DIR), { recursive: true, mode: 0o700 });
   const items: { readonly folders: Folders; readonly item: string }[] = [];
-  for (const team of (await unlessLost(readdir(join(dataDir, LOCAL_DIR)))) ?? []) {
-    const folders = { from: new CopyFolder(dataDir, team, fromKey), to: new CopyFolder(dataDir, team, toKey) };
+  for (const team of (await unlessLost(readdir(join(from, LOCAL_DIR)))) ?? []) {
+    const folders = { from: new CopyFolder(from, team, fromKey), to: new CopyFolder(to, team, toKey) };
     for (const item of await namesIn(folders.from, [])) items.push({ folders, item });
   }
   for (const [index, { folders, item }] of items.entries()) {
     await convert(folders, [item], signal);
     onProgress?.(index + 1, items.length);
   }
-  for (const { to } of new Set(items.map(({ folders }) => folders))) await syncFolder(to.pathOf());
+  for (const team of await readdir(join(to, LOCAL_DIR))) await syncFolder(join(to, LOCAL_DIR, team));
+  await syncFolder(join(to, LOCAL_DIR));
 }
 
 async function convert(
@@ -60,12 +58,14 @@ async function convert(
   signal?.throwIfAborted();
   const { from, to } = folders;
   const found = path.every((name) => COPY_NAME.test(name)) ? await unlessLost(stat(from.pathOf(...path))) : undefined;
-  if (found !== undefined) {
-    if (found.isFile()) await convertFile(folders, path);
-    else for (const name of await namesIn(from, path)) await convert(folders, [...path, name], signal);
-    if (path.length === 1) await to.touch(path[0], found.mtimeMs);
+  if (found === undefined) return;
+  if (found.isFile()) await convertFile(folders, path);
+  else {
+    for (const name of await namesIn(from, path)) await convert(folders, [...path, name], signal);
+    await unlessMissing(syncFolder(to.pathOf(...path)));
   }
-  await from.remove(...path);
+  // The times decide which copies are evicted first.
+  if (path.length === 1) await to.touch(path[0], found.mtimeMs);
 }
 
 /** A damaged copy stays damaged, and its next reader replaces it. */
@@ -77,7 +77,6 @@ async function convertFile({ from, to }: Folders, path: readonly string[]): Prom
   if ((await to.read(prepared))?.equals(bytes) !== true)
     throw new Error('A converted local copy differs from its original.');
   await to.install(prepared, ...path);
-  for (const folder of new Set([dirname(to.pathOf(...path)), to.pathOf()])) await syncFolder(folder);
 }
 
 /** Unlike `CopyFolder.list`, throws if the folder cannot be read at present. */

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
@@ -123,7 +123,10 @@ test('a conversion keeps every copy and its time of use, and hides titles, conte
   const markers = [file.key, keyItem(file), fileItem(file.id), part.hash, part.bytes.subarray(-16)];
   const { bytes } = ada.copies.ledger;
   for (const toKey of [KEY, undefined]) {
-    await convertLocalCopies({ dataDir: ada.dir, fromKey: ada.state.dataKey, toKey });
+    const to = join(ada.dir, 'converted');
+    await convertLocalCopies({ from: ada.dir, to, fromKey: ada.state.dataKey, toKey });
+    await rm(join(ada.dir, 'local'), { recursive: true });
+    await rename(join(to, 'local'), join(ada.dir, 'local'));
     const found = new Set(findPlainText(ada.dir, markers).map(({ marker }) => marker));
     assert.equal(found.size, toKey === undefined ? markers.length : 0);
     ada.state.dataKey = toKey;
@@ -135,25 +138,6 @@ test('a conversion keeps every copy and its time of use, and hides titles, conte
     );
     assert.deepEqual([ada.copies.wasOpened(file), ada.copies.wasOpened(longHead)], [true, false]);
     assert.deepEqual(await ada.copies.readPart(file.id, part), part.bytes);
-  }
-});
-
-test('a conversion that fails at any file can be repeated or reversed', async (t) => {
-  for (const step of ['prepare', 'install', 'remove'] as const) {
-    for (const [call, toKey] of [0, 1, 2].flatMap((one) => [[one, KEY] as const, [one, undefined] as const])) {
-      const ada = await device(t);
-      const file = fileOf('diagnosis');
-      await ada.open(file);
-      const { mock } = t.mock.method(CopyFolder.prototype, step);
-      mock.mockImplementationOnce(() => Promise.reject(new Error('ENOSPC')), call);
-      await assert.rejects(convertLocalCopies({ dataDir: ada.dir, fromKey: undefined, toKey: KEY }), /ENOSPC/);
-      mock.restore();
-      await convertLocalCopies({ dataDir: ada.dir, fromKey: toKey === undefined ? KEY : undefined, toKey });
-      ada.state.dataKey = toKey;
-      await ada.restart();
-      assert.deepEqual(await ada.states(file), ['here']);
-      for (const part of file.parts) assert.deepEqual(await ada.copies.readPart(file.id, part), part.bytes);
-    }
   }
 });
 
