@@ -44,12 +44,12 @@ const STATUS: Readonly<Record<ErrorCode, number>> = {
   VALUE_TOO_LARGE: 413,
   CONTEXT_REQUIRED: 428,
   OVERLOADED: 429,
+  CONVERTING: 429,
   INTERNAL: 500,
   NOT_YET: 501,
   CANNOT_LISTEN: 503,
   INVITER_UNREACHABLE: 503,
   KEYCHAIN_UNAVAILABLE: 503,
-  CONVERTING: 503,
   NO_TEAM: 503,
   TEAM_UNAVAILABLE: 503,
   QUORUM_UNREACHABLE: 503,
@@ -88,6 +88,12 @@ export function fromDiskError(error: unknown): unknown {
 export function errorBody(error: unknown): ApiErrorBody {
   if (error instanceof ApiError) return { code: error.code, message: error.message, ...error.facts };
   return { code: 'INTERNAL', message: 'Something went wrong inside this member; its log says what.' };
+}
+
+/** Like `errorBody`. Only the window knows `CONVERTING`, so programs get the code that all clients retry. */
+export function httpErrorBody(error: unknown): ApiErrorBody {
+  const body = errorBody(error);
+  return body.code === 'CONVERTING' ? { ...body, code: 'OVERLOADED' } : body;
 }
 
 /** Like `errorBody`, with the message in translatable form. */

@@ -27,7 +27,7 @@ export interface DataEncryptionAnswer extends DataEncryption {
   readonly words?: string;
 }
 
-/** While a conversion runs, other calls than `status` and those above fail with `CONVERTING`, and have no effect. */
+/** While a conversion runs, most calls have no effect, and fail with `CONVERTING`, or over HTTP with `OVERLOADED`. */
 export interface Conversion {
   readonly to: 'encrypted' | 'plain';
   /** From 0 to 100. */

@@ -4,21 +4,36 @@ import type { CallName } from '../../contract/index.ts';
 import { t } from '../../shared/messages/encryption.ts';
 
 /** These calls need neither the store nor a session. */
-const ALWAYS_OPEN = new Set<CallName>(['status', 'teams', 'commandLine', 'dataEncryption', 'setDataEncryption']);
+export const ALWAYS_OPEN: ReadonlySet<string> = new Set<CallName>([
+  'status',
+  'teams',
+  'commandLine',
+  'dataEncryption',
+  'setDataEncryption',
+]);
 
 export class CallGate {
   #running = 0;
   #drained: PromiseWithResolvers<void> | undefined;
+  #opened: PromiseWithResolvers<void> | undefined;
+
+  /** Resolves when the gate opens. `undefined` while it is open. */
+  get opened(): Promise<void> | undefined {
+    return this.#opened?.promise;
+  }
 
   /** Resolves when the calls that are running have ended. */
   close(): Promise<void> {
     this.#drained = Promise.withResolvers();
+    this.#opened = Promise.withResolvers();
     if (this.#running === 0) this.#drained.resolve();
     return this.#drained.promise;
   }
 
   open(): void {
     this.#drained = undefined;
+    this.#opened?.resolve();
+    this.#opened = undefined;
   }
 
   /** @throws ApiError `CONVERTING`. */

@@ -116,8 +116,8 @@ test('a conversion keeps acknowledged writes, and refuses others as retryable', 
       const path = `/v1/buckets/load/keys/${writer}-${n}`;
       const answer = await member.ask('PUT', path, { body: 'text' });
       if (answer.status < 300) statuses.set(path, 200);
-      else if (answer.json().code === 'CONVERTING') statuses.set(path, 404);
-      else assert.match(answer.json().code, /OVERLOADED|QUORUM_UNREACHABLE/);
+      else if (answer.json().code === 'OVERLOADED') statuses.set(path, 404);
+      else assert.equal(answer.json().code, 'QUORUM_UNREACHABLE');
       assert.equal((await member.ask('GET', '/v1/status')).json().team.name, 'Test');
       for (const probe of ['/healthz', '/metrics']) assert.equal((await member.ask('GET', probe)).status, 200);
     }

@@ -1,6 +1,6 @@
 /** Helpers for one HTTP request and its response: parsing the target, reading bodies with limits, and sending. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { ApiError, errorBody, statusOf } from '../../../contract/api-error.ts';
+import { ApiError, httpErrorBody, statusOf } from '../../../contract/api-error.ts';
 import type { Grant } from '../../../base/engine/grant.ts';
 import { tooLarge } from '../../../base/formats/values.ts';
 
@@ -233,9 +233,9 @@ export function sendError(response: ServerResponse, error: unknown): void {
     response.destroy();
     return;
   }
-  const body = errorBody(error);
+  const body = httpErrorBody(error);
   if (body.code === 'UNAUTHORIZED') response.setHeader('WWW-Authenticate', 'Bearer');
-  if (body.code === 'OVERLOADED' || body.code === 'CONVERTING') response.setHeader('Retry-After', '1');
+  if (body.code === 'OVERLOADED') response.setHeader('Retry-After', '1');
   const bytes = Buffer.from(JSON.stringify(body));
   const { req: request } = response;
   setBytes(response, statusOf(body.code), JSON_TYPE, bytes);

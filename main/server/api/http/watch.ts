@@ -76,11 +76,14 @@ export function createWatchers(dispatch: Dispatch): Watchers {
       open(response);
       const stream = new FeedStream(response);
       const unsubscribe = feed.onChange(() => stream.wake());
+      // The feed ends with its session. The client then reconnects to the next one.
+      const stopTeamEvents = dispatch.onTeam(() => stream.wake());
       streams.set(response, stream);
       void stream
         .run(since === 'now' ? first.cursor : since, (cursor) => feed.page({ ...query, since: cursor }, grant))
         .finally(() => {
           unsubscribe();
+          stopTeamEvents();
           streams.delete(response);
         });
     },

@@ -2,9 +2,11 @@
 import { concurrencyLimit, type Limit } from '../../../../base/engine/backoff.ts';
 import { type Grant, outOfScope } from '../../../../base/engine/grant.ts';
 import { accessFor } from '../../../../base/engine/internal-buckets.ts';
+import { systemClock, within } from '../../../../base/runtime/clock.ts';
 import { setNewest } from '../../../../base/runtime/newest.ts';
 import { ApiError } from '../../../../contract/api-error.ts';
 import { withoutHiddenKeys } from '../../../../data/moves/hidden.ts';
+import { ALWAYS_OPEN } from '../../../encryption/gate.ts';
 import type { Dispatch } from '../../dispatch.ts';
 import type { WindowTeams } from '../../team-dispatch.ts';
 import { checkBucket, scopedDispatch } from '../../tokens/scoped-dispatch.ts';
@@ -24,6 +26,11 @@ import { transferRoutes } from './transfer.ts';
 /** Concurrent exports and imports. An import may buffer a line of 136 MiB. */
 const TRANSFERS_MAX = 4;
 const SCOPED_TABLES_MAX = 32;
+/**
+ * How long a request waits for a conversion. `OVERLOADED` makes no client change its member, but a request that stays
+ * open for 3 s does.
+ */
+const CONVERSION_WAIT_MS = 5_000;
 
 /** The limits that all requests of a listener share, whatever their scope. */
 interface Limits {
@@ -63,14 +70,14 @@ export function allRoutes(
   teams?: WindowTeams,
   { inTurn, files } = newLimits(),
 ): readonly Route[] {
-  const routes: readonly Route[] = [
+  const gated = [
     ...[...keyRoutes(dispatch, files), batchRoute(dispatch), joinedRoute(dispatch)].map(withQueryCheck),
     ...callRoutes(dispatch),
     ...[...transferRoutes(dispatch, watchers, inTurn), ...sheetRoutes(dispatch, inTurn)].map(withQueryCheck),
     linkRoute(dispatch, teams),
-    ...memberRoutes(backend, () => routes),
-  ];
-  return routes.map((route) => withAccessCheck(route, dispatch));
+  ].map((route) => withConversionWait(withAccessCheck(route, dispatch), backend));
+  const routes: readonly Route[] = [...gated, ...memberRoutes(backend, () => routes)];
+  return routes;
 }
 
 function newLimits(): Limits {
@@ -104,6 +111,22 @@ function withQueryCheck(route: Route): Route {
     handle(exchange, args) {
       if (exchange.query.size > 0) refuseIgnored(route, undeclared(route, exchange.query), args);
       return route.handle(exchange, args);
+    },
+  };
+}
+
+/** `teamId` is refused at once, because a client with several members uses it to choose one. */
+function withConversionWait(route: Route, { gate }: MemberBackend): Route {
+  const { operation, handle } = route;
+  if (gate === undefined || operation.id === 'teamId' || ALWAYS_OPEN.has(operation.id)) return route;
+  return {
+    ...route,
+    handle(exchange, args) {
+      const { opened } = gate;
+      if (opened === undefined) return handle(exchange, args);
+      return within(systemClock, CONVERSION_WAIT_MS, opened).then(() =>
+        exchange.response.destroyed ? undefined : handle(exchange, args),
+      );
     },
   };
 }

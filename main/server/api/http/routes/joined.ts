@@ -10,7 +10,7 @@ import { accessFor } from '../../../../base/engine/internal-buckets.ts';
 import { tagList } from '../../../../base/formats/entity-tags.ts';
 import { checkContext, checkParams, checkWriteId, optional } from '../../../../base/formats/schemas.ts';
 import { decodeValue, toContentType } from '../../../../base/formats/values.ts';
-import { ApiError, errorBody, statusOf } from '../../../../contract/api-error.ts';
+import { ApiError, httpErrorBody, statusOf } from '../../../../contract/api-error.ts';
 import type { JoinedAnswer, JoinedCall } from '../../../../contract/index.ts';
 import { withoutHiddenKeys } from '../../../../data/moves/hidden.ts';
 import { missingKey } from '../../../../data/records/missing-key.ts';
@@ -118,7 +118,7 @@ export function joinedRoute(dispatch: Dispatch): Route {
 }
 
 function failureOf(error: unknown, grant: Grant | undefined): Answer {
-  const { code, message, ...facts } = errorBody(error);
+  const { code, message, ...facts } = httpErrorBody(error);
   return {
     status: statusOf(code),
     body: { code, message, ...(grant ? withoutHiddenKeys(facts, grant) : facts) },

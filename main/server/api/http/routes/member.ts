@@ -6,7 +6,8 @@ import { JSON_TYPE, sendBytes, sendJson } from '../exchange.ts';
 import { json } from '../operation.ts';
 import type { Route } from '../router.ts';
 
-export type MemberBackend = Pick<Backend, 'metrics' | 'engine' | 'counts' | 'membership' | 'version'>;
+export type MemberBackend = Pick<Backend, 'metrics' | 'engine' | 'counts' | 'membership' | 'version'> &
+  Partial<Pick<Backend, 'gate'>>;
 
 /** @param allRoutes Returns the routes to document, including these. */
 export function memberRoutes(backend: MemberBackend, allRoutes: () => readonly Route[]): readonly Route[] {
