@@ -4,8 +4,11 @@ import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import type { Parts } from '../../main/base/engine/engine.ts';
+import { grantOf } from '../../main/base/engine/grant.ts';
 import { newDataKey, wordsOf } from '../../main/base/formats/printed-words.ts';
-import { CALLS } from '../../main/server/api/calls.ts';
+import { phoneDispatch } from '../../main/server/api/phone/phone-dispatch.ts';
+import { scopedDispatch } from '../../main/server/api/tokens/scoped-dispatch.ts';
+import { begin, commit, settleConversion, stagingOf } from '../../main/server/encryption/settle.ts';
 import { readinessOf } from '../../main/server/status/readiness.ts';
 import { keyCheckOf } from '../../storage/key-check.ts';
 import { TIMEOUT } from '../patience.ts';
@@ -65,9 +68,93 @@ test('only the words that were shown start a conversion', TIMEOUT, async (t) => 
   await ada.call('protectKey', { passphrase: null });
 });
 
-test('phones and scoped tokens cannot reach the switch', () => {
-  for (const { phone, scoped } of [CALLS.dataEncryption, CALLS.setDataEncryption])
-    assert.equal(phone ?? scoped, undefined);
+test('phones and scoped tokens cannot reach the switch', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada']);
+  await ada.setEncryption(true);
+  const { dispatch } = ada.member;
+  const grant = grantOf([NAME.bucket], true);
+  for (const caller of [
+    phoneDispatch(
+      dispatch,
+      'phone',
+      () => true,
+      () => false,
+    ),
+    scopedDispatch(dispatch, grant),
+  ]) {
+    await team.run(caller.call('buckets', {}));
+    await assert.rejects(async () => caller.call('dataEncryption', {}), { code: 'FORBIDDEN' });
+    await assert.rejects(async () => caller.call('setDataEncryption', { enabled: false }), { code: 'FORBIDDEN' });
+  }
+});
+
+test('mirrors, working copies and daily backups go on after a conversion', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada']);
+  await put(ada);
+  const [mirror, backups] = [join(team.dir, 'mirror'), join(team.dir, 'backups')];
+  await ada.call('startMirror', { bucket: NAME.bucket, dir: mirror });
+  await ada.call('setBackups', { dir: backups });
+  await ada.call('runBackup', {});
+  const copy = await ada.call('edit', NAME);
+  await ada.setEncryption(true);
+  writeFileSync('path' in copy ? copy.path : assert.fail(), 'Tanzanite');
+  await team.until(() => assert.notDeepEqual(findPlainText(mirror, ['Tanzanite']), []));
+  await team.skip(26 * 3_600_000);
+  await team.until(() => assert.notDeepEqual(findPlainText(backups, ['Tanzanite']), []));
+  assert.deepEqual(ada.errors, []);
+});
+
+test('a move from another team prevents a conversion until it has ended', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada']);
+  const mine = await team.add('mine');
+  await mine.call('createTeam', { name: 'Mine', partitions: 8 });
+  await mine.call('protectKey', { keychain: true });
+  await ada.call('setBucket', { bucket: NAME.bucket, merging: 'auto' });
+  await put(ada);
+  // The move pauses after its import into the other team has ended.
+  const { links } = ada.member.backend.activeSession;
+  const { mock } = t.mock.method(links, 'linkedAmong', () => team.clock.sleep(5_000).then(() => []));
+  const { id } = await ada.call('startTeamCopy', { team: 'mine', bucket: NAME.bucket, keys: [NAME.key], move: true });
+  await team.until(() => assert.ok(mock.callCount() > 0));
+  await assert.rejects(offer(mine), { code: 'OVERLOADED' });
+  await team.until(async () => assert.equal((await ada.call('job', { id })).state, 'done'));
+  await mine.setEncryption(true);
+  assert.equal((await mine.call('get', NAME)).siblings.length, 1);
+});
+
+test('a store that appears between the renames of a conversion is archived', async (t) => {
+  const { dir } = new VirtualTeam(t);
+  const { root, folders } = stagingOf(dir);
+  await begin(dir, 'plain');
+  for (const path of [join(root, 'original-store'), join(folders, 'store', 'converted'), join(dir, 'store', 'stray')])
+    mkdirSync(path, { recursive: true });
+  await commit(dir, 'plain');
+  await settleConversion(dir, { dataKey: undefined, setDataKey: () => assert.fail() });
+  assert.deepEqual(
+    readdirSync(dir)
+      .toSorted()
+      .map((name) => [name, ...readdirSync(join(dir, name))]),
+    [
+      ['store', 'converted'],
+      ['store.stray-1', 'stray'],
+    ],
+  );
+});
+
+test('a full disk is recognized in any language', TIMEOUT, async (t) => {
+  let free = Infinity;
+  const convertStore = (): Promise<void> => {
+    free = 0;
+    return Promise.reject(new Error('IO error: Auf dem Gerät ist kein Speicherplatz mehr verfügbar'));
+  };
+  const adapt = (parts: Parts): Parts => ({
+    ...parts,
+    conversion: { ...parts.conversion, convertStore, freeBytes: async () => free },
+  });
+  const { ada } = await formTeam(t, ['ada'], { adapt });
+  await ada.call('protectKey', { keychain: true });
+  await confirm(ada, await offer(ada));
+  assert.equal((await ada.conversionEnded()).error?.code, 'STORE_READ_ONLY');
 });
 
 test('a converting member stays in its team, and refuses other calls', TIMEOUT, async (t) => {

@@ -314,7 +314,14 @@ export class Device {
     const options = { ...release.parseStartOptions([...argv, ...args], {}), listen: [] };
     const log: Log = (level, message) => void (level === 'error' && !this.#isCrashing && this.errors.push(message));
     const keys = { passphrase: () => assert.fail('the key has no passphrase'), keychain: KEYCHAIN };
-    const teamsFor = (): Partial<Teams> => ({ copies: () => (this.#copies ??= this.#startCopies()) });
+    const teamsFor = (): Partial<Teams> => ({
+      copies: () => (this.#copies ??= this.#startCopies()),
+      incomingCopies: async () => {
+        const running = this.#team.devices.filter(({ isRunning }) => isRunning);
+        const lists = await Promise.all(running.map(async (device) => (await device.#copies)?.list() ?? []));
+        return lists.flat().filter(({ team }) => team === this.name);
+      },
+    });
     const teams = { id: this.name, all: { teamsFor } as unknown as TeamDispatches };
     this.#copies = undefined;
     this.#member = await this.#team.run(release.openMember(options, log, keys, { ...parts, openStore }, teams));

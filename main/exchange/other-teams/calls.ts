@@ -25,6 +25,8 @@ import type { Copies } from './copies.ts';
 
 /** The device's teams, as one of them sees them. */
 export interface Teams {
+  /** The data folder that the process was started on. */
+  readonly launchDir: string;
   list(): Promise<TeamList>;
   add(params: Params<'addTeam'>): Promise<LocalTeam>;
   open(params: Params<'openTeam'>): Promise<LocalTeam>;
@@ -32,6 +34,8 @@ export interface Teams {
   takeReminders(team: string): Promise<Result<'takeReminders'>>;
   /** The copies out of this team. @throws ApiError `NO_TEAM`. */
   copies(): Promise<Copies>;
+  /** The copies from other teams into this one. */
+  incomingCopies(): Promise<ReturnType<Copies['list']>>;
 }
 
 export interface TeamsHost extends EngineHost {

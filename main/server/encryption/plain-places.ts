@@ -1,22 +1,24 @@
 /** Finds what encryption does not cover in a data folder. */
 import { readdir, readFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import type { PlainPlace } from '../../contract/index.ts';
 import { EDITING_DIR } from '../../shared/editing.ts';
 import type { Source } from './stage.ts';
 
+const OPENED_DIR = 'opened';
 const FOLDERS = new Map<string, PlainPlace['kind']>([
   ['store.damaged-tables', 'damagedTables'],
   [EDITING_DIR, 'workingCopies'],
-  ['opened', 'opened'],
+  [OPENED_DIR, 'opened'],
 ]);
 
-export async function plainPlacesIn(source: Source): Promise<readonly PlainPlace[]> {
+/** @param launchDir The data folder in which the desktop app keeps the opened files of all teams. */
+export async function plainPlacesIn(source: Source, launchDir: string): Promise<readonly PlainPlace[]> {
   const places: PlainPlace[] = [];
-  for (const name of (await readdir(source.dataDir)).sort()) {
-    const path = join(source.dataDir, name);
+  const paths = (await readdir(source.dataDir)).sort().map((name) => join(source.dataDir, name));
+  for (const path of new Set([...paths, join(launchDir, OPENED_DIR)])) {
     // The member may delete an entry meanwhile.
-    const kind = await kindOf(name, path, source).catch(() => undefined);
+    const kind = await kindOf(basename(path), path, source).catch(() => undefined);
     if (kind !== undefined) places.push({ kind, path });
   }
   return places;

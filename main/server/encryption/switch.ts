@@ -25,11 +25,13 @@ import { bytesNeeded, type Source, stageFolders } from './stage.ts';
 
 export interface SwitchInit {
   readonly dataDir: string;
+  /** The data folder that the process was started on. */
+  readonly launchDir: string;
   readonly disk: Parts['conversion'];
   readonly deviceKey: DeviceKey;
   readonly interrupted: Interrupted | undefined;
   /** The work that a conversion must not interrupt, if any. */
-  readonly activity: () => 'jobRunning' | 'busy' | undefined;
+  readonly activity: () => Promise<'jobRunning' | 'busy' | undefined>;
   /** The plain files outside the data folder. */
   readonly plainOutside: () => Promise<readonly PlainPlace[]>;
   /** Stops the session and closes the store. */
@@ -147,7 +149,10 @@ export class EncryptionSwitch {
   }
 
   async #findPlain(): Promise<void> {
-    this.#staysPlain = [...(await plainPlacesIn(this.#source)), ...(await this.#init.plainOutside())];
+    this.#staysPlain = [
+      ...(await plainPlacesIn(this.#source, this.#init.launchDir)),
+      ...(await this.#init.plainOutside()),
+    ];
   }
 
   async #checkWords(words: string): Promise<void> {
@@ -160,7 +165,7 @@ export class EncryptionSwitch {
     const { dataDir, disk, deviceKey } = this.#init;
     if (deviceKey.protectedBy === null)
       return { reason: 'keyUnprotected', error: new ApiError('BAD_REQUEST', t.phrase('keyUnprotected')) };
-    const activity = this.#activity();
+    const activity = await this.#activity();
     if (activity !== undefined) return activity;
     const missing = (await bytesNeeded(this.#source)) - (await disk.freeBytes(dataDir));
     if (missing <= 0) return undefined;
@@ -168,8 +173,8 @@ export class EncryptionSwitch {
     return { reason: 'noSpace', error: new ApiError('STORE_READ_ONLY', t.phrase('noSpace', { megabytes })) };
   }
 
-  #activity(): Obstacle | undefined {
-    const reason = this.#init.activity();
+  async #activity(): Promise<Obstacle | undefined> {
+    const reason = await this.#init.activity();
     return reason && { reason, error: new ApiError('OVERLOADED', t.phrase(reason)) };
   }
 
@@ -188,7 +193,7 @@ export class EncryptionSwitch {
       if (toKey !== undefined) await deviceKey.setDataKey(toKey);
       await within(clock, DRAIN_MS, drained);
       signal.throwIfAborted();
-      const obstacle = this.#activity();
+      const obstacle = await this.#activity();
       if (obstacle !== undefined) throw obstacle.error;
       isSuspended = true;
       await suspend();
@@ -252,17 +257,9 @@ export class EncryptionSwitch {
 
   #failure(outcome: 'failed' | 'delayed' | 'leftovers', thrown: unknown): ApiError {
     this.#scope.log('warn', 'A step of converting the data folder failed.', { outcome, err: thrown });
-    const error = isLevelFull(thrown) ? new ApiError('STORE_READ_ONLY', '') : fromDiskError(thrown);
+    const error = fromDiskError(thrown);
     if (!(error instanceof ApiError)) return new ApiError('INTERNAL', t.phrase(outcome, { reason: messageOf(error) }));
     const reason = error.code === 'STORE_READ_ONLY' ? t.phrase('diskFull') : (error.phrase ?? error.message);
     return new ApiError(error.code, t.phrase(outcome, { reason }));
   }
-}
-
-/** LevelDB reports a full disk only in the text of an error or of its cause. */
-function isLevelFull(error: unknown): boolean {
-  return (
-    error instanceof Error &&
-    (/No space left|not enough space|quota exceeded/.test(error.message) || isLevelFull(error.cause))
-  );
 }

@@ -54,7 +54,7 @@ import type { TeamSession } from './team-session.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import type { SettingsFile } from '../../base/device/settings-file.ts';
-import { isRunning } from '../../shared/jobs.ts';
+import { isCopyRunning, isRunning } from '../../shared/jobs.ts';
 import type { CallGate } from '../encryption/gate.ts';
 import type { Interrupted } from '../encryption/settle.ts';
 import { EncryptionSwitch } from '../encryption/switch.ts';
@@ -383,14 +383,16 @@ class LocalBackend implements MemberBackend {
   }
 
   #openSwitch(): EncryptionSwitch {
-    const { parts, localState, interrupted } = this.#init;
+    const { parts, localState, interrupted, teams } = this.#init;
     const lifecycle = this.#lifecycle;
     return new EncryptionSwitch(this.scope, {
       dataDir: this.dataDir,
+      launchDir: teams?.launchDir ?? this.dataDir,
       disk: parts.conversion,
       deviceKey: localState.key,
       interrupted,
-      activity: () => {
+      activity: async () => {
+        if ((await teams?.incomingCopies())?.some(isCopyRunning) === true) return 'jobRunning';
         const isLeaving = lifecycle.isLeaving || this.membership()?.status === 'leaving';
         if (this.#entries > 0 || isLeaving || lifecycle.renewing !== undefined) return 'busy';
         const hasJob = lifecycle.session?.jobs.list().some(isRunning) === true;

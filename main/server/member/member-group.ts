@@ -148,6 +148,9 @@ export class MemberGroup implements TeamDispatches {
       remove: (team) => this.#changing.run(() => this.#remove(this.#named(team))),
       takeReminders: async (team) => (await this.#named(team).running()).dispatch.call('takeReminders', {}),
       copies: () => this.#slot(id).copies(),
+      incomingCopies: async () =>
+        (await Promise.all(this.#slots.map((slot) => slot.loadedCopies()))).flat().filter(({ team }) => team === id),
+      launchDir: this.#init.options.dataDir,
     };
   }
 

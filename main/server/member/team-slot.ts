@@ -111,6 +111,13 @@ export class TeamSlot implements ListedTeam {
     return this.#copiesOf(await this.running());
   }
 
+  /** Lists the copies of the current session, without waiting for a start. */
+  async loadedCopies(): Promise<ReturnType<Copies['list']>> {
+    const backend = this.#member?.backend;
+    if (backend?.engine() === undefined || this.#copies?.jobs !== backend.session.jobs) return [];
+    return (await this.#copies.opened.catch(() => undefined))?.list() ?? [];
+  }
+
   /**
    * Loads the saved copies, so that they continue and are listed among the jobs. Never rejects: a call that needs the
    * copies reports a failure to load them.

@@ -9,11 +9,7 @@ import { notify } from '../../ui/notices.ts';
 import { outcomeOf } from './copy-text.ts';
 import { t } from './messages.ts';
 
-export function isRunning(
-  copy: TeamCopy,
-): copy is TeamCopy & { state: 'reading' | 'copying' | 'removing' | 'undoing' } {
-  return ['reading', 'copying', 'removing', 'undoing'].includes(copy.state);
-}
+export { isCopyRunning as isRunning } from '../../../main/shared/jobs.ts';
 
 /** Shows the end of a copy that no dialog follows, and offers its undo. */
 export function announce(app: JobEvents & Pick<App, 'moves'>, running: TeamCopy): void {
