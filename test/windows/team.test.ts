@@ -8,6 +8,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { promisify } from 'node:util';
+import { protectKey, setEncryption, UNLOCKING } from '../cluster/harness/encryption-steps.ts';
 import {
   LAUNCHER,
   otherPlace,
@@ -47,7 +48,7 @@ async function startLinux(args: readonly string[]): Promise<void> {
 }
 
 async function startWindows(args: readonly string[]): Promise<void> {
-  windows = await startMember(join(dir, 'Team ä'), 'windows', args, LAUNCHER, WINDOWS_NODE);
+  windows = await startMember(join(dir, 'Team ä'), 'windows', args, LAUNCHER, [...UNLOCKING, ...WINDOWS_NODE]);
   started.push(windows);
 }
 
@@ -113,6 +114,22 @@ test('a mirror on Windows exchanges files with the Linux member', TIMEOUT, async
   await soon(async () => assert.equal(await readFile(join(folder, 'roof.md'), 'utf8'), 'tiles'));
   await writeFile(join(folder, 'roof.md'), 'slate tiles');
   await soon(async () => assert.equal((await linux.ask('GET', `${plans}/roof.md`)).text, 'slate tiles'));
+});
+
+test('the Windows member encrypts its folder, restarts, and decrypts it', TIMEOUT, async () => {
+  async function assertWhole(): Promise<void> {
+    await allKept(windows, new Map([...acknowledged].map(([path, value]) => [`${path}?r=one`, value])));
+    assert.ok((await answered(() => windows.ask('GET', `${FILM}?r=one`))).bytes.equals(FILM_BYTES));
+    await soon(async () => assert.match((await windows.ask('GET', '/v1/search?q=slate')).text, /roof\.md/));
+  }
+  await linux.kill();
+  await protectKey(windows);
+  await setEncryption(windows, true);
+  await windows.kill();
+  await startWindows(await otherPlace());
+  await assertWhole();
+  await setEncryption(windows, false);
+  await assertWhole();
 });
 
 test('Ctrl+C stops the Windows member cleanly', TIMEOUT, async () => {

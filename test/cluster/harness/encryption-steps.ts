@@ -10,8 +10,10 @@ const PASSPHRASE = 'correct horse battery';
 const PATH = '/v1/data-encryption';
 const POLL_MS = 50;
 
+/** A command prefix that gives a member the passphrase of `protectKey`. */
+export const UNLOCKING = ['env', `RINGLEAF_PASSPHRASE=${PASSPHRASE}`];
 /** The `node` argument of `startMember` for a member after `protectKey`. */
-export const UNLOCKING_NODE = ['env', `RINGLEAF_PASSPHRASE=${PASSPHRASE}`, process.execPath];
+export const UNLOCKING_NODE = [...UNLOCKING, process.execPath];
 
 export async function protectKey(member: Asked): Promise<void> {
   const answer = await member.ask('PUT', '/v1/key-protection', { body: JSON.stringify({ passphrase: PASSPHRASE }) });
