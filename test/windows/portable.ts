@@ -16,7 +16,7 @@ const PORTABLE = [
   'contract',
   'unit/storage',
   'unit/main/base/disk',
-  'unit/main/base/runtime/data-files.test.ts',
+  'test/unit/main/base/runtime/data-files.test.ts',
   'unit/main/cli',
   'unit/main/exchange/backup',
   'unit/main/exchange/mirror',
