@@ -2,7 +2,7 @@
 import { concurrencyLimit, type Limit } from '../../../../base/engine/backoff.ts';
 import { type Grant, outOfScope } from '../../../../base/engine/grant.ts';
 import { accessFor } from '../../../../base/engine/internal-buckets.ts';
-import { systemClock, within } from '../../../../base/runtime/clock.ts';
+import { within } from '../../../../base/runtime/clock.ts';
 import { setNewest } from '../../../../base/runtime/newest.ts';
 import { ApiError } from '../../../../contract/api-error.ts';
 import { withoutHiddenKeys } from '../../../../data/moves/hidden.ts';
@@ -116,15 +116,15 @@ function withQueryCheck(route: Route): Route {
 }
 
 /** `teamId` is refused at once, because a client with several members uses it to choose one. */
-function withConversionWait(route: Route, { gate }: MemberBackend): Route {
+function withConversionWait(route: Route, { gate, scope }: MemberBackend): Route {
   const { operation, handle } = route;
-  if (gate === undefined || operation.id === 'teamId' || ALWAYS_OPEN.has(operation.id)) return route;
+  if (!gate || !scope || operation.id === 'teamId' || ALWAYS_OPEN.has(operation.id)) return route;
   return {
     ...route,
     handle(exchange, args) {
       const { opened } = gate;
       if (opened === undefined) return handle(exchange, args);
-      return within(systemClock, CONVERSION_WAIT_MS, opened).then(() =>
+      return within(scope.clock, CONVERSION_WAIT_MS, opened).then(() =>
         exchange.response.destroyed ? undefined : handle(exchange, args),
       );
     },

@@ -7,7 +7,7 @@ import { json } from '../operation.ts';
 import type { Route } from '../router.ts';
 
 export type MemberBackend = Pick<Backend, 'metrics' | 'engine' | 'counts' | 'membership' | 'version'> &
-  Partial<Pick<Backend, 'gate'>>;
+  Partial<Pick<Backend, 'gate' | 'scope'>>;
 
 /** @param allRoutes Returns the routes to document, including these. */
 export function memberRoutes(backend: MemberBackend, allRoutes: () => readonly Route[]): readonly Route[] {
