@@ -265,7 +265,7 @@ type WithOwnPorts<Request> = Omit<Request, 'identity' | 'log'> & { readonly iden
 export interface Parts {
   readonly clock: Clock;
   openStore(dir: string, key?: DataKey): Promise<Store>;
-  /** What encrypting or decrypting the data folder needs. */
+  /** The disk operations that encrypt or decrypt the data folder. */
   readonly conversion: {
     readonly convertStore: typeof convertStore;
     bytesToConvert(dir: string): Promise<number>;

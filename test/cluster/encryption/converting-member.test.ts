@@ -1,5 +1,5 @@
 // @tier ci
-/** What programs and other teams see of a conversion. The members run in this process, so that it can be paused. */
+/** A conversion as programs and other teams see it. The members run in this process, so that it can be paused. */
 import assert from 'node:assert/strict';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** What an encrypted store reveals, which keys open it, and what an open reads. */
+/** Tests what an encrypted store reveals, which keys open it, and what an open reads. */
 import assert from 'node:assert/strict';
 import { hash } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
