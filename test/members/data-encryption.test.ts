@@ -11,6 +11,7 @@ import { scopedDispatch } from '../../main/server/api/tokens/scoped-dispatch.ts'
 import { begin, commit, settleConversion, stagingOf } from '../../main/server/encryption/settle.ts';
 import { readinessOf } from '../../main/server/status/readiness.ts';
 import { keyCheckOf } from '../../storage/key-check.ts';
+import { openStore } from '../../storage/index.ts';
 import { TIMEOUT } from '../patience.ts';
 import { findPlainText } from '../plain-text.ts';
 import { type Device, formTeam, VirtualTeam } from './virtual-team.ts';
@@ -139,6 +140,16 @@ test('a store that appears between the renames of a conversion is archived', asy
       ['store.stray-1', 'stray'],
     ],
   );
+});
+
+test('a store that was opened after the commit of a conversion is archived', async (t) => {
+  const { dir } = new VirtualTeam(t);
+  await begin(dir, 'plain');
+  for (const parent of [dir, stagingOf(dir).folders]) await (await openStore({ dir: join(parent, 'store') })).close();
+  await commit(dir, 'plain');
+  await (await openStore({ dir: join(dir, 'store') })).close();
+  await settleConversion(dir, { dataKey: undefined, setDataKey: () => assert.fail() });
+  assert.ok(readdirSync(dir).includes('store.stray-1'));
 });
 
 test('a full disk is recognized in any language', TIMEOUT, async (t) => {

@@ -9,7 +9,7 @@
  * not been replaced yet. The file is deleted last, and every step may be repeated.
  */
 import { existsSync } from 'node:fs';
-import { readdir, rm, writeFile } from 'node:fs/promises';
+import { readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { DataKey } from '../../../storage/cipher/data-key.ts';
 import { archivePath, STORE_DIR } from '../../base/device/data-dir.ts';
@@ -41,6 +41,8 @@ const STATES = (['encrypted', 'plain'] as const).flatMap((to) =>
 );
 /** On Windows, a virus scanner may hold a file for a moment. */
 const WHOLE = { recursive: true, force: true, maxRetries: 5 };
+/** This file in the staging folder holds the `lastOpening` of the store that was copied. */
+const SOURCE_FILE = 'source';
 
 /** Each entry of `folders` replaces the data folder's entry of that name. `files` holds single files. */
 export function stagingOf(dataDir: string): Readonly<Record<'root' | 'folders' | 'files', string>> {
@@ -56,6 +58,7 @@ export async function begin(dataDir: string, to: Direction): Promise<void> {
 
 export async function commit(dataDir: string, to: Direction): Promise<void> {
   const { root, folders } = stagingOf(dataDir);
+  await writeFile(join(root, SOURCE_FILE), await lastOpening(dataDir), { flush: true });
   for (const folder of [folders, root, dataDir]) await syncFolder(folder);
   const pathOf = (isCommitted: boolean): string => join(dataDir, nameOf({ to, isCommitted }));
   await renameWithRetry(pathOf(false), pathOf(true));
@@ -91,10 +94,11 @@ export async function replaceOriginals(dataDir: string, { dataKey }: KeyHolder):
     for (const name of (await unlessMissing(readdir(folders))) ?? []) {
       const original = join(root, `original-${name}`);
       const path = join(dataDir, name);
-      if (!existsSync(original)) await unlessMissing(renameWithRetry(path, original));
-      // An earlier release that started between the two renames has created another store, which may hold writes.
-      else if (name === STORE_DIR) await unlessMissing(archivePath(path, 'stray'));
-      else await rm(path, WHOLE);
+      // An earlier release may have created or opened a store since the commit, and written to it.
+      if (name === STORE_DIR && (existsSync(original) || (await wasOpenedSinceCommit(dataDir))))
+        await unlessMissing(archivePath(path, 'stray'));
+      else if (existsSync(original)) await rm(path, WHOLE);
+      else await unlessMissing(renameWithRetry(path, original));
       await renameWithRetry(join(folders, name), path);
       for (const folder of [dataDir, folders]) await syncFolder(folder);
     }
@@ -121,6 +125,18 @@ export async function cleanUp(dataDir: string, deviceKey: KeyHolder): Promise<vo
   if (isPlain(state) && deviceKey.dataKey !== undefined) await deviceKey.setDataKey(undefined);
   await rm(join(dataDir, nameOf(state)), WHOLE);
   await syncFolder(dataDir);
+}
+
+async function wasOpenedSinceCommit(dataDir: string): Promise<boolean> {
+  const copied = await unlessMissing(readFile(join(stagingOf(dataDir).root, SOURCE_FILE), 'utf8'));
+  return copied !== (await lastOpening(dataDir));
+}
+
+/** Identifies the store's last opening by `CURRENT`, in which LevelDB then names a new manifest. */
+async function lastOpening(dataDir: string): Promise<string> {
+  const path = join(dataDir, STORE_DIR, 'CURRENT');
+  const found = await unlessMissing(stat(path));
+  return found === undefined ? '' : `${found.mtimeMs} ${await readFile(path, 'utf8')}`;
 }
 
 async function stateOf(dataDir: string): Promise<State | undefined> {
