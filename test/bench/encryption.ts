@@ -13,8 +13,8 @@ import { parseArgs } from 'node:util';
 import { build, filesBelow, PROJECT_ROOT } from '../../main/scripts/build.ts';
 import { openStore } from '../../storage/index.ts';
 import { protectKey, setEncryption, UNLOCKING_NODE } from '../cluster/harness/encryption-steps.ts';
-import { removeDir, type RunningMember, startMember, temporaryDir } from '../cluster/harness/member-harness.ts';
-import { allSeeAll, answered } from '../cluster/harness/team-steps.ts';
+import { removeDir, type RunningMember, soon, startMember, temporaryDir } from '../cluster/harness/member-harness.ts';
+import { allSeeAll } from '../cluster/harness/team-steps.ts';
 import { chosen, positive, printHeader, printRow } from './peer-cli.ts';
 import { cpuMicros } from './processes.ts';
 import { enableProfiles, profiled } from './profiles.ts';
@@ -131,9 +131,12 @@ function measureStart(dir: string): Promise<Start> {
     const readyMs = performance.now() - startMs;
     const pid = member.child.pid ?? assert.fail();
     const cpuMs = cpuMicros([pid]) / 1_000;
-    const page = await answered(() => member.ask('GET', `/v1/buckets/${BUCKET}/keys?limit=${PAGE_KEYS}`));
+    // A list that times out while the bucket's keys are decrypted is partial.
+    await soon(async () => {
+      const page = await member.ask('GET', `/v1/buckets/${BUCKET}/keys?limit=${PAGE_KEYS}`);
+      assert.equal(page.json().keys?.length, Math.min(PAGE_KEYS, keys), page.text);
+    });
     const listMs = performance.now() - startMs - readyMs;
-    assert.equal(page.json().keys?.length, Math.min(PAGE_KEYS, keys), page.text);
     const status = readFileSync(`/proc/${pid}/status`, 'utf8');
     const mbOf = (field: string): number => (Number(new RegExp(`${field}:\\s*(\\d+)`).exec(status)?.[1]) * 1_024) / 1e6;
     return { readyMs, cpuMs, listMs, residentMb: mbOf('VmRSS'), anonymousMb: mbOf('RssAnon') };
@@ -152,7 +155,7 @@ async function compareStarts(dir: string): Promise<void> {
   const mark = keys === START_MARK.keys ? START_MARK.ratio : undefined;
   report('start: ms', medianOf('readyMs'), mark);
   report('start: CPU ms', medianOf('cpuMs'), mark);
-  report('first list after the start: ms', medianOf('listMs'));
+  report('first complete list after the start: ms', medianOf('listMs'));
   report('resident memory after the list: MB', medianOf('residentMb'));
   report('the same without mapped files: MB', medianOf('anonymousMb'));
   report('store on disk: MB', (side) =>
