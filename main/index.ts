@@ -183,6 +183,7 @@ class Desktop {
       if (request === null) return;
       if (request.type === 'erase-storage')
         void this.#eraser.erase(request.items).then((isErased) => this.#toPage('ringleaf-desktop-erased', isErased));
+      if (request.type === 'storage-change') void this.#eraser.change(request.name, request.value);
       if (request.type === 'open-file') saving.opens(request.url);
       if (request.type === 'working-copy' && isWorkingCopy(request.path, this.#shownDataDir)) {
         if (request.action === 'open') void openWithProgram(request.path, PROGRAMS);

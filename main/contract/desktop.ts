@@ -28,6 +28,8 @@ export type DesktopRequest =
   | { readonly type: 'go-menu'; readonly entries: readonly GoMenuEntry[]; readonly isReadOnly?: boolean | undefined }
   /** Erases the files of `localStorage`. The app replies whether it did, and the page then writes `items` back. */
   | { readonly type: 'erase-storage'; readonly items: StorageItems }
+  /** Reports a write to `localStorage` before the reply to `erase-storage`. A `value` of `null` removes the item. */
+  | { readonly type: 'storage-change'; readonly name: string; readonly value: string | null }
   /** Reports whether the page is uploading files. */
   | { readonly type: 'adding'; readonly isAdding: boolean }
   /** Reports whether the page has typing that is not saved. */

@@ -2,7 +2,7 @@
  * Removes old plain values from Chromium's files after the page has encrypted its `localStorage`. Chromium keeps removed
  * items in its database, and rewrites the database only when the whole storage is cleared. Therefore:
  *
- * 1. The page sends its items, which are saved durably in a snapshot.
+ * 1. The page sends its items, which are saved durably in a snapshot. Until step 3, it also sends each change.
  * 2. The storage is cleared.
  * 3. The page writes its items back, `COMPLETE_ITEM` last. A later page that lacks that item gets the snapshot.
  *
@@ -28,6 +28,8 @@ export class StorageEraser {
   #hasSnapshot: boolean;
   /** Whether this process has cleared or restored the storage, whose items may then exist only in memory. */
   #hasChangedStorage = false;
+  /** The items of the last snapshot that this process has saved. */
+  #items: Map<string, string> | undefined;
 
   constructor(parts: EraserParts) {
     this.#parts = parts;
@@ -45,16 +47,29 @@ export class StorageEraser {
     this.#hasSnapshot = true;
     return this.#queue.run(async () => {
       try {
-        await writeDurably(file, JSON.stringify(items), { mode: 0o600 });
+        this.#items = undefined;
+        await this.#save(items);
       } catch (error) {
         this.#hasSnapshot = existsSync(file);
         onError(error);
         return false;
       }
+      this.#items = new Map(items);
       this.#hasSnapshot = this.#hasChangedStorage = true;
       await clear().catch(onError);
       return true;
     });
+  }
+
+  /** Adds a write to the snapshot, because the erasure may remove it from the storage. Never rejects. */
+  change(name: string, value: string | null): Promise<void> {
+    const save = async (): Promise<void> => {
+      if (this.#items === undefined) return;
+      if (value === null) this.#items.delete(name);
+      else this.#items.set(name, value);
+      await this.#save([...this.#items]);
+    };
+    return this.#queue.run(save).catch(this.#parts.onError);
   }
 
   /** Completes an interrupted rewrite. @param evaluate Runs a script in the page. */
@@ -71,6 +86,10 @@ export class StorageEraser {
       }
     };
     return this.#queue.run(restore).catch(onError);
+  }
+
+  #save(items: StorageItems): Promise<void> {
+    return writeDurably(this.#parts.file, JSON.stringify(items), { mode: 0o600 });
   }
 }
 

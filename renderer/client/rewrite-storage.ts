@@ -1,6 +1,7 @@
 /** The page's side of `main/desktop/storage-eraser.ts`. */
 import type { DesktopRequest } from '../../main/contract/desktop.ts';
 import { COMPLETE_ITEM } from '../../main/shared/storage-complete.ts';
+import { askDesktop } from '../ui/ask-desktop.ts';
 import { namesIn, type ItemStorage } from './storage-items.ts';
 
 /**
@@ -26,10 +27,12 @@ export async function rewriteStorage(raw: ItemStorage, redirect: (storage: ItemS
     setItem(name, value) {
       raw.setItem(name, value);
       items.set(name, value);
+      askDesktop({ type: 'storage-change', name, value });
     },
     removeItem(name) {
       raw.removeItem(name);
       items.delete(name);
+      askDesktop({ type: 'storage-change', name, value: null });
     },
   });
   const isErased = await erase({ type: 'erase-storage', items: [...items] });
@@ -51,6 +54,6 @@ function erase(request: DesktopRequest): Promise<boolean> {
       resolve(data.detail === true);
     };
     window.addEventListener('message', onMessage);
-    window.postMessage({ type: 'ringleaf-desktop-ask', request }, '/');
+    askDesktop(request);
   });
 }

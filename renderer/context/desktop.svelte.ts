@@ -1,5 +1,6 @@
 /** The page's side of the bridge to the desktop app. */
 import type { DesktopCommand, DesktopRequest, DesktopState, GoMenuEntry } from '../../main/contract/desktop.ts';
+import { askDesktop } from '../ui/ask-desktop.ts';
 import { undoFromMenu } from '../ui/undo-command.ts';
 import type { Actions } from './actions.svelte.ts';
 import type { Overlays } from './overlays.svelte.ts';
@@ -57,7 +58,7 @@ export class Desktop {
   }
 
   send(request: DesktopRequest): void {
-    window.postMessage({ type: 'ringleaf-desktop-ask', request }, '/');
+    askDesktop(request);
   }
 }
 

@@ -1,5 +1,6 @@
 /** Saves files through the desktop app, which shows a dialog and reports the result, or as a browser download. */
-import type { DesktopRequest, FileSaved, FileSaving } from '../../main/contract/desktop.ts';
+import type { FileSaved, FileSaving } from '../../main/contract/desktop.ts';
+import { askDesktop } from './ask-desktop.ts';
 import { blobUrl } from './blob-url.ts';
 
 /** `given` means that a browser took the download. Browsers do not report the result. */
@@ -22,14 +23,14 @@ export async function saveFile(name: string, file: Blob | string, saving: SaveOp
 export async function openFile(name: string, file: Blob | string, saving: SaveOptions = {}): Promise<SaveOutcome> {
   const url = urlOf(file);
   const acknowledged = nextMessage('ringleaf-desktop-state');
-  send({ type: 'open-file', url });
+  askDesktop({ type: 'open-file', url });
   await acknowledged;
   return download(url, name, saving);
 }
 
 /** Opens a working copy with the system's default program, or shows it in its folder. Works only in the desktop app. */
 export function launchCopy(path: string, action: 'open' | 'show'): void {
-  send({ type: 'working-copy', path, action });
+  askDesktop({ type: 'working-copy', path, action });
 }
 
 function urlOf(file: Blob | string): string {
@@ -51,10 +52,6 @@ async function download(url: string, name: string, saving: SaveOptions): Promise
   return outcome;
 }
 
-function send(request: DesktopRequest): void {
-  window.postMessage({ type: 'ringleaf-desktop-ask', request }, '/');
-}
-
 /** Resolves on the desktop app's next message of this type. */
 function nextMessage(type: string): Promise<void> {
   return new Promise((resolve) => {
@@ -71,7 +68,7 @@ function nextMessage(type: string): Promise<void> {
 /** Waits for the desktop app's result for the file at this URL. */
 function desktopResult(url: string, { onProgress, signal }: SaveOptions): Promise<FileSaved> {
   return new Promise((resolve) => {
-    const stop = (): void => send({ type: 'stop-file', url });
+    const stop = (): void => askDesktop({ type: 'stop-file', url });
     const listen = ({ source, data }: MessageEvent<unknown>): void => {
       if (source !== window || !isFileMessage(data) || data.detail.url !== url) return;
       if (data.type === 'ringleaf-desktop-saving') return onProgress?.(data.detail.bytes);

@@ -46,6 +46,20 @@ test('the snapshot restores erased items until a start finds them on disk', asyn
   assert.deepEqual([items.has('draft'), existsSync(file)], [false, false]);
 });
 
+test('what the page writes during an erasure survives a crash', async (t) => {
+  const file = join(folderFor(t), 'snapshot.json');
+  const { items, start, evaluate } = profile(file);
+  const eraser = start();
+  const erasing = eraser.erase([
+    ['draft', 'a'],
+    ['comment', 'sent'],
+  ]);
+  await eraser.change('draft', 'ab');
+  await Promise.all([erasing, eraser.change('draft', 'abc'), eraser.change('comment', null)]);
+  await start().restore(evaluate);
+  assert.deepEqual(Object.fromEntries(items), { draft: 'abc', [COMPLETE_ITEM]: '' });
+});
+
 test('nothing is erased if the snapshot cannot be saved', async (t) => {
   const { items, start } = profile(join(folderFor(t), 'missing', 'snapshot.json'));
   assert.equal(await start().erase([...items]), false);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { WindowKeys } from '../../../../main/contract/desktop.ts';
+import type { DesktopRequest, WindowKeys } from '../../../../main/contract/desktop.ts';
 import { namesIn, type ItemStorage } from '../../../../renderer/client/storage-items.ts';
 import { WindowStorage } from '../../../../renderer/client/window-storage.ts';
 import { RecentPages } from '../../../../renderer/context/recent-pages.ts';
@@ -162,6 +162,47 @@ test('the drafts of a team that was left are decrypted too', async () => {
   (await origin.open(ON)).setItem(DRAFT, 'secret');
   await origin.open(OFF, null);
   assert.deepEqual(draftsOf(origin), ['secret']);
+});
+
+test('an item in the first encrypted format stays readable', async () => {
+  const origin = new Origin();
+  const stored =
+    'O0OSYEV43wOFS+sf4lEMIYNzBwYHHx43bjNGRBNxcT73dkgDI2HQVlxv0V5jNBIWvntXWBIDNAxOAv1alB9qZxNF7jncEeRlfF0AAQ==';
+  const name = 'ringleaf.encrypted:36e0c99b0a07:a2daf79f7cd216c813a43fd1f12ee353';
+  origin.setItem(name, Buffer.from(stored, 'base64').toString('utf16le'));
+  assert.equal((await origin.open(ON)).getItem('ringleaf.tree:clinic'), 'secret');
+});
+
+test('the desktop app is sent every write that an erasure could remove', async (t) => {
+  const origin = new Origin();
+  const storage = await origin.open(ON);
+  const requests: DesktopRequest[] = [];
+  const asked = Promise.withResolvers<(event: object) => void>();
+  const window = {
+    ringleaf: { desktop: true },
+    postMessage: ({ request }: { request: DesktopRequest }) => requests.push(request),
+    addEventListener: (_: string, listener: (event: object) => void) => asked.resolve(listener),
+    removeEventListener: () => undefined,
+  };
+  Object.assign(globalThis, { window });
+  t.after(() => Reflect.deleteProperty(globalThis, 'window'));
+  storage.setItem('ringleaf.tree:clinic', 'open');
+  const rewriting = origin.open(ON_AGAIN, 'clinic', 'window-1', storage);
+  const reply = await asked.promise;
+  storage.setItem(DRAFT, 'secret');
+  storage.removeItem('ringleaf.tree:clinic');
+
+  const crashed = new Origin();
+  for (const request of requests)
+    if (request.type === 'erase-storage') for (const item of request.items) crashed.setItem(...item);
+    else if (request.type === 'storage-change' && request.value !== null) crashed.setItem(request.name, request.value);
+    else if (request.type === 'storage-change') crashed.removeItem(request.name);
+  assert.deepEqual([crashed.items.size, crashed.text.includes('secret')], [1, false]);
+  origin.items.clear();
+  reply({ source: window, data: { type: 'ringleaf-desktop-erased', detail: true } });
+  await rewriting;
+  Reflect.deleteProperty(globalThis, 'window');
+  assert.deepEqual([draftsOf(storage), draftsOf(await crashed.open(ON_AGAIN))], [['secret'], ['secret']]);
 });
 
 test('a damaged item is ignored and kept', async () => {
