@@ -174,6 +174,25 @@ test('records that return from another team keep their labels, comments and link
   assert.equal(await textOf(ada, 'Index.md'), '[[My Drill]] [[My Saw]]');
 });
 
+test('a move to another team keeps links that the index does not have yet', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada']);
+  const home = await otherTeam(team);
+  await ada.call('beginBucket', { bucket });
+  await save(ada, 'Saw', '{"n":1}');
+  await save(ada, 'Index.md', '[[Saw]]');
+  const index = ada.member.backend.activeSession.search.linkIndex();
+  const rebuild = [
+    t.mock.method(index, 'catchUp', async () => false),
+    t.mock.method(index, 'linkedFiles', async () => []),
+  ];
+  await send(ada, home, 'Saw');
+  for (const { mock } of rebuild) mock.restore();
+  await move(home, 'Saw', 'My Saw');
+  await send(home, ada, 'My Saw');
+  await team.pass(60_000);
+  assert.equal(await textOf(ada, 'Index.md'), '[[My Saw]]');
+});
+
 test('undoing both moves between teams keeps the label', TIMEOUT, async (t) => {
   const { team, ada } = await formTeam(t, ['ada']);
   const home = await otherTeam(team);

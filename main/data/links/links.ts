@@ -211,10 +211,10 @@ export class Links {
     return { rewrites: [rewrite, ...others].map((one) => ({ ...one, ...(body !== undefined && { body }) })), isDead };
   }
 
-  /** Returns those of `names` that a text on this device links to. */
+  /** Returns those of `names` that a text on this device may link to: all of them while the index is catching up. */
   async linkedAmong(names: readonly KeyName[]): Promise<readonly KeyName[]> {
     const index = this.#search.linkIndex();
-    await index.catchUp(WAIT_MS);
+    if (!(await index.catchUp(WAIT_MS))) return names;
     return index.linkedFiles(names, [], await this.#withTargets([], true));
   }
 
