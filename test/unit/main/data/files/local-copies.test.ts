@@ -141,6 +141,18 @@ test('a conversion keeps every copy and its time of use, and hides titles, conte
   }
 });
 
+test('a copy in the first encrypted format stays readable', async (t) => {
+  const { dir } = await device(t);
+  const team = join(dir, 'local', 'team');
+  await mkdir(team, { recursive: true });
+  await writeFile(
+    join(team, 'b86d4ac42fce6b73558588de4067936e2b341313262bd58c9adf7f64a28a7904.e'),
+    'lbRiOzx8DCNtC1R6K4n/0pSg6Ffi2hrBRAF/z2y1mgaeiGmV57j7MIbQZJsc/g==',
+    'base64',
+  );
+  assert.equal(String(await new CopyFolder(dir, 'team', KEY).read('0a1b-6')), 'secret');
+});
+
 test('an owned part is not copied, and its copy goes once the store has it', async (t) => {
   const ada = await device(t);
   const file = fileOf('a');
