@@ -25,6 +25,12 @@ export function keyCheckOf(dir: string): string | undefined {
   return find(dir)?.check;
 }
 
+/** Returns true only if the store is known to be plain. Writes nothing. */
+export function isPlainStore(dir: string): boolean {
+  const found = find(dir);
+  return found !== undefined && found.check === undefined;
+}
+
 /** Returns false only if the store is known to be plain or to have another key. */
 export function mayNeedKey(dir: string, key: DataKey): boolean {
   try {

@@ -234,6 +234,7 @@ export class VirtualTeam {
     return Object.assign<DeviceKey, Partial<DeviceKey>>(key, {
       protect: (protection) => this.#track(real.protect(protection)),
       setDataKey: (dataKey) => this.#track(real.setDataKey(dataKey)),
+      retainForArchives: () => this.#track(real.retainForArchives()),
       close: () => this.#track(real.close()),
     });
   }

@@ -9,14 +9,14 @@
  *
  *     "RINGREC1" │ key check in hex 32 │ the check again 32 │ nonce 24 │ ciphertext │ tag 16
  *
- * The copy exists only while the key file holds its data key.
+ * The member keeps the copy only while the key file holds its data key.
  */
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { decodeContents, DeviceKey, encodeContents, holdsDataKeys } from '../../../p2p/libp2p/keys/device-key.ts';
 import { type Identity, newIdentity } from '../../../p2p/libp2p/keys/identity.ts';
 import { DataKey, SECRET_BYTES } from '../../../storage/cipher/data-key.ts';
-import { keyCheckOf, mayNeedKey, takeLock } from '../../../storage/index.ts';
+import { isPlainStore, keyCheckOf, mayNeedKey, takeLock } from '../../../storage/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { messageOf } from '../../shared/message-of.ts';
 import { t } from '../../shared/messages/membership.ts';
@@ -25,7 +25,7 @@ import { writeDurably } from '../disk/durable.ts';
 import type { KeyOpeners, KeyProtection, Recovery } from '../engine/engine.ts';
 import { StartError } from '../engine/start-error.ts';
 import { RECOVERY_FILE } from './data-dir-name.ts';
-import { readIfExists, STORE_DIR } from './data-dir.ts';
+import { ARCHIVED_STORE, CONVERSION_PREFIX, readIfExists, STORE_DIR } from './data-dir.ts';
 import { KEY_FILE } from './new-identity.ts';
 
 const LOCK_DIR = 'lock';
@@ -33,7 +33,6 @@ const MAGIC = Buffer.from('RINGREC1');
 const HEADER_BYTES = MAGIC.length + 64;
 /** The repetition reveals a damaged check, which would refuse the right key. */
 const CHECKS = /^([0-9a-f]{32})\1$/;
-const ARCHIVE = /^store\.[a-z]+-\d+$/;
 
 interface DataKeys {
   readonly current: DataKey | undefined;
@@ -132,6 +131,10 @@ export class FolderKeys {
     });
   }
 
+  retainForArchives(): Promise<void> {
+    return this.#changes.run(() => this.#refresh());
+  }
+
   protect(protection: KeyProtection | null): Promise<void> {
     return this.#changes.run(async () => {
       if (protection === null && this.dataKeys.length > 0) {
@@ -210,7 +213,17 @@ export class FolderKeys {
 
 /** Identifies the data key that the folder needs, also during a conversion or after the loss of its store. */
 export async function folderKeyCheck(dataDir: string): Promise<string | undefined> {
-  return keyCheckOf(join(dataDir, STORE_DIR)) ?? checkOfCopy(dataDir);
+  const inStore = keyCheckOf(join(dataDir, STORE_DIR));
+  if (inStore !== undefined) return inStore;
+  const inCopy = await checkOfCopy(dataDir);
+  return inCopy === undefined || (await isCopyLeftOver(dataDir)) ? undefined : inCopy;
+}
+
+/** A backup from before encrypting has replaced the store and the key file, but had no file to replace the copy. */
+async function isCopyLeftOver(dataDir: string): Promise<boolean> {
+  if (await holdsDataKeys(dataDir)) return false;
+  const isConverting = (await readdir(dataDir)).some((name) => name.startsWith(CONVERSION_PREFIX));
+  return !isConverting && isPlainStore(join(dataDir, STORE_DIR));
 }
 
 async function checkOfCopy(dataDir: string): Promise<string | undefined> {
@@ -256,7 +269,7 @@ async function unlock(dataDir: string, openers: KeyOpeners, check: string): Prom
 
 /** Returns the name of an archived store that may need one of the keys. */
 async function archiveNeeding(dataDir: string, keys: readonly DataKey[]): Promise<string | undefined> {
-  const archives = (await readdir(dataDir)).filter((name) => ARCHIVE.test(name));
+  const archives = (await readdir(dataDir)).filter((name) => ARCHIVED_STORE.test(name));
   return archives.find((name) => keys.some((key) => mayNeedKey(join(dataDir, name), key)));
 }
 

@@ -250,6 +250,8 @@ export interface DeviceKey {
   readonly dataKeys: readonly DataKey[];
   /** Saves the key durably, and locks the folder. @throws ApiError `BAD_REQUEST` if the file is not protected. */
   setDataKey(key: DataKey | undefined): Promise<void>;
+  /** Retains the folder's data key if a new archive needs it. */
+  retainForArchives(): Promise<void>;
   /** Releases the folder's lock, which only a file with data keys takes. */
   close(): Promise<void>;
   /** Re-encrypts the key file atomically; `null` stores it unencrypted, and is refused if it holds data keys. */

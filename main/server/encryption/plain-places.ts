@@ -1,6 +1,7 @@
 /** Finds what encryption does not cover in a data folder. */
 import { readdir, readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import { ARCHIVED_STORE } from '../../base/device/data-dir.ts';
 import type { PlainPlace } from '../../contract/index.ts';
 import { EDITING_DIR } from '../../shared/editing.ts';
 import type { Source } from './stage.ts';
@@ -25,7 +26,7 @@ export async function plainPlacesIn(source: Source, launchDir: string): Promise<
 }
 
 async function kindOf(name: string, path: string, { disk }: Source): Promise<PlainPlace['kind'] | undefined> {
-  if (/^store\.[a-z]+-\d+$/.test(name)) return disk.keyCheckOf(path) === undefined ? 'archive' : undefined;
+  if (ARCHIVED_STORE.test(name)) return disk.keyCheckOf(path) === undefined ? 'archive' : undefined;
   if (/^identity\.key\.[a-z]+-\d+$/.test(name))
     return disk.isKeyProtected(await readFile(path)) ? undefined : 'formerKey';
   const kind = FOLDERS.get(name);

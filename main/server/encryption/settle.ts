@@ -12,7 +12,7 @@ import { existsSync } from 'node:fs';
 import { readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { DataKey } from '../../../storage/cipher/data-key.ts';
-import { archivePath, STORE_DIR } from '../../base/device/data-dir.ts';
+import { archivePath, CONVERSION_PREFIX, STORE_DIR } from '../../base/device/data-dir.ts';
 import { syncFolder } from '../../base/disk/durable.ts';
 import { unlessMissing } from '../../base/disk/local-file.ts';
 import { renameWithRetry } from '../../base/disk/rename.ts';
@@ -145,7 +145,7 @@ async function stateOf(dataDir: string): Promise<State | undefined> {
 }
 
 function nameOf({ to, isCommitted }: State): string {
-  return `store.to-${to}.${isCommitted ? 'committed' : 'begun'}`;
+  return `${CONVERSION_PREFIX}${to}.${isCommitted ? 'committed' : 'begun'}`;
 }
 
 function isPlain({ to, isCommitted }: State): boolean {

@@ -232,9 +232,9 @@ export class LocalState {
     const dir = join(this.#init.dataDir, STORE_DIR);
     await this.#store.close();
     const aside = await this.#untilDone(() => archivePath(dir, why));
-    // Saving the key again retains it for the archive. After a failure, the next start or conversion retains it.
     const { key, files } = this.#init;
-    if (files.key !== undefined) await key.setDataKey(files.key).catch(() => undefined);
+    // After a failure, the next start or conversion retains the key.
+    await key.retainForArchives().catch(() => undefined);
     this.#store = await this.#untilDone(() => this.#init.parts.openStore(dir, files.key));
     this.#former = undefined;
     this.#init.log('warn', 'A store was set aside.', { aside, why });

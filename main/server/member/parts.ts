@@ -68,6 +68,7 @@ const fixedParts: Omit<Parts, 'clock' | 'foundTeam' | 'openMembership'> = {
         return key.dataKeys;
       },
       setDataKey: (dataKey) => key.setDataKey(dataKey),
+      retainForArchives: () => key.retainForArchives(),
       close: () => key.close(),
       protect: (protection) => key.protect(protection),
       replace: (identity, why) => key.replace(netIdentityOf(identity), why),

@@ -114,6 +114,24 @@ test('recovery works between the renames of a conversion, and can be repeated', 
     assert.deepEqual(await running(dir, { recovery: { key, passphrase } }, stateOf), [memberId, 'healthy']);
 });
 
+test('a backup from before encrypting opens beside the leftover copy of the keys', TIMEOUT, async () => {
+  const [dir, backup] = [join(root, 'restored'), join(root, 'backup')];
+  const memberId = await running(dir, { args: CREATE }, async ({ dispatch, ready }) => {
+    await dispatch.call('put', { ...RECORD, value: 'healthy', encoding: 'utf8', contentType: 'text/plain' });
+    return ready.memberId;
+  });
+  cpSync(dir, backup, { recursive: true });
+  await running(dir, {}, async ({ dispatch }) => {
+    await dispatch.call('protectKey', { passphrase: PASSPHRASE });
+    const { words = '' } = await dispatch.call('setDataEncryption', { enabled: true });
+    await dispatch.call('setDataEncryption', { enabled: true, words });
+    await until('the folder is encrypted', async () => (await dispatch.call('dataEncryption', {})).enabled);
+  });
+  rmSync(join(dir, 'store'), { recursive: true });
+  for (const name of ['store', 'identity.key']) cpSync(join(backup, name), join(dir, name), { recursive: true });
+  assert.deepEqual(await running(dir, {}, stateOf), [memberId, 'healthy']);
+});
+
 test('without the copy of its key, an only device brings its records into a new team', TIMEOUT, async () => {
   const { dir, key } = await onlyDevice(join(root, 'no-copy'));
   rmSync(join(dir, 'identity.recovery'));

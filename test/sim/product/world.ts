@@ -217,6 +217,7 @@ export class World {
           },
           dataKeys: [],
           setDataKey: async (next) => void (dataKey = next),
+          retainForArchives: async () => undefined,
           protect: async () => undefined,
           replace: refuse,
           close: async () => undefined,

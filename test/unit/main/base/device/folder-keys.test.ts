@@ -3,9 +3,10 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
-import { FolderKeys, readDataKeys } from '../../../../../main/base/device/folder-keys.ts';
+import { folderKeyCheck, FolderKeys, readDataKeys } from '../../../../../main/base/device/folder-keys.ts';
 import { keyOfWords, newDataKey } from '../../../../../main/base/formats/printed-words.ts';
 import { ArchivedStores } from '../../../../../main/exchange/backup/archive.ts';
+import { begin } from '../../../../../main/server/encryption/settle.ts';
 import { newIdentity } from '../../../../../p2p/libp2p/keys/identity.ts';
 import { openStore } from '../../../../../storage/index.ts';
 import { answering, KEYCHAIN, openersOf, protectionOf } from '../../../p2p/libp2p/openers.ts';
@@ -87,6 +88,15 @@ test('a key stays while its archive is moved away', async (t) => {
   const keys = await reopen();
   assert.equal(keys.dataKeys.length, 1);
   await (await new ArchivedStores(dir, keys).open('store.left-1')).close();
+});
+
+test('the copy of the keys outranks a plain store only during a conversion', async (t) => {
+  const { dir, key } = await encrypted(t);
+  await (await openStore({ dir: join(dir, 'store') })).close();
+  writeFileSync(join(dir, 'identity.key'), 'damaged');
+  assert.equal(await folderKeyCheck(dir), undefined);
+  await begin(dir, 'encrypted');
+  assert.equal(await folderKeyCheck(dir), key.check);
 });
 
 test('a start repairs a damaged copy of the keys', async (t) => {
