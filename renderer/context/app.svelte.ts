@@ -329,6 +329,13 @@ export class App {
     this.#refreshAfter(event);
   }
 
+  /** Progress changes only the percentage. The start and the end also change whether closing is safe. */
+  #followConversion(converting: Status['converting']): void {
+    const isProgress = converting !== undefined && this.status?.converting !== undefined;
+    if (this.status !== null && converting !== undefined) this.status = { ...this.status, converting };
+    if (!isProgress) void this.refreshTeam();
+  }
+
   #refreshAfter(event: ApiEvent): void {
     switch (event.type) {
       case 'team':
@@ -336,9 +343,7 @@ export class App {
         void this.refresh();
         return;
       case 'dataEncryption':
-        if (this.status !== null && event.converting !== null)
-          this.status = { ...this.status, converting: event.converting };
-        else void this.refreshTeam();
+        this.#followConversion(event.converting ?? undefined);
         return;
       case 'members':
         void this.refreshTeam();

@@ -172,6 +172,7 @@ test('a converting member stays in its team, and refuses other calls', TIMEOUT, 
   const { team, ada, words } = await slowConversion(t);
   const status = await ada.call('status', {});
   assert.deepEqual([status.team?.name, status.membership?.status, status.converting?.to], ['Test', 'up', 'encrypted']);
+  assert.partialDeepStrictEqual(status.closing, { verdict: 'saving', isSafe: false, words: 'Encrypting…' });
   assert.equal(readinessOf(ada.member.backend).status, 'converting');
   for (const refused of [
     () => put(ada),
@@ -186,6 +187,7 @@ test('a converting member stays in its team, and refuses other calls', TIMEOUT, 
   assert.equal((await confirm(ada, words)).enabled, false);
   await team.until(() => put(ada));
   assert.equal((await ada.call('dataEncryption', {})).enabled, true);
+  assert.equal((await ada.call('status', {})).closing.isSafe, true);
   assert.ok(ada.events.some((event) => event.type === 'dataEncryption' && event.converting === null));
   assert.ok(ada.events.some(({ type }) => type === 'put'));
   assert.deepEqual(ada.errors, []);

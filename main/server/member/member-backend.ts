@@ -58,6 +58,7 @@ import { isCopyRunning, isRunning } from '../../shared/jobs.ts';
 import type { CallGate } from '../encryption/gate.ts';
 import type { Interrupted } from '../encryption/settle.ts';
 import { EncryptionSwitch } from '../encryption/switch.ts';
+import { closingWhileConverting } from '../status/closing.ts';
 import { statusFrom } from '../status/status.ts';
 
 export interface BackendInit extends Omit<LifecycleInit, 'backups' | 'trace' | 'onStarted'> {
@@ -202,9 +203,10 @@ class LocalBackend implements MemberBackend {
   status(): Status {
     const { converting } = this.encryption;
     const windowKeys = this.#windowKeys.keys;
+    const status = this.#suspended ?? statusFrom(this);
     return {
-      ...(this.#suspended ?? statusFrom(this)),
-      ...(converting && { converting }),
+      ...status,
+      ...(converting && { converting, closing: closingWhileConverting(status.closing, converting) }),
       ...(windowKeys && { windowKeys }),
     };
   }

@@ -4,6 +4,7 @@
  */
 import type { TeamAccess } from '../../contract/access.ts';
 import type { ClosingVerdict, Closing } from '../../contract/closing.ts';
+import type { Conversion } from '../../contract/data-encryption.ts';
 import type { WorkingCopy } from '../../contract/editing.ts';
 import type { Phrase } from '../../contract/phrase.ts';
 import { t } from '../../shared/messages/closing.ts';
@@ -45,6 +46,19 @@ export function closingOf(facts: ClosingFacts): Closing {
   const phrases = phrasesOf(verdict, facts);
   const detail = phrases.detail?.text ?? facts.readOnly ?? '';
   return { verdict, isSafe, words: phrases.words.text, detail, phrases, underWay, unconfirmed, hereOnly, inherited };
+}
+
+/** The verdict while the data folder is converted. The counts date from the start of the conversion. */
+export function closingWhileConverting(before: Closing, { to }: Conversion): Closing {
+  const phrases = { words: t.phrase('converting', { to }), detail: t.phrase('convertingDetail') };
+  return {
+    ...before,
+    verdict: 'saving',
+    isSafe: false,
+    words: phrases.words.text,
+    detail: phrases.detail.text,
+    phrases,
+  };
 }
 
 /** Returns the worst verdict that applies. */

@@ -34,6 +34,12 @@ export default {
     } Das dauert einen Moment.`,
     storing: 'Datei wird gespeichert …',
     storingDetail: 'Eine Datei, die in einem anderen Programm gespeichert wurde, wird übernommen.',
+    converting: `{ $to ->
+      [encrypted] Wird verschlüsselt …
+     *[plain] Wird entschlüsselt …
+    }`,
+    convertingDetail:
+      'Wenn Sie jetzt ausschalten, bleiben alle gespeicherten Daten erhalten, aber die Umstellung der Verschlüsselung wird abgebrochen.',
     unstored: 'Datei nicht gespeichert',
     unstoredDetail: `{ $count ->
       [one] Dem Team fehlt der letzte Stand einer Datei.

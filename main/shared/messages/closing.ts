@@ -31,6 +31,11 @@ export const t = translator('closing', {
   } That takes a moment.`,
   storing: 'Storing a file…',
   storingDetail: 'A file that was saved in another program is being stored.',
+  converting: `{ $to ->
+    [encrypted] Encrypting…
+   *[plain] Decrypting…
+  }`,
+  convertingDetail: 'Closing now loses no saved data, but cancels the change of encryption.',
   unstored: 'File not stored',
   unstoredDetail: `{ $count ->
     [one] The team does not have the last save of a file.
