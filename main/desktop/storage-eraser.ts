@@ -30,6 +30,7 @@ export class StorageEraser {
   #hasChangedStorage = false;
   /** The items of the last snapshot that this process has saved. */
   #items: Map<string, string> | undefined;
+  #clearing: Promise<void> | undefined;
 
   constructor(parts: EraserParts) {
     this.#parts = parts;
@@ -42,10 +43,10 @@ export class StorageEraser {
   }
 
   /** Returns false if the storage was left as it is, because the snapshot could not be saved. */
-  erase(items: StorageItems): Promise<boolean> {
+  async erase(items: StorageItems): Promise<boolean> {
     const { file, clear, onError } = this.#parts;
     this.#hasSnapshot = true;
-    return this.#queue.run(async () => {
+    const isSaved = await this.#queue.run(async () => {
       try {
         this.#items = undefined;
         await this.#save(items);
@@ -56,9 +57,12 @@ export class StorageEraser {
       }
       this.#items = new Map(items);
       this.#hasSnapshot = this.#hasChangedStorage = true;
-      await clear().catch(onError);
+      // Changes must not wait behind the clearing.
+      this.#clearing = clear().catch(onError);
       return true;
     });
+    await this.#clearing;
+    return isSaved;
   }
 
   /** Adds a write to the snapshot, because the erasure may remove it from the storage. Never rejects. */
@@ -77,6 +81,7 @@ export class StorageEraser {
     const { file, onError } = this.#parts;
     const restore = async (): Promise<void> => {
       if (!this.#hasSnapshot) return;
+      await this.#clearing;
       if ((await evaluate(`localStorage.getItem('${COMPLETE_ITEM}')`)) === null) {
         this.#hasChangedStorage = true;
         await evaluate(restoreScript(await readFile(file, 'utf8')));

@@ -49,13 +49,14 @@ test('the snapshot restores erased items until a start finds them on disk', asyn
 test('what the page writes during an erasure survives a crash', async (t) => {
   const file = join(folderFor(t), 'snapshot.json');
   const { items, start, evaluate } = profile(file);
-  const eraser = start();
-  const erasing = eraser.erase([
+  const clear = (): Promise<void> => new Promise(() => items.clear());
+  const eraser = new StorageEraser({ file, clear, onError: assert.ifError });
+  void eraser.erase([
     ['draft', 'a'],
     ['comment', 'sent'],
   ]);
   await eraser.change('draft', 'ab');
-  await Promise.all([erasing, eraser.change('draft', 'abc'), eraser.change('comment', null)]);
+  await Promise.all([eraser.change('draft', 'abc'), eraser.change('comment', null)]);
   await start().restore(evaluate);
   assert.deepEqual(Object.fromEntries(items), { draft: 'abc', [COMPLETE_ITEM]: '' });
 });
