@@ -15,7 +15,7 @@ import { renameWithRetry } from '../disk/rename.ts';
 export const STORE_DIR = 'store';
 /** Matches the names that `archivePath` gives a store. */
 export const ARCHIVED_STORE = /^store\.[a-z]+-\d+$/;
-/** A file whose name begins with this exists while the folder is encrypted or decrypted. */
+/** The prefix of the marker file that exists during a conversion. */
 export const CONVERSION_PREFIX = 'store.to-';
 const HTTP_PORT_FILE = 'http-port';
 const TOKEN = /^[0-9a-f]{64}$/;

@@ -25,7 +25,7 @@ import { writeDurably } from '../disk/durable.ts';
 import type { KeyOpeners, KeyProtection, Recovery } from '../engine/engine.ts';
 import { StartError } from '../engine/start-error.ts';
 import { RECOVERY_FILE } from './data-dir-name.ts';
-import { ARCHIVED_STORE, CONVERSION_PREFIX, readIfExists, STORE_DIR } from './data-dir.ts';
+import { ARCHIVED_STORE, archivePath, CONVERSION_PREFIX, readIfExists, STORE_DIR } from './data-dir.ts';
 import { KEY_FILE } from './new-identity.ts';
 
 const LOCK_DIR = 'lock';
@@ -81,7 +81,11 @@ export class FolderKeys {
     const check = await folderKeyCheck(dataDir);
     const file = await (check === undefined ? DeviceKey.open(dataDir, openers) : unlock(dataDir, openers, check));
     const keys = new FolderKeys(dataDir, file, await decodeKeys(file.dataKeys));
-    if (keys.dataKeys.length === 0) return keys;
+    if (keys.dataKeys.length === 0) {
+      // A leftover copy would lock the folder if its store were lost. Encrypted archives may need the keys in it.
+      await archivePath(join(dataDir, RECOVERY_FILE), 'former').catch(() => undefined);
+      return keys;
+    }
     return keys.#lockAnd(before, async () => {
       await file.removeTempFiles();
       // A full disk must not prevent the start. The next start tries again.
@@ -219,7 +223,7 @@ export async function folderKeyCheck(dataDir: string): Promise<string | undefine
   return inCopy === undefined || (await isCopyLeftOver(dataDir)) ? undefined : inCopy;
 }
 
-/** A backup from before encrypting has replaced the store and the key file, but had no file to replace the copy. */
+/** Whether `identity.recovery` is left over after a backup from before encrypting was restored. */
 async function isCopyLeftOver(dataDir: string): Promise<boolean> {
   if (await holdsDataKeys(dataDir)) return false;
   const isConverting = (await readdir(dataDir)).some((name) => name.startsWith(CONVERSION_PREFIX));

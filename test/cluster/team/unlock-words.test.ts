@@ -130,6 +130,8 @@ test('a backup from before encrypting opens beside the leftover copy of the keys
   rmSync(join(dir, 'store'), { recursive: true });
   for (const name of ['store', 'identity.key']) cpSync(join(backup, name), join(dir, name), { recursive: true });
   assert.deepEqual(await running(dir, {}, stateOf), [memberId, 'healthy']);
+  rmSync(join(dir, 'store'), { recursive: true });
+  assert.equal(await running(dir, {}, async ({ ready }) => ready.memberId), memberId);
 });
 
 test('without the copy of its key, an only device brings its records into a new team', TIMEOUT, async () => {
