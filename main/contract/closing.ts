@@ -5,7 +5,7 @@ import type { Phrase } from './phrase.ts';
  * machines if there are fewer.
  * - `safe`: all writes are replicated, and no hints are queued. A reader makes no writes.
  * - `covered`: all writes are replicated, but hints for offline members are queued.
- * - `saving`: some writes are being replicated, a saved working copy is being stored, or the data folder is converted.
+ * - `saving`: some writes are being replicated, a saved working copy is being stored, or a conversion is running.
  * - `waiting`: some writes are on too few machines, all other members are still joining, or a demoted device hands over.
  * - `here-only`: some writes are on no other machine.
  * - `alone`: this device is the only member that may write, or is in no team.

@@ -110,7 +110,7 @@ export interface Status {
   /** Why this device is quarantined, or `null`: a clone of its data folder is running, or the folder is an old copy. */
   readonly quarantine: string | null;
   readonly closing: Closing;
-  /** Present while the data folder is converted. The other fields, except `closing`, then date from its start. */
+  /** Present during a conversion. `closing` is then not safe, and all else dates from the start of the conversion. */
   readonly converting?: Conversion;
   /** Absent while daily backups are off. */
   readonly backup?: BackupSummary;

@@ -26,6 +26,7 @@ const statusSchema = v.object({
   hints: v.record(v.string(), count),
   disk: v.object({ readOnly: v.nullable(v.string()) }),
   quarantine: v.nullish(v.string()),
+  converting: v.optional(v.object({})),
   windowKeys: v.optional(v.object({ current: v.nullable(v.string()) })),
   closing: v.object({
     verdict: v.string(),
@@ -69,6 +70,7 @@ export function factsOf({ phase, status, conflicts, safeModeReason }: MemberSnap
     waiting: hintsOf(status),
     isFetching: status?.membership?.status === 'joining',
     notSafe: status === null || status.closing.isSafe ? null : closingText(status.closing).words,
+    ...(status?.converting && { isConverting: true }),
     problem: problemOf(status, safeModeReason),
   };
 }
@@ -88,7 +90,16 @@ export function waitingOf(status: ParsedStatus, members: unknown): Waiting {
   const reachable = known.some(({ memberId, liveness }) => liveness === 'alive' && (status.hints[memberId] ?? 0) > 0);
   const { verdict, isSafe, underWay } = status.closing;
   const { words, detail } = closingText(status.closing);
-  return { underWay, isSafe, isReadOnly: verdict === 'read-only', hints: hintsOf(status), reachable, words, detail };
+  const waiting = {
+    underWay,
+    isSafe,
+    isReadOnly: verdict === 'read-only',
+    hints: hintsOf(status),
+    reachable,
+    words,
+    detail,
+  };
+  return status.converting ? { ...waiting, isConverting: true } : waiting;
 }
 
 function hintsOf(status: ParsedStatus | null): number {

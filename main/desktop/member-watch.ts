@@ -147,7 +147,7 @@ export class MemberWatch {
     try {
       const status = parseStatus(await this.#link?.call('status', {}));
       if (status === null) return null;
-      const members = status.team === null ? [] : await this.#link?.call('members', {});
+      const members = isServing(status) ? await this.#link?.call('members', {}) : [];
       return waitingOf(status, members);
     } catch {
       return null;
@@ -240,12 +240,12 @@ export class MemberWatch {
     try {
       const status = parseStatus(await link.call('status', {}));
       const inbox =
-        status === null || status.team === null
-          ? 0
-          : parseConflictCount(await link.call('conflicts', { limit: CONFLICTS_COUNTED }));
+        status !== null && isServing(status)
+          ? parseConflictCount(await link.call('conflicts', { limit: CONFLICTS_COUNTED }))
+          : null;
       if (this.#link !== link) return;
       this.#status = status;
-      this.#conflicts = inbox ?? this.#conflicts;
+      this.#conflicts = status?.team ? (inbox ?? this.#conflicts) : 0;
       this.#publishFacts();
     } catch {
       // The member has exited or is busy. The next refresh retries.
@@ -255,4 +255,9 @@ export class MemberWatch {
   #publishFacts(): void {
     this.#parts.onFacts(this.facts);
   }
+}
+
+/** Whether the member answers calls about its team. It refuses them during a conversion. */
+function isServing({ team, converting }: ParsedStatus): boolean {
+  return team !== null && converting === undefined;
 }

@@ -145,6 +145,9 @@ export default {
     unsavedTyping: 'Ihre Eingabe ist noch nicht gespeichert',
     unsavedTypingDetail:
       'Ringleaf beendet sich, sobald sie gespeichert ist, spätestens in { $limit }. Bis dahin ist sie nur ein Entwurf auf diesem Gerät.',
+    converting: 'Die Verschlüsselung wird umgestellt',
+    convertingDetail:
+      'Beim Beenden bleiben alle gespeicherten Daten erhalten, aber Sie müssen vielleicht noch einmal umstellen. Ringleaf beendet sich danach, spätestens in { $limit }.',
     filesInTransit: 'Es werden noch Dateien übertragen',
     filesInTransitDetail:
       'Was beim Beenden unvollständig ist, muss erneut hinzugefügt oder gespeichert werden. Ringleaf beendet sich, sobald alles übertragen ist, spätestens in { $limit }.',

@@ -142,6 +142,9 @@ export const t = translator('desktop', {
   unsavedTyping: 'Your typing is not saved yet',
   unsavedTypingDetail:
     'Ringleaf quits by itself as soon as it is saved, and within { $limit } at the latest. Until it is saved, it is only a draft on this device.',
+  converting: 'The encryption is being changed',
+  convertingDetail:
+    'Quitting now loses no saved data, but you may have to change the encryption again. Ringleaf quits by itself when it has finished, and within { $limit } at the latest.',
   filesInTransit: 'Files are still on their way',
   filesInTransitDetail:
     'What is not whole when Ringleaf quits has to be added or saved again. It quits by itself as soon as they are whole, and within { $limit } at the latest.',

@@ -5,7 +5,7 @@
  * then, however, the other members lack them. The app therefore waits for a limited time and shows why.
  *
  *     requested ──safe, and nothing can be delivered now──→ quit
- *       │ copies are pending, a file is in transit, or typing is unsaved
+ *       │ copies are pending, a file is in transit, typing is unsaved, or a conversion runs
  *       ▼
  *     draining ──(SILENT_MS)──→ shown ──delivered, deadline, "Quit anyway"──→ quit
  *                                 └── "Keep Ringleaf open" ──→ cancelled
@@ -15,7 +15,7 @@ import { t } from './messages.ts';
 /** The progress window appears only after this delay. Most handoffs finish sooner. */
 export const SILENT_MS = 700;
 export const QUIT_DEADLINE_MS = 20_000;
-/** Applies after the user clicks "Wait", and to file transfers, since a partial file is useless. */
+/** Applies after the user clicks "Wait", and to file transfers and conversions, which would have to start again. */
 export const WAIT_DEADLINE_MS = 10 * 60_000;
 /** The sender of a SIGTERM usually kills the process after an unknown delay. */
 export const SIGTERM_DEADLINE_MS = 4_000;
@@ -30,6 +30,8 @@ export interface Waiting {
   readonly isSafe: boolean;
   /** True if the disk rejects writes, in which case waiting is pointless. */
   readonly isReadOnly: boolean;
+  /** True while the data folder is being encrypted or decrypted. */
+  readonly isConverting?: boolean;
   /** The number of queued hints. `reachable` is true if any of their targets is online. */
   readonly hints: number;
   readonly reachable: boolean;
@@ -71,6 +73,13 @@ export function afterFiles(run: QuitRun, now: number, hasFiles: boolean): QuitRu
     : run;
 }
 
+/** Switches to the longer deadline once a conversion is seen, if a user is present. */
+export function forConversion(run: QuitRun, now: number, waiting: Waiting | null): QuitRun {
+  return waiting?.isConverting === true && run.visible && run.limitMs < WAIT_DEADLINE_MS
+    ? extendDeadline(run, now)
+    : run;
+}
+
 /** Extends the deadline after the user clicks "Wait". */
 export function extendDeadline(run: QuitRun, now: number): QuitRun {
   return { ...run, deadlineAt: now + WAIT_DEADLINE_MS, limitMs: WAIT_DEADLINE_MS, isForFiles: false };
@@ -102,6 +111,8 @@ export function quitAction(
   if (waiting === null) return elapsedMs >= ANSWER_MAX_MS ? { kind: 'quit' } : { kind: 'wait' };
   if (isDone(run, waiting)) return { kind: 'quit' };
   if (!run.visible || elapsedMs < SILENT_MS) return { kind: 'wait' };
+  if (waiting.isConverting === true)
+    return { kind: 'show', words: t('converting'), detail: t('convertingDetail', { limit }) };
   return { kind: 'show', words: waiting.words, detail: `${waiting.detail} ${t('quitDeadline', { limit })}` };
 }
 

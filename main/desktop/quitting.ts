@@ -5,6 +5,7 @@ import {
   afterFiles,
   ANSWER_MAX_MS,
   beginQuit,
+  forConversion,
   quitAction,
   type QuitAction,
   type QuitRun,
@@ -90,7 +91,7 @@ export class Quitting {
       if (this.#run === null) return;
       const now = performance.now();
       const hasFiles = this.#parts.hasFiles();
-      this.#run = afterFiles(this.#run, now, hasFiles);
+      this.#run = forConversion(afterFiles(this.#run, now, hasFiles), now, waiting);
       const move = quitAction(this.#run, waiting, now, hasFiles, wasUnsaved || this.#parts.hasUnsavedTyping());
       if (move.kind === 'quit') {
         this.#finish();

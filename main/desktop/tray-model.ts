@@ -19,6 +19,8 @@ export interface DesktopFacts {
   readonly isFetching: boolean;
   /** The "safe to close" text if local writes are under-replicated, otherwise `null`. */
   readonly notSafe: string | null;
+  /** True while the data folder is being encrypted or decrypted. */
+  readonly isConverting?: boolean;
   /** True while the window has typing that is not saved. The member does not know this. */
   readonly hasUnsavedTyping?: boolean;
   /** An urgent problem, such as a full disk, removal from the team or safe mode. */
@@ -130,6 +132,7 @@ export function stateText(facts: DesktopFacts): string {
   if (facts.problem !== null) return facts.problem;
   if (facts.phase === 'starting') return t('starting');
   if (facts.phase === 'stopped') return t('stopped');
+  if (facts.isConverting === true) return t('converting');
   if (facts.team === null) return t('noTeam');
   if (facts.hasUnsavedTyping === true) return t('unsavedTyping');
   if (facts.waiting > 0) return t('hintsQueued', { count: facts.waiting });

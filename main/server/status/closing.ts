@@ -48,8 +48,9 @@ export function closingOf(facts: ClosingFacts): Closing {
   return { verdict, isSafe, words: phrases.words.text, detail, phrases, underWay, unconfirmed, hereOnly, inherited };
 }
 
-/** The verdict while the data folder is converted. The counts date from the start of the conversion. */
+/** The verdict during a conversion of the data folder. A lasting warning from before it takes precedence. */
 export function closingWhileConverting(before: Closing, { to }: Conversion): Closing {
+  if (!before.isSafe && before.verdict !== 'saving') return before;
   const phrases = { words: t.phrase('converting', { to }), detail: t.phrase('convertingDetail') };
   return {
     ...before,

@@ -39,7 +39,7 @@ export default {
      *[plain] Wird entschlüsselt …
     }`,
     convertingDetail:
-      'Wenn Sie jetzt ausschalten, bleiben alle gespeicherten Daten erhalten, aber die Umstellung der Verschlüsselung wird abgebrochen.',
+      'Wenn Sie jetzt ausschalten, bleiben alle gespeicherten Daten erhalten. Die Verschlüsselung müssen Sie dann vielleicht noch einmal umstellen.',
     unstored: 'Datei nicht gespeichert',
     unstoredDetail: `{ $count ->
       [one] Dem Team fehlt der letzte Stand einer Datei.

@@ -35,7 +35,7 @@ export const t = translator('closing', {
     [encrypted] Encrypting…
    *[plain] Decrypting…
   }`,
-  convertingDetail: 'Closing now loses no saved data, but cancels the change of encryption.',
+  convertingDetail: 'Closing now loses no saved data, but you may have to change the encryption again.',
   unstored: 'File not stored',
   unstoredDetail: `{ $count ->
     [one] The team does not have the last save of a file.

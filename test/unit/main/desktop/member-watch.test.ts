@@ -3,6 +3,15 @@ import { test } from 'node:test';
 import { GATHER_MS, notificationText } from '../../../../main/desktop/conflict-notifications.ts';
 import { MemberLink } from '../../../../main/desktop/member-link.ts';
 import { MemberWatch } from '../../../../main/desktop/member-watch.ts';
+import {
+  beginQuit,
+  forConversion,
+  QUIT_DEADLINE_MS,
+  quitAction,
+  SILENT_MS,
+} from '../../../../main/desktop/quit-plan.ts';
+import { stateText } from '../../../../main/desktop/tray-model.ts';
+import { closingOf, closingWhileConverting } from '../../../../main/server/status/closing.ts';
 
 const version = (dot: string, value: string): object => ({
   dot,
@@ -30,7 +39,7 @@ const ANSWERS: Readonly<Record<string, unknown>> = {
   'get merged': { siblings: [base] },
 };
 
-function watching(onNews: (keys: readonly string[]) => void): MemberWatch {
+function watching(onNews: (keys: readonly string[]) => void, answers = ANSWERS): MemberWatch {
   const watch = new MemberWatch({
     onUnstored: () => undefined,
     onFacts: () => undefined,
@@ -42,7 +51,7 @@ function watching(onNews: (keys: readonly string[]) => void): MemberWatch {
   let receive: (data: unknown) => void = () => undefined;
   const send = (frame: unknown): void => {
     const { id, call, params } = frame as { id: number; call: string; params: { bucket?: string; key?: string } };
-    const result = ANSWERS[`${call} ${params.key ?? params.bucket ?? ''}`];
+    const result = answers[`${call} ${params.key ?? params.bucket ?? ''}`];
     queueMicrotask(() => receive(result === undefined ? { id, error: { message: 'no' } } : { id, result }));
   };
   watch.attach(
@@ -69,4 +78,41 @@ test('conflicts that auto-merge will resolve are not reported, and the others ha
   nowMs = GATHER_MS;
   context.mock.timers.tick(GATHER_MS);
   assert.deepEqual(await told, ['stock / Lamp', 'ledger / merges', 'stock / unread']);
+});
+
+test('the tray and quitting report a conversion, during which other calls are refused', async (context) => {
+  context.mock.timers.enable({ apis: ['setTimeout', 'setInterval'] });
+  const converting = { to: 'encrypted', percent: 40 } as const;
+  const closingWith = (hereOnly: number) =>
+    closingWhileConverting(
+      closingOf({
+        readOnly: null,
+        isMember: true,
+        members: 2,
+        joining: [],
+        hints: [],
+        unstored: [],
+        writes: { underWay: 0, unconfirmed: hereOnly, hereOnly, isWhole: true, inherited: 0 },
+      }),
+      converting,
+    );
+  assert.equal(closingWith(2).words, '2 only here');
+  const status = {
+    memberId: 'a',
+    team: { name: 'Orchard' },
+    counts: { members: 2, alive: 1 },
+    hints: {},
+    disk: { readOnly: null },
+    converting,
+    closing: closingWith(0),
+  };
+  const watch = watching(() => undefined, { 'status ': status });
+  const waiting = await watch.waiting();
+  context.mock.timers.tick(1_000);
+  await new Promise((resolve) => setImmediate(resolve));
+  assert.equal(stateText(watch.facts), 'The encryption is being changed');
+  const run = forConversion(beginQuit(0, true), SILENT_MS, waiting);
+  assert.partialDeepStrictEqual(quitAction(run, waiting, QUIT_DEADLINE_MS), { words: stateText(watch.facts) });
+  assert.deepEqual(forConversion(run, QUIT_DEADLINE_MS, waiting), run);
+  assert.deepEqual(quitAction(beginQuit(0, false), waiting, 0), { kind: 'quit' });
 });
