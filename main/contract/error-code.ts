@@ -43,7 +43,7 @@ export interface ApiErrorBody {
   /** @internal The message in translatable form. Sent only over the window's socket. */
   readonly phrase?: Phrase;
   /**
-   * With `QUORUM_UNREACHABLE`: the replies required, the replies received, and the copies on disk. `needed` exceeds `r`
+   * With `QUORUM_UNREACHABLE`: the replies required and received, and the copies on disk. `needed` exceeds `r`
    * if no value was found, because ruling a key out takes more replies.
    */
   readonly needed?: number;
@@ -54,9 +54,9 @@ export interface ApiErrorBody {
   /** With `NOT_FOUND`: the key is missing on the reachable devices, but those in `away` may have it. */
   readonly maybeStale?: true;
   readonly away?: readonly string[];
-  /** With `NOT_FOUND` for a deleted key: the context of the deletion, for writing the key again. */
+  /** With `NOT_FOUND` for a deleted key: the deletion's context, for writing the key again. */
   readonly context?: string;
-  /** With `NEEDS_UPDATE`: ids of the members that have to be updated, or be online once. */
+  /** With `NEEDS_UPDATE`: ids of the members that must be updated, or be online once. */
   readonly behind?: readonly string[];
   /** With `NOT_FOUND` or `PRECONDITION_FAILED` for a moved key: where its value is now. */
   readonly movedTo?: { readonly bucket: string; readonly key: string };

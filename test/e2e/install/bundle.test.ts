@@ -1,17 +1,18 @@
 // @tier ci
-/** The size of the files that the window loads before its first paint. */
+/** The size of the files that the window loads before its first paint, and of the client. */
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { before, test } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import { build, PROJECT_ROOT } from '../../../main/scripts/build.ts';
+import { build, filesBelow, PROJECT_ROOT } from '../../../main/scripts/build.ts';
 
 const DIST = join(PROJECT_ROOT, 'dist/renderer');
 const FIRST_BYTES_MAX = 250_000;
+const CLIENT_BYTES_MAX = 40_000;
 
 before(async () => {
-  await build({ only: ['renderer'] });
+  await build({ only: ['renderer', 'client'] });
 });
 
 /** The files that index.html references, and their static imports. */
@@ -57,4 +58,10 @@ test('the first bundle is below 250 kB; screens load later', () => {
       `${chunk} is a chunk of its own`,
     );
   }
+});
+
+test('the client and its types are below 40 kB', () => {
+  const files = filesBelow(join(PROJECT_ROOT, 'dist/client')).filter((file) => !file.endsWith('.stamp'));
+  const bytes = files.reduce((sum, file) => sum + statSync(file).size, 0);
+  assert.ok(bytes > 0 && bytes < CLIENT_BYTES_MAX, `${bytes} bytes`);
 });

@@ -22,14 +22,13 @@ const run = promisify(execFile);
 const NODES = [20, 22, 24];
 const INSTALL_TIMEOUT_MS = 900_000;
 const PACKAGE_BYTES_MAX = 12_500_000;
-const CLIENT_BYTES_MAX = 40_000;
 /** Folders that a fresh clone does not have. */
 const NOT_CLONED = ['node_modules', 'dist', 'release', '.cache', '.git'];
 
 interface Packed {
   readonly filename: string;
   readonly unpackedSize: number;
-  readonly files: readonly { readonly path: string; readonly size: number }[];
+  readonly files: readonly { readonly path: string }[];
 }
 
 describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, () => {
@@ -90,10 +89,7 @@ describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, 
       await t.test(`Node ${major}`, async (one) => await withNode(one, major, (env) => servesAssistant(consumer, env)));
   });
 
-  test('the client is small, has types for a strict project, and hides no file of the package', async () => {
-    const client = packed.files.filter(({ path }) => path.startsWith('dist/client/'));
-    const bytes = client.reduce((sum, { size }) => sum + size, 0);
-    assert.ok(bytes < CLIENT_BYTES_MAX, `${bytes} bytes`);
+  test('the client has types for a strict project, and hides no file of the package', async () => {
     await checksTypes(consumer);
     await resolvesFiles(consumer, await surroundings(oldest));
   });
