@@ -142,7 +142,7 @@ export default defineConfig({
     dialFirst,
   ],
   // The pdf.js worker loads its decoders as modules.
-  worker: { format: 'es', plugins: () => [pdfImageBudget] },
+  worker: { format: 'es', plugins: () => [pdfImageBudget], rolldownOptions: { checks: { bundlerTimings: false } } },
   // Pre-bundling would bypass the two icon plugins.
   optimizeDeps: { exclude: ['@lucide/svelte'] },
   build: {
@@ -155,6 +155,7 @@ export default defineConfig({
     chunkSizeWarningLimit: 1_500,
     // One chunk holds the startup code, which saves a dozen requests before the first paint.
     rolldownOptions: {
+      checks: { bundlerTimings: false },
       makeAbsoluteExternalsRelative: false,
       output: {
         // The first script lists every chunk and style sheet, so only the chunks that code imports by name keep theirs.

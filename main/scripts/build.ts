@@ -18,7 +18,7 @@ export const PROJECT_ROOT = resolve(import.meta.dirname, '../..');
 export const DESKTOP_APP = join(PROJECT_ROOT, 'dist/main');
 const WINDOW_ICON = 'build/icons/128x128.png';
 
-/** The tests run Electron 33, which has Node 20.18. Electron 45 has Node 24. */
+/** The tests' substitute for Electron has Node 20.18. Electron 45 has Node 24. */
 const NODE_TARGET = 'node20.18';
 
 /** Everything is bundled except Electron and the `dependencies`, which contain binaries. */
@@ -33,6 +33,8 @@ interface Manifest {
 
 interface Part {
   readonly name: PartName;
+  /** Names the part in the progress line. */
+  readonly label: string;
   /** A change in these files and folders triggers a rebuild. */
   readonly sources: readonly string[];
   /** The part is skipped if this file does not exist. */
@@ -63,6 +65,7 @@ const MAIN_BUNDLES: readonly Pick<Bundle, 'entries' | 'format'>[] = [
 const PARTS: readonly Part[] = [
   {
     name: 'renderer',
+    label: 'the window',
     sources: ['renderer', 'docs/guide', 'main/shared', 'p2p/write-id.ts', 'vite.config.ts', 'package-lock.json'],
     needs: 'vite.config.ts',
     build: async (root, outDir) => {
@@ -79,6 +82,7 @@ const PARTS: readonly Part[] = [
   },
   {
     name: 'main',
+    label: 'the member and the command line',
     sources: ['main', 'p2p', 'storage', 'build/tray', WINDOW_ICON, 'package.json', 'package-lock.json'],
     needs: 'main/index.ts',
     build: async (root, outDir) => {
@@ -98,6 +102,7 @@ const PARTS: readonly Part[] = [
   },
   {
     name: 'client',
+    label: 'the client',
     sources: [
       'main/client',
       'main/contract',
@@ -150,6 +155,7 @@ async function buildPart(part: Part, root: string, force: boolean): Promise<bool
   const stamp = join(outDir, '.stamp');
   const wanted = fingerprint(root, part.sources);
   if (!force && existsSync(stamp) && readFileSync(stamp, 'utf8') === wanted) return false;
+  console.error(`Building ${part.label}…`);
   const fresh = `${outDir}.new`;
   rmSync(fresh, { recursive: true, force: true });
   await part.build(root, fresh);
@@ -200,6 +206,7 @@ export async function bundle({ entries, folder, outDir, format, packages, isComp
       rolldownOptions: {
         input,
         external: [...EXTERNAL],
+        checks: { bundlerTimings: false },
         experimental: { attachDebugInfo: 'none' },
         // No subfolders, because chunks locate `dist/renderer` relative to themselves.
         output: {
@@ -240,5 +247,5 @@ export function filesBelow(path: string): readonly string[] {
 
 if (import.meta.main) {
   const done = await build({ force: process.argv.includes('--force') });
-  console.error(done.length === 0 ? 'dist is up to date' : `built ${done.join(' and ')}`);
+  console.error(done.length === 0 ? 'The build is up to date.' : 'The build is complete.');
 }
