@@ -3,8 +3,6 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 const RELATIVE_IMPORT = /(?<=from ')(\.[^']+)\.ts(?=')/g;
-const HEADING = /^\/\*\*.*\*\/\n(?=import )/;
-const COMMENT_OR_STRING = /(\/\*\*.*?\*\/|'[^']*'|"[^"]*"|`[^`]*`)/s;
 
 /**
  * Declares `entry` and the modules that its declarations import. Each file is transpiled alone, so its exports need
@@ -27,27 +25,6 @@ export async function writeDeclarations(folder: string, entry: string, outDir: s
     for (const [path] of outputText.matchAll(RELATIVE_IMPORT)) files.add(join(dirname(file), path));
     const target = join(outDir, file.replace(/\.ts$/, '.d.ts'));
     mkdirSync(dirname(target), { recursive: true });
-    writeFileSync(target, compact(outputText.replaceAll(RELATIVE_IMPORT, '$1.js')));
+    writeFileSync(target, outputText.replaceAll(RELATIVE_IMPORT, '$1.js'));
   }
-}
-
-/** Drops the file's heading and needless white space. Editors show a comment only if it starts a line. */
-function compact(declarations: string): string {
-  return declarations
-    .replace(HEADING, '')
-    .split(COMMENT_OR_STRING)
-    .map((part, index) => {
-      if (index % 2 === 0)
-        return part
-          .replaceAll(/\s*([^\w\s$])\s*/g, '$1')
-          .replaceAll(';}', '}')
-          .trim();
-      return part.startsWith('/**')
-        ? `\n/**${part
-            .slice(3, -2)
-            .replaceAll(/\n\s*\*/g, '')
-            .trim()}*/`
-        : part;
-    })
-    .join('');
 }

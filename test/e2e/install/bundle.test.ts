@@ -1,15 +1,16 @@
 // @tier ci
 /** The size of the files that the window loads before its first paint, and of the client. */
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { before, test } from 'node:test';
 import { gzipSync } from 'node:zlib';
+import { minifySync } from 'vite';
 import { build, filesBelow, PROJECT_ROOT } from '../../../main/scripts/build.ts';
 
 const DIST = join(PROJECT_ROOT, 'dist/renderer');
 const FIRST_BYTES_MAX = 250_000;
-const CLIENT_BYTES_MAX = 40_000;
+const CLIENT_BYTES_MAX = 32_000;
 
 before(async () => {
   await build({ only: ['renderer', 'client'] });
@@ -60,8 +61,11 @@ test('the first bundle is below 250 kB; screens load later', () => {
   }
 });
 
-test('the client and its types are below 40 kB', () => {
-  const files = filesBelow(join(PROJECT_ROOT, 'dist/client')).filter((file) => !file.endsWith('.stamp'));
-  const bytes = files.reduce((sum, file) => sum + statSync(file).size, 0);
+test('the minified client is below 32 kB', () => {
+  // Type declarations and their comments reach no program's bundle, so they do not count.
+  const files = filesBelow(join(PROJECT_ROOT, 'dist/client')).filter((file) => file.endsWith('.js'));
+  const bytes = files
+    .map((file) => minifySync(file, readFileSync(file, 'utf8'), { module: true }).code)
+    .reduce((sum, code) => sum + Buffer.byteLength(code), 0);
   assert.ok(bytes > 0 && bytes < CLIENT_BYTES_MAX, `${bytes} bytes`);
 });
