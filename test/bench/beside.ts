@@ -1,5 +1,5 @@
 /**
- * `npm run bench:beside -- DIR`: compares this checkout's members and typed client with those built in DIR.
+ * `npm run bench -- beside DIR`: compares this checkout's members and typed client with those built in DIR.
  * Both teams run at once and take turns. A second pass starts new teams in the opposite order.
  * docs/benchmarks.md has the method and the options.
  */

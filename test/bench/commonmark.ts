@@ -2,7 +2,7 @@
  * Counts the examples of the CommonMark specification that the note page shows correctly. It compares the text and
  * structure that the page's decorations produce, with the cursor outside, to the example's HTML.
  *
- *   node test/bench/commonmark.ts SPEC.txt [--failures]
+ *   npm run bench -- commonmark SPEC.txt [--failures]
  */
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
@@ -28,7 +28,9 @@ function examplesIn(spec: string): readonly Example[] {
   return examples;
 }
 
-/** Raw HTML is the subject of two sections. Elsewhere it is a tag that passes from the input to the output unchanged. */
+/**
+ * Raw HTML is the subject of two sections. Elsewhere it is a tag that passes from the input to the output unchanged.
+ */
 function hasRawHtml({ section, markdown, html }: Example): boolean {
   if (section === 'HTML blocks' || section === 'Raw HTML') return true;
   return (html.match(/<[^>]*>/g) ?? []).some((tag) => markdown.includes(tag));

@@ -1,6 +1,6 @@
 /**
- * `npm run bench:start`: time from launch to the first usable screen, compared with the same Electron showing an empty
- * page. Wall time depends on other load; CPU time hardly does.
+ * `npm run bench -- start`: time from launch to the first usable screen, compared with the same Electron showing an
+ * empty page. Wall time depends on other load; CPU time hardly does.
  */
 import { spawn } from 'node:child_process';
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';

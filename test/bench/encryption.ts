@@ -1,9 +1,9 @@
 /**
- * `npm run bench:encryption`: compares plain and encrypted members in alternating turns, and prints a Markdown table.
- * Both sides protect the device key with a passphrase, so the ratios cover only the data's encryption.
+ * `npm run bench -- encryption`: compares plain and encrypted members in alternating turns, and prints a Markdown
+ * table. Both sides protect the device key with a passphrase, so the ratios cover only the data's encryption.
  *
  *     --only requests   CPU time of a team of three per request over HTTP, including the search index
- *                       --lines, --seconds, --scale, --text and --profile DIR as in `bench:peers`
+ *                       --lines, --seconds, --scale, --text and --profile DIR as in `npm run bench -- peers`
  *     --only start      one member with --keys records: conversion, disk size, and the medians of --starts starts
  */
 import assert from 'node:assert/strict';

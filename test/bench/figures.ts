@@ -1,5 +1,5 @@
 /**
- * `node test/bench/figures.ts [start|search|idle|siblings]` measures:
+ * `npm run bench -- figures [start|search|idle|siblings]` measures:
  * - startup time of a member with 100,000 keys (target: under 2 s);
  * - latency of one page of a prefix search over HTTP, alone and in a team of three (target: under 100 ms);
  * - CPU usage of an idle member in a team of five (target: under 2 % of a core);

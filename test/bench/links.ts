@@ -1,7 +1,7 @@
 /**
  * Measures the link index, in CPU time. With a folder of Markdown files, it counts the links that find their target.
  *
- *   node test/bench/links.ts [VAULT]
+ *   npm run bench -- links [VAULT]
  */
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:merges [SEEDS]`: the share of random concurrent edits that merge automatically, compared with `git
+ * `npm run bench -- merges [SEEDS]`: the share of random concurrent edits that merge automatically, compared with `git
  * merge-file`.
  */
 import { spawnSync } from 'node:child_process';

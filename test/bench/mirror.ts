@@ -1,4 +1,7 @@
-/** `npm run bench:mirror [FILES]`: the cost of a mirror of that many notes of 1 kB, 100 in each folder, in one member. */
+/**
+ * `npm run bench -- mirror [FILES]`: the cost of a mirror of that many notes of 1 kB, 100 in each folder, in one
+ * member.
+ */
 import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

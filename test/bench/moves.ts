@@ -1,5 +1,5 @@
 /**
- * `npm run bench:moves [NOTES]`: the time to move a folder in a team of three. Each note links to two others, and a
+ * `npm run bench -- moves [NOTES]`: the time to move a folder in a team of three. Each note links to two others, and a
  * tenth as many notes outside the folder link into it by path.
  */
 import assert from 'node:assert/strict';

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:office -- [--real 3,12,30] [--simulated 50] [--boots 60000] [--idle-s 30]`: the traffic of teams with
+ * `npm run bench -- office [--real 3,12,30] [--simulated 50] [--boots 60000] [--idle-s 30]`: the traffic of teams with
  * aged data, by day and with two thirds of the devices off. A size of 0 skips that part.
  */
 import { parseArgs } from 'node:util';

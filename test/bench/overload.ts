@@ -1,6 +1,6 @@
 /**
- * `npm run bench:overload`: offers a member ten times its write capacity. Accepted writes should be about as fast as at
- * full capacity, memory should stay flat, and the excess should be refused.
+ * `npm run bench -- overload`: offers a member ten times its write capacity. Accepted writes should be about as fast as
+ * at full capacity, memory should stay flat, and the excess should be refused.
  */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

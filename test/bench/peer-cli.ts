@@ -1,4 +1,4 @@
-/** Option parsing and Markdown output for `bench:peers` and `bench:beside`. */
+/** Option parsing and Markdown output for `npm run bench -- peers` and `npm run bench -- beside`. */
 import { quantile } from './ratios.ts';
 import type { Turn } from './turns.ts';
 

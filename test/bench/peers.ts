@@ -1,6 +1,6 @@
 /**
- * `npm run bench:peers`: compares Ringleaf, through its typed client and plain HTTP, with etcd over gRPC, and prints a
- * Markdown table. docs/benchmarks.md has the method and the options.
+ * `npm run bench -- peers`: compares Ringleaf, through its typed client and plain HTTP, with etcd over gRPC, and prints
+ * a Markdown table. docs/benchmarks.md has the method and the options.
  */
 import { parseArgs } from 'node:util';
 import { build, PROJECT_ROOT } from '../../main/scripts/build.ts';

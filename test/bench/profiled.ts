@@ -1,6 +1,6 @@
 /**
- * Preloaded into members by `bench:peers --profile`. One SIGUSR2 starts the CPU profiler, and the next one saves the
- * profile as `PID.cpuprofile` in the folder `BENCH_PROFILE_DIR`. The file has the suffix `.part` in between.
+ * Preloaded into members by `npm run bench -- peers --profile`. One SIGUSR2 starts the CPU profiler, and the next one
+ * saves the profile as `PID.cpuprofile` in the folder `BENCH_PROFILE_DIR`. The file has the suffix `.part` in between.
  */
 import { renameSync, writeFileSync } from 'node:fs';
 import { Session } from 'node:inspector';

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:query -- [ROWS…] [--members COUNT] [--n COPIES] [--beside DIR]`: the processor time of all members for
+ * `npm run bench -- query [ROWS…] [--members COUNT] [--n COPIES] [--beside DIR]`: the processor time of all members for
  * serving a whole table to a window, and for queries that scan it. SQLite runs the filter in alternating turns.
  * `--beside` also serves the table from the built checkout in DIR. With `BENCH_PROFILE_DIR`, each member saves a CPU
  * profile there.

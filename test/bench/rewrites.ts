@@ -1,5 +1,5 @@
 /**
- * `npm run bench:rewrites [-- LAUNCHER]`: the bytes that LevelDB rewrites while one member loads new keys, and the
+ * `npm run bench -- rewrites [LAUNCHER]`: the bytes that LevelDB rewrites while one member loads new keys, and the
  * member's memory afterwards. `LAUNCHER` is the command line of another build. Linux only.
  */
 import { randomBytes } from 'node:crypto';

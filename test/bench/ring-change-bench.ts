@@ -1,7 +1,7 @@
 /**
- * `npm run bench:ringchange [KEYS]`: request latency during ring changes, on loopback. Four members hold 20,000 keys by
- * default and serve a quarter of one member's capacity. Then two members join, one of which is killed halfway, and two
- * leave. Fails if latency exceeds `RATIO_MAX` times that of the quiet phase, or if an acknowledged write is lost.
+ * `npm run bench -- ringchange [KEYS]`: request latency during ring changes, on loopback. Four members hold 20,000 keys
+ * by default and serve a quarter of one member's capacity. Then two members join, one of which is killed halfway, and
+ * two leave. Fails if latency exceeds `RATIO_MAX` times that of the quiet phase, or if an acknowledged write is lost.
  */
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';

@@ -1,7 +1,7 @@
 /**
- * `npm run bench:search [KEYS…]`: measures the search index over that many 1 KiB records. Query time is the CPU time of
- * all threads in the best of several rounds, which approximates latency on an idle machine. Memory is the growth of the
- * resident set.
+ * `npm run bench -- search [KEYS…]`: measures the search index over that many 1 KiB records. Query time is the CPU time
+ * of all threads in the best of several rounds, which approximates latency on an idle machine. Memory is the growth of
+ * the resident set.
  *
  * Each size is measured in a new process, because memory that filling the store has freed would hide that growth. The
  * process is bundled as the product is, because a thread that runs TypeScript loads a compiler of its own.

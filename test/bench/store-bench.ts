@@ -1,4 +1,4 @@
-/** `node test/bench/store-bench.ts`: store operations per second with 1 KiB objects. */
+/** `npm run bench -- store`: store operations per second with 1 KiB objects. */
 import { randomBytes } from 'node:crypto';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

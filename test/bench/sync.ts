@@ -1,11 +1,11 @@
 /**
- * `npm run bench:sync`: total CPU time of all members. Each measurement lasts until all members are idle, so it includes
- * search indexing. Other load changes wall time, but hardly CPU time.
+ * `npm run bench -- sync`: total CPU time of all members. Each measurement lasts until all members are idle, so it
+ * includes search indexing. Other load changes wall time, but hardly CPU time.
  *
  *     imports   20,000 rows into a new team of three, as a CSV table and as JSON Lines; medians of several rounds
  *     syncs     importing 100,000 records, catching up a device that missed 10,000 changes, filling a new device
  *
- *     npm run bench:sync [-- imports|syncs] [--rows 20000] [--rounds 5] [--format csv|jsonl]
+ *     npm run bench -- sync [imports|syncs] [--rows 20000] [--rounds 5] [--format csv|jsonl]
  *                        [--records 100000] [--changes 10000] [--launcher main/ringleaf.js of another checkout]
  */
 import { readFileSync } from 'node:fs';

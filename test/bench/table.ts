@@ -1,5 +1,5 @@
 /**
- * `npm run bench:table -- [ROWS] [--data-dir DIR] [--short]`: imports a 20,000-row spreadsheet, declares its columns,
+ * `npm run bench -- table [ROWS] [--data-dir DIR] [--short]`: imports a 20,000-row spreadsheet, declares its columns,
  * three formulas and a sum over as many linking orders, and uses it as a table, in Chromium with a real member.
  * `--data-dir` keeps the data, and reuses it in later runs with the same ROWS. `--short` only opens and scrolls.
  *

@@ -1,4 +1,4 @@
-/** `npm run bench:teams`: the resident memory that each further small, idle team adds. Linux only. */
+/** `npm run bench -- teams`: the resident memory that each further small, idle team adds. Linux only. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -2,7 +2,7 @@
  * Measures transport throughput: two processes on loopback echo 1 KiB with 1, 16 and 64 requests in flight. Prints
  * requests per second and this process's CPU µs per request (both sides do equal work).
  *
- *     node test/bench/transport-bench.ts
+ *     npm run bench -- transport
  */
 import { fork } from 'node:child_process';
 import { setTimeout as delay } from 'node:timers/promises';

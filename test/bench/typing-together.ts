@@ -1,7 +1,7 @@
 /**
- * `npm run bench:typing`: latency from a keystroke in one window to the frame that shows it in a teammate's, for a note
- * and a checklist on two local members. The baseline is a bare WebSocket relay between two pages of the same browser.
- * The cases alternate, so that other load affects them equally.
+ * `npm run bench -- typing`: latency from a keystroke in one window to the frame that shows it in a teammate's, for a
+ * note and a checklist on two local members. The baseline is a bare WebSocket relay between two pages of the same
+ * browser. The cases alternate, so that other load affects them equally.
  */
 import { createServer, type Server } from 'node:http';
 import { rm } from 'node:fs/promises';

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:window`: measures the window in Chromium with a real member holding 100,000 keys. Each figure has a
+ * `npm run bench -- window`: measures the window in Chromium with a real member holding 100,000 keys. Each figure has a
  * baseline ("floor"): an empty page, a plain list of equal length, the member's own response time, or a bare text
  * field. Compare ratios, since absolute figures are noisy.
  */

@@ -1,4 +1,7 @@
-/** The requests of `bench:peers` and `bench:beside`. A turn is generated once, and every client replays it. */
+/**
+ * The requests of `npm run bench -- peers` and `npm run bench -- beside`. A turn is generated once, and every client
+ * replays it.
+ */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { SeededRandom } from '../sim/world/random.ts';

@@ -1,7 +1,7 @@
 /**
- * `npm run bench`: compares the product with a minimal baseline, the "floor". Each runs as three processes on loopback
- * with a fsynced 2-of-3 quorum; only the product encrypts. The two alternate, and each line shows the round with the
- * median ratio, so a brief slowdown spoils only one round. Compare ratios, since absolute figures are noisy.
+ * `npm run bench -- requests`: compares the product with a minimal baseline, the "floor". Each runs as three processes
+ * on loopback with a fsynced 2-of-3 quorum; only the product encrypts. The two alternate, and each line shows the round
+ * with the median ratio, so a brief slowdown spoils only one round. Compare ratios, since absolute figures are noisy.
  */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

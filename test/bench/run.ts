@@ -1,0 +1,56 @@
+/**
+ * `npm run bench -- NAME [ARGUMENTS]` runs a benchmark. `--list` lists them. Without a name, the list is followed by a
+ * run of `requests`.
+ */
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+
+/** The script and subject of each benchmark. The script's first comment describes its arguments. */
+const BENCHMARKS = new Map<string, readonly [script: string, subject: string]>([
+  ['requests', ['requests.ts', 'puts and gets, beside a minimal replicated store']],
+  ['peers', ['peers.ts', 'puts, gets and YCSB, beside etcd']],
+  ['beside', ['beside.ts', 'puts, gets and YCSB, beside another checkout']],
+  ['overload', ['overload.ts', 'a member under ten times the writes that it can carry']],
+  ['encryption', ['encryption.ts', 'encrypted members, beside plain ones']],
+  ['transport', ['transport-bench.ts', 'requests between two processes']],
+  ['store', ['store-bench.ts', 'operations of the local store']],
+  ['rewrites', ['rewrites.ts', "LevelDB's write amplification"]],
+  ['figures', ['figures.ts', 'start, prefix search, idle CPU time and many siblings']],
+  ['ringchange', ['ring-change-bench.ts', 'latency while members join and leave']],
+  ['sync', ['sync.ts', 'imports, catching up and filling a new device']],
+  ['office', ['office.ts', 'the traffic of teams with aged data']],
+  ['files', ['files.ts', 'large files, beside Syncthing']],
+  ['mirror', ['mirror.ts', 'a mirrored folder of notes']],
+  ['moves', ['moves.ts', 'moving a folder of linked notes']],
+  ['merges', ['merges.ts', 'the share of automatic merges, beside git']],
+  ['search', ['search.ts', 'the search index']],
+  ['links', ['links.ts', 'the link index']],
+  ['query', ['query.ts', 'table queries, beside SQLite']],
+  ['commonmark', ['commonmark.ts', 'the CommonMark examples that a note shows correctly']],
+  ['start', ['desktop-start.ts', "the desktop app's start"]],
+  ['window', ['window.ts', 'the window with 100,000 keys']],
+  ['table', ['table.ts', 'a table of 20,000 rows in the window']],
+  ['typing', ['typing-together.ts', "a keystroke's latency to a teammate"]],
+  ['teams', ['teams.ts', 'the memory of each further team']],
+]);
+
+const LIST = [
+  'Usage: npm run bench -- NAME [ARGUMENTS]\n',
+  ...[...BENCHMARKS].map(([name, [, subject]]) => `  ${name.padEnd(12)}${subject}`),
+].join('\n');
+
+function main([name, ...args]: readonly string[]): number {
+  if (name === '--list' || name === '--help') {
+    console.log(LIST);
+    return 0;
+  }
+  const [script] = BENCHMARKS.get(name ?? 'requests') ?? [];
+  if (script === undefined) {
+    console.error(`There is no benchmark "${name}".\n\n${LIST}`);
+    return 1;
+  }
+  if (name === undefined) console.error(`${LIST}\n\nRunning requests…`);
+  return spawnSync(process.execPath, [join(import.meta.dirname, script), ...args], { stdio: 'inherit' }).status ?? 1;
+}
+
+process.exitCode = main(process.argv.slice(2));
