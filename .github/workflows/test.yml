@@ -27,31 +27,28 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-          # The full suite runs the code of an earlier release.
+          # Some tests run the code of earlier releases.
           fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
           node-version: 24
           cache: npm
       - run: npm ci --no-audit --no-fund
-      # Without this step, the tests use an older Electron from the npm registry.
-      - run: npx install-electron
       - run: npm run check
-      # The tests create network namespaces and install missing programs, which needs root.
-      - run: sudo --preserve-env env "PATH=$PATH" HOME=/root npm run "$SUITE"
+      # One test of the full suite switches to another user, and Ubuntu restricts user namespaces, so these run as root.
+      - run: sudo --preserve-env env "PATH=$PATH" HOME=/root npm run "$SUITE" -- --provide
       - if: ${{ !cancelled() && env.SUITE == 'test' }}
-        run: sudo --preserve-env env "PATH=$PATH" HOME=/root npm run test:ci
+        run: sudo --preserve-env env "PATH=$PATH" HOME=/root npm run test:ci -- --provide
 
-  portable:
+  # The README's commands, as a contributor runs them.
+  plain:
     strategy:
       fail-fast: false
       matrix:
-        os: [windows-2025, macos-15]
+        os: [ubuntu-24.04, windows-2025, macos-15]
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 45
+    timeout-minutes: 60
     steps:
-      # The tests compare fixtures byte for byte.
-      - run: git config --global core.autocrlf false
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
@@ -59,11 +56,10 @@ jobs:
         with:
           node-version: 24
           cache: npm
-      - run: npm ci --no-audit --no-fund
-      - run: npm run test:portable
-        env:
-          # The path of a socket has at most 103 bytes, of which the default on macOS takes half. Windows ignores this.
-          TMPDIR: /private/tmp
+      - run: npm ci
+      - run: npm test
+      - if: ${{ !cancelled() && runner.os != 'Linux' }}
+        run: npm run test:portable
 
   containers:
     runs-on: ubuntu-24.04

@@ -12,7 +12,7 @@ export interface DebFacts {
 }
 
 /** Libraries that Electron needs. The `t64` alternatives are the names after Debian's 64-bit time_t transition. */
-const DEPENDS = [
+export const DEPENDS = [
   'libasound2 | libasound2t64',
   'libatk-bridge2.0-0 | libatk-bridge2.0-0t64',
   'libatspi2.0-0 | libatspi2.0-0t64',

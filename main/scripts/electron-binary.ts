@@ -27,6 +27,7 @@ export async function findElectron(root: string): Promise<ElectronSearch> {
   if (process.env['ELECTRON_OVERRIDE_DIST_PATH'] !== undefined || !existsSync(installer)) return { found: false, why };
   const marker = join(root, '.cache/electron-download-failed');
   if (existsSync(marker) && Date.now() - statSync(marker).mtimeMs < RETRY_AFTER_MS) return { found: false, why };
+  console.error('Downloading Electron…');
   await download(installer, join(root, '.cache/electron-download'));
   if (existsSync(path)) return { found: true, path };
   writeFileSync(marker, '');

@@ -1,6 +1,6 @@
 /**
- * `npm run bench:files`: measures two built members, and then two Syncthing devices, with the same steps. The benchmark
- * runs itself in a new network namespace that has only a loopback. docs/benchmarks.md describes the method.
+ * `npm run bench -- files`: measures two built members, and then two Syncthing devices, with the same steps. The
+ * benchmark runs itself in a new network namespace that has only a loopback. docs/benchmarks.md describes the method.
  *
  *     --phases new,edit   some of: new, edit, memory, read, latency, crash
  *     --mib 256           the file's size
@@ -12,7 +12,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { networkInterfaces, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { provideProgram } from '../provide/apt.ts';
+import { requireProgram } from '../provide/programs.ts';
 import type { Pair } from './files/pair.ts';
 import { Phases, PHASES, type Row } from './files/phases.ts';
 import { startRingleafPair } from './files/ringleaf-pair.ts';
@@ -30,8 +30,8 @@ const { values: options } = parseArgs({
 const phases = PHASES.filter((phase) => options.phases.split(',').includes(phase));
 if (phases.length !== options.phases.split(',').length) throw new Error(`--phases takes some of: ${PHASES.join(',')}`);
 const launcher = resolve(options.launcher ?? join(import.meta.dirname, '../../dist/main/cli.js'));
-const syncthing = options.alone ? undefined : await provideProgram(['syncthing'], ['syncthing']);
-const ip = await provideProgram(['ip'], ['iproute2']);
+const syncthing = options.alone ? undefined : requireProgram('syncthing');
+const ip = requireProgram('ip', ['iproute2']);
 
 // A new namespace has no address, not even on its loopback.
 if (Object.keys(networkInterfaces()).length > 0) await runInNamespace();
@@ -39,7 +39,7 @@ else await compare();
 
 async function runInNamespace(): Promise<void> {
   if (options.launcher === undefined) await (await import('../../main/scripts/build.ts')).build({ only: ['main'] });
-  const unshare = await provideProgram(['unshare'], ['util-linux']);
+  const unshare = requireProgram('unshare', ['util-linux']);
   const asRoot = process.getuid?.() === 0 ? [] : ['--map-root-user'];
   process.exitCode = spawnSync(unshare, ['--net', ...asRoot, ...process.argv], { stdio: 'inherit' }).status ?? 1;
 }

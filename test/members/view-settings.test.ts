@@ -1,4 +1,5 @@
 // @tier full: runs an earlier release, which needs the git history
+// @needs history
 /** Settings of columns and views that release 0.4 does not know, in one team with its real code. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -36,7 +36,7 @@ const children: ChildProcess[] = [];
 let office: (command: 'open' | 'save' | 'close', path: string, text?: string) => Promise<unknown>;
 
 before(async () => {
-  const [program, python] = [await provideLibreOffice(), provideUno()];
+  const [program, python] = [provideLibreOffice(), provideUno()];
   dir = await temporaryDir();
   const pipe = `ringleaf-${randomUUID()}`;
   const profile = `-env:UserInstallation=${pathToFileURL(join(dir, 'profile')).href}`;

@@ -19,7 +19,7 @@ let dir = '';
 let program = '';
 
 before(async () => {
-  program = await provideLibreOffice();
+  program = provideLibreOffice();
   dir = await temporaryDir();
   const { rows } = await exportTable(officeBucket().engine, 'b');
   await writeFile(join(dir, 'text.csv'), writeTable(rows, 'csv'));

@@ -1,9 +1,11 @@
-import { existsSync } from 'node:fs';
-import { provideProgram } from './apt.ts';
+import { existsSync, readFileSync } from 'node:fs';
+import { posix, win32 } from 'node:path';
+import { assertDeclared, lacksPackages, Unavailable } from './need.ts';
+import { findProgram, isExecutable } from './programs.ts';
 
 export interface Chromium {
   readonly executablePath: string;
-  /** Flags that disable background network traffic and allow running as root. */
+  /** Flags that disable background network traffic. Playwright adds `--no-sandbox` itself. */
   readonly args: readonly string[];
 }
 
@@ -33,7 +35,6 @@ const UNUSED_FEATURES = ['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'SpareRend
 export const DISABLED_FEATURES: readonly string[] = [...DISABLED_BY_PLAYWRIGHT, ...UNUSED_FEATURES];
 
 const ARGS: readonly string[] = [
-  '--no-sandbox',
   '--disable-gpu',
   '--disable-quic',
   '--no-first-run',
@@ -43,9 +44,22 @@ const ARGS: readonly string[] = [
   `--disable-features=${DISABLED_FEATURES.join()}`,
 ];
 
-const BROWSERS = ['chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome'];
+/** `chromium-browser` comes last, because Ubuntu's is a script that may only advise a snap. */
+const BROWSERS = [
+  'chromium',
+  'google-chrome-stable',
+  'google-chrome',
+  'microsoft-edge-stable',
+  'microsoft-edge',
+  'chromium-browser',
+];
+const DEBIAN_PACKAGES = ['chromium', 'chromium-headless-shell', 'fonts-dejavu-core'];
+const OS_RELEASE = '/etc/os-release';
 
-/** Set `RINGLEAF_CHROMIUM` to use a specific executable. */
+/**
+ * Finds Chrome, Chromium or Edge. Set `RINGLEAF_CHROMIUM` to use a specific executable.
+ * @throws {Unavailable} if none is installed.
+ */
 export function provideChromium(): Promise<Chromium> {
   return provide(BROWSERS);
 }
@@ -59,8 +73,38 @@ export function provideHeadlessChromium(): Promise<Chromium> {
 }
 
 async function provide(names: readonly string[]): Promise<Chromium> {
+  assertDeclared('browser');
   const configured = process.env['RINGLEAF_CHROMIUM'];
   if (configured !== undefined && !existsSync(configured))
     throw new Error(`RINGLEAF_CHROMIUM names no file: ${configured}`);
-  return { executablePath: configured ?? (await provideProgram(names)), args: ARGS };
+  const onPath = names.flatMap((name) => findProgram(name) ?? []);
+  const executablePath = configured ?? onPath[0] ?? installLocations(process.platform, process.env).find(isExecutable);
+  if (executablePath === undefined)
+    throw missingBrowser(existsSync(OS_RELEASE) ? readFileSync(OS_RELEASE, 'utf8') : '');
+  return { executablePath, args: ARGS };
+}
+
+/** The paths at which the browsers' own installers put them. */
+export function installLocations(platform: NodeJS.Platform, env: NodeJS.ProcessEnv): readonly string[] {
+  if (platform === 'win32') {
+    const roots = ['LOCALAPPDATA', 'PROGRAMFILES', 'PROGRAMFILES(X86)'].flatMap((name) => env[name] ?? []);
+    return [
+      'Google/Chrome/Application/chrome.exe',
+      'Chromium/Application/chrome.exe',
+      'Microsoft/Edge/Application/msedge.exe',
+    ].flatMap((path) => roots.map((root) => win32.join(root, path)));
+  }
+  if (platform === 'darwin')
+    return ['Google Chrome', 'Chromium', 'Microsoft Edge'].flatMap((name) =>
+      ['/', env['HOME'] ?? '/'].map((root) => posix.join(root, `Applications/${name}.app/Contents/MacOS/${name}`)),
+    );
+  return ['/opt/google/chrome/chrome', '/opt/microsoft/msedge/msedge'];
+}
+
+/** Only Debian's packages can be named. Ubuntu and its derivatives have Chromium only as a snap. */
+export function missingBrowser(osRelease: string): Unavailable {
+  const reason = 'no Chrome, Chromium or Edge was found';
+  const isLike = (name: string): boolean => new RegExp(`^ID(_LIKE)?=.*\\b${name}\\b`, 'm').test(osRelease);
+  if (isLike('debian') && !isLike('ubuntu')) return lacksPackages(reason, DEBIAN_PACKAGES);
+  return new Unavailable(reason, 'install one of them, or set RINGLEAF_CHROMIUM to its path');
 }

@@ -1,12 +1,15 @@
-import { execFile } from 'node:child_process';
+import { execFile, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { mkdir, rename, rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { withLock } from '../../main/scripts/build-lock.ts';
+import { assertDeclared, lacksPackages, Unavailable } from './need.ts';
+import { findProgram } from './programs.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 const MEMBER_SOURCES = ['package.json', 'main', 'p2p', 'storage'];
+const FIRST_RELEASE = '4a5ccde';
 const run = promisify(execFile);
 
 /**
@@ -15,6 +18,7 @@ const run = promisify(execFile);
  * @returns the folder, whose `main/ringleaf.js` is a launcher for `startMember`.
  */
 export async function provideRelease(commit: string): Promise<string> {
+  assertDeclared('history');
   const folder = join(ROOT, '.cache', `release-${commit}`);
   await mkdir(join(ROOT, '.cache'), { recursive: true });
   await withLock(`${folder}.lock`, async () => {
@@ -23,18 +27,21 @@ export async function provideRelease(commit: string): Promise<string> {
   return folder;
 }
 
+/** @throws {Unavailable} if the released commits cannot be extracted. */
+export function checkHistory(): void {
+  const missing = ['git', 'tar'].filter((name) => findProgram(name) === undefined);
+  if (missing.length > 0) throw lacksPackages(`${missing.join(' and ')} cannot be found`, missing);
+  if (spawnSync('git', ['cat-file', '-e', FIRST_RELEASE], { cwd: ROOT }).status !== 0)
+    throw new Unavailable('this checkout lacks the released commits', 'git fetch --unshallow');
+}
+
 async function extract(commit: string, folder: string): Promise<void> {
+  checkHistory();
   const partial = `${folder}.partial`;
   await rm(partial, { recursive: true, force: true });
   await mkdir(partial);
   const archive = join(partial, 'sources.tar');
-  await run('git', ['archive', '--output', archive, commit, ...MEMBER_SOURCES], { cwd: ROOT }).catch(
-    (cause: unknown) => {
-      throw new Error(`This test needs git and commit ${commit}. In a shallow clone, run "git fetch --unshallow".`, {
-        cause,
-      });
-    },
-  );
+  await run('git', ['archive', '--output', archive, commit, ...MEMBER_SOURCES], { cwd: ROOT });
   await run('tar', ['-xf', 'sources.tar'], { cwd: partial });
   await rm(archive);
   await rename(partial, folder);

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { withLock } from '../../main/scripts/build-lock.ts';
 import { CACHE } from '../runner/project.ts';
-import { provideProgram } from './apt.ts';
+import { requireProgram } from './programs.ts';
 
 const SUITE = 'trixie';
 const PACKAGES = ['wine64', 'libwine', 'libc6', 'libz-mingw-w64', 'libunwind8'];
@@ -25,7 +25,7 @@ export const WINE = {
   node: join(NODE_FOLDER, 'node.exe'),
 } as const;
 
-/** Downloads Wine and the running version of Node for Windows, once. Wine is large, so `provideAll` leaves it out. */
+/** Downloads Wine and the running version of Node for Windows, once. */
 export async function provideWine(): Promise<void> {
   if (process.platform !== 'linux' || process.arch !== 'x64' || !existsSync(KEYRING))
     throw new Error('Wine is provided only on Debian for x86-64. On Windows, run: npm run test:portable');
@@ -46,7 +46,7 @@ async function fillOnce(folder: string, fill: (folder: string) => Promise<void>)
 }
 
 async function unpackWine(root: string): Promise<void> {
-  const patchelf = await provideProgram(['patchelf'], ['patchelf']);
+  const patchelf = requireProgram('patchelf');
   const apt = join(root, 'apt');
   const archives = await downloadPackages(apt);
   for (const archive of archives) await run(apt, 'dpkg-deb', '--extract', archive, root);

@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { provideProgram } from './apt.ts';
+import { lacksPackages, Unavailable } from './need.ts';
+import { findProgram } from './programs.ts';
 
 export interface Xvfb {
   /** The value for `DISPLAY`. */
@@ -12,7 +13,7 @@ const START_TIMEOUT_MS = 15_000;
 
 /** Starts a private display. Xvfb picks a free number and reports it once it is listening. */
 export async function provideXvfb(): Promise<Xvfb> {
-  const program = await provideProgram(['Xvfb']);
+  const program = findXvfb();
   const args = ['-displayfd', '3', '-screen', '0', '1600x1000x24', '-nolisten', 'tcp', '-noreset'];
   const child = spawn(program, args, { stdio: ['ignore', 'ignore', 'ignore', 'pipe'] });
   const exited = once(child, 'exit');
@@ -29,6 +30,14 @@ export async function provideXvfb(): Promise<Xvfb> {
     await stop();
     throw error;
   }
+}
+
+/** @throws {Unavailable} if Xvfb is missing. */
+export function findXvfb(): string {
+  if (process.platform !== 'linux') throw new Unavailable("the desktop tests use Linux's Xvfb and /proc");
+  const program = findProgram('Xvfb');
+  if (program === undefined) throw lacksPackages('Xvfb cannot be found', ['xvfb', 'fonts-dejavu-core']);
+  return program;
 }
 
 async function numberFrom(pipe: unknown): Promise<string> {

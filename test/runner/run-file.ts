@@ -6,6 +6,8 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { TIMEOUT } from '../patience.ts';
+import { namespacePrefix } from '../provide/namespaces.ts';
+import { DECLARED_NEEDS, type Need } from '../provide/need.ts';
 import { END_OF_FILE } from './groups.ts';
 import { CACHE, ROOT } from './project.ts';
 import { type Part, titlePattern, WHOLE } from './tiers.ts';
@@ -23,6 +25,7 @@ export interface FileResult extends Timing {
   readonly passed: number;
   readonly failed: number;
   readonly skipped: number;
+  readonly skips: readonly { readonly title: string; readonly reason: string }[];
 }
 
 export interface GroupResult extends FileResult {
@@ -33,11 +36,12 @@ export interface GroupResult extends FileResult {
 export interface FileOptions {
   readonly part?: Part | undefined;
   readonly lowPriority?: boolean | undefined;
+  readonly needs?: readonly Need[];
 }
 
-/** Copied on import, because the Vite build that precedes the tests sets `NODE_ENV` in this process. */
 const ENV = {
-  ...process.env,
+  // Read on import, because the Vite build that precedes the tests sets it in this process.
+  NODE_ENV: process.env['NODE_ENV'],
   NODE_TEST_CONTEXT: undefined,
   // A member starts twice as fast from the bundle as from source, and faster still with Node's compile cache.
   TEST_LAUNCHER: join(ROOT, 'dist/main/cli.js'),
@@ -48,6 +52,7 @@ const GROUP_ENTRY = join(import.meta.dirname, 'group-entry.ts');
 /** Simulations allocate many short-lived objects; this saves a tenth of their time. */
 const LARGE_YOUNG_GENERATION = '--max-semi-space-size=64';
 const PASSED_SUITE = /^✔ (.+) \(([\d.]+)ms\)$/gm;
+const SKIPPED_TEST = /^ *﹣ (.+) \([\d.]+ms\) # (.+)$/gm;
 const SUMMARY_LINE = /^ℹ (?:tests|suites|pass|fail|skipped|cancelled|todo|duration_ms) [\d.]+$/;
 /** Node does not report a child's CPU time. The shell's `times` does, here on file descriptor 3. */
 const TIMED = ['sh', '-c', '"$@" 3>&-; code=$?; times >&3; exit $code', 'sh'];
@@ -84,10 +89,12 @@ export async function runGroup(
   };
 }
 
-async function run(files: readonly string[], { part = WHOLE, lowPriority }: FileOptions): Promise<FileResult> {
+async function run(files: readonly string[], options: FileOptions): Promise<FileResult> {
+  const { part = WHOLE, lowPriority, needs = [] } = options;
   const isOnly = part.mode === 'only';
   const [program = '', ...args] = [
     ...(process.platform === 'win32' ? [] : [...TIMED, ...(lowPriority ? ['nice'] : [])]),
+    ...(needs.includes('namespaces') ? namespacePrefix() : []),
     process.execPath,
     '--test-reporter=spec',
     `--test-timeout=${TIMEOUT.timeout}`,
@@ -97,7 +104,8 @@ async function run(files: readonly string[], { part = WHOLE, lowPriority }: File
     ...files,
   ];
   const startMs = performance.now();
-  const child = spawn(program, args, { env: ENV, stdio: ['ignore', 'pipe', 'pipe', 'pipe'] });
+  const env = { ...process.env, ...ENV, [DECLARED_NEEDS]: needs.join() };
+  const child = spawn(program, args, { env, stdio: ['ignore', 'pipe', 'pipe', 'pipe'] });
   let output = '';
   for (const stream of [child.stdout, child.stderr])
     stream?.setEncoding('utf8').on('data', (chunk: string) => (output += chunk));
@@ -116,6 +124,7 @@ async function run(files: readonly string[], { part = WHOLE, lowPriority }: File
     passed: count('pass'),
     failed,
     skipped: count('skipped') + count('todo'),
+    skips: [...output.matchAll(SKIPPED_TEST)].map(([, title = '', reason = '']) => ({ title, reason })),
     wallSeconds: Math.round((performance.now() - startMs) / 100) / 10,
     cpuSeconds: parseTimes(times),
   };

@@ -12,8 +12,15 @@ export interface Selection {
   readonly parts: ReadonlyMap<string, Part>;
   /** Whether files may share a process. */
   readonly isGrouped: boolean;
-  /** Lines for the summary. */
-  readonly omissions: readonly string[];
+  readonly omissions: readonly Omission[];
+}
+
+/** Tests that a run leaves out, for its summary. */
+export interface Omission {
+  readonly summary: string;
+  /** Files or titles. */
+  readonly names: readonly string[];
+  readonly advice?: string | undefined;
 }
 
 export const TIMINGS_FILE = 'test-times.json';
@@ -22,7 +29,6 @@ export const TIMINGS_FILE = 'test-times.json';
 const CHANGED_BUDGET_SECONDS = 130;
 /** A `@slow` file is assumed to take this many times as long as a typical file of its folder. */
 const SLOW_FACTOR = 2;
-const LISTED_MAX = 12;
 
 const timings = readCache<Timing>(TIMINGS_FILE);
 const declarations = new Map<string, Declarations>();
@@ -75,13 +81,8 @@ export function selectChanged(tests: readonly string[], base: string): Selection
   const files = pickWithinBudget(new Map(candidates), costOf, CHANGED_BUDGET_SECONDS);
   console.log(`${changed.length} changed files can affect ${affected.length} test files; running ${files.length}.`);
 
-  const omitted = FOLDERS.flatMap(({ name }) => {
-    const left = affected
-      .map(([file]) => file)
-      .filter((file) => file.startsWith(`test/${name}/`) && !files.includes(file));
-    const listed = left.slice(0, LISTED_MAX).map(shortName).join(', ') + (left.length > LISTED_MAX ? ', …' : '');
-    return left.length === 0 ? [] : [`${left.length} affected ${name} files that did not fit:\n    ${listed}`];
-  });
+  const names = affected.map(([file]) => file).filter((file) => !files.includes(file));
+  const omitted = names.length === 0 ? [] : [{ summary: 'Affected tests that did not fit into the time.', names }];
   const parts = new Map(files.map((file) => [file, regularPart(file) ?? WHOLE]));
   return { parts, isGrouped: false, omissions: [...omitted, ...describeLaterTiers(files, parts, 'ci')] };
 }
@@ -113,16 +114,12 @@ function findChanged(base: string): readonly string[] {
 }
 
 /** Names the files whose tests of a tier after `last` do not run. */
-function describeLaterTiers(tests: readonly string[], parts: Selection['parts'], last: Tier): readonly string[] {
-  return TIERS.slice(TIERS.indexOf(last) + 1).flatMap((tier) => {
-    const names = tests.flatMap((file) => {
-      const left = parts.get(file) === WHOLE ? undefined : partOf(declarationsOf(file), [tier]);
-      return left === undefined ? [] : [shortName(file) + (parts.has(file) || left.titles.length > 0 ? ' (part)' : '')];
-    });
-    return names.length === 0 ? [] : [`${names.length} files for \`npm run test:${tier}\`:\n    ${names.join(', ')}`];
-  });
-}
-
-function shortName(file: string): string {
-  return file.slice('test/'.length, -'.test.ts'.length);
+function describeLaterTiers(tests: readonly string[], parts: Selection['parts'], last: Tier): readonly Omission[] {
+  return TIERS.slice(TIERS.indexOf(last) + 1)
+    .map((tier) => ({
+      summary: `The ${tier} tier, which takes longer.`,
+      advice: `To run it: npm run test:${tier}`,
+      names: tests.filter((file) => parts.get(file) !== WHOLE && partOf(declarationsOf(file), [tier]) !== undefined),
+    }))
+    .filter(({ names }) => names.length > 0);
 }

@@ -12,7 +12,7 @@ import { parseArgs } from 'node:util';
 import { withLock } from '../../main/scripts/build-lock.ts';
 import { build } from '../../main/scripts/build.ts';
 import { removeDir, temporaryDir } from '../cluster/harness/member-harness.ts';
-import { provideProgram } from '../provide/apt.ts';
+import { requireProgram } from '../provide/programs.ts';
 import { provideNamespaces } from '../provide/namespaces.ts';
 import { provideWine, WINE } from '../provide/wine.ts';
 import { CACHE, ROOT } from '../runner/project.ts';
@@ -31,7 +31,7 @@ const { values, positionals } = parseArgs({ allowPositionals: true, options: { i
 async function enterNamespaces(): Promise<boolean> {
   await provideWine();
   await provideNamespaces();
-  const unshare = await provideProgram(['unshare'], ['util-linux']);
+  const unshare = requireProgram('unshare', ['util-linux']);
   const scratch = await temporaryDir();
   // The environment is copied before the build sets `NODE_ENV`.
   const env = {

@@ -115,6 +115,7 @@ test('watch --cursor-file prints what happened while it was not running', TIMEOU
 });
 
 // @tier full: runs an earlier release, which needs the git history
+// @needs history
 test('0.4 opens, repairs and writes a store with the log, and cursors then expire', TIMEOUT, async () => {
   const released = join(await provideRelease('d6e6b334'), 'main/ringleaf.js');
   const valueOf = async (key: string) =>

@@ -1,4 +1,5 @@
 // @tier full: installing, packaging or developer commands
+// @needs curl
 /**
  * Checks that every command in the README and under docs/ works as written. Each `sh` block runs in a copy of the
  * project folder, against a member on loopback.
@@ -9,7 +10,6 @@ import { mkdir, readdir, symlink } from 'node:fs/promises';
 import { delimiter, dirname, join } from 'node:path';
 import { after, before, describe, it } from 'node:test';
 import { text } from 'node:stream/consumers';
-import { provideProgram } from '../../provide/apt.ts';
 import { blocksOf, pages, ROOT, type Block } from '../../unit/house/documents.ts';
 import { PATIENCE_MS } from '../../patience.ts';
 import { removeDir, startMember, temporaryDir, type RunningMember } from '../harness/member-harness.ts';
@@ -58,7 +58,6 @@ describe('commands in the documentation', () => {
   let member: RunningMember;
 
   before(async () => {
-    await provideProgram(['curl']);
     dir = await temporaryDir();
     const folder = join(dir, 'project');
     await mkdir(folder);

@@ -86,6 +86,7 @@ test('a member that is killed during a backup makes it by itself after its resta
   assert.equal(report.json().failures, 0);
 });
 
+// @needs namespaces
 test('a drive that fills up keeps its backups, and gets its space back', { ...TIMEOUT, ...LINUX }, async (t) => {
   const { dir, disk, start } = await smallDisk(t, 4 * 1024 * 1024);
   const member = await start(join(dir, 'data'), 'desk', NEW_TEAM);

@@ -141,6 +141,7 @@ test('no second process opens the folder while its store is closed', LINUX, asyn
 });
 
 // @tier full: mounts a disk
+// @needs namespaces
 test('a conversion survives a disk that fills up, also with a kill', LINUX, async (t) => {
   const { disk } = await smallDisk(t, DISK_BYTES);
   const device = await deviceIn(t, join(disk, 'd'));

@@ -1,4 +1,5 @@
 // @tier full: unusual networks, load or rare administration
+// @needs namespaces
 /** Stores and real members on a small tmpfs in a mount namespace of its own. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';

@@ -40,15 +40,11 @@ export class NamespaceLab {
   readonly #plan: AddressPlan;
   #leases = 0;
 
-  /** @throws a one-line error if this machine cannot create namespaces. */
+  /** Call `provideNamespaces` first. */
   constructor(seats: readonly LabSeat[], plan: AddressPlan = ADDRESS_PLANS['private IPv4']) {
     this.#seats = seats;
     this.#plan = plan;
-    try {
-      ip('netns', 'add', this.#hub);
-    } catch (error) {
-      throw new Error("network namespaces are needed: run as root with Debian's iproute2", { cause: error });
-    }
+    ip('netns', 'add', this.#hub);
     ip('netns', 'exec', this.#hub, 'sh', '-c', 'echo 1 > /proc/sys/net/ipv4/ip_forward');
     for (const subnet of new Set(seats.map((seat) => seat.subnet))) this.#addBridge(subnet);
     for (const [index, seat] of seats.entries()) this.#addSeat(seat, index);

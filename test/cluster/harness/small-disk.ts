@@ -5,12 +5,14 @@ import { once } from 'node:events';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
+import { assertDeclared } from '../../provide/need.ts';
 import { removeDir, type RunningMember, startMember, temporaryDir } from './member-harness.ts';
 
 export const LINUX = { skip: process.platform === 'linux' ? false : 'needs mount namespaces' };
 
 /** Mounts a tmpfs at `disk`. Members that `start` starts are killed after the test. */
 export async function smallDisk(t: TestContext, bytes: number) {
+  assertDeclared('namespaces');
   const dir = await temporaryDir();
   const members: RunningMember[] = [];
   await mkdir(join(dir, 'disk'));

@@ -1,4 +1,5 @@
 // @tier full: unusual networks, load or rare administration
+// @needs namespaces
 /** Members join and reconnect in networks that have no private IPv4 addresses. Each test has its own namespaces. */
 import assert from 'node:assert/strict';
 import { isIP } from 'node:net';

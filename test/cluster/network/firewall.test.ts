@@ -1,4 +1,5 @@
 // @tier full: unusual networks, load or rare administration
+// @needs namespaces
 /** A firewall silently drops incoming connections, while addresses that exist on every computer refuse them at once. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';

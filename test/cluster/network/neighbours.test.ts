@@ -1,4 +1,5 @@
 // @tier full: unusual networks, load or rare administration
+// @needs namespaces
 /**
  * Tests pairing with a nearby team, and that the six words expose a man in the middle. Each device runs in its own
  * network namespace.

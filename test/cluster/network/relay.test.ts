@@ -1,4 +1,5 @@
 // @tier full: unusual networks, load or rare administration
+// @needs namespaces
 /** A server in the office relays for Ada and Ben, who are at home behind different routers. The tests build on each other. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';

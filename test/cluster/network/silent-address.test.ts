@@ -1,4 +1,5 @@
 // @tier full: unusual networks, load or rare administration
+// @needs namespaces
 /** Two members in network namespaces, without mDNS. The first address that each advertises drops packets. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';

@@ -1,4 +1,5 @@
 // @tier full: unusual networks, load or rare administration
+// @needs namespaces
 /**
  * Two routed subnets without mDNS: members that move are found again through one member with a known address. A member
  * detects its own new address and publishes it in its signed record, which a third member relays. Until the record

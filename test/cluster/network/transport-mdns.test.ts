@@ -1,4 +1,5 @@
 // @tier ci
+// @needs namespaces
 /**
  * Tests mDNS between two network namespaces joined by veth pairs. Members must be found on every adapter, including one
  * that was unplugged and reconnected. Requires root and iproute2.

@@ -1,4 +1,5 @@
 // @tier full: runs an earlier release, which needs the git history
+// @needs history
 /** Tests aged keys, a keeper and a sign-off beside release b48c349a, and aged keys through Node's `fetch`. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';

@@ -1,4 +1,5 @@
 // @tier full: runs an earlier release, which needs the git history
+// @needs history
 /** Tests columns and views on two real members and one of release 8983cfe2, over HTTP and from the command line. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';

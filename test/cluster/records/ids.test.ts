@@ -1,4 +1,5 @@
 // @tier full: runs an earlier release, which needs the git history
+// @needs history
 /** Tests permanent ids on two real members and one of release 8983cfe2, over HTTP. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';

@@ -1,4 +1,5 @@
 // @tier ci
+// @needs history
 /** Starts release 0.4 on a data folder that is or was encrypted. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';

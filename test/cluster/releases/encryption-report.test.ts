@@ -1,4 +1,5 @@
 // @tier full
+// @needs history
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
 // @tier full: runs an earlier release, which needs the git history
+// @needs history
 /** Renamed choices, and reminders that read other columns, in one team with the real code of release b48c349a. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';

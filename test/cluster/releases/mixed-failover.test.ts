@@ -1,4 +1,5 @@
 // @tier full: runs earlier releases, which needs the git history
+// @needs history
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';

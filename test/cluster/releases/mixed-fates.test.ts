@@ -1,4 +1,5 @@
 // @tier full: runs an earlier release, which needs the git history
+// @needs history
 /** Runs the real code of release d6e6b334 in one team with this one. */
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';

@@ -1,4 +1,5 @@
 // @tier full: runs an earlier release, which needs the git history
+// @needs history
 /** Runs the real code of release b48c349a in one team with this one. Each test continues the team of the last. */
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';

@@ -1,4 +1,5 @@
 // @tier full: runs earlier releases, which needs the git history
+// @needs history
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';

@@ -1,4 +1,5 @@
 // @tier full: runs an earlier release, which needs the git history
+// @needs history
 /** Runs the real code of earlier releases beside this one: that of 8983cfe2, unless a test names another. */
 import assert from 'node:assert/strict';
 import { randomBytes, randomUUID } from 'node:crypto';

@@ -1,4 +1,5 @@
 // @tier full: waits in real time; the simulator covers the logic
+// @needs history
 /**
  * Updates a team of an earlier release one member at a time, while every member is given writes. In a team of 0.4, the
  * first updated member also encrypts its data folder.

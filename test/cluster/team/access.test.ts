@@ -1,4 +1,5 @@
 // @tier full: runs an earlier release, which needs the git history
+// @needs history
 /** Tests access on real members, over HTTP and the command line. The tests build on each other. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';

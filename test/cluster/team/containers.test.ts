@@ -1,5 +1,6 @@
 // @tier full: installs the package
 // @slow
+// @needs namespaces, curl, root
 /** Follows the operator's page with the installed package. `compose-host.ts` replaces the container engine. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
@@ -10,7 +11,6 @@ import { promisify } from 'node:util';
 import { connect } from '../../../main/client/index.ts';
 import type { InviteInfo, MemberInfo, Status } from '../../../main/contract/index.ts';
 import { PATIENCE_MS } from '../../patience.ts';
-import { provideProgram } from '../../provide/apt.ts';
 import { provideNamespaces } from '../../provide/namespaces.ts';
 import { blocksOf, pageAt, ROOT } from '../../unit/house/documents.ts';
 import { removeDir, soon, temporaryDir, until } from '../harness/member-harness.ts';
@@ -26,7 +26,6 @@ let lab: NamespaceLab;
 
 before(async () => {
   await provideNamespaces();
-  await provideProgram(['curl']);
   dir = await temporaryDir();
   lab = new NamespaceLab([...SERVICES, 'other'].map((name) => ({ name, subnet: 0 })));
   const prefix = join(dir, 'opt/ringleaf');

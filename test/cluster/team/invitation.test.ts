@@ -1,4 +1,5 @@
 // @tier ci
+// @needs namespaces
 /**
  * Tests joining after the inviter has changed address: other members or mDNS supply the new one. Runs in network
  * namespaces.

@@ -1,4 +1,5 @@
 // @tier full: runs an earlier release, which needs the git history
+// @needs history
 /** Recovery words over HTTP and the command line, beside a member of 0.3.0. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';

@@ -68,6 +68,7 @@ test('the command line joins a further team, moves a note there and chooses it',
   assert.match(ringleaf('copies').stdout, /move +notes +Owners +done/);
 });
 
+// @needs namespaces
 test('a further team joins a neighbour by six words', TIMEOUT, async (t) => {
   await provideNamespaces();
   const lab = new NamespaceLab(['m1', 'm2'].map((name) => ({ name, subnet: 0 })));

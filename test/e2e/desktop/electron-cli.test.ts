@@ -1,4 +1,5 @@
 // @tier ci
+// @needs electron
 /** Tests the CLI inside Electron, as the installed app runs it. */
 import assert from 'node:assert/strict';
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';

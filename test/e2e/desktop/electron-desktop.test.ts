@@ -1,4 +1,5 @@
 // @tier full: desktop integration in depth
+// @needs electron
 /** Tests the tray, notifications and quitting in a real Electron with a fake member. */
 import assert from 'node:assert/strict';
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

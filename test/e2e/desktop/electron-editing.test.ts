@@ -1,4 +1,5 @@
 // @tier full: desktop integration in depth
+// @needs electron
 /** Edits a file in place in a real Electron, with a teammate. The test stands in for the program. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';

@@ -1,4 +1,5 @@
 // @tier full: desktop integration in depth
+// @needs electron
 /** Tests Chromium's profile and the log of an encrypted device in a real Electron. */
 import assert from 'node:assert/strict';
 import { appendFileSync, existsSync } from 'node:fs';

@@ -1,4 +1,5 @@
 // @tier full: desktop integration in depth
+// @needs electron
 /** Tests protecting the device key with the system keychain in a real Electron. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

@@ -1,4 +1,5 @@
 // @tier full: desktop integration in depth
+// @needs electron
 import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -168,6 +169,7 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
     });
   });
 
+  // @needs namespaces
   test('a dictionary is requested only when spell checking is on', async () => {
     await provideNamespaces();
     const dataDir = await temporaryDir();

@@ -1,4 +1,5 @@
 // @tier full: desktop integration in depth
+// @needs electron
 /** Tests unlocking an encrypted device key in a real Electron. */
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';

@@ -1,4 +1,5 @@
 // @tier full: screens beyond daily work
+// @needs browser
 /** Tests daily backups in the window. */
 import assert from 'node:assert/strict';
 import { glob, mkdir, readFile, rename, writeFile } from 'node:fs/promises';

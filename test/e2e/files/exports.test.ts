@@ -1,4 +1,5 @@
 // @tier ci
+// @needs browser
 /** Exports plain files from the window. */
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';

@@ -1,4 +1,5 @@
 // @tier full
+// @needs browser
 /** Tests adding, viewing and downloading files in Chromium. */
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';

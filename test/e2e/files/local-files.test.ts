@@ -1,4 +1,5 @@
 // @tier full: a feature in depth; other browser tests walk its main path
+// @needs browser
 /** Tests the marks for files on this device, and keeping them. With one copy per key, two members suffice. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';

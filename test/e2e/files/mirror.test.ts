@@ -1,4 +1,5 @@
 // @tier ci
+// @needs browser
 /** Starts, answers and stops a mirror in the window. */
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';

@@ -1,4 +1,5 @@
 // @tier full
+// @needs browser
 /** Tests importing folders and other apps' exports in Chromium, with a real member. */
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,5 @@
 // @tier full: screens beyond daily work
+// @needs browser
 /** Tests the page on disk space, and emptying the Trash in the window. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
@@ -98,6 +99,7 @@ test('notes whose title was reused are read, brought back and erased in the Tras
   await close(opened);
 });
 
+// @needs namespaces
 test('the banner about a low disk leads to the page on disk space', { ...TIMEOUT, ...LINUX }, async (t) => {
   const { disk, start } = await smallDisk(t, 100 * 1024 * 1024);
   const { invite } = (await stage.member().ask('POST', '/v1/invites')).json();

@@ -1,4 +1,5 @@
 // @tier full: screens beyond daily work
+// @needs browser
 /** Tests export and import in Chromium with real members. */
 import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';

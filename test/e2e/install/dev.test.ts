@@ -1,4 +1,5 @@
 // @tier full: installing, packaging or developer commands
+// @needs browser
 /** `npm run dev`, on a copy of the sources that the tests edit. */
 import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';

@@ -1,4 +1,5 @@
 // @tier full: installing, packaging or developer commands
+// @needs electron
 /** Tests the app as packaged by electron-builder: its contents, fuses and first run. */
 import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';

@@ -1,4 +1,5 @@
 // @tier ci
+// @needs browser
 /**
  * Follows the README's "From nothing to a shared note" literally, as a new user would: only the listed steps, in order.
  */

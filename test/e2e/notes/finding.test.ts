@@ -1,4 +1,5 @@
 // @tier full: a feature in depth; other browser tests walk its main path
+// @needs browser
 /** Tests full-text search, and locating unavailable records, in Chromium. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';

@@ -1,4 +1,5 @@
 // @tier full
+// @needs browser
 /** Tests that the window follows moves, in Chromium with two members. Stopping them in turn keeps them apart. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

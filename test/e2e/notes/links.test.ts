@@ -1,4 +1,5 @@
 // @tier full: a feature in depth; other browser tests walk its main path
+// @needs browser
 /** Tests the links, pictures and embeds of an Obsidian vault in Chromium. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,5 +1,6 @@
 // @tier full
 // @slow
+// @needs browser
 /** Two people on two devices edit the same keys: everything is saved automatically, without conflicts or losses. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

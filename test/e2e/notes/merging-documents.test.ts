@@ -1,4 +1,5 @@
 // @tier full
+// @needs browser
 /** Comparing documents, answering many questions and asking a colleague, in a team of three with one device off. */
 import assert from 'node:assert/strict';
 import { buffer } from 'node:stream/consumers';

@@ -1,4 +1,5 @@
 // @tier full
+// @needs browser
 /** Tests merging formatted passages and the single changes of a sentence, in a team of three with one device off. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
 // @tier ci
+// @needs browser
 /** Tests merging conflicts in Chromium with real members, mostly by keyboard. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

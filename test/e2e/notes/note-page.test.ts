@@ -1,4 +1,5 @@
 // @tier full
+// @needs browser
 /** Tests the page around a note in Chromium: title, width, outline, templates, backlinks and tags. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

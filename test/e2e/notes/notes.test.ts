@@ -1,5 +1,6 @@
 // @tier ci
 // @slow
+// @needs browser
 /** Tests the note editor in Chromium with a real member. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

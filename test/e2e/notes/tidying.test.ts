@@ -1,4 +1,5 @@
 // @tier full
+// @needs browser
 /** Tests tidying up in the list: choosing several entries, dragging, deleting, duplicating, sorting and favourites. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

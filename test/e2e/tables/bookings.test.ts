@@ -1,4 +1,5 @@
 // @tier full
+// @needs browser
 /** Books instruments and prints a wide table in Chromium, in a team of three with one device off. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

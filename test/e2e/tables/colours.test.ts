@@ -1,4 +1,5 @@
 // @tier full
+// @needs browser
 /** Tests colour rules and summaries in the ready Stock table, in a team of three with one device off. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
 // @tier full: screens beyond daily work
+// @needs browser
 /** Tests the editing of a table's columns from its headings, in Chromium with real members. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

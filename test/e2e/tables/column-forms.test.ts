@@ -1,4 +1,5 @@
 // @tier full: a feature in depth; other browser tests walk its main path
+// @needs browser
 /** Tests the record's form in a folder with declared columns, in Chromium with two members. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

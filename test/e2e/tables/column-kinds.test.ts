@@ -1,4 +1,5 @@
 // @tier full: screens beyond daily work
+// @needs browser
 /** Tests typing and merging in every kind of column, in Chromium with one real member. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

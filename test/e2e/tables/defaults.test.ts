@@ -1,4 +1,5 @@
 // @tier full: screens beyond daily work
+// @needs browser
 /** Tests defaults, the fields that Done sets, and Home's changes, in a team of three with one device off. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
 // @tier full: screens beyond daily work
+// @needs browser
 /** Tests the Inbox's due dates, their count and their toast. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
 // @tier full: screens beyond daily work
+// @needs browser
 /** Tests expiry in the window, and that the client and the command line see the same rule. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

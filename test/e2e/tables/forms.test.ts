@@ -1,4 +1,5 @@
 // @tier full
+// @needs browser
 /** Tests the form editors for checklists, records and JSON, in Chromium with real members. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

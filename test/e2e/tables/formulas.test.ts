@@ -1,4 +1,5 @@
 // @tier ci
+// @needs browser
 /** Tests the formula editor and formula cells in Chromium with a real member. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

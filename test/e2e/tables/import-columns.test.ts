@@ -1,4 +1,5 @@
 // @tier full: a feature in depth; other browser tests walk its main path
+// @needs browser
 /** Tests the columns that an import proposes and declares, in Chromium with a real member. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

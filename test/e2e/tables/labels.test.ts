@@ -1,4 +1,5 @@
 // @tier full: screens beyond daily work
+// @needs browser
 /** Prints QR labels and scans them, in Chromium with a real member. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';

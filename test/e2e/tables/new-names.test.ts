@@ -1,4 +1,5 @@
 // @tier full
+// @needs browser
 /** Adds rows whose names are taken or whose values are new, in a team of three with one device off. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
 // @tier full
+// @needs browser
 /** Tests saved views, groups, the board and the calendar in Chromium with real members. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

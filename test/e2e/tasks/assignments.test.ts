@@ -1,4 +1,5 @@
 // @tier ci
+// @needs browser
 /** Person cells, the filter "Me", formulas and spreadsheets follow a corrected name. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

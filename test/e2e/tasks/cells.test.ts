@@ -1,4 +1,5 @@
 // @tier ci
+// @needs browser
 /** Tests that values look the same everywhere, and the shorthands of cells, in Chromium with one real member. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
 // @tier ci
+// @needs browser
 /** The jobs "correct a choice" and "service dates", and a column as the title, in Chromium. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

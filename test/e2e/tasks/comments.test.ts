@@ -1,4 +1,5 @@
 // @tier ci
+// @needs browser
 /** Asking a colleague about a row, and comments on notes and files. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

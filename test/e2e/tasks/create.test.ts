@@ -1,4 +1,5 @@
 // @tier ci
+// @needs browser
 /** Starts tables and pages in an empty team, and uses a folder's menu. The tests build on each other. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

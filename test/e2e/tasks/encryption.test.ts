@@ -1,4 +1,5 @@
 // @tier ci
+// @needs browser
 /** Finding out whether a lost laptop is readable. The members probe the disk that the test runs on. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
 // @tier ci
+// @needs browser
 /** Finding one's way: the tree, the team's menu, Home, the Inbox and the palette. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

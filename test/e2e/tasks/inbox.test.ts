@@ -1,4 +1,5 @@
 // @tier full
+// @needs browser
 /** The Inbox of a person whose device was off. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

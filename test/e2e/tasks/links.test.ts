@@ -1,4 +1,5 @@
 // @tier ci
+// @needs browser
 /** The job "see what a supplier delivers, and its sum". */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
 // @tier full
+// @needs browser
 /** Menus, the focus, web addresses and refused drops, in a team of three with one device off. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
 // @tier ci
+// @needs browser
 /** Slash commands and embedded views in a note. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
 // @tier ci
+// @needs browser
 /** A row as a page: describing a machine, writing in it together, and printing it. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
 // @tier ci
+// @needs browser
 /** Correcting one's name, and using two computers and a phone as one person. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

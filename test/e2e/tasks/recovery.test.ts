@@ -1,4 +1,5 @@
 // @tier ci
+// @needs browser
 /** Prints recovery words, loses the administrator's computer, and recovers the team as a reader. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

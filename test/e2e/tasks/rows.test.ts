@@ -1,4 +1,5 @@
 // @tier ci
+// @needs browser
 /** Adds rows under a filter, in a group, on a day and by pasting, and scrolls a long, wide table. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

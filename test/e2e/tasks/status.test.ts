@@ -1,4 +1,5 @@
 // @tier ci
+// @needs browser
 /** Taking something back, and working while a colleague's laptop is off. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
 // @tier ci
+// @needs browser
 /** Ctrl+Z of new pages, uploads, merges, folder titles, views, Done and restores, and Stop of a job. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

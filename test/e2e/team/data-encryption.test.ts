@@ -1,4 +1,5 @@
 // @tier full
+// @needs browser
 /** Switching the encryption of a data folder on and off in Settings. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
 // @tier full: screens beyond daily work
+// @needs browser
 /** Tests the network doctor, device details and the first sync in Chromium with real members. */
 import assert from 'node:assert/strict';
 import { rm } from 'node:fs/promises';

@@ -1,4 +1,5 @@
 // @tier full: a feature in depth; other browser tests walk its main path
+// @needs browser
 /** Tests fully replicated folders: their content can be read and edited while all other devices are offline. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

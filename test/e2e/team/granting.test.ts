@@ -1,4 +1,5 @@
 // @tier full: screens beyond daily work
+// @needs browser
 /** Switches access on in the window, invites a reader, changes access, and handles kept changes and phones. */
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';

@@ -1,4 +1,5 @@
 // @tier full: a feature in depth; other browser tests walk its main path
+// @needs browser
 /** Tests inviting and joining: links, codes, QR pictures, the six words, and withdrawing an invitation. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
 // @tier full: a feature in depth; other browser tests walk its main path
+// @needs browser
 /** Tests user names: entering one at setup, changing it later, and showing it on every screen. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

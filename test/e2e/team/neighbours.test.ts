@@ -1,4 +1,5 @@
 // @tier full: a feature in depth; other browser tests walk its main path
+// @needs browser, namespaces
 /**
  * Tests the path from first start to a shared note on two computers, using only mouse and keyboard. Each computer is a
  * network namespace with its own member and browser.

@@ -1,4 +1,5 @@
 // @tier ci
+// @needs browser
 /** Switches HTTPS for phones on and off in the window. The phone is a Chromium that trusts the key of a test root. */
 import assert from 'node:assert/strict';
 import { hash, X509Certificate } from 'node:crypto';

@@ -1,4 +1,5 @@
 // @tier ci
+// @needs browser
 /** Emulates a phone in Chromium: 390 × 844, touch input, and no secure-context APIs. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
 // @tier full: visits every screen
+// @needs browser
 /** Walks a reader through every screen, and follows a window through a demotion and a promotion. */
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';

@@ -1,4 +1,5 @@
 // @tier full
+// @needs browser
 /** Several teams in one window, in a browser and in the desktop app. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
@@ -98,6 +99,7 @@ test('a browser adds “Only me”, moves a note there, and keeps each team’s 
   await close(window);
 });
 
+// @needs electron
 test(
   'the desktop app joins a further team by link, and notifies for a team that it does not show',
   TIMEOUT,

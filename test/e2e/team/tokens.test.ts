@@ -1,4 +1,5 @@
 // @tier ci
+// @needs browser
 /** Tests the tokens in Settings, and the configuration that it copies for an assistant. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
 // @tier full
+// @needs browser
 /** Tests history, trash, copies and the safe-to-close status in Chromium with real members. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

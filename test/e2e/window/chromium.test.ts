@@ -1,4 +1,5 @@
 // @tier ci
+// @needs browser
 /** Tests the UI in a real Chromium, served by real members over loopback. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
 // @tier ci
+// @needs browser
 /** Walks the "Start here" page of `npm run demo` in Chromium. */
 import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';

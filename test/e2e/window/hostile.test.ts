@@ -1,4 +1,5 @@
 // @tier full: a feature in depth; other browser tests walk its main path
+// @needs browser
 /** Visits every screen and dialog of a team in which all user-controlled strings are malicious. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
 // @tier full: a feature in depth; other browser tests walk its main path
+// @needs browser
 /** An open dialog, popover or palette captures the keyboard, and returns it to the screen when it closes. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

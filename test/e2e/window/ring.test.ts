@@ -1,4 +1,5 @@
 // @tier ci
+// @needs browser
 /** Walks from Team to the version vectors of a conflict, and repairs. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
 // @tier full: screens beyond daily work
+// @needs browser
 /** Tests the ring, settings and activity screens in Chromium with real members. */
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';

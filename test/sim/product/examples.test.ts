@@ -1,4 +1,5 @@
 // @slow
+// @needs history
 /** Runs the list of steps that shows each operation. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { DISABLED_FEATURES } from '../../provide/chromium.ts';
+import { DISABLED_FEATURES, installLocations, missingBrowser } from '../../provide/chromium.ts';
 
 test('the tests disable every Chromium feature that Playwright disables', () => {
   const bundle = readFileSync(
@@ -15,4 +15,22 @@ test('the tests disable every Chromium feature that Playwright disables', () => 
     features.filter((name) => !DISABLED_FEATURES.includes(name)),
     [],
   );
+});
+
+test('Chromium is requested from Debian, but not from Ubuntu or other systems', () => {
+  assert.ok(missingBrowser('NAME="Debian GNU/Linux"\nID=debian\n').packages.includes('chromium-headless-shell'));
+  for (const release of ['ID=ubuntu\nID_LIKE=debian\n', 'ID=pop\nID_LIKE="ubuntu debian"\n', 'ID=fedora\n', ''])
+    assert.deepEqual(missingBrowser(release).packages, []);
+});
+
+test('browsers are sought where their installers put them', () => {
+  const windows = installLocations('win32', {
+    LOCALAPPDATA: 'C:\\Users\\a\\AppData\\Local',
+    'PROGRAMFILES(X86)': 'C:\\Program Files (x86)',
+  });
+  assert.ok(windows.includes('C:\\Users\\a\\AppData\\Local\\Google\\Chrome\\Application\\chrome.exe'));
+  assert.ok(windows.includes('C:\\Program Files (x86)\\Microsoft\\Edge\\Application\\msedge.exe'));
+  const mac = installLocations('darwin', { HOME: '/Users/a' });
+  assert.ok(mac.includes('/Applications/Google Chrome.app/Contents/MacOS/Google Chrome'));
+  assert.ok(mac.includes('/Users/a/Applications/Microsoft Edge.app/Contents/MacOS/Microsoft Edge'));
 });

@@ -77,10 +77,8 @@ test('the quick run covers every folder and reports every file that it leaves ou
       files.some((path) => path.startsWith(`test/${name}/`)),
       name,
     );
-  const reported = omissions.join(' ').split(/[\s,]+/);
-  const unreported = tests.filter(
-    (path) => parts.get(path)?.titles.length !== 0 && !reported.includes(path.slice(5, -8)),
-  );
+  const reported = omissions.flatMap(({ names }) => names);
+  const unreported = tests.filter((path) => parts.get(path)?.titles.length !== 0 && !reported.includes(path));
   assert.deepEqual(unreported, []);
 });
 
@@ -129,5 +127,6 @@ test('a group leaves out a title only in the file that declares it', async () =>
 
 test('an unknown or misplaced declaration is an error', () => {
   assert.throws(() => parseDeclarations('a.ts', '// @tier nightly'), /a.ts: unknown declaration/);
+  assert.throws(() => parseDeclarations('a.ts', '// @needs browser, luck'), /a.ts: unknown declaration/);
   assert.throws(() => parseDeclarations('a.ts', '\n// @tier ci\ntest(title, run);'), /literal title/);
 });

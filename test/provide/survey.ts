@@ -1,0 +1,65 @@
+/** Finds out which needs of the tests this machine meets. */
+import { installPackages } from './apt.ts';
+import { provideHeadlessChromium } from './chromium.ts';
+import { provideElectron } from './electron.ts';
+import { checkNamespaces } from './namespaces.ts';
+import { lacksPackages, type Need, Unavailable } from './need.ts';
+import { findProgram, isRoot } from './programs.ts';
+import { checkHistory } from './release.ts';
+import { findXvfb } from './xvfb.ts';
+
+export interface Survey {
+  readonly unmet: ReadonlyMap<Need, Unavailable>;
+  /** Names the Electron if it is not the official one. */
+  readonly substitute: string | undefined;
+}
+
+/** Installing Xvfb can reveal that Electron lacks a library. */
+const INSTALL_ROUNDS = 2;
+
+/** @param mayInstall Installs missing Debian packages. Otherwise the system is left unchanged. */
+export async function surveyNeeds(needs: Iterable<Need>, mayInstall: boolean): Promise<Survey> {
+  let survey = await checkNeeds(needs);
+  for (let round = 0; mayInstall && round < INSTALL_ROUNDS; round += 1) {
+    const packages = new Set([...survey.unmet.values()].flatMap((unavailable) => unavailable.packages));
+    if (packages.size === 0) break;
+    installPackages([...packages]);
+    survey = await checkNeeds(needs);
+  }
+  return survey;
+}
+
+async function checkNeeds(needs: Iterable<Need>): Promise<Survey> {
+  let substitute: string | undefined;
+  const checks: Record<Need, () => unknown> = {
+    browser: provideHeadlessChromium,
+    electron: async () => {
+      findXvfb();
+      ({ substitute } = await provideElectron());
+    },
+    namespaces: checkNamespaces,
+    history: checkHistory,
+    curl: checkCurl,
+    root: checkRoot,
+  };
+  const unmet = new Map<Need, Unavailable>();
+  for (const need of needs) {
+    try {
+      await checks[need]();
+    } catch (error) {
+      if (!(error instanceof Unavailable)) throw error;
+      unmet.set(need, error);
+    }
+  }
+  return { unmet, substitute };
+}
+
+function checkCurl(): void {
+  if (process.platform === 'win32') throw new Unavailable('these tests run commands for a POSIX shell');
+  const missing = ['bash', 'curl'].filter((name) => findProgram(name) === undefined);
+  if (missing.length > 0) throw lacksPackages(`${missing.join(' and ')} cannot be found`, missing);
+}
+
+function checkRoot(): void {
+  if (!isRoot()) throw new Unavailable('these tests switch to another user', 'run as root');
+}

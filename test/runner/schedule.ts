@@ -1,0 +1,91 @@
+/** Distributes the selected files over processes, and runs these side by side. */
+import { groupFiles, usesSharedTeam } from './groups.ts';
+import { needsOf } from './needs.ts';
+import { CONCURRENCY, type Folder, FOLDERS } from './plan.ts';
+import { runPool } from './pool.ts';
+import type { Report } from './report.ts';
+import { runFile, runGroup } from './run-file.ts';
+import { declarationsOf, estimateTiming, type Selection, timingKey } from './selection.ts';
+import { WHOLE } from './tiers.ts';
+
+/** The files of one process. */
+interface Batch {
+  readonly folder: Folder;
+  readonly files: readonly string[];
+}
+
+export async function runSelection(selection: Selection, report: Report): Promise<void> {
+  const run = (batch: Batch): Promise<void> => runBatch(batch, selection, report);
+  const queueOf = (isWaiting: boolean) =>
+    FOLDERS.filter((folder) => (folder.usesProcesses ?? false) === isWaiting)
+      .flatMap((folder) => batchesOf(folder, selection))
+      .values();
+  // Folders with real processes mostly wait and the others mostly compute, so the two queues run side by side.
+  const waiting = queueOf(true);
+  await Promise.all([
+    runPool(queueOf(false), CONCURRENCY.computing, run).then(() => runPool(waiting, CONCURRENCY.afterComputing, run)),
+    runPool(waiting, CONCURRENCY.waiting, run),
+  ]);
+  for (const folder of FOLDERS)
+    for (const file of filesOf(folder, selection)) if (isSerial(file)) await run({ folder, files: [file] });
+}
+
+/** Whether the file's folder starts real members or browsers. */
+export function usesProcesses(file: string): boolean {
+  return FOLDERS.some((folder) => folder.usesProcesses === true && isInside(file, folder));
+}
+
+function isInside(file: string, { name }: Folder): boolean {
+  return file.startsWith(`test/${name}/`);
+}
+
+function filesOf(folder: Folder, { parts }: Selection): readonly string[] {
+  return [...parts.keys()].filter((file) => isInside(file, folder));
+}
+
+function isSerial(file: string): boolean {
+  return declarationsOf(file).flags.includes('serial');
+}
+
+/** Covers the files of the folder, except the `@serial` files. */
+function batchesOf(folder: Folder, selection: Selection): readonly Batch[] {
+  const partOf = (file: string) => selection.parts.get(file) ?? WHOLE;
+  const files = filesOf(folder, selection).filter((file) => !isSerial(file));
+  // Node filters a suite before its file is imported, so a group can leave out tests but cannot select them.
+  const canShare = (file: string): boolean =>
+    partOf(file).mode === 'except' &&
+    needsOf(file, partOf(file)).length === 0 &&
+    (!folder.usesProcesses || usesSharedTeam(file));
+  const shared = selection.isGrouped ? files.filter(canShare) : [];
+  const alone = files.filter((file) => !shared.includes(file));
+  const secondsOf = (group: readonly string[]): number =>
+    group.reduce((sum, file) => sum + estimateTiming(file, partOf(file)).wallSeconds, 0);
+  // Longest first, so that no long group runs alone at the end.
+  return [...groupFiles(shared), ...alone.map((file) => [file])]
+    .sort((a, b) => secondsOf(b) - secondsOf(a))
+    .map((group) => ({ folder, files: group }));
+}
+
+async function runBatch({ folder, files }: Batch, { parts }: Selection, report: Report): Promise<void> {
+  const partOf = (file: string) => parts.get(file) ?? WHOLE;
+  const [first = ''] = files;
+  if (files.length === 1) {
+    const part = partOf(first);
+    const result = await runFile(first, { part, lowPriority: folder.lowPriority, needs: needsOf(first, part) });
+    const { ok, wallSeconds, cpuSeconds } = result;
+    if (ok) report.saveTiming(timingKey(first, part), { wallSeconds, cpuSeconds });
+    report.add(first, folder.name, 1, result);
+    return;
+  }
+  const result = await runGroup(files, folder.lowPriority, (file) => partOf(file).titles);
+  for (const [file, wallSeconds] of result.secondsByFile)
+    report.saveTiming(timingKey(file, partOf(file)), { wallSeconds, cpuSeconds: undefined });
+  const broken = files.filter((file) => !result.secondsByFile.has(file));
+  const group = `${first} and ${files.length - 1} more`;
+  report.add(
+    broken.length === 0 ? group : `${broken.join(', ')}, in the group of ${group}`,
+    folder.name,
+    files.length,
+    result,
+  );
+}
