@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { posix, win32 } from 'node:path';
 import { assertDeclared, lacksPackages, Unavailable } from './need.ts';
@@ -44,13 +45,13 @@ const ARGS: readonly string[] = [
   `--disable-features=${DISABLED_FEATURES.join()}`,
 ];
 
-/** `chromium-browser` comes last, because Ubuntu's is a script that may only advise a snap. */
+/** Chromium comes last, because on Ubuntu it is a snap, which cannot see the tests' temporary files. */
 const BROWSERS = [
-  'chromium',
   'google-chrome-stable',
   'google-chrome',
   'microsoft-edge-stable',
   'microsoft-edge',
+  'chromium',
   'chromium-browser',
 ];
 const DEBIAN_PACKAGES = ['chromium', 'chromium-headless-shell', 'fonts-dejavu-core'];
@@ -76,12 +77,23 @@ async function provide(names: readonly string[]): Promise<Chromium> {
   assertDeclared('browser');
   const configured = process.env['RINGLEAF_CHROMIUM'];
   if (configured !== undefined && !existsSync(configured))
-    throw new Error(`RINGLEAF_CHROMIUM names no file: ${configured}`);
-  const onPath = names.flatMap((name) => findProgram(name) ?? []);
-  const executablePath = configured ?? onPath[0] ?? installLocations(process.platform, process.env).find(isExecutable);
+    throw new Error(`RINGLEAF_CHROMIUM is set to a file that does not exist: ${configured}`);
+  const candidates = [
+    ...names.flatMap((name) => findProgram(name) ?? []),
+    ...installLocations(process.platform, process.env).filter(isExecutable),
+  ];
+  const executablePath = configured ?? candidates.find(isBrowser);
   if (executablePath === undefined)
     throw missingBrowser(existsSync(OS_RELEASE) ? readFileSync(OS_RELEASE, 'utf8') : '');
   return { executablePath, args: ARGS };
+}
+
+/**
+ * Ubuntu's `chromium-browser` may be a stub that only tells you to install the snap. On Windows, `--version` opens a
+ * window.
+ */
+function isBrowser(path: string): boolean {
+  return process.platform !== 'linux' || spawnSync(path, ['--version']).status === 0;
 }
 
 /** The paths at which the browsers' own installers put them. */

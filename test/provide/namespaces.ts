@@ -1,5 +1,6 @@
 /** Gives a test process the right to create network namespaces, also for an ordinary user. */
 import { spawnSync } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
 import { assertDeclared, lacksPackages, Unavailable } from './need.ts';
 import { findProgram, isRoot } from './programs.ts';
 
@@ -9,18 +10,34 @@ const PACKAGES = { ip: 'iproute2', nft: 'nftables', unshare: 'util-linux', mount
 const PATH = `${process.env['PATH']}:/usr/sbin:/sbin`;
 
 /** `ip netns` keeps its names in /run/netns, which only the real root may write. */
-const SET_UP = 'mount -t tmpfs tmpfs "$([ -d /run/netns ] && echo /run/netns || echo /run)" && ip link set lo up';
+const PRIVATE_NAMES = 'mount -t tmpfs tmpfs "$([ -d /run/netns ] && echo /run/netns || echo /run)"';
+/** In a new network namespace, Xvfb takes display 0 for free, and would replace the socket of the user's desktop. */
+const PRIVATE_DISPLAYS = '{ [ ! -d /tmp/.X11-unix ] || mount -t tmpfs tmpfs /tmp/.X11-unix; }';
+/** Ubuntu's switch for unprivileged user namespaces. */
+const APPARMOR_SETTING = 'kernel.apparmor_restrict_unprivileged_userns';
 const PROBE = 'ip netns add "$0" && ip netns exec "$0" true && ip netns delete "$0"';
 
 /**
- * The command prefix that runs a program as root of its own network and mount namespaces, with a loopback and no other
- * interface. An ordinary user also gets a user namespace. All namespaces that the program creates end with it.
+ * The command prefix that lets a program create network namespaces, which all end with it. For an ordinary user, the
+ * program runs as root of a user namespace, whose network has only a loopback.
  */
 export function namespacePrefix(): readonly string[] {
+  const [flags, steps] = isRoot()
+    ? [[], [PRIVATE_NAMES]]
+    : [
+        ['--map-root-user', '--net'],
+        [PRIVATE_NAMES, PRIVATE_DISPLAYS, 'ip link set lo up'],
+      ];
   return [
-    ...['env', `PATH=${PATH}`],
-    ...['unshare', ...(isRoot() ? [] : ['--map-root-user']), '--net', '--mount'],
-    ...['sh', '-c', `${SET_UP} && exec "$@"`, 'sh'],
+    'env',
+    `PATH=${PATH}`,
+    'unshare',
+    '--mount',
+    ...flags,
+    'sh',
+    '-c',
+    `${steps.join(' && ')} && exec "$@"`,
+    'sh',
   ];
 }
 
@@ -34,11 +51,14 @@ export function checkNamespaces(): void {
       missing.map(([, name]) => name),
     );
   const refusal = probe(namespacePrefix());
-  if (refusal !== null)
-    throw new Unavailable(
-      `this user may not create namespaces (${refusal})`,
-      isRoot() ? 'run outside the container, or in a privileged one' : 'allow user namespaces, or run as root',
-    );
+  if (refusal !== null) throw new Unavailable(`this user may not create namespaces (${refusal})`, remedyForRefusal());
+}
+
+function remedyForRefusal(): string {
+  if (isRoot()) return 'run outside the container, or in a privileged one';
+  const setting = `/proc/sys/${APPARMOR_SETTING.replace('.', '/')}`;
+  const isRestricted = existsSync(setting) && readFileSync(setting, 'utf8').trim() === '1';
+  return isRestricted ? `sudo sysctl ${APPARMOR_SETTING}=0` : 'allow unprivileged user namespaces, or run as root';
 }
 
 /** @throws if this process cannot create network namespaces. The runner starts it behind `namespacePrefix`. */

@@ -1,7 +1,7 @@
 /** Names what a test can need besides Node. A test declares it in a `@needs` comment: see CONTRIBUTING.md. */
-import { installAdvice } from './programs.ts';
+import { findProgram, installAdvice } from './programs.ts';
 
-export const NEEDS = ['browser', 'electron', 'namespaces', 'history', 'curl', 'root'] as const;
+export const NEEDS = ['browser', 'electron', 'namespaces', 'history', 'curl', 'git', 'dpkg', 'root'] as const;
 export type Need = (typeof NEEDS)[number];
 
 /** The runner sets this variable to the declared needs of the tests in a process. */
@@ -25,6 +25,12 @@ export class Unavailable extends Error {
 
 export function lacksPackages(reason: string, packages: readonly string[]): Unavailable {
   return new Unavailable(reason, installAdvice(packages), packages);
+}
+
+/** @throws {Unavailable} if one of these programs is missing. Their Debian packages have the same names. */
+export function checkPrograms(...names: readonly string[]): void {
+  const missing = names.filter((name) => findProgram(name) === undefined);
+  if (missing.length > 0) throw lacksPackages(`${missing.join(' and ')} cannot be found`, missing);
 }
 
 /** Fails a test that uses an undeclared need, because the runner could not leave it out on another machine. */

@@ -4,8 +4,7 @@ import { mkdir, rename, rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { withLock } from '../../main/scripts/build-lock.ts';
-import { assertDeclared, lacksPackages, Unavailable } from './need.ts';
-import { findProgram } from './programs.ts';
+import { assertDeclared, checkPrograms, Unavailable } from './need.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 const MEMBER_SOURCES = ['package.json', 'main', 'p2p', 'storage'];
@@ -29,8 +28,8 @@ export async function provideRelease(commit: string): Promise<string> {
 
 /** @throws {Unavailable} if the released commits cannot be extracted. */
 export function checkHistory(): void {
-  const missing = ['git', 'tar'].filter((name) => findProgram(name) === undefined);
-  if (missing.length > 0) throw lacksPackages(`${missing.join(' and ')} cannot be found`, missing);
+  checkPrograms('git', 'tar');
+  if (!existsSync(join(ROOT, '.git'))) throw new Unavailable('this folder is not a git checkout', 'use git clone');
   if (spawnSync('git', ['cat-file', '-e', FIRST_RELEASE], { cwd: ROOT }).status !== 0)
     throw new Unavailable('this checkout lacks the released commits', 'git fetch --unshallow');
 }

@@ -3,8 +3,8 @@ import { installPackages } from './apt.ts';
 import { provideHeadlessChromium } from './chromium.ts';
 import { provideElectron } from './electron.ts';
 import { checkNamespaces } from './namespaces.ts';
-import { lacksPackages, type Need, Unavailable } from './need.ts';
-import { findProgram, isRoot } from './programs.ts';
+import { checkPrograms, type Need, Unavailable } from './need.ts';
+import { isRoot } from './programs.ts';
 import { checkHistory } from './release.ts';
 import { findXvfb } from './xvfb.ts';
 
@@ -40,6 +40,8 @@ async function checkNeeds(needs: Iterable<Need>): Promise<Survey> {
     namespaces: checkNamespaces,
     history: checkHistory,
     curl: checkCurl,
+    git: () => checkPrograms('git'),
+    dpkg: () => checkPrograms('dpkg'),
     root: checkRoot,
   };
   const unmet = new Map<Need, Unavailable>();
@@ -56,8 +58,7 @@ async function checkNeeds(needs: Iterable<Need>): Promise<Survey> {
 
 function checkCurl(): void {
   if (process.platform === 'win32') throw new Unavailable('these tests run commands for a POSIX shell');
-  const missing = ['bash', 'curl'].filter((name) => findProgram(name) === undefined);
-  if (missing.length > 0) throw lacksPackages(`${missing.join(' and ')} cannot be found`, missing);
+  checkPrograms('bash', 'curl');
 }
 
 function checkRoot(): void {

@@ -9,6 +9,8 @@ const SUBJECTS: Readonly<Record<Need, string>> = {
   namespaces: 'Tests in namespaces',
   history: 'Tests with earlier releases',
   curl: 'Tests of documented commands',
+  git: 'Tests that run git',
+  dpkg: 'Tests of the Debian package',
   root: 'Tests of containers',
 };
 
@@ -18,7 +20,7 @@ export function needsOf(file: string, part: Part): readonly Need[] {
   return [...new Set([declared, ...testsIn(declared, part)].flatMap(({ needs }) => needs))];
 }
 
-/** @returns the remaining tests of each file, and one omission for each need that costs a test. */
+/** @returns the remaining tests of each file, and one omission for each unmet need that excludes a test. */
 export function leaveOutUnmet(
   selected: Selection['parts'],
   unmet: ReadonlyMap<Need, Unavailable>,

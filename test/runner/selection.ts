@@ -82,7 +82,7 @@ export function selectChanged(tests: readonly string[], base: string): Selection
   console.log(`${changed.length} changed files can affect ${affected.length} test files; running ${files.length}.`);
 
   const names = affected.map(([file]) => file).filter((file) => !files.includes(file));
-  const omitted = names.length === 0 ? [] : [{ summary: 'Affected tests that did not fit into the time.', names }];
+  const omitted = names.length === 0 ? [] : [{ summary: 'Affected tests beyond the time budget.', names }];
   const parts = new Map(files.map((file) => [file, regularPart(file) ?? WHOLE]));
   return { parts, isGrouped: false, omissions: [...omitted, ...describeLaterTiers(files, parts, 'ci')] };
 }

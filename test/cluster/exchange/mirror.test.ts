@@ -134,6 +134,7 @@ test('after kill -9 in the middle of a pass, every file is stored once and edits
   });
 });
 
+// @needs git
 test('git neither lists nor cleans the marker folder', TIMEOUT, async () => {
   const git = (...words: readonly string[]): string => execFileSync('git', words, { cwd: root, encoding: 'utf8' });
   git('init', '--quiet');

@@ -1,5 +1,4 @@
 // @slow
-// @needs history
 /** Runs the list of steps that shows each operation. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -9,6 +8,7 @@ import { parseSteps } from './step.ts';
 import { replayOf, runPlans } from './workers.ts';
 
 // @tier ci
+// @needs history
 test('operations have their predicted outcomes', async (t) => {
   const plans = Object.values(EXAMPLES).map((steps) => ({ seed: 1, steps: parseSteps(steps) }));
   const runs: Run[] = [];
