@@ -6,7 +6,7 @@ import { PATIENCE_MS } from '../../patience.ts';
 import { soon } from './member-harness.ts';
 import type { Asked } from './team-steps.ts';
 
-const PASSPHRASE = 'correct horse battery';
+export const PASSPHRASE = 'correct horse battery';
 const PATH = '/v1/data-encryption';
 const POLL_MS = 50;
 

@@ -1,0 +1,196 @@
+/** Unpacks and starts the data folders that releases wrote. Never regenerate a fixture; add one for a new release. */
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { mkdir, readFile, rm, utimes, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
+import type { TestContext } from 'node:test';
+import { gunzipSync } from 'node:zlib';
+import { extract } from 'tar-stream';
+import { keyOfWords } from '../../../main/base/formats/printed-words.ts';
+import { IDENTITY_KEY, identityOperation, type SavedIdentity } from '../../../storage/identity.ts';
+import { Database } from '../../../storage/level/database.ts';
+import { createLevel } from '../../../storage/level/level.ts';
+import { rowCodec } from '../../../storage/level/row-codec.ts';
+import { readMarker } from '../../../storage/marker-file.ts';
+import { PATIENCE_MS } from '../../patience.ts';
+import type { Json } from '../../replay/normalize.ts';
+import { PASSPHRASE } from '../harness/encryption-steps.ts';
+import { LAUNCHER, removeDir, startMember, temporaryDir, type RunningMember } from '../harness/member-harness.ts';
+
+const FIXTURES = join(import.meta.dirname, '../../fixtures');
+
+/** A request, and the part of its answer that must stay. */
+export interface Exchange {
+  readonly method: string;
+  readonly path: string;
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly body?: string;
+  readonly json?: Json;
+  readonly status: number;
+  readonly answer?: Json;
+  readonly sha256?: string;
+}
+
+/** The content of a fixture's `.json` file. */
+export interface Expected {
+  readonly export: readonly { readonly bucket: string }[];
+  /** Past values for each key of the bucket `notes`, newest first. */
+  readonly history: Readonly<Record<string, readonly string[]>>;
+  /** The common ancestor reported for the conflict in `MACHINE-apart-3`. */
+  readonly base: string;
+  readonly context: string;
+  /** A file with two versions. */
+  readonly file?: {
+    readonly bucket: string;
+    readonly key: string;
+    readonly sha256ByVersion: Readonly<Record<string, string>>;
+  };
+  /** Reads that precede `asks`, and hold only before the time `until`. */
+  readonly dated?: { readonly until: string; readonly asks: readonly Exchange[] };
+  /** Reads, followed by writes that use the contexts and write ids of that release. */
+  readonly asks?: readonly Exchange[];
+  /** A daily backup in the archive, and the answers of a new team that has restored it. */
+  readonly backup?: {
+    /** The path that stands for the unpacked archive in `backups.json`. */
+    readonly root: string;
+    readonly file: string;
+    readonly asks: readonly Exchange[];
+  };
+  /**
+   * The requests that undo a job that has ended. They follow `asks`. `file` is the job's record; an encrypted folder has
+   * `until` instead.
+   */
+  readonly job?: { readonly file?: string; readonly until?: string; readonly asks: readonly Exchange[] };
+  /** A cursor of the change feed, and all changes after it. */
+  readonly feed?: { readonly bucket: string; readonly cursor: string; readonly changes: Json[] };
+  /** The passphrase and the unlock words of an encrypted folder. */
+  readonly encryption?: { readonly passphrase: string; readonly words: string };
+}
+
+export class ReleasedFolder {
+  readonly expected: Expected;
+  /** The name of the device that wrote the folder. Its keys begin with that name. */
+  readonly machine: string;
+  /** The unpacked archive. */
+  readonly root: string;
+  readonly dataDir: string;
+  readonly #clockOffsetMs: number;
+  #passphrase: string;
+
+  private constructor(expected: Expected, root: string, writtenAtMs: number) {
+    this.expected = expected;
+    this.machine = expected.encryption === undefined ? 'depot' : 'vault';
+    this.root = root;
+    this.dataDir = join(root, 'member');
+    // Notices, cursors and encrypted jobs expire, so the clock of a folder with them continues where it stopped.
+    this.#clockOffsetMs = expected.dated === undefined ? 0 : writtenAtMs - Date.now();
+    this.#passphrase = expected.encryption?.passphrase ?? PASSPHRASE;
+  }
+
+  /** Unpacks `store-NAME.tar.gz` into a folder that is removed after the test. */
+  static async unpack(t: TestContext, name: string): Promise<ReleasedFolder> {
+    const root = await temporaryDir();
+    t.after(() => removeDir(root));
+    const expected = JSON.parse(readFileSync(join(FIXTURES, `store-${name}.json`), 'utf8')) as Expected;
+    const folder = new ReleasedFolder(expected, root, await untar(join(FIXTURES, `store-${name}.tar.gz`), root));
+    const { backup, dated, job } = expected;
+    const nowMs = Date.now() + folder.#clockOffsetMs;
+    for (const until of [dated?.until, job?.until]) assert.ok(until === undefined || nowMs < Date.parse(until), until);
+    // A member forgets a job seven days after its end.
+    if (job?.file !== undefined)
+      await edit(join(root, job.file), (text) => JSON.stringify({ ...(JSON.parse(text) as object), endedAt: nowMs }));
+    if (backup !== undefined)
+      await edit(join(folder.dataDir, 'backups.json'), (text) =>
+        text.replaceAll(backup.root, JSON.stringify(root).slice(1, -1)),
+      );
+    return folder;
+  }
+
+  /** Runs the folder's member until `use` has ended. */
+  run<T>(use: (member: RunningMember) => Promise<T>): Promise<T> {
+    return this.#run(this.dataDir, this.machine, [], use);
+  }
+
+  /** Runs the founder of a new team, with the folder's clock. */
+  runNewTeam(use: (member: RunningMember) => Promise<void>): Promise<void> {
+    return this.#run(join(this.root, 'new'), 'new', ['--create-team', 'New', '--partitions', '16'], use);
+  }
+
+  /** Makes the store count as the one that the release closed. After unpacking, its marker file shows it to be a copy. */
+  async markAsOriginal(): Promise<void> {
+    const dir = join(this.dataDir, 'store');
+    const { encryption } = this.expected;
+    const codec = rowCodec(encryption && (await keyOfWords(encryption.words)));
+    const level = createLevel(dir);
+    await level.open();
+    const database = new Database(dir, createLevel, level, { codec });
+    try {
+      const saved = JSON.parse(String(database.get(IDENTITY_KEY))) as SavedIdentity;
+      await database.write([identityOperation({ ...saved, marker: readMarker(dir) })]);
+    } finally {
+      await database.close();
+    }
+  }
+
+  /** Deletes the device key, and restores it under a new passphrase with `start --recover` and the unlock words. */
+  async recover(words: string | undefined): Promise<void> {
+    await rm(join(this.dataDir, 'identity.key'));
+    this.#passphrase = 'a new passphrase';
+    const place = ['--data-dir', this.dataDir, '--machine', this.machine];
+    const local = ['--listen', '/ip4/127.0.0.1/tcp/0', '--phones', '127.0.0.1:0', '--no-mdns', '--no-dht'];
+    const args = [...this.#nodeOptions(), LAUNCHER, 'start', '--recover', ...place, ...local];
+    const child = spawn(process.execPath, args, { timeout: PATIENCE_MS, killSignal: 'SIGKILL' });
+    let output = '';
+    for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (output += String(chunk)));
+    child.stdout.once('data', () => child.kill());
+    child.stdin.end(words);
+    await once(child, 'close');
+    assert.match(output, /"event":"ready"/);
+  }
+
+  async #run<T>(
+    dataDir: string,
+    machine: string,
+    args: readonly string[],
+    use: (member: RunningMember) => Promise<T>,
+  ): Promise<T> {
+    const member = await startMember(dataDir, machine, args, LAUNCHER, [process.execPath, ...this.#nodeOptions()]);
+    try {
+      return await use(member);
+    } finally {
+      await member.stop();
+    }
+  }
+
+  /** Preloads a script that sets the member's passphrase and wall clock. */
+  #nodeOptions(): readonly string[] {
+    const script = `
+      process.env.RINGLEAF_PASSPHRASE = ${JSON.stringify(this.#passphrase)};
+      const { now } = Date;
+      Date.now = () => now() + ${this.#clockOffsetMs};`;
+    return ['--import', `data:text/javascript,${encodeURIComponent(script)}`];
+  }
+}
+
+/** Returns a time just after the archive's last change. */
+async function untar(archive: string, root: string): Promise<number> {
+  const entries = extract();
+  entries.end(gunzipSync(await readFile(archive)));
+  let latestMs = 0;
+  for await (const entry of entries) {
+    const { name, type, mode, mtime = new Date(0) } = entry.header;
+    const [path, bytes] = [join(root, name), await buffer(entry)];
+    await (type === 'directory' ? mkdir(path, { recursive: true, mode }) : writeFile(path, bytes, { mode }));
+    await utimes(path, mtime, mtime);
+    latestMs = Math.max(latestMs, mtime.getTime());
+  }
+  // An archive's times are whole seconds.
+  return latestMs + 1_000;
+}
+
+async function edit(path: string, change: (text: string) => string): Promise<void> {
+  await writeFile(path, change(await readFile(path, 'utf8')));
+}
