@@ -8,7 +8,7 @@ export type Json = string | number | boolean | null | Json[] | { [name: string]:
 const RANDOM_FIELDS: ReadonlySet<string> = new Set(
   [
     'heartbeat lastHeardMs incarnation roundTripMs clockOffsetMs words release',
-    'partition position stamp writeId inviteId',
+    'partition position stamp writeId inviteId actor',
   ].flatMap((line) => line.split(' ')),
 );
 /** This field describes the machine's disk, and appears only once a background check has ended. */

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** The recorded releases, oldest first. */
-export const RELEASES: readonly string[] = ['8983cfe2', 'b48c349a', 'd6e6b334'];
+export const RELEASES: readonly string[] = ['8983cfe2', 'b48c349a', 'd6e6b334', 'b5f3b76e'];
 
 export interface Step {
   /** The line, with a number if the script repeats it. */
