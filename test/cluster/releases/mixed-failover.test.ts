@@ -19,6 +19,8 @@ import { allSeeAll, answered } from '../harness/team-steps.ts';
 const KEYS = ['kept', 'deleted'];
 /** More writes than a version lists as replaced. */
 const MANY = 12;
+/** These releases pass the mark on, but still show the attempt that it supersedes. */
+const BEFORE_FAILOVER = RELEASES.slice(0, RELEASES.indexOf('b5f3b76e'));
 
 /** The body is also the write id. Returns the new context. */
 async function write(member: RunningMember, target: string, body: string | undefined, context = ''): Promise<string> {
@@ -78,11 +80,12 @@ for (const release of RELEASES)
     await converge();
     assert.deepEqual(await valuesAt(ada, 'kept'), [`v${MANY}`]);
     assert.deepEqual(await valuesAt(ada, 'deleted'), []);
-    assert.deepEqual(await valuesAt(old, 'kept'), ['first', `v${MANY}`]);
-    assert.deepEqual(await valuesAt(old, 'deleted'), ['first']);
+    const superseded = BEFORE_FAILOVER.includes(release) ? ['first'] : [];
+    assert.deepEqual(await valuesAt(old, 'kept'), [...superseded, `v${MANY}`]);
+    assert.deepEqual(await valuesAt(old, 'deleted'), superseded);
 
     await write(old, 'kept?w=all', 'last', kept);
     await converge();
-    assert.deepEqual(await valuesAt(old, 'kept'), ['first', 'last']);
+    assert.deepEqual(await valuesAt(old, 'kept'), [...superseded, 'last']);
     assert.deepEqual(await valuesAt(ada, 'kept'), ['last']);
   });

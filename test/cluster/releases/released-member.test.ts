@@ -138,8 +138,15 @@ for (const commit of RELEASES)
     await allSeeAll([old, ada, ben]);
   });
 
-test('beside release d6e6b334, each member continues the other’s work at level 2, and restores its backup', async () => {
-  const launcher = join(await provideRelease('d6e6b334'), 'main/ringleaf.js');
+for (const [commit, level] of [
+  ['d6e6b334', 2],
+  ['b5f3b76e', 3],
+] as const)
+  test(`beside release ${commit}, each member continues the other’s work at level ${level}, and restores its backup`, () =>
+    continuesWork(commit, level));
+
+async function continuesWork(commit: string, level: number): Promise<void> {
+  const launcher = join(await provideRelease(commit), 'main/ringleaf.js');
   const send = async (member: RunningMember, method: string, path: string, json?: object, more = {}) => {
     const headers = { 'content-type': 'application/json', 'idempotency-key': randomUUID(), ...more };
     const answer = await answered(() => member.ask(method, `/v1/${path}`, { headers, body: JSON.stringify(json) }));
@@ -148,9 +155,9 @@ test('beside release d6e6b334, each member continues the other’s work at level
   };
   const shows = (member: RunningMember, path: string, expected: Json): Promise<void> =>
     soon(async () => assert.deepEqual(differences(expected, await send(member, 'GET', `buckets/${path}`)), []));
-  const current = await start('current', FOUNDING);
+  const current = await start(`current-${commit}`, FOUNDING);
   await send(current, 'PUT', 'buckets/first/title', { title: 'Level 2' });
-  const previous = await start('previous', ['--join', await inviteOf(current)], launcher);
+  const previous = await start(`previous-${commit}`, ['--join', await inviteOf(current)], launcher);
   await allSeeAll([current, previous]);
 
   for (const [bucket, one, other, restoring] of [
@@ -178,7 +185,7 @@ test('beside release d6e6b334, each member continues the other’s work at level
     await send(other, 'PATCH', `${folder}/keys/Pass`, { set: { n: 1 } });
     for (const member of [one, other]) assert.equal((await send(member, 'POST', `${folder}/expiry/run`)).deleted, 0);
 
-    const restored = await start(`restored-${bucket}`, FOUNDING, restoring);
+    const restored = await start(`restored-${bucket}-${commit}`, FOUNDING, restoring);
     const body = (await answered(() => one.ask('GET', '/v1/export'))).bytes;
     assert.equal((await restored.ask('POST', '/v1/import', { body })).json().failures, 0);
     for (const member of [one, other, restored]) {
@@ -189,7 +196,9 @@ test('beside release d6e6b334, each member continues the other’s work at level
     }
     await restored.stop();
   }
-});
+  for (const member of [current, previous])
+    await soon(async () => assert.equal((await levelAt(member)).current, level));
+}
 
 test('MB-172 an older release cannot join once the level is raised, and joins by the same invite when updated', async () => {
   const ben = await start('ben', FOUNDING);

@@ -1,7 +1,7 @@
 // @tier full: waits in real time; the simulator covers the logic
 /**
- * Updates a team of an earlier release one member at a time, while every member is given writes. In a team of 0.4, the
- * first updated member also encrypts its data folder.
+ * Updates a team of an earlier release one member at a time, while every member is given writes. From 0.4 on, the first
+ * updated member also encrypts its data folder.
  */
 import assert from 'node:assert/strict';
 import { randomBytes, randomUUID } from 'node:crypto';
@@ -76,7 +76,7 @@ function itemsOf(answer: Answer): readonly string[] {
   return [...new Set(siblings.flatMap(({ value }) => value?.split(' ') ?? []))].toSorted();
 }
 
-for (const release of ['b48c349a', 'd6e6b334'])
+for (const release of ['b48c349a', 'd6e6b334', 'b5f3b76e'])
   test(`a rolling upgrade from ${release} under writes loses nothing`, TIMEOUT, (t) => upgradeFrom(t, release));
 
 async function upgradeFrom(t: TestContext, release: string): Promise<void> {
@@ -112,15 +112,15 @@ async function upgradeFrom(t: TestContext, release: string): Promise<void> {
   await allHaveWritten();
   for (const writer of writers) {
     await restart(writer);
-    if (writer !== first || release !== 'd6e6b334') continue;
+    if (writer !== first || release === 'b48c349a') continue;
     await protectKey(writer.member);
     await setEncryption(writer.member, true);
     await allSeeAll(members());
     await allHaveWritten();
     await restart(writer);
   }
-  // A title needs level 2, which changes how origins, contexts and parts are written. A team of 0.4 has
-  // reached that level with its first file.
+  // A title needs level 2, which changes how origins, contexts and parts are written. A team of 0.4 or
+  // later has reached that level with its first file.
   await soon(async () => {
     const titled = await first.member.ask('PUT', '/v1/buckets/stock/title', { body: '{"title":"Stock"}' });
     assert.equal(titled.status, 200, titled.text);
