@@ -135,8 +135,8 @@
   {#await import('../exchange/mirror/MirrorBanners.svelte') then { default: MirrorBanners }}<MirrorBanners />{/await}
 {/if}
 {#each warnings as warning, index (index)}
-  {@const isAboutSpace = app.status?.disk.low?.includes(app.status.warnings[index] ?? '')}
-  {@const isAboutBackups = app.status?.warnings[index] === visible(app.status?.backup?.warning ?? '')}
+  {const isAboutSpace = $derived(app.status?.disk.low?.includes(app.status.warnings[index] ?? ''))}
+  {const isAboutBackups = $derived(app.status?.warnings[index] === visible(app.status?.backup?.warning ?? ''))}
   {#if !isAboutBackups}<Banner tone="warn" testid="warning" {...isAboutSpace && { actions: openSpace }}>
       {warning}
     </Banner>{/if}

@@ -39,7 +39,7 @@
 <svelte:window oncontextmenu={open} onkeydown={(event) => event.key === 'F10' && event.shiftKey && open(event)} />
 
 {#if picked !== undefined}
-  {@const { link, point, item, contentType } = picked}
+  {const { link, point, item, contentType } = $derived(picked)}
   <DropdownMenu.Root bind:open={isOpen}>
     <DropdownMenu.Content
       class="menu"

@@ -80,7 +80,7 @@
             {#if item.thing !== undefined}
               <ThingIcon thing={item.thing} size={15} />
             {:else}
-              {@const Icon = item.kind === 'screen' ? ArrowRight : Zap}
+              {const Icon = $derived(item.kind === 'screen' ? ArrowRight : Zap)}
               <Icon size={15} aria-hidden="true" />
             {/if}
             <span class="label truncate">

@@ -69,7 +69,7 @@
   <Shell><Screen /></Shell>
 {/if}
 {#if app.status !== null && !app.isPhone && app.router.invite !== null}
-  {@const invite = app.router.invite}
+  {const invite = $derived(app.router.invite)}
   <Later load={joinLink}>
     {#snippet children(JoinLinkDialog)}{#key invite}<JoinLinkDialog {invite} />{/key}{/snippet}
   </Later>

@@ -100,7 +100,7 @@
 </div>
 
 {#if app.moves.dialog !== null}
-  {@const { kind, items } = app.moves.dialog}
+  {const { kind, items } = $derived(app.moves.dialog)}
   <Later load={{ move: items[0]?.key === '' ? renaming : moving, deletion: deleting, team: toTeam }[kind]}>
     {#snippet children(ItemsDialog)}<ItemsDialog {items} />{/snippet}
   </Later>
@@ -126,7 +126,7 @@
     {#snippet children(ImportDialog)}{#key app.overlays.importing}<ImportDialog />{/key}{/snippet}
   </Later>
 {:else if app.overlays.restore !== null}
-  {@const asked = app.overlays.restore}
+  {const asked = $derived(app.overlays.restore)}
   <Later load={goingBack}>
     {#snippet children(GoBackDialog)}<GoBackDialog {...asked} />{/snippet}
   </Later>

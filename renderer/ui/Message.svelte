@@ -14,7 +14,7 @@
 </script>
 
 {#each parts as { tag, text }, index (index)}
-  {@const snippet = tag === undefined ? undefined : snippets[tag]}
+  {const snippet = $derived(tag === undefined ? undefined : snippets[tag])}
   {#if typeof snippet === 'function'}
     {@render snippet(text)}
   {:else if tag === 'strong' || tag === 'em' || tag === 'code' || tag === 'kbd'}

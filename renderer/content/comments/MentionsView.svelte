@@ -72,7 +72,7 @@
     <ErrorText error={markRead.error ?? (query.error && t('notRead', { reason: query.error }))} />
     <ul>
       {#each items as item (item.id)}
-        {@const author = app.people.resolve(item.by)}
+        {const author = $derived(app.people.resolve(item.by))}
         <li class={['inline', { read: item.isRead }]} data-testid="mention-row">
           <Avatar name={author} />
           <a

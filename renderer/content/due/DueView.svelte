@@ -72,7 +72,7 @@
       icon={CalendarCheck}
     />
   {:else}
-    {@const { total, items, complete } = query.value}
+    {const { total, items, complete } = $derived(query.value)}
     {#each groups as { name, rows } (name)}
       <section aria-labelledby="due-{name}" data-testid="due-{name}">
         <h3 id="due-{name}">{t(name)}</h3>

@@ -48,7 +48,7 @@
     </header>
     <ul>
       {#each uploads.all as upload (upload.id)}
-        {@const title = visible(upload.title)}
+        {const title = $derived(visible(upload.title))}
         <li class={upload.stage} data-testid="upload">
           {#if upload.stage === 'done' && upload.name !== null}
             <a class="title truncate" href={hrefOf({ screen: 'keys', ...upload.name })}>{title}</a>

@@ -28,7 +28,7 @@
   style:--font={font}
 >
   {#each labels as { label, left, top } (label.id)}
-    {@const code = qrPath(label.id, 'quartile')}
+    {const code = $derived(qrPath(label.id, 'quartile'))}
     <div class="label" style:--left={left} style:--top={top} data-testid="label">
       <svg viewBox="0 0 {code.size} {code.size}" shape-rendering="crispEdges" aria-hidden="true">
         <path d={code.d} />

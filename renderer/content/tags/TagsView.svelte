@@ -30,7 +30,7 @@
   {:else}
     <ul class={{ short: tag !== undefined }}>
       {#each query.value.tags as one (one.tag)}
-        {@const isChosen = one.tag.toLowerCase() === tag?.toLowerCase()}
+        {const isChosen = $derived(one.tag.toLowerCase() === tag?.toLowerCase())}
         <li>
           <a
             class="inline-s"

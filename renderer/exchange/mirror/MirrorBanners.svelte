@@ -13,11 +13,11 @@
 </script>
 
 {#each mirrors.value ?? [] as mirror (mirror.bucket)}
-  {@const { bucket, dir, question, error } = mirror}
+  {const { bucket, dir, question, error } = $derived(mirror)}
   {#if question !== undefined || error !== undefined}
     <Banner tone="warn" testid="mirror-banner">
       {#if question !== undefined}
-        {@const { title, hint } = questionText(mirror, question)}
+        {const { title, hint } = $derived(questionText(mirror, question))}
         <strong>{title}</strong>
         {hint}
       {:else if error !== undefined}

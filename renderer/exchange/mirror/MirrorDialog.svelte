@@ -80,12 +80,12 @@
         <ExpiryNotice {bucket} use="mirror" />
       </form>
     {:else}
-      {@const { question, problems, problemCount, conflicts } = mirror}
+      {const { question, problems, problemCount, conflicts } = $derived(mirror)}
       <div class="rows">
         <MirrorLine {mirror} />
         <ExpiryNotice {bucket} use="mirror" />
         {#if question !== undefined}
-          {@const { title, hint } = questionText(mirror, question)}
+          {const { title, hint } = $derived(questionText(mirror, question))}
           <p><strong>{title}</strong> {hint}</p>
           {#if question.files > 0}<p class="quiet">{examplesText(question)}</p>{/if}
           <div class="answers button-row">
@@ -122,7 +122,7 @@
     {/snippet}
   </Dialog>
 {:else if warning !== null}
-  {@const { dir: checkedDir, problems } = warning}
+  {const { dir: checkedDir, problems } = $derived(warning)}
   <ConfirmDialog
     title={t('shareTitle')}
     label={t('shareAll')}

@@ -128,7 +128,7 @@
         {t('next')}
       </Button>
     {:else if copy.state === 'reading' || copy.state === 'preview'}
-      {@const { id } = copy}
+      {const { id } = $derived(copy)}
       <Button onclick={back}>{t('back')}</Button>
       {#if copy.state === 'preview'}
         <Button
@@ -141,7 +141,7 @@
         </Button>
       {/if}
     {:else}
-      {@const { id, state, written, removed } = copy}
+      {const { id, state, written, removed } = $derived(copy)}
       {#if state === 'copying' || state === 'removing'}
         <Button busy={isBusy} onclick={() => void run(() => client.stopTeamCopy({ id }))}>{t('stop')}</Button>
       {:else if state !== 'undoing' && state !== 'undone' && written + removed > 0}

@@ -89,7 +89,7 @@
         >
           {#if items}{@render items()}<DropdownMenu.Separator class="menu-line" />{/if}
           {#each teams.all as team (team.id)}
-            {@const note = noteOf(team)}
+            {const note = $derived(noteOf(team))}
             <DropdownMenu.Item
               class="menu-item"
               data-testid="team-{team.id}"

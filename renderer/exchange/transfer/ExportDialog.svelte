@@ -132,7 +132,7 @@
         <fieldset class="what stack-s">
           <legend>{t('exportWhat')}</legend>
           {#each choices as { whole, words, detail } (whole)}
-            {@const what = whole ? 'team' : 'bucket'}
+            {const what = $derived(whole ? 'team' : 'bucket')}
             <ChoiceCard
               name="export-what"
               value={what}

@@ -42,7 +42,7 @@
   {:else if stage === 'stopped'}
     <p role="status" data-testid="export-stopped">{t('nothingSaved')}</p>
   {:else}
-    {@const text = run.error === undefined ? (folder.error ?? '') : errorText(run.error)}
+    {const text = $derived(run.error === undefined ? (folder.error ?? '') : errorText(run.error))}
     <ErrorCard trouble={{ title: t('failed'), text }} testid="export-trouble" />
   {/if}
   {#snippet footer()}

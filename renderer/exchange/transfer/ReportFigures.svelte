@@ -40,7 +40,7 @@
 <div class="report stack-s" data-testid="import-report" data-dry={report.dryRun}>
   {#if stopped}<p class="small-print">{t('linesUntilStopped', { lines })}</p>{/if}
   {#if report.damage !== undefined}
-    {@const { count, first } = report.damage}
+    {const { count, first } = $derived(report.damage)}
     <p id="{reportId}-damage" class="bad" role="alert">{damageText(report.damage)}</p>
     {#if count > 0}
       <!-- A scrollable region must be focusable. -->
@@ -59,7 +59,7 @@
     {/if}
   {/if}
   {#if report.records !== undefined}
-    {@const { count, first } = report.records}
+    {const { count, first } = $derived(report.records)}
     <p id="{reportId}-records" class="strong">{t('recordsToChange', { count })}</p>
     <!-- A scrollable region must be focusable. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->

@@ -100,7 +100,7 @@
 </label>
 <ul class={{ lower: sheet.charsets.length > 0 }} aria-label={t('columns')} data-testid="sheet-columns">
   {#each sheet.columns as column (column.name)}
-    {@const { name, spec, isEitherDate, examples } = column}
+    {const { name, spec, isEitherDate, examples } = $derived(column)}
     <li class="inline">
       <div class="column">
         <span class="title truncate">{visible(name)}</span>
@@ -120,7 +120,7 @@
           bind:value={() => sheet.choices.get(name) ?? optionOf(column), (word) => void sheet.choose(name, word)}
         >
           {#each KINDS as option (option.name)}
-            {@const currency = option.name === 'money' && spec?.kind === 'money' ? spec.currency : undefined}
+            {const currency = $derived(option.name === 'money' && spec?.kind === 'money' ? spec.currency : undefined)}
             <option value={option.name}>
               {currency === undefined ? option.label() : t('moneyIn', { kind: option.label(), currency })}
             </option>

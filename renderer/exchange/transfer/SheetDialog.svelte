@@ -123,7 +123,7 @@
 <!-- Skipped parts, warnings and failures. They precede the long column list, so that they are visible. -->
 {#snippet remarks(report: SheetReport | null)}
   {#if report?.leftOut !== undefined}
-    {@const { above = [], totalRow, sheets = [], columns, links, comments } = report.leftOut}
+    {const { above = [], totalRow, sheets = [], columns, links, comments } = $derived(report.leftOut)}
     <div class="left-out small-print" data-testid="sheet-left">
       {#if above.length > 0}<p>{t('rowsAbove', { count: above.length, rows: above.join(', ') })}</p>{/if}
       {#if totalRow !== undefined && !report.dryRun}<p>{t('totalRow', { row: totalRow })}</p>{/if}

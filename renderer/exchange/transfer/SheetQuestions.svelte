@@ -80,7 +80,7 @@
 {/if}
 {#if answers.asNew !== true}
   {#if preview?.respelled !== undefined}
-    {@const [first] = preview.respelled}
+    {const [first] = $derived(preview.respelled)}
     <div data-testid="sheet-respelled">
       <p>
         {t('namesNormalized', {

@@ -98,7 +98,7 @@
 </section>
 
 {#if asked !== null}
-  {@const { rule, described, counts, isErased } = asked}
+  {const { rule, described, counts, isErased } = $derived(asked)}
   <ConfirmDialog
     title={t('confirmTitle')}
     description={ruleText(described)}

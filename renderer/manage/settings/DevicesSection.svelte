@@ -25,7 +25,7 @@
       </thead>
       <tbody>
         {#each devices as device (device.memberId)}
-          {@const isOff = !device.self && clockWarning(device) !== null}
+          {const isOff = $derived(!device.self && clockWarning(device) !== null)}
           <tr data-testid="device" data-member={device.memberId}>
             <th scope="row">
               {device.name}{#if device.self}<span class="self fine-print">{t('ownDevice')}</span>{/if}

@@ -17,8 +17,8 @@
   <fieldset disabled={protection.changing.isBusy}>
     <legend class="visually-hidden">{t('protectKeyWith')}</legend>
     {#each choices as { value, label: words, detail, canChoose } (value)}
-      {@const Icon = ICONS[value]}
-      {@const cannot = !canChoose && protection.current !== value}
+      {const Icon = $derived(ICONS[value])}
+      {const cannot = $derived(!canChoose && protection.current !== value)}
       <ChoiceCard
         name="key-protection"
         {value}

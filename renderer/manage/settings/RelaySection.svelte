@@ -47,7 +47,7 @@
       {onchange}
     />
     {#if form.info?.enabled}
-      {@const { port, localHosts, announced, circuits } = form.info}
+      {const { port, localHosts, announced, circuits } = $derived(form.info)}
       {#if port !== null}
         <p data-testid="relay-port">
           <Message

@@ -39,7 +39,7 @@
     </div>
     <Button {busy} data-testid="withdraw-invite" onclick={onWithdraw}>{t('withdraw')}</Button>
   {:else}
-    {@const name = invite.used.byName === '' ? t('unknownDevice') : writerText(writerBy(invite.used))}
+    {const name = $derived(invite.used.byName === '' ? t('unknownDevice') : writerText(writerBy(invite.used)))}
     <span class="used"><UserCheck size={18} aria-hidden="true" /></span>
     <div>
       <p>

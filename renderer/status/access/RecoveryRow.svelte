@@ -27,7 +27,7 @@
 </script>
 
 {#if recovery.value !== null}
-  {@const creators = recovery.value.createdBy.map((member) => app.nameOf(member))}
+  {const creators = $derived(recovery.value.createdBy.map((member) => app.nameOf(member)))}
   <div class="row" data-testid="recovery">
     <div class="text">
       <h3>{t('words')}</h3>

@@ -78,7 +78,7 @@
     </p>{/if}
   <ul>
     {#each rows as row (row.member)}
-      {@const Icon = icons[row.state]}
+      {const Icon = $derived(icons[row.state])}
       <li data-state={row.state} data-member={row.member} data-testid="copy">
         <Avatar name={app.nameOf(row.member)} />
         <div>

@@ -21,8 +21,8 @@
   <h2 id="ring-members">{t('members')}</h2>
   <ul>
     {#each members as member (member.memberId)}
-      {@const Icon = ICONS[member.liveness]}
-      {@const share = shares.get(member.memberId)}
+      {const Icon = $derived(ICONS[member.liveness])}
+      {const share = $derived(shares.get(member.memberId))}
       <li>
         <button
           type="button"

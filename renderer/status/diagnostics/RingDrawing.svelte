@@ -108,8 +108,8 @@
         </pattern>
       </defs>
       {#each paths as { member, track, d } (`${track} ${member}`)}
-        {@const liveness = livenessOf.get(member)}
-        {@const dim = screen.selected !== null && screen.selected !== member}
+        {const liveness = $derived(livenessOf.get(member))}
+        {const dim = $derived(screen.selected !== null && screen.selected !== member)}
         <g
           class={['arcs', { dim }]}
           data-testid="ring-arcs"
@@ -128,8 +128,8 @@
       <RingLines {members} {seats} {spot} {placement} />
       {#if spot !== null}
         <path class="at" d={outlinePath(spot.partition / ring.partitions, (spot.partition + 1) / ring.partitions)} />
-        {@const tip = pointAt(spot.turn, 202)}
-        {@const end = pointAt(spot.turn, 213)}
+        {const tip = $derived(pointAt(spot.turn, 202))}
+        {const end = $derived(pointAt(spot.turn, 213))}
         <path class="needle" d="M{tip.x} {tip.y}L{end.x} {end.y}" />
         <circle class="pin" cx={end.x} cy={end.y} r="5" data-testid="ring-pin" />
       {/if}

@@ -29,9 +29,9 @@
 
 {#if self !== undefined}
   {#each waiting as { memberId, hintsFor } (memberId)}
-    {@const to = seats.get(memberId)}
+    {const to = $derived(seats.get(memberId))}
     {#if to !== undefined}
-      {@const middle = bentMiddle(self, to)}
+      {const middle = $derived(bentMiddle(self, to))}
       <g class="hints" data-testid="ring-hints" data-member={memberId}>
         <path d={bentPath(self, to)} />
         <rect x={middle.x - 15} y={middle.y - 9} width="30" height="18" rx="9" />
@@ -40,9 +40,9 @@
     {/if}
   {/each}
   {#each underWay as { peer, direction, partitions } (`${peer} ${direction}`)}
-    {@const there = seats.get(peer)}
+    {const there = $derived(seats.get(peer))}
     {#if there !== undefined}
-      {@const middle = bentMiddle(self, there)}
+      {const middle = $derived(bentMiddle(self, there))}
       <g class="transfer" data-testid="ring-transfer" data-member={peer} data-direction={direction}>
         <path d={direction === 'in' ? bentPath(there, self) : bentPath(self, there)} />
         <rect x={middle.x - 18} y={middle.y - 9} width="36" height="18" rx="9" />
@@ -52,9 +52,9 @@
   {/each}
 {/if}
 {#if spot !== null}
-  {@const from = pointAt(spot.turn, 147)}
+  {const from = $derived(pointAt(spot.turn, 147))}
   {#each spot.owners as member (member)}
-    {@const to = seats.get(member)}
+    {const to = $derived(seats.get(member))}
     {#if to !== undefined}<path
         class="copy"
         d="M{from.x} {from.y}L{to.x} {to.y}"
@@ -62,7 +62,7 @@
       />{/if}
   {/each}
   {#each standIns as member (member)}
-    {@const to = seats.get(member)}
+    {const to = $derived(seats.get(member))}
     {#if to !== undefined}<path
         class="copy stand-in"
         d="M{from.x} {from.y}L{to.x} {to.y}"

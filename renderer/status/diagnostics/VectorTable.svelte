@@ -65,9 +65,9 @@
     </thead>
     <tbody>
       {#each rows as { member, rank, state } (member)}
-        {@const [Icon, tone] = STATES[state]}
-        {@const holder = placement.holders.find((one) => one.member === member)}
-        {@const stateText = t('copyState', { state })}
+        {const [Icon, tone] = $derived(STATES[state])}
+        {const holder = $derived(placement.holders.find((one) => one.member === member))}
+        {const stateText = $derived(t('copyState', { state }))}
         <tr data-testid="ring-keeper" data-member={member} data-state={state}>
           <th scope="row" class="first">
             <div class="label">
@@ -87,7 +87,7 @@
             </div>
           </th>
           {#each columns as { actor } (actor)}
-            {@const entry = entryOf(holder?.vector, actor)}
+            {const entry = $derived(entryOf(holder?.vector, actor))}
             <td>
               {#if state === 'unreachable'}
                 <span class="muted">?</span>

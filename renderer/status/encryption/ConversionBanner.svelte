@@ -16,7 +16,7 @@
 </script>
 
 {#if converting}
-  {@const label = t('converting', { to: converting.to, name: app.status?.name ?? '' })}
+  {const label = $derived(t('converting', { to: converting.to, name: app.status?.name ?? '' }))}
   <Banner tone="info" testid="converting">
     <div class="stack-s">
       <p><strong>{label}</strong> {t('convertingHint')}</p>

@@ -27,6 +27,6 @@
 </script>
 
 {#if rule?.bucket === bucket && (rule.field ?? rule.afterS) !== undefined}
-  {@const shown = rule}
+  {const shown = $derived(rule)}
   <Later load={banner}>{#snippet children(RuleBanner)}<RuleBanner rule={shown} {use} />{/snippet}</Later>
 {/if}

@@ -72,10 +72,12 @@
     {:else if !report.keepsEverything}
       <ul>
         {#each report.kept.map(movableOfPlace) as item (JSON.stringify(item))}
-          {@const name = visible(
-            item.key === '' ? folderName(item.bucket) : `${folderName(item.bucket)}/${withoutKeyMarks(item.key)}`,
+          {const name = $derived(
+            visible(
+              item.key === '' ? folderName(item.bucket) : `${folderName(item.bucket)}/${withoutKeyMarks(item.key)}`,
+            ),
           )}
-          {@const Icon = item.isFolder ? Folder : File}
+          {const Icon = $derived(item.isFolder ? Folder : File)}
           <li data-testid="kept-place">
             <Icon size={16} aria-hidden="true" /><span>{name}</span>
             <Button

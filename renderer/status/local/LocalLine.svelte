@@ -25,7 +25,7 @@
 
 <div class="line" data-testid="local-line" data-state={file && markOf(file)}>
   {#if file !== undefined}
-    {@const Icon = ICONS[markOf(file)]}
+    {const Icon = $derived(ICONS[markOf(file)])}
     <Icon size={16} aria-hidden="true" />
     <p>{stateText(file)} {file.state === 'fetching' ? blockedText(local.report) : ''}</p>
     {#if file.kept !== 'folder'}

@@ -29,7 +29,7 @@
 </script>
 
 {#if mark !== undefined}
-  {@const Icon = ICONS[mark]}
+  {const Icon = $derived(ICONS[mark])}
   <span class={['mark fine-print', mark]} title={file && stateText(file)} data-testid="local-mark" data-state={mark}>
     <Icon size={12} aria-hidden="true" />{t(isKeptFolder ? 'keptFolder' : mark)}
   </span>

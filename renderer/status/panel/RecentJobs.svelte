@@ -68,7 +68,7 @@
         </li>
       {/if}
       {#each shown as job (job.id)}
-        {@const { id, kind, state: phase } = job}
+        {const { id, kind, state: phase } = $derived(job)}
         <li class="status-row" data-testid="job" data-kind={kind} data-state={phase}>
           <div>
             <p id={uid + id}>{jobTitle(job)}</p>

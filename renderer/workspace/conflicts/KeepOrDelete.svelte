@@ -51,7 +51,7 @@
   <p>{story}</p>
   <div class="button-row">
     {#each answers as [index, { deleted, authors }] (index)}
-      {@const isChosen = chosen !== undefined && (chosen.is === 'deleted') === deleted}
+      {const isChosen = $derived(chosen !== undefined && (chosen.is === 'deleted') === deleted)}
       <Button
         variant={!isChosen ? 'secondary' : deleted ? 'danger' : 'primary'}
         aria-pressed={isChosen}
@@ -64,7 +64,7 @@
     {/each}
   </div>
   {#if merge.onlyEdit !== undefined}
-    {@const base = model.base?.deleted === false ? model.base : undefined}
+    {const base = $derived(model.base?.deleted === false ? model.base : undefined)}
     <div class="text" data-testid="merge-edited">
       {#if model.kind === 'binary'}
         <BytesShown column={merge.onlyEdit} name={visibleTitle(merge.name.key)} />

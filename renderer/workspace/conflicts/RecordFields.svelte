@@ -26,12 +26,12 @@
 </script>
 
 {#if isObject(record)}
-  {@const fields = labels.fieldsOf(record)}
+  {const fields = $derived(labels.fieldsOf(record))}
   <dl>
     {#each fields.slice(0, FIELDS_MAX) as field (field)}
-      {@const value = member(record, field)}
-      {@const view = labels.view(field, value)}
-      {@const isLong = view.text.length > SHORT_CHARS_MAX}
+      {const value = $derived(member(record, field))}
+      {const view = $derived(labels.view(field, value))}
+      {const isLong = $derived(view.text.length > SHORT_CHARS_MAX)}
       <div class={{ wide: isLong || labels.isBody(field) }}>
         <dt class="fine-print">{visible(labels.label(field))}</dt>
         <dd>

@@ -19,7 +19,7 @@
 </script>
 
 {#snippet excerpt(from: number, to?: number)}
-  {@const enclosure = enclosureAt(lines.slice(0, from).join('').length)}
+  {const enclosure = $derived(enclosureAt(lines.slice(0, from).join('').length))}
   <NoteText text={lines.slice(from, to).join('')} isMarkdown={enclosure !== undefined} {enclosure} />
 {/snippet}
 

@@ -24,7 +24,7 @@
 </script>
 
 {#if cell.is === 'value' && decision.kind === 'text'}
-  {@const { enclosure } = decision}
+  {const { enclosure } = $derived(decision)}
   {#if textIn(cell).trim() === ''}
     <span class="none small-print">
       {against !== undefined && textIn(against).trim() !== '' ? absentWords : t('empty')}
@@ -39,7 +39,7 @@
     />
   {/if}
 {:else if cell.is === 'value'}
-  {@const detail = variantDetail(cell.value, decision, links)?.slice(0, charsMax)}
+  {const detail = $derived(variantDetail(cell.value, decision, links)?.slice(0, charsMax))}
   <ComparedValue
     view={variantView(cell.value, decision, links)}
     against={against?.is === 'value' ? variantView(against.value, decision, links).text : undefined}

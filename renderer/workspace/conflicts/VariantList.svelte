@@ -36,7 +36,7 @@
 
 <div class={['variants', { dense }]}>
   {#each variants as variant (numberOf(variant))}
-    {@const labels = variant.columns.slice(0, LABELS_MAX)}
+    {const labels = $derived(variant.columns.slice(0, LABELS_MAX))}
     <div class="variant" data-testid="merge-variant">
       <div class="by inline-s">
         {#if variant.unchanged}<ColumnLabel number={0} />{/if}

@@ -54,18 +54,18 @@
       onRetry={() => void query.refresh()}
     />
   {:else}
-    {@const model = mergeInput(read)}
+    {const model = $derived(mergeInput(read))}
     <p>{t(read.siblings.length > 1 ? 'readerVersions' : 'noConflict')}</p>
     <ul class="stack">
       {#each read.siblings as version (version.dot)}
-        {@const { value } = asText(version)}
+        {const { value } = $derived(asText(version))}
         <li class="outlined" data-testid="version">
           <h2>{writerText(writerOf(version))}</h2>
           <p>{formatTimestamp(version.writtenAt, app.clock.nowMs)}</p>
           {#if version.deleted}
             <p>{t('deleted')}</p>
           {:else if kindOf([asText(version)]) !== 'binary' && (value ?? '').length <= CHARS_MAX}
-            {@const text = value ?? ''}
+            {const text = $derived(value ?? '')}
             {#if languageOf(version.contentType) === 'json'}
               <RecordFields json={text} />
             {:else}

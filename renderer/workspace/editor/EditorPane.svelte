@@ -189,7 +189,7 @@
     {/if}
     <div class="body">
       {#if entry.binary}
-        {@const { current: version, read } = entry}
+        {const { current: version, read } = $derived(entry)}
         <WithSidePanel {entry}>
           {#if version !== null && read !== null}
             {#key version.dot}

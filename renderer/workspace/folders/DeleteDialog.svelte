@@ -15,8 +15,8 @@
 </script>
 
 {#if deletion.asked !== null}
-  {@const names = deletion.asked}
-  {@const isOne = names.length === 1}
+  {const names = $derived(deletion.asked)}
+  {const isOne = $derived(names.length === 1)}
   <ConfirmDialog
     title={isOne
       ? t('deleteOneTitle', { name: visibleTitle(names[0]?.key ?? '') })
@@ -32,10 +32,12 @@
     onClose={() => deletion.cancel()}
   >
     {#if !isOne}
-      {@const listed = names
-        .slice(0, NAMED_MAX)
-        .map(({ key }) => visibleTitle(key))
-        .join(', ')}
+      {const listed = $derived(
+        names
+          .slice(0, NAMED_MAX)
+          .map(({ key }) => visibleTitle(key))
+          .join(', '),
+      )}
       <p class="names">
         {names.length > NAMED_MAX ? t('namesAndMore', { names: listed, count: names.length - NAMED_MAX }) : listed}
       </p>

@@ -304,7 +304,7 @@
     {#if bar !== null && selection.isActive}<bar.default {selection} {commands} />{/if}
   {/await}
   {#if copiesOf !== null}
-    {@const key = copiesOf}
+    {const key = $derived(copiesOf)}
     <CopiesPopover
       {bucket}
       entryKey={key}

@@ -286,21 +286,21 @@
   />
   <ErrorText error={titleFault} small />
   {#if taken !== null && isTaken}
-    {@const href = hrefOf({ screen: 'keys', ...taken.holder })}
+    {const href = $derived(hrefOf({ screen: 'keys', ...taken.holder }))}
     <p class="error" role="alert" data-testid="new-key-taken">
       <Message parts={t.rich('titleTaken', { title: visible(title) })}>
         {#snippet link(text)}<a {href} onclick={() => overlays.close()}>{text}</a>{/snippet}
       </Message>
     </p>
     {#if kind === 'record'}
-      {@const table = taken.holder.bucket}
+      {const table = $derived(taken.holder.bucket)}
       <div><Button data-testid="new-key-namesake" onclick={() => addNamesake(table)}>{t('addNamesake')}</Button></div>
     {/if}
   {/if}
   <fieldset class="button-row">
     <legend class="visually-hidden">{t('kindLegend')}</legend>
     {#each offered as template (template.kind)}
-      {@const Icon = icons[template.kind]}
+      {const Icon = $derived(icons[template.kind])}
       <label title={template.description}>
         <input
           type="radio"

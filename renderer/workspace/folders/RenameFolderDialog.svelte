@@ -107,7 +107,7 @@
   </form>
   {#snippet alternative()}
     {#if joinable !== null}
-      {@const to = joinable}
+      {const to = $derived(joinable)}
       <Button busy={join.isBusy} data-testid="join-folders" onclick={() => void join.run(to)}>
         {t('joinFolders')}
       </Button>

@@ -111,7 +111,7 @@
         {/if}{/snippet}
     </Banner>
   {:else if loaded?.history.merge !== undefined}
-    {@const writers = new Set(loaded.history.merge.versions.map((version) => writerShort(writerOf(version))))}
+    {const writers = $derived(new Set(loaded.history.merge.versions.map((version) => writerShort(writerOf(version)))))}
     <Banner tone="info" testid="history-merged">
       {#snippet icon()}<GitMerge />{/snippet}
       <Message parts={t.rich('autoMerged', { names: formatNames([...writers]) })} />

@@ -19,7 +19,7 @@
 </script>
 
 {#snippet move(dot: string)}
-  {@const label = history.moves.get(dot)}
+  {const label = $derived(history.moves.get(dot))}
   {#if label !== undefined}<span class="moved fine-print" data-testid="history-moved">
       <FolderInput size={13} aria-hidden="true" />{label}
     </span>{/if}
@@ -27,7 +27,7 @@
 
 <div class="versions">
   {#if history.current !== null}
-    {@const name = writerText(writerOf(history.current))}
+    {const name = $derived(writerText(writerOf(history.current)))}
     <div class="now small-print" data-testid="history-now">
       <strong>{t('now')}</strong>
       <span>
@@ -51,7 +51,7 @@
     {@attach (node) => node.focus({ preventScroll: true })}
   >
     {#each history.versions as version, index (version.dot)}
-      {@const save = history.saves.get(version.dot)}
+      {const save = $derived(history.saves.get(version.dot))}
       <!-- The drawer handles the keyboard for this list. -->
       <!-- svelte-ignore a11y_click_events_have_key_events -->
       <div

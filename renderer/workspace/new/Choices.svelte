@@ -87,7 +87,7 @@
 </script>
 
 {#snippet choice(id: keyof typeof ICONS, onclick: () => void, detail?: string)}
-  {@const Icon = ICONS[id]}
+  {const Icon = $derived(ICONS[id])}
   <button type="button" data-testid="new-choice-{id}" data-autofocus={id === 'note' || undefined} {onclick} {onkeydown}>
     <Icon size={18} aria-hidden="true" />
     <span>

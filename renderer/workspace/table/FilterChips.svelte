@@ -14,7 +14,9 @@
 
 <ul class="button-row" aria-label={t('filters')} data-testid="filter-chips">
   {#each table.columnFilters as [name, filter] (name)}
-    {@const words = `${visible(table.schema.column(name)?.label ?? name)}: ${visible(filterLabel(filter, table.schema.column(name)))}`}
+    {const words = $derived(
+      `${visible(table.schema.column(name)?.label ?? name)}: ${visible(filterLabel(filter, table.schema.column(name)))}`,
+    )}
     <li>
       <button
         class="inline-s"

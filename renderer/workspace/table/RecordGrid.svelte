@@ -446,7 +446,7 @@
                 onAdd={app.isReader ? undefined : () => addTo(row)}
               />
             {:else}
-              {@const index = rowOfLine(table.groups, line)}
+              {const index = $derived(rowOfLine(table.groups, line))}
               <RecordRow
                 {table}
                 {row}

@@ -95,7 +95,7 @@
 >
   {#each cells as { at, column } (column.name)}
     {#if at === 0}
-      {@const isEdited = active === 0 && editing.isTitle}
+      {const isEdited = $derived(active === 0 && editing.isTitle)}
       <div
         id={idOf(index, 0)}
         class={['cell inline-s', 'name', { active: active === 0, chosen: isChosen(0), edited: isEdited }]}
@@ -129,11 +129,11 @@
         {/if}
       </div>
     {:else}
-      {@const mark = marks.fields.get(column.name)}
-      {@const field = mark?.isRemoved ? undefined : (mark?.field ?? row.fields.get(column.name))}
-      {@const view = cellView(column, row, field, table.links)}
-      {@const isEdited = active === at && editing.typed !== null}
-      {@const people = mark === undefined ? [] : app.othersAmong(mark.here)}
+      {const mark = $derived(marks.fields.get(column.name))}
+      {const field = $derived(mark?.isRemoved ? undefined : (mark?.field ?? row.fields.get(column.name)))}
+      {const view = $derived(cellView(column, row, field, table.links))}
+      {const isEdited = $derived(active === at && editing.typed !== null)}
+      {const people = $derived(mark === undefined ? [] : app.othersAmong(mark.here))}
       <div
         id={idOf(index, at)}
         class={[

@@ -150,10 +150,10 @@
 
 <div bind:this={head} class="head table-line" role="row" aria-rowindex="1">
   {#each table.columns as column, place (column.name)}
-    {@const sized = { ...column, widthPx: widths[place] ?? column.widthPx }}
-    {@const isSorted = order.column === column.name}
-    {@const filtered = column.name === NAME_COLUMN ? table.titleColumn : column}
-    {@const heading = visible(column.label)}
+    {const sized = $derived({ ...column, widthPx: widths[place] ?? column.widthPx })}
+    {const isSorted = $derived(order.column === column.name)}
+    {const filtered = $derived(column.name === NAME_COLUMN ? table.titleColumn : column)}
+    {const heading = $derived(visible(column.label))}
     <div
       class={[
         'cell',
@@ -183,7 +183,7 @@
         ondragend={() => ([moving, over] = [null, null])}
       >
         {#if column.name !== NAME_COLUMN}
-          {@const Icon = KIND_ICONS[kindOf(column)]}
+          {const Icon = $derived(KIND_ICONS[kindOf(column)])}
           <Icon size={13} aria-hidden="true" />
         {/if}
         <span class="truncate">{heading}</span>

@@ -200,8 +200,8 @@
       {#if spec.kind === 'file'}
         <FileChooser record={{ bucket, key }} onStored={(written) => end({ written })} />
       {:else if spec.kind === 'link'}
-        {@const { folder } = spec}
-        {@const linked = typeof value === 'string' ? links.get(value) : null}
+        {const { folder } = $derived(spec)}
+        {const linked = $derived(typeof value === 'string' ? links.get(value) : null)}
         {#if folder === undefined}
           <p class="small-print">{t('noFolder')}</p>
         {:else}

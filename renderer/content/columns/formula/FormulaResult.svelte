@@ -32,7 +32,7 @@
   {#if preview === undefined}
     <p>{t('example')}</p>
   {:else if value instanceof FormulaError && span !== undefined}
-    {@const start = Math.max(0, span.from - CONTEXT_CHARS)}
+    {const start = $derived(Math.max(0, span.from - CONTEXT_CHARS))}
     <p class="error">
       {value.message()} <span class="visually-hidden">{t('place', { position: span.from + 1 })}</span>
     </p>

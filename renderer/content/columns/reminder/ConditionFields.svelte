@@ -38,9 +38,9 @@
   </SelectField>
 {/if}
 {#if column !== undefined && when !== undefined}
-  {@const condition = when}
-  {@const label = visible(column.label)}
-  {@const isBox = column.kind === 'boolean'}
+  {const condition = $derived(when)}
+  {const label = $derived(visible(column.label))}
+  {const isBox = $derived(column.kind === 'boolean')}
   <SelectField
     label={t('condition')}
     bind:value={() => condition.not === true, (not) => onChange({ ...condition, not })}

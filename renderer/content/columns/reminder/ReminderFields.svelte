@@ -64,7 +64,7 @@
     {t('remind')}
   </label>
   {#if reminder !== undefined}
-    {@const { person, daysBefore = 0, repeat } = reminder}
+    {const { person, daysBefore = 0, repeat } = $derived(reminder)}
     <div class="row">
       <div class="field">
         <label class="form-label" for="{id}-person">{t('who')}</label>

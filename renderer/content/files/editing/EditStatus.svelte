@@ -32,7 +32,7 @@
 </script>
 
 {#each ['yes', 'maybe'] as const as open (open)}
-  {@const writers = app.members.filter(({ memberId }) => copies.others(open).includes(memberId)).map(writerAt)}
+  {const writers = $derived(app.members.filter(({ memberId }) => copies.others(open).includes(memberId)).map(writerAt))}
   {#if writers.length > 0 && !app.isReader}
     <Banner tone="warn" testid="open-elsewhere">
       {#snippet icon()}<Users />{/snippet}

@@ -25,7 +25,7 @@
 {#if kinds.length > 0}
   <ul>
     {#each kinds as kind (kind)}
-      {@const Icon = ICONS[kind]}
+      {const Icon = $derived(ICONS[kind])}
       <li class="inline-s" data-testid="import-count">
         <Icon size={16} aria-hidden="true" />{t(kind, { count: counts[kind] })}
       </li>

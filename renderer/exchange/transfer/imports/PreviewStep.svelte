@@ -56,7 +56,7 @@
 </script>
 
 {#snippet progress()}
-  {@const total = sent === null ? reading?.total : size}
+  {const total = $derived(sent === null ? reading?.total : size)}
   <div class="progress">
     {#if total}<Progress label={t('lookingThrough')} done={sent?.bytes ?? reading?.done ?? 0} of={total} />{/if}
     <!-- Not a live region: screen readers can read the progress on demand. -->
@@ -106,7 +106,7 @@
         />
       {/if}
       {#if preview.legacyNames !== undefined}
-        {@const { codePage, examples } = preview.legacyNames}
+        {const { codePage, examples } = $derived(preview.legacyNames)}
         <SelectField
           label={t('nameLanguage')}
           bind:value={() => draft.codePage ?? codePage, chooseCodePage}

@@ -29,9 +29,9 @@
     </li>
   {/each}
   {#each group.phones as { phoneId, name, memberId } (memberId + phoneId)}
-    {@const follows = group.members.some((member) => member.memberId === memberId)}
-    {@const computer = app.members.find((member) => member.memberId === memberId)}
-    {@const device = app.nameOf(memberId)}
+    {const follows = $derived(group.members.some((member) => member.memberId === memberId))}
+    {const computer = $derived(app.members.find((member) => member.memberId === memberId))}
+    {const device = $derived(app.nameOf(memberId))}
     <li class="inline">
       <Smartphone size={16} aria-hidden="true" />
       <div>

@@ -41,7 +41,7 @@
   onChoose={(access) => (asked = { access, devices: group })}
 />
 {#if asked !== null}
-  {@const { access, devices } = asked}
+  {const { access, devices } = $derived(asked)}
   <GrantDialog
     change={{ ...selectionOf(devices), access }}
     title={accessText('granted', { name, access: accessText(access) })}

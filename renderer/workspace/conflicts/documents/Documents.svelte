@@ -61,7 +61,7 @@
     <h2>{t('previews')}</h2>
     <div class="previews">
       {#each previews as version (version.number)}
-        {@const { number, label, column } = version}
+        {const { number, label, column } = $derived(version)}
         <div class="preview one-column" data-testid="document-preview">
           <VersionName {version} />
           {#if isPdf(name.key, column)}

@@ -31,7 +31,7 @@
 </p>
 <ol class="stack one-column" bind:this={list}>
   {#each differences.slice(0, limit) as { context, texts }, place (place)}
-    {@const parts = markedParts(texts)}
+    {const parts = $derived(markedParts(texts))}
     <li class="outlined" tabindex="-1" data-testid="document-difference">
       {#if context !== ''}<p class="context fine-print truncate">{t('after', { text: visibleText(context) })}</p>{/if}
       <div class="sides">

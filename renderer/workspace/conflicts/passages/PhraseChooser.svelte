@@ -104,7 +104,7 @@
     data-phrase={index}
   >
     {#each optionsOf(index) as { wording, number, parts } (wording)}
-      {@const text = plainTextOf(parts)}
+      {const text = $derived(plainTextOf(parts))}
       <button
         type="button"
         {tabindex}
@@ -138,7 +138,7 @@
     <p class="fine-print">{t('chooseEach')} <Kbd keys={['w']} /></p>
     <div class="sentence" dir="auto">
       {#each shared as text, index (index)}
-        {@const startsLine = phrases[index - 1]?.wordings.some((wording) => wording.endsWith('\n')) ?? true}
+        {const startsLine = $derived(phrases[index - 1]?.wordings.some((wording) => wording.endsWith('\n')) ?? true)}
         <span class="shared" {@attach drawn(partsOf(text, startsLine))}
         ></span>{#if index < phrases.length}{@render phrase(index)}{/if}
       {/each}

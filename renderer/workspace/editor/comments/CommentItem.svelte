@@ -64,7 +64,7 @@
       <strong>{visible(author)}</strong>
       <RelativeTime at={comment.at} />
       {#if comment.edited !== undefined}
-        {@const editor = app.people.resolve(comment.edited.by)}
+        {const editor = $derived(app.people.resolve(comment.edited.by))}
         · {editor === author ? t('edited') : t('editedBy', { name: visible(editor) })}
       {/if}
     </p>
@@ -81,7 +81,7 @@
   <div class="words one-column">
     {#if comment.quote}<blockquote dir="auto">{visibleText(comment.quote)}</blockquote>{/if}
     {#if edit?.base.id === id}
-      {@const { base, text } = edit}
+      {const { base, text } = $derived(edit)}
       <Composer
         bind:this={composer}
         {text}

@@ -11,7 +11,7 @@
 {#if urls.size > 0}
   <p class="small-print">
     {#each urls as url (url)}
-      {@const { host, pathname } = new URL(url)}
+      {const { host, pathname } = $derived(new URL(url))}
       <a href={url} title={url} target="_blank" rel="noopener noreferrer" data-testid="field-link">
         <ExternalLink size={13} aria-hidden="true" /><span class="truncate">{host || pathname}</span>
       </a>

@@ -18,7 +18,7 @@
 
 {#if isRemoved}<p class="removed small-print" role="status" data-testid="removed-here">{t('removedByOther')}</p>{/if}
 {#each beside as { member, text } (member)}
-  {@const name = writerShort(app.writerOf(member))}
+  {const name = $derived(writerShort(app.writerOf(member)))}
   <p class="small-print" style:--ink={colorOf(name)} data-testid="their-words">
     <span>{name}</span>
     {visibleText(text)}

@@ -101,9 +101,9 @@
   <form id={uid} class="stack-s" bind:this={form} {onsubmit}>
     <ol class="stack-s">
       {#each drafts as draft, at (draft)}
-        {@const name = visible(draft.name.trim()) || t('newRule')}
-        {@const count = matches(draft)}
-        {@const Chevron = at === expanded ? ChevronDown : ChevronRight}
+        {const name = $derived(visible(draft.name.trim()) || t('newRule'))}
+        {const count = $derived(matches(draft))}
+        {const Chevron = $derived(at === expanded ? ChevronDown : ChevronRight)}
         <li data-testid="colour-rule">
           <div class="head">
             <button

@@ -112,7 +112,7 @@
                 <td class="group" colspan={table.columns.length}>{visibleText(line.label) || t('emptyChoice')}</td>
               </tr>
             {:else}
-              {@const rule = table.colourOf(line)}
+              {const rule = $derived(table.colourOf(line))}
               <tr class="row" data-testid="embedded-row">
                 <th scope="row">
                   <a href={hrefOf({ screen: 'keys', bucket, key: line.key })}>{table.titleOf(line)}</a>
@@ -121,7 +121,7 @@
                   {:else if line.text === undefined}<span class="small-print">{t('offline')}</span>{/if}
                 </th>
                 {#each table.columns.slice(1) as column (column.name)}
-                  {@const shown = cellView(column, line, line.fields.get(column.name), table.links)}
+                  {const shown = $derived(cellView(column, line, line.fields.get(column.name), table.links))}
                   <td class={{ numeric: column.isNumeric }}>
                     {#if shown.shape === 'text'}<LinkedText text={shown.text} />{:else}<Value view={shown} />{/if}
                   </td>

@@ -27,8 +27,8 @@
 
 <ul bind:this={list}>
   {#each commands.absent as spec (spec.field)}
-    {@const Icon = KIND_ICONS[spec.kind]}
-    {@const column = visible(spec.label)}
+    {const Icon = $derived(KIND_ICONS[spec.kind])}
+    {const column = $derived(visible(spec.label))}
     <li class="inline-s">
       <Icon size={14} aria-hidden="true" />
       <span class="label">{column}</span>

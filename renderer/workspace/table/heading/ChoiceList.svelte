@@ -54,7 +54,7 @@
   <legend class="form-label">{t('choices')}</legend>
   <ol>
     {#each choices as choice, at (choice.id)}
-      {@const name = visible(choice.name)}
+      {const name = $derived(visible(choice.name))}
       <li data-testid="choice">
         <span style:background={choice.colour === undefined ? undefined : `var(--member-${choice.colour})`}></span>
         <input

@@ -31,7 +31,7 @@
   <legend class="form-label">{t('kind')}</legend>
   <div>
     {#each DECLARED_KINDS as { name, label } (name)}
-      {@const Icon = KIND_ICONS[name]}
+      {const Icon = $derived(KIND_ICONS[name])}
       <label class={['inline-s', { chosen: name === kind }]} title={t(HINTS[name])}>
         <input
           class="cover-input"

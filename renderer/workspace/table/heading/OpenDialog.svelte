@@ -41,8 +41,8 @@
     {onClose}
   />
 {:else if dialog.name === 'summary'}
-  {@const { field } = dialog.spec}
-  {@const column = commands.table.allColumns.find(({ name }) => name === field)}
+  {const { field } = $derived(dialog.spec)}
+  {const column = $derived(commands.table.allColumns.find(({ name }) => name === field))}
   {#if column !== undefined}
     <SummaryDialog
       {column}

@@ -27,7 +27,7 @@
 </script>
 
 {#if column === undefined}
-  {@const Icon = LAYOUT_ICONS[views.layout]}
+  {const Icon = $derived(LAYOUT_ICONS[views.layout])}
   <EmptyState
     title={t(isBoard ? 'noChoiceColumn' : 'noDateColumn')}
     {...!app.isReader && { text: t(isBoard ? 'noChoiceText' : 'noDateText') }}

@@ -80,7 +80,7 @@
         {t('all')}
       </button>
       {#each views.all as { id, name, layout } (id)}
-        {@const Icon = LAYOUT_ICONS[layout]}
+        {const Icon = $derived(LAYOUT_ICONS[layout])}
         <button
           class="quiet-button form-label inset-focus"
           type="button"

@@ -63,7 +63,7 @@
     >
       <div class="layouts stack-s" role="group" aria-label={t('layout')}>
         {#each LAYOUTS as layout (layout)}
-          {@const Icon = LAYOUT_ICONS[layout]}
+          {const Icon = $derived(LAYOUT_ICONS[layout])}
           <button
             class="small-print"
             type="button"

@@ -141,7 +141,7 @@
     {/if}
   </button>
   {#if linked}
-    {@const label = t('openLinked', { name: visible(view.text) })}
+    {const label = $derived(t('openLinked', { name: visible(view.text) }))}
     <a
       href={hrefOf({ screen: 'keys', bucket: linked.bucket, key: linked.key })}
       aria-label={label}

@@ -39,7 +39,7 @@
 </script>
 
 {#each rows as row (row.id)}
-  {@const isOpen = row.done === undefined}
+  {const isOpen = $derived(row.done === undefined)}
   <div class="state inline-s" data-testid="reminder-state">
     <span class={['small-print', { late: isOpen && row.item.inDays < 0 }]} aria-live="polite">
       {isOpen ? whenText(row.item) : `${days.format(Date.parse(row.item.date))}: ${t('isDone')}`}

@@ -58,8 +58,8 @@
   {#snippet children(overPlace)}
     <div class="board" data-drag-scrolls data-testid="board">
       {#each lanes as lane (lane.id)}
-        {@const isOther = lane.id === OTHER_VALUES}
-        {@const label = visible(lane.label)}
+        {const isOther = $derived(lane.id === OTHER_VALUES)}
+        {const label = $derived(visible(lane.label))}
         <div
           class={['lane pane-column', { plain: lane.value === undefined, empty: lane.rows.length === 0 }]}
           data-place={isOther ? undefined : lane.id}

@@ -328,8 +328,8 @@
             </div>
           {/each}
         {:else}
-          {@const onMore = (day: string) => void list(day)}
-          {@const onAdd = canAdd ? addOn : undefined}
+          {const onMore = $derived((day: string) => void list(day))}
+          {const onAdd = $derived(canAdd ? addOn : undefined)}
           {#if isWeek}
             <WeekGrid week={days} {today} {bookings} keptKey={moves.lastKey} {overPlace} {cards} {onAdd} {onMore} />
           {:else}

@@ -51,12 +51,14 @@
 {#if rows.length > 0}
   <ul bind:this={list} class={['one-column', { compact: boxes !== undefined }]} aria-label={label} data-cards>
     {#each rendered as row, at (row.key)}
-      {@const { time = '', resource = '', warning = '' } = describe?.(row) ?? {}}
-      {@const rule = table.colourOf(row)}
-      {@const box = boxes?.[at]}
-      {@const isLine = box !== undefined && box.height < 2}
+      {const { time = '', resource = '', warning = '' } = $derived(describe?.(row) ?? {})}
+      {const rule = $derived(table.colourOf(row))}
+      {const box = $derived(boxes?.[at])}
+      {const isLine = $derived(box !== undefined && box.height < 2)}
       <!-- A range of times would leave the title no room. -->
-      {@const isTimeFirst = isLine && box.booking.endTime === '' && box.booking.firstDay === box.booking.lastDay}
+      {const isTimeFirst = $derived(
+        isLine && box.booking.endTime === '' && box.booking.firstDay === box.booking.lastDay,
+      )}
       <li style:--left={box?.left} style:--width={box?.width} style:--top={box?.top} style:--height={box?.height}>
         <a
           class={['one-column', { line: isLine, warned: warning !== '' }]}

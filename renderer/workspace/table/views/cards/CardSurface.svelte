@@ -94,7 +94,7 @@
   <p id={uid} hidden>{keysHint}</p>
   <p class="visually-hidden" role="status" data-testid="card-moved">{moves.announcement}</p>
   {#if drag.dragged !== null}
-    {@const { x, y } = drag.dragged}
+    {const { x, y } = $derived(drag.dragged)}
     <div class="ghost truncate" style:translate="{x}px {y}px" aria-hidden="true" data-testid="card-dragged">
       {draggedRow && table.titleOf(draggedRow)}
     </div>

@@ -48,10 +48,10 @@
     {/if}
   </div>
   {#each columns.slice(1) as column (column.name)}
-    {@const { sum, leftOut } = columnSum(column, rows)}
-    {@const summary = summaryOf(column)}
-    {@const name = t('summaryName', { summary })}
-    {@const text = t('sum', { name, sum, leftOut })}
+    {const { sum, leftOut } = $derived(columnSum(column, rows))}
+    {const summary = $derived(summaryOf(column))}
+    {const name = $derived(t('summaryName', { summary }))}
+    {const text = $derived(t('sum', { name, sum, leftOut }))}
     <div
       class={['sum', { filled: sum !== '' && summary === 'sum' }]}
       role="gridcell"
