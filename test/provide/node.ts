@@ -9,33 +9,34 @@ const ROOT = resolve(import.meta.dirname, '../..');
 const DOWNLOAD_TIMEOUT_MS = 300_000;
 
 /**
- * Downloads the latest Node of a major version from the npm registry into `.cache`, once.
+ * Downloads a Node from the npm registry into `.cache`, once.
  *
+ * @param version An exact version, or a major version for its latest release.
  * @returns the folder to add to `PATH`.
  */
-export async function provideNode(major: number): Promise<string> {
-  const folder = join(ROOT, '.cache', `node-${major}`);
+export async function provideNode(version: string): Promise<string> {
+  const folder = join(ROOT, '.cache', `node-${version}`);
   const bin = join(folder, 'node_modules/.bin');
   await mkdir(join(ROOT, '.cache'), { recursive: true });
   await withLock(`${folder}.lock`, async () => {
-    if (!existsSync(join(bin, 'node'))) await download(major, folder);
+    if (!existsSync(join(bin, 'node'))) await download(version, folder);
   });
   return bin;
 }
 
 /** Installs the per-platform packages of build/node in another version. npm picks the one for this platform. */
-async function download(major: number, folder: string): Promise<void> {
+async function download(version: string, folder: string): Promise<void> {
   const { optionalDependencies } = JSON.parse(readFileSync(join(ROOT, 'build/node/package.json'), 'utf8')) as Record<
     string,
     Record<string, string>
   >;
-  const wanted = Object.fromEntries(Object.keys(optionalDependencies ?? {}).map((name) => [name, String(major)]));
+  const wanted = Object.fromEntries(Object.keys(optionalDependencies ?? {}).map((name) => [name, version]));
   const fresh = `${folder}.new`;
   await rm(fresh, { recursive: true, force: true });
   await mkdir(fresh);
   await writeFile(
     join(fresh, 'package.json'),
-    JSON.stringify({ name: `node-${major}`, version: '1.0.0', optionalDependencies: wanted }),
+    JSON.stringify({ name: `node-${version}`, version: '1.0.0', optionalDependencies: wanted }),
   );
   try {
     await promisify(execFile)('npm', ['install', '--no-audit', '--no-fund'], {
@@ -43,9 +44,9 @@ async function download(major: number, folder: string): Promise<void> {
       timeout: DOWNLOAD_TIMEOUT_MS,
     });
   } catch (error) {
-    throw new Error(`npm could not fetch Node ${major}: ${String(error).slice(0, 300)}`, { cause: error });
+    throw new Error(`npm could not fetch Node ${version}: ${String(error).slice(0, 300)}`, { cause: error });
   }
   if (!existsSync(join(fresh, 'node_modules/.bin/node')))
-    throw new Error(`the npm registry has no Node ${major} for ${process.platform}-${process.arch}`);
+    throw new Error(`the npm registry has no Node ${version} for ${process.platform}-${process.arch}`);
   await rename(fresh, folder);
 }

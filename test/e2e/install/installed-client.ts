@@ -4,10 +4,18 @@ import { execFile } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import type { SearchPage } from '../../../main/contract/index.ts';
 import { connectAssistant } from '../../cluster/api/assistant.ts';
-import { removeDir, startMember, temporaryDir } from '../../cluster/harness/member-harness.ts';
+import {
+  removeDir,
+  soon,
+  startMember,
+  temporaryDir,
+  type RunningMember,
+} from '../../cluster/harness/member-harness.ts';
 import { PATIENCE_MS } from '../../patience.ts';
 import { blocksOf, pageAt, ROOT } from '../../unit/house/documents.ts';
+import { pdfWith, wordWith } from '../../unit/main/exchange/file-text/documents.ts';
 
 const run = promisify(execFile);
 const COMPILERS = ['node_modules/@typescript/native/bin/tsc', 'node_modules/typescript/bin/tsc6'];
@@ -35,7 +43,7 @@ function codeIn(page: string, wanted: string): readonly string[] {
 export async function runsCart(project: string, env: NodeJS.ProcessEnv): Promise<void> {
   const cart = codeIn('README.md', 'js').find((code) => code.includes("from 'ringleaf'")) ?? assert.fail('no cart');
   await writeFile(join(project, 'cart.mjs'), cart);
-  await withMember(project, async (dataDir) => {
+  await withMember(project, env, async ({ dataDir }) => {
     const options = { cwd: project, env: { ...env, RINGLEAF_DATA_DIR: dataDir }, timeout: PATIENCE_MS };
     assert.deepEqual(await run('node', ['cart.mjs'], options), { stdout: "[ 'bread', 'milk', 'tea' ]\n", stderr: '' });
   });
@@ -43,7 +51,7 @@ export async function runsCart(project: string, env: NodeJS.ProcessEnv): Promise
 
 /** Lets the official MCP client start the installed command, write a row and find it again. */
 export async function servesAssistant(project: string, env: NodeJS.ProcessEnv): Promise<void> {
-  await withMember(project, async (dataDir) => {
+  await withMember(project, env, async ({ dataDir }) => {
     const command = [join(project, 'node_modules/.bin/ringleaf'), 'mcp', '--bucket', 'stock', '--write'];
     const assistant = await connectAssistant([...command, '--data-dir', dataDir], env);
     try {
@@ -56,12 +64,32 @@ export async function servesAssistant(project: string, env: NodeJS.ProcessEnv): 
   });
 }
 
-async function withMember(project: string, use: (dataDir: string) => Promise<void>): Promise<void> {
+/** Finds the words of two files, which takes the workers for text extraction and search. */
+export async function readsDocuments(project: string, env: NodeJS.ProcessEnv): Promise<void> {
+  const files = { 'a.pdf': pdfWith(['Check the rope']), 'b.docx': wordWith('<w:p><w:t>Oil the rope</w:t></w:p>') };
+  await withMember(project, env, async (member) => {
+    const headers = { 'content-type': 'application/octet-stream' };
+    for (const [key, body] of Object.entries(files))
+      await member.ask('PUT', `/v1/buckets/files/keys/${key}`, { headers, body });
+    await soon(async () => {
+      const { hits } = (await member.ask('GET', '/v1/search?q=rope')).json() as SearchPage;
+      assert.deepEqual(hits.map(({ snippet }) => snippet).sort(), ['Check the rope', 'Oil the rope']);
+    });
+  });
+}
+
+/** Runs a member on the Node that `env` selects. */
+async function withMember(
+  project: string,
+  env: NodeJS.ProcessEnv,
+  use: (member: RunningMember) => Promise<void>,
+): Promise<void> {
+  const node = (await run('node', ['-p', 'process.execPath'], { env })).stdout.trim();
   const dataDir = await temporaryDir();
   const launcher = join(project, 'node_modules/ringleaf/main/ringleaf.js');
-  const member = await startMember(dataDir, 'shop', ['--create-team', 'Shop', '--partitions', '64'], launcher);
+  const member = await startMember(dataDir, 'shop', ['--create-team', 'Shop', '--partitions', '64'], launcher, [node]);
   try {
-    await use(dataDir);
+    await use(member);
   } finally {
     await member.stop();
     await removeDir(dataDir);

@@ -7,7 +7,7 @@
 import assert from 'node:assert/strict';
 import { execFile, spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join, relative } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -16,10 +16,11 @@ import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { PROJECT_ROOT } from '../../../main/scripts/build.ts';
 import { provideNode } from '../../provide/index.ts';
-import { checksTypes, resolvesFiles, runsCart, servesAssistant } from './installed-client.ts';
+import { checksTypes, readsDocuments, resolvesFiles, runsCart, servesAssistant } from './installed-client.ts';
 
 const run = promisify(execFile);
-const NODES = [20, 22, 24];
+/** The package runs on each of these. The first is the oldest that `engines` admits. */
+const NODES = ['20.11.0', '20', '22', '24'];
 const INSTALL_TIMEOUT_MS = 900_000;
 const PACKAGE_BYTES_MAX = 12_500_000;
 /** Folders that a fresh clone does not have. */
@@ -34,7 +35,8 @@ interface Packed {
 describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, () => {
   const folder = mkdtempSync(join(tmpdir(), 'ringleaf-installing-'));
   const checkout = join(folder, 'My Projects', 'ringleaf');
-  const [oldest = 0] = NODES;
+  /** The build tools declare that they need a late Node 20. */
+  const oldest = '20';
   let packed: Packed;
   let consumer: string;
 
@@ -58,6 +60,16 @@ describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, 
     await teamOfOne(checkout, env);
   });
 
+  test('the checkout drops its fallback Node once the installed Node suffices', async () => {
+    const fallback = join(checkout, 'node_modules/.bin/node');
+    const env = await surroundings('24');
+    await run('npm', ['run', 'prepare'], { cwd: checkout, env });
+    assert.equal(existsSync(fallback), false);
+    await teamOfOne(checkout, env);
+    await run('npm', ['run', 'prepare'], { cwd: checkout, env: await surroundings(oldest) });
+    assert.equal(existsSync(fallback), true);
+  });
+
   test('the package contains only runtime files', async () => {
     const { stdout } = await run('npm', ['pack', '--json', '--ignore-scripts', '--pack-destination', folder], {
       cwd: checkout,
@@ -75,18 +87,29 @@ describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, 
 
   test('the tarball installs and runs on each Node version', async (t) => {
     consumer = await installed('from a file', join(folder, packed.filename));
-    for (const major of NODES)
-      await t.test(`Node ${major}`, async (one) => await withNode(one, major, (env) => teamOfOne(consumer, env)));
+    for (const version of NODES)
+      await t.test(`Node ${version}`, async (one) => await withNode(one, version, (env) => teamOfOne(consumer, env)));
   });
 
   test('the shopping cart of the README keeps all concurrent additions on each Node version', async (t) => {
-    for (const major of NODES)
-      await t.test(`Node ${major}`, async (one) => await withNode(one, major, (env) => runsCart(consumer, env)));
+    for (const version of NODES)
+      await t.test(`Node ${version}`, async (one) => await withNode(one, version, (env) => runsCart(consumer, env)));
   });
 
   test('the installed package serves an assistant on each Node version', async (t) => {
-    for (const major of NODES)
-      await t.test(`Node ${major}`, async (one) => await withNode(one, major, (env) => servesAssistant(consumer, env)));
+    for (const version of NODES)
+      await t.test(
+        `Node ${version}`,
+        async (one) => await withNode(one, version, (env) => servesAssistant(consumer, env)),
+      );
+  });
+
+  test('the installed package searches a PDF and a Word file on each Node version', async (t) => {
+    for (const version of NODES)
+      await t.test(
+        `Node ${version}`,
+        async (one) => await withNode(one, version, (env) => readsDocuments(consumer, env)),
+      );
   });
 
   test('the client has types for a strict project, and hides no file of the package', async () => {
@@ -120,10 +143,14 @@ describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, 
   }
 });
 
-async function withNode(t: TestContext, major: number, work: (env: NodeJS.ProcessEnv) => Promise<void>): Promise<void> {
+async function withNode(
+  t: TestContext,
+  version: string,
+  work: (env: NodeJS.ProcessEnv) => Promise<void>,
+): Promise<void> {
   let env: NodeJS.ProcessEnv;
   try {
-    env = await surroundings(major);
+    env = await surroundings(version);
   } catch (error) {
     t.skip(`not tried: ${String(error)}`);
     return;
@@ -132,14 +159,14 @@ async function withNode(t: TestContext, major: number, work: (env: NodeJS.Proces
 }
 
 /** The environment of a plain shell with this Node version, outside any npm script. */
-async function surroundings(major: number): Promise<NodeJS.ProcessEnv> {
+async function surroundings(version: string): Promise<NodeJS.ProcessEnv> {
   const path = (process.env['PATH'] ?? '').split(delimiter).filter((one) => !one.includes('node_modules'));
   const env = Object.fromEntries(
     Object.entries(process.env).filter(
       ([name]) => !/^(npm_(package|lifecycle)_|INIT_CWD$|NODE_(OPTIONS|TEST_CONTEXT)$)/.test(name),
     ),
   );
-  return { ...env, PATH: [await provideNode(major), ...path].join(delimiter) };
+  return { ...env, PATH: [await provideNode(version), ...path].join(delimiter) };
 }
 
 /** Creates a team, fetches its window, then writes a value and reads it back. */

@@ -7,7 +7,7 @@ import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, posix } from 'node:path';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
 import { PROJECT_ROOT } from '../../../main/scripts/build.ts';
@@ -37,7 +37,17 @@ interface Variant extends Locked {
 
 const lockIn = (folder: string): Lock =>
   (JSON.parse(readFileSync(join(folder, 'package-lock.json'), 'utf8')) as { packages: Lock }).packages;
-const lock = lockIn(PROJECT_ROOT);
+const FALLBACK_NODE = 'build/node';
+/** Both lock files, keyed by paths from the project's root. */
+const lock: Lock = {
+  ...lockIn(PROJECT_ROOT),
+  ...Object.fromEntries(
+    Object.entries(lockIn(join(PROJECT_ROOT, FALLBACK_NODE))).map(([path, one]) => [
+      posix.join(FALLBACK_NODE, path),
+      one,
+    ]),
+  ),
+};
 
 /** Resolves a package as Node does: from the dependent's folder upwards. */
 function locked(name: string, user: string): Locked | undefined {
@@ -68,7 +78,7 @@ function fits({ os = [], cpu = [], libc = ['glibc'] }: Variant, platform: Platfo
 
 test('the lock file has every binary for every platform', () => {
   const found = families();
-  for (const name of ['build/node', 'node_modules/rolldown']) assert.ok(found.has(name), `${name} was looked at`);
+  for (const name of [FALLBACK_NODE, 'node_modules/rolldown']) assert.ok(found.has(name), `${name} was looked at`);
   const lacking = [...found].flatMap(([user, variants]) =>
     PLATFORMS.filter((platform) => !variants.some((one) => fits(one, platform))).map(
       (platform) => `${user}: ${platform}`,
