@@ -3,7 +3,7 @@
   let { isTicked }: { isTicked: boolean } = $props();
 </script>
 
-<svg class:ticked={isTicked} viewBox="0 0 24 24" aria-hidden="true">
+<svg class={{ ticked: isTicked }} viewBox="0 0 24 24" aria-hidden="true">
   <rect x="3" y="3" width="18" height="18" rx="3" />
   <path d="m8 12 3 3 5-6" />
 </svg>
