@@ -37,10 +37,13 @@ export function databaseBytes(dataDir: string): Promise<number> {
 
 /** A folder or file that is missing, or disappears meanwhile, counts as empty. */
 async function bytesIn(dir: string, recursive: boolean): Promise<number> {
-  const entries = await readdir(dir, { withFileTypes: true, recursive }).catch(() => []);
-  const files = entries.filter((entry) => entry.isFile()).map(({ parentPath, name }) => join(parentPath, name));
+  // Node 20.11 lacks `Dirent.parentPath`, so this lists relative paths.
+  const paths = await readdir(dir, { recursive }).catch(() => []);
   return sum(
-    await mapLimit(files, FILES_AT_ONCE, async (file) => (await lstat(file).catch(() => undefined))?.size ?? 0),
+    await mapLimit(paths, FILES_AT_ONCE, async (path) => {
+      const stats = await lstat(join(dir, path)).catch(() => undefined);
+      return stats?.isFile() === true ? stats.size : 0;
+    }),
   );
 }
 
