@@ -4,13 +4,18 @@ import { fileURLToPath } from 'node:url';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig, type Plugin } from 'vite';
 
-/** Replaces Lucide's generic icon component with our faster one. */
+/** Replaces Lucide's generic icon component with our faster one, and drops the metadata that it does not read. */
 const ownIcon: Plugin = {
   name: 'ringleaf-icon',
   enforce: 'pre',
   resolveId(source, importer) {
     if (!source.endsWith('/Icon.svelte') || importer?.includes('/@lucide/svelte/') !== true) return null;
     return fileURLToPath(new URL('renderer/ui/Icon.svelte', import.meta.url));
+  },
+  transform(code, id) {
+    if (!id.includes('/@lucide/svelte/dist/icons/')) return null;
+    const metadata = /"name": "[\w-]+", "size": 24, |, "aliases": \[[^\]]*\]|export const __iconNode = .*/g;
+    return { code: code.replaceAll(metadata, ''), map: null };
   },
 };
 

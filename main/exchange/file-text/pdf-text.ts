@@ -11,11 +11,11 @@ const CMAPS = new URL(
   import.meta.url,
 );
 
-/** Reads the predefined encodings of Chinese, Japanese and Korean fonts. Text needs no font files or image decoders. */
-class BinaryDataFactory {
-  async fetch({ kind, filename }: { readonly kind: string; readonly filename: string }): Promise<Uint8Array> {
-    if (kind !== 'cMapUrl') throw new Error(`${filename} is not a character map.`);
-    return new Uint8Array(await readFile(fileURLToPath(new URL(encodeURIComponent(filename), CMAPS))));
+/** The predefined encodings of Chinese, Japanese and Korean fonts. */
+class CMapReaderFactory {
+  async fetch({ name }: { readonly name: string }): Promise<{ cMapData: Uint8Array; isCompressed: true }> {
+    const file = fileURLToPath(new URL(`${encodeURIComponent(name)}.bcmap`, CMAPS));
+    return { cMapData: new Uint8Array(await readFile(file)), isCompressed: true };
   }
 }
 
@@ -26,7 +26,7 @@ export async function* pdfText(data: Uint8Array): AsyncGenerator<string, void> {
   // Once the parser is loaded, pdf.js runs it in this thread.
   await importPart('pdf.worker');
   const { getDocument } = (await importPart('pdf')) as typeof PdfJs;
-  const fonts = { disableFontFace: true, useSystemFonts: false, useWorkerFetch: false, BinaryDataFactory };
+  const fonts = { disableFontFace: true, useSystemFonts: false, useWorkerFetch: false, CMapReaderFactory };
   const task = getDocument({ data, ...fonts, isEvalSupported: false, useWasm: false, verbosity: 0 });
   try {
     const pdf = await task.promise;

@@ -51,13 +51,13 @@
 {#if rows.length > 0}
   <ul bind:this={list} class={['one-column', { compact: boxes !== undefined }]} aria-label={label} data-cards>
     {#each rendered as row, at (row.key)}
-      {const { time = '', resource = '', warning = '' } = $derived(describe?.(row) ?? {})}
+      {const { time, resource, warning } = $derived(describe?.(row) ?? { time: '', resource: '', warning: '' })}
       {const rule = $derived(table.colourOf(row))}
       {const box = $derived(boxes?.[at])}
       {const isLine = $derived(box !== undefined && box.height < 2)}
       <!-- A range of times would leave the title no room. -->
       {const isTimeFirst = $derived(
-        isLine && box.booking.endTime === '' && box.booking.firstDay === box.booking.lastDay,
+        isLine && box?.booking.endTime === '' && box.booking.firstDay === box.booking.lastDay,
       )}
       <li style:--left={box?.left} style:--width={box?.width} style:--top={box?.top} style:--height={box?.height}>
         <a
