@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 const sources = new URL('./cli/index.ts', import.meta.url);
 
 if (existsSync(sources)) {
-  const { FALLBACK_NODE, REQUIREMENT, runsSources } = await import('./checkout-node.js');
+  const { FALLBACK_NODE, REQUIREMENT, runsSources } = await import('./base/device/checkout-node.js');
   if (runsSources(process)) await import(sources.href);
   // The fallback fails the test too if NODE_OPTIONS disables type stripping, and must not start itself again.
   else if (existsSync(FALLBACK_NODE) && realpathSync(FALLBACK_NODE) !== realpathSync(process.execPath))

@@ -18,7 +18,7 @@ import {
 } from 'node:fs';
 import { delimiter, dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { FALLBACK_NODE, REQUIREMENT, runsSources } from '../checkout-node.js';
+import { FALLBACK_NODE, REQUIREMENT, runsSources } from '../base/device/checkout-node.js';
 
 const IS_WINDOWS = process.platform === 'win32';
 const BIN = dirname(FALLBACK_NODE);

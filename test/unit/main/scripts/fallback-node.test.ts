@@ -24,7 +24,7 @@ interface Facts {
 }
 
 const ROOT = new URL('../../../../', import.meta.url);
-const COPIED = ['main/ringleaf.js', 'main/checkout-node.js', 'main/scripts/fallback-node.js', 'build/node'];
+const COPIED = ['main/ringleaf.js', 'main/base/device/checkout-node.js', 'main/scripts/fallback-node.js', 'build/node'];
 const WITH_SH = { skip: process.platform === 'win32' && 'the stand-ins are shell scripts' };
 const OLD: Facts = { versions: { node: '20.20.2' }, features: {} };
 const RECENT: Facts = { versions: { node: '24.2.0' }, features: { typescript: 'strip' } };
@@ -62,7 +62,7 @@ function makeCheckout(t: TestContext) {
 }
 
 test('the sources need Node 24.2 or newer with type stripping', async () => {
-  const { runsSources } = (await import(new URL('main/checkout-node.js', ROOT).href)) as {
+  const { runsSources } = (await import(new URL('main/base/device/checkout-node.js', ROOT).href)) as {
     runsSources: (node: Facts) => boolean;
   };
   const versions = ['22.18.0', '23.11.0', '24.1.0', '24.2.0', '24.10.0', '25.0.0'];

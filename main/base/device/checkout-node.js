@@ -9,7 +9,7 @@ export const REQUIREMENT = `Node ${MAJOR_MIN}.${MINOR_MIN} or newer with type st
 
 /** Exists only if the installed Node cannot run the sources. npm puts its folder first on the `PATH` of scripts. */
 export const FALLBACK_NODE = fileURLToPath(
-  new URL(`../node_modules/.bin/node${process.platform === 'win32' ? '.exe' : ''}`, import.meta.url),
+  new URL(`../../../node_modules/.bin/node${process.platform === 'win32' ? '.exe' : ''}`, import.meta.url),
 );
 
 /** Tests a Node's `process`. Some distributions build Node without type stripping. */
