@@ -9,6 +9,12 @@ updates:
         patterns: ['*']
         exclude-patterns: [electron]
         update-types: [minor, patch]
+  - package-ecosystem: npm
+    directory: /build/node
+    schedule: { interval: monthly }
+    ignore:
+      - dependency-name: '*'
+        update-types: [version-update:semver-major]
   - package-ecosystem: github-actions
     directory: /
     schedule: { interval: monthly }

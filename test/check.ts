@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { runPool } from './runner/pool.ts';
 import { findFiles, readCache, ROOT, updateCache } from './runner/project.ts';
 
-const CONFIGURATION = ['*.{json,js,ts,yml}', '.*.{json,cjs}', 'build/node/package.json', 'test/lint/**'];
+const CONFIGURATION = ['*.{json,js,ts,yml}', '.*.{json,cjs}', 'build/node/*.json', 'test/lint/**'];
 const ALL_CODE = ['{p2p,storage,main,renderer,test}/**'];
 /** The contract imports types from `p2p`. */
 const WINDOW_CODE = ['{renderer,main/shared,main/contract,p2p}/**'];

@@ -4,6 +4,7 @@ import { join, resolve } from 'node:path';
 import { build as viteBuild, type Plugin } from 'vite';
 import { withLock } from './build-lock.ts';
 import { writeDeclarations } from './declarations.ts';
+import { isEntryPoint } from './entry-point.ts';
 import { packageCollector, writeThirdParty } from './licences.ts';
 import { stripSpaces } from './strip-spaces.ts';
 import { renameWithRetrySync } from '../base/disk/rename.ts';
@@ -245,7 +246,7 @@ export function filesBelow(path: string): readonly string[] {
     .sort();
 }
 
-if (import.meta.main) {
+if (isEntryPoint(import.meta)) {
   const done = await build({ force: process.argv.includes('--force') });
   console.error(done.length === 0 ? 'The build is up to date.' : 'The build is complete.');
 }

@@ -6,6 +6,7 @@ import { CALLS, isCallName } from '../server/api/calls.ts';
 import { allRoutes } from '../server/api/http/routes/index.ts';
 import type { Route } from '../server/api/http/router.ts';
 import type { CallSchemas, ContractSchemas } from '../server/api/openapi/contract.ts';
+import { isEntryPoint } from './entry-point.ts';
 import { withBuckets, withCommands, withRoutes } from './reference.ts';
 import { TypeSchemas } from './type-schemas.ts';
 
@@ -92,5 +93,5 @@ function sorted<Value>(entries: readonly (readonly [string, Value])[]): Record<s
   return Object.fromEntries(entries.toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-if (import.meta.main)
+if (isEntryPoint(import.meta))
   for (const [path, text] of Object.entries(generatedFiles())) writeFileSync(resolve(ROOT, path), text);

@@ -15,6 +15,7 @@ import { build as runBuilder, DIR_TARGET, Platform } from 'electron-builder';
 import { build, PROJECT_ROOT } from './build.ts';
 import { makeDeb } from './deb.ts';
 import { findElectron } from './electron-binary.ts';
+import { isEntryPoint } from './entry-point.ts';
 import { completeMacApp, completeWindowsApp } from './platform-files.ts';
 import { messageOf } from '../shared/message-of.ts';
 
@@ -104,7 +105,7 @@ async function main(): Promise<void> {
     console.log(await makeDeb({ appDir: packed, outDir: dirname(packed), compressed: !values['for-test'] }));
 }
 
-if (import.meta.main) {
+if (isEntryPoint(import.meta)) {
   await main().catch((error: unknown) => {
     console.error(messageOf(error));
     process.exitCode = 1;

@@ -1,7 +1,7 @@
 // Decides which Node runs a checkout. This is plain JavaScript, so that an old Node can parse it.
 import { fileURLToPath } from 'node:url';
 
-/** The scripts use `import.meta.main`, which Node 24.2 added. */
+/** The oldest Node on which the scripts are known to run. */
 const MAJOR_MIN = 24;
 const MINOR_MIN = 2;
 

@@ -117,6 +117,7 @@ describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, 
     await resolvesFiles(consumer, await surroundings(oldest));
   });
 
+  // @needs git
   test('the package installs from a git URL and runs', async () => {
     const git = async (...args: string[]): Promise<unknown> =>
       await run('git', ['-c', 'user.name=Test', '-c', 'user.email=test@localhost', ...args], { cwd: checkout });
