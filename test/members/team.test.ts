@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import type { Params } from '../../main/contract/index.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam } from './virtual-team.ts';
+import { SKIP } from '../systems.ts';
 
 const NOTE = { bucket: 'notes', key: 'plan' };
 const DAY_MS = 86_400_000;
@@ -112,7 +113,8 @@ test('unreadable and newer settings are kept and reported until the user deletes
   assert.equal(ada.member.backend.person, 'Ada');
   for (const name of kept) rmSync(pathOf(name));
   assert.deepEqual(await reported(), []);
-  if (process.platform !== 'win32')
+  await t.test('only the owner can read them', { skip: SKIP.withoutFileModes }, () => {
     for (const name of ['names.json', 'relay.json', 'team.charter', 'activity.json'].map(pathOf))
       assert.equal(statSync(name).mode & 0o777, 0o600, name);
+  });
 });

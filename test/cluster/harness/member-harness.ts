@@ -17,6 +17,10 @@ import { PATIENCE_MS } from '../../patience.ts';
 export const LAUNCHER =
   process.env['TEST_LAUNCHER'] ?? fileURLToPath(new URL('../../../main/ringleaf.js', import.meta.url));
 const LOG_CHARS_MAX = 65_536;
+/** On Windows, `kill('SIGTERM')` ends a process at once. There a member gets the signal when its IPC channel closes. */
+const HAS_SIGNALS = process.platform !== 'win32';
+const SIGTERM_ON_DISCONNECT =
+  "--import=data:text/javascript,process.on('disconnect', () => process.emit('SIGTERM')); process.channel && process.channel.unref();";
 
 export interface Answer {
   readonly status: number;
@@ -135,11 +139,18 @@ function start(
 ): Started {
   const name = args.includes('--name') ? [] : ['--name', machine];
   const fixed = ['--data-dir', dataDir, '--machine', machine, ...name];
-  const [command = '', ...rest] = [...node, launcher, 'start', ...fixed, ...args];
-  const child = spawn(command, rest, { stdio: ['ignore', 'pipe', 'pipe'] });
+  const [command = '', ...rest] = [
+    ...node,
+    ...(HAS_SIGNALS ? [] : [SIGTERM_ON_DISCONNECT]),
+    launcher,
+    'start',
+    ...fixed,
+    ...args,
+  ];
+  const child = spawn(command, rest, { stdio: ['ignore', 'pipe', 'pipe', HAS_SIGNALS ? 'ignore' : 'ipc'] });
   const exited = new Promise<number | null>((resolve) => child.once('exit', resolve));
   let log = '';
-  child.stderr.on('data', (chunk: Buffer) => (log = (log + String(chunk)).slice(-LOG_CHARS_MAX)));
+  child.stderr?.on('data', (chunk: Buffer) => (log = (log + String(chunk)).slice(-LOG_CHARS_MAX)));
   return { child, exited, log: () => log, ready: readyLine(child, () => log) };
 }
 
@@ -152,7 +163,8 @@ function handleOf({ child, exited, log }: Started, ready: Ready, dataDir: string
     teamId: ready.teamId,
     listen: ready.listen,
     async stop() {
-      child.kill('SIGTERM');
+      if (child.connected) child.disconnect();
+      else child.kill('SIGTERM');
       const killer = setTimeout(() => child.kill('SIGKILL'), PATIENCE_MS);
       const code = await exited;
       clearTimeout(killer);

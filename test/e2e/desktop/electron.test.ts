@@ -6,7 +6,15 @@ import { join } from 'node:path';
 import { after, afterEach, before, test } from 'node:test';
 import { build } from '../../../main/scripts/build.ts';
 import type { RunningMember } from '../../cluster/harness/member-harness.ts';
-import { ask, removeDir, soon, startMember, temporaryDir, until } from '../../cluster/harness/member-harness.ts';
+import {
+  ask,
+  removeDir,
+  socketOf,
+  soon,
+  startMember,
+  temporaryDir,
+  until,
+} from '../../cluster/harness/member-harness.ts';
 import { allKept, allSeeAll, type Asked, writeUntilDead } from '../../cluster/harness/team-steps.ts';
 import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
 import { goTo } from '../harness/browser.ts';
@@ -14,6 +22,7 @@ import { type DesktopUnderTest, withDesktop } from './electron-harness.ts';
 import { hostilePdf } from '../harness/hostile-pdf.ts';
 import { assertMerged, makeConflicts, mergeNote, mergeRecord, screenshot, writeNote } from '../harness/story.ts';
 import { describeToken, startAssistant } from '../harness/tokens.ts';
+import { SKIP } from '../../systems.ts';
 
 const WAIT = { timeout: PATIENCE_MS };
 const ENV = { RINGLEAF_NAME: 'Front desk', RINGLEAF_MACHINE: 'desktop', RINGLEAF_NO_DHT: '1' };
@@ -35,7 +44,7 @@ after(() => removeDir(dir));
 
 /** Sends requests to the app's member over its socket file, as the CLI does. */
 function overSocket({ dataDir }: DesktopUnderTest): Asked {
-  return { ask: (method, path, options) => ask(join(dataDir, 'ringleaf.sock'), method, path, options) };
+  return { ask: (method, path, options) => ask(socketOf(dataDir), method, path, options) };
 }
 
 async function startMate(name: string, args: readonly string[]): Promise<RunningMember> {
@@ -58,23 +67,27 @@ async function makeTeam(desktop: DesktopUnderTest, mateName: string): Promise<Ru
 }
 
 // @tier quick
-test('a desktop makes a team, merges conflicts and undoes by menu', TIMEOUT, async () => {
-  await withDesktop({ env: ENV }, async (desktop) => {
-    const { page } = desktop;
-    const mate = await makeTeam(desktop, 'Bench');
-    const here = overSocket(desktop);
-    await writeNote(page);
-    await makeConflicts(here, mate);
-    await page.getByTestId('nav-conflicts-count').filter({ hasText: '2' }).waitFor();
-    await page.getByTestId('nav-conflicts').click();
-    await screenshot(page, 'electron-conflicts');
-    await mergeRecord(page);
-    await screenshot(page, 'electron-merged');
-    await mergeNote(page);
-    await assertMerged([here, mate]);
-    await undoByMenu(desktop);
-  });
-});
+test(
+  'a desktop makes a team, merges conflicts and undoes by menu',
+  { ...TIMEOUT, skip: SKIP.withoutXvfb },
+  async () => {
+    await withDesktop({ env: ENV }, async (desktop) => {
+      const { page } = desktop;
+      const mate = await makeTeam(desktop, 'Bench');
+      const here = overSocket(desktop);
+      await writeNote(page);
+      await makeConflicts(here, mate);
+      await page.getByTestId('nav-conflicts-count').filter({ hasText: '2' }).waitFor();
+      await page.getByTestId('nav-conflicts').click();
+      await screenshot(page, 'electron-conflicts');
+      await mergeRecord(page);
+      await screenshot(page, 'electron-merged');
+      await mergeNote(page);
+      await assertMerged([here, mate]);
+      await undoByMenu(desktop);
+    });
+  },
+);
 
 /** Edit ▸ Undo takes back typing in a note, and elsewhere the last step. */
 async function undoByMenu(desktop: DesktopUnderTest): Promise<void> {

@@ -7,6 +7,8 @@ import { PATIENCE_MS } from '../../patience.ts';
 import { outOfReach, SMALL_SIZES } from './fits.ts';
 
 const SIZE = { width: 1280, height: 800 };
+/** The window follows the browser's language, and the browser follows the system's. */
+const LOCALE = 'en-US';
 
 export interface OpenWindow {
   readonly page: Page;
@@ -16,7 +18,7 @@ export interface OpenWindow {
 }
 
 export async function newContext(browser: Browser): Promise<BrowserContext> {
-  const context = await browser.newContext({ viewport: SIZE });
+  const context = await browser.newContext({ viewport: SIZE, locale: LOCALE });
   context.setDefaultTimeout(PATIENCE_MS);
   // Playwright intercepts file choosers only while it has a listener. A busy page handles keystrokes before that
   // request, so a listener that is added just before them can miss the chooser.
@@ -33,7 +35,12 @@ function withoutHttps(): void {
 
 /** Emulates a phone: a small touch screen without secure-context APIs. */
 export async function phoneContext(browser: Browser): Promise<BrowserContext> {
-  const context = await browser.newContext({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+  const context = await browser.newContext({
+    viewport: { width: 390, height: 844 },
+    hasTouch: true,
+    isMobile: true,
+    locale: LOCALE,
+  });
   context.setDefaultTimeout(PATIENCE_MS);
   await context.addInitScript(withoutHttps);
   return context;
@@ -87,7 +94,7 @@ export async function keepNotice(page: Page, words: string): Promise<void> {
 
 /** Runs a palette command using only the keyboard, skipping any matching records listed above it. */
 export async function runCommand(page: Page, words: string): Promise<void> {
-  await page.keyboard.press('Control+k');
+  await page.keyboard.press('ControlOrMeta+k');
   await page.getByTestId('palette-input').fill(words);
   await page.locator('#palette-list[aria-busy=false]').waitFor();
   const command = page

@@ -73,7 +73,7 @@ export async function writeNote(page: Page): Promise<void> {
   await page.getByTestId('new-key-submit').click();
   await page.getByTestId('editor-text').click();
   await page.keyboard.type('Written in the window.');
-  await page.keyboard.press('Control+s');
+  await page.keyboard.press('ControlOrMeta+s');
   await page.locator('[data-testid=saved-state][data-state=safe]').waitFor();
 }
 

@@ -108,7 +108,7 @@ walk('a comment reaches the Inbox of the colleague whom it mentions', async (pag
 walk('a word and a tag each find their note', async (page) => {
   await seedNote('House', 'Bins', 'Our number is KD-5521. #waste');
   await soon(async () => assert.match((await anna().ask('GET', '/v1/search?q=5521')).text, /Bins/));
-  await page.keyboard.press('Control+k');
+  await page.keyboard.press('ControlOrMeta+k');
   await page.getByTestId('palette-input').fill('5521');
   await page.getByTestId('palette-item').filter({ hasText: 'Our number' }).click();
   await page.getByTestId('editor-text').filter({ hasText: 'KD-5521' }).waitFor();

@@ -40,7 +40,7 @@ walk('a cell is typed into, and Ctrl+Z takes that back', async (page) => {
   await click(page, 'cell');
   await page.keyboard.type('12.5\n');
   await assertStored('Prices', 'Pump', { Price: 12.5 });
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await assertStored('Prices', 'Pump', { Price: 20 });
 });
 
@@ -57,7 +57,10 @@ walk('a count changes by its button and by a typed amount', async (page) => {
 walk('the page of a row takes a property and a text, and prints both', async (page) => {
   await seedTable('Machines', [PRICE], { Lathe: { Price: 900 } });
   await goTo(page, '#/keys/Machines/Lathe');
-  await page.locator('[data-testid=column-field][data-field=Price]').getByTestId('field-value').press('Control+a');
+  await page
+    .locator('[data-testid=column-field][data-field=Price]')
+    .getByTestId('field-value')
+    .press('ControlOrMeta+a');
   await page.keyboard.type('950\n');
   await click(page, 'page-text');
   await page.keyboard.type('Oil it');

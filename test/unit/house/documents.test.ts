@@ -1,7 +1,7 @@
 /** Checks that the manual's links resolve and that its lists match the product. */
 import assert from 'node:assert/strict';
 import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join, normalize } from 'node:path';
+import { join, posix } from 'node:path';
 import { test } from 'node:test';
 import { helpOf } from '../../../main/cli/output/help.ts';
 import { blocksOf, pageAt, pages, proseOf, ROOT, type Page } from './documents.ts';
@@ -25,7 +25,7 @@ function linksOf(page: Page): readonly Link[] {
     .filter((target) => !/^[a-z]+:/.test(target))
     .map((target) => {
       const [path = '', heading] = target.split('#');
-      return { from: page.path, to: path === '' ? page.path : normalize(join(dirname(page.path), path)), heading };
+      return { from: page.path, to: path === '' ? page.path : posix.join(posix.dirname(page.path), path), heading };
     });
 }
 

@@ -1,11 +1,12 @@
 /** Loads and parses the pages of the manual for the tests that check them. */
-import { globSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { findFiles } from '../../runner/project.ts';
 
 export const ROOT = join(import.meta.dirname, '../../..');
 
 export interface Page {
-  /** Relative to the project root. */
+  /** Relative to the project root, with forward slashes. */
   readonly path: string;
   readonly text: string;
 }
@@ -16,9 +17,10 @@ export interface Block {
   readonly text: string;
 }
 
-export const pages: readonly Page[] = globSync(['*.md', 'docs/**/*.md', 'test/rules/*.md'], { cwd: ROOT })
-  .sort()
-  .map((path) => ({ path, text: readFileSync(join(ROOT, path), 'utf8') }));
+export const pages: readonly Page[] = findFiles(['*.md', 'docs/**/*.md', 'test/rules/*.md']).map((path) => ({
+  path,
+  text: readFileSync(join(ROOT, path), 'utf8'),
+}));
 
 const FENCED = /^```(\S*)\n([\s\S]*?)^```$/gm;
 

@@ -7,9 +7,9 @@ import { autostartDir, autostartText, isAutostartOn, setAutostart } from '../../
 import { relaunchArgs, launchOf } from '../../../../main/desktop/launch.ts';
 
 test('the folder is that of the XDG specification', () => {
-  assert.equal(autostartDir({}, '/home/ada'), '/home/ada/.config/autostart');
-  assert.equal(autostartDir({ XDG_CONFIG_HOME: '/x' }, '/home/ada'), '/x/autostart');
-  assert.equal(autostartDir({ XDG_CONFIG_HOME: 'relative' }, '/home/ada'), '/home/ada/.config/autostart');
+  assert.equal(autostartDir({}, '/home/ada'), join('/home/ada/.config/autostart'));
+  assert.equal(autostartDir({ XDG_CONFIG_HOME: '/x' }, '/home/ada'), join('/x/autostart'));
+  assert.equal(autostartDir({ XDG_CONFIG_HOME: 'relative' }, '/home/ada'), join('/home/ada/.config/autostart'));
 });
 
 test('the autostart entry escapes and quotes its command', () => {

@@ -8,8 +8,9 @@ import { test } from 'node:test';
 import { CLI_SWITCH, HEADLESS_SWITCHES } from '../../../../main/desktop/cli-mode.ts';
 import { launchOf } from '../../../../main/desktop/launch.ts';
 import { APP_FOLDER, launcherText } from '../../../../main/scripts/deb-files.ts';
+import { SKIP } from '../../../systems.ts';
 
-test('a command runs the command line, whatever options precede it', (t) => {
+test('a command runs the command line, whatever options precede it', { skip: SKIP.withoutShell }, (t) => {
   const root = mkdtempSync(join(tmpdir(), 'ringleaf-launcher-'));
   t.after(() => rmSync(root, { recursive: true }));
   for (const [folder, text] of [

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { cliArgsOf } from '../../../../main/desktop/cli-mode.ts';
 import { completeMacApp, completeWindowsApp } from '../../../../main/scripts/platform-files.ts';
+import { SKIP } from '../../../systems.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'ringleaf platform '));
 after(() => rmSync(folder, { recursive: true }));
@@ -56,7 +57,7 @@ test('the Mac app contains the licences of Electron and Chromium', () => {
   assert.equal(readFileSync(join(resources, 'LICENSES.chromium.html'), 'utf8'), 'Chromium');
 });
 
-test('the Mac command starts the command line through a symbolic link', () => {
+test('the Mac command starts the command line through a symbolic link', { skip: SKIP.withoutShell }, () => {
   const contents = macApp(machO('arm64'));
   writeFileSync(join(contents, 'MacOS/Ringleaf'), '#!/bin/sh\nprintf "%s\\n" "$0" "$@"\n');
   const link = join(folder, 'ringleaf');
@@ -70,7 +71,7 @@ test('the Windows command passes its arguments to the command line', () => {
   assert.deepEqual(cliArgsOf(readFileSync(join(folder, 'bin/ringleaf.cmd'), 'utf8').trim().split(' ')), ['%*']);
 });
 
-test("the Windows command keeps Electron's empty line out of standard output", () => {
+test("the Windows command keeps Electron's empty line out of standard output", { skip: SKIP.withoutShell }, () => {
   completeWindowsApp(folder);
   const app = join(folder, 'app.mjs');
   writeFileSync(

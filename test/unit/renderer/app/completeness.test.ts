@@ -2,7 +2,7 @@
 import '../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, join, sep } from 'node:path';
 import { test } from 'node:test';
 import { TEMPLATES } from '../../../../renderer/content/forms/templates.ts';
 import { commandsOf, type CommandApp } from '../../../../renderer/app/commands.ts';
@@ -18,7 +18,7 @@ const sources = new Map(
   readdirSync(RENDERER, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile() && /\.(ts|svelte)$/.test(entry.name))
     .map((entry) => join(entry.parentPath, entry.name))
-    .map((path) => [path.slice(RENDERER.length + 1), readFileSync(path, 'utf8')] as const),
+    .map((path) => [path.slice(RENDERER.length + 1).replaceAll(sep, '/'), readFileSync(path, 'utf8')] as const),
 );
 
 /** The help groups that must list the keys a file handles. The longest matching path prefix applies. */

@@ -6,6 +6,7 @@ import { test, type TestContext } from 'node:test';
 import { writeDurably } from '../../../../../main/base/disk/durable.ts';
 import { isLitter } from '../../../../../main/shared/litter.ts';
 import { walk } from '../../../../../main/base/disk/walk.ts';
+import { SKIP } from '../../../../systems.ts';
 
 function folderFor(context: TestContext): string {
   const folder = mkdtempSync(join(tmpdir(), 'ringleaf-disk-'));
@@ -23,7 +24,7 @@ test('a walk enters folders, except those that it skips', async (context) => {
   await assert.rejects(walk(join(root, 'gone'), isLitter).next(), { code: 'ENOENT' });
 });
 
-test('a walk follows no link', { skip: 'WINEPREFIX' in process.env && 'Wine cannot create links' }, async (context) => {
+test('a walk follows no link', { skip: SKIP.withoutLinks }, async (context) => {
   const root = folderFor(context);
   // On Windows, a junction needs no privilege.
   symlinkSync(root, join(root, 'loop'), 'junction');

@@ -7,6 +7,7 @@ import * as v from 'valibot';
 import { savedFile, savedRows } from '../../../../../main/base/runtime/saved.ts';
 import { PLAIN_FILES } from '../../../../../main/base/runtime/data-files.ts';
 import { openStore } from '../../../../../storage/index.ts';
+import { SKIP } from '../../../../systems.ts';
 
 const FORMAT = { schema: v.object({ format: v.literal(1), name: v.string() }), version: ['format', 1] } as const;
 const VALUE = { format: 1, name: 'Hall' } as const;
@@ -18,7 +19,10 @@ test('a saved file tells missing, damaged and newer state apart', async (t) => {
   const file = savedFile(PLAIN_FILES, path, FORMAT, { mode: 0o600 });
   assert.deepEqual(await file.read(), { problem: 'missing' });
   await file.write(VALUE);
-  assert.deepEqual([await file.read(), (await stat(path)).mode & 0o777], [{ value: VALUE }, 0o600]);
+  assert.deepEqual(await file.read(), { value: VALUE });
+  await t.test('it has the given mode', { skip: SKIP.withoutFileModes }, async () => {
+    assert.equal((await stat(path)).mode & 0o777, 0o600);
+  });
   for (const [text, problem] of [
     ['{"format":1,"na', 'unreadable'],
     ['{"format":1,"name":7}', 'unreadable'],

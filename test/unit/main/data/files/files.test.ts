@@ -18,7 +18,7 @@ import { parseStartOptions } from '../../../../../main/base/device/options.ts';
 import { PARTS_BUCKET } from '../../../../../p2p/index.ts';
 import { collectorAt } from './collector-at.ts';
 import { partsOf } from './manifests.ts';
-import { ask, LAUNCHER, until, type Answer } from '../../../../cluster/harness/member-harness.ts';
+import { ask, LAUNCHER, socketOf, until, type Answer } from '../../../../cluster/harness/member-harness.ts';
 
 const BYTES = randomBytes(2 * PART_BYTES + 1_000);
 const PARTS = partsOf(BYTES).length;
@@ -68,7 +68,7 @@ async function ringleaf(
 
 type Headers = Readonly<Record<string, string>>;
 const http = (method: string, path: string, headers: Headers = {}, body?: Uint8Array): Promise<Answer> =>
-  ask(join(dir, 'ringleaf.sock'), method, path, { headers, ...(body && { body }) });
+  ask(socketOf(dir), method, path, { headers, ...(body && { body }) });
 const put = (key: string, body: Uint8Array, headers: Headers = {}): Promise<Answer> =>
   http('PUT', `${KEYS}/${key}`, { 'content-type': 'application/pdf', ...headers }, body);
 const engine = () => member.dispatch.engine();
@@ -117,7 +117,7 @@ test('a large body comes back with type, tag and length', async () => {
 
 test('a rejected body of unknown size is drained', async () => {
   const sent = request({
-    socketPath: join(dir, 'ringleaf.sock'),
+    socketPath: socketOf(dir),
     method: 'PUT',
     path: `${KEYS}/refused`,
     headers: { 'content-type': `text/${'x'.repeat(400)}`, 'transfer-encoding': 'chunked' },

@@ -14,6 +14,7 @@ import { ZipNames } from '../../../../../main/exchange/imports/sources/zip-names
 import { tarOf, zipOf } from './archives.ts';
 import { folderWith } from './folders.ts';
 import { PLAIN_FILES } from '../../../../../main/base/runtime/data-files.ts';
+import { SKIP } from '../../../../systems.ts';
 
 async function read(t: TestContext, paths: readonly string[], dataDir = folderWith(t)) {
   const scratch = new Scratch(PLAIN_FILES, folderWith(t));
@@ -27,19 +28,25 @@ async function read(t: TestContext, paths: readonly string[], dataDir = folderWi
 const readFile = (t: TestContext, bytes: Buffer, name = 'a.zip') =>
   read(t, [join(folderWith(t, { [name]: bytes }), name)]);
 
-test('the paths below a folder are its files, without litter and links', async (t) => {
+test('the paths below a folder are its files, without litter', async (t) => {
   const files = { 'a/b.md': 'b', 'Cafe\u0301.md': 'c', 'x.zip': 'kept', '.DS_Store': '', '.obsidian/app.json': '{}' };
   const folder = folderWith(t, files);
   const dataDir = join(folder, 'data');
   mkdirSync(dataDir);
   writeFileSync(join(dataDir, 'identity.key'), 'secret');
-  symlinkSync(join(folder, 'a'), join(folder, 'link'));
   assert.deepEqual(await read(t, [folder], dataDir), {
     files: { 'Café.md': 'c', 'a/b.md': 'b', 'x.zip': 'kept' },
-    leftOut: ['link link', 'system .DS_Store', 'system .obsidian', 'system data'],
+    leftOut: ['system .DS_Store', 'system .obsidian', 'system data'],
   });
   assert.deepEqual(Object.keys((await read(t, [join(folder, 'a'), join(folder, 'x.zip')])).files), ['a/b.md', 'x.zip']);
   await assert.rejects(read(t, [join(folder, 'absent')]), { code: 'BAD_REQUEST', message: /absent cannot be read/ });
+});
+
+test('a link below a folder is left out', { skip: SKIP.withoutLinks }, async (t) => {
+  const folder = folderWith(t, { 'a/b.md': 'b' });
+  // On Windows, a junction needs no privilege.
+  symlinkSync(join(folder, 'a'), join(folder, 'link'), 'junction');
+  assert.deepEqual(await read(t, [folder]), { files: { 'a/b.md': 'b' }, leftOut: ['link link'] });
 });
 
 test('the names of a zip archive are decoded, normalized and made distinct', async (t) => {

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { LAUNCHER } from '../../../../cluster/harness/member-harness.ts';
+import { SKIP } from '../../../../systems.ts';
 
 const MODULE = new URL('../../../../../main/server/member/compile-cache.ts', import.meta.url).href;
 const env = { ...process.env, NODE_COMPILE_CACHE: undefined };
@@ -24,7 +25,7 @@ test('start caches its code in the data folder', (t) => {
   assert.ok(readdirSync(join(dir, 'compiled'), { recursive: true }).length > 1);
 });
 
-test('a missing, blocked, shared or foreign folder gets no cache', { skip: process.platform === 'win32' }, (t) => {
+test('a missing, blocked, shared or foreign folder gets no cache', { skip: SKIP.withoutFileModes }, (t) => {
   const [own, blocked, shared] = [folder(t), folder(t), folder(t)];
   writeFileSync(join(blocked, 'compiled'), '');
   chmodSync(shared, 0o770);

@@ -1,0 +1,12 @@
+/** Values for the `skip` option of tests that cannot run on every system. All of them are `false` on Linux. */
+const isWindows = process.platform === 'win32';
+const isWine = isWindows && 'WINEPREFIX' in process.env;
+
+export const SKIP = {
+  withoutFileModes: isWindows && 'needs POSIX file modes',
+  withoutShell: isWindows && 'needs a POSIX shell',
+  withoutFolderSync: isWindows && 'needs fsync on a folder',
+  withoutLinks: isWine && 'needs links, which Wine cannot create',
+  withoutSecondLoopback: process.platform === 'darwin' && 'needs the address 127.0.0.2',
+  withoutXvfb: process.platform !== 'linux' && 'needs Xvfb and /proc',
+} as const;
