@@ -1,6 +1,6 @@
 /** Values for the `skip` option of tests that cannot run on every system. All of them are `false` on Linux. */
 const isWindows = process.platform === 'win32';
-const isWine = isWindows && 'WINEPREFIX' in process.env;
+export const isWine = isWindows && 'WINEPREFIX' in process.env;
 
 export const SKIP = {
   withoutFileModes: isWindows && 'needs POSIX file modes',

@@ -13,6 +13,7 @@ import { CONCURRENCY, FOLDERS } from '../runner/plan.ts';
 import { runPool } from '../runner/pool.ts';
 import { runFile, runGroup } from '../runner/run-file.ts';
 import { declarationsOf, findTests, selectTier } from '../runner/selection.ts';
+import { isWine } from '../systems.ts';
 
 const EVERY_TIER = [
   'contract',
@@ -26,6 +27,9 @@ const EVERY_TIER = [
 
 /** An interruption loses the results of the running groups, so a run with a journal splits its groups. */
 const JOURNAL_GROUP_FILES_MAX = 16;
+
+/** These load Vite's native module, of which a checkout on Linux has no Windows build. */
+const NOT_UNDER_WINE = ['test/unit/main/scripts/strip-spaces.test.ts'];
 
 interface Result {
   readonly files: readonly string[];
@@ -44,7 +48,9 @@ const results = saved
   .filter(Boolean)
   .map((line) => JSON.parse(line) as Result);
 const finished = new Set(results.flatMap(({ files }) => files));
-const tests = findTests(positionals).filter((file) => !file.startsWith('test/e2e/') && !finished.has(file));
+const named = findTests(positionals).filter((file) => !file.startsWith('test/e2e/'));
+const leftOut = named.filter((file) => isWine && NOT_UNDER_WINE.includes(file));
+const tests = named.filter((file) => !leftOut.includes(file) && !finished.has(file));
 const { parts } = selectTier(tests, 'quick', [...positionals, ...findTests(EVERY_TIER)]);
 
 function isSerial(file: string): boolean {
@@ -91,6 +97,7 @@ for (const file of [...parts.keys()].filter(isSerial)) await run([file]);
 const broken = results.flatMap((result) => result.broken);
 const total = (kind: 'passed' | 'failed' | 'skipped'): number => results.reduce((sum, result) => sum + result[kind], 0);
 const fileCount = results.flatMap(({ files }) => files).length;
+for (const file of leftOut) console.log(`Left out under Wine: ${file}`);
 for (const file of broken) console.log(`✖ ${file}`);
 console.log(
   `\n${process.platform}, ${fileCount} files: ${total('passed')} passed, ${total('failed')} failed, ${total('skipped')} skipped`,

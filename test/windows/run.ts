@@ -1,6 +1,6 @@
 /**
- * Runs a team of a Windows and a Linux member, and the portable tests with Node for Windows under Wine. Arguments limit
- * the run to folders or files.
+ * Runs a team of a Windows and a Linux member, and the tests of `portable.ts` with Node for Windows under Wine.
+ * Arguments limit the run to folders or files.
  *
  *     npm run test:windows [-- test/unit/storage]
  */
@@ -47,7 +47,7 @@ async function enterNamespaces(): Promise<boolean> {
     WINEDLLOVERRIDES: 'mscoree,mshtml,winemenubuilder.exe=',
   };
   try {
-    await build({ only: ['main'] });
+    await build();
     mkdirSync(env.WINEPREFIX, { recursive: true });
     const self = [process.execPath, import.meta.filename, '--inside', ...positionals];
     return await withLock(`${env.WINEPREFIX}.lock`, () => succeeds([unshare, ...NAMESPACES, ...INIT, ...self], env));

@@ -13,4 +13,11 @@ for (const name of ['stat', 'lstat']) {
   fs[`${name}Sync`] = (...args) => withoutCreationTime(sync(...args));
   fs.promises[name] = (...args) => promised(...args).then(withoutCreationTime);
 }
+
+// Wine stores an alternate data stream as a visible file. Refuse the Mark of the Web, as FAT does.
+const { writeFile } = fs.promises;
+fs.promises.writeFile = (path, ...rest) =>
+  String(path).endsWith(':Zone.Identifier')
+    ? Promise.reject(new Error('Wine has no streams'))
+    : writeFile(path, ...rest);
 syncBuiltinESMExports();
