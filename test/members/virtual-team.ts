@@ -9,7 +9,7 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { cpSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import type { TestContext } from 'node:test';
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { generateKeyPairFromSeed, privateKeyToProtobuf } from '@libp2p/crypto/keys';
@@ -346,8 +346,9 @@ export class Device {
     this.#isCrashing = true;
     void this.#store?.close();
     this.#team.network.unplug(this.name);
-    // A rename that is under way may take a file away during the copy.
-    cpSync(this.dataDir, copy, { recursive: true, preserveTimestamps: true, filter: (path) => !path.endsWith('.tmp') });
+    // A rename that is under way may take a file away during the copy. Windows cannot read a held `LOCK`.
+    const filter = (path: string): boolean => !path.endsWith('.tmp') && basename(path) !== 'LOCK';
+    cpSync(this.dataDir, copy, { recursive: true, preserveTimestamps: true, filter });
     await this.stop();
     rmSync(this.dataDir, { recursive: true });
     renameSync(copy, this.dataDir);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { test } from 'node:test';
 import { autostartDir, autostartText, isAutostartOn, setAutostart } from '../../../../main/desktop/autostart.ts';
 import { relaunchArgs, launchOf } from '../../../../main/desktop/launch.ts';
@@ -47,7 +47,7 @@ test('a start at login is hidden, on any data folder', () => {
   assert.equal(launchOf(['ringleaf', '--hidden'], surroundings).hidden, true);
   assert.equal(launchOf(['ringleaf', 'ringleaf://join/a', '--hidden'], surroundings).hidden, false);
   assert.deepEqual(launchOf(['ringleaf'], surroundings).dataDirArgs, []);
-  assert.deepEqual(launchOf(['ringleaf', '--data-dir', '/d'], surroundings).dataDirArgs, ['--data-dir', '/d']);
+  assert.deepEqual(launchOf(['ringleaf', '--data-dir', '/d'], surroundings).dataDirArgs, ['--data-dir', resolve('/d')]);
 });
 
 test('a relaunch is visible and gets only the new link', () => {

@@ -121,12 +121,12 @@ test('a failed download reports its read error', () => {
 test('the save dialog opens unless the download was blocked', () => {
   assert.deepEqual(given().item.options, {
     title: 'Save x.jsonl',
-    defaultPath: '/home/ada/x.jsonl',
+    defaultPath: join('/home/ada/x.jsonl'),
     filters: [{ name: 'JSON Lines', extensions: ['jsonl'] }],
   });
   assert.deepEqual(given('no extension').item.options, {
     title: 'Save no extension',
-    defaultPath: '/home/ada/no extension',
+    defaultPath: join('/home/ada/no extension'),
     filters: [],
   });
   const { item, told } = given('x.jsonl', { defaultPrevented: true });

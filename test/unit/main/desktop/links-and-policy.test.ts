@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { resolve } from 'node:path';
 import { test } from 'node:test';
 import { contentSecurityPolicy, withNonce } from '../../../../main/server/api/http/csp.ts';
 import { parseDeepLink, welcomeRoute } from '../../../../main/desktop/deep-link.ts';
@@ -57,9 +58,10 @@ test('only known options reach the member, none after a link', () => {
     'evil',
   ];
   const launch = launchOf(argv, { env: {}, appData: '/app' });
-  assert.deepEqual(launch.memberArgs, ['--data-dir', '/d', '--no-mdns', '--zone', 'a']);
-  assert.equal(launchOf([], { env: { RINGLEAF_DATA_DIR: '/e' }, appData: '/app' }).dataDir, '/e');
-  assert.equal(launchOf([], { env: {}, appData: '/app' }).dataDir, '/app/Ringleaf');
+  assert.deepEqual(launch.memberArgs, ['--data-dir', resolve('/d'), '--no-mdns', '--zone', 'a']);
+  assert.equal(launchOf([], { env: { RINGLEAF_DATA_DIR: '/e' }, appData: '/app' }).dataDir, resolve('/e'));
+  const appData = resolve('/app');
+  assert.equal(launchOf([], { env: { LOCALAPPDATA: appData }, appData }).dataDir, resolve('/app/Ringleaf'));
 });
 
 test('the safe mode page escapes its reason', () => {

@@ -1,7 +1,7 @@
 /** The calls that a phone's screens make must be exactly the calls declared with `phone`. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join, posix } from 'node:path';
 import { test } from 'node:test';
 import { isCallName, PHONE_CALL_NAMES } from '../../../../main/server/api/calls.ts';
 
@@ -55,7 +55,8 @@ function sourcesOnPhone(): readonly string[] {
     if (texts.has(file) || ELSEWHERE.test(file) || !/^(renderer|main\/shared)\//.test(file)) continue;
     const text = readFileSync(join(ROOT, file), 'utf8');
     texts.set(file, text);
-    for (const [, fixed, later] of text.matchAll(IMPORTED)) waiting.push(join(dirname(file), fixed ?? later ?? ''));
+    for (const [, fixed, later] of text.matchAll(IMPORTED))
+      waiting.push(posix.join(posix.dirname(file), fixed ?? later ?? ''));
   }
   return [...texts.values()];
 }

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { resolve } from 'node:path';
 import { test } from 'node:test';
 import { parseStartOptions } from '../../../../../main/base/device/options.ts';
 
@@ -50,7 +51,7 @@ test('the command line wins over the environment', () => {
       options.dataDir,
       options.http,
     ],
-    ['argv', 'z', false, true, 2, 2, '/x', { host: '::1', port: 80 }],
+    ['argv', 'z', false, true, 2, 2, resolve('/x'), { host: '::1', port: 80 }],
   );
 });
 

@@ -327,7 +327,7 @@ test('a document is not merged automatically, even if its bytes are text', () =>
 test('a save under another letter case of the name stays with its key', async (t) => {
   const { office, path, save, beside } = await opened(t);
   // On a disk that ignores case, both spellings open the file, and a listing shows only the new one.
-  linkSync(path, beside('budget.xlsx'));
+  if (!existsSync(beside('budget.xlsx'))) linkSync(path, beside('budget.xlsx'));
   const listing = t.mock.method(fs, 'readdir', () => Promise.resolve(['budget.xlsx']));
   syncBuiltinESMExports();
   await save('1').finally(() => {
