@@ -8,5 +8,4 @@ export const SKIP = {
   withoutFolderSync: isWindows && 'needs fsync on a folder',
   withoutLinks: isWine && 'needs links, which Wine cannot create',
   withoutSecondLoopback: process.platform === 'darwin' && 'needs the address 127.0.0.2',
-  withoutXvfb: process.platform !== 'linux' && 'needs Xvfb and /proc',
 } as const;

@@ -15,7 +15,7 @@ export function usesSharedTeam(file: string): boolean {
 }
 
 /** Splits `files` into groups of neighbours. A file that needs its own process forms a group of one. */
-export function groupFiles(files: readonly string[]): readonly (readonly string[])[] {
+export function groupFiles(files: readonly string[], filesMax = GROUP_FILES_MAX): readonly (readonly string[])[] {
   const needsOwnProcess = (file: string): boolean =>
     OWN_PROCESS.some((path) => file.startsWith(path)) || PROCESS_STATE.test(readFileSync(file, 'utf8'));
   const groups = files.filter(needsOwnProcess).map((file) => [file]);
@@ -23,7 +23,7 @@ export function groupFiles(files: readonly string[]): readonly (readonly string[
   for (const file of files.filter((one) => !groups.some(([alone]) => alone === one))) {
     const side = /^test\/(?:unit\/)?[^/]+/.exec(file)?.[0] ?? '';
     const group = bySide.get(side);
-    if (group !== undefined && group.length < GROUP_FILES_MAX) group.push(file);
+    if (group !== undefined && group.length < filesMax) group.push(file);
     else {
       const next = [file];
       bySide.set(side, next);

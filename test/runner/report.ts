@@ -8,6 +8,14 @@ const SLOWEST_LISTED = 10;
 /** Without `--verbose`, an omission names this many files or tests. */
 const NAMES_LISTED = 3;
 
+/** The outcome of one process. */
+export interface Entry {
+  readonly name: string;
+  readonly folder: string;
+  readonly files: readonly string[];
+  readonly result: FileResult;
+}
+
 export interface Ending {
   /** Tests that this machine cannot run. */
   readonly unmet: readonly Omission[];
@@ -36,10 +44,9 @@ export class Report {
     updateCache(TIMINGS_FILE, { [key]: timing });
   }
 
-  /** Reports a process that ran this many files of a folder. */
-  add(name: string, folder: string, files: number, result: FileResult): void {
+  add({ name, folder, files, result }: Entry): void {
     this.#results.set(name, result);
-    this.#finishedFiles += files;
+    this.#finishedFiles += files.length;
     if (result.cpuSeconds !== undefined)
       this.#cpuSecondsByFolder.set(folder, (this.#cpuSecondsByFolder.get(folder) ?? 0) + result.cpuSeconds);
     if (this.#isVerbose || !result.ok) console.log(result.output);

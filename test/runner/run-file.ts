@@ -50,6 +50,8 @@ const ENV = {
   NODE_COMPILE_CACHE: join(CACHE, 'compiled'),
 };
 const SEED = new URL('../seed.ts', import.meta.url).href;
+const IS_AMERICAN = new Intl.NumberFormat().resolvedOptions().locale === 'en-US';
+const DEFAULT_LOCALE = new URL('../default-locale.ts', import.meta.url).href;
 const GROUP_ENTRY = join(import.meta.dirname, 'group-entry.ts');
 /** Simulations allocate many short-lived objects; this saves a tenth of their time. */
 const LARGE_YOUNG_GENERATION = '--max-semi-space-size=64';
@@ -102,6 +104,7 @@ async function run(files: readonly string[], options: FileOptions): Promise<File
     `--test-timeout=${TIMEOUT.timeout}`,
     ...(lowPriority ? [LARGE_YOUNG_GENERATION] : []),
     ...(files.some((file) => readFileSync(file, 'utf8').includes('fast-check')) ? ['--import', SEED] : []),
+    ...(IS_AMERICAN ? [] : ['--import', DEFAULT_LOCALE]),
     ...part.titles.map((title) => `--test-${isOnly ? 'name' : 'skip'}-pattern=^${titlePattern(title)}$`),
     ...files,
   ];

@@ -14,11 +14,12 @@ interface Batch {
   readonly files: readonly string[];
 }
 
-export async function runSelection(selection: Selection, report: Report): Promise<void> {
+/** @param groupFilesMax The most files that share a process. */
+export async function runSelection(selection: Selection, report: Report, groupFilesMax?: number): Promise<void> {
   const run = (batch: Batch): Promise<void> => runBatch(batch, selection, report);
   const queueOf = (isWaiting: boolean) =>
     FOLDERS.filter((folder) => (folder.usesProcesses ?? false) === isWaiting)
-      .flatMap((folder) => batchesOf(folder, selection))
+      .flatMap((folder) => batchesOf(folder, selection, groupFilesMax))
       .values();
   // Folders with real processes mostly wait and the others mostly compute, so the two queues run side by side.
   const waiting = queueOf(true);
@@ -48,7 +49,7 @@ function isSerial(file: string): boolean {
 }
 
 /** Covers the files of the folder, except the `@serial` files. */
-function batchesOf(folder: Folder, selection: Selection): readonly Batch[] {
+function batchesOf(folder: Folder, selection: Selection, groupFilesMax?: number): readonly Batch[] {
   const partOf = (file: string) => selection.parts.get(file) ?? WHOLE;
   const files = filesOf(folder, selection).filter((file) => !isSerial(file));
   // Node filters a suite before its file is imported, so a group can leave out tests but cannot select them.
@@ -61,7 +62,7 @@ function batchesOf(folder: Folder, selection: Selection): readonly Batch[] {
   const secondsOf = (group: readonly string[]): number =>
     group.reduce((sum, file) => sum + estimateTiming(file, partOf(file)).wallSeconds, 0);
   // Longest first, so that no long group runs alone at the end.
-  return [...groupFiles(shared), ...alone.map((file) => [file])]
+  return [...groupFiles(shared, groupFilesMax), ...alone.map((file) => [file])]
     .sort((a, b) => secondsOf(b) - secondsOf(a))
     .map((group) => ({ folder, files: group }));
 }
@@ -74,7 +75,7 @@ async function runBatch({ folder, files }: Batch, { parts }: Selection, report: 
     const result = await runFile(first, { part, lowPriority: folder.lowPriority, needs: needsOf(first, part) });
     const { ok, wallSeconds, cpuSeconds } = result;
     if (ok) report.saveTiming(timingKey(first, part), { wallSeconds, cpuSeconds });
-    report.add(first, folder.name, 1, result);
+    report.add({ name: first, folder: folder.name, files, result });
     return;
   }
   const result = await runGroup(files, folder.lowPriority, (file) => partOf(file).titles);
@@ -82,10 +83,6 @@ async function runBatch({ folder, files }: Batch, { parts }: Selection, report: 
     report.saveTiming(timingKey(file, partOf(file)), { wallSeconds, cpuSeconds: undefined });
   const broken = files.filter((file) => !result.secondsByFile.has(file));
   const group = `${first} and ${files.length - 1} more`;
-  report.add(
-    broken.length === 0 ? group : `${broken.join(', ')}, in the group of ${group}`,
-    folder.name,
-    files.length,
-    result,
-  );
+  const name = broken.length === 0 ? group : `${broken.join(', ')}, in the group of ${group}`;
+  report.add({ name, folder: folder.name, files, result });
 }

@@ -23,7 +23,6 @@ import { type DesktopUnderTest, withDesktop } from './electron-harness.ts';
 import { hostilePdf } from '../harness/hostile-pdf.ts';
 import { assertMerged, makeConflicts, mergeNote, mergeRecord, screenshot, writeNote } from '../harness/story.ts';
 import { describeToken, startAssistant } from '../harness/tokens.ts';
-import { SKIP } from '../../systems.ts';
 
 const WAIT = { timeout: PATIENCE_MS };
 const ENV = { RINGLEAF_NAME: 'Front desk', RINGLEAF_MACHINE: 'desktop', RINGLEAF_NO_DHT: '1' };
@@ -68,27 +67,23 @@ async function makeTeam(desktop: DesktopUnderTest, mateName: string): Promise<Ru
 }
 
 // @tier quick
-test(
-  'a desktop makes a team, merges conflicts and undoes by menu',
-  { ...TIMEOUT, skip: SKIP.withoutXvfb },
-  async () => {
-    await withDesktop({ env: ENV }, async (desktop) => {
-      const { page } = desktop;
-      const mate = await makeTeam(desktop, 'Bench');
-      const here = overSocket(desktop);
-      await writeNote(page);
-      await makeConflicts(here, mate);
-      await page.getByTestId('nav-conflicts-count').filter({ hasText: '2' }).waitFor();
-      await page.getByTestId('nav-conflicts').click();
-      await screenshot(page, 'electron-conflicts');
-      await mergeRecord(page);
-      await screenshot(page, 'electron-merged');
-      await mergeNote(page);
-      await assertMerged([here, mate]);
-      await undoByMenu(desktop);
-    });
-  },
-);
+test('a desktop makes a team, merges conflicts and undoes by menu', TIMEOUT, async () => {
+  await withDesktop({ env: ENV }, async (desktop) => {
+    const { page } = desktop;
+    const mate = await makeTeam(desktop, 'Bench');
+    const here = overSocket(desktop);
+    await writeNote(page);
+    await makeConflicts(here, mate);
+    await page.getByTestId('nav-conflicts-count').filter({ hasText: '2' }).waitFor();
+    await page.getByTestId('nav-conflicts').click();
+    await screenshot(page, 'electron-conflicts');
+    await mergeRecord(page);
+    await screenshot(page, 'electron-merged');
+    await mergeNote(page);
+    await assertMerged([here, mate]);
+    await undoByMenu(desktop);
+  });
+});
 
 /** Edit ▸ Undo takes back typing in a note, and elsewhere the last step. */
 async function undoByMenu(desktop: DesktopUnderTest): Promise<void> {

@@ -39,7 +39,7 @@ function select(tier: Tier, ...missing: readonly Need[]) {
 function summaryOf(t: TestContext, result: FileResult, ending: Partial<Ending>) {
   const log = t.mock.method(console, 'log', () => {});
   const report = new Report(1, false);
-  report.add('sample', 'unit', 1, result);
+  report.add({ name: 'sample', folder: 'unit', files: ['sample'], result });
   const ok = report.summarize({ unmet: [], unselected: [], substitute: undefined, isStrict: false, ...ending });
   log.mock.restore();
   return { ok, text: log.mock.calls.map((call) => call.arguments.join()).join('\n') };

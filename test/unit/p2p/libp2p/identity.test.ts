@@ -6,16 +6,19 @@ import { test } from 'node:test';
 import { DeviceKey } from '../../../../p2p/libp2p/keys/device-key.ts';
 import { type Identity, publicKeyOf } from '../../../../p2p/libp2p/keys/identity.ts';
 import { answering } from './openers.ts';
+import { SKIP } from '../../../systems.ts';
 
 const loadIdentity = async (dir: string): Promise<Identity> => (await DeviceKey.open(dir, answering())).identity;
 
-test('an identity is made once, kept private, and signs verifiably', async () => {
+test('an identity is made once, kept private, and signs verifiably', async (t) => {
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-identity-'));
   const first = await loadIdentity(dir);
   const again = await loadIdentity(dir);
   assert.equal(first.peerId, again.peerId);
   assert.match(first.peerId, /^12D3/);
-  assert.equal((await stat(join(dir, 'identity.key'))).mode & 0o777, 0o600);
+  await t.test('only the owner can read it', { skip: SKIP.withoutFileModes }, async () => {
+    assert.equal((await stat(join(dir, 'identity.key'))).mode & 0o777, 0o600);
+  });
   assert.deepEqual(await readdir(dir), ['identity.key']);
   const said = new Uint8Array([1, 2, 3]);
   const signature = first.signer.sign(said);

@@ -18,6 +18,7 @@ import { PROOF_MAX_BYTES, teamSecret } from '../../../../p2p/libp2p/connections/
 import { PATIENCE_MS, TIMEOUT } from '../../../patience.ts';
 import { fakeGate, introduce, isConnected, newIdentity, startPeer, teamOf, until } from './harness.ts';
 import { openRawLane, rawLane } from './raw-lane.ts';
+import { SKIP } from '../../../systems.ts';
 
 const ADMISSION_TIMEOUT_MS = 1_500;
 const limits = { admissionTimeoutMs: ADMISSION_TIMEOUT_MS, strangersMax: 3 };
@@ -223,32 +224,36 @@ test('SC-5 one key running twice is refused, with the reason', TIMEOUT, async ()
   await Promise.all([host.host.stop(), one.host.stop(), two.host.stop()]);
 });
 
-test('SC-4 a stranger who holds silent sockets keeps no member out', TIMEOUT, async () => {
-  const members = new Set<string>();
-  const host = await startPeer(members);
-  const port = Number(/tcp\/(\d+)/.exec(host.host.addresses()[0] ?? '')?.[1]);
-  const sockets = new Set<Socket>();
-  let isOver = false;
-  const hold = (): void => {
-    if (isOver) return;
-    const socket = connect({ host: '127.0.0.1', port, localAddress: '127.0.0.2' });
-    sockets.add(socket);
-    socket.on('error', () => undefined);
-    socket.on('close', () => {
-      sockets.delete(socket);
-      setTimeout(hold, 100);
-    });
-  };
-  for (let at = 0; at < INBOUND_PENDING_MAX + 16; at += 1) hold();
-  try {
-    await until(() => sockets.size >= INBOUND_PENDING_MAX, 'they are held');
-    await delay(300);
-    const friend = await startPeer(members);
-    members.add(host.id).add(friend.id);
-    introduce(friend, host);
-    await until(() => isConnected(host, friend.id), 'the member is in');
-  } finally {
-    isOver = true;
-    for (const socket of sockets) socket.destroy();
-  }
-});
+test(
+  'SC-4 a stranger who holds silent sockets keeps no member out',
+  { ...TIMEOUT, skip: SKIP.withoutSecondLoopback },
+  async () => {
+    const members = new Set<string>();
+    const host = await startPeer(members);
+    const port = Number(/tcp\/(\d+)/.exec(host.host.addresses()[0] ?? '')?.[1]);
+    const sockets = new Set<Socket>();
+    let isOver = false;
+    const hold = (): void => {
+      if (isOver) return;
+      const socket = connect({ host: '127.0.0.1', port, localAddress: '127.0.0.2' });
+      sockets.add(socket);
+      socket.on('error', () => undefined);
+      socket.on('close', () => {
+        sockets.delete(socket);
+        setTimeout(hold, 100);
+      });
+    };
+    for (let at = 0; at < INBOUND_PENDING_MAX + 16; at += 1) hold();
+    try {
+      await until(() => sockets.size >= INBOUND_PENDING_MAX, 'they are held');
+      await delay(300);
+      const friend = await startPeer(members);
+      members.add(host.id).add(friend.id);
+      introduce(friend, host);
+      await until(() => isConnected(host, friend.id), 'the member is in');
+    } finally {
+      isOver = true;
+      for (const socket of sockets) socket.destroy();
+    }
+  },
+);
