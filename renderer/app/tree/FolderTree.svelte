@@ -29,10 +29,13 @@
   const favouriteTitle = (name: KeyName): string => rowTitles(name) ?? visibleTitle(titleOf(name));
   const tree = new Tree(app, tables, favourites, favouriteTitle);
 
+  // This component loads late, so the drawer may be open before the effect first runs.
+  let isMounted = false;
   /** The drawer gives way to the screen or dialog that a row's menu opens. */
   $effect(() => {
     void [isCompact, app.router.route, app.overlays.open, app.overlays.restore, app.moves.dialog];
-    onClose();
+    if (isMounted) onClose();
+    isMounted = true;
   });
   $effect(() =>
     app.actions.offer(

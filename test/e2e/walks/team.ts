@@ -1,5 +1,6 @@
 /** Walks through devices, people and access. Each walk leaves Anna and Ben running and able to write. */
 import assert from 'node:assert/strict';
+import type { Route } from 'playwright-core';
 import { samePlace, soon } from '../../cluster/harness/member-harness.ts';
 import { allSeeAll } from '../../cluster/harness/team-steps.ts';
 import { pathOf, writeInTurn } from '../harness/apart.ts';
@@ -34,8 +35,11 @@ walk('a phone ticks a checklist until its access is taken back', async (page, t)
   const context = await phoneContext(stage.browser);
   t.after(() => context.close());
   const phone = await context.newPage();
-  await phone.goto(await page.getByTestId('phone-address').inputValue());
+  // On a slow link, the tap comes before the tree's script.
+  const treeRequested = new Promise<Route>((resolve) => void phone.route('**/FolderTree-*.js', resolve));
+  await phone.goto(await page.getByTestId('phone-address').inputValue(), { waitUntil: 'commit' });
   await phone.getByTestId('nav-keys').tap();
+  await (await treeRequested).continue();
   await phone.getByTestId('bucket').filter({ hasText: 'Garden' }).tap();
   await phone.getByTestId('key-row').filter({ hasText: 'Shopping' }).tap();
   await phone.getByTestId('item-done').tap();
