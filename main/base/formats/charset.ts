@@ -125,11 +125,13 @@ export function essenceOf(contentType: string): string {
 
 function decoded(bytes: Uint8Array, charset: string, isGuess: boolean): TextReading | undefined {
   try {
-    const decoder = charset === 'utf-8' ? UTF8 : new TextDecoder(charset, { fatal: true });
-    if (charset !== 'utf-8' && CONTROL.test(new TextDecoder(charset).decode(bytes.subarray(0, LOOKED_AT_BYTES))))
-      return undefined;
-    const value = decoder.decode(bytes);
-    return charset !== 'utf-8' && CONTROL.test(value) ? undefined : { value, charset, isGuess };
+    if (charset === 'utf-8') return { value: UTF8.decode(bytes), charset, isGuess };
+    // Without `stream`, many releases of Node 20 to 24 decode Windows-1252 as Latin-1, which lacks € and curly quotes.
+    const decoder = new TextDecoder(charset, { fatal: true });
+    const start = decoder.decode(bytes.subarray(0, LOOKED_AT_BYTES), { stream: true });
+    if (CONTROL.test(start)) return undefined;
+    const rest = decoder.decode(bytes.subarray(LOOKED_AT_BYTES), { stream: true }) + decoder.decode();
+    return CONTROL.test(rest) ? undefined : { value: start + rest, charset, isGuess };
   } catch {
     return undefined;
   }

@@ -4,7 +4,7 @@ import type { Duplex } from 'node:stream';
 import type { Socket } from 'node:net';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { Certificate } from '../tls/certificate.ts';
-import { createServer, loadHttps } from './node-http.ts';
+import { createServer, loadHttps, ONLY_WEBSOCKET_UPGRADES } from './node-http.ts';
 import { sendError } from './exchange.ts';
 
 export interface Listener {
@@ -48,8 +48,7 @@ export async function openListener(init: ListenerInit): Promise<Listener> {
   const options: ServerOptions = {
     maxHeaderSize: init.headerBytesMax,
     headersTimeout: HEADERS_TIMEOUT_MS,
-    // Java's client sends an HTTP/2 upgrade header with its first request, which must still be served normally.
-    shouldUpgradeCallback: ({ headers }) => headers.upgrade?.toLowerCase() === 'websocket',
+    ...ONLY_WEBSOCKET_UPGRADES,
   };
   const server = init.certificate === undefined ? createServer(options) : createTlsServer(options, init.certificate);
   server.maxConnections = init.connectionsMax;
