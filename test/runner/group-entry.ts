@@ -23,8 +23,10 @@ const deadline = setTimeout(() => {
 const releaseTeam = holdSharedTeam();
 for (const file of process.argv.slice(2)) {
   void describe(file, async () => void (await import(pathToFileURL(file).href)));
-  // A suite cannot be awaited, but the test that follows it can.
-  await test(END_OF_FILE, () => {
+  // The test after a suite shows when it has ended. On Node 24.2, `test` returns no promise.
+  const ended = Promise.withResolvers<void>();
+  void test(END_OF_FILE, () => {
+    ended.resolve();
     deadline.refresh();
     mock.reset();
     // A method that one test mocks twice is restored to its first mock. The real one is on the prototype.
@@ -34,6 +36,7 @@ for (const file of process.argv.slice(2)) {
       else Object.defineProperty(globalThis, name, descriptor);
     }
   });
+  await ended.promise;
 }
 await releaseTeam();
 deadline.unref();

@@ -43,6 +43,8 @@ const ENV = {
   // Read on import, because the Vite build that precedes the tests sets it in this process.
   NODE_ENV: process.env['NODE_ENV'],
   NODE_TEST_CONTEXT: undefined,
+  // Node 24.2 warns about type stripping on stderr, which some tests compare.
+  ...(process.versions.node.startsWith('24.2.') && { NODE_NO_WARNINGS: '1' }),
   // The default folder of macOS is behind a link, and takes half of the 103 bytes that a socket's path may have.
   ...(process.platform === 'darwin' && { TMPDIR: '/private/tmp' }),
   // A member starts twice as fast from the bundle as from source, and faster still with Node's compile cache.
@@ -83,8 +85,8 @@ export async function runGroup(
   const output = kept.join('\n');
   return {
     ...result,
-    // A file that exits the process must not hide the files after it.
-    ok: result.ok && ended === files.length,
+    // A file that exits the process must not hide the files after it. Node 24.2 exits with 0 if a file cannot load.
+    ok: result.ok && ended === files.length && !/^✖ /m.test(output),
     output,
     passed: Math.max(result.passed - ended, 0),
     secondsByFile: new Map(

@@ -16,13 +16,21 @@ const value = Buffer.alloc(MIB);
 const rows = (mib: number) => Array.from({ length: mib }, (_, at) => ({ key: Buffer.of(1, at), value }));
 
 test('ST-164 a large buffer is flushed once when the load ends, and a small one stays', async (t) => {
-  t.mock.timers.enable({ apis: ['setInterval'] });
+  // The mock timers of Node 24.2 keep an interval that clears itself.
+  const intervals = new Map<object, () => void>();
+  t.mock.method(globalThis, 'setInterval', (run: () => void, ms: number) => {
+    assert.equal(ms, LOAD.intervalMs);
+    const timer = { unref: () => timer };
+    intervals.set(timer, run);
+    return timer;
+  });
+  t.mock.method(globalThis, 'clearInterval', (timer: object) => intervals.delete(timer));
   const flush = t.mock.fn(() => Promise.resolve());
   const buffer = new WriteBuffer({ flush, freeBytes: () => LOAD_FREE_BYTES });
   const flushes: number[] = [];
   for (const mib of [15, 0, 2, 30, 0, 1, 0]) {
     for (const row of rows(mib)) await buffer.add([row]);
-    t.mock.timers.tick(LOAD.intervalMs);
+    for (const run of intervals.values()) run();
     flushes.push(flush.mock.callCount());
   }
   assert.deepEqual(flushes, [0, 0, 0, 0, 1, 1, 1]);
