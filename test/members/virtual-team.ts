@@ -32,6 +32,7 @@ import { inlineSearch } from './inline-threads.ts';
 import { MemoryNetwork } from './memory-network.ts';
 import { MemoryDisks } from './memory-store.ts';
 import { replaceRandomness } from './randomness.ts';
+import { countUnlisted, trackUnlisted } from './unlisted-work.ts';
 
 export interface TeamOptions {
   readonly partitions?: number;
@@ -71,8 +72,6 @@ export class VirtualTeam {
   #waits = 0;
   /** The number of all calls of `run`. */
   #runs = 0;
-  /** Work in the thread pool that Node does not list. */
-  #unlisted = 0;
   #step: Promise<void> | undefined;
   #idle: Promise<void> | undefined;
 
@@ -129,8 +128,8 @@ export class VirtualTeam {
         },
       },
       probeEncryption: async () => ({ state: 'unknown', system: null }),
-      openKey: (...args) => this.#track(openKey(...args)).then((key) => this.#tracking(key)),
-      newIdentity: () => this.#track(newIdentity()),
+      openKey: (...args) => trackUnlisted(openKey(...args)).then((key) => this.#tracking(key)),
+      newIdentity: () => trackUnlisted(newIdentity()),
     };
     return this.#adapt?.(parts, name) ?? parts;
   }
@@ -164,7 +163,7 @@ export class VirtualTeam {
     for (;;) {
       await nextTurn();
       const work = process.getActiveResourcesInfo().filter((name) => WORK.test(name));
-      if (work.length + this.#unlisted === 0) return;
+      if (work.length + countUnlisted() === 0) return;
       if (Date.now() > deadlineMs) assert.fail(`still busy: ${work.join()}`);
       // A thread that starts needs the processor more than this loop does.
       if (work.every((name) => name === 'MessagePort')) await sleep(1);
@@ -232,16 +231,11 @@ export class VirtualTeam {
   #tracking(key: DeviceKey): DeviceKey {
     const real = { ...key };
     return Object.assign<DeviceKey, Partial<DeviceKey>>(key, {
-      protect: (protection) => this.#track(real.protect(protection)),
-      setDataKey: (dataKey) => this.#track(real.setDataKey(dataKey)),
-      retainForArchives: () => this.#track(real.retainForArchives()),
-      close: () => this.#track(real.close()),
+      protect: (protection) => trackUnlisted(real.protect(protection)),
+      setDataKey: (dataKey) => trackUnlisted(real.setDataKey(dataKey)),
+      retainForArchives: () => trackUnlisted(real.retainForArchives()),
+      close: () => trackUnlisted(real.close()),
     });
-  }
-
-  #track<T>(work: Promise<T>): Promise<T> {
-    this.#unlisted += 1;
-    return work.finally(() => (this.#unlisted -= 1));
   }
 }
 

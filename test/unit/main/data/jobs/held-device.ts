@@ -15,6 +15,9 @@ interface Hold {
   readonly released: PromiseWithResolvers<void>;
 }
 
+/** Keeps abandoned jobs reachable. Node 26 throws if it collects a file that such a job has open. */
+const allHolds: Hold[] = [];
+
 export class HeldDevice {
   device!: Device;
   readonly #holds = new Map<string, Hold>();
@@ -30,6 +33,7 @@ export class HeldDevice {
   hold(bucket: string, kind: Hold['kind'], passes: number): Promise<void> {
     const hold: Hold = { kind, passes, reached: Promise.withResolvers(), released: Promise.withResolvers() };
     this.#holds.set(bucket, hold);
+    allHolds.push(hold);
     return hold.reached.promise;
   }
 
