@@ -13,9 +13,11 @@ export function trackUnlisted<T>(work: Promise<T>): Promise<T> {
   return work.finally(() => (pending -= 1));
 }
 
-// Node 26 runs each of these as one native job.
+// Node 26 runs each of these as one native job. Streamed content is exempt, because it may wait for virtual time.
 for (const name of ['readFile', 'writeFile', 'appendFile'] as const) {
   const real = fs.promises[name] as (...args: unknown[]) => Promise<unknown>;
-  Object.assign(fs.promises, { [name]: (...args: unknown[]) => trackUnlisted(real(...args)) });
+  const tracked = (...args: unknown[]): Promise<unknown> =>
+    Symbol.asyncIterator in Object(args[1]) ? real(...args) : trackUnlisted(real(...args));
+  Object.assign(fs.promises, { [name]: tracked });
 }
 syncBuiltinESMExports();
