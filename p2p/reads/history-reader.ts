@@ -39,7 +39,7 @@ import type { Reading } from './get-request.ts';
 import type { Answers, Versions } from './history-gathering.ts';
 import { asksForDots, HistoryGathering, versionsIn } from './history-gathering.ts';
 import { tokenOfReading, readSibling, stateOf } from './read-outcome.ts';
-import { originOf } from '../write-id.ts';
+import { writeKind } from '../write-id.ts';
 
 /** A search for a merge base, with its deadline. */
 interface BaseSearch {
@@ -387,7 +387,7 @@ function mergeOf(
   [only, ...others]: readonly StoredSibling[],
   versions: readonly StoredSibling[],
 ): HistoryOutcome['merge'] {
-  if (only === undefined || others.length > 0 || originOf(only.writeId) !== 'merged') return undefined;
+  if (only === undefined || others.length > 0 || writeKind(only) !== 'merge') return undefined;
   const seen = versions.filter(({ dot }) => covers(only.seen, dot));
   const latest = new Map(
     seen
@@ -418,10 +418,10 @@ function mergeOf(
  * version would seem to revert the others' edits.
  */
 function mergeOfAllCommon(siblings: Round, read: readonly StoredSibling[]): StoredSibling | undefined {
-  if (siblings.some(({ writeId }) => originOf(writeId) === 'apart')) return undefined;
+  if (siblings.some((one) => writeKind(one) === 'apart')) return undefined;
   const isCommon = (seen: CausalContext): boolean =>
     siblings.every((other) => difference(seen, other.seen).upper.size === 0);
-  const merge = siblings.find(({ writeId, seen }) => originOf(writeId) === 'merged' && isCommon(seen));
+  const merge = siblings.find((one) => writeKind(one) === 'merge' && isCommon(one.seen));
   return merge && closestOf(siblings).length === siblings.length
     ? read.find(({ dot }) => sameDot(dot, merge.dot))
     : undefined;

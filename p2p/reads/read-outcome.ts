@@ -11,7 +11,7 @@ import type { TeamState } from '../membership/team-state.ts';
 import { tokenOf } from '../replica/object-summary.ts';
 import type { KeyRef } from '../types.ts';
 import type { Reading } from './get-request.ts';
-import { originOf } from '../write-id.ts';
+import { writeTraits } from '../write-id.ts';
 
 /** @param base The siblings' merge base, if known. */
 export function toReadOutcome(team: TeamState, ref: KeyRef, reading: Reading, base: Base | undefined): ReadOutcome {
@@ -52,7 +52,7 @@ export function tokenOfReading(team: TeamState, ref: KeyRef, { object }: Reading
 
 export function readSibling(sibling: StoredSibling): ReadSibling {
   const { value, contentType, writtenBy, writtenAt, dot, seen, writeId } = sibling;
-  const origin = originOf(writeId);
+  const { origin } = writeTraits(sibling);
   return {
     value,
     contentType,

@@ -5,12 +5,13 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { test, type TestContext } from 'node:test';
+import { createWriteId } from '../../p2p/write-id.ts';
 import type { ImportReport, KeyName } from '../../main/contract/index.ts';
 import { contextOf } from '../../main/base/formats/versions.ts';
 import { marksToDepart, originOf } from '../../main/data/moves/origin.ts';
 import type { ExportLine } from '../../main/exchange/backup/backup-line.ts';
 import { exportLines } from '../../main/exchange/backup/transfer-export.ts';
-import { DEPARTING, originsAt } from '../../main/data/moves/identity.ts';
+import { originsAt } from '../../main/data/moves/identity.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam, VirtualTeam } from './virtual-team.ts';
 
@@ -485,7 +486,7 @@ test('a record that has left a plain bucket for another team is not brought back
   const { shop } = await shopOnMonday(t, 'in a plain bucket');
   const monday = await shop.export();
   const { context } = await shop.device.call('get', nameOf('shop/Saw'));
-  await shop.device.call('delete', { ...nameOf('shop/Saw'), context, writeId: `${DEPARTING}1` });
+  await shop.device.call('delete', { ...nameOf('shop/Saw'), context, writeId: createWriteId('depart', '1') });
   assert.equal((await shop.restore(monday, BRING_BACK)).broughtBack, 0);
 });
 

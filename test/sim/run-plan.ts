@@ -42,7 +42,7 @@ import type { Plan, Step } from './plans/step.ts';
 import type { Tamper } from './mutants/tamper.ts';
 import type { TraceMode } from './world/trace.ts';
 import { demand, Violation } from './checkers/violation.ts';
-import { originOf } from '../../p2p/write-id.ts';
+import { writeKind } from '../../p2p/write-id.ts';
 
 /** Limit on the virtual time from healing until all primaries hold the same bytes and no hint is left. */
 const CONVERGED_WITHIN_MS = 120_000;
@@ -321,7 +321,7 @@ export function runPlan({ options, steps }: Plan, tamper: Tamper = {}, mode: Tra
     hash: sim.trace.hash,
     steps: sim.trace.count,
     writes: history.writes.size,
-    merges: [...history.writes.keys()].filter((id) => originOf(id) === 'merged').length,
+    merges: [...history.writes.keys()].filter((writeId) => writeKind({ writeId }) === 'merge').length,
     reaped: sim.forgotten.size,
     virtualMs: sim.queue.nowMs,
     demanded: progress.demanded,

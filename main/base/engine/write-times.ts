@@ -4,8 +4,6 @@ import { mayBeFileDate } from '../../shared/file-date.ts';
 import { readKeys } from './every-key.ts';
 import type { BulkAccess } from './offline-fallback.ts';
 
-export { IMPORTED } from '../../../p2p/write-id.ts';
-
 /** Replaces the dates of files with the times of their writes. Reads only the keys that may have such a date. */
 export async function withWriteTimes(
   access: BulkAccess,

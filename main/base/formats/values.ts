@@ -2,7 +2,7 @@
 import { isUtf8 } from 'node:buffer';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
 import type { ReadSibling } from '../../../p2p/index.ts';
-import { IMPORTED, SHEET_ROW } from '../../../p2p/write-id.ts';
+import { writeTraits } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Encoding } from '../../contract/index.ts';
 import { isJsonType } from './charset.ts';
@@ -33,7 +33,7 @@ export function jsonOf({ value: bytes, contentType }: Pick<ReadSibling, 'value' 
 
 /** A stored version in the form that the merge code takes. Only text can be merged, so other bytes are omitted. */
 export function mergeVersionOf({ dot, value, contentType, writeId }: ReadSibling): Version {
-  const isImported = writeId.startsWith(IMPORTED) || writeId.startsWith(SHEET_ROW);
+  const { isImported } = writeTraits({ writeId });
   const known = { dot, contentType, deleted: value === undefined, ...(isImported && { isImported }) };
   if (value === undefined) return { ...known, value: null, encoding: 'utf8' };
   return isUtf8(value) ? { ...known, ...encodeValue(value) } : { ...known, value: '', encoding: 'base64' };

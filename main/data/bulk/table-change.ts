@@ -3,6 +3,7 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { contextOfToken, covers, difference, type ReadOutcome, type WriteOutcome } from '../../../p2p/index.ts';
+import { createWriteId } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { FieldPatch, KeyName, Params, RecordChange, RecordMerge } from '../../contract/index.ts';
 import { syncFolder } from '../../base/disk/durable.ts';
@@ -119,7 +120,8 @@ export async function changeRecords(
     if (isRepeated) throw new ApiError('BAD_REQUEST', 'records: each key only once');
     if (await steps.wasWritten(keys, at)) return { isWritten: true };
     const read = await withCounts(batched, name, await keys.read(name));
-    const planned = 'merge' in change ? planMerge(name, read, change, `bulk-${job.id}`) : plan(read, change);
+    const planned =
+      'merge' in change ? planMerge(name, read, change, createWriteId('tableMerge', job.id)) : plan(read, change);
     if ('delete' in change && change.context === undefined) refuseLater(job, planned.write?.read.siblings ?? []);
     const outcome = planned.write && (await steps.write(keys, at, { ...name, ...planned.write }));
     return { ...planned, isWritten: outcome !== undefined, outcome };

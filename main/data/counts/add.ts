@@ -15,7 +15,7 @@ import {
   withoutMarks,
 } from '../../../p2p/index.ts';
 import type { CausalContext, Command, ReadOutcome } from '../../../p2p/index.ts';
-import { APART, WRITE_ID_REUSED } from '../../../p2p/write-id.ts';
+import { createWriteId, WRITE_ID_REUSED } from '../../../p2p/write-id.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
@@ -194,7 +194,7 @@ function putOf({ bucket, key }: KeyName, target: Target, attempts: readonly Atte
     value: Buffer.from(value),
     contentType: version.contentType,
     past: unionOf([past, marks]),
-    writeId: (version.origin === 'apart' ? APART : 'counted-') + id,
+    writeId: createWriteId(version.origin === 'apart' ? 'apart' : 'count', id),
   };
 }
 

@@ -10,6 +10,7 @@
 import * as v from 'valibot';
 import { COUNTS_BUCKET } from '../../../p2p/index.ts';
 import type { ReadOutcome } from '../../../p2p/index.ts';
+import { createWriteId } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { inverseOf, isLine, type Movement, type Movements, movementsOf } from '../../base/formats/movements.ts';
 import { hashOf } from '../../base/formats/versions.ts';
@@ -103,7 +104,7 @@ export async function writeEntry(
     value: Buffer.from(text),
     contentType: 'application/json',
     context: token,
-    writeId: `ledger-${hashOf(text, token)}`,
+    writeId: createWriteId('ledger', hashOf(text, token)),
   });
 }
 

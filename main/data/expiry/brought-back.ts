@@ -1,11 +1,12 @@
 /** Keeps the records that are brought back after their time, and lets an undo find those that expired after its job. */
 import { EMPTY_CONTEXT, isExpiry, type KeyCommand, type Outcome, type ReadSibling, union } from '../../../p2p/index.ts';
+import { writeKind } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
 import type { MovePorts } from '../moves/ports.ts';
 import { isLive } from '../../base/formats/versions.ts';
-import { type Content, REVIVED } from '../moves/writes.ts';
+import { type Content } from '../moves/writes.ts';
 import { timeIn } from './field-time.ts';
 import { keptMarks } from '../moves/expired.ts';
 import { mayHaveRules, readRule } from './rules.ts';
@@ -20,7 +21,7 @@ export function withKeptTimes(engine: Engine): Engine {
   return {
     ...engine,
     execute: (command) =>
-      command.kind === 'put' && command.writeId?.startsWith(REVIVED) === true && mayHaveRules(engine)
+      command.kind === 'put' && writeKind(command) === 'revive' && mayHaveRules(engine)
         ? revive(command)
         : engine.execute(command),
   };

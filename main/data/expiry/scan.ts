@@ -6,6 +6,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
 import { asLastChanged, EXPIRED_TYPE, type IndexEntry, type Store } from '../../../p2p/index.ts';
+import { createWriteId } from '../../../p2p/write-id.ts';
 import type { DeclaredKind, ExpiryCounts, ExpiryPause } from '../../contract/index.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -227,7 +228,7 @@ export class Scan {
       value: undefined,
       contentType: EXPIRED_TYPE,
       context,
-      writeId: `expired-${hashOf(version.dot)}`,
+      writeId: createWriteId('expire', hashOf(version.dot)),
       ...('field' in rule && { past: expiredMarks(version.past, ms) }),
     });
     this.#count(row);

@@ -38,7 +38,7 @@ import { moveKey } from '../moves/move-key.ts';
 import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
 import { originOf } from '../moves/origin.ts';
 import { unusedKey } from '../moves/unused-key.ts';
-import { isDeparture, RELINKED, writeStep } from '../moves/writes.ts';
+import { isDeparture, writeStep } from '../moves/writes.ts';
 import { notesLinkingTo, relinkMoved } from '../links/relink-moved.ts';
 import { type LinkPorts, repairLinks } from './dead-links.ts';
 import type { KnownMoves } from './folder-moves.ts';
@@ -242,7 +242,7 @@ export class Forwarder {
   /** Older releases mark nothing, so their keys may be here on purpose. Later edits inherit this mark. */
   #pin(name: KeyName, version: ReadSibling): Promise<unknown> {
     const past = union(covering([version]), asContext(this.#init.moves.routes.marksAt(name)));
-    return writeStep(this.#ports, name, version, { id: ['pin', version.dot], past, prefix: RELINKED });
+    return writeStep(this.#ports, name, version, { id: ['pin', version.dot], past, kind: 'relink' });
   }
 
   /** A key that has a copy of the same record counts as free. The move there then fails until the copies are joined. */

@@ -1,11 +1,11 @@
 /** Marks what is created under a moved prefix. No clock could tell it from what an absent device had created before. */
 import { COLUMNS_BUCKET, contextOfToken, covers, EMPTY_CONTEXT, union, withoutMarks } from '../../../p2p/index.ts';
 import type { CausalContext, KeyCommand, Outcome } from '../../../p2p/index.ts';
+import { writeTraits } from '../../../p2p/write-id.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { declaresAnything } from '../columns/late-columns.ts';
 import { dotOf, isLive } from '../../base/formats/versions.ts';
 import { arrivalsIn, hasMark, hasOpenDeletion, numberedMark } from '../moves/marks.ts';
-import { FOLLOWED, REVIVED } from '../moves/writes.ts';
 import { asContext, CARRIED, marksIn } from './marks.ts';
 import type { Routes } from './routes.ts';
 
@@ -50,8 +50,8 @@ export async function isCreation(
   put: Pick<Put, 'bucket' | 'key' | 'batch' | 'writeId' | 'past'>,
   seen: CausalContext,
 ): Promise<boolean> {
-  const { bucket, key, batch, writeId = '', past = EMPTY_CONTEXT } = put;
-  if (writeId.startsWith(REVIVED) || writeId.startsWith(FOLLOWED) || hasMark(past, numberedMark())) return false;
+  const { bucket, key, batch, past = EMPTY_CONTEXT } = put;
+  if (!writeTraits(put).mayCreate || hasMark(past, numberedMark())) return false;
   const isArrival = withoutMarks(past).upper.size === 0 && arrivalsIn(past).length > 0;
   if (isArrival) return !Object.values(marksIn(past)).includes(CARRIED);
   if (withoutMarks(seen).upper.size === 0) return true;

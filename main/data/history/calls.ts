@@ -1,12 +1,12 @@
 /** Calls that read earlier versions and restore a bucket to an earlier time. */
 import * as v from 'valibot';
+import { writeKind } from '../../../p2p/write-id.ts';
 import { historyWithin } from '../moves/hidden.ts';
 import { readHistory } from '../moves/reads.ts';
 import type { MovePorts } from '../moves/ports.ts';
 import type { UndeletedKey } from '../../contract/index.ts';
 import type { Forwarder } from '../folder-moves/forwarder.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { RELINKED } from '../moves/writes.ts';
 import { defineCalls, engineOf } from '../../base/engine/call.ts';
 import {
   bucket,
@@ -63,7 +63,7 @@ async function inTheirFolders(
     undeleted.map(async (one, at) => {
       const name = names[at] ?? one;
       const { siblings, context } = await session.moves.keys.read(name);
-      const isRewritten = !isSameKey(name, one) || siblings.every(({ writeId }) => writeId.startsWith(RELINKED));
+      const isRewritten = !isSameKey(name, one) || siblings.every((sibling) => writeKind(sibling) === 'relink');
       return isRewritten ? { ...one, ...name, context } : one;
     }),
   );

@@ -1,6 +1,7 @@
 /** Deletes and undeletes records. Undeleting or restoring a note also undeletes the files that it links to. */
 import { randomUUID } from 'node:crypto';
 import type { HistoryOutcome } from '../../../p2p/index.ts';
+import { createWriteId } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Api, KeyName, Params, ReadResult, Result, Sibling, UndeletedKey } from '../../contract/index.ts';
 import type { Links } from '../links/links.ts';
@@ -10,7 +11,6 @@ import { type Remains, replacedAt } from '../moves/deleted-records.ts';
 import { hashOf } from '../../base/formats/versions.ts';
 import { type MovePorts, movePortsOf } from '../moves/ports.ts';
 import { revive } from '../moves/revive.ts';
-import { REVIVED } from '../moves/writes.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { toHistoryResult, whoIn } from '../../base/engine/outcomes.ts';
 import { encodeValue } from '../../base/formats/values.ts';
@@ -114,7 +114,7 @@ export async function restoreVersion(
   api: RecordsAndLinks,
   { text, ...put }: Params<'restoreVersion'>,
 ): Promise<Result<'restoreVersion'>> {
-  const write = await api.put({ ...put, writeId: REVIVED + hashOf(put.writeId ?? randomUUID()) });
+  const write = await api.put({ ...put, writeId: createWriteId('revive', hashOf(put.writeId ?? randomUUID())) });
   const version = text === undefined ? put : ({ ...put, value: text, encoding: 'utf8' } as const);
   return { write, undeleted: await undeleteAttachments(api, { bucket: put.bucket, key: put.key }, version) };
 }
@@ -146,7 +146,7 @@ async function writeOver(api: Records, name: KeyName, version: Version, current:
   const { value, encoding, contentType } = version;
   const replaced = current.context === '' ? {} : { context: current.context };
   const put = { bucket, key, value: value ?? '', encoding, contentType, ...replaced, fallback: true };
-  const { context, hereOnly } = await api.put({ ...put, writeId: REVIVED + randomUUID() });
+  const { context, hereOnly } = await api.put({ ...put, writeId: createWriteId('revive', randomUUID()) });
   return { bucket, key, context, ...(hereOnly === true && { hereOnly }) };
 }
 

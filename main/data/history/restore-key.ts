@@ -4,10 +4,10 @@
  */
 import { asLastChanged, EMPTY_CONTEXT } from '../../../p2p/index.ts';
 import type { BucketSettings, CausalContext, HistoryOutcome, ReadOutcome } from '../../../p2p/index.ts';
+import { writeKind } from '../../../p2p/write-id.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
 import type { KeyName, RestoreChange } from '../../contract/index.ts';
-import { IMPORTED } from '../../base/engine/write-times.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
@@ -16,7 +16,7 @@ import { locate, originOf, type Trail, trailOf, type TrailVersion } from '../mov
 import { contextOf, isLive } from '../../base/formats/versions.ts';
 import { closingMarks, marksToRestore } from '../moves/write-marks.ts';
 import { isFollowedIn, movePortsOf } from '../moves/ports.ts';
-import { isDeparture, RELINKED } from '../moves/writes.ts';
+import { isDeparture } from '../moves/writes.ts';
 
 /** `skipped`: somebody wrote the key after it was planned. `restored`: the job wrote it before a restart. */
 export type KeyRestored =
@@ -241,7 +241,7 @@ function isOnlyRelinkedSince(
 ): boolean {
   const count = newestFirst.findIndex(({ writtenAt }) => writtenAt <= at);
   const since = newestFirst.slice(0, count);
-  const isRelinked = ({ writeId }: Version): boolean => writeId.startsWith(RELINKED);
+  const isRelinked = (one: Version): boolean => writeKind(one) === 'relink';
   const isMechanical = (version: Version): boolean =>
     isLive(version) && (isRelinked(version) || version.origin === 'moved');
   return count > 0 && count <= historyVersions && since.some(isRelinked) && since.every(isMechanical);
@@ -253,7 +253,7 @@ function lastCopyOf(version: TrailVersion, newestFirst: readonly TrailVersion[])
   const isCopy = (one: TrailVersion): boolean => {
     const change = asLastChanged(one);
     // Two imports can give different contents the same date.
-    if (one.writeId.startsWith(IMPORTED)) return false;
+    if (writeKind(one) === 'import') return false;
     return change !== one && change.writtenAt === writtenAt && change.writtenBy === writtenBy;
   };
   return (

@@ -6,6 +6,7 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { asLastChanged, MOVES_BUCKET } from '../../../p2p/index.ts';
+import { createWriteId } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName, RestoreChange, RestoreReport } from '../../contract/index.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
@@ -29,7 +30,7 @@ import { contains } from '../folder-moves/routes.ts';
 import { contextOf } from '../../base/formats/versions.ts';
 import { movesFrom } from '../moves/identity.ts';
 import { movePortsOf } from '../moves/ports.ts';
-import { isDeparture, REVIVED } from '../moves/writes.ts';
+import { isDeparture } from '../moves/writes.ts';
 import { UndoJournal } from '../undo/journal.ts';
 import { journaling } from '../undo/journaling.ts';
 import { revertJournal, type UndoPorts } from '../undo/revert.ts';
@@ -310,7 +311,7 @@ async function restoreSteps(
     const found = await engine.keyOrder.run(nameOf(step), () =>
       restorer.restore(nameOf(step), at, dryRun, {
         isListedLive: listed?.isLive === true,
-        writeId: `${REVIVED}restore-${job.id}`,
+        writeId: createWriteId('revive', `restore-${job.id}`),
         // A preview may be open for long, and a job may continue days later. Work of that time must stay.
         isPlanned: (now) =>
           shown

@@ -7,7 +7,7 @@ import * as v from 'valibot';
 import { COLUMNS_BUCKET, contextOfToken, covers, EMPTY_CONTEXT, EXPIRED_TYPE } from '../../../p2p/index.ts';
 import { isInternalBucket, union } from '../../../p2p/index.ts';
 import type { KeyCommand, MemberId, Outcome, ReadSibling, Store } from '../../../p2p/index.ts';
-import { APART, MERGED, MOVED } from '../../../p2p/write-id.ts';
+import { writeKind, writeTraits } from '../../../p2p/write-id.ts';
 import type { ColumnSpec, KeyName } from '../../contract/index.ts';
 import { isReader } from '../../base/engine/access.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -26,8 +26,7 @@ import { readLocalSchema } from '../columns/schemas.ts';
 import { noticeCause, type NoticeCause, noticeKey, type StoredNotice } from '../comments/notice-format.ts';
 import { setFlagKey } from '../comments/read-marks.ts';
 import { Registry } from '../ids/registry.ts';
-import { DEPARTING, originOf } from '../moves/identity.ts';
-import { FOLLOWED, RELINKED, REVIVED } from '../moves/writes.ts';
+import { originOf } from '../moves/identity.ts';
 import type { People } from '../people/people.ts';
 import { addedCauses, addresseesOf, isPutBack, namesPerson } from './addressees.ts';
 import { isDerived, overruledVersions } from './overruled.ts';
@@ -54,8 +53,6 @@ const UNSENT = v.object({
 type Unsent = v.InferOutput<typeof UNSENT>;
 type Put = Extract<KeyCommand, { readonly kind: 'put' }>;
 
-/** The prefixes of the ids of writes that only carry existing content. */
-const COPIES = [MERGED, APART, MOVED, FOLLOWED, RELINKED, REVIVED, DEPARTING];
 /** Leaves time to finish the sentence, or to save the other version under a new key. */
 const DELAY_MS = 3_000;
 const REMEMBERED_MAX = 10_000;
@@ -134,18 +131,18 @@ class NoticeSender {
 
   /** Only a write without a context makes a copy. The undo of a merge restores the version and deletes its copy. */
   #noteCopy(put: Put): void {
-    const { value, context = '', writeId = '' } = put;
+    const { value, context = '' } = put;
     if (value === undefined || !this.#sizes.has(value.length)) return;
     const isCopy = context === '' && !this.#conflicts.has(keyId(put));
-    if (!isCopy && !writeId.startsWith(APART)) return;
+    if (!isCopy && writeKind(put) !== 'apart') return;
     const hash = hashOf(value);
     if (this.#copies.has(hash)) this.#copies.set(hash, isCopy ? keyId(put) : undefined);
   }
 
   /** Lets most writes pass without parsing or reading anything. */
   #mayNotify(put: Put): boolean {
-    const { value, contentType, writeId = '' } = put;
-    if (contentType === EXPIRED_TYPE || COPIES.some((prefix) => writeId.startsWith(prefix))) return false;
+    const { value, contentType } = put;
+    if (contentType === EXPIRED_TYPE || !writeTraits(put).notifies) return false;
     if (this.#conflicts.has(keyId(put))) return true;
     if (value === undefined) return false;
     if (languageOf(contentType) !== 'json') return isProse(contentType) && value.includes(AT_SIGN);

@@ -5,7 +5,7 @@
  */
 import * as v from 'valibot';
 import { covers, isInternalBucket, MOVES_BUCKET, type ReadSibling, type Store } from '../../../p2p/index.ts';
-import { APART, IMPORTED, MERGED, MOVED, SHEET_ROW } from '../../../p2p/write-id.ts';
+import { writeKind, writeTraits } from '../../../p2p/write-id.ts';
 import { isReader } from '../../base/engine/access.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
@@ -20,7 +20,6 @@ import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { locate, movesFrom, originOf, trailOf, type TrailVersion } from '../moves/identity.ts';
 import { dotOf, hashOf, hashOfKey, isLive } from '../../base/formats/versions.ts';
 import { isFollowedIn, type MovePorts, movePortsOf } from '../moves/ports.ts';
-import { FOLLOWED, RELINKED, REVIVED } from '../moves/writes.ts';
 import { hasSeen, latestOf } from './link-author.ts';
 import type { Links } from './links.ts';
 import { type LineFilter, relink } from './relink.ts';
@@ -57,10 +56,6 @@ const LINKS_MAX = 20_000;
 /** The move's own job has usually rewritten the link by then. */
 const DELAY_MS = 4_000;
 const QUEUE = { failure: 'A link could not follow its target; it is tried again.', isDetached: true };
-/** Prefixes of the writes that repeat the links of other versions. */
-const COPIES = [MERGED, APART, MOVED, FOLLOWED, REVIVED];
-/** The author of an imported link has not seen the team's records. */
-const UNWATCHED = [...COPIES, IMPORTED, SHEET_ROW];
 const LINK_SIGNS = ['[[', '](', ']:'];
 
 /** Reports the writes that may add links, in buckets that merge automatically. */
@@ -69,10 +64,10 @@ export function withLinkWrites(engine: Engine, listeners: WriteListeners): Engin
   const execute: Engine['execute'] = (command) => {
     const result = engine.execute(command);
     if (command.kind !== 'put' || !isFollowedIn(ports, command.bucket)) return result;
-    const { bucket, key, value, contentType, writeId = '' } = command;
+    const { bucket, key, value, contentType } = command;
     if (value === undefined || isInternalBucket(bucket) || languageOf(contentType) === 'text') return result;
     const bytes = Buffer.from(value.buffer, value.byteOffset, value.length);
-    if (hasPrefix(writeId, UNWATCHED) || !LINK_SIGNS.some((sign) => bytes.includes(sign))) return result;
+    if (!writeTraits(command).watchesLinks || !LINK_SIGNS.some((sign) => bytes.includes(sign))) return result;
     // A write that misses its quorum may be stored too.
     return result.finally(() => listeners.forEach((listener) => listener({ bucket, key, hash: hashOf(value) })));
   };
@@ -147,7 +142,7 @@ class LateLinks {
     };
     const { own, parents = [] } = (await find(true)) ?? (await find(false)) ?? {};
     if (own?.value === undefined) return;
-    const isRewrite = own.writeId.startsWith(RELINKED);
+    const isRewrite = writeKind(own) === 'relink';
     if (isRewrite) this.#changed(hashOfKey(name));
     const scanned = await links.scan(name.bucket, [{ bytes: own.value, contentType: own.contentType }]);
     const [text, before] = [textOf(own), parents.map(textOf)];
@@ -288,13 +283,13 @@ function findRewritten(
   histories: readonly (readonly (ReadSibling & { readonly at: KeyName })[])[],
   siblings: readonly ReadSibling[],
 ): { readonly line: string; readonly link: WrittenTarget } | undefined {
-  if (!histories.flat().some(({ writeId }) => writeId.startsWith(RELINKED))) return undefined;
+  if (!histories.flat().some((one) => writeKind(one) === 'relink')) return undefined;
   const rewrites = new Map<string | undefined, readonly string[]>();
   const foreign = new Set<string>();
   /** The position of the link among the links of each line. */
   const places = new Map<string, number>();
   for (const { version, line, replaced } of histories.flatMap(addedLines))
-    if (version.writeId.startsWith(RELINKED)) rewrites.set(replaced, [...(rewrites.get(replaced) ?? []), line]);
+    if (writeKind(version) === 'relink') rewrites.set(replaced, [...(rewrites.get(replaced) ?? []), line]);
     else if (version.dot !== dot || !isSameKey(version.at, note)) foreign.add(line);
     else if (countOf(link, line) === 1)
       places.set(
@@ -315,7 +310,7 @@ function findRewritten(
 /** The lines that edits and rewrites have added at one key. `replaced` is known if the number of lines is unchanged. */
 function addedLines(versions: readonly (ReadSibling & { readonly at: KeyName })[]) {
   return versions.flatMap((version) => {
-    if (hasPrefix(version.writeId, UNWATCHED)) return [];
+    if (!writeTraits(version).watchesLinks) return [];
     const before = parentsOf(version, versions).map(textOf).flatMap(linesOf);
     const [old, lines] = [new Set(before), linesOf(textOf(version))];
     const aligned = lines.length === before.length ? before : [];
@@ -342,10 +337,10 @@ function ownLines(
   if (own === undefined) return undefined;
   const others = trail.flatMap((one) => {
     const isEarlier = isSameKey(one.at, note) && (one.dot === own.dot || hasSeen(own, one));
-    if (isEarlier || one.otherRecord || hasPrefix(one.writeId, COPIES)) return [];
+    if (isEarlier || one.otherRecord || writeTraits(one).repeatsLinks) return [];
     const before = parentsOf(one, versionsAt(one.at)).map(textOf);
     // An import of an export brings this device's own lines back.
-    const old = new Set([...before, ...(hasPrefix(one.writeId, UNWATCHED) ? [textOf(own)] : [])].flatMap(linesOf));
+    const old = new Set([...before, ...(writeTraits(one).watchesLinks ? [] : [textOf(own)])].flatMap(linesOf));
     return isAdded(link, textOf(one), before) ? linesOf(textOf(one)).filter((line) => !old.has(line)) : [];
   });
   const [written, excluded] = [new Set(linesOf(textOf(own))), new Set(others)];
@@ -378,8 +373,4 @@ function linesOf(text: string): readonly string[] {
 
 function nameOf({ bucket, key }: KeyName): KeyName {
   return { bucket, key };
-}
-
-function hasPrefix(writeId: string, prefixes: readonly string[]): boolean {
-  return prefixes.some((prefix) => writeId.startsWith(prefix));
 }

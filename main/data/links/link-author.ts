@@ -1,12 +1,12 @@
 /** Finds out from a record's history who added one of its links. */
 import { covers, type ReadSibling, withoutMarks } from '../../../p2p/index.ts';
+import { writeTraits } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { exactNamesOf, titleKey } from '../../shared/links/resolve.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { covering, dotOf } from '../../base/formats/versions.ts';
 import type { MovePorts } from '../moves/ports.ts';
 import { trailOf, type TrailVersion } from '../moves/identity.ts';
-import { FOLLOWED, RELINKED } from '../moves/writes.ts';
 import type { Links } from './links.ts';
 
 /**
@@ -45,8 +45,8 @@ export function latestOf<Version extends ReadSibling>(versions: readonly Version
   return versions.filter((one) => !versions.some((other) => hasSeen(other, one)));
 }
 
-function isEdit({ origin, writeId }: ReadSibling): boolean {
-  return origin === undefined && !writeId.startsWith(FOLLOWED) && !writeId.startsWith(RELINKED);
+function isEdit(version: ReadSibling): boolean {
+  return writeTraits(version).authorsLinks;
 }
 
 /** Whether the version has seen a write by another actor that came after all of `ancestors`. */

@@ -3,7 +3,7 @@ import type { KeyName } from '../../contract/index.ts';
 import { relinked, type Rewrite } from '../../shared/links/rewrites.ts';
 import { covering } from '../../base/formats/versions.ts';
 import type { MovePorts } from '../moves/ports.ts';
-import { RELINKED, writeStep } from '../moves/writes.ts';
+import { writeStep } from '../moves/writes.ts';
 
 type Relinked = 'changed' | 'same' | 'skipped';
 /** Selects the lines that may change. */
@@ -43,7 +43,7 @@ async function relinkSiblings(
       ports,
       name,
       { ...sibling, value },
-      { id: [sibling.dot], past: covering([sibling]), prefix: RELINKED },
+      { id: [sibling.dot], past: covering([sibling]), kind: 'relink' },
     );
     results.add('changed');
   }

@@ -23,7 +23,7 @@ import { suffixedFile } from '../../shared/meaning/rows.ts';
 import { covering, isLive } from '../../base/formats/versions.ts';
 import { hasAnyArrived } from '../moves/identity.ts';
 import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
-import { isSame, RELINKED, writeStep } from '../moves/writes.ts';
+import { isSame, writeStep } from '../moves/writes.ts';
 import { editsAddingLink, hasSeen, latestOf } from './link-author.ts';
 import type { Links } from './links.ts';
 import { relink } from './relink.ts';
@@ -132,7 +132,7 @@ async function separate(init: RivalFilesInit, name: KeyName): Promise<boolean> {
   if (!areLinksKnown || !siblings.every((one) => rivals.some(({ last }) => last === one))) return true;
   for (const rival of leaving) if (!(await detach(init, name, rival, sourcesOf(rival)))) return true;
   const id = siblings.map(({ dot }) => dot).toSorted();
-  await writeStep(ports, name, keeper, { id, past: covering(siblings), prefix: RELINKED });
+  await writeStep(ports, name, keeper, { id, past: covering(siblings), kind: 'relink' });
   return true;
 }
 

@@ -12,6 +12,7 @@ import {
   withoutMarks,
   withWrite,
 } from '../../../p2p/index.ts';
+import { isByMember, writeKind } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { type Act, type Fate, fateOf } from './fate.ts';
@@ -22,7 +23,7 @@ import { hasMark, isBirth, isImported } from './marks.ts';
 import { ABANDONED_MS, type Move, readMoves } from './move-log.ts';
 import type { MovePorts } from './ports.ts';
 import type { Relink } from './rewritten-base.ts';
-import { FOLLOWED, isByMember, isSame, RELINKED } from './writes.ts';
+import { isSame } from './writes.ts';
 
 /** Writes at one key. */
 export interface Writes {
@@ -174,7 +175,7 @@ export class Acts {
     return [...this.#sites].flatMap(([id, { values }]) => {
       const since = difference(inValue.get(id) ?? EMPTY_CONTEXT, inBase.get(id) ?? EMPTY_CONTEXT);
       return values.flatMap((after) => {
-        if (!after.writeId.startsWith(RELINKED) || !isByMember(after) || !isIn(since, after)) return [];
+        if (writeKind(after) !== 'relink' || !isByMember(after) || !isIn(since, after)) return [];
         const replaced = withoutGaps(withoutMarks(after.past), values);
         const before = values.find(
           (one) => isIn(after.past, one) && difference(replaced, covering([one])).upper.size === 0,
@@ -317,7 +318,7 @@ export class Acts {
 
   /** The edits that a version adds to the known versions before it: itself, ancestors that are missing, or none. */
   #editsIn({ name, lineage, own }: Site, version: ReadSibling): CausalContext {
-    const { past, dot, origin, writeId } = version;
+    const { past, dot, origin } = version;
     const itself = only(dotOf(dot));
     if (!isByMember(version)) return itself;
     const ancestors = [...own].filter((one) => covers(past, dotOf(one.dot)));
@@ -326,8 +327,8 @@ export class Acts {
       return lineage.arrivalsOf(past).some(({ id }) => this.#moves.has(id)) ? EMPTY_CONTEXT : itself;
     const isRepeated = ancestors.some((one) => isSameChange(one, version));
     const missing = isRepeated ? EMPTY_CONTEXT : withoutMarks(added);
-    if (ancestors.length > 0 && !writeId.startsWith(FOLLOWED) && isImported(added)) return itself;
-    if (!writeId.startsWith(FOLLOWED)) return withoutMarks(past).upper.size === 0 ? itself : missing;
+    if (ancestors.length > 0 && writeKind(version) !== 'follow' && isImported(added)) return itself;
+    if (writeKind(version) !== 'follow') return withoutMarks(past).upper.size === 0 ? itself : missing;
     // A sibling that is written again to replace deletions inherits their marks, but has carried nothing.
     if (hasCarried(added) && !(isRepeated && withoutMarks(added).upper.size > 0)) {
       if (hasCarried(difference(added, unionOf(this.#carried.map(({ mark }) => mark))))) return itself;

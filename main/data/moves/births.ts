@@ -6,6 +6,7 @@ import { randomUUID } from 'node:crypto';
 import { contextOfToken, covers, EMPTY_CONTEXT, isInternalBucket, MOVES_BUCKET } from '../../../p2p/index.ts';
 import { union, withoutMarks } from '../../../p2p/index.ts';
 import type { CausalContext, HistoryOutcome, KeyCommand, Outcome, ReadSibling } from '../../../p2p/index.ts';
+import { writeKind } from '../../../p2p/write-id.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { unlessRefused, unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { isSetUp, setUp } from '../../base/engine/internal-buckets.ts';
@@ -36,7 +37,7 @@ import {
   originOf,
 } from './origin.ts';
 import { splitVersions } from './trail.ts';
-import { isDeparture, REVIVED } from './writes.ts';
+import { isDeparture } from './writes.ts';
 
 type Put = Extract<KeyCommand, { readonly kind: 'put' }>;
 type Executor = Pick<Engine, 'execute' | 'clock' | 'keyOrder' | 'bucketSettings'>;
@@ -149,7 +150,7 @@ async function restoringMarks(
 ): Promise<CausalContext | undefined> {
   const { own, others } = splitVersions(lineage, seen, versions);
   const isSame = (version: ReadSibling): boolean => hasSameValue(version, put);
-  if (put.writeId?.startsWith(REVIVED) === true) {
+  if (put.writeId !== undefined && writeKind(put) === 'revive') {
     const other = own.some(isSame) ? undefined : others.find(isSame);
     const origin = other && (await originOf(ports, put, other));
     return origin === undefined

@@ -1,6 +1,7 @@
 /** Carries a late edit from a note's old key to its new key: merged into the note if possible, else as a sibling. */
 import { covers, isExpiry, union, unionOf } from '../../../p2p/index.ts';
 import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
+import { isByMember } from '../../../p2p/write-id.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { Acts, type VersionAt, writesOf } from './acts.ts';
 import { aligned, counted, type Counted, isSameRecord, marksIn } from './counted.ts';
@@ -13,7 +14,7 @@ import { ancestryOf, baseOf, mergedOf, tracedBase } from './merge-base.ts';
 import type { Move } from './move-log.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
 import { stayOf } from './origin.ts';
-import { DELETED, isByMember, isSame, writeStep } from './writes.ts';
+import { DELETED, isSame, writeStep } from './writes.ts';
 
 interface OldKey {
   /** The key's history, newest first. */

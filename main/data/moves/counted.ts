@@ -7,6 +7,7 @@
  */
 import { covers, difference, EMPTY_CONTEXT, unionOf } from '../../../p2p/index.ts';
 import type { CausalContext, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
+import { isByMember } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import {
   fieldsOf,
@@ -25,7 +26,7 @@ import { homeAfter, lineageOf, partsOf } from './lineage.ts';
 import { deletionsOf, expiryMarksIn, originMark } from './marks.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
 import { lineageSeenBy, originsOf, staysOf } from './origin.ts';
-import { type Content, isByMember } from './writes.ts';
+import { type Content } from './writes.ts';
 
 export interface Counted<V extends Content = ReadSibling> {
   readonly version: V;

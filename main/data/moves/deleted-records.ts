@@ -1,6 +1,7 @@
 /** Finds the deleted records of a key, and their versions at every key that they have had (docs/design/trash.md). */
 import { covers, difference, EMPTY_CONTEXT, intersection, only, unionOf } from '../../../p2p/index.ts';
 import type { CausalContext, EarlierVersion, HistoryOutcome, ReadSibling } from '../../../p2p/index.ts';
+import { isByMember, writeKind } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { groupBy } from '../../shared/group-by.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
@@ -12,7 +13,7 @@ import type { Move } from './move-log.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
 import { marksToDelete, marksToRevive, originsOf, sharesStay, stayOf, staysOf } from './origin.ts';
 import { findMove, splitVersions } from './trail.ts';
-import { isByMember, isDeletion, RELINKED } from './writes.ts';
+import { isDeletion } from './writes.ts';
 
 /** A deleted record's versions at one key. */
 export interface Remains extends KeyName {
@@ -147,7 +148,7 @@ export async function lateCopiesOf(
     (move) => !hasMark(context, departureMark(move)) && move.versions.length > 0 && move.versions.every(isErased),
   );
   const isLateRewrite = ({ writeId, dot, past }: ReadSibling): boolean =>
-    writeId.startsWith(RELINKED) &&
+    writeKind({ writeId }) === 'relink' &&
     !isErased(dot) &&
     staysOf(lineage, past).some((stay) => deletionsOf(context, stay) > deletionsOf(past, stay));
   const late = lateMove?.context ?? [...history.siblings, ...history.versions].find(isLateRewrite)?.past;

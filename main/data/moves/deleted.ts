@@ -10,6 +10,7 @@ import {
   type EarlierVersion,
   type ReadSibling,
 } from '../../../p2p/index.ts';
+import { isByMember, writeKind } from '../../../p2p/write-id.ts';
 import { movementsIn } from '../../base/formats/movements.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
 import type { KeyName } from '../../contract/index.ts';
@@ -45,7 +46,7 @@ import {
   staysOf,
 } from './origin.ts';
 import { unusedKey } from './unused-key.ts';
-import { DELETED, DEPARTED, isByMember, isDeletion, isDeparture, RELINKED, writeStep } from './writes.ts';
+import { DELETED, DEPARTED, isDeletion, isDeparture, writeStep } from './writes.ts';
 
 /**
  * Gives a deleted record a key of its own, where the Trash lists it. Its late edits follow it there.
@@ -272,13 +273,13 @@ async function repeatDeleted(
   value: ReadSibling,
   deleted: CausalContext,
 ): Promise<string> {
-  if (!value.writeId.startsWith(RELINKED)) return '';
+  if (writeKind(value) !== 'relink') return '';
   const { versions } = await ports.keys.history(name);
   const last = versions.find(
     (one) => isLive(one) && covers(deleted, dotOf(one.dot)) && lineage.isSameNote(covering([one]), value.past),
   );
   if (last === undefined || covers(value.past, dotOf(last.dot))) return '';
-  return writeStep(ports, name, last, { id: [value.dot, last.dot], prefix: RELINKED, past: covering([value, last]) });
+  return writeStep(ports, name, last, { id: [value.dot, last.dot], kind: 'relink', past: covering([value, last]) });
 }
 
 /** Whether `deletion` has ended another record than those that have a value at its key, so that it is no conflict. */

@@ -1,5 +1,6 @@
 /** Looks back from a version: at the moves that brought its record, and at the versions that only moves have changed. */
 import { type CausalContext, EMPTY_CONTEXT, type ReadSibling, union } from '../../../p2p/index.ts';
+import { writeTraits } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { folderOf } from '../../shared/links/resolve.ts';
 import { knownLineage, originsOf, staysOf } from './origin.ts';
@@ -8,7 +9,6 @@ import { type Arrival, departureMark } from './marks.ts';
 import { type Move, type MoveLog, readLog } from './move-log.ts';
 import type { MovePorts } from './ports.ts';
 import { trailOf } from './trail.ts';
-import { RELINKED } from './writes.ts';
 
 /** The move of an arrival and its record's earlier moves, newest first, as far as the log has them. */
 export async function movesUpTo(
@@ -33,7 +33,7 @@ export async function beforeRelinking(
   name: KeyName,
   siblings: readonly ReadSibling[],
 ): Promise<readonly ReadSibling[]> {
-  const isEdit = ({ writeId, origin }: ReadSibling): boolean => origin !== 'moved' && !writeId.startsWith(RELINKED);
+  const isEdit = (one: ReadSibling): boolean => !writeTraits(one).changesOnlyLinks;
   if (siblings.length !== 1 || siblings.some(isEdit)) return [];
   const { versions } = await trailOf(ports, name, await ports.keys.history(name), { withLate: false });
   // Older versions are thinned, so an edit may be missing among them.

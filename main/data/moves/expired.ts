@@ -1,6 +1,7 @@
 /** A write that overrules an expiry must meet the expired version, as it would have without the expiry. */
 import { covers, difference, intersection, union, unionOf, withoutMarks } from '../../../p2p/index.ts';
 import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
+import { writeKind } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { aligned, counted, isSameRecord } from './counted.ts';
 import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
@@ -10,7 +11,7 @@ import { EXPIRED, expiryMarksIn, hasMark } from './marks.ts';
 import { latestIn, mergedOf } from './merge-base.ts';
 import { hasDeleted, isDisplaced, marksToKeep, originsOf, staysOf } from './origin.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
-import { type Content, DELETED, REVIVED, writeStep } from './writes.ts';
+import { type Content, DELETED, writeStep } from './writes.ts';
 
 /** The newest of these versions that the expiry had seen. */
 export function expiredBy({ past }: ReadSibling, versions: readonly ReadSibling[]): ReadSibling | undefined {
@@ -112,7 +113,7 @@ const MARKS_MAX = 32;
 export function isBroughtBack({ past, writeId, writtenAt }: ReadSibling, ms: number): boolean {
   if (past.upper.get(EXPIRED) === counterOf(ms) || hasMark(past, keptMarks(ms))) return true;
   // A device with release 0.4, or without the rule, leaves no mark.
-  return writeId.startsWith(REVIVED) && writtenAt > ms;
+  return writeKind({ writeId }) === 'revive' && writtenAt > ms;
 }
 
 /** Every write that has seen the deletion inherits these marks, so the same time does not expire the key again. */

@@ -13,6 +13,7 @@ import {
   type ReadOutcome,
   type ReadSibling,
 } from '../../../p2p/index.ts';
+import { isByMember } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { carry, carryExpired } from './carry.ts';
@@ -33,7 +34,7 @@ import {
 import type { Move } from './move-log.ts';
 import type { MovePorts } from './ports.ts';
 import { isDisplaced, marksToKeep, sharesStay } from './origin.ts';
-import { type Content, DEPARTED, isByMember, isDeletion, isDeparture, writeStep } from './writes.ts';
+import { type Content, DEPARTED, isDeletion, isDeparture, writeStep } from './writes.ts';
 
 export interface Followed {
   /**

@@ -1,5 +1,6 @@
 /** Removes from results what moves reveal about the buckets outside a grant. */
 import { covers, type EarlierVersion, only, type ReadSibling, unionOf } from '../../../p2p/index.ts';
+import { writeKind } from '../../../p2p/write-id.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Grant } from '../../base/engine/grant.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
@@ -14,7 +15,7 @@ import { contextOf, covering, dotOf } from '../../base/formats/versions.ts';
 import { arrivalsIn, departureMark, departuresIn, hasCarried, hasMark, isBirth } from './marks.ts';
 import { type Move, readLog } from './move-log.ts';
 import { type MovePorts, movePortsOf } from './ports.ts';
-import { FOLLOWED, isMovedBy } from './writes.ts';
+import { isMovedBy } from './writes.ts';
 
 type VersionFilter = (version: Pick<Sibling, 'dot'>) => boolean;
 
@@ -116,7 +117,7 @@ async function foreignAncestors(
 /** Whether the version is the ancestor of siblings that moved together, or of a late edit that clashed. */
 function isCopiedBase(version: ReadSibling, move: Move | undefined, own: readonly ReadSibling[]): boolean {
   const { writeId, isFirst, past, origin, dot } = version;
-  if (writeId.startsWith(FOLLOWED)) return isFirst === true && !hasCarried(past);
+  if (writeKind({ writeId }) === 'follow') return isFirst === true && !hasCarried(past);
   if (!hasCarried(past) || move?.versions.length === 1) return false;
   const isSibling = (one: ReadSibling): boolean =>
     move?.versions.some((moved) => isMovedBy(one, [move.id, moved])) === true;

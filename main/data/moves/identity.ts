@@ -3,6 +3,7 @@
  * Callers store origins and contexts, and compare origins, but decode neither.
  */
 import { type CausalContext, EMPTY_CONTEXT, type ReadSibling, withoutMarks } from '../../../p2p/index.ts';
+import { writeKind } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { locate } from './locate.ts';
@@ -18,13 +19,10 @@ export { NO_TRACE, type Sighting, sightingOf } from './sightings.ts';
 export { keepTitle, movedTo, type Trail, trailOf, type TrailVersion } from './trail.ts';
 export { locate, type Located, originOf };
 
-/** Prefix of the write id of a deletion that moves its record to another team. */
-export const DEPARTING = 'departing-';
-
 /** Also recognizes the deletion where it has no marks: below level 2, and in buckets that do not merge automatically. */
 export function hasDeparted(found: Located): boolean {
   if (found.state !== 'deleted') return found.state === 'departed';
-  return found.siblings.some(({ writeId }) => writeId.startsWith(DEPARTING));
+  return found.siblings.some((one) => writeKind(one) === 'depart');
 }
 
 /** The origins of the key's live records, sorted. */

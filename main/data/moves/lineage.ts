@@ -1,6 +1,7 @@
 /** Decides which note a version belongs to. One key may hold several notes in turn, and late edits of each of them. */
 import { covers, difference, intersection, unionOf, withoutMarks } from '../../../p2p/index.ts';
 import type { CausalContext, Dot, EarlierVersion, KeyState, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
+import { isByMember } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { contextOf, dotOf } from '../../base/formats/versions.ts';
 import {
@@ -17,7 +18,7 @@ import {
 import type { Arrival } from './marks.ts';
 import { EMPTY_LOG, type Move, type MoveLog, readLog } from './move-log.ts';
 import type { MovePorts } from './ports.ts';
-import { isByMember, isDeletion } from './writes.ts';
+import { isDeletion } from './writes.ts';
 
 /** The longest chain of moves that is followed. */
 export const HOPS_MAX = 256;

@@ -4,7 +4,6 @@
  */
 import { covers, EMPTY_CONTEXT, intersection, union, unionOf } from '../../../p2p/index.ts';
 import type { CausalContext, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
-import { MOVED } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { t } from '../../shared/messages/errors.ts';
@@ -392,7 +391,7 @@ async function copy(
   const record = aligned(await counted(ports, move.from, version, beside), others);
   const arrival = unionOf([over, arrivalMark(move.arrival), marksIn(stayOf(move), record)]);
   const past = move.versions.length > 1 ? union(arrival, carriedMark(move, version)) : arrival;
-  return writeStep(ports, move.to, record.version, { id: [move.id, version.dot], context, past, prefix: MOVED });
+  return writeStep(ports, move.to, record.version, { id: [move.id, version.dot], context, past, kind: 'move' });
 }
 
 async function depart(ports: MovePorts, move: Move, context: string): Promise<void> {

@@ -5,6 +5,7 @@
  */
 import * as v from 'valibot';
 import { type CausalContext, MOVES_BUCKET, parseDot, type ReadSibling } from '../../../p2p/index.ts';
+import { createWriteId } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { isSetUp } from '../../base/engine/internal-buckets.ts';
@@ -181,6 +182,6 @@ export async function writeLog(
     value: Buffer.from(text),
     contentType: 'application/json',
     context: token,
-    writeId: `log-${hashOf(text, token)}`,
+    writeId: createWriteId('moveLog', hashOf(text, token)),
   });
 }

@@ -9,7 +9,7 @@
  */
 import { contextOfToken, covers, EMPTY_CONTEXT, MOVES_BUCKET } from '../../../p2p/index.ts';
 import type { CausalContext, ExportOutcome, ReadOutcome } from '../../../p2p/index.ts';
-import { MOVED } from '../../../p2p/write-id.ts';
+import { writeTraits } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { inBatches } from '../../base/engine/batches.ts';
@@ -223,7 +223,7 @@ export class NoteWalk<T extends Found> {
     )
       return NO_SOURCE;
     const moves = await movesUpTo(last, (log, departure) => this.#log(log, departure));
-    const copyOf = live.every(({ writeId }) => writeId.startsWith(MOVED)) ? moves[0] : undefined;
+    const copyOf = live.every((one) => writeTraits(one).origin === 'moved') ? moves[0] : undefined;
     // After an interrupted move, people see the note under both keys. A copy that they have edited is a note of its own.
     const taking = moves.find((move) => move !== copyOf && this.#hasTakenReturned(move));
     if (taking === undefined) return { copyOf, isReturned: false };

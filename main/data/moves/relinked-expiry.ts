@@ -1,11 +1,12 @@
 /** A rewritten link does not renew a record that has expired on another device. */
 import type { KeyState } from '../../../p2p/index.ts';
+import { writeKind } from '../../../p2p/write-id.ts';
 import { covering } from '../../base/formats/versions.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { Acts, writesOf } from './acts.ts';
 import { expiredBy } from './expired.ts';
 import type { MovePorts } from './ports.ts';
-import { RELINKED, writeStep } from './writes.ts';
+import { writeStep } from './writes.ts';
 
 /** Repeats a hidden expiry over the key's values, unless they have an act that it had not seen. */
 export async function expireRelinked(
@@ -14,7 +15,7 @@ export async function expireRelinked(
   { siblings, overruled = [], expiries = [] }: KeyState,
 ): Promise<'expired' | 'waiting' | undefined> {
   const [expiry] = overruled;
-  if (expiry === undefined || !siblings.every(({ writeId }) => writeId.startsWith(RELINKED))) return undefined;
+  if (expiry === undefined || !siblings.every((one) => writeKind(one) === 'relink')) return undefined;
   const acts = await Acts.read(
     ports,
     siblings.map((one) => writesOf(name, one)),
@@ -29,7 +30,7 @@ export async function expireRelinked(
     // The Trash offers the last version, which must have the edits that the rewrite had not seen.
     const last = expiredBy(expiries[0], (await ports.keys.history(name)).versions);
     if (last === undefined || expiries.length > 1) return undefined;
-    context = await writeStep(ports, name, last, { id, prefix: RELINKED, past: covering([...siblings, last]) });
+    context = await writeStep(ports, name, last, { id, kind: 'relink', past: covering([...siblings, last]) });
   }
   await writeStep(ports, name, expiry, { id, context, past: covering(replaced) });
   return 'expired';

@@ -14,7 +14,7 @@ import { arrivalMark, arrivalsIn, departureMark, folderMarksIn, hasDeletion, log
 import { isFollowedIn, type MovePorts } from './ports.ts';
 import { birthMarks, lineageSeenBy, marksToKeep, marksToRestore, originsOf, stayOf } from './origin.ts';
 import { unusedKey } from './unused-key.ts';
-import { type Content, DEPARTED, REVIVED, writeStep } from './writes.ts';
+import { type Content, DEPARTED, writeStep } from './writes.ts';
 
 /**
  * Writes `contents` as siblings. If another record has the key, the deleted one moves to a free key first.
@@ -38,7 +38,7 @@ export async function revive(
   // Equal undeletes on two devices are two acts, and a deletion may have seen only one. Plain buckets cannot merge them.
   if (isFollowedIn(ports, to.bucket)) id.push(ports.self ?? randomUUID());
   for (const content of contents)
-    await writeStep(ports, to, content, { id, context: read.context, past, prefix: REVIVED });
+    await writeStep(ports, to, content, { id, context: read.context, past, kind: 'revive' });
   return to;
 }
 

@@ -1,6 +1,6 @@
 /** The step that the merge scheduler runs before it merges a conflict. */
 import { difference, MOVES_BUCKET, union, type ReadOutcome, type ReadSibling } from '../../../p2p/index.ts';
-import { MOVED } from '../../../p2p/write-id.ts';
+import { writeKind, writeTraits } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { aligned, alignedRead, counted, isSameRecord, marksFor, needsAligning } from './counted.ts';
 import { isOneNote, needsFollowing, type Followed } from './follow.ts';
@@ -11,7 +11,7 @@ import { mergedOf, tracedRounds } from './merge-base.ts';
 import { followAndSeparate } from './move-key.ts';
 import type { MovePorts } from './ports.ts';
 import { resolveLog } from './rivals.ts';
-import { FOLLOWED, isSame, RELINKED, writeStep } from './writes.ts';
+import { isSame, writeStep } from './writes.ts';
 
 /** Tracing searches the record's histories for the base of each pair of siblings. */
 const TRACED_MAX = 5;
@@ -47,7 +47,7 @@ function withoutBases({ rounds: _, isBaseOld: __, ...read }: ReadOutcome): ReadO
 function needsTracing({ siblings, base, isBaseOld, rounds }: ReadOutcome): boolean {
   const [a, b] = siblings;
   if (a === undefined || b === undefined || siblings.length > TRACED_MAX || !siblings.every(isLive)) return false;
-  if (!siblings.some(({ past, writeId }) => hasCarried(past) || writeId.startsWith(RELINKED))) return false;
+  if (!siblings.some((one) => hasCarried(one.past) || writeKind(one) === 'relink')) return false;
   if (siblings.some((one) => siblings.some((other) => carriesMore(one, other) && carriesMore(other, one)))) return true;
   if (siblings.length > 2) return rounds === undefined && (base === undefined || isBaseOld === true);
   return base === undefined || isBaseOld === true || mergedOf(a, b, base, true) === undefined;
@@ -68,9 +68,7 @@ function needsAddingUp({ state, read }: Followed): boolean {
  * rewritten, and a rewrite that is concurrent with their join leaves them without a common ancestor.
  */
 function areEqualCopies({ siblings }: ReadOutcome): boolean {
-  const isCopy = ({ writeId }: ReadSibling): boolean =>
-    [MOVED, FOLLOWED, RELINKED].some((prefix) => writeId.startsWith(prefix));
-  return siblings.length > 1 && siblings.every((one) => isCopy(one) && isSame(one, siblings[0]));
+  return siblings.length > 1 && siblings.every((one) => writeTraits(one).isMoveCopy && isSame(one, siblings[0]));
 }
 
 /** Siblings that differ only in their movements need no common ancestor, and their sum is not offered for undo. */

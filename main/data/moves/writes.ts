@@ -1,6 +1,6 @@
 /** The writes of moves. Each id is derived from the write, so that members that repeat a step make one write. */
 import { contextOfToken, union, withLastChange, type CausalContext, type ReadSibling } from '../../../p2p/index.ts';
-import { APART, MERGED, MOVED } from '../../../p2p/write-id.ts';
+import { createWriteId } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { MOVED_TYPE } from '../../base/formats/values.ts';
 import { hashOf, isLive } from '../../base/formats/versions.ts';
@@ -12,23 +12,14 @@ export type Content = Pick<ReadSibling, 'value' | 'contentType' | 'origin'>;
 export const DEPARTED: Content = { value: undefined, contentType: MOVED_TYPE };
 export const DELETED: Content = { value: undefined, contentType: '' };
 
-/** Prefix of the other writes of moves. */
-export const FOLLOWED = 'followed-';
-/** Prefix of a write that changed only links. */
-export const RELINKED = 'relinked-';
-/** Prefix of a write that brings back an earlier version, and with it that version's record. */
-export const REVIVED = 'revived-';
-/** Matches the hash too, because a client's id may begin with the same word. Only a last change adds a space. */
-const BY_MEMBER = new RegExp(`^(?:(?:${MOVED}|${FOLLOWED}|${RELINKED})(?:[\\w-]{14}$|[\\w-]+ )|${MERGED}[\\w-]{43}$)`);
-
 export interface Step {
   /** Names the step and its inputs. */
   readonly id: readonly string[];
   readonly past: CausalContext;
   /** A token that the write also covers. */
   readonly context?: string;
-  /** The prefix of the write id, if the write is an arrival or an undelete, or changes only links. */
-  readonly prefix?: typeof MOVED | typeof RELINKED | typeof REVIVED;
+  /** Given if the write is an arrival or an undelete, or changes only links. */
+  readonly kind?: 'move' | 'relink' | 'revive';
   /** The write repeats a version, and does not count as its last change. So do an arrival and a change of links. */
   readonly isCopy?: boolean;
 }
@@ -38,12 +29,12 @@ export function writeStep(
   { keys }: MovePorts,
   { bucket, key }: KeyName,
   content: Content | ReadSibling,
-  { id, prefix, past, context = '', isCopy = prefix === MOVED || prefix === RELINKED }: Step,
+  { id, kind, past, context = '', isCopy = kind === 'move' || kind === 'relink' }: Step,
 ): Promise<string> {
   const { value, contentType, origin } = content;
-  const usual = prefix ?? (contentType === MOVED_TYPE ? MOVED : FOLLOWED);
+  const usual = kind ?? (contentType === MOVED_TYPE ? 'move' : 'follow');
   // A version that a user took out of a merge must not be merged automatically at another key either.
-  const own = (origin === 'apart' ? APART : usual) + hashOf(...id, contentType, value);
+  const own = createWriteId(origin === 'apart' ? 'apart' : usual, hashOf(...id, contentType, value));
   const writeId = isCopy && isLive(content) && 'writeId' in content ? withLastChange(own, content) : own;
   // The step's own marks say which record it writes, so it must not count as a creation over a deletion.
   const seen = context === '' ? past : union(past, contextOfToken(bucket, key, context));
@@ -51,17 +42,11 @@ export function writeStep(
   return keys.write({ bucket, key, value, contentType, writeId, context, past: marked });
 }
 
-/** Whether the step with this id and the prefix `MOVED` wrote the version. The last change may have shortened its id. */
+/** Whether the step with this id and the kind `move` wrote the version. The last change may have shortened its id. */
 export function isMovedBy({ writeId, contentType, value, origin }: ReadSibling, id: Step['id']): boolean {
   const [own = ''] = writeId.split(' ');
-  return (
-    origin !== undefined && ((origin === 'apart' ? APART : MOVED) + hashOf(...id, contentType, value)).startsWith(own)
-  );
-}
-
-/** Whether a member wrote the version by itself: as a copy, as a merge, or to rewrite links. */
-export function isByMember({ writeId }: ReadSibling): boolean {
-  return BY_MEMBER.test(writeId);
+  if (origin === undefined) return false;
+  return createWriteId(origin === 'apart' ? 'apart' : 'move', hashOf(...id, contentType, value)).startsWith(own);
 }
 
 export function isDeletion(content: Content): boolean {

@@ -27,7 +27,7 @@ import type {
 } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { ColumnSpec, KeyName } from '../../contract/index.ts';
-import { MERGED } from '../../../p2p/write-id.ts';
+import { createWriteId } from '../../../p2p/write-id.ts';
 import { keyId } from '../../shared/same-key.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
 import { turnOf } from '../../base/engine/turns.ts';
@@ -315,10 +315,8 @@ function mergedInRounds(
 /** Derives the write id from the merged dots and the result, so that a different result is a different write. */
 function idOfMerge(siblings: readonly ReadSibling[], { value, contentType }: Merged): string {
   const dots = siblings.map(({ dot }) => dot).sort();
-  return (
-    MERGED +
-    createHash('sha256')
-      .update(JSON.stringify([dots, contentType, value]))
-      .digest('base64url')
-  );
+  const hash = createHash('sha256')
+    .update(JSON.stringify([dots, contentType, value]))
+    .digest('base64url');
+  return createWriteId('merge', hash);
 }

@@ -1,6 +1,7 @@
 /** Deletes the comments of records that were emptied from the Trash. docs/design/trash.md explains the design. */
 import { randomUUID } from 'node:crypto';
 import { covers, IDS_BUCKET, type Store, TRASH_BUCKET } from '../../../p2p/index.ts';
+import { createWriteId } from '../../../p2p/write-id.ts';
 import { isReader } from '../../base/engine/access.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { storedRows } from '../../base/engine/every-key.ts';
@@ -19,9 +20,6 @@ import { contextOf, dotOf, isLive } from '../../base/formats/versions.ts';
 import { isFollowedIn } from '../moves/ports.ts';
 import { DELETION } from '../undo/journal.ts';
 import { decodeEmptied, EMPTIED, HEARD, MARKER, TrashRecords } from './trash-records.ts';
-
-/** Prefix of the write id that tells an erased comment from one that a user has deleted. */
-export const ERASED = 'erased-';
 
 interface EraserInit {
   readonly engine: Engine;
@@ -126,6 +124,11 @@ async function eraseIfEmptied({ engine, store }: EraserInit, id: string, emptied
   const access = new BulkAccess(engine, true);
   if ((await access.export(name)).siblings.some(({ dot }) => !covers(contextOf(read), dotOf(dot)))) return 'retry';
   for (const comment of comments)
-    await access.write({ bucket: COMMENTS_BUCKET, ...comment, ...DELETION, writeId: ERASED + randomUUID() });
+    await access.write({
+      bucket: COMMENTS_BUCKET,
+      ...comment,
+      ...DELETION,
+      writeId: createWriteId('erase', randomUUID()),
+    });
   return 'done';
 }

@@ -7,7 +7,7 @@
  * M is replaced last, so an interrupted undo loses no edit, and the key's siblings show how far it has come.
  */
 import { contextOfToken, type ReadSibling, union, unionOf } from '../../../p2p/index.ts';
-import { APART } from '../../../p2p/write-id.ts';
+import { createWriteId, isByUndo } from '../../../p2p/write-id.ts';
 import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { covering } from '../../base/formats/versions.ts';
 import { DELETION, dotsOf, hashOfVersion, versionOf, versionsBefore, type WriteEntry } from './journal.ts';
@@ -22,12 +22,13 @@ export async function revertMerge(
   const name = { bucket: entry.bucket, key: entry.key };
   const { siblings } = await keys.read(name);
   const merged = siblings.filter(({ writeId }) => writeId === merge.writeId);
-  const own = siblings.filter(({ writeId }) => writeId.includes(undoId));
+  const own = siblings.filter((one) => isByUndo(one, undoId));
   if (merged.length === 0) return own.length > 0 || dotsOf(siblings) === entry.dots ? 'reverted' : 'kept';
 
   const before = [...versionsBefore(entry), ...(merge.hasDeletion ? [DELETION] : [])];
   const versions = [...new Map(before.map((version) => [hashOfVersion(version), version])).values()];
-  const idOf = (part: number | 'base'): string => `${versions.length > 1 ? APART : ''}${undoId}-${part}`;
+  const idOf = (part: number | 'base'): string =>
+    versions.length > 1 ? createWriteId('apart', `${undoId}-${part}`) : `${undoId}-${part}`;
   const pastOf = (one: ReadSibling) => (one.writeId === idOf('base') ? covering([one]) : one.past);
   let past = unionOf([...merged, ...own].map(pastOf));
   if (merge.base !== undefined && versions.length > 1 && own.length === 0) {

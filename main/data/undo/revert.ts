@@ -4,6 +4,7 @@
  * stay while later work uses them.
  */
 import { isDeepStrictEqual } from 'node:util';
+import { createWriteId, isByUndo } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
 import { inBatches } from '../../base/engine/batches.ts';
@@ -83,7 +84,7 @@ const MOVED_AWAY = hashOfVersion(DEPARTED);
 
 /** Can be repeated. @throws the signal's reason, or an ApiError that concerns all keys. */
 export async function revertJournal(ports: UndoPorts, job: Reverted, options: UndoOptions = {}): Promise<void> {
-  const { fallback = true, writeId = `undo-${job.id}` } = options;
+  const { fallback = true, writeId = createWriteId('undo', job.id) } = options;
   const journal = new UndoJournal(job);
   const keys = new BulkAccess(keepingFiles(inBatches(ports.engine), ports.files), fallback);
   const moves = { ...movePortsOf(ports.engine), keys };
@@ -145,7 +146,7 @@ export async function revertJournal(ports: UndoPorts, job: Reverted, options: Un
     const values = siblings.filter(isLive);
     const hashes = values.map(hashOfVersion);
     // A crash came between the writes that restore a conflict.
-    const isHalfDone = values.length > 0 && values.every((one) => one.writeId.includes(writeId));
+    const isHalfDone = values.length > 0 && values.every((one) => isByUndo(one, writeId));
     let held = heldBy(change, hashes, siblings.some(isDeparture), isHalfDone);
     if (held === 'other')
       for (const version of await beforeRelinking(moves, name, values))

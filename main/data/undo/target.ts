@@ -8,10 +8,10 @@ import {
   union,
   unionOf,
 } from '../../../p2p/index.ts';
+import { createWriteId, isByUndo, writeKind } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import {
-  DEPARTING,
   hasAnyArrived,
   hasAnyLeft,
   hasDeparted,
@@ -24,7 +24,7 @@ import { contextOf, covering, dotOf, isLive } from '../../base/formats/versions.
 import { folderMarksIn, marksToRestore, marksToSeparate } from '../moves/write-marks.ts';
 import { isFollowedIn, type MovePorts, stillArriving } from '../moves/ports.ts';
 import { revive } from '../moves/revive.ts';
-import { DEPARTED, REVIVED } from '../moves/writes.ts';
+import { DEPARTED } from '../moves/writes.ts';
 import { DELETION, hashOfVersion, versionsBefore, type WriteEntry } from './journal.ts';
 
 interface Undo {
@@ -62,7 +62,7 @@ export async function findTarget(
   const marks = marksOf(entry);
   const origin = entry.marks && entry.before.length > 0 ? await originOf(ports, name, { past: marks }) : undefined;
   const here = { name, read, siblings, isShared: false, origin };
-  const isUndone = siblings.length > 0 && siblings.every((one) => one.writeId.includes(writeId));
+  const isUndone = siblings.length > 0 && siblings.every((one) => isByUndo(one, writeId));
   if (entry.marks === undefined || hasHeldOneRecord(read) || isUndone || written.includes(hashOfVersion(DEPARTED)))
     return here;
   const own = entry.origin ?? origin ?? (await createdOrigin(ports, entry, written, read));
@@ -127,7 +127,7 @@ export async function writeBack(
   const isDeleted = !siblings.some(isLive);
   const keepsOrigin = origin !== undefined && isFollowedIn(ports, name.bucket) && (await hasOrigins());
   if (isDeleted && isShared) return keepsOrigin ? revive(ports, name, origin, versions) : undefined;
-  const id = isDeleted ? REVIVED + writeId : writeId;
+  const id = isDeleted ? createWriteId('revive', writeId) : writeId;
   const over = isShared ? covering(siblings) : contextOf(read);
   const marks = keepsOrigin
     ? ((await marksToSeparate(ports, target, entry.dots.split(','))) ??
@@ -154,7 +154,7 @@ function hasSeen(context: CausalContext, { dots }: WriteEntry): boolean {
 
 /** Whether the key's record went to another team, and no record has moved from here to another key. */
 function hasOnlyLeftTeam(read: ReadOutcome): boolean {
-  return read.siblings.some(({ writeId }) => writeId.startsWith(DEPARTING)) && !hasAnyLeft(contextOf(read));
+  return read.siblings.some((one) => writeKind(one) === 'depart') && !hasAnyLeft(contextOf(read));
 }
 
 function hasHeldOneRecord(read: ReadOutcome): boolean {

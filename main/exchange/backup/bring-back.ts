@@ -1,6 +1,7 @@
 /** Gives each record of a line its backed-up values again, under the key that it has now. */
 import { randomUUID } from 'node:crypto';
 import { EMPTY_CONTEXT, union, unionOf } from '../../../p2p/index.ts';
+import { writeKind } from '../../../p2p/write-id.ts';
 import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { beforeRelinking, locate, type Located } from '../../data/moves/identity.ts';
@@ -9,7 +10,6 @@ import { folderMarksIn } from '../../data/moves/write-marks.ts';
 import { isFollowedIn, type MovePorts, stillArriving } from '../../data/moves/ports.ts';
 import { moveUntraced, revive } from '../../data/moves/revive.ts';
 import { unusedKey } from '../../data/moves/unused-key.ts';
-import { REVIVED } from '../../data/moves/writes.ts';
 import { keyId } from '../../shared/same-key.ts';
 import type { KeyLine } from './backup-line.ts';
 import type { BackedUp } from '../../data/moves/backed-up.ts';
@@ -111,7 +111,7 @@ async function reviveAt(
   const marks = unionOf(group.flatMap(({ version }) => (version.isForeign ? [] : folderMarksIn(version.past))));
   // An undo deletes the record again, and leaves the writes that gave it a free key.
   const write: MovePorts['keys']['write'] = (put) =>
-    put.writeId?.startsWith(REVIVED) === true
+    writeKind(put) === 'revive'
       ? reach.write({ ...put, past: union(put.past ?? EMPTY_CONTEXT, marks) })
       : ports.keys.write(put);
   return revive(

@@ -9,7 +9,7 @@
  */
 import { contextOfToken, covers, foreignContext, isInternalBucket, union } from '../../../p2p/index.ts';
 import type { ImportOutcome, KeyState, ReadSibling } from '../../../p2p/index.ts';
-import { MOVED } from '../../../p2p/write-id.ts';
+import { createWriteId, writeKind } from '../../../p2p/write-id.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import type { ImportedRecord, KeyName } from '../../contract/index.ts';
 import { hasAnyLeft, type Located, NO_TRACE, originOf, trailOf } from '../../data/moves/identity.ts';
@@ -61,8 +61,6 @@ interface Line {
 }
 
 const NO_STATE: KeyState = { siblings: [] };
-/** Prefix of the deletion with which an import vacates a key. */
-const VACATING = `${MOVED}import-`;
 
 /** @throws ApiError if the line is invalid, or a key cannot be read or written now. */
 export async function importKey(init: KeyImportInit, command: KeyLine, defer: Defer): Promise<ImportOutcome> {
@@ -253,7 +251,7 @@ async function vacate({ ports, journal }: KeyImportInit, { name, siblings: copie
   const { siblings } = await ports.keys.read(name);
   if (!copies.every(({ dot }) => siblings.some((one) => one.dot === dot))) return;
   await journal?.append([entryOf(name, siblings, DEPARTED)]);
-  const writeId = VACATING + hashOf(...copies.map(({ dot }) => dot));
+  const writeId = createWriteId('vacate', hashOf(...copies.map(({ dot }) => dot)));
   await ports.keys.write({ ...name, ...DEPARTED, writeId, past: covering(copies) });
 }
 
@@ -301,7 +299,7 @@ async function copyOf(
 function replacedIn(now: KeyState, version: BackedUp): readonly ReadSibling[] {
   if (now.siblings.length === 0) return [];
   if (version.isForeign && holdsUnmarkedCopy(now, foreignContext(version.past))) return now.siblings;
-  return now.siblings.filter((one) => one.writeId.startsWith(VACATING) || isAncestor(one, version));
+  return now.siblings.filter((one) => writeKind(one) === 'vacate' || isAncestor(one, version));
 }
 
 /** Whether `local` is the copy of a version that `version` has seen, at its key or an earlier one. */

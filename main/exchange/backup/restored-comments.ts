@@ -1,11 +1,11 @@
 /** Compares a backed-up comment with the present state of its record. */
+import { writeKind } from '../../../p2p/write-id.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { decodeComment, encodeComment, parseCommentKey } from '../../data/comments/format.ts';
 import { Registry } from '../../data/ids/registry.ts';
 import { hasDeparted, locate, type Located, NO_TRACE } from '../../data/moves/identity.ts';
 import { isLive } from '../../base/formats/versions.ts';
-import { ERASED } from '../../data/trash/comment-eraser.ts';
 import type { ImportCommand, KeyLine } from './backup-line.ts';
 
 /** False for read marks and deleted comments. */
@@ -30,7 +30,7 @@ export async function bringBackComment(engine: Engine, { bucket, key, siblings }
   const now = await keys.read({ bucket, key });
   const comment = decodeComment(siblings.map(({ value }) => value));
   if (comment === undefined || now.siblings.length === 0) return;
-  if (!now.siblings.every(({ writeId }) => writeId.startsWith(ERASED))) return;
+  if (!now.siblings.every((one) => writeKind(one) === 'erase')) return;
   if ((await recordOf(registry, key)).state === 'live')
     await keys.write({
       bucket,

@@ -3,6 +3,7 @@ import { buffer } from 'node:stream/consumers';
 import { asLastChanged, COLUMNS_BUCKET, IDS_BUCKET, isInternalBucket } from '../../../p2p/index.ts';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
 import type { ReadOutcome } from '../../../p2p/index.ts';
+import { writeKind } from '../../../p2p/write-id.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { listSchemas, readSchema } from '../../data/columns/schemas.ts';
@@ -15,7 +16,6 @@ import { fetchMissed } from '../../base/engine/fetch-missed.ts';
 import { TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
-import { IMPORTED } from '../../base/engine/write-times.ts';
 import type { Files } from '../../data/files/files.ts';
 import { decodeManifest, fileFactsOf, type Manifest } from '../../base/formats/manifest.ts';
 import { everyId } from '../../data/ids/ids.ts';
@@ -210,7 +210,7 @@ export class TeamSource implements ExportSource {
     this.#away.note(found);
     const { siblings } = await withCounts(this.#batched, name, found);
     const isMerged = this.#batched.bucketSettings(name.bucket).merging === 'auto';
-    const needsManifest = isMerged && siblings.some(({ writeId }) => !writeId.startsWith(IMPORTED));
+    const needsManifest = isMerged && siblings.some((one) => writeKind(one) !== 'import');
     const origins = new Map<string, string | undefined>();
     for (const one of isMerged ? siblings : [])
       origins.set(one.dot, await unlessUnreachable(originOf(movePortsOf(this.#batched), name, one)));

@@ -6,6 +6,7 @@ import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
 import { type CausalContext, contextOfToken } from '../../../p2p/index.ts';
 import type { ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
+import { isByUndo } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -377,7 +378,7 @@ export async function undoImport(
   const ports = movePortsOf(inBatches(team.engine));
   const isReverted = (found: Located): boolean =>
     found.state === 'deleted' ||
-    (found.state === 'live' && found.siblings.some(({ writeId }) => writeId.includes(options.writeId)));
+    (found.state === 'live' && found.siblings.some((one) => isByUndo(one, options.writeId)));
   for (const page of await pages.ofJob(job.id)) {
     job.signal.throwIfAborted();
     const { bucket, bases, undone = [] } = page.value;

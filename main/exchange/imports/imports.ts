@@ -1,4 +1,5 @@
 /** Imports of files, as jobs. Each has a folder below `imports/` in the data folder. */
+import { createImportUndoId } from '../../../p2p/write-id.ts';
 import type { FileImport } from '../../contract/index.ts';
 import type { Job } from '../../base/runtime/job.ts';
 import type { Jobs } from '../../base/runtime/jobs.ts';
@@ -8,7 +9,6 @@ import { undoImport } from '../import-bases/bases.ts';
 import { asFolder, ImportJob, type ImportSource } from './import-job.ts';
 import type { ImportTeam } from './ports.ts';
 import { EARLIER_RECORD, IMPORT_STATE, type ImportState } from './record.ts';
-import { UNDO, writeIdOf } from './run.ts';
 import { NO_TALLY } from './tally.ts';
 
 export interface NewImport extends ImportSource {
@@ -58,7 +58,7 @@ export async function startImports(jobs: Jobs, team: ImportTeam): Promise<Import
     run: (job) => importOf(job).runPlan(false),
     undo(job) {
       const { fallback, keeps = [] } = job.state;
-      return undoImport(team, job, { fallback: fallback || job.isResumed, keeps, writeId: writeIdOf(job.id, UNDO) });
+      return undoImport(team, job, { fallback: fallback || job.isResumed, keeps, writeId: createImportUndoId(job.id) });
     },
   });
   return {

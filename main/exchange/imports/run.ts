@@ -8,6 +8,7 @@
 import * as v from 'valibot';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { type CausalContext, type ReadOutcome, type ReadSibling, withLastChange } from '../../../p2p/index.ts';
+import { createWriteId, isImportUndo, writeKind } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { fileDateOf } from '../../base/disk/dates.ts';
@@ -16,7 +17,6 @@ import { inBatches } from '../../base/engine/batches.ts';
 import { GROUP_BYTES, groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { NewKeys } from '../../base/engine/new-keys.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
-import { IMPORTED } from '../../base/engine/write-times.ts';
 import { checkParams } from '../../base/formats/schemas.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
 import type { Job } from '../../base/runtime/job.ts';
@@ -93,22 +93,19 @@ interface Write {
 const COPIES = 4;
 const NEVER_WRITTEN: Pick<ReadOutcome, 'context' | 'siblings'> = { context: '', siblings: [] };
 
-/** Stands for the hash in the write id of an undo. */
-export const UNDO = 'undo';
-
 /** Repeating a write whose answer was lost adds no version. */
-export function writeIdOf(importId: string, hash: string): string {
-  return `${IMPORTED}${importId}-${hash.slice(0, 16)}`;
+function writeIdOf(importId: string, hash: string): string {
+  return createWriteId('import', `${importId}-${hash.slice(0, 16)}`);
 }
 
 /** Whether an import or its undo wrote the version. */
-export function isImported({ writeId }: ReadSibling): boolean {
-  return writeId.startsWith(IMPORTED);
+export function isImported(version: ReadSibling): boolean {
+  return writeKind(version) === 'import';
 }
 
 /** The undo of an import restores the edit that the import had replaced. */
 function isEdit(version: ReadSibling): boolean {
-  return !isImported(version) || version.writeId.includes(`-${UNDO}`);
+  return !isImported(version) || isImportUndo(version);
 }
 
 /** Continues where the journal ends. @throws the signal's reason, or an ApiError that concerns all keys. */

@@ -11,7 +11,7 @@ import { createHash } from 'node:crypto';
 import { buffer } from 'node:stream/consumers';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { covers, EMPTY_CONTEXT, union, unionOf, type CausalContext, type ReadOutcome } from '../../../p2p/index.ts';
-import { APART } from '../../../p2p/write-id.ts';
+import { createWriteId } from '../../../p2p/write-id.ts';
 import { checkFileSize, type EncodedManifest } from '../../data/files/uploads.ts';
 import { exactStat } from '../../base/disk/spelling.ts';
 import { typeOfName } from '../../base/formats/name-type.ts';
@@ -173,7 +173,8 @@ async function prepare(space: Workspace, entry: Entry, stat: Stat): Promise<Writ
   const writeId = writeIdOf(space, origin, stamp, stored.value);
   const put = { ...stored, context: entry.context, past: union(pastOf(entry), covering(same)) };
   const next = { ...file, past: undefined, base: hashOfBytes(stored.value) };
-  if (alternative !== undefined) return { entry, put: { ...put, writeId: APART + writeId }, alternative, next };
+  if (alternative !== undefined)
+    return { entry, put: { ...put, writeId: createWriteId('apart', writeId) }, alternative, next };
   return { entry, put: { ...put, past: unionOf([put.past, replaced, marks]), writeId }, next };
 }
 
@@ -232,7 +233,7 @@ function alsoReplaced({ base }: Entry, read: ReadOutcome | undefined): CausalCon
 
 /** A retry has the same id, also after a crash. */
 function writeIdOf({ ledger }: Workspace, entry: Entry, stamp: string, value: Uint8Array | undefined): string {
-  return `mirror-${hashOf(ledger.settings.id, entry.key, entry.context, entry.past, stamp, value)}`;
+  return createWriteId('mirror', hashOf(ledger.settings.id, entry.key, entry.context, entry.past, stamp, value));
 }
 
 /** A write does not depend on the read, which only avoids needless conflicts. */

@@ -7,6 +7,7 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import * as v from 'valibot';
+import { createWriteId, writeKind } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { CommentName } from '../../contract/comments.ts';
 import type { KeyName } from '../../contract/index.ts';
@@ -18,7 +19,6 @@ import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { commentKey, encodeComment, hasComments } from '../../data/comments/format.ts';
 import { commentOf, commentsUnder, copiesOf, readThread, type StoredComment } from '../../data/comments/threads.ts';
 import { findRecord, Ids } from '../../data/ids/ids.ts';
-import { DEPARTING } from '../../data/moves/identity.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import type { JobFolder } from '../../base/runtime/job.ts';
 import { DELETION, UndoJournal } from '../../data/undo/journal.ts';
@@ -101,7 +101,7 @@ export class MovedComments {
     for (const { targetId, comments } of this.#threads.values())
       for (const name of comments) {
         const [here] = await copiesOf(this.#source.engine, [name.record], name.id);
-        if (here?.read.siblings.every(({ writeId }) => writeId.startsWith(DEPARTING)) ?? true)
+        if (here?.read.siblings.every((one) => writeKind(one) === 'depart') ?? true)
           await merge(this.#source, name, await copiesOf(this.#target.engine, [targetId], name.id));
       }
   }
@@ -143,7 +143,7 @@ async function merge({ engine, access }: Side, name: CommentName, copies: readon
 
 async function remove({ access }: Side, copies: readonly StoredComment[]): Promise<void> {
   for (const { name, read } of copies) {
-    const deletion = { ...DELETION, context: read.context, writeId: DEPARTING + randomUUID() };
+    const deletion = { ...DELETION, context: read.context, writeId: createWriteId('depart', randomUUID()) };
     if (read.siblings.some(isLive)) await access.write({ bucket: COMMENTS_BUCKET, key: commentKey(name), ...deletion });
   }
 }

@@ -7,6 +7,7 @@ import { buffer } from 'node:stream/consumers';
 import * as v from 'valibot';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { EMPTY_CONTEXT, IDS_BUCKET, type CausalContext, type ReadOutcome } from '../../../p2p/index.ts';
+import { createWriteId, writeKind } from '../../../p2p/write-id.ts';
 import { ApiError, errorWithPhrase } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { inBatches } from '../../base/engine/batches.ts';
@@ -23,7 +24,7 @@ import type { KeyFailure } from '../../base/runtime/job-progress.ts';
 import { undelete } from '../../data/bulk/key-steps.ts';
 import { keepingFiles } from '../../data/files/keeping-files.ts';
 import { Ids } from '../../data/ids/ids.ts';
-import { DEPARTING, locate, originOf } from '../../data/moves/identity.ts';
+import { locate, originOf } from '../../data/moves/identity.ts';
 import { contextOf, covering, hashOf, isLive } from '../../base/formats/versions.ts';
 import type { JobFolder } from '../../base/runtime/job.ts';
 import { isFollowedIn, type MovePorts, movePortsOf } from '../../data/moves/ports.ts';
@@ -108,7 +109,7 @@ export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]
     };
   };
   const remove = async ({ bucket, key, context, past }: Deletion): Promise<Removal> => {
-    await here.write({ bucket, key, context, past, writeId: DEPARTING + hashOf(context), ...DELETION });
+    await here.write({ bucket, key, context, past, writeId: createWriteId('depart', hashOf(context)), ...DELETION });
     await comments.erase({ bucket, key });
     return 'removed';
   };
@@ -172,8 +173,7 @@ async function restoreKey(
   dots: readonly string[],
 ): Promise<KeyName | undefined> {
   const { siblings, versions } = await ports.keys.history(name);
-  const version =
-    versions.find(({ dot }) => dots.includes(dot)) ?? siblings.find(({ writeId }) => writeId.startsWith(DEPARTING));
+  const version = versions.find(({ dot }) => dots.includes(dot)) ?? siblings.find((one) => writeKind(one) === 'depart');
   const found = version && (await locate(ports, { ...name, context: covering([version]), dot: version.dot }));
   if (found?.state === 'live') return found.name;
   const origin = version && (await originOf(ports, name, version));

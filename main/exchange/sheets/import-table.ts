@@ -3,7 +3,7 @@
  * change is not overwritten: the record gets two versions instead.
  */
 import { randomUUID } from 'node:crypto';
-import { SHEET_ROW } from '../../../p2p/write-id.ts';
+import { createWriteId } from '../../../p2p/write-id.ts';
 import { ApiError, errorWithPhrase } from '../../contract/api-error.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
 import type { ColumnSpec, KeyName, SheetReport } from '../../contract/index.ts';
@@ -653,7 +653,7 @@ async function writeRow(
     ...name,
     value: Buffer.from(text),
     contentType: JSON_TYPE,
-    writeId: SHEET_ROW + randomUUID(),
+    writeId: createWriteId('sheetRow', randomUUID()),
     ...marks,
   };
   const written = await (steps?.write(reach, at, { ...put, read }) ??

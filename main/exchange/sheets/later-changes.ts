@@ -12,6 +12,7 @@
  * A stocktaking can also equal an earlier count, so each skipped count gets a warning.
  */
 import type { HistoryOutcome, ReadSibling } from '../../../p2p/index.ts';
+import { writeKind } from '../../../p2p/write-id.ts';
 import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { encodeValue } from '../../base/formats/values.ts';
@@ -19,7 +20,6 @@ import type { MovePorts } from '../../data/moves/ports.ts';
 import { historyAcrossMoves } from '../import-bases/ancestry.ts';
 import { differingColumns } from './record-row.ts';
 import type { Cell } from '../../shared/fields/cell.ts';
-import { UNDO_PREFIX } from './sheet.ts';
 import type { Column } from './table.ts';
 
 /** The columns in which the row has an earlier value of the record `text`. */
@@ -62,6 +62,6 @@ function withoutUndone({ siblings, versions }: HistoryOutcome): readonly ReadSib
   return versions.filter((_, at) => !(at === 0 ? siblings : versions.slice(at - 1, at)).some(isUndo));
 }
 
-function isUndo({ writeId }: ReadSibling): boolean {
-  return writeId.startsWith(UNDO_PREFIX);
+function isUndo(version: ReadSibling): boolean {
+  return writeKind(version) === 'sheetUndo';
 }

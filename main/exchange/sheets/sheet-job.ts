@@ -2,6 +2,7 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as v from 'valibot';
+import { createWriteId } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { SheetDetails, SheetReport } from '../../contract/index.ts';
 import { isMissing } from '../../base/disk/local-file.ts';
@@ -21,7 +22,7 @@ import { type BaseWriter, undoImport } from '../import-bases/bases.ts';
 import { LAYOUT_OPTIONS } from './layout-options.ts';
 import type { SheetImport } from './index.ts';
 import { type RenamePorts, renameRows, undoRenames } from './row-renames.ts';
-import { type TableRow, UNDO_PREFIX } from './sheet.ts';
+import { type TableRow } from './sheet.ts';
 
 /** Limits memory use: an import holds the file several times, as rows, cells and records. */
 export const SHEET_BYTES_MAX = 32 * 1024 * 1024;
@@ -108,7 +109,7 @@ export function sheetImportKind(
       await undoImport(
         ports,
         { id, files, folder, signal, startedAt, report },
-        { fallback: job.state.request.isHereEnough === true, writeId: UNDO_PREFIX + id },
+        { fallback: job.state.request.isHereEnough === true, writeId: createWriteId('sheetUndo', id) },
       );
       const { count, failed } = await undoRenames(ports, job);
       const errors = failed.filter(({ error }) => !hasCode(error, 'CHANGED_MEANWHILE'));

@@ -93,6 +93,3 @@ export function revived(cell: Cell): Cell {
 export function columnAt(letters: string): number {
   return Array.from(letters).reduce((index, letter) => index * 26 + letter.charCodeAt(0) - 64, 0) - 1;
 }
-
-/** The prefix of the write ids with which an import is undone. */
-export const UNDO_PREFIX = 'undo-sheet-';

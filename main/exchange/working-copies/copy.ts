@@ -8,6 +8,7 @@ import { basename, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { EMPTY_CONTEXT } from '../../../p2p/index.ts';
+import { createWriteId } from '../../../p2p/write-id.ts';
 import { ApiError, fromDiskError } from '../../contract/api-error.ts';
 import type { ErrorCode, WorkingCopy } from '../../contract/index.ts';
 import { checkFileSize } from '../../data/files/uploads.ts';
@@ -230,7 +231,10 @@ export class Copy {
     const { moves } = this.#team();
     const { content, contentType, past } = pending;
     const value = Buffer.from(pending.value, 'base64');
-    const writeId = `edit-${hashOf(basename(this.#ports.folder), file, String(saves), context, value)}`;
+    const writeId = createWriteId(
+      'workingCopy',
+      hashOf(basename(this.#ports.folder), file, String(saves), context, value),
+    );
     await this.#requireInTeam();
     await this.#ports.persist();
     const written = await moves.keys

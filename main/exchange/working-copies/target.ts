@@ -8,11 +8,11 @@ import {
   type CausalContext,
   type ReadSibling,
 } from '../../../p2p/index.ts';
+import { writeKind } from '../../../p2p/write-id.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { hasDeparted, locate } from '../../data/moves/identity.ts';
 import { covering, dotOf } from '../../base/formats/versions.ts';
 import type { MovePorts } from '../../data/moves/ports.ts';
-import { REVIVED } from '../../data/moves/writes.ts';
 import type { CopyRecord } from './journal.ts';
 import { afterMove } from '../../data/moves/write-marks.ts';
 
@@ -51,7 +51,7 @@ export async function hasReturned(ports: MovePorts, { name, context, seen, base 
   const { versions } = await ports.keys.history(found.name);
   return [...found.siblings, ...versions].some(
     ({ value, dot, writeId }) =>
-      !covers(known, dotOf(dot)) && (writeId.startsWith(REVIVED) || (value && hashOfValue(value) === base)),
+      !covers(known, dotOf(dot)) && (writeKind({ writeId }) === 'revive' || (value && hashOfValue(value) === base)),
   );
 }
 

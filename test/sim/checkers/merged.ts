@@ -10,7 +10,7 @@ import { editOf, isPaper, MANY_VERSIONS, textWith } from '../clients/papers.ts';
 import type { Simulator } from '../world/simulator.ts';
 import { demand } from './violation.ts';
 import type { Shown } from './shown.ts';
-import { MERGED } from '../../../p2p/write-id.ts';
+import { writeKind } from '../../../p2p/write-id.ts';
 
 /** Finds a text that some member still shows in several versions. Retries of merged writes are stored but not shown. */
 export function findUnmerged(sim: Simulator, history: History): string | undefined {
@@ -29,7 +29,7 @@ export function checkMerged(history: History, shown: Shown): void {
     const writes = history.effective(ref);
     // Skip a text if none of its writes, including the first, reached a disk.
     if (writes.length === 0) continue;
-    const edits = writes.map(({ id }) => id).filter((id) => !id.startsWith(MERGED) && editOf(id) > 0);
+    const edits = writes.map(({ id }) => id).filter((id) => writeKind({ writeId: id }) !== 'merge' && editOf(id) > 0);
     const texts = (shown.get(ref.id) ?? []).map(({ value }) => value);
     demand(
       texts.length === 1 && texts[0] === textWith(edits),
@@ -47,7 +47,7 @@ function papersIn(history: History): readonly KeyRef[] {
   const isKept = ({ bucket }: KeyRef): boolean =>
     history.settings.get(bucket)?.every(({ historyVersions }) => historyVersions >= MANY_VERSIONS) === true;
   const isOnce = (ref: KeyRef): boolean =>
-    history.writesOf(ref).every(({ id, dots }) => dots.size < 2 || id.startsWith(MERGED));
+    history.writesOf(ref).every(({ id, dots }) => dots.size < 2 || writeKind({ writeId: id }) === 'merge');
   return [...history.keys.values()].filter((ref) => isPaper(ref) && isKept(ref) && isOnce(ref));
 }
 

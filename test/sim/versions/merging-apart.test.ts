@@ -8,7 +8,7 @@ import { isUndone, undoOf, undoStep, type WriteApi } from '../../../renderer/wor
 import { commonAncestorOf } from '../../../renderer/client/sibling.ts';
 import { sibling } from '../../unit/renderer/workspace/conflicts/support.ts';
 import { Lab } from '../world/lab.ts';
-import { MERGED } from '../../../p2p/write-id.ts';
+import { createWriteId } from '../../../p2p/write-id.ts';
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 const textOf = (value: Uint8Array | undefined): string | undefined => value && new TextDecoder().decode(value);
@@ -131,7 +131,7 @@ test('CV-9 a merge of the siblings’ common ancestors is their base', () => {
   put('ben', 'one TWO three', start, 'b');
   lab.until('both have both', () => ['ada', 'ben'].every((name) => read(lab, name).siblings.length === 2));
   const meet = lab.isolate('ben');
-  put('ada', 'ONE TWO three', read(lab, 'ada').context, `${MERGED}ab`);
+  put('ada', 'ONE TWO three', read(lab, 'ada').context, createWriteId('merge', 'ab'));
   put('ben', 'ONE TWO THREE', read(lab, 'ben').context, 'c');
   meet();
   lab.until(
@@ -231,7 +231,9 @@ test('two releases that merge differently at the same time converge', () => {
             lab
               .member(self)
               .execute(
-                isOther ? { ...command, value: bytes('Mon\nben\nanna\n'), writeId: `${MERGED}older` } : command,
+                isOther
+                  ? { ...command, value: bytes('Mon\nben\nanna\n'), writeId: createWriteId('merge', 'older') }
+                  : command,
                 done,
               );
           },
@@ -330,7 +332,7 @@ test('an undone merge stays until its versions are restored on their base', asyn
     ...merged,
     value: bytes(merged.value),
     context: both.context,
-    writeId: `${MERGED}ab`,
+    writeId: createWriteId('merge', 'ab'),
   });
   lab.run(1_000);
   const history = lab.ask('ben', { kind: 'history', bucket: 'notes', key: 'plan', withOlder: true });

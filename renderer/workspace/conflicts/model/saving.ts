@@ -17,7 +17,7 @@ import type { Api, KeyName, ReadResult, Sibling, WriteResult } from '../../../..
 import type { Value } from './outcome.ts';
 import { commonAncestorOf } from '../../../client/sibling.ts';
 import { newWriteId } from '../../../../main/shared/write-id.ts';
-import { APART } from '../../../../p2p/write-id.ts';
+import { createApartId } from '../../../../p2p/write-id.ts';
 import { hasCode } from '../../../../main/shared/reads.ts';
 
 export type WriteApi = Pick<Api, 'put' | 'delete' | 'get'>;
@@ -104,7 +104,7 @@ export async function undoStep(api: WriteApi, undo: Undo): Promise<Undo> {
       ...undo,
       apart: {
         ...rest,
-        context: (await write(api, name, apart.context, valueOf(ground), APART + newWriteId())).context,
+        context: (await write(api, name, apart.context, valueOf(ground), createApartId(newWriteId()))).context,
       },
     };
   }
@@ -112,7 +112,7 @@ export async function undoStep(api: WriteApi, undo: Undo): Promise<Undo> {
     return { ...undo, context: await contextOfOwn(api, undo, apart.own), apart: { context: apart.context } };
   if (next !== undefined) {
     const context = pending.length > 0 && apart !== undefined ? apart.context : undo.context;
-    await write(api, name, context, valueOf(next), apart && APART + newWriteId());
+    await write(api, name, context, valueOf(next), apart && createApartId(newWriteId()));
     return { ...undo, pending };
   }
   const [last, ...made] = undo.made;
