@@ -1,4 +1,7 @@
-/** The kinds of write. A write id begins with the prefix of its kind. Engine, member and window all import this file. */
+/**
+ * The kinds of write. A program's `Idempotency-Key` is stored as the write id and may begin with any word, so only an
+ * id's whole shape gives its kind. Engine, member and window all import this file.
+ */
 
 export type WriteOrigin = 'merged' | 'apart' | 'moved';
 
@@ -28,10 +31,22 @@ interface WriteTraits {
 
 interface KindRow {
   readonly prefix: string;
+  /** Patterns for the rest of the id. Stored versions keep their ids, so the forms of every release must stay. */
+  readonly forms: readonly string[];
   readonly traits: WriteTraits;
 }
 
 const APART = 'apart-';
+
+/** The result of `hashOf`. */
+const HASH = '[\\w-]{14}';
+const SHA_256 = '[\\w-]{43}';
+const UUID = '[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}';
+const WINDOW_ID = '[0-9a-f]{24}';
+const JOB = '[0-9a-f]{16}';
+const UNDO_ID = `(?:undo-(?:sheet-)?${JOB}|import-${JOB}-undo)`;
+/** Distinguishes the writes with which an undo restores a conflict. */
+const PART = '(?:-(?:\\d+|base))?';
 
 const EDIT = {
   origin: undefined,
@@ -46,11 +61,12 @@ const EDIT = {
   isByMember: false,
 } as const satisfies WriteTraits;
 
-/** The first row that matches an id gives its kind, so `moved-import-` precedes `moved-`. */
+/** The first row that matches an id gives its kind. */
 const WRITE_KINDS = {
   /** An automatic merge. */
   merge: {
     prefix: 'merged-',
+    forms: [SHA_256],
     traits: {
       origin: 'merged',
       notifies: false,
@@ -67,6 +83,7 @@ const WRITE_KINDS = {
   /** A version that the undo of a merge has restored, or a later copy. It is never merged automatically. */
   apart: {
     prefix: APART,
+    forms: [WINDOW_ID, HASH, `mirror-${HASH}(?:-2)?`, `${UNDO_ID}${PART}`],
     traits: {
       origin: 'apart',
       notifies: false,
@@ -83,6 +100,7 @@ const WRITE_KINDS = {
   /** The deletion with which the import of a backup vacates a key. */
   vacate: {
     prefix: 'moved-import-',
+    forms: [HASH],
     traits: {
       origin: 'moved',
       notifies: false,
@@ -99,6 +117,7 @@ const WRITE_KINDS = {
   /** The two writes of a move: the copy at the new key and the deletion at the old one. */
   move: {
     prefix: 'moved-',
+    forms: [HASH],
     traits: {
       origin: 'moved',
       notifies: false,
@@ -115,6 +134,7 @@ const WRITE_KINDS = {
   /** The other writes of moves, such as a late edit that follows its record. */
   follow: {
     prefix: 'followed-',
+    forms: [HASH],
     traits: {
       origin: undefined,
       notifies: false,
@@ -131,6 +151,7 @@ const WRITE_KINDS = {
   /** A write that changes only links. */
   relink: {
     prefix: 'relinked-',
+    forms: [HASH],
     traits: {
       origin: undefined,
       notifies: false,
@@ -147,6 +168,7 @@ const WRITE_KINDS = {
   /** A write that restores an earlier version, and with it that version's record. */
   revive: {
     prefix: 'revived-',
+    forms: [HASH, UUID, `restore-${JOB}`, `${UNDO_ID}${PART}`],
     traits: {
       origin: undefined,
       notifies: false,
@@ -163,6 +185,7 @@ const WRITE_KINDS = {
   /** A deletion that moves its record to another team. */
   depart: {
     prefix: 'departing-',
+    forms: [HASH, UUID],
     traits: {
       origin: undefined,
       notifies: false,
@@ -179,6 +202,7 @@ const WRITE_KINDS = {
   /** A version that an import of files, or its undo, wrote. */
   import: {
     prefix: 'import-',
+    forms: [`${JOB}-[\\w-]{16}`, `${JOB}-undo${PART}`],
     traits: {
       origin: undefined,
       notifies: true,
@@ -195,6 +219,7 @@ const WRITE_KINDS = {
   /** A row that an import of a spreadsheet wrote. */
   sheetRow: {
     prefix: 'sheet-row-',
+    forms: [UUID],
     traits: {
       origin: undefined,
       notifies: true,
@@ -209,34 +234,38 @@ const WRITE_KINDS = {
     },
   },
   /** The undo of an import of a spreadsheet. */
-  sheetUndo: { prefix: 'undo-sheet-', traits: EDIT },
+  sheetUndo: { prefix: 'undo-sheet-', forms: [JOB + PART], traits: EDIT },
   /** The undo of any other job. */
-  undo: { prefix: 'undo-', traits: EDIT },
+  undo: { prefix: 'undo-', forms: [JOB + PART], traits: EDIT },
   /** The deletion of a comment that was erased with its record. */
-  erase: { prefix: 'erased-', traits: EDIT },
+  erase: { prefix: 'erased-', forms: [UUID], traits: EDIT },
   /** An addition to a count. */
-  count: { prefix: 'counted-', traits: EDIT },
+  count: { prefix: 'counted-', forms: [HASH], traits: EDIT },
   /** An entry in a count's ledger. */
-  ledger: { prefix: 'ledger-', traits: EDIT },
+  ledger: { prefix: 'ledger-', forms: [HASH], traits: EDIT },
   /** An entry in the log of moves. */
-  moveLog: { prefix: 'log-', traits: EDIT },
+  moveLog: { prefix: 'log-', forms: [HASH], traits: EDIT },
   /** The deletion of an expired version. */
-  expire: { prefix: 'expired-', traits: EDIT },
+  expire: { prefix: 'expired-', forms: [HASH], traits: EDIT },
   /** A change of a file in a mirrored folder. */
-  mirror: { prefix: 'mirror-', traits: EDIT },
+  mirror: { prefix: 'mirror-', forms: [HASH], traits: EDIT },
   /** A save of a file that is open in another app. */
-  workingCopy: { prefix: 'edit-', traits: EDIT },
+  workingCopy: { prefix: 'edit-', forms: [HASH], traits: EDIT },
   /** A conflict that a change of a table has resolved. */
-  tableMerge: { prefix: 'bulk-', traits: EDIT },
+  tableMerge: { prefix: 'bulk-', forms: [JOB], traits: EDIT },
   /** A write of a user or a program. */
-  edit: { prefix: '', traits: EDIT },
+  edit: { prefix: '', forms: ['.*'], traits: EDIT },
 } as const satisfies Record<string, KindRow>;
 
 export type WriteKind = keyof typeof WRITE_KINDS;
 
-const ROWS = /* @__PURE__ */ Object.entries(WRITE_KINDS) as readonly (readonly [WriteKind, KindRow])[];
-const IMPORT_UNDO = '-undo';
-const MEMBER_SHAPE = /^(?:merged-[\w-]{43}$|(?!merged-)[a-z]+-(?:[\w-]{14}$|[\w-]+ ))/;
+/** A last change follows a space, which no client's id contains, and may have shortened the id before it. */
+const SHAPES = /* @__PURE__ */ Object.entries<KindRow>(WRITE_KINDS).map(([kind, { prefix, forms }]) => ({
+  kind: kind as WriteKind,
+  prefix,
+  shape: new RegExp(`^${prefix}(?:(?:${forms.join('|')})$|[\\w-]+ )`),
+}));
+const IMPORT_UNDO = /^import-[0-9a-f]+-undo(?:-\d+)?$/;
 
 /** The message of the refusal of a write whose id the key has already recorded with another value. */
 export const WRITE_ID_REUSED =
@@ -248,7 +277,7 @@ interface Write {
 }
 
 export function writeKind({ writeId = '' }: Write): WriteKind {
-  for (const [kind, { prefix }] of ROWS) if (writeId.startsWith(prefix)) return kind;
+  for (const { kind, prefix, shape } of SHAPES) if (writeId.startsWith(prefix) && shape.test(writeId)) return kind;
   return 'edit';
 }
 
@@ -256,7 +285,7 @@ export function writeTraits(write: Write): WriteTraits {
   return WRITE_KINDS[writeKind(write)].traits;
 }
 
-/** @param rest Distinguishes the write from others of its kind. It may be the id of another kind. */
+/** @param rest Must have one of the kind's `forms`, or the write counts as an edit. */
 export function createWriteId(kind: WriteKind, rest: string): string {
   return WRITE_KINDS[kind].prefix + rest;
 }
@@ -266,20 +295,19 @@ export function createApartId(rest: string): string {
   return APART + rest;
 }
 
-/** Also checks the id's shape, because a client's id may begin with the same word. Only a last change adds a space. */
 export function isByMember(write: Write): boolean {
-  return writeTraits(write).isByMember && MEMBER_SHAPE.test(write.writeId ?? '');
+  return writeTraits(write).isByMember;
 }
 
 export function createImportUndoId(jobId: string): string {
-  return createWriteId('import', jobId + IMPORT_UNDO);
+  return createWriteId('import', `${jobId}-undo`);
 }
 
 export function isImportUndo(write: Write): boolean {
-  return writeKind(write) === 'import' && write.writeId?.includes(IMPORT_UNDO) === true;
+  return writeKind(write) === 'import' && IMPORT_UNDO.test(write.writeId ?? '');
 }
 
 /** Whether the undo with this id made the write. An undo may add another kind's prefix, and the number of a sibling. */
-export function isByUndo({ writeId = '' }: Write, undoId: string): boolean {
-  return writeId.includes(undoId);
+export function isByUndo(write: Write, undoId: string): boolean {
+  return write.writeId?.includes(undoId) === true && writeKind(write) !== 'edit';
 }

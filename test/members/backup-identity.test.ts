@@ -486,7 +486,11 @@ test('a record that has left a plain bucket for another team is not brought back
   const { shop } = await shopOnMonday(t, 'in a plain bucket');
   const monday = await shop.export();
   const { context } = await shop.device.call('get', nameOf('shop/Saw'));
-  await shop.device.call('delete', { ...nameOf('shop/Saw'), context, writeId: createWriteId('depart', '1') });
+  await shop.device.call('delete', {
+    ...nameOf('shop/Saw'),
+    context,
+    writeId: createWriteId('depart', '1'.repeat(14)),
+  });
   assert.equal((await shop.restore(monday, BRING_BACK)).broughtBack, 0);
 });
 

@@ -175,7 +175,7 @@ export class Acts {
     return [...this.#sites].flatMap(([id, { values }]) => {
       const since = difference(inValue.get(id) ?? EMPTY_CONTEXT, inBase.get(id) ?? EMPTY_CONTEXT);
       return values.flatMap((after) => {
-        if (writeKind(after) !== 'relink' || !isByMember(after) || !isIn(since, after)) return [];
+        if (writeKind(after) !== 'relink' || !isIn(since, after)) return [];
         const replaced = withoutGaps(withoutMarks(after.past), values);
         const before = values.find(
           (one) => isIn(after.past, one) && difference(replaced, covering([one])).upper.size === 0,

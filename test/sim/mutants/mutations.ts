@@ -42,7 +42,7 @@ export function replacesNothing({ context: _context, ...put }: PutCommand): PutC
 export function namesItsMerge(put: PutCommand, member: string): PutCommand {
   return {
     ...put,
-    writeId: `merged-${member}-${put.writeId?.slice(-20)}`,
+    writeId: `merged-${member.padEnd(23, '-')}${put.writeId?.slice(-20)}`,
     value: new TextEncoder().encode(`${new TextDecoder().decode(put.value)}\n\nmerged by ${member}`),
   };
 }

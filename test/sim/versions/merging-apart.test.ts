@@ -131,7 +131,7 @@ test('CV-9 a merge of the siblings’ common ancestors is their base', () => {
   put('ben', 'one TWO three', start, 'b');
   lab.until('both have both', () => ['ada', 'ben'].every((name) => read(lab, name).siblings.length === 2));
   const meet = lab.isolate('ben');
-  put('ada', 'ONE TWO three', read(lab, 'ada').context, createWriteId('merge', 'ab'));
+  put('ada', 'ONE TWO three', read(lab, 'ada').context, createWriteId('merge', 'ab'.padEnd(43, '0')));
   put('ben', 'ONE TWO THREE', read(lab, 'ben').context, 'c');
   meet();
   lab.until(
@@ -232,7 +232,11 @@ test('two releases that merge differently at the same time converge', () => {
               .member(self)
               .execute(
                 isOther
-                  ? { ...command, value: bytes('Mon\nben\nanna\n'), writeId: createWriteId('merge', 'older') }
+                  ? {
+                      ...command,
+                      value: bytes('Mon\nben\nanna\n'),
+                      writeId: createWriteId('merge', 'older'.padEnd(43, '0')),
+                    }
                   : command,
                 done,
               );
@@ -332,7 +336,7 @@ test('an undone merge stays until its versions are restored on their base', asyn
     ...merged,
     value: bytes(merged.value),
     context: both.context,
-    writeId: createWriteId('merge', 'ab'),
+    writeId: createWriteId('merge', 'ab'.padEnd(43, '0')),
   });
   lab.run(1_000);
   const history = lab.ask('ben', { kind: 'history', bucket: 'notes', key: 'plan', withOlder: true });

@@ -109,7 +109,7 @@ test('a history says what a version was merged from', () => {
   put('ben', 'two', base);
   sim.run(1_000);
   const read = ask('cleo', { kind: 'get', bucket: 'b', key: 'k' }) as Extract<Outcome, { kind: 'read' }>;
-  put('cleo', 'both', read.context, 'merged-1');
+  put('cleo', 'both', read.context, `merged-${'1'.repeat(43)}`);
   sim.run(1_000);
   const { merge } = ask('ben', { kind: 'history', bucket: 'b', key: 'k' }) as Extract<Outcome, { kind: 'history' }>;
   assert.deepEqual(merge && [textsOf(merge.versions).sort(), textsOf([merge.base])], [['one', 'two'], ['base']]);

@@ -27,7 +27,7 @@ test('an undo restores a conflict, and keeps the files and columns that later re
   for (const value of ['x', 'y']) await put('conflict.txt', value);
   const { engine, files, links } = device.session;
   const job = {
-    id: 'one',
+    id: '0123456789abcdef',
     startedAt: Date.now(),
     files: PLAIN_FILES,
     folder: folderWith(t),
@@ -72,7 +72,7 @@ test('an undo keeps a changed column that a later import of an old file uses', a
   });
   const { signal } = new AbortController();
   const job = {
-    id: 'one',
+    id: '0123456789abcdef',
     startedAt: Date.now(),
     files: PLAIN_FILES,
     folder: folderWith(t),
@@ -86,7 +86,7 @@ test('an undo keeps a changed column that a later import of an old file uses', a
     key: 'old.json',
     value: Buffer.from('{"used":1}'),
     contentType: 'application/json',
-    writeId: withLastChange('import-two', { writeId: '', writtenBy: 'ada', writtenAt: Date.UTC(2019, 0, 1) }),
+    writeId: withLastChange('import-fedcba987', { writeId: '', writtenBy: 'ada', writtenAt: Date.UTC(2019, 0, 1) }),
   });
 
   await revertJournal({ engine, files, links, log: assert.fail }, job);

@@ -165,7 +165,7 @@ test('columns, views and further versions are imported and undone', async (t) =>
   for (const item of items) await writer.add(item);
   assert.deepEqual((await writer.finish('files')).leftOutCounts, { name: 2 });
   const [journal, { signal }] = [new UndoJournal({ files: PLAIN_FILES, folder }), new AbortController()];
-  const job = { id: 'one', startedAt: 0, isResumed: false };
+  const job = { id: '0123456789abcdef', startedAt: 0, isResumed: false };
   const pass = { job, team, journal, signal, fallback: false, onTally: () => undefined };
   const state = async () => {
     const schema = await readSchema(team.engine, 'b');
