@@ -65,7 +65,8 @@ function escaped(name: string, parent: string | undefined): string {
   return WINDOWS_DEVICE.test(safe) || RESERVED.test(safe) || isLitterName(safe, parent) ? EMPTY + safe : safe;
 }
 
-function shortened(name: string): string {
+/** Cuts a long name, and adds a hash that keeps it distinct. */
+export function shortened(name: string): string {
   if (Buffer.byteLength(name) <= NAME_BYTES_MAX) return name;
   const [stem, extension] = splitExtension(name);
   const ending = ` ${createHash('sha256').update(name).digest('hex').slice(0, HASH_DIGITS)}${extension}`;

@@ -1,6 +1,6 @@
 /** The names of a mirror's files: which are ignored, which key a new file gets, and which path a new key gets. */
 import { isLitter } from '../../shared/litter.ts';
-import { keyOfPath, pathOfKey, startOf, UniquePaths } from '../../base/disk/paths.ts';
+import { keyOfPath, pathOfKey, shortened, startOf, UniquePaths } from '../../base/disk/paths.ts';
 import { splitExtension } from '../../base/formats/name-type.ts';
 import { folderOf } from '../../shared/links/resolve.ts';
 import type { Entry } from './ledger.ts';
@@ -22,9 +22,9 @@ export function isCopyName(path: string): boolean {
   return COPY.test(path);
 }
 
-/** Returns a path such as `Plan (conflict Ben 3fa9c1).md`. */
+/** Returns a path such as `Plan (conflict Ben 3fa9c1).md`. A name from the disk may leave no room for the suffix. */
 export function copyPathOf(main: string, writer: string, value: string): string {
-  const [stem, extension] = splitExtension(main);
+  const [stem, extension] = splitExtension(folderOf(main) + shortened(nameOf(main)));
   const name = startOf(writer.replaceAll(/[^\p{L}\p{N}]+/gu, ' ').trim(), WRITER_BYTES_MAX).trim();
   const tag = Buffer.from(value, 'base64url').toString('hex', 0, 3);
   return `${stem} (conflict ${name === '' ? '' : `${name} `}${tag})${extension}`;

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { MARKER_FILE } from '../../../../../main/exchange/backup/daily/layout.ts';
-import { isCopyName } from '../../../../../main/exchange/mirror/names.ts';
+import { isCopyName, nameOf } from '../../../../../main/exchange/mirror/names.ts';
 import { moveKey } from '../../../../../main/data/moves/move-key.ts';
 import { movedTo } from '../../../../../main/data/moves/trail.ts';
 import { BUCKET, FOLDER } from '../../../../sim/moves/team.ts';
@@ -80,6 +80,23 @@ test('a conflict is a copy, which never becomes a key', async () => {
   await mirrored.run();
   assert.deepEqual(await mirrored.keys(), { 'a.md': ['mine again', 'theirs'] });
   assert.deepEqual([mirrored.report.conflicts, mirrored.report.problemCount], [1, 1]);
+});
+
+test('the copies of files with long names fit into 255 bytes, and stay apart', async () => {
+  const paths = ['一', '二'].map((last) => `${'夹'.repeat(80)}/${'文'.repeat(79)}${last}.md`);
+  const mirrored = await withFiles(Object.fromEntries(paths.map((path) => [path, 'base'])));
+  for (const path of paths) mirrored.disk.write(path, 'mine');
+  for (const path of paths) await mirrored.benWrites(path, 'theirs');
+  await mirrored.run();
+  const copies = Object.keys(mirrored.disk.texts).filter(isCopyName);
+  assert.equal(copies.length, 2);
+  for (const copy of copies) {
+    assert.ok(Buffer.byteLength(nameOf(copy)) <= 255, copy);
+    assert.match(copy, /^夹{80}\/文+ \w{8} \(conflict Ben \w{6}\)\.md$/);
+    mirrored.disk.remove(copy);
+  }
+  await mirrored.run();
+  assert.deepEqual(await mirrored.keys(), Object.fromEntries(paths.map((path) => [path, ['mine']])));
 });
 
 const RESOLUTIONS: readonly (readonly [
