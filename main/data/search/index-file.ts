@@ -32,8 +32,8 @@ import { decode, findIn, findLooselyIn, textOf } from './texts.ts';
 import { TEXT_TABLE, TextTable } from './text-table.ts';
 import { Vocabulary, VOCABULARY_TABLES } from './vocabulary.ts';
 
-/** Increase this when the tables, the tokenization or the scanning of notes change. */
-const VERSION = 18;
+/** Increase this when the tables, the tokenization, the texts of documents or the scanning of notes change. */
+const VERSION = 19;
 /** The suffix of a marker file written after an error. It triggers an integrity check at the next opening. */
 const DOUBTED = '-doubted';
 /** A transaction is committed after this many keys at the latest. */

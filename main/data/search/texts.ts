@@ -126,7 +126,9 @@ function around(line: string, sought: readonly QueryWord[]): string {
   const text = line.replace(/\s+/g, ' ').trim();
   if (text.length <= SNIPPET_CHARS) return text;
   const at = Math.max(0, ...sought.map((word) => placeIn(text, word)));
-  const from = at < SNIPPET_CHARS - SNIPPET_LEAD ? 0 : text.lastIndexOf(' ', at - SNIPPET_LEAD) + 1;
+  const atWord = at < SNIPPET_CHARS - SNIPPET_LEAD ? 0 : text.lastIndexOf(' ', at - SNIPPET_LEAD) + 1;
+  // A script without spaces may have none near the match.
+  const from = at - atWord < SNIPPET_CHARS - SNIPPET_LEAD ? atWord : at - SNIPPET_LEAD;
   const piece = text.slice(from, from + SNIPPET_CHARS).toWellFormed();
   return `${from > 0 ? '…' : ''}${piece}${from + SNIPPET_CHARS < text.length ? '…' : ''}`;
 }

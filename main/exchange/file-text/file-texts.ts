@@ -15,6 +15,7 @@ import { decodeManifest, fileFactsOf, type Manifest } from '../../base/formats/m
 import type { TextSource } from '../../data/search/text-queue.ts';
 import { type Job, openExtractor } from './extractor.ts';
 import { kindOf, TEXT_BYTES_MAX, type DocumentKind } from './kinds.ts';
+import { withWholeWords } from './whole-words.ts';
 
 export interface FileTextsInit {
   readonly engine: Pick<Engine, 'ownersOf' | 'standing'>;
@@ -50,6 +51,18 @@ export class FileTexts implements TextSource {
   async textOf(name: KeyName, value: StoredValue, waitedMs: number, signal: AbortSignal): Promise<string | undefined> {
     const kind = documentKind(name.key, value);
     if (kind === undefined) return '';
+    const text = await this.#obtain(name, kind, value, waitedMs, signal);
+    // Stored texts stay as they were extracted, because the merge view shows them and every release writes them.
+    return kind === 'pdf' && text !== undefined ? withWholeWords(text) : text;
+  }
+
+  async #obtain(
+    name: KeyName,
+    kind: DocumentKind,
+    value: StoredValue,
+    waitedMs: number,
+    signal: AbortSignal,
+  ): Promise<string | undefined> {
     const manifest = decodeManifest(value.value, value.contentType);
     if (manifest === undefined)
       return (await this.#extract(name, { kind, bytes: Uint8Array.from(value.value) }, signal)) ?? '';

@@ -1,0 +1,53 @@
+/** Search finds the words that a reader sees in a PDF. */
+import assert from 'node:assert/strict';
+import { test, type TestContext } from 'node:test';
+import { encodeManifest, storedTypeOf } from '../../../../../main/base/formats/manifest.ts';
+import { findIn } from '../../../../../main/data/search/texts.ts';
+import { FileTexts, type FileTextsInit } from '../../../../../main/exchange/file-text/file-texts.ts';
+import { wordsOf } from '../../../../../main/shared/search/words.ts';
+import { testScope } from '../../../../virtual-time.ts';
+import { manifestFor } from '../../data/files/manifests.ts';
+import { pdfWith } from './documents.ts';
+
+/** Returns a function from a query to its snippet. @param stored The text beside the parts of a large file. */
+async function searchIn(t: TestContext, value: Uint8Array, contentType: string, stored = '') {
+  const scope = testScope();
+  t.after(() => scope.stop());
+  const parts = { reachableNote: () => Promise.resolve({ facts: { version: 1, text: stored } }) };
+  const texts = new FileTexts(scope, { files: { parts } } as unknown as FileTextsInit);
+  const version = { value, contentType } as Parameters<FileTexts['textOf']>[1];
+  const text = await texts.textOf({ bucket: 'manuals', key: 'a' }, version, 0, scope.signal);
+  return (query: string) => findIn('a', [{ bytes: value, contentType, text }], wordsOf(query))?.snippet;
+}
+
+function searchInStored(t: TestContext, contentType: string, stored: string): ReturnType<typeof searchIn> {
+  const manifest = manifestFor([new Uint8Array(1024 ** 2), new Uint8Array(1)], contentType);
+  return searchIn(t, encodeManifest(manifest), storedTypeOf(manifest), stored);
+}
+
+test('a word of a PDF is found although a line break, an accent or letter spacing splits it', async (t) => {
+  const pages = [
+    "(Regular main-) Tj (tenance is well-) ' (known. Ask Ge-) '",
+    '[(sch) -28 (\xa8) 400 (aftsf) -28 (\xa8) 400 (uhrer)] TJ',
+    '2 Tc (SAFETY) Tj',
+  ].map((shown) => Buffer.from(`BT /F 9 Tf 12 TL 20 700 Td ${shown} ET`, 'latin1'));
+  const snippetOf = await searchIn(t, pdfWith(pages), 'application/pdf');
+  assert.match(snippetOf('maintenance') ?? '', /^Regular maintenance is/);
+  for (const query of ['well-known', 'known', 'Geschäftsführer', 'geschaeftsfuehrer', 'safety'])
+    assert.ok(snippetOf(query), query);
+  assert.equal(snippetOf('regular'), 'Regular main-');
+});
+
+test('the stored text of a large PDF is searched likewise, but the rows of a spreadsheet stay apart', async (t) => {
+  const stored = 'main\u2010\ntenance\n定期维\n修\nเครื่อ\nงจักร\nthe\nend 10-\n20\n';
+  const snippetOf = await searchInStored(t, 'application/pdf', stored);
+  for (const query of ['maintenance', '维修', 'เครื่องจักร']) assert.ok(snippetOf(query), query);
+  for (const query of ['theend', '1020']) assert.equal(snippetOf(query), undefined, query);
+  const inRows = await searchInStored(t, 'text/csv', stored);
+  assert.deepEqual([inRows('tenance'), inRows('maintenance')], ['tenance', undefined]);
+});
+
+test('the snippet of a joined paragraph without spaces shows the word', async (t) => {
+  const snippetOf = await searchInStored(t, 'application/pdf', `${'检查电梯的钢丝绳\n'.repeat(40)}定期维\n修\n`);
+  assert.match(snippetOf('维修') ?? '', /^….*定期维修$/);
+});
