@@ -79,6 +79,19 @@ test('a value is judged by the kind of its column, and an ambiguous one gets no 
   assert.match((await query({ view: 'V' })).said.get('DOUBTFUL_FILTER') ?? '', /“Price” ends before it begins/);
 });
 
+test('a filter reads a time with a zone as a date', TIMEOUT, async (t) => {
+  const { ada, query } = await stock(t, []);
+  const value = JSON.stringify({ at: '2026-01-25T11:00:00.000Z' });
+  const puts = ['a', 'b'].map((key) => ({ key, value, contentType: 'application/json' }));
+  await ada.call('batch', { bucket, puts });
+  for (const where of ['at = DATE(2026, 1, 25)', 'at = "2026-01-25"', 'at > "2026-01-25T11:30+01:00"']) {
+    const { keys, said } = await query({ where });
+    assert.deepEqual([keys, said.get('DOUBTFUL_FILTER')], ['a,b', undefined], where);
+  }
+  const { said } = await query({ where: 'at = "25.01.2026"' });
+  assert.equal(meantIn(said.get('DOUBTFUL_FILTER')), 'at = "2026-01-25"');
+});
+
 test('a refused filter is answered with the formula that was probably meant', TIMEOUT, async (t) => {
   const { query } = await stock(t);
   for (const [where, meant] of [

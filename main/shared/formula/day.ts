@@ -1,18 +1,28 @@
-/** Calendar days without a time zone. They use integer arithmetic, because a table converts tens of thousands at once. */
+/** Calendar days, which never depend on the device's time zone. They use integer arithmetic, because a table converts tens of thousands at once. */
 import { DAY_MS, ISO_DATE, timeMs, timePart } from '../time-of-day.ts';
 
 /** The calculations count from 0000-03-01, so that a leap day ends its year. This is the number of 1970-01-01. */
 const EPOCH = 719_468;
+/** Splits off the zone of a time: `Z`, `+01:00`, `+0100` or `+01`. */
+const ZONED = /^(\d{4}-\d\d-\d\d[T ][\d:.]+)(Z|[+-](?:[01]\d|2[0-3])(?::?[0-5]\d)?)$/;
+
+/** Whether the value is a text that has the form of a time with a zone. */
+export function isZoned(value: unknown): value is string {
+  return typeof value === 'string' && ZONED.test(value);
+}
 
 export class Day {
   /** Days since 1970-01-01. */
   readonly serial: number;
   /** The time of day as it was written, such as `T14:30`, or `''`. */
   readonly time: string;
+  /** The zone as it was written, such as `Z` or `+01:00`, or `''`. The day and the time are those in that zone. */
+  readonly zone: string;
 
-  constructor(serial: number, time = '') {
+  constructor(serial: number, time = '', zone = '') {
     this.serial = serial;
     this.time = time;
+    this.zone = zone;
   }
 
   /** Months and days beyond their range carry over: month 13 is January of the next year. */
@@ -24,28 +34,38 @@ export class Day {
 
   /** Returns `undefined` unless the text is an existing day in ISO 8601. */
   static parse(text: string): Day | undefined {
-    if (!ISO_DATE.test(text)) return undefined;
+    if (ISO_DATE.test(text)) return Day.#read(text, '');
+    const [, local = '', zone = ''] = ZONED.exec(text) ?? [];
+    return ISO_DATE.test(local) ? Day.#read(local, zone) : undefined;
+  }
+
+  static #read(text: string, zone: string): Day | undefined {
     const month = twoDigits(text, 5);
     const dayOfMonth = twoDigits(text, 8);
     if (month < 1 || month > 12 || dayOfMonth < 1) return undefined;
     const day = Day.of(twoDigits(text, 0) * 100 + twoDigits(text, 2), month, dayOfMonth);
     if (!day.isInRange || (dayOfMonth > 28 && day.parts.day !== dayOfMonth)) return undefined;
     const time = timePart(text);
-    return time === '' ? day : new Day(day.serial, time);
+    return time === '' ? day : new Day(day.serial, time, zone);
   }
 
-  /** Milliseconds since 1970-01-01. A day without a time counts as midnight. */
-  get ms(): number {
+  /** A day without a time counts as midnight, and a time without a zone is in the zone of the other one. */
+  msSince(start: Day): number {
+    const shift = this.zone === '' || start.zone === '' ? 0 : offsetMs(this.zone) - offsetMs(start.zone);
+    return this.#ms - start.#ms - shift;
+  }
+
+  get #ms(): number {
     return this.serial * DAY_MS + timeMs(this.time);
   }
 
   /** A fraction of a day moves the time, to the nearest second. A day without a time stays whole. */
   plusDays(days: number): Day {
     const whole = Math.floor(days);
-    if (this.time === '' || whole === days) return new Day(this.serial + whole, this.time);
+    if (this.time === '' || whole === days) return new Day(this.serial + whole, this.time, this.zone);
     const ms = Math.round((timeMs(this.time) + (days - whole) * DAY_MS) / 1_000) * 1_000;
     const time = timePart(new Date(ms).toISOString()).replace(/(?::00)?\.000Z$/, '');
-    return new Day(this.serial + whole + Math.floor(ms / DAY_MS), time);
+    return new Day(this.serial + whole + Math.floor(ms / DAY_MS), time, this.zone);
   }
 
   /** Whether the year is between 1 and 9999. */
@@ -74,7 +94,7 @@ export class Day {
 
   get iso(): string {
     const { year, month, day } = this.parts;
-    return `${String(year).padStart(4, '0')}${month < 10 ? '-0' : '-'}${month}${day < 10 ? '-0' : '-'}${day}${this.time}`;
+    return `${String(year).padStart(4, '0')}${month < 10 ? '-0' : '-'}${month}${day < 10 ? '-0' : '-'}${day}${this.time}${this.zone}`;
   }
 
   /** The last day of the month that is `months` later. */
@@ -89,6 +109,12 @@ export class Day {
     const same = Day.of(year, month + months, day);
     return day <= 28 ? same : new Day(Math.min(same.serial, this.endOfMonth(months).serial));
   }
+}
+
+function offsetMs(zone: string): number {
+  if (zone === 'Z') return 0;
+  const minutes = twoDigits(zone, 1) * 60 + (zone.length > 3 ? twoDigits(zone, zone.length - 2) : 0);
+  return (zone.startsWith('-') ? -minutes : minutes) * 60_000;
 }
 
 function daysInYears(years: number): number {

@@ -1,7 +1,7 @@
 /** Infers the kind of an expression's values without evaluating it. */
 import type { ColumnSpec, DeclaredKind } from '../../contract/tables.ts';
 import { columnsNamed, columnsShownAs } from '../meaning/columns.ts';
-import { Day } from './day.ts';
+import { Day, isZoned } from './day.ts';
 import { FormulaError } from './formula-error.ts';
 import { PRECEDENCE } from './operators.ts';
 import { operandsOf, parseFormula, type Expression, type Operations } from './parse.ts';
@@ -119,7 +119,7 @@ export function isNumeric(kind: DeclaredKind | undefined): boolean {
 export function kindOfValue(value: Value): DeclaredKind | undefined {
   if (typeof value === 'number') return 'number';
   if (typeof value === 'boolean') return 'boolean';
-  if (typeof value === 'string') return 'text';
+  if (typeof value === 'string') return isZoned(value) ? 'date' : 'text';
   return value instanceof Day ? 'date' : undefined;
 }
 

@@ -1,5 +1,5 @@
 /** The binary operators. */
-import { Day } from './day.ts';
+import { Day, isZoned } from './day.ts';
 import { add, divide, multiply, significant } from './decimal.ts';
 import { FormulaError } from './formula-error.ts';
 import { TEXT_MAX } from './limits.ts';
@@ -85,7 +85,7 @@ function minus(left: Value, right: Value): Value {
   const b = withDates(right);
   if (!(b instanceof Day)) return a instanceof Day ? shift(a, b, -1) : subtractNumbers(a, b);
   const end = toDay(a);
-  return isAbort(end) ? end : (end.ms - b.ms) / DAY_MS;
+  return isAbort(end) ? end : end.msSince(b) / DAY_MS;
 }
 
 function shift(day: Day, by: Value, sign: 1 | -1): Value {
@@ -112,6 +112,8 @@ function ordering(holds: (order: number) => boolean): Binary {
 /** Negative if `left` comes first, and `NaN` if the types cannot be compared. */
 function compare(left: Value, right: Value): number {
   if (left instanceof Day || right instanceof Day) return compareDates(withDates(left), withDates(right));
+  const order = isZoned(left) || isZoned(right) ? compareDates(withDates(left), withDates(right)) : NaN;
+  if (!Number.isNaN(order)) return order;
   const a = left ?? '';
   const b = right ?? '';
   if (typeof a === 'string' && typeof b === 'string')
@@ -122,7 +124,7 @@ function compare(left: Value, right: Value): number {
 /** A day without a time equals each of its times, so `Due = TODAY()` holds all day. */
 function compareDates(a: Value, b: Value): number {
   if (!(a instanceof Day && b instanceof Day)) return NaN;
-  return a.time === '' || b.time === '' ? a.serial - b.serial : a.ms - b.ms;
+  return a.time === '' || b.time === '' ? a.serial - b.serial : a.msSince(b);
 }
 
 function numberOf(value: Value): number {

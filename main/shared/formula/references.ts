@@ -26,7 +26,7 @@ export function readDeclared(record: FormulaRecord, column: ColumnSpec): Value {
   const value = fromJson(withCurrentChoices(column, storedValue(record, field)), label);
   if (kind !== 'date') return value;
   if (value === null) return NO_DATE;
-  return typeof value === 'string' ? (Day.parse(value) ?? value) : value;
+  return withDay(value);
 }
 
 /** A record lacks a field that no column declares. */
@@ -37,8 +37,13 @@ export function readUndeclared(record: FormulaRecord, name: string): Value {
   const field = fieldNamed(name, record.values);
   if (field === undefined)
     return isTitleName(name) ? record.key : new MissingField('unknown-column', () => t('unknownColumn', { name }));
-  const value = fromJson(record.values[field], name);
-  return typeof value === 'string' ? (Day.parse(value) ?? value) : value;
+  return withDay(fromJson(record.values[field], name));
+}
+
+/** A time with a zone stays text until it is used as a date, because programs also compare it with `"2026-01"`. */
+function withDay(value: Value): Value {
+  const day = typeof value === 'string' ? Day.parse(value) : undefined;
+  return day?.zone === '' ? day : value;
 }
 
 export function isTitleName(name: string): boolean {

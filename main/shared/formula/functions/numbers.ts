@@ -1,4 +1,4 @@
-import { Day } from '../day.ts';
+import { Day, isZoned } from '../day.ts';
 import {
   add,
   awayFromZero,
@@ -57,10 +57,10 @@ function aggregate(values: readonly Value[], compute: (numbers: readonly number[
 /** The result is a date if an argument is one. */
 function extreme(values: readonly Value[], pick: (a: number, b: number) => number): Value {
   const none = values.includes(NO_DATE) ? NO_DATE : 0;
-  if (!values.some((value) => value instanceof Day))
+  if (!values.some((value) => value instanceof Day || isZoned(value)))
     return aggregate(values, (numbers) => (numbers.length === 0 ? none : numbers.reduce((a, b) => pick(a, b))));
   const days = values.filter((value) => !isBlank(value)).map(toDay);
-  return days.find(isAbort) ?? (days as Day[]).reduce((a, b) => (pick(a.ms, b.ms) === a.ms ? a : b));
+  return days.find(isAbort) ?? (days as Day[]).reduce((a, b) => (pick(0, b.msSince(a)) === 0 ? a : b));
 }
 
 function toDecimals(rounding: Rounding): FormulaFunction {

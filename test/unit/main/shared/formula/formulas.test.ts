@@ -87,6 +87,26 @@ test('a date may have a time of day', () => {
     assert.equal(evaluate(formula, { due: '2027-04-03 14:30', start: '2027-04-03T09:00' }), expected, formula);
 });
 
+test('a time with a zone has the day and hour that it states, and is an instant beside another one', () => {
+  const cases = {
+    'AND(at = DATE(2026, 1, 5), at = "2026-01-05", at <= "2026-01-05", at < TODAY())': true,
+    'AND(Due = DATE(2026, 1, 5), Due > "2026-01-05T23:00", Due < "2026-01-05 23:45")': true,
+    'DAY(Due) & " " & HOUR(Due) & ":" & MINUTE(Due)': '5 23:30',
+    'AND(at = "2026-01-05T11:00Z", at = "2026-01-05 12:00:00+01", at = "2026-01-05T16:30+0530")': true,
+    'AND(Due > "2026-01-06T04:00Z", at < "2026-01-05T11:00:00.5Z")': true,
+    '(Due - at) * 24': 17.5,
+    'Due + 1': '2026-01-06T23:30:00-05:00',
+    'at + 0.75': '2026-01-06T05:00Z',
+    'MAX(Due, "2026-01-06T04:00Z")': '2026-01-05T23:30:00-05:00',
+    'MIN(at, Due)': '2026-01-05T11:00:00.000Z',
+    'at & ""': '2026-01-05T11:00:00.000Z',
+    'AND(at > "2026-01", Due < "2027", at > "")': true,
+    'ISERROR(DAY("2026-01-05Z")) & ISERROR(DAY("2026-01-05T11:00+24:00"))': 'TRUETRUE',
+  };
+  const values = { at: '2026-01-05T11:00:00.000Z', due: '2026-01-05T23:30:00-05:00' };
+  for (const [formula, expected] of Object.entries(cases)) assert.equal(evaluate(formula, values), expected, formula);
+});
+
 test('money is decimal', () => {
   assert.equal(evaluate('price * stock', { price: 19.99, stock: 3 }), 59.97);
   assert.equal(evaluate('1000000.1 - 1000000'), 0.1);
