@@ -62,6 +62,24 @@ test('a filter on keys finds the rows with those keys, and namesakes stay apart'
     assert.deepEqual(await found(where), [BOLT], where);
 });
 
+test('in a filter on a link, an exact key wins over the title of another row', TIMEOUT, async (t) => {
+  const { ada, put, idOf, found } = await stock(t);
+  await put('Shops', ACME, { t: 's2' });
+  for (const where of ['Shop = "s2"', '"s2" = Shop', 'Shop = "s" & 2', 'NOT(Shop <> "s2")'])
+    assert.deepEqual(await found(where), ['p-2'], where);
+  assert.deepEqual([await found('Shop.Title = "s2"'), await found('Shop = "S2"')], [[BOLT], [BOLT, 'p-2']]);
+
+  await put('Parts', 'p-2', { t: 'Nut', shop: await idOf(ACME) });
+  assert.deepEqual(await found('Shop = "s2"'), [], 'although no row links to that key');
+  const shop = { bucket: 'Shops', key: 's2' };
+  await ada.call('delete', { ...shop, context: (await ada.call('get', shop)).context });
+  assert.deepEqual(await found('Shop = "s2"'), [BOLT, 'p-2']);
+
+  const title = 'no key '.repeat(200).trim();
+  await put('Shops', ACME, { t: title });
+  assert.deepEqual(await found(`Shop = "${title}"`), [BOLT, 'p-2']);
+});
+
 test('a link finds the only row with its title, and is among its backlinks', TIMEOUT, async (t) => {
   const { ada, put } = await stock(t);
   const note = { bucket: 'Shops', key: 'Plan.md' };

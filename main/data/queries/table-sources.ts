@@ -10,7 +10,7 @@ import type { ColumnSpec, KeyName } from '../../contract/index.ts';
 import { readSchema } from '../columns/schemas.ts';
 import { resolveTargets } from '../ids/ids.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
-import { toBucket } from '../../base/formats/names.ts';
+import { toBucket, toKey } from '../../base/formats/names.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import type { LinkedRecord } from '../../shared/formula/evaluation.ts';
@@ -71,6 +71,8 @@ export class TableSources implements CellSources {
   readonly #names = new Requested<KeyName | null>();
   readonly #pending = new Set<string>();
   readonly #records = new Requested<LinkedRecord | null>();
+  /** Whether a key holds a row, by the JSON of its name. */
+  readonly #rows = new Requested<boolean>();
   readonly #schemas = new Requested<readonly ColumnSpec[]>();
   readonly #tables = new Requested<TableRows>();
 
@@ -89,6 +91,7 @@ export class TableSources implements CellSources {
     const sources: FormulaSources = {
       columnsOf: (other) => this.#schemas.get(this.#allowed(other)),
       linked: (id) => this.#linked(id),
+      hasRow: ({ bucket: other, key }) => this.#rows.get(JSON.stringify({ bucket: this.#allowed(other), key })),
       today: () => today,
       person: reader.person,
       linking: {
@@ -140,8 +143,8 @@ export class TableSources implements CellSources {
 
   /** Repeats `compute` until all that it asks for is loaded. @throws ApiError `FORBIDDEN`. */
   async evaluate<T>(compute: () => T | Promise<T>): Promise<T> {
-    for (const { known } of [this.#names, this.#records]) if (known.size > CACHED_MAX) known.clear();
-    const requests = [this.#names, this.#records, this.#schemas, this.#tables];
+    for (const { known } of [this.#names, this.#records, this.#rows]) if (known.size > CACHED_MAX) known.clear();
+    const requests = [this.#names, this.#records, this.#rows, this.#schemas, this.#tables];
     for (let round = 1; ; round += 1) {
       const result = await compute();
       const isDone = requests.every(({ wanted }) => wanted.size === 0);
@@ -179,6 +182,7 @@ export class TableSources implements CellSources {
       this.#schemas.get(name.bucket);
       return { ...name, values: valuesOf((await this.#reader.one(name)) ?? '{}') };
     });
+    await this.#rows.load((name) => this.#holdsRow(JSON.parse(name) as KeyName));
     await this.#schemas.load((bucket) => this.#readColumns(bucket));
     await this.#tables.load((bucket) => this.#readTable(bucket));
   }
@@ -198,6 +202,16 @@ export class TableSources implements CellSources {
   #linked(id: string): LinkedRecord | null | undefined {
     this.#nameOf(id);
     return this.#records.get(id);
+  }
+
+  async #holdsRow({ bucket, key }: KeyName): Promise<boolean> {
+    try {
+      return (await this.#reader.one({ bucket, key: toKey(key) })) !== undefined;
+    } catch (error) {
+      // A title may be no valid key.
+      if (hasCode(error, 'BAD_REQUEST')) return false;
+      throw error;
+    }
   }
 
   async #readColumns(bucket: string): Promise<readonly ColumnSpec[]> {

@@ -24,6 +24,8 @@ export interface FormulaSources {
   today(): string;
   /** Returns a person's current name. Without it, names are read as they are stored. */
   readonly person?: (name: string) => string;
+  /** Whether a key holds a row, or `undefined` while that is not loaded. Only a query's filter asks. */
+  readonly hasRow?: (name: KeyName) => boolean | undefined;
   /** Without it, a rollup is `#N/A`. Rollups are cached, so compile the formulas again when a source has changed. */
   readonly linking?: LinkingSources;
 }

@@ -25,7 +25,7 @@ import {
 import { errorInRow, type Rollup } from './rollups.ts';
 import { tablesIn } from './table-names.ts';
 import { tokenize, type Token } from './tokens.ts';
-import { inRange, isBlank, NO_DATE, toNumber } from './values.ts';
+import { inRange, isBlank, NO_DATE, toNumber, toText, type Value } from './values.ts';
 
 type Compiled = Evaluate<Evaluation>;
 type Reader = (record: FormulaRecord, evaluation: Evaluation) => ReturnType<Compiled>;
@@ -220,7 +220,10 @@ export class FolderFormulas implements Folder {
     };
   }
 
-  /** A row equals both its title and its key. Two rows of one table are compared by key, so that namesakes differ. */
+  /**
+   * A row equals both its title and its key. Two rows of one table are compared by key, so that namesakes differ. In a
+   * query's filter, a text that is a key of the linked table matches no link by its title.
+   */
   #compileRowEquality(expression: Expression, findings: Findings, isOptional: boolean): Compiled | undefined {
     if (expression.kind !== 'operations' || expression.rest.length > 1) return undefined;
     const [second] = expression.rest;
@@ -229,17 +232,29 @@ export class FolderFormulas implements Folder {
     if (findLeft === undefined && findRight === undefined) return undefined;
     const readLeft = this.#compileValue(expression.first, findings, isOptional);
     const readRight = this.#compileValue(second.operand, findings, isOptional);
+    const [isLeftLink, isRightLink] = [expression.first, second.operand].map(
+      (operand) => findings.readsKeys && this.#isLink(operand),
+    );
     return (evaluation) => {
       const left = readLeft(evaluation);
       if (left instanceof FormulaError) return left;
       const right = readRight(evaluation);
       if (right instanceof FormulaError) return right;
       const [a, b] = [findLeft?.(evaluation), findRight?.(evaluation)];
+      const namesOtherRow = (): boolean =>
+        (isLeftLink === true && b === undefined && isKeyBeside(a, right, evaluation)) ||
+        (isRightLink === true && a === undefined && isKeyBeside(b, left, evaluation));
       const isEqual =
         OPERATORS['='](a?.key ?? left, b?.key ?? right) === true ||
-        (a?.bucket !== b?.bucket && OPERATORS['='](left, right) === true);
+        (a?.bucket !== b?.bucket && OPERATORS['='](left, right) === true && !namesOtherRow());
       return isEqual === (second.operator === '=');
     };
+  }
+
+  /** Whether the expression starts at a link column and does not ask for a title by `Name`. */
+  #isLink(expression: Expression): boolean {
+    if (expression.kind !== 'column' || this.#column(expression.name.text)?.kind !== 'link') return false;
+    return !isTitleName(expression.linked.at(-1)?.text ?? '');
   }
 
   #compileValue(expression: Expression, findings: Findings, isOptional: boolean): Compiled {
@@ -346,6 +361,12 @@ export class FolderFormulas implements Folder {
 
 function meansTitle(undeclared: string, { values }: FormulaRecord): boolean {
   return isTitleName(undeclared) && fieldNamed(undeclared, values) === undefined;
+}
+
+/** Whether the value is exactly the key of a row in the table of `row`. */
+function isKeyBeside(row: KeyName | undefined, value: Value, { sources }: Evaluation): boolean {
+  const key = toText(value);
+  return row !== undefined && typeof key === 'string' && sources.hasRow?.({ bucket: row.bucket, key }) === true;
 }
 
 function withMissingAsBlank(read: Compiled): Compiled {
