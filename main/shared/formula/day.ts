@@ -1,4 +1,7 @@
-/** Calendar days, which never depend on the device's time zone. They use integer arithmetic, because a table converts tens of thousands at once. */
+/**
+ * Calendar days, which never depend on the device's time zone. They use integer arithmetic, because a table converts
+ * tens of thousands at once.
+ */
 import { DAY_MS, ISO_DATE, timeMs, timePart } from '../time-of-day.ts';
 
 /** The calculations count from 0000-03-01, so that a leap day ends its year. This is the number of 1970-01-01. */

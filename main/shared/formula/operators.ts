@@ -103,10 +103,16 @@ function ordering(holds: (order: number) => boolean): Binary {
   return (left, right) => {
     if (left === NO_DATE || right === NO_DATE) return false;
     if ((left instanceof Day && isBlank(right)) || (right instanceof Day && isBlank(left))) return false;
-    const order = compare(left, right);
+    const order = orderBesideDayText(left, right) ?? compare(left, right);
     if (!Number.isNaN(order)) return holds(order);
     return new FormulaError('type', () => t('notComparable', { left: excerpt(left), right: excerpt(right) }));
   };
+}
+
+/** A zoned time and a text without a time sort as texts. Programs rely on `at > "2026-01-05"` including that day. */
+function orderBesideDayText(left: Value, right: Value): number | undefined {
+  if (typeof left !== 'string' || typeof right !== 'string' || isZoned(left) === isZoned(right)) return undefined;
+  return Day.parse(isZoned(left) ? right : left)?.time === '' ? compareTexts(left, right) : undefined;
 }
 
 /** Negative if `left` comes first, and `NaN` if the types cannot be compared. */
@@ -116,9 +122,12 @@ function compare(left: Value, right: Value): number {
   if (!Number.isNaN(order)) return order;
   const a = left ?? '';
   const b = right ?? '';
-  if (typeof a === 'string' && typeof b === 'string')
-    return (collator ??= new Intl.Collator('en', { sensitivity: 'accent' })).compare(a, b);
+  if (typeof a === 'string' && typeof b === 'string') return compareTexts(a, b);
   return numberOf(left) - numberOf(right);
+}
+
+function compareTexts(a: string, b: string): number {
+  return (collator ??= new Intl.Collator('en', { sensitivity: 'accent' })).compare(a, b);
 }
 
 /** A day without a time equals each of its times, so `Due = TODAY()` holds all day. */

@@ -89,7 +89,8 @@ test('a date may have a time of day', () => {
 
 test('a time with a zone has the day and hour that it states, and is an instant beside another one', () => {
   const cases = {
-    'AND(at = DATE(2026, 1, 5), at = "2026-01-05", at <= "2026-01-05", at < TODAY())': true,
+    'AND(at = DATE(2026, 1, 5), at = "2026-01-05", at <= DATE(2026, 1, 5), at < TODAY())': true,
+    'AND(at > "2026-01-05", "2026-01-05" < at, at < "2026-01-06", NOT(at > DATE(2026, 1, 5)))': true,
     'AND(Due = DATE(2026, 1, 5), Due > "2026-01-05T23:00", Due < "2026-01-05 23:45")': true,
     'DAY(Due) & " " & HOUR(Due) & ":" & MINUTE(Due)': '5 23:30',
     'AND(at = "2026-01-05T11:00Z", at = "2026-01-05 12:00:00+01", at = "2026-01-05T16:30+0530")': true,
