@@ -1,5 +1,5 @@
 /** The binary operators. */
-import { Day } from './day.ts';
+import { Day, isZoned } from './day.ts';
 import { add, divide, multiply, significant } from './decimal.ts';
 import { FormulaError } from './formula-error.ts';
 import { TEXT_MAX } from './limits.ts';
@@ -85,7 +85,7 @@ function minus(left: Value, right: Value): Value {
   const b = withDates(right);
   if (!(b instanceof Day)) return a instanceof Day ? shift(a, b, -1) : subtractNumbers(a, b);
   const end = toDay(a);
-  return isAbort(end) ? end : (end.ms - b.ms) / DAY_MS;
+  return isAbort(end) ? end : end.msSince(b) / DAY_MS;
 }
 
 function shift(day: Day, by: Value, sign: 1 | -1): Value {
@@ -103,26 +103,37 @@ function ordering(holds: (order: number) => boolean): Binary {
   return (left, right) => {
     if (left === NO_DATE || right === NO_DATE) return false;
     if ((left instanceof Day && isBlank(right)) || (right instanceof Day && isBlank(left))) return false;
-    const order = compare(left, right);
+    const order = orderBesideDayText(left, right) ?? compare(left, right);
     if (!Number.isNaN(order)) return holds(order);
     return new FormulaError('type', () => t('notComparable', { left: excerpt(left), right: excerpt(right) }));
   };
 }
 
+/** A zoned time and a text without a time sort as texts. Programs rely on `at > "2026-01-05"` including that day. */
+function orderBesideDayText(left: Value, right: Value): number | undefined {
+  if (typeof left !== 'string' || typeof right !== 'string' || isZoned(left) === isZoned(right)) return undefined;
+  return Day.parse(isZoned(left) ? right : left)?.time === '' ? compareTexts(left, right) : undefined;
+}
+
 /** Negative if `left` comes first, and `NaN` if the types cannot be compared. */
 function compare(left: Value, right: Value): number {
   if (left instanceof Day || right instanceof Day) return compareDates(withDates(left), withDates(right));
+  const order = isZoned(left) || isZoned(right) ? compareDates(withDates(left), withDates(right)) : NaN;
+  if (!Number.isNaN(order)) return order;
   const a = left ?? '';
   const b = right ?? '';
-  if (typeof a === 'string' && typeof b === 'string')
-    return (collator ??= new Intl.Collator('en', { sensitivity: 'accent' })).compare(a, b);
+  if (typeof a === 'string' && typeof b === 'string') return compareTexts(a, b);
   return numberOf(left) - numberOf(right);
+}
+
+function compareTexts(a: string, b: string): number {
+  return (collator ??= new Intl.Collator('en', { sensitivity: 'accent' })).compare(a, b);
 }
 
 /** A day without a time equals each of its times, so `Due = TODAY()` holds all day. */
 function compareDates(a: Value, b: Value): number {
   if (!(a instanceof Day && b instanceof Day)) return NaN;
-  return a.time === '' || b.time === '' ? a.serial - b.serial : a.ms - b.ms;
+  return a.time === '' || b.time === '' ? a.serial - b.serial : a.msSince(b);
 }
 
 function numberOf(value: Value): number {
