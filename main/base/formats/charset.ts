@@ -50,9 +50,9 @@ const CONTROL = /[\0-\x08\x0e-\x19\x1c-\x1f\x7f-\x9f]/;
 /** Content types that carry no information. */
 const UNTOLD: readonly string[] = ['', 'application/octet-stream'];
 const TEXT_CONTROLS: readonly number[] = [0x09, 0x0a, 0x0b, 0x0c, 0x0d, 0x1a, 0x1b];
-const WORDS = /[\p{L}\p{N}\s]/gu;
-/** Without other evidence, bytes count as text if this share is letters, digits and white space. */
-const WORDS_SHARE = 0.7;
+const TEXT_CHARACTERS = /[\p{L}\p{N}\s!-~]/gu;
+/** Without other evidence, bytes count as text if this share is letters, digits, white space and ASCII punctuation. */
+const TEXT_SHARE = 0.7;
 /** The longest character in UTF-8 or UTF-16. */
 const LETTER_BYTES_MAX = 4;
 /** Enough bytes to distinguish text from binary data. */
@@ -77,7 +77,7 @@ export function readText(bytes: Uint8Array, contentType = '', language?: string)
   const guess = [codePageOf(language ?? ownLanguage()), WESTERN]
     .map((charset) => decoded(bytes, charset, true))
     .find((text) => text !== undefined);
-  return guess !== undefined && (!UNTOLD.includes(essence) || isMostlyWords(guess.value)) ? guess : undefined;
+  return guess !== undefined && (!UNTOLD.includes(essence) || isMostlyText(guess.value)) ? guess : undefined;
 }
 
 /** Like `readText` for the start of a longer text, whose last character may be cut off. */
@@ -155,8 +155,8 @@ function mostlyUtf8(bytes: Uint8Array): string | undefined {
   return right > wrong ? text : undefined;
 }
 
-function isMostlyWords(text: string): boolean {
-  return (text.match(WORDS)?.length ?? 0) >= WORDS_SHARE * text.length;
+function isMostlyText(text: string): boolean {
+  return (text.match(TEXT_CHARACTERS)?.length ?? 0) >= TEXT_SHARE * text.length;
 }
 
 function codePageOf(language: string): string {
