@@ -104,15 +104,19 @@ export function mayBeData(head: TableRow, below: readonly TableRow[], used: read
 
 type Shape = 'text' | 'date' | 'number';
 
-/** The shapes of the row's cells above columns of dates and numbers. Empty if one differs from its column. */
+/**
+ * The shapes of the row's cells above columns of dates and numbers. Empty if one differs from its column. A row with
+ * nothing below it decides the shapes of its columns.
+ */
 function sharedShapes(
   head: TableRow,
   below: readonly TableRow[],
   used: readonly number[],
 ): readonly (Shape | 'year')[] {
   if (head.cells.every((cell) => shapeOf(cell) === 'text')) return [];
+  const rows = below.length === 0 ? [head] : below;
   const pairs = filledIn(head, used)
-    .map((index) => ({ cell: head.cells[index], shape: usualShape(below, index) }))
+    .map((index) => ({ cell: head.cells[index], shape: usualShape(rows, index) }))
     .filter(({ shape }) => shape !== 'text');
   if (pairs.some(({ cell, shape }) => shapeOf(cell) !== shape)) return [];
   return pairs.map(({ cell, shape }) => (YEAR.test(columnName(cell)) ? 'year' : shape));
