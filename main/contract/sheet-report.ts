@@ -49,6 +49,7 @@ export interface SheetWarning extends RowMessage<
   | 'COUNT_KEPT'
   | 'EDIT_KEPT'
   | 'READ_AS_NUMBER'
+  | 'READ_AS_CHOICE'
   | 'LEFT_AS_TEXT'
   | 'AMBIGUOUS_NUMBER'
   | 'AMBIGUOUS_DATE'

@@ -631,7 +631,10 @@ async function applyRow(
   if (after === before) return { is: 'unchanged', isLater };
   steps?.refuseOthers(name, siblings);
   if (row.isNumbered === true && before !== undefined)
-    throw new ApiError('BAD_REQUEST', t.phrase('ambiguousName', { key }));
+    throw new ApiError(
+      'BAD_REQUEST',
+      t.phrase(options.withPhrases === true ? 'ambiguousName' : 'ambiguousNameOption', { key }),
+    );
   for (const { code, phrase } of cellWarnings(before, after, own, cells)) onWarning(row.number, code, phrase);
   const result = { ...(await outcomeOf(row, key, { before, columns: own, cells }, options)), isLater };
   if (dryRun) return result;

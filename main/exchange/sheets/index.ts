@@ -141,7 +141,9 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     bases,
     steps,
   }).finally(() => declarations.finish());
-  const warnings = warningsOf(sheet, layout, report, report.written === 0 ? [] : [...plan.warnings, ...keyWarnings]);
+  const ofWritten = report.written === 0 ? [] : [...plan.warnings, ...keyWarnings];
+  // A change of `mW` to `MW` writes nothing, and needs its warning all the same.
+  const warnings = warningsOf(sheet, layout, report, [...ofWritten, ...plan.choiceWarnings]);
   const deleted = plan.ignored.filter(({ spec }) => spec?.deleted === true).map(({ name }) => name);
   return {
     ...report,
@@ -244,11 +246,10 @@ async function basisOf(engine: Engine, { bucket, job }: SheetImport): Promise<Ba
   if (job === undefined) return { folder: await readFolder(engine, bucket) };
   const file = savedFile(job.files, join(job.scratch, 'basis.json'), { schema: sheetBasis });
   const saved = valueOf(await file.read());
-  if (saved !== undefined)
-    return {
-      folder: { declared: saved.declared, fields: saved.fields && new Set(saved.fields), keyFields: saved.keyFields },
-      respelled: saved.respelled,
-    };
+  if (saved !== undefined) {
+    const { respelled, ...before } = saved;
+    return { folder: { ...before, fields: before.fields && new Set(before.fields) }, respelled };
+  }
   const folder = await readFolder(engine, bucket);
   const { fields } = folder;
   return { folder, save: (respelled) => file.write({ ...folder, fields: fields && [...fields], respelled }) };

@@ -35,6 +35,7 @@ export const sheetBasis = v.object({
   /** Absent if the folder had no records. */
   fields: v.optional(v.array(v.string())),
   keyFields: v.optional(v.pipe(v.array(v.string()), v.readonly()), []),
+  numberFields: v.optional(v.pipe(v.array(v.string()), v.readonly()), []),
   respelled: v.pipe(v.array(reported<NonNullable<SheetReport['respelled']>[number]>(ROW)), v.readonly()),
 });
 

@@ -89,6 +89,8 @@ export default {
       'Neue Datensätze erhalten „{ $column }“ als Text, weil „{ $cell }“ { $first } oder { $second } sein kann.',
     textAmount:
       'Neue Datensätze erhalten „{ $column }“ wegen „{ $cell }“ als Text. Die Option „amounts“ liest die Spalte als Zahlen.',
+    textColumn:
+      '„{ $column }“ ist eine Textspalte, daher bleiben Beträge wie „{ $cell }“ Text. Ändern Sie die Art der Spalte, um sie als Zahlen zu lesen.',
     textInChosen: `{ $count ->
       [one] „{ $cell }“ passt nicht zur Art von „{ $column }“ und bleibt Text.
      *[other] { $count } Zellen wie „{ $cell }“ passen nicht zur Art von „{ $column }“ und bleiben Text.
@@ -102,6 +104,8 @@ export default {
       'Die Zeile wird übersprungen: Ihr Datensatz hat das Team verlassen, oder ein anderer trägt seinen Namen. bringBack=true oder --bring-back schreibt sie.',
     readAsNumber:
       '„{ $column }“ wird als Zahl gelesen, aus „{ $cell }“ wird also { $number }. keepText=true oder --keep-text behält den Text.',
+    readAsChoice:
+      '„{ $cell }“ in „{ $column }“ wird als Auswahlwert „{ $choice }“ gelesen. Ist etwas anderes gemeint, fügen Sie zuerst den Auswahlwert „{ $cell }“ hinzu.',
     countKept:
       '„{ $column }“ bleibt { $stored }, weil { $cell } in der Datei einem früheren Bestand entspricht. Wurde { $cell } gezählt, muss die Zahl in der Tabelle eingetragen werden.',
     separatorAmbiguous: 'Die Zellen könnten durch ein anderes Zeichen getrennt sein. Prüfen Sie die Spalten.',
@@ -119,7 +123,9 @@ export default {
     recordInConflict: '„{ $key }“ hat { $count } Versionen. Führen Sie sie zuerst zusammen.',
     notARecord: '„{ $key }“ gibt es schon, und es ist kein Eintrag.',
     ambiguousName:
-      'Mehrere Zeilen beginnen gleich, daher kann „{ $key }“ ein anderer Eintrag sein. Wählen Sie die Spalte, die die Einträge benennt.',
+      'Mehrere Zeilen beginnen mit demselben Wert, daher kann „{ $key }“ eine andere Zeile sein. Fügen Sie die Zeilen als neue Zeilen hinzu, oder wählen Sie eine Spalte mit eindeutigen Namen.',
+    ambiguousNameOption:
+      'Mehrere Zeilen beginnen mit demselben Wert, daher kann „{ $key }“ ein anderer Eintrag sein. Mit asNew=true oder --as-new fügen Sie die Zeilen hinzu. Um Einträge zu ändern, geben Sie mit key oder --key eine eindeutige Spalte an.',
     nameMatchesSome:
       '„{ $name }“ kann der Eintrag { $records } sein, weil Tabellenkalkulationen solche Namen umschreiben. Speichern Sie die Datei als XLSX, oder schreiben Sie den Namen aus.',
     nameMatchesMany:

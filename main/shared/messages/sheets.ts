@@ -71,6 +71,8 @@ export const t = translator('sheets', {
   textInWorkbook: 'New records get "{ $column }" as text, because the workbook stores "{ $cell }" as text.',
   textAmbiguous: 'New records get "{ $column }" as text, because "{ $cell }" may be { $first } or { $second }.',
   textAmount: 'New records get "{ $column }" as text because of "{ $cell }". The option "amounts" reads it as numbers.',
+  textColumn:
+    '"{ $column }" is a text column, so amounts such as "{ $cell }" stay text. Change its kind to read them as numbers.',
   textInChosen: `{ $count ->
     [one] "{ $cell }" does not fit the kind of "{ $column }", and stays text.
    *[other] { $count } cells, such as "{ $cell }", do not fit the kind of "{ $column }", and stay text.
@@ -82,6 +84,8 @@ export const t = translator('sheets', {
     'The row is skipped: its record has left the team, or another has its key. Use bringBack=true or --bring-back to write it.',
   readAsNumber:
     '"{ $column }" is read as numbers, so "{ $cell }" becomes { $number }. Use keepText=true or --keep-text to keep the text.',
+  readAsChoice:
+    '"{ $cell }" in "{ $column }" is read as the choice "{ $choice }". If they differ, add "{ $cell }" to the choices first.',
   countKept:
     '"{ $column }" stays { $stored }, because the { $cell } in the file equals an earlier count. If you counted { $cell }, enter it in the table.',
   separatorAmbiguous: 'The cells may be separated by another character. Check the columns.',
@@ -98,7 +102,9 @@ export const t = translator('sheets', {
   recordInConflict: '"{ $key }" has { $count } versions: merge them first.',
   notARecord: '"{ $key }" is there already, and is no record.',
   ambiguousName:
-    'Several rows begin with the same words, so "{ $key }" may be another record: choose the column that names the records.',
+    'Several rows begin with the same value, so "{ $key }" may be a different row. Add the rows as new rows, or choose a column with unique names.',
+  ambiguousNameOption:
+    'Several rows begin with the same value, so "{ $key }" may be a different record. To add the rows, use asNew=true or --as-new. To update records, name a unique column with key or --key.',
   nameMatchesSome:
     '"{ $name }" may be the record { $records }, as spreadsheets write such names: save the file as XLSX, or write the whole name.',
   nameMatchesMany:

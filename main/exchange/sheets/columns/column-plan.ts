@@ -20,7 +20,7 @@ import { kindOfTexts } from '../../../shared/meaning/values.ts';
 import { cellToText, isEmpty, type Cell } from '../../../shared/fields/cell.ts';
 import { dateOf, withoutTime } from '../../../shared/fields/spellings.ts';
 import type { KeyedTable } from '../row-keys.ts';
-import { isFormulaError, type AmountFormat } from '../sheet.ts';
+import { isFormulaError, type AmountFormat, type TableRow } from '../sheet.ts';
 import type { Column, ColumnChoice } from '../table.ts';
 import { BARE_NUMBER, isExactNumber, readCell, readingKind } from './declared-cells.ts';
 import {
@@ -34,10 +34,13 @@ import {
 } from './proposals.ts';
 import {
   assumedWarning,
+  choiceWarnings,
   columnWarning,
   markWarning,
   misfitWarning,
+  soleAmountWarning,
   spellingWarning,
+  textColumnWarning,
   textWarning,
 } from './column-warnings.ts';
 import { numberJson, MARKS, spelledNumbers } from './spelled-numbers.ts';
@@ -49,6 +52,8 @@ export interface Folder {
   readonly fields: ReadonlySet<string> | undefined;
   /** The fields from which those records have their keys. */
   readonly keyFields: readonly string[];
+  /** The fields in which those records have only numbers and empty values. */
+  readonly numberFields: readonly string[];
 }
 
 export interface PlanOptions {
@@ -76,9 +81,13 @@ export interface ColumnPlan {
   readonly declarations: readonly ColumnSpec[];
   /** At most one for each column. */
   readonly warnings: readonly SheetWarning[];
+  /** The spellings that are read as a choice in another letter case. */
+  readonly choiceWarnings: readonly SheetWarning[];
 }
 
 const LIKE_THOUSANDS = /^-?\d+([.,])\d{3}$/;
+/** The number of rows that show in which notations a file has amounts. */
+const NOTATION_ROWS = 200;
 
 function ambiguityWarning(
   column: Column,
@@ -107,56 +116,73 @@ export async function planColumns(table: KeyedTable, folder: Folder, options: Pl
     added.every(({ name, field = name }) => isDeclarable(field));
   const planned: Column[] = [];
   const warnings: SheetWarning[] = [];
-  const add = (found: Column, isDetected: boolean, source: Source): void => {
-    const { spelling, staysText } = source;
+  const add = (found: Column, isDetected: boolean, source: Source, needsOption: () => boolean): void => {
     const column = withReading(found, source);
     const warning =
       ambiguityWarning(source.column, candidates, table) ??
       assumedWarning(column, table.rows) ??
       markWarning(column, table.rows) ??
-      (column.kind === 'number' ? spelling : undefined) ??
-      textLeftIn(column, isDetected && !staysText, table, options);
+      (column.kind === 'number' ? source.spelling : undefined) ??
+      textLeftIn(column, isDetected, table, source, needsOption);
     planned.push(column);
     if (warning !== undefined) warnings.push(warning);
   };
   const [mark, otherMark] = new Set(table.columns.flatMap(({ decimalMark }) => decimalMark ?? []));
   const fileMark = otherMark === undefined ? mark : undefined;
+  const hasNeighbour = neighbourFinder(table);
   const giveWay = createYielder();
   for (const [at, column] of table.columns.entries()) {
     await giveWay();
-    const cells = table.rows.map((row) => row.cells[column.index] ?? null).filter((cell) => !isEmpty(cell));
+    const cells = filledCells(table.rows, column);
     const match = matches[at];
+    const existing = [column.heading, column.field, column.name].find((name) => name && folder.fields?.has(name));
     const source = {
       ...options,
       fileMark,
-      ...spellingOf(column, match, table, options),
+      ...spellingOf(column, { declared: match, isNew: match === undefined && existing === undefined }, table, options),
+      isUsual: (amounts: Amounts) => hasNeighbour(column, amounts),
+      isNumberField: existing !== undefined && folder.numberFields.includes(existing),
       column,
       cells: cells.filter((cell) => !isFormulaError(cell)),
     };
     if (match !== undefined) {
       const matched = matchedColumn(source, match);
-      add(matched, matched.spec === undefined, source);
+      add(matched, matched.spec === undefined, source, () => false);
     } else {
-      const existing = [column.heading, column.field, column.name].find((name) => name && folder.fields?.has(name));
       const field = existing ?? unusedField(column.field ?? column.name, taken);
       // Only a declaration can give the column a field that differs from its heading.
       const isBlank = cells.length === 0 && (existing !== undefined || field === (column.field ?? column.name));
       const isWanted =
         (!isBlank && (existing === undefined || isUndeclared)) || options.choices.get(column.index)?.kind !== undefined;
       taken.add(field);
-      add(
-        newColumn(source, declares && isWanted ? field : undefined, existing !== undefined),
-        existing === undefined,
-        source,
-      );
+      const read = (readsAmounts: boolean): Column =>
+        newColumn({ ...source, readsAmounts }, declares && isWanted ? field : undefined, existing !== undefined);
+      const isDetected = existing === undefined || source.isNumberField;
+      add(read(options.readsAmounts), isDetected, source, () => read(true).kind === 'number');
     }
   }
   const isIgnored = ({ spec }: Column): boolean => spec?.kind === 'formula' || spec?.deleted === true;
   return {
     columns: planned.filter((column) => !isIgnored(column)),
     warnings,
+    choiceWarnings: planned.flatMap((column) => (isIgnored(column) ? [] : choiceWarnings(column, table.rows))),
     ignored: planned.filter(isIgnored),
     declarations: planned.flatMap(({ spec }, at) => (spec === undefined || spec === matches[at] ? [] : spec)),
+  };
+}
+
+function filledCells(rows: readonly TableRow[], { index }: Column): readonly Cell[] {
+  return rows.map(({ cells }) => cells[index] ?? null).filter((cell) => !isEmpty(cell));
+}
+
+/** Returns a test of whether another column has amounts with the same decimal mark and number of decimals. */
+function neighbourFinder({ columns, rows }: KeyedTable): (column: Column, amounts: Amounts) => boolean {
+  let notations: readonly (Amounts | undefined)[] | undefined;
+  return (column, { decimalMark, decimals }) => {
+    notations ??= columns.map((other) => amountsIn(filledCells(rows.slice(0, NOTATION_ROWS), other), () => true));
+    return notations.some(
+      (other, at) => columns[at] !== column && other?.decimalMark === decimalMark && other.decimals === decimals,
+    );
   };
 }
 
@@ -192,13 +218,15 @@ function canBeTyped({ column, cells, staysText }: Source, spec: ColumnSpec): boo
 
 function spellingOf(
   column: Column,
-  declared: ColumnSpec | undefined,
+  { declared, isNew }: { readonly declared: ColumnSpec | undefined; readonly isNew: boolean },
   { rows }: KeyedTable,
-  { keepsText }: PlanOptions,
+  { keepsText, readsAmounts }: PlanOptions,
 ): Pick<Source, 'spelling' | 'staysText'> {
   const isBound = declared !== undefined && declared.inferredKind !== declared.kind;
-  const spelling = keepsText === undefined || isBound ? undefined : spellingWarning(column, rows);
-  return { spelling, staysText: keepsText === true && spelling !== undefined };
+  if (keepsText === undefined || isBound) return { spelling: undefined, staysText: false };
+  const spelling =
+    spellingWarning(column, rows) ?? (isNew && !readsAmounts ? soleAmountWarning(column, rows) : undefined);
+  return { spelling, staysText: keepsText && spelling !== undefined };
 }
 
 /** @param isDetected Only the cells have decided the column's kind. */
@@ -206,7 +234,8 @@ function textLeftIn(
   column: Column,
   isDetected: boolean,
   { rows }: KeyedTable,
-  { choices, readsAmounts }: PlanOptions,
+  source: Source,
+  needsOption: () => boolean,
 ): SheetWarning | undefined {
   // Each row of a declared column has its own warning, and `isEitherDate` asks for the order.
   if (
@@ -214,8 +243,14 @@ function textLeftIn(
     column.isEitherDate === true
   )
     return undefined;
-  if (choices.get(column.index)?.kind !== undefined) return misfitWarning(column, rows);
-  return isDetected && column.kind === 'text' ? textWarning(column, rows, readsAmounts) : undefined;
+  if (source.choices.get(column.index)?.kind !== undefined) return misfitWarning(column, rows);
+  if (column.kind !== 'text' || source.staysText) return undefined;
+  if (isDetected) return textWarning(column, rows, needsOption);
+  const isInferredText =
+    column.isMatched === true && column.spec?.kind === 'text' && column.spec.inferredKind === 'text';
+  return isInferredText && source.keepsText !== true && amountsOf(source, true) !== undefined
+    ? textColumnWarning(column, rows)
+    : undefined;
 }
 
 interface Source extends PlanOptions {
@@ -227,6 +262,10 @@ interface Source extends PlanOptions {
   /** The warning that applies if the column is read as numbers. */
   readonly spelling: SheetWarning | undefined;
   readonly staysText: boolean;
+  /** Whether another column of the file has amounts in this notation. */
+  readonly isUsual: (amounts: Amounts) => boolean;
+  /** The column fills one of `Folder.numberFields`. */
+  readonly isNumberField: boolean;
 }
 
 /**
@@ -296,8 +335,12 @@ function fitsKind({ column, cells, staysText }: Source, spec: ColumnSpec): boole
 }
 
 /** The amounts in a column of text, unless their decimal mark differs from the user's choice. */
-function amountsOf({ column, cells, choices, staysText }: Source): Amounts | undefined {
-  const amounts = staysText || column.isTyped || column.kind !== 'text' ? undefined : amountsIn(cells);
+function amountsOf(
+  { column, cells, choices, staysText, isUsual }: Source,
+  asksNeighbours: boolean,
+): Amounts | undefined {
+  if (staysText || column.isTyped || column.kind !== 'text') return undefined;
+  const amounts = amountsIn(cells, asksNeighbours ? isUsual : undefined);
   const chosen = choices.get(column.index)?.decimalMark;
   return chosen === undefined || chosen === amounts?.decimalMark ? amounts : undefined;
 }
@@ -316,8 +359,9 @@ function newColumn(source: Source, field: string | undefined, isExisting: boolea
   let { column } = source;
   let format = formats[column.index];
   const chosen = choices.get(column.index)?.kind;
-  const amounts = !isExisting && !chosen ? amountsOf(source) : undefined;
-  if (amounts !== undefined && (amounts.isPlain || readsAmounts)) {
+  const fillsNumbers = source.readsAmounts && source.isNumberField;
+  const amounts = (!isExisting || fillsNumbers) && !chosen ? amountsOf(source, source.readsAmounts) : undefined;
+  if (amounts !== undefined && (amounts.isPlain || readsAmounts || (fillsNumbers && amounts.currency === undefined))) {
     const { decimalMark, decimals } = amounts;
     column = { ...column, kind: 'number', decimalMark, ...(decimals !== undefined && { decimals }) };
     format = amounts;

@@ -1,8 +1,10 @@
 /** Names the cell that keeps a column of numbers or dates as text, or whose reading rests on an assumption. */
 import type { Phrase } from '../../../contract/phrase.ts';
 import type { SheetWarning } from '../../../contract/sheet-report.ts';
+import { formerNames, hasChoices } from '../../../shared/columns/choices.ts';
 import { CalendarDate, cellToText, isEmpty, type Cell } from '../../../shared/fields/cell.ts';
 import { columnKindNamed } from '../../../shared/fields/kinds.ts';
+import { choiceNamed, foldSpacing, listEntries } from '../../../shared/fields/kinds/choice.ts';
 import { dateKind } from '../../../shared/fields/kinds/date.ts';
 import { dateOf, withoutTime } from '../../../shared/fields/spellings.ts';
 import { firstReadings } from '../../../shared/meaning/values.ts';
@@ -12,7 +14,7 @@ import { isFormulaError, type TableRow } from '../sheet.ts';
 import type { Column } from '../table.ts';
 import { declaredJson, readCell } from './declared-cells.ts';
 import { amountsIn } from './proposals.ts';
-import { MARKS, numberJson, spelledNumbers } from './spelled-numbers.ts';
+import { MARKS, numberJson } from './spelled-numbers.ts';
 
 interface Filled {
   readonly row: number;
@@ -55,18 +57,61 @@ export function spellingWarning(column: Column, rows: readonly TableRow[]): Shee
   for (const { row, text } of filledIn(column, rows)) {
     if (!/^-?\d/.test(text) || MARKS.some((mark) => numberOf(text, mark) !== undefined)) continue;
     const [json] = MARKS.flatMap((mark) => numberJson(text, mark, false) ?? []);
-    if (json === undefined) continue;
-    const phrase = t.phrase('readAsNumber', { column: column.name, cell: text, number: String(Number(json)) });
-    return columnWarning(column, row, 'READ_AS_NUMBER', phrase);
+    if (json !== undefined) return readAsNumber(column, { row, text }, json);
   }
   return undefined;
 }
 
-/** Returns `undefined` unless at least half of the first cells resemble numbers, or dates. */
+/** The warning for a new column that is read as amounts by a single spelling, such as a repeated `1.00`. */
+export function soleAmountWarning(column: Column, rows: readonly TableRow[]): SheetWarning | undefined {
+  if (column.isTyped || column.kind !== 'text') return undefined;
+  const filled = filledIn(column, rows);
+  const [first] = filled;
+  if (first === undefined || filled.some(({ text }) => text !== first.text)) return undefined;
+  const isRead = amountsIn(filled.map(({ text }) => text))?.isPlain === true;
+  return isRead ? readAsNumber(column, first, first.text.replace(',', '.')) : undefined;
+}
+
+function readAsNumber(column: Column, { row, text }: Omit<Filled, 'cell'>, json: string): SheetWarning {
+  const phrase = t.phrase('readAsNumber', { column: column.name, cell: text, number: String(Number(json)) });
+  return columnWarning(column, row, 'READ_AS_NUMBER', phrase);
+}
+
+/** Names each spelling that is read as a choice in another letter case, since `MW` is not `mW`. */
+export function choiceWarnings(column: Column, rows: readonly TableRow[]): readonly SheetWarning[] {
+  const { readAs: spec } = column;
+  if (spec === undefined || !hasChoices(spec)) return [];
+  const seenCells = new Set<string>();
+  const seenNames = new Set([...(spec.choices ?? []), ...formerNames(spec).keys()].map(foldSpacing));
+  const warnings: SheetWarning[] = [];
+  for (const { row, text } of filledIn(column, rows)) {
+    if (seenCells.has(text)) continue;
+    seenCells.add(text);
+    for (const cell of (spec.kind === 'choices' ? listEntries(spec, text) : [text]).map(foldSpacing)) {
+      const choice = seenNames.has(cell) ? undefined : choiceNamed(spec, cell);
+      if (choice === undefined) continue;
+      seenNames.add(cell);
+      const phrase = t.phrase('readAsChoice', { column: column.name, cell, choice });
+      warnings.push(columnWarning(column, row, 'READ_AS_CHOICE', phrase));
+    }
+  }
+  return warnings;
+}
+
+/** The warning for amounts in a column that an earlier file has made text. */
+export function textColumnWarning(column: Column, rows: readonly TableRow[]): SheetWarning | undefined {
+  const [first] = filledIn(column, rows);
+  return first && leftAsText(column, first, 'textColumn');
+}
+
+/**
+ * Returns `undefined` unless at least half of the first cells resemble numbers, or dates.
+ * @param needsOption Whether the option `amounts` would make the column numeric.
+ */
 export function textWarning(
   column: Column,
   rows: readonly TableRow[],
-  readsAmounts: boolean,
+  needsOption: () => boolean,
 ): SheetWarning | undefined {
   const filled = filledIn(column, rows);
   const sample = filled.slice(0, SAMPLE_CELLS);
@@ -74,7 +119,7 @@ export function textWarning(
     sample.filter(resembles).length * 2 >= sample.length;
   if (isUsual(resemblesDate)) return dateWarning(column, filled);
   const isNumeric = isUsual(resemblesNumber) && !sample.some(({ text }) => CODE.test(text));
-  return isNumeric ? numberWarning(column, filled, readsAmounts) : undefined;
+  return isNumeric ? numberWarning(column, filled, needsOption) : undefined;
 }
 
 /** Names the cells that the kind which the user chose cannot read. */
@@ -108,7 +153,11 @@ function dateWarning(column: Column, filled: readonly Filled[]): SheetWarning | 
   return found && leftAsText(column, found, column.isTyped && other === undefined ? 'textInWorkbook' : 'textNotDate');
 }
 
-function numberWarning(column: Column, filled: readonly Filled[], readsAmounts: boolean): SheetWarning | undefined {
+function numberWarning(
+  column: Column,
+  filled: readonly Filled[],
+  needsOption: () => boolean,
+): SheetWarning | undefined {
   const other = filled.find((one) => !resemblesNumber(one));
   if (other !== undefined) return leftAsText(column, other, 'textNotNumber');
   if (column.isTyped) {
@@ -124,19 +173,13 @@ function numberWarning(column: Column, filled: readonly Filled[], readsAmounts: 
     const phrase = t.phrase('textAmbiguous', { column: column.name, cell: found.text, first, second });
     return columnWarning(column, found.row, 'AMBIGUOUS_NUMBER', phrase);
   }
-  const texts = filled.map(({ text }) => text);
-  const needsOption =
-    !readsAmounts &&
-    column.spec !== undefined &&
-    (amountsIn(texts) ?? spelledNumbers(texts, { readsGroups: true, fileMark: undefined, isNumeric: false })) !==
-      undefined;
-  return leftAsText(column, found, needsOption ? 'textAmount' : 'textNotNumber');
+  return leftAsText(column, found, needsOption() ? 'textAmount' : 'textNotNumber');
 }
 
 function leftAsText(
   column: Column,
   { row, text }: Filled,
-  id: 'textInWorkbook' | 'textNotDate' | 'textNotNumber' | 'textAmount' | 'textInChosen',
+  id: 'textInWorkbook' | 'textNotDate' | 'textNotNumber' | 'textAmount' | 'textColumn' | 'textInChosen',
   count = 1,
 ): SheetWarning {
   const cell = text.length > QUOTED_CHARS_MAX ? `${text.slice(0, QUOTED_CHARS_MAX)}…` : text;

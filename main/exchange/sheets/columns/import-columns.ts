@@ -7,7 +7,7 @@ import type { Engine } from '../../../base/engine/engine.ts';
 import { BulkAccess } from '../../../base/engine/offline-fallback.ts';
 import { isJsonType } from '../../../base/formats/charset.ts';
 import { hasChoices } from '../../../shared/columns/choices.ts';
-import { cellToText, type Cell } from '../../../shared/fields/cell.ts';
+import { cellToText, isEmpty, type Cell } from '../../../shared/fields/cell.ts';
 import { cellOf, recordIn } from '../record-row.ts';
 import { isDerivedFrom } from '../row-keys.ts';
 import type { Column } from '../table.ts';
@@ -30,19 +30,28 @@ export async function readFolder(engine: Engine, bucket: string): Promise<Folder
       const text = Buffer.from(value).toString();
       const parts = recordIn(text)?.parts ?? [];
       const naming = parts.filter((part) => isDerivedFrom(key, cellToText(cellOf(part.value, text))));
-      return { fields: parts.map(({ name }) => name), naming: naming.map(({ name }) => name) };
+      const others = parts.filter(({ value: node }) => node.kind !== 'number' && !isEmpty(cellOf(node, text)));
+      return { fields: namesOf(parts), naming: namesOf(naming), nonNumeric: namesOf(others) };
     });
   };
   const records = (await Promise.all(keys.slice(0, SAMPLE_RECORDS).map(sample))).flat();
   const { columns } = await readSchema(engine, bucket);
   const fields = keys.length === 0 ? undefined : new Set(records.flatMap((record) => record.fields));
-  return { declared: columns, fields, keyFields: keyFieldsOf(records) };
+  const nonNumeric = new Set(records.flatMap((record) => record.nonNumeric));
+  const numberFields = [...(fields ?? [])].filter((field) => !nonNumeric.has(field));
+  return { declared: columns, fields, keyFields: keyFieldsOf(records), numberFields };
+}
+
+function namesOf(parts: readonly { readonly name: string }[]): readonly string[] {
+  return parts.map(({ name }) => name);
 }
 
 interface Sampled {
   readonly fields: readonly string[];
   /** The fields whose value gives the record's key. */
   readonly naming: readonly string[];
+  /** The fields whose value is neither a number nor empty. */
+  readonly nonNumeric: readonly string[];
 }
 
 /** A minority of the records may have been renamed, but none may have its key from another field. */

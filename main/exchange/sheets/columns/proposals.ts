@@ -30,8 +30,9 @@ const REPEATS_MIN = 2.5;
 /**
  * Returns `undefined` unless every cell is an exact amount in one notation and in at most one currency. A single cell
  * such as `1.10` is too little to tell a price from a version.
+ * @param isUsual Whether other columns have amounts in a notation. A single cell in that notation is an amount too.
  */
-export function amountsIn(cells: readonly Cell[]): Amounts | undefined {
+export function amountsIn(cells: readonly Cell[], isUsual?: (amounts: Amounts) => boolean): Amounts | undefined {
   const first = cellToText(cells[0]).trim();
   // Most columns of text end here, before all their cells are collected.
   if (cells.length === 0 || (readAmount(first, '.') ?? readAmount(first, ',')) === undefined) return undefined;
@@ -50,9 +51,14 @@ export function amountsIn(cells: readonly Cell[]): Amounts | undefined {
   const [currency] = currencies;
   if (currencies.size > 1 || currencies.has(undefined) || decimals > DECIMALS_MAX) return undefined;
   const isNegative = first.startsWith('-') && PLAIN_DECIMAL.test(first);
-  if (currency === undefined && cells.length === 1 && !isNegative) return undefined;
   const isPlain = arePlainAmounts(texts);
-  return { decimalMark, isPlain, ...(decimals > 0 && { decimals }), ...(currency !== undefined && { currency }) };
+  const amounts: Amounts = {
+    decimalMark,
+    isPlain,
+    ...(decimals > 0 && { decimals }),
+    ...(currency !== undefined && { currency }),
+  };
+  return currency !== undefined || cells.length > 1 || isNegative || isUsual?.(amounts) === true ? amounts : undefined;
 }
 
 /** One repeated value, such as `1.10`, may be a version, but `0.00` and `-4.50` are amounts. */

@@ -19,8 +19,8 @@ export const declaredChoice: Declared<string> = {
       misfit: () => t('notChoice'),
       format: current,
       parse(input) {
-        const [choice, other] = choicesNamed(spec, input);
-        return choice === undefined || other !== undefined ? undefined : JSON.stringify(choice);
+        const choice = choiceNamed(spec, input);
+        return choice === undefined ? undefined : JSON.stringify(choice);
       },
       sortKey: (value) => placeOf(value) ?? 0,
       filter: 'values',
@@ -96,7 +96,11 @@ function indexChoices(spec: ColumnSpec) {
 
 /** Removes the differences that do not make another choice: case, spacing and Unicode composition. */
 function foldChoice(name: string): string {
-  return name.normalize('NFC').trim().replaceAll(/\s+/g, ' ').toLowerCase();
+  return foldSpacing(name).toLowerCase();
+}
+
+export function foldSpacing(name: string): string {
+  return name.normalize('NFC').trim().replaceAll(/\s+/g, ' ');
 }
 
 /** The choices that a name can mean. An exact name means only its own choice. */
@@ -106,18 +110,23 @@ export function choicesNamed(spec: ColumnSpec, name: string): readonly string[] 
   return exact === undefined ? (folded.get(foldChoice(name)) ?? []) : [current(exact)];
 }
 
-/**
- * Splits a JSON array, or a list at commas and semicolons. A choice may contain them too, so the longest match wins.
- * An entry that names no single choice is returned as written.
- */
+/** The choice that a name means, or `undefined` unless there is exactly one. */
+export function choiceNamed(spec: ColumnSpec, name: string): string | undefined {
+  const [choice, other] = choicesNamed(spec, name);
+  return other === undefined ? choice : undefined;
+}
+
+/** The choices in a list. An entry that names no single choice is returned as written. */
 export function splitChoices(spec: ColumnSpec, input: string): readonly string[] {
-  const { current, partsMax } = choicesOf(spec);
-  const named = (name: string): string | undefined => {
-    const [choice, other] = choicesNamed(spec, name);
-    return other === undefined ? choice : undefined;
-  };
-  const listed = named(input) === undefined ? stringsIn(input) : [input];
-  if (listed !== undefined) return [...new Set(listed.map((name) => named(name) ?? current(name)))];
+  const { current } = choicesOf(spec);
+  return [...new Set(listEntries(spec, input).map((name) => choiceNamed(spec, name) ?? current(name)))];
+}
+
+/** Splits a JSON array, or a list at commas and semicolons. A choice may contain them too, so the longest match wins. */
+export function listEntries(spec: ColumnSpec, input: string): readonly string[] {
+  const { partsMax } = choicesOf(spec);
+  const listed = choiceNamed(spec, input) === undefined ? stringsIn(input) : [input];
+  if (listed !== undefined) return listed;
   const parts = `${input},`.split(AFTER_SEPARATOR);
   const entry = (from: number, count: number): string =>
     parts
@@ -125,15 +134,15 @@ export function splitChoices(spec: ColumnSpec, input: string): readonly string[]
       .join('')
       .slice(0, -1)
       .trim();
-  const found = new Set<string>();
+  const found: string[] = [];
   for (let at = 0; at < parts.length;) {
     let count = Math.min(partsMax, parts.length - at);
-    while (count > 1 && named(entry(at, count)) === undefined) count -= 1;
+    while (count > 1 && choiceNamed(spec, entry(at, count)) === undefined) count -= 1;
     const name = entry(at, count);
-    if (name !== '') found.add(named(name) ?? current(name));
+    if (name !== '') found.push(name);
     at += count;
   }
-  return [...found];
+  return found;
 }
 
 /** Returns `undefined` unless the text is a JSON array of strings. */

@@ -87,6 +87,26 @@ test("a program's new choices may differ only in case", async () => {
   assert.deepEqual((await take('unit lists', ['mW, MW, KW'])).values, [['mW', 'MW', 'kW']]);
 });
 
+test('each spelling that takes the letter case of a declared choice gets a warning', async () => {
+  for (const titles of [false, true])
+    for (const kind of ['choice', 'choices'] as const) {
+      const bucket = `power ${kind} ${titles}`;
+      await declare(bucket, { kind, choices: ['mW', 'Not set'] });
+      const { report } = await take(bucket, ['mW ', 'Not  set', 'not set', 'MW', 'MW', 'kW'], { titles });
+      assert.deepEqual(
+        report.warnings.map(({ row, code }) => `${row} ${code}`),
+        ['4 READ_AS_CHOICE', '5 READ_AS_CHOICE'],
+      );
+      assert.match(report.warnings[1]?.message ?? '', /"MW".*"mW"/);
+      const edited = await take(bucket, ['MW'], { titles, keyColumn: 'Item' });
+      assert.deepEqual([edited.report.written, edited.codes], [0, ['READ_AS_CHOICE']]);
+    }
+  assert.deepEqual((await take('power choices true', ['mW, MW'])).codes, ['READ_AS_CHOICE']);
+  await declare('both', { kind: 'choice', choices: ['mW', 'MW'] });
+  const { values, codes } = await take('both', ['MW', 'mW']);
+  assert.deepEqual([values, codes], [['MW', 'mW'], []]);
+});
+
 test('a corrected date with a short year stays in its century', async () => {
   await declare('born', { kind: 'date' });
   await take('born', ['1935-01-01', '2035-01-01']);
