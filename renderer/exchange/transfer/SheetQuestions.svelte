@@ -12,7 +12,6 @@
   const { answers, preview } = $derived(sheet);
   const changed = $derived(preview?.changed ?? 0);
   const later = $derived(preview?.later ?? 0);
-  const hasAmbiguousTitle = $derived(preview?.failures.some(({ phrase }) => phrase?.id === 'titleAmbiguous') === true);
   const totalRow = $derived(preview?.keptTotalRow ?? preview?.leftOut?.totalRow);
 
   function needsDecimalMark(name: string): boolean {
@@ -58,7 +57,7 @@
     onChoose={(mark) => void sheet.chooseDecimalMark(name, mark)}
   />
 {/each}
-{#if changed > 0 || hasAmbiguousTitle || answers.asNew !== undefined}
+{#if changed > 0 || sheet.hasAmbiguousRows || answers.asNew !== undefined}
   <SheetQuestion
     text={t('existingRows')}
     options={[

@@ -36,6 +36,8 @@ const TEXT_BYTES_MAX = 32 * 1024 * 1024;
 const DEFAULT_ANSWERS: Answers = { respelled: true };
 /** The preview shows these warnings as questions. */
 const QUESTION_CODES: ReadonlySet<string> = new Set(['TOTAL_ROW', 'QUOTED_ROW']);
+/** The failures of rows that may mean several records. */
+const AMBIGUOUS_ROW_PHRASES: ReadonlySet<unknown> = new Set(['titleAmbiguous', 'ambiguousName']);
 
 /** The prefix of a column's option that makes it a link. The name of the linked folder follows. */
 export const LINK_OPTION = 'link:';
@@ -102,6 +104,10 @@ export class SheetImport {
     const first = warnings.filter(({ column, code }) => column === undefined && !QUESTION_CODES.has(code));
     return { first, count: warned - warnings.length + first.length };
   });
+  /** Some rows fail unless they are added as new rows. */
+  readonly hasAmbiguousRows = $derived(
+    this.preview?.failures.some(({ phrase }) => AMBIGUOUS_ROW_PHRASES.has(phrase?.id)) === true,
+  );
   readonly folderError = $derived(validateName('bucket', this.folder));
 
   constructor(api: SheetApi, follow: FollowJob, bucket: string) {
@@ -205,9 +211,9 @@ export class SheetImport {
     return job && { folder: this.bucket, job };
   }
 
-  /** Runs a preview. Returns false if the user must read it, because records would change or expire. */
+  /** Runs a preview. Returns false if the user must read it, because rows are ambiguous, or would change or expire. */
   async #onlyAdds(): Promise<boolean> {
-    if ((await this.#send('preview')) === null || this.report?.changed !== 0) return false;
+    if ((await this.#send('preview')) === null || this.report?.changed !== 0 || this.hasAmbiguousRows) return false;
     const run = this.#run;
     return !(await hasExpiry(this.#api, this.bucket)) && run === this.#run;
   }

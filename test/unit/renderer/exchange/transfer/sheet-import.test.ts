@@ -65,6 +65,21 @@ test('a preview shows column kinds and writes nothing', async () => {
   );
 });
 
+test('a statement whose rows all begin with the account number can be added as new rows', async () => {
+  const january = 'Konto;Datum;Betrag\nDE01;13.01.2026;-4,50\nDE01;14.01.2026;-3,00';
+  const first = importInto('Konto');
+  await first.check(new File([january], 'Januar.csv'));
+  assert.equal(first.hasAmbiguousRows, false);
+  await first.importNow();
+  const sheet = importInto('');
+  await sheet.check(new File([`${january.replaceAll('.01.', '.02.')}\nDE01;15.02.2026;-1,00`], 'Februar.csv'));
+  sheet.folder = 'Konto';
+  assert.deepEqual([await sheet.importNow(), sheet.hasAmbiguousRows], [null, true]);
+  await sheet.answer({ asNew: true });
+  await sheet.importNow();
+  assert.deepEqual([sheet.report?.failed, Object.keys(await recordsIn('Konto')).length], [0, 5]);
+});
+
 test('a second file gets its own folder, unless the user named one', async () => {
   const sheet = importInto('');
   await sheet.check(new File([CSV], 'Stock.csv'));
