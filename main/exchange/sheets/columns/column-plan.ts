@@ -179,7 +179,12 @@ function filledCells(rows: readonly TableRow[], { index }: Column): readonly Cel
 function neighbourFinder({ columns, rows }: KeyedTable): (column: Column, amounts: Amounts) => boolean {
   let notations: readonly (Amounts | undefined)[] | undefined;
   return (column, { decimalMark, decimals }) => {
-    notations ??= columns.map((other) => amountsIn(filledCells(rows.slice(0, NOTATION_ROWS), other), () => true));
+    notations ??= columns.map((other) =>
+      amountsIn(
+        filledCells(rows.slice(0, NOTATION_ROWS), other).filter((cell) => !isFormulaError(cell)),
+        () => true,
+      ),
+    );
     return notations.some(
       (other, at) => columns[at] !== column && other?.decimalMark === decimalMark && other.decimals === decimals,
     );
@@ -351,6 +356,15 @@ function holdsDates({ column, cells, choices, titles }: Source, isExisting: bool
   return isOpen && column.kind === 'text' && kindOfTexts(cells.map(cellToText)) === 'date';
 }
 
+/** The amounts of a column that matches no declaration, if they become numbers. */
+function numericAmounts(source: Source, willBeDeclared: boolean, isExisting: boolean): Amounts | undefined {
+  const { readsAmounts, isNumberField } = source;
+  if (isExisting && !(readsAmounts && isNumberField)) return undefined;
+  const amounts = amountsOf(source, readsAmounts);
+  if (amounts === undefined || amounts.isPlain) return amounts;
+  return readsAmounts && (willBeDeclared || (isNumberField && amounts.currency === undefined)) ? amounts : undefined;
+}
+
 /** @param field `undefined` leaves the column undeclared. */
 function newColumn(source: Source, field: string | undefined, isExisting: boolean): Column {
   const { cells, choices, formats } = source;
@@ -359,9 +373,8 @@ function newColumn(source: Source, field: string | undefined, isExisting: boolea
   let { column } = source;
   let format = formats[column.index];
   const chosen = choices.get(column.index)?.kind;
-  const fillsNumbers = source.readsAmounts && source.isNumberField;
-  const amounts = (!isExisting || fillsNumbers) && !chosen ? amountsOf(source, source.readsAmounts) : undefined;
-  if (amounts !== undefined && (amounts.isPlain || readsAmounts || (fillsNumbers && amounts.currency === undefined))) {
+  const amounts = chosen === undefined ? numericAmounts(source, field !== undefined, isExisting) : undefined;
+  if (amounts !== undefined) {
     const { decimalMark, decimals } = amounts;
     column = { ...column, kind: 'number', decimalMark, ...(decimals !== undefined && { decimals }) };
     format = amounts;

@@ -50,7 +50,6 @@ export function amountsIn(cells: readonly Cell[], isUsual?: (amounts: Amounts) =
   }
   const [currency] = currencies;
   if (currencies.size > 1 || currencies.has(undefined) || decimals > DECIMALS_MAX) return undefined;
-  const isNegative = first.startsWith('-') && PLAIN_DECIMAL.test(first);
   const isPlain = arePlainAmounts(texts);
   const amounts: Amounts = {
     decimalMark,
@@ -58,7 +57,12 @@ export function amountsIn(cells: readonly Cell[], isUsual?: (amounts: Amounts) =
     ...(decimals > 0 && { decimals }),
     ...(currency !== undefined && { currency }),
   };
-  return currency !== undefined || cells.length > 1 || isNegative || isUsual?.(amounts) === true ? amounts : undefined;
+  return cells.length > 1 || isAmountAlone(first, amounts, isUsual) ? amounts : undefined;
+}
+
+function isAmountAlone(text: string, amounts: Amounts, isUsual?: (amounts: Amounts) => boolean): boolean {
+  const isNegative = text.startsWith('-') && PLAIN_DECIMAL.test(text);
+  return amounts.currency !== undefined || isNegative || isUsual?.(amounts) === true;
 }
 
 /** One repeated value, such as `1.10`, may be a version, but `0.00` and `-4.50` are amounts. */

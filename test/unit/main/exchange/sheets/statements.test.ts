@@ -63,6 +63,7 @@ test('a single amount is a number if another column has amounts in its notation'
   const { bucket, values, named, declared } = await take(JANUARY, AMOUNTS);
   assert.deepEqual([values('Credit'), named, declared?.at(-1)?.decimals], [[2400], [], 2]);
   assert.deepEqual((await take(FEBRUARY, AMOUNTS, bucket)).values('Credit'), [2400, 12.5, 2400]);
+  assert.deepEqual((await take(JANUARY.replace('4.50', '#N/A'), AMOUNTS)).values('Credit'), [2400]);
   const both = await take('Tag;Soll;Haben\n13.01.2026;4,50;\n25.01.2026;;2400,00', AMOUNTS);
   assert.deepEqual(['Soll', 'Haben'].map(both.values), [[4.5], [2400]]);
   for (const file of ['Name,Qty,v\nA,3,1.10\nB,4,', 'Name,Size,v\nA,2.5,1.10\nB,4.5,'])
