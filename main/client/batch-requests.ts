@@ -4,7 +4,7 @@ import { BATCH_KEYS_MAX, VALUE_BYTES_MAX } from '../../p2p/bounds.ts';
 import type { BatchDelete, BatchPut, BatchResult } from '../contract/index.ts';
 import type { Write } from './calls.ts';
 import { JSON_HEADERS, type Operation } from './connection.ts';
-import { failureOf, hasCode, isTransient, keyFailure, newError } from './error-kinds.ts';
+import { failureOf, hasCode, isMemberFault, isTransient, keyFailure, newError } from './error-kinds.ts';
 import { RingleafError } from './error.ts';
 import { Failover } from './failover.ts';
 import type { Keys } from './keys.ts';
@@ -101,6 +101,7 @@ async function sendChunk<T>(
         .catch((error: unknown) => {
           throw failed(error);
         });
+    const { switches } = connection;
     const answers = await backoff.retry(send).catch(keyFailure);
     operation.signal.throwIfAborted();
     if (answers instanceof RingleafError) {
@@ -112,8 +113,18 @@ async function sendChunk<T>(
     for (const { list, sent } of lists)
       for (const [index, { item }] of sent.entries()) {
         const { key: _, status = 500, ...fields } = answers[list][index] ?? {};
-        item.answer = status < 400 ? fields : failed(failureOf(status, fields));
+        item.answer = status < 400 ? fields : failureOf(status, fields);
       }
+    // The refused keys share one check of the member.
+    await Promise.all(
+      pending.map(async ({ item }) => {
+        const { answer } = item;
+        if (answer instanceof RingleafError)
+          item.answer = failed(
+            isMemberFault(answer) ? await connection.reconsider(answer, switches, operation.signal) : answer,
+          );
+      }),
+    );
     const asked = pending.length;
     pending = pending.filter(({ item }) => isTransient(item.answer) || isCutOff(item));
     if (pending.length === 0) return undefined;

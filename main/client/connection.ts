@@ -6,7 +6,7 @@ import { systemClock, type Cancel } from '../base/runtime/clock.ts';
 import { NO_CONDITIONS, obeysConditions } from '../shared/conditions.ts';
 import { onAbort, untilAborted } from './abort.ts';
 import type { Endpoint, Locate } from './endpoint.ts';
-import { failureOf, hasCode, isNotListening, isTransient, newError } from './error-kinds.ts';
+import { failureOf, hasCode, isMemberFault, isNotListening, isTransient, keyFailure, newError } from './error-kinds.ts';
 import type { RingleafError } from './error.ts';
 import { Backoff } from './retry.ts';
 import type { RetryOptions } from './types.ts';
@@ -30,6 +30,9 @@ export interface Operation {
   backoff(): Backoff;
   end(): void;
 }
+
+/** What one of several members must be. It refuses a request otherwise, without running it. */
+type Requirement = 'writable' | 'member';
 
 export const JSON_HEADERS = { 'content-type': 'application/json' };
 
@@ -131,7 +134,7 @@ export class Connection {
   /** Reports a wrong token, team or release now, rather than during an outage. */
   async #probeAll(): Promise<void> {
     const probes = this.#members.map((locate) =>
-      this.#check(locate).catch((error: unknown) => {
+      this.#check(locate, 'member').catch((error: unknown) => {
         if (hasCode(error, 'UNAUTHORIZED', 'FORBIDDEN', 'NEEDS_UPDATE', 'OTHER_TEAM')) throw error;
       }),
     );
@@ -139,16 +142,17 @@ export class Connection {
     this.#obeysConditions = true;
   }
 
-  /** Locates a member. One of several must also answer, and be in the same team as the others. */
-  async #check(locate: Locate): Promise<Endpoint> {
-    const endpoint = await locate();
-    if (!this.#hasSeveral) return endpoint;
+  /** Locates a member. One of several must also answer, meet the requirement, and be in the team of the others. */
+  async #check(locate: Locate, required: Requirement): Promise<Endpoint> {
+    const located = await locate();
+    if (!this.#hasSeveral) return located;
+    const endpoint = { ...located, headers: { ...located.headers, 'x-require': required } };
     const { signal } = this.#closing;
     const response = await this.#send(endpoint, CHECK, signal);
     if (response.statusCode !== 200) {
       const error = await this.#failureOf(response, signal);
       const code = error.status === 404 ? 'NEEDS_UPDATE' : error.code;
-      throw newError(code, `${endpoint.name} cannot be used: ${code}`, { cause: error });
+      throw newError(code, `${endpoint.name} cannot be used: ${code}`, { cause: error, details: error.details });
     }
     const { teamId } = parse(String(await this.#bodyOf(response, signal))) as { readonly teamId: string };
     if (teamId !== (this.#teamId ??= teamId)) throw newError('OTHER_TEAM', `${endpoint.name} is in another team.`);
@@ -161,13 +165,18 @@ export class Connection {
     return (this.#selecting ??= this.#search().finally(() => (this.#selecting = undefined)));
   }
 
-  /** Keeps the member in use if it passes its check, or else switches to the next that does. */
+  /**
+   * Keeps the member in use if it passes its check, or else switches to the next that does. Members that are leaving or
+   * read-only come last, because they can still serve some calls.
+   */
   async #search(): Promise<Endpoint> {
     const members = this.#members;
     let failure: unknown;
-    for (const [index, locate] of members.entries()) {
+    const candidates = members.map((locate): [Locate, Requirement] => [locate, 'writable']);
+    for (const [locate, required] of candidates) {
       try {
-        const endpoint = await this.#check(locate);
+        const endpoint = await this.#check(locate, required);
+        const index = members.indexOf(locate);
         if (index > 0) {
           this.#members = [...members.slice(index), ...members.slice(0, index)];
           this.switches += 1;
@@ -175,8 +184,9 @@ export class Connection {
         }
         return (this.#endpoint = endpoint);
       } catch (error) {
+        if (required === 'writable' && isMemberFault(error) && error.details.unfit) candidates.push([locate, 'member']);
         // An unreachable member may return, so its error keeps the retries going.
-        if (!hasCode(failure, 'NO_CONNECTION')) failure = error;
+        else if (!hasCode(failure, 'NO_CONNECTION')) failure = error;
       }
     }
     throw failure;
@@ -211,19 +221,35 @@ export class Connection {
     return this.#bodyOf(await this.open(request, signal), signal);
   }
 
-  /** Makes one attempt. If the address is refused and has changed since, repeats it at the new one. */
-  async open(request: Request, signal: AbortSignal, isRepeated = false): Promise<IncomingMessage> {
+  /** Makes one attempt. A request that an unfit member or an outdated address has refused is repeated at once. */
+  async open(request: Request, signal: AbortSignal, repeats = this.#members.length): Promise<IncomingMessage> {
     const endpoint = this.#endpoint ?? (await untilAborted(this.#select(), signal));
+    const { switches } = this;
     const response = await this.#send(endpoint, request, signal);
     const { statusCode = 0 } = response;
     if (statusCode < 400) return response;
     const refusal = await this.#failureOf(response, signal);
-    // A member that is stopping, or the proxy in front of a dead one, still answers.
-    const isSuspect = statusCode === 401 || (this.#hasSeveral && statusCode > 500 && !isTransient(refusal));
-    if (!isSuspect || isRepeated) throw refusal;
-    if (JSON.stringify(await untilAborted(this.#select(), signal)) === JSON.stringify(endpoint)) throw refusal;
-    if (this.#hasSeveral) throw this.#lost(refusal, endpoint.name);
-    return this.open(request, signal, true);
+    if (this.#hasSeveral && !refusal.details.unfit) {
+      // A member that is stopping, or the proxy in front of a dead one, still answers.
+      const isSuspect = statusCode === 401 || isMemberFault(refusal) || (statusCode > 500 && !isTransient(refusal));
+      throw isSuspect ? await this.reconsider(refusal, switches, signal) : refusal;
+    }
+    if (repeats === 0 || !(this.#hasSeveral || statusCode === 401)) throw refusal;
+    const selected = await untilAborted(this.#select(), signal);
+    if (!this.#hasSeveral && JSON.stringify(selected) === JSON.stringify(endpoint)) throw refusal;
+    return this.open(request, signal, repeats - 1);
+  }
+
+  /**
+   * Checks the member after its refusal of a request that may have run in part.
+   * @param switches The value of `switches` when the request was sent.
+   * @returns the refusal if the client stays with that member, or else the error to handle in its place.
+   */
+  async reconsider(refusal: RingleafError, switches: number, signal: AbortSignal): Promise<RingleafError> {
+    if (!this.#hasSeveral) return refusal;
+    const failure = await untilAborted(this.#select(), signal).then(() => undefined, keyFailure);
+    const message = `The client has changed its member: ${refusal.message}`;
+    return failure ?? (this.switches === switches ? refusal : newError('NO_CONNECTION', message, { cause: refusal }));
   }
 
   #send(endpoint: Endpoint, request: Request, signal: AbortSignal): Promise<IncomingMessage> {

@@ -33,6 +33,11 @@ export function isTransient(error: unknown): error is RingleafError {
   return hasCode(error, 'NO_CONNECTION', 'OVERLOADED', 'QUORUM_UNREACHABLE');
 }
 
+/** Whether the member itself cannot write, so that another member might. */
+export function isMemberFault(error: unknown): error is RingleafError {
+  return hasCode(error, 'NO_TEAM', 'STORE_READ_ONLY', 'QUARANTINED', 'CONVERTING');
+}
+
 export function isNotListening(cause: unknown): boolean {
   return NOT_LISTENING.includes((cause as NodeJS.ErrnoException | undefined)?.code);
 }

@@ -5,7 +5,7 @@ import type { JoinedAnswer, JoinedCall } from '../contract/index.ts';
 import { JOINED_CALLS_MAX, READ_SINGLY } from '../shared/joined-calls.ts';
 import { onAbort } from './abort.ts';
 import { JSON_HEADERS, searchOf, type Connection, type Request } from './connection.ts';
-import { copyOf, failureOf, hasCode, newError } from './error-kinds.ts';
+import { copyOf, failureOf, hasCode, isMemberFault, newError } from './error-kinds.ts';
 import { RingleafError } from './error.ts';
 
 export interface KeyRequest extends Request {
@@ -141,6 +141,7 @@ export class Joiner {
   async #sendJoined({ path, query = {} }: KeyRequest, attempts: readonly Attempt[]): Promise<void> {
     const pending = new Map(attempts.entries());
     const abandoned = new AbortController();
+    const { switches } = this.#connection;
     let hasAborts = false;
     const remove = (index: number): void => {
       pending.delete(index);
@@ -165,7 +166,7 @@ export class Joiner {
         if (attempt === undefined) return;
         if (status === READ_SINGLY) this.#sendSingle(attempt);
         else if (status < 400) attempt.resolve(body);
-        else attempt.reject(failureOf(status, body, retryAfterMs));
+        else this.#fail(attempt, failureOf(status, body, retryAfterMs), switches);
         remove(index);
       });
       if (pending.size > 0) throw newError('BAD_RESPONSE', 'The response has no answer to this call.');
@@ -179,6 +180,11 @@ export class Joiner {
         else attempt.reject(copyOf(error));
       }
     }
+  }
+
+  #fail({ signal, reject }: Attempt, error: RingleafError, switches: number): void {
+    if (isMemberFault(error)) this.#connection.reconsider(error, switches, signal).then(reject, reject);
+    else reject(error);
   }
 }
 

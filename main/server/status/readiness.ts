@@ -1,6 +1,8 @@
 /** Whether this member can serve requests with the default quorums. */
 import { isActive, type StoreCounts } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { ApiErrorBody, ErrorCode } from '../../contract/error-code.ts';
 import type { Readiness } from '../../contract/http.ts';
 
 export interface ReadinessSource {
@@ -9,8 +11,46 @@ export interface ReadinessSource {
   engine(): Engine | undefined;
 }
 
-/** The messages name no team, device or path, because `/readyz` needs no token. */
+type Unfit = NonNullable<ApiErrorBody['unfit']>;
+
+interface Obstacle<Status> {
+  readonly status: Status;
+  readonly message: string;
+}
+
+const CODES: Readonly<Record<Unfit, ErrorCode>> = {
+  'no-team': 'NO_TEAM',
+  removed: 'NO_TEAM',
+  quarantined: 'QUARANTINED',
+  'read-only': 'STORE_READ_ONLY',
+  converting: 'CONVERTING',
+  leaving: 'NO_TEAM',
+};
+const LEAVING: Obstacle<'leaving'> = { status: 'leaving', message: 'This member is leaving its team.' };
+
 export function readinessOf(source: ReadinessSource): Readiness {
+  return (
+    obstacleOf(source) ??
+    (source.engine()?.meetsDefaultQuorums() === true
+      ? { status: 'ready' }
+      : { status: 'no-quorum', message: 'Too few members are reachable for the default quorums.' })
+  );
+}
+
+/** Applies the request header `X-Require`. @throws ApiError with `unfit`, or `BAD_REQUEST` for an unknown value. */
+export function requireFitness(source: ReadinessSource, required: unknown): void {
+  if (required === undefined) return;
+  if (required !== 'writable' && required !== 'member')
+    throw new ApiError('BAD_REQUEST', 'X-Require: writable or member');
+  const obstacle = obstacleOf(source) ?? (source.engine()?.standing().status === 'leaving' ? LEAVING : undefined);
+  if (obstacle === undefined) return;
+  const { status, message } = obstacle;
+  if (required === 'writable' || status === 'removed' || status === 'no-team')
+    throw new ApiError(CODES[status], message, { unfit: status });
+}
+
+/** Why this member accepts no writes. The messages name no team, device or path, because `/readyz` needs no token. */
+function obstacleOf(source: ReadinessSource): Obstacle<Exclude<Unfit, 'leaving'>> | undefined {
   if (source.isConverting === true)
     return { status: 'converting', message: 'This member is encrypting or decrypting its data.' };
   const engine = source.engine();
@@ -23,7 +63,5 @@ export function readinessOf(source: ReadinessSource): Readiness {
     return { status: 'read-only', message: 'The disk of this member accepts no writes.' };
   if (engine.standing().areWritesPaused)
     return { status: 'read-only', message: 'This member accepts no writes while it catches up or leaves.' };
-  if (!engine.meetsDefaultQuorums())
-    return { status: 'no-quorum', message: 'Too few members are reachable for the default quorums.' };
-  return { status: 'ready' };
+  return undefined;
 }

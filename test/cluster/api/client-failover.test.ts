@@ -1,5 +1,5 @@
 // @tier ci
-/** The client with several members, of which one is killed or hangs. */
+/** The client with several members, of which one is killed, hangs, leaves or is removed. */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer } from 'node:https';
@@ -10,7 +10,7 @@ import { test, type TestContext } from 'node:test';
 import { connect, type Address } from '../../../main/client/index.ts';
 import { issueCertificate, saveCertificate, testAuthority } from '../../certificates.ts';
 import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
-import { removeDir, samePlace, soon, startMember, startTeam, temporaryDir } from '../harness/member-harness.ts';
+import { removeDir, samePlace, soon, startMember, startTeam, temporaryDir, until } from '../harness/member-harness.ts';
 import type { RunningMember } from '../harness/member-harness.ts';
 
 const root = testAuthority();
@@ -149,6 +149,43 @@ test('calls with scoped tokens leave a member that hangs', TIMEOUT, async (t) =>
   await bucket.put('k', 2);
   members[0].child.kill('SIGCONT');
   assert.equal(await bucket.get('k', { r: 'all' }), 2);
+});
+
+test('a client reads no old values from a removed member', TIMEOUT, async (t) => {
+  const { members, clientOf } = await setUp(t);
+  const [removed, kept] = members;
+  const bucketAt = async () => (await clientOf(...members)).bucket<number>('b');
+  const [reader, writer, other] = [await bucketAt(), await bucketAt(), (await clientOf(kept)).bucket<number>('b')];
+  await writer.put('k', 10, { w: 'all' });
+  assert.equal((await kept.ask('POST', `/v1/members/${removed.memberId}/remove`)).status, 200);
+  await soon(async () => assert.equal((await removed.ask('GET', '/readyz')).json().status, 'removed'));
+  await other.update('k', () => 20);
+  assert.equal(await reader.get('k', { r: 'all', retryForMs: 0 }), 20);
+  await Promise.all(['x', 'y'].map((key) => writer.put(key, 1)));
+  assert.deepEqual([await other.get('x'), await other.get('y')], [1, 1]);
+  await kept.kill();
+  await assert.rejects(reader.get('k', { retryForMs: 0 }), { code: 'NO_CONNECTION' });
+  await assert.rejects(reader.get('k', { retryForMs: 0 }), { code: 'NO_CONNECTION' });
+});
+
+test('each write counts once while its member leaves', TIMEOUT, async (t) => {
+  const { members, clientOf } = await setUp(t);
+  const bucket = (await clientOf(...members)).bucket<number>('b');
+  const keys = ['x', 'y', 'z'];
+  let rounds = 0;
+  const count = async (): Promise<void> => {
+    await Promise.all(keys.map((key) => bucket.update(key, (value = 0) => value + 1)));
+    rounds += 1;
+  };
+  await count();
+  const leaving = members[0].ask('POST', '/v1/leave');
+  await until('the member has left', async () => {
+    await count();
+    return (await members[0].ask('GET', '/readyz')).json().status === 'no-team';
+  });
+  await leaving;
+  await count();
+  for (const key of keys) assert.equal(await bucket.get(key), rounds);
 });
 
 test('a feed resumes after a kill, and its cursor expires at another member', TIMEOUT, async (t) => {

@@ -4,6 +4,7 @@
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { ApiError } from '../../../contract/api-error.ts';
+import { requireFitness } from '../../status/readiness.ts';
 import type { Dispatch } from '../dispatch.ts';
 import { parseTarget, type Exchange } from './exchange.ts';
 import type { Guard } from './guard.ts';
@@ -63,7 +64,7 @@ export async function startHttp(init: HttpInit): Promise<HttpServer> {
         },
         onUnexpected: init.onUnexpected,
       });
-      const parts = { routesFor: routeTables(dispatch, backend, watchers, teams), guard, serveFile, dispatch };
+      const parts = { routesFor: routeTables(dispatch, backend, watchers, teams), guard, serveFile, dispatch, backend };
       return {
         request: (request, response) => serve(request, response, parts),
         upgrade: sockets.upgrade,
@@ -83,6 +84,7 @@ export async function startHttp(init: HttpInit): Promise<HttpServer> {
 interface Parts {
   readonly routesFor: RoutesFor;
   readonly dispatch: Dispatch;
+  readonly backend: MemberBackend;
   readonly guard: Guard;
   readonly serveFile: ServeFile;
 }
@@ -90,7 +92,7 @@ interface Parts {
 async function serve(
   request: IncomingMessage,
   response: ServerResponse,
-  { routesFor, guard, serveFile, dispatch }: Parts,
+  { routesFor, guard, serveFile, dispatch, backend }: Parts,
 ): Promise<void> {
   guard.checkSource(request);
   const method = request.method ?? '';
@@ -104,5 +106,6 @@ async function serve(
     return serveFile(exchange.segments, response);
   }
   const grant = admit(exchange, guard, dispatch);
+  requireFitness(backend, request.headers['x-require']);
   return route(routesFor(grant), grant === undefined ? exchange : { ...exchange, grant });
 }

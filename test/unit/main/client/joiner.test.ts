@@ -126,6 +126,40 @@ test('writes of one key wait for each other, but their timeouts do not add up', 
   assert.equal(held.map(({ writeId }) => writeId).join(''), 'axcde');
 });
 
+test('writes of one key keep their order through retries', TIMEOUT, async (t) => {
+  const { bucket, held, requests, arrived } = await setUp(t);
+  const ids = [...'abcde'];
+  const calls = Promise.all(ids.map((writeId) => bucket.put('key', 1, { context: '', writeId })));
+  calls.catch(() => undefined);
+  const reached = (count: number) => soon(async () => assert.ok(held.length >= count));
+  await arrived(1);
+  requests[0]!.socket.destroy();
+  await reached(2);
+  held[1]!.end();
+  await reached(3);
+  held[2]!.end(new ApiError('QUORUM_UNREACHABLE', 'Late.'));
+  for (let at = 3; at < 7; at += 1) {
+    await reached(at + 1);
+    held[at]!.end();
+  }
+  assert.equal(held.map(({ writeId }) => writeId).join(''), 'aabbcde');
+  await calls;
+});
+
+test('behind a failing write, a read starts at once, and a write when its retries are over', TIMEOUT, async (t) => {
+  const found = { context: 'c', siblings: [] };
+  const { bucket, held, arrived } = await setUp(t, async () => ({ outcome: found, result: async () => found }));
+  void bucket.put('key', 1, { context: '', writeId: 'a', retryForMs: Infinity }).catch(() => undefined);
+  const second = bucket.put('key', 1, { context: '', writeId: 'b', retryForMs: 200 });
+  const read = bucket.read('key');
+  await arrived(1);
+  held[0]!.end(new ApiError('QUORUM_UNREACHABLE', 'Late.'));
+  await read;
+  await arrived(3);
+  held.find(({ writeId }) => writeId === 'b')!.end(new ApiError('QUORUM_UNREACHABLE', 'Late.'));
+  await assert.rejects(second, { code: 'QUORUM_UNREACHABLE', writeId: 'b' });
+});
+
 test('a call waits for earlier calls of its key no longer than its own timeout', TIMEOUT, async (t) => {
   const { bucket, held, arrived } = await setUp(t);
   for (const options of [{ writeId: 'a' }, { writeId: 'b' }, { writeId: 'c', timeoutMs: 1 }])
