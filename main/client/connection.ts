@@ -26,6 +26,7 @@ export interface Request {
 /** One call of the client. Its signal aborts when the caller's does, or when the client is closed. */
 export interface Operation {
   readonly signal: AbortSignal;
+  readonly retryForMs: number;
   /** Starts a new series of attempts. */
   backoff(): Backoff;
   end(): void;
@@ -86,7 +87,7 @@ export class Connection {
     if (this.isClosed) throw closed();
     const closing = this.#closing.signal;
     if (signal === undefined)
-      return { signal: closing, backoff: () => new Backoff(retryForMs, closing), end: () => undefined };
+      return { signal: closing, retryForMs, backoff: () => new Backoff(retryForMs, closing), end: () => undefined };
     signal.throwIfAborted();
     const own = new AbortController();
     const abort = (): void => own.abort(signal.reason);
@@ -96,6 +97,7 @@ export class Connection {
     const unsubscribe = onAbort(closing, () => own.abort(closed()));
     return {
       signal: own.signal,
+      retryForMs,
       backoff: () => new Backoff(retryForMs, own.signal),
       end: () => {
         signal.removeEventListener('abort', abort);

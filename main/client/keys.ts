@@ -38,7 +38,8 @@ export class Keys<T> {
     const attempt = async (used: ReadOptions) => {
       const request = { path: this.#path(key), query: readQuery(used), headers: { accept: 'application/json' } };
       const send = () => this.#joiner.json<ReadResult>(request, operation.signal);
-      const call = { isWrite: false, signal: operation.signal, timeoutMs: used.timeoutMs };
+      // A read gives up its place after each attempt.
+      const call = { isWrite: false, signal: operation.signal, timeoutMs: used.timeoutMs, retryForMs: 0 };
       return { used, result: await this.#order.run(idOf(this.bucket, key), call, send).catch(absent) };
     };
     const { used, result } = await operation
@@ -61,8 +62,8 @@ export class Keys<T> {
       },
       ...(value && { body: value }),
     } as const;
-    const { signal } = operation;
-    const call = { isWrite: true, signal, timeoutMs };
+    const { signal, retryForMs } = operation;
+    const call = { isWrite: true, signal, timeoutMs, retryForMs };
     const failover = new Failover(this.connection);
     const send = async (): Promise<Written> => {
       if (ifMatch !== undefined || ifAbsent) await this.connection.requireConditions(signal);
@@ -72,7 +73,7 @@ export class Keys<T> {
       });
     };
     try {
-      return writtenOf(await operation.backoff().retry(() => this.#order.run(idOf(this.bucket, key), call, send)));
+      return writtenOf(await this.#order.run(idOf(this.bucket, key), call, send));
     } catch (error) {
       throw copyOf(error, writeId);
     }
