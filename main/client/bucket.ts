@@ -57,6 +57,7 @@ export function bucketOf<T>(keys: Keys<T>, contexts: Contexts, turns: Turns, def
     put: (key, value, given) =>
       call(given, (options, operation) => write(key, codec.encode(value), options, operation)),
     delete: (key, given) => call(given, (options, operation) => write(key, undefined, options, operation)),
+    patch: (key, patch, given) => call(given, (options, operation) => keys.patch(key, patch, options, operation)),
     update: (key, change, given) =>
       call(given, (options, operation) =>
         turns.run(idOf(bucket, key), operation.signal, async () => {

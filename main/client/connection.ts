@@ -12,7 +12,7 @@ import { Backoff } from './retry.ts';
 import type { RetryOptions } from './types.ts';
 
 export interface Request {
-  readonly method?: 'GET' | 'PUT' | 'POST' | 'DELETE';
+  readonly method?: 'GET' | 'PUT' | 'POST' | 'PATCH' | 'DELETE';
   /** The segments after `/v1`. */
   readonly path: readonly string[];
   /** `failover` holds `Failover.since`. The member gets the number of switches since then. */
@@ -231,8 +231,9 @@ export class Connection {
     const { statusCode = 0 } = response;
     if (statusCode < 400) return response;
     const refusal = await this.#failureOf(response, signal);
+    if (refusal.code === 'NO_CONNECTION') this.#endpoint = undefined;
     if (this.#hasSeveral && !refusal.details.unfit) {
-      // A member that is stopping, or the proxy in front of a dead one, still answers.
+      // A member that is stopping still answers.
       const isSuspect = statusCode === 401 || isMemberFault(refusal) || (statusCode > 500 && !isTransient(refusal));
       throw isSuspect ? await this.reconsider(refusal, switches, signal) : refusal;
     }

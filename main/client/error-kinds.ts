@@ -3,6 +3,7 @@ import type { ApiErrorBody } from '../contract/error-code.ts';
 import { RingleafError, type ErrorInit, type RingleafErrorCode } from './error.ts';
 
 const NOT_LISTENING: readonly unknown[] = ['ENOENT', 'ECONNREFUSED', 'ENOTDIR', 'ENOTSOCK'];
+const GATEWAY_STATUSES = [502, 503, 504];
 
 /** The build shortens the name of this function, but keeps the name of the class. */
 export function newError(code: RingleafErrorCode, message: string, init?: ErrorInit): RingleafError {
@@ -12,8 +13,9 @@ export function newError(code: RingleafErrorCode, message: string, init?: ErrorI
 /** Converts the body of an error response, or a failed item of a batch. */
 export function failureOf(status: number, body: unknown, retryAfterMs = 0): RingleafError {
   const { code, message = '', ...details } = (body ?? {}) as Partial<ApiErrorBody>;
-  return typeof code === 'string'
-    ? newError(code, message, { status, details, retryAfterMs })
+  if (typeof code === 'string') return newError(code, message, { status, details, retryAfterMs });
+  return GATEWAY_STATUSES.includes(status)
+    ? newError('NO_CONNECTION', `A proxy cannot reach the member: status ${status}.`, { status, retryAfterMs })
     : newError('BAD_RESPONSE', `The response has status ${status} and no error code.`, { status });
 }
 

@@ -169,7 +169,8 @@ export class Joiner {
         else this.#fail(attempt, failureOf(status, body, retryAfterMs), switches);
         remove(index);
       });
-      if (pending.size > 0) throw newError('BAD_RESPONSE', 'The response has no answer to this call.');
+      // A proxy that speaks HTTP/1.0 to the member passes a broken response on as a complete one.
+      if (pending.size > 0) throw newError('NO_CONNECTION', 'The response ended before the answer to this call.');
     } catch (error) {
       const status = error instanceof RingleafError ? (error.status ?? 0) : 0;
       if (status === 404) this.#hasRoute = false;
@@ -188,8 +189,9 @@ export class Joiner {
   }
 }
 
-function groupOf({ path: [, bucket, , key], query = {}, headers = {}, body }: KeyRequest): string | undefined {
+function groupOf({ method, path: [, bucket, , key], query = {}, headers = {}, body }: KeyRequest): string | undefined {
   const isJoinable =
+    method !== 'PATCH' &&
     // The route for joined calls ignores `ownCopy`.
     query['ownCopy'] !== true &&
     (body?.length ?? 0) <= VALUE_BYTES_MAX &&

@@ -1,14 +1,27 @@
 /** Reads and writes single keys of one bucket, with retries. The caller supplies contexts. */
+import { randomUUID } from 'node:crypto';
 import type { ReadResult, Sibling } from '../contract/index.ts';
 import { readForWrite } from '../shared/reads.ts';
 import { idOf, type Write } from './calls.ts';
 import { checkText, type Codec } from './codecs.ts';
-import type { Connection, Operation } from './connection.ts';
+import { JSON_HEADERS, type Connection, type Operation } from './connection.ts';
 import { copyOf, hasCode, newError } from './error-kinds.ts';
 import { Failover } from './failover.ts';
 import type { Joiner, KeyRequest } from './joiner.ts';
 import type { KeyOrder } from './key-order.ts';
-import type { Entry, OwnCopy, ReadOptions, Resolver, Version, WriteOptions, Written } from './types.ts';
+import type {
+  Conditions,
+  Entry,
+  OwnCopy,
+  Patch,
+  Patched,
+  PatchOptions,
+  ReadOptions,
+  Resolver,
+  Version,
+  WriteOptions,
+  Written,
+} from './types.ts';
 
 /** The parts that all sessions of a client share. */
 export interface Transport {
@@ -48,32 +61,53 @@ export class Keys<T> {
     return this.entryOf(key, result, used, operation);
   }
 
-  async write(write: Write, { w, sloppy, timeoutMs, fallback }: WriteOptions, operation: Operation): Promise<Written> {
-    const { key, value, contentType, context, writeId, ifMatch, ifAbsent } = write;
+  async write(write: Write, options: WriteOptions, operation: Operation): Promise<Written> {
+    const { key, value, contentType, context } = write;
     const request = {
       method: value === undefined ? 'DELETE' : 'PUT',
       path: this.#path(key),
       headers: {
-        'idempotency-key': writeId,
         ...(context !== '' && { 'x-causal-context': context }),
-        ...(ifMatch !== undefined && { 'if-match': ifMatch }),
-        ...(ifAbsent && { 'if-none-match': '*' }),
         ...(value && { 'content-type': contentType }),
       },
       ...(value && { body: value }),
     } as const;
+    return writtenOf(await this.#send(request, write, options, operation));
+  }
+
+  async patch(key: string, patch: Patch<T>, options: PatchOptions, operation: Operation): Promise<Patched> {
+    const { labels, writeId = randomUUID(), ifMatch } = options;
+    const body = Buffer.from(JSON.stringify({ labels, ...patch }));
+    const request = { method: 'PATCH', path: this.#path(key), headers: JSON_HEADERS, body } as const;
+    const result = await this.#send(request, { writeId, ifMatch }, options, operation);
+    return { ...writtenOf(result), ...(result.warnings && { warnings: result.warnings }) };
+  }
+
+  /** Sends a write in its turn, and retries it under the same id. */
+  async #send(
+    request: KeyRequest,
+    { writeId, ifMatch, ifAbsent }: Pick<Write, 'writeId'> & Conditions,
+    { w, sloppy, timeoutMs, fallback }: WriteOptions,
+    operation: Operation,
+  ): Promise<Patched> {
+    const headers = {
+      ...request.headers,
+      'idempotency-key': writeId,
+      ...(ifMatch !== undefined && { 'if-match': ifMatch }),
+      ...(ifAbsent && { 'if-none-match': '*' }),
+    };
     const { signal, retryForMs } = operation;
     const call = { isWrite: true, signal, timeoutMs, retryForMs };
     const failover = new Failover(this.connection);
-    const send = async (): Promise<Written> => {
+    const send = async (): Promise<Patched> => {
       if (ifMatch !== undefined || ifAbsent) await this.connection.requireConditions(signal);
       const query = { w, sloppy, timeoutMs, fallback, failover: failover.since };
-      return this.#joiner.json<Written>({ ...request, query }, signal).catch((error: unknown) => {
+      return this.#joiner.json<Patched>({ ...request, headers, query }, signal).catch((error: unknown) => {
         throw failover.failed(error);
       });
     };
     try {
-      return writtenOf(await this.#order.run(idOf(this.bucket, key), call, send));
+      return await this.#order.run(idOf(this.bucket, request.path[3]), call, send);
     } catch (error) {
       throw copyOf(error, writeId);
     }

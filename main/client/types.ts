@@ -154,6 +154,24 @@ export interface Written {
   readonly siblings: number;
 }
 
+export interface Patch<T> {
+  readonly set?: Partial<T> | undefined;
+  readonly unset?: readonly string[] | undefined;
+  /** Amounts to add to counts. With `merging: "auto"`, concurrent additions all count. */
+  readonly add?: Readonly<Record<string, number>> | undefined;
+}
+
+export interface PatchOptions
+  extends Omit<WriteOptions, 'contentType'>, Pick<WriteIdentity, 'writeId'>, Pick<Conditions, 'ifMatch'> {
+  /** Reads names as the columns' labels, and values as typed text. */
+  readonly labels?: boolean | undefined;
+}
+
+export interface Patched extends Written {
+  /** Names and values that do not match the columns. */
+  readonly warnings?: readonly (Warning & { readonly field: string })[];
+}
+
 export interface ListOptions extends RetryOptions, OwnCopy {
   readonly prefix?: string | undefined;
   readonly after?: string | undefined;
@@ -278,6 +296,8 @@ export interface Bucket<T> {
   put(key: string, value: T, options?: WriteOptions & WriteIdentity & Conditions): Promise<Written>;
   /** Deletes what this client last read or wrote. */
   delete(key: string, options?: WriteOptions & WriteIdentity & Conditions): Promise<Written>;
+  /** Changes fields of a JSON record. Neither needs nor remembers a context. */
+  patch(key: string, patch: Patch<T>, options?: PatchOptions): Promise<Patched>;
   /** Reads the key, calls `change` once, and writes and returns its result. Updates of one key run in turn. */
   update(
     key: string,

@@ -4,6 +4,7 @@ import { provideHeadlessChromium } from './chromium.ts';
 import { provideElectron } from './electron.ts';
 import { checkNamespaces } from './namespaces.ts';
 import { checkPrograms, type Need, Unavailable } from './need.ts';
+import { findNginx } from './nginx.ts';
 import { isRoot } from './programs.ts';
 import { checkHistory } from './release.ts';
 import { findXvfb } from './xvfb.ts';
@@ -42,6 +43,7 @@ async function checkNeeds(needs: Iterable<Need>): Promise<Survey> {
     curl: checkCurl,
     git: () => checkPrograms('git'),
     dpkg: () => checkPrograms('dpkg'),
+    nginx: findNginx,
     root: checkRoot,
   };
   const unmet = new Map<Need, Unavailable>();

@@ -11,6 +11,7 @@ const SUBJECTS: Readonly<Record<Need, string>> = {
   curl: 'Tests of documented commands',
   git: 'Tests that run git',
   dpkg: 'Tests of the Debian package',
+  nginx: 'Tests behind a proxy',
   root: 'Tests of containers',
 };
 

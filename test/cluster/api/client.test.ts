@@ -152,6 +152,19 @@ describe('the client', TIMEOUT, () => {
     assert.equal((await proxied.bucket('lost', { as: 'bytes' }).put('file', randomBytes(2 * MIB))).siblings, 1);
   });
 
+  it('patches change fields, and count once although an answer is lost', async () => {
+    const bucket = proxied.bucket<{ name?: string; note?: string; stock: number }>('patches');
+    await bucket.put('bolt', { note: 'old', stock: 10 });
+    await bucket.put('nut', { stock: 10 });
+    proxy.inject('drop');
+    await bucket.patch('bolt', { set: { name: 'Bolt' }, unset: ['note'], add: { stock: -1 } });
+    await Promise.all(['bolt', 'nut', 'bolt'].map((key) => bucket.patch(key, { add: { stock: -2 } })));
+    assert.deepEqual([await bucket.get('bolt'), await bucket.get('nut')], [{ name: 'Bolt', stock: 5 }, { stock: 8 }]);
+    const add = { add: { stock: 1 } };
+    await assert.rejects(bucket.patch('nut', add, { ifMatch: '"other"' }), { code: 'PRECONDITION_FAILED' });
+    await assert.rejects(bucket.patch('missing', add), { code: 'NOT_FOUND' });
+  });
+
   it('retries wait for Retry-After, and end', async () => {
     const bucket = proxied.bucket('retries');
     const overloaded = { status: 429, code: 'OVERLOADED' };
@@ -163,8 +176,12 @@ describe('the client', TIMEOUT, () => {
     assert.ok(proxy.requests.length < 6);
     proxy.inject({ status: 503, code: 'STORE_READ_ONLY' });
     await assert.rejects(bucket.put('k', 2), { code: 'STORE_READ_ONLY' });
+    proxy.inject({ status: 500 });
+    await assert.rejects(bucket.get('k'), { code: 'BAD_RESPONSE', status: 500 });
     proxy.inject({ status: 502 });
-    await assert.rejects(bucket.get('k'), { code: 'BAD_RESPONSE', status: 502 });
+    await assert.rejects(bucket.get('k', { retryForMs: 0 }), { code: 'NO_CONNECTION', status: 502 });
+    proxy.inject({ status: 502 }, { status: 503 }, { status: 504 });
+    assert.equal(await bucket.get('k'), 1);
   });
 
   it('an abort or close ends a request, a pause and a wait for a turn', async () => {

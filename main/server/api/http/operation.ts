@@ -31,8 +31,8 @@ export interface Answer {
 /** Bodies by media type. */
 export type Content = Readonly<Record<string, Body>>;
 
-/** `result` is the result of the operation's `call`. */
-export type Body = keyof HttpBodies | 'result' | 'bytes' | 'text';
+/** `result` is the result of the operation's `call`, and `any` is any JSON value. */
+export type Body = keyof HttpBodies | 'result' | 'any' | 'bytes' | 'text';
 
 export type RequestHeader =
   | 'X-Causal-Context'
@@ -42,7 +42,8 @@ export type RequestHeader =
   | 'Range'
   | 'If-Range'
   | 'If-Match'
-  | 'If-None-Match';
+  | 'If-None-Match'
+  | 'Accept';
 
 export type ResponseHeader =
   | 'X-Causal-Context'
@@ -56,6 +57,7 @@ export type ResponseHeader =
   | 'X-In-Conflict'
   | 'X-Cells-Left-Out'
   | 'X-Stored-Names'
+  | 'X-Accel-Buffering'
   | 'ETag'
   | 'Content-Range'
   | 'Retry-After'

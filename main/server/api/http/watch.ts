@@ -36,6 +36,7 @@ export function createWatchers(dispatch: Dispatch): Watchers {
   const open = (response: ServerResponse): void => {
     if (watchers.size + streams.size >= WATCHERS_MAX) throw new ApiError('OVERLOADED', 'Too many watchers.');
     response.setHeader('Content-Type', 'text/event-stream; charset=utf-8');
+    response.setHeader('X-Accel-Buffering', 'no');
     setSafeHeaders(response);
     response.statusCode = 200;
     response.write('retry: 1000\n: watching\n\n');

@@ -27,6 +27,7 @@ export const REQUEST_HEADERS: Readonly<Record<RequestHeader, Header>> = {
     description:
       'If the value has one of these tags, a read responds with 304 and a write with 412. `*` matches any value.',
   },
+  Accept: { description: '`application/json` asks for a `ReadResult` instead of the value itself.' },
 };
 
 export const RESPONSE_HEADERS: Readonly<Record<ResponseHeader, string>> = {
@@ -42,6 +43,7 @@ export const RESPONSE_HEADERS: Readonly<Record<ResponseHeader, string>> = {
   ETag: 'Identifies the value, for `If-Match` and `If-None-Match`. A write has it only if its body has `etag`.',
   'X-Stored-Names': '`true` if the export has stored names that `titles` would replace.',
   'X-Cells-Left-Out': '`true` if cells are left out because they need a bucket that the token may not read.',
+  'X-Accel-Buffering': '`no`, which makes nginx pass each part of the response on at once.',
   'Content-Range': 'The bytes sent and the size of the value, as in RFC 9110.',
   'Retry-After': 'The seconds to wait before a retry.',
   'WWW-Authenticate': '`Bearer`.',

@@ -64,6 +64,7 @@ export function objectOf(parameters: readonly (readonly [string, Parameter])[]):
 
 /** @throws if `contract.json` lacks the type. */
 export function schemaOf(body: Body, call?: string): Schema {
+  if (body === 'any') return {};
   if (body === 'text') return { type: 'string' };
   if (body === 'bytes') return { type: 'string', format: 'binary' };
   const schema = body === 'result' ? CONTRACT.calls[call ?? '']?.result : CONTRACT.bodies[body];

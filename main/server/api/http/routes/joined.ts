@@ -87,7 +87,11 @@ export function joinedRoute(dispatch: Dispatch): Route {
       query: { ...WRITE_QUERY, ...GET_QUERY },
       body: json('joinedRequest'),
       responses: {
-        200: { description: 'One line for each call, as soon as it ends.', content: { [LINES_TYPE]: 'text' } },
+        200: {
+          description: 'One line for each call, as soon as it ends.',
+          content: { [LINES_TYPE]: 'text' },
+          headers: ['X-Accel-Buffering'],
+        },
       },
       errors: ['VALUE_TOO_LARGE'],
     },
@@ -129,6 +133,7 @@ function failureOf(error: unknown, grant: Grant | undefined): Answer {
 /** Sends the answers of one event loop turn in one write. */
 function openLines(response: ServerResponse): { send(answer: JoinedAnswer): void; end(): void } {
   response.setHeader('Content-Type', LINES_TYPE);
+  response.setHeader('X-Accel-Buffering', 'no');
   setSafeHeaders(response);
   let chunk = '';
   const flush = (): void => {

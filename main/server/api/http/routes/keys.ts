@@ -87,7 +87,7 @@ export function keyRoutes(dispatch: Dispatch, inTurn?: Limit): readonly Route[] 
         call: 'get',
         query: GET_QUERY,
         parameters: { version: { description: 'Returns the bytes of the sibling or earlier version with this dot.' } },
-        headers: CONTENT_HEADERS,
+        headers: { ...CONTENT_HEADERS, Accept: 'optional' },
         responses: {
           200: ofRead({
             ...CONTENT_RESPONSES[200],
@@ -137,7 +137,7 @@ export function keyRoutes(dispatch: Dispatch, inTurn?: Limit): readonly Route[] 
           defaults: { description: 'Adds the defaults of the columns that the record lacks.' },
         },
         headers: { 'X-Causal-Context': 'optional', ...WRITE_HEADERS, 'Content-Range': 'optional' },
-        body: { 'application/octet-stream': 'bytes', '*/*': 'bytes' },
+        body: { 'application/octet-stream': 'bytes', ...json('any'), '*/*': 'bytes' },
         responses: WRITTEN,
         errors: ['CONTEXT_MISMATCH', 'NOT_FOUND', 'PRECONDITION_FAILED'],
       },

@@ -73,6 +73,12 @@ test('a schema has the fields, words and comments of its type, without those for
   assert.equal(schemas.Phrase, undefined, 'tag each field that holds a phrase with @internal');
 });
 
+test('a generated client can put any JSON value, and ask for a read’s JSON form', () => {
+  const named = (id: string) => operations.find(({ operationId }) => operationId === id) ?? assert.fail(id);
+  assert.deepEqual(named('put').requestBody?.content['application/json'], { schema: {} });
+  assert.equal(named('get').parameters.find(({ name }) => name === 'Accept')?.required, false);
+});
+
 test('parameters and request bodies have the bounds that the member checks', () => {
   const limit = operations
     .find(({ operationId }) => operationId === 'keys')
