@@ -111,3 +111,24 @@ tests:
           - exp_labels: { job: ringleaf-bad, severity: warning }
             exp_annotations:
               summary: Backups fail, or are old or incomplete. Run ringleaf backups.
+  - interval: 1m
+    input_series:
+      - { series: 'ringleaf_certificate_expiry_timestamp_seconds{job="ringleaf-plain"}', values: 0+0x120 }
+      - { series: 'ringleaf_certificate_expiry_timestamp_seconds{job="ringleaf-good"}', values: 7776000+0x120 }
+      - { series: 'ringleaf_certificate_expiry_timestamp_seconds{job="ringleaf-bad"}', values: 7200+0x120 }
+    alert_rule_test:
+      - { alertname: RingleafCertificateExpiring, eval_time: 59m, exp_alerts: [] }
+      - alertname: RingleafCertificateExpiring
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: { job: ringleaf-bad, severity: warning }
+            exp_annotations:
+              summary: An HTTPS certificate expires within 14 days. Run ringleaf doctor, and replace its files.
+      - { alertname: RingleafCertificateExpired, eval_time: 119m, exp_alerts: [] }
+      - { alertname: RingleafCertificateExpiring, eval_time: 120m, exp_alerts: [] }
+      - alertname: RingleafCertificateExpired
+        eval_time: 120m
+        exp_alerts:
+          - exp_labels: { job: ringleaf-bad, severity: critical }
+            exp_annotations:
+              summary: An HTTPS certificate has expired. Run ringleaf doctor, and replace its files.

@@ -56,3 +56,14 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: Backups fail, or are old or incomplete. Run ringleaf backups.
+      - alert: RingleafCertificateExpiring
+        expr: (ringleaf_certificate_expiry_timestamp_seconds > time()) - time() < 14 * 86400
+        for: 60m
+        labels: { severity: warning }
+        annotations:
+          summary: An HTTPS certificate expires within 14 days. Run ringleaf doctor, and replace its files.
+      - alert: RingleafCertificateExpired
+        expr: (ringleaf_certificate_expiry_timestamp_seconds > 0) <= time()
+        labels: { severity: critical }
+        annotations:
+          summary: An HTTPS certificate has expired. Run ringleaf doctor, and replace its files.

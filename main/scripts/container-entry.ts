@@ -107,7 +107,7 @@ async function serve(): Promise<never> {
   // The operator's invite is used up once this host is in the team.
   if (has('founded')) env['RINGLEAF_JOIN'] = '';
   const member = spawn('ringleaf', ['start', ...process.argv.slice(2)], { env, stdio: ['ignore', 'pipe', 'inherit'] });
-  for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => member.kill(signal));
+  for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) process.on(signal, () => member.kill(signal));
   member.on('exit', (code) => process.exit(code ?? 5));
   member.stdout.pipe(process.stdout);
   // The ready line follows a join with the operator's invite.

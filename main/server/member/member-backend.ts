@@ -62,6 +62,7 @@ import { closingWhileConverting } from '../status/closing.ts';
 import { statusFrom } from '../status/status.ts';
 
 export interface BackendInit extends Omit<LifecycleInit, 'backups' | 'trace' | 'onStarted'> {
+  readonly phones: PhoneRegistry & { readonly certificate: Certificate | undefined };
   readonly phonesFile: Pick<SettingsFile<unknown>, 'unreadable'>;
   readonly tokensFile: TokensFile;
   readonly interrupted: Interrupted | undefined;
@@ -140,6 +141,7 @@ class LocalBackend implements MemberBackend {
       counts: () => this.counts(),
       engine: () => this.engine(),
       backup: () => this.backups.summary(),
+      certificates: () => this.certificates(),
     });
     this.#lifecycle = new TeamLifecycle(scope, {
       ...init,
@@ -243,6 +245,10 @@ class LocalBackend implements MemberBackend {
   servesAt(http: string, certificate?: Certificate): void {
     this.#certificate = certificate;
     this.#http = http;
+  }
+
+  certificates(): readonly Certificate[] {
+    return [this.#certificate, this.#init.phones.certificate].filter((one) => one !== undefined);
   }
 
   access(): AccessInfo {

@@ -122,6 +122,10 @@ export class MemberGroup implements TeamDispatches {
     );
   }
 
+  reloadCertificates(): void {
+    for (const { member } of this.#slots) for (const one of member?.backend.certificates() ?? []) one.reload();
+  }
+
   async dispatchOf(id: string): Promise<Dispatch> {
     return (await this.#slot(id).running()).dispatch;
   }

@@ -2,6 +2,7 @@
 import './older-node.ts';
 import { standardInput } from '../../base/device/standard-input.ts';
 import { fstatSync } from 'node:fs';
+import { isatty } from 'node:tty';
 import { openBrowser } from '../../base/device/open-browser.ts';
 import { openLog } from '../../base/engine/log.ts';
 import type { Parts } from '../../base/engine/engine.ts';
@@ -28,6 +29,9 @@ export async function start(
   const stopAsked = new Promise<void>((resolve) => {
     for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => resolve());
   });
+  let reload: (() => void) | undefined;
+  // On a terminal, SIGHUP means that it was closed. On Windows, it always does.
+  if (process.platform !== 'win32' && ![0, 1, 2].some(isatty)) process.on('SIGHUP', () => reload?.());
   // While joining, only an `AbortSignal` timeout may be pending, and that does not keep the process alive.
   const alive = setInterval(() => undefined, DAY_MS);
   try {
@@ -43,6 +47,7 @@ export async function start(
     stopped.catch(() => undefined);
     const recovery = options.recover ? await Promise.race([askRecovery(options.dataDir, given), stopped]) : undefined;
     const group = new MemberGroup({ options, log, keychain: undefined, parts });
+    reload = () => group.reloadCertificates();
     const lead = group.start((wasWrong) => Promise.race([ask(wasWrong), stopped]), given, recovery);
     await lead
       .then(({ online }) => online)

@@ -1,8 +1,10 @@
 /** Collects the facts about a running member and builds the doctor's report from them. */
 import { diagnose } from './diagnose.ts';
 import type { DoctorFacts, MemberFact, NetworkFacts } from '../../contract/doctor-facts.ts';
-import { reportOf, type DoctorReport } from '../../contract/doctor-report.ts';
+import { reportOf, type DoctorReport, type Finding } from '../../contract/doctor-report.ts';
 import { t } from '../../shared/messages/backups.ts';
+import { t as certificateText } from '../../shared/messages/certificates.ts';
+import type { Certificate } from '../api/tls/certificate.ts';
 import { finding } from './finding.ts';
 import { freeBytesOf } from './folder.ts';
 import { backupWarning, levelFrom, type StatusSource } from './status.ts';
@@ -16,6 +18,8 @@ export interface ReportSource extends StatusSource {
   network(): NetworkFacts | null;
   /** The peer addresses that the user entered. */
   keptAddresses(): readonly string[];
+  /** The certificates for programs and for phones, as far as they are set. */
+  certificates(): readonly Certificate[];
 }
 
 const INTERFACES_MAX = 64;
@@ -29,7 +33,21 @@ export async function memberReport(source: ReportSource): Promise<DoctorReport> 
       todo: [t.phrase('findingTodo')],
     }),
   );
-  return reportOf(diagnose(facts, backups), facts, toIso(source.scope.clock.wallMs()));
+  const known = [...backups, ...certificateFindings(source.certificates())];
+  return reportOf(diagnose(facts, known), facts, toIso(source.scope.clock.wallMs()));
+}
+
+function certificateFindings(certificates: readonly Certificate[]): readonly Finding[] {
+  // Programs and phones may use the same files.
+  const warnings = new Map(certificates.flatMap((one) => one.warnings()).map((one) => [one.text, one]));
+  if (warnings.size === 0) return [];
+  return [
+    finding('certificate', certificates.every(({ isValid }) => isValid) ? 'warning' : 'problem', 'address', {
+      title: certificateText.phrase('finding'),
+      seen: [...warnings.values()],
+      todo: [certificateText.phrase('findingTodo')],
+    }),
+  ];
 }
 
 async function memberFacts(source: ReportSource): Promise<DoctorFacts> {

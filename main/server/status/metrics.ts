@@ -17,6 +17,7 @@ export interface MetricsSource extends ReadinessSource {
   readonly dataDir: string;
   readonly version: string;
   backup(): BackupSummary | undefined;
+  certificates(): readonly { readonly expiresMs: number | undefined }[];
 }
 
 export interface Metrics {
@@ -178,6 +179,14 @@ function gauges(registers: Registry[], source: MetricsSource): void {
   });
   gauge('backup_problem', '1 if the last backup failed, or backups are old or incomplete.', () =>
     Number(source.backup()?.problem !== undefined),
+  );
+  gauge(
+    'certificate_expiry_timestamp_seconds',
+    'When the first HTTPS certificate expires; 0 if none is served.',
+    () => {
+      const times = source.certificates().flatMap(({ expiresMs }) => expiresMs ?? []);
+      return times.length === 0 ? 0 : Math.min(...times) / 1_000;
+    },
   );
   gauge('corrupt_records', 'Records whose checksum failed since the start.', () => source.counts().corrupt);
   gauge(

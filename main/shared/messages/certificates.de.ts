@@ -26,6 +26,8 @@ export default {
     expiresSoon: 'Das Zertifikat in { $file } läuft am { $time } ab. Ersetzen Sie es vorher.',
     notRenewed: '{ $why } Das bisherige Zertifikat wird weiter verwendet.',
     notServed: '{ $why } Bis das behoben ist, können sich Handys nicht verbinden.',
+    finding: 'Das HTTPS-Zertifikat braucht Aufmerksamkeit',
+    findingTodo: 'Ersetzen Sie die Zertifikats- und die Schlüsseldatei. Ringleaf lädt sie innerhalb einer Minute.',
     notSaved: 'Die Einstellung ließ sich nicht speichern, daher bleibt alles unverändert: { $why }',
   },
 } satisfies Translation<typeof t>;

@@ -24,5 +24,7 @@ export const t = translator('certificates', {
   expiresSoon: 'The certificate in { $file } expires on { $time }. Replace it before then.',
   notRenewed: '{ $why } The previous certificate stays in use.',
   notServed: '{ $why } Phones cannot connect until this is corrected.',
+  finding: 'The HTTPS certificate needs attention',
+  findingTodo: 'Replace the certificate and key files. Ringleaf loads them within a minute.',
   notSaved: 'The setting could not be saved, so nothing has changed: { $why }',
 });

@@ -2,14 +2,14 @@
 /** `start --tls-cert` and `phone-tls`, with real processes. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { after, test } from 'node:test';
 import { promisify } from 'node:util';
 import { issueCertificate, saveCertificate, testAuthority } from '../../certificates.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { askSecurely } from '../harness/https.ts';
-import { LAUNCHER, removeDir, startMember, temporaryDir } from '../harness/member-harness.ts';
+import { ask, LAUNCHER, removeDir, socketOf, soon, startMember, temporaryDir } from '../harness/member-harness.ts';
 
 const dir = await temporaryDir();
 after(() => removeDir(dir));
@@ -53,6 +53,49 @@ test('an expired certificate stops the first start before the store is created',
     /expired on/,
   );
   assert.equal(existsSync(join(dir, 'b', 'store')), false);
+});
+
+test('the doctor and the metrics show an expired certificate, and SIGHUP loads its renewal', TIMEOUT, async (t) => {
+  const dataDir = join(dir, 'd');
+  await (await startMember(dataDir, 'd', TEAM)).stop();
+  const expiredS = Math.floor(Date.now() / 1_000) - 60;
+  const { certFile, keyFile } = saveCertificate(dir, issueCertificate(root, { untilMs: expiredS * 1_000 }));
+  const member = await startMember(dataDir, 'd', ['--tls-cert', certFile, '--tls-key', keyFile]);
+  t.after(() => member.kill());
+  const read = (path: string) => ask(socketOf(dataDir), 'GET', path);
+  const state = async () => {
+    const findings: readonly { id: string; severity: string }[] = (await read('/v1/doctor')).json().findings;
+    const [, expiry] =
+      /^ringleaf_certificate_expiry_timestamp_seconds (.*)$/m.exec((await read('/metrics')).text) ?? [];
+    return [findings.filter(({ id }) => id === 'certificate').map(({ severity }) => severity), Number(expiry)];
+  };
+  const renew = (untilS: number): void => {
+    const { cert, key } = issueCertificate(root, { untilMs: untilS * 1_000 });
+    writeFileSync(certFile, cert);
+    writeFileSync(keyFile, key);
+    // Windows has no SIGHUP, so the test waits for the next reload there.
+    if (process.platform !== 'win32') member.child.kill('SIGHUP');
+  };
+  assert.deepEqual(await state(), [['problem'], expiredS]);
+  for (const [days, severities] of [
+    [2, ['warning']],
+    [90, []],
+  ] as const) {
+    const untilS = expiredS + days * 86_400;
+    renew(untilS);
+    await soon(async () => assert.deepEqual(await state(), [severities, untilS]));
+    assert.equal((await askSecurely(root, `https://localhost:${member.port}/healthz`)).statusCode, 200);
+  }
+  assert.equal(await member.stop(), 0);
+});
+
+test('a member without a terminal and without a certificate survives SIGHUP', TIMEOUT, async (t) => {
+  if (process.platform === 'win32') return t.skip('Windows has no SIGHUP');
+  const member = await startMember(join(dir, 'e'), 'e');
+  t.after(() => member.kill());
+  member.child.kill('SIGHUP');
+  assert.equal((await member.ask('GET', '/healthz')).status, 200);
+  assert.equal(await member.stop(), 0);
 });
 
 test('a restart serves a certificate outside its dates, with a warning', TIMEOUT, async (t) => {

@@ -227,6 +227,10 @@ export class OwnPhones implements PhoneRegistry {
     };
   }
 
+  get certificate(): Certificate | undefined {
+    return this.#tls?.certificate;
+  }
+
   warnings(): readonly Phrase[] {
     return this.#tls?.certificate.warnings() ?? [];
   }

@@ -4,7 +4,7 @@ import { isIP } from 'node:net';
 import { domainToASCII } from 'node:url';
 import type { Clock } from '../../../base/runtime/clock.ts';
 import type { Scope } from '../../../base/runtime/scope.ts';
-import { repeat } from '../../../base/runtime/work-queue.ts';
+import { WorkQueue } from '../../../base/runtime/work-queue.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { Phrase } from '../../../contract/phrase.ts';
 import { messageOf } from '../../../shared/message-of.ts';
@@ -17,7 +17,7 @@ export interface CertificateSource extends CertificateFiles {
   readonly name?: string;
 }
 
-const RELOAD_MS = 3_600_000;
+const RELOAD_MS = 60_000;
 const WARNING_MS = 14 * 24 * 3_600_000;
 const HOST_NAME = /^[\w-]+(\.[\w-]+)*$/;
 
@@ -28,6 +28,7 @@ export class Certificate {
   #credentials: Credentials | undefined;
   /** Why the last load failed. */
   #error: Text | undefined;
+  #reloads: WorkQueue | undefined;
 
   constructor(clock: Clock, source: CertificateSource) {
     this.#clock = clock;
@@ -42,6 +43,11 @@ export class Certificate {
   /** `undefined` until a load has succeeded. */
   get expiresMs(): number | undefined {
     return this.#credentials && Date.parse(this.#credentials.leaf.validTo);
+  }
+
+  /** Whether a certificate is loaded, and within its dates. */
+  get isValid(): boolean {
+    return this.#credentials !== undefined && this.#dateError(this.#credentials.leaf) === undefined;
   }
 
   covers(name: string): boolean {
@@ -69,7 +75,7 @@ export class Certificate {
     if (this.pem?.cert !== previous) for (const handler of this.#handlers) handler();
   }
 
-  /** Reloads the files hourly until `scope` stops, and logs each new warning. */
+  /** Reloads the files every minute until `scope` stops, and logs each new warning. */
   keepLoaded(scope: Scope): void {
     let logged: readonly string[] = [];
     const logWarnings = (): void => {
@@ -78,9 +84,20 @@ export class Certificate {
       logged = warnings;
     };
     logWarnings();
-    repeat(scope, { firstMs: RELOAD_MS, restMs: RELOAD_MS, failure: 'A certificate could not be reloaded.' }, () =>
-      this.load().then(logWarnings, logWarnings),
-    );
+    this.#reloads = new WorkQueue(scope, {
+      run: async () => {
+        await this.load().then(logWarnings, logWarnings);
+        return { retryMs: RELOAD_MS };
+      },
+      failure: 'A certificate could not be reloaded.',
+      isDetached: true,
+    });
+    this.#reloads.add(undefined, RELOAD_MS);
+  }
+
+  /** Makes the next reload of `keepLoaded` due now. */
+  reload(): void {
+    this.#reloads?.add();
   }
 
   /** Calls `handler` when `pem` has changed. @returns a function that unsubscribes. */

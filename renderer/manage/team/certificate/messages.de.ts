@@ -8,7 +8,7 @@ export default {
     intro:
       'Dafür brauchen Sie ein Zertifikat, dem die Handys vertrauen. Name und Dateien kennt, wer Ihr Netzwerk betreut.',
     encrypted: 'Die Verbindung zu Handys ist verschlüsselt, unter dem Namen { $name }.',
-    validUntil: 'Das Zertifikat gilt bis { $time }. Erneuerte Dateien werden innerhalb einer Stunde übernommen.',
+    validUntil: 'Das Zertifikat gilt bis { $time }. Erneuerte Dateien werden innerhalb einer Minute übernommen.',
     name: 'Name im Zertifikat',
     nameHint: 'Er muss in Ihrem Netzwerk zu diesem Computer führen ({ $hosts }).',
     certFile: 'Zertifikatsdatei',

@@ -5,7 +5,7 @@ export const t = translator('phoneCertificate', {
   title: 'Encryption for phones',
   intro: 'This needs a certificate that the phones trust. Ask whoever looks after your network for its name and files.',
   encrypted: 'The connection to phones is encrypted, under the name { $name }.',
-  validUntil: 'The certificate is valid until { $time }. Renewed files are picked up within an hour.',
+  validUntil: 'The certificate is valid until { $time }. Renewed files are picked up within a minute.',
   name: 'Name in the certificate',
   nameHint: 'In your network, it must lead to this computer ({ $hosts }).',
   certFile: 'Certificate file',

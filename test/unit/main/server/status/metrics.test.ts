@@ -23,6 +23,7 @@ test('the first metrics count processor time from the start', async () => {
     counts: () => EMPTY_STORE,
     engine: () => undefined,
     backup: () => undefined,
+    certificates: () => [],
   });
   const text = await metrics.text();
   const value = (name: string): number =>

@@ -125,7 +125,7 @@ test('plain HTTP, an http: origin and another name are refused', TIMEOUT, async 
   await closed;
 });
 
-test('the hourly reload warns of expiry, survives half a renewal, and serves a whole one', TIMEOUT, async (t) => {
+test('the reload each minute warns of expiry, survives half a renewal, and serves a whole one', TIMEOUT, async (t) => {
   const { clock, restart, choice, logged } = await setUp(t);
   const phones = await restart();
   assert.deepEqual((await phones.setTls(choice)).warnings, []);
@@ -143,7 +143,7 @@ test('the hourly reload warns of expiry, survives half a renewal, and serves a w
   assert.ok(await accepts(phones, key));
 
   writeFileSync(choice.keyFile, renewed.key);
-  await clock.advance(HOUR_MS);
+  await clock.advance(60_000);
   await soon(async () => assert.deepEqual(phones.tls().warnings, []));
   assert.equal((await askSecurely(otherRoot, addressOf(phones).href)).text, 'page');
   assert.equal(phones.list().phones.length, 1);
