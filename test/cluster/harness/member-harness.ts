@@ -89,11 +89,12 @@ export async function startMember(
   node: readonly string[] = [process.execPath],
 ): Promise<RunningMember> {
   const listen = args.includes('--listen') ? [] : ['--listen', '/ip4/127.0.0.1/tcp/0'];
+  const http = args.includes('--http') ? [] : ['--http', '127.0.0.1:0'];
   const started = start(
     node,
     dataDir,
     machine,
-    ['--no-mdns', '--no-dht', '--http', '127.0.0.1:0', '--phones', '127.0.0.1:0', ...listen, ...args],
+    ['--no-mdns', '--no-dht', ...http, '--phones', '127.0.0.1:0', ...listen, ...args],
     launcher,
   );
   const ready = await started.ready;
