@@ -79,6 +79,7 @@ export interface MemberBackend extends Backend {
   readonly activeSession: TeamSession;
   /** Records the address of the HTTP server, and the certificate whose warnings the status shows. */
   servesAt(http: string, certificate?: Certificate): void;
+  certificates(): readonly Certificate[];
   /** Resolves when the network has started, or at once without a team. Rejects if an address cannot be bound. */
   online(): Promise<void>;
 }

@@ -4,13 +4,18 @@ import type { DoctorFacts, MemberFact, NetworkFacts } from '../../contract/docto
 import { reportOf, type DoctorReport, type Finding } from '../../contract/doctor-report.ts';
 import { t } from '../../shared/messages/backups.ts';
 import { t as certificateText } from '../../shared/messages/certificates.ts';
-import type { Certificate } from '../api/tls/certificate.ts';
+import type { Phrase } from '../../contract/phrase.ts';
 import { finding } from './finding.ts';
 import { freeBytesOf } from './folder.ts';
 import { backupWarning, levelFrom, type StatusSource } from './status.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { interfacesNow } from './subnets.ts';
+
+interface ServedCertificate {
+  readonly isValid: boolean;
+  warnings(): readonly Phrase[];
+}
 
 export interface ReportSource extends StatusSource {
   readonly scope: Pick<Scope, 'clock'>;
@@ -19,7 +24,7 @@ export interface ReportSource extends StatusSource {
   /** The peer addresses that the user entered. */
   keptAddresses(): readonly string[];
   /** The certificates for programs and for phones, as far as they are set. */
-  certificates(): readonly Certificate[];
+  certificates(): readonly ServedCertificate[];
 }
 
 const INTERFACES_MAX = 64;
@@ -37,7 +42,7 @@ export async function memberReport(source: ReportSource): Promise<DoctorReport> 
   return reportOf(diagnose(facts, known), facts, toIso(source.scope.clock.wallMs()));
 }
 
-function certificateFindings(certificates: readonly Certificate[]): readonly Finding[] {
+function certificateFindings(certificates: readonly ServedCertificate[]): readonly Finding[] {
   // Programs and phones may use the same files.
   const warnings = new Map(certificates.flatMap((one) => one.warnings()).map((one) => [one.text, one]));
   if (warnings.size === 0) return [];

@@ -88,8 +88,8 @@ export class Conformance {
       assert.ok(fits(values), `${operationId}: ${place}: ${JSON.stringify(fits.errors)}`);
     }
     if (body === undefined) return assert.ok(requestBody?.required !== true, `${operationId} needs a body`);
-    const type = headers['content-type'] ?? JSON_TYPE;
     const content = requestBody?.content ?? {};
+    const type = headers['content-type'] ?? ('*/*' in content ? '*/*' : JSON_TYPE);
     assert.ok(type in content || '*/*' in content, `${operationId} takes no ${type}`);
     const schema = type === JSON_TYPE ? content[type]?.schema : undefined;
     if (schema !== undefined) this.#validate(schema, linked, JSON.parse(String(body)), `${operationId}: request body`);
