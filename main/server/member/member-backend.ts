@@ -62,6 +62,7 @@ import { closingWhileConverting } from '../status/closing.ts';
 import { statusFrom } from '../status/status.ts';
 
 export interface BackendInit extends Omit<LifecycleInit, 'backups' | 'trace' | 'onStarted'> {
+  readonly phones: PhoneRegistry & { readonly certificate: Certificate | undefined };
   readonly phonesFile: Pick<SettingsFile<unknown>, 'unreadable'>;
   readonly tokensFile: TokensFile;
   readonly interrupted: Interrupted | undefined;
@@ -78,6 +79,7 @@ export interface MemberBackend extends Backend {
   readonly activeSession: TeamSession;
   /** Records the address of the HTTP server, and the certificate whose warnings the status shows. */
   servesAt(http: string, certificate?: Certificate): void;
+  certificates(): readonly Certificate[];
   /** Resolves when the network has started, or at once without a team. Rejects if an address cannot be bound. */
   online(): Promise<void>;
 }
@@ -140,6 +142,7 @@ class LocalBackend implements MemberBackend {
       counts: () => this.counts(),
       engine: () => this.engine(),
       backup: () => this.backups.summary(),
+      certificates: () => this.certificates(),
     });
     this.#lifecycle = new TeamLifecycle(scope, {
       ...init,
@@ -243,6 +246,10 @@ class LocalBackend implements MemberBackend {
   servesAt(http: string, certificate?: Certificate): void {
     this.#certificate = certificate;
     this.#http = http;
+  }
+
+  certificates(): readonly Certificate[] {
+    return [this.#certificate, this.#init.phones.certificate].filter((one) => one !== undefined);
   }
 
   access(): AccessInfo {

@@ -1,8 +1,10 @@
 /** Collects the facts about a running member and builds the doctor's report from them. */
 import { diagnose } from './diagnose.ts';
 import type { DoctorFacts, MemberFact, NetworkFacts } from '../../contract/doctor-facts.ts';
-import { reportOf, type DoctorReport } from '../../contract/doctor-report.ts';
+import { reportOf, type DoctorReport, type Finding } from '../../contract/doctor-report.ts';
 import { t } from '../../shared/messages/backups.ts';
+import { t as certificateText } from '../../shared/messages/certificates.ts';
+import type { Phrase } from '../../contract/phrase.ts';
 import { finding } from './finding.ts';
 import { freeBytesOf } from './folder.ts';
 import { backupWarning, levelFrom, type StatusSource } from './status.ts';
@@ -10,12 +12,19 @@ import { toIso } from '../../base/engine/outcomes.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { interfacesNow } from './subnets.ts';
 
+interface ServedCertificate {
+  readonly isValid: boolean;
+  warnings(): readonly Phrase[];
+}
+
 export interface ReportSource extends StatusSource {
   readonly scope: Pick<Scope, 'clock'>;
   /** `null` without a team, and after this device was removed. */
   network(): NetworkFacts | null;
   /** The peer addresses that the user entered. */
   keptAddresses(): readonly string[];
+  /** The certificates for programs and for phones, as far as they are set. */
+  certificates(): readonly ServedCertificate[];
 }
 
 const INTERFACES_MAX = 64;
@@ -29,7 +38,21 @@ export async function memberReport(source: ReportSource): Promise<DoctorReport> 
       todo: [t.phrase('findingTodo')],
     }),
   );
-  return reportOf(diagnose(facts, backups), facts, toIso(source.scope.clock.wallMs()));
+  const known = [...backups, ...certificateFindings(source.certificates())];
+  return reportOf(diagnose(facts, known), facts, toIso(source.scope.clock.wallMs()));
+}
+
+function certificateFindings(certificates: readonly ServedCertificate[]): readonly Finding[] {
+  // Programs and phones may use the same files.
+  const warnings = new Map(certificates.flatMap((one) => one.warnings()).map((one) => [one.text, one]));
+  if (warnings.size === 0) return [];
+  return [
+    finding('certificate', certificates.every(({ isValid }) => isValid) ? 'warning' : 'problem', 'address', {
+      title: certificateText.phrase('finding'),
+      seen: [...warnings.values()],
+      todo: [certificateText.phrase('findingTodo')],
+    }),
+  ];
 }
 
 async function memberFacts(source: ReportSource): Promise<DoctorFacts> {
