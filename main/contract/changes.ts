@@ -8,6 +8,10 @@ export interface ChangeCalls {
     readonly prefix?: string;
     /** A cursor of this member, or `now`, the default. */
     readonly since?: string;
+    /** An alias of `since`, which takes precedence. */
+    readonly cursor?: string;
+    /** An alias of `since`. Both other names take precedence. */
+    readonly after?: string;
     readonly limit?: number;
     /** Accepts the changes of this member's share if it does not store every key. */
     readonly partial?: boolean;

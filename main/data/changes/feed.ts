@@ -22,6 +22,11 @@ interface FeedPorts {
   readonly log: ChangeLog;
 }
 
+/** The position that a request names. A paging loop may send an empty `cursor` or `after` for its first page. */
+export function sinceOf({ since, cursor, after }: Params<'changes'>): string | undefined {
+  return since ?? [cursor, after].find(Boolean);
+}
+
 export class Feed {
   readonly #scope: Scope;
   readonly #ports: FeedPorts;
@@ -36,7 +41,8 @@ export class Feed {
 
   /** @throws ApiError `PARTIAL_FEED` or `CURSOR_EXPIRED`. */
   async page(query: Params<'changes'>, grant?: Grant): Promise<ChangePage> {
-    const { bucket, prefix = '', since = 'now', limit = KEYS_LIMIT_MAX, partial = false } = query;
+    const { bucket, prefix = '', limit = KEYS_LIMIT_MAX, partial = false } = query;
+    const since = sinceOf(query) ?? 'now';
     if (this.#scope.signal.aborted) throw noTeam();
     if (!partial) this.#requireAllKeys(bucket === undefined ? (grant?.buckets ?? this.#allBuckets()) : [bucket]);
     const page = await this.#ports.log.read({

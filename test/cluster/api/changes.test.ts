@@ -66,6 +66,22 @@ test('a stream continues from its cursor or from Last-Event-ID, within its scope
   assert.equal((await member.ask('GET', '/v1/watch?since=wrong')).status, 410);
 });
 
+test('cursor and after mean since, which wins over them', TIMEOUT, async (t) => {
+  const start = await now();
+  await put('named', 'missed');
+  const keysOf = async (query: string) =>
+    ((await changes(`bucket=named&${query}`)).json() as ChangePage).changes.map(({ key }) => key);
+  for (const name of ['cursor', 'after']) {
+    assert.deepEqual(await keysOf(`${name}=${start}`), ['missed']);
+    assert.deepEqual(await keysOf(`${name}=wrong&since=${start}`), ['missed']);
+    assert.deepEqual(await keysOf(`${name}=${start}&since=now`), []);
+    assert.deepEqual(await keysOf(`${name}=`), []);
+    assert.equal((await changes(`${name}=wrong`)).status, 410);
+    const shows = await watch(t, `bucket=named&${name}=${start}`);
+    await shows(/"missed"/);
+  }
+});
+
 test('a kill under writes leaves no stored key out of the feed', TIMEOUT, async () => {
   let page: ChangePage = { changes: [], cursor: await now(), more: true };
   const acknowledged = new Map<string, string>();

@@ -5,6 +5,7 @@ import type { Grant } from '../../../base/engine/grant.ts';
 import { internalBucket } from '../../../base/formats/internal-buckets.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { ApiEvent, Params } from '../../../contract/index.ts';
+import { sinceOf } from '../../../data/changes/feed.ts';
 import type { Dispatch } from '../dispatch.ts';
 import { setSafeHeaders } from './exchange.ts';
 import { FeedStream } from './feed-stream.ts';
@@ -69,7 +70,8 @@ export function createWatchers(dispatch: Dispatch): Watchers {
       stopEvents ??= dispatch.onEvent(tell, (bucket) => internalBucket(bucket) !== undefined);
       response.on('close', () => left(response));
     },
-    async follow(response, { since = 'now', ...query }, grant) {
+    async follow(response, query, grant) {
+      const since = sinceOf(query) ?? 'now';
       const { feed } = dispatch.session();
       // The whole first page is checked, so that the error that ended a stream refuses the next one.
       const first = await feed.page({ ...query, since }, grant);

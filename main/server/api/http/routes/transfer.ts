@@ -21,7 +21,7 @@ import { MISSING_TRAILER, sendZip, ZIP_TYPE } from './zip-export.ts';
 const WITHOUT_CONTENTS = 'X-Without-Contents';
 
 const WATCH_QUERY = { bucket: 'text', prefix: 'text' } as const;
-const FEED_QUERY = { ...WATCH_QUERY, since: 'text', partial: 'boolean' } as const;
+const FEED_QUERY = { ...WATCH_QUERY, since: 'text', cursor: 'text', after: 'text', partial: 'boolean' } as const;
 const EXPORT_QUERY = { bucket: 'text', format: 'text', reachable: 'boolean', titles: 'boolean' } as const;
 const IMPORT_QUERY = { dryRun: 'boolean', bringBack: 'boolean', fallback: 'boolean' } as const;
 const BACKUP: Content = { 'application/x-ndjson': 'text' };
@@ -43,6 +43,8 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: L
             description:
               'Follows the change feed from a cursor, or from `now`. The header `Last-Event-ID` overrides its value.',
           },
+          cursor: { description: 'An alias of `since`, which takes precedence.' },
+          after: { description: 'An alias of `since`. Both other names take precedence.' },
           partial: { description: 'With `since`: accepts the share of a member that does not store every key.' },
         },
         errors: ['CURSOR_EXPIRED', 'PARTIAL_FEED'],
@@ -55,7 +57,7 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: L
         },
       },
       async handle({ method, query, request, response, grant }) {
-        if (query.has('since')) {
+        if (query.has('since') || query.get('cursor') || query.get('after')) {
           const lastId = request.headers['last-event-id'];
           const params = { ...pick(query, FEED_QUERY), ...(lastId && { since: lastId }) };
           await watchers.follow(response, checkParams(CHANGE_CALLS.changes.params, params), grant);
