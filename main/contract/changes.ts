@@ -32,4 +32,6 @@ export interface ChangePage {
   /** Continues after this page. It advances even if the page is empty. */
   readonly cursor: string;
   readonly more: boolean;
+  /** This member was removed, and receives no further changes. */
+  readonly maybeStale?: true;
 }

@@ -362,6 +362,8 @@ export interface ConflictPage {
   /** Pass as `after` to get the next page. Absent on the last page. */
   readonly next?: string;
   readonly partial?: readonly number[];
+  /** Conflicts may be missing, because this member was removed or a demoted one has keys to hand over. */
+  readonly maybeStale?: true;
 }
 
 /** A key that other members are merging. This is advisory: it locks nothing and is not stored. */
@@ -438,6 +440,8 @@ export interface BucketPage {
   readonly titles?: Readonly<Record<string, string>>;
   /** Partitions with no reachable owner. Buckets may be missing. */
   readonly partial?: readonly number[];
+  /** This member is cut off from its team, so buckets may be missing. */
+  readonly maybeStale?: true;
 }
 
 export type QuorumWord = 'one' | 'quorum' | 'all';
@@ -487,6 +491,8 @@ export interface RecordPage {
   readonly next?: string;
   /** Partitions with no reachable owner. Records may be missing. */
   readonly partial?: readonly number[];
+  /** This member was removed, and lists only what it stores. */
+  readonly maybeStale?: true;
 }
 
 export interface FieldPatch {

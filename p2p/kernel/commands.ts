@@ -416,6 +416,8 @@ export interface ConflictsOutcome {
   readonly entries: readonly { readonly bucket: BucketName; readonly entry: IndexEntry }[];
   readonly next: RowName | undefined;
   readonly partial: readonly PartitionId[];
+  /** This member was removed, or a demoted one has keys to hand over. */
+  readonly isMaybeStale?: true;
 }
 
 export interface BucketsOutcome {

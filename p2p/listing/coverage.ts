@@ -15,11 +15,11 @@ import {
 import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { ConflictsQuery } from '../ports.ts';
-import { absentOwners } from '../quorum/absent-owners.ts';
+import { absentOwners, demotedOwners } from '../quorum/absent-owners.ts';
 import { quorumSize } from '../quorum/quorum-size.ts';
 import { showsValue, summarize, visibleSiblings } from '../replica/object-summary.ts';
 import { classOf, copiesOf } from '../ring/scope.ts';
-import type { BucketName, MemberId, PartitionId } from '../types.ts';
+import type { BucketName, BucketSettings, MemberId, PartitionId } from '../types.ts';
 import { DEFAULT_SETTINGS, LIVE_INDEXED_BUCKETS } from '../buckets.ts';
 import { BucketDigest, type DigestSource } from './bucket-digest.ts';
 import type { CopiesReader } from './copies-reader.ts';
@@ -80,7 +80,9 @@ export class Coverage {
     respond: (outcome: ListOutcome | Refusal) => void,
   ): void {
     const { n, reads } = this.#classOf(bucket);
-    const { w } = this.#team.buckets.settings(bucket);
+    const settings = this.#team.buckets.settings(bucket);
+    const { w } = settings;
+    const demoted = demotedOwners(this.#team, settings);
     const isOwn = (isHere || ownCopy) && !isThorough && this.#keepsAll(bucket);
     const liveOnly = isOwn && !withDeleted && LIVE_INDEXED_BUCKETS.has(bucket);
     this.#scan({
@@ -105,8 +107,8 @@ export class Coverage {
       mustBeOnAllOwners: liveOnly,
       respond: ({ rows, next, partial, isMaybeStale, away: silent, sources, lacksOwnRows }) => {
         if (ownCopy && lacksOwnRows) return respond(OWN_COPY_UNREAD);
-        const isShort = isMaybeStale || (isOwn && this.#isAlone(bucket));
-        const away = isOwn ? [...new Set([...silent, ...this.#absentOwners(bucket)])] : silent;
+        const isShort = isMaybeStale || this.#hasDeparted || (isOwn && this.#isAlone(bucket));
+        const away = [...new Set([...silent, ...demoted, ...(isOwn ? this.#absentOwners(bucket) : [])])];
         const isGainingCopy = partial.length > 0 && partial.every((one) => this.#isGainingCopy(bucket, one));
         const isFromOldCopy = partial.length > 0 && this.#fencing.clones.isStale && this.#keepsAll(bucket);
         const page: ListOutcome = {
@@ -133,6 +135,8 @@ export class Coverage {
   ): void {
     const isOwn = isHere && bucket !== undefined && this.#keepsAll(bucket);
     const classes = bucket === undefined ? this.#classes() : [this.#classOf(bucket)];
+    const covered = bucket === undefined ? this.#allSettings() : [this.#team.buckets.settings(bucket)];
+    const lacksDemoted = covered.some((settings) => demotedOwners(this.#team, settings).length > 0);
     this.#scan({
       classes: isOwn ? classes.map(({ n }) => ({ n, reads: ['one'] })) : classes,
       isThorough: false,
@@ -144,7 +148,14 @@ export class Coverage {
       isWanted: ({ bucket: name, entry }) => entry.siblings > 1 && !this.#team.isLatestOnly(name),
       isOpen: () => false,
       mustBeOnAllOwners: true,
-      respond: ({ rows, next, partial }) => respond({ kind: 'conflicts', entries: rows, next, partial }),
+      respond: ({ rows, next, partial }) =>
+        respond({
+          kind: 'conflicts',
+          entries: rows,
+          next,
+          partial,
+          ...((this.#hasDeparted || lacksDemoted) && { isMaybeStale: true }),
+        }),
     });
   }
 
@@ -164,7 +175,7 @@ export class Coverage {
         buckets,
         configured,
         partial: this.#unasked(answers),
-        ...(this.#isCutOff() && { isMaybeStale: true }),
+        ...((this.#hasDeparted || this.#isCutOff()) && { isMaybeStale: true }),
       });
     };
     const settle = (member: MemberId, names: readonly BucketName[] | undefined): void => {
@@ -205,6 +216,11 @@ export class Coverage {
     ).start();
   }
 
+  /** A departed member is a ring of one, so it seems to cover partitions that it has never stored. */
+  get #hasDeparted(): boolean {
+    return this.#team.departed !== undefined;
+  }
+
   /** Whether this device owns the whole bucket. Peers are still queried for partitions that it has not fetched. */
   #keepsAll(bucket: BucketName): boolean {
     return this.#team.keepsAll(this.#team.buckets.settings(bucket).n);
@@ -234,8 +250,12 @@ export class Coverage {
     return { n: classOf(n), reads: [r] };
   }
 
+  #allSettings(): readonly BucketSettings[] {
+    return [DEFAULT_SETTINGS, ...this.#team.buckets.all().map(({ settings }) => settings)];
+  }
+
   #classes(): readonly BucketClass[] {
-    const all = [DEFAULT_SETTINGS, ...this.#team.buckets.all().map(({ settings }) => settings)];
+    const all = this.#allSettings();
     return this.#team
       .classes()
       .map(({ n }) => ({ n, reads: all.filter((settings) => classOf(settings.n) === n).map(({ r }) => r) }));

@@ -99,6 +99,8 @@ export class RangeScan {
   readonly #parts: ScanParts;
   readonly #streams = new Map<MemberId, RangeStream>();
   readonly #cover: CoveragePlan;
+  /** The placement that `#cover` uses. After a ring change, members name the partitions that they still cover. */
+  readonly #view: Uint8Array;
   readonly #shown: Row[] = [];
   readonly #requestIds = new Set<number>();
   readonly #timers = new Set<ReturnType<Kernel['after']>>();
@@ -126,6 +128,7 @@ export class RangeScan {
     this.#request = request;
     this.#parts = parts;
     this.#cover = new CoveragePlan(team, request.classes, this.#streams);
+    this.#view = team.placementHash();
     this.#settled = request.after;
     this.#deadlineMs = kernel.now.nowMs + kernel.config.requestTimeoutMs;
   }
@@ -152,7 +155,7 @@ export class RangeScan {
   #fetchPage(stream: RangeStream, target: number): void {
     stream.state = 'asking';
     const question = this.#request.query(stream.end, windowOf(this.#cover.share(stream.member), target));
-    const view = this.#team.placementHash();
+    const view = this.#view;
     const hedge = this.#after(this.#kernel.config.hedgeAfterMs, () => this.#late(stream));
     const done = (page: RangePage | undefined): void => {
       this.#kernel.timers.cancel(hedge);

@@ -119,6 +119,9 @@ type TeamCommand = CommandOf<
 /** Commands that a member refuses once it is out of the team. */
 const NEEDS_TEAM: ReadonlySet<Command['kind']> = new Set([...WRITES, ...GRANTS, 'repair']);
 
+/** Reads of the team's data. A member that has left refuses them, even those that began earlier. */
+const READS: ReadonlySet<Command['kind']> = new Set(['get', 'history', 'export', 'list', 'conflicts', 'buckets']);
+
 const READER: Refusal = { kind: 'forbidden', message: 'This device may only read.' };
 const PROMOTED: Refusal = {
   kind: 'quarantined',
@@ -200,7 +203,11 @@ export class ClientRequests {
     if (WRITES.has(command.kind)) this.#parts.members.resume();
     if (command.kind === 'local-copies') return askCopies(this.#kernel, this.#parts.pace.reads, command, respond);
     const serve = (reply: (outcome: Outcome) => void): void =>
-      this.#kernel.reservations.within(reservation, () => this.#serve(command, reply));
+      this.#kernel.reservations.within(reservation, () =>
+        this.#serve(command, (outcome) =>
+          reply(this.#team.departed === 'left' && READS.has(command.kind) ? outOfTeam('left') : outcome),
+        ),
+      );
     if (!('bucket' in command && command.bucket === PARTS_BUCKET)) {
       this.#kernel.markForeground();
       return serve(respond);

@@ -26,6 +26,17 @@ export function mayHaveAlone(
   return countsLostStores(team, settings) && mayHaveWithLost(team, settings, primaries, silent);
 }
 
+/**
+ * Demoted members are in no ring, but keep their teammates' writes until they have handed over.
+ * @returns Those members, or an empty list if they are too few to have formed a write quorum on their own.
+ */
+export function demotedOwners(team: TeamState, { n, w }: Settings): readonly MemberId[] {
+  if (!team.access.isOn || team.departed !== undefined) return [];
+  const demoted = team.roster.members().filter((member) => team.access.isHandingOver(member));
+  const machines = team.placement.machineCount + demoted.length;
+  return demoted.length >= quorumSize(w, n === 'all' ? machines : Math.min(n, machines)) ? demoted : [];
+}
+
 /** Losses count only for fully replicated buckets. Elsewhere, a replacement owner fetches the data before replying. */
 export function countsLostStores(team: TeamState, { n }: Pick<BucketSettings, 'n'>): boolean {
   return team.lostStores.count > 0 && team.isKeptByAll({ n: classOf(n), bucket: undefined });

@@ -12,9 +12,16 @@ export function isReader(engine: Pick<Engine, 'standing'>): boolean {
   return engine.standing().access === 'reader';
 }
 
-/** Whether an export takes whatever is reachable. That is the default on a reader, which has a copy of every key. */
+export function isRemoved(engine: Pick<Engine, 'standing'>): boolean {
+  return engine.standing().status === 'removed';
+}
+
+/**
+ * Whether an export takes whatever is reachable. That is the default on a reader, which has a copy of every key, and on
+ * a removed device, which reaches nobody.
+ */
 export function exportsReachable(engine: Pick<Engine, 'standing'>, asked?: unknown): boolean {
-  return typeof asked === 'boolean' ? asked : isReader(engine);
+  return typeof asked === 'boolean' ? asked : isReader(engine) || isRemoved(engine);
 }
 
 /** Whether the member may have writes that the team lacks. A reader has none once it has handed over. */

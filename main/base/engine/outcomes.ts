@@ -221,13 +221,14 @@ export function toKeyPage({ entries, next, partial, isMaybeStale, away }: ListOu
   };
 }
 
-export function toConflictPage({ entries, next, partial }: ConflictsOutcome): ConflictPage {
+export function toConflictPage({ entries, next, partial, isMaybeStale }: ConflictsOutcome): ConflictPage {
   return {
     conflicts: entries
       .filter(({ bucket }) => !isInternalBucket(bucket))
       .map(({ bucket, entry }) => ({ bucket, ...toKeyRow(entry) })),
     ...(next === undefined ? {} : { next: toCursor(next) }),
     ...(partial.length === 0 ? {} : { partial }),
+    ...(isMaybeStale && { maybeStale: true }),
   };
 }
 

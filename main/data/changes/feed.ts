@@ -1,6 +1,7 @@
 /** Serves the store's change log to clients, and trims it. */
 import { FOLDER_BUCKETS } from '../../../p2p/buckets.ts';
 import { type ChangeLog, isInternalBucket } from '../../../p2p/index.ts';
+import { isRemoved } from '../../base/engine/access.ts';
 import { noTeam } from '../../base/engine/call.ts';
 import type { Engine, Ownership } from '../../base/engine/engine.ts';
 import type { Grant } from '../../base/engine/grant.ts';
@@ -17,7 +18,7 @@ const TRIM_MS = 60_000;
 const DEFAULT_BUCKET = '';
 
 interface FeedPorts {
-  readonly engine: Pick<Engine, 'bucketSettings' | 'bucketsWithSettings' | 'earliestMs'>;
+  readonly engine: Pick<Engine, 'bucketSettings' | 'bucketsWithSettings' | 'earliestMs' | 'standing'>;
   readonly ownership: Pick<Ownership, 'ownsAll'>;
   readonly log: ChangeLog;
 }
@@ -52,7 +53,7 @@ export class Feed {
       limit,
       isSalted: grant !== undefined,
     });
-    if (page !== undefined) return page;
+    if (page !== undefined) return isRemoved(this.#ports.engine) ? { ...page, maybeStale: true } : page;
     throw new ApiError(
       'CURSOR_EXPIRED',
       'This member cannot continue from the cursor. Take a new one with since=now, list the keys, and follow from it.',

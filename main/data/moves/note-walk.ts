@@ -12,8 +12,10 @@ import type { CausalContext, ExportOutcome, ReadOutcome } from '../../../p2p/ind
 import { MOVED } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
+import { isRemoved } from '../../base/engine/access.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import { requireCompleteListing } from '../../base/engine/every-key.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { internalBucket } from '../../base/formats/internal-buckets.ts';
@@ -86,8 +88,20 @@ export class NoteWalk<T extends Found> {
   readonly #departures = new Map<string, KeyName>();
   readonly #followed = new Set<string>();
   readonly #leads: Lead[] = [];
+  /** Whether this device was removed, or any device demoted, since the walk began. No handoff precedes either. */
+  readonly #hasLostOwners: () => boolean;
+  /** A listed key had neither a value nor a tombstone after such a change. */
+  #hasLostKeys = false;
 
-  constructor(engine: Pick<Engine, 'execute' | 'clock' | 'keyOrder' | 'bucketSettings'>, init: NoteWalkInit<T>) {
+  constructor(
+    engine: Pick<Engine, 'execute' | 'clock' | 'keyOrder' | 'bucketSettings' | 'standing' | 'members'>,
+    init: NoteWalkInit<T>,
+  ) {
+    const wasRemoved = isRemoved(engine);
+    const readers = () =>
+      engine.members().flatMap(({ record, access }) => (access === 'reader' ? [record.member] : []));
+    const earlier = new Set(readers());
+    this.#hasLostOwners = () => (!wasRemoved && isRemoved(engine)) || readers().some((one) => !earlier.has(one));
     const batched = inBatches(engine);
     this.#init = init;
     this.#access = new BulkAccess(batched, true);
@@ -112,6 +126,7 @@ export class NoteWalk<T extends Found> {
    */
   async read(name: KeyName, isListedLive: boolean): Promise<T | undefined> {
     const found = await this.#init.read(name);
+    this.#hasLostKeys ||= isListedLive && found.siblings.length === 0 && this.#hasLostOwners();
     // Moves refuse these buckets.
     if (internalBucket(name.bucket) !== undefined) return found;
     const context = contextOfToken(name.bucket, name.key, found.context);
@@ -122,7 +137,8 @@ export class NoteWalk<T extends Found> {
 
   /**
    * Call this after the last `read`. Yields the notes that the listing has missed because they moved.
-   * @throws ApiError `QUORUM_UNREACHABLE` if such a note cannot be found, unless `onMissing` is set.
+   * @throws ApiError `QUORUM_UNREACHABLE` if such a note cannot be found, unless `onMissing` is set, or if a
+   * removal or demotion has taken listed keys out of reach.
    */
   async *catchUp(): AsyncGenerator<CaughtUp<T>, void> {
     for (const id of this.#arrived) this.#departures.delete(id);
@@ -133,6 +149,7 @@ export class NoteWalk<T extends Found> {
         for (const caught of await Promise.all(group.map((lead) => this.#follow(lead)))) if (caught) yield caught;
       if (this.#leads.length > 0) await this.#ports.clock.sleep(RETRY_MS);
     }
+    requireCompleteListing([], this.#hasLostKeys);
     const missing = [...this.#leads.splice(0), ...this.#takeDepartures()].map(({ from }) => from);
     const { onMissing } = this.#init;
     const [first] = missing;

@@ -11,6 +11,7 @@ import type { KeyName, RecordPage, RecordRow } from '../../contract/index.ts';
 import { isLateEdit, withoutLateEdits } from '../moves/late-edits.ts';
 import { movePortsOf } from '../moves/ports.ts';
 import { withCounts } from '../moves/reads.ts';
+import { isRemoved } from '../../base/engine/access.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { type ListedKey, toListedKey } from './key-index.ts';
@@ -61,6 +62,7 @@ export async function recordPage(
     ...(files.length > 0 && { files }),
     ...(end !== undefined && { next: end }),
     ...(partial.length > 0 && { partial }),
+    ...(isRemoved(engine) && { maybeStale: true }),
   };
 }
 

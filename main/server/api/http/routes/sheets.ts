@@ -202,7 +202,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           );
         if (format !== 'csv' && format !== 'xlsx') throw new ApiError('BAD_REQUEST', 'format: csv, xlsx or zip');
         const { CSV_TYPE, exportTable, WORKBOOK_TYPE, writeTable } = await sheets();
-        const { rows, leftOut, inConflict, hasCellsLeftOut, hasStoredNames, away } = await exportTable(
+        const { rows, leftOut, inConflict, hasCellsLeftOut, hasStoredNames, isMaybeStale, away } = await exportTable(
           engine,
           toBucket(bucket),
           {
@@ -215,7 +215,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
         const chunks = writeTable(rows, format);
         // A table that does not fit the format is refused here, before any header is set.
         const first = await chunks.next();
-        if (away !== undefined) markStale(response, { away });
+        if (isMaybeStale === true || away !== undefined) markStale(response, { away });
         response.setHeader('X-Left-Out', leftOut);
         response.setHeader('X-In-Conflict', inConflict);
         if (hasCellsLeftOut === true) response.setHeader('X-Cells-Left-Out', 'true');
