@@ -26,7 +26,7 @@ import type { CopiesReader } from './copies-reader.ts';
 import type { BucketClass } from './coverage-plan.ts';
 import type { ListingServer, ListingServerParts, Row } from './listing-server.ts';
 import type { DoubtfulKey, ScanRequest } from './range-scan.ts';
-import { RangeScan } from './range-scan.ts';
+import { OWN_STORE_WAIT_MS, RangeScan } from './range-scan.ts';
 
 export interface ListRequest {
   readonly bucket: BucketName;
@@ -183,9 +183,15 @@ export class Coverage {
       if (names !== undefined) answers.set(member, names);
       if (waiting.size === 0) finish();
     };
-    const timer = this.#kernel.after(this.#kernel.config.requestTimeoutMs / 2, () => {
+    const { self } = this.#team;
+    const peersMs = this.#kernel.config.requestTimeoutMs / 2;
+    let timer = this.#kernel.after(peersMs, () => {
+      const needsStore =
+        waiting.has(self) && this.#unasked(new Map(answers).set(self, [])).length < this.#unasked(answers).length;
       waiting.clear();
-      finish();
+      if (!needsStore) return finish();
+      waiting.add(self);
+      timer = this.#kernel.after(OWN_STORE_WAIT_MS - peersMs, () => settle(self, undefined));
     });
     const askOn = (member: MemberId, known: readonly BucketName[]): void => {
       const id = this.#kernel.request(member, 'quorum', { kind: 'buckets', after: known.at(-1) }, (reply) => {
@@ -206,7 +212,9 @@ export class Coverage {
     // Every scan includes this device's rows, so a reader's copy covers the partitions whose owners are offline.
     const respond: ScanRequest['respond'] = (page) =>
       request.respond(
-        this.#team.hasCopy && page.partial.length > 0 ? { ...page, partial: [], isMaybeStale: true } : page,
+        this.#team.hasCopy && !page.lacksOwnRows && page.partial.length > 0
+          ? { ...page, partial: [], isMaybeStale: true }
+          : page,
       );
     new RangeScan(
       this.#kernel,

@@ -92,6 +92,12 @@ const READS_MAX = 1_000;
 /** Lower bound on the estimated fraction of rows that pass the filter. */
 const WANTED_LEAST = 1 / 16;
 
+/**
+ * The longest wait for the local store, if no peer can replace it. An encrypted store decrypts a bucket's keys for the
+ * first listing, which takes 13 s for a million. The typed client gives up after 40 s.
+ */
+export const OWN_STORE_WAIT_MS = 30_000;
+
 export class RangeScan {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
@@ -104,7 +110,7 @@ export class RangeScan {
   readonly #shown: Row[] = [];
   readonly #requestIds = new Set<number>();
   readonly #timers = new Set<ReturnType<Kernel['after']>>();
-  readonly #deadlineMs: number;
+  #deadlineMs: number;
   /** The gaps of all rounds. A member that replies later adds nothing to the keys that are settled. */
   readonly #partial = new Set<PartitionId>();
   readonly #away = new Set<MemberId>();
@@ -120,6 +126,8 @@ export class RangeScan {
   #isUncovered = true;
   #isReading = false;
   #isOver = false;
+  /** The time for peers is over, but the page needs the local rows. */
+  #awaitsStore = false;
   #isDone = false;
 
   constructor(kernel: Kernel, team: TeamState, request: ScanRequest, parts: ScanParts) {
@@ -178,6 +186,7 @@ export class RangeScan {
 
   #receivePage(stream: RangeStream, page: RangePage | undefined): void {
     if (this.#isDone || stream.state !== 'asking') return;
+    if (this.#awaitsStore) this.#stopAwaitingStore();
     const wasRestricted = stream.isRestricted;
     this.#hasStoreFailed ||= page?.isUnread === true;
     const wasLate = stream.isLate;
@@ -202,12 +211,27 @@ export class RangeScan {
 
   #stopWaiting(): void {
     this.#isOver = true;
-    for (const stream of this.#streams.values()) if (stream.state === 'asking') stream.state = 'failed';
-    this.#evaluate();
+    for (const stream of this.#streams.values()) {
+      if (stream.state !== 'asking') continue;
+      if (stream.member === this.#team.self) stream.isLate = true;
+      else stream.state = 'failed';
+    }
+    const own = this.#streams.get(this.#team.self);
+    if (own?.state !== 'asking') return this.#evaluate();
+    const giveUp = (): void => this.#receivePage(own, undefined);
+    this.#awaitsStore = this.#request.needsOwnRows !== true && this.#needsLate();
+    if (this.#awaitsStore) this.#after(OWN_STORE_WAIT_MS - this.#kernel.config.requestTimeoutMs / 2, giveUp);
+    else giveUp();
+  }
+
+  /** Leaves the usual time for fetching the copies that differ. */
+  #stopAwaitingStore(): void {
+    this.#awaitsStore = false;
+    this.#deadlineMs = this.#kernel.now.nowMs + this.#kernel.config.requestTimeoutMs / 2;
   }
 
   #evaluate(): void {
-    if (this.#isDone || this.#isReading) return;
+    if (this.#isDone || this.#isReading || this.#awaitsStore) return;
     if (this.#isUncovered && !this.#isOver) {
       this.#isUncovered = false;
       for (const member of this.#cover.lacking()) this.#begin(member, false);
@@ -217,8 +241,14 @@ export class RangeScan {
     const isAwaited =
       [...this.#streams.values()].some(
         ({ state, isLate }) => state === 'asking' && (!isLate || this.#request.isThorough),
-      ) || this.#cover.needsLate();
+      ) || this.#needsLate();
     if (this.#isOver || !isAwaited) this.#settle();
+  }
+
+  /** Whether a slow member's reply is still needed. A reader's copy replaces the owners that did not reply. */
+  #needsLate(): boolean {
+    const isCopyLate = this.#team.hasCopy && this.#streams.get(this.#team.self)?.state === 'asking';
+    return this.#cover.needsLate() || (isCopyLate && this.#cover.partial().length > 0);
   }
 
   /** Settles keys in order, up to the frontier or until the page is full. */
