@@ -491,7 +491,7 @@ export interface RecordPage {
   readonly next?: string;
   /** Partitions with no reachable owner. Records may be missing. */
   readonly partial?: readonly number[];
-  /** This member was removed, and lists only what it stores. */
+  /** Too few owners replied, or this member was removed, so records may be missing. */
   readonly maybeStale?: true;
 }
 

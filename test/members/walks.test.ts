@@ -55,7 +55,7 @@ const WALKS: Readonly<Record<string, (engine: Engine) => Promise<readonly [numbe
     let count = 0;
     const table = await exportTable(engine, bucket, {
       isHereEnough: exportsReachable(engine),
-      onRecord: () => void (count += 1),
+      onRecord: () => (count += 1) > 0,
     });
     return [count, table.isMaybeStale === true || table.away !== undefined];
   },
@@ -64,7 +64,7 @@ const WALKS: Readonly<Record<string, (engine: Engine) => Promise<readonly [numbe
     let count = 0;
     for await (const { key } of source.list(bucket))
       count += Number((await source.versions({ bucket, key }))?.length !== 0);
-    await Array.fromAsync(source.moved());
+    for await (const { name } of source.moved()) assert.fail(`${name.key} has moved`);
     return [count, source.gaps.maybeStale === true];
   },
 };
@@ -124,7 +124,10 @@ for (const [change, make] of Object.entries(CHANGES))
     stop();
     await Promise.all(walks);
     assert.ok(walks.length > 0);
-    assert.deepEqual([...outcomes.difference(new Set(['whole', 'marked', 'refused']))], []);
+    assert.deepEqual(
+      [...outcomes].filter((outcome) => !['whole', 'marked', 'refused'].includes(outcome)),
+      [],
+    );
   });
 
 test('CQ-170 a removed member serves every walk, with a mark', TIMEOUT, async (t) => {

@@ -11,7 +11,6 @@ import type { KeyName, RecordPage, RecordRow } from '../../contract/index.ts';
 import { isLateEdit, withoutLateEdits } from '../moves/late-edits.ts';
 import { movePortsOf } from '../moves/ports.ts';
 import { withCounts } from '../moves/reads.ts';
-import { isRemoved } from '../../base/engine/access.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { type ListedKey, toListedKey } from './key-index.ts';
@@ -42,7 +41,7 @@ export async function recordPage(
   const kept = listed.some(({ siblings }) => siblings > 1)
     ? await withoutLateEdits(movePortsOf(batched), listed, (entry) => [bucket, entry])
     : listed;
-  const { entries, next, partial } =
+  const { entries, next, partial, isMaybeStale, away } =
     cached !== undefined && kept.length > 0
       ? { ...cached, entries: kept }
       : await list(isHere).then((page) => ({ ...page, entries: page.entries.map(toListedKey) }));
@@ -62,7 +61,7 @@ export async function recordPage(
     ...(files.length > 0 && { files }),
     ...(end !== undefined && { next: end }),
     ...(partial.length > 0 && { partial }),
-    ...(isRemoved(engine) && { maybeStale: true }),
+    ...((isMaybeStale === true || away !== undefined) && { maybeStale: true }),
   };
 }
 

@@ -38,6 +38,7 @@ class Laptop {
         record: { member, status: 'up' },
         liveness: member === 'ada' ? 'alive' : 'down',
       })),
+    standing: () => ({ status: 'up' }),
   } as unknown as Engine;
 
   #answer(command: Command): Outcome {

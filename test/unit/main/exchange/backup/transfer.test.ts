@@ -27,6 +27,7 @@ function engineOf(answer: (command: Command) => Outcome | Promise<Outcome>): Eng
     clock: systemClock,
     members: () => [],
     execute: (command: Command) => Promise.resolve(answer(command)),
+    standing: () => ({ status: 'up' }),
   } as unknown as Engine;
 }
 

@@ -49,6 +49,8 @@ function execute(command: Command): Outcome {
 const engine = {
   clock: systemClock,
   execute: (command: Command) => Promise.resolve(execute(command)),
+  members: () => [],
+  standing: () => ({ status: 'up' }),
 } as unknown as Engine;
 const transfer = sheetExport(engine, {
   bucket: 'b',

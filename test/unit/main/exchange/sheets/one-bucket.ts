@@ -26,6 +26,8 @@ export class OneBucket {
     keyOrder: new KeyOrder(),
     execute: (command: Command) => Promise.resolve(this.#holderOf(command).#execute(command)),
     bucketSettings: () => this.settings,
+    members: () => [],
+    standing: () => ({ status: 'up' }),
   } as unknown as Engine;
 
   put(key: string, ...texts: readonly string[]): this {

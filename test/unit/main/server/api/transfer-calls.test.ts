@@ -31,7 +31,11 @@ const entryOf = (key: string): IndexEntry => ({
 });
 
 function engineOf(answer: (command: Command) => Outcome | Promise<Outcome>): Engine {
-  return { clock: systemClock, execute: (command: Command) => Promise.resolve(answer(command)) } as unknown as Engine;
+  return {
+    clock: systemClock,
+    members: () => [],
+    execute: (command: Command) => Promise.resolve(answer(command)),
+  } as unknown as Engine;
 }
 
 /** One bucket with these values, by key. */
