@@ -32,7 +32,7 @@ export async function recordPage(
   engine: Engine,
   cache: Pick<RowCache, 'listing' | 'read'>,
   { bucket, prefix = '', after, limit }: RowRange,
-  list: (isHere: boolean) => Promise<Pick<ListOutcome, 'entries' | 'next' | 'partial'>>,
+  list: (isHere: boolean) => Promise<Pick<ListOutcome, 'entries' | 'next' | 'partial' | 'isMaybeStale' | 'away'>>,
 ): Promise<RecordPage> {
   const batched = inBatches(engine);
   const isHere = isReadLocally(engine, bucket);

@@ -1,5 +1,5 @@
 /** An in-memory team with devices that can be switched off, and with the engine's quorum rules. */
-import type { Engine, Standing } from '../../../../../main/base/engine/engine.ts';
+import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import {
   DEFAULT_SETTINGS,
   PARTS_BUCKET,
@@ -35,10 +35,7 @@ export class SmallTeam {
     this.devices = names.map((name) => ({ name, isOn: true, rows: new Map() }));
   }
 
-  get engine(): Pick<
-    Engine,
-    'execute' | 'clock' | 'partitions' | 'bucketSettings' | 'nameOf' | 'members' | 'standing'
-  > {
+  get engine(): Pick<Engine, 'execute' | 'clock' | 'partitions' | 'bucketSettings' | 'nameOf' | 'members'> {
     return {
       clock: systemClock,
       partitions: 16,
@@ -47,7 +44,6 @@ export class SmallTeam {
         bucket === PARTS_BUCKET ? { ...DEFAULT_SETTINGS, resolution: 'lww', historyVersions: 0 } : DEFAULT_SETTINGS,
       nameOf: (member) => member,
       members: () => [],
-      standing: () => ({ status: 'up' }) as Standing,
     };
   }
 
