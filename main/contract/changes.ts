@@ -8,6 +8,10 @@ export interface ChangeCalls {
     readonly prefix?: string;
     /** A cursor of this member, or `now`, the default. */
     readonly since?: string;
+    /** An alias of `since`, which takes precedence. */
+    readonly cursor?: string;
+    /** An alias of `since`. Both other names take precedence. */
+    readonly after?: string;
     readonly limit?: number;
     /** Accepts the changes of this member's share if it does not store every key. */
     readonly partial?: boolean;
@@ -28,4 +32,6 @@ export interface ChangePage {
   /** Continues after this page. It advances even if the page is empty. */
   readonly cursor: string;
   readonly more: boolean;
+  /** This member was removed, and receives no further changes. */
+  readonly maybeStale?: true;
 }

@@ -15,18 +15,18 @@ import {
 import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { ConflictsQuery } from '../ports.ts';
-import { absentOwners } from '../quorum/absent-owners.ts';
+import { absentOwners, demotedOwners } from '../quorum/absent-owners.ts';
 import { quorumSize } from '../quorum/quorum-size.ts';
 import { showsValue, summarize, visibleSiblings } from '../replica/object-summary.ts';
 import { classOf, copiesOf } from '../ring/scope.ts';
-import type { BucketName, MemberId, PartitionId } from '../types.ts';
+import type { BucketName, BucketSettings, MemberId, PartitionId } from '../types.ts';
 import { DEFAULT_SETTINGS, LIVE_INDEXED_BUCKETS } from '../buckets.ts';
 import { BucketDigest, type DigestSource } from './bucket-digest.ts';
 import type { CopiesReader } from './copies-reader.ts';
 import type { BucketClass } from './coverage-plan.ts';
 import type { ListingServer, ListingServerParts, Row } from './listing-server.ts';
 import type { DoubtfulKey, ScanRequest } from './range-scan.ts';
-import { RangeScan } from './range-scan.ts';
+import { OWN_STORE_WAIT_MS, RangeScan } from './range-scan.ts';
 
 export interface ListRequest {
   readonly bucket: BucketName;
@@ -80,7 +80,9 @@ export class Coverage {
     respond: (outcome: ListOutcome | Refusal) => void,
   ): void {
     const { n, reads } = this.#classOf(bucket);
-    const { w } = this.#team.buckets.settings(bucket);
+    const settings = this.#team.buckets.settings(bucket);
+    const { w } = settings;
+    const demoted = demotedOwners(this.#team, settings);
     const isOwn = (isHere || ownCopy) && !isThorough && this.#keepsAll(bucket);
     const liveOnly = isOwn && !withDeleted && LIVE_INDEXED_BUCKETS.has(bucket);
     this.#scan({
@@ -105,8 +107,8 @@ export class Coverage {
       mustBeOnAllOwners: liveOnly,
       respond: ({ rows, next, partial, isMaybeStale, away: silent, sources, lacksOwnRows }) => {
         if (ownCopy && lacksOwnRows) return respond(OWN_COPY_UNREAD);
-        const isShort = isMaybeStale || (isOwn && this.#isAlone(bucket));
-        const away = isOwn ? [...new Set([...silent, ...this.#absentOwners(bucket)])] : silent;
+        const isShort = isMaybeStale || this.#hasDeparted || (isOwn && this.#isAlone(bucket));
+        const away = [...new Set([...silent, ...demoted, ...(isOwn ? this.#absentOwners(bucket) : [])])];
         const isGainingCopy = partial.length > 0 && partial.every((one) => this.#isGainingCopy(bucket, one));
         const isFromOldCopy = partial.length > 0 && this.#fencing.clones.isStale && this.#keepsAll(bucket);
         const page: ListOutcome = {
@@ -133,6 +135,8 @@ export class Coverage {
   ): void {
     const isOwn = isHere && bucket !== undefined && this.#keepsAll(bucket);
     const classes = bucket === undefined ? this.#classes() : [this.#classOf(bucket)];
+    const covered = bucket === undefined ? this.#allSettings() : [this.#team.buckets.settings(bucket)];
+    const lacksDemoted = covered.some((settings) => demotedOwners(this.#team, settings).length > 0);
     this.#scan({
       classes: isOwn ? classes.map(({ n }) => ({ n, reads: ['one'] })) : classes,
       isThorough: false,
@@ -144,7 +148,14 @@ export class Coverage {
       isWanted: ({ bucket: name, entry }) => entry.siblings > 1 && !this.#team.isLatestOnly(name),
       isOpen: () => false,
       mustBeOnAllOwners: true,
-      respond: ({ rows, next, partial }) => respond({ kind: 'conflicts', entries: rows, next, partial }),
+      respond: ({ rows, next, partial }) =>
+        respond({
+          kind: 'conflicts',
+          entries: rows,
+          next,
+          partial,
+          ...((this.#hasDeparted || lacksDemoted) && { isMaybeStale: true }),
+        }),
     });
   }
 
@@ -164,7 +175,7 @@ export class Coverage {
         buckets,
         configured,
         partial: this.#unasked(answers),
-        ...(this.#isCutOff() && { isMaybeStale: true }),
+        ...((this.#hasDeparted || this.#isCutOff()) && { isMaybeStale: true }),
       });
     };
     const settle = (member: MemberId, names: readonly BucketName[] | undefined): void => {
@@ -172,9 +183,15 @@ export class Coverage {
       if (names !== undefined) answers.set(member, names);
       if (waiting.size === 0) finish();
     };
-    const timer = this.#kernel.after(this.#kernel.config.requestTimeoutMs / 2, () => {
+    const { self } = this.#team;
+    const peersMs = this.#kernel.config.requestTimeoutMs / 2;
+    let timer = this.#kernel.after(peersMs, () => {
+      const needsStore =
+        waiting.has(self) && this.#unasked(new Map(answers).set(self, [])).length < this.#unasked(answers).length;
       waiting.clear();
-      finish();
+      if (!needsStore) return finish();
+      waiting.add(self);
+      timer = this.#kernel.after(OWN_STORE_WAIT_MS - peersMs, () => settle(self, undefined));
     });
     const askOn = (member: MemberId, known: readonly BucketName[]): void => {
       const id = this.#kernel.request(member, 'quorum', { kind: 'buckets', after: known.at(-1) }, (reply) => {
@@ -195,7 +212,9 @@ export class Coverage {
     // Every scan includes this device's rows, so a reader's copy covers the partitions whose owners are offline.
     const respond: ScanRequest['respond'] = (page) =>
       request.respond(
-        this.#team.hasCopy && page.partial.length > 0 ? { ...page, partial: [], isMaybeStale: true } : page,
+        this.#team.hasCopy && !page.lacksOwnRows && page.partial.length > 0
+          ? { ...page, partial: [], isMaybeStale: true }
+          : page,
       );
     new RangeScan(
       this.#kernel,
@@ -203,6 +222,11 @@ export class Coverage {
       { ...request, respond },
       { listingServer: this.#listingServer, read: (keys, timeoutMs, done) => this.#readAll(keys, timeoutMs, done) },
     ).start();
+  }
+
+  /** A departed member is a ring of one, so it seems to cover partitions that it has never stored. */
+  get #hasDeparted(): boolean {
+    return this.#team.departed !== undefined;
   }
 
   /** Whether this device owns the whole bucket. Peers are still queried for partitions that it has not fetched. */
@@ -234,8 +258,12 @@ export class Coverage {
     return { n: classOf(n), reads: [r] };
   }
 
+  #allSettings(): readonly BucketSettings[] {
+    return [DEFAULT_SETTINGS, ...this.#team.buckets.all().map(({ settings }) => settings)];
+  }
+
   #classes(): readonly BucketClass[] {
-    const all = [DEFAULT_SETTINGS, ...this.#team.buckets.all().map(({ settings }) => settings)];
+    const all = this.#allSettings();
     return this.#team
       .classes()
       .map(({ n }) => ({ n, reads: all.filter((settings) => classOf(settings.n) === n).map(({ r }) => r) }));

@@ -1,6 +1,7 @@
 /** Serves the store's change log to clients, and trims it. */
 import { FOLDER_BUCKETS } from '../../../p2p/buckets.ts';
 import { type ChangeLog, isInternalBucket } from '../../../p2p/index.ts';
+import { isRemoved } from '../../base/engine/access.ts';
 import { noTeam } from '../../base/engine/call.ts';
 import type { Engine, Ownership } from '../../base/engine/engine.ts';
 import type { Grant } from '../../base/engine/grant.ts';
@@ -17,9 +18,14 @@ const TRIM_MS = 60_000;
 const DEFAULT_BUCKET = '';
 
 interface FeedPorts {
-  readonly engine: Pick<Engine, 'bucketSettings' | 'bucketsWithSettings' | 'earliestMs'>;
+  readonly engine: Pick<Engine, 'bucketSettings' | 'bucketsWithSettings' | 'earliestMs' | 'standing'>;
   readonly ownership: Pick<Ownership, 'ownsAll'>;
   readonly log: ChangeLog;
+}
+
+/** The position that a request names. A paging loop may send an empty `cursor` or `after` for its first page. */
+export function sinceOf({ since, cursor, after }: Params<'changes'>): string | undefined {
+  return since ?? [cursor, after].find(Boolean);
 }
 
 export class Feed {
@@ -36,7 +42,8 @@ export class Feed {
 
   /** @throws ApiError `PARTIAL_FEED` or `CURSOR_EXPIRED`. */
   async page(query: Params<'changes'>, grant?: Grant): Promise<ChangePage> {
-    const { bucket, prefix = '', since = 'now', limit = KEYS_LIMIT_MAX, partial = false } = query;
+    const { bucket, prefix = '', limit = KEYS_LIMIT_MAX, partial = false } = query;
+    const since = sinceOf(query) ?? 'now';
     if (this.#scope.signal.aborted) throw noTeam();
     if (!partial) this.#requireAllKeys(bucket === undefined ? (grant?.buckets ?? this.#allBuckets()) : [bucket]);
     const page = await this.#ports.log.read({
@@ -46,7 +53,7 @@ export class Feed {
       limit,
       isSalted: grant !== undefined,
     });
-    if (page !== undefined) return page;
+    if (page !== undefined) return isRemoved(this.#ports.engine) ? { ...page, maybeStale: true } : page;
     throw new ApiError(
       'CURSOR_EXPIRED',
       'This member cannot continue from the cursor. Take a new one with since=now, list the keys, and follow from it.',

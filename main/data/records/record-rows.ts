@@ -32,7 +32,7 @@ export async function recordPage(
   engine: Engine,
   cache: Pick<RowCache, 'listing' | 'read'>,
   { bucket, prefix = '', after, limit }: RowRange,
-  list: (isHere: boolean) => Promise<Pick<ListOutcome, 'entries' | 'next' | 'partial'>>,
+  list: (isHere: boolean) => Promise<Pick<ListOutcome, 'entries' | 'next' | 'partial' | 'isMaybeStale' | 'away'>>,
 ): Promise<RecordPage> {
   const batched = inBatches(engine);
   const isHere = isReadLocally(engine, bucket);
@@ -41,7 +41,7 @@ export async function recordPage(
   const kept = listed.some(({ siblings }) => siblings > 1)
     ? await withoutLateEdits(movePortsOf(batched), listed, (entry) => [bucket, entry])
     : listed;
-  const { entries, next, partial } =
+  const { entries, next, partial, isMaybeStale, away } =
     cached !== undefined && kept.length > 0
       ? { ...cached, entries: kept }
       : await list(isHere).then((page) => ({ ...page, entries: page.entries.map(toListedKey) }));
@@ -61,6 +61,7 @@ export async function recordPage(
     ...(files.length > 0 && { files }),
     ...(end !== undefined && { next: end }),
     ...(partial.length > 0 && { partial }),
+    ...((isMaybeStale === true || away !== undefined) && { maybeStale: true }),
   };
 }
 
