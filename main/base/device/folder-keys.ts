@@ -24,6 +24,7 @@ import { SerialQueue } from '../../shared/serial-queue.ts';
 import { writeDurably } from '../disk/durable.ts';
 import type { KeyOpeners, KeyProtection, Recovery } from '../engine/engine.ts';
 import { StartError } from '../engine/start-error.ts';
+import { shellWord } from '../formats/shell-word.ts';
 import { RECOVERY_FILE } from './data-dir-name.ts';
 import { ARCHIVED_STORE, archivePath, CONVERSION_PREFIX, readIfExists, STORE_DIR } from './data-dir.ts';
 import { KEY_FILE } from './new-identity.ts';
@@ -49,7 +50,7 @@ export class FolderLockedError extends StartError {
     const paragraphs = [
       why,
       "The data folder is encrypted, and is unchanged. This computer's 12 unlock words open it. Enter them in the desktop app, or run:",
-      `ringleaf start --recover --data-dir ${dataDir}`,
+      `ringleaf start --recover --data-dir ${shellWord(dataDir)}`,
       'Without the words, give the data folder another name, and join the team again with an invite.',
     ];
     super(5, paragraphs.join('\n\n'));

@@ -6,6 +6,7 @@ import type { KeyChoice } from '../../contract/index.ts';
 import type { KeyOpeners, KeyProtection, Recovery } from '../engine/engine.ts';
 import { KEYCHAIN_FORGOT } from './keychain-messages.ts';
 import { StartError } from '../engine/start-error.ts';
+import { shellWord } from '../formats/shell-word.ts';
 import { t } from '../../shared/messages/membership.ts';
 
 /** Called repeatedly until the key decrypts. Rejects if no passphrase is available. */
@@ -75,7 +76,7 @@ function refused(why: string, dataDir: string, isEncrypted: boolean): string {
   ];
   const rejoin = [
     'If it is lost, this device joins its team anew, and its records come along. Quit Ringleaf, and run, with an invite from another device:',
-    `ringleaf start --new-identity --data-dir ${dataDir} --join INVITE`,
+    `ringleaf start --new-identity --data-dir ${shellWord(dataDir)} --join INVITE`,
   ];
   return (isEncrypted ? cause : [...cause, ...rejoin]).join('\n\n');
 }

@@ -2,7 +2,6 @@
 import type { ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
 import { table } from '../output/table.ts';
-import { isWide } from './team-commands.ts';
 
 const STEPS = {
   windows: 'Windows: search the Start menu for "Device encryption" or "Manage BitLocker", and turn it on or resume it.',
@@ -18,10 +17,9 @@ export async function encryption(call: Invocation): Promise<ExitCode> {
       const { state = 'unknown', dataFolder = 'unknown', system, at } = report ?? {};
       const isProtected = state === 'on' || dataFolder === 'on';
       if (system && !isProtected && status !== 'left' && status !== 'removed') steps.add(`${STEPS[system]}\n`);
-      return [name, person, status, state, system, at, ...(isWide(call) ? [dataFolder] : [])];
+      return [name, person, status, state, system, at, dataFolder];
     });
     const advice = steps.size === 0 ? '' : `\nTo switch it on:\n${[...steps].join('')}${OWN_STEP}\n`;
-    const headings = ['name', 'person', 'status', 'encryption', 'system', 'reported'];
-    return table(isWide(call) ? [...headings, 'folder'] : headings, rows) + advice;
+    return table(['name', 'person', 'status', 'encryption', 'system', 'reported', 'folder'], rows) + advice;
   });
 }

@@ -161,7 +161,7 @@ function levelRows({ level, version }: Status): readonly (readonly [string, stri
 }
 
 /** Whether a table gets its extra columns. Scripts read the last field of a row, so a pipe needs `--wide`. */
-export function isWide(call: Invocation): boolean {
+function isWide(call: Invocation): boolean {
   return call.has('wide') || process.stdout.isTTY;
 }
 

@@ -158,6 +158,7 @@ export default {
    *[key] Der Name muss { $min } bis { $max } Bytes (UTF-8) lang sein.
   }`,
     tooLarge: `{ $kind ->
+    [body] Eine Anfrage darf höchstens { $max } Bytes groß sein.
     [spreadsheet] Eine Tabellendatei darf höchstens { $max } Bytes groß sein.
    *[value] Ein Wert darf höchstens { $max } Bytes groß sein.
   }`,

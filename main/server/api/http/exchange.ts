@@ -47,14 +47,13 @@ export function parseTarget(url: string): Target {
 
 /**
  * Reads the whole body.
- * @param what Names the body in the error message.
  * @throws ApiError `VALUE_TOO_LARGE` as soon as the limit is exceeded, or `BAD_REQUEST`.
  */
-export async function readBody(request: IncomingMessage, bytesMax: number, what = 'value'): Promise<Buffer> {
+export async function readBody(request: IncomingMessage, bytesMax: number): Promise<Buffer> {
   const body = await readStart(request, bytesMax);
   if (Buffer.isBuffer(body)) return body;
   discard(request);
-  throw tooLarge(what, bytesMax);
+  throw tooLarge('body', bytesMax);
 }
 
 /**
@@ -126,8 +125,8 @@ function brokenOff(): ApiError {
 }
 
 /** @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`. */
-export async function readJson(request: IncomingMessage, bytesMax: number, what?: string): Promise<unknown> {
-  const body = await readBody(request, bytesMax, what);
+export async function readJson(request: IncomingMessage, bytesMax: number): Promise<unknown> {
+  const body = await readBody(request, bytesMax);
   if (body.length === 0) return {};
   try {
     return JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(body));
@@ -137,8 +136,8 @@ export async function readJson(request: IncomingMessage, bytesMax: number, what?
 }
 
 /** @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`. */
-export async function readJsonObject(request: IncomingMessage, bytesMax: number, what?: string): Promise<object> {
-  const body = await readJson(request, bytesMax, what);
+export async function readJsonObject(request: IncomingMessage, bytesMax: number): Promise<object> {
+  const body = await readJson(request, bytesMax);
   if (typeof body === 'object' && body !== null && !Array.isArray(body)) return body;
   throw new ApiError('BAD_REQUEST', 'The body is a JSON object.');
 }

@@ -56,7 +56,7 @@ export async function unusedFields(
   request: IncomingMessage,
   bytesMax: number,
 ): Promise<Iterable<readonly [string, unknown]>> {
-  if (operation.isBulk === true) return fieldsOf(await readBody(request, bytesMax, 'body'));
+  if (operation.isBulk === true) return fieldsOf(await readBody(request, bytesMax));
   const body = await readStart(request, bytesMax);
   if (Buffer.isBuffer(body)) return fieldsOf(body);
   discard(request);

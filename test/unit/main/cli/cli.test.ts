@@ -938,8 +938,8 @@ test('encryption lists the reports, with steps only for current devices that nee
   ];
   const answer: RequestListener = (_, response) => response.end(JSON.stringify(members));
   await withMember(answer, async (dir) => {
-    assert.match((await run(dir, 'encryption')).out, /Lost +- +removed +off +windows +then\n/);
-    const { out } = await run(dir, 'encryption', '--wide');
+    const { out } = await run(dir, 'encryption');
+    assert.equal((await run(dir, 'encryption', '--wide')).out, out);
     assert.match(out, /Lost +- +removed +off +windows +then +unknown\nOld +- +up +unknown +- +- +unknown\n/);
     assert.match(out, /Safe +- +up +off +linux +then +on\n/);
     assert.match(out, /To switch it on:\nmacOS: .*\nOr run "ringleaf encrypt on".*\n$/);

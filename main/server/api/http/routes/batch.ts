@@ -27,7 +27,7 @@ export function batchRoute(dispatch: Dispatch): Route {
     },
     async handle({ request, query, response }, args) {
       const options = pick(query, QUERY);
-      const lists = await readJsonObject(request, BATCH_BYTES_MAX, 'body');
+      const lists = await readJsonObject(request, BATCH_BYTES_MAX);
       const stray = Object.keys(lists).find((name) => !BATCH_LISTS.some((known) => known === name));
       if (stray !== undefined)
         throw new ApiError('BAD_REQUEST', `${stray}: there is no such field; there are ${BATCH_LISTS.join(', ')}`);

@@ -92,7 +92,7 @@ export function joinedRoute(dispatch: Dispatch): Route {
       errors: ['VALUE_TOO_LARGE'],
     },
     async handle({ request, query, response, grant }, { bucket = '' }) {
-      const { calls } = checkParams(joinedRequest, await readJsonObject(request, BODY_BYTES_MAX, 'body'));
+      const { calls } = checkParams(joinedRequest, await readJsonObject(request, BODY_BYTES_MAX));
       const lines = openLines(response);
       const unexpected: unknown[] = [];
       await Promise.all(

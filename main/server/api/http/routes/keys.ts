@@ -67,7 +67,7 @@ const ofRead = (answer: Answer): Answer => ({
 });
 
 async function readWithDefaults(dispatch: Dispatch, request: IncomingMessage, bucket: unknown): Promise<Buffer> {
-  const body = await readBody(request, VALUE_BYTES_MAX, 'body');
+  const body = await readBody(request, VALUE_BYTES_MAX);
   if (!isUtf8(body) || request.headers['content-range'] !== undefined)
     throw new ApiError('BAD_REQUEST', 'defaults: the body must be a whole JSON object in UTF-8');
   return Buffer.from((await dispatch.call('fillDefaults', { bucket, text: body.toString() })).text);
@@ -198,7 +198,7 @@ export function keyRoutes(dispatch: Dispatch, inTurn?: Limit): readonly Route[] 
       },
       async handle({ request, query, response }, args) {
         const { context, ...headers } = headersOf(request);
-        const changes = patchIn(await readBody(request, VALUE_BYTES_MAX, 'body'));
+        const changes = patchIn(await readBody(request, VALUE_BYTES_MAX));
         if (context !== undefined)
           throw new ApiError('BAD_REQUEST', 'PATCH takes no X-Causal-Context: it replaces the version that it reads.');
         const { write, warnings } = await dispatch.call('patch', {

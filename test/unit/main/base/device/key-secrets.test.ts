@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { CALLS } from '../../../../../main/server/api/calls.ts';
 import { checkParams } from '../../../../../main/base/formats/schemas.ts';
+import { FolderLockedError } from '../../../../../main/base/device/folder-keys.ts';
 import { type Keychain, KeychainError, openersOf, protectionOf } from '../../../../../main/base/device/key-secrets.ts';
 
 const SEALED = new Uint8Array([9, 9, 9]);
@@ -21,7 +22,7 @@ test('a key in the keychain needs the desktop, exit 5', async () => {
 });
 
 test('a failing keychain explains how to recover, exit 5', async () => {
-  const way = /its records come along\. [^]*\n\nringleaf start --new-identity --data-dir \/data --join INVITE$/;
+  const way = /its records come along\. [^]*\n\nringleaf start --new-identity --data-dir "?\/data"? --join INVITE$/;
   const refusing = openersOf({ passphrase, keychain: failing(new KeychainError('It is locked.')) }, '/data');
   await assert.rejects(refusing.keychain(SEALED, false), {
     exitCode: 5,
@@ -35,6 +36,14 @@ test('a failing keychain explains how to recover, exit 5', async () => {
   assert.equal(await other.keychain(SEALED, false), SEALED);
   await assert.rejects(other.keychain(SEALED, true), { exitCode: 5, message: /was reset/ });
   await assert.rejects(other.keychain(SEALED, true), { message: way });
+});
+
+test('the advised commands quote a data folder with a space', async () => {
+  const dir = '/Users/ada/Library/Application Support/Ringleaf';
+  const message = new RegExp(`--data-dir (['"])${dir}\\1`);
+  const { keychain } = openersOf({ passphrase, keychain: failing(new KeychainError('It is locked.')) }, dir);
+  await assert.rejects(keychain(SEALED, false), { message });
+  assert.match(new FolderLockedError('Locked.', dir).message, message);
 });
 
 test('SC-17 each choice of a keychain has its own secret', async () => {

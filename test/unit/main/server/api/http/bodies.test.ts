@@ -4,7 +4,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { PassThrough } from 'node:stream';
 import { test } from 'node:test';
 import type { Dispatch } from '../../../../../../main/server/api/dispatch.ts';
-import { BODIES_BYTES_MAX, readBody } from '../../../../../../main/server/api/http/exchange.ts';
+import { BODIES_BYTES_MAX, readBody, readJsonObject } from '../../../../../../main/server/api/http/exchange.ts';
 import { allRoutes } from '../../../../../../main/server/api/http/routes/index.ts';
 import type { Watchers } from '../../../../../../main/server/api/http/watch.ts';
 
@@ -13,6 +13,15 @@ const MEBIBYTE = 1024 * 1024;
 function requestOf(headers: Readonly<Record<string, string>>): IncomingMessage & PassThrough {
   return Object.assign(new PassThrough(), { headers, complete: true }) as unknown as IncomingMessage & PassThrough;
 }
+
+test('oversized parameters are reported as a body, not as a value', async () => {
+  const request = requestOf({ 'content-length': '65537' });
+  request.end();
+  await assert.rejects(readJsonObject(request, 65_536), {
+    code: 'VALUE_TOO_LARGE',
+    message: 'A body has at most 65536 bytes.',
+  });
+});
 
 test('QP-18 request bodies share one memory budget and release it', async () => {
   const open = Array.from({ length: BODIES_BYTES_MAX / MEBIBYTE }, () =>
