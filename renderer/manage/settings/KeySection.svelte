@@ -49,6 +49,7 @@
       </form>
       {#if isDataEncrypted}
         <p>{t('unlocksData')}</p>
+        <p>{t('afterLeak')}</p>
       {:else if protection.choice === 'keychain'}
         <p>
           {t('keychainWarning')}

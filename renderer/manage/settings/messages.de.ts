@@ -167,6 +167,8 @@ export default {
       'Dann könnte jeder die verschlüsselten Daten öffnen. Schalten Sie zuerst in den Einstellungen die Verschlüsselung aus.',
     unlocksData:
       'Dies entsperrt auch die verschlüsselten Daten. Geht die Passphrase verloren oder wird der Schlüsselbund zurückgesetzt, brauchen Sie die Entsperrwörter dieses Computers. Sie bleiben gleich, wenn Sie den Schutz ändern.',
+    afterLeak:
+      'Eine neue Passphrase ersetzt den Datenschlüssel nicht. Falls andere die alte Passphrase oder die Entsperrwörter kennen, ändern Sie die Passphrase und schalten Sie danach in den Einstellungen die Verschlüsselung aus und wieder ein.',
     protectionLimits: 'Einträge werden dadurch nicht verschlüsselt, frühere Kopien des Schlüssels auch nicht.',
 
     protectionChanged: `{ $protection ->

@@ -158,6 +158,8 @@ export const t = translator('settings', {
   protectionNeeded: 'Anybody could then open the encrypted data. Switch encryption off in Settings first.',
   unlocksData:
     'This also unlocks the encrypted data. If the passphrase is lost or the keychain is reset, you need this computer’s unlock words. They stay the same when you change the protection.',
+  afterLeak:
+    'A new passphrase does not replace the encryption key. If the old passphrase or the unlock words have leaked, change the passphrase, then switch encryption off and on again in Settings.',
   protectionLimits: 'Records are not encrypted by this, nor are copies of the key that were made before.',
 
   protectionChanged: `{ $protection ->

@@ -11,6 +11,7 @@ import { parseStartOptions } from '../../../../../main/base/device/options.ts';
 import { MemberGroup } from '../../../../../main/server/member/member-group.ts';
 import type { Member } from '../../../../../main/server/member/member.ts';
 import { offer } from '../../../../../main/server/member/team-slot.ts';
+import { until } from '../../../../cluster/harness/member-harness.ts';
 
 const LOCAL = ['--listen', '/ip4/127.0.0.1/tcp/0', '--no-mdns', '--no-dht', '--phones', '127.0.0.1:0'];
 
@@ -53,6 +54,20 @@ export class Device {
   /** The calls of a window that shows this team, also across restarts. */
   window(team = 'first'): SessionDispatch['call'] {
     return (name, params) => teamSession(this.#group as MemberGroup, team).call(name, params);
+  }
+
+  /** Encrypts the first team's data folder. */
+  async encrypt(passphrase: string): Promise<void> {
+    await this.window()('protectKey', { passphrase });
+    await this.setEncryption(true);
+  }
+
+  async setEncryption(enabled: boolean): Promise<void> {
+    const call = this.window();
+    await until('nothing prevents a conversion', async () => (await call('dataEncryption', {})).obstacle === null);
+    const { words } = await call('setDataEncryption', { enabled });
+    if (words !== undefined) await call('setDataEncryption', { enabled, words });
+    await until('the conversion has ended', async () => (await call('dataEncryption', {})).enabled === enabled);
   }
 
   get session(): TeamSession {
