@@ -23,6 +23,7 @@ export const FLAG_OPTIONS = [
   'keep-everything',
   'open',
   'hide-token',
+  'wait-if-locked',
   'new-identity',
   'recover',
 ] as const;

@@ -49,6 +49,8 @@ export interface StartOptions {
   readonly tls: { readonly certFile: string; readonly keyFile: string } | undefined;
   /** Omits the token from the ready line. */
   readonly hideToken: boolean;
+  /** Keep the other teams running, instead of exiting, while the key cannot be unlocked. */
+  readonly waitIfLocked: boolean;
   /** The phone server's address. `undefined` selects this computer's LAN address. */
   readonly phones: { readonly host: string; readonly port: number } | undefined;
   /** `null` clears the saved zone, and `undefined` leaves it unchanged. */
@@ -103,6 +105,7 @@ export function parseStartOptions(argv: readonly string[], env: Env): StartOptio
     httpHosts: list('http-host').map(toHttpHost),
     tls: toTls(text('tls-cert'), text('tls-key')),
     hideToken: flag('hide-token'),
+    waitIfLocked: flag('wait-if-locked'),
     phones: toPhonesPlace(text('phones')),
     zone: text('zone') === '' ? null : optionalTitle('zone', text('zone'), ZONE_BYTES_MAX),
     weight: toWeight(text('weight')),

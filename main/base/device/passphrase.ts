@@ -1,9 +1,12 @@
-/** `ringleaf start` reads the device key's passphrase from `RINGLEAF_PASSPHRASE` or from a terminal prompt. */
+/** `ringleaf start` reads the device key's passphrase from the environment, from a file or from a terminal prompt. */
+import { readFileSync } from 'node:fs';
 import { PASSPHRASE_CHARS_MAX } from '../../../p2p/bounds.ts';
 import type { AskPassphrase } from './key-secrets.ts';
 import { StartError } from '../engine/start-error.ts';
+import { messageOf } from '../../shared/message-of.ts';
 
 const VARIABLE = 'RINGLEAF_PASSPHRASE';
+const FILE_VARIABLE = 'RINGLEAF_PASSPHRASE_FILE';
 const TRIES_MAX = 5;
 const INTERRUPT = '\u0003';
 const END = '\u0004';
@@ -20,11 +23,23 @@ export interface Terminal {
   off(event: 'data', handler: (text: string) => void): unknown;
 }
 
-/** Reads the variable and deletes it from `env`, so that child processes do not inherit it. */
+/** Reads the variable, or else the file, and deletes both names from `env`, so that child processes do not inherit them. */
 export function takePassphrase(env: NodeJS.ProcessEnv): string | undefined {
-  const passphrase = env[VARIABLE];
+  const { [VARIABLE]: given = '', [FILE_VARIABLE]: file = '' } = env;
   delete env[VARIABLE];
+  delete env[FILE_VARIABLE];
+  const passphrase = given === '' && file !== '' ? readPassphrase(file) : given;
   return passphrase === '' ? undefined : passphrase;
+}
+
+/** An unreadable file is reported and counts as empty, because teams without a passphrase can still start. */
+function readPassphrase(file: string): string {
+  try {
+    return new TextDecoder().decode(readFileSync(file)).replace(/\r?\n$/, '');
+  } catch (error) {
+    process.stderr.write(`ringleaf: ${FILE_VARIABLE} cannot be read: ${messageOf(error)}\n`);
+    return '';
+  }
 }
 
 /** Tries the given passphrase once. Without one, delegates to `otherwise`. */
@@ -42,7 +57,7 @@ export function askAtTerminal(terminal: Terminal, say: (text: string) => void): 
     if (terminal.isTTY !== true) {
       throw new StartError(
         5,
-        `This device's key is encrypted: give its passphrase in ${VARIABLE}, or start in a terminal.`,
+        `This device's key is encrypted: give its passphrase in ${VARIABLE}, or start in a terminal. A service can name a file in ${FILE_VARIABLE}.`,
       );
     }
     tries += 1;

@@ -27,6 +27,7 @@ const START = `ringleaf start [options]: run a member in the foreground
   --zone NAME          copies are spread over zones, such as rooms; saved, "" for none
   --weight X           how much this device keeps compared to others, 0 to 64; saved
   --machine ID         machine id, for several members on one machine
+  --wait-if-locked     without the right passphrase, wait and run the other teams instead of exiting
   --new-identity       join as another member with the records that are here
   --recover            read the unlock words from standard input, and set a new passphrase
 

@@ -40,6 +40,9 @@ async function switchOn(call: Invocation): Promise<ExitCode> {
   const { isTTY } = standardInput();
   // With --json the output is one document, so a program gets the words from a run without input.
   if (!call.json) {
+    call.warn(
+      'a service cannot start this team without the passphrase: set RINGLEAF_PASSPHRASE_FILE before it restarts',
+    );
     call.warn("write this computer's unlock words on paper; they are not the team's recovery words");
     call.out(`${offer.words}\n`);
     if (isTTY) call.warn('type the twelve words from your paper, then press Enter');
@@ -53,7 +56,7 @@ async function switchOn(call: Invocation): Promise<ExitCode> {
 async function protectKey(call: Invocation): Promise<void> {
   if (call.json || !standardInput().isTTY)
     return call.warn('to set a passphrase, run "ringleaf encrypt on" in a terminal, or use PUT /v1/key-protection');
-  call.warn('choose a passphrase; each start needs it, typed or in RINGLEAF_PASSPHRASE');
+  call.warn('choose a passphrase; each start needs it');
   const { askNewPassphrase } = await import('../../base/device/recovery-input.ts');
   const passphrase = await askNewPassphrase().catch((error: unknown) => {
     throw new CliError(1, messageOf(error));

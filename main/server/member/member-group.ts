@@ -102,6 +102,21 @@ export class MemberGroup implements TeamDispatches {
     return lead;
   }
 
+  get isLeadLocked(): boolean {
+    return this.#lead.isLocked;
+  }
+
+  /** Resolves when `openTeam` has started the lead after a failure. */
+  leadOpened(): Promise<Member> {
+    return new Promise((resolve) => {
+      const stop = this.onChange(() => {
+        if (this.#lead.member === undefined) return;
+        stop();
+        resolve(this.#lead.member);
+      });
+    });
+  }
+
   /** Resolves when every team has started or failed. */
   async settled(): Promise<void> {
     await Promise.allSettled(this.#slots.map(async (slot) => (await slot.running()).online));

@@ -17,6 +17,7 @@ import { messageOf } from '../../shared/message-of.ts';
 /** Exit even if shutdown hangs. The store is crash-safe. */
 const STOP_DEADLINE_MS = 10_000;
 const DAY_MS = 86_400_000;
+const WAITING = 'Waiting with this team locked; other teams keep running. Restart with the passphrase to unlock it.';
 
 /** Resolves with the exit code when the member has stopped. */
 export async function start(
@@ -43,15 +44,22 @@ export async function start(
     stopped.catch(() => undefined);
     const recovery = options.recover ? await Promise.race([askRecovery(options.dataDir, given), stopped]) : undefined;
     const group = new MemberGroup({ options, log, keychain: undefined, parts });
-    const lead = group.start((wasWrong) => Promise.race([ask(wasWrong), stopped]), given, recovery);
+    const lead = group
+      .start((wasWrong) => Promise.race([ask(wasWrong), stopped]), given, recovery)
+      .catch((error: unknown) => {
+        if (!options.waitIfLocked || !group.isLeadLocked) throw error;
+        process.stderr.write(`ringleaf: ${messageOf(error)}\nringleaf: ${WAITING}\n`);
+        return Promise.race([group.leadOpened(), stopAsked.then(() => undefined)]);
+      });
     await lead
-      .then(({ online }) => online)
+      .then((opened) => opened?.online)
       .catch(async (error: unknown) => {
         await group.stop();
         throw error;
       });
     await Promise.race([group.settled(), stopAsked]);
     const member = await lead;
+    if (member === undefined) return await stop(group);
     tuneHeap();
     const { ui } = member.ready;
     const shown = ui !== null && options.hideToken ? withoutToken(ui) : ui;
@@ -61,9 +69,7 @@ export async function start(
     if (options.open && ui !== null)
       openBrowser(ui, () => process.stderr.write(`ringleaf: no browser could be opened; go to ${String(shown)}\n`));
     await stopAsked;
-    setTimeout(() => process.exit(1), STOP_DEADLINE_MS).unref();
-    await group.stop();
-    return 0;
+    return await stop(group);
   } catch (error) {
     process.stderr.write(`ringleaf: ${messageOf(error)}\n`);
     if (!(error instanceof StartError)) log('error', 'The member could not start.', { err: error });
@@ -71,6 +77,12 @@ export async function start(
   } finally {
     clearInterval(alive);
   }
+}
+
+async function stop(group: MemberGroup): Promise<0> {
+  setTimeout(() => process.exit(1), STOP_DEADLINE_MS).unref();
+  await group.stop();
+  return 0;
 }
 
 function withoutToken(address: string): string {

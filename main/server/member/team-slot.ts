@@ -55,6 +55,11 @@ export class TeamSlot implements ListedTeam {
     return this.#member;
   }
 
+  /** Whether the start failed for lack of a passphrase, a keychain or the unlock words. */
+  get isLocked(): boolean {
+    return this.state === 'locked' || this.#takesWords;
+  }
+
   /** Whether this device is a member of a team here, and was not removed. */
   get isInTeam(): boolean {
     const status = this.#member?.dispatch.membership()?.status;

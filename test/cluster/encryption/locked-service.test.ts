@@ -1,0 +1,84 @@
+// @tier ci
+/** An encrypted member that is started without a terminal. */
+import assert from 'node:assert/strict';
+import { execFile, spawn } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test, type TestContext } from 'node:test';
+import { promisify } from 'node:util';
+import { TIMEOUT } from '../../patience.ts';
+import { Device } from '../../unit/main/exchange/other-teams/device.ts';
+import { PASSPHRASE } from '../harness/encryption-steps.ts';
+import { ask, LAUNCHER, socketOf, soon, until } from '../harness/member-harness.ts';
+
+const LOCAL = ['--listen', '/ip4/127.0.0.1/tcp/0', '--no-mdns', '--no-dht'];
+
+function command(dataDir: string, args: readonly string[], input = '') {
+  const running = promisify(execFile)(process.execPath, [LAUNCHER, ...args, '--data-dir', dataDir]);
+  running.child.stdin?.end(input);
+  return running;
+}
+
+/** Runs `use` on a service, which must then exit with `code`. It is stopped if that is 0. */
+async function withService(
+  dataDir: string,
+  env: NodeJS.ProcessEnv,
+  code: number,
+  use: (output: () => string) => Promise<void>,
+): Promise<void> {
+  const args = [LAUNCHER, 'start', '--data-dir', dataDir, ...LOCAL];
+  const child = spawn(process.execPath, args, { env: { ...process.env, ...env } });
+  let output = '';
+  for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (output += String(chunk)));
+  try {
+    await use(() => output);
+    if (code === 0) child.kill();
+    await until('the service has ended', async () => (child.exitCode ?? child.signalCode) !== null);
+    // Windows has no signal that a process can handle.
+    if (process.platform !== 'win32') assert.equal(child.exitCode, code, output);
+  } finally {
+    child.kill('SIGKILL');
+  }
+}
+
+async function lockedDevice(t: TestContext) {
+  const device = await Device.start(t);
+  await device.encrypt(PASSPHRASE);
+  const plain = await device.window()('addTeam', { name: 'Plain' });
+  await device.stop();
+  return { root: device.root, dataDir: device.dataDir, plainDir: plain.dataDir };
+}
+
+test('the commands warn of a service that cannot start, and of a plain team', TIMEOUT, async (t) => {
+  const device = await Device.start(t);
+  const [call, { dataDir }] = [device.window(), device];
+  await call('put', { bucket: 'b', key: 'k', value: 'text', encoding: 'utf8', contentType: 'text/plain' });
+  await call('protectKey', { passphrase: PASSPHRASE });
+  const { words } = await call('setDataEncryption', { enabled: true });
+  assert.match((await command(dataDir, ['encrypt', 'on'], words)).stderr, /service.*RINGLEAF_PASSPHRASE_FILE/);
+});
+
+test('a service reads its passphrase from a file', TIMEOUT, async (t) => {
+  const { root, dataDir } = await lockedDevice(t);
+  const env = { RINGLEAF_PASSPHRASE_FILE: join(root, 'secret') };
+  await withService(dataDir, env, 5, (output) =>
+    soon(async () => assert.match(output(), /RINGLEAF_PASSPHRASE_FILE cannot be read: ENOENT/)),
+  );
+  writeFileSync(env.RINGLEAF_PASSPHRASE_FILE, `${PASSPHRASE}\n`);
+  await withService(dataDir, env, 0, (output) => soon(async () => assert.match(output(), /"event":"ready"/)));
+});
+
+test('a locked service can wait, and runs its other teams meanwhile', TIMEOUT, async (t) => {
+  const { dataDir, plainDir } = await lockedDevice(t);
+  const env = { RINGLEAF_WAIT_IF_LOCKED: '1' };
+  const waits = (output: () => string) => soon(async () => assert.match(output(), /Waiting/));
+  await withService(dataDir, env, 0, waits);
+  await withService(dataDir, env, 0, async (output) => {
+    await waits(output);
+    await soon(async () => assert.equal((await ask(socketOf(plainDir), 'GET', '/readyz')).status, 200));
+    assert.doesNotMatch(output(), /"event":"ready"/);
+    const body = JSON.stringify({ passphrase: PASSPHRASE });
+    await ask(socketOf(plainDir), 'POST', '/v1/teams/Office/open', { body });
+    await soon(async () => assert.match(output(), /"event":"ready"/));
+  });
+});
