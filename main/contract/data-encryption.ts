@@ -42,6 +42,6 @@ export interface ConversionObstacle {
 }
 
 export interface PlainPlace {
-  readonly kind: 'archive' | 'damagedTables' | 'formerKey' | 'workingCopies' | 'opened' | 'mirror' | 'backups';
+  readonly kind: 'archive' | 'damagedTables' | 'formerKey' | 'workingCopies' | 'opened' | 'mirror' | 'backups' | 'team';
   readonly path: string;
 }

@@ -41,7 +41,7 @@ export interface TeamsCalls {
     readonly toTitle?: string;
     readonly move?: boolean;
     readonly dryRun?: boolean;
-  }) => TeamCopy & ExpiryWarnings;
+  }) => StartedTeamCopy;
   /** Writes a previewed copy. It goes on without its client, and after a restart. */
   runTeamCopy: (params: { readonly id: string }) => TeamCopy;
   /** Returns when the copy has stopped running, or with its progress after half a second. */
@@ -73,6 +73,8 @@ export interface LocalTeam {
   readonly state: 'starting' | 'running' | 'locked' | 'failed';
   /** Present while an encrypted data folder is not unlocked. `openTeam` then takes the unlock words. */
   readonly isEncrypted?: boolean;
+  /** Whether the data folder is encrypted, in any state. */
+  readonly hasEncryptedData: boolean;
   readonly dataDir: string;
   /** The member's own HTTP address, if it has one. */
   readonly http: string | null;
@@ -122,4 +124,9 @@ export interface TeamCopy {
   readonly maybeStale?: true;
   /** The cause of the state `failed`. */
   readonly error?: ApiErrorBody;
+}
+
+export interface StartedTeamCopy extends TeamCopy, ExpiryWarnings {
+  /** Present if this team's data folder is encrypted and the receiving team's is not. */
+  readonly encryptionWarning?: string;
 }

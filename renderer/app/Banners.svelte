@@ -23,7 +23,7 @@
   const pairingHost = getPairingHost();
   const leftDrafts = getUnsavedDrafts();
   const closedEntries = getClosedEntries();
-  const mayMirror = $derived(!app.isPhone && Boolean(app.status?.team));
+  const hasDataFolder = $derived(!app.isPhone && Boolean(app.status?.team));
   /** Prefix of the localStorage keys that mark an archived store's banner as dismissed. */
   const DISMISSED_ARCHIVE = `${perTeam('ringleaf.set-aside-left')}:`;
   let dismissedArchives = $state.raw<readonly string[]>([]);
@@ -131,8 +131,8 @@
     {/snippet}
   </Banner>
 {/if}
-{#if mayMirror}
-  {#await import('../exchange/mirror/MirrorBanners.svelte') then { default: MirrorBanners }}<MirrorBanners />{/await}
+{#if hasDataFolder}
+  {#await import('./DiskBanners.svelte') then { default: DiskBanners }}<DiskBanners />{/await}
 {/if}
 {#each warnings as warning, index (index)}
   {const isAboutSpace = $derived(app.status?.disk.low?.includes(app.status.warnings[index] ?? ''))}

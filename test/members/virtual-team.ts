@@ -311,6 +311,7 @@ export class Device {
     const keys = { passphrase: () => assert.fail('the key has no passphrase'), keychain: KEYCHAIN };
     const teamsFor = (): Partial<Teams> => ({
       copies: () => (this.#copies ??= this.#startCopies()),
+      plainDirs: async () => [],
       incomingCopies: async () => {
         const running = this.#team.devices.filter(({ isRunning }) => isRunning);
         const lists = await Promise.all(running.map(async (device) => (await device.#copies)?.list() ?? []));
@@ -357,7 +358,13 @@ export class Device {
       idOf: (name) => name,
       team: async (name) => {
         const session = this.#team.devices.find((device) => device.name === name)!.member.backend.activeSession;
-        return { ...session, teamId: session.credentials.team.id, name, isReader: isReader(session.engine) };
+        return {
+          ...session,
+          teamId: session.credentials.team.id,
+          name,
+          isReader: isReader(session.engine),
+          isEncrypted: false,
+        };
       },
     });
   }

@@ -18,6 +18,7 @@ const PLACES: Readonly<Record<PlainPlace['kind'], string>> = {
   opened: 'opened files',
   mirror: 'a mirror',
   backups: 'backups without a passphrase',
+  team: 'another team of this device',
 };
 
 export async function encrypt(call: Invocation): Promise<ExitCode> {

@@ -1,6 +1,6 @@
 /** `ringleaf teams`: lists, adds, opens and removes the teams of this device, and copies or moves keys between them. */
 import { standardInput } from '../../base/device/standard-input.ts';
-import type { LocalTeam, TeamCopy } from '../../contract/index.ts';
+import type { LocalTeam, Params, TeamCopy } from '../../contract/index.ts';
 import { askAtTerminal, askGiven, takePassphrase } from '../../base/device/passphrase.ts';
 import { CliError, exitCodeOf, failureCode, type ExitCode } from '../exit-codes.ts';
 import { followJob } from '../output/follow-job.ts';
@@ -10,8 +10,8 @@ import { show as printable, showName, showState, table } from '../output/table.t
 export async function teams(call: Invocation): Promise<ExitCode> {
   const [action] = call.words;
   if (action === undefined) return list(call);
-  if (action === 'create') return show(call, await call.api.addTeam({ name: call.word(1, 'NAME') }));
-  if (action === 'join') return show(call, await call.api.addTeam({ invite: call.word(1, 'INVITE') }));
+  if (action === 'create') return add(call, { name: call.word(1, 'NAME') });
+  if (action === 'join') return add(call, { invite: call.word(1, 'INVITE') });
   if (action === 'open') return open(call, call.word(1, 'TEAM'));
   if (action !== 'remove') throw new CliError(1, `"${action}" is none of create, join, open and remove`);
   const result = await call.api.removeTeam({ team: call.word(1, 'TEAM') });
@@ -53,6 +53,14 @@ async function list(call: Invocation): Promise<ExitCode> {
   return 0;
 }
 
+async function add(call: Invocation, params: Params<'addTeam'>): Promise<ExitCode> {
+  const { teams: before } = await call.api.teams({});
+  const added = await call.api.addTeam(params);
+  if (!added.hasEncryptedData && before.some(({ hasEncryptedData }) => hasEncryptedData))
+    call.warn(`this team is not encrypted on this device; to encrypt it, run "ringleaf encrypt on --team ${added.id}"`);
+  return show(call, added);
+}
+
 async function open(call: Invocation, team: string): Promise<ExitCode> {
   const opened = await call.api.openTeam({ team });
   if (opened.state !== 'locked') return show(call, opened);
@@ -88,6 +96,7 @@ async function start(call: Invocation, move: boolean): Promise<ExitCode> {
   const body = { team, bucket, ...selected, toBucket: call.option('bucket'), move, dryRun: call.dryRun };
   const started = await call.api.startTeamCopy(body);
   for (const { message } of started.expiryWarnings ?? []) call.warn(printable(message));
+  if (started.encryptionWarning !== undefined) call.warn(printable(started.encryptionWarning));
   const copy = await ended(call, started);
   if (call.dryRun) await call.api.stopTeamCopy({ id: copy.id });
   return report(call, copy);

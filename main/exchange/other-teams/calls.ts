@@ -32,6 +32,8 @@ export interface Teams {
   open(params: Params<'openTeam'>): Promise<LocalTeam>;
   remove(team: string): Promise<Result<'removeTeam'>>;
   takeReminders(team: string): Promise<Result<'takeReminders'>>;
+  /** The data folders of the other teams that are not encrypted. */
+  plainDirs(): Promise<readonly string[]>;
   /** The copies out of this team. @throws ApiError `NO_TEAM`. */
   copies(): Promise<Copies>;
   /** The copies from other teams into this one. */

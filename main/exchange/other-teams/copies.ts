@@ -120,7 +120,12 @@ export async function startCopies(jobs: Jobs, ports: CopyPorts): Promise<Copies>
       };
       if (dryRun) job.preview(read);
       else job.run(() => read().then(() => saveKeys(job)));
-      return { ...infoOf(job), ...warnings };
+      const isExposed = source.isEncrypted && !target.isEncrypted;
+      return {
+        ...infoOf(job),
+        ...warnings,
+        ...(isExposed && { encryptionWarning: t('plainTarget', { team: target.name }) }),
+      };
     },
     list: () => runner.list().map(infoOf),
     run(id) {

@@ -11,6 +11,7 @@ export interface CopyTeam {
   readonly teamId: string;
   readonly name: string;
   readonly isReader: boolean;
+  readonly isEncrypted: boolean;
   readonly engine: Engine;
   readonly files: Pick<Files, 'read' | 'keep'>;
   readonly links: Pick<Links, 'links' | 'linkedAmong'>;

@@ -402,7 +402,10 @@ class LocalBackend implements MemberBackend {
       },
       plainOutside: async () => {
         const mirrors = (await lifecycle.session?.mirrors.list()) ?? [];
-        const places = mirrors.map(({ dir }): PlainPlace => ({ kind: 'mirror', path: dir }));
+        const places = [
+          ...mirrors.map(({ dir }): PlainPlace => ({ kind: 'mirror', path: dir })),
+          ...((await teams?.plainDirs()) ?? []).map((path): PlainPlace => ({ kind: 'team', path })),
+        ];
         const { dir, encrypted } = this.backups.state();
         return dir === null || encrypted ? places : [...places, { kind: 'backups', path: dir }];
       },

@@ -162,6 +162,11 @@ export class MemberGroup implements TeamDispatches {
       open: async (params) => infoOf(await this.#open(params)),
       remove: (team) => this.#changing.run(() => this.#remove(this.#named(team))),
       takeReminders: async (team) => (await this.#named(team).running()).dispatch.call('takeReminders', {}),
+      plainDirs: async () => {
+        const others = this.#slots.filter((slot) => slot.id !== id && slot.name !== null);
+        const areEncrypted = await Promise.all(others.map((slot) => slot.hasEncryptedData()));
+        return others.filter((_, at) => areEncrypted[at] === false).map(({ dataDir }) => dataDir);
+      },
       copies: () => this.#slot(id).copies(),
       incomingCopies: async () =>
         (await Promise.all(this.#slots.map((slot) => slot.loadedCopies()))).flat().filter(({ team }) => team === id),

@@ -5,7 +5,7 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { LocalTeam } from '../../contract/index.ts';
 import type { AskPassphrase } from '../../base/device/key-secrets.ts';
 import type { ListedTeam } from '../../base/device/team-list.ts';
-import { FolderLockedError } from '../../base/device/folder-keys.ts';
+import { folderKeyCheck, FolderLockedError } from '../../base/device/folder-keys.ts';
 import type { Recovery } from '../../base/engine/engine.ts';
 import { StartError } from '../../base/engine/start-error.ts';
 import type { Jobs } from '../../base/runtime/jobs.ts';
@@ -108,7 +108,13 @@ export class TeamSlot implements ListedTeam {
     const isReader = (await dispatch.call('status', {})).teamAccess.own === 'reader';
     const session = backend.activeSession;
     const { id: teamId, name } = session.credentials.team;
-    return { ...session, teamId, name, isReader };
+    return { ...session, teamId, name, isReader, isEncrypted: await this.hasEncryptedData() };
+  }
+
+  /** A folder that is missing or unreadable counts as unencrypted. */
+  async hasEncryptedData(): Promise<boolean> {
+    if (this.#member !== undefined) return this.#member.backend.scope.files.key !== undefined;
+    return (await folderKeyCheck(this.dataDir).catch(() => undefined)) !== undefined;
   }
 
   /** @throws ApiError `TEAM_UNAVAILABLE`, `NO_TEAM`. */
@@ -150,6 +156,7 @@ export class TeamSlot implements ListedTeam {
       name: this.name,
       current,
       state: this.state,
+      hasEncryptedData: await this.hasEncryptedData(),
       dataDir: this.dataDir,
       http: this.#member?.ready.http ?? null,
       teamId: status?.team?.teamId ?? null,

@@ -16,6 +16,8 @@ export default {
     ambiguousTitle: 'Mehrere Ordner von { $team } heißen „{ $title }“. Benennen Sie zuerst einen davon um.',
     sameTeam: 'Wählen Sie ein anderes Team als dieses.',
     readOnly: 'Dieses Gerät darf in „{ $team }“ nur lesen. Nichts wurde geändert.',
+    plainTarget:
+      '„{ $team }“ ist auf diesem Computer nicht verschlüsselt. Was Sie dorthin kopieren oder verschieben, wird unverschlüsselt gespeichert.',
     unknownCopy:
       'Diesen Kopiervorgang gibt es nicht. Vielleicht wurde Ringleaf neu gestartet, oder er ist älter als eine Woche.',
     tooManyCopies: '{ $max } Kopiervorgänge laufen. Warten Sie, bis einer beendet ist.',

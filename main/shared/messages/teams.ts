@@ -14,6 +14,7 @@ export const t = translator('teams', {
   ambiguousTitle: 'Several folders of { $team } are called “{ $title }”. Rename one of them first.',
   sameTeam: 'Choose another team than this one.',
   readOnly: 'This device may only read in “{ $team }”. Nothing was changed.',
+  plainTarget: '“{ $team }” is not encrypted on this computer. Anything you copy or move there is stored unencrypted.',
   unknownCopy: 'There is no such copy. Ringleaf may have started anew, or the copy is more than a week old.',
   tooManyCopies: '{ $max } copies are running. Wait until one has ended.',
   wrongState: 'That is not possible while the copy is in the state “{ $state }”.',

@@ -2,13 +2,15 @@
   /** Copies or moves items to another team: the choice, a preview, the progress and the result. */
   import { onDestroy, untrack } from 'svelte';
   import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
-  import type { Expiry, ExpiryWarnings, TeamCopy } from '../../../main/contract/index.ts';
+  import { visible } from '../../../main/shared/visible.ts';
+  import type { Expiry, StartedTeamCopy, TeamCopy } from '../../../main/contract/index.ts';
   import { messageOf } from '../../client/client.ts';
   import { folderTitle } from '../../client/folder-names.ts';
   import { validateName } from '../../client/key-name.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { titleOf, type Movable } from '../../context/movable.ts';
   import RuleBanner from '../../status/expiry/RuleBanner.svelte';
+  import Banner from '../../ui/Banner.svelte';
   import Button from '../../ui/Button.svelte';
   import ChoiceCard from '../../ui/ChoiceCard.svelte';
   import Dialog from '../../ui/Dialog.svelte';
@@ -17,6 +19,7 @@
   import { followJob } from '../../client/follow-job.ts';
   import ErrorText from '../../ui/ErrorText.svelte';
   import SelectField from '../../ui/SelectField.svelte';
+  import { t as encryptionText } from '../../manage/settings/encryption/messages.ts';
   import { announce, isRunning } from './copies.ts';
   import { t } from './messages.ts';
   import { nameOf } from './teams.svelte.ts';
@@ -37,6 +40,7 @@
   let move = $state(moveTo !== undefined);
   let copy = $state.raw<TeamCopy | null>(null);
   let rule = $state.raw<Expiry>();
+  let isTargetPlain = $state(false);
   let isBusy = $state(false);
   let error = $state<string | null>(null);
   let isOpen = true;
@@ -55,13 +59,14 @@
     leave(latest);
   });
 
-  async function run(start: () => Promise<TeamCopy & ExpiryWarnings>): Promise<void> {
+  async function run(start: () => Promise<StartedTeamCopy>): Promise<void> {
     [isBusy, error] = [true, null];
     try {
       const started = await start().finally(() => (isBusy = false));
       if (!isOpen) return leave(started);
       copy = latest = started;
       rule = started.expiryWarnings?.[0];
+      isTargetPlain = started.encryptionWarning !== undefined;
       if (!isRunning(started)) return;
       await followJob<'copy'>(app, started.id, ({ details }) => {
         if (isOpen && latest?.id === details.id) copy = latest = details;
@@ -119,6 +124,11 @@
   {:else}
     <CopyReport {copy} />
     {#if rule !== undefined}<RuleBanner {rule} />{/if}
+    {#if isTargetPlain}
+      <Banner tone="warn" testid="team-copy-plain">
+        {encryptionText('plainTarget', { team: visible(copy.teamName) })}
+      </Banner>
+    {/if}
   {/if}
   <ErrorText {error} small />
   {#snippet footer()}

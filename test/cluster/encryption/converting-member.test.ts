@@ -80,7 +80,10 @@ test('a further team knows the opened files and the copies of the first', LONG, 
   const path = join(dataDir, 'opened');
   mkdirSync(join(path, 'file'), { recursive: true });
   const mine = await group.dispatchOf(id);
-  assert.deepEqual((await mine.call('dataEncryption', {})).staysPlain, [{ kind: 'opened', path }]);
+  assert.deepEqual((await mine.call('dataEncryption', {})).staysPlain, [
+    { kind: 'opened', path },
+    { kind: 'team', path: dataDir },
+  ]);
   await dispatch.call('put', { bucket: 'b', key: 'k', value: 'text', encoding: 'utf8', contentType: 'text/plain' });
   await dispatch.call('startTeamCopy', { team: id, bucket: 'b', keys: ['k'], dryRun: true });
   await soon(async () => assert.equal((await group.teamsFor(id).incomingCopies())[0]?.state, 'preview'));

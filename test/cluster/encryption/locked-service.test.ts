@@ -1,5 +1,5 @@
 // @tier ci
-/** An encrypted member that is started without a terminal. */
+/** An encrypted member that is started without a terminal, and the plain teams beside it. */
 import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
@@ -56,6 +56,22 @@ test('the commands warn of a service that cannot start, and of a plain team', TI
   await call('protectKey', { passphrase: PASSPHRASE });
   const { words } = await call('setDataEncryption', { enabled: true });
   assert.match((await command(dataDir, ['encrypt', 'on'], words)).stderr, /service.*RINGLEAF_PASSPHRASE_FILE/);
+  assert.match((await command(dataDir, ['teams', 'create', 'Mine'])).stderr, /not encrypted.*encrypt on --team/);
+  assert.match((await command(dataDir, ['copy-to', 'Mine', 'b', 'k'])).stderr, /“Mine” is not encrypted/);
+  const { id, dataDir: path } = (await call('teams', {})).teams[1] ?? assert.fail();
+  assert.deepEqual((await call('dataEncryption', {})).staysPlain, [{ kind: 'team', path }]);
+  const mine = device.window(id);
+  assert.deepEqual((await mine('dataEncryption', {})).staysPlain, []);
+  const back = await mine('startTeamCopy', { team: 'first', bucket: 'b', keys: ['k'], dryRun: true });
+  assert.equal(back.encryptionWarning, undefined);
+  await device.restart();
+  assert.deepEqual(
+    (await mine('teams', {})).teams.map(({ state, hasEncryptedData }) => [state, hasEncryptedData]),
+    [
+      ['locked', true],
+      ['running', false],
+    ],
+  );
 });
 
 test('a service reads its passphrase from a file', TIMEOUT, async (t) => {

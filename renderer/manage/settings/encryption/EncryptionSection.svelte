@@ -8,9 +8,7 @@
   import EncryptDialog from './EncryptDialog.svelte';
   import { t } from './messages.ts';
   import PlainList from './PlainList.svelte';
-  import { encryptionQuery } from './query.ts';
-
-  const POLL_MS = 4_000;
+  import { encryptionQuery, pollObstacle } from './query.ts';
 
   const app = getApp();
   const query = encryptionQuery(app);
@@ -31,13 +29,7 @@
     isAsking = false;
   });
 
-  // No event reports that an obstacle, such as a full disk, has come or gone.
-  $effect(() => {
-    if (!isAsking) return;
-    void query.refresh();
-    const timer = setInterval(() => void query.refresh(), POLL_MS);
-    return () => clearInterval(timer);
-  });
+  $effect(() => (isAsking ? pollObstacle(query) : undefined));
 
   /** The switch moves only when a conversion has ended. */
   function onclick(event: MouseEvent): void {

@@ -8,6 +8,12 @@ export default {
     offHint: 'Wer den Computer findet oder stiehlt, kann Ihre Notizen, Tabellen und Dateien dann nicht lesen.',
     onHint: 'Die Daten sind verschlüsselt. Bewahren Sie das Blatt mit den Entsperrwörtern getrennt vom Computer auf.',
     convertingHint: 'Die Umstellung läuft. Abgleich und Speichern warten, bis sie fertig ist.',
+    offer:
+      'Dieses Team ist auf diesem Computer nicht verschlüsselt. Die Verschlüsselung wird für jedes Team einzeln eingeschaltet.',
+    offerAction: 'Verschlüsseln …',
+    dismiss: 'Ausblenden',
+    plainTarget:
+      '„{ $team }“ ist auf diesem Computer nicht verschlüsselt. Was Sie dorthin kopieren oder verschieben, wird unverschlüsselt gespeichert.',
     aboutTitle: 'Daten auf diesem Computer verschlüsseln',
     aboutText:
       'Ringleaf verschlüsselt die Notizen, Tabellen, Dateien und Entwürfe von „{ $team }“ samt Titeln. Sie arbeiten wie bisher.',

@@ -6,6 +6,10 @@ export const t = translator('encryptionSwitch', {
   offHint: 'Keeps whoever finds or steals the computer from reading your notes, tables and files.',
   onHint: 'The data is encrypted. Keep the sheet with the unlock words apart from the computer.',
   convertingHint: 'The change is in progress. Syncing and saving wait until it is done.',
+  offer: 'This team is not encrypted on this computer. Each team has its own encryption setting.',
+  offerAction: 'Encrypt…',
+  dismiss: 'Dismiss',
+  plainTarget: '“{ $team }” is not encrypted on this computer. Anything you copy or move there is stored unencrypted.',
   aboutTitle: 'Encrypt the data on this computer',
   aboutText:
     'Ringleaf encrypts the notes, tables, files and drafts of “{ $team }”, with their titles. You work as before.',

@@ -1,0 +1,38 @@
+<script lang="ts">
+  /** Offers to encrypt this team, on a computer that encrypts another. */
+  import { X } from '@lucide/svelte';
+  import { perTeam } from '../../../client/preconnect.ts';
+  import { windowStorage } from '../../../client/window-storage.ts';
+  import { getApp } from '../../../context/app.svelte.ts';
+  import Banner from '../../../ui/Banner.svelte';
+  import Button from '../../../ui/Button.svelte';
+  import IconButton from '../../../ui/IconButton.svelte';
+  import EncryptDialog from './EncryptDialog.svelte';
+  import { t } from './messages.ts';
+  import { encryptionQuery, pollObstacle } from './query.ts';
+
+  const DISMISSED = perTeam('ringleaf.encryption-offer-dismissed');
+
+  const query = encryptionQuery(getApp());
+  const encryption = $derived(query.value);
+  let isDismissed = $state(windowStorage.getItem(DISMISSED) !== null);
+  let isAsking = $state(false);
+
+  $effect(() => (isAsking ? pollObstacle(query) : undefined));
+
+  function dismiss(): void {
+    isDismissed = true;
+    windowStorage.setItem(DISMISSED, 'yes');
+  }
+</script>
+
+{#if !isDismissed && encryption?.enabled === false && encryption.converting === null}
+  <Banner tone="warn" testid="encryption-offer">
+    {t('offer')}
+    {#snippet actions()}
+      <Button onclick={() => (isAsking = true)}>{t('offerAction')}</Button>
+      <IconButton label={t('dismiss')} onclick={dismiss}><X /></IconButton>
+    {/snippet}
+  </Banner>
+  {#if isAsking}<EncryptDialog {encryption} onClose={() => (isAsking = false)} />{/if}
+{/if}

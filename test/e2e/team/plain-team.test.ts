@@ -1,0 +1,48 @@
+// @tier ci
+// @needs browser
+/** A plain team on a computer that encrypts another. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { protectKey, setEncryption } from '../../cluster/harness/encryption-steps.ts';
+import { TIMEOUT } from '../../patience.ts';
+import { close, goTo } from '../harness/browser.ts';
+import { setStage } from '../harness/stage.ts';
+import { screenshot } from '../harness/story.ts';
+
+const stage = setStage(0);
+
+test('the window offers to encrypt a new team, and warns of a copy into it and of a leak', TIMEOUT, async () => {
+  const office = await stage.start('office', ['--create-team', 'Office', '--partitions', '8']);
+  await office.ask('PUT', '/v1/buckets/notes/keys/Plan.md', {
+    headers: { 'content-type': 'text/markdown' },
+    body: 'A',
+  });
+  await protectKey(office);
+  await setEncryption(office, true);
+  const window = await stage.open('#/advanced', office);
+  const { page } = window;
+  await page.getByTestId('settings-key').getByText('switch encryption off and on again').waitFor();
+
+  await page.getByTestId('team-switcher').click();
+  await page.getByRole('menuitem', { name: 'Only me' }).click();
+  const offer = page.getByTestId('encryption-offer');
+  await offer.getByRole('button', { name: 'Encrypt…' }).click();
+  await page.getByTestId('encrypt-dialog').getByText('“Only me”').waitFor();
+  await page.keyboard.press('Escape');
+  await page.getByTestId('encrypt-dialog').waitFor({ state: 'detached' });
+  await screenshot(page, 'encryption-offer');
+  await offer.getByRole('button', { name: 'Dismiss' }).click();
+  await offer.waitFor({ state: 'detached' });
+
+  await page.getByTestId('team-switcher').click();
+  await page.getByRole('menuitem', { name: 'Office' }).click();
+  await page.getByTestId('team-switcher').filter({ hasText: 'Office' }).waitFor();
+  await goTo(page, '#/keys/notes/Plan.md');
+  await page.getByTestId('editor-menu').click();
+  await page.getByTestId('move-key').click();
+  await page.getByTestId('rename-bucket').selectOption({ label: 'Only me' });
+  await page.getByTestId('confirm-rename').click();
+  await page.getByTestId('team-copy-next').click();
+  assert.match(await page.getByTestId('team-copy-plain').innerText(), /“Only me” is not encrypted/);
+  await close(window);
+});
