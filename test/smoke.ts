@@ -1,7 +1,7 @@
 /**
  * Smoke test of an installed app on any system: the desktop starts, creates a team, shows it in the window, and stores a
- * value piped to its command line. It is then killed and restarted, and must write while its teammate is offline. It
- * needs a display.
+ * value piped to its command line. It is then killed and restarted, and must write while its teammate is offline.
+ * Last, it encrypts its data, and must open it with a passphrase and with the system's keychain. It needs a display.
  *
  *     npm run smoke -- PROGRAM
  */
@@ -13,6 +13,7 @@ import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { chromium } from 'playwright-core';
 import { CLI_SWITCH, HEADLESS_SWITCHES } from '../main/desktop/cli-mode.ts';
+import { PASSPHRASE, protectKey, setEncryption } from './cluster/harness/encryption-steps.ts';
 import { ask, socketOf, soon, startMember, until } from './cluster/harness/member-harness.ts';
 import { allSeeAll, type Asked } from './cluster/harness/team-steps.ts';
 import { PATIENCE_MS } from './patience.ts';
@@ -20,6 +21,7 @@ import { PATIENCE_MS } from './patience.ts';
 const program = resolve(process.argv[2] ?? assert.fail('usage: npm run smoke -- PROGRAM'));
 const dir = mkdtempSync(join(tmpdir(), 'ringleaf-smoke-'));
 const dataDir = join(dir, 'app');
+const app: Asked = { ask: (...request) => ask(socketOf(dataDir), ...request) };
 const EVERY_BYTE = Buffer.from(Array.from({ length: 256 }, (_, byte) => byte));
 
 try {
@@ -36,13 +38,35 @@ try {
       await cli('put', 'notes', key, 'alone', '--w', 'any');
       assert.equal(await cli('get', 'notes', key, '--r', 'one'), 'alone');
     });
+  await checkEncryption();
   console.log(`✔ ${program}`);
 } finally {
   rmSync(dir, { recursive: true, force: true, maxRetries: 10 });
 }
 
-/** Starts the app, runs `use` once the window shows the team, and kills the app. */
-async function withDesktop(args: readonly string[], use: () => Promise<void>): Promise<void> {
+async function checkEncryption(): Promise<void> {
+  const assertUnlocked = async (): Promise<void> => {
+    assert.equal((await app.ask('GET', '/v1/data-encryption')).json().enabled, true);
+    assert.equal(await cli('get', 'notes', 'smoke', '--r', 'one'), 'it works');
+  };
+  await withDesktop([], async () => {
+    await protectKey(app);
+    await setEncryption(app, true);
+  });
+  const useKeychain = async (): Promise<boolean> => {
+    await assertUnlocked();
+    const answer = await app.ask('PUT', '/v1/key-protection', { body: '{"keychain":true}' });
+    // Only Linux can lack a keychain.
+    if (process.platform === 'linux' && answer.json().code === 'KEYCHAIN_UNAVAILABLE') return false;
+    assert.equal(answer.status, 200, answer.text);
+    return true;
+  };
+  if (await withDesktop([], useKeychain, PASSPHRASE)) await withDesktop([], assertUnlocked);
+  else console.log('The keychain was not tested: this system has none.');
+}
+
+/** Starts the app, types the passphrase if there is one, runs `use` once the window shows the team, and kills the app. */
+async function withDesktop<T>(args: readonly string[], use: () => Promise<T>, passphrase?: string): Promise<T> {
   const desktop = spawn(
     program,
     [
@@ -56,13 +80,20 @@ async function withDesktop(args: readonly string[], use: () => Promise<void>): P
   let isClosed = false;
   desktop.once('close', () => (isClosed = true));
   try {
-    const browser = await chromium.connectOverCDP(await debuggerUrl(desktop));
-    await soon(async () => {
-      const [page] = browser.contexts().flatMap((context) => context.pages());
-      assert.equal(await page?.getByTestId('sidebar').isVisible(), true, 'the window shows the team');
-    });
-    await use();
+    const browser = await chromium.connectOverCDP(await debuggerUrl(desktop), { timeout: PATIENCE_MS });
+    const page = () => browser.contexts().flatMap((context) => context.pages())[0] ?? assert.fail('no window');
+    if (passphrase !== undefined) {
+      const field = () => page().getByLabel('Passphrase', { exact: true });
+      await soon(async () => assert.equal(await field().isVisible(), true, 'the window asks for the passphrase'));
+      await field().fill(passphrase, { timeout: PATIENCE_MS });
+      await field().press('Enter', { timeout: PATIENCE_MS });
+    }
+    await soon(async () =>
+      assert.equal(await page().getByTestId('sidebar').isVisible(), true, 'the window shows the team'),
+    );
+    const result = await use();
     await browser.close();
+    return result;
   } finally {
     desktop.kill('SIGKILL');
     await until('the processes of the app end', async () => isClosed);
@@ -71,7 +102,6 @@ async function withDesktop(args: readonly string[], use: () => Promise<void>): P
 
 /** A store that mistakes a restart for a restored backup refuses writes only if it has a teammate. */
 async function addOfflineTeammate(): Promise<void> {
-  const app: Asked = { ask: (...request) => ask(socketOf(dataDir), ...request) };
   const { invite } = (await app.ask('POST', '/v1/invites')).json();
   const teammate = await startMember(join(dir, 'teammate'), 'teammate', ['--join', invite]);
   try {
