@@ -102,6 +102,21 @@ export class MemberGroup implements TeamDispatches {
     return lead;
   }
 
+  get isLeadLocked(): boolean {
+    return this.#lead.isLocked;
+  }
+
+  /** Resolves when `openTeam` has started the lead after a failure. */
+  leadOpened(): Promise<Member> {
+    return new Promise((resolve) => {
+      const stop = this.onChange(() => {
+        if (this.#lead.member === undefined) return;
+        stop();
+        resolve(this.#lead.member);
+      });
+    });
+  }
+
   /** Resolves when every team has started or failed. */
   async settled(): Promise<void> {
     await Promise.allSettled(this.#slots.map(async (slot) => (await slot.running()).online));
@@ -151,6 +166,11 @@ export class MemberGroup implements TeamDispatches {
       open: async (params) => infoOf(await this.#open(params)),
       remove: (team) => this.#changing.run(() => this.#remove(this.#named(team))),
       takeReminders: async (team) => (await this.#named(team).running()).dispatch.call('takeReminders', {}),
+      plainDirs: async () => {
+        const others = this.#slots.filter((slot) => slot.id !== id && slot.name !== null);
+        const areEncrypted = await Promise.all(others.map((slot) => slot.hasEncryptedData()));
+        return others.filter((_, at) => areEncrypted[at] === false).map(({ dataDir }) => dataDir);
+      },
       copies: () => this.#slot(id).copies(),
       incomingCopies: async () =>
         (await Promise.all(this.#slots.map((slot) => slot.loadedCopies()))).flat().filter(({ team }) => team === id),
