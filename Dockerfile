@@ -13,7 +13,6 @@ RUN install -d -o 1000 -g 1000 -m 700 /srv/data /srv/shared /srv/backups
 ENV PATH=/opt/ringleaf/bin:/usr/local/bin:/usr/bin:/bin
 ENV RINGLEAF_DATA_DIR=/srv/data
 ENV RINGLEAF_HIDE_TOKEN=1
-ENV RINGLEAF_WAIT_IF_LOCKED=1
 USER 1000:1000
 HEALTHCHECK --interval=10s --start-period=5m CMD ["node", "/opt/ringleaf/entry.mts", "ready"]
 ENTRYPOINT ["node", "/opt/ringleaf/entry.mts"]

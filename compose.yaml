@@ -14,6 +14,7 @@ x-environment: &environment
   RINGLEAF_FOUNDERS: ringleaf-1,ringleaf-2,ringleaf-3
   RINGLEAF_HTTP: 0.0.0.0:9400
   RINGLEAF_NO_MDNS: '1'
+  RINGLEAF_WAIT_IF_LOCKED: '1'
 
 services:
   ringleaf-1:
