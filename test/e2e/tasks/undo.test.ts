@@ -154,8 +154,9 @@ test('a title, a column, a view and Done are undone from another screen', TIMEOU
   await undo(page, 'Undone: Marked Lathe as done');
   await page.getByTestId('nav-due-count').waitFor();
   for (let step = 0; step < 3; step += 1) await page.keyboard.press('Control+z');
-  await toast(page, 'Undone: Renamed').waitFor();
-  assert.equal((await get('tools/title')).title, 'Gear');
+  // The notice of the column's undo has the same words, and comes before the title's undo.
+  await toast(page, 'Undone: Renamed').first().waitFor();
+  await soon(async () => assert.equal((await get('tools/title')).title, 'Gear'));
   await send('PUT', 'tools/title', { title: 'Theirs' });
   await undo(page, 'Not undone: Theirs has changed since.');
   await goTo(page, '#/keys/tools');
