@@ -19,7 +19,6 @@
   import { followJob } from '../../client/follow-job.ts';
   import ErrorText from '../../ui/ErrorText.svelte';
   import SelectField from '../../ui/SelectField.svelte';
-  import { t as encryptionText } from '../../manage/settings/encryption/messages.ts';
   import { announce, isRunning } from './copies.ts';
   import { t } from './messages.ts';
   import { nameOf } from './teams.svelte.ts';
@@ -126,7 +125,7 @@
     {#if rule !== undefined}<RuleBanner {rule} />{/if}
     {#if isTargetPlain}
       <Banner tone="warn" testid="team-copy-plain">
-        {encryptionText('plainTarget', { team: visible(copy.teamName) })}
+        {t('plainTarget', { team: visible(copy.teamName) })}
       </Banner>
     {/if}
   {/if}

@@ -114,5 +114,7 @@ export default {
       [one] Eines bleibt in „{ $team }“, weil es dort geändert wurde oder hier fehlt.
      *[other] { $count } bleiben in „{ $team }“, weil sie dort geändert wurden oder hier fehlen.
     }`,
+    plainTarget:
+      '„{ $team }“ ist auf diesem Computer nicht verschlüsselt. Was Sie dorthin kopieren oder verschieben, wird unverschlüsselt gespeichert.',
   },
 } satisfies Translation<typeof t>;

@@ -111,4 +111,5 @@ export const t = translator('switcher', {
     [one] One stays in “{ $team }”, because it was changed there or is missing here.
    *[other] { $count } stay in “{ $team }”, because they were changed there or are missing here.
   }`,
+  plainTarget: '“{ $team }” is not encrypted on this computer. Anything you copy or move there is stored unencrypted.',
 });

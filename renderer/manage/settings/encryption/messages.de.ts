@@ -12,8 +12,6 @@ export default {
       'Dieses Team ist auf diesem Computer nicht verschlüsselt. Die Verschlüsselung wird für jedes Team einzeln eingeschaltet.',
     offerAction: 'Verschlüsseln …',
     dismiss: 'Ausblenden',
-    plainTarget:
-      '„{ $team }“ ist auf diesem Computer nicht verschlüsselt. Was Sie dorthin kopieren oder verschieben, wird unverschlüsselt gespeichert.',
     aboutTitle: 'Daten auf diesem Computer verschlüsseln',
     aboutText:
       'Ringleaf verschlüsselt die Notizen, Tabellen, Dateien und Entwürfe von „{ $team }“ samt Titeln. Sie arbeiten wie bisher.',

@@ -9,7 +9,6 @@ export const t = translator('encryptionSwitch', {
   offer: 'This team is not encrypted on this computer. Each team has its own encryption setting.',
   offerAction: 'Encrypt…',
   dismiss: 'Dismiss',
-  plainTarget: '“{ $team }” is not encrypted on this computer. Anything you copy or move there is stored unencrypted.',
   aboutTitle: 'Encrypt the data on this computer',
   aboutText:
     'Ringleaf encrypts the notes, tables, files and drafts of “{ $team }”, with their titles. You work as before.',
