@@ -81,7 +81,7 @@ test('an encrypted key opens with its passphrase only', TIMEOUT, async () => {
   assert.deepEqual([without.code, without.said.trim().split('\n').length], [5, 1]);
   assert.match(
     without.said,
-    /^ringleaf: This device's key is encrypted: give its passphrase in RINGLEAF_PASSPHRASE, or start in a terminal\.\n$/,
+    /^ringleaf: This device's key is encrypted: give its passphrase in RINGLEAF_PASSPHRASE, or start in a terminal\. A service can name a file in RINGLEAF_PASSPHRASE_FILE\.\n$/,
   );
   const wrong = failing(dir, { RINGLEAF_PASSPHRASE: 'incorrect horse' });
   assert.deepEqual(

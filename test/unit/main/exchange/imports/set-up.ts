@@ -18,7 +18,7 @@ export const numbers = ({ state, written, changed, unchanged, failed }: FileImpo
 export async function setUp(t: TestContext, key?: DataKey) {
   const office = new Office(t, 'people');
   const team: ImportTeam = {
-    engine: office.ada.engine as Engine,
+    engine: { ...office.ada.engine, members: () => [], standing: () => ({ status: 'up' }) } as unknown as Engine,
     self: 'ada',
     files: office.ada.files,
     links: {
