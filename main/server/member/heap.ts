@@ -11,7 +11,7 @@ import { runInNewContext } from 'node:vm';
 
 /**
  * A minor collection starts when new buffers reach four times this size. The young generation keeps its size. V8 13 has
- * this flag, and V8 15 rejects it.
+ * this flag, and later versions reject it.
  */
 const V8_13_FLAG = '--scavenger-max-new-space-capacity-mb=3';
 const FLAGS: readonly string[] = [

@@ -8,13 +8,17 @@ import { until } from '../../../../cluster/harness/member-harness.ts';
 
 const PARTS = 512;
 const PART_BYTES = 512 * 1024;
+const IS_V8_13 = process.versions.v8.startsWith('13.');
+const WITH_SCAVENGER_FLAG = { skip: !IS_V8_13 && 'needs a flag that only the V8 of Node 24 has' };
+/** The full collections that V8 starts by itself have other flags. */
+const REQUESTED_FLAGS = IS_V8_13 ? 0 : constants.NODE_PERFORMANCE_GC_FLAGS_ALL_AVAILABLE_GARBAGE;
 
 /** The limit of the old generation follows from the live objects, of which a member has about this many bytes. */
 const live = Array.from({ length: (24 * 1024 * 1024) / 8 }, () => 0.5);
 
 tuneHeap(200);
 
-test('short-lived buffers are freed in frequent minor collections', () => {
+test('short-lived buffers are freed in frequent minor collections', WITH_SCAVENGER_FLAG, () => {
   const profiler = new GCProfiler();
   profiler.start();
   for (let part = 0; part < PARTS; part += 1) Buffer.allocUnsafeSlow(PART_BYTES);
@@ -34,8 +38,9 @@ test('an idle process collects the buffers that a transfer has left', async () =
     const details = list
       .getEntries()
       .map((entry) => Reflect.get(entry, 'detail') as { readonly kind: number; readonly flags: number });
-    // The full collections that V8 starts by itself have flags.
-    isRequested ||= details.some(({ kind, flags }) => kind === constants.NODE_PERFORMANCE_GC_MAJOR && flags === 0);
+    isRequested ||= details.some(
+      ({ kind, flags }) => kind === constants.NODE_PERFORMANCE_GC_MAJOR && flags === REQUESTED_FLAGS,
+    );
   });
   observer.observe({ entryTypes: ['gc'] });
   const isLeft = (): boolean => process.memoryUsage().arrayBuffers > (PARTS / 16) * PART_BYTES;
