@@ -32,7 +32,7 @@ export interface Operation {
   end(): void;
 }
 
-/** What one of several members must be. It refuses a request otherwise, without running it. */
+/** The value of `X-Require`. A member that does not meet it refuses the request without running it. */
 type Requirement = 'writable' | 'member';
 
 export const JSON_HEADERS = { 'content-type': 'application/json' };
