@@ -6,8 +6,9 @@
  *     2   0.4: origins of records, titles of folders, moves of prefixes, packed contexts, reminders that read other
  *              columns, former names of people, comments, expiry
  *     3   acts: what people did decides between concurrent moves and deletions, and records at one key are separated
+ *     4   0.6: exported tables with a base, `KEY()` in formulas
  */
-export const LEVEL = 3;
+export const LEVEL = 4;
 
 /** The level that introduced each feature. A later `LEVEL` does not change what a feature needs. */
 export const FEATURE_LEVELS = {
@@ -26,5 +27,7 @@ export const FEATURE_LEVELS = {
   titles: 2,
   acts: 3,
   sheetTitles: 3,
+  exportBases: 4,
+  keyFormulas: 4,
 } as const;
 export type Feature = keyof typeof FEATURE_LEVELS;
