@@ -24,9 +24,21 @@ export function firstText(kind: Kind, thing: string): string {
 
 /** Writes the token of `step` into a slot. */
 export function edited(text: string, step: number, suffix = ''): string {
-  const slot = step % SLOTS;
-  if (text.startsWith('{')) return JSON.stringify({ ...(JSON.parse(text) as object), [`slot${slot}`]: `w${step}` });
-  return text.replace(new RegExp(`^slot ${slot}.*$`, 'm'), `slot ${slot} w${step}${suffix}`);
+  return withSlot(text, step % SLOTS, `w${step}`, suffix);
+}
+
+/** The text of an unfinished edit. It has a draft, such as `d17-2`, where the token of `step` will be. */
+export function drafted(text: string, step: number, draft: number): string {
+  return withSlot(text, step % SLOTS, `d${step}-${draft}`, '');
+}
+
+export function draftIn(text: string): string | undefined {
+  return /\bd\d+-\d+\b/.exec(text)?.[0];
+}
+
+function withSlot(text: string, slot: number, word: string, suffix: string): string {
+  if (text.startsWith('{')) return JSON.stringify({ ...(JSON.parse(text) as object), [`slot${slot}`]: word });
+  return text.replace(new RegExp(`^slot ${slot}.*$`, 'm'), `slot ${slot} ${word}${suffix}`);
 }
 
 export function thingIn(text: string): string | undefined {

@@ -48,6 +48,16 @@ export const DEFECTS: Readonly<Record<string, Defect>> = {
     { keys: (api, params, { name }) => (name === 'ben' ? { keys: [] } : api.keys(params)) },
   ],
   'an edit is dropped': ['kept', `${NOTE}; 5 ada edit t4`, writes((text) => text.replace(' w5', ''))],
+  'a late edit of a replaced note goes to the Trash': [
+    'kept',
+    `${NOTE}; 5 ben separate; 6 ada replace t4; 7 ben edit t4; 8 ada heal; 9 ada label t6`,
+    after('recordIds', async (api) => {
+      for (const { key } of (await api.keys({ bucket: 'shop' })).keys)
+        if ((await api.get({ ...N4, key })).siblings.some(({ value }) => value?.includes('thing t4')))
+          await api.deleteRecord({ ...N4, key });
+    }),
+  ],
+  'a draft outlives its edit': ['gone', `${NOTE}; 5 ada edit t4 3`, writes((text) => text.replace('w5', 'w5 d5-2'))],
   'a replaced line stays': [
     'gone',
     `${NOTE}; 5 ada edit t4; 12 ada edit t4`,

@@ -1,4 +1,4 @@
-/** A script names a link column by its label, and the linked row by its title. */
+/** A script names a link column by its label, and the linked row by its title. An ambiguous title is refused. */
 import { shownTitle } from '../../../main/shared/meaning/rows.ts';
 import { hasCode } from '../../../main/shared/reads.ts';
 import { demand } from '../checkers/violation.ts';
@@ -21,12 +21,21 @@ export const LABELLED_PATCH: Operation = {
       { field: label, to: JSON.stringify(shownTitle(target.key)) },
       { field: `slot${now.step % SLOTS}`, to: `"w${now.step}"` },
     ];
-    const result = await api
-      .patch({ ...nameOf(place), fields, labels: true, fallback: true })
-      .catch((error: unknown) => {
-        if (hasCode(error, 'HAS_SIBLINGS')) skip();
-        throw error;
-      });
+    const patch = api.patch({ ...nameOf(place), fields, labels: true, fallback: true }).catch((error: unknown) => {
+      if (hasCode(error, 'HAS_SIBLINGS')) skip();
+      throw error;
+    });
+    const title = shownTitle(placeOf(target));
+    if (person.view.some((item) => item.place !== placeOf(target) && shownTitle(item.place) === title)) {
+      const isRefused = await patch.then(
+        () => false,
+        (error: unknown) => (hasCode(error, 'BAD_REQUEST') ? true : Promise.reject(error)),
+      );
+      demand(isRefused, 'effect', () => `the ambiguous title ${title} was accepted`);
+      await person.review(() => undefined);
+      return;
+    }
+    const result = await patch;
     const text = result.text ?? '';
     const written = { before: content, after: contentOf([text]), fields: differingFields([...texts, text]) };
     person.record(thing, { kind: 'write', place, ...written });

@@ -10,11 +10,10 @@ import type { Device } from '../../members/virtual-team.ts';
 import { demand } from '../checkers/violation.ts';
 import { wrongAccess } from './access.ts';
 import { unerasedComments, wrongInboxes, wrongThreads } from './comments.ts';
-import { contentOf, kindOf, linksIn, overlaps, thingIn } from './content.ts';
+import { contentOf, draftIn, kindOf, linksIn, overlaps, thingIn } from './content.ts';
 import { disputedExpiries } from './expiry.ts';
 import {
   areConcurrent,
-  CHANGES_KEPT,
   type Event,
   folderOf,
   formCycle,
@@ -81,8 +80,10 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
   },
 
   *gone({ model, view }) {
-    for (const { thing, place, content, isConflict } of view) {
+    for (const { thing, place, content, texts, isConflict } of view) {
       if (model.fate(thing) === 'gone') yield `${thing} is back at ${place}`;
+      const draft = draftIn(texts.join());
+      if (draft !== undefined) yield `${thing} has the draft ${draft}, which its author replaced`;
       for (const token of isConflict ? [] : content.tokens)
         if (!model.allowsToken(thing, token)) yield `${thing} has ${token}, which is replaced or foreign`;
     }
@@ -252,7 +253,7 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
 
   async *history({ model, api, view }) {
     for (const { thing, place, texts } of view) {
-      if (!model.isRetained(thing) || model.events(thing).length > CHANGES_KEPT) continue;
+      if (!model.isRetained(thing) || model.isThinned(thing)) continue;
       const versions = [...texts, ...textsOf((await readHistory(api, nameOf(place))).versions)];
       const kept = versions.filter((text) => thingIn(text) === thing).map((text) => contentOf([text]).tokens.join());
       const ends = model.events(thing, 'delete', 'depart');

@@ -31,6 +31,8 @@ export interface Change {
   readonly after?: Content | undefined;
   /** The person asked for an earlier state, which also replaces the edits in the Trash. */
   readonly isRollback?: boolean;
+  /** The number of unfinished versions that were saved before this one. */
+  readonly drafts?: number;
 }
 
 export type Event = Change & Moment;
@@ -43,7 +45,7 @@ export interface FolderMove extends Moment {
 }
 
 /** A history with more changes may be thinned, at the default of `historyVersions`. */
-export const CHANGES_KEPT = 7;
+const CHANGES_KEPT = 7;
 
 export const saw = (later: Moment, earlier: Moment): boolean => later.seen.has(earlier.step);
 /** The entry of a folder's move spreads as the negated step, because backups deliver only the moved keys. */
@@ -80,6 +82,8 @@ export class Model {
   readonly secrets = new Set<string>();
   /** The last step in which history expired and tombstones were collected. */
   expiredAt = 0;
+  /** An older release keeps the team below level 3. */
+  isBelowActs = false;
 
   record(thing: string, event: Event): void {
     this.things.set(thing, [...this.events(thing), event]);
@@ -96,7 +100,8 @@ export class Model {
     for (const [thing, events] of this.things)
       if (events.some(isKnown)) known.things.set(thing, events.filter(isKnown));
     known.folderMoves.push(...this.folderMoves.filter((move) => isKnown(move) || this.torn.has(move.step)));
-    return Object.assign(known, { undone: this.undone, torn: this.torn, expiredAt: this.expiredAt });
+    const { undone, torn, expiredAt, isBelowActs } = this;
+    return Object.assign(known, { undone, torn, expiredAt, isBelowActs });
   }
 
   /** Whether the device may have received a part of an interrupted job that changed the thing. */
@@ -112,7 +117,8 @@ export class Model {
 
   /**
    * A deletion removes what it has seen, and beats a move of the folder. A departure to another team also beats a move
-   * of the thing. A `recoverable` thing is live or in the Trash: it was edited, deleted and replaced at the same time.
+   * of the thing. Below level 3, a thing that was edited, deleted and replaced at the same time is only `recoverable`:
+   * live or in the Trash.
    */
   fate(thing: string): 'live' | 'recoverable' | 'gone' | 'either' {
     const ends = this.events(thing, 'delete', 'depart');
@@ -126,7 +132,7 @@ export class Model {
     const isLateEdit = (event: Event): boolean =>
       ['write', 'count'].includes(event.kind) &&
       ends.some((end) => areConcurrent(end, event) && this.#isSucceeded(thing, end));
-    if (!certain.every(isLateEdit)) return 'live';
+    if (!this.isBelowActs || !certain.every(isLateEdit)) return 'live';
     const isErased = (edit: Event): boolean =>
       edit.step < this.expiredAt || this.events(thing, 'purge').some((purge) => saw(purge, edit));
     return certain.some(isErased) ? 'either' : 'recoverable';
@@ -141,6 +147,11 @@ export class Model {
   /** Whether the thing's versions have neither expired nor been emptied from the Trash. */
   isRetained(thing: string): boolean {
     return this.events(thing).every(({ kind, step }) => kind !== 'purge' && step > this.expiredAt);
+  }
+
+  /** Whether the thing has so many versions that its history may have dropped some. */
+  isThinned(thing: string): boolean {
+    return this.events(thing).reduce((sum, { drafts = 0 }) => sum + 1 + drafts, 0) > CHANGES_KEPT;
   }
 
   /** The other things that may have been at one of this thing's places. */
@@ -294,7 +305,9 @@ export class Model {
     if (undo === undefined || (saw(placing, undo) && placing.kind !== 'move')) return [];
     const filings = this.events(thing).filter((one) => one.kind === 'create' || isFiling(one));
     if (latest(filings).every((one) => knows(one, move))) return [];
-    const place = placing.kind === 'carry' && areConcurrent(placing, undo) ? placing.from! : placing.place;
+    // The carry of a thing in the Trash names no source.
+    const source = placing.from ?? this.events(thing).findLast((one) => saw(placing, one))?.place ?? placing.place;
+    const place = placing.kind === 'carry' && areConcurrent(placing, undo) ? source : placing.place;
     const isLeft = placing.step !== move.step && place.startsWith(move.to);
     return isLeft ? [folderOf(move.from + place.slice(move.to.length))] : [];
   }

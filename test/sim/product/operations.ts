@@ -25,6 +25,8 @@ import { apiOf, filesIn, type Item, itemOf, nameOf, placeOf, textsOf, threadsOf,
 const SAVE_MS = 4_000;
 /** An amount has at most 15 digits. */
 const TAKINGS_MAX = 30;
+/** Numbers of saves in one edit. A history keeps the newest 10 versions, and up to 13 older ones. */
+const BURSTS = [3, 12, 30];
 
 export const OPERATIONS: Readonly<Record<string, Operation>> = {
   create: {
@@ -34,7 +36,16 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
     run: (person, place) => person.create(place),
   },
   'reuse-title': { weight: 4, draw: (choose) => [choose.formerPlace()], run: (person, place) => person.create(place) },
-  edit: { weight: 8, isBasic: true, draw: (choose) => [choose.thing()], run: (person, thing) => edit(person, thing) },
+  /** `edit t4 12` saves twelve times, as the window does while somebody types. */
+  edit: {
+    weight: 8,
+    isBasic: true,
+    draw: (choose) => [choose.thing(), ...(choose.random.chance(0.5) ? [choose.among(BURSTS)] : [])],
+    run(person, thing, saves = '1') {
+      const item = person.open(thing);
+      return person.save(item, edited(item.texts[0]!, person.now.step), Number(saves) - 1);
+    },
+  },
   'edit-if-unchanged': CONDITIONAL_EDIT,
   resolve: {
     weight: 4,

@@ -1,14 +1,17 @@
 /** A person at a device, during one step. */
 import { ApiError } from '../../../main/contract/api-error.ts';
-import type { Api, Job } from '../../../main/contract/index.ts';
+import type { Api, Job, WriteResult } from '../../../main/contract/index.ts';
 import { hasCode, readKey } from '../../../main/shared/reads.ts';
 import type { Device } from '../../members/virtual-team.ts';
 import { demand } from '../checkers/violation.ts';
-import { contentOf, differingFields, firstText, kindOf, valueOf } from './content.ts';
+import { contentOf, differingFields, drafted, firstText, kindOf, valueOf } from './content.ts';
 import { type Change, type Content, latest, type Model, type Moment } from './model.ts';
 import type { Step } from './step.ts';
 import { apiOf, type Item, itemOf, nameOf, type View, viewOf } from './view.ts';
 import type { Register, World } from './world.ts';
+
+/** The window saves after a pause of this length. */
+const AUTOSAVE_MS = 1_000;
 
 /** The step does not apply, as when shrinking has dropped the creation of its thing. */
 export class Skip extends Error {}
@@ -86,18 +89,25 @@ export class Person {
     return thing;
   }
 
-  async save({ thing, place, content, context, texts }: Item, text: string): Promise<void> {
-    await this.put(place, text, context);
+  /** @param drafts The number of autosaves before the text is finished. */
+  async save({ thing, place, content, context, texts }: Item, text: string, drafts = 0): Promise<void> {
+    let seen = context;
+    for (let draft = 1; draft <= drafts; draft += 1) {
+      seen = (await this.put(place, drafted(texts[0]!, this.now.step, draft), seen)).context;
+      await this.world.team.pass(AUTOSAVE_MS);
+    }
+    await this.put(place, text, seen);
     this.record(thing, {
       kind: 'write',
       place,
       before: content,
       after: contentOf([text]),
       fields: differingFields([...texts, text]),
+      drafts,
     });
   }
 
-  put(place: string, text: string, context: string): Promise<unknown> {
+  put(place: string, text: string, context: string): Promise<WriteResult> {
     return this.api.put({
       ...nameOf(place),
       ...valueOf(place, text),

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { kindOf, linksIn } from './content.ts';
 import { afterUndoneMove } from './expiry.ts';
-import { areConcurrent, CHANGES_KEPT, type Event, folderOf, latest, saw } from './model.ts';
+import { areConcurrent, type Event, folderOf, latest, saw } from './model.ts';
 import type { Allowed, Person } from './person.ts';
 import { type Item, nameOf, type View } from './view.ts';
 
@@ -91,7 +91,7 @@ export function afterGoingBack(
     !world.isWhole ||
     !known.isSequential(thing) ||
     crash !== undefined ||
-    events.length > CHANGES_KEPT ||
+    known.isThinned(thing) ||
     known.contenders(thing).length > 0;
   const isDue =
     last.bucket === bucket &&

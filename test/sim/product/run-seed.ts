@@ -127,7 +127,8 @@ async function raiseLevel(world: World): Promise<void> {
   await api.deleteRecord(name);
   await api.setBucket({ bucket: name.bucket, resolution: 'lww' });
   await world.settle();
-  const feature = world.devices.some(({ release }) => release) ? 'origins' : 'acts';
+  world.model.isBelowActs = world.devices.some(({ release }) => release);
+  const feature = world.model.isBelowActs ? 'origins' : 'acts';
   for (const device of world.devices)
     demand(
       device.member.backend.activeSession.level.isAt(feature),
