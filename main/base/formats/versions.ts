@@ -35,7 +35,7 @@ export function hashOfKey({ bucket, key }: KeyName): string {
 }
 
 /** A context that replaces exactly these versions. */
-export function covering(versions: readonly ReadSibling[]): CausalContext {
+export function covering(versions: readonly Pick<ReadSibling, 'past' | 'dot'>[]): CausalContext {
   return unionOf(versions.map((version) => union(version.past, only(dotOf(version.dot)))));
 }
 

@@ -1,7 +1,7 @@
 /**
  * Reads what people did to a record from the histories and move logs of its keys, and passes it to `fateOf`. A version
- * that a member wrote stands for the acts behind its sources. A source that is no longer kept counts as an edit, so a
- * gap in the history never deletes anything.
+ * that a member wrote stands for the acts behind its sources. A source that is no longer kept counts as an edit,
+ * unless the log proves it a copy, so a gap in the history never deletes anything.
  */
 import { asLastChanged, covers, difference, EMPTY_CONTEXT, intersection, only } from '../../../p2p/index.ts';
 import {
@@ -307,8 +307,17 @@ export class Acts {
       ...own.map((one) => ({ ...writesOf(move.from, one), version: one, mark: carriedMark(move, one) })),
     );
     if (move.fork === undefined) this.#add(isOwnMove(move) ? 'move' : 'forward', arrivalOf(move), move);
+    if (this.#tookFirstCopy(move)) return;
     for (const dot of move.versions.filter((moved) => !own.some((one) => one.dot === moved)))
       this.#add('edit', { name: move.from, context: only(dotOf(dot)) });
+  }
+
+  /** Whether a move took the copy that an earlier move had written at an unused key. An edit would cover a second write. */
+  #tookFirstCopy({ from, context, versions: [dot, ...others] }: Move): boolean {
+    if (dot === undefined || others.length > 0 || hasCarried(context) || isImported(context)) return false;
+    const arrival = this.#sites.get(keyId(from))?.lineage.lastArrivalOf(context);
+    const isCopied = arrival !== undefined && this.#moves.get(arrival.id)?.versions.length === 1;
+    return isCopied && difference(withoutMarks(context), only(dotOf(dot))).upper.size === 0;
   }
 
   #add(kind: Act['kind'], writes: Writes, move?: Pick<Move, 'arrival'>): void {

@@ -207,7 +207,20 @@ async function deleteCopy(
   );
   const acts = await Acts.read(ports, [arrivalOf(move), { name: move.from, context: move.context }]);
   if (acts === undefined) return 'waiting';
-  const copies = own.filter((one) => !acts.survives(move.to, one, [{ name: move.from, context: known, hasLeft }]));
+  const ends = [{ name: move.from, context: known, hasLeft }];
+  const kept = own.filter((one) => !acts.survives(move.to, one, ends));
+  // If the record has moved on and the history has dropped its copy here, the log still names that copy.
+  const dropped = lineage.moves.filter(
+    ({ context, versions }) =>
+      own.length === 0 &&
+      versions.length === 1 &&
+      lineage.hasArrival(context, move.arrival) &&
+      !acts.fateOf([{ name: move.to, context }], ends).isLive,
+  );
+  const copies: readonly Pick<EarlierVersion, 'past' | 'dot' | 'attempts'>[] = [
+    ...kept,
+    ...dropped.map(({ context, versions }) => ({ past: context, dot: versions[0]! })),
+  ];
   // Several writes at the old key can show one deletion. Carried again, it would conflict with its own undelete.
   const isUndelete = (one: ReadSibling): boolean =>
     deletionsOf(one.past, stay) > 0 &&

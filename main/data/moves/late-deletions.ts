@@ -17,7 +17,7 @@ import { followMoves } from './follow.ts';
 import { lineageOf } from './lineage.ts';
 import { departuresIn, logOf } from './marks.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
-import { expireRelinked } from './relinked-expiry.ts';
+import { expireUnedited } from './unedited-expiry.ts';
 
 export interface LateDeletionsInit {
   readonly engine: Engine;
@@ -73,7 +73,7 @@ async function reconcile(ports: MovePorts, name: KeyName): Promise<boolean> {
   }
   const followed = isFollowedIn(ports, name.bucket) ? await followMoves(ports, name, first) : undefined;
   if (followed?.state === 'waiting') return false;
-  const relinked = followed && (await expireRelinked(ports, name, followed.read));
-  if (relinked !== undefined) return relinked === 'expired';
+  const unedited = followed && (await expireUnedited(ports, name, followed.read));
+  if (unedited !== undefined) return unedited === 'expired';
   return (followed?.read ?? first).expiries === undefined || mergeExpired(ports, name);
 }

@@ -780,4 +780,34 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     1,
     '4 cleo create office/N4.json; 10 ben separate; 11 cleo add-column t4; 14 ada open-file t4; 16 ada crash; 18 ben edit t4; 19 ada heal; 22 ben delete t4; 23 ada separate ada; 27 cleo undelete t4; 40 ada save-file 14',
   ],
+  [
+    'a deletion beats two moves of its folder after the history has expired',
+    1,
+    '1 ada create office/N1.md; 5 ben separate; 6 ben move-bucket office/ attic/; 7 ada delete t1; 8 ben move-bucket attic/ shop/; 9 ben month-apart',
+  ],
+  [
+    'an edit between two moves of its folder outlives a deletion after the history has expired',
+    1,
+    '1 ada create office/N1.md; 5 ben separate; 6 ben move-bucket office/ attic/; 7 ada delete t1; 8 ben edit t1; 9 ben move-bucket attic/ shop/; 10 ben month-apart',
+  ],
+  [
+    'the undelete of a predecessor does not renew an expired note',
+    1,
+    '4 ada create shop/N4.md; 6 ada replace t4; 7 ben separate; 8 ben undelete t4; 9 ada expire shop',
+  ],
+  [
+    'an expiry spares a note that returns to the key with its folder',
+    1,
+    '4 ada create shop/a/N4.md; 5 ada move-folder shop/a/ yard/b/; 6 ada reuse-title shop/a/N4.md; 7 ben separate; 8 ben delete t6; 9 ben move-folder yard/b/ shop/a/; 10 ada expire shop',
+  ],
+  [
+    'an ambiguous title is refused as a link',
+    1,
+    '1 ada create shop/N1.json; 2 ada create shop/N2.json; 5 ada import-as-new t1; 6 ada patch-by-label t2 t1',
+  ],
+  [
+    'bursts of saves made apart merge across a move',
+    1,
+    '4 ada create shop/N4.md; 5 ben separate; 6 ada edit t4 30; 7 ada move t4 shop/N7.md; 8 ada edit t4 12; 9 ben edit t4 30',
+  ],
 ];
