@@ -55,11 +55,9 @@ export class Day {
   /** A day without a time counts as midnight, and a time without a zone is in the zone of the other one. */
   msSince(start: Day): number {
     const shift = this.zone === '' || start.zone === '' ? 0 : offsetMs(this.zone) - offsetMs(start.zone);
-    return this.#ms - start.#ms - shift;
-  }
-
-  get #ms(): number {
-    return this.serial * DAY_MS + timeMs(this.time);
+    // Adding a time to the milliseconds since 1970 would lose its nanoseconds.
+    const nanoseconds = Math.round((timeMs(this.time) - timeMs(start.time)) * 1e6);
+    return (this.serial - start.serial) * DAY_MS - shift + nanoseconds / 1e6;
   }
 
   /** A fraction of a day moves the time, to the nearest second. A day without a time stays whole. */

@@ -95,6 +95,7 @@ test('a time with a zone has the day and hour that it states, and is an instant 
     'DAY(Due) & " " & HOUR(Due) & ":" & MINUTE(Due)': '5 23:30',
     'AND(at = "2026-01-05T11:00Z", at = "2026-01-05 12:00:00+01", at = "2026-01-05T16:30+0530")': true,
     'AND(Due > "2026-01-06T04:00Z", at < "2026-01-05T11:00:00.5Z")': true,
+    'AND(at < "2026-01-05T11:00:00.000000001Z", at <> "2026-01-05T11:00:00.0000001Z")': true,
     '(Due - at) * 24': 17.5,
     'Due + 1': '2026-01-06T23:30:00-05:00',
     'at + 0.75': '2026-01-06T05:00Z',
