@@ -554,7 +554,7 @@ A passphrase is read from the terminal, or from RINGLEAF_BACKUP_PASSPHRASE.`,
   defineCommand('export', {
     words: '[BUCKET]',
     does: 'write a backup, plain files or a table',
-    options: ['bucket', 'format', 'view', 'titles', 'file', 'dir', 'reachable', 'from'],
+    options: ['bucket', 'format', 'view', 'titles', 'base', 'file', 'dir', 'reachable', 'from'],
     more: `A backup is JSON Lines. With --file it is written whole or not at all:
   ringleaf export tools --format xlsx --file tools.xlsx
 Plain files open in other programs, such as Obsidian. They have no comments.
@@ -583,6 +583,7 @@ With --from, no member and no key is needed, as where a passphrase is forgotten 
       'separator',
       'total-row',
       'quoted-rows',
+      'on-conflict',
       'titles',
       'as-new',
       'defaults',

@@ -21,6 +21,8 @@ export const OPTIONS = {
   separator: { value: 'CHAR', help: 'the character between the cells, or tab' },
   'total-row': { value: 'HOW', help: 'skip or keep a last row that looks like a total' },
   'quoted-rows': { value: 'HOW', help: 'split or keep rows that are quoted as a whole' },
+  'on-conflict': { value: 'HOW', help: 'keep or overwrite values that changed in both the file and the table' },
+  base: { help: 'add a column from which an import knows the edited cells' },
   titles: { help: 'name rows by their titles, as the window does' },
   'as-new': { help: 'add every row as a new record, and replace nothing' },
   labels: { help: 'read fields as column labels, values as typed text, and links as titles' },

@@ -22,6 +22,27 @@ export type TotalRowChoice = 'skip' | 'keep';
 /** Whether a row that is quoted as a whole is split into its cells or imported as one cell. */
 export type QuotedRowsChoice = 'split' | 'keep';
 
+/** Whether a conflicting cell leaves the record's value in place or overwrites it. */
+export type ConflictChoice = 'keep' | 'overwrite';
+
+/** A cell of the file, by its row number and its column's heading. */
+export interface SheetCell {
+  readonly row: number;
+  readonly column: string;
+}
+
+/** A cell that was edited in the file, while the record's field has changed too. */
+export interface CellConflict extends SheetCell {
+  readonly key: string;
+  readonly title: string;
+  /** The record's value as text, which may be shortened. */
+  readonly before: string;
+  /** The file's value. */
+  readonly after: string;
+  /** The row has no base, so it is unknown which side has changed. */
+  readonly hasNoBase?: true;
+}
+
 /** A record in which an import overwrites values. */
 export interface ReplacedRow {
   readonly row: number;
@@ -48,6 +69,8 @@ export interface SheetWarning extends RowMessage<
   | 'NOT_A_NUMBER'
   | 'COUNT_KEPT'
   | 'EDIT_KEPT'
+  | 'CELL_CONFLICT'
+  | 'NO_BASE'
   | 'READ_AS_NUMBER'
   | 'READ_AS_CHOICE'
   | 'LEFT_AS_TEXT'
@@ -86,6 +109,10 @@ export interface SheetReport extends SheetSource, ExpiryWarnings {
   readonly replaced?: readonly ReplacedRow[];
   /** The number of records that kept values which are newer than those in the file. Absent if 0. */
   readonly later?: number;
+  /** The number of conflicting cells, however they were decided. Absent if 0. */
+  readonly conflicted?: number;
+  /** The first 500 of these cells. Absent if there are none. */
+  readonly conflicts?: readonly CellConflict[];
   readonly columns: readonly SheetColumn[];
   /** The columns that the import declared, or that a dry run would declare. Absent if there are none. */
   readonly declared?: readonly ColumnSpec[];

@@ -1,6 +1,6 @@
 /** Spreadsheet imports whose file a window uploads in pieces. */
 import type { Job } from './jobs.ts';
-import type { QuotedRowsChoice, SheetColumnChoice, TotalRowChoice } from './sheet-report.ts';
+import type { ConflictChoice, QuotedRowsChoice, SheetCell, SheetColumnChoice, TotalRowChoice } from './sheet-report.ts';
 
 export interface SheetCalls {
   /**
@@ -8,6 +8,7 @@ export interface SheetCalls {
    * - `name`: the file's name.
    * - `key`: the column that names the records.
    * - `overwrites`: also overwrite values that changed after the file was saved.
+   * - `onConflict`: decides the cells that changed in the file and in the table. `exceptCells` get the other choice.
    * - `respelled`: match a row named `7` to the record `007`.
    * - `headings`: whether the table has a heading row.
    * - `sheet`: the workbook's sheet to read.
@@ -24,6 +25,8 @@ export interface SheetCalls {
     readonly key?: string;
     readonly columns?: readonly SheetColumnChoice[];
     readonly overwrites?: boolean;
+    readonly onConflict?: ConflictChoice;
+    readonly exceptCells?: readonly SheetCell[];
     readonly respelled?: boolean;
     readonly headings?: boolean;
     readonly sheet?: string;

@@ -44,6 +44,7 @@ const REFUSALS = {
   comments: 'commentsNeedUpdate',
   counts: 'countsNeedUpdate',
   expiry: 'expiryNeedsUpdate',
+  exportBases: 'basesNeedUpdate',
   people: 'peopleNeedUpdate',
   reminderRules: 'reminderRulesNeedUpdate',
   titles: 'titlesNeedUpdate',

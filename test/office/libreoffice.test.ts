@@ -10,7 +10,7 @@ import { exportTable, writeTable } from '../../main/exchange/sheets/index.ts';
 import { removeDir, temporaryDir } from '../cluster/harness/member-harness.ts';
 import { PATIENCE_MS, TIMEOUT } from '../patience.ts';
 import { provideLibreOffice } from '../provide/libreoffice.ts';
-import { changesBy, officeBucket } from '../unit/main/exchange/sheets/office-records.ts';
+import { changesAfterEdits, changesBy, officeBucket } from '../unit/main/exchange/sheets/office-records.ts';
 
 /** LibreOffice CSV filter options: comma, double quote, UTF-8, start at line 1, English, and the dialog's defaults. */
 const CSV = '44,34,76,1,,1033,false,false';
@@ -21,7 +21,7 @@ let program = '';
 before(async () => {
   program = provideLibreOffice();
   dir = await temporaryDir();
-  const { rows } = await exportTable(officeBucket().engine, 'b');
+  const { rows } = await exportTable(officeBucket().engine, 'b', { base: true });
   await writeFile(join(dir, 'text.csv'), writeTable(rows, 'csv'));
   await writeFile(join(dir, 'workbook.xlsx'), writeTable(rows, 'xlsx'));
 }, TIMEOUT);
@@ -56,6 +56,7 @@ for (const name of ['text.csv', 'workbook.xlsx']) {
       const { RINGLEAF_OFFICE_FILES: kept } = process.env;
       if (kept !== undefined) await writeFile(join(kept, `libreoffice-${name.replace(/\W/g, '-')}.${format}`), file);
       assert.deepEqual(await changesBy(file), []);
+      assert.deepEqual(await changesAfterEdits(file), []);
     });
   }
 }

@@ -33,8 +33,9 @@ const KEY_NAME = 'key';
 
 export async function exportAll(call: Invocation): Promise<ExitCode> {
   const format = call.option('format');
-  if (call.has('view') && ((format !== 'csv' && format !== 'xlsx') || call.has('from')))
-    throw new CliError(1, '--view goes with --format csv or xlsx; nothing was done');
+  for (const option of ['view', 'base'] as const)
+    if (call.has(option) && ((format !== 'csv' && format !== 'xlsx') || call.has('from')))
+      throw new CliError(1, `--${option} goes with --format csv or xlsx; nothing was done`);
   if (call.option('from') !== undefined)
     return (await import('./stored-export.ts')).exportStored(call, call.option('from') ?? '');
   const bucket = call.either(call.words[0], call.option('bucket'));
@@ -80,7 +81,8 @@ function exportRequest(call: Invocation, bucket: string | undefined, format: str
   if (bucket === undefined) throw new CliError(1, `a table is of one bucket: export BUCKET --format ${format}`);
   if (call.has('reachable'))
     throw new CliError(1, '--reachable is for backups and plain files: a table has the records that a majority knows');
-  return { path: at('buckets', bucket, 'export'), query: { format, view: call.option('view'), ...titles } };
+  const base = call.has('base') && { base: true };
+  return { path: at('buckets', bucket, 'export'), query: { format, view: call.option('view'), ...titles, ...base } };
 }
 
 /** Warns if the export is probably not what the user intended. */
@@ -185,7 +187,7 @@ async function importBackup(call: Invocation, body: Readable): Promise<ExitCode>
     body.destroy();
     throw error;
   }
-  for (const option of ['separator', 'total-row', 'quoted-rows', 'titles'] as const)
+  for (const option of ['separator', 'total-row', 'quoted-rows', 'on-conflict', 'titles'] as const)
     if (call.has(option)) call.warn(`--${option} is for spreadsheets, and this is a backup`);
   if (call.has('respelled')) call.warn('--respelled is for spreadsheets: a backup has the names as they are');
   if ((call.option('sheet') ?? call.option('header-row')) !== undefined)
@@ -246,6 +248,7 @@ async function importSheet(call: Invocation, body: Readable, bucket: string): Pr
     separator: call.option('separator'),
     totalRow: call.option('total-row'),
     quotedRows: call.option('quoted-rows'),
+    onConflict: call.option('on-conflict'),
     ...(call.has('titles') && { titles: true }),
     ...(call.has('as-new') && { asNew: true }),
     ...(call.has('defaults') && { defaults: true }),

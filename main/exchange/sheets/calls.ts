@@ -7,6 +7,7 @@ import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.t
 import { bucket, contentType, flag, hexId, list, optional, parsed, text } from '../../base/formats/schemas.ts';
 import { decodeValue } from '../../base/formats/values.ts';
 import type { JobRunner, Jobs } from '../../base/runtime/jobs.ts';
+import { CONFLICT_OPTIONS } from './changes/conflict-options.ts';
 import { LAYOUT_OPTIONS } from './layout-options.ts';
 import { openImport, SHEET_BYTES_MAX, upload, type SheetState } from './sheet-job.ts';
 
@@ -45,6 +46,7 @@ export const SHEET_CALLS = defineCalls<SheetsHost>()({
       headings: flag,
       asNew: flag,
       ...LAYOUT_OPTIONS,
+      ...CONFLICT_OPTIONS,
       sheet: optional(cellText),
       headerRow: optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
       columns: optional(list(columnChoice, COLUMNS_MAX)),

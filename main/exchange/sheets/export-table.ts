@@ -26,6 +26,7 @@ import { TableSources, type MayRead, type RecordReader } from '../../data/querie
 import { isJsonFile } from '../../data/queries/row-reader.ts';
 import { viewKeys } from '../../data/queries/view-keys.ts';
 import type { KeyName } from '../../contract/index.ts';
+import { BASE_HEADING, ExportBases } from './changes/export-base.ts';
 import { ExportColumns } from './columns/export-columns.ts';
 import { headingsOf } from '../../shared/meaning/columns.ts';
 import { KeyCells } from './key-cells.ts';
@@ -75,6 +76,8 @@ export interface TableExport extends Partial<Caller> {
   readonly only?: readonly string[];
   /** Names rows and linked rows by their current titles instead of their keys. */
   readonly titles?: boolean | undefined;
+  /** Adds a last column from which an import knows the edited cells. */
+  readonly base?: boolean | undefined;
   /** Falls back to the local copy if other devices are offline. */
   readonly isHereEnough?: boolean;
   /** Called after each record. Returning `false` stops the export. */
@@ -85,7 +88,7 @@ export interface TableExport extends Partial<Caller> {
 export async function exportTable(
   engine: Engine,
   bucket: string,
-  { only, view, me = null, mayRead, titles, isHereEnough = false, onRecord }: TableExport = {},
+  { only, view, me = null, mayRead, titles, base, isHereEnough = false, onRecord }: TableExport = {},
 ): Promise<ExportedTable> {
   const away = new OfflineDevices();
   const records = new PackedRows();
@@ -137,10 +140,8 @@ export async function exportTable(
   const declared = new ExportColumns(specs, sources, chosen, titles === true);
   const keyCells = new KeyCells(declared.shown, titles === true);
   const ports = { ...movePortsOf(engine), keys: reach };
-  const idOf = async (key: string, name: KeyName, [version]: ReadOutcome['siblings']): Promise<Cell> => {
-    const origin = keyCells.needsIds && version !== undefined ? await originOf(ports, name, version) : undefined;
-    return origin === undefined ? null : idCell({ origin, key });
-  };
+  const bases = base === true ? new ExportBases(engine.teamId) : undefined;
+  const ownColumns = Number(keyCells.needsIds) + Number(bases !== undefined);
   const keys = view === undefined ? only : await viewKeys(engine, bucket, criteria, reader, { me, mayRead });
   for await (const { key, name, found } of everyNote(
     engine,
@@ -150,7 +151,8 @@ export async function exportTable(
     mayRead,
   )) {
     const siblings = await versionsIn(name, found);
-    if (siblings.length === 0) continue;
+    const [version] = siblings;
+    if (version === undefined) continue;
     const record = newestRecord(siblings);
     if (record === undefined) {
       leftOut.add(key);
@@ -162,19 +164,26 @@ export async function exportTable(
     for (const name of fields.keys())
       if (!declared.fields.has(name) && chosen?.includes(name) !== false) columns.add(name);
     count += 1;
-    checkSize(count, declared.shown.length + columns.size + Number(keyCells.needsIds), bytes);
+    checkSize(count, declared.shown.length + columns.size + ownColumns, bytes);
     keyCells.add(key, json);
-    records.add([
-      await idOf(key, name, siblings),
-      key,
+    const origin = ownColumns > 0 ? await originOf(ports, name, version) : undefined;
+    const cells = [
       ...(await declared.cells(key, json, fields)),
       ...Array.from(columns, (name) => fields.get(name) ?? null),
+    ];
+    const names = [...declared.shown.map(({ field }) => field), ...columns];
+    records.add([
+      keyCells.needsIds && origin !== undefined ? idCell({ origin, key }) : null,
+      bases?.write({ bucket, key, origin }, json, new Map(names.map((field, at) => [field, cells[at] ?? null]))) ??
+        null,
+      key,
+      ...cells,
     ]);
     if (onRecord?.() === false) break;
   }
   return {
     rows: {
-      ...withHeading(headingsOf(KEY_COLUMN, declared.shown, [...columns]), records, keyCells),
+      ...withHeading(headingsOf(KEY_COLUMN, declared.shown, [...columns]), records, keyCells, bases !== undefined),
       formats: [undefined, ...(await declared.formats())],
     },
     leftOut: leftOut.size,
@@ -233,14 +242,16 @@ async function* everyNote(
     if (mayRead?.(name.bucket) !== false) yield { key: listedAs.key, name, found };
 }
 
-/** Prepends the heading row, pads each row with the columns that later records added, and puts its id last. */
-function withHeading(heading: readonly string[], records: PackedRows, keyCells: KeyCells): Rows {
+/** Prepends the heading row, pads each row with the columns that later records added, and puts its id and base last. */
+function withHeading(heading: readonly string[], records: PackedRows, keyCells: KeyCells, hasBases: boolean): Rows {
+  const own = (id: Cell, base: Cell): Cell[] => [...(keyCells.needsIds ? [id] : []), ...(hasBases ? [base] : [])];
   return {
+    hasBases,
     *[Symbol.iterator]() {
-      yield keyCells.needsIds ? [...heading, idHeading(KEY_COLUMN)] : heading;
-      for (const [id = null, ...cells] of records) {
+      yield [...heading, ...own(idHeading(KEY_COLUMN), BASE_HEADING)];
+      for (const [id = null, base = null, ...cells] of records) {
         const row = heading.map((_, at) => (at === 0 ? keyCells.textOf(cellToText(cells[0])) : (cells[at] ?? null)));
-        yield keyCells.needsIds ? [...row, id] : row;
+        yield [...row, ...own(id, base)];
       }
     },
   };
@@ -255,30 +266,38 @@ export async function withoutKeys(rows: Rows): Promise<Rows> {
   const duplicate = await keyDuplicateColumn(rows);
   if (duplicate === undefined) return withNameHeading(rows);
   const others = <T>(columns: readonly T[]): T[] => columns.filter((_, at) => at !== 0 && at !== duplicate);
+  const idAt = idPosition(rows);
   return {
+    hasBases: rows.hasBases,
     formats: [undefined, ...others(rows.formats ?? [])],
     *[Symbol.iterator]() {
       for (const cells of rows) {
         const row = [cells[duplicate] ?? null, ...others(cells)];
-        yield row.at(-1) === idHeading(KEY_COLUMN) ? row.with(-1, idHeading(cellToText(row[0]))) : row;
+        yield row.at(idAt) === idHeading(KEY_COLUMN) ? row.with(idAt, idHeading(cellToText(row[0]))) : row;
       }
     },
   };
 }
 
+/** Where the ids are if the rows have them, counted from the end. */
+function idPosition({ hasBases }: Rows): number {
+  return hasBases === true ? -2 : -1;
+}
+
 /** Heads the keys as the grid does, if the rows have ids. The heading gets a number if a field has it too. */
 function withNameHeading(rows: Rows): Rows {
   const [heading = []] = rows;
-  if (heading.at(-1) !== idHeading(KEY_COLUMN)) return rows;
+  if (heading.at(idPosition(rows)) !== idHeading(KEY_COLUMN)) return rows;
   const taken = new Set(heading.map((cell) => keyFromText(cellToText(cell)).toLowerCase()));
   let name = NAME_HEADING;
   for (let count = 2; taken.has(name.toLowerCase()); count += 1) name = numbered(NAME_HEADING, count);
   return {
+    hasBases: rows.hasBases,
     formats: rows.formats ?? [],
     *[Symbol.iterator]() {
       let isHeading = true;
       for (const cells of rows) {
-        yield isHeading ? cells.with(0, name).with(-1, idHeadingOfKeys(name)) : cells;
+        yield isHeading ? cells.with(0, name).with(idPosition(rows), idHeadingOfKeys(name)) : cells;
         isHeading = false;
       }
     },

@@ -8,7 +8,7 @@ import { ApiError, errorWithPhrase } from '../../contract/api-error.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
 import type { ColumnSpec, KeyName, SheetReport } from '../../contract/index.ts';
 import type { Phrase } from '../../contract/phrase.ts';
-import type { ReplacedRow, SheetWarning } from '../../contract/sheet-report.ts';
+import type { CellConflict, ReplacedRow, SheetWarning } from '../../contract/sheet-report.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
 import { encodeValue } from '../../base/formats/values.ts';
 import type { ReadOutcome } from '../../../p2p/index.ts';
@@ -22,8 +22,12 @@ import { adoptLostIds } from '../import-bases/returned-rows.ts';
 import { Registry } from '../../data/ids/registry.ts';
 import { type MovePorts, movePortsOf } from '../../data/moves/ports.ts';
 import { ImportedRow } from './imported-row.ts';
-import { earlierValues, matchesDeleted } from './later-changes.ts';
-import { locate, movedTo } from '../../data/moves/identity.ts';
+import { ALL_WRITTEN, compareRow } from './changes/compare-row.ts';
+import { CONFLICTS_MAX } from './changes/conflict-options.ts';
+import { type ConflictOptions, decideConflicts } from './changes/decide-conflicts.ts';
+import { matchesDeleted } from './changes/earlier-values.ts';
+import type { FileBases, RowBase } from './changes/export-base.ts';
+import { locate, movedTo, originOf } from '../../data/moves/identity.ts';
 import type { Rename, Renamed } from './row-renames.ts';
 import { keyOfCode } from './key-codes.ts';
 import { readNamed } from './padded-names.ts';
@@ -39,15 +43,7 @@ import { columnOfField, type MatchOptions, withMatches } from './row-matches.ts'
 import { LinkCells } from './columns/link-cells.ts';
 import { withCounts } from '../../data/moves/reads.ts';
 import { cellToText, type Cell } from '../../shared/fields/cell.ts';
-import {
-  withFieldNamesOf,
-  changedRecord,
-  cellWarnings,
-  differingColumns,
-  withDayOrderOf,
-  newRecord,
-  storedCell,
-} from './record-row.ts';
+import { withFieldNamesOf, changedRecord, cellWarnings, withDayOrderOf, newRecord, storedCell } from './record-row.ts';
 import type { KeyedRow, KeyedTable } from './row-keys.ts';
 import { firstRows, type RowFailure, type SheetTally } from './tally.ts';
 import type { ColumnDeclarations } from './columns/import-columns.ts';
@@ -70,9 +66,10 @@ interface Imported {
   readonly replaced?: ReplacedRow;
   /** The record has fields that changed after the file was saved. They keep their values. */
   readonly isLater: boolean;
+  readonly conflicts?: readonly CellConflict[];
 }
 
-interface ImportOptions extends MatchOptions {
+interface ImportOptions extends MatchOptions, ConflictOptions {
   readonly dryRun: boolean;
   readonly rows?: RowCache | undefined;
   /** The report is for the window. */
@@ -93,6 +90,8 @@ interface ImportOptions extends MatchOptions {
   readonly defaults: FieldValues;
   readonly declarations: ColumnDeclarations;
   readonly bases: ImportBases;
+  /** The bases that the file carries. */
+  readonly exported: FileBases | undefined;
   /** The bucket that the user chose. Its records may have moved to `bucket`. */
   readonly namedBucket: string;
   /** Absent unless the import is a job. */
@@ -112,7 +111,14 @@ export async function importTable(
 ): Promise<Omit<SheetReport, 'headerRow'>> {
   const { bucket, dryRun, isHereEnough = false, signal, declarations, steps, onColumns, onTally } = options;
   const counts = { done: 0, written: 0, changed: 0, overwritten: 0, unchanged: 0, later: 0, failed: 0, warned: 0 };
-  let tally: SheetTally = steps?.resumed ?? { ...counts, replaced: [], failures: [], warnings: [] };
+  let tally: SheetTally = steps?.resumed ?? {
+    ...counts,
+    conflicted: 0,
+    conflicts: [],
+    replaced: [],
+    failures: [],
+    warnings: [],
+  };
   const warnings: SheetWarning[] = [];
   const onWarning = (row: number, code: SheetWarning['code'], phrase: Phrase): void =>
     void warnings.push({ row, code, message: phrase.text, phrase });
@@ -189,6 +195,7 @@ export async function importTable(
     context,
   );
   warnOfReplaced(table, tally, context);
+  warnOfNoBase(tally, context);
   return { dryRun, ...reportOf(table, tallied(tally, [], warnings)), ...away.field };
 }
 
@@ -235,6 +242,11 @@ function warnOfReplaced(
     onWarning(first.row, 'ROWS_REPLACED', t.phrase('rowsReplaced', { count, title: first.title }));
 }
 
+function warnOfNoBase({ conflicts }: SheetTally, { onConflict, onWarning }: RowContext): void {
+  const first = onConflict === undefined ? conflicts.find(({ hasNoBase }) => hasNoBase) : undefined;
+  if (first !== undefined) onWarning(first.row, 'NO_BASE', t.phrase('noBase', { title: first.title }));
+}
+
 /** Reads the titles of each bucket at most once. */
 function titleReader(
   engine: Engine,
@@ -260,13 +272,14 @@ function reportOf(table: KeyedTable, tally: SheetTally): Omit<SheetReport, 'head
     kind,
     ...(isEitherDate === true && { isEitherDate }),
   }));
-  const { done: _, overwritten: ___, replaced, later, failures, ...totals } = tally;
+  const { done: _, overwritten: ___, replaced, later, conflicted, conflicts, failures, ...totals } = tally;
   return {
     rows: table.rows.length,
     ...totals,
     added: tally.written - tally.changed,
     ...(replaced.length > 0 && { replaced }),
     ...(later > 0 && { later }),
+    ...(conflicted > 0 && { conflicted, conflicts }),
     columns,
     failures: failures.map(({ key: __, ...failure }) => failure),
   };
@@ -285,6 +298,7 @@ function tallied(
   const imported = results.filter((result) => 'is' in result);
   const failures = results.filter((result) => 'row' in result);
   const replaced = imported.flatMap((result) => result.replaced ?? []);
+  const conflicts = imported.flatMap((result) => result.conflicts ?? []);
   return {
     done: tally.done + results.length,
     written: tally.written + imported.filter(({ is }) => is !== 'unchanged').length,
@@ -293,6 +307,8 @@ function tallied(
     replaced: firstRows([...tally.replaced, ...replaced]),
     unchanged: tally.unchanged + imported.filter(({ is }) => is === 'unchanged').length,
     later: tally.later + imported.filter(({ isLater }) => isLater).length,
+    conflicted: tally.conflicted + conflicts.length,
+    conflicts: firstRows([...tally.conflicts, ...conflicts], CONFLICTS_MAX),
     failed: tally.failed + failures.length,
     failures: firstRows([...tally.failures, ...failures]),
     warned: tally.warned + warnings.length,
@@ -455,14 +471,20 @@ async function importRow(
     await bases.setWritten(name, begun, (base) => imported.hashesAfter(base));
     return resumedRow(reach, table, row, begun, options);
   }
-  const skip = (): Promise<Imported> => {
-    if (keepsLater === undefined) onWarning(row.number, 'EDIT_KEPT', t.phrase('rowKept'));
+  const skip = (reason: 'rowKept' | 'rowDeleted' = 'rowKept'): Promise<Imported> => {
+    if (keepsLater === undefined) onWarning(row.number, 'EDIT_KEPT', t.phrase(reason));
     return Promise.resolve({ is: 'unchanged', isLater: true });
   };
   const apply = async (target: Target): Promise<Imported> => {
-    const { token, ...result } = await applyRow(reach, table, { row, at, imported, ...target }, options);
+    const exported = await findExportBase(table, row, target, options);
+    if (exported === 'gone') return skip('rowDeleted');
+    const step = { row, at, imported, exported, ...target };
+    const { token, undecided, ...result } = await applyRow(reach, table, step, options);
     const past = token ?? target.read.siblings.find(isLive)?.past;
-    if (past !== undefined) await bases.set(name, { ...target.name, past }, (base) => imported.hashesAfter(base));
+    if (past !== undefined)
+      await bases.set(name, { ...target.name, past }, (base) =>
+        imported.hashesAfter(base, exported?.exportId, undecided),
+      );
     return result;
   };
   const read = async (): Promise<PreparedWrite<Imported>> => {
@@ -481,6 +503,22 @@ async function importRow(
   };
   if (options.dryRun) return (await read()).write();
   return withHeldTargets(options.engine.keyOrder, [{ bucket: options.bucket, key }], read);
+}
+
+/** Returns the base of the target's record, or `gone` if the row is unedited and its own record is not at the key. */
+async function findExportBase(
+  table: KeyedTable,
+  row: KeyedRow,
+  { name, read }: Target,
+  { exported, ports, namedBucket }: RowContext,
+): Promise<RowBase | 'gone' | undefined> {
+  if (exported === undefined) return undefined;
+  const version = read.siblings.find(isLive);
+  const own = version && exported.ofRecord({ ...name, origin: await originOf(ports, name, version) });
+  if (own !== undefined) return own;
+  const former = exported.ofKey({ bucket: namedBucket, key: row.id?.key ?? name.key });
+  const isUnedited = (column: Column): boolean => former?.isUnedited(column, row.cells[column.index]) === true;
+  return former !== undefined && table.columns.every(isUnedited) ? 'gone' : undefined;
 }
 
 /** @throws ApiError if the row's key cell is the code of a record that has moved to another bucket. */
@@ -602,33 +640,41 @@ async function completeLinks(reach: BulkAccess, { row, at }: Step, options: RowC
   await withHeldTargets(options.engine.keyOrder, [name], () => Promise.resolve({ targets: [name], write }));
 }
 
-/** Also returns the token of the write, if there was one. */
+/** Also returns the token of the write, if there was one, and the conflicts that nobody has decided. */
 async function applyRow(
   reach: BulkAccess,
   table: KeyedTable,
-  step: Step & Target & { readonly imported: ImportedRow },
+  step: Step & Target & { readonly imported: ImportedRow; readonly exported: RowBase | undefined },
   options: RowContext,
-): Promise<Imported & { readonly token?: string }> {
+): Promise<Imported & { readonly token?: string; readonly undecided?: readonly Column[] }> {
   const { bucket, dryRun, keepsLater, links, declarations, bases, steps, onWarning } = options;
-  const { row, name, read } = step;
+  const { row, name, read, exported } = step;
   const { key } = name;
   const { context, siblings } = read;
   const before = storedText(options.withPhrases === true ? shownTitle(key) : key, siblings);
-  const cells = await links.resolve(row, before);
+  const linked = exported === undefined ? row : { ...row, cells: exported.withLinkIds(table.columns, row.cells) };
+  const cells = await links.resolve(linked, before);
   const columns = before === undefined ? table.columns : columnsFor(row, key, table);
   const isDeleted = before === undefined && context !== '';
   if (isDeleted && keepsLater === true && (await matchesDeleted(reach, name, columns, cells)))
     return { is: 'unchanged', isLater: true };
-  const outdated = await outdatedColumns(step, { before, columns, cells }, options);
-  const own = columns.filter((column) => !outdated.includes(column));
+  const version = siblings.find(isLive);
+  const isExport = table.isExport === true || options.rowIds !== undefined || options.exported !== undefined;
+  const { outdated, conflicts } =
+    before === undefined || version === undefined
+      ? ALL_WRITTEN
+      : await compareRow({ ...step, version, before, columns, cells, isExport }, options);
+  const hasBase = exported !== undefined;
+  const { kept, ...decided } = await decideConflicts(conflicts, { row, key, before: before ?? '', hasBase }, options);
+  const own = columns.filter((column) => !outdated.includes(column) && !kept.includes(column));
   const isLater = outdated.length > 0;
-  keptCounts(before, outdated, cells).forEach((phrase) => onWarning(row.number, 'COUNT_KEPT', phrase));
+  if (!hasBase) keptCounts(before, outdated, cells).forEach((phrase) => onWarning(row.number, 'COUNT_KEPT', phrase));
   if (isLater && keepsLater === undefined)
     onWarning(row.number, 'EDIT_KEPT', t.phrase('editKept', { columns: outdated.map((one) => one.name).join(', ') }));
   const after =
     before === undefined ? withFields(newRecord(columns, cells), options.defaults) : changedRecord(before, own, cells);
   if (after === undefined) throw new ApiError('BAD_REQUEST', t.phrase('notARecord', { key }));
-  if (after === before) return { is: 'unchanged', isLater };
+  if (after === before) return { is: 'unchanged', isLater, ...decided };
   steps?.refuseOthers(name, siblings);
   if (row.isNumbered === true && before !== undefined)
     throw new ApiError(
@@ -636,7 +682,7 @@ async function applyRow(
       t.phrase(options.withPhrases === true ? 'ambiguousName' : 'ambiguousNameOption', { key }),
     );
   for (const { code, phrase } of cellWarnings(before, after, own, cells)) onWarning(row.number, code, phrase);
-  const result = { ...(await outcomeOf(row, key, { before, columns: own, cells }, options)), isLater };
+  const result = { ...(await outcomeOf(row, key, { before, columns: own, cells }, options)), isLater, ...decided };
   if (dryRun) return result;
   await Promise.all([declarations.beforeWrite(cells), bases.areKeptIn(bucket)]);
   return { ...result, token: await writeRow(reach, step, after, options) };
@@ -663,17 +709,4 @@ async function writeRow(
     reach.put({ ...put, ...(context !== '' && { context }) }));
   if (siblings.length === 0) await adoptLostIds(ids, name);
   return written.context;
-}
-
-/** The columns in which the record has changed since the file got its cell. */
-async function outdatedColumns(
-  { name, base, imported }: Target & { readonly imported: ImportedRow },
-  { before, columns, cells }: { before: string | undefined; columns: readonly Column[]; cells: readonly Cell[] },
-  { keepsLater, bases, ports }: RowContext,
-): Promise<readonly Column[]> {
-  if (before === undefined || keepsLater === false) return [];
-  const known = base ? imported.outdated(base, before, differingColumns(before, columns, cells) ?? []) : [];
-  // Only the history shows that an export, or a row without a base, is older than an edit.
-  if (keepsLater !== true || (base !== undefined && !bases.isExport)) return known;
-  return [...new Set([...known, ...(await earlierValues(ports, name, before, columns, cells))])];
 }

@@ -1,6 +1,7 @@
 /**
- * Compares a row with its base (`imports/bases.ts`). The base has a hash of each cell's text, followed by a hash of the
- * imported value if that differs. A cell is unchanged if either matches, so saving a file in another format is no edit.
+ * Compares a row with its base (`import-bases/bases.ts`). The base has a hash of each cell's text, followed by a hash of
+ * the imported value if that differs. A cell is unchanged if either matches, so saving a file in another format is no
+ * edit.
  */
 import type { ReadSibling } from '../../../p2p/index.ts';
 import { type Cell, cellToText } from '../../shared/fields/cell.ts';
@@ -8,6 +9,9 @@ import type { Hashes } from '../import-bases/bases.ts';
 import { decodeFields, encodeFields, fieldHash } from '../import-bases/field-hashes.ts';
 import { differingColumns, importedText, storedCell } from './record-row.ts';
 import type { Column } from './table.ts';
+
+/** Stands for a field in a base, whose value is the id of the imported export. No column has an empty name. */
+const EXPORT_FIELD = fieldHash('');
 
 export class ImportedRow {
   readonly #columns: readonly Column[];
@@ -41,17 +45,32 @@ export class ImportedRow {
     const fields = decodeFields(base.fields);
     return columns.filter((column) => {
       const hashes = fields.get(idOf(column)) ?? '';
-      return this.#isUnchanged(column, hashes) && !hashes.endsWith(fieldHash(cellToText(storedCell(text, column))));
+      return this.#isUnchanged(column, hashes) && !hashes.endsWith(storedHash(text, column));
     });
   }
 
-  /** The hashes that follow `base` once the row is imported. Columns that the file lacks keep theirs. */
-  hashesAfter(base: Hashes): Hashes {
+  /** Whether the record `text` still has the value that was last imported into the column. */
+  isStored(base: Hashes, text: string, column: Column): boolean {
+    return decodeFields(base.fields).get(idOf(column))?.endsWith(storedHash(text, column)) === true;
+  }
+
+  isFromExport(base: Hashes, exportId: string): boolean {
+    return decodeFields(base.fields).get(EXPORT_FIELD) === exportId;
+  }
+
+  /**
+   * The hashes that follow `base` once the row is imported. Columns that the file lacks keep theirs.
+   * @param undecided Conflicts that nobody has decided. They get no hashes, so that the next import reports them again.
+   */
+  hashesAfter(base: Hashes, exportId?: string, undecided: readonly Column[] = []): Hashes {
     const fields = new Map(decodeFields(base.fields));
     for (const column of this.#columns) {
       const cell = this.#cells[column.index];
       fields.set(idOf(column), [...new Set([cellToText(cell), importedText(cell, column)])].map(fieldHash).join(''));
     }
+    for (const column of undecided) fields.delete(idOf(column));
+    if (exportId === undefined) fields.delete(EXPORT_FIELD);
+    else fields.set(EXPORT_FIELD, exportId);
     return { fields: encodeFields(fields) };
   }
 
@@ -59,6 +78,10 @@ export class ImportedRow {
     const cell = this.#cells[column.index];
     return hashes.startsWith(fieldHash(cellToText(cell))) || hashes.endsWith(fieldHash(importedText(cell, column)));
   }
+}
+
+function storedHash(text: string, column: Column): string {
+  return fieldHash(cellToText(storedCell(text, column)));
 }
 
 const ids = new WeakMap<Column, string>();

@@ -10,6 +10,8 @@ import { type SteppedJob, Steps } from '../../data/undo/steps.ts';
 import { firstRows, sheetBasis, sheetTally, type SheetTally } from './tally.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { type BaseWriter, ImportBases } from '../import-bases/bases.ts';
+import { splitBases } from './changes/base-column.ts';
+import type { ConflictOptions } from './changes/decide-conflicts.ts';
 import { inChunks } from './chunks.ts';
 import { type Folder, planColumns } from './columns/column-plan.ts';
 import { ColumnDeclarations, readFolder } from './columns/import-columns.ts';
@@ -44,7 +46,7 @@ const ZIP = [0x50, 0x4b, 0x03, 0x04];
 /** The first bytes of XLS and of a workbook with a password. */
 const COMPOUND = [0xd0, 0xcf, 0x11, 0xe0];
 
-export interface SheetImport extends LayoutOptions {
+export interface SheetImport extends LayoutOptions, ConflictOptions {
   readonly bucket: string;
   readonly contentType: string;
   /** The name of a sheet of the workbook. */
@@ -99,7 +101,8 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
   const { findsRespelled, job, onTable } = request;
   const sheet = await readSheet(bytes, request);
   const layout = await readLayout(sheet, request);
-  const table = withRowIds(layout.table);
+  const { table: withoutBases, exported } = await splitBases(layout.table, engine.teamId);
+  const table = withRowIds(withoutBases);
   if (table.columns.length === 0) throw new ApiError('BAD_REQUEST', t.phrase('tableEmpty'));
   const source = sourceOf(sheet, table);
   const { named, bases, bucket, basis, keyWarnings } = await targetOf(engine, table, layout.isNamed, request);
@@ -136,6 +139,7 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     bucket,
     keyFields: folder.keyFields,
     rowIds: table.ids,
+    exported: request.asNew === true || request.keepsLater === false ? undefined : exported,
     defaults: missingDefaults(folder, plan.columns, request),
     namedBucket: request.bucket,
     bases,

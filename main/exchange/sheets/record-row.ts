@@ -70,7 +70,7 @@ function isDeclared({ isMatched, spec }: Column): boolean {
 }
 
 /** Tries the exact heading first, because a field name may have surrounding spaces. */
-function valueIn(members: ReadonlyMap<string, SourceNode>, column: Column): SourceNode | undefined {
+export function valueIn<T>(members: { get(name: string): T | undefined }, column: Column): T | undefined {
   const { heading, name, field = name, spec, isMatched } = column;
   // A declared field differs from the heading if the heading is its label, or another column's field.
   if (isMatched === true || spec?.field !== spec?.label) return members.get(field);
@@ -178,6 +178,22 @@ export function cellOf(node: SourceNode, source: string): Cell {
   const text = node.kind === 'string' ? node.text : source.slice(node.from, node.to);
   const { toCell } = kindOf(valueOfNode(node));
   return toCell === undefined ? text : toCell(text);
+}
+
+/** The exported cell for the JSON of one value. */
+export function cellOfJson(json: string | undefined): Cell {
+  const node = nodeOf(json);
+  return node === undefined ? null : cellOf(node, json ?? '');
+}
+
+/** Whether the cell is a spelling of the JSON of one value, or is empty if there is none. */
+export function isJsonShown(json: string | undefined, cell: Cell | undefined, column: Column): boolean {
+  return isEquivalent(nodeOf(json), json ?? '', cell, column);
+}
+
+function nodeOf(json: string | undefined): SourceNode | undefined {
+  const parsed = json === undefined ? undefined : parseSource(json);
+  return parsed !== undefined && 'root' in parsed ? parsed.root : undefined;
 }
 
 function isEquivalent(node: SourceNode | undefined, text: string, cell: Cell | undefined, column: Column): boolean {

@@ -1,4 +1,4 @@
-/** Lists the stored values that a row overwrites. */
+/** Describes the stored values that a row overwrites, or conflicts with. */
 import type { ReplacedRow } from '../../contract/sheet-report.ts';
 import { type Cell, cellToText } from '../../shared/fields/cell.ts';
 import { choicesCell } from './columns/declared-cells.ts';
@@ -24,19 +24,33 @@ export function replacedCells(
   { before, columns, cells, written }: Change,
   linkText: (stored: string) => Promise<string>,
 ): Promise<ReplacedRow['cells']> {
-  const replaced: { readonly column: Column; readonly text: string }[] = [];
-  for (const column of differingColumns(before, columns, cells) ?? []) {
-    const stored = cellToText(storedCell(before, column));
-    const text = column.spec?.kind === 'choices' ? (choicesCell(column.spec, stored) ?? stored) : stored;
-    if (text.trim() !== '' && replaced.push({ column, text }) === CELLS_MAX) break;
-  }
+  const replaced: Column[] = [];
+  for (const column of differingColumns(before, columns, cells) ?? [])
+    if (storedText(before, column).trim() !== '' && replaced.push(column) === CELLS_MAX) break;
   return Promise.all(
-    replaced.map(async ({ column, text }) => ({
+    replaced.map(async (column) => ({
       column: column.spec?.label ?? column.name,
-      before: shortened(column.spec?.kind === 'link' ? await linkText(text) : text),
-      after: shortened(cellToText(written[column.index])),
+      ...(await describeCell({ before, written }, column, linkText)),
     })),
   );
+}
+
+/** The record's value and the file's, as people read them. */
+export async function describeCell(
+  { before, written }: Pick<Change, 'before' | 'written'>,
+  column: Column,
+  linkText: (stored: string) => Promise<string>,
+): Promise<{ readonly before: string; readonly after: string }> {
+  const text = storedText(before, column);
+  return {
+    before: shortened(column.spec?.kind === 'link' ? await linkText(text) : text),
+    after: shortened(cellToText(written[column.index])),
+  };
+}
+
+function storedText(record: string, column: Column): string {
+  const stored = cellToText(storedCell(record, column));
+  return column.spec?.kind === 'choices' ? (choicesCell(column.spec, stored) ?? stored) : stored;
 }
 
 export function shortened(text: string): string {

@@ -9,11 +9,11 @@ export interface SheetExportOptions {
   readonly format: 'csv' | 'xlsx';
   /** `undefined` exports all records. */
   readonly keys: readonly string[] | undefined;
-  /** Releases up to 0.4 misread a sheet with titles: they take its codes for keys. */
-  readonly usesTitles: () => Promise<boolean>;
+  /** Earlier releases misread a sheet with titles or a base: they take its codes for keys, or store them. */
+  readonly level: { reach(feature: 'sheetTitles' | 'exportBases'): Promise<boolean> };
 }
 
-export function sheetExport(engine: Engine, { bucket, format, keys: only, usesTitles }: SheetExportOptions): Export {
+export function sheetExport(engine: Engine, { bucket, format, keys: only, level }: SheetExportOptions): Export {
   let keys = 0;
   let missed: Pick<ExportPart, 'maybeStale' | 'away'> = {};
   async function* open(signal: AbortSignal): AsyncGenerator<Uint8Array, void> {
@@ -25,7 +25,8 @@ export function sheetExport(engine: Engine, { bucket, format, keys: only, usesTi
     };
     const { rows, away, isMaybeStale } = await exportTable(engine, bucket, {
       ...(only && { only }),
-      titles: await usesTitles(),
+      titles: await level.reach('sheetTitles'),
+      base: await level.reach('exportBases'),
       isHereEnough: true,
       onRecord,
     });

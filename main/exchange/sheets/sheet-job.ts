@@ -19,6 +19,7 @@ import { cellToText } from '../../shared/fields/cell.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { t as sheetText } from '../../shared/messages/sheets.ts';
 import { type BaseWriter, undoImport } from '../import-bases/bases.ts';
+import { CONFLICT_OPTIONS } from './changes/conflict-options.ts';
 import { LAYOUT_OPTIONS } from './layout-options.ts';
 import type { SheetImport } from './index.ts';
 import { type RenamePorts, renameRows, undoRenames } from './row-renames.ts';
@@ -43,6 +44,7 @@ const request = v.object({
   headerRow: optional(v.number()),
   hasHeadings: flag,
   ...LAYOUT_OPTIONS,
+  ...CONFLICT_OPTIONS,
   titles: flag,
   asNew: flag,
   defaults: optional(v.object({ today: v.string(), me: v.nullable(v.string()) })),
@@ -85,8 +87,9 @@ export function sheetImportKind(
 ): JobKind<SheetState> {
   return {
     name: 'sheet-import',
-    // Release 0.4 reads version 1. It would resume a job without `asNew` or `titles`, and replace other records.
-    version: 2,
+    // An earlier release would resume a job without its newer options, and overwrite what the user chose to keep.
+    // Version 2 added `asNew` and `titles`, and version 3 `onConflict`.
+    version: 3,
     schema: state,
     // The route has never refused an import because others were running.
     limits: { running: Number.POSITIVE_INFINITY },

@@ -15,6 +15,8 @@ export type AmountFormat = Pick<ColumnSpec, 'decimals' | 'currency'> & {
 export interface Rows extends Iterable<readonly Cell[]> {
   /** By column. */
   readonly formats?: readonly (AmountFormat | undefined)[];
+  /** The last column has the rows' bases. A workbook hides it. */
+  readonly hasBases?: boolean | undefined;
 }
 
 export interface Sheet {

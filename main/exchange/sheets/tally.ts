@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import type { ColumnSpec, SheetReport } from '../../contract/index.ts';
 import type { Phrase } from '../../contract/phrase.ts';
-import type { ReplacedRow, SheetWarning } from '../../contract/sheet-report.ts';
+import type { CellConflict, ReplacedRow, SheetWarning } from '../../contract/sheet-report.ts';
 import { reported } from '../../base/runtime/job-progress.ts';
 import { REPORTED_ROWS_MAX } from './sheet.ts';
 
@@ -21,6 +21,9 @@ export const sheetTally = v.object({
   replaced: v.optional(v.array(reported<ReplacedRow>(ROW)), []),
   unchanged: v.number(),
   later: v.number(),
+  /** The number of conflicting cells. `conflicts` has the first ones. */
+  conflicted: v.optional(v.number(), 0),
+  conflicts: v.optional(v.array(reported<CellConflict>(ROW)), []),
   failed: v.number(),
   failures: v.array(reported<RowFailure>(ROW)),
   warned: v.number(),
@@ -65,6 +68,9 @@ export interface RowMatch {
 export const rowMatches = v.object({ matches: v.pipe(v.array(reported<RowMatch>(ROW)), v.readonly()) });
 
 /** The messages that a report lists. */
-export function firstRows<Message extends { readonly row: number }>(messages: readonly Message[]): Message[] {
-  return messages.toSorted((a, b) => a.row - b.row).slice(0, REPORTED_ROWS_MAX);
+export function firstRows<Message extends { readonly row: number }>(
+  messages: readonly Message[],
+  limit = REPORTED_ROWS_MAX,
+): Message[] {
+  return messages.toSorted((a, b) => a.row - b.row).slice(0, limit);
 }

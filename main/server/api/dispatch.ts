@@ -54,7 +54,17 @@ export interface Dispatch {
   /** For HTTP routes that stream their body or their response. @throws ApiError `NO_TEAM`. */
   session(): Pick<
     Backend['session'],
-    'kept' | 'files' | 'backupRestores' | 'imports' | 'people' | 'sheets' | 'rows' | 'folderMoves' | 'expiry' | 'feed'
+    | 'kept'
+    | 'files'
+    | 'backupRestores'
+    | 'imports'
+    | 'people'
+    | 'sheets'
+    | 'rows'
+    | 'folderMoves'
+    | 'expiry'
+    | 'feed'
+    | 'level'
   >;
   /** The links that `linkFile` has issued. */
   readonly links: Pick<FileLinks, 'find'>;

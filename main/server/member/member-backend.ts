@@ -109,7 +109,7 @@ class LocalBackend implements MemberBackend {
   readonly dataDir: string;
   readonly setAside: ArchivedStores;
   readonly exportSheet: Backend['exportSheet'] = (engine, selection) =>
-    sheetExport(engine, { ...selection, usesTitles: () => this.session.level.reach('sheetTitles') });
+    sheetExport(engine, { ...selection, level: this.session.level });
   readonly exportZip: Backend['exportZip'] = (engine, selection) =>
     zipExport({ engine, files: this.session.files, level: this.session.level }, selection);
   readonly #init: BackendInit;

@@ -92,6 +92,10 @@ export default {
     noNextDate: 'Der nächste Termin läge nach dem Jahr 9999.',
     notACount: 'Das Feld „{ $field }“ ist keine Zahl, daher lässt sich nichts hinzuzählen.',
     badAmount: 'Die Menge für „{ $field }“ muss eine Zahl mit höchstens 15 Ziffern und 9 Nachkommastellen sein.',
+    basesNeedUpdate: `{ $count ->
+    [0] Ein Export kann keine Basis enthalten, während ein Gerät mit einer älteren Ringleaf-Version beitritt.
+   *[other] Ein Export mit Basis erfordert eine neuere Ringleaf-Version auf { $names }. Aktualisieren Sie dort, und gehen Sie einmal online.
+  }`,
     countsNeedUpdate: `{ $count ->
     [0] Zähler lassen sich nicht ändern, während ein Gerät mit einem älteren Ringleaf beitritt.
    *[other] Zähler würden noch nicht stimmen. Aktualisieren Sie Ringleaf auf { $names }, und gehen Sie dort einmal online.

@@ -90,6 +90,10 @@ export const t = translator('memberErrors', {
   noNextDate: 'The next date would be after the year 9999.',
   notACount: 'The field "{ $field }" is not a number, so nothing can be added to it.',
   badAmount: 'The amount for "{ $field }" must be a number with at most 15 digits and 9 decimals.',
+  basesNeedUpdate: `{ $count ->
+    [0] An export cannot have a base while a device with an older version of Ringleaf is joining.
+   *[other] An export with a base needs a newer version of Ringleaf on { $names }. Update it there, and go online once.
+  }`,
   countsNeedUpdate: `{ $count ->
     [0] Counts cannot be changed while a device with an older Ringleaf is joining.
    *[other] Counts would not add up yet. Update Ringleaf on { $names }, and go online there once.

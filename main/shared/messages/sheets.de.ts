@@ -102,6 +102,12 @@ export default {
       'Der Datensatz behält seine spätere Änderung in: { $columns }. bringBack=true oder --bring-back überschreibt sie.',
     rowKept:
       'Die Zeile wird übersprungen: Ihr Datensatz hat das Team verlassen, oder ein anderer trägt seinen Namen. bringBack=true oder --bring-back schreibt sie.',
+    rowDeleted:
+      'Die Zeile wird übersprungen, weil ihr Datensatz nach dem Export gelöscht oder verschoben wurde. bringBack=true oder --bring-back schreibt sie.',
+    cellConflict:
+      '„{ $column }“ wurde in der Datei auf „{ $cell }“ und in der Tabelle auf „{ $stored }“ geändert. Die Tabelle behält ihren Wert. Verwenden Sie onConflict oder --on-conflict mit keep oder overwrite.',
+    noBase:
+      'Die Datei hält nicht fest, welche Zellen bearbeitet wurden, und kann daher neuere Werte überschreiben, etwa die von „{ $title }“. Exportieren Sie mit base=true oder --base, oder verwenden Sie onConflict oder --on-conflict mit keep oder overwrite.',
     readAsNumber:
       '„{ $column }“ wird als Zahl gelesen, aus „{ $cell }“ wird also { $number }. keepText=true oder --keep-text behält den Text.',
     readAsChoice:

@@ -82,6 +82,12 @@ export const t = translator('sheets', {
   editKept: 'The record keeps its later edit of: { $columns }. Use bringBack=true or --bring-back to overwrite it.',
   rowKept:
     'The row is skipped: its record has left the team, or another has its key. Use bringBack=true or --bring-back to write it.',
+  rowDeleted:
+    'The row is skipped, because its record was deleted or moved after the export. Use bringBack=true or --bring-back to write it.',
+  cellConflict:
+    '"{ $column }" was changed to "{ $cell }" in the file and to "{ $stored }" in the table, which keeps its value. Use onConflict or --on-conflict with keep or overwrite.',
+  noBase:
+    'The file does not record which cells were edited, so it may overwrite newer values, such as those of "{ $title }". Export with base=true or --base, or use onConflict or --on-conflict with keep or overwrite.',
   readAsNumber:
     '"{ $column }" is read as numbers, so "{ $cell }" becomes { $number }. Use keepText=true or --keep-text to keep the text.',
   readAsChoice:

@@ -2,6 +2,7 @@
   /** The questions that a spreadsheet's preview raises. An answered question stays, so that the answer can be changed. */
   import { withoutKeyMarks } from '../../../main/shared/meaning/rows.ts';
   import { visible } from '../../../main/shared/visible.ts';
+  import CellConflicts from './CellConflicts.svelte';
   import ReplacedValues from './ReplacedValues.svelte';
   import SheetQuestion from './SheetQuestion.svelte';
   import { t } from './messages.ts';
@@ -57,7 +58,10 @@
     onChoose={(mark) => void sheet.chooseDecimalMark(name, mark)}
   />
 {/each}
-{#if changed > 0 || sheet.hasAmbiguousRows || answers.asNew !== undefined}
+{#if preview?.conflicts !== undefined}
+  <CellConflicts {sheet} conflicts={preview.conflicts} count={preview.conflicted ?? 0} />
+{/if}
+{#if changed > 0 || preview?.conflicts !== undefined || sheet.hasAmbiguousRows || answers.asNew !== undefined}
   <SheetQuestion
     text={t('existingRows')}
     options={[

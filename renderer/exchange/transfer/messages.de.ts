@@ -174,6 +174,21 @@ export default {
     updateRows: 'Vorhandene Zeilen aktualisieren',
     addAsNew: 'Als neue Zeilen hinzufügen',
     asNewHint: 'Jede Zeile der Datei kommt hinzu. Die vorhandenen Zeilen bleiben, wie sie sind.',
+    cellConflicts: `{ $count ->
+       [one] 1 Wert wurde in der Datei und in der Tabelle geändert. Welche Version soll gelten?
+      *[other] { $count } Werte wurden in der Datei und in der Tabelle geändert. Welche Versionen sollen gelten?
+    }`,
+    cellsWithoutBase: `{ $count ->
+       [one] 1 Wert weicht von der Tabelle ab. Die Datei zeigt nicht, ob er bearbeitet wurde oder veraltet ist. Welche Version soll gelten?
+      *[other] { $count } Werte weichen von der Tabelle ab. Die Datei zeigt nicht, welche bearbeitet wurden und welche veraltet sind. Welche Versionen sollen gelten?
+    }`,
+    keepTableValues: 'Werte der Tabelle behalten',
+    useFileValues: 'Werte der Datei übernehmen',
+    conflictingValues: 'Werte mit Konflikten',
+    inTable: 'In der Tabelle',
+    inFile: 'In der Datei',
+    moreKept: 'Nicht aufgeführt: { $count } weitere, bei denen die Werte der Tabelle bleiben.',
+    moreOverwritten: 'Nicht aufgeführt: { $count } weitere, bei denen die Werte der Datei gelten.',
     replacedValues: 'Werte, die ersetzt werden',
     row: 'Zeile',
     column: 'Spalte',
@@ -208,7 +223,7 @@ export default {
        [one] Für 1 Eintrag enthält die Datei frühere Werte. Die jetzigen Werte bleiben, und Gelöschtes bleibt gelöscht.
       *[other] Für { $count } Einträge enthält die Datei frühere Werte. Die jetzigen Werte bleiben, und Gelöschtes bleibt gelöscht.
     }`,
-    overwrite: 'Auch dort die Werte der Datei schreiben',
+    overwrite: 'Alle Änderungen mit den Werten der Datei überschreiben',
     keepFile: 'Als Datei ablegen',
     keepFileTitle: 'In { $folder }, mit Formeln und Blättern',
     rowsProgress: `{ $count ->

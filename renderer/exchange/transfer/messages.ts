@@ -171,6 +171,21 @@ export const t = translator('transfer', {
   updateRows: 'Update the existing rows',
   addAsNew: 'Add as new rows',
   asNewHint: 'Every row of the file is added. The existing rows stay as they are.',
+  cellConflicts: `{ $count ->
+     [one] 1 value was changed both in the file and in the table. Which version do you want?
+    *[other] { $count } values were changed both in the file and in the table. Which versions do you want?
+  }`,
+  cellsWithoutBase: `{ $count ->
+     [one] 1 value differs from the table. The file doesn’t show whether it was edited or is out of date. Which version do you want?
+    *[other] { $count } values differ from the table. The file doesn’t show which were edited and which are out of date. Which versions do you want?
+  }`,
+  keepTableValues: 'Keep the table’s values',
+  useFileValues: 'Use the file’s values',
+  conflictingValues: 'Conflicting values',
+  inTable: 'In the table',
+  inFile: 'In the file',
+  moreKept: 'Not listed: { $count } more, where the table’s values are kept.',
+  moreOverwritten: 'Not listed: { $count } more, where the file’s values are used.',
   replacedValues: 'Values that will be replaced',
   row: 'Row',
   column: 'Column',
@@ -201,10 +216,10 @@ export const t = translator('transfer', {
   namesNormalized: 'A spreadsheet seems to have written names of records otherwise, such as { $name } for { $key }.',
   matchNormalized: 'These rows are about the records that are there',
   changedSince: `{ $count ->
-     [one] In 1 record the file says what stood there earlier. What stands there now stays, and what was deleted stays deleted.
-    *[other] In { $count } records the file says what stood there earlier. What stands there now stays, and what was deleted stays deleted.
+     [one] 1 row has changed or was deleted since this file was saved. That change is kept.
+    *[other] { $count } rows have changed or were deleted since this file was saved. Those changes are kept.
   }`,
-  overwrite: 'Write the file’s values there too',
+  overwrite: 'Overwrite all changes with the file’s values',
   keepFile: 'Keep it as a file',
   keepFileTitle: 'Into { $folder }, with its formulas and sheets',
   rowsProgress: `{ $count ->

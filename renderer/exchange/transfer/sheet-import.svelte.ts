@@ -27,7 +27,10 @@ export type SheetStage = 'preview' | 'importing' | 'done' | 'stopped' | 'failed'
 type SheetApi = Pick<Api, 'openSheetImport' | 'uploadSheet' | 'stopJob' | 'findFolder' | 'claimFolder' | 'localExpiry'>;
 type Source = Pick<Params<'openSheetImport'>, 'sheet' | 'headerRow' | 'headings'>;
 type DecimalMark = NonNullable<SheetColumnChoice['decimalMark']>;
-type Answers = Pick<Params<'openSheetImport'>, 'asNew' | 'overwrites' | 'respelled' | 'totalRow' | 'quotedRows'>;
+type Answers = Pick<
+  Params<'openSheetImport'>,
+  'asNew' | 'overwrites' | 'onConflict' | 'exceptCells' | 'respelled' | 'totalRow' | 'quotedRows'
+>;
 
 const PIECE_BYTES = 512 * 1024;
 /** The largest file that the member accepts. */
@@ -108,6 +111,8 @@ export class SheetImport {
   readonly hasAmbiguousRows = $derived(
     this.preview?.failures.some(({ phrase }) => AMBIGUOUS_ROW_PHRASES.has(phrase?.id)) === true,
   );
+  /** The import waits until the user has decided the cells that conflict with the table. */
+  readonly hasOpenConflicts = $derived(this.preview?.conflicts !== undefined && this.answers.onConflict === undefined);
   readonly folderError = $derived(validateName('bucket', this.folder));
 
   constructor(api: SheetApi, follow: FollowJob, bucket: string) {
@@ -194,9 +199,10 @@ export class SheetImport {
     await this.#chooseSource({ ...(this.sheet !== '' && { sheet: this.sheet }), headings });
   }
 
-  /** Changing how the file is read changes its columns, so this also resets the column choices. */
+  /** Changing how the file is read changes its columns, so this also resets the choices of columns and cells. */
   async #chooseSource(source: Source): Promise<void> {
     this.#source = source;
+    this.answers = { ...this.answers, exceptCells: [] };
     this.key = '';
     this.choices = new Map();
     this.decimalMarks = new Map();
@@ -206,7 +212,7 @@ export class SheetImport {
   /** Returns `null` unless the import ran to completion. */
   async importNow(): Promise<{ readonly folder: string; readonly job: Job } | null> {
     const isPreviewed = this.report !== null && this.folder === this.#sentFolder;
-    if (!isPreviewed && !(await this.#onlyAdds())) return null;
+    if ((!isPreviewed && !(await this.#onlyAdds())) || this.hasOpenConflicts) return null;
     const job = await this.#send('importing');
     return job && { folder: this.bucket, job };
   }
@@ -281,6 +287,8 @@ export class SheetImport {
       bucket,
       dryRun,
       columns,
+      // Until the user has answered, the preview counts only the values without a conflict.
+      ...(dryRun && { onConflict: 'keep' }),
       ...this.answers,
       ...(this.#isSeparatorChosen && { separator: this.separator }),
       ...this.#source,

@@ -105,3 +105,26 @@ test('the preview shows what is replaced, and asks only about what is unclear', 
   await assertUsable(page, 'questions on a narrow screen');
   await close(opened);
 });
+
+test('the preview of an edited export asks about the cells that changed on both sides', TIMEOUT, async () => {
+  const member = stage.member();
+  const headers = { 'content-type': 'text/csv' };
+  const write = (body: string) => member.ask('POST', '/v1/buckets/Stock/import?bringBack=true', { headers, body });
+  await write('key,Stock,Price\nBolt,85,1\nNut,50,1\nWasher,9,1');
+  const { text } = await member.ask('GET', '/v1/buckets/Stock/export?base=true');
+  await write('key,Stock,Price\nBolt,70,3\nNut,49,4\nWasher,9,1');
+
+  const opened = await stage.open('#/keys/Stock');
+  const { page } = opened;
+  await drop(page, 'Stock.csv', text.replaceAll(',1,base1', ',2,base1'));
+  const conflicts = page.getByTestId('sheet-conflicts');
+  await page.getByText('2 values were changed both in the file and in the table.').waitFor();
+  assert.ok(await page.getByTestId('sheet-import').isDisabled());
+  await conflicts.getByRole('row', { name: 'Nut' }).getByRole('radio', { name: '2' }).check();
+  await page.getByTestId('sheet-replaced').getByRole('row', { name: 'Nut Price 4 → 2' }).waitFor();
+  assert.ok(await conflicts.getByRole('row', { name: 'Bolt' }).getByRole('radio', { name: '3' }).isChecked());
+  await assertAccessible(page, 'conflicting values');
+  await screenshotThemes(page, 'import-conflicts');
+  assert.match(await importInto(page, 'Stock'), /Bolt,70,3\r\nNut,49,2\r\nWasher,9,2/);
+  await close(opened);
+});

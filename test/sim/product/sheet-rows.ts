@@ -4,6 +4,7 @@ import { withField } from '../../../main/shared/fields/record.ts';
 import { retitledRow, shownTitle } from '../../../main/shared/meaning/rows.ts';
 import { demand } from '../checkers/violation.ts';
 import { contentOf, DUE, firstText } from './content.ts';
+import { saw } from './model.ts';
 import type { Operation } from './operation.ts';
 import { type Person, skip } from './person.ts';
 import { itemOf, nameOf, viewOf } from './view.ts';
@@ -57,6 +58,36 @@ export const SHEET_ROW_OPERATIONS: Readonly<Record<string, Operation>> = {
       await person.review(() => undefined, {
         places: (one) => (one === thing ? [`${bucket}/${retitledRow(key, title)}`] : undefined),
       });
+    },
+  },
+  'export-sheet': {
+    weight: 3,
+    isBasic: true,
+    draw: (choose) => [choose.thing('row')],
+    async run(person, thing) {
+      const { place } = person.open(thing);
+      const csv = await exportRow(person, place);
+      // Below level 4, a sheet has no base.
+      if (!csv.includes(',base1:')) skip();
+      person.world.sheets.set(person.now.step, { ...person.now, thing, place, csv });
+    },
+  },
+  /** Adds a column to an exported row. Whatever has happened to the row since, nothing else may change. */
+  'import-edited-sheet': {
+    weight: 5,
+    isBasic: true,
+    isJob: true,
+    draw: (choose) => [choose.among(choose.person.world.sheets.keys())],
+    async run(person, step) {
+      const made = person.world.sheets.get(Number(step)) ?? skip();
+      const { place, content, texts } = person.open(made.thing);
+      const { bucket } = nameOf(place);
+      if (!saw(person.now, made) || bucket !== nameOf(made.place).bucket) skip();
+      const [field, token] = [`cell${person.now.step}`, `w${person.now.step}`];
+      const [heading, row] = made.csv.split('\r\n');
+      await importCsv(person, `${heading},${field}\n${row},${token}\n`, { bucket });
+      const after = contentOf([withField(texts[0]!, field, JSON.stringify(token))]);
+      person.record(made.thing, { kind: 'write', place, before: content, after, fields: [field] });
     },
   },
 };

@@ -56,11 +56,15 @@ export class World {
   readonly readers = new Set<Device>();
   /** The time at the end of each step. */
   readonly times = new Map<number, string>();
-  /** The following eight are listed by the step that made them. */
+  /** The following nine are listed by the step that made them. */
   readonly jobs = new Map<number, { readonly device: Device; readonly id: string }>();
   readonly fills = new Map<number, { readonly device: Device; readonly id: string; readonly rows: View }>();
   readonly backups = new Map<number, Moment & { readonly file: string; readonly view: View }>();
   readonly exports = new Map<number, Moment & { readonly bucket: string; readonly dir: string; readonly view: View }>();
+  readonly sheets = new Map<
+    number,
+    Moment & { readonly thing: string; readonly place: string; readonly csv: string }
+  >();
   readonly imports = new Map<number, string>();
   readonly workingCopies = new Map<number, Moment & { readonly device: Device; readonly path: string }>();
   readonly comments = new Map<number, Comment>();

@@ -62,9 +62,15 @@ interface ColumnStyles {
   readonly time?: number | undefined;
 }
 
+interface Size {
+  /** Such as `A1:C20`. */
+  readonly range: string;
+  readonly width: number;
+}
+
 /** @throws ApiError `VALUE_TOO_LARGE`, before the first chunk. */
 export async function* writeWorkbook(rows: Rows): AsyncGenerator<Uint8Array, void> {
-  const { range, timeCodes } = await survey(rows);
+  const { range, width, timeCodes } = await survey(rows);
   const byColumn = (rows.formats ?? []).map((format) => format && amountCode(format));
   const codes = [...new Set([...byColumn, ...timeCodes].filter((code) => code !== undefined))];
   const styleOf = (code: string | undefined): number | undefined =>
@@ -76,7 +82,7 @@ export async function* writeWorkbook(rows: Rows): AsyncGenerator<Uint8Array, voi
   const parts = { ...FIXED_PARTS, 'xl/styles.xml': stylesXml(codes) };
   const partAt = (path: string, content: ZipFile['content']): ZipFile => ({ path, modifiedMs: MODIFIED_MS, content });
   const files = Object.entries(parts).map(([path, xml]) => partAt(path, Buffer.from(DECLARATION + xml)));
-  files.push(partAt(SHEET_PART, inChunks(sheetXml(rows, range, styles))));
+  files.push(partAt(SHEET_PART, inChunks(sheetXml(rows, { range, width }, styles))));
   yield* writeZip(files, () => constants.Z_DEFAULT_COMPRESSION);
 }
 
@@ -115,9 +121,9 @@ function relationships(targets: Readonly<Record<string, string>>): string {
 
 /**
  * Checks that each text fits into a cell.
- * @returns The range of the table, such as `A1:C20`, and by column the number format that its times need.
+ * @returns The table's size, and by column the number format that its times need.
  */
-async function survey(rows: Rows): Promise<{ range: string; timeCodes: readonly (string | undefined)[] }> {
+async function survey(rows: Rows): Promise<Size & { timeCodes: readonly (string | undefined)[] }> {
   const timeCodes: (string | undefined)[] = [];
   const giveWay = createYielder();
   let height = 0;
@@ -137,15 +143,16 @@ async function survey(rows: Rows): Promise<{ range: string; timeCodes: readonly 
         );
     }
   }
-  return { range: `A1:${columnLetters(width - 1)}${height}`, timeCodes };
+  return { range: `A1:${columnLetters(width - 1)}${height}`, width, timeCodes };
 }
 
-function* sheetXml(rows: Rows, range: string, styles: readonly ColumnStyles[]): Generator<string, void> {
+function* sheetXml(rows: Rows, { range, width }: Size, styles: readonly ColumnStyles[]): Generator<string, void> {
   const widths = styles.flatMap(({ amount, time }, at) =>
     (amount ?? time) === undefined
       ? []
       : `<col min="${at + 1}" max="${at + 1}" width="${time === undefined ? AMOUNT_WIDTH : TIME_WIDTH}" customWidth="1"/>`,
   );
+  if (rows.hasBases === true) widths.push(`<col min="${width}" max="${width}" width="${AMOUNT_WIDTH}" hidden="1"/>`);
   const columns = widths.length === 0 ? '' : `<cols>${widths.join('')}</cols>`;
   yield `${DECLARATION}<worksheet xmlns="${MAIN}"><dimension ref="${range}"/>${FROZEN_HEADING}${columns}<sheetData>`;
   let number = 0;

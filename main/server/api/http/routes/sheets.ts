@@ -6,6 +6,7 @@ import { ApiError } from '../../../../contract/api-error.ts';
 import { exportsReachable } from '../../../../base/engine/access.ts';
 import { markStale } from '../../../../base/engine/away.ts';
 import { expiryWarnings } from '../../../../data/expiry/warnings.ts';
+import { CONFLICT_CHOICES, CONFLICT_OPTIONS } from '../../../../exchange/sheets/changes/conflict-options.ts';
 import { LAYOUT_OPTIONS, QUOTED_ROWS_CHOICES, TOTAL_ROW_CHOICES } from '../../../../exchange/sheets/layout-options.ts';
 import { importNow, SHEET_BYTES_MAX } from '../../../../exchange/sheets/sheet-job.ts';
 import type { Dispatch } from '../../dispatch.ts';
@@ -36,12 +37,19 @@ const IMPORT_QUERY = {
   amounts: 'boolean',
   keepText: 'boolean',
   bringBack: 'boolean',
+  onConflict: 'text',
   prefix: 'text',
   name: 'text',
   codePage: 'number',
   fallback: 'boolean',
 } as const;
-const EXPORT_QUERY = { format: 'text', view: 'text', reachable: 'boolean', titles: 'boolean' } as const;
+const EXPORT_QUERY = {
+  format: 'text',
+  view: 'text',
+  reachable: 'boolean',
+  titles: 'boolean',
+  base: 'boolean',
+} as const;
 const SPREADSHEET: Content = {
   'text/csv': 'text',
   'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet': 'bytes',
@@ -77,6 +85,10 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           amounts: { description: 'Imports amounts of one currency as a money column.' },
           keepText: { description: 'Reads a column with cells such as `1.0` as text, unless it is declared numeric.' },
           bringBack: { description: 'Also writes the cells and files that are older than an edit.' },
+          onConflict: {
+            description: 'Keeps or overwrites the values that have changed both in the spreadsheet and in the bucket.',
+            enum: CONFLICT_CHOICES,
+          },
           prefix: { description: 'The folder inside the bucket for the keys of an archive or a document.' },
           name: { description: 'The file name of a document, which becomes the title of its note.' },
           codePage: { description: 'The code page of the names in a zip archive that are not Unicode, such as 850.' },
@@ -110,7 +122,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           titles,
           asNew,
           defaults,
-          ...layout
+          ...choices
         } = pick(query, IMPORT_QUERY);
         const options = {
           bucket: toBucket(bucket),
@@ -121,7 +133,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           isHereEnough: fallback === true,
           ...(titles === true && { titles }),
           ...(asNew === true && { asNew }),
-          ...checkParams(v.object(LAYOUT_OPTIONS), layout),
+          ...checkParams(v.object({ ...LAYOUT_OPTIONS, onConflict: CONFLICT_OPTIONS.onConflict }), choices),
           ...(bringBack === true && { keepsLater: false }),
           ...(typeof respelled === 'boolean' && { findsRespelled: respelled }),
           ...(typeof key === 'string' && { keyColumn: key }),
@@ -174,6 +186,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
             description:
               'Names rows, links and files by their current titles. A zip has the bodies of rows as Markdown.',
           },
+          base: { description: 'Adds a last column from which an import knows the edited cells. Not for a zip.' },
           reachable: {
             description: `Exports what can be read now. For a zip, the trailer \`${MISSING_TRAILER}\` counts the files that were left out.`,
           },
@@ -185,13 +198,14 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
             headers: ['X-Left-Out', 'X-In-Conflict', 'X-Cells-Left-Out', 'X-Stored-Names', ...STALE_HEADERS],
           },
         },
-        errors: ['VALUE_TOO_LARGE'],
+        errors: ['VALUE_TOO_LARGE', 'NEEDS_UPDATE'],
       },
       async handle(exchange, { bucket = '' }) {
         const { query, response, grant } = exchange;
-        const { format = 'csv', view, reachable, titles } = pick(query, EXPORT_QUERY);
+        const { format = 'csv', view, reachable, titles, base } = pick(query, EXPORT_QUERY);
         const engine = dispatch.engine();
         if (format === 'zip' && view !== undefined) throw new ApiError('BAD_REQUEST', 'view: only for csv and xlsx');
+        if (format === 'zip' && base === true) throw new ApiError('BAD_REQUEST', 'base: only for csv and xlsx');
         if (format === 'zip')
           return inTurn(() =>
             sendZip(dispatch, exchange, {
@@ -201,6 +215,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
             }),
           );
         if (format !== 'csv' && format !== 'xlsx') throw new ApiError('BAD_REQUEST', 'format: csv, xlsx or zip');
+        if (base === true) await dispatch.session().level.require('exportBases');
         const { CSV_TYPE, exportTable, WORKBOOK_TYPE, writeTable } = await sheets();
         const { rows, leftOut, inConflict, hasCellsLeftOut, hasStoredNames, isMaybeStale, away } = await exportTable(
           engine,
@@ -208,6 +223,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           {
             isHereEnough: exportsReachable(engine, reachable),
             titles: titles === true,
+            base: base === true,
             mayRead: grant?.mayRead,
             ...(typeof view === 'string' && { view, me: (await dispatch.session().people.list()).me }),
           },

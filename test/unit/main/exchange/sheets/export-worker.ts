@@ -48,6 +48,7 @@ function execute(command: Command): Outcome {
 
 const engine = {
   clock: systemClock,
+  teamId: 'team',
   execute: (command: Command) => Promise.resolve(execute(command)),
   members: () => [],
   standing: () => ({ status: 'up' }),
@@ -56,7 +57,7 @@ const transfer = sheetExport(engine, {
   bucket: 'b',
   format: 'xlsx',
   keys: undefined,
-  usesTitles: () => Promise.resolve(true),
+  level: { reach: () => Promise.resolve(true) },
 });
 const pieces: Buffer[] = [];
 for (let isDone = false; !isDone;) {

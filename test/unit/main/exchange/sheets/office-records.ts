@@ -63,3 +63,17 @@ export async function changesBy(file: Uint8Array): Promise<readonly string[]> {
   });
   return [...failures.map(({ message }) => message), ...changed];
 }
+
+/** What a file with a base would write or ask about, after every field of every record has been edited. */
+export async function changesAfterEdits(file: Uint8Array): Promise<readonly string[]> {
+  const bucket = new OneBucket();
+  for (const [at, record] of OFFICE_RECORDS.entries())
+    bucket.put(`row ${at}`, JSON.stringify(Object.fromEntries(Object.keys(record).map((name) => [name, 'edited']))));
+  const request = { bucket: 'b', contentType: 'text/csv', dryRun: false };
+  const { failures, conflicts = [], written } = await importSheet(bucket.engine, file, request);
+  return [
+    ...failures.map(({ message }) => message),
+    ...conflicts.map(({ key, column, after }) => `${key} ${column}: ${after}`),
+    ...(written === 0 ? [] : [`${written} written`]),
+  ];
+}

@@ -23,6 +23,7 @@ export class OneBucket {
   settings: BucketSettings = DEFAULT_SETTINGS;
   readonly engine = {
     clock: systemClock,
+    teamId: 'team',
     keyOrder: new KeyOrder(),
     execute: (command: Command) => Promise.resolve(this.#holderOf(command).#execute(command)),
     bucketSettings: () => this.settings,

@@ -24,7 +24,8 @@ export function transferCalls(engine: () => Engine): TransferCalls {
       jobs: {} as never,
       kept: { keys: async function* () {}, settings: () => Promise.resolve([]) },
     },
-    exportSheet: (from, selection) => sheetExport(from, { ...selection, usesTitles: () => Promise.resolve(false) }),
+    exportSheet: (from, selection) =>
+      sheetExport(from, { ...selection, level: { reach: () => Promise.resolve(false) } }),
     exportZip: () => assert.fail('A zip needs the member’s files.'),
   };
   const bound = Object.entries(CALLS).map(([name, { handle }]) => [

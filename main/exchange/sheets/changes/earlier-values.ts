@@ -1,7 +1,7 @@
 /**
- * Finds a row's own changes when an exported file is edited and imported days later. The records may have changed
- * meanwhile, and the file still has their old values. So each row is compared with the version in the record's history
- * that differs from it in the fewest fields, and only those fields are written.
+ * Finds the outdated cells of a file that has no base, such as an export of an earlier release. Each row is compared
+ * with the version in the record's history that differs from it in the fewest fields, and the other fields stay. A
+ * history thins, so this can miss an outdated cell.
  *
  *     exported  place A, count 3          the row now: place A, count 5     written: count 5
  *     current   place B, count 3                                            kept: place B
@@ -11,16 +11,16 @@
  * Deliberately restoring an old value in the file looks the same, so the window shows how many records are affected.
  * A stocktaking can also equal an earlier count, so each skipped count gets a warning.
  */
-import type { HistoryOutcome, ReadSibling } from '../../../p2p/index.ts';
-import { writeKind } from '../../../p2p/write-id.ts';
-import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
-import type { KeyName } from '../../contract/index.ts';
-import { encodeValue } from '../../base/formats/values.ts';
-import type { MovePorts } from '../../data/moves/ports.ts';
-import { historyAcrossMoves } from '../import-bases/ancestry.ts';
-import { differingColumns } from './record-row.ts';
-import type { Cell } from '../../shared/fields/cell.ts';
-import type { Column } from './table.ts';
+import type { HistoryOutcome, ReadSibling } from '../../../../p2p/index.ts';
+import { writeKind } from '../../../../p2p/write-id.ts';
+import type { BulkAccess } from '../../../base/engine/offline-fallback.ts';
+import type { KeyName } from '../../../contract/index.ts';
+import { encodeValue } from '../../../base/formats/values.ts';
+import type { MovePorts } from '../../../data/moves/ports.ts';
+import { historyAcrossMoves } from '../../import-bases/ancestry.ts';
+import { differingColumns } from '../record-row.ts';
+import type { Cell } from '../../../shared/fields/cell.ts';
+import type { Column } from '../table.ts';
 
 /** The columns in which the row has an earlier value of the record `text`. */
 export async function earlierValues(

@@ -1,0 +1,89 @@
+/**
+ * Decides which cells of a row are written, because the record may have changed since the file was made.
+ *
+ *     cell in the file    field of the record    result
+ *     edited              unchanged              written
+ *     unedited            changed                outdated: the record keeps its value
+ *     edited              changed                a conflict, which the user decides
+ *
+ * The export's base tells the cases apart. Without one, each value that an export would replace in an edited record is
+ * treated as a conflict.
+ */
+import type { ReadSibling } from '../../../../p2p/index.ts';
+import type { KeyName } from '../../../contract/index.ts';
+import { isCreation } from '../../../data/moves/identity.ts';
+import type { MovePorts } from '../../../data/moves/ports.ts';
+import { type Cell, isEmpty } from '../../../shared/fields/cell.ts';
+import type { Hashes, ImportBases } from '../../import-bases/bases.ts';
+import type { ImportedRow } from '../imported-row.ts';
+import { differingColumns, storedCell } from '../record-row.ts';
+import type { Column } from '../table.ts';
+import { earlierValues } from './earlier-values.ts';
+import type { RowBase } from './export-base.ts';
+
+/** A row and its live record. */
+interface Pair {
+  readonly name: KeyName;
+  readonly version: ReadSibling;
+  /** The record's JSON. */
+  readonly before: string;
+  readonly columns: readonly Column[];
+  /** Link cells hold ids. */
+  readonly cells: readonly Cell[];
+  readonly imported: ImportedRow;
+  /** The row's last import. */
+  readonly base?: Hashes | undefined;
+  readonly exported: RowBase | undefined;
+  /** The file has the key column or the ids of an export. */
+  readonly isExport: boolean;
+}
+
+interface Sources {
+  readonly keepsLater?: boolean | undefined;
+  readonly bases: Pick<ImportBases, 'isExport'>;
+  readonly ports: MovePorts;
+}
+
+export interface Comparison {
+  readonly outdated: readonly Column[];
+  readonly conflicts: readonly Column[];
+}
+
+export const ALL_WRITTEN: Comparison = { outdated: [], conflicts: [] };
+
+export async function compareRow(pair: Pair, sources: Sources): Promise<Comparison> {
+  const { name, version, before, columns, cells, exported, isExport } = pair;
+  const differing = sources.keepsLater === false ? [] : (differingColumns(before, columns, cells) ?? []);
+  if (differing.length === 0) return ALL_WRITTEN;
+  if (exported !== undefined) return compareWithBase(pair, differing, exported);
+  const outdated = await findOutdated(pair, differing, sources);
+  const replaces = (column: Column): boolean => !outdated.includes(column) && !isEmpty(storedCell(before, column));
+  return { outdated, conflicts: isExport && !isCreation(name, version) ? differing.filter(replaces) : [] };
+}
+
+/** Once a file is imported, that import is the base for the file's further edits. */
+function compareWithBase(
+  { before, cells, imported, base }: Pair,
+  differing: readonly Column[],
+  exported: RowBase,
+): Comparison {
+  const last = base !== undefined && imported.isFromExport(base, exported.exportId) ? base : {};
+  const repeated = imported.outdated(last, before, differing);
+  const open = differing.filter((column) => !repeated.includes(column) && !imported.isStored(last, before, column));
+  const unedited = open.filter((column) => exported.isUnedited(column, cells[column.index]));
+  return {
+    outdated: [...repeated, ...unedited],
+    conflicts: open.filter((column) => !unedited.includes(column) && exported.isChangedIn(before, column)),
+  };
+}
+
+async function findOutdated(
+  { name, before, columns, cells, imported, base }: Pair,
+  differing: readonly Column[],
+  { keepsLater, bases, ports }: Sources,
+): Promise<readonly Column[]> {
+  const known = base ? imported.outdated(base, before, differing) : [];
+  // Only the history shows that an export, or a row that was never imported, is older than an edit.
+  if (keepsLater !== true || (base !== undefined && !bases.isExport)) return known;
+  return [...new Set([...known, ...(await earlierValues(ports, name, before, columns, cells))])];
+}

@@ -1,0 +1,192 @@
+/**
+ * The *base* of an exported row records what each of its cells held, so that an import knows which cells were edited.
+ * It is the row's last cell. Format 1 is `base1:` and the base64url of a tag and an encrypted text:
+ *
+ *     text    EXPORT BUCKET KEY ORIGIN, then a NUL and NAME VALUE for each field that has a value
+ *     VALUE   `~` and the hash of the exported cell, if that is not the stored text, as for a link;
+ *             then the JSON, or `#` and the hash of a long text
+ *
+ * `EXPORT` is random. The other parts are hashes of fixed length. Short values are kept whole, because a spreadsheet
+ * may respell or round them. The text is encrypted with a key from the team's id, so that a column which somebody
+ * deletes before passing the file on cannot be read from the base.
+ */
+import { createCipheriv, createHmac, hkdfSync, randomBytes } from 'node:crypto';
+import type { KeyName } from '../../../contract/index.ts';
+import { type Cell, cellToText } from '../../../shared/fields/cell.ts';
+import { isRecordId } from '../../../shared/record-id.ts';
+import { fieldHash } from '../../import-bases/field-hashes.ts';
+import { cellOf, cellOfJson, isJsonShown, recordIn, storedCell, valueIn } from '../record-row.ts';
+import type { Column } from '../table.ts';
+
+export const BASE_HEADING = 'Original values (Ringleaf)';
+
+const PREFIX = 'base1:';
+const TAG_BYTES = 8;
+const HASH_CHARS = fieldHash('').length;
+const NAME_CHARS = 4;
+/** No spreadsheet reads a longer text as a date, a time or a boolean. */
+const VERBATIM_CHARS_MAX = 40;
+const NUMERIC = /^[\d.,+-]+$/;
+/** Excel's limit for a cell. */
+const CELL_CHARS_MAX = 32_767;
+
+/** A record, and its origin if that is known. */
+export type Identity = KeyName & { readonly origin: string | undefined };
+
+/** Encrypts and authenticates with a synthetic initialization vector, which needs no stored nonce. */
+export class BaseCipher {
+  readonly #keys: { readonly tag: Buffer; readonly text: Buffer };
+
+  constructor(teamId: string) {
+    const keys = Buffer.from(hkdfSync('sha256', teamId, '', 'ringleaf export base 1', 64));
+    this.#keys = { tag: keys.subarray(0, 32), text: keys.subarray(32) };
+  }
+
+  seal(text: string): string {
+    const plain = Buffer.from(text);
+    const tag = this.#tag(plain);
+    return PREFIX + Buffer.concat([tag, this.#crypt(tag, plain)]).toString('base64url');
+  }
+
+  /** Returns `undefined` if the cell is damaged, or belongs to another team or format. */
+  open(cell: string): string | undefined {
+    if (!cell.startsWith(PREFIX)) return undefined;
+    const bytes = Buffer.from(cell.slice(PREFIX.length), 'base64url');
+    const tag = bytes.subarray(0, TAG_BYTES);
+    const plain = this.#crypt(tag, bytes.subarray(TAG_BYTES));
+    return this.#tag(plain).equals(tag) ? plain.toString() : undefined;
+  }
+
+  #tag(plain: Buffer): Buffer {
+    return createHmac('sha256', this.#keys.tag).update(plain).digest().subarray(0, TAG_BYTES);
+  }
+
+  #crypt(tag: Buffer, bytes: Buffer): Buffer {
+    return createCipheriv('aes-256-ctr', this.#keys.text, Buffer.concat([tag], 16)).update(bytes);
+  }
+}
+
+/** Writes the bases of one export. */
+export class ExportBases {
+  readonly #cipher: BaseCipher;
+  readonly #exportId = randomBytes(HASH_CHARS).toString('base64url').slice(0, HASH_CHARS);
+
+  constructor(teamId: string) {
+    this.#cipher = new BaseCipher(teamId);
+  }
+
+  /**
+   * Returns `null` if the base would not fit into a cell, or if the names of two fields have the same hash.
+   * @param cells The exported cells of the record `json`, by field.
+   */
+  write({ bucket, key, origin }: Identity, json: string, cells: ReadonlyMap<string, Cell>): Cell {
+    const fields = (recordIn(json)?.parts ?? []).filter(({ name }) => cells.has(name));
+    const entries = new Map(
+      fields.map(({ name, value }) => {
+        const [stored, exported] = [cellToText(cellOf(value, json)), cellToText(cells.get(name))];
+        const isKept = stored.length <= VERBATIM_CHARS_MAX || NUMERIC.test(stored) || isRecordId(stored);
+        const shown = exported === stored ? '' : `~${textHash(exported)}`;
+        return [nameHash(name), shown + (isKept ? json.slice(value.from, value.to) : `#${textHash(stored)}`)];
+      }),
+    );
+    const head = this.#exportId + [bucket, key, origin ?? ''].map(fieldHash).join('');
+    const cell = this.#cipher.seal([head, ...Array.from(entries, (entry) => entry.join(''))].join('\0'));
+    return entries.size === fields.length && cell.length <= CELL_CHARS_MAX ? cell : null;
+  }
+}
+
+/** The bases of an imported file. They are found by record, so a sort that left their column in place does no harm. */
+export class FileBases {
+  readonly #byOrigin = new Map<string, string>();
+  readonly #byName = new Map<string, string>();
+
+  /** @param text A result of `BaseCipher.open`. */
+  add(text: string): void {
+    const { name, origin } = headOf(text);
+    this.#byName.set(name, text);
+    if (origin !== NO_ORIGIN) this.#byOrigin.set(origin, text);
+  }
+
+  /** The base that was exported from this record, wherever the record is now. */
+  ofRecord({ origin, ...name }: Identity): RowBase | undefined {
+    const text = origin === undefined ? undefined : this.#byOrigin.get(fieldHash(origin));
+    if (text !== undefined) return new RowBase(text);
+    const base = this.ofKey(name);
+    return base?.hasOrigin === false ? base : undefined;
+  }
+
+  /** The base that was exported from this key, whose record may have been deleted or replaced since. */
+  ofKey({ bucket, key }: KeyName): RowBase | undefined {
+    const text = this.#byName.get(fieldHash(bucket) + fieldHash(key));
+    return text === undefined ? undefined : new RowBase(text);
+  }
+}
+
+interface Entry {
+  /** The hash of the exported cell, if it differs from the stored text. */
+  readonly shown: string | undefined;
+  /** Either the value, or the hash of its text. */
+  readonly json: string | undefined;
+  readonly hash: string | undefined;
+}
+
+const ENTRY = new RegExp(`^(.{${NAME_CHARS}})(?:~(.{${HASH_CHARS}}))?(?:#(.+)|(.+))$`, 's');
+const NO_VALUE: Entry = { shown: undefined, json: undefined, hash: undefined };
+const NO_ORIGIN = fieldHash('');
+
+export class RowBase {
+  readonly exportId: string;
+  readonly hasOrigin: boolean;
+  readonly #entries = new Map<string, Entry>();
+
+  constructor(text: string) {
+    const { exportId, origin } = headOf(text);
+    this.exportId = exportId;
+    this.hasOrigin = origin !== NO_ORIGIN;
+    for (const entry of text.split('\0').slice(1)) {
+      const [, name = '', shown, hash, json] = ENTRY.exec(entry) ?? [];
+      this.#entries.set(name, { shown, json, hash });
+    }
+  }
+
+  /** Whether the cell is the exported one, in any spelling. */
+  isUnedited(column: Column, cell: Cell | undefined): boolean {
+    const { shown, json, hash } = this.#entry(column);
+    const cellHash = textHash(cellToText(cell));
+    return cellHash === shown || (hash === undefined ? isJsonShown(json, cell, column) : cellHash === hash);
+  }
+
+  /** Whether the record `text` has another value than at the export. */
+  isChangedIn(text: string, column: Column): boolean {
+    const { json, hash = textHash(cellToText(cellOfJson(json))) } = this.#entry(column);
+    return textHash(cellToText(storedCell(text, column))) !== hash;
+  }
+
+  /** Gives unedited link cells their ids, because the linked rows may have other titles now. */
+  withLinkIds(columns: readonly Column[], cells: readonly Cell[]): readonly Cell[] {
+    const linked = [...cells];
+    for (const column of columns.filter(({ spec }) => spec?.kind === 'link')) {
+      const id = cellToText(cellOfJson(this.#entry(column).json));
+      if (isRecordId(id) && this.isUnedited(column, cells[column.index])) linked[column.index] = id;
+    }
+    return linked;
+  }
+
+  #entry(column: Column): Entry {
+    return valueIn({ get: (name) => this.#entries.get(nameHash(name)) }, column) ?? NO_VALUE;
+  }
+}
+
+function headOf(text: string): { readonly exportId: string; readonly name: string; readonly origin: string } {
+  const part = (from: number, to: number): string => text.slice(from * HASH_CHARS, to * HASH_CHARS);
+  return { exportId: part(0, 1), name: part(1, 3), origin: part(3, 4) };
+}
+
+function nameHash(field: string): string {
+  return fieldHash(field).slice(0, NAME_CHARS);
+}
+
+/** Spreadsheets change the line breaks inside a cell. */
+function textHash(text: string): string {
+  return fieldHash(text.replaceAll(/\r\n?/g, '\n'));
+}

@@ -1,0 +1,63 @@
+<script lang="ts">
+  /** Asks which side wins where the file and the table conflict: for all cells, or for each. */
+  import type { CellConflict, SheetCell } from '../../../main/contract/sheet-report.ts';
+  import { visible } from '../../../main/shared/visible.ts';
+  import PreviewTable from './PreviewTable.svelte';
+  import SheetQuestion from './SheetQuestion.svelte';
+  import { t } from './messages.ts';
+  import type { SheetImport } from './sheet-import.svelte.ts';
+
+  let { sheet, conflicts, count }: { sheet: SheetImport; conflicts: readonly CellConflict[]; count: number } = $props();
+
+  const id = $props.id();
+  const { onConflict, exceptCells = [] } = $derived(sheet.answers);
+  const isSame = (a: SheetCell, b: SheetCell): boolean => a.row === b.row && a.column === b.column;
+
+  function choiceFor(cell: SheetCell): typeof onConflict {
+    if (!exceptCells.some((other) => isSame(cell, other))) return onConflict;
+    return onConflict === 'keep' ? 'overwrite' : 'keep';
+  }
+
+  function choose({ row, column }: SheetCell, choice: NonNullable<typeof onConflict>): void {
+    const forAll = onConflict ?? 'keep';
+    const others = exceptCells.filter((other) => !isSame({ row, column }, other));
+    void sheet.answer({ onConflict: forAll, exceptCells: choice === forAll ? others : [...others, { row, column }] });
+  }
+</script>
+
+{#snippet version(cell: CellConflict, at: number, choice: 'keep' | 'overwrite', value: string)}
+  <td>
+    <label class="inline-s">
+      <input type="radio" name="{id}-{at}" checked={choiceFor(cell) === choice} onchange={() => choose(cell, choice)} />
+      {value === '' ? t('emptyCell') : visible(value)}
+    </label>
+  </td>
+{/snippet}
+
+<SheetQuestion
+  text={t(conflicts.some(({ hasNoBase }) => hasNoBase) ? 'cellsWithoutBase' : 'cellConflicts', { count })}
+  options={[
+    ['keep', t('keepTableValues')],
+    ['overwrite', t('useFileValues')],
+  ] as const}
+  chosen={exceptCells.length === 0 ? onConflict : undefined}
+  onChoose={(choice) => void sheet.answer({ onConflict: choice, exceptCells: [] })}
+>
+  <PreviewTable
+    label={t('conflictingValues')}
+    testid="sheet-conflicts"
+    headings={[t('row'), t('column'), t('inTable'), t('inFile')]}
+  >
+    {#each conflicts as cell, at (`${cell.row} ${cell.column}`)}
+      <tr>
+        <th scope="row">{visible(cell.title)}</th>
+        <td>{visible(cell.column)}</td>
+        {@render version(cell, at, 'keep', cell.before)}
+        {@render version(cell, at, 'overwrite', cell.after)}
+      </tr>
+    {/each}
+  </PreviewTable>
+  {#if count > conflicts.length}
+    <p>{t(onConflict === 'overwrite' ? 'moreOverwritten' : 'moreKept', { count: count - conflicts.length })}</p>
+  {/if}
+</SheetQuestion>

@@ -1,0 +1,192 @@
+/** An exported table is edited and imported again, after teammates have changed its records. */
+import assert from 'node:assert/strict';
+import { test, type TestContext } from 'node:test';
+import type { Params, SheetReport } from '../../main/contract/index.ts';
+import { importNow, type SheetState } from '../../main/exchange/sheets/sheet-job.ts';
+import { TIMEOUT } from '../patience.ts';
+import { type Device, formTeam } from './virtual-team.ts';
+
+type Options = Partial<Params<'openSheetImport'>>;
+
+const bucket = 'stock';
+const DAY_MS = 24 * 3_600_000;
+const NAME = { field: 'name', label: 'Part', kind: 'text', role: 'title' } as const;
+const COLUMNS = [
+  { field: 'n', label: 'Stock', kind: 'count' },
+  { field: 'price', label: 'Price', kind: 'number' },
+  { field: 'shop', label: 'Shop', kind: 'link', folder: 'shops' },
+] as const;
+
+async function create(device: Device, key: string, values: object, folder = bucket): Promise<void> {
+  const { context } = await device.call('get', { bucket: folder, key });
+  const value = JSON.stringify(values);
+  await device.call('put', {
+    bucket: folder,
+    key,
+    ...(context !== '' && { context }),
+    value,
+    encoding: 'utf8',
+    contentType: 'application/json',
+  });
+}
+
+async function takeOut(device: Device, key: string, times: number): Promise<void> {
+  for (let done = 0; done < times; done += 1)
+    await device.call('patch', { bucket, key, fields: [], add: [{ field: 'n', amount: '-1' }] });
+}
+
+const setField = (device: Device, key: string, field: string, value: unknown) =>
+  device.call('patch', { bucket, key, fields: [{ field, to: JSON.stringify(value) }] });
+
+async function exportCsv(device: Device): Promise<string> {
+  const { transferId } = await device.call('startExport', { bucket, format: 'csv' });
+  const { text, isDone } = await device.call('nextExport', { transferId });
+  assert.ok(isDone);
+  return Buffer.from(text, 'base64').toString();
+}
+
+async function importCsv(device: Device, csv: string, options: Options = {}): Promise<SheetReport & { id: string }> {
+  const { id } = await device.call('openSheetImport', { name: 'a.csv', bucket, dryRun: false, ...options });
+  await device.call('uploadSheet', { id, bytes: Buffer.from(csv).toString('base64'), isLast: true });
+  const job = await device.call('awaitJob', { id });
+  assert.ok(job.kind === 'sheet-import' && job.details.report !== undefined, job.error?.message);
+  assert.deepEqual(job.details.report.failures, []);
+  return { ...job.details.report, id };
+}
+
+/** Sets one cell of the row that contains `title`. */
+function edited(csv: string, title: string, heading: string, value: string): string {
+  const [head = [], ...rows] = csv.split('\r\n').map((line) => line.split(','));
+  const changed = rows.map((row) => (row.includes(title) ? row.with(head.indexOf(heading), value) : row));
+  return [head, ...changed].join('\r\n');
+}
+
+const withoutBase = (csv: string): string => csv.replaceAll(/,(?:base1:.*|Original values.*)/g, '');
+const codesOf = ({ warnings }: SheetReport) => warnings.map(({ code }) => code);
+const cellsOf = ({ conflicts = [] }: SheetReport) =>
+  conflicts.map(({ title, column, before, after }) => `${title} ${column} ${before} ${after}`);
+
+/** Each record as `key stock price`. */
+async function stock(device: Device, folder = bucket): Promise<string[]> {
+  return (await device.call('rows', { bucket: folder })).rows.map(({ key, text = '' }) => {
+    const { n, price } = JSON.parse(text) as Record<string, unknown>;
+    return [key, n, price].join(' ');
+  });
+}
+
+/** Bolt has fallen from 100 to 85 at the export, and to 70 since. Nut has fallen from 50 to 49. */
+async function setUp(t: TestContext, { isTitled = false, names = ['ada'] } = {}) {
+  const { team } = await formTeam(t, names);
+  const [ada = assert.fail(), ben = ada] = team.devices;
+  await ada.call('beginBucket', { bucket });
+  await ada.call('setColumns', { bucket, columns: isTitled ? [NAME, ...COLUMNS] : COLUMNS });
+  for (const [name, n] of Object.entries({ Bolt: 100, Nut: 50 }))
+    await create(ada, name, { ...(isTitled && { name }), n, price: 1 });
+  await takeOut(ada, 'Bolt', 15);
+  const csv = await exportCsv(ada);
+  await takeOut(ben, 'Bolt', 15);
+  await takeOut(ben, 'Nut', 1);
+  const asProgram = (file: string, options: Partial<SheetState['request']> = {}) => {
+    const { dispatch } = ada.member;
+    const request = { bucket, contentType: 'text/csv', dryRun: false, ...options };
+    const ports = { engine: dispatch.engine(), runner: dispatch.session().sheets };
+    return team.run(importNow(ports, Buffer.from(file), '', request));
+  };
+  return { team, ada, ben, csv, asProgram };
+}
+
+for (const isTitled of [false, true])
+  test(`only the edited cell is written, ${isTitled ? 'with' : 'without'} a title column`, TIMEOUT, async (t) => {
+    const { ada, csv, asProgram } = await setUp(t, { isTitled });
+    const file = edited(csv, 'Nut', 'Price', '2');
+    assert.partialDeepStrictEqual(await importCsv(ada, file), { written: 1, later: 2, warned: 0 });
+    assert.deepEqual(await stock(ada), ['Bolt 70 1', 'Nut 49 2']);
+    await setField(ada, 'Nut', 'price', 3);
+    for (const again of [await importCsv(ada, file), await asProgram(file)])
+      assert.deepEqual([again.written, again.conflicts], [0, undefined]);
+    assert.deepEqual(await stock(ada), ['Bolt 70 1', 'Nut 49 3']);
+  });
+
+// @tier ci
+test('another device knows the edits a year later, in a sorted and respelled file', TIMEOUT, async (t) => {
+  const { team, ben, csv } = await setUp(t, { names: ['ada', 'ben'] });
+  for (let month = 0; month < 12; month += 1) {
+    team.clock.jump(31 * DAY_MS);
+    await team.pass(10_000);
+  }
+  await setField(ben, 'Bolt', 'price', 7);
+  const [head = '', ...rows] = edited(edited(csv, 'Nut', 'Price', '2.50'), 'Bolt', 'Price', '1.00')
+    .trim()
+    .split('\r\n');
+  const saved = [head, ...rows.toReversed()].join('\n').replaceAll(',', ';').replaceAll('.', ',');
+  assert.deepEqual(cellsOf(await importCsv(ben, saved)), []);
+  assert.deepEqual(await stock(ben), ['Bolt 70 7', 'Nut 49 2.5']);
+});
+
+test('a cell that changed on both sides is a question until it is answered', TIMEOUT, async (t) => {
+  const { ada, csv, asProgram } = await setUp(t);
+  await setField(ada, 'Nut', 'price', 3);
+  const file = edited(edited(edited(csv, 'Nut', 'Price', '2'), 'Bolt', 'Stock', '90'), 'Bolt', 'Price', '4');
+  const asked = await asProgram(file);
+  assert.deepEqual(cellsOf(asked), ['Bolt Stock 70 90', 'Nut Price 3 2']);
+  assert.deepEqual(codesOf(asked), ['CELL_CONFLICT', 'CELL_CONFLICT', 'EDIT_KEPT']);
+  assert.deepEqual(await stock(ada), ['Bolt 70 4', 'Nut 49 3']);
+  await importCsv(ada, file, { onConflict: 'keep', exceptCells: [{ row: 3, column: 'Price' }] });
+  assert.deepEqual(await stock(ada), ['Bolt 70 4', 'Nut 49 2']);
+  assert.deepEqual(cellsOf(await importCsv(ada, file)), []);
+});
+
+test('a file can be edited again after its import, but another export conflicts with it', TIMEOUT, async (t) => {
+  const { ada, csv } = await setUp(t);
+  const other = await exportCsv(ada);
+  for (const price of ['2', '3', '1', '5']) {
+    assert.deepEqual(cellsOf(await importCsv(ada, edited(csv, 'Nut', 'Price', price))), []);
+    assert.deepEqual(await stock(ada), ['Bolt 70 1', `Nut 49 ${price}`]);
+  }
+  assert.equal((await importCsv(ada, other)).written, 0);
+  const { id, ...report } = await importCsv(ada, edited(other, 'Nut', 'Price', '6'), { onConflict: 'overwrite' });
+  assert.deepEqual([cellsOf(report), await stock(ada)], [['Nut Price 5 6'], ['Bolt 70 1', 'Nut 49 6']]);
+  await ada.call('awaitJob', { id: (await ada.call('undoJob', { id })).id });
+  assert.deepEqual(await stock(ada), ['Bolt 70 1', 'Nut 49 5']);
+});
+
+for (const isTitled of [false, true])
+  test(`an unedited row ${isTitled ? 'with' : 'without'} a title does not revive its record`, TIMEOUT, async (t) => {
+    const { ada, csv, asProgram } = await setUp(t, { isTitled });
+    await ada.call('deleteRecord', { bucket, key: 'Bolt' });
+    assert.deepEqual(codesOf(await asProgram(csv)), ['EDIT_KEPT', 'EDIT_KEPT']);
+    assert.partialDeepStrictEqual(await importCsv(ada, csv), { written: 0, later: 2 });
+    await importCsv(ada, csv, { overwrites: true });
+    assert.deepEqual(await stock(ada), ['Bolt 85 1', 'Nut 50 1']);
+  });
+
+test('a base follows a renamed record, and does not apply to a copy', TIMEOUT, async (t) => {
+  const { ada, csv } = await setUp(t);
+  await ada.call('move', { from: { bucket, key: 'Nut' }, to: { bucket, key: 'Hex nut' } });
+  await importCsv(ada, edited(csv, 'Nut', 'Price', '2'));
+  assert.deepEqual(await stock(ada), ['Bolt 70 1', 'Hex nut 49 2']);
+  const copied = await importCsv(ada, csv, { asNew: true, bucket: 'copy' });
+  assert.deepEqual([copied.written, copied.columns.map(({ name }) => name)], [2, ['Stock', 'Price', 'Shop']]);
+});
+
+test('an unedited link keeps its record, although another has taken the title', TIMEOUT, async (t) => {
+  const { ada } = await setUp(t);
+  await ada.call('beginBucket', { bucket: 'shops' });
+  await create(ada, 'Acme', {}, 'shops');
+  const [id] = (await ada.call('recordIds', { bucket: 'shops', keys: ['Acme'] })).ids;
+  await setField(ada, 'Nut', 'shop', id);
+  const csv = await exportCsv(ada);
+  await ada.call('move', { from: { bucket: 'shops', key: 'Acme' }, to: { bucket: 'shops', key: 'Old Acme' } });
+  await create(ada, 'Acme', {}, 'shops');
+  assert.partialDeepStrictEqual(await importCsv(ada, csv), { written: 0, warned: 0 });
+});
+
+test('without a base, the window has to ask, and a program gets a warning', TIMEOUT, async (t) => {
+  const { ada, csv, asProgram } = await setUp(t);
+  const file = withoutBase(edited(csv, 'Nut', 'Price', '2'));
+  const asked = await importCsv(ada, file, { dryRun: true, onConflict: 'keep' });
+  assert.deepEqual(cellsOf(asked), ['Bolt Stock 70 85', 'Nut Price 1 2']);
+  assert.deepEqual([asked.written, asked.conflicts?.map(({ hasNoBase }) => hasNoBase)], [0, [true, true]]);
+  assert.deepEqual(codesOf(await asProgram(file)), ['NO_BASE']);
+  assert.deepEqual(await stock(ada), ['Bolt 85 1', 'Nut 50 2']);
+});
