@@ -1,5 +1,6 @@
 /** Whether this member can serve requests with the default quorums. */
 import { isActive, type StoreCounts } from '../../../p2p/index.ts';
+import { isReader } from '../../base/engine/access.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { ApiErrorBody, ErrorCode } from '../../contract/error-code.ts';
@@ -26,7 +27,6 @@ const CODES: Readonly<Record<Unfit, ErrorCode>> = {
   converting: 'CONVERTING',
   leaving: 'NO_TEAM',
 };
-const LEAVING: Obstacle<'leaving'> = { status: 'leaving', message: 'This member is leaving its team.' };
 
 export function readinessOf(source: ReadinessSource): Readiness {
   return (
@@ -42,11 +42,18 @@ export function requireFitness(source: ReadinessSource, required: unknown): void
   if (required === undefined) return;
   if (required !== 'writable' && required !== 'member')
     throw new ApiError('BAD_REQUEST', 'X-Require: writable or member');
-  const obstacle = obstacleOf(source) ?? (source.engine()?.standing().status === 'leaving' ? LEAVING : undefined);
+  const obstacle = obstacleOf(source) ?? obstacleWhileReady(source.engine());
   if (obstacle === undefined) return;
   const { status, message } = obstacle;
   if (required === 'writable' || status === 'removed' || status === 'no-team')
     throw new ApiError(CODES[status], message, { unfit: status });
+}
+
+/** Why a client should write at another member, although `/readyz` may report this member as ready. */
+function obstacleWhileReady(engine: Engine | undefined): Obstacle<'leaving' | 'read-only'> | undefined {
+  if (engine === undefined) return undefined;
+  if (engine.standing().status === 'leaving') return { status: 'leaving', message: 'This member is leaving its team.' };
+  return isReader(engine) ? { status: 'read-only', message: 'This member may only read.' } : undefined;
 }
 
 /** Why this member accepts no writes. The messages name no team, device or path, because `/readyz` needs no token. */

@@ -168,6 +168,22 @@ test('a client reads no old values from a removed member', TIMEOUT, async (t) =>
   await assert.rejects(reader.get('k', { retryForMs: 0 }), { code: 'NO_CONNECTION' });
 });
 
+test('a client moves on from a member that was made a reader', TIMEOUT, async (t) => {
+  const { members, clientOf } = await setUp(t);
+  const [admin, reader] = members;
+  const bucket = (await clientOf(reader, admin)).bucket<number>('b', ALONE);
+  await bucket.put('k', 1, { w: 'all' });
+  assert.equal((await admin.ask('PUT', '/v1/access', { body: '{"enabled":true}' })).status, 200);
+  const demoted = await admin.ask('PUT', `/v1/members/${reader.memberId}/access`, { body: '{"access":"reader"}' });
+  assert.equal(demoted.status, 200, demoted.text);
+  await soon(async () => assert.equal((await reader.ask('GET', '/v1/status')).json().teamAccess.own, 'reader'));
+  await bucket.put('k', 2);
+  await soon(async () => assert.equal((await reader.ask('GET', '/v1/buckets/b/keys/k?r=one')).text, '2'));
+  await admin.kill();
+  assert.equal(await bucket.get('k'), 2);
+  await assert.rejects(bucket.put('k', 3), { code: 'FORBIDDEN' });
+});
+
 test('each write counts once while its member leaves', TIMEOUT, async (t) => {
   const { members, clientOf } = await setUp(t);
   const bucket = (await clientOf(...members)).bucket<number>('b');
