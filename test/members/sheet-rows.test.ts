@@ -262,14 +262,14 @@ test('a rename warns of a link that it cannot rewrite', TIMEOUT, async (t) => {
   assert.deepEqual(codesOf(await take(ada, (await exported()).replace('Bolt,', 'Öse,'))), ['LINKS_INCOMPLETE']);
 });
 
-test('a job is saved in a format that 0.4 leaves alone, and format 1 is still read', TIMEOUT, async (t) => {
+test('a job is saved in a format that 0.5 leaves alone, and format 1 is still read', TIMEOUT, async (t) => {
   const { ada } = await alone(t);
   const id = await start(ada, FIRST);
   await reportOf(ada, id);
   await ada.crash();
   const path = join(ada.dataDir, 'jobs', 'sheet-import', id, 'job.json');
   const saved = JSON.parse(await readFile(path, 'utf8')) as Values;
-  assert.equal(saved['format'], 2);
+  assert.equal(saved['format'], 3);
   await writeFile(path, JSON.stringify({ ...saved, format: 1 }));
   await ada.start();
   await undo(ada, id);
