@@ -2,7 +2,7 @@
 import type { LevelInfo } from '../contract/index.ts';
 
 /** What the levels from 1 on have added. */
-const ADDED = ['files', 'identity', 'acts'] as const;
+const ADDED = ['files', 'identity', 'acts', 'bases'] as const;
 
 export interface OutdatedDevices {
   readonly devices: LevelInfo['behind'];
@@ -16,7 +16,7 @@ export interface OutdatedDevices {
 export function outdatedDevices({ current, behind }: LevelInfo): readonly OutdatedDevices[] {
   return [true, false].flatMap((isTooOld) => {
     const devices = behind.filter(({ understood = 0 }) => understood < current === isTooOld);
-    const lacks = ADDED.find((_, level) => devices.some(({ understood = 0 }) => understood === level)) ?? 'acts';
+    const lacks = ADDED.find((_, level) => devices.some(({ understood = 0 }) => understood === level)) ?? 'bases';
     return devices.length === 0 ? [] : { devices, isTooOld, lacks };
   });
 }

@@ -5,7 +5,7 @@
  *     1   0.3: files cut by content, emptying the Trash, counts, access
  *     2   0.4: origins of records, titles of folders, moves of prefixes, packed contexts, reminders that read other
  *              columns, former names of people, comments, expiry
- *     3   acts: what people did decides between concurrent moves and deletions, and records at one key are separated
+ *     3   0.5: what people did decides between concurrent moves and deletions, and records at one key are separated
  *     4   0.6: exported tables with a base, `KEY()` in formulas
  */
 export const LEVEL = 4;

@@ -143,11 +143,13 @@ function levelRows({ level, version }: Status): readonly (readonly [string, stri
     files: 'it cannot open newer large files',
     identity: 'it can confuse records that have had one key',
     acts: 'it can revert a move or a deletion that was made offline',
+    bases: 'it can misread exported spreadsheets, and cannot calculate KEY()',
   };
   const awaited = {
     files: 'sending only the changes of files and emptying the Trash wait for it',
     identity: 'titles of folders and origins of records wait for it',
     acts: 'the newer rules for offline moves and deletions wait for it',
+    bases: 'bases in exported spreadsheets and KEY() in saved formulas wait for it',
   };
   return [
     ['level', level.current],

@@ -5,8 +5,18 @@ import { t } from '../../shared/messages/findings.ts';
 import { outdatedDevices } from '../../shared/outdated-devices.ts';
 import { finding, subjectOf, textsOf } from './finding.ts';
 
-const TOO_OLD = { files: 'tooOldSeen', identity: 'tooOldForIdentity', acts: 'tooOldForActs' } as const;
-const AWAITED = { files: 'updateAwaitedSeen', identity: 'identityAwaited', acts: 'actsAwaited' } as const;
+const TOO_OLD = {
+  files: 'tooOldSeen',
+  identity: 'tooOldForIdentity',
+  acts: 'tooOldForActs',
+  bases: 'tooOldForBases',
+} as const;
+const AWAITED = {
+  files: 'updateAwaitedSeen',
+  identity: 'identityAwaited',
+  acts: 'actsAwaited',
+  bases: 'basesAwaited',
+} as const;
 
 export function levelFindings({ level, release }: DoctorFacts): readonly Finding[] {
   if (level === undefined) return [];

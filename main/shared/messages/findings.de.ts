@@ -92,6 +92,12 @@ export default {
       [one] Dieses Gerät kann offline Verschobenes oder Gelöschtes zurückholen.
      *[other] Diese Geräte können offline Verschobenes oder Gelöschtes zurückholen.
     }`,
+    basesAwaited:
+      'Bis dahin kann der Import einer exportierten Tabelle neuere Änderungen überschreiben, und gespeicherte Formeln können KEY() nicht verwenden.',
+    tooOldForBases: `{ $count ->
+      [one] Dieses Gerät liest exportierte Tabellen womöglich falsch ein und kann Formeln mit KEY() nicht berechnen.
+     *[other] Diese Geräte lesen exportierte Tabellen womöglich falsch ein und können Formeln mit KEY() nicht berechnen.
+    }`,
     identityAwaited:
       'Bis dahin wird beim Umbenennen eines Ordners jedes Element verschoben, und ein neues Element mit dem Titel eines gelöschten setzt dieses fort.',
     tooOldForIdentity: `{ $count ->

@@ -90,6 +90,12 @@ export const t = translator('findings', {
     [one] That device can revert a move or a deletion that was made offline.
    *[other] Those devices can revert a move or a deletion that was made offline.
   }`,
+  basesAwaited:
+    'Until then, importing an exported spreadsheet can revert newer edits, and saved formulas cannot use KEY().',
+  tooOldForBases: `{ $count ->
+    [one] That device can misread exported spreadsheets, and cannot calculate formulas with KEY().
+   *[other] Those devices can misread exported spreadsheets, and cannot calculate formulas with KEY().
+  }`,
   identityAwaited:
     'Until then, renaming a folder moves each item, and a new item under a deleted title continues the deleted one.',
   tooOldForIdentity: `{ $count ->

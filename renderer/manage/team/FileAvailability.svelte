@@ -18,7 +18,8 @@
     everyMs: POLL_MS,
   });
   const best = $derived(query.value?.keepers[0]);
-  const hasOutdated = $derived((app.status?.level?.behind.length ?? 0) > 0);
+  /** Devices use teammates' local copies from release 0.4 on, which understands level 2. */
+  const hasOutdated = $derived(app.status?.level?.behind.some(({ understood = 0 }) => understood < 2) === true);
 </script>
 
 {#if query.value !== null}

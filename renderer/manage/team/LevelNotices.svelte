@@ -5,8 +5,18 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { t } from './messages.ts';
 
-  const TOO_OLD = { files: 'devicesTooOld', identity: 'tooOldForIdentity', acts: 'actsAwaited' } as const;
-  const AWAITED = { files: 'updateAwaited', identity: 'identityAwaited', acts: 'actsAwaited' } as const;
+  const TOO_OLD = {
+    files: 'devicesTooOld',
+    identity: 'tooOldForIdentity',
+    acts: 'actsAwaited',
+    bases: 'tooOldForBases',
+  } as const;
+  const AWAITED = {
+    files: 'updateAwaited',
+    identity: 'identityAwaited',
+    acts: 'actsAwaited',
+    bases: 'basesAwaited',
+  } as const;
 
   const app = getApp();
   const level = $derived(app.status?.level);

@@ -183,6 +183,14 @@ export default {
       [one] Ein Gerät braucht Ringleaf { $release } und muss damit einmal online sein. Bis dahin kann ein offline verschobenes oder gelöschtes Element zurückkehren oder in einem anderen Ordner landen.
      *[other] { $count } Geräte brauchen Ringleaf { $release } und müssen damit einmal online sein. Bis dahin kann ein offline verschobenes oder gelöschtes Element zurückkehren oder in einem anderen Ordner landen.
     }`,
+    basesAwaited: `{ $count ->
+      [one] Ein Gerät braucht Ringleaf { $release } und muss damit einmal online sein. Bis dahin kann der Import einer exportierten Tabelle neuere Änderungen überschreiben, und gespeicherte Formeln können KEY() nicht verwenden.
+     *[other] { $count } Geräte brauchen Ringleaf { $release } und müssen damit einmal online sein. Bis dahin kann der Import einer exportierten Tabelle neuere Änderungen überschreiben, und gespeicherte Formeln können KEY() nicht verwenden.
+    }`,
+    tooOldForBases: `{ $count ->
+      [one] Ein Gerät braucht Ringleaf { $release }. Es liest exportierte Tabellen womöglich falsch ein und kann Formeln mit KEY() nicht berechnen.
+     *[other] { $count } Geräte brauchen Ringleaf { $release }. Sie lesen exportierte Tabellen womöglich falsch ein und können Formeln mit KEY() nicht berechnen.
+    }`,
     identityAwaited: `{ $count ->
       [one] Ein Gerät braucht Ringleaf { $release } und muss damit einmal online sein. Bis dahin wird beim Umbenennen eines Ordners jedes Element verschoben, und ein neues Element mit dem Titel eines gelöschten setzt dieses fort.
      *[other] { $count } Geräte brauchen Ringleaf { $release } und müssen damit einmal online sein. Bis dahin wird beim Umbenennen eines Ordners jedes Element verschoben, und ein neues Element mit dem Titel eines gelöschten setzt dieses fort.

@@ -179,6 +179,14 @@ export const t = translator('team', {
     [one] One device needs Ringleaf { $release }, and has to be online once with it. Until then, an item that was moved or deleted offline can come back, or end up in another folder.
    *[other] { $count } devices need Ringleaf { $release }, and have to be online once with it. Until then, an item that was moved or deleted offline can come back, or end up in another folder.
   }`,
+  basesAwaited: `{ $count ->
+    [one] One device needs Ringleaf { $release }, and has to be online once with it. Until then, importing an exported spreadsheet can revert newer edits, and saved formulas cannot use KEY().
+   *[other] { $count } devices need Ringleaf { $release }, and have to be online once with it. Until then, importing an exported spreadsheet can revert newer edits, and saved formulas cannot use KEY().
+  }`,
+  tooOldForBases: `{ $count ->
+    [one] One device needs Ringleaf { $release }. It can misread exported spreadsheets, and cannot calculate formulas with KEY().
+   *[other] { $count } devices need Ringleaf { $release }. They can misread exported spreadsheets, and cannot calculate formulas with KEY().
+  }`,
   identityAwaited: `{ $count ->
     [one] One device needs Ringleaf { $release }, and has to be online once with it. Until then, renaming a folder moves each item, and a new item under a deleted title continues the deleted one.
    *[other] { $count } devices need Ringleaf { $release }, and have to be online once with it. Until then, renaming a folder moves each item, and a new item under a deleted title continues the deleted one.

@@ -170,7 +170,7 @@ test('MB-174 a team at level 1 admits another device of 0.3, and names only what
   team.push('cleo');
   await expect({ 'Hall/Borer': 70, 'Hall/Jigsaw': 40 }, ['Hall/Borer', 'Hall/Jigsaw']);
   const behind = [{ memberId: at('ben').memberId, name: 'ben', understood: 1 }];
-  assert.deepEqual(await levelAt('ada'), { current: 1, understood: 3, behind, refusedAt: null });
+  assert.deepEqual(await levelAt('ada'), { current: 1, understood: 4, behind, refusedAt: null });
   const [note, ...others] = await levelFindingsAt('ada');
   assert.deepEqual([note?.severity, others, await levelFindingsAt('ben')], ['note', [], []]);
   assert.match(note?.seen.join() ?? '', /renaming a folder/);

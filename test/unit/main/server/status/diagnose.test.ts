@@ -370,6 +370,24 @@ const CASES: readonly Case[] = [
     says: /old names/,
   },
   {
+    facts: changed({
+      level: { current: 3, understood: 4, behind: [{ memberId: 'ben', name: 'BEN', understood: 3 }], refusedAt: null },
+    }),
+    id: 'update-awaited',
+    severity: 'note',
+    layer: 'release',
+    says: /cannot use KEY/,
+  },
+  {
+    facts: changed({
+      level: { current: 4, understood: 4, behind: [{ memberId: 'ben', name: 'BEN', understood: 3 }], refusedAt: null },
+    }),
+    id: 'too-old',
+    severity: 'warning',
+    layer: 'release',
+    says: /misread exported spreadsheets/,
+  },
+  {
     facts: changed({ level: { current: 1, understood: 1, behind: [], refusedAt: '2026-01-01T00:00:00.000Z' } }),
     id: 'joiner-too-old',
     severity: 'note',
