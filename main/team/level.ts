@@ -44,6 +44,7 @@ const REFUSALS = {
   comments: 'commentsNeedUpdate',
   counts: 'countsNeedUpdate',
   expiry: 'expiryNeedsUpdate',
+  keyFormulas: 'keyFormulasNeedUpdate',
   people: 'peopleNeedUpdate',
   reminderRules: 'reminderRulesNeedUpdate',
   titles: 'titlesNeedUpdate',

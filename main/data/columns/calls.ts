@@ -69,7 +69,8 @@ export const COLUMN_CALLS = defineCalls<ColumnsHost>()({
       errors: ['NEEDS_UPDATE'],
     },
     async handle(host, { bucket: name, ...list }) {
-      const { views } = await updateSchema(engineOf(host), name, (draft) => draft.replace(list), QUORUM);
+      const options = { ...QUORUM, level: host.session.level };
+      const { views } = await updateSchema(engineOf(host), name, (draft) => draft.replace(list), options);
       return { views };
     },
   },

@@ -6,6 +6,8 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { listPages } from '../../base/engine/every-key.ts';
 import { EMPTY_SCHEMA } from '../../shared/columns/changes.ts';
 import { conditionColumn, intervalColumn } from '../../shared/columns/reminder-rules.ts';
+import { isSymbol, tokenize } from '../../shared/formula/tokens.ts';
+import { colourRules } from '../../shared/table/colour-rules.ts';
 import type { Access, RegisterEngine } from '../../base/engine/register-bucket.ts';
 import { isSetUp } from '../../base/engine/internal-buckets.ts';
 import { encode, type Registers } from '../../base/formats/registers.ts';
@@ -16,7 +18,7 @@ import { SCHEMAS, withoutRemoved } from './schema-registers.ts';
 export type SchemaEngine = RegisterEngine;
 
 export interface SchemaLevel {
-  require(feature: 'reminderRules'): Promise<void>;
+  require(feature: 'keyFormulas' | 'reminderRules'): Promise<void>;
 }
 
 interface UpdateOptions extends Access {
@@ -83,8 +85,9 @@ export async function changeSchema(
 
 /**
  * Changes a schema in one write, or in none if nothing differs. Changes apply in the order of their calls.
- * @throws ApiError `BAD_REQUEST` if the result exceeds a bound, and `NEEDS_UPDATE` for the format of a later release
- * or for a reminder that release 0.3 would repeat wrongly or strip of its condition.
+ * @throws ApiError `BAD_REQUEST` if the result exceeds a bound, and `NEEDS_UPDATE` for the format of a later release,
+ * for a reminder that release 0.3 would repeat wrongly or strip of its condition, or for a new formula with `KEY`, which
+ * release 0.5 cannot evaluate.
  */
 export async function updateSchema(
   engine: SchemaEngine,
@@ -94,11 +97,15 @@ export async function updateSchema(
 ): Promise<TableSchema> {
   const change = async (stored: Registers): Promise<Registers> => {
     const draft = new SchemaDraft(stored, engine.clock.wallMs());
-    const hadRules = hasReminderRules(draft.schema.columns);
+    const before = draft.schema;
     update(draft);
     if (!draft.isChanged) return stored;
     const changed = withinBounds(draft, stored);
-    if (!hadRules && hasReminderRules(draft.schema.columns)) await level?.require('reminderRules');
+    if (!hasReminderRules(before.columns) && hasReminderRules(draft.schema.columns))
+      await level?.require('reminderRules');
+    const known = new Set(formulasOf(before));
+    if (formulasOf(draft.schema).some((formula) => !known.has(formula) && callsKey(formula)))
+      await level?.require('keyFormulas');
     return changed;
   };
   return schemaOf(await SCHEMAS.update(engine, bucket, change, access));
@@ -106,6 +113,19 @@ export async function updateSchema(
 
 function hasReminderRules(columns: readonly ColumnSpec[]): boolean {
   return columns.some(({ reminder }) => intervalColumn(columns, reminder) ?? conditionColumn(columns, reminder));
+}
+
+function formulasOf({ columns, views }: TableSchema): readonly string[] {
+  return [
+    ...columns.flatMap(({ formula }) => formula ?? []),
+    ...views.flatMap(colourRules).flatMap((rule) => ('filter' in rule ? [] : rule.formula)),
+  ];
+}
+
+function callsKey(formula: string): boolean {
+  return tokenize(formula).some(
+    ({ kind, text }, at, tokens) => kind === 'word' && text.toUpperCase() === 'KEY' && isSymbol(tokens[at + 1], '('),
+  );
 }
 
 /** A merge can exceed a bound, so only a change that grows the schema is refused. */

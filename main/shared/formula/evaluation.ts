@@ -81,6 +81,10 @@ export class Evaluation implements Context {
     return titleOfRow(this.record.key, this.#waiting.at(-1)?.formula.columns ?? NO_COLUMNS, this.record.values);
   }
 
+  get key(): string {
+    return this.record.key;
+  }
+
   today(): Value {
     const text = this.sources.today();
     if (this.#today?.text !== text) this.#today = { text, day: toDay(text) };

@@ -283,6 +283,8 @@ export class FolderFormulas implements Folder {
       }
       case 'call': {
         const name = functionName(expression.name.text);
+        const [link, surplus] = name === 'KEY' ? expression.args : [];
+        if (link !== undefined && surplus === undefined) return this.#compileLinkedKey(expression.name, link, findings);
         const areOptional = name === 'ISBLANK' || (isOptional && name !== 'IFERROR' && name !== 'ISERROR');
         const args = expression.args.map((argument) => this.#compile(argument, findings, areOptional));
         return compileCall(expression.name, args, findings);
@@ -318,6 +320,21 @@ export class FolderFormulas implements Folder {
     if (column?.kind !== 'link') findings.error ??= linkError(name.text, column, name);
     const links = [name, ...linked.slice(0, -1)];
     return (evaluation) => readThrough(this, links, last, evaluation);
+  }
+
+  #compileLinkedKey(word: Token, link: Expression, findings: Findings): Compiled {
+    if (link.kind !== 'column') {
+      findings.error ??= new FormulaError('type', () => t('keyNeedsLink'), word);
+      return () => null;
+    }
+    const { name, linked } = link;
+    const column = this.#column(name.text);
+    if (column?.kind !== 'link' || column.deleted === true) findings.error ??= linkError(name.text, column, name);
+    const links = [name, ...linked];
+    return (evaluation) => {
+      const end = followAll(this, links, evaluation);
+      return end === null || end instanceof FormulaError ? end : evaluation.charged(end.record.key);
+    };
   }
 
   /** Returns `undefined` while the columns of the linking table load. */

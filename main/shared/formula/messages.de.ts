@@ -28,6 +28,7 @@ export default {
     unknownColumn: 'Es gibt keine Spalte „{ $name }“.',
     deletedColumn: 'Die Spalte „{ $name }“ wurde gelöscht.',
     notLink: '„{ $name }“ ist keine Verknüpfung mit einem Eintrag.',
+    keyNeedsLink: 'Das Argument von KEY muss eine Verknüpfungsspalte sein, etwa KEY(Lieferant).',
     deletedRecord: 'Der Eintrag, auf den „{ $name }“ verweist, wurde gelöscht.',
     unavailableRecord: 'Der Eintrag, auf den „{ $name }“ verweist, ist noch nicht verfügbar.',
     unknownFunction: 'Es gibt keine Funktion { $name }. Funktionen haben englische Namen, etwa IF und SUM.',

@@ -22,6 +22,7 @@ export const t = translator('formula', {
   unknownColumn: 'There is no column “{ $name }”.',
   deletedColumn: 'The column “{ $name }” was deleted.',
   notLink: '“{ $name }” is not a link to a record.',
+  keyNeedsLink: 'The argument of KEY must be a link column, as in KEY(Supplier).',
   deletedRecord: 'The record that “{ $name }” links to was deleted.',
   unavailableRecord: 'The record that “{ $name }” links to is not available yet.',
   unknownFunction: 'There is no function { $name }.',

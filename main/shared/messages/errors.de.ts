@@ -108,6 +108,10 @@ export default {
     [0] Ordner können keinen Titel erhalten, während ein Gerät mit einem älteren Ringleaf beitritt.
    *[other] Noch kann nicht jedes Gerät die Titel von Ordnern anzeigen. Aktualisieren Sie Ringleaf auf { $names }, und gehen Sie dort einmal online.
   }`,
+    keyFormulasNeedUpdate: `{ $count ->
+    [0] Eine Formel mit KEY() lässt sich nicht speichern, während ein Gerät mit einem älteren Ringleaf beitritt.
+   *[other] Noch unterstützt nicht jedes Gerät KEY() in Formeln. Aktualisieren Sie Ringleaf auf { $names }, und gehen Sie dort einmal online.
+  }`,
     reminderRulesNeedUpdate: `{ $count ->
     [0] Eine Erinnerung kann nicht von anderen Spalten abhängen, während ein Gerät mit einem älteren Ringleaf beitritt.
    *[other] Noch kennt nicht jedes Gerät Erinnerungen, die von anderen Spalten abhängen. Aktualisieren Sie Ringleaf auf { $names }, und gehen Sie dort einmal online.

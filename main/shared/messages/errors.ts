@@ -105,6 +105,10 @@ export const t = translator('memberErrors', {
     [0] Folders cannot get a title while a device with an older Ringleaf is joining.
    *[other] Not every device can show the titles of folders yet. Update Ringleaf on { $names }, and go online there once.
   }`,
+  keyFormulasNeedUpdate: `{ $count ->
+    [0] A formula with KEY() cannot be saved while a device with an older Ringleaf is joining.
+   *[other] Not every device supports KEY() in formulas yet. Update Ringleaf on { $names }, and go online there once.
+  }`,
   reminderRulesNeedUpdate: `{ $count ->
     [0] A reminder cannot depend on other columns while a device with an older Ringleaf is joining.
    *[other] Not every device knows reminders that depend on other columns yet. Update Ringleaf on { $names }, and go online there once.

@@ -5,6 +5,7 @@ import { isAbort, toBoolean, toDay, toNumber, toText, type Value } from '../valu
 /** All that a function can read besides its arguments. */
 export interface Context {
   readonly title: string;
+  readonly key: string;
   today(): Value;
 }
 

@@ -12,6 +12,8 @@ const concat = variadic('text', (values) => values.reduce(concatenate, ''));
 
 export const TEXT_FUNCTIONS = {
   TITLE: { parameters: '', accepts: (count) => count === 0, call: (_, { title }) => title },
+  // `FolderFormulas` compiles `KEY(link)`, whose argument is a column and not a value.
+  KEY: { parameters: '[link]', accepts: (count) => count <= 1, call: (_, { key }) => key },
   CONCAT: concat,
   CONCATENATE: concat,
   LEN: typed('text', ['text'], lengthOf),

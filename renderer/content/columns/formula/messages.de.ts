@@ -45,6 +45,7 @@ export default {
     aboutCEILING: 'Rundet auf ein Vielfaches des Schritts auf (OBERGRENZE).',
     aboutFLOOR: 'Rundet auf ein Vielfaches des Schritts ab (UNTERGRENZE).',
     aboutTITLE: 'Liefert den Namen des Eintrags.',
+    aboutKEY: 'Liefert den Schlüssel des Eintrags oder des verknüpften Eintrags. Er kann vom Namen abweichen.',
     aboutCONCAT: 'Verbindet Texte (TEXTKETTE).',
     aboutCONCATENATE: 'Verbindet Texte (VERKETTEN).',
     aboutLEN: 'Zählt die Zeichen eines Textes (LÄNGE).',

@@ -43,6 +43,7 @@ export const t = translator('formulaEditor', {
   aboutCEILING: 'Rounds up to a multiple of the step.',
   aboutFLOOR: 'Rounds down to a multiple of the step.',
   aboutTITLE: 'Gives the name of the record.',
+  aboutKEY: 'Gives the key of the record, or of the linked one. It can differ from the name.',
   aboutCONCAT: 'Joins texts.',
   aboutCONCATENATE: 'Joins texts.',
   aboutLEN: 'Counts the characters of a text.',

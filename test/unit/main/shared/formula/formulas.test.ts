@@ -130,6 +130,34 @@ test('a formula reads the columns of linked records', () => {
   assert.equal(evaluate('Supplier.Parent.Phone'), null);
 });
 
+test('KEY gives the key of the record or of a linked one, and fails as reading the link does', () => {
+  const title: ColumnSpec = { field: 'name', label: 'Name', kind: 'text', role: 'title' };
+  const values = { supplier: 'acme', name: 'M8' };
+  const formula = 'TITLE() & KEY() & key(Supplier) & KEY(Supplier.Parent)';
+  assert.equal(evaluate(formula, values, [title]), 'M8BoltAcmeGroup');
+  for (const empty of [{}, { supplier: 'group' }]) assert.equal(evaluate('KEY(Supplier.Parent)', empty), null);
+  for (const supplier of ['gone', 'unloaded', ['acme', 'group']]) {
+    const [key, link] = [errorOf('KEY(Supplier)', { supplier }), errorOf('Supplier', { supplier })];
+    assert.deepEqual([key.code, key.message()], [link.code, link.message()]);
+  }
+  assert.equal(errorOf('KEY(Supplier.Phone)', values).short, '#VALUE!');
+  const mistakes = {
+    'KEY(price)': '#VALUE!',
+    'KEY(nothing)': '#NAME?',
+    'KEY(old)': '#REF!',
+    'KEY("acme")': '#VALUE!',
+    'KEY(Supplier, Supplier)': '#ARGS!',
+  };
+  for (const [call, short] of Object.entries(mistakes))
+    assert.equal(errorOf(`IFERROR(${call}, 0)`, values).short, short, call);
+});
+
+test('a column or field named key keeps its meaning', () => {
+  assert.equal(evaluate('key & KEY & [KEY] & KEY()', { key: 'F#' }), 'F#F#F#Bolt');
+  assert.equal(evaluate('KEY & KEY(KEY)', { k: 'acme' }, [{ field: 'k', label: 'KEY', kind: 'link' }]), 'AcmeAcme');
+  assert.equal(errorOf('KEY').short, '#NAME?');
+});
+
 test('an empty cell counts as zero or no text, but an empty date stays empty', () => {
   assert.equal(evaluate('price + 1 & note'), '1');
   assert.equal(evaluate('AND(price = 0, note = "", Due = "", ISBLANK(Due))'), true);
