@@ -12,6 +12,7 @@ const CODE: ColumnSpec = { field: 'code', label: 'Code', kind: 'formula', formul
 const VIEW: SavedView = {
   id: 'v',
   name: 'Acme',
+  layout: 'table',
 
   colours: [{ name: 'Acme', colour: 'red', formula: 'KEY(firm) = "C-1"' }],
 };
@@ -83,7 +84,7 @@ test('beside 0.5, KEY filters, and is stored once that device is updated', TIMEO
   await ada.call('move', { from: { bucket: 'firms', key: 'D-2' }, to: { bucket: 'firms', key: 'D-3' } });
   assert.deepEqual(await found(ada, 'KEY(Firm) = "C-1"'), ['j1']);
   const { field, ...set } = CODE;
-  const stores = [
+  const stores: readonly (() => Promise<unknown>)[] = [
     () => ada.call('setViews', { bucket, views: [VIEW] }),
     () => ada.call('changeSchema', { bucket, changes: [{ column: field, set }] }),
     () => ada.call('setColumns', { bucket, columns: [...COLUMNS, CODE] }),

@@ -64,6 +64,7 @@ test('a name is completed at the caret', () => {
   assert.equal(entered('rou|'), 'ROUND(');
   assert.equal(entered('roundu|(1)'), 'ROUNDUP(1)');
   assert.equal(entered('to|'), 'TODAY()');
+  assert.equal(entered('ke|'), 'KEY(');
   assert.equal(entered('Supplier.|'), 'Supplier.Phone');
   assert.equal(entered('[Supplier].f|'), '[Supplier].Fax');
   for (const text of ['Cost|', '[Cost]|', '"co|', '1 + |', '1.|', 'tot|', 'ROUND|(1)'])
