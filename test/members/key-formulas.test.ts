@@ -102,6 +102,10 @@ test('beside 0.5, KEY filters, and is stored once that device is updated', TIMEO
   for (const store of stores) await assert.rejects(store, { code: 'NEEDS_UPDATE' });
   for (const device of [ada, ben]) await team.until(async () => assert.equal((await levelAt(device))?.current, 3));
 
+  const cy = await team.add('cy');
+  await cy.call('join', { invite: (await ben.call('invite', {})).invite });
+  await team.until(async () => assert.equal((await cy.call('status', {})).membership?.status, 'up'));
+
   const restart = async (release: Device['release']): Promise<void> => {
     await ben.stop();
     ben.release = release;
@@ -113,6 +117,10 @@ test('beside 0.5, KEY filters, and is stored once that device is updated', TIMEO
   for (const store of stores) await team.until(store);
   await team.until(async () => assert.equal((await levelAt(ben))?.current, 4));
   await team.until(async () => assert.deepEqual(await found(ben, 'Code = "j1@C-1"'), ['j1']));
+
+  const late = await team.add('dan', released);
+  await assert.rejects(late.call('join', { invite: (await ada.call('invite', {})).invite }), /refused/);
+  assert.notEqual((await levelAt(ada))?.refusedAt, null);
 
   // A downgraded device opens its data folder, keeps the formula, and syncs.
   await restart(released);
