@@ -45,6 +45,7 @@ const REFUSALS = {
   counts: 'countsNeedUpdate',
   expiry: 'expiryNeedsUpdate',
   exportBases: 'basesNeedUpdate',
+  keyFormulas: 'keyFormulasNeedUpdate',
   people: 'peopleNeedUpdate',
   reminderRules: 'reminderRulesNeedUpdate',
   titles: 'titlesNeedUpdate',
