@@ -20,7 +20,7 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
   'an imported export leaves a renamed row alone':
     '4 ada create shop/N4.json; 5 ada export-folder shop; 6 ada move t4 shop/A.json; 7 ada edit t4; 8 ada import-export 5',
   'an edited sheet keeps what others have done since its export':
-    '4 ada create shop/N4.json; 5 ada take t4; 6 ada export-sheet t4; 7 ben edit t4; 8 ben take t4; 9 ben edit t4; 10 ben move t4 shop/A.json; 11 ben take t4; 12 ada month-apart; 13 ada heal; 14 ben import-edited-sheet 6',
+    '4 ada create shop/N4.json; 5 ada take t4; 6 ada export-sheet t4; 7 ben edit t4; 8 ben take t4; 9 ben edit t4; 10 ben move t4 shop/A.json; 11 ben take t4; 12 ada separate; 13 ada month-apart; 14 ada heal; 15 ben import-edited-sheet 6',
   'keeping both gives two notes with one title a key each':
     '4 ada create shop/N4.md; 5 ben separate; 6 ada create shop/X.md; 7 ben create-at-same shop/X.md; 8 ada heal; 9 ada keep-both t6',
   'rows that were both kept follow their folder, and return from the Trash':
