@@ -2,12 +2,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import * as v from 'valibot';
-import { BulkAccess } from '../../main/base/engine/offline-fallback.ts';
 import { PLAIN_FILES } from '../../main/base/runtime/data-files.ts';
 import type { Job, KeyName, Params, RecordChange } from '../../main/contract/index.ts';
 import { Steps } from '../../main/data/undo/steps.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
+import { openKeys } from '../../main/base/engine/keys.ts';
 
 const bucket = 'stock';
 const ROWS = 300;
@@ -192,7 +192,7 @@ test('a resumed table change does not delete a record that was edited while it w
 test('a resumed step is not written over a later edit in a bucket without history', TIMEOUT, async (t) => {
   const { team, ada } = await formTeam(t, ['ada']);
   await ada.call('setBucket', { bucket, historyVersions: 0 });
-  const keys = new BulkAccess(ada.member.dispatch.engine(), false);
+  const keys = openKeys(ada.member.dispatch.engine(), { fallback: false });
   const job = {
     folder: team.dir,
     files: PLAIN_FILES,

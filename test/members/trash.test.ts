@@ -1,7 +1,6 @@
 /** The Trash lists, undeletes and erases records, whichever keys they have had. */
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
-import { BulkAccess } from '../../main/base/engine/offline-fallback.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
@@ -167,9 +166,9 @@ test('listing the Trash requests only the keys that were deleted or reused', TIM
   await remove(ada, 'Plan');
   await save(ada, 'Plan', 'b1');
   await settle();
-  const { mock } = t.mock.method(BulkAccess.prototype, 'read');
+  const { mock } = t.mock.method(ada.member.backend.activeSession.membership.engine, 'execute');
   assert.equal((await rowsOf(ada)).length, 1);
-  const names = mock.calls.map((call) => call.arguments[0]).filter((name) => name.bucket === bucket);
+  const names = mock.calls.flatMap(({ arguments: [one] }) => (one.kind === 'get' && one.bucket === bucket ? one : []));
   assert.deepEqual(new Set(names.map(({ key }) => key)), new Set(['Plan']));
 });
 

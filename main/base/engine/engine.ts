@@ -64,7 +64,7 @@ export interface MemberSnapshot extends PeerVitals {
 export interface Engine {
   /** The member's clock, for code that waits between commands. */
   readonly clock: Clock;
-  /** Code that reads a key in order to write it runs in this queue. All wrappers of the engine share it. */
+  /** Code that reads a key in order to write it runs in this queue. All steps share it. */
   readonly keyOrder: KeyOrder;
   readonly teamId: string;
   /** The team's partition count. */

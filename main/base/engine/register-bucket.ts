@@ -15,12 +15,11 @@ import { isReader } from './access.ts';
 import { expectWithRetry } from './backoff.ts';
 import type { Engine } from './engine.ts';
 import { isSetUp, setUp } from './internal-buckets.ts';
-import { BulkAccess } from './offline-fallback.ts';
 import { turnOf } from './turns.ts';
+import { openKeys, readLocal } from './keys.ts';
+import type { KeyEngine } from './steps.ts';
 
 const TURN_MS = 1_000;
-
-export type RegisterEngine = Pick<Engine, 'execute' | 'clock' | 'keyOrder' | 'bucketSettings'>;
 
 export interface Access {
   /** Uses a quorum if one is reachable. By default, only this device is waited for. */
@@ -45,11 +44,9 @@ export class RegisterBucket {
     this.#afterJoin = afterJoin;
   }
 
-  async read(engine: RegisterEngine, key: string, { withQuorum = false }: Access = {}): Promise<Stored> {
+  async read(engine: KeyEngine, key: string, { withQuorum = false }: Access = {}): Promise<Stored> {
     const name = { bucket: this.#bucket, key };
-    const read = withQuorum
-      ? new BulkAccess(engine, true).read(name)
-      : expectWithRetry(engine, { kind: 'get', ...name, r: 'one', isHere: true, acceptsMiss: true }, 'read');
+    const read = withQuorum ? openKeys(engine).read(name) : readLocal(engine, name);
     const { siblings, context } = await read.catch((error: unknown) => {
       // Until its first write sets it up, the bucket has the default owners, which may all be offline.
       if (!hasCode(error, 'QUORUM_UNREACHABLE') || isSetUp(engine, this.#bucket)) throw error;
@@ -64,7 +61,7 @@ export class RegisterBucket {
    * Changes a key in one write, or in none if nothing differs. Updates apply in the order of their calls.
    * @throws ApiError `NEEDS_UPDATE` if the key has the format of a later release.
    */
-  update(engine: RegisterEngine, key: string, change: Change, access: Access = {}): Promise<Registers> {
+  update(engine: KeyEngine, key: string, change: Change, access: Access = {}): Promise<Registers> {
     return engine.keyOrder.run({ bucket: this.#bucket, key }, async () => {
       const { registers, context, hasLaterFormat } = await this.read(engine, key, access);
       if (hasLaterFormat) throw new ApiError('NEEDS_UPDATE', t.phrase('laterRegisters'));
@@ -85,7 +82,7 @@ export class RegisterBucket {
    */
   keepJoined(
     scope: Scope,
-    engine: RegisterEngine & Pick<Engine, 'onConflict' | 'standing' | 'ownersOf'>,
+    engine: KeyEngine & Pick<Engine, 'onConflict' | 'standing' | 'ownersOf'>,
     self: MemberId,
   ): void {
     const bucket = this.#bucket;
@@ -113,7 +110,7 @@ export class RegisterBucket {
    * Members that join the same siblings make the same write.
    * @param postpone Is called instead of a write that would repeat a sibling's value.
    */
-  async #joinSiblings(engine: RegisterEngine, key: string, postpone?: () => void): Promise<void> {
+  async #joinSiblings(engine: KeyEngine, key: string, postpone?: () => void): Promise<void> {
     const { registers, siblings, context, hasLaterFormat } = await this.read(engine, key);
     if (siblings.length < 2 || hasLaterFormat) return;
     const text = encode(registers);
@@ -124,13 +121,13 @@ export class RegisterBucket {
   }
 
   async #write(
-    engine: RegisterEngine,
+    engine: KeyEngine,
     { key, text, context, writeId }: Readonly<Record<'key' | 'text' | 'context' | 'writeId', string>>,
     { withQuorum = false }: Access,
   ): Promise<void> {
     const content = { value: Buffer.from(text), contentType: 'application/json' };
     const put = { bucket: this.#bucket, key, writeId, ...content, ...(context !== '' && { context }) };
-    if (withQuorum) await new BulkAccess(engine, true).write(put);
+    if (withQuorum) await openKeys(engine).write(put);
     else await expectWithRetry(engine, { kind: 'put', ...put, w: 'any' }, 'written');
   }
 }

@@ -2,11 +2,11 @@
 import type { IndexEntry } from '../../../p2p/index.ts';
 import { mayBeFileDate } from '../../shared/file-date.ts';
 import { readKeys } from './every-key.ts';
-import type { BulkAccess } from './offline-fallback.ts';
+import type { Keys } from './keys.ts';
 
 /** Replaces the dates of files with the times of their writes. Reads only the keys that may have such a date. */
 export async function withWriteTimes(
-  access: BulkAccess,
+  access: Keys,
   bucket: string,
   rows: readonly IndexEntry[],
 ): Promise<readonly IndexEntry[]> {

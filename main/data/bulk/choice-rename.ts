@@ -6,9 +6,8 @@ import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
 import type { ChoiceRename, ColumnSpec, Params, RecordChange, TableSchema } from '../../contract/index.ts';
 import { syncFolder } from '../../base/disk/durable.ts';
-import { inBatches } from '../../base/engine/batches.ts';
 import { listPages, readKeys } from '../../base/engine/every-key.ts';
-import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { openKeys } from '../../base/engine/keys.ts';
 import type { Job, JobKind } from '../../base/runtime/job.ts';
 import type { JobRunner, Jobs } from '../../base/runtime/jobs.ts';
 import {
@@ -130,7 +129,7 @@ async function planRecords({ engine }: UndoPorts, job: RenameJob): Promise<void>
   const renames = mapOf(job.state.renames);
   const rename = (name: string): string => renames.get(currentChoice(column, name)) ?? currentChoice(column, name);
   const fresh = [...renames.values()].filter((name) => ownerOfName(column, name) === undefined);
-  const keys = new BulkAccess(inBatches(engine), true);
+  const keys = openKeys(engine, { batched: true });
   const records: RecordChange[] = [];
   for await (const { entries } of listPages(engine, { bucket, prefix: '' })) {
     const reads = readKeys(

@@ -2,16 +2,15 @@
 import { dirname, join } from 'node:path';
 import { adaptUndo, carry, carryBack, planCarry, type Moved, unlessSchemaRefused } from '../columns/carry.ts';
 import { clearCarried } from '../columns/late-columns.ts';
-import type { SchemaEngine } from '../columns/schemas.ts';
 import { ApiError, errorBody, fromDiskError } from '../../contract/api-error.ts';
 import type { JobFailure, KeyName, MoveItem } from '../../contract/index.ts';
 import { HISTORY_KEYS, UNSIZED_KEYS } from '../../base/engine/groups.ts';
+import type { KeyEngine } from '../../base/engine/steps.ts';
 import { type Job, STOPPED } from '../../base/runtime/job.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import type { FolderMoves } from '../folder-moves/folder-moves.ts';
 import type { Forwarder } from '../folder-moves/forwarder.ts';
 import { carriedBy, contains, moved } from '../folder-moves/routes.ts';
-import type { IdEngine } from '../ids/registry.ts';
 import type { Links } from '../links/links.ts';
 import { relink } from '../links/relink.ts';
 import { isLive } from '../../base/formats/versions.ts';
@@ -25,7 +24,7 @@ import { type BulkPlan, type BulkState, type JobStep, planFile } from './plan.ts
 
 export interface RunInit {
   readonly scope: Scope;
-  readonly engine: IdEngine & SchemaEngine;
+  readonly engine: KeyEngine & KeyEngine;
   readonly ports: MovePorts;
   readonly links: Pick<Links, 'planRelink'>;
   readonly folderMoves: FolderMoves;

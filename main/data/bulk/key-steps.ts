@@ -4,7 +4,6 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { JobRequest, KeyName } from '../../contract/index.ts';
 import { expiredVersion } from '../expiry/brought-back.ts';
 import { updateIdsAt } from '../ids/ids.ts';
-import type { IdEngine } from '../ids/registry.ts';
 import { alignedDeleted } from '../moves/counted.ts';
 import { contextOf, isLive } from '../../base/formats/versions.ts';
 import { hasArrived, moveKey, type MoveOptions } from '../moves/move-key.ts';
@@ -15,9 +14,10 @@ import { t } from '../../shared/messages/errors.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { DELETION, entryOf, hashOfVersion, type UndoJournal } from '../undo/journal.ts';
 import type { JobStep } from './plan.ts';
+import type { KeyEngine } from '../../base/engine/steps.ts';
 
 export interface StepContext {
-  readonly engine: IdEngine;
+  readonly engine: KeyEngine;
   readonly ports: MovePorts;
   readonly kind: JobRequest['kind'];
   readonly isUndo: boolean;
@@ -38,13 +38,13 @@ export async function runStep(
   context: StepContext,
   { from, to, versions = [], origin, restored }: JobStep,
 ): Promise<JobStep> {
-  const { keyOrder } = context.ports;
+  const { keys } = context.ports;
   if (to !== undefined) {
     // The target is held too, because two moves onto one key would both find it free.
-    await keyOrder.run([from, to], () => moveWithIds(context, from, to));
+    await keys.update([from, to], () => moveWithIds(context, from, to));
     return { from: to, to: from };
   }
-  return keyOrder.run(from, () =>
+  return keys.update(from, () =>
     context.kind === 'deletion' ? remove(context, from, restored) : undelete(context, from, versions, origin),
   );
 }
@@ -102,7 +102,7 @@ function acceptingUnfetched(ports: MovePorts, from: KeyName, to: KeyName): MoveP
       if (!hasCode(error, 'QUORUM_UNREACHABLE') || (await level?.reach('acts')) !== true) throw error;
       return keys.read({ ...name, acceptsUnfetched: true });
     });
-  return { ...ports, keys: { read, history: (name) => keys.history(name), write: (put) => keys.write(put) } };
+  return { ...ports, keys: { ...keys, read } };
 }
 
 /** Undeletes the record that came from another bucket's key `source`, if the rule at `name` has expired it. */

@@ -8,9 +8,8 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { FieldPatch, KeyName, Params, RecordChange, RecordMerge } from '../../contract/index.ts';
 import { syncFolder } from '../../base/disk/durable.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
-import { inBatches } from '../../base/engine/batches.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
-import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { openKeys } from '../../base/engine/keys.ts';
 import { bucket as bucketName, contentType, context, key, optional } from '../../base/formats/schemas.ts';
 import { decodeValue } from '../../base/formats/values.ts';
 import { type KeyFailure, NO_PROGRESS, PROGRESS, withGroup } from '../../base/runtime/job-progress.ts';
@@ -19,7 +18,6 @@ import type { JobRunner } from '../../base/runtime/jobs.ts';
 import { withField } from '../../shared/fields/record.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { keyId } from '../../shared/same-key.ts';
-import { keepingFiles } from '../files/keeping-files.ts';
 import { dotOf, isLive } from '../../base/formats/versions.ts';
 import { linesIn } from '../../base/runtime/data-files.ts';
 import { withCounts } from '../moves/reads.ts';
@@ -109,8 +107,7 @@ export async function changeRecords(
   { skipsChanged = false } = {},
 ): Promise<void> {
   const { bucket, total } = job.state;
-  const batched = inBatches(engine);
-  const keys = new BulkAccess(keepingFiles(batched, files), true);
+  const keys = openKeys(engine, { batched: true, files });
   const steps = await Steps.open(job, tally);
   const giveWay = createYielder();
   let progress = steps.resumed ?? { ...NO_TALLY, total };
@@ -119,7 +116,7 @@ export async function changeRecords(
   const apply = async ({ name, change, isRepeated }: Input, at: number): Promise<Applied> => {
     if (isRepeated) throw new ApiError('BAD_REQUEST', 'records: each key only once');
     if (await steps.wasWritten(keys, at)) return { isWritten: true };
-    const read = await withCounts(batched, name, await keys.read(name));
+    const read = await withCounts(keys.engine, name, await keys.read(name));
     const planned =
       'merge' in change ? planMerge(name, read, change, createWriteId('tableMerge', job.id)) : plan(read, change);
     if ('delete' in change && change.context === undefined) refuseLater(job, planned.write?.read.siblings ?? []);
@@ -133,9 +130,7 @@ export async function changeRecords(
     let { changed, hereOnly, conflicted } = progress;
     const attempts = group.map(async (input, index): Promise<'done' | KeyFailure> => {
       try {
-        const { isWritten, outcome, error } = await engine.keyOrder.run(input.name, () =>
-          apply(input, progress.done + index),
-        );
+        const { isWritten, outcome, error } = await keys.update(input.name, () => apply(input, progress.done + index));
         changed += Number(isWritten);
         hereOnly += Number(outcome?.hereOnly === true);
         conflicted += Number(outcome !== undefined && outcome.siblings > 1);

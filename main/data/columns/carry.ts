@@ -8,7 +8,8 @@ import { applyChanges, EMPTY_SCHEMA } from '../../shared/columns/changes.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { fieldsAt, isEmpty, storedFields } from './contents.ts';
-import { changeSchema, listSchemas, readSchema, type SchemaEngine, updateSchema } from './schemas.ts';
+import { changeSchema, listSchemas, readSchema, updateSchema } from './schemas.ts';
+import type { KeyEngine } from '../../base/engine/steps.ts';
 
 export interface BucketChanges {
   readonly bucket: string;
@@ -43,7 +44,7 @@ export interface Moved {
 }
 
 /** Lists the buckets that have no keys, and into which a whole bucket is to move, or which a subfolder is to become. */
-export async function findEmptyTargets(engine: SchemaEngine, items: readonly MoveItem[]): Promise<readonly string[]> {
+export async function findEmptyTargets(engine: KeyEngine, items: readonly MoveItem[]): Promise<readonly string[]> {
   const empty: string[] = [];
   for (const bucket of new Set(
     items.filter((item) => isWhole(item) || becomesBucket(engine, item)).map(({ to }) => to.bucket),
@@ -58,7 +59,7 @@ export async function findEmptyTargets(engine: SchemaEngine, items: readonly Mov
  * without their whole bucket bring only the columns that they use, but a subfolder of rows that becomes a bucket gets
  * a copy of all columns and views.
  */
-export async function planCarry(engine: SchemaEngine, { items, keys, emptyTargets }: Moved): Promise<CarryPlan> {
+export async function planCarry(engine: KeyEngine, { items, keys, emptyTargets }: Moved): Promise<CarryPlan> {
   const left = new Set(keys.map(({ from }) => from.bucket));
   const whole = items.filter((item) => isWhole(item) && left.has(item.from.bucket));
   const rows = keys.filter(
@@ -115,7 +116,7 @@ export async function planCarry(engine: SchemaEngine, { items, keys, emptyTarget
  * records that have moved back bring the columns that they have gained.
  */
 export async function adaptUndo(
-  engine: SchemaEngine,
+  engine: KeyEngine,
   steps: readonly BucketChanges[],
   keys: Moved['keys'],
 ): Promise<readonly BucketChanges[]> {
@@ -135,7 +136,7 @@ export async function adaptUndo(
 }
 
 /** The steps that declare the columns and renamed choices which moved records use, and which their new bucket lacks. */
-export async function missingColumns(engine: SchemaEngine, keys: Moved['keys']): Promise<readonly BucketChanges[]> {
+export async function missingColumns(engine: KeyEngine, keys: Moved['keys']): Promise<readonly BucketChanges[]> {
   const steps: BucketChanges[] = [];
   for (const { to, schema } of await carriedByRows(
     engine,
@@ -153,12 +154,12 @@ export async function missingColumns(engine: SchemaEngine, keys: Moved['keys']):
 }
 
 /** Repeating the steps after an interruption does no harm. */
-export async function carry(engine: SchemaEngine, steps: readonly BucketChanges[]): Promise<void> {
+export async function carry(engine: KeyEngine, steps: readonly BucketChanges[]): Promise<void> {
   for (const { bucket, changes } of steps) await changeSchema(engine, bucket, changes);
 }
 
 /** Like `carry`, for the steps of an undo. */
-export async function carryBack(engine: SchemaEngine, steps: readonly BucketChanges[]): Promise<void> {
+export async function carryBack(engine: KeyEngine, steps: readonly BucketChanges[]): Promise<void> {
   for (const { bucket, changes, undeclared } of steps)
     await updateSchema(engine, bucket, (draft) => draft.revert(changes, undeclared));
 }
@@ -179,7 +180,7 @@ function without(changes: readonly SchemaChange[], fields: ReadonlySet<string>):
   return changes.filter((change) => !('column' in change && fields.has(change.column)));
 }
 
-async function carriedByRows(engine: SchemaEngine, rows: Moved['keys']): Promise<readonly Carried[]> {
+async function carriedByRows(engine: KeyEngine, rows: Moved['keys']): Promise<readonly Carried[]> {
   const carried: Carried[] = [];
   for (const [from, leaving] of groupBy(rows, (row) => row.from.bucket))
     for (const [to, arrived] of groupBy(leaving, (row) => row.to.bucket)) {
@@ -192,7 +193,7 @@ async function carriedByRows(engine: SchemaEngine, rows: Moved['keys']): Promise
 
 /** The columns of the records' fields. Formulas come along if all that they could refer to does. */
 async function usedColumns(
-  engine: SchemaEngine,
+  engine: KeyEngine,
   source: TableSchema,
   bucket: string,
   keys: readonly string[],
@@ -300,7 +301,7 @@ export function coveringFields({ columns }: TableSchema): readonly string[] {
   return columns.filter(({ deleted, kind }) => deleted === true || kind === 'formula').map(({ field }) => field);
 }
 
-function becomesBucket(engine: SchemaEngine, { from, to, folder }: MoveItem): boolean {
+function becomesBucket(engine: KeyEngine, { from, to, folder }: MoveItem): boolean {
   const isSubfolder = folder === true && from.key !== '' && engine.bucketSettings(from.bucket).merging === 'auto';
   return isSubfolder && to.key === '' && from.bucket !== to.bucket;
 }

@@ -1,12 +1,11 @@
 /** Reads what a bucket holds, as far as a change of its columns depends on it. */
 import { listPages, readKeys } from '../../base/engine/every-key.ts';
-import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { withWriteTimes } from '../../base/engine/write-times.ts';
+import { openKeys } from '../../base/engine/keys.ts';
+import type { KeyEngine } from '../../base/engine/steps.ts';
 import { parseSource } from '../../shared/merge/json-source.ts';
-import type { SchemaEngine } from './schemas.ts';
-import { inBatches } from '../../base/engine/batches.ts';
 
-export async function isEmpty(engine: SchemaEngine, bucket: string, prefix = ''): Promise<boolean> {
+export async function isEmpty(engine: KeyEngine, bucket: string, prefix = ''): Promise<boolean> {
   // A page of deleted keys has no entries.
   for await (const { entries } of listPages(engine, { bucket, prefix })) if (entries.length > 0) return false;
   return true;
@@ -18,7 +17,7 @@ export async function isEmpty(engine: SchemaEngine, bucket: string, prefix = '')
  * @param sinceMs Skips the keys that were written before this time.
  */
 export async function storedFields(
-  engine: SchemaEngine,
+  engine: KeyEngine,
   bucket: string,
   fields: readonly string[],
   only: (key: string) => boolean = () => true,
@@ -27,7 +26,7 @@ export async function storedFields(
   const wanted = new Set(fields);
   const stored = new Set<string>();
   if (wanted.size === 0) return stored;
-  const access = new BulkAccess(inBatches(engine), true);
+  const access = openKeys(engine, { batched: true });
   for await (const { entries } of listPages(engine, { bucket, prefix: '' })) {
     let rows = entries.filter(({ key }) => only(key));
     if (sinceMs !== undefined)
@@ -46,12 +45,12 @@ export async function storedFields(
 
 /** The fields that the records at these keys have. */
 export async function fieldsAt(
-  engine: SchemaEngine,
+  engine: KeyEngine,
   bucket: string,
   keys: readonly string[],
 ): Promise<ReadonlySet<string>> {
   const fields = new Set<string>();
-  const access = new BulkAccess(inBatches(engine), true);
+  const access = openKeys(engine, { batched: true });
   for await (const { found } of readKeys(keys, (key) => access.read({ bucket, key })))
     for (const field of found.siblings.flatMap(({ value }) => fieldsIn(value))) fields.add(field);
   return fields;

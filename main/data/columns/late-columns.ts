@@ -8,8 +8,9 @@ import { type BucketChanges, coveringFields, followingMoves, removedBy } from '.
 import { fieldsAt, storedFields } from './contents.ts';
 import { decode, pathKey, type Register, type Registers } from '../../base/formats/registers.ts';
 import { carriedSchemaOf, hasKind, schemaOf } from './schema-draft.ts';
-import { changeSchema, listSchemas, type SchemaEngine, updateSchema } from './schemas.ts';
+import { changeSchema, listSchemas, updateSchema } from './schemas.ts';
 import { CARRIED_COLUMN, SCHEMAS } from './schema-registers.ts';
+import type { KeyEngine } from '../../base/engine/steps.ts';
 
 interface BucketMove {
   /** The target has no columns of its own. */
@@ -22,7 +23,7 @@ interface BucketMove {
 
 const QUORUM = { withQuorum: true };
 
-export async function forwardColumns(engine: SchemaEngine, from: string, to: string, move: BucketMove): Promise<void> {
+export async function forwardColumns(engine: KeyEngine, from: string, to: string, move: BucketMove): Promise<void> {
   const { registers: source } = await SCHEMAS.read(engine, from, QUORUM);
   const late = valuesIn(source);
   const covered = await storedFields(engine, to, move.isRename ? [] : coveringFields(schemaOf(source)));
@@ -63,7 +64,7 @@ function withRemoval(register: Register): Register[] {
  * Declares the columns that a move has taken from a bucket, for its records that stayed or went elsewhere.
  * @param records The present keys of those records.
  */
-export async function reclaimColumns(engine: SchemaEngine, from: string, records: readonly KeyName[]): Promise<void> {
+export async function reclaimColumns(engine: KeyEngine, from: string, records: readonly KeyName[]): Promise<void> {
   const { registers } = await SCHEMAS.read(engine, from);
   const carried = carriedSchemaOf(registers);
   const covering = coveringFields(carried);
@@ -89,11 +90,7 @@ function isVacant(registers: Registers, field: string): boolean {
  * Clears the registers of a bucket whose columns and views have all been carried away.
  * @param steps The steps that carried them.
  */
-export async function clearCarried(
-  engine: SchemaEngine,
-  bucket: string,
-  steps: readonly BucketChanges[],
-): Promise<void> {
+export async function clearCarried(engine: KeyEngine, bucket: string, steps: readonly BucketChanges[]): Promise<void> {
   const fields = steps.flatMap((step) => (step.bucket === bucket ? removedBy(step.changes) : []));
   await updateSchema(engine, bucket, (draft) => {
     if (draft.schema.columns.length + draft.schema.views.length === 0) draft.clear(valuesIn(draft.registers), fields);

@@ -8,14 +8,13 @@ import { EMPTY_SCHEMA } from '../../shared/columns/changes.ts';
 import { conditionColumn, intervalColumn } from '../../shared/columns/reminder-rules.ts';
 import { isSymbol, tokenize } from '../../shared/formula/tokens.ts';
 import { colourRules } from '../../shared/table/colour-rules.ts';
-import type { Access, RegisterEngine } from '../../base/engine/register-bucket.ts';
+import type { Access } from '../../base/engine/register-bucket.ts';
 import { isSetUp } from '../../base/engine/internal-buckets.ts';
+import type { KeyEngine } from '../../base/engine/steps.ts';
 import { encode, type Registers } from '../../base/formats/registers.ts';
 import { SchemaDraft, schemaOf } from './schema-draft.ts';
 import { COLUMNS_MAX, VIEWS_MAX } from './validation.ts';
 import { SCHEMAS, withoutRemoved } from './schema-registers.ts';
-
-export type SchemaEngine = RegisterEngine;
 
 export interface SchemaLevel {
   require(feature: 'keyFormulas' | 'reminderRules'): Promise<void>;
@@ -36,7 +35,7 @@ const BYTES_MAX = 512 * 1_024;
 /** Decoded schemas by store and bucket. Each patch over HTTP reads one, and decoding costs more than the write. */
 const DECODED = new WeakMap<object, Map<string, DecodedSchema>>();
 
-export async function readSchema(engine: SchemaEngine, bucket: string, access: Access = {}): Promise<TableSchema> {
+export async function readSchema(engine: KeyEngine, bucket: string, access: Access = {}): Promise<TableSchema> {
   return schemaOf((await SCHEMAS.read(engine, bucket, access)).registers);
 }
 
@@ -45,7 +44,7 @@ export async function readSchema(engine: SchemaEngine, bucket: string, access: A
  * a schema that arrives later is announced by an event.
  */
 export async function readLocalSchema(
-  engine: SchemaEngine & Pick<Engine, 'standing'>,
+  engine: KeyEngine & Pick<Engine, 'standing'>,
   store: Pick<Store, 'list'>,
   bucket: string,
 ): Promise<TableSchema> {
@@ -65,7 +64,7 @@ export async function readLocalSchema(
 }
 
 /** Lists the folders that have columns or views, from this device's copy. */
-export async function listSchemas(engine: SchemaEngine): Promise<{ bucket: string; schema: TableSchema }[]> {
+export async function listSchemas(engine: KeyEngine): Promise<{ bucket: string; schema: TableSchema }[]> {
   const schemas: { bucket: string; schema: TableSchema }[] = [];
   for await (const { entries } of listPages(engine, { bucket: COLUMNS_BUCKET, prefix: '', isHere: true }))
     for (const { key } of entries) schemas.push({ bucket: key, schema: await readSchema(engine, key) });
@@ -73,7 +72,7 @@ export async function listSchemas(engine: SchemaEngine): Promise<{ bucket: strin
 }
 
 export async function changeSchema(
-  engine: SchemaEngine,
+  engine: KeyEngine,
   bucket: string,
   changes: readonly SchemaChange[],
   options: UpdateOptions = {},
@@ -90,7 +89,7 @@ export async function changeSchema(
  * release 0.5 cannot evaluate.
  */
 export async function updateSchema(
-  engine: SchemaEngine,
+  engine: KeyEngine,
   bucket: string,
   update: (draft: SchemaDraft) => void,
   { level, ...access }: UpdateOptions = {},

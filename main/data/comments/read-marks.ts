@@ -4,6 +4,7 @@
  */
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import { readLocal } from '../../base/engine/keys.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 
 export interface ReadMark {
@@ -32,8 +33,7 @@ export async function setFlagKey(
   json = VALUE,
 ): Promise<void> {
   const name = { bucket: COMMENTS_BUCKET, key };
-  const get = { kind: 'get', ...name, r: 'one', isHere: true, acceptsMiss: true } as const;
-  const { context, siblings } = await expectWithRetry(engine, get, 'read');
+  const { context, siblings } = await readLocal(engine, name);
   if (siblings.some(({ value }) => value !== undefined) === isSet) return;
   const content = { value: isSet ? Buffer.from(json) : undefined, contentType: 'application/json' };
   await expectWithRetry(

@@ -2,21 +2,21 @@
 import type { ReadOutcome } from '../../../p2p/index.ts';
 import type { CommentName, CommentThread, RecordComment } from '../../contract/comments.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { expectWithRetry } from '../../base/engine/backoff.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { listPages, readKeys } from '../../base/engine/every-key.ts';
+import { readLocal } from '../../base/engine/keys.ts';
+import type { KeyEngine } from '../../base/engine/steps.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { Ids } from '../ids/ids.ts';
-import type { IdEngine } from '../ids/registry.ts';
 import { commentKey, decodeComment, hasComments, parseCommentKey } from './format.ts';
 
-export async function readThread(engine: IdEngine, name: KeyName): Promise<CommentThread> {
+export async function readThread(engine: KeyEngine, name: KeyName): Promise<CommentThread> {
   const { origins = [], ids = [] } = (await new Ids(engine).identify(name)) ?? {};
   return { found: origins.length > 0, origins, comments: await commentsUnder(engine, ids) };
 }
 
 /** The comments under the ids of one record, oldest first. A retry on another device may store one under two ids. */
-export async function commentsUnder(engine: IdEngine, records: readonly string[]): Promise<readonly RecordComment[]> {
+export async function commentsUnder(engine: KeyEngine, records: readonly string[]): Promise<readonly RecordComment[]> {
   if (!hasComments(engine)) return [];
   const keys: string[] = [];
   for (const record of records.toSorted())
@@ -43,7 +43,7 @@ export interface StoredComment {
  * @param acceptsUnfetched Whether the store of a device that is still joining suffices if no owner replies.
  */
 export async function copiesOf(
-  engine: IdEngine,
+  engine: KeyEngine,
   records: readonly string[],
   id: string,
   { acceptsUnfetched = false } = {},
@@ -61,7 +61,6 @@ export function commentOf(copies: readonly StoredComment[]): RecordComment | und
   return first && content && { ...first.name, ...content };
 }
 
-function readKey(engine: IdEngine, key: string, acceptsUnfetched = false): Promise<ReadOutcome> {
-  const get = { kind: 'get', bucket: COMMENTS_BUCKET, key, r: 'one', isHere: true, acceptsMiss: true } as const;
-  return expectWithRetry(engine, { ...get, ...(acceptsUnfetched && { acceptsUnfetched }) }, 'read');
+function readKey(engine: KeyEngine, key: string, acceptsUnfetched = false): Promise<ReadOutcome> {
+  return readLocal(engine, { bucket: COMMENTS_BUCKET, key, ...(acceptsUnfetched && { acceptsUnfetched }) });
 }

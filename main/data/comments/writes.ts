@@ -2,17 +2,17 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { ApiError } from '../../contract/api-error.ts';
 import type { CommentContent, CommentEdit, CommentName, NewComment, RecordComment } from '../../contract/index.ts';
-import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 import { setUp } from '../../base/engine/internal-buckets.ts';
+import { openKeys } from '../../base/engine/keys.ts';
+import type { KeyEngine } from '../../base/engine/steps.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { Ids } from '../ids/ids.ts';
-import type { IdEngine } from '../ids/registry.ts';
 import { commentKey, encodeComment, textsOf, withOtherTexts } from './format.ts';
 import { commentOf, commentsUnder, copiesOf, type StoredComment } from './threads.ts';
 
-export function addComment(engine: IdEngine, params: NewComment, by: string): Promise<RecordComment> {
+export function addComment(engine: KeyEngine, params: NewComment, by: string): Promise<RecordComment> {
   const { bucket, key, writeId = randomUUID(), mentions = [], origin: expected, ...written } = params;
   const name = { bucket, key };
   return engine.keyOrder.run({ bucket: COMMENTS_BUCKET, key: writeId }, async () => {
@@ -37,7 +37,7 @@ export function addComment(engine: IdEngine, params: NewComment, by: string): Pr
   });
 }
 
-export function editComment(engine: IdEngine, edit: CommentEdit, by: string): Promise<RecordComment> {
+export function editComment(engine: KeyEngine, edit: CommentEdit, by: string): Promise<RecordComment> {
   return withCopies(engine, edit, async (copies) => {
     const current = commentOf(copies) ?? notFound('noSuchComment');
     const { record, id, text, mentions = current.mentions, replaces = textsOf(current) } = edit;
@@ -50,7 +50,7 @@ export function editComment(engine: IdEngine, edit: CommentEdit, by: string): Pr
   });
 }
 
-export function deleteComment(engine: IdEngine, name: CommentName): Promise<RecordComment> {
+export function deleteComment(engine: KeyEngine, name: CommentName): Promise<RecordComment> {
   return withCopies(engine, name, async (copies) => {
     const current = commentOf(copies) ?? notFound('noSuchComment');
     await store(engine, copies, undefined);
@@ -58,7 +58,7 @@ export function deleteComment(engine: IdEngine, name: CommentName): Promise<Reco
   });
 }
 
-export function restoreComment(engine: IdEngine, comment: RecordComment): Promise<RecordComment> {
+export function restoreComment(engine: KeyEngine, comment: RecordComment): Promise<RecordComment> {
   return withCopies(engine, comment, async (copies) => {
     const current = commentOf(copies);
     if (current !== undefined) return current;
@@ -71,7 +71,7 @@ export function restoreComment(engine: IdEngine, comment: RecordComment): Promis
 }
 
 function withCopies(
-  engine: IdEngine,
+  engine: KeyEngine,
   { record, id }: CommentName,
   change: (copies: readonly StoredComment[]) => Promise<RecordComment>,
 ): Promise<RecordComment> {
@@ -85,19 +85,19 @@ function withCopies(
 
 /** @param content `undefined` deletes the comment. */
 async function store(
-  engine: IdEngine,
+  engine: KeyEngine,
   copies: readonly (Pick<StoredComment, 'name'> & Partial<StoredComment>)[],
   content: CommentContent | undefined,
 ): Promise<void> {
   await setUp(engine, COMMENTS_BUCKET);
-  const access = new BulkAccess(engine, true);
+  const access = openKeys(engine);
   const put = { bucket: COMMENTS_BUCKET, value: content && encodeComment(content), contentType: 'application/json' };
   for (const { name, read } of copies)
     await access.write({ ...put, key: commentKey(name), ...(read && { context: read.context }) });
 }
 
 /** A reply sorts after its question, even if this device's clock is behind. */
-function timeAfter({ clock }: IdEngine, earlier: string | undefined): string {
+function timeAfter({ clock }: KeyEngine, earlier: string | undefined): string {
   return toIso(Math.max(clock.wallMs(), earlier === undefined ? 0 : Date.parse(earlier) + 1));
 }
 

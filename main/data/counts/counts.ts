@@ -18,6 +18,7 @@ import { withTimeLimit } from '../../base/engine/time-limit.ts';
 import { setUp } from '../../base/engine/internal-buckets.ts';
 import { turnOf } from '../../base/engine/turns.ts';
 import { isReader } from '../../base/engine/access.ts';
+import { openKeys } from '../../base/engine/keys.ts';
 import { movementsOf, parseDecimal, SCALE_MAX } from '../../base/formats/movements.ts';
 import { counted } from '../moves/counted.ts';
 import { isFollowedIn, movePortsOf } from '../moves/ports.ts';
@@ -147,7 +148,7 @@ export class Counts {
 
   #ports(engine = this.#init.engine): CountPorts {
     const { store, self } = this.#init;
-    return { ...movePortsOf(engine), store, self, random: randomUUID };
+    return { ...movePortsOf(openKeys(engine)), store, self, random: randomUUID };
   }
 }
 

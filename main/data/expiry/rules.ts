@@ -9,8 +9,9 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { parseOrNull } from '../../base/formats/parse.ts';
 import { integer, text } from '../../base/formats/schemas.ts';
 import { t } from '../../shared/messages/errors.ts';
-import { type Access, type Change, RegisterBucket, type RegisterEngine } from '../../base/engine/register-bucket.ts';
+import { type Access, type Change, RegisterBucket } from '../../base/engine/register-bucket.ts';
 import { isSetUp } from '../../base/engine/internal-buckets.ts';
+import type { KeyEngine } from '../../base/engine/steps.ts';
 import { pathKey } from '../../base/formats/registers.ts';
 import { EXPIRY_BUCKET } from '../../base/formats/internal-buckets.ts';
 
@@ -34,7 +35,7 @@ export function mayHaveRules(engine: Pick<Engine, 'bucketSettings'>): boolean {
   return isSetUp(engine, EXPIRY_BUCKET);
 }
 
-export async function readRule(engine: RegisterEngine, bucket: string, access: Access = {}): Promise<Rule | null> {
+export async function readRule(engine: KeyEngine, bucket: string, access: Access = {}): Promise<Rule | null> {
   const { registers, hasLaterFormat } = await RULES.read(engine, bucket, access);
   const [own, date] = [PATH, DATE_PATH].map((path) => registers.get(pathKey(path)));
   const rule = hasLaterFormat ? null : parseOrNull(stored, own?.value);
@@ -44,7 +45,7 @@ export async function readRule(engine: RegisterEngine, bucket: string, access: A
 }
 
 /** The team must have reached the level of expiry. @throws ApiError `NEEDS_UPDATE` for a later release's format. */
-export async function writeRule(engine: RegisterEngine, bucket: string, rule: Rule | null): Promise<void> {
+export async function writeRule(engine: KeyEngine, bucket: string, rule: Rule | null): Promise<void> {
   const dateField = rule?.isDate === true && 'field' in rule ? rule.field : null;
   const value = rule !== null && 'field' in rule ? { field: rule.field, team: rule.team } : rule;
   const change: Change = (registers, stampAfter) => {

@@ -8,12 +8,11 @@ import * as v from 'valibot';
 import { asLastChanged, EXPIRED_TYPE, type IndexEntry, type Store } from '../../../p2p/index.ts';
 import { createWriteId } from '../../../p2p/write-id.ts';
 import type { DeclaredKind, ExpiryCounts, ExpiryPause } from '../../contract/index.ts';
-import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { groupsOf } from '../../base/engine/groups.ts';
-import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { turnOf } from '../../base/engine/turns.ts';
+import { type Keys, openKeys } from '../../base/engine/keys.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
 import { type Read, savedRows, type SavedRows, valueOf } from '../../base/runtime/saved.ts';
 import { isFile } from '../../shared/content-type.ts';
@@ -97,7 +96,7 @@ export class Scan {
   readonly #bucket: string;
   readonly #rule: Rule;
   readonly #options: ScanOptions;
-  readonly #access: BulkAccess;
+  readonly #access: Keys;
 
   static async open(ports: ExpiryPorts, bucket: string, rule: Rule, options: ScanOptions): Promise<Scan> {
     return new Scan(ports, { bucket, rule, notes: await notesOf(ports, bucket).all() }, options);
@@ -112,7 +111,7 @@ export class Scan {
     this.#bucket = bucket;
     this.#rule = rule;
     this.#options = options;
-    this.#access = new BulkAccess(inBatches(ports.engine), true);
+    this.#access = openKeys(ports.engine, { batched: true });
     this.unlisted = new Map(notes);
   }
 
@@ -241,7 +240,7 @@ export class Scan {
     if (read === undefined) this.counts.complete = false;
     // A value that has overruled an expiry first gets the changes of the expired version.
     if (read?.expiries !== undefined && this.#options.dryRun !== true) {
-      await unlessUnreachable(mergeExpired(movePortsOf(this.#ports.engine), { bucket: this.#bucket, key }));
+      await unlessUnreachable(mergeExpired(movePortsOf(openKeys(this.#ports.engine)), { bucket: this.#bucket, key }));
       return undefined;
     }
     const [version, other] = read?.siblings ?? [];

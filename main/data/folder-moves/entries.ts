@@ -12,11 +12,11 @@ import * as v from 'valibot';
 import type { Store } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { storedRows } from '../../base/engine/every-key.ts';
-import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { parseJsonOrNull } from '../../base/formats/parse.ts';
 import { FOLDER_MOVES_BUCKET, IMPORTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { OwnStore } from '../../base/engine/own-store.ts';
 import { isSetUp, setUp } from '../../base/engine/internal-buckets.ts';
+import { openKeys } from '../../base/engine/keys.ts';
 
 const FORMAT = 1;
 
@@ -120,7 +120,7 @@ export class Entries {
 
   async #write(bucket: string, key: string, record: Stored): Promise<void> {
     const value = Buffer.from(JSON.stringify({ version: FORMAT, ...record }));
-    await new BulkAccess(this.#init.engine, true).write({ bucket, key, value, contentType: 'application/json' });
+    await openKeys(this.#init.engine).write({ bucket, key, value, contentType: 'application/json' });
   }
 
   async #add(id: string, record: Stored): Promise<void> {

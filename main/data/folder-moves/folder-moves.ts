@@ -1,8 +1,8 @@
 /** The moves of prefixes that this device knows, and the records that a job writes about its own. */
 import { type CausalContext, EMPTY_CONTEXT, union } from '../../../p2p/index.ts';
 import { readKeys } from '../../base/engine/every-key.ts';
-import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
+import { openKeys } from '../../base/engine/keys.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { WorkQueue } from '../../base/runtime/work-queue.ts';
 import type { KeyName, MoveItem } from '../../contract/index.ts';
@@ -13,7 +13,7 @@ import type { TeamLevel } from '../../team/level.ts';
 import { isEmpty } from '../columns/contents.ts';
 import { covering, hashOf, isLive } from '../../base/formats/versions.ts';
 import { numberedMark } from '../moves/marks.ts';
-import { isFollowedIn, movePortsOf } from '../moves/ports.ts';
+import { isFollowedIn } from '../moves/ports.ts';
 import { Entries, type EntriesInit, type FolderMove } from './entries.ts';
 import { asContext, CARRIED, marksIn } from './marks.ts';
 import { contains, Routes } from './routes.ts';
@@ -76,7 +76,7 @@ export class FolderMoves {
     const seen = this.routes.latest(await this.#runningRivals(steps, undoes));
     const moves: FolderMove[] = [];
     for (const { from, to } of folders) {
-      const forwards = isFollowedIn(movePortsOf(engine), from.bucket);
+      const forwards = isFollowedIn(engine, from.bucket);
       moves.push({
         from,
         to,
@@ -108,7 +108,7 @@ export class FolderMoves {
 
   /** Whether the steps take a live key from the place that does not name the job. */
   async #hasKeyFor(job: string, place: KeyName, steps: Steps): Promise<boolean> {
-    const access = new BulkAccess(this.#init.engine, true);
+    const access = openKeys(this.#init.engine);
     const keys = steps.filter(({ from }) => contains(place, from)).map(({ from }) => from.key);
     // The new job reports the keys that cannot be read.
     for await (const { found } of readKeys(keys, (key) => unlessRefused(access.read({ ...place, key }))))

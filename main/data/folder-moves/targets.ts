@@ -2,6 +2,7 @@
 import { contextOfToken } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
+import { openKeys } from '../../base/engine/keys.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { homeAfter, lineageOf } from '../moves/lineage.ts';
@@ -15,15 +16,13 @@ interface Write extends KeyName {
   readonly writeId: string;
 }
 
-const ONE_REPLY = { r: 'one' } as const;
-
 /** Lists the destinations, as far as this device knows of the moves. */
 export async function forwardingTargets(
   { engine, routes }: { readonly engine: Engine; readonly routes: Routes },
   { context, writeId, ...name }: Write,
 ): Promise<readonly KeyName[]> {
   // An offline write must not wait for the quorum of these reads.
-  const ports = movePortsOf({ ...engine, execute: (command) => engine.execute({ ...command, ...ONE_REPLY }) });
+  const ports = movePortsOf(openKeys(engine, { reads: 'first-reply' }));
   const seen = contextOfToken(name.bucket, name.key, context);
   const to = routes.destinationOf(name, seen);
   const targets = isSameKey(to, name) || (await isCreation(engine, { ...name, writeId }, seen)) ? [] : [to];

@@ -6,8 +6,9 @@
 import type { FolderTitle, TitledFolder } from '../../contract/index.ts';
 import { listPages, readKeys } from '../../base/engine/every-key.ts';
 import type { FolderTitles } from '../../shared/folder-titles.ts';
-import { type Access, type Change, RegisterBucket, type RegisterEngine } from '../../base/engine/register-bucket.ts';
+import { type Access, type Change, RegisterBucket } from '../../base/engine/register-bucket.ts';
 import { isSetUp } from '../../base/engine/internal-buckets.ts';
+import type { KeyEngine } from '../../base/engine/steps.ts';
 import { join, pathKey, type Registers } from '../../base/formats/registers.ts';
 import { TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
 
@@ -20,14 +21,14 @@ interface Stamped {
   readonly stamp: number;
 }
 
-export async function readTitle(engine: RegisterEngine, bucket: string, access: Access = {}): Promise<TitledFolder> {
+export async function readTitle(engine: KeyEngine, bucket: string, access: Access = {}): Promise<TitledFolder> {
   const { registers } = await TITLES.read(engine, bucket, access);
   const [title = bucket, ...formerTitles] = titlesIn(registers).map((one) => one.title);
   return { bucket, title, formerTitles };
 }
 
 /** Reads this device's copy. A team without titles has not set up the bucket, and needs no read. */
-export async function listTitles(engine: RegisterEngine): Promise<FolderTitles> {
+export async function listTitles(engine: KeyEngine): Promise<FolderTitles> {
   if (!isSetUp(engine, TITLES_BUCKET)) return [];
   const folders: TitledFolder[] = [];
   for await (const { entries } of listPages(engine, { bucket: TITLES_BUCKET, prefix: '', isHere: true })) {
@@ -38,7 +39,7 @@ export async function listTitles(engine: RegisterEngine): Promise<FolderTitles> 
 }
 
 /** The team must have reached the level of titles. @throws ApiError `NEEDS_UPDATE` for a later release's format. */
-export async function setTitle(engine: RegisterEngine, { bucket, title }: FolderTitle, access: Access): Promise<void> {
+export async function setTitle(engine: KeyEngine, { bucket, title }: FolderTitle, access: Access): Promise<void> {
   const change: Change = (registers, stampAfter) => {
     const [current = { title: bucket, stamp: 0 }] = titlesIn(registers);
     return current.title === title ? registers : withTitles(registers, [{ title, stamp: stampAfter(current.stamp) }]);
@@ -47,7 +48,7 @@ export async function setTitle(engine: RegisterEngine, { bucket, title }: Folder
 }
 
 /** Like `setTitle`, for a new or imported folder. It keeps an existing title, and yields to a concurrent rename. */
-export async function initializeTitle(engine: RegisterEngine, folder: TitledFolder): Promise<void> {
+export async function initializeTitle(engine: KeyEngine, folder: TitledFolder): Promise<void> {
   const titles = [folder.title, ...folder.formerTitles].toReversed().map((title, stamp) => ({ title, stamp }));
   await TITLES.update(engine, folder.bucket, (stored) =>
     titlesIn(stored).length > 0 ? stored : withTitles(stored, titles),

@@ -13,6 +13,7 @@ import { type MovePorts, movePortsOf } from '../moves/ports.ts';
 import { revive } from '../moves/revive.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { toHistoryResult, whoIn } from '../../base/engine/outcomes.ts';
+import { openKeys } from '../../base/engine/keys.ts';
 import { encodeValue } from '../../base/formats/values.ts';
 import { isFile } from '../../shared/content-type.ts';
 import { t } from '../../shared/messages/errors.ts';
@@ -91,7 +92,7 @@ export async function replacedHistory(
   dot: string,
 ): Promise<Result<'history'>> {
   const name = { bucket, key };
-  const ports = movePortsOf(engine);
+  const ports = movePortsOf(openKeys(engine));
   const { merge: _, ...history } = await ports.keys.history(name);
   const remains = await remainsWith(ports, name, history, dot);
   const keys = new Map(remains.flatMap((at) => at.versions.map((one) => [one, { bucket: at.bucket, key: at.key }])));

@@ -2,13 +2,13 @@
 import { pathKey } from '../../base/formats/registers.ts';
 import { schemaOf } from '../columns/schema-draft.ts';
 import { SCHEMAS } from '../columns/schema-registers.ts';
-import type { SchemaEngine } from '../columns/schemas.ts';
 import { stateField } from '../reminders/state-field.ts';
 import type { UndoJournal } from '../undo/journal.ts';
 import { changeColumns } from '../undo/journaling.ts';
+import type { KeyEngine } from '../../base/engine/steps.ts';
 
 /** Lists their fields. The column for a reminder's state is deleted from the start, and is left out. */
-export async function columnsDeletedSince(engine: SchemaEngine, bucket: string, at: number): Promise<string[]> {
+export async function columnsDeletedSince(engine: KeyEngine, bucket: string, at: number): Promise<string[]> {
   const { registers } = await SCHEMAS.read(engine, bucket);
   const fields = schemaOf(registers).columns.map(({ field }) => field);
   const states = new Set(fields.map(stateField));
@@ -20,7 +20,7 @@ export async function columnsDeletedSince(engine: SchemaEngine, bucket: string, 
 
 /** Restores those of the planned `columns` that are still deleted. Can be repeated. */
 export async function restoreColumns(
-  engine: SchemaEngine,
+  engine: KeyEngine,
   journal: UndoJournal,
   { bucket, at, columns = [] }: { readonly bucket: string; readonly at: number; readonly columns?: readonly string[] },
 ): Promise<void> {

@@ -8,8 +8,8 @@ import { writeKind } from '../../../p2p/write-id.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
 import type { KeyName, RestoreChange } from '../../contract/index.ts';
-import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
+import { type Keys, type KeysOptions, openKeys } from '../../base/engine/keys.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { locate, originOf, type Trail, trailOf, type TrailVersion } from '../moves/identity.ts';
@@ -45,17 +45,15 @@ const NOTHING = { value: undefined, contentType: '' } as const;
 
 export class KeyRestorer {
   readonly #engine: Engine;
-  readonly #reach: BulkAccess;
+  readonly #reach: Keys;
   readonly #isHereEnough: boolean;
   #waitsUntilMs: number | undefined;
   /** Offline devices that may hold the only copy of a newer write. */
   readonly away = new OfflineDevices();
 
-  /** @param isHereEnough Use the offline fallback when no quorum answers. */
-  constructor(engine: Engine, isHereEnough: boolean) {
-    this.#engine = engine;
-    this.#reach = new BulkAccess(engine, isHereEnough);
-    this.#isHereEnough = isHereEnough;
+  constructor(engine: Engine, options: KeysOptions & { readonly fallback: boolean }) {
+    const keys = openKeys(engine, options);
+    [this.#reach, this.#engine, this.#isHereEnough] = [keys, keys.engine, options.fallback];
   }
 
   /**
@@ -95,7 +93,7 @@ export class KeyRestorer {
   /** For a vacated key, the state at `at` of a record that was deleted there before another record took the key. */
   async #deletedSince(name: KeyName, at: number, now: ReadOutcome, { versions }: Trail): Promise<Then | undefined> {
     if (!hasOnlyDepartures(now)) return undefined;
-    const ports = movePortsOf(this.#engine);
+    const ports = movePortsOf(openKeys(this.#engine));
     let state: Then = 'absent';
     for (const version of isFollowedIn(ports, name.bucket) ? versions : []) {
       const { writtenAt, until } = version;
@@ -116,7 +114,7 @@ export class KeyRestorer {
     then: TrailVersion,
   ): Promise<CausalContext | 'unchanged' | 'unknown'> {
     if (then.otherRecord !== true && now.siblings.some(isLive)) return EMPTY_CONTEXT;
-    const ports = movePortsOf(this.#engine);
+    const ports = movePortsOf(openKeys(this.#engine));
     const origin = await originOf(ports, then.at ?? name, then);
     if (origin === undefined) return 'unknown';
     const { state } = await locate(ports, { ...name, origin });
@@ -194,7 +192,7 @@ export class KeyRestorer {
     const { clock } = this.#engine;
     const both = () => Promise.all([this.#trail(name, at), this.#reach.read(name)]);
     let read = await both();
-    while (read.some(isCreatedBesideDeletion) && isFollowedIn(movePortsOf(this.#engine), name.bucket)) {
+    while (read.some(isCreatedBesideDeletion) && isFollowedIn(this.#engine, name.bucket)) {
       this.#waitsUntilMs ??= clock.nowMs() + MERGE_WAIT_MS;
       if (clock.nowMs() >= this.#waitsUntilMs) break;
       await clock.sleep(MERGE_POLL_MS);
@@ -205,7 +203,7 @@ export class KeyRestorer {
 
   /** Includes the earlier versions of a record that has moved here since `at`, and that a new record has replaced. */
   async #trail(name: KeyName, at: number): Promise<Trail> {
-    const ports = movePortsOf(this.#engine);
+    const ports = movePortsOf(openKeys(this.#engine));
     const history = await this.#reach.history(name);
     const trail = await trailOf(ports, name, history, { withLate: false });
     const oldest = trail.versions.at(-1);

@@ -10,20 +10,18 @@ import { createWriteId } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName, RestoreChange, RestoreReport } from '../../contract/index.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
-import { inBatches } from '../../base/engine/batches.ts';
 import { everyKey, pagesOf } from '../../base/engine/every-key.ts';
 import { groupsOf, HISTORY_BYTES } from '../../base/engine/groups.ts';
-import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 import { withWriteTimes } from '../../base/engine/write-times.ts';
 import { isSetUp } from '../../base/engine/internal-buckets.ts';
+import { openKeys } from '../../base/engine/keys.ts';
 import { MOVED_TYPE } from '../../base/formats/values.ts';
 import { NO_PROGRESS, PROGRESS } from '../../base/runtime/job-progress.ts';
 import type { Job } from '../../base/runtime/job.ts';
 import type { JobRunner, Jobs } from '../../base/runtime/jobs.ts';
 import { savedFile, type SavedFile, valueOf } from '../../base/runtime/saved.ts';
 import { t } from '../../shared/messages/errors.ts';
-import { keepingFiles } from '../files/keeping-files.ts';
 import type { FolderMoves } from '../folder-moves/folder-moves.ts';
 import type { Forwarder } from '../folder-moves/forwarder.ts';
 import { contains } from '../folder-moves/routes.ts';
@@ -32,8 +30,8 @@ import { movesFrom } from '../moves/identity.ts';
 import { movePortsOf } from '../moves/ports.ts';
 import { isDeparture } from '../moves/writes.ts';
 import { UndoJournal } from '../undo/journal.ts';
-import { journaling } from '../undo/journaling.ts';
 import { revertJournal, type UndoPorts } from '../undo/revert.ts';
+import { journalWrites } from '../undo/journaling.ts';
 import { columnsDeletedSince, restoreColumns } from './restore-columns.ts';
 import { KeyRestorer, type KeyRestored } from './restore-key.ts';
 
@@ -221,7 +219,7 @@ export class Restores {
     const steps: Step[] = [];
     const walk = { bucket, prefix, withDeleted: true, acceptsStale: fallback, requiresAllOwners: false };
     const offline = new OfflineDevices();
-    const access = new BulkAccess(inBatches(this.#ports.engine), fallback);
+    const access = openKeys(this.#ports.engine, { batched: true, fallback });
     const arrived = await this.#arrivedSince(bucket, at);
     for await (const entries of pagesOf(this.#ports.engine, { ...walk, onAway: (page) => offline.note(page) })) {
       job.signal.throwIfAborted();
@@ -241,7 +239,7 @@ export class Restores {
     const { engine } = this.#ports;
     const arrived = new Set<string>();
     if (!isSetUp(engine, MOVES_BUCKET)) return arrived;
-    const ports = movePortsOf(inBatches(engine));
+    const ports = movePortsOf(openKeys(engine, { batched: true }));
     const logs = everyKey(engine, {
       bucket: MOVES_BUCKET,
       withDeleted: false,
@@ -260,7 +258,7 @@ export class Restores {
     taken: Set<string>,
   ): Promise<readonly Step[]> {
     const { engine, folderMoves } = this.#ports;
-    const { keys } = movePortsOf(inBatches(engine));
+    const keys = openKeys(engine, { batched: true });
     const range = { bucket, key: prefix };
     const steps: Step[] = [];
     for (const source of folderMoves.sourcesOf(bucket).filter((one) => !contains(range, one))) {
@@ -299,11 +297,9 @@ async function restoreSteps(
   dryRun: boolean,
 ): Promise<readonly Step[]> {
   const { bucket, at, fallback, done, away } = job.state;
-  // A restored version of a file may come from an earlier key.
-  const batched = inBatches(keepingFiles(engine, files));
-  const writer = dryRun ? batched : journaling(batched, new UndoJournal(job));
-  // After a restart, the other devices may not have connected yet.
-  const restorer = new KeyRestorer(writer, fallback || job.isResumed);
+  const journal = dryRun ? undefined : journalWrites(new UndoJournal(job));
+  // A restored version of a file may come from an earlier key. After a restart, no device may have connected yet.
+  const restorer = new KeyRestorer(engine, { batched: true, files, journal, fallback: fallback || job.isResumed });
   restorer.away.note({ away });
   const nameOf = ({ key, former }: Step): KeyName => former ?? { bucket, key };
   const restore = async (step: Step) => {

@@ -9,14 +9,16 @@ import { mapLimit } from '../../shared/each-limit.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { parseRecordId, RANDOM_LETTERS, spellRecordId } from '../../shared/record-id.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { type IdEngine, Registry } from './registry.ts';
+import { Registry } from './registry.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { groupsOf, UNSIZED_BYTES, UNSIZED_KEYS } from '../../base/engine/groups.ts';
+import { openKeys } from '../../base/engine/keys.ts';
+import type { KeyEngine } from '../../base/engine/steps.ts';
 
 const UNKNOWN: FoundRecord = { state: 'unknown' };
 
 /** The running requests of each member by key. Concurrent requests for one record share an id. */
-const issuing = new WeakMap<IdEngine, Map<string, Promise<string | null>>>();
+const issuing = new WeakMap<KeyEngine, Map<string, Promise<string | null>>>();
 
 export interface RecordIdentity {
   /** Records that were created apart at one key and then merged have several origins. */
@@ -35,10 +37,10 @@ export class Ids {
   readonly #running: Map<string, Promise<string | null>>;
 
   /** @param engine The member's own engine, which identifies the member. */
-  constructor(engine: IdEngine) {
+  constructor(engine: KeyEngine) {
     this.#registry = new Registry(inBatches(engine));
     this.#issuer = new Registry(inBatches(engine), { acceptsUnfetched: true });
-    this.#ports = movePortsOf(inBatches(engine));
+    this.#ports = movePortsOf(openKeys(engine, { batched: true }));
     this.#running = issuing.get(engine) ?? new Map<string, Promise<string | null>>();
     issuing.set(engine, this.#running);
   }
@@ -129,7 +131,7 @@ export class Ids {
 }
 
 export function recordIds(
-  engine: IdEngine,
+  engine: KeyEngine,
   bucket: string,
   keys: readonly string[],
 ): Promise<readonly (string | null)[]> {
@@ -137,7 +139,7 @@ export function recordIds(
   return mapLimit(keys, UNSIZED_KEYS, (key) => ids.idOf({ bucket, key }));
 }
 
-export async function resolveTargets(engine: IdEngine, texts: readonly string[]): Promise<Result<'resolveIds'>> {
+export async function resolveTargets(engine: KeyEngine, texts: readonly string[]): Promise<Result<'resolveIds'>> {
   const ids = new Ids(engine);
   const targets = await mapLimit(texts, UNSIZED_KEYS, (id) => ids.targetOf(id));
   const pending = texts.filter((_, at) => targets[at] === 'pending');
@@ -145,7 +147,7 @@ export async function resolveTargets(engine: IdEngine, texts: readonly string[])
 }
 
 /** Yields every id with its record's key. It skips records that are deleted, or on offline devices. */
-export async function* everyId(engine: IdEngine): AsyncGenerator<{ id: string; name: KeyName }, void> {
+export async function* everyId(engine: KeyEngine): AsyncGenerator<{ id: string; name: KeyName }, void> {
   const all: string[] = [];
   for await (const id of new Registry(engine).all()) all.push(id);
   const ids = new Ids(engine);
@@ -159,12 +161,12 @@ export async function* everyId(engine: IdEngine): AsyncGenerator<{ id: string; n
   for (const group of groupsOf(all, () => UNSIZED_BYTES)) yield* (await Promise.all(group.map(resolve))).flat();
 }
 
-export function findRecord(engine: IdEngine, id: string): Promise<FoundRecord> {
+export function findRecord(engine: KeyEngine, id: string): Promise<FoundRecord> {
   return find(new Registry(engine), id);
 }
 
 /** Updates the entries of the records that have been at these keys. */
-export async function updateIdsAt(engine: IdEngine, names: readonly KeyName[]): Promise<void> {
+export async function updateIdsAt(engine: KeyEngine, names: readonly KeyName[]): Promise<void> {
   const registry = new Registry(engine);
   for (const name of names) for (const id of await registry.idsAt(name)) await updateId(registry, id);
 }

@@ -6,19 +6,17 @@
  *     of/ORIGIN/ID    empty: the id is pinned to the record with this origin
  */
 import * as v from 'valibot';
-import { contextOfToken, IDS_BUCKET, parseDot } from '../../../p2p/index.ts';
+import { IDS_BUCKET, parseDot } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
-import type { Engine } from '../../base/engine/engine.ts';
 import { listPages } from '../../base/engine/every-key.ts';
-import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { isSetUp, setUp } from '../../base/engine/internal-buckets.ts';
+import { type Keys, openKeys } from '../../base/engine/keys.ts';
+import type { KeyEngine } from '../../base/engine/steps.ts';
 import { hashOfKey, storedContext, withContexts } from '../../base/formats/versions.ts';
-import type { MovePorts } from '../moves/ports.ts';
+import { type MovePorts, movePortsOf, withHiddenContexts } from '../moves/ports.ts';
 import type { Sighting } from '../moves/identity.ts';
 import { isRecordId } from '../../shared/record-id.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-
-export type IdEngine = Pick<Engine, 'execute' | 'clock' | 'keyOrder' | 'bucketSettings'>;
 
 const FORMAT = 1;
 const ENTRY = 'id/';
@@ -43,29 +41,22 @@ const stored = v.pipe(
 export class Registry {
   /** Reads prefer this device's copy, and their `withHidden` is always the key's whole context. */
   readonly ports: MovePorts;
-  readonly #engine: IdEngine;
-  readonly #access: BulkAccess;
+  readonly #engine: KeyEngine;
+  readonly #access: Keys;
   readonly #acceptsUnfetched: boolean;
 
   /** @param acceptsUnfetched Whether the entries of a device that is still joining suffice if no owner replies. */
-  constructor(engine: IdEngine, { acceptsUnfetched = false } = {}) {
+  constructor(engine: KeyEngine, { acceptsUnfetched = false } = {}) {
     this.#acceptsUnfetched = acceptsUnfetched;
     this.#engine = engine;
-    const access = (this.#access = new BulkAccess(engine, true));
-    this.ports = {
-      keys: {
-        async read({ bucket, key }) {
-          const get = { bucket, key, isHere: engine.bucketSettings(bucket).n === 'all' };
-          const read = await access.read(get);
-          return { ...read, withHidden: contextOfToken(bucket, key, read.context) };
-        },
-        history: ({ bucket, key }) => access.history({ bucket, key }),
-        write: (put) => access.write(put),
-      },
-      keyOrder: engine.keyOrder,
-      bucketSettings: (bucket) => engine.bucketSettings(bucket),
-      clock: engine.clock,
-    };
+    this.#access = openKeys(engine);
+    this.ports = movePortsOf(
+      withHiddenContexts({
+        ...this.#access,
+        read: (name) => this.#access.read({ ...name, isHere: engine.bucketSettings(name.bucket).n === 'all' }),
+        history: ({ bucket, key }) => this.#access.history({ bucket, key }),
+      }),
+    );
   }
 
   /** False until the team has issued its first id. */

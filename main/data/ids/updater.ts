@@ -9,14 +9,15 @@ import type { Scope } from '../../base/runtime/scope.ts';
 import { repeat, WorkQueue } from '../../base/runtime/work-queue.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { updateId } from './ids.ts';
-import { type IdEngine, idOfEntry, Registry } from './registry.ts';
+import { idOfEntry, Registry } from './registry.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { turnOf } from '../../base/engine/turns.ts';
+import type { KeyEngine } from '../../base/engine/steps.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 
 export interface UpdaterInit {
-  readonly engine: IdEngine & Pick<Engine, 'onKeyChange' | 'onNotice' | 'ownersOf'>;
+  readonly engine: KeyEngine & Pick<Engine, 'onKeyChange' | 'onNotice' | 'ownersOf'>;
   readonly self: string;
   /** Changes are ignored while this returns true. */
   readonly isPaused?: () => boolean;

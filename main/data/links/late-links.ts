@@ -9,6 +9,7 @@ import { writeKind, writeTraits } from '../../../p2p/write-id.ts';
 import { isReader } from '../../base/engine/access.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
+import { openKeys } from '../../base/engine/keys.ts';
 import { savedRows, type SavedRows, valueOf } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { type Progress, repeat, WorkQueue } from '../../base/runtime/work-queue.ts';
@@ -60,10 +61,9 @@ const LINK_SIGNS = ['[[', '](', ']:'];
 
 /** Reports the writes that may add links, in buckets that merge automatically. */
 export function withLinkWrites(engine: Engine, listeners: WriteListeners): Engine {
-  const ports = movePortsOf(engine);
   const execute: Engine['execute'] = (command) => {
     const result = engine.execute(command);
-    if (command.kind !== 'put' || !isFollowedIn(ports, command.bucket)) return result;
+    if (command.kind !== 'put' || !isFollowedIn(engine, command.bucket)) return result;
     const { bucket, key, value, contentType } = command;
     if (value === undefined || isInternalBucket(bucket) || languageOf(contentType) === 'text') return result;
     const bytes = Buffer.from(value.buffer, value.byteOffset, value.length);
@@ -92,15 +92,7 @@ class LateLinks {
 
   constructor(scope: Scope, init: LateLinksInit) {
     const { engine, ports } = (this.#init = init);
-    this.#local = movePortsOf({
-      ...engine,
-      execute: (command) =>
-        engine.execute(
-          command.kind === 'get' && engine.bucketSettings(command.bucket).n === 'all'
-            ? { ...command, isHere: true }
-            : command,
-        ),
-    });
+    this.#local = movePortsOf(openKeys(engine, { reads: 'local' }));
     this.#saved = savedRows(init.store, 'written-link/1/', { schema: WRITTEN_LINK });
     this.#checks = new WorkQueue(scope, {
       ...QUEUE,

@@ -5,9 +5,9 @@ import { eachLimit, mapLimit } from '../../shared/each-limit.ts';
 import { sortedNames } from '../../shared/links/graph.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { Ids } from '../ids/ids.ts';
-import type { IdEngine } from '../ids/registry.ts';
 import type { LinkIndex } from '../search/search.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
+import type { KeyEngine } from '../../base/engine/steps.ts';
 
 /** The declared columns, by bucket. */
 export type Tables = ReadonlyMap<string, readonly ColumnSpec[]>;
@@ -15,7 +15,7 @@ type IdIndex = Pick<LinkIndex, 'cellsWithIds' | 'idsInCells'>;
 
 /** Omits the rows that are among `items`. `isPartial` means that the record of some id is arriving, or on offline devices. */
 export async function findLinkingRows(
-  engine: IdEngine,
+  engine: KeyEngine,
   index: IdIndex,
   tables: Tables,
   items: readonly DeletionItem[],
@@ -52,11 +52,11 @@ export async function findLinkingRows(
 
 /** Finds the link cells whose ids have not reached this device. Such a cell may name any record of its column's folder. */
 export class PendingLinks {
-  readonly #engine: IdEngine;
+  readonly #engine: KeyEngine;
   /** An id that has arrived stays, so the registry is read once for each. */
   readonly #listed = new Set<string>();
 
-  constructor(engine: IdEngine) {
+  constructor(engine: KeyEngine) {
     this.#engine = engine;
   }
 

@@ -19,7 +19,6 @@ import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listPages, requireCompleteListing } from '../../base/engine/every-key.ts';
 import type { Grant } from '../../base/engine/grant.ts';
-import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { toKeyRow, unlessRefused, unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { toBucket, toKey } from '../../base/formats/names.ts';
 import type { ChangedQuery, Known } from '../search/protocol.ts';
@@ -35,6 +34,7 @@ import type { Rewrite } from '../../shared/links/rewrites.ts';
 import { attemptsOf, exactNamesOf, LinkableRows, rowsMeant, type TitledRow } from '../../shared/links/resolve.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
+import { openKeys } from '../../base/engine/keys.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { listTitles } from '../folders/titles.ts';
 import type { FolderTitles } from '../../shared/folder-titles.ts';
@@ -327,7 +327,7 @@ export class Links {
 
   /** Lists a bucket from its owners, and reads the notes and records that have changed since the last call. */
   async #scanBucket(bucket: string): Promise<readonly KnownKey[]> {
-    const access = new BulkAccess(inBatches(this.#engine), true);
+    const access = openKeys(this.#engine, { batched: true });
     const before = this.#scanned.get(bucket);
     const scanned = new Map<string, KnownKey>();
     for await (const { entries, partial, isGainingCopy } of listPages(this.#engine, { bucket, prefix: '' })) {

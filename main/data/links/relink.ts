@@ -18,7 +18,7 @@ export function relink(
   rewrites: readonly Rewrite[],
   only?: LineFilter,
 ): Promise<Relinked> {
-  return ports.keyOrder.run(name, () => relinkSiblings(ports, name, rewrites, only));
+  return ports.keys.update(name, () => relinkSiblings(ports, name, rewrites, only));
 }
 
 async function relinkSiblings(

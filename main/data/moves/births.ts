@@ -10,6 +10,8 @@ import { writeKind } from '../../../p2p/write-id.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { unlessRefused, unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { isSetUp, setUp } from '../../base/engine/internal-buckets.ts';
+import { openKeys } from '../../base/engine/keys.ts';
+import type { KeyEngine } from '../../base/engine/steps.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { TeamLevel } from '../../team/level.ts';
@@ -40,18 +42,15 @@ import { splitVersions } from './trail.ts';
 import { isDeparture } from './writes.ts';
 
 type Put = Extract<KeyCommand, { readonly kind: 'put' }>;
-type Executor = Pick<Engine, 'execute' | 'clock' | 'keyOrder' | 'bucketSettings'>;
 
 /** Each birth and deletion adds about 60 bytes to the key's context. Beyond this, a creation continues the last record. */
 const BIRTHS_MAX = 4_096;
 
-export function withOrigins<E extends Executor>(engine: E, level: Pick<TeamLevel, 'isAt' | 'reach'>): E {
-  const settings = movePortsOf(engine);
-
+export function withOrigins<E extends KeyEngine>(engine: E, level: Pick<TeamLevel, 'isAt' | 'reach'>): E {
   function write(put: Put): Promise<Outcome> {
     const { bucket, key, context = '', past = EMPTY_CONTEXT } = put;
     if (bucket === MOVES_BUCKET && !isSetUp(engine, bucket)) return beginLog(put);
-    if (!isFollowedIn(settings, bucket) || isInternalBucket(bucket)) return engine.execute(put);
+    if (!isFollowedIn(engine, bucket) || isInternalBucket(bucket)) return engine.execute(put);
     const seen = context === '' ? past : union(past, contextOfToken(bucket, key, context));
     const isBlind = withoutMarks(seen).upper.size === 0 && arrivalsIn(seen).length === 0;
     if (isBlind) return isLive(put) && level.isAt('origins') ? marked(put, seen, blindMarks) : engine.execute(put);
@@ -62,8 +61,9 @@ export function withOrigins<E extends Executor>(engine: E, level: Pick<TeamLevel
   async function marked(put: Put, seen: CausalContext, marksOf: typeof deletionMarks): Promise<Outcome> {
     if (!isLive(put)) await level.reach('acts');
     if (!(await level.reach('origins'))) return engine.execute(put);
+    const keys = openKeys(engine, { reads: 'first-reply', timeoutMs: put.timeoutMs, batched: put.batch });
     // If reads are refused, the write's own outcome tells the caller why.
-    const marks = await marksOf(readerFor(engine, put), put, seen).catch((error: unknown) => {
+    const marks = await marksOf(movePortsOf(keys), put, seen).catch((error: unknown) => {
       if (error instanceof ApiError) return EMPTY_CONTEXT;
       throw error;
     });
@@ -78,12 +78,6 @@ export function withOrigins<E extends Executor>(engine: E, level: Pick<TeamLevel
 
   const execute: Engine['execute'] = (command) => (command.kind === 'put' ? write(command) : engine.execute(command));
   return { ...engine, execute };
-}
-
-/** The reads share the write's batch and time limit, and wait for no quorum. */
-function readerFor(engine: Executor, { batch, timeoutMs }: Put): MovePorts {
-  const options = { r: 'one', ...(batch && { batch }), ...(timeoutMs !== undefined && { timeoutMs }) } as const;
-  return movePortsOf({ ...engine, execute: (command) => engine.execute({ ...command, ...options }) });
 }
 
 async function deletionMarks(ports: MovePorts, put: Put, seen: CausalContext): Promise<CausalContext> {

@@ -6,6 +6,7 @@ import type { Grant } from '../../base/engine/grant.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
 import { withTimeLimit } from '../../base/engine/time-limit.ts';
+import { openKeys } from '../../base/engine/keys.ts';
 import type { BatchResult, HistoryResult, KeyName, Params, ReadResult, Sibling } from '../../contract/index.ts';
 import { mapLimit } from '../../shared/each-limit.ts';
 import { keyId } from '../../shared/same-key.ts';
@@ -39,7 +40,9 @@ export async function readWithin<T extends object>(
   const shown = withoutHiddenKeys(result, grant);
   const { base, baseIsOld: _, ...rest }: Pick<ReadResult, 'base' | 'baseIsOld'> = shown;
   if (base === undefined) return shown;
-  const isShown = await unlessRefused(shownAt(movePortsOf(withTimeLimit(engine, params)), params, grant));
+  const isShown = await unlessRefused(
+    shownAt(movePortsOf(openKeys(engine, { timeoutMs: params.timeoutMs })), params, grant),
+  );
   return isShown?.(base) === true ? shown : (rest as T);
 }
 
@@ -62,7 +65,7 @@ export async function historyWithin(
   engine: Engine,
   params: Params<'history'>,
 ): Promise<HistoryResult> {
-  const ports = movePortsOf(withTimeLimit(engine, params));
+  const ports = movePortsOf(openKeys(engine, { timeoutMs: params.timeoutMs }));
   const filters = new Map<string, VersionFilter>();
   for (const { at = params } of result.versions)
     if (grant.mayRead(at.bucket) && !filters.has(keyId(at))) filters.set(keyId(at), await shownAt(ports, at, grant));

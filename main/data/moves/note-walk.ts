@@ -17,7 +17,7 @@ import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { requireCompleteListing } from '../../base/engine/every-key.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
-import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { type Keys, openKeys } from '../../base/engine/keys.ts';
 import { internalBucket } from '../../base/formats/internal-buckets.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { hasCode } from '../../shared/reads.ts';
@@ -74,7 +74,7 @@ const RETRY_MS = 200;
 
 export class NoteWalk<T extends Found> {
   readonly #init: NoteWalkInit<T>;
-  readonly #access: BulkAccess;
+  readonly #access: Keys;
   readonly #ports: MovePorts;
   /** Reads the move log from every reachable device, because this one may not have the latest entries yet. */
   readonly #thorough: MovePorts;
@@ -104,8 +104,8 @@ export class NoteWalk<T extends Found> {
     this.#hasLostOwners = () => (!wasRemoved && isRemoved(engine)) || readers().some((one) => !earlier.has(one));
     const batched = inBatches(engine);
     this.#init = init;
-    this.#access = new BulkAccess(batched, true);
-    this.#ports = movePortsOf(batched);
+    this.#access = openKeys(batched);
+    this.#ports = movePortsOf(openKeys(batched));
     const { keys } = this.#ports;
     const read = async (name: KeyName): Promise<ReadOutcome> => {
       const found = await keys.read(name);
@@ -113,10 +113,7 @@ export class NoteWalk<T extends Found> {
       const { siblings } = await this.#access.export(name);
       return { ...found, siblings: siblings.map((sibling) => ({ ...sibling, past: EMPTY_CONTEXT })) };
     };
-    this.#thorough = {
-      ...this.#ports,
-      keys: { read, history: (name) => keys.history(name), write: (put) => keys.write(put) },
-    };
+    this.#thorough = { ...this.#ports, keys: { ...keys, read } };
   }
 
   /**

@@ -1,15 +1,12 @@
-import type { BucketSettings } from '../../../p2p/index.ts';
-import type { Engine } from '../../base/engine/engine.ts';
-import type { KeyOrder } from '../../base/engine/key-order.ts';
-import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { type BucketSettings, contextOfToken } from '../../../p2p/index.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { t } from '../../shared/messages/errors.ts';
+import type { Keys } from '../../base/engine/keys.ts';
 
 /** Everything that moves need from the member. The simulator provides it on virtual time. */
 export interface MovePorts {
-  readonly keys: Pick<BulkAccess, 'read' | 'history' | 'write'>;
-  readonly keyOrder: KeyOrder;
+  readonly keys: Keys;
   readonly bucketSettings: (bucket: string) => BucketSettings;
   readonly clock: Clock;
   /** The member that a move's log entry names. Ports that only read have none. */
@@ -18,23 +15,28 @@ export interface MovePorts {
   readonly level?: { readonly reach: (feature: 'acts') => Promise<boolean> };
 }
 
-/** Moves always use the offline fallback. */
-export function movePortsOf(engine: Pick<Engine, 'execute' | 'clock' | 'keyOrder' | 'bucketSettings'>): MovePorts {
-  return {
-    keys: new BulkAccess(engine, true),
-    keyOrder: engine.keyOrder,
-    bucketSettings: (bucket) => engine.bucketSettings(bucket),
-    clock: engine.clock,
-  };
+export function movePortsOf(keys: Keys): MovePorts {
+  return { keys, bucketSettings: (bucket) => keys.engine.bucketSettings(bucket), clock: keys.engine.clock };
 }
 
 /** Edits follow a move only where members may merge by themselves. */
-export function isFollowedIn({ bucketSettings }: MovePorts, bucket: string): boolean {
-  const { merging, resolution } = bucketSettings(bucket);
+export function isFollowedIn(source: Pick<MovePorts, 'bucketSettings'>, bucket: string): boolean {
+  const { merging, resolution } = source.bucketSettings(bucket);
   return merging === 'auto' && resolution === 'siblings';
 }
 
 /** The error of a request that must be repeated once all writes of a move have arrived. */
 export function stillArriving(): ApiError {
   return new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+}
+
+/** Its reads also see the marks of the deletions that a read hides, which the key's token has. */
+export function withHiddenContexts(keys: Keys): Keys {
+  return {
+    ...keys,
+    async read({ bucket, key }) {
+      const read = await keys.read({ bucket, key });
+      return { ...read, withHidden: contextOfToken(bucket, key, read.context) };
+    },
+  };
 }

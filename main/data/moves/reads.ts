@@ -4,6 +4,8 @@ import type { HistoryResult, KeyName, Params, ReadResult } from '../../contract/
 import type { Engine } from '../../base/engine/engine.ts';
 import { execute, readKey, toHistoryResult, toReadResult, unlessRefused, whoIn } from '../../base/engine/outcomes.ts';
 import { withTimeLimit } from '../../base/engine/time-limit.ts';
+import { openKeys } from '../../base/engine/keys.ts';
+import type { KeyEngine } from '../../base/engine/steps.ts';
 import type { CountedRead } from '../../base/formats/entity-tags.ts';
 import { hasMovements } from '../../base/formats/movements.ts';
 import { aligned, alignedDeleted, alignedRead, counted, needsAligning } from './counted.ts';
@@ -22,16 +24,16 @@ export async function readCounted(engine: Engine, params: Params<'get'>): Promis
   if (read.expiries !== undefined && params.here !== true && params.ownCopy !== true) {
     // No notice announces an expiry that release 0.4 has left unmerged.
     const name = { bucket: params.bucket, key: params.key };
-    await unlessRefused(mergeExpired(movePortsOf(withTimeLimit(engine, params)), name));
+    await unlessRefused(mergeExpired(movePortsOf(openKeys(engine, { timeoutMs: params.timeoutMs })), name));
     read = await readKey(engine, params);
   }
   return needsAligning(read) ? withCounts(withTimeLimit(engine, params), params, read) : read;
 }
 
 /** Returns the read unchanged if members do not merge in this bucket, or if a move is still arriving. */
-export async function withCounts(engine: Engine, { bucket, key }: KeyName, read: ReadOutcome): Promise<CountedRead> {
+export async function withCounts(engine: KeyEngine, { bucket, key }: KeyName, read: ReadOutcome): Promise<CountedRead> {
   if (!needsAligning(read)) return read;
-  const ports = movePortsOf(engine);
+  const ports = movePortsOf(openKeys(engine));
   if (!isFollowedIn(ports, bucket)) return read;
   const aligned = await alignedRead(ports, { bucket, key }, read).catch(() => undefined);
   if (aligned?.sum === undefined) return aligned?.read ?? read;
@@ -44,7 +46,7 @@ export async function withCounts(engine: Engine, { bucket, key }: KeyName, read:
 export async function withMoves(engine: Engine, params: Params<'get'>, read: CountedRead): Promise<ReadResult> {
   if (!read.siblings.some((one) => isDeparture(one) || hasQuestions(one.past)))
     return toReadResult(read, whoIn(engine));
-  const ports = movePortsOf(withTimeLimit(engine, params));
+  const ports = movePortsOf(openKeys(engine, { timeoutMs: params.timeoutMs }));
   const name = { bucket: params.bucket, key: params.key };
   const [to, otherTitle] = await Promise.all(
     [movedTo, otherTitleOf].map((find) => find(ports, name, read).catch(() => undefined)),
@@ -54,7 +56,7 @@ export async function withMoves(engine: Engine, params: Params<'get'>, read: Cou
 
 export async function readHistory(engine: Engine, params: Params<'history'>): Promise<HistoryResult> {
   const history = await execute(engine, { kind: 'history', ...params }, 'history');
-  const ports = movePortsOf(withTimeLimit(engine, params));
+  const ports = movePortsOf(openKeys(engine, { timeoutMs: params.timeoutMs }));
   const name = { bucket: params.bucket, key: params.key };
   const trail = await trailOf(ports, name, { ...history, versions: await alignedDeleted(ports, name, history) });
   const merge = trail.merge && (await withAlignedInputs(ports, name, trail.merge));

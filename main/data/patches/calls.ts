@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import * as v from 'valibot';
 import { defineCalls, engineOf } from '../../base/engine/call.ts';
-import { withTimeLimit } from '../../base/engine/time-limit.ts';
+import { openKeys } from '../../base/engine/keys.ts';
 import { bucket, context, flag, keyName, list, optional, writeOptions } from '../../base/formats/schemas.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Params, PatchResult } from '../../contract/index.ts';
@@ -123,7 +123,7 @@ async function patchIf(host: PatchHost, params: Params<'patch'>): Promise<PatchR
   const isRetry = async (): Promise<boolean> =>
     fields.length > 0 || params.writeId === undefined
       ? hasWrite(own, stored)
-      : hasAddition(movePortsOf(withTimeLimit(engine, params)), { bucket, key }, stored, writeId);
+      : hasAddition(movePortsOf(openKeys(engine, { timeoutMs: params.timeoutMs })), { bucket, key }, stored, writeId);
   if (failure !== undefined && !(await isRetry())) throw failure;
   const result = await patchAndAdd(host, { ...rest, ...quorum, writeId }, comparison);
   if (result.write === undefined) return result;

@@ -8,8 +8,9 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { t } from '../../shared/messages/people.ts';
 import { personKey } from '../../shared/people/names.ts';
-import { RegisterBucket, type RegisterEngine } from '../../base/engine/register-bucket.ts';
+import { RegisterBucket } from '../../base/engine/register-bucket.ts';
 import { isSetUp } from '../../base/engine/internal-buckets.ts';
+import type { KeyEngine } from '../../base/engine/steps.ts';
 import { join, pathKey, type Registers } from '../../base/formats/registers.ts';
 import { PEOPLE_BUCKET } from '../../base/formats/internal-buckets.ts';
 
@@ -36,12 +37,12 @@ export function hasAliases(engine: Pick<Engine, 'bucketSettings'>): boolean {
 }
 
 /** Reads this device's copy. */
-export async function readAliases(engine: RegisterEngine): Promise<Aliases> {
+export async function readAliases(engine: KeyEngine): Promise<Aliases> {
   return hasAliases(engine) ? fromRegisters((await ALIASES.read(engine, ALIASES_KEY.key)).registers) : new Map();
 }
 
 /** The team must have reached the level of people. @throws ApiError `NEEDS_UPDATE`, `BAD_REQUEST` at the limit. */
-export async function writeAliases(engine: RegisterEngine, added: readonly Alias[]): Promise<Aliases> {
+export async function writeAliases(engine: KeyEngine, added: readonly Alias[]): Promise<Aliases> {
   const changed = await ALIASES.update(engine, ALIASES_KEY.key, (registers) => {
     const joined = join([registers, ...added.map(toRegisters)]);
     if (joined.size > Math.max(ALIASES_MAX, registers.size))

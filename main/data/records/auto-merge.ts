@@ -3,10 +3,11 @@ import type { MemberId } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import type { MovePorts } from '../moves/ports.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
-import { readSchema, type SchemaEngine } from '../columns/schemas.ts';
+import { readSchema } from '../columns/schemas.ts';
 import { settle } from '../counts/settle.ts';
 import { MergeScheduler } from './merge-scheduler.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import type { KeyEngine } from '../../base/engine/steps.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 
 export interface AutoMergeInit {
@@ -23,8 +24,8 @@ export class AutoMerge {
   constructor(scope: Scope, { engine, moves, self, isPaused }: AutoMergeInit) {
     const failed = (error: unknown): void =>
       scope.log('warn', 'Versions of a key could not be merged.', { err: error });
-    const reader: SchemaEngine = {
-      keyOrder: moves.keyOrder,
+    const reader: KeyEngine = {
+      keyOrder: moves.keys.engine.keyOrder,
       bucketSettings: moves.bucketSettings,
       execute: (command) => engine.execute(command),
       clock: scope.clock,

@@ -46,9 +46,9 @@ import { keepFolder, madeFolders, removedFolders } from '../folders/made-folders
 import { readRows, recordPage } from './record-rows.ts';
 import type { RowsHost } from './row-cache.ts';
 import type { OwnStore } from '../../base/engine/own-store.ts';
+import { openKeys } from '../../base/engine/keys.ts';
 import { withCheapStoredAt, withStoredAt } from './stored-at.ts';
 import { readSummaries } from './summaries.ts';
-import { inBatches } from '../../base/engine/batches.ts';
 import { listTitles } from '../folders/titles.ts';
 
 export type RecordsHost = WriteHost &
@@ -231,7 +231,10 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
           : conflictsWithin(engine, command, grant));
         return {
           ...rest,
-          entries: await withoutLateEdits(movePortsOf(inBatches(engine)), entries, (row) => [row.bucket, row.entry]),
+          entries: await withoutLateEdits(movePortsOf(openKeys(engine, { batched: true })), entries, (row) => [
+            row.bucket,
+            row.entry,
+          ]),
         };
       });
       return toConflictPage(page);
@@ -406,7 +409,10 @@ async function listKeys(host: RecordsHost, range: KeyRange, after: string | unde
     return {
       ...rest,
       next: found.length > limit ? listed.at(-1)?.key : rest.next,
-      entries: await withoutLateEdits(movePortsOf(inBatches(engine)), listed, (row) => [range.bucket, row]),
+      entries: await withoutLateEdits(movePortsOf(openKeys(engine, { batched: true })), listed, (row) => [
+        range.bucket,
+        row,
+      ]),
     };
   });
 }

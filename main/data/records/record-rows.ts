@@ -13,6 +13,7 @@ import { movePortsOf } from '../moves/ports.ts';
 import { withCounts } from '../moves/reads.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
+import { openKeys } from '../../base/engine/keys.ts';
 import { type ListedKey, toListedKey } from './key-index.ts';
 import { jsonOf } from '../../base/formats/values.ts';
 import type { RowCache } from './row-cache.ts';
@@ -39,7 +40,7 @@ export async function recordPage(
   const cached = prefix === '' ? (await cache.listing({ bucket, isHere }, after))?.(after, limit) : undefined;
   const listed = cached?.entries ?? [];
   const kept = listed.some(({ siblings }) => siblings > 1)
-    ? await withoutLateEdits(movePortsOf(batched), listed, (entry) => [bucket, entry])
+    ? await withoutLateEdits(movePortsOf(openKeys(batched)), listed, (entry) => [bucket, entry])
     : listed;
   const { entries, next, partial, isMaybeStale, away } =
     cached !== undefined && kept.length > 0
@@ -112,7 +113,7 @@ export async function toRow(engine: Engine, name: KeyName, stored: ReadOutcome):
   const { key } = name;
   const read = stored.siblings.length > 1 ? await withCounts(engine, name, stored) : stored;
   // The context covers the move's deletion, so an edit of this row would create a second record.
-  if (read.siblings.length > 1 && (await isLateEdit(movePortsOf(engine), name, read))) return undefined;
+  if (read.siblings.length > 1 && (await isLateEdit(movePortsOf(openKeys(engine)), name, read))) return undefined;
   const living = read.siblings.filter(({ value }) => value !== undefined);
   const newest = living.toSorted((a, b) => a.writtenAt - b.writtenAt).at(-1);
   const text = newest && jsonOf(newest);

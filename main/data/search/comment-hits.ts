@@ -5,10 +5,10 @@ import { hasCode } from '../../shared/reads.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { hasComments, textsOf } from '../comments/format.ts';
 import { commentOf, copiesOf } from '../comments/threads.ts';
-import type { IdEngine } from '../ids/registry.ts';
 import { hitOfId } from './id-hit.ts';
 import type { Index } from './index-thread.ts';
 import type { Query } from './protocol.ts';
+import type { KeyEngine } from '../../base/engine/steps.ts';
 
 export interface CommentHits {
   readonly hits: readonly SearchHit[];
@@ -22,7 +22,7 @@ const THREADS_MAX = 1_000;
 export const NO_COMMENT_HITS: CommentHits = { hits: [], hasNext: false, isCut: false };
 
 /** Fills a page on which the other hits have ended. */
-export async function commentHits(engine: IdEngine, index: Index, query: Query): Promise<CommentHits> {
+export async function commentHits(engine: KeyEngine, index: Index, query: Query): Promise<CommentHits> {
   const matches = hasComments(engine) ? await index.findComments(query, THREADS_MAX + 1) : [];
   if (matches.length === 0) return NO_COMMENT_HITS;
   const end = query.from + query.limit;

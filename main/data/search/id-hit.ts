@@ -2,16 +2,16 @@
 import { asLastChanged } from '../../../p2p/index.ts';
 import type { SearchHit } from '../../contract/index.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
+import { openKeys } from '../../base/engine/keys.ts';
+import type { KeyEngine } from '../../base/engine/steps.ts';
 import { fileFactsOf } from '../../base/formats/manifest.ts';
 import { findRecord } from '../ids/ids.ts';
-import type { IdEngine } from '../ids/registry.ts';
-import { movePortsOf } from '../moves/ports.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import type { Query } from './protocol.ts';
 
 /** Returns `undefined` unless the id names a record within the request's buckets and folder. */
 export async function hitOfId(
-  engine: IdEngine,
+  engine: KeyEngine,
   id: string,
   scope: Pick<Query, 'buckets' | 'bucket' | 'folder'>,
 ): Promise<SearchHit | undefined> {
@@ -20,7 +20,7 @@ export async function hitOfId(
   const { bucket, key } = record;
   if (scope.buckets?.includes(bucket) === false) return undefined;
   if (bucket !== (scope.bucket ?? bucket) || !key.startsWith(scope.folder ?? '')) return undefined;
-  const { siblings } = await movePortsOf(engine).keys.read({ bucket, key });
+  const { siblings } = await openKeys(engine).read({ bucket, key });
   const [newest] = siblings
     .filter(isLive)
     .map(asLastChanged)

@@ -8,10 +8,10 @@ import type { KeyName, SearchHit, SearchPage } from '../../contract/index.ts';
 import { fileFactsOf } from '../../base/formats/manifest.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import type { KeyEngine } from '../../base/engine/steps.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { looseQueryOf } from '../../shared/search/loose.ts';
 import { wordsOf } from '../../shared/search/words.ts';
-import type { IdEngine } from '../ids/registry.ts';
 import { commentHits, NO_COMMENT_HITS } from './comment-hits.ts';
 import { isAboutComments } from './comment-tables.ts';
 import { Follower, type FollowerInit } from './follower.ts';
@@ -54,7 +54,7 @@ export interface SearchInit {
   readonly partitions: number;
   readonly engine: Pick<Engine, 'onNotice' | 'bucketSettings'>;
   /** Without it, comments are neither followed nor found. */
-  readonly comments?: IdEngine & Pick<Engine, 'onKeyChange'>;
+  readonly comments?: KeyEngine & Pick<Engine, 'onKeyChange'>;
   readonly documents?: FollowerInit['documents'];
 }
 

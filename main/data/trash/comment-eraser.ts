@@ -5,8 +5,8 @@ import { createWriteId } from '../../../p2p/write-id.ts';
 import { isReader } from '../../base/engine/access.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { storedRows } from '../../base/engine/every-key.ts';
-import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { turnOf } from '../../base/engine/turns.ts';
+import { openKeys } from '../../base/engine/keys.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { type Progress, WorkQueue } from '../../base/runtime/work-queue.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
@@ -121,7 +121,7 @@ async function eraseIfEmptied({ engine, store }: EraserInit, id: string, emptied
     context: (await ports.keys.read({ bucket: COMMENTS_BUCKET, key })).context,
   }));
   // Buckets replicate independently, so this device may still lack a restore. An export asks every online owner.
-  const access = new BulkAccess(engine, true);
+  const access = openKeys(engine);
   if ((await access.export(name)).siblings.some(({ dot }) => !covers(contextOf(read), dotOf(dot)))) return 'retry';
   for (const comment of comments)
     await access.write({

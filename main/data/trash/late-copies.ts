@@ -1,8 +1,8 @@
 /** Erases the copies of emptied records that offline devices have made by moving them. */
-import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { groupsOf, HISTORY_BYTES } from '../../base/engine/groups.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
+import { openKeys } from '../../base/engine/keys.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { WorkQueue } from '../../base/runtime/work-queue.ts';
 import { lateCopiesOf } from '../moves/deleted-records.ts';
@@ -26,7 +26,7 @@ export function lateCopyEraser(
   engine: Engine,
   start: (markers: ReadonlyMap<string, Marker>) => Promise<void>,
 ): (id: string, marker: Marker) => void {
-  const ports = movePortsOf(inBatches(engine));
+  const ports = movePortsOf(openKeys(engine, { batched: true }));
   const checked = new WeakSet<Marker>();
   const checks = new WorkQueue<Check>(scope, {
     idOf: ({ id }) => id,

@@ -4,6 +4,7 @@ import type { FolderSpace, SpaceReport } from '../../contract/index.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { everyKey } from '../../base/engine/every-key.ts';
+import { openKeys } from '../../base/engine/keys.ts';
 import { fileFactsOf } from '../../base/formats/manifest.ts';
 import { movePortsOf } from '../moves/ports.ts';
 import { trailOf } from '../moves/identity.ts';
@@ -11,7 +12,6 @@ import { isFile } from '../../shared/content-type.ts';
 import type { IsEmptied } from './emptied-rows.ts';
 import { footprintOf, SizeCount, type Footprint } from './size-count.ts';
 import { bucketsOf, trashItems } from './trash-items.ts';
-import { inBatches } from '../../base/engine/batches.ts';
 
 type Use = 'current' | 'earlier' | 'trash';
 
@@ -20,7 +20,7 @@ const LARGEST = 20;
 const USES: readonly Use[] = ['current', 'earlier', 'trash'];
 
 export async function teamSpace(engine: Engine, isEmptied: IsEmptied): Promise<Omit<SpaceReport, 'device'>> {
-  const ports = movePortsOf(inBatches(engine));
+  const ports = movePortsOf(openKeys(engine, { batched: true }));
   const found: { readonly bucket: string; readonly use: Use; readonly footprint: Footprint }[] = [];
   const files: SpaceReport['largest'][number][] = [];
   const folders = new Map<string, { -readonly [Field in keyof FolderSpace]: FolderSpace[Field] }>();

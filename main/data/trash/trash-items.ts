@@ -7,6 +7,7 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { pagesOf } from '../../base/engine/every-key.ts';
 import { groupsOf, HISTORY_BYTES } from '../../base/engine/groups.ts';
 import { toIso, toKeyPage, unlessUnreachable } from '../../base/engine/outcomes.ts';
+import { openKeys } from '../../base/engine/keys.ts';
 import { KEYS_LIMIT_MAX } from '../../base/formats/schemas.ts';
 import { MOVED_TYPE } from '../../base/formats/values.ts';
 import { folderMarksIn } from '../moves/write-marks.ts';
@@ -16,7 +17,6 @@ import { isFollowedIn, type MovePorts, movePortsOf } from '../moves/ports.ts';
 import type { IsEmptied } from './emptied-rows.ts';
 import { footprintOf, type Footprint } from './size-count.ts';
 import type { Marker } from './trash-records.ts';
-import { inBatches } from '../../base/engine/batches.ts';
 
 export interface TrashItem extends KeyName {
   /** The time of the key's deletion, or 0 for a replaced record, which has no tombstone to hide. */
@@ -40,7 +40,7 @@ export async function trashItems(
   scope: TrashScope,
   onAway: (page: ListOutcome) => void = () => undefined,
 ): Promise<readonly TrashItem[]> {
-  const ports = movePortsOf(inBatches(engine));
+  const ports = movePortsOf(openKeys(engine, { batched: true }));
   const items: TrashItem[] = [];
   for (const bucket of scope.bucket === undefined ? await bucketsOf(engine) : [scope.bucket]) {
     const only = ({ key }: IndexEntry): boolean => scope.key === undefined || key === scope.key;
@@ -64,7 +64,7 @@ export async function trashPage(
   isEmptied: IsEmptied,
   { key, limit = KEYS_LIMIT_MAX, ...range }: Params<'trashItems'>,
 ): Promise<TrashPage> {
-  const ports = movePortsOf(inBatches(engine));
+  const ports = movePortsOf(openKeys(engine, { batched: true }));
   // A key sorts first among the keys that have it as a prefix.
   const keys = key === undefined ? { prefix: '', limit } : { prefix: key, limit: 1 };
   const page = await expectWithRetry(engine, { kind: 'list', ...range, ...keys, withDeleted: true }, 'listed');

@@ -11,6 +11,7 @@ import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { storedRows } from '../../base/engine/every-key.ts';
 import { setUp } from '../../base/engine/internal-buckets.ts';
+import { readLocal } from '../../base/engine/keys.ts';
 import { parseJsonOrNull } from '../../base/formats/parse.ts';
 import { storedContext, withContexts } from '../../base/formats/versions.ts';
 
@@ -83,8 +84,7 @@ export class TrashRecords {
   }
 
   async read(key: string): Promise<Uint8Array | undefined> {
-    const command = { kind: 'get', bucket: TRASH_BUCKET, key, r: 'one', isHere: true, acceptsMiss: true } as const;
-    return (await expectWithRetry(this.#engine, command, 'read')).siblings[0]?.value;
+    return (await readLocal(this.#engine, { bucket: TRASH_BUCKET, key })).siblings[0]?.value;
   }
 
   /** @param record `undefined` deletes the key. */

@@ -1,14 +1,14 @@
 /** Enters the changes of a job in its undo journal. */
 import { isDeepStrictEqual } from 'node:util';
-import { type Command, isInternalBucket, type Outcome, type ReadOutcome, union } from '../../../p2p/index.ts';
+import { type Command, isInternalBucket, type ReadOutcome, union } from '../../../p2p/index.ts';
 import type { ColumnSpec, SchemaChange, TableSchema } from '../../contract/index.ts';
-import type { Engine } from '../../base/engine/engine.ts';
 import { GROUP_KEYS } from '../../base/engine/groups.ts';
-import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { type Keys, openKeys } from '../../base/engine/keys.ts';
+import type { EngineStep, KeyEngine } from '../../base/engine/steps.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { applyChanges } from '../../shared/columns/changes.ts';
 import { storedFields } from '../columns/contents.ts';
-import { changeSchema, readSchema, type SchemaEngine, updateSchema } from '../columns/schemas.ts';
+import { changeSchema, readSchema, updateSchema } from '../columns/schemas.ts';
 import { contextOf, isLive } from '../../base/formats/versions.ts';
 import { originOf } from '../moves/identity.ts';
 import { movePortsOf } from '../moves/ports.ts';
@@ -18,37 +18,37 @@ import { entryOf, type UndoJournal } from './journal.ts';
 type Put = Extract<Command, { readonly kind: 'put' }>;
 
 /**
- * Returns an engine that journals each `put` before it is made, except in the product's own buckets. It
+ * The option `journal` of `openKeys`. It journals each `put` before it is made, except in the product's own buckets. It
  * remembers the latest reads, and reads a key itself if a write does not follow such a read.
  */
-export function journaling(engine: Engine, journal: UndoJournal): Engine {
-  const keys = new BulkAccess(engine, true);
+export function journalWrites(journal: UndoJournal): EngineStep {
+  let opened: Keys | undefined;
   const reads = new Map<string, ReadOutcome>();
 
   /** The origin of the written record, if it takes the key from another one. */
-  const replacingOrigin = async (put: Put, read: ReadOutcome): Promise<string | undefined> => {
+  const replacingOrigin = async (keys: Keys, put: Put, read: ReadOutcome): Promise<string | undefined> => {
     const replaced = read.siblings.find(isLive);
     if (replaced === undefined || !isLive(put) || put.past === undefined || put.past.upper.size === 0) return undefined;
-    const ports = { ...movePortsOf(engine), keys };
+    const ports = movePortsOf(keys);
     const origin = await originOf(ports, put, { past: union(contextOf(read), put.past) });
     return origin === (await originOf(ports, put, replaced)) ? undefined : origin;
   };
-  const record = async (put: Put): Promise<void> => {
+  const record = async (keys: Keys, put: Put): Promise<void> => {
     const { bucket, key, context } = put;
     const name = { bucket, key };
     const known = reads.get(keyId(name));
     reads.delete(keyId(name));
     const read = known !== undefined && known.context === (context ?? '') ? known : await keys.read(name);
     // Concurrent presses of a count are one value, and must not return as a conflict.
-    const { siblings } = await withCounts(engine, name, read);
-    const origin = await replacingOrigin(put, read);
+    const { siblings } = await withCounts(keys.engine, name, read);
+    const origin = await replacingOrigin(keys, put, read);
     await journal.append([{ ...entryOf(name, siblings, put), ...(origin !== undefined && { origin }) }]);
   };
-  const execute = async (command: Command): Promise<Outcome> => {
+  return async (command, next) => {
     if (!('bucket' in command) || command.bucket === undefined || isInternalBucket(command.bucket))
-      return engine.execute(command);
-    if (command.kind === 'put') await record(command);
-    const outcome = await engine.execute(command);
+      return next.execute(command);
+    if (command.kind === 'put') await record((opened ??= openKeys(next)), command);
+    const outcome = await next.execute(command);
     if (command.kind === 'get' && outcome.kind === 'read') {
       reads.set(keyId(command), outcome);
       const [oldest = ''] = reads.keys();
@@ -56,12 +56,11 @@ export function journaling(engine: Engine, journal: UndoJournal): Engine {
     }
     return outcome;
   };
-  return { ...engine, execute };
 }
 
 /** Adds the columns and views that the bucket lacks. @throws ApiError `BAD_REQUEST`, `NEEDS_UPDATE`. */
 export async function declareColumns(
-  engine: SchemaEngine,
+  engine: KeyEngine,
   journal: UndoJournal,
   bucket: string,
   wanted: TableSchema,
@@ -88,7 +87,7 @@ export async function declareColumns(
  * @param used Fields that records are known to have already.
  */
 export async function changeColumns(
-  engine: SchemaEngine,
+  engine: KeyEngine,
   journal: UndoJournal,
   { bucket, changes, used }: { bucket: string; changes: readonly SchemaChange[]; used: string[] },
 ): Promise<void> {

@@ -8,13 +8,13 @@
  */
 import { contextOfToken, type ReadSibling, union, unionOf } from '../../../p2p/index.ts';
 import { createWriteId, isByUndo } from '../../../p2p/write-id.ts';
-import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { covering } from '../../base/formats/versions.ts';
 import { DELETION, dotsOf, hashOfVersion, versionOf, versionsBefore, type WriteEntry } from './journal.ts';
+import type { Keys } from '../../base/engine/keys.ts';
 
 /** Versions that others have written beside the merge stay. If one has replaced it, the key is `kept`. */
 export async function revertMerge(
-  keys: BulkAccess,
+  keys: Keys,
   entry: WriteEntry,
   merge: NonNullable<WriteEntry['merge']>,
   undoId: string,

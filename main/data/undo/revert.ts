@@ -7,10 +7,9 @@ import { isDeepStrictEqual } from 'node:util';
 import { createWriteId, isByUndo } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
-import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
-import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { type Keys, openKeys } from '../../base/engine/keys.ts';
 import { essenceOf, isJsonType } from '../../base/formats/charset.ts';
 import { type JobProgress, type KeyFailure, NO_PROGRESS, withGroup } from '../../base/runtime/job-progress.ts';
 import type { Job } from '../../base/runtime/job.ts';
@@ -23,7 +22,6 @@ import { storedFields } from '../columns/contents.ts';
 import { changeSchema, readSchema, updateSchema } from '../columns/schemas.ts';
 import { expiredVersion, timeUnderRule } from '../expiry/brought-back.ts';
 import type { Files } from '../files/files.ts';
-import { keepingFiles } from '../files/keeping-files.ts';
 import type { Links } from '../links/links.ts';
 import { beforeRelinking } from '../moves/identity.ts';
 import { type MovePorts, movePortsOf } from '../moves/ports.ts';
@@ -86,8 +84,8 @@ const MOVED_AWAY = hashOfVersion(DEPARTED);
 export async function revertJournal(ports: UndoPorts, job: Reverted, options: UndoOptions = {}): Promise<void> {
   const { fallback = true, writeId = createWriteId('undo', job.id) } = options;
   const journal = new UndoJournal(job);
-  const keys = new BulkAccess(keepingFiles(inBatches(ports.engine), ports.files), fallback);
-  const moves = { ...movePortsOf(ports.engine), keys };
+  const keys = openKeys(ports.engine, { batched: true, files: ports.files, fallback });
+  const moves = movePortsOf(keys);
   const undo = { ports: moves, writeId, hasOrigins: async () => (await ports.level?.reach('origins')) ?? false };
   const moved: Move[] = [];
   const rewritten = new Set<string>();
@@ -105,7 +103,7 @@ export async function revertJournal(ports: UndoPorts, job: Reverted, options: Un
   const revert = async (entry: WriteEntry, areFilesDue: boolean): Promise<Result | 'postponed'> => {
     let held: KeyName = entry;
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt += 1) {
-      const result: Attempt = await moves.keyOrder.run(held, () => revertAt(held, entry, areFilesDue));
+      const result: Attempt = await moves.keys.update(held, () => revertAt(held, entry, areFilesDue));
       if (typeof result === 'string' || !('movedTo' in result)) return result;
       held = result.movedTo;
     }
@@ -200,7 +198,7 @@ export async function revertJournal(ports: UndoPorts, job: Reverted, options: Un
 }
 
 /** Reverts the fields of a record that still have the values which the job gave them. */
-async function revertFields(engine: Engine, keys: BulkAccess, entry: WriteEntry): Promise<Result> {
+async function revertFields(engine: Engine, keys: Keys, entry: WriteEntry): Promise<Result> {
   const { bucket, key, fields } = entry;
   if (fields === undefined) return 'kept';
   const { siblings, context } = await withCounts(engine, entry, await keys.read({ bucket, key }));

@@ -7,11 +7,11 @@ import * as v from 'valibot';
 import type { CausalContext, ReadOutcome, WriteOutcome } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
-import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import type { JobFolder } from '../../base/runtime/job.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { dotsOf, entryOf, hashOfVersion, UndoJournal, type Version, type WriteEntry } from './journal.ts';
+import type { Keys } from '../../base/engine/keys.ts';
 
 export interface SteppedJob extends JobFolder {
   /** Wall time in ms. */
@@ -90,7 +90,7 @@ export class Steps<Tally extends { readonly done: number }> {
    * Whether the step's write arrived before the interruption.
    * @throws ApiError `CHANGED_MEANWHILE` if the key was written since, and its history does not show the job's write.
    */
-  async wasWritten(keys: BulkAccess, at: number): Promise<boolean> {
+  async wasWritten(keys: Keys, at: number): Promise<boolean> {
     const entry = this.#earlier.get(at);
     if (entry === undefined) return false;
     const { siblings, versions } = await keys.history({ bucket: entry.bucket, key: entry.key });
@@ -117,7 +117,7 @@ export class Steps<Tally extends { readonly done: number }> {
     return (this.#begun ??= this.#job.checkpoint({ hasWritten: true }));
   }
 
-  async write(keys: BulkAccess, at: number, { read, notes, ...put }: StepWrite): Promise<WriteOutcome> {
+  async write(keys: Keys, at: number, { read, notes, ...put }: StepWrite): Promise<WriteOutcome> {
     await this.begin();
     const progress = this.#unsaved === undefined ? [] : [{ kind: 'progress', tally: this.#unsaved } as const];
     this.#unsaved = undefined;

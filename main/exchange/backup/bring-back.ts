@@ -2,7 +2,6 @@
 import { randomUUID } from 'node:crypto';
 import { EMPTY_CONTEXT, union, unionOf } from '../../../p2p/index.ts';
 import { writeKind } from '../../../p2p/write-id.ts';
-import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { beforeRelinking, locate, type Located } from '../../data/moves/identity.ts';
 import { covering, isLive } from '../../base/formats/versions.ts';
@@ -15,10 +14,11 @@ import type { KeyLine } from './backup-line.ts';
 import type { BackedUp } from '../../data/moves/backed-up.ts';
 import type { KeyImportInit } from './key-import.ts';
 import { isSameContent, overwriteFromBackup } from './overwrite.ts';
+import type { Keys } from '../../base/engine/keys.ts';
 
 export interface BringBackInit extends KeyImportInit {
   /** Journals its writes. */
-  readonly reach: BulkAccess;
+  readonly reach: Keys;
   readonly dryRun: boolean;
   /** A wall time. A record that somebody else has written since is left as it is. */
   readonly keepsAfter: number;
@@ -49,7 +49,7 @@ export async function bringBack(init: BringBackInit, line: KeyLine, isForeign: b
     const [first] = group;
     if (first === undefined) continue;
     const write = first.found.state === 'live' ? overwrite : undelete;
-    written += await ports.keyOrder.run(nameOf(first), () => write(init, first, group));
+    written += await ports.keys.update(nameOf(first), () => write(init, first, group));
   }
   return written;
 }

@@ -4,7 +4,7 @@ import type { BucketSettings } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listPages } from '../../base/engine/every-key.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
-import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { type Keys, openKeys } from '../../base/engine/keys.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { COMMENTS_BUCKET, PEOPLE_BUCKET, TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { Ids } from '../../data/ids/ids.ts';
@@ -19,14 +19,14 @@ import type { ExportedKey, RelatedKey } from './backup-line.ts';
 export class LineIdentity {
   readonly #engine: Engine;
   readonly #ports: MovePorts;
-  readonly #access: BulkAccess;
+  readonly #access: Keys;
   readonly #settings: ReadonlyMap<string, BucketSettings>;
 
   /** @param settings Those of the buckets that had any when the export began. */
   constructor(engine: Engine, settings: ReadonlyMap<string, BucketSettings>) {
     this.#engine = engine;
-    this.#ports = movePortsOf(engine);
-    this.#access = new BulkAccess(engine, true);
+    this.#ports = movePortsOf(openKeys(engine));
+    this.#access = openKeys(engine);
     this.#settings = settings;
   }
 

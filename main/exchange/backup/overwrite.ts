@@ -8,9 +8,9 @@ import { isSameFile } from '../../data/files/returning-files.ts';
 import { manifestsIn } from '../../base/formats/manifest.ts';
 import { dotOf } from '../../base/formats/versions.ts';
 import type { KeyName } from '../../contract/index.ts';
-import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
 import { derivedWriteId } from './record-line.ts';
+import type { Keys } from '../../base/engine/keys.ts';
 
 export interface HeldValue {
   readonly value: Uint8Array | undefined;
@@ -33,7 +33,7 @@ interface Overwriting {
  * @throws ApiError if the key cannot be read or written now.
  */
 export async function overwriteFromBackup(
-  reach: BulkAccess,
+  reach: Keys,
   name: KeyName,
   held: readonly HeldValue[],
   { dryRun, keepsAfter = Infinity, only, nonce = '' }: Overwriting,

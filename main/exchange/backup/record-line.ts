@@ -15,8 +15,8 @@ import { memberSource } from '../../base/formats/json-lines.ts';
 import { typeOfName } from '../../base/formats/name-type.ts';
 import { toBucket, toKey } from '../../base/formats/names.ts';
 import { checkParams } from '../../base/formats/schemas.ts';
-import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { decodeValue, hasSameValue, toContentType } from '../../base/formats/values.ts';
+import type { Keys } from '../../base/engine/keys.ts';
 
 export interface RecordLine {
   readonly kind: 'record';
@@ -66,7 +66,7 @@ export function recordLine(parsed: object, source: Uint8Array, dryRun: boolean):
 
 /** @param isNew True if the key is known not to exist. @throws ApiError if the key cannot be read or written now. */
 export async function importRecord(
-  reach: BulkAccess,
+  reach: Keys,
   { bucket, key, value, contentType, dryRun }: RecordLine,
   isNew = false,
 ): Promise<ImportOutcome> {

@@ -1,15 +1,14 @@
 /** Rewrites the links in restored notes to the keys that their targets have now. The journal keeps both lists. */
 import * as v from 'valibot';
-import { inBatches } from '../../base/engine/batches.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { keepingFiles } from '../../data/files/keeping-files.ts';
 import { movePortsOf } from '../../data/moves/ports.ts';
 import type { UndoJournal } from '../../data/undo/journal.ts';
-import { journaling } from '../../data/undo/journaling.ts';
 import { relinkRestored } from '../../data/undo/relink.ts';
 import type { UndoPorts } from '../../data/undo/revert.ts';
+import { journalWrites } from '../../data/undo/journaling.ts';
 import type { Move } from '../../shared/links/plan.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
+import { openKeys } from '../../base/engine/keys.ts';
 
 const name = v.object({ bucket: v.string(), key: v.string() });
 const MOVE = v.object({ from: name, to: name });
@@ -27,6 +26,6 @@ export async function repairLinks({ engine, files, links }: UndoPorts, journal: 
   if (moves.size === 0) return;
   const written = new Set<string>();
   for await (const entry of journal.entries()) if (entry.kind === 'write') written.add(keyId(entry));
-  const ports = movePortsOf(journaling(keepingFiles(inBatches(engine), files), journal));
+  const ports = movePortsOf(openKeys(engine, { batched: true, files, journal: journalWrites(journal) }));
   await relinkRestored(ports, links, [...moves.values()], written);
 }

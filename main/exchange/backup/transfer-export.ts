@@ -22,7 +22,6 @@ import {
 import { manifestsIn } from '../../base/formats/manifest.ts';
 import { COMMENTS_BUCKET, internalBucket, PEOPLE_BUCKET } from '../../base/formats/internal-buckets.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { expect, unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
@@ -48,6 +47,7 @@ import {
 } from '../../base/engine/backoff.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { inBatches } from '../../base/engine/batches.ts';
+import { openKeys } from '../../base/engine/keys.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { NoteWalk } from '../../data/moves/note-walk.ts';
 
@@ -184,7 +184,7 @@ async function* withSchema(
   settings: BucketSettings,
   lines: AsyncIterable<ExportLine> | Iterable<ExportLine>,
 ): AsyncGenerator<ExportLine, void> {
-  const found = await new BulkAccess(engine, true).export({ bucket: COLUMNS_BUCKET, key: bucket });
+  const found = await openKeys(engine).export({ bucket: COLUMNS_BUCKET, key: bucket });
   let field = found.siblings.length === 0 ? undefined : schemaField(settings, found);
   // The lines of a file's parts may come first.
   const start = `{"bucket":${JSON.stringify(bucket)},`;

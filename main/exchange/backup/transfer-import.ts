@@ -7,7 +7,7 @@
  *                           └─► find the new keys, read the others, then write all
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { contextOfToken, isInternalBucket, PARTS_BUCKET, type Outcome } from '../../../p2p/index.ts';
+import { isInternalBucket, PARTS_BUCKET, type Outcome } from '../../../p2p/index.ts';
 import type { Feature } from '../../../p2p/index.ts';
 import { type Manifest, manifestsIn } from '../../base/formats/manifest.ts';
 import type { ExpiryPorts } from '../../data/expiry/scan.ts';
@@ -26,8 +26,7 @@ import { bringBackComment, isComment, isOfDeparted } from './restored-comments.t
 import { journalingTitle } from './restored-titles.ts';
 import { noteMove } from './restored-links.ts';
 import type { Files } from '../../data/files/files.ts';
-import { keepingFiles } from '../../data/files/keeping-files.ts';
-import { isFollowedIn, type MovePorts, movePortsOf } from '../../data/moves/ports.ts';
+import { isFollowedIn, movePortsOf, withHiddenContexts } from '../../data/moves/ports.ts';
 import { withCounts } from '../../data/moves/reads.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { overwriteFromBackup } from './overwrite.ts';
@@ -37,15 +36,15 @@ import type { FileLine } from '../../base/formats/json-lines.ts';
 import { splitLines } from '../../base/formats/json-lines.ts';
 import { NewKeys } from '../../base/engine/new-keys.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
-import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { importRecord } from './record-line.ts';
 import { toUtf8 } from '../../base/formats/utf8-body.ts';
 import { internalBucket, TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { STOPPED } from '../../base/runtime/job.ts';
 import type { UndoJournal } from '../../data/undo/journal.ts';
-import { journaling } from '../../data/undo/journaling.ts';
+import { journalWrites } from '../../data/undo/journaling.ts';
 import { GROUP_BYTES, GROUP_KEYS, groupsOf, UNSIZED_BYTES, UNSIZED_KEYS } from '../../base/engine/groups.ts';
+import { openKeys } from '../../base/engine/keys.ts';
 import { t } from '../../shared/messages/teams.ts';
 import { keyId } from '../../shared/same-key.ts';
 
@@ -405,9 +404,7 @@ class ImportRun {
       return outcome;
     const { bucket, key } = command;
     const brought = await (command.kind === 'record'
-      ? keys.ports.keyOrder.run({ bucket, key }, () =>
-          overwriteFromBackup(keys.reach, { bucket, key }, [command], keys),
-        )
+      ? keys.ports.keys.update({ bucket, key }, () => overwriteFromBackup(keys.reach, { bucket, key }, [command], keys))
       : bringBack(keys, command, outcome.isForeign === true));
     if (brought === 0) return outcome;
     if (command.kind === 'record') keys.onChange({ bucket, key, becomes: 'earlier' });
@@ -467,20 +464,8 @@ type KeyPorts = Omit<BringBackInit, 'onChange'>;
 function keyPorts(engine: Engine, choice: ImportChoice): KeyPorts {
   const { dryRun, alone, journal, files, resumed } = choice;
   const fallback = alone !== undefined;
-  const keeping = files === undefined ? engine : keepingFiles(engine, files);
-  const writer = new BulkAccess(keeping, fallback);
-  const reader = movePortsOf(engine);
-  const ports: MovePorts = {
-    ...reader,
-    keys: {
-      async read({ bucket, key }) {
-        const read = await reader.keys.read({ bucket, key });
-        return { ...read, withHidden: contextOfToken(bucket, key, read.context) };
-      },
-      history: (name) => reader.keys.history(name),
-      write: (put) => writer.write(put),
-    },
-  };
+  const [reader, writer] = [openKeys(engine), openKeys(engine, { files, fallback })];
+  const ports = movePortsOf({ ...withHiddenContexts(reader), put: writer.put, write: writer.write });
   return {
     ports,
     journal,
@@ -488,7 +473,7 @@ function keyPorts(engine: Engine, choice: ImportChoice): KeyPorts {
     bringsBack: choice.bringBack === true,
     keepsAfter: resumed?.startedAt ?? Infinity,
     records: new BackupRecords(ports),
-    reach: journal === undefined ? writer : new BulkAccess(journaling(keeping, journal), fallback),
+    reach: journal === undefined ? writer : openKeys(engine, { files, fallback, journal: journalWrites(journal) }),
     execute: (line) => expectWithRetry(engine, { ...line, ...(fallback && { acceptsStale: true }) }, 'imported'),
     readCounted: async (name) => withCounts(engine, name, await ports.keys.read(name)),
     hasOrigins: async (bucket) => !isInternalBucket(bucket) && isFollowedIn(ports, bucket) && mayUse(choice, 'origins'),

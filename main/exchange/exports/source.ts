@@ -15,7 +15,7 @@ import { pagesOf, requireCompleteListing } from '../../base/engine/every-key.ts'
 import { fetchMissed } from '../../base/engine/fetch-missed.ts';
 import { TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
-import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { type Keys, openKeys } from '../../base/engine/keys.ts';
 import type { Files } from '../../data/files/files.ts';
 import { decodeManifest, fileFactsOf, type Manifest } from '../../base/formats/manifest.ts';
 import { everyId } from '../../data/ids/ids.ts';
@@ -109,7 +109,7 @@ export class TeamSource implements ExportSource {
   readonly clock: Clock;
   readonly #team: Team;
   readonly #batched: Engine;
-  readonly #access: BulkAccess;
+  readonly #access: Keys;
   readonly #isReachable: boolean;
   readonly #signal: AbortSignal;
   readonly #away = new OfflineDevices();
@@ -126,7 +126,7 @@ export class TeamSource implements ExportSource {
     this.clock = team.engine.clock;
     this.#team = team;
     this.#batched = inBatches(team.engine);
-    this.#access = new BulkAccess(this.#batched, true);
+    this.#access = openKeys(this.#batched);
     this.#isReachable = isReachable;
     this.#signal = signal;
     this.#notes = new NoteWalk(team.engine, {
@@ -213,7 +213,7 @@ export class TeamSource implements ExportSource {
     const needsManifest = isMerged && siblings.some((one) => writeKind(one) !== 'import');
     const origins = new Map<string, string | undefined>();
     for (const one of isMerged ? siblings : [])
-      origins.set(one.dot, await unlessUnreachable(originOf(movePortsOf(this.#batched), name, one)));
+      origins.set(one.dot, await unlessUnreachable(originOf(movePortsOf(openKeys(this.#batched)), name, one)));
     return siblings
       .map(asLastChanged)
       .toSorted((a, b) => b.writtenAt - a.writtenAt)

@@ -8,11 +8,10 @@
  * concurrent imports and restored backups need no merging.
  */
 import * as v from 'valibot';
-import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { everyKey } from '../../base/engine/every-key.ts';
-import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { isSetUp, setUp } from '../../base/engine/internal-buckets.ts';
+import { type Keys, openKeys } from '../../base/engine/keys.ts';
 import { parseJsonOrNull } from '../../base/formats/parse.ts';
 import { IMPORTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { hashOf } from '../../base/formats/versions.ts';
@@ -59,11 +58,11 @@ interface Stored<T> {
 
 export class BasePages {
   readonly #engine: Engine;
-  readonly #keys: BulkAccess;
+  readonly #keys: Keys;
 
   constructor(engine: Engine) {
     this.#engine = engine;
-    this.#keys = new BulkAccess(engine, true);
+    this.#keys = openKeys(engine);
   }
 
   get exist(): boolean {
@@ -126,7 +125,7 @@ export async function readAll<T>(
   schema: v.GenericSchema<unknown, T>,
   { prefix = '', only = () => true }: { readonly prefix?: string; readonly only?: (key: string) => boolean } = {},
 ): Promise<readonly Stored<T>[]> {
-  const keys = new BulkAccess(inBatches(engine), true);
+  const keys = openKeys(engine, { batched: true });
   const all: Stored<T>[] = [];
   const walk = everyKey(engine, {
     bucket,

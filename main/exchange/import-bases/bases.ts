@@ -8,9 +8,8 @@ import { type CausalContext, contextOfToken } from '../../../p2p/index.ts';
 import type { ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import { isByUndo } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { openKeys } from '../../base/engine/keys.ts';
 import { UNDO_MS } from '../../base/runtime/jobs.ts';
 import { FOLDER_MOVES_BUCKET, IMPORTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { isEmpty } from '../../data/columns/contents.ts';
@@ -102,7 +101,7 @@ export class ImportBases {
   constructor(engine: Engine, options: BasesOptions) {
     this.#engine = engine;
     this.#options = options;
-    this.#ports = { ...movePortsOf(engine), keys: new BulkAccess(inBatches(engine), options.fallback) };
+    this.#ports = movePortsOf(openKeys(engine, { batched: true, fallback: options.fallback }));
     this.#ids = new Ids(engine);
     this.#pages = new BasePages(engine);
   }
@@ -375,7 +374,7 @@ export async function undoImport(
 ): Promise<void> {
   await revertJournal(team, job, options);
   const pages = new BasePages(team.engine);
-  const ports = movePortsOf(inBatches(team.engine));
+  const ports = movePortsOf(openKeys(team.engine, { batched: true }));
   const isReverted = (found: Located): boolean =>
     found.state === 'deleted' ||
     (found.state === 'live' && found.siblings.some((one) => isByUndo(one, options.writeId)));

@@ -13,15 +13,13 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { fileDateOf } from '../../base/disk/dates.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
-import { inBatches } from '../../base/engine/batches.ts';
 import { GROUP_BYTES, groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { NewKeys } from '../../base/engine/new-keys.ts';
-import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { type Keys, openKeys } from '../../base/engine/keys.ts';
 import { checkParams } from '../../base/formats/schemas.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
 import type { Job } from '../../base/runtime/job.ts';
 import * as valid from '../../data/columns/validation.ts';
-import { keepingFiles } from '../../data/files/keeping-files.ts';
 import type { EncodedManifest } from '../../data/files/uploads.ts';
 import { initializeTitle, readTitle } from '../../data/folders/titles.ts';
 import { Ids } from '../../data/ids/ids.ts';
@@ -115,7 +113,7 @@ export function runPlan(options: RunOptions): Promise<void> {
 
 class Run {
   readonly #options: RunOptions;
-  readonly #keys: BulkAccess;
+  readonly #keys: Keys;
   readonly #ports: MovePorts;
   /** A copy from another team has no bases. */
   readonly #bases: ImportBases | undefined;
@@ -137,8 +135,8 @@ class Run {
     const source = isExport ? 'exported-files' : 'files';
     const names = () => options.plan.names();
     this.#bases = keepsExisting ? undefined : new ImportBases(team.engine, { source, fallback, names, writer });
-    this.#keys = new BulkAccess(keepingFiles(inBatches(team.engine), team.files), fallback);
-    this.#ports = { ...movePortsOf(team.engine), keys: this.#keys };
+    this.#keys = openKeys(team.engine, { batched: true, files: team.files, fallback });
+    this.#ports = movePortsOf(this.#keys);
   }
 
   async all(): Promise<void> {

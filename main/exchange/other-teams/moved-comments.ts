@@ -12,8 +12,8 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { CommentName } from '../../contract/comments.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
-import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { setUp } from '../../base/engine/internal-buckets.ts';
+import { type Keys, openKeys } from '../../base/engine/keys.ts';
 import { savedFile, type SavedFile } from '../../base/runtime/saved.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { commentKey, encodeComment, hasComments } from '../../data/comments/format.ts';
@@ -35,7 +35,7 @@ const THREAD = v.object({
   comments: v.array(v.object({ record: v.string(), id: v.string() })),
 });
 type Thread = v.InferOutput<typeof THREAD>;
-type Side = Pick<CopyTeam, 'engine' | 'level' | 'name'> & { readonly access: BulkAccess };
+type Side = Pick<CopyTeam, 'engine' | 'level' | 'name'> & { readonly access: Keys };
 
 export class MovedComments {
   readonly #source: Side;
@@ -45,8 +45,8 @@ export class MovedComments {
   #needsSave = false;
 
   private constructor(source: CopyTeam, target: CopyTeam, job: JobFolder) {
-    this.#source = { ...source, access: new BulkAccess(source.engine, true) };
-    this.#target = { ...target, access: new BulkAccess(target.engine, true) };
+    this.#source = { ...source, access: openKeys(source.engine) };
+    this.#target = { ...target, access: openKeys(target.engine) };
     this.#file = savedFile(job.files, join(job.folder, 'comments.json'), {
       schema: v.object({ threads: v.array(THREAD) }),
     });

@@ -14,6 +14,7 @@ import { inBatches } from '../../base/engine/batches.ts';
 import { fetchMissed, setUpUsed } from '../../base/engine/fetch-missed.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
+import { openKeys } from '../../base/engine/keys.ts';
 import { parseJsonOrNull } from '../../base/formats/parse.ts';
 import { isOneOffline } from '../exports/source.ts';
 import { decodeManifest } from '../../base/formats/manifest.ts';
@@ -22,7 +23,6 @@ import { isSameContent } from '../imports/same-content.ts';
 import { streamed } from '../imports/sources/entry.ts';
 import type { KeyFailure } from '../../base/runtime/job-progress.ts';
 import { undelete } from '../../data/bulk/key-steps.ts';
-import { keepingFiles } from '../../data/files/keeping-files.ts';
 import { Ids } from '../../data/ids/ids.ts';
 import { locate, originOf } from '../../data/moves/identity.ts';
 import { contextOf, covering, hashOf, isLive } from '../../base/formats/versions.ts';
@@ -75,9 +75,9 @@ export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]
     await fetchMissed(source.engine, bucket);
   const comments = await MovedComments.open(source, target, job);
   const engine = inBatches(source.engine);
-  const ports = movePortsOf(engine);
+  const ports = movePortsOf(openKeys(engine));
   const here = ports.keys;
-  const there = movePortsOf(inBatches(target.engine)).keys;
+  const there = openKeys(target.engine, { batched: true });
   const [sourceIds, targetIds] = [new Ids(source.engine), new Ids(target.engine)];
   const merging = keys.filter(({ bucket }) => isFollowedIn(ports, bucket));
   const linked = new Set((merging.length === 0 ? [] : await source.links.linkedAmong(merging)).map(keyId));
@@ -142,7 +142,7 @@ export async function restoreRemoved(
   signal: AbortSignal,
 ): Promise<ReadonlyMap<string, KeyName>> {
   // The journal may have a file whose parts were collected since.
-  const ports = movePortsOf(keepingFiles(inBatches(engine), files));
+  const ports = movePortsOf(openKeys(engine, { batched: true, files }));
   const journal = new UndoJournal(job);
   const ids = new Ids(engine);
   const places = new Map<string, KeyName>();
@@ -196,8 +196,8 @@ export async function onlyInTarget(
   keys: readonly KeyName[],
   places: ReadonlyMap<string, KeyName>,
 ): Promise<readonly KeyName[]> {
-  const here = movePortsOf(inBatches(source.engine)).keys;
-  const there = movePortsOf(inBatches(target.engine)).keys;
+  const here = openKeys(source.engine, { batched: true });
+  const there = openKeys(target.engine, { batched: true });
   const ifLacking = async ({ bucket, key }: KeyName): Promise<KeyName | []> => {
     const place = places.get(keyId({ bucket, key }));
     const name = place ?? { bucket, key };

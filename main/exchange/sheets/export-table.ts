@@ -9,7 +9,6 @@ import { ApiError } from '../../contract/api-error.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
 import { everyKey, pagesOf, readKeys, type Walk } from '../../base/engine/every-key.ts';
 import { createYielder, expectWithRetry } from '../../base/engine/backoff.ts';
-import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
 import { encodeValue } from '../../base/formats/values.ts';
 import { originOf } from '../../data/moves/identity.ts';
@@ -38,6 +37,7 @@ import { revived, type Rows } from './sheet.ts';
 import { isTotalLabel } from './total-row.ts';
 import { t } from '../../shared/messages/sheets.ts';
 import { inBatches } from '../../base/engine/batches.ts';
+import { openKeys } from '../../base/engine/keys.ts';
 import { readPersonResolver } from '../../data/people/people.ts';
 
 /** The limits of an Excel sheet. */
@@ -98,7 +98,7 @@ export async function exportTable(
   let inConflict = 0;
   let bytes = 0;
   const batched = inBatches(engine);
-  const reach = new BulkAccess(batched, isHereEnough);
+  const reach = openKeys(batched, { fallback: isHereEnough });
 
   const read = (name: KeyName): Promise<ReadOutcome> =>
     isHereEnough ? reach.read(name) : expectWithRetry(batched, { kind: 'get', ...name, acceptsMiss: false }, 'read');
@@ -139,7 +139,7 @@ export async function exportTable(
   const sources = new TableSources(engine, bucket, specs, reader, { mayRead });
   const declared = new ExportColumns(specs, sources, chosen, titles === true);
   const keyCells = new KeyCells(declared.shown, titles === true);
-  const ports = { ...movePortsOf(engine), keys: reach };
+  const ports = movePortsOf(reach);
   const bases = base === true ? new ExportBases(engine.teamId) : undefined;
   const ownColumns = Number(keyCells.needsIds) + Number(bases !== undefined);
   const keys = view === undefined ? only : await viewKeys(engine, bucket, criteria, reader, { me, mayRead });

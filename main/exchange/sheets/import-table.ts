@@ -13,7 +13,6 @@ import { createYielder } from '../../base/engine/backoff.ts';
 import { encodeValue } from '../../base/formats/values.ts';
 import type { ReadOutcome } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import type { Earlier, Hashes, ImportBases } from '../import-bases/bases.ts';
 import { type PreparedWrite, withHeldTargets } from '../import-bases/held-targets.ts';
@@ -55,6 +54,7 @@ import { t } from '../../shared/messages/sheets.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { NewKeys } from '../../base/engine/new-keys.ts';
+import { type Keys, openKeys } from '../../base/engine/keys.ts';
 import { readPersonResolver } from '../../data/people/people.ts';
 
 /** The number of rows whose existing records are sampled for field names and the order of day and month. */
@@ -125,7 +125,7 @@ export async function importTable(
   const giveWay = createYielder();
   const away = new OfflineDevices();
   const batched = inBatches(engine);
-  const reach = new BulkAccess(batched, isHereEnough);
+  const reach = openKeys(batched, { fallback: isHereEnough });
   const listing = (): NewKeys => new NewKeys(engine, (page) => away.note(page));
   const newKeys = { key: listing(), plainKey: listing() };
   const person = await readPersonResolver(engine);
@@ -147,7 +147,7 @@ export async function importTable(
     titlesOf,
     onWarning,
   });
-  const ports = { ...movePortsOf(engine), keys: reach };
+  const ports = movePortsOf(reach);
   const claimed = new Set(table.rows.map(({ key, match }) => match?.key ?? key));
   const matchedKeys = new Set(table.rows.flatMap(({ match }) => match?.key ?? []));
   const ids = new Registry(batched);
@@ -351,7 +351,7 @@ async function newRows(
  * earlier import.
  */
 async function adjustToExisting(
-  reach: BulkAccess,
+  reach: Keys,
   { columns, rows }: KeyedTable,
   bucket: string,
 ): Promise<readonly Column[]> {
@@ -440,7 +440,7 @@ interface Target {
 }
 
 async function readRecord(
-  reach: BulkAccess,
+  reach: Keys,
   { key, plainKey, isNew }: { readonly key: string; readonly plainKey: string | undefined; readonly isNew: boolean },
   { engine, bucket, away }: RowContext,
 ): Promise<Target> {
@@ -456,7 +456,7 @@ async function readRecord(
 }
 
 async function importRow(
-  reach: BulkAccess,
+  reach: Keys,
   table: KeyedTable,
   { row, at, isNew }: Step & { readonly isNew: boolean },
   options: RowContext,
@@ -576,7 +576,7 @@ function mayMean(
 
 /** Counts a write that arrived before the interruption. The history has the version that it replaced. */
 async function resumedRow(
-  reach: BulkAccess,
+  reach: Keys,
   { columns }: KeyedTable,
   row: KeyedRow,
   { bucket, key, hash, dots }: Omit<WriteEntry, 'before'>,
@@ -610,7 +610,7 @@ async function outcomeOf(
 }
 
 /** @param from The position of the first write. */
-async function completeCycles(reach: BulkAccess, from: number, options: RowContext): Promise<void> {
+async function completeCycles(reach: Keys, from: number, options: RowContext): Promise<void> {
   const steps = [...options.links.cyclic].map((row, at): Step => ({ row, at: from + at }));
   const complete = (step: Step): Promise<void> =>
     completeLinks(reach, step, options).catch((error: unknown) => {
@@ -625,7 +625,7 @@ async function completeCycles(reach: BulkAccess, from: number, options: RowConte
 }
 
 /** Links a new row to the rows that were written after it. Can be repeated. */
-async function completeLinks(reach: BulkAccess, { row, at }: Step, options: RowContext): Promise<void> {
+async function completeLinks(reach: Keys, { row, at }: Step, options: RowContext): Promise<void> {
   const { key } = keysOf(row);
   if (typeof key !== 'string') return;
   const name = { bucket: options.bucket, key };
@@ -642,7 +642,7 @@ async function completeLinks(reach: BulkAccess, { row, at }: Step, options: RowC
 
 /** Also returns the token of the write, if there was one, and the conflicts that nobody has decided. */
 async function applyRow(
-  reach: BulkAccess,
+  reach: Keys,
   table: KeyedTable,
   step: Step & Target & { readonly imported: ImportedRow; readonly exported: RowBase | undefined },
   options: RowContext,
@@ -690,7 +690,7 @@ async function applyRow(
 
 /** Returns the token of the write. */
 async function writeRow(
-  reach: BulkAccess,
+  reach: Keys,
   { at, name, read }: Step & Target,
   text: string,
   { ports, ids, steps }: RowContext,

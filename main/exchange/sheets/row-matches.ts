@@ -17,7 +17,7 @@ import type { SheetWarning } from '../../contract/sheet-report.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { pagesOf } from '../../base/engine/every-key.ts';
-import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import type { Keys } from '../../base/engine/keys.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { savedFile, valueOf } from '../../base/runtime/saved.ts';
 import type { DataFiles } from '../../base/runtime/data-files.ts';
@@ -66,7 +66,7 @@ export interface MatchOptions {
 
 interface MatchContext extends MatchOptions {
   readonly engine: Engine;
-  readonly reach: BulkAccess;
+  readonly reach: Keys;
   /** The field of the bucket's title column. */
   readonly titleField: string | undefined;
   readonly titlesOf: (bucket: string) => Promise<RowTitles>;
@@ -106,7 +106,7 @@ async function decide(table: KeyedTable, context: MatchContext): Promise<readonl
   const mayDouble = rowIds !== undefined || (table.isExport ? table.rows.some(isAdded) : titleField !== undefined);
   if (titles !== true && asNew !== true && !hasInnerLinks && !mayDouble) return [];
   const stored = await context.titlesOf(bucket);
-  const ports = { ...movePortsOf(engine), keys: reach };
+  const ports = movePortsOf(reach);
   const byId =
     rowIds === undefined || asNew === true
       ? []

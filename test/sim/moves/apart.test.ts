@@ -173,7 +173,7 @@ test('in a last-writer-wins bucket, a write during the move reaches the new key'
     if (put.key === 'a') await keys.write({ ...nameOf('a'), value: Buffer.from('456'), contentType: 'text/plain' });
     return keys.write(put);
   };
-  const ports = { ...ada.ports, keys: { read: keys.read.bind(keys), history: keys.history.bind(keys), write } };
+  const ports = { ...ada.ports, keys: { ...keys, write } };
   await team.finish(moveKey(ports, nameOf('a'), nameOf('c')));
   assert.deepEqual((await ada.read('c')).siblings.map(lettersOf), ['456']);
 });

@@ -2,8 +2,8 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { ApiError } from '../../../main/contract/api-error.ts';
 import type { KeyName } from '../../../main/contract/index.ts';
-import { BulkAccess } from '../../../main/base/engine/offline-fallback.ts';
 import { KeyOrder } from '../../../main/base/engine/key-order.ts';
+import { openKeys } from '../../../main/base/engine/keys.ts';
 import type { CountPorts } from '../../../main/data/counts/add.ts';
 import { settle } from '../../../main/data/counts/settle.ts';
 import { MergeScheduler } from '../../../main/data/records/merge-scheduler.ts';
@@ -156,8 +156,7 @@ export class MoveTeam {
       options.buckets.find((one) => one.name === bucket)?.settings ?? DEFAULT_SETTINGS;
     const nowMs = (): number => queue.nowMs;
     const ports: CountPorts = {
-      keys: new BulkAccess({ execute, clock: { ...systemClock, nowMs } }, true),
-      keyOrder: new KeyOrder(),
+      keys: openKeys({ execute, clock: { ...systemClock, nowMs }, keyOrder: new KeyOrder(), bucketSettings }),
       bucketSettings,
       clock: { ...systemClock, wallMs: () => member.now().wallMs },
       self: name,

@@ -29,7 +29,7 @@ class Life {
       bucketSettings: () => ({ ...DEFAULT_SETTINGS, ...settings }),
       earliestMs: () => this.lab.core('ada').kernel.calendar.earliestMs,
     };
-    this.restorer = new KeyRestorer(engine as unknown as Engine, true);
+    this.restorer = new KeyRestorer(engine as unknown as Engine, { fallback: true });
   }
 
   get text(): string | undefined {

@@ -5,7 +5,9 @@
 import { covers, PARTS_BUCKET, type IndexEntry, type ReadOutcome } from '../../../../p2p/index.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { executeWithRetry } from '../../../base/engine/backoff.ts';
-import type { Engine, Ownership } from '../../../base/engine/engine.ts';
+import type { Ownership } from '../../../base/engine/engine.ts';
+import { openKeys } from '../../../base/engine/keys.ts';
+import type { KeyEngine } from '../../../base/engine/steps.ts';
 import { isFileType } from '../../../base/formats/manifest.ts';
 import { contextOf, dotOf, isLive } from '../../../base/formats/versions.ts';
 import { movePortsOf } from '../../moves/ports.ts';
@@ -19,7 +21,7 @@ import type { LocalCopies } from './local-copies.ts';
 import { type Folder, pagesOf } from './pages.ts';
 
 export interface FollowerInit {
-  readonly engine: Pick<Engine, 'execute' | 'clock' | 'keyOrder' | 'bucketSettings'>;
+  readonly engine: KeyEngine;
   readonly ownership: Ownership;
   readonly copies: LocalCopies;
   readonly choices: Choices;
@@ -208,7 +210,7 @@ export class Follower {
   async #followMove({ bucket, key, isWanted }: Refresh, read: ReadOutcome, movesLeft: number): Promise<Progress> {
     const { engine, copies, choices } = this.#init;
     const from = { bucket, key };
-    const to = await movedTo(movePortsOf(engine), from, read);
+    const to = await movedTo(movePortsOf(openKeys(engine)), from, read);
     if (to === undefined) return 'done';
     if (choices.keptAs(from) === 'file') {
       await choices.set({ bucket: to.bucket, key: to.key }, true);

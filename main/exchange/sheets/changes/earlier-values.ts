@@ -13,7 +13,6 @@
  */
 import type { HistoryOutcome, ReadSibling } from '../../../../p2p/index.ts';
 import { writeKind } from '../../../../p2p/write-id.ts';
-import type { BulkAccess } from '../../../base/engine/offline-fallback.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { encodeValue } from '../../../base/formats/values.ts';
 import type { MovePorts } from '../../../data/moves/ports.ts';
@@ -21,6 +20,7 @@ import { historyAcrossMoves } from '../../import-bases/ancestry.ts';
 import { differingColumns } from '../record-row.ts';
 import type { Cell } from '../../../shared/fields/cell.ts';
 import type { Column } from '../table.ts';
+import type { Keys } from '../../../base/engine/keys.ts';
 
 /** The columns in which the row has an earlier value of the record `text`. */
 export async function earlierValues(
@@ -44,7 +44,7 @@ export async function earlierValues(
 
 /** Whether the row equals an earlier version of a deleted record. */
 export async function matchesDeleted(
-  reach: Pick<BulkAccess, 'history'>,
+  reach: Keys,
   name: KeyName,
   columns: readonly Column[],
   cells: readonly Cell[],

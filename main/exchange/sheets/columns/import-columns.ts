@@ -4,7 +4,7 @@ import { listPages } from '../../../base/engine/every-key.ts';
 import { readSchema } from '../../../data/columns/schemas.ts';
 import type { ColumnSpec, SchemaChange } from '../../../contract/index.ts';
 import type { Engine } from '../../../base/engine/engine.ts';
-import { BulkAccess } from '../../../base/engine/offline-fallback.ts';
+import { openKeys } from '../../../base/engine/keys.ts';
 import { isJsonType } from '../../../base/formats/charset.ts';
 import { hasChoices } from '../../../shared/columns/choices.ts';
 import { cellToText, isEmpty, type Cell } from '../../../shared/fields/cell.ts';
@@ -14,7 +14,6 @@ import type { Column } from '../table.ts';
 import type { ColumnPlan, Folder } from './column-plan.ts';
 import { importedChoices } from './declared-cells.ts';
 import { withChoices } from './proposals.ts';
-import { inBatches } from '../../../base/engine/batches.ts';
 
 const SAMPLE_RECORDS = 20;
 /** Pages may hold only notes or deleted keys. */
@@ -23,7 +22,7 @@ const SAMPLE_PAGES = 50;
 /** Uses whichever devices answer. The rows report it if too few do. */
 export async function readFolder(engine: Engine, bucket: string): Promise<Folder> {
   const keys = await firstRecords(engine, bucket).catch(() => []);
-  const reach = new BulkAccess(inBatches(engine), true);
+  const reach = openKeys(engine, { batched: true });
   const sample = async (key: string): Promise<readonly Sampled[]> => {
     const read = await reach.read({ bucket, key }).catch(() => undefined);
     return (read?.siblings ?? []).map(({ value = [] }) => {

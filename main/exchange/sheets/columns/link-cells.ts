@@ -2,7 +2,7 @@
 import type { KeyName } from '../../../contract/index.ts';
 import type { Engine } from '../../../base/engine/engine.ts';
 import { inBatches } from '../../../base/engine/batches.ts';
-import { BulkAccess } from '../../../base/engine/offline-fallback.ts';
+import { openKeys } from '../../../base/engine/keys.ts';
 import { toKey } from '../../../base/formats/names.ts';
 import { Ids } from '../../../data/ids/ids.ts';
 import { cellToText, isEmpty, type Cell } from '../../../shared/fields/cell.ts';
@@ -194,7 +194,7 @@ export class LinkCells {
   /** A dry run must not issue ids. It returns a placeholder that differs from any stored value. */
   async #lookUp({ bucket, key }: KeyName): Promise<string | null> {
     if (!this.#options.dryRun) return this.#registry.idOf({ bucket, key });
-    const { siblings } = await new BulkAccess(this.#engine, true).read({ bucket, key });
+    const { siblings } = await openKeys(this.#engine).read({ bucket, key });
     const exists = siblings.some(({ value }) => value !== undefined);
     return exists || (bucket === this.#options.bucket && this.#rowsByKey.has(key)) ? `\0${key}` : null;
   }

@@ -10,10 +10,10 @@ import { importLines } from '../../../../../main/exchange/backup/transfer-import
 import type { KeyName } from '../../../../../main/contract/index.ts';
 import { parseStartOptions } from '../../../../../main/base/device/options.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
+import { openKeys } from '../../../../../main/base/engine/keys.ts';
 import { logOf } from '../../../../../main/data/moves/marks.ts';
 import { startMember, type Member } from '../../../../../main/server/member/member.ts';
 import { realParts } from '../../../../../main/server/member/parts.ts';
-import { movePortsOf } from '../../../../../main/data/moves/ports.ts';
 import { isRecordId } from '../../../../../main/shared/record-id.ts';
 import { MOVES_BUCKET } from '../../../../../p2p/index.ts';
 
@@ -57,7 +57,7 @@ async function newTeam() {
     dispatch,
     engine,
     async put(path: string, value = '{"count":1}') {
-      const { context } = await movePortsOf(engine).keys.read(nameOf(path));
+      const { context } = await openKeys(engine).read(nameOf(path));
       const content = { value, encoding: 'utf8', contentType: 'application/json' } as const;
       await dispatch.call('put', { ...nameOf(path), ...content, ...(context !== '' && { context }) });
     },
@@ -145,7 +145,7 @@ test('an id needs neither the move log nor the history', async () => {
   await put('stock/Drill');
   const drill = await id('stock/Drill');
   await move('stock/Drill', 'stock/Old drill');
-  const { keys } = movePortsOf(engine);
+  const keys = openKeys(engine);
   const log = { bucket: MOVES_BUCKET, key: logOf(nameOf('stock/Drill')) };
   await keys.write({ ...log, value: undefined, contentType: '', context: (await keys.read(log)).context });
   assert.equal(await find(drill), 'stock/Old drill');

@@ -4,19 +4,19 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import * as v from 'valibot';
-import { BulkAccess } from '../../../../../main/base/engine/offline-fallback.ts';
 import { NO_PROGRESS, PROGRESS } from '../../../../../main/base/runtime/job-progress.ts';
 import { Jobs, UNDO_MS } from '../../../../../main/base/runtime/jobs.ts';
 import { PLAIN_FILES } from '../../../../../main/base/runtime/data-files.ts';
 import { readSchema } from '../../../../../main/data/columns/schemas.ts';
 import { UndoJournal } from '../../../../../main/data/undo/journal.ts';
-import { changeColumns, declareColumns, journaling } from '../../../../../main/data/undo/journaling.ts';
+import { changeColumns, declareColumns, journalWrites } from '../../../../../main/data/undo/journaling.ts';
 import { revertJournal } from '../../../../../main/data/undo/revert.ts';
 import { withLastChange } from '../../../../../p2p/causality/last-change.ts';
 import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { testScope, VirtualClock } from '../../../../virtual-time.ts';
 import { folderWith } from '../../exchange/imports/folders.ts';
 import { Device } from '../../exchange/other-teams/device.ts';
+import { openKeys } from '../../../../../main/base/engine/keys.ts';
 
 const bucket = 'b';
 
@@ -35,7 +35,7 @@ test('an undo restores a conflict, and keeps the files and columns that later re
     report: () => undefined,
   };
   const journal = new UndoJournal(job);
-  const keys = new BulkAccess(journaling(engine, journal), false);
+  const keys = openKeys(engine, { journal: journalWrites(journal), fallback: false });
   const write = async (key: string, text: string, contentType: string): Promise<unknown> =>
     keys.write({
       bucket,
@@ -81,7 +81,7 @@ test('an undo keeps a changed column that a later import of an old file uses', a
   };
   const changes = fields.map((column) => ({ column, set: { kind: 'number' } }) as const);
   await changeColumns(engine, new UndoJournal(job), { bucket, changes, used: [] });
-  await new BulkAccess(engine, false).put({
+  await openKeys(engine, { fallback: false }).put({
     bucket,
     key: 'old.json',
     value: Buffer.from('{"used":1}'),

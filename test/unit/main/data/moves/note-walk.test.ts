@@ -11,6 +11,7 @@ import { cipherOf } from '../../../../../main/exchange/backup/daily/set-cipher.t
 import { writeBackup } from '../../../../../main/exchange/backup/daily/write-backup.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { KeyOrder } from '../../../../../main/base/engine/key-order.ts';
+import { openKeys } from '../../../../../main/base/engine/keys.ts';
 import { plainExport } from '../../../../../main/exchange/exports/index.ts';
 import { moveKey } from '../../../../../main/data/moves/move-key.ts';
 import { movePortsOf } from '../../../../../main/data/moves/ports.ts';
@@ -142,10 +143,9 @@ for (const to of ['a', 'z'])
   // @tier ci
   test(`a note that is under both keys of a move to "${to}" is exported once`, async () => {
     const bucket = await filledBucket();
-    const ports = movePortsOf(team.engine);
+    const ports = movePortsOf(openKeys(team.engine));
     const keys: typeof ports.keys = {
-      read: (name) => ports.keys.read(name),
-      history: (name) => ports.keys.history(name),
+      ...ports.keys,
       write: (put) => (put.value === undefined ? Promise.resolve('') : ports.keys.write(put)),
     };
     await moveKey({ ...ports, keys }, nameOf(`${bucket}/m/1`), nameOf(`${bucket}/${to}`));

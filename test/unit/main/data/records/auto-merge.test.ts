@@ -9,6 +9,7 @@ import { movePortsOf } from '../../../../../main/data/moves/ports.ts';
 import type { KeyName } from '../../../../../main/contract/index.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 import { KeyOrder } from '../../../../../main/base/engine/key-order.ts';
+import { openKeys } from '../../../../../main/base/engine/keys.ts';
 import { testScope, VirtualClock } from '../../../../virtual-time.ts';
 
 type Put = Extract<Command, { kind: 'put' }>;
@@ -76,7 +77,7 @@ function start(
   const clock = new VirtualClock();
   const scope = testScope(clock);
   const key = new Key();
-  const merging = new AutoMerge(scope, { engine: key.engine, moves: movePortsOf(key.engine), self });
+  const merging = new AutoMerge(scope, { engine: key.engine, moves: movePortsOf(openKeys(key.engine)), self });
   context.after(() => assert.deepEqual(scope.warnings, []));
   return { key, merging, after: (ms) => clock.advance(ms) };
 }

@@ -3,7 +3,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { overwriteFromBackup } from '../../../../../main/exchange/backup/overwrite.ts';
-import { BulkAccess } from '../../../../../main/base/engine/offline-fallback.ts';
 import { Lineage } from '../../../../../main/data/moves/lineage.ts';
 import { departureMark, logOf } from '../../../../../main/data/moves/marks.ts';
 import { readLog, writeLog } from '../../../../../main/data/moves/move-log.ts';
@@ -11,10 +10,11 @@ import { movePortsOf } from '../../../../../main/data/moves/ports.ts';
 import { MOVES_BUCKET } from '../../../../../p2p/index.ts';
 import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { backupOf, movingTeam, nameOf } from '../../data/moves/moving-team.ts';
+import { openKeys } from '../../../../../main/base/engine/keys.ts';
 
 const team = await movingTeam();
 const { member, engine } = team;
-const access = new BulkAccess(engine, false);
+const access = openKeys(engine, { fallback: false });
 
 async function take(path: string): Promise<unknown> {
   const { text } = await member.call('patch', { ...nameOf(path), fields: [], add: [{ field: 'n', amount: '-1' }] });
@@ -74,7 +74,7 @@ test('a key whose log was overwritten by an earlier release can be counted and m
 
   // The next move has recorded the loss, so members wait for other missing entries again.
   await soon(async () => assert.equal((await unjoinedLogs()).length, 0));
-  const healed = await readLog(movePortsOf(engine), log);
+  const healed = await readLog(movePortsOf(openKeys(engine)), log);
   assert.equal(healed.lost.length, 1);
   assert.equal(new Lineage(departureMark({ id: healed.lost[0] ?? '' }), healed).isComplete, true);
   assert.equal(new Lineage(departureMark({ id: 'still-arriving' }), healed).isComplete, false);
@@ -85,7 +85,7 @@ test('a key whose log was overwritten by an earlier release can be counted and m
 test('joining a log keeps a lost move whose departure this device has not seen', async () => {
   await team.put('nails/Box', '{"n":10}');
   await team.move('nails/', 'nails-2/');
-  const [ports, log] = [movePortsOf(engine), logOf(nameOf('nails/Box'))];
+  const [ports, log] = [movePortsOf(openKeys(engine)), logOf(nameOf('nails/Box'))];
   await writeLog(ports, log, { moves: [], lost: ['unseen'] }, '');
   await soon(async () => assert.equal((await unjoinedLogs()).length, 0));
   assert.deepEqual((await readLog(ports, log)).lost, ['unseen']);

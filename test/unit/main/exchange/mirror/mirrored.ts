@@ -171,9 +171,10 @@ export class Mirrored {
     const moves: MovePorts = {
       ...ada,
       keys: {
-        read: around('get', keys.read.bind(keys)),
-        history: around('history', keys.history.bind(keys)),
-        write: around('write', keys.write.bind(keys)),
+        ...keys,
+        read: around('get', keys.read),
+        history: around('history', keys.history),
+        write: around('write', keys.write),
       },
     };
     const large = (): never => {

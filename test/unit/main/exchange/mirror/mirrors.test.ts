@@ -10,6 +10,7 @@ import { Mirrors } from '../../../../../main/exchange/mirror/mirrors.ts';
 import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { testScope, VirtualClock } from '../../../../virtual-time.ts';
 import { openedMember, putRecord } from '../../data/columns/lone-member.ts';
+import { openKeys } from '../../../../../main/base/engine/keys.ts';
 
 const { member, engine, store } = await openedMember();
 
@@ -27,7 +28,7 @@ async function mirrored(t: TestContext, bucket: string) {
       dataDir: mkdtempSync(join(root, 'data-')),
       files: member.session().files,
       folderMoves: { routes: new Routes([]), onChange: () => () => undefined },
-      portsOf: movePortsOf,
+      portsOf: (engine) => movePortsOf(openKeys(engine)),
       ownership: { ownsAll: () => true, follow: () => undefined },
       jobs: { startMove: () => assert.fail(), ended: () => assert.fail() },
       merge: () => Promise.resolve(),

@@ -11,8 +11,8 @@ import { Editing } from '../../../../../main/exchange/working-copies/editing.ts'
 import type { EditingTeam } from '../../../../../main/exchange/working-copies/ports.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { KeyOrder } from '../../../../../main/base/engine/key-order.ts';
+import { openKeys } from '../../../../../main/base/engine/keys.ts';
 import { Files } from '../../../../../main/data/files/files.ts';
-import { keepingFiles } from '../../../../../main/data/files/keeping-files.ts';
 import { decodeManifest } from '../../../../../main/base/formats/manifest.ts';
 import { movePortsOf } from '../../../../../main/data/moves/ports.ts';
 import { DEFAULT_SETTINGS, type BucketSettings, type Command, type Outcome } from '../../../../../p2p/index.ts';
@@ -128,6 +128,6 @@ export class Office {
       roomBytes: () => Promise.resolve(Infinity),
       level: { reach: () => Promise.resolve(true) },
     });
-    return { id: 'team', engine, files, moves: movePortsOf(keepingFiles(engine, files)) };
+    return { id: 'team', engine, files, moves: movePortsOf(openKeys(engine, { files })) };
   }
 }

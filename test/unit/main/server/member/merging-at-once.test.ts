@@ -8,6 +8,7 @@ import { Simulator, UNWATCHED } from '../../../../sim/world/simulator.ts';
 import { movePortsOf } from '../../../../../main/data/moves/ports.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 import { KeyOrder } from '../../../../../main/base/engine/key-order.ts';
+import { openKeys } from '../../../../../main/base/engine/keys.ts';
 import { testScope, VirtualClock } from '../../../../virtual-time.ts';
 
 const MEMBERS = ['ada', 'ben', 'cleo'] as const;
@@ -61,12 +62,14 @@ test('members that merge at once make one value', async () => {
       (self) =>
         new AutoMerge(scope, {
           self,
-          moves: movePortsOf({
-            clock: systemClock,
-            keyOrder: new KeyOrder(),
-            execute: (command) => ask(self, command),
-            bucketSettings: () => SETTINGS,
-          }),
+          moves: movePortsOf(
+            openKeys({
+              clock: systemClock,
+              keyOrder: new KeyOrder(),
+              execute: (command) => ask(self, command),
+              bucketSettings: () => SETTINGS,
+            }),
+          ),
           engine: {
             execute: (command) => ask(self, command),
             onConflict: () => () => undefined,
