@@ -54,7 +54,7 @@ const MOVES_API = [
   // The parts of backups, counts, expiry and the Trash that decode marks.
   'moves/(backed-up|copies|counted|expired|deleted-records)',
   'folder-moves/(entries|folder-moves|forwarder|routes|targets)',
-  // The engine's wrappers and background work, which the member starts.
+  // The steps of a write and the background work, which the member starts.
   'moves/(births|departures|late-deletions)',
   'folder-moves/(late-edits|marking)',
 ].map((modules) => `^main/data/${modules}\\.ts$`);

@@ -148,7 +148,12 @@ const TEST_RULES: Rules = {
 
 export default defineConfig({
   plugins: ['typescript', 'oxc', 'node'],
-  jsPlugins: ['./test/lint/text-rules.js', './test/lint/time-rules.js', './test/lint/disk-rules.js'],
+  jsPlugins: [
+    './test/lint/text-rules.js',
+    './test/lint/time-rules.js',
+    './test/lint/disk-rules.js',
+    './test/lint/engine-rules.js',
+  ],
   categories: { correctness: 'off' },
   options: { typeAware: true, reportUnusedDisableDirectives: 'error' },
   ignorePatterns: ['**/*.{svelte,js,cjs,d.ts}', 'build'],
@@ -175,6 +180,12 @@ export default defineConfig({
       rules: RENAME_RULES,
     },
     { files: ['main/**'], excludeFiles: PLAIN_WRITERS, rules: { 'disk/no-plain-write': 'error' } },
+    {
+      files: ['main/**'],
+      // `team-session.ts` applies `WRITE_STEPS`.
+      excludeFiles: ['main/base/engine/**', 'main/server/member/team-session.ts'],
+      rules: { 'engine/no-wrapper': 'error' },
+    },
     { files: ['renderer/**'], rules: WINDOW_RULES },
     {
       // The wrapper itself, and the token, theme and language, which the window needs before it has a key.

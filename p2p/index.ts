@@ -58,3 +58,5 @@ export { TOKENS_PER_WEIGHT } from './ring/virtual-nodes.ts';
 export type { CollectionSnapshot as ReapingSnapshot } from './tombstones/tombstone-collector.ts';
 export type { WritesSnapshot } from './writes/confirmations.ts';
 export { contextOfToken, dotInToken, foreignActor, foreignContext } from './writes/client-context.ts';
+export { FAILOVER_MARK } from './causality/replaced-writes.ts';
+export { SEGMENT_MARK } from './packing/folding.ts';

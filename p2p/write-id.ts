@@ -62,7 +62,7 @@ const EDIT = {
 } as const satisfies WriteTraits;
 
 /** The first row that matches an id gives its kind. */
-const WRITE_KINDS = {
+export const WRITE_KINDS = {
   /** An automatic merge. */
   merge: {
     prefix: 'merged-',

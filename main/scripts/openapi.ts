@@ -7,7 +7,7 @@ import { allRoutes } from '../server/api/http/routes/index.ts';
 import type { Route } from '../server/api/http/router.ts';
 import type { CallSchemas, ContractSchemas } from '../server/api/openapi/contract.ts';
 import { isEntryPoint } from './entry-point.ts';
-import { withBuckets, withCommands, withRoutes } from './reference.ts';
+import { withArchitecture, withCommands, withRoutes } from './reference.ts';
 import { TypeSchemas } from './type-schemas.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
@@ -31,7 +31,7 @@ export function generatedFiles(): Readonly<Record<string, string>> {
     'main/cli/connection/routes.json': routeTable(routes),
     [HTTP_PAGE]: withRoutes(read(HTTP_PAGE), routes, contract.calls),
     [COMMANDS_PAGE]: withCommands(read(COMMANDS_PAGE)),
-    [ARCHITECTURE_PAGE]: withBuckets(read(ARCHITECTURE_PAGE)),
+    [ARCHITECTURE_PAGE]: withArchitecture(read(ARCHITECTURE_PAGE), read('p2p/write-id.ts')),
   };
 }
 

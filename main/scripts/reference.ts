@@ -1,10 +1,13 @@
-/** Fills the tables of the manual from the declarations of routes, commands, options and internal buckets. */
+/** Fills the tables of the manual from the declarations of routes, commands, options, writes and internal buckets. */
+import { WRITE_KINDS } from '../../p2p/write-id.ts';
 import { COMMANDS } from '../cli/commands.ts';
 import { GLOBAL_OPTIONS, OPTIONS, type Option } from '../cli/options.ts';
 import type { Route } from '../server/api/http/router.ts';
 import type { ContractSchemas } from '../server/api/openapi/contract.ts';
 import { parametersOf } from '../server/api/openapi/schemas.ts';
 import { INTERNAL_BUCKETS } from '../base/formats/internal-buckets.ts';
+import { MARKS } from '../base/formats/marks.ts';
+import { WRITE_STEPS } from '../server/member/write-steps.ts';
 
 /** A table stands between `<!-- generated: NAME… -->` and `<!-- end -->`. */
 const BLOCK = /(<!-- generated: (.*) -->\n)[^]*?(?=<!-- end -->)/g;
@@ -37,8 +40,28 @@ export function withCommands(page: string): string {
   );
 }
 
-export function withBuckets(page: string): string {
-  return filled(page, () => [
+/** @param kindsSource The text of `p2p/write-id.ts`, whose comments describe the kinds of write. */
+export function withArchitecture(page: string, kindsSource: string): string {
+  const describe = (kind: string): string => new RegExp(`/\\*\\* (.*) \\*/\n  ${kind}: `).exec(kindsSource)?.[1] ?? '';
+  const kinds = Object.entries(WRITE_KINDS).map(([kind, { prefix }]) => [
+    code(kind),
+    prefix && code(prefix),
+    describe(kind),
+  ]);
+  const tables: Readonly<Record<string, readonly (readonly string[])[]>> = {
+    buckets: bucketTable(),
+    kinds: [['kind', 'its id begins with', 'meaning'], ...kinds],
+    marks: [['mark', 'meaning'], ...Object.values(MARKS).map(({ prefix, means }) => [code(prefix), means])],
+    steps: [
+      ['step', 'code', 'action', 'reason for its position'],
+      ...WRITE_STEPS.map(({ file, does, why }, at) => [String(at + 1), code(file), does, why]),
+    ],
+  };
+  return filled(page, ([name = '']) => tables[name] ?? []);
+}
+
+function bucketTable(): readonly (readonly string[])[] {
+  return [
     ['bucket', 'holds', 'a client that writes needs', "in a team's backup", "in a bucket's backup"],
     ...Object.entries(INTERNAL_BUCKETS).map(([name, { holds, needs, teamBackup, inBucketBackup }]) => [
       code(name),
@@ -47,7 +70,7 @@ export function withBuckets(page: string): string {
       { first: 'first', any: 'yes', last: 'last', never: 'no' }[teamBackup],
       inBucketBackup ? 'yes' : 'no',
     ]),
-  ]);
+  ];
 }
 
 function requestOf({ method, path, operation }: Route): string {

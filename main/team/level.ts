@@ -21,6 +21,7 @@ import { ApiError } from '../contract/api-error.ts';
 import type { LevelInfo } from '../contract/index.ts';
 import type { Engine } from '../base/engine/engine.ts';
 import { toIso } from '../base/engine/outcomes.ts';
+import type { EngineStep } from '../base/engine/steps.ts';
 import { t } from '../shared/messages/errors.ts';
 import { nameList } from '../shared/phrases.ts';
 import type { Scope } from '../base/runtime/scope.ts';
@@ -212,12 +213,11 @@ export class TeamLevel {
 }
 
 /** Keeps tokens whole while an older member could accept them. */
-export function withPackingLevel<E extends Pick<Engine, 'execute'>>(engine: E, level: TeamLevel): E {
-  const execute: Engine['execute'] = (command) =>
+export function delayPacking(level: TeamLevel): EngineStep {
+  return (command, next) =>
     command.kind === 'pack-token' &&
     command.token.length <= EARLIER_TOKEN_CHARS_MAX &&
     !level.isWithinReach('packedContexts')
       ? Promise.resolve({ kind: 'token', token: command.token })
-      : engine.execute(command);
-  return { ...engine, execute };
+      : next.execute(command);
 }

@@ -37,7 +37,7 @@ const ID_BYTES = 6;
 /** Prefix of write ids that are never sent to another coordinator. Client ids must not start with it. */
 export const NO_RETRY = '~';
 
-const FAILOVER = `${MARK_PREFIX}w`;
+export const FAILOVER_MARK = `${MARK_PREFIX}w`;
 
 /** The fields that identify a write across retries. */
 export type Attempt = Pick<StoredSibling, 'writeId' | 'value' | 'contentType'>;
@@ -99,11 +99,11 @@ export function failoverMark(attempt: Attempt, failovers: number): CausalContext
 }
 
 function failoverActor(attempt: Attempt): string {
-  return FAILOVER + toBase64url(tagOf(attempt));
+  return FAILOVER_MARK + toBase64url(tagOf(attempt));
 }
 
 function hasFailovers(context: CausalContext): boolean {
-  return markEntries(context).some(([actor]) => actor.startsWith(FAILOVER));
+  return markEntries(context).some(([actor]) => actor.startsWith(FAILOVER_MARK));
 }
 
 /** Whether the context has seen a retry of this write at another member. */

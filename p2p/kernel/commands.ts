@@ -52,7 +52,7 @@ export type Command =
       readonly ownCopy?: boolean;
       /**
        * Report "not found" even if offline devices alone may have acknowledged a write. This is the default in buckets
-       * where one copy suffices.
+       * where one copy suffices. With either value, the member does not answer from its local copies of files.
        */
       readonly acceptsMiss?: boolean;
       /** With R = 1, answer from the local store if no owner replies, even if the store has yet to fetch the key. */

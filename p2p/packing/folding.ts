@@ -8,7 +8,7 @@ import { MARK_PREFIX } from '../causality/marks.ts';
 import { deltaOf, NO_SEGMENT } from './delta.ts';
 import { PREFIX_CHARS, type Segments } from './segments.ts';
 
-const SEGMENT_MARK = `${MARK_PREFIX}s`;
+export const SEGMENT_MARK = `${MARK_PREFIX}s`;
 const PREFIXES = 16 ** PREFIX_CHARS;
 const FOLDS_MAX = Math.floor(Number.MAX_SAFE_INTEGER / PREFIXES);
 

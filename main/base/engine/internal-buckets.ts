@@ -26,23 +26,20 @@ export function accessFor(needs: Access, params: unknown): Access {
   return typeof params.bucket === 'string' ? (internalBucket(params.bucket)?.needs ?? needs) : needs;
 }
 
-/** Returns an engine that lets only an administrator change the buckets that need one, by whichever call or job. */
-export function withBucketAccess(engine: Engine): Engine {
-  async function guarded(command: Command, holds: string): Promise<Outcome> {
-    const refusal = { kind: 'forbidden', message: `Only an administrator may change ${holds}.` } as const;
-    if (command.kind === 'put' || command.kind === 'set-bucket') return refusal;
-    if (command.kind !== 'import' && command.kind !== 'import-bucket') return engine.execute(command);
-    // An editor may restore a backup whose lines change nothing here.
-    const plan = await engine.execute({ ...command, dryRun: true });
-    const isChange = plan.kind === 'imported' ? plan.written > 0 : plan.kind === 'bucket-imported' && plan.isTaken;
-    return isChange ? refusal : plan;
-  }
+/** Lets only an administrator change the buckets that need one, by whichever call or job. */
+export function guardBuckets(command: Command, next: Engine): Promise<Outcome> {
+  const bucket = 'bucket' in command ? internalBucket(command.bucket ?? '') : undefined;
+  return bucket?.needs === 'admin' && next.standing().access !== 'admin'
+    ? refuseChanges(next, command, bucket.holds)
+    : next.execute(command);
+}
 
-  const execute: Engine['execute'] = (command) => {
-    const bucket = 'bucket' in command ? internalBucket(command.bucket ?? '') : undefined;
-    return bucket?.needs === 'admin' && engine.standing().access !== 'admin'
-      ? guarded(command, bucket.holds)
-      : engine.execute(command);
-  };
-  return { ...engine, execute };
+async function refuseChanges(engine: Engine, command: Command, holds: string): Promise<Outcome> {
+  const refusal = { kind: 'forbidden', message: `Only an administrator may change ${holds}.` } as const;
+  if (command.kind === 'put' || command.kind === 'set-bucket') return refusal;
+  if (command.kind !== 'import' && command.kind !== 'import-bucket') return engine.execute(command);
+  // An editor may restore a backup whose lines change nothing here.
+  const plan = await engine.execute({ ...command, dryRun: true });
+  const isChange = plan.kind === 'imported' ? plan.written > 0 : plan.kind === 'bucket-imported' && plan.isTaken;
+  return isChange ? refusal : plan;
 }

@@ -14,9 +14,10 @@
  * movements is the same at every key.
  */
 import { createHash } from 'node:crypto';
-import { type CausalContext, EMPTY_CONTEXT, MARK_PREFIX, markEntries, unionOf } from '../../../p2p/index.ts';
+import { type CausalContext, EMPTY_CONTEXT, markEntries, unionOf } from '../../../p2p/index.ts';
 import { readRecord, type RecordField, withField } from '../../shared/fields/record.ts';
 import { parseSource } from '../../shared/merge/json-source.ts';
+import { MARKS } from './marks.ts';
 
 /** A context that has only movements, without stays. */
 export type Movements = CausalContext;
@@ -35,7 +36,7 @@ export interface Movement {
 }
 
 export const SCALE_MAX = 9;
-const PREFIX = `${MARK_PREFIX}#`;
+const PREFIX = MARKS.movement.prefix;
 /** The first ten letters add, and the others subtract. */
 const UNITS = 'abcdefghijABCDEFGHIJ';
 const FIELD_CHARS = 8;

@@ -1,5 +1,5 @@
 /** Keeps the records that are brought back after their time, and lets an undo find those that expired after its job. */
-import { EMPTY_CONTEXT, isExpiry, type KeyCommand, type Outcome, type ReadSibling, union } from '../../../p2p/index.ts';
+import { type Command, EMPTY_CONTEXT, isExpiry, type Outcome, type ReadSibling, union } from '../../../p2p/index.ts';
 import { writeKind } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -12,19 +12,15 @@ import { keptMarks } from '../moves/expired.ts';
 import { mayHaveRules, readRule } from './rules.ts';
 
 /** Marks each undelete and restore of a record whose time has passed. Other writes pass unchanged. */
-export function withKeptTimes(engine: Engine): Engine {
-  async function revive(put: Extract<KeyCommand, { readonly kind: 'put' }>): Promise<Outcome> {
-    const ms = await timeUnderRule(engine, put.bucket, put);
-    const hasPassed = ms !== undefined && ms <= engine.clock.wallMs();
-    return engine.execute(hasPassed ? { ...put, past: union(put.past ?? EMPTY_CONTEXT, keptMarks(ms)) } : put);
-  }
-  return {
-    ...engine,
-    execute: (command) =>
-      command.kind === 'put' && writeKind(command) === 'revive' && mayHaveRules(engine)
-        ? revive(command)
-        : engine.execute(command),
-  };
+export function markKeptTimes(command: Command, next: Engine): Promise<Outcome> {
+  const isRestore = command.kind === 'put' && writeKind(command) === 'revive';
+  return isRestore && mayHaveRules(next) ? markIfPassed(next, command) : next.execute(command);
+}
+
+async function markIfPassed(engine: Engine, put: Extract<Command, { readonly kind: 'put' }>): Promise<Outcome> {
+  const ms = await timeUnderRule(engine, put.bucket, put);
+  const hasPassed = ms !== undefined && ms <= engine.clock.wallMs();
+  return engine.execute(hasPassed ? { ...put, past: union(put.past ?? EMPTY_CONTEXT, keptMarks(ms)) } : put);
 }
 
 /** The time in the field that the bucket's rule names, if there is one. */

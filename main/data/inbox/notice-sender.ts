@@ -13,6 +13,7 @@ import { isReader } from '../../base/engine/access.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { setUp } from '../../base/engine/internal-buckets.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
+import type { EngineStep, KeyEngine } from '../../base/engine/steps.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { dotOf, hashOf, isLive, storedContext, withContexts } from '../../base/formats/versions.ts';
 import { setNewest } from '../../base/runtime/newest.ts';
@@ -58,14 +59,7 @@ const DELAY_MS = 3_000;
 const REMEMBERED_MAX = 10_000;
 const AT_SIGN = 0x40;
 
-/** The wrapper must receive writes with the marks of their origin. */
-export async function withNotices(scope: Scope, init: SenderInit): Promise<Engine> {
-  const sender = new NoticeSender(scope, init);
-  await sender.resume();
-  return { ...init.engine, execute: sender.execute };
-}
-
-class NoticeSender {
+export class NoticeSender {
   readonly #scope: Scope;
   readonly #init: SenderInit;
   readonly #saved: SavedRows<Unsent>;
@@ -102,17 +96,17 @@ class NoticeSender {
     for (const row of (await this.#saved.all()).values()) if ('value' in row) this.#queue.add(row.value);
   }
 
-  readonly execute: Engine['execute'] = (command) => {
-    const { engine, people } = this.#init;
+  readonly step: EngineStep = (command, next) => {
+    const { people } = this.#init;
     if (
       (command.kind !== 'get' && command.kind !== 'put') ||
       people.all.length === 0 ||
       isInternalBucket(command.bucket)
     )
-      return engine.execute(command);
-    if (command.kind === 'get') return engine.execute(command).then((outcome) => this.#noteRead(command, outcome));
+      return next.execute(command);
+    if (command.kind === 'get') return next.execute(command).then((outcome) => this.#noteRead(command, outcome));
     this.#noteCopy(command);
-    return this.#mayNotify(command) ? this.#write(command) : engine.execute(command);
+    return this.#mayNotify(command) ? this.#write(command, next) : next.execute(command);
   };
 
   #noteRead(name: KeyName, outcome: Outcome): Outcome {
@@ -160,12 +154,12 @@ class NoticeSender {
   }
 
   /** A failure to notify never fails the write. */
-  async #write(put: Put): Promise<Outcome> {
-    const { engine, store } = this.#init;
+  async #write(put: Put, next: KeyEngine): Promise<Outcome> {
+    const { store } = this.#init;
     const warn = (error: unknown): undefined =>
       void this.#scope.log('warn', 'The notices of a write could not be prepared.', { err: error });
     const notices = (await this.#noticesOf(put).catch(warn)) ?? [];
-    const outcome = await engine.execute(put);
+    const outcome = await next.execute(put);
     // A write that misses its quorum may be stored, and its retry then changes nothing.
     if (notices.length > 0 && (outcome.kind === 'written' || (outcome.kind === 'unreachable' && outcome.durable > 0))) {
       await store.commit(notices.map((one) => this.#saved.mutation(one.id, one))).catch(warn);

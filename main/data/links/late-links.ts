@@ -10,6 +10,7 @@ import { isReader } from '../../base/engine/access.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
 import { openKeys } from '../../base/engine/keys.ts';
+import type { EngineStep } from '../../base/engine/steps.ts';
 import { savedRows, type SavedRows, valueOf } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { type Progress, repeat, WorkQueue } from '../../base/runtime/work-queue.ts';
@@ -60,10 +61,10 @@ const QUEUE = { failure: 'A link could not follow its target; it is tried again.
 const LINK_SIGNS = ['[[', '](', ']:'];
 
 /** Reports the writes that may add links, in buckets that merge automatically. */
-export function withLinkWrites(engine: Engine, listeners: WriteListeners): Engine {
-  const execute: Engine['execute'] = (command) => {
-    const result = engine.execute(command);
-    if (command.kind !== 'put' || !isFollowedIn(engine, command.bucket)) return result;
+export function reportLinkWrites(listeners: WriteListeners): EngineStep {
+  return (command, next) => {
+    const result = next.execute(command);
+    if (command.kind !== 'put' || !isFollowedIn(next, command.bucket)) return result;
     const { bucket, key, value, contentType } = command;
     if (value === undefined || isInternalBucket(bucket) || languageOf(contentType) === 'text') return result;
     const bytes = Buffer.from(value.buffer, value.byteOffset, value.length);
@@ -71,7 +72,6 @@ export function withLinkWrites(engine: Engine, listeners: WriteListeners): Engin
     // A write that misses its quorum may be stored too.
     return result.finally(() => listeners.forEach((listener) => listener({ bucket, key, hash: hashOf(value) })));
   };
-  return { ...engine, execute };
 }
 
 export function followLateLinks(scope: Scope, init: LateLinksInit): void {

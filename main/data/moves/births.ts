@@ -7,11 +7,10 @@ import { contextOfToken, covers, EMPTY_CONTEXT, isInternalBucket, MOVES_BUCKET }
 import { union, withoutMarks } from '../../../p2p/index.ts';
 import type { CausalContext, HistoryOutcome, KeyCommand, Outcome, ReadSibling } from '../../../p2p/index.ts';
 import { writeKind } from '../../../p2p/write-id.ts';
-import type { Engine } from '../../base/engine/engine.ts';
 import { unlessRefused, unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { isSetUp, setUp } from '../../base/engine/internal-buckets.ts';
 import { openKeys } from '../../base/engine/keys.ts';
-import type { KeyEngine } from '../../base/engine/steps.ts';
+import type { EngineStep, KeyEngine } from '../../base/engine/steps.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { TeamLevel } from '../../team/level.ts';
@@ -46,38 +45,36 @@ type Put = Extract<KeyCommand, { readonly kind: 'put' }>;
 /** Each birth and deletion adds about 60 bytes to the key's context. Beyond this, a creation continues the last record. */
 const BIRTHS_MAX = 4_096;
 
-export function withOrigins<E extends KeyEngine>(engine: E, level: Pick<TeamLevel, 'isAt' | 'reach'>): E {
-  function write(put: Put): Promise<Outcome> {
-    const { bucket, key, context = '', past = EMPTY_CONTEXT } = put;
-    if (bucket === MOVES_BUCKET && !isSetUp(engine, bucket)) return beginLog(put);
-    if (!isFollowedIn(engine, bucket) || isInternalBucket(bucket)) return engine.execute(put);
-    const seen = context === '' ? past : union(past, contextOfToken(bucket, key, context));
-    const isBlind = withoutMarks(seen).upper.size === 0 && arrivalsIn(seen).length === 0;
-    if (isBlind) return isLive(put) && level.isAt('origins') ? marked(put, seen, blindMarks) : engine.execute(put);
-    if (!isLive(put)) return marked(put, seen, deletionMarks);
-    return hasOpenDeletion(seen) ? marked(put, seen, marksOverDeletion) : engine.execute(put);
-  }
-
-  async function marked(put: Put, seen: CausalContext, marksOf: typeof deletionMarks): Promise<Outcome> {
+export function markOrigins(level: Pick<TeamLevel, 'isAt' | 'reach'>): EngineStep {
+  async function marked(next: KeyEngine, put: Put, seen: CausalContext, marksOf: typeof deletionMarks) {
     if (!isLive(put)) await level.reach('acts');
-    if (!(await level.reach('origins'))) return engine.execute(put);
-    const keys = openKeys(engine, { reads: 'first-reply', timeoutMs: put.timeoutMs, batched: put.batch });
+    if (!(await level.reach('origins'))) return next.execute(put);
+    const keys = openKeys(next, { reads: 'first-reply', timeoutMs: put.timeoutMs, batched: put.batch });
     // If reads are refused, the write's own outcome tells the caller why.
     const marks = await marksOf(movePortsOf(keys), put, seen).catch((error: unknown) => {
       if (error instanceof ApiError) return EMPTY_CONTEXT;
       throw error;
     });
-    return engine.execute({ ...put, past: union(put.past ?? EMPTY_CONTEXT, marks) });
+    return next.execute({ ...put, past: union(put.past ?? EMPTY_CONTEXT, marks) });
   }
 
-  async function beginLog(put: Put): Promise<Outcome> {
-    // If the engine refuses the settings, the put's outcome gives the reason.
-    await unlessRefused(setUp(engine, MOVES_BUCKET));
-    return engine.execute(put);
-  }
+  return (put, next) => {
+    if (put.kind !== 'put') return next.execute(put);
+    const { bucket, key, context = '', past = EMPTY_CONTEXT } = put;
+    if (bucket === MOVES_BUCKET && !isSetUp(next, bucket)) return beginLog(next, put);
+    if (!isFollowedIn(next, bucket) || isInternalBucket(bucket)) return next.execute(put);
+    const seen = context === '' ? past : union(past, contextOfToken(bucket, key, context));
+    const isBlind = withoutMarks(seen).upper.size === 0 && arrivalsIn(seen).length === 0;
+    if (isBlind) return isLive(put) && level.isAt('origins') ? marked(next, put, seen, blindMarks) : next.execute(put);
+    if (!isLive(put)) return marked(next, put, seen, deletionMarks);
+    return hasOpenDeletion(seen) ? marked(next, put, seen, marksOverDeletion) : next.execute(put);
+  };
+}
 
-  const execute: Engine['execute'] = (command) => (command.kind === 'put' ? write(command) : engine.execute(command));
-  return { ...engine, execute };
+async function beginLog(engine: KeyEngine, put: Put): Promise<Outcome> {
+  // If the engine refuses the settings, the put's outcome gives the reason.
+  await unlessRefused(setUp(engine, MOVES_BUCKET));
+  return engine.execute(put);
 }
 
 async function deletionMarks(ports: MovePorts, put: Put, seen: CausalContext): Promise<CausalContext> {

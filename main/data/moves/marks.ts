@@ -17,8 +17,9 @@
  * Counts use `@#`, moves of prefixes `@~`, imports of backups `@i`, expiry `@e`, packed contexts `@s`, and
  * retries at another member `@w`.
  */
-import { EMPTY_CONTEXT, MARK_PREFIX, markEntries, union, unionOf } from '../../../p2p/index.ts';
+import { EMPTY_CONTEXT, markEntries, union, unionOf } from '../../../p2p/index.ts';
 import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
+import { MARKS } from '../../base/formats/marks.ts';
 import { HASH_CHARS, hashOf, hashOfKey } from '../../base/formats/versions.ts';
 
 /** Identifies a move. `log` is the key of its record in the bucket of moves. */
@@ -32,21 +33,21 @@ export interface Arrival extends MoveRef {
   readonly depth: number;
 }
 
-const ARRIVAL = `${MARK_PREFIX}<`;
-const DEPARTURE = `${MARK_PREFIX}>`;
-const ENDED = `${MARK_PREFIX}-`;
-const DELETION = `${MARK_PREFIX}x`;
-const OTHER_TEAM = `${MARK_PREFIX}/`;
-const CARRIED = `${MARK_PREFIX}+`;
-const QUESTION = `${MARK_PREFIX}?`;
-const ANSWER = `${MARK_PREFIX}!`;
-const ORIGIN = `${MARK_PREFIX}=`;
+const ARRIVAL = MARKS.arrival.prefix;
+const DEPARTURE = MARKS.departure.prefix;
+const ENDED = MARKS.ended.prefix;
+const DELETION = MARKS.deletion.prefix;
+const OTHER_TEAM = MARKS.otherTeam.prefix;
+const CARRIED = MARKS.carried.prefix;
+const QUESTION = MARKS.question.prefix;
+const ANSWER = MARKS.answer.prefix;
+const ORIGIN = MARKS.origin.prefix;
 /** The prefix of the marks that the import of a backup leaves. */
-export const IMPORTED = `${MARK_PREFIX}i`;
+export const IMPORTED = MARKS.imported.prefix;
 /** The prefix of the marks that name moves of prefixes. */
-export const FOLDER_MOVE = `${MARK_PREFIX}~`;
+export const FOLDER_MOVE = MARKS.folderMove.prefix;
 /** The prefix of the marks of expiry. */
-export const EXPIRED = `${MARK_PREFIX}e`;
+export const EXPIRED = MARKS.expired.prefix;
 const BIRTH_LOG = '.'.repeat(HASH_CHARS);
 /** Stands for the stay in the deletion mark of a move. */
 export const VACATED = '>';
@@ -129,7 +130,7 @@ export function carriedMark(
 }
 
 export function numberedMark(): CausalContext {
-  return mark(`${MARK_PREFIX}&`);
+  return mark(MARKS.numbered.prefix);
 }
 
 export function carriedMarksIn(context: CausalContext): CausalContext {

@@ -101,7 +101,7 @@ export function columnOfField({ columns }: KeyedTable, wanted: string | undefine
 }
 
 async function decide(table: KeyedTable, context: MatchContext): Promise<readonly RowMatch[]> {
-  const { engine, reach, bucket, titles, asNew, titleField, rowIds } = context;
+  const { reach, bucket, titles, asNew, titleField, rowIds } = context;
   const hasInnerLinks = table.columns.some(({ spec }) => spec?.kind === 'link' && spec.folder === bucket);
   const mayDouble = rowIds !== undefined || (table.isExport ? table.rows.some(isAdded) : titleField !== undefined);
   if (titles !== true && asNew !== true && !hasInnerLinks && !mayDouble) return [];

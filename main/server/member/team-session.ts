@@ -7,7 +7,6 @@ import { readLocalSchema } from '../../data/columns/schemas.ts';
 import { SCHEMAS } from '../../data/columns/schema-registers.ts';
 import { reportComments } from '../../data/comments/events.ts';
 import { Counts } from '../../data/counts/counts.ts';
-import { withKeptTimes } from '../../data/expiry/brought-back.ts';
 import { startExpiry } from '../../data/expiry/passes.ts';
 import type { ExpiryPorts } from '../../data/expiry/scan.ts';
 import { RULES } from '../../data/expiry/rules.ts';
@@ -18,7 +17,6 @@ import { Files } from '../../data/files/files.ts';
 import { FolderMoves } from '../../data/folder-moves/folder-moves.ts';
 import { Forwarder } from '../../data/folder-moves/forwarder.ts';
 import { completeLateEdits } from '../../data/folder-moves/late-edits.ts';
-import { withFolderMarks } from '../../data/folder-moves/marking.ts';
 import { TITLES } from '../../data/folders/titles.ts';
 import { updateIds } from '../../data/ids/updater.ts';
 import { type JobRunner, Jobs } from '../../base/runtime/jobs.ts';
@@ -31,8 +29,7 @@ import { type Bulk, startBulk } from '../../data/bulk/bulk.ts';
 import { repairReturnedRows } from '../../exchange/import-bases/returned-rows.ts';
 import { Mirrors } from '../../exchange/mirror/mirrors.ts';
 import { sharedFollowing } from '../../base/engine/shared-following.ts';
-import { withPackingLevel } from '../../team/level.ts';
-import { withOrigins } from '../../data/moves/births.ts';
+import { delayPacking } from '../../team/level.ts';
 import { followLateDeletions } from '../../data/moves/late-deletions.ts';
 import { type MovePorts, movePortsOf } from '../../data/moves/ports.ts';
 import { LocalFiles } from '../../data/files/local/local-files.ts';
@@ -43,8 +40,8 @@ import { BackupRestores, type BackupSources } from '../../exchange/backup/restor
 import { People, withPeople } from '../../data/people/people.ts';
 import { ALIASES } from '../../data/people/aliases.ts';
 import { Inbox } from '../../data/inbox/inbox.ts';
-import { withNotices } from '../../data/inbox/notice-sender.ts';
-import { followLateLinks, withLinkWrites, type WriteListeners } from '../../data/links/late-links.ts';
+import { NoticeSender } from '../../data/inbox/notice-sender.ts';
+import { followLateLinks, type WriteListeners } from '../../data/links/late-links.ts';
 import { readRowTitles } from '../../data/queries/row-titles.ts';
 import { Links } from '../../data/links/links.ts';
 import { separateRivalFiles } from '../../data/links/rival-files.ts';
@@ -58,11 +55,12 @@ import { ReceivedMarkers } from '../../data/trash/received-markers.ts';
 import { AutoMerge } from '../../data/records/auto-merge.ts';
 import { RowCache } from '../../data/records/row-cache.ts';
 import type { Engine, TeamCredentials } from '../../base/engine/engine.ts';
-import { withBucketAccess } from '../../base/engine/internal-buckets.ts';
 import { openKeys } from '../../base/engine/keys.ts';
+import { withSteps } from '../../base/engine/steps.ts';
 import { EXPIRY_BUCKET, TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { type OpenTeam, openTeam, type TeamInit } from '../../team/open-team.ts';
 import { PhoneOrders, type PhoneSource } from '../../team/reports/phone-orders.ts';
+import { WRITE_STEPS } from './write-steps.ts';
 
 export interface TeamSession extends OpenTeam {
   /** Stopping it ends the session. */
@@ -251,11 +249,10 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
 }
 
 /**
- * Builds the three engines that features use, with the parts that their wrappers need, and starts the network.
+ * Builds the three engines that features use, with the parts that their steps need, and starts the network.
  *
  *     plain             runs commands as they are
- *     marking           also checks access to internal buckets, resolves former names, and adds the marks of origins,
- *                       moved folders and expiry to writes, and sends their notices to inboxes
+ *     marking           also passes writes through `WRITE_STEPS`, and resolves people's former names
  *     withLocalCopies   also answers from this device's copies while a key's owners are offline
  */
 async function openEngines(scope: Scope, init: SessionInit, team: OpenTeam) {
@@ -268,12 +265,10 @@ async function openEngines(scope: Scope, init: SessionInit, team: OpenTeam) {
   const phoneOrders = new PhoneOrders(scope, { ...init, engine: plain, reports: team.reports, self });
   const people = new People(scope, { engine: plain, reports: team.reports, phoneOrders, level, self });
   const linkWrites: WriteListeners = new Set();
-  const notifying = await withNotices(scope, { engine: withBucketAccess(plain), store, people, self });
-  const guarded = withLinkWrites(notifying, linkWrites);
-  const marking = withFolderMarks(
-    withOrigins(withPackingLevel(withPeople(withKeptTimes(guarded), people), level), level),
-    () => folderMoves.routes,
-  );
+  const notices = new NoticeSender(scope, { engine: plain, store, people, self });
+  await notices.resume();
+  const steps = WRITE_STEPS.map(({ create }) => create({ folderMoves, level, linkWrites, notices }));
+  const marking = withSteps(withPeople(plain, people), [delayPacking(level), ...steps]);
   const received = await ReceivedMarkers.open(marking, store, scope.files);
   network.start();
 
@@ -292,6 +287,6 @@ async function openEngines(scope: Scope, init: SessionInit, team: OpenTeam) {
     keepsEverything: init.options.keepEverything,
   });
   received.eraseCopiesWith((versions) => local.forget(versions));
-  const engines = { plain, marking, withLocalCopies: local.engine };
+  const engines = { plain, marking, withLocalCopies: withSteps(marking, [local.step]) };
   return { engines, folderMoves, phoneOrders, people, received, local, newFollower, linkWrites };
 }

@@ -26,8 +26,9 @@ import { Fetcher } from './fetcher.ts';
 import { Filler } from './filler.ts';
 import { Follower } from './follower.ts';
 import { LocalCopies } from './local-copies.ts';
-import { withLocalCopies } from './offline-engine.ts';
+import { localCopiesStep } from './offline-engine.ts';
 import { OwnStore } from '../../../base/engine/own-store.ts';
+import type { EngineStep } from '../../../base/engine/steps.ts';
 import { presenceOf } from './presence.ts';
 import { TeamCopies } from './team-copies.ts';
 
@@ -68,8 +69,8 @@ const BUCKETS_EVERY_MS = 60_000;
 export class LocalFiles {
   readonly copies: LocalCopies;
   readonly team: TeamCopies;
-  /** The engine for clients: see offline-engine.ts. */
-  readonly engine: Engine;
+  /** See offline-engine.ts. */
+  readonly step: EngineStep;
   readonly #scope: Scope;
   readonly own: OwnStore;
   readonly #init: LocalFilesInit;
@@ -142,7 +143,7 @@ export class LocalFiles {
     });
     this.copies = copies;
     this.own = own;
-    this.engine = withLocalCopies({
+    this.step = localCopiesStep({
       engine,
       copies,
       team: this.team,

@@ -1,11 +1,12 @@
 /**
- * The engine as clients see it. Files that they read or write get local copies. While the owners of a key are offline,
+ * The step that only clients' commands pass. Files that they read or write get local copies. While the owners of a key are offline,
  * its copy appears in lists, and answers the reads that accept a stale value. Copies of parts complete exports.
  */
 import { compareText, isInternalBucket, PARTS_BUCKET } from '../../../../p2p/index.ts';
 import type { Command, ListOutcome, Outcome } from '../../../../p2p/index.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import type { Engine } from '../../../base/engine/engine.ts';
+import type { EngineStep } from '../../../base/engine/steps.ts';
 import { isFileType } from '../../../base/formats/manifest.ts';
 import { KEYS_LIMIT_MAX } from '../../../base/formats/schemas.ts';
 import { essenceOf, isFile } from '../../../shared/content-type.ts';
@@ -24,41 +25,41 @@ export interface OfflineInit {
 
 type CommandOf<Kind> = Extract<Command, { readonly kind: Kind }>;
 
-export function withLocalCopies(init: OfflineInit): Engine {
-  const { engine } = init;
-  return {
-    ...engine,
-    execute(command) {
-      const outcome = engine.execute(command);
-      if (command.kind === 'export' && command.bucket === PARTS_BUCKET)
-        return outcome.then((found) => orCopiedPart(init, command.key, found));
-      if ('bucket' in command && command.bucket !== undefined && isInternalBucket(command.bucket)) return outcome;
-      switch (command.kind) {
-        case 'get':
-          // Bulk operations set `acceptsMiss`. They open nothing, and must not build on a copy.
-          return command.acceptsMiss === undefined ? outcome.then((read) => afterGet(init, command, read)) : outcome;
-        case 'put':
-          return outcome.then((written) => afterPut(init, command, written));
-        case 'list':
-          return outcome.then((page) =>
-            page.kind === 'listed' && page.partial.length > 0 && command.isThorough !== true
-              ? withCopiedRows(init, command, page)
-              : page,
-          );
-        case 'buckets':
-          return outcome.then((found) =>
-            found.kind === 'buckets' && found.partial.length > 0
-              ? {
-                  ...found,
-                  buckets: [...new Set([...found.buckets, ...init.copies.ledger.buckets])].toSorted(compareText),
-                }
-              : found,
-          );
-        default:
-          return outcome;
-      }
-    },
+export function localCopiesStep(init: OfflineInit): EngineStep {
+  return (command, next) => {
+    const outcome = next.execute(command);
+    if (command.kind === 'export' && command.bucket === PARTS_BUCKET)
+      return outcome.then((found) => orCopiedPart(init, command.key, found));
+    if ('bucket' in command && command.bucket !== undefined && isInternalBucket(command.bucket)) return outcome;
+    switch (command.kind) {
+      case 'get':
+        return mayUseCopy(command) ? outcome.then((read) => afterGet(init, command, read)) : outcome;
+      case 'put':
+        return outcome.then((written) => afterPut(init, command, written));
+      case 'list':
+        return outcome.then((page) =>
+          page.kind === 'listed' && page.partial.length > 0 && command.isThorough !== true
+            ? withCopiedRows(init, command, page)
+            : page,
+        );
+      case 'buckets':
+        return outcome.then((found) =>
+          found.kind === 'buckets' && found.partial.length > 0
+            ? {
+                ...found,
+                buckets: [...new Set([...found.buckets, ...init.copies.ledger.buckets])].toSorted(compareText),
+              }
+            : found,
+        );
+      default:
+        return outcome;
+    }
   };
+}
+
+/** Bulk operations state whether they accept a miss, as `true` or `false`. They open no file, and must not build on a copy. */
+function mayUseCopy(get: CommandOf<'get'>): boolean {
+  return get.acceptsMiss === undefined;
 }
 
 async function orCopiedPart({ team }: OfflineInit, key: string, found: Outcome): Promise<Outcome> {

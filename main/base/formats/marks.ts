@@ -1,0 +1,24 @@
+/**
+ * Every kind of mark that a causal context can carry. Contexts are never pruned, so a prefix can never be reused.
+ * `npm run openapi` copies this table into docs/architecture.md.
+ */
+import { FAILOVER_MARK, SEGMENT_MARK } from '../../../p2p/index.ts';
+
+export const MARKS = {
+  arrival: { prefix: '@<', means: 'the record was created at this key, or moved here' },
+  departure: { prefix: '@>', means: 'the record left this key' },
+  ended: { prefix: '@-', means: 'another record took the key of a deleted one' },
+  deletion: { prefix: '@x', means: 'the record was deleted' },
+  otherTeam: { prefix: '@/', means: 'the record moved to another team' },
+  carried: { prefix: '@+', means: 'a move copied this version here' },
+  numbered: { prefix: '@&', means: 'the record was renamed before it followed its folder, and keeps its `@~`' },
+  question: { prefix: '@?', means: 'the record got two titles concurrently' },
+  answer: { prefix: '@!', means: 'a user chose one of those titles' },
+  origin: { prefix: '@=', means: "the record's origin" },
+  movement: { prefix: '@#', means: 'the movements of a count' },
+  folderMove: { prefix: '@~', means: "the writer had seen a folder's move" },
+  imported: { prefix: '@i', means: 'the version came from a backup' },
+  expired: { prefix: '@e', means: 'the record has expired, or was restored afterwards' },
+  segment: { prefix: SEGMENT_MARK, means: 'a packed segment of the context' },
+  failover: { prefix: FAILOVER_MARK, means: 'the write was retried at another coordinator' },
+} as const;
