@@ -108,87 +108,104 @@ export function startSession(parent: Scope, init: SessionInit): Promise<TeamSess
   return parent.child().start((scope) => startParts(scope, init));
 }
 
+/** Each group uses the earlier ones. The scope stops the parts in reverse order. */
 async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession> {
-  const { credentials, store } = init;
-  const { dataDir } = init.options;
-  const { id: teamId, partitions } = credentials.team;
-  const self = init.identity.signer.member;
+  const { credentials, store, identity, options } = init;
   const team = await openTeam(scope, init);
-  const { membership, network, level } = team;
+  const engines = await openEngines(scope, init, team);
+  const device = { store, self: identity.signer.member, dataDir: options.dataDir, team: credentials.team.id };
+  const base = { ...team, ...engines, device };
+  const records = { ...base, ...(await startRecords(scope, base)) };
+  const work = { ...records, ...(await startJobs(scope, records, init.backups)) };
+  const parts = { ...work, ...startBackgroundWork(scope, work) };
+  const { marking, withLocalCopies: engine } = engines;
+  for (const source of [COLUMNS_BUCKET, EXPIRY_BUCKET])
+    scope.onStop(engine.onKeyChange(source, (bucket) => scope.emit({ type: 'schema', bucket })));
+  scope.onStop(engine.onKeyChange(TITLES_BUCKET, (bucket) => scope.emit({ type: 'title', bucket })));
+  const feed = new Feed(scope, { engine: marking, ownership: team.membership.ownership, log: store.changes });
+  const localSchema = (bucket: string) => readLocalSchema(marking, store, bucket);
+  return { ...parts, scope, credentials, engine, feed, localSchema };
+}
+
+type WithEngines = OpenTeam &
+  Awaited<ReturnType<typeof openEngines>> & {
+    readonly device: Pick<SessionInit, 'store'> & Readonly<Record<'self' | 'dataDir' | 'team', string>>;
+  };
+type WithRecords = WithEngines & Awaited<ReturnType<typeof startRecords>>;
+type WithJobs = WithRecords & Awaited<ReturnType<typeof startJobs>>;
+
+/** Files, search, merging and links. */
+async function startRecords(scope: Scope, parts: WithEngines) {
+  const { device, plain, marking: engine, membership, level, local, folderMoves, linkWrites } = parts;
+  const { store, self, dataDir } = device;
   const roomBytes = (): Promise<number> => roomForFiles(dataDir);
-  const { engines, folderMoves, phoneOrders, people, received, local, newFollower, linkWrites } = await openEngines(
-    scope,
-    init,
-    team,
-  );
-  const { marking: engine, withLocalCopies } = engines;
   // A join is nobody's change, so it needs no access and must not get the marks of a moved bucket.
-  for (const registers of [SCHEMAS, TITLES, RULES, ALIASES]) registers.keepJoined(scope, engines.plain, self);
+  for (const registers of [SCHEMAS, TITLES, RULES, ALIASES]) registers.keepJoined(scope, plain, self);
   reportComments(scope, engine);
   const unreplicated = await UnreplicatedFiles.open(scope, { store, parts: new FileParts(engine) });
   const files = new Files({ engine, roomBytes, local: local.copies, team: local.team, unreplicated, level });
   const documents = new FileTexts(scope, { engine, files, self });
-  const search = openSearch(scope, { dataDir, store, team: teamId, partitions, engine, comments: engine, documents });
-  const isPaused = (): boolean => isReader(engine);
+  const search = openSearch(scope, { ...device, partitions: engine.partitions, engine, comments: engine, documents });
   const portsOf = (one: Engine) => ({ ...movePortsOf(openKeys(one, { files })), self, level });
   const moves = portsOf(engine);
-  const merging = new AutoMerge(scope, { engine, moves, isPaused, self });
+  const merging = new AutoMerge(scope, { engine, moves, isPaused: () => isReader(engine), self });
   await followLateDeletions(scope, { engine, store, moves, self });
   const rows = new RowCache(scope, { engine, store, ownership: membership.ownership });
   const links = new Links({ engine, search, readTitles: (bucket) => readRowTitles({ engine, rows }, bucket) });
   completeLateEdits(scope, { engine, ports: moves, links, search, moves: folderMoves });
   followLateLinks(scope, { engine, store, self, ports: moves, links, linkWrites });
   separateRivalFiles(scope, { engine, store, self, ports: moves, links });
+  return { roomBytes, files, documents, search, portsOf, moves, merging, rows, links };
+}
+
+/** The operations that continue after a restart. */
+async function startJobs(scope: Scope, parts: WithRecords, backups: BackupSources) {
+  const { device, marking: engine, withLocalCopies, network, level, local, folderMoves } = parts;
+  const { files, search, portsOf, moves, rows, links, roomBytes } = parts;
   const jobs = new Jobs(scope, {
-    dataDir,
-    team: teamId,
+    ...device,
     online: network.online,
     writable: whenWritable(engine),
     hasLeft: () => engine.standing().status === 'left',
     earliestMs: () => engine.earliestMs(),
   });
-  const forwarder = await Forwarder.open(scope, {
-    engine,
-    portsOf,
-    store,
-    links,
-    search,
-    moves: folderMoves,
-    level,
-    self,
-  });
+  const movePorts = { ...device, engine, portsOf, links };
+  const forwarder = await Forwarder.open(scope, { ...movePorts, search, moves: folderMoves, level });
   const bulk = await startBulk(scope, {
-    engine,
-    portsOf,
-    store,
-    links,
+    ...movePorts,
     jobs,
     folderMoves,
     forwarder,
     quotas: files.folders,
     onUnrecorded: (folder) => local.folderMoved(folder),
   });
-  const expiry = { engine, store, links, team: teamId, self };
+  const expiry = { ...device, engine, links };
   const undoPorts = { engine: withLocalCopies, files, links, level, log: scope.log };
   const tableChanges = await jobs.open(tableChangeKind(undoPorts));
   const choiceRenames = await openChoiceRenames(jobs, undoPorts);
   const sheets = await jobs.open(sheetImportKind({ ...undoPorts, rows, moves, folderMoves }));
   const restores = await Restores.open(jobs, { ...undoPorts, folderMoves, forwarder });
-  const backupRestores = await BackupRestores.open(jobs, { ...undoPorts, ...init.backups, expiry, roomBytes });
-  const imports = await startImports(jobs, { ...undoPorts, self });
+  const backupRestores = await BackupRestores.open(jobs, { ...undoPorts, ...backups, expiry, roomBytes });
+  const imports = await startImports(jobs, { ...undoPorts, self: device.self });
   const folderExports = await startFolderExports(jobs, { engine: withLocalCopies, files, level });
+  const exchange = { sheets, backupRestores, imports, folderExports };
+  return { ...exchange, jobs, forwarder, bulk, expiry, tableChanges, choiceRenames, restores };
+}
 
+/** The features that watch the data or the clock. */
+function startBackgroundWork(scope: Scope, parts: WithJobs) {
+  const { device, marking: engine, membership, level, folderMoves, people, received } = parts;
+  const { files, search, portsOf, moves, merging, bulk, expiry } = parts;
+  const { store, self } = device;
   const mirrors = new Mirrors(scope, {
+    ...device,
     engine,
     folderMoves,
-    ownership: newFollower(),
+    ownership: parts.newFollower(),
     portsOf,
     files,
     jobs: bulk,
     merge: (name) => merging.merge(name),
-    store,
-    team: teamId,
-    dataDir,
   });
   const collector = new Collector(scope, {
     engine,
@@ -198,54 +215,14 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     earliestMs: () => engine.earliestMs(),
   });
   const counts = new Counts(scope, { engine, store, self, requireLevel: () => level.require('counts') });
-  updateIds(scope, { engine, isPaused, self });
+  updateIds(scope, { engine, isPaused: () => isReader(engine), self });
   repairReturnedRows(scope, engine, store);
   const reminders = startReminders(scope, { engine, ownership: membership.ownership, store, search, moves, people });
   const inbox = new Inbox(scope, { engine, store, search, people, self });
   const emptyings = new Emptyings(scope, { engine, store, received, self, free: (ids) => collector.free(ids) });
   eraseEmptiedComments(scope, { engine, store, self });
   startExpiry(scope, expiry);
-
-  for (const source of [COLUMNS_BUCKET, EXPIRY_BUCKET])
-    scope.onStop(withLocalCopies.onKeyChange(source, (bucket) => scope.emit({ type: 'schema', bucket })));
-  scope.onStop(withLocalCopies.onKeyChange(TITLES_BUCKET, (bucket) => scope.emit({ type: 'title', bucket })));
-
-  return {
-    ...team,
-    scope,
-    credentials,
-    engine: withLocalCopies,
-    rows,
-    feed: new Feed(scope, { engine, ownership: membership.ownership, log: store.changes }),
-    local,
-    search,
-    links,
-    people,
-    phoneOrders,
-    merging,
-    moves,
-    folderMoves,
-    forwarder,
-    jobs,
-    bulk,
-    tableChanges,
-    choiceRenames,
-    sheets,
-    imports,
-    restores,
-    backupRestores,
-    folderExports,
-    mirrors,
-    documents,
-    collector,
-    emptyings,
-    expiry,
-    counts,
-    reminders,
-    inbox,
-    files,
-    localSchema: (bucket) => readLocalSchema(engine, store, bucket),
-  };
+  return { mirrors, collector, counts, reminders, inbox, emptyings };
 }
 
 /**
@@ -288,5 +265,5 @@ async function openEngines(scope: Scope, init: SessionInit, team: OpenTeam) {
   });
   received.eraseCopiesWith((versions) => local.forget(versions));
   const engines = { plain, marking, withLocalCopies: withSteps(marking, [local.step]) };
-  return { engines, folderMoves, phoneOrders, people, received, local, newFollower, linkWrites };
+  return { ...engines, folderMoves, phoneOrders, people, received, local, newFollower, linkWrites };
 }
