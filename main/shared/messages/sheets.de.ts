@@ -91,6 +91,8 @@ export default {
       'Neue Datensätze erhalten „{ $column }“ wegen „{ $cell }“ als Text. Die Option „amounts“ liest die Spalte als Zahlen.',
     textColumn:
       '„{ $column }“ ist eine Textspalte, daher bleiben Beträge wie „{ $cell }“ Text. Ändern Sie die Art der Spalte, um sie als Zahlen zu lesen.',
+    numbersInDates:
+      '„{ $column }“ ist eine Datumsspalte, aber die Datei enthält Zahlen wie „{ $cell }“, die Zahlen bleiben. Formatieren Sie sie als Datum und speichern Sie die Datei erneut.',
     textInChosen: `{ $count ->
       [one] „{ $cell }“ passt nicht zur Art von „{ $column }“ und bleibt Text.
      *[other] { $count } Zellen wie „{ $cell }“ passen nicht zur Art von „{ $column }“ und bleiben Text.

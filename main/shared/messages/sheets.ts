@@ -73,6 +73,8 @@ export const t = translator('sheets', {
   textAmount: 'New records get "{ $column }" as text because of "{ $cell }". The option "amounts" reads it as numbers.',
   textColumn:
     '"{ $column }" is a text column, so amounts such as "{ $cell }" stay text. Change its kind to read them as numbers.',
+  numbersInDates:
+    '"{ $column }" is a date column, but the file has numbers such as "{ $cell }", which stay numbers. Format them as dates, and save the file again.',
   textInChosen: `{ $count ->
     [one] "{ $cell }" does not fit the kind of "{ $column }", and stays text.
    *[other] { $count } cells, such as "{ $cell }", do not fit the kind of "{ $column }", and stay text.

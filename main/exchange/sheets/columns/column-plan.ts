@@ -38,6 +38,7 @@ import {
   columnWarning,
   markWarning,
   misfitWarning,
+  serialWarning,
   soleAmountWarning,
   spellingWarning,
   textColumnWarning,
@@ -120,6 +121,7 @@ export async function planColumns(table: KeyedTable, folder: Folder, options: Pl
     const column = withReading(found, source);
     const warning =
       ambiguityWarning(source.column, candidates, table) ??
+      serialWarning(column, matches[table.columns.indexOf(source.column)], table.rows) ??
       assumedWarning(column, table.rows) ??
       markWarning(column, table.rows) ??
       (column.kind === 'number' ? source.spelling : undefined) ??

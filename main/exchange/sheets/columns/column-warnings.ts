@@ -1,4 +1,5 @@
 /** Names the cell that keeps a column of numbers or dates as text, or whose reading rests on an assumption. */
+import type { ColumnSpec } from '../../../contract/index.ts';
 import type { Phrase } from '../../../contract/phrase.ts';
 import type { SheetWarning } from '../../../contract/sheet-report.ts';
 import { formerNames, hasChoices } from '../../../shared/columns/choices.ts';
@@ -37,6 +38,22 @@ export function assumedWarning(column: Column, rows: readonly TableRow[]): Sheet
   const row = rows.find(({ cells }) => cellToText(cells[index]).trim() === assumed)?.number ?? 0;
   const phrase = t.phrase('markAssumed', { column: name, cell: assumed, number: numbers?.get(assumed) ?? '' });
   return columnWarning(column, row, 'AMBIGUOUS_NUMBER', phrase);
+}
+
+/**
+ * The warning for numbers in a column whose proposed kind is `date`. A spreadsheet saves a date that has lost its format
+ * as a count of days, from an epoch that a text file does not name.
+ */
+export function serialWarning(
+  column: Column,
+  declared: ColumnSpec | undefined,
+  rows: readonly TableRow[],
+): SheetWarning | undefined {
+  if (declared?.kind !== 'date' || column.kind !== 'number' || column.spec !== undefined) return undefined;
+  const [first] = filledIn(column, rows);
+  if (first === undefined) return undefined;
+  const phrase = t.phrase('numbersInDates', { column: column.name, cell: first.text });
+  return columnWarning(column, first.row, 'AMBIGUOUS_DATE', phrase);
 }
 
 /** Names the first cell of a declared numeric column whose value depends on the unknown decimal mark. */

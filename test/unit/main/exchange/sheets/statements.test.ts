@@ -43,6 +43,17 @@ test('a single line with a date is a record, and one with only an amount gets a 
   }
 });
 
+test('a column of dates that a later file fills with serial numbers gets a warning', async () => {
+  for (const options of [PROGRAM, { ...AMOUNTS, titles: true }]) {
+    const first = await take('Text,Date\nGlue,2026-01-02\nTape,2026-01-03', options);
+    const serials = await take('Text,Date\nRent,46054\nFuel,46055.5', options, first.bucket);
+    assert.deepEqual(serials.named, ['Date 2 AMBIGUOUS_DATE']);
+    assert.match(serials.warnings[0]?.message ?? '', /"46054"/);
+    assert.deepEqual((await take('Text,Date\nInk,2026-03-01', options, first.bucket)).named, []);
+    assert.deepEqual((await take('Text,Number\nRent,46054\nFuel,46055', options)).named, []);
+  }
+});
+
 test('a program is warned if a single spelling makes a column numeric, and can keep the text', async () => {
   for (const [file, numbers, texts] of [
     ['id;v\na;1.00\nb;1.00', [1, 1], ['1.00', '1.00']],
