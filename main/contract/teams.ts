@@ -127,6 +127,6 @@ export interface TeamCopy {
 }
 
 export interface StartedTeamCopy extends TeamCopy, ExpiryWarnings {
-  /** Present if this team's data folder is encrypted and the receiving team's is not. */
+  /** Present if the receiving team's data folder is not encrypted, and that of another team of this device is. */
   readonly encryptionWarning?: string;
 }

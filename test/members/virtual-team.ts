@@ -356,6 +356,7 @@ export class Device {
       id: this.name,
       dataDir: this.dataDir,
       idOf: (name) => name,
+      hasEncryptedTeam: async () => false,
       team: async (name) => {
         const session = this.#team.devices.find((device) => device.name === name)!.member.backend.activeSession;
         return {

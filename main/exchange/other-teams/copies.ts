@@ -86,6 +86,7 @@ export async function startCopies(jobs: Jobs, ports: CopyPorts): Promise<Copies>
       if (readOnly !== undefined) throw new ApiError('FORBIDDEN', t.phrase('readOnly', { team: readOnly.name }));
       const toBucket = toTitle === undefined ? (params.toBucket ?? bucket) : await bucketTitled(target, toTitle);
       const warnings = await expiryWarnings(target.expiry, [toBucket]);
+      const isExposed = !target.isEncrypted && (await ports.hasEncryptedTeam());
       runner.checkRoom();
       const selected = { bucket, toBucket, keys, folders };
       const reading = new AbortController();
@@ -120,7 +121,6 @@ export async function startCopies(jobs: Jobs, ports: CopyPorts): Promise<Copies>
       };
       if (dryRun) job.preview(read);
       else job.run(() => read().then(() => saveKeys(job)));
-      const isExposed = source.isEncrypted && !target.isEncrypted;
       return {
         ...infoOf(job),
         ...warnings,

@@ -29,4 +29,6 @@ export interface CopyPorts {
   idOf(team: string): string;
   /** Waits for a team that is starting. @throws ApiError `TEAM_UNAVAILABLE`, `NO_TEAM`. */
   team(id: string): Promise<CopyTeam>;
+  /** Whether any team of this device has an encrypted data folder, even a locked one. */
+  hasEncryptedTeam(): Promise<boolean>;
 }

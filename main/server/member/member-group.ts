@@ -195,7 +195,14 @@ export class MemberGroup implements TeamDispatches {
       return startMember(own, log, { passphrase, keychain, recovery }, parts, { id, all: this });
     };
     const idOf = (team: string): string => this.#named(team).id;
-    const ports = { id, dataDir, idOf, team: async (other: string) => this.#slot(other).copyTeam() };
+    const ports = {
+      id,
+      dataDir,
+      idOf,
+      team: async (other: string) => this.#slot(other).copyTeam(),
+      hasEncryptedTeam: async () =>
+        (await Promise.all(this.#slots.map((slot) => slot.hasEncryptedData()))).includes(true),
+    };
     return new TeamSlot({ id, name, ports, start, onChange: () => this.#onChange() });
   }
 

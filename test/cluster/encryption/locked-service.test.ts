@@ -41,6 +41,14 @@ async function withService(
   }
 }
 
+/** Previews a copy into `team`, and returns its warning about encryption. */
+async function warningOf(call: ReturnType<Device['window']>, team: string): Promise<string | undefined> {
+  const { id, encryptionWarning } = await call('startTeamCopy', { team, bucket: 'b', keys: ['k'], dryRun: true });
+  await soon(async () => assert.equal((await call('awaitTeamCopy', { id })).state, 'preview'));
+  await call('stopTeamCopy', { id });
+  return encryptionWarning;
+}
+
 async function lockedDevice(t: TestContext) {
   const device = await Device.start(t);
   await device.encrypt(PASSPHRASE);
@@ -62,8 +70,7 @@ test('the commands warn of a service that cannot start, and of a plain team', TI
   assert.deepEqual((await call('dataEncryption', {})).staysPlain, [{ kind: 'team', path }]);
   const mine = device.window(id);
   assert.deepEqual((await mine('dataEncryption', {})).staysPlain, []);
-  const back = await mine('startTeamCopy', { team: 'first', bucket: 'b', keys: ['k'], dryRun: true });
-  assert.equal(back.encryptionWarning, undefined);
+  assert.equal(await warningOf(mine, 'first'), undefined);
   await device.restart();
   assert.deepEqual(
     (await mine('teams', {})).teams.map(({ state, hasEncryptedData }) => [state, hasEncryptedData]),
@@ -72,6 +79,21 @@ test('the commands warn of a service that cannot start, and of a plain team', TI
       ['running', false],
     ],
   );
+});
+
+test('a copy between two plain teams warns only if a third team is encrypted', TIMEOUT, async (t) => {
+  const device = await Device.start(t);
+  const { id } = await device.window()('addTeam', { name: 'Club' });
+  await device.window()('addTeam', { name: 'Mine' });
+  const club = device.window(id);
+  await club('put', { bucket: 'b', key: 'k', value: 'text', encoding: 'utf8', contentType: 'text/plain' });
+  assert.equal(await warningOf(club, 'Mine'), undefined);
+  await device.encrypt(PASSPHRASE);
+  assert.match((await warningOf(club, 'Mine')) ?? '', /“Mine” is not encrypted/);
+  await device.restart();
+  const { stdout, stderr } = await command(device.dataDir, ['copy-to', 'Mine', 'b', 'k', '--team', id]);
+  assert.match(stderr, /“Mine” is not encrypted/);
+  assert.doesNotMatch(stdout, /encrypted/);
 });
 
 test('a service reads its passphrase from a file', TIMEOUT, async (t) => {
