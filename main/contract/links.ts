@@ -55,6 +55,8 @@ export interface Indexed {
   readonly complete: boolean;
   /** This device holds only a part of the bucket, because the team has more members than the bucket has copies. */
   readonly partial?: true;
+  /** This member was removed, and knows only what it stored until then. */
+  readonly maybeStale?: true;
 }
 
 export interface TagCount {

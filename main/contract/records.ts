@@ -440,7 +440,7 @@ export interface BucketPage {
   readonly titles?: Readonly<Record<string, string>>;
   /** Partitions with no reachable owner. Buckets may be missing. */
   readonly partial?: readonly number[];
-  /** This member is cut off from its team, so buckets may be missing. */
+  /** Buckets may be missing, because this member is cut off or a demoted one has keys to hand over. */
   readonly maybeStale?: true;
 }
 

@@ -61,6 +61,8 @@ export interface DueList {
   readonly complete: boolean;
   /** The buckets with reminders of which this device holds only a part. The other records are not listed. */
   readonly partial: readonly string[];
+  /** This member was removed, and knows only what it stored until then. */
+  readonly maybeStale?: true;
 }
 
 export interface DoneResult {

@@ -42,4 +42,8 @@ export interface SearchPage {
   readonly complete: boolean;
   /** True if the index is up to date, but a loose word occurs in too many different words to look up all of them. A longer word helps. */
   readonly cut?: boolean;
+  /** This device holds only a part of `bucket`, because the team has more members than the bucket has copies. */
+  readonly partial?: true;
+  /** This member was removed, and knows only what it stored until then. */
+  readonly maybeStale?: true;
 }

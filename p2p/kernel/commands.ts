@@ -429,6 +429,8 @@ export interface BucketsOutcome {
   readonly partial: readonly PartitionId[];
   /** This device is still fetching its partitions and too few peers are online, so an export may be incomplete. */
   readonly isMaybeStale?: boolean;
+  /** Demoted members that may have the only keys of a bucket until they have handed over. */
+  readonly away?: readonly MemberId[];
 }
 
 /** `siblings` is empty if the key does not exist. */

@@ -170,12 +170,14 @@ export class Coverage {
       const configured = this.#team.buckets.all().map(({ bucket, settings }) => ({ bucket, settings }));
       configured.sort((a, b) => compareText(a.bucket, b.bucket));
       const buckets = [...new Set([...answers.values()].flat())].sort(compareText);
+      const away = [...new Set(this.#allSettings().flatMap((settings) => demotedOwners(this.#team, settings)))];
       respond({
         kind: 'buckets',
         buckets,
         configured,
         partial: this.#unasked(answers),
         ...((this.#hasDeparted || this.#isCutOff()) && { isMaybeStale: true }),
+        ...(away.length > 0 && { away }),
       });
     };
     const settle = (member: MemberId, names: readonly BucketName[] | undefined): void => {

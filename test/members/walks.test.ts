@@ -10,6 +10,7 @@ import { ApiError } from '../../main/contract/api-error.ts';
 import { exportLines } from '../../main/exchange/backup/transfer-export.ts';
 import { TeamSource } from '../../main/exchange/exports/source.ts';
 import { exportTable } from '../../main/exchange/sheets/export-table.ts';
+import { hasCode } from '../../main/shared/reads.ts';
 import type { ConflictsOutcome } from '../../p2p/kernel/commands.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam } from './virtual-team.ts';
@@ -130,6 +131,44 @@ for (const [change, make] of Object.entries(CHANGES))
     );
   });
 
+/** The answers that come from a member's own index. */
+const INDEXED = {
+  search: (device) => device.call('search', { q: 'k1', bucket }),
+  links: (device) => device.call('links', { bucket: 'notes', key: 'a.md' }),
+  linkingRows: (device) => device.call('linkingRows', { items: [{ bucket, key: 'k1' }] }),
+  tags: (device) => device.call('tags', { bucket }),
+  tagged: (device) => device.call('tagged', { bucket, tag: 'open' }),
+  titles: (device) => device.call('titles', { bucket }),
+  due: (device) => device.call('due', {}),
+} satisfies Record<string, (device: Device) => Promise<object>>;
+
+/** Names the answers of `INDEXED` that are neither marked as maybe stale nor refused. */
+async function unmarkedOn(device: Device): Promise<readonly string[]> {
+  const unmarked: string[] = [];
+  for (const [name, ask] of Object.entries(INDEXED)) {
+    const answer = await ask(device).catch((error: unknown) => assert.ok(hasCode(error, 'NO_TEAM'), String(error)));
+    if (answer !== undefined && !('maybeStale' in answer)) unmarked.push(name);
+  }
+  return unmarked;
+}
+
+for (const change of ['the member is removed', 'the member leaves'])
+  test(`CQ-170 search, links and due dates are marked or refused after ${change}`, TIMEOUT, async (t) => {
+    const formed = await scattered(t);
+    const { team, cy, engine } = formed;
+    await cy.call('put', { bucket: 'notes', key: 'a.md', value: '#open', encoding: 'utf8', contentType: 'text/plain' });
+    assert.deepEqual(await unmarkedOn(cy), Object.keys(INDEXED));
+    await CHANGES[change]!(formed);
+    await team.until(() => assert.match(engine.standing().status, /^(?:removed|left)$/));
+    assert.deepEqual(await unmarkedOn(cy), []);
+  });
+
+test('CQ-170 a search is marked in a bucket of which its member stores only a part', TIMEOUT, async (t) => {
+  const { cy } = await scattered(t);
+  assert.equal((await INDEXED.search(cy)).partial, true);
+  assert.equal((await cy.call('search', { q: 'k1', bucket: 'notes' })).partial, undefined);
+});
+
 test('CQ-170 a removed member serves every walk, with a mark', TIMEOUT, async (t) => {
   const { team, ada, cy, engine, member, walkAll } = await scattered(t);
   await ada.call('removeMember', { member });
@@ -153,8 +192,10 @@ test('CQ-170 every walk is marked while a demoted member has keys to hand over',
   await team.pass(10_000);
   assert.deepEqual(new Set(await walkAll(engineOf(ada))), new Set(['marked']));
   assert.equal((await ada.call('keys', { bucket })).maybeStale, true);
+  assert.equal((await ada.call('buckets', {})).maybeStale, true);
   await cy.start();
   await team.until(async () => assert.deepEqual(new Set(await walkAll(engineOf(ada))), new Set(['whole'])));
+  assert.equal((await ada.call('buckets', {})).maybeStale, undefined);
 });
 
 for (const name of ['backup', 'table', 'files'])

@@ -16,6 +16,23 @@ export function isRemoved(engine: Pick<Engine, 'standing'>): boolean {
   return engine.standing().status === 'removed';
 }
 
+/** Whether this device has a copy of every key in the bucket. */
+export function holdsAll(engine: Pick<Engine, 'standing' | 'bucketSettings' | 'overview'>, bucket: string): boolean {
+  const { n } = engine.bucketSettings(bucket);
+  const { access, hasCopy } = engine.standing();
+  if (access === 'reader') return hasCopy;
+  const { partitionsOwned, members, readers } = engine.overview();
+  return partitionsOwned > 0 && (n === 'all' || n >= members - readers);
+}
+
+/** Marks an answer that comes from this device's own store or index, if the device receives no changes any more. */
+export function markedIfRemoved<T extends object>(
+  engine: Pick<Engine, 'standing'>,
+  answer: T,
+): T & { readonly maybeStale?: true } {
+  return isRemoved(engine) ? { ...answer, maybeStale: true } : answer;
+}
+
 /**
  * Whether an export takes whatever is reachable. That is the default on a reader, which has a copy of every key, and on
  * a removed device, which reaches nobody.

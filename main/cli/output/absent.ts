@@ -1,5 +1,5 @@
 /** Names the offline devices that a result may be missing data from. */
-import type { ApiErrorBody } from '../../contract/index.ts';
+import type { ApiErrorBody, Indexed } from '../../contract/index.ts';
 import { CliError } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
 import { showName } from './table.ts';
@@ -23,6 +23,13 @@ export async function namesOf(call: Invocation, members: readonly string[]): Pro
 export async function warnOfAbsent(call: Invocation, what: string, away: readonly string[] | undefined): Promise<void> {
   if (away !== undefined && away.length > 0)
     call.warn(`${what}: it was made without ${await namesOf(call, away)}, which may have what nobody else has`);
+}
+
+/** Warns of the gaps in an answer from the member's own index. */
+export function warnOfIndexGaps(call: Invocation, found: Pick<Indexed, 'partial' | 'maybeStale'>): void {
+  if (found.partial === true) call.warn('this device keeps only a part of this bucket: there may be more');
+  if (found.maybeStale === true)
+    call.warn('this device was removed from the team: the result may be old or incomplete');
 }
 
 /** Rewrites the query parameter that a refused read recommends as an option. */

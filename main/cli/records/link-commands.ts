@@ -3,6 +3,7 @@ import type { Indexed, KeyName, TitlePage } from '../../contract/index.ts';
 import { keyTexts } from '../connection/titled-rows.ts';
 import type { ExitCode } from '../exit-codes.ts';
 import { pageOf, type Invocation, nextPage } from '../invocation.ts';
+import { warnOfIndexGaps } from '../output/absent.ts';
 import { showName, table } from '../output/table.ts';
 
 export async function links(call: Invocation): Promise<ExitCode> {
@@ -57,6 +58,6 @@ async function showTitles(call: Invocation, page: TitlePage): Promise<ExitCode> 
 function show<T extends Indexed>(call: Invocation, found: T, format: (found: T) => string): ExitCode {
   call.print(found, format);
   if (!found.complete) call.warn('the index is being made: there may be more');
-  if (found.partial === true) call.warn('this device keeps only a part of this bucket: there may be more');
+  warnOfIndexGaps(call, found);
   return 0;
 }

@@ -3,12 +3,13 @@ import type { DueItem } from '../../contract/index.ts';
 import { byKeyOrTitle, keyTexts } from '../connection/titled-rows.ts';
 import type { ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
+import { warnOfIndexGaps } from '../output/absent.ts';
 import { showName, table } from '../output/table.ts';
 
 export async function due(call: Invocation): Promise<ExitCode> {
   const query = { for: call.option('for'), days: call.option('days'), limit: call.option('limit') };
   const list = await call.api.due(query);
-  const { items, total, complete, partial } = list;
+  const { items, total, complete, partial, maybeStale } = list;
   // Scripts may read the rest of a line as the person, so the last columns appear only if they are needed.
   const hasTimes = items.some(({ time }) => time !== undefined);
   const hasTitles = items.some(({ title }) => title !== undefined);
@@ -30,6 +31,7 @@ export async function due(call: Invocation): Promise<ExitCode> {
   if (total > items.length) call.warn(`${total - items.length} more: raise --limit`);
   if (!complete) call.warn('the index is being made: there may be more');
   for (const bucket of partial) call.warn(`this device keeps only a part of ${showName(bucket)}: there may be more`);
+  warnOfIndexGaps(call, { maybeStale });
   return 0;
 }
 

@@ -4,7 +4,7 @@ import { pipeline } from 'node:stream/promises';
 import type { InviteInfo, KeyPage, MemberInfo, Result, Status } from '../../contract/index.ts';
 import { formatAuthor } from '../../base/formats/author.ts';
 import { outdatedDevices } from '../../shared/outdated-devices.ts';
-import { namesOf } from '../output/absent.ts';
+import { namesOf, warnOfIndexGaps } from '../output/absent.ts';
 import type { MemberApi } from '../connection/api.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import { pageOf, type Invocation, nextPage } from '../invocation.ts';
@@ -16,11 +16,13 @@ import { follow } from './follow.ts';
 
 /** The member's default page size. */
 const ROWS = 100;
+const STALE_LIST = 'this list may be old: too few of the devices that keep these records could be asked';
 
 export async function ls(call: Invocation): Promise<ExitCode> {
   const bucket = call.words[0];
   if (bucket === undefined) {
-    return call.print(await call.api.buckets({}), ({ buckets, titles = {}, partial }) => {
+    return call.print(await call.api.buckets({}), ({ buckets, titles = {}, partial, maybeStale }) => {
+      if (maybeStale === true) call.warn(STALE_LIST);
       const titled = new Map(Object.entries(titles));
       const rows = buckets.map((name) => (titled.size > 0 ? [name, titled.get(name) ?? name] : [name]).map(showName));
       return table(titled.size > 0 ? ['bucket', 'title'] : ['bucket'], rows) + missing(partial);
@@ -29,8 +31,7 @@ export async function ls(call: Invocation): Promise<ExitCode> {
   const prefix = call.either(call.option('prefix'), call.words[1]);
   const page = await filledPage(call, { bucket, prefix, ...pageOf(call), deleted: call.has('deleted') });
   call.print(page, ({ keys, next, partial, maybeStale }) => {
-    if (maybeStale === true)
-      call.warn('this list may be old: too few of the devices that keep these records could be asked');
+    if (maybeStale === true) call.warn(STALE_LIST);
     const rows = keys.map(({ key, siblings, contentType, size, writtenAt, deleted }) => [
       showName(key),
       siblings,
@@ -61,12 +62,14 @@ export async function search(call: Invocation): Promise<ExitCode> {
   });
   if (page.cut === true) call.warn('too many words match loosely: a longer word may find more');
   else if (!page.complete) call.warn('the index is being made: there may be more');
+  warnOfIndexGaps(call, page);
   return page.hits.length === 0 ? 2 : 0;
 }
 
 export async function conflicts(call: Invocation): Promise<ExitCode> {
   const bucket = call.either(call.words[0], call.option('bucket'));
   return call.print(await call.api.conflicts({ bucket, ...pageOf(call) }), (page) => {
+    if (page.maybeStale === true) call.warn(STALE_LIST);
     const rows = page.conflicts.map((row) => [showName(row.bucket), showName(row.key), row.siblings, row.writtenAt]);
     return table(['bucket', 'key', 'siblings', 'written'], rows) + nextPage(page) + missing(page.partial);
   });

@@ -1,7 +1,7 @@
 /** Serves the store's change log to clients, and trims it. */
 import { FOLDER_BUCKETS } from '../../../p2p/buckets.ts';
 import { type ChangeLog, isInternalBucket } from '../../../p2p/index.ts';
-import { isRemoved } from '../../base/engine/access.ts';
+import { markedIfRemoved } from '../../base/engine/access.ts';
 import { noTeam } from '../../base/engine/call.ts';
 import type { Engine, Ownership } from '../../base/engine/engine.ts';
 import type { Grant } from '../../base/engine/grant.ts';
@@ -53,7 +53,7 @@ export class Feed {
       limit,
       isSalted: grant !== undefined,
     });
-    if (page !== undefined) return isRemoved(this.#ports.engine) ? { ...page, maybeStale: true } : page;
+    if (page !== undefined) return markedIfRemoved(this.#ports.engine, page);
     throw new ApiError(
       'CURSOR_EXPIRED',
       'This member cannot continue from the cursor. Take a new one with since=now, list the keys, and follow from it.',

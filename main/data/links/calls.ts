@@ -1,9 +1,10 @@
 import * as v from 'valibot';
-import { defineCalls } from '../../base/engine/call.ts';
+import { markedIfRemoved } from '../../base/engine/access.ts';
+import { defineCalls, type EngineHost, engineOf } from '../../base/engine/call.ts';
 import { bucket, flag, keyName, list, optional, pageLimit, prefix, text } from '../../base/formats/schemas.ts';
 import type { Links } from './links.ts';
 
-export interface LinksHost {
+export interface LinksHost extends EngineHost {
   readonly session: { readonly links: Links };
 }
 
@@ -44,13 +45,14 @@ export const LINK_CALLS = defineCalls<LinksHost>()({
     },
     phone: true,
     scoped: true,
-    handle: (host, name, _, grant) => host.session.links.links(name, grant),
+    handle: async (host, name, _, grant) =>
+      markedIfRemoved(engineOf(host), await host.session.links.links(name, grant)),
   },
   linkingRows: {
     needs: 'reader',
     params: v.strictObject({ items: list(v.strictObject({ bucket, key: prefix, folder: flag }), ITEMS_MAX) }),
     phone: true,
-    handle: (host, params) => host.session.links.linkingRows(params),
+    handle: async (host, params) => markedIfRemoved(engineOf(host), await host.session.links.linkingRows(params)),
   },
   resolveLinks: {
     needs: 'reader',
@@ -70,14 +72,15 @@ export const LINK_CALLS = defineCalls<LinksHost>()({
     params: v.strictObject({ bucket: optional(bucket) }),
     http: { method: 'GET', path: '/v1/tags', summary: 'List the tags', query: { bucket: 'text' } },
     phone: true,
-    handle: (host, params) => host.session.links.tags(params),
+    handle: async (host, params) => markedIfRemoved(engineOf(host), await host.session.links.tags(params)),
   },
   tagged: {
     needs: 'reader',
     params: v.strictObject({ ...range, tag: text(TAG_CHARS_MAX) }),
     http: { method: 'GET', path: '/v1/tags/:tag', summary: 'List the notes that have a tag', query: RANGE_QUERY },
     phone: true,
-    handle: (host, params) => host.session.links.titles({ limit: TITLES_DEFAULT, ...params }),
+    handle: async (host, params) =>
+      markedIfRemoved(engineOf(host), await host.session.links.titles({ limit: TITLES_DEFAULT, ...params })),
   },
   titles: {
     needs: 'reader',
@@ -89,6 +92,7 @@ export const LINK_CALLS = defineCalls<LinksHost>()({
       query: { ...RANGE_QUERY, order: 'text' },
     },
     phone: true,
-    handle: (host, params) => host.session.links.titles({ limit: TITLES_DEFAULT, ...params }),
+    handle: async (host, params) =>
+      markedIfRemoved(engineOf(host), await host.session.links.titles({ limit: TITLES_DEFAULT, ...params })),
   },
 });

@@ -15,6 +15,7 @@ import type {
   TitlePage,
   WrittenTarget,
 } from '../../contract/index.ts';
+import { holdsAll } from '../../base/engine/access.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listPages, requireCompleteListing } from '../../base/engine/every-key.ts';
@@ -103,7 +104,7 @@ export class Links {
       return { target, embed, to: to && { bucket: to.bucket, key: to.key } };
     });
     const backlinks = sortedNames([...texts, ...rows].filter(isVisible));
-    const isPartial = partial === true || !this.#holdsAll(name.bucket);
+    const isPartial = partial === true || !holdsAll(this.#engine, name.bucket);
     return { links, backlinks, tags: scanned.tags, complete, ...(isPartial && { partial: true }) };
   }
 
@@ -147,7 +148,9 @@ export class Links {
     if (links.length === 0) return [];
     const complete = await index.catchUp(WAIT_MS);
     const folders = await listTitles(this.#engine);
-    const unindexed = namesIn({ ...note, links }, folders).filter(({ bucket }) => !complete || !this.#holdsAll(bucket));
+    const unindexed = namesIn({ ...note, links }, folders).filter(
+      ({ bucket }) => !complete || !holdsAll(this.#engine, bucket),
+    );
     return distinctNames([...(await index.deletedTargets(note, links, folders)), ...unindexed]);
   }
 
@@ -168,7 +171,7 @@ export class Links {
       const body = known.bodies?.get((movedTo.get(keyId(source)) ?? source).bucket);
       return body === undefined ? source : { ...source, rewrites: source.rewrites.map((one) => ({ ...one, body })) };
     });
-    return { sources, complete: complete && buckets.every((bucket) => this.#holdsAll(bucket)) };
+    return { sources, complete: complete && buckets.every((bucket) => holdsAll(this.#engine, bucket)) };
   }
 
   /**
@@ -224,7 +227,7 @@ export class Links {
    */
   async attachmentsOf(notes: readonly KeyName[]): Promise<readonly (readonly KeyName[])[]> {
     const index = this.#search.linkIndex();
-    const isWhole = [...new Set(notes.map(({ bucket }) => bucket))].every((bucket) => this.#holdsAll(bucket));
+    const isWhole = [...new Set(notes.map(({ bucket }) => bucket))].every((bucket) => holdsAll(this.#engine, bucket));
     if (!isWhole || !(await index.catchUp(MOVE_WAIT_MS))) return notes.map(() => []);
     return index.attachments(notes, await this.#withTargets(notes, true));
   }
@@ -355,7 +358,7 @@ export class Links {
     const sources = tablesLinkingTo(tables, buckets);
     // This check comes first, so that an id which arrives meanwhile is not missed by both.
     const mayLack =
-      !sources.every((bucket) => this.#holdsAll(bucket)) ||
+      !sources.every((bucket) => holdsAll(this.#engine, bucket)) ||
       (sources.length > 0 && (await this.#pending.mayLeadTo(index, tables, buckets)));
     const { rows, isPartial } = await findLinkingRows(this.#engine, index, tables, items);
     return { rows, ...((isPartial || mayLack) && { partial: true }) };
@@ -363,16 +366,7 @@ export class Links {
 
   async #indexed(bucket: string | undefined): Promise<Indexed> {
     const complete = await this.#search.linkIndex().catchUp(WAIT_MS);
-    return { complete, ...(bucket !== undefined && !this.#holdsAll(bucket) && { partial: true }) };
-  }
-
-  /** Whether this device has a copy of every key in the bucket. */
-  #holdsAll(bucket: string): boolean {
-    const { n } = this.#engine.bucketSettings(bucket);
-    const { access, hasCopy } = this.#engine.standing();
-    if (access === 'reader') return hasCopy;
-    const { partitionsOwned, members, readers } = this.#engine.overview();
-    return partitionsOwned > 0 && (n === 'all' || n >= members - readers);
+    return { complete, ...(bucket !== undefined && !holdsAll(this.#engine, bucket) && { partial: true }) };
   }
 
   /** Reads the keys that the index may lack, and likewise the keys that they link to. */
@@ -393,7 +387,7 @@ export class Links {
   /** Reads the keys that the index may lack. A key that is missing or unreachable is left out. */
   async #unindexed(names: readonly KeyName[], isCaughtUp: boolean): Promise<readonly KnownKey[]> {
     const buckets = [...new Set(names.map(({ bucket }) => bucket))];
-    const whole = new Set(isCaughtUp ? buckets.filter((bucket) => this.#holdsAll(bucket)) : []);
+    const whole = new Set(isCaughtUp ? buckets.filter((bucket) => holdsAll(this.#engine, bucket)) : []);
     const wanted = names.filter(({ bucket }) => !whole.has(bucket));
     const batched = inBatches(this.#engine);
     const found = await mapLimit(wanted, UNSIZED_KEYS, async ({ bucket, key }) => {
@@ -404,7 +398,7 @@ export class Links {
   }
 
   async #valuesOf({ bucket, key }: KeyName, engine = this.#engine): Promise<readonly Value[]> {
-    const command = { kind: 'get', bucket, key, r: 'one', isHere: this.#holdsAll(bucket) } as const;
+    const command = { kind: 'get', bucket, key, r: 'one', isHere: holdsAll(this.#engine, bucket) } as const;
     return valuesIn(await expectWithRetry(engine, command, 'read'));
   }
 }

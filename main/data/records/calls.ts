@@ -288,7 +288,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     scoped: true,
     async handle(host, _, __, grant) {
       const mayRead = grant?.mayRead ?? (() => true);
-      const { buckets, partial, isMaybeStale } = await execute(engineOf(host), { kind: 'buckets' }, 'buckets');
+      const { buckets, partial, isMaybeStale, away } = await execute(engineOf(host), { kind: 'buckets' }, 'buckets');
       const titles = (await listTitles(engineOf(host)))
         .filter(({ bucket }) => mayRead(bucket))
         .map(({ bucket, title }) => [bucket, title] as const);
@@ -296,7 +296,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
         buckets: buckets.filter((name) => !isInternalBucket(name) && mayRead(name)),
         ...(titles.length > 0 && { titles: Object.fromEntries(titles) }),
         ...(partial.length > 0 && { partial }),
-        ...(isMaybeStale && { maybeStale: true }),
+        ...((isMaybeStale === true || away !== undefined) && { maybeStale: true }),
       };
     },
   },

@@ -1,5 +1,6 @@
 /** The calls that list what is due and mark it as done. */
 import * as v from 'valibot';
+import { markedIfRemoved } from '../../base/engine/access.ts';
 import { defineCalls, engineOf } from '../../base/engine/call.ts';
 import type { WriteHost } from '../files/calls.ts';
 import { integer, keyName, noParams, optional, pageLimit } from '../../base/formats/schemas.ts';
@@ -38,7 +39,8 @@ export const REMINDER_CALLS = defineCalls<RemindersHost>()({
     },
     phone: true,
     scoped: true,
-    handle: (host, query, phone, grant) => host.session.reminders.due(query, phone, grant?.mayRead),
+    handle: async (host, query, phone, grant) =>
+      markedIfRemoved(engineOf(host), await host.session.reminders.due(query, phone, grant?.mayRead)),
   },
   markDone: {
     needs: 'editor',

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { holdsAll, markedIfRemoved } from '../../base/engine/access.ts';
 import { defineCalls, type EngineHost, engineOf } from '../../base/engine/call.ts';
 import { bucket, integer, optional, prefix } from '../../base/formats/schemas.ts';
 import { parseRecordId } from '../../shared/record-id.ts';
@@ -35,9 +36,12 @@ export const SEARCH_CALLS = defineCalls<SearchHost>()({
     async handle(host, { limit = HITS_LIMIT_DEFAULT, after = '0', ...params }, _, grant) {
       const query = { ...params, buckets: grant?.buckets };
       const id = parseRecordId(query.q);
-      const hit = id === undefined ? undefined : await hitOfId(engineOf(host), id, query);
-      if (hit !== undefined) return { hits: [hit], complete: true };
-      return host.session.search.find({ ...query, limit, from: Number(after) });
+      const engine = engineOf(host);
+      const hit = id === undefined ? undefined : await hitOfId(engine, id, query);
+      if (hit !== undefined) return markedIfRemoved(engine, { hits: [hit], complete: true });
+      const page = await host.session.search.find({ ...query, limit, from: Number(after) });
+      const isPartial = query.bucket !== undefined && !holdsAll(engine, query.bucket);
+      return markedIfRemoved(engine, isPartial ? { ...page, partial: true } : page);
     },
   },
 });
