@@ -46,3 +46,22 @@ test('the window offers to encrypt a new team, and warns of a copy into it and o
   assert.match(await page.getByTestId('team-copy-plain').innerText(), /“Only me” is not encrypted/);
   await close(window);
 });
+
+test('the window offers to encrypt a further team after joining it', TIMEOUT, async () => {
+  const desk = await stage.start('desk', ['--create-team', 'Office', '--partitions', '8']);
+  const club = await stage.start('club', ['--create-team', 'Club', '--partitions', '8']);
+  await protectKey(desk);
+  await setEncryption(desk, true);
+  const { invite } = (await club.ask('POST', '/v1/invites')).json() as { invite: string };
+  const window = await stage.open(`#/welcome?invite=${invite.slice('ringleaf://join/'.length)}`, desk);
+  const { page } = window;
+  await page.getByTestId('join-link-further').click();
+  await page.getByTestId('team-switcher').filter({ hasText: 'Club' }).waitFor();
+  await page.getByTestId('encryption-offer').waitFor();
+  // The page of the first sync closes by itself, and would take an open dialog with it.
+  assert.equal(await page.getByTestId('nav-keys').count(), 1);
+  await screenshot(page, 'encryption-offer-joined');
+  await page.getByTestId('encryption-offer').getByRole('button', { name: 'Encrypt…' }).click();
+  await page.getByTestId('encrypt-dialog').getByText('“Club”').waitFor();
+  await close(window);
+});
