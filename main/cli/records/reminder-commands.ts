@@ -31,7 +31,7 @@ export async function due(call: Invocation): Promise<ExitCode> {
   if (total > items.length) call.warn(`${total - items.length} more: raise --limit`);
   if (!complete) call.warn('the index is being made: there may be more');
   for (const bucket of partial) call.warn(`this device keeps only a part of ${showName(bucket)}: there may be more`);
-  warnOfIndexGaps(call, { maybeStale });
+  warnOfIndexGaps(call, { ...(maybeStale && { maybeStale }) });
   return 0;
 }
 
