@@ -1,7 +1,7 @@
 /**
- * Reads what people did to a record from the histories and move logs of its keys, and passes it to `fateOf`. A version
- * that a member wrote stands for the acts behind its sources. A source that is no longer kept counts as an edit,
- * unless the log proves it a copy, so a gap in the history never deletes anything.
+ * Reads a record's acts (`fate.ts`) from the histories and move logs of its keys. An automatic write, such as a copy or
+ * a merge, is not an act, but is traced to the versions it was made from. A version that the history has dropped counts
+ * as an edit, unless the log proves that it was a copy, so a gap in the history never deletes a record.
  */
 import { asLastChanged, covers, difference, EMPTY_CONTEXT, intersection, only } from '../../../p2p/index.ts';
 import {
@@ -25,14 +25,14 @@ import type { MovePorts } from './ports.ts';
 import type { Relink } from './rewritten-base.ts';
 import { isSame } from './writes.ts';
 
-/** Writes at one key. */
+/** A set of writes at one key: those that `context` covers. */
 export interface Writes {
   readonly name: KeyName;
   readonly context: CausalContext;
 }
 
 export interface Deletion extends Writes {
-  /** The record went to another team. */
+  /** The deletion moved the record to another team. */
   readonly hasLeft: boolean;
 }
 
@@ -41,14 +41,14 @@ export interface VersionAt {
   readonly version: ReadSibling;
 }
 
-/** Writes by the id of their key. */
+/** The writes that a version descends from, by `keyId`. */
 type Ancestry = ReadonlyMap<string, CausalContext>;
 
 interface Site {
   readonly name: KeyName;
   readonly lineage: Lineage;
   readonly values: readonly EarlierVersion[];
-  /** The values of this record. */
+  /** The subset of `values` that belongs to this record. */
   readonly own: Set<ReadSibling>;
 }
 
@@ -63,11 +63,11 @@ export function isOwnMove({ fork, folder, isDeleted }: Move): boolean {
 export class Acts {
   readonly #sites = new Map<string, Site>();
   readonly #moves = new Map<string, Move>();
-  /** Whoever has these writes has seen the act. */
+  /** Maps each act to its writes. A context that covers them has seen the act. */
   readonly #acts = new Map<Act, Writes>();
-  /** The versions that a move may have carried, with the mark that shows it. */
+  /** The versions that a move may have carried, each with the mark that its carried copy would have. */
   readonly #carried: (Writes & VersionAt & { readonly mark: CausalContext })[] = [];
-  /** The arrivals whose moves the log lacks. Each counts as the record's own move. */
+  /** The arrivals whose moves are missing from the log. Each counts as an own move. */
   readonly #unlogged = new Map<string, Pick<Move, 'to' | 'arrival'>>();
 
   /** Returns `undefined` while a move of the record is still arriving. */
@@ -98,13 +98,13 @@ export class Acts {
     return acts;
   }
 
-  /** The fate of the record if only the acts behind `sides` and these deletions had happened. */
+  /** The record's fate, considering only these deletions and the acts that `sides` descend from. */
   fateOf(sides: readonly Writes[], deletions: readonly Deletion[] = []): Fate {
     const ends = deletions.map((one): Act => ({ kind: one.hasLeft ? 'depart' : 'delete', hasSeen: this.#sees([one]) }));
     return fateOf([...[...this.#acts.keys()].filter(this.#sees(sides)), ...ends]);
   }
 
-  /** Whether a value outlives these deletions. */
+  /** Whether a value survives these deletions. A value that `read` did not find always survives. */
   survives(name: KeyName, version: ReadSibling, deletions: readonly Deletion[]): boolean {
     return !this.#isKnown({ name, version }) || this.fateOf([writesOf(name, version)], deletions).isLive;
   }
@@ -117,8 +117,8 @@ export class Acts {
   }
 
   /**
-   * The versions, at any key, that can serve as the merge base of two values: their latest common ancestor, and then a
-   * value whose edits the other one contains.
+   * Candidate merge bases of two values, from any key: first their latest common ancestor, then whichever of the two
+   * has only edits that the other one contains.
    */
   basesOf(a: VersionAt, b: VersionAt): readonly VersionAt[] {
     if (!this.#isKnown(a) || !this.#isKnown(b)) return [];
@@ -130,7 +130,7 @@ export class Acts {
     ];
   }
 
-  /** Two common ancestors at different keys that contain what both values share only together. Their merge is the base. */
+  /** Two common ancestors, at different keys, of which neither has all shared writes. Their merge is the base. */
   splitBaseOf(a: VersionAt, b: VersionAt): readonly [VersionAt, VersionAt] | undefined {
     if (!this.#isKnown(a) || !this.#isKnown(b)) return undefined;
     const { latest, required } = this.#sharedBy(a, b);
@@ -169,7 +169,7 @@ export class Acts {
     return { latest, required };
   }
 
-  /** The rewrites of links that a value contains and its ancestor `base` lacks. */
+  /** The link rewrites that `value` contains and its ancestor `base` lacks. */
   relinksSince(base: VersionAt, value: VersionAt): readonly Relink[] {
     const [inBase, inValue] = [this.#ancestryOf(base), this.#ancestryOf(value)];
     return [...this.#sites].flatMap(([id, { values }]) => {
@@ -185,7 +185,7 @@ export class Acts {
     });
   }
 
-  /** Whether concurrent moves have made these two copies, or the log has too few of their moves to tell. */
+  /** Whether concurrent moves made these two copies. Also true if the log is too incomplete to tell. */
   mayBeRivals(a: Writes, b: Writes): boolean {
     const [ours = [], theirs = []] = [a, b].map((side) => {
       const isBehind = this.#behind([side], 'earlier-stays');
@@ -205,7 +205,7 @@ export class Acts {
     return [...(this.#sites.get(keyId(name))?.own ?? [])].some(({ dot }) => dot === version.dot);
   }
 
-  /** The writes of a value, without its arrival if it was written beside the moved copy and does not descend from it. */
+  /** The writes that a value descends from. Omits the arrival mark if the value is only a sibling of the moved copy. */
   #sourcesOf({ name, version }: VersionAt): Writes {
     const seen = difference(covering([version]), covering(this.#losersUnder({ name, version })));
     const beside =
@@ -214,7 +214,7 @@ export class Acts {
     return { name, context: rest.upper.size > 0 ? seen : difference(seen, unionOf(arrivalsIn(seen).map(arrivalMark))) };
   }
 
-  /** The versions of a losing copy at the value's own key. The value replaces them without containing them. */
+  /** The versions of a losing rival copy at the value's key. The value replaces them, but lacks their edits. */
   #losersUnder({ name, version: { past } }: VersionAt): readonly ReadSibling[] {
     const site = this.#sites.get(keyId(name));
     if (site === undefined) return [];
@@ -234,8 +234,8 @@ export class Acts {
   }
 
   /**
-   * The writes that a value certainly contains. `#behind` finds more, because a context also covers the other copies
-   * that have passed its key, and a move has seen all siblings.
+   * The writes that a value certainly contains. `#behind` returns more, because a context also covers other copies that
+   * were once at its key, and a move's context covers all siblings.
    */
   #ancestryOf(start: VersionAt, trustsMerges = true): Ancestry {
     const ancestry = new Map<string, CausalContext>();
@@ -254,7 +254,7 @@ export class Acts {
       // A copy replaces the tombstones at its new key, but does not descend from them.
       const since = difference(own, unionOf(copies.map(({ past }) => past)));
       add(name, [since, ...ancestors.flatMap(({ dot, attempts = [dotOf(dot)] }) => attempts.map(only))]);
-      // A sibling of the moved copy gets only the changes since the move from a late edit, not that edit's ancestors.
+      // A late edit adds only its own changes to a sibling of the moved copy, so its ancestors do not count.
       if (trustsMerges && copies.length === 0 && lineage.lastArrivalOf(seen)) return this.#ancestryOf(start, false);
       for (const source of this.#carried.filter(({ mark }) => hasMark(own, mark))) {
         const isWhole = (one: ReadSibling): boolean =>
@@ -268,7 +268,7 @@ export class Acts {
         add(move.from, [moved]);
         const source = this.#sites.get(keyId(move.from))?.values.find((one) => isIn(moved, one));
         if (source !== undefined) queue.set(source, move.from);
-        // Unless a deletion or a departure had passed the key, the move has seen only the dropped version's ancestors.
+        // The history lacks the moved version. Without a deletion or departure, the move covers only its ancestry.
         else if (!hasDeletion(move.context) && departuresIn(move.context).length === 0) add(move.from, [move.context]);
       }
     }
@@ -290,7 +290,7 @@ export class Acts {
     return site;
   }
 
-  /** A join can arrive before the moves that it joins. A log with a later entry may have dropped them instead. */
+  /** Whether a join arrived before the moves that it joins. A log with a later entry may have dropped them instead. */
   async #awaitsRival(ports: MovePorts): Promise<boolean> {
     for (const { fork, at } of this.#moves.size < HOPS_MAX ? this.#moves.values() : []) {
       if (fork?.rivals === undefined || ports.clock.wallMs() - at > ABANDONED_MS) continue;
@@ -312,7 +312,7 @@ export class Acts {
       this.#add('edit', { name: move.from, context: only(dotOf(dot)) });
   }
 
-  /** Whether a move took the copy that an earlier move had written at an unused key. An edit would cover a second write. */
+  /** Whether the move took an unedited copy from a previously unused key. An edit would have added a second dot. */
   #tookFirstCopy({ from, context, versions: [dot, ...others] }: Move): boolean {
     if (dot === undefined || others.length > 0 || hasCarried(context) || isImported(context)) return false;
     const arrival = this.#sites.get(keyId(from))?.lineage.lastArrivalOf(context);
@@ -325,7 +325,7 @@ export class Acts {
       this.#acts.set({ kind, hasSeen: this.#sees([writes]), ...(move && { arrival: move.arrival }) }, writes);
   }
 
-  /** The edits that a version adds to the known versions before it: itself, ancestors that are missing, or none. */
+  /** The edits that a version adds to its known ancestors: the version itself, ancestors the history lacks, or none. */
   #editsIn({ name, lineage, own }: Site, version: ReadSibling): CausalContext {
     const { past, dot, origin } = version;
     const itself = only(dotOf(dot));
@@ -338,10 +338,10 @@ export class Acts {
     const missing = isRepeated ? EMPTY_CONTEXT : withoutMarks(added);
     if (ancestors.length > 0 && writeKind(version) !== 'follow' && isImported(added)) return itself;
     if (writeKind(version) !== 'follow') return withoutMarks(past).upper.size === 0 ? itself : missing;
-    // A sibling that is written again to replace deletions inherits their marks, but has carried nothing.
+    // A sibling that is rewritten to replace deletions inherits their carried marks, but is not a carried edit.
     if (hasCarried(added) && !(isRepeated && withoutMarks(added).upper.size > 0)) {
       if (hasCarried(difference(added, unionOf(this.#carried.map(({ mark }) => mark))))) return itself;
-      // The store closes the gaps below a replaced version. A missing parent would be later than the known ancestors.
+      // A context also covers unused counters below its ancestors. A missing parent would have a higher counter.
       return difference(missing, { ...covering(ancestors), except: [] });
     }
     const isBehind = this.#behind([{ name, context: past }]);
@@ -360,8 +360,8 @@ export class Acts {
   }
 
   /**
-   * A record that returns to a key replaces all departures there, so its context also covers edits that have left with
-   * a rival copy. This removes the earlier stays. The remaining marks lead to the versions that did return.
+   * Removes the record's earlier stays at this key from a context. A returning record replaces all departures, so its
+   * context also covers edits that left with a rival copy. Its marks still identify the versions that did return.
    */
   #sinceReturn({ name, context }: Writes): Writes {
     const site = this.#sites.get(keyId(name));
@@ -378,16 +378,16 @@ export class Acts {
     return { name, context: difference(context, difference(earlier, later)) };
   }
 
-  /** Whether a move copied several siblings, and the history has them all, so that each copy's mark leads to its source. */
+  /** Whether the move copied several siblings and the history has them all, so each copy's mark finds its source. */
   #hasTracedSiblings({ from, versions }: Move): boolean {
     const own = [...(this.#sites.get(keyId(from))?.own ?? [])];
     return versions.length > 1 && versions.every((dot) => own.some((one) => one.dot === dot));
   }
 
   /**
-   * Returns a test for the writes, at any key of the record, from which `starts` descend.
-   * @param skips Leaves out the versions that have only had the same key before. `siblings` also leaves out those that
-   * have only moved beside them.
+   * Returns a predicate: do `starts` descend from the given writes, at any key of the record?
+   * @param skips `earlier-stays` ignores versions that merely had the same key earlier. `siblings` also ignores
+   * versions that merely moved as siblings.
    */
   #behind(starts: readonly Writes[], skips?: 'siblings' | 'earlier-stays'): (writes: Writes) => boolean {
     const seen = new Map<string, CausalContext>();
@@ -417,19 +417,19 @@ export function arrivalOf({ to, arrival }: Pick<Move, 'to' | 'arrival'>): Writes
   return { name: to, context: arrivalMark(arrival) };
 }
 
-/** A retry or a restore stores one write under several dots. */
+/** Whether the context covers any of the version's dots. A retry or a restore stores one write under several. */
 function isIn(context: CausalContext, { dot, attempts = [dotOf(dot)] }: EarlierVersion): boolean {
   return attempts.some((attempt) => covers(context, attempt));
 }
 
-/** A token also covers the counters that a writer used for other keys before a version. They stand for no write here. */
+/** Drops the counters that the writer used for other keys. A token covers them, but they are not writes at this key. */
 function withoutGaps(context: CausalContext, values: readonly EarlierVersion[]): CausalContext {
   const known = values.filter((one) => isIn(context, one));
   const filled = unionOf(known.map(({ past, dot }) => withWrite(past, dotOf(dot))));
   return difference(context, difference(filled, covering(known)));
 }
 
-/** False for an empty list, which proves nothing. */
+/** Returns false if `writes` is empty, because that proves no ancestry. */
 function containsAll(ancestry: Ancestry, writes: readonly Writes[]): boolean {
   return (
     writes.length > 0 &&

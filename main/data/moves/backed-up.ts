@@ -1,4 +1,4 @@
-/** Identifies the records in a backup's lines, and finds them in the team. */
+/** Identifies the record of each version in a backup, and finds that record in this team. */
 import {
   contextOfToken,
   covers,
@@ -53,19 +53,19 @@ type EngineImport = Extract<Command, { readonly kind: 'import' }>;
 export type LineSibling = EngineImport['siblings'][number] & { readonly record?: string };
 export type KeyLine = Omit<EngineImport, 'siblings'> & { readonly siblings: readonly LineSibling[] };
 
-/** A sibling of a line. Its contexts and moves name the actors of the team that made the backup. */
+/** A version in a backup. Its contexts and moves use the actor ids of the team that made the backup. */
 export interface BackedUp {
   readonly name: KeyName;
   readonly sibling: LineSibling;
   readonly isForeign: boolean;
-  /** The sibling's dot, as this team names it. */
+  /** The sibling's dot in this team: the actor is renamed if the backup is from another team. */
   readonly dot: Dot;
   readonly past: CausalContext;
-  /** `undefined` if an earlier release has exported one bucket, and this team lacks the key's move log. */
+  /** `undefined` if the move log is in neither this team nor the backup, as in an old export of one bucket. */
   readonly origin: string | undefined;
   /** Includes the origins of the records that were merged with this one. */
   readonly origins: readonly string[];
-  /** The record's stay at the key, and the movements of counts that the version includes. */
+  /** The record's stay at the key. */
   readonly stay: string;
   readonly movements: Movements;
   /** The moves that brought the record to its key, newest first. */
@@ -74,16 +74,16 @@ export interface BackedUp {
   readonly hasDeparted: boolean;
 }
 
-/** About 100,000 moves. Further logs are read from the team, once they are imported. */
+/** Enough for about 100,000 moves. Logs beyond this are not cached, but read from the team after their import. */
 const LOG_BYTES_MAX = 64 * 1024 * 1024;
 
 export class BackupRecords {
   readonly #ports: MovePorts;
-  /** The backup's move log, which a dry run does not write. */
+  /** The backup's move logs, cached because a dry run does not write them. */
   readonly #logs = new Map<string, KeyLine['siblings']>();
   #logBytes = 0;
 
-  /** @param ports The `withHidden` of their reads is the key's whole context, which has the dots of imported versions. */
+  /** @param ports Their reads must set `withHidden` to the key's whole context, including imported dots. */
   constructor(ports: MovePorts) {
     this.#ports = ports;
   }
@@ -121,7 +121,7 @@ export class BackupRecords {
     };
   }
 
-  /** @param read The state of the version's key. */
+  /** @param read The current state of the version's key in this team. */
   async find(version: BackedUp, read: Pick<ReadOutcome, 'siblings' | 'withHidden'>): Promise<Located> {
     const isUnused = read.siblings.length === 0 && (await this.#teamLog(logOf(version.name))).moves.length === 0;
     let found = isUnused ? NO_TRACE : await this.#fromOwnKey(version, contextOf(read));
@@ -133,7 +133,7 @@ export class BackupRecords {
     return found.state === 'deleted' && hasDeparted(found) ? { ...found, state: 'departed' } : found;
   }
 
-  /** The first move that has seen the version, or that the version has followed as a late edit. */
+  /** The first move whose context covers the version, or that carried the version as a late edit. */
   async moveAfter(version: BackedUp): Promise<Move | undefined> {
     const { name, sibling, dot } = version;
     const { moves } = await this.#teamLog(logOf(name));
@@ -149,7 +149,7 @@ export class BackupRecords {
     return undefined;
   }
 
-  /** The moves that took the record from the key, and that the version had not seen. They need no tombstone. */
+  /** The moves that took the record from the key without the version having seen them. Works without a tombstone. */
   async movesMissedBy({ name, sibling, past }: BackedUp): Promise<readonly Move[]> {
     if (!isLive(sibling) || !isFollowedIn(this.#ports, name.bucket)) return [];
     const log = await this.#teamLog(logOf(name));
@@ -165,7 +165,7 @@ export class BackupRecords {
     const { name, sibling, past, origin, isForeign } = version;
     // The origin of a record with neither a birth nor a move is a hash of its key, which earlier records there share.
     const isUnique = arrivalsIn(past).length > 0;
-    // So do the records of unrelated teams.
+    // Records of unrelated teams at the same key share that origin too.
     const isStranger = isForeign && !isUnique && intersection(now, foreignContext(past)).upper.size === 0;
     if (isStranger && (await this.moveAfter(version)) === undefined) return NO_TRACE;
     const sighted = { ...name, context: past, dot: sibling.dot };
@@ -182,7 +182,7 @@ export class BackupRecords {
     return (isForeign && mayHaveMoved ? await this.#withoutOrigin(await this.moveAfter(version)) : undefined) ?? found;
   }
 
-  /** Follows the other team's moves of a record that was imported without its origin, as in a plain bucket. */
+  /** Follows the other team's moves of a record that was imported without its origin, as happens without auto-merge. */
   async #withoutOrigin(first: Move | undefined): Promise<Located | undefined> {
     const last = first && (await this.#wayFrom(first)).at(-1);
     if (last === undefined) return undefined;
@@ -190,7 +190,7 @@ export class BackupRecords {
     return found.state !== 'unknown' && found.siblings.length > 0 ? found : undefined;
   }
 
-  /** A move and the later moves of its copy, from the log alone. */
+  /** `first` and the record's later moves, in order. Reads only the log. */
   async #wayFrom(first: Move): Promise<readonly Move[]> {
     const way = [first];
     for (const { to, arrival } of way) {
@@ -200,7 +200,7 @@ export class BackupRecords {
     return way;
   }
 
-  /** Finds the record that an earlier backup has left at the key from which it moved. */
+  /** Finds the record at the move's old key, where the import of an earlier backup may have put it. */
   async #before({ from, context }: Move): Promise<Located> {
     const [origin = ''] = originsOf(from, context, staysOf(await this.#lineageOf(from, context), context));
     const now = contextOf(await this.#ports.keys.read(from));
@@ -225,7 +225,7 @@ export class BackupRecords {
   }
 }
 
-/** The stay in the backup is the seed of the birth, so all imports of a record give it one stay at its key. */
+/** The marks that give an imported version its origin. Repeated imports agree, because `stay` seeds the birth. */
 export async function originMarks(
   ports: MovePorts,
   { siblings }: KeyLine,
@@ -234,20 +234,20 @@ export async function originMarks(
 ): Promise<CausalContext> {
   if (origin === undefined || isDeparture(sibling)) return EMPTY_CONTEXT;
   const birth = birthMarks(name, stay, origin);
-  // Another record of the line may end this record's earlier stay, which would send this version to the Trash.
+  // Another record in this line may end this record's earlier stay. Resuming it would put this version in the Trash.
   const isShared = siblings.some(({ record }) => record !== sibling.record);
   const marks =
     isShared && !hasMark(over, birth)
       ? union(marksToKeep(await knownLineage(ports, name, over), over, []), birth)
       : await marksToRestore(ports, name, over, origin, stay);
-  // An id may name any origin of a merged record.
+  // A permanent id may refer to any origin of a merged record, so all of them are marked.
   const merged = origins.includes(origin) ? origins.filter((one) => one !== origin) : [];
   if (merged.length === 0 || !isLive(sibling) || !isFollowedIn(ports, name.bucket)) return marks;
   const [own] = staysOf(await knownLineage(ports, name, over), union(over, marks));
   return unionOf([marks, originMark(origin, own), ...merged.map((one) => furtherOriginMark(one, own))]);
 }
 
-/** Siblings show each other's takings only if their contexts name them. */
+/** Adds the version's movements to `past`. Without these marks, siblings could not add up each other's counts. */
 export async function withMovements(
   ports: MovePorts,
   name: KeyName,

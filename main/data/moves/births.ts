@@ -1,6 +1,6 @@
 /**
- * Ends a record at its deletion, and begins one at each creation, in buckets that merge automatically. A deletion leaves
- * an open mark in its context. Only a write that has such a mark, or no context, needs a read; an edit passes unchanged.
+ * Adds marks to puts in buckets that merge automatically: a deletion mark to each deletion, and a birth to each
+ * creation. Only deletions, puts over them and puts without a context may need a read. Edits pass through unchanged.
  */
 import { randomUUID } from 'node:crypto';
 import { contextOfToken, covers, EMPTY_CONTEXT, isInternalBucket, MOVES_BUCKET } from '../../../p2p/index.ts';
@@ -90,7 +90,7 @@ async function deletionMarks(ports: MovePorts, put: Put, seen: CausalContext): P
   return isDeparture(put) ? deletionMark(seen, VACATED) : marksToDelete(await knownLineage(ports, put, seen), seen);
 }
 
-/** A write beside a value gets no birth, so the user who merges the two continues the record that was there. */
+/** Marks for a put without a context. Beside a value it gets no birth, so merging the two continues the old record. */
 async function blindMarks(ports: MovePorts, put: Put): Promise<CausalContext> {
   const read = await ports.keys.read({ bucket: put.bucket, key: put.key });
   const birth = birthMarks(put, put.writeId ?? randomUUID());
@@ -117,11 +117,11 @@ async function marksOverDeletion(ports: MovePorts, put: Put, seen: CausalContext
     put,
     [...siblings, ...versions].filter((one) => !isSeen(one)),
   );
-  // The answer to a retry must have the marks of the first attempt.
+  // A retry must return the same marks as the first attempt.
   if (attempt !== undefined) return attempt.past;
   const lineage = await knownLineage(ports, put, seen);
   const deletions = siblings.filter((one) => !isLive(one) && !isDeparture(one) && isSeen(one));
-  // The writer may have seen a value beside the deletion that somebody has replaced since.
+  // The writer may have seen a value that conflicted with the deletion, and that has since been replaced.
   const wasBeside = ({ dot }: ReadSibling): boolean =>
     deletions.length > 0 &&
     !deletions.some(({ past }) => covers(past, dotOf(dot))) &&
@@ -135,13 +135,13 @@ async function marksOverDeletion(ports: MovePorts, put: Put, seen: CausalContext
     );
   const restoring = await restoringMarks(ports, put, { lineage, seen }, versions.filter(isSeen));
   if (restoring !== undefined || !hasRoom(seen)) return restoring ?? closingMarks(seen);
-  // Creations over one deletion are one record. Those at a vacated key are as unrelated as those at a new key.
+  // Concurrent creations over one deletion are one record. At a vacated key they are unrelated, as at a new key.
   const seed = isVacated(seen) ? (put.writeId ?? randomUUID()) : '';
   const deletion = [...withoutMarks(seen).upper].map(String).toSorted().join();
   return union(marksToKeep(lineage, seen, []), birthMarks(put, seed + deletion));
 }
 
-/** Returns `undefined` unless the write is an undelete, or has the bytes that were deleted. */
+/** The marks that revive a deleted record. `undefined` unless the put is an undelete or repeats the deleted bytes. */
 async function restoringMarks(
   ports: MovePorts,
   put: Put,
@@ -162,7 +162,7 @@ async function restoringMarks(
   return [...last, ...sums].some(isSame) ? marksToRevive(lineage, seen, own, isSame) : undefined;
 }
 
-/** Without a history, a write over a deletion begins a new record. */
+/** Returns an empty history if the key is unreachable. A write over a deletion then creates a new record. */
 async function historyOf(
   { keys }: MovePorts,
   { bucket, key }: Put,

@@ -1,4 +1,4 @@
-/** Carries a late edit from a note's old key to its new key: merged into the note if possible, else as a sibling. */
+/** To *carry* a late edit is to write it to the record's new key: merged into the value there, or else as a sibling. */
 import { covers, isExpiry, union, unionOf } from '../../../p2p/index.ts';
 import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
 import { isByMember } from '../../../p2p/write-id.ts';
@@ -23,9 +23,7 @@ interface OldKey {
   readonly beside: readonly ReadSibling[];
 }
 
-/**
- * @returns `there` if the edit had been carried before. `waiting` if it cannot be carried yet.
- */
+/** @returns `there` if the edit needs no write, usually because it was carried before. `waiting`: retry later. */
 export async function carry(
   ports: MovePorts,
   move: Move,
@@ -70,7 +68,7 @@ export async function carry(
     }
     if (isExpiry(deletion)) {
       const expired = expiredBy(deletion, (await ports.keys.history(home.name)).versions);
-      // The next round merges the edit into that version.
+      // Restore the expired version first. The next round merges the edit into it.
       if (expired !== undefined) {
         await unexpire(ports, home.name, deletion, expired);
         return 'written';
@@ -78,7 +76,7 @@ export async function carry(
     }
   }
   if ((await mergeInto(ports, home, holders, { late, sharedWith, id, marks })) !== undefined) return 'written';
-  // A sibling would replace the note there, so the conflict stays at the old key.
+  // In a last-writer-wins bucket, the edit would overwrite the record, so the conflict stays at the old key.
   if (ports.bucketSettings(home.name.bucket).resolution === 'lww') return 'waiting';
   const [holder] = holders;
   const shared = holder && (await sharedWith(holder));
@@ -87,7 +85,7 @@ export async function carry(
   return 'written';
 }
 
-/** False if the record came to `home` deleted, and the edit does not outlive that deletion. */
+/** False if the record was already deleted when it moved to `home`, and the edit does not survive that deletion. */
 async function mayLiveAt(ports: MovePorts, home: Home, first: Move, edit: VersionAt): ReturnType<typeof outlives> {
   const { from: name, context } = home.onward.at(-1) ?? first;
   return !home.isDeleted || outlives(ports, edit, { name, context });
@@ -110,13 +108,13 @@ export async function carryExpired(
 
 interface Carried {
   readonly late: Counted & VersionAt;
-  /** The base of the edit and a version at the new key. */
+  /** Finds the merge base of the edit and a *holder*, a version of the record at the new key. */
   readonly sharedWith: (holder: ReadSibling) => Promise<Counted | undefined>;
   readonly id: readonly string[];
   readonly marks: CausalContext;
 }
 
-/** The Trash offers a record's last version, so that one must have all late edits. Returns the token of the write. */
+/** Adds a late edit to a deleted record's last version, which the Trash restores. Returns the token of the write. */
 async function addToDeleted(ports: MovePorts, home: Home, edit: Carried): Promise<string> {
   const { versions } = await ports.keys.history(home.name);
   const last = versions.filter((one) => isLive(one) && home.lineage.hasArrival(one.past, home.arrival)).slice(0, 1);
@@ -126,7 +124,7 @@ async function addToDeleted(ports: MovePorts, home: Home, edit: Carried): Promis
   );
 }
 
-/** Returns the token of the merge, or `undefined` if the edit clashes with every holder. */
+/** Returns the token of the merge, or `undefined` if the edit conflicts with every holder. */
 async function mergeInto(
   ports: MovePorts,
   home: Home,
@@ -136,7 +134,7 @@ async function mergeInto(
   const mayMerge = isFollowedIn(ports, home.name.bucket);
   for (const holder of holders) {
     const held = await counted(ports, home.name, holder);
-    // Siblings that moved together share their stay, so only a marked origin tells their records apart.
+    // Siblings that moved together share one stay, so only their origin marks tell their records apart.
     const isMarked = !home.isDirect && originsIn(holder.past, stayOf(home.arrival)).length > 0;
     if (held.origins.length > 0 && (isMarked || late.movements.upper.size > 0) && !isSameRecord(held, late)) continue;
     const align = (one: Counted): ReadSibling => aligned(one, [held, late]).version;
@@ -154,21 +152,18 @@ async function mergeInto(
   return undefined;
 }
 
-/** The note's siblings at its new key. If only some of them contain the base, the edit continues one of those. */
+/** The record's siblings at its new key. If only some descend from the base, returns only those. */
 function holdersOf(home: Home, move: Move, edit: ReadSibling, base: ReadSibling | undefined): readonly ReadSibling[] {
   const all = home.read.siblings.filter(
     (sibling) => isLive(sibling) && sibling.dot !== edit.dot && home.lineage.hasArrival(sibling.past, home.arrival),
   );
   const withBase = all.filter(({ past }) => base !== undefined && hasMark(past, carriedMark(move, base)));
   if (withBase.length > 0) return withBase;
-  // Siblings that moved together may be different notes.
+  // Siblings that moved together may be different records, so the edit is merged into none of them.
   return all.length > 1 && !home.isDirect ? [] : all;
 }
 
-/**
- * Makes the base an ancestor of the note at its new key, so that the merge view asks only about the parts that clash.
- * Returns the token of the base.
- */
+/** Writes the base and then the holder at the new key, so the merge view has an ancestor. Returns the base's token. */
 async function graft(
   ports: MovePorts,
   { name, arrival }: Home,

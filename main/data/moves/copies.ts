@@ -17,7 +17,7 @@ export function copyMark(name: KeyName, writeId: string, { actor, counter }: Dot
   return { upper: new Map([[prefixOf(name, writeId) + actor, counter]]), except: [] };
 }
 
-/** Returns `undefined` unless the version is a copy of one that a backup has at `name`. */
+/** The dot that an imported version had in the backup. `undefined` unless it was imported from the key `name`. */
 export function originalOf(name: KeyName, { writeId, past }: ReadSibling): Dot | undefined {
   const prefix = prefixOf(name, writeId);
   for (const [actor, counter] of past.upper)
@@ -25,7 +25,7 @@ export function originalOf(name: KeyName, { writeId, past }: ReadSibling): Dot |
   return undefined;
 }
 
-/** Releases up to 0.3 marked no copy. Such a copy is the only write of this team to a key that is otherwise `foreign`. */
+/** Detects a copy imported by release 0.3 or earlier, which has no mark: the key's only write outside `foreign`. */
 export function holdsUnmarkedCopy(state: KeyState, foreign: CausalContext): boolean {
   const [only, other] = state.siblings;
   if (only === undefined || other !== undefined || only.past.upper.has(dotOf(only.dot).actor)) return false;

@@ -1,9 +1,9 @@
 /**
- * Decides which movements of counts (`formats/movements.ts`) a version includes, and brings concurrent versions to the
- * same movements.
+ * A *movement* is a change to a count, such as "take 3" (`formats/movements.ts`). This module finds the movements that
+ * a version includes, and *aligns* concurrent versions: it applies to each one the movements that it lacks.
  *
- * A key's context also has the marks of the records that were there before. Each mark therefore names a stay
- * (`origin.ts`). A move marks the record's movements again, for its stay at the new key.
+ * A key's context also has the marks of earlier records there, so each mark names a stay (`origin.ts`). A move marks
+ * the record's movements again, for its stay at the new key.
  */
 import { covers, difference, EMPTY_CONTEXT, unionOf } from '../../../p2p/index.ts';
 import type { CausalContext, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
@@ -31,15 +31,15 @@ import { type Content } from './writes.ts';
 export interface Counted<V extends Content = ReadSibling> {
   readonly version: V;
   readonly movements: Movements;
-  /** Identifies the record across moves, the usual name first. Empty while the key's move log is arriving. */
+  /** The record's origins, primary first. Empty while an entry of the key's move log has not arrived. */
   readonly origins: readonly string[];
-  /** The marks of the times that no longer expire the record. */
+  /** The expiry marks, which list the expiry times that no longer apply to the record. */
   readonly kept?: CausalContext;
 }
 
 /**
- * Reads the move log only for a key that a record has left.
- * @param beside Concurrent versions. The result also has the movements that they have deleted with the record.
+ * Looks up a version's movements and origins. Reads the move log only if a record has left the key.
+ * @param beside Concurrent versions. If one has deleted the record, the movements that it had seen are applied too.
  */
 export async function counted(
   ports: MovePorts,
@@ -62,7 +62,7 @@ export async function counted(
   );
 }
 
-/** The movements of those stays whose deletion the context has seen. */
+/** The movements of those `stays` that have a deletion mark in the context. */
 export function deletedMovements(context: CausalContext, stays: readonly string[]): Movements {
   return movementsIn(
     context,
@@ -70,7 +70,7 @@ export function deletedMovements(context: CausalContext, stays: readonly string[
   );
 }
 
-/** The marks that give a write during `stay` the movements, the origin and the kept times of a record. */
+/** The marks that give a write during `stay` a record's movements, primary origin and expiry marks. */
 export function marksIn(
   stay: string,
   { movements, origins, kept = EMPTY_CONTEXT }: Omit<Counted, 'version'>,
@@ -93,10 +93,7 @@ export function isSameRecord(a: Pick<Counted, 'origins'>, b: Pick<Counted, 'orig
   return a.origins.some((origin) => b.origins.includes(origin));
 }
 
-/**
- * Gives a version the movements that other versions of its record include. The numbers of aligned versions differ only
- * where somebody has set them.
- */
+/** Applies the movements that only other versions of the record include. Counts then differ only if they were set. */
 export function aligned<V extends Content>(one: Counted<V>, others: readonly Counted<Content>[]): Counted<V> {
   const same = others.filter((other) => isSameRecord(one, other));
   const missing = difference(unionOf(same.map(({ movements }) => movements)), one.movements);
@@ -157,7 +154,7 @@ export async function alignedDeleted<V extends ReadSibling>(
   });
 }
 
-/** @param bases Latest common ancestors. If equal siblings differ from one in a number, each has set that number. */
+/** @param bases Latest common ancestors. If equal siblings differ from a base in a count, each has set that count. */
 function sumOf(siblings: readonly Counted[], bases: readonly Counted[]): Counted | undefined {
   const [newest] = siblings.toSorted((a, b) => b.version.writtenAt - a.version.writtenAt);
   if (newest === undefined) return undefined;
@@ -176,7 +173,7 @@ export function textOf({ value }: Content): string | undefined {
   return encoded?.encoding === 'utf8' ? encoded.value : undefined;
 }
 
-/** Finds the record that was counted during a stay, which may have moved since. */
+/** Finds the current key of the record that had this stay. */
 export async function homeOf(
   ports: MovePorts,
   { name, stay }: { readonly name: KeyName; readonly stay: string },
@@ -199,9 +196,9 @@ export async function stayAt(ports: MovePorts, name: KeyName, past: CausalContex
 }
 
 /**
- * Gives a sibling the movements of those siblings that descend from the same creation. This separates the counts of
- * values that were created at one key apart and still have the same origin: those from before level 2, and those
- * written over the same deletion.
+ * Aligns a sibling only with the siblings that descend from the same creation. Records that were created concurrently
+ * at one key can share an origin, if they predate level 2 or replaced the same deletion. This keeps their counts
+ * separate.
  */
 export async function alignedApart(
   ports: MovePorts,

@@ -17,7 +17,7 @@ import { isDeletion } from './writes.ts';
 
 /** A deleted record's versions at one key. */
 export interface Remains extends KeyName {
-  /** Covers the versions, also those that only offline devices have, and the deletion or move that followed them. */
+  /** Covers the versions, including those only on offline devices, and the deletion or move that followed them. */
   readonly context: CausalContext;
   /** The versions that the reachable devices have, newest first. */
   readonly versions: readonly EarlierVersion[];
@@ -29,7 +29,7 @@ export interface Replaced {
   readonly remains: readonly Remains[];
 }
 
-/** The copies of an erased record that a move or a rewrite of links has made apart from the emptying. */
+/** Copies of an erased record that a move or a link rewrite made concurrently with emptying the Trash. */
 export interface LateCopies {
   /** The keys to which members have carried the record's deletion. */
   readonly deletions: readonly (KeyName & { readonly deletedAt: number })[];
@@ -41,7 +41,7 @@ interface Key {
   readonly history: HistoryOutcome;
   readonly lineage: Lineage;
   readonly isFollowed: boolean;
-  /** The earlier versions that no mark assigns to a record, such as a value that was put beside another and merged. */
+  /** Earlier versions that no mark assigns to a record, such as a put without a context that was later merged. */
   readonly strays: ReadonlySet<ReadSibling>;
 }
 
@@ -65,7 +65,7 @@ export function mayHaveReplaced(context: CausalContext): boolean {
 
 /**
  * @param history The history of a key that has only deletions.
- * @param others The records that are listed separately.
+ * @param others Replaced records, which the Trash lists separately. Their versions are excluded.
  */
 export async function remainsOf(
   ports: MovePorts,
@@ -124,15 +124,15 @@ function lastOrigins(key: Key): readonly string[] {
   return [last.past, revived].flatMap((one) => originsAt(key, one)).filter((one) => deleted.includes(one));
 }
 
-/** Reads a key's history. The context of each version names its stay, also if its writer had not seen the key vacated. */
+/** Reads a key's history, and adds the departure mark to versions that were put at a vacated key without a context. */
 export async function historyWithStays(ports: MovePorts, name: KeyName): Promise<HistoryOutcome> {
   return (await keyOf(ports, name, await ports.keys.history(name))).history;
 }
 
 /**
- * Finds the copies of erased versions that have lost to the deletion, and that nobody has edited or deleted since.
- * @param erased What an emptying has erased at one key.
- * @returns `undefined` while a copy is live. Members may still carry the deletion to it.
+ * Finds the copies of erased versions that have lost to the deletion, and that no user has edited or deleted since.
+ * @param erased What emptying the Trash has erased at one key.
+ * @returns `undefined` while a copy is live, because the deletion may still be carried to it.
  */
 export async function lateCopiesOf(
   ports: MovePorts,
@@ -183,7 +183,7 @@ async function allStays(ports: MovePorts, first: readonly Stay[]): Promise<reado
     for (const stay of found)
       if (stays.length < HOPS_MAX && !stays.some((known) => isSameStay(known, stay))) stays.push(stay);
   };
-  // Rival copies are joined only in buckets that merge automatically. Elsewhere they are records with a shared past.
+  // Rival copies are joined only in buckets that merge automatically. Elsewhere they remain separate records.
   const isShared = ({ moves }: Stay): boolean =>
     moves.length > 1 && !moves.every(({ to }) => isFollowedIn(ports, to.bucket));
   for (const stay of stays) {
@@ -222,7 +222,7 @@ async function keyOf(ports: MovePorts, { bucket, key }: KeyName, history: Histor
   };
   const strays = new Set(versions.filter(isStray));
   const isFollowed = isFollowedIn(ports, bucket);
-  // Below level 2, a put without a context at a vacated key has no mark. Only its deletion names its stay.
+  // Below level 2, a put without a context at a vacated key has no mark, so its stay is inferred from its deletion.
   const withStay = (version: EarlierVersion): EarlierVersion => {
     if (!isFollowed || version.isFirst !== true || !strays.has(version)) return version;
     const move = lineage.moves.find((one) => !hasSeen(one.context, version) && endedWith(version, stayOf(one)));
@@ -249,7 +249,7 @@ function staysAt(key: Key, context: CausalContext): readonly Stay[] {
   });
 }
 
-/** A move can name a birth that never happens (`rebirthMarks`). An emptying must name only marks that the key has. */
+/** Whether the key has the stay's arrival mark. A move can name a birth that never happens (`rebirthMarks`). */
 function hasBegun({ key, arrival }: Stay): boolean {
   return arrival === undefined || hasMark(contextOf(key.history), arrivalMark(arrival));
 }
@@ -262,20 +262,23 @@ function isSameStay(a: Stay, b: Stay): boolean {
   );
 }
 
-/** A late edit counts only in a bucket where it will follow the record. */
+/** Whether the record has a value at this key. A late edit counts only in a bucket where it will follow the record. */
 function isLiveIn({ key: { history, lineage, isFollowed }, arrival, context, moves }: Stay): boolean {
   const own = arrival === undefined ? context : arrivalMark(arrival);
   const isOwn = (one: ReadSibling): boolean => isLive(one) && lineage.isSameNote(covering([one]), own);
   return (isFollowed || moves.length === 0) && history.siblings.some(isOwn);
 }
 
-/** One version of each further stay that a merge or a restore has given the record at this key. */
+/**
+ * Returns one version for each of the record's stays at this key. A restore or a merge can give it several: if Ada and
+ * Ben each create `Plan` offline and later merge the two, the merged record has both stays.
+ */
 function relatedTo({ key, context, versions }: Stay): readonly ReadSibling[] {
   const { history, lineage, strays } = key;
   const origins = originsAt(key, versions[0]?.past ?? context);
   const isRestored = (one: ReadSibling): boolean => {
     if (!isLive(one) || strays.has(one) || !originsAt(key, one.past).some((own) => origins.includes(own))) return false;
-    // The origin of a record without a birth can recur, so only its deletion here relates the two.
+    // Records without a birth can share an origin, so this record must also have seen that stay's deletion.
     const [stay] = staysOf(lineage, one.past);
     return lineage.arrivalsOf(one.past).length > 0 || deletionsOf(context, stay) > deletionsOf(one.past, stay);
   };
@@ -284,7 +287,7 @@ function relatedTo({ key, context, versions }: Stay): readonly ReadSibling[] {
   return [...byStay.values()].flatMap((group) => group.slice(0, 1));
 }
 
-/** @param isLast The key's current deletion has ended the stay. */
+/** @param isLast True if the key's current deletion is the one that ended the stay. */
 function remainsIn(ports: MovePorts, stay: Stay, isLast: boolean): Remains {
   const { name, history, lineage, strays, isFollowed } = stay.key;
   const values = history.versions.filter(isLive);

@@ -1,4 +1,4 @@
-/** The moves of deleted records: out of a key that another record has taken, and after a copy that lost to the deletion. */
+/** Handles deletions that meet moves: carries them to the new key, and moves deleted records out of reused keys. */
 import {
   covers,
   difference,
@@ -49,9 +49,9 @@ import { unusedKey } from './unused-key.ts';
 import { DELETED, DEPARTED, isDeletion, isDeparture, writeStep } from './writes.ts';
 
 /**
- * Gives a deleted record a key of its own, where the Trash lists it. Its late edits follow it there.
- * @param source The context in which the caller found the record. A newer one may show that another member has made
- * this move, and would give the record a second key.
+ * Moves a deleted record to a free key, where the Trash lists it. Its late edits follow it there.
+ * @param source The key's context when the caller found the record. With a newer context, a move that another member
+ * has just finished would be made again, to a second key.
  * @param context Covers versions of the record, but none of the key's siblings.
  */
 export async function moveDeleted(
@@ -89,7 +89,7 @@ export async function moveDeleted(
 }
 
 /**
- * Deletes the copies of a record that was deleted apart from its move.
+ * Applies each deletion that was concurrent with a move to the copy at the new key, unless that copy survives it.
  * @param earlier The history of the old key, newest first.
  * @returns False if a copy has not arrived yet.
  */
@@ -135,8 +135,8 @@ async function carryDeletion(
 }
 
 /**
- * The writes that a deletion had seen, given the deletion or a later write. The first value over the deletion stands
- * for it, because later writes also cover the rival copies that have passed the key since.
+ * The writes that a deletion had seen. `sibling` is the deletion or a later write. Uses the first value written over
+ * the deletion, because later writes also cover rival copies that have been at the key since.
  */
 function knownToDeletion(
   lineage: Lineage,
@@ -156,7 +156,7 @@ function knownToDeletion(
   return covering([first, ...ancestors.filter(({ past }) => hasDeleted(lineage, sibling, past))]);
 }
 
-/** A record that survives its deletion keeps the movements of counts before it. Returns false if it has not arrived. */
+/** Applies the movements that a deletion had seen to the surviving record. False if its copy has not arrived. */
 async function carryMovements(
   ports: MovePorts,
   move: Move,
@@ -186,11 +186,11 @@ interface LateDeletion {
   readonly seen: readonly ReadSibling[];
   /** The writes at the old key that the deletion had seen. */
   readonly known: CausalContext;
-  /** The record went to another team. */
+  /** The deletion moved the record to another team. */
   readonly hasLeft: boolean;
 }
 
-/** The deletion replaces only what its writer had seen. An edit at the new key conflicts with it, as at the old one. */
+/** Deletes the versions at the new key that do not survive the deletion. An edit there then conflicts with it. */
 async function deleteCopy(
   ports: MovePorts,
   move: Move,
@@ -221,16 +221,16 @@ async function deleteCopy(
     ...kept,
     ...dropped.map(({ context, versions }) => ({ past: context, dot: versions[0]! })),
   ];
-  // Several writes at the old key can show one deletion. Carried again, it would conflict with its own undelete.
+  // Several writes at the old key can imply one deletion. Carrying it twice would conflict with its undelete.
   const isUndelete = (one: ReadSibling): boolean =>
     deletionsOf(one.past, stay) > 0 &&
     copies.every(({ dot, attempts = [dotOf(dot)] }) => attempts.some((attempt) => covers(one.past, attempt)));
   if (copies.length === 0 || (!hasLeft && own.some(isUndelete))) return 'survived';
-  // If rival copies have met at one key, the carried deletion lands beside its source, and must not be carried again.
+  // If rival copies met at one key, the carried deletion is a sibling of its source, and must not be carried again.
   if (isSameKey(move.from, move.to) && copies.every(({ dot }) => covers(sibling.past, dotOf(dot)))) return 'deleted';
   const id = [...carried.upper.keys(), ...copies.map(({ dot }) => dot).toSorted()];
   const past = covering(copies);
-  // The Trash offers the value that was deleted, which may be newer than the copy.
+  // The Trash must restore the value that was deleted, which may be newer than the copy.
   const [last] = seen;
   const isNewer = last !== undefined && !hasLeft && !own.some((one) => hasSameValue(one, last));
   const context = isNewer
@@ -244,7 +244,7 @@ async function deleteCopy(
   return 'deleted';
 }
 
-/** Settles a conflict between a deletion and a value that nobody has edited. Only an own move keeps the value. */
+/** Resolves a conflict between a deletion and an unedited value. The value survives only if it had an own move. */
 export async function settleUnedited(
   ports: MovePorts,
   name: KeyName,
@@ -253,7 +253,7 @@ export async function settleUnedited(
 ): Promise<'changed' | 'waiting' | undefined> {
   for (const value of siblings.filter((one) => isLive(one) && isByMember(one))) {
     const deletions = siblings.filter((one) => isDeletion(one) && lineage.isSameNote(one.past, value.past));
-    // Siblings move one at a time, so a deletion may have seen their move without this one.
+    // Siblings are copied one at a time, so a deletion may have seen the move, but not this sibling.
     const isLateCopy = value.origin === 'moved' && hasCarried(difference(value.past, covering(deletions)));
     if (deletions.length === 0 || isLateCopy) continue;
     const acts = await Acts.read(ports, [writesOf(name, value)]);
@@ -276,8 +276,8 @@ export async function settleUnedited(
 }
 
 /**
- * The Trash offers the last version, so the deleted one is written over a rewrite of links that had not seen it.
- * Returns the token of that write, or an empty token.
+ * Writes the deleted version again, over a link rewrite that had not seen it, because the Trash restores the last
+ * version. Returns the token of that write, or `''` if none was needed.
  */
 async function repeatDeleted(
   ports: MovePorts,
@@ -295,7 +295,7 @@ async function repeatDeleted(
   return writeStep(ports, name, last, { id: [value.dot, last.dot], kind: 'relink', past: covering([value, last]) });
 }
 
-/** Whether `deletion` has ended another record than those that have a value at its key, so that it is no conflict. */
+/** Whether `deletion` deleted a different record than the values in `live`, and so does not conflict with them. */
 export function isOtherDeletion(
   name: KeyName,
   lineage: Lineage,

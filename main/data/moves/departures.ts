@@ -1,4 +1,4 @@
-/** Looks up the move behind a deletion, for the list of changes. */
+/** Looks up the move that caused a deletion, for the list of changes. */
 import type { KeyMove, KeyName } from '../../contract/index.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 import { Lineage } from './lineage.ts';
@@ -19,7 +19,7 @@ export async function moveBehind(
       .filter(isDeparture)
       .find(({ writtenBy, writtenAt }) => writtenBy === deletion.by && toIso(writtenAt) === deletion.writtenAt);
   };
-  // Every device looks up every move, so querying the team would cost the square of its size.
+  // Try the local history first. Every device looks up every move, so asking all n devices would cost n² reads.
   const written = (await find(true)) ?? (await find(false));
   if (written === undefined) return undefined;
   const { lastMove: move, isComplete } = new Lineage(written.past, await readLog(ports, logOf(name)));

@@ -1,6 +1,7 @@
 /**
- * Decides the fate of a *displaced* value: its record was deleted concurrently, and another record has replaced that
- * deletion. The other record does not affect the outcome. Below level 3, every displaced value goes to the Trash.
+ * A value is *displaced* if its record was deleted concurrently, and another record has replaced that deletion: Ben
+ * edits `Plan` offline, while Ada deletes it and creates a new `Plan`. The new record does not affect whether the value
+ * survives. Below level 3, every displaced value goes to the Trash.
  */
 import { covers, intersection, union, unionOf, type ReadSibling } from '../../../p2p/index.ts';
 import { covering, dotOf } from '../../base/formats/versions.ts';
@@ -14,7 +15,7 @@ import type { MovePorts } from './ports.ts';
 import { writeStep } from './writes.ts';
 
 /**
- * Marks a displaced value that outlives its deletion as undeleted. Members then separate the two records.
+ * Marks a displaced value that survives its deletion as undeleted. `followAndSeparate` then moves one record away.
  * @param earlier The key's history.
  * @returns `undefined` if no displaced value survives.
  */
@@ -45,7 +46,7 @@ export async function keepDisplaced(
 }
 
 /**
- * Whether a value outlives the deletions of its record that other records have replaced.
+ * Whether a value survives those deletions of its record that other records have replaced.
  * @param stay The key of the deletions, and a context that the record had there.
  * @returns `undefined` while a move of the record is still arriving.
  */
@@ -65,7 +66,7 @@ async function outlivesAll(
   return acts?.survives(name, version, deletions);
 }
 
-/** The first write over a deletion stands for that deletion. Later writes may have seen more of the record. */
+/** Represents each replaced deletion by the first write over it. Later writes may have seen more of the record. */
 function replacedDeletions(
   { name, context }: Writes,
   lineage: Lineage,

@@ -1,4 +1,4 @@
-/** Looks back from a version: at the moves that brought its record, and at the versions that only moves have changed. */
+/** Looks up a record's past: the moves that brought it to its key, and its versions before links were rewritten. */
 import { type CausalContext, EMPTY_CONTEXT, type ReadSibling, union } from '../../../p2p/index.ts';
 import { writeTraits } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
@@ -10,7 +10,7 @@ import { type Move, type MoveLog, readLog } from './move-log.ts';
 import type { MovePorts } from './ports.ts';
 import { trailOf } from './trail.ts';
 
-/** The move of an arrival and its record's earlier moves, newest first, as far as the log has them. */
+/** The move that caused `last`, and the record's earlier moves, newest first. Stops at a gap in the log. */
 export async function movesUpTo(
   last: Arrival | undefined,
   read: (log: string, departure: CausalContext) => Promise<MoveLog>,
@@ -27,7 +27,7 @@ export async function movesUpTo(
   return moves;
 }
 
-/** The earlier versions from which a key's only sibling differs in nothing but rewritten links, newest first. */
+/** The earlier versions that differ from a key's only sibling by link rewrites alone, newest first. */
 export async function beforeRelinking(
   ports: MovePorts,
   name: KeyName,
@@ -36,7 +36,7 @@ export async function beforeRelinking(
   const isEdit = (one: ReadSibling): boolean => !writeTraits(one).changesOnlyLinks;
   if (siblings.length !== 1 || siblings.some(isEdit)) return [];
   const { versions } = await trailOf(ports, name, await ports.keys.history(name), { withLate: false });
-  // Older versions are thinned, so an edit may be missing among them.
+  // The history keeps only some of the versions beyond this limit, so an edit could be missing there.
   const newest = versions
     .filter((one) => one.otherRecord === undefined)
     .slice(0, ports.bucketSettings(name.bucket).historyVersions);
@@ -49,7 +49,7 @@ export async function movesTo(ports: MovePorts, name: KeyName, context: CausalCo
   return movesUpTo((await knownLineage(ports, name, context)).lastArrivalOf(context), (log) => readLog(ports, log));
 }
 
-/** Whether a person has created the record in its folder, or moved it there by itself. False if the log has a gap. */
+/** Whether a user created the record in its folder, or put it there with an own move. False if the log has a gap. */
 export async function wasFiled(ports: MovePorts, name: KeyName, context: CausalContext): Promise<boolean> {
   let [first, past] = [name, context];
   for (const move of await movesTo(ports, name, context)) {

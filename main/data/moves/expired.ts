@@ -1,4 +1,4 @@
-/** A write that overrules an expiry must meet the expired version, as it would have without the expiry. */
+/** An *expiry* is the deletion of an expired key. If a concurrent write wins, the expired version is merged back in. */
 import { covers, difference, intersection, union, unionOf, withoutMarks } from '../../../p2p/index.ts';
 import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
 import { writeKind } from '../../../p2p/write-id.ts';
@@ -31,7 +31,7 @@ export async function unexpire(
 }
 
 /**
- * Merges the version that a hidden expiry has deleted into the key's value, or else makes it a sibling.
+ * Merges the version that an overruled expiry has deleted into the key's value, or else makes it a sibling.
  * @returns False if another call is needed: the key has further expiries, or an offline device may have the version.
  */
 export async function mergeExpired(ports: MovePorts, name: KeyName): Promise<boolean> {
@@ -45,17 +45,17 @@ export async function mergeExpired(ports: MovePorts, name: KeyName): Promise<boo
   const values = siblings.filter(isLive);
   const isReplaced = expired !== undefined && values.every((one) => hasDeleted(lineage, one, expired.past));
   if (!isReplaced && isFollowedIn(ports, name.bucket) && isOtherExpiry(name, lineage, expiry, values)) {
-    // Reads do not hide an ordinary deletion, so members then settle each record by itself.
+    // Turn the expiry into an ordinary deletion. Reads do not hide that, so each record is then resolved separately.
     await writeStep(ports, name, DELETED, { id: [expiry.dot], past: covering([expiry]) });
     return others.length === 0;
   }
   if (expired === undefined || covers(covering(siblings), dotOf(expired.dot))) {
     if (silent.length > 0) return false;
-    // The version is lost, but the expiry's context has its movements of counts.
+    // The expired version is lost, but its movements can be recovered from the expiry's context.
     await unexpire(ports, name, expiry, value);
     return others.length === 0;
   }
-  // A record that has taken the key over another deletion does not renew the expired one.
+  // The value is a new record, written over another deletion, so it does not renew the expired record.
   if (lineage.departureOf(expired) === undefined && isReplaced) {
     const past = union(replacing(expiry), covering([value]));
     const marks = marksToKeep(lineage, past, lineage.arrivalsOf(value.past));
@@ -65,7 +65,7 @@ export async function mergeExpired(ports: MovePorts, name: KeyName): Promise<boo
   const mayMerge = siblings.length === 1 && isFollowedIn(ports, name.bucket);
   const merged = mayMerge ? await mergeOf(ports, name, [value, expired], versions) : undefined;
   const inputs = merged === undefined ? [expired] : [value, expired];
-  // The expiry stays if it may have deleted a later version than the history has shown.
+  // Keep the expiry if it may have deleted a later version than the one found in the history.
   const seen = covering([expired]);
   const isLast = [...withoutMarks(expiry.past).upper].every(([actor, counter]) => covers(seen, { actor, counter }));
   await writeStep(ports, name, merged ?? expired, {
@@ -101,7 +101,7 @@ async function mergeOf(
   return mergedOf(aligned(sides[0], sides).version, aligned(sides[1], sides).version, shared, true);
 }
 
-/** Omits the marks of expiry, with which the record would count as brought back and outlive its time. */
+/** A context that replaces the expiry. It omits the expiry marks, which would keep the record from expiring again. */
 function replacing(expiry: ReadSibling): CausalContext {
   return difference(covering([expiry]), expiryMarksIn(expiry.past));
 }
@@ -109,20 +109,20 @@ function replacing(expiry: ReadSibling): CausalContext {
 /** A program that keeps writing old times to one key must not make its context grow without limit. */
 const MARKS_MAX = 32;
 
-/** Whether somebody has brought the version's record back after it expired at `ms`. */
+/** Whether the version's record was restored after it expired at `ms`. */
 export function isBroughtBack({ past, writeId, writtenAt }: ReadSibling, ms: number): boolean {
   if (past.upper.get(EXPIRED) === counterOf(ms) || hasMark(past, keptMarks(ms))) return true;
-  // A device with release 0.4, or without the rule, leaves no mark.
+  // An undelete leaves no mark on a device that runs release 0.4 or lacks the expiry rule.
   return writeKind({ writeId }) === 'revive' && writtenAt > ms;
 }
 
-/** Every write that has seen the deletion inherits these marks, so the same time does not expire the key again. */
+/** The marks of an expiry at `ms`. Later writes inherit them, so the same time cannot expire the key again. */
 export function expiredMarks(over: CausalContext, ms: number): CausalContext {
   const isEarlier = (over.upper.get(EXPIRED) ?? 0) > counterOf(ms);
   return isEarlier && expiryMarksIn(over).upper.size < MARKS_MAX ? keptMarks(ms) : latestMark(ms);
 }
 
-/** A counter only rises, so a time that must outlast later ones gets an actor of its own. */
+/** Exempts the key from expiring at `ms`. The time gets its own actor, because later times raise the shared counter. */
 export function keptMarks(ms: number): CausalContext {
   return union(latestMark(ms), { upper: new Map([[EXPIRED + counterOf(ms).toString(36), 1]]), except: [] });
 }

@@ -1,13 +1,13 @@
 /**
- * Decides what becomes of a record, from what people did and what each had seen. The result depends neither on clocks
- * nor on the order of the acts. `acts.ts` reads the acts from the store.
+ * Decides a record's *fate*: whether it is live, and at which key. The input is its *acts*: what users did to it, and
+ * which other acts each had seen. Neither clocks nor the order of the acts affect the result. `acts.ts` reads them.
  */
 import { type Arrival, byRank } from './marks.ts';
 
 export interface Act {
   /**
-   * `edit` includes a creation and an undelete. `move` is the record's own move, and `forward` one with its folder or to
-   * a numbered key. `depart` is a move to another team.
+   * `edit` includes creating and undeleting. `move` is an *own move*: a user moved this one record. `forward` is a move
+   * with its folder, or to a numbered key such as `Plan 2`. `depart` is a move to another team.
    */
   readonly kind: 'edit' | 'move' | 'forward' | 'delete' | 'depart';
   /** The title and folder that a `move` or `forward` gave the record. Its depth comes from `depthAfter`. */
@@ -19,14 +19,14 @@ export interface Fate {
   readonly isLive: boolean;
   /** The record's title and folder; `undefined` if it has never moved. */
   readonly place: Arrival | undefined;
-  /** The places that people chose and that lost to `place` unseen, highest rank first. */
+  /** The destinations of own moves that lost to a concurrent move, highest rank first. */
   readonly overruled: readonly Arrival[];
 }
 
 /** An own move outranks up to this many concurrent forwards. */
 const MOVE_DEPTH = 1_024;
 
-/** The depth of a move that has seen these arrivals. It is stored, so members with different views rank moves alike. */
+/** The depth of a move that has seen these arrivals. It is stored, so that all members rank the move alike. */
 export function depthAfter(seen: readonly Arrival[], kind: 'move' | 'forward'): number {
   return Math.max(0, ...seen.map(({ depth }) => depth)) + (kind === 'move' ? MOVE_DEPTH : 1);
 }

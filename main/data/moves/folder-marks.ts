@@ -1,4 +1,4 @@
-/** Separates a record's folder marks from those of other records that were at its key concurrently. */
+/** A *folder mark* shows that a writer knew of a folder move. Records that meet at one key inherit each other's. */
 import { type CausalContext, covers, type ReadSibling, unionOf } from '../../../p2p/index.ts';
 import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
 import type { KeyName } from '../../contract/index.ts';
@@ -8,8 +8,8 @@ import { sharesStay } from './origin.ts';
 import type { MovePorts } from './ports.ts';
 
 /**
- * Returns the folder marks of the live siblings' record. A mark that the record gained only by replacing another
- * record's version is left out, as long as the key's history shows that.
+ * Returns the folder marks of the live siblings' record. Omits those that the record inherited only by replacing
+ * another record's version, if the key's history still shows that.
  */
 export async function ownFolderMarks(
   ports: MovePorts,

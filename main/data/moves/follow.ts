@@ -1,7 +1,8 @@
 /**
- * Resolves the conflicts that a move leaves at its old key. A late edit of the moved note is carried to the new key and
- * then removed. A late deletion is dropped, unless it beats the move (`deleted.ts`). A new note at the old key stays,
- * and a late edit of the deleted note that it has replaced gets a key of its own (`displaced.ts`).
+ * Resolves the conflicts that a move leaves at its old key. A change is *late* if its writer had not seen the move. A
+ * late edit is carried to the new key, then removed. A late deletion is dropped, unless it beats the move
+ * (`deleted.ts`). A new record at the old key stays; a late edit of the deleted one that it replaced gets its own key
+ * (`displaced.ts`).
  */
 import {
   covers,
@@ -48,7 +49,7 @@ export interface Followed {
   readonly marks?: CausalContext;
 }
 
-/** Four rounds are enough unless edits keep arriving. */
+/** Upper limit of steps per call. Four are enough unless edits keep arriving. */
 const ROUNDS_MAX = 8;
 
 /** Whether a move may have caused the key's conflict. This needs no reads. */
@@ -93,7 +94,7 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
     const kept = await keepDisplaced(ports, name, lineage, siblings, versions);
     if (kept !== undefined) return kept;
     const record = await counted(ports, name, displaced);
-    // A version that was carried from a rival copy lacks the folder marks with which the record arrived.
+    // A version carried from a rival copy lacks the record's folder marks, so collect them from the history.
     const folders = folderMarksIn(covering(versions.filter(({ past }) => sharesStay(lineage, past, displaced.past))));
     await moveDeleted(ports, { from: name, source: contextOf(read) }, record, union(displaced.past, folders));
     return 'changed';
@@ -105,7 +106,7 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
     else if (isExpiry(edit)) results.add(await carryExpired(ports, move, edit, old));
   }
   if (results.has('waiting')) return 'waiting';
-  // A note that was moved back is carried to this very key, so `siblings` may be out of date.
+  // If the record has moved back, its edits are carried to this same key, so `siblings` may be out of date.
   if (results.has('written')) return 'changed';
   const live = siblings.filter((one) => isLive(one) && !late.has(one));
   const gone = siblings.filter((one) => isDeparture(one) || late.has(one) || isOtherDeletion(name, lineage, one, live));
@@ -115,7 +116,7 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
       (await settleUnedited(ports, name, lineage, siblings)) ??
       (isOneNote(lineage, read) ? 'one-note' : 'several-notes')
     );
-  // A deletion beside a value would be a conflict, so a sibling that stays is written again to replace the others.
+  // A tombstone would conflict with a remaining value, so rewrite a remaining sibling over the obsolete ones.
   const keeper = staying.find(isLive) ?? staying[0];
   const replaced = keeper === undefined ? gone : [keeper, ...gone];
   const past = unionOf([
@@ -136,7 +137,7 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
 
 /**
  * Whether the key has changed since `siblings` were read. If rival copies have met at this key, their join carries a
- * deletion to this very key. Writing the deleted sibling again would bring the record back.
+ * deletion to this same key. Rewriting the deleted sibling would then undelete the record.
  */
 async function isOutdated(
   ports: MovePorts,
@@ -149,7 +150,7 @@ async function isOutdated(
   return (await ports.keys.read(name)).siblings.some(({ dot }) => !covers(known, dotOf(dot)));
 }
 
-/** A deletion that is written again stays open. Closed and marked anew, it would count as a second deletion. */
+/** Marks for rewriting `keeper`. A deletion keeps its marks open: closing and reopening them would count it twice. */
 function marksOfKeeper(lineage: Lineage, keeper: ReadSibling, past: CausalContext): CausalContext {
   if (!hasOpenDeletion(past)) return EMPTY_CONTEXT;
   const marks = marksToKeep(lineage, past, lineage.arrivalsOf(keeper.past));
@@ -159,8 +160,8 @@ function marksOfKeeper(lineage: Lineage, keeper: ReadSibling, past: CausalContex
 }
 
 /**
- * The version that a sibling becomes if it is written again with a larger context. The departures in that context may
- * rename its stay. Movements that were marked under the new name then count as included, so the value must have them.
+ * The content and context for rewriting a sibling with a larger context. Departures in that context may change the name
+ * of its stay. Movements that are marked under the new name then count as included, so they are applied to the value.
  */
 async function rewritten(
   ports: MovePorts,
@@ -174,7 +175,7 @@ async function rewritten(
   return { content: aligned(before, [after]).version, past };
 }
 
-/** The base counts too: the latest common ancestor may be a note that had this key before. */
+/** Whether the siblings and their merge bases are all one record. A base may belong to an earlier record at the key. */
 export function isOneNote(lineage: Lineage, read: ReadOutcome): boolean {
   const { siblings } = read;
   const notes = siblings.map(({ past }) => idsOf(lineage.arrivalsOf(past).map(({ id }) => id)));

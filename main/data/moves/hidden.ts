@@ -1,4 +1,4 @@
-/** Removes from results what moves reveal about the buckets outside a grant. */
+/** Filters results for a scoped token, so that moves reveal no keys or values of buckets outside its grant. */
 import { covers, type EarlierVersion, only, type ReadSibling, unionOf } from '../../../p2p/index.ts';
 import { writeKind } from '../../../p2p/write-id.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -29,7 +29,7 @@ export function withoutHiddenKeys<T extends object>(result: T, { mayRead }: Gran
   } as T;
 }
 
-/** Also removes a conflict's base, unless the key's history would show it. */
+/** Like `withoutHiddenKeys`. Also removes a conflict's base if the grant may not see it in the key's history. */
 export async function readWithin<T extends object>(
   result: T,
   grant: Grant,
@@ -72,8 +72,8 @@ export async function historyWithin(
 }
 
 /**
- * Selects the versions of a key that a grant may see. It hides those of records that are now outside the grant, and
- * ancestors that a move has copied from there. A move that cannot be followed counts as leading outside.
+ * Returns a filter for the versions that a grant may see. It hides those of records that have moved outside the grant,
+ * and ancestors that a move has copied from outside. A move that cannot be followed counts as leading outside.
  */
 async function shownAt(ports: MovePorts, { bucket, key }: KeyName, grant: Grant): Promise<VersionFilter> {
   const history = await ports.keys.history({ bucket, key });
@@ -114,7 +114,7 @@ async function foreignAncestors(
   return found;
 }
 
-/** Whether the version is the ancestor of siblings that moved together, or of a late edit that clashed. */
+/** Whether the version is a copied merge base: of siblings that moved together, or of a late edit that conflicted. */
 function isCopiedBase(version: ReadSibling, move: Move | undefined, own: readonly ReadSibling[]): boolean {
   const { writeId, isFirst, past, origin, dot } = version;
   if (writeKind({ writeId }) === 'follow') return isFirst === true && !hasCarried(past);

@@ -1,6 +1,6 @@
 /**
- * Answers the questions that features have about records: which record, where it is, and where it has been.
- * Callers store origins and contexts, and compare origins, but decode neither.
+ * The API through which other features ask about a record: which one it is, where it is, and where it has been. Origins
+ * and contexts are opaque to callers, who may store both and compare origins.
  */
 import { type CausalContext, EMPTY_CONTEXT, type ReadSibling, withoutMarks } from '../../../p2p/index.ts';
 import { writeKind } from '../../../p2p/write-id.ts';
@@ -19,7 +19,7 @@ export { NO_TRACE, type Sighting, sightingOf } from './sightings.ts';
 export { keepTitle, movedTo, type Trail, trailOf, type TrailVersion } from './trail.ts';
 export { locate, type Located, originOf };
 
-/** Also recognizes the deletion where it has no marks: below level 2, and in buckets that do not merge automatically. */
+/** Whether the record has moved to another team. Also works without marks: below level 2, or without auto-merge. */
 export function hasDeparted(found: Located): boolean {
   if (found.state !== 'deleted') return found.state === 'departed';
   return found.siblings.some((one) => writeKind(one) === 'depart');
@@ -83,7 +83,7 @@ export function hasAnyArrived(now: CausalContext, since = EMPTY_CONTEXT): boolea
   return arrivalsIn(now).length > arrivalsIn(since).length;
 }
 
-/** A creation has seen no write, or has the birth that release 0.4 derives from the deletion that it replaces. */
+/** Whether the version created a record: it has seen no write, or has the birth that 0.4 derives from a deletion. */
 export function isCreation(name: KeyName, { past }: ReadSibling): boolean {
   const seen = [...withoutMarks(past).upper].map(String).toSorted().join();
   return seen === '' || hasMark(past, birthMarks(name, seen));

@@ -1,6 +1,6 @@
 /**
- * Finds the keys where a deletion has met a move, or an expiry has met an edit. Neither is a conflict, so the merge
- * scheduler does not find such a key. A row therefore remembers the key until the deletion has followed or lost.
+ * Watches for deletions that are concurrent with a move, and expiries that are concurrent with an edit. The merge
+ * scheduler misses these, because they are not conflicts. Each such key is saved in a local row until it is resolved.
  */
 import * as v from 'valibot';
 import { contextOfToken, type Store } from '../../../p2p/index.ts';
@@ -26,7 +26,7 @@ export interface LateDeletionsInit {
   readonly self: string;
 }
 
-/** The key's owners take turns, so that usually only the first one writes. */
+/** The delay between the attempts of a key's owners, so that usually only the first owner writes. */
 const TURN_MS = 2_000;
 const FAILURE = 'A deletion could not be reconciled with a move or an edit.';
 const schema = v.object({ bucket: v.string(), key: v.string() });

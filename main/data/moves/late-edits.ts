@@ -1,4 +1,4 @@
-/** Hides the conflict between a move and a late edit from lists. The member resolves it without asking anyone. */
+/** Hides conflicts between a move and a late edit from lists, because members resolve them automatically. */
 import type { IndexEntry, ReadOutcome } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
@@ -27,7 +27,7 @@ export async function withoutLateEdits<Row>(
   return rows.filter((row) => !late.has(row));
 }
 
-/** Whether every value in `read` is a late edit that is about to follow its note. */
+/** Whether every value in `read` is a late edit that is about to be carried to its record's new key. */
 export async function isLateEdit(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<boolean> {
   return read.siblings.length > 1 && (await movedTo(ports, name, read).catch(() => undefined)) !== undefined;
 }

@@ -1,4 +1,4 @@
-/** Decides which note a version belongs to. One key may hold several notes in turn, and late edits of each of them. */
+/** Decides which record a version belongs to; a key may hold several in turn. `Note` in a name means any record. */
 import { covers, difference, intersection, unionOf, withoutMarks } from '../../../p2p/index.ts';
 import type { CausalContext, Dot, EarlierVersion, KeyState, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import { isByMember } from '../../../p2p/write-id.ts';
@@ -24,14 +24,14 @@ import { isDeletion } from './writes.ts';
 export const HOPS_MAX = 256;
 
 export class Lineage {
-  /** The moves away from the key that have taken effect, highest rank first, and those of deleted notes last. */
+  /** The moves away from the key that have taken effect, highest rank first. Moves of deleted records come last. */
   readonly moves: readonly Move[];
   /** False if the context has a departure whose log entry has not arrived yet. */
   readonly isComplete: boolean;
-  /** The departures whose log entries will never arrive. */
+  /** The ids of the departures whose log entries will never arrive. */
   readonly lost: readonly string[];
   readonly #values: readonly Dot[];
-  /** The dots of each value that has several. */
+  /** The dots of each value that is stored under several, as after a retry. */
   readonly #retried: readonly (readonly Dot[])[];
   readonly #seen = new WeakMap<CausalContext, readonly Move[]>();
   readonly #arrivals = new WeakMap<CausalContext, readonly Arrival[]>();
@@ -44,7 +44,7 @@ export class Lineage {
     this.moves = log.moves
       .filter((move) => hasMark(context, departureMark(move)))
       .toSorted((a, b) => Number(a.isDeleted ?? 0) - Number(b.isDeleted ?? 0) || byRank(a.arrival, b.arrival));
-    // The log drops its oldest entries, but later entries cover them.
+    // The log drops its oldest entries, but the contexts of later entries still have those departures.
     const known = new Set(this.moves.flatMap((move) => departuresIn(move.context)));
     const unlogged = departuresIn(context).filter((id) => !this.moves.some((move) => move.id === id));
     this.lost = unlogged.filter((id) => log.isOverwritten || log.lost.includes(id));
@@ -56,10 +56,7 @@ export class Lineage {
     this.#retried = versions.flatMap(({ value, attempts }) => (value && attempts ? [attempts] : []));
   }
 
-  /**
-   * The move that no other move has seen. Among concurrent ones, it is the one with the highest rank. `undefined` if a
-   * lost move may be later.
-   */
+  /** The latest move, or the highest-ranked of concurrent ones. `undefined` if a `lost` move may be later. */
   get lastMove(): Move | undefined {
     const last = this.moves.find((move) => !this.moves.some(({ context }) => hasMark(context, departureMark(move))));
     return last && this.lost.every((id) => hasMark(last.context, departureMark({ id }))) ? last : undefined;
@@ -72,7 +69,7 @@ export class Lineage {
     return seen;
   }
 
-  /** The arrivals of the note that has this context, highest rank first. Empty if it has neither a move nor a birth. */
+  /** The arrivals of the record with this context, highest rank first. Empty if it has neither a move nor a birth. */
   arrivalsOf(context: CausalContext): readonly Arrival[] {
     const known = this.#arrivals.get(context);
     if (known !== undefined) return known;
@@ -90,7 +87,7 @@ export class Lineage {
     return arrivals;
   }
 
-  /** The move that brought the note to this key, if one did. */
+  /** The arrival from the move that brought the record to this key. `undefined` if it has only births. */
   lastArrivalOf(context: CausalContext): Arrival | undefined {
     return this.arrivalsOf(context).find((arrival) => !isBirth(arrival));
   }
@@ -99,12 +96,12 @@ export class Lineage {
     return this.arrivalsOf(context).some((arrival) => arrival.id === id);
   }
 
-  /** The move that took the version's note away, if the version's writer had not seen that move. */
+  /** The move that took the version's record away, if the version is late: its writer had not seen that move. */
   departureOf(version: ReadSibling): Move | undefined {
     return this.moves.find((move) => this.hasTaken(move, version.past));
   }
 
-  /** Whether the move took away the note that has this context, without that context having seen the move. */
+  /** Whether the move took away the record that has this context, and the context has not seen the move. */
   hasTaken(move: Move, context: CausalContext): boolean {
     return partsOf(move).some((part) => this.isSameNote(context, part));
   }
@@ -123,12 +120,12 @@ export class Lineage {
         shared.upper.size > 0 ||
         this.#retried.some((dots) => [a, b].every((side) => dots.some((dot) => covers(side, dot))))
       );
-    // Two new notes at a vacated key share the earlier note and its deletion. Only a later value makes them one note.
+    // New records at a vacated key all cover the earlier record's writes. Only a shared later value makes them one.
     const own = difference(shared, unionOf(this.seenBy(intersection(a, b)).map((move) => move.context)));
     return this.#values.some((dot) => covers(own, dot));
   }
 
-  /** Whether `later` has seen a move that took away the note of `earlier`. */
+  /** Whether `later` has seen a move that took away the record of `earlier`. */
   #hasSeenLeave(later: CausalContext, earlier: CausalContext): boolean {
     return this.seenBy(later)
       .filter((move) => !hasMark(earlier, departureMark(move)))
@@ -150,7 +147,7 @@ export function partsOf({ parts, context }: Move): readonly CausalContext[] {
   return parts ?? [context];
 }
 
-/** Reads the log only if a note has left the key. */
+/** Reads the move log only if a record has left the key. */
 export async function lineageOf(
   ports: MovePorts,
   name: KeyName,
@@ -162,25 +159,25 @@ export async function lineageOf(
   return new Lineage(context, log, [...state.siblings, ...earlier]);
 }
 
-/** The key that holds a moved note now. */
+/** The key that now holds a moved record. */
 export interface Home {
   readonly name: KeyName;
   readonly arrival: Arrival;
   readonly read: ReadOutcome;
   readonly lineage: Lineage;
-  /** Has the marks of every key on the way. */
+  /** The union of the contexts of every key that the record was followed through. */
   readonly passed: CausalContext;
   /** The moves after the first one, in their order. */
   readonly onward: readonly Move[];
-  /** Every move on the way copied a single version, so the copy here descends from the first one. */
+  /** Every move copied a single version, so the copy here descends from the version that was first moved. */
   readonly isDirect: boolean;
-  /** The note came here with its folder: nobody has moved it by itself. */
+  /** The record came here only by forwards, such as moves of its folder, and never by an own move. */
   readonly isWithFolder: boolean;
-  /** The note was deleted when it came to this key, and nobody has undeleted and deleted it since. */
+  /** The record was already deleted when it moved here, and has not been undeleted and deleted again since. */
   readonly isDeleted: boolean;
 }
 
-/** Follows a move and all later moves of its note. Returns `undefined` if one of their writes has not arrived yet. */
+/** Follows a move and all later moves of its record. Returns `undefined` if one of their writes has not arrived yet. */
 export async function homeAfter(ports: MovePorts, first: Move): Promise<Home | undefined> {
   const contexts: CausalContext[] = [];
   const onward: Move[] = [];

@@ -1,4 +1,4 @@
-/** Finds a record from any key that it has had. Every feature that remembers a record asks here. */
+/** Finds a record's current key and state, starting from any key that it has had. */
 import { contextOfToken, union, type CausalContext, type ReadOutcome } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { movesTo } from './earlier.ts';
@@ -25,7 +25,7 @@ import { isDeparture } from './writes.ts';
 
 export type { Located };
 
-/** Names a record by its origin, or by the context that it had at the key, as releases up to 0.3 stored it. */
+/** Refers to a record by its origin, or by a context that it had at the key, as releases up to 0.3 did. */
 export type RecordRef = (KeyName & { readonly origin: string }) | Sighted;
 
 export async function locate(ports: MovePorts, ref: RecordRef): Promise<Located> {
@@ -38,8 +38,8 @@ export async function locate(ports: MovePorts, ref: RecordRef): Promise<Located>
   const origin = await originOf(ports, name, { past: ref.context });
   const found = origin === undefined ? NO_TRACE : await followOrigin(ports, await keysUpTo(ports, ref), origin);
   if (found.state === 'unknown') return sighted;
-  // Only a restore brings a record back in a way that its sighting does not show, and it leaves a mark.
-  // Below level 2, the record that replaced it has the same origin after an import into another team.
+  // The sighting leads to no live record. Only a restore can have revived it, and a restore leaves a mark.
+  // Below level 2, after an import into another team, a record that replaced it has the same origin.
   const restored = found.siblings.find(
     (one) =>
       isLive(one) &&
@@ -50,13 +50,13 @@ export async function locate(ports: MovePorts, ref: RecordRef): Promise<Located>
   return found.state === 'departed' || (found.state === 'deleted' && sighted === NO_TRACE) ? found : sighted;
 }
 
-/** The sighted key and the record's earlier ones. A backup restores a record without a trace at the key that it knows. */
+/** The sighted key and the record's earlier keys. A backup may have restored the record at any of them. */
 async function keysUpTo(ports: MovePorts, { bucket, key, context }: Sighted): Promise<readonly KeyName[]> {
   const moves = await movesTo(ports, { bucket, key }, context);
   return [{ bucket, key }, ...moves.map(({ from }) => from)];
 }
 
-/** Follows the log even where a key lacks the departure, whose tombstone may be collected or come from another team. */
+/** Follows the log even if a key lacks the departure mark: its tombstone may be collected, or be from another team. */
 async function followOrigin(ports: MovePorts, names: readonly KeyName[], origin: string): Promise<Located> {
   const origins = new Set([origin]);
   const keys = new Map<string, KeyNow>();
@@ -83,12 +83,12 @@ async function followOrigin(ports: MovePorts, names: readonly KeyName[], origin:
   return result;
 }
 
-/** The keys that rival copies were joined into. A join names no origin, so a team that imported it must look there. */
+/** The keys that rival copies were joined into. A join's log entry has no origin, so these keys are searched too. */
 function winnersIn({ moves }: MoveLog): readonly { readonly name: KeyName }[] {
   return moves.filter(({ fork }) => fork !== undefined).map(({ to }) => ({ name: to }));
 }
 
-/** The record's own tombstone says more than a key that it may have left by a move of another team. */
+/** Ranks the results from several keys. A key with the record's own tombstone beats a key without one. */
 function weightOf(found: Located): number {
   if (found.state === 'unknown') return found.isArriving ? 4 : 0;
   return found.state === 'departed' ? 3 : found.siblings.length > 0 ? 2 : 1;
@@ -102,7 +102,7 @@ interface KeyNow {
   readonly log: MoveLog;
 }
 
-/** A record that is still at a key that nothing has left costs one read. */
+/** Reads a key, and its move log unless the record is found live there. The usual case thus costs one read. */
 async function readKey(ports: MovePorts, name: KeyName, origins: Set<string>): Promise<KeyNow> {
   const read = await ports.keys.read(name);
   const context = union(contextOf(read), contextOfToken(name.bucket, name.key, read.context));
@@ -131,7 +131,7 @@ function search(
       for (const one of originsOf(name, marks, stays)) origins.add(one);
       if (hasMark(context, departureMark(move))) for (const stay of stays) left.add(stay);
     }
-  // In a last-writer-wins bucket, a write without a context replaces the record, yet lacks its marks.
+  // In a last-writer-wins bucket, a write without a context replaces the record but lacks its marks: use the key's.
   const ofKey = ports.bucketSettings(name.bucket).resolution === 'lww' ? [context] : [];
   const isHere = (past: CausalContext): boolean => {
     const stays = staysOf(lineage, past);
@@ -149,7 +149,7 @@ function search(
   return { found: { state, name, read, siblings }, moves };
 }
 
-/** The stays that a deletion has ended at this key, even if they have been resumed. */
+/** The stays that a deletion has ended at this key, even if the record was undeleted later. */
 export function endedStays(context: CausalContext): readonly string[] {
   const arrivals = arrivalsIn(context);
   const all = ['', ...arrivals.map(stayOf), ...departuresIn(context).map((id) => stayOf({ id }))];

@@ -1,18 +1,18 @@
 /**
- * The marks that moves, creations and deletions leave in causal contexts. A version carries the marks of every write that its writer had seen,
- * so its context tells exactly which side of a move it is on. docs/design/identity.md explains the design.
+ * A *mark* is an extra entry in a causal context that records an event, such as a move. Later writes inherit it, so a
+ * version's context shows whether its writer had seen that move. docs/design/identity.md explains the design.
  *
- *     @<  log id   arrival: the note came to this key. The counter is the move's depth (`fate.ts`). A *birth* is an
+ *     @<  log id   *arrival*: the record came to this key. The counter is the move's depth (`fate.ts`). A *birth* is an
  *                  arrival without a move, and has dots for its log.
- *     @>  id       departure: the note left this key
- *     @-  id       the note of this arrival was deleted, and another note has taken its key; while the counter is odd
+ *     @>  id       *departure*: the record left this key
+ *     @-  id       while the counter is odd: this arrival's record was deleted, and another has taken its key
  *     @x  stay     the record of this stay was deleted. The next value raises the odd counter to an even one.
  *     @/  stay     the record's nth deletion moved it to another team
  *     @+  hash     a move carried this version here
  *     @&           the record was numbered, or renamed before it had followed its folder, and keeps its folder marks
- *     @?  log id   the note was also given another title
+ *     @?  log id   *title question*: a concurrent move gave the record another title
  *     @!  id       a user has chosen between the two titles
- *     @=  origin stay   the record of this stay began at `origin` (`origin.ts`); 2 for a further origin
+ *     @=  origin stay   the record of this stay began at `origin` (`origin.ts`); counter 2: a secondary one
  *
  * Counts use `@#`, moves of prefixes `@~`, imports of backups `@i`, expiry `@e`, packed contexts `@s`, and
  * retries at another member `@w`.
@@ -21,13 +21,13 @@ import { EMPTY_CONTEXT, MARK_PREFIX, markEntries, union, unionOf } from '../../.
 import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
 import { HASH_CHARS, hashOf, hashOfKey } from '../../base/formats/versions.ts';
 
-/** Identifies a move. `log` is the key of its record in the bucket of moves. */
+/** Identifies a move. `log` is the key of its move log, a hash of the old key. */
 export interface MoveRef {
   readonly log: string;
   readonly id: string;
 }
 
-/** A note's stay at a key, from the move that brought it there. */
+/** The start of a record's stay at a key: the move that brought it there, or its birth. */
 export interface Arrival extends MoveRef {
   readonly depth: number;
 }
@@ -48,7 +48,7 @@ export const FOLDER_MOVE = `${MARK_PREFIX}~`;
 /** The prefix of the marks of expiry. */
 export const EXPIRED = `${MARK_PREFIX}e`;
 const BIRTH_LOG = '.'.repeat(HASH_CHARS);
-/** Stands for the stay in the deletion mark of a move. */
+/** Replaces the stay in the deletion mark of a move. A key that a record has moved away from is *vacated*. */
 export const VACATED = '>';
 
 export const logOf = hashOfKey;
@@ -86,12 +86,12 @@ export function deletionMark(over: CausalContext, stay: string): CausalContext {
   return mark(DELETION + stay, openCounter(over, DELETION + stay));
 }
 
-/** How often the record of a stay was deleted. */
+/** How many times the record was deleted during this stay. */
 export function deletionsOf({ upper }: CausalContext, stay: string): number {
   return Math.ceil((upper.get(DELETION + stay) ?? 0) / 2);
 }
 
-/** Whether the context has a deletion that no value has replaced. Cheap enough for every write. */
+/** Whether the context has an *open* deletion: one that no value has replaced. Cheap enough for every write. */
 export function hasOpenDeletion(context: CausalContext): boolean {
   return marksIn(context, DELETION).some(([, counter]) => counter % 2 === 1);
 }
@@ -109,7 +109,7 @@ export function closingMarks(over: CausalContext): CausalContext {
   return unionOf(marksIn(over, DELETION).map(([stay]) => closingMark(over, DELETION + stay)));
 }
 
-/** Includes the `deletionMark`. */
+/** The marks of a deletion that moves the record to another team. They include the `deletionMark`. */
 export function otherTeamMark(over: CausalContext, stay: string): CausalContext {
   const deletion = deletionMark(over, stay);
   return union(deletion, mark(OTHER_TEAM + stay, deletionsOf(deletion, stay)));
@@ -120,7 +120,7 @@ export function hasLeftTeam(context: CausalContext, stay: string): boolean {
   return context.upper.get(OTHER_TEAM + stay) === deletionsOf(context, stay);
 }
 
-/** Retries of a write have different dots but get the same mark. */
+/** Marks that a move has carried this version. Retries of a write have different dots but get the same mark. */
 export function carriedMark(
   { id }: Pick<MoveRef, 'id'>,
   { writeId, dot, value }: Pick<ReadSibling, 'writeId' | 'dot' | 'value'>,
@@ -152,7 +152,7 @@ export function originMark(origin: string, stay: string): CausalContext {
   return mark(ORIGIN + origin + stay);
 }
 
-/** Names an origin of a merged record other than its usual one. Release 0.4 reads it as an `originMark`. */
+/** Marks a secondary origin of a merged record. Release 0.4 reads it as an `originMark`. */
 export function furtherOriginMark(origin: string, stay: string): CausalContext {
   return mark(ORIGIN + origin + stay, 2);
 }
@@ -161,7 +161,7 @@ export function isFurtherOrigin({ upper }: CausalContext, origin: string, stay: 
   return upper.get(ORIGIN + origin + stay) === 2;
 }
 
-/** A search asks one context about each of its stays, and a reused title has thousands. */
+/** Caches each context's origin marks. `locate` asks once per stay, and an often reused key has thousands of stays. */
 const originMarks = new WeakMap<CausalContext, readonly string[]>();
 
 export function originsIn(context: CausalContext, stay: string): readonly string[] {
@@ -178,7 +178,7 @@ export function arrivalsIn(context: CausalContext): readonly Arrival[] {
   return marksIn(context, ARRIVAL).map(([name, depth]) => ({ ...refOf(name), depth }));
 }
 
-/** The ids of the moves that took a note away from the key. */
+/** The ids of the moves that took a record away from the key. */
 export function departuresIn(context: CausalContext): readonly string[] {
   return marksIn(context, DEPARTURE).map(([id]) => id);
 }
@@ -195,7 +195,7 @@ export function expiryMarksIn(context: CausalContext): CausalContext {
   return withPrefix(context, EXPIRED);
 }
 
-/** Includes the questions that were answered. Cheap enough for every read. */
+/** Whether the context has a title question (`@?`), even an answered one. Cheap enough for every read. */
 export function hasQuestions(context: CausalContext): boolean {
   return marksIn(context, QUESTION).length > 0;
 }
@@ -206,7 +206,7 @@ export function openQuestionsIn(context: CausalContext): readonly MoveRef[] {
     .filter((move) => !hasMark(context, answerMark(move)));
 }
 
-/** Sorts arrivals with the highest rank first. A note's rank rises with each move, so following a note always ends. */
+/** Sorts arrivals by *rank*, highest first: by depth, then id. Each move raises the rank, so moves form no cycle. */
 export function byRank(a: Arrival, b: Arrival): number {
   return b.depth - a.depth || Number(b.id > a.id) - Number(b.id < a.id);
 }

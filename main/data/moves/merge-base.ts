@@ -1,4 +1,4 @@
-/** Finds the merge base of versions that are not siblings, and merges them. A base is an ancestor of both sides. */
+/** Finds the merge base (a common ancestor) of two versions across all keys of their record, and merges them. */
 import {
   covers,
   difference,
@@ -28,14 +28,14 @@ type Value = VersionAt & Counted;
 interface Surroundings {
   /** The history of the late edit's key. */
   readonly earlier: readonly ReadSibling[];
-  /** The edit's siblings. A sibling that was carried first has brought along the ancestors that both share. */
+  /** The edit's siblings. If one was carried first, the new key already has the ancestors that both share. */
   readonly beside?: readonly ReadSibling[];
   readonly home: Home;
 }
 
 /**
- * Has the marks of a version at `home` and of its ancestors on the way, but not those of their siblings. Returns
- * `undefined` if the way leads through a rival copy that has not been carried into this version.
+ * A context with the marks of a version at `home` and of its ancestors at earlier keys, but not of their siblings.
+ * Returns `undefined` if the record was joined with a rival copy that has not been carried into this version.
  */
 export async function ancestryOf(
   ports: MovePorts,
@@ -54,8 +54,8 @@ export async function ancestryOf(
 }
 
 /**
- * Covers the versions of a move's old key that `side` descends from. The move's own context may cover more, such as a
- * deletion beside the moved version, so it only stands in for a version that is no longer kept.
+ * Covers the versions at a move's old key that `side` descends from. The move's context may cover more, such as a
+ * deletion beside the moved version, so it is only the fallback for a version that the history has dropped.
  */
 function broughtBy(move: Move, side: CausalContext, versions: readonly ReadSibling[]): CausalContext {
   const moved = move.versions.map((dot, at) => {
@@ -68,7 +68,7 @@ function broughtBy(move: Move, side: CausalContext, versions: readonly ReadSibli
   return union(moved.length === 0 ? move.context : unionOf(moved), covering(carried));
 }
 
-/** The latest ancestor of a late edit that `side` contains at the new key; `undefined` unless it is certain. */
+/** The latest ancestor of a late edit that `side`, at the new key, also contains. `undefined` if that is uncertain. */
 export async function baseOf(
   ports: MovePorts,
   move: Move,
@@ -76,19 +76,19 @@ export async function baseOf(
   { earlier, beside = [], home }: Surroundings,
   side: CausalContext,
 ): Promise<ReadSibling | undefined> {
-  // An interrupted move skips a sibling that was replaced meanwhile and that its device no longer has.
+  // An interrupted move may never copy a sibling that was replaced meanwhile and is gone from the mover's device.
   const isSkipped = (version: ReadSibling): boolean =>
     move.versions.includes(version.dot) && !hasMark(home.passed, carriedMark(move, version));
   if (move.versions.length > 1 && earlier.some(isSkipped)) return undefined;
   const shared = intersection(edit.past, broughtBy(move, side, [...beside.filter(isLive), ...earlier]));
   if (move.fork === undefined || withoutMarks(shared).upper.size > 0) return latestIn(shared, earlier);
-  // A sibling that was carried to the loser's key does not descend from the copy that arrived there.
+  // A sibling that was carried to the losing copy's key does not descend from that copy.
   const isArrival = ({ origin, past }: ReadSibling): boolean => origin === 'moved' && hasMark(past, move.context);
   if (!isArrival(edit) && !earlier.some((one) => isArrival(one) && covers(edit.past, dotOf(one.dot)))) return undefined;
   return baseAtFork(ports, move.fork, edit.past, side);
 }
 
-/** The latest version at the old key that both copies of a note contain. It may have followed one as a late edit. */
+/** The latest version at the old key that both rival copies contain. One may have received it as a late edit. */
 async function baseAtFork(
   ports: MovePorts,
   { at, context, rivals }: NonNullable<Move['fork']>,
@@ -133,7 +133,7 @@ async function baseIn(ports: MovePorts, acts: Acts, a: Value, b: Value): Promise
   return mergedOf(align(a), align(b), built, true) && built;
 }
 
-/** Late edits that were carried apart share an ancestor at each key. Returns the merge of these two. */
+/** If late edits were carried separately, two values can share an ancestor at each of two keys. Merges those two. */
 async function joinedBase(ports: MovePorts, acts: Acts, a: Value, b: Value): Promise<ReadSibling | undefined> {
   const parts = acts.splitBaseOf(a, b);
   const root = parts && acts.basesOf(...parts)[0];
@@ -159,7 +159,7 @@ export async function tracedRounds(ports: MovePorts, values: readonly Value[]): 
   while (pairs.length > 0) {
     const open = pairs;
     const between = (a: string, b: string) => open.find(({ of }) => of.includes(a) && of.includes(b))?.base;
-    // The first value stands for the result, so both must have the same base with each remaining value.
+    // The merge of `a` and `b` takes the place of `a`, so both must have the same base with each remaining value.
     const next = open.find(({ of: [a, b] }) =>
       open.every(
         ({ of, base }) => !of.includes(b) || of.includes(a) || isSame(base, between(a, of[0] === b ? of[1] : of[0])),
@@ -172,7 +172,7 @@ export async function tracedRounds(ports: MovePorts, values: readonly Value[]): 
   return rounds;
 }
 
-/** With an older ancestor than the latest, a change that one side reverted would look like no change. */
+/** The latest version in `shared`, if that is certain. With an older base, a revert would look like no change. */
 export function latestIn(shared: CausalContext, versions: readonly ReadSibling[]): ReadSibling | undefined {
   const [latest, ...older] = versions.filter(({ dot }) => covers(shared, dotOf(dot)));
   if (latest === undefined || older.some(({ dot }) => !covers(latest.past, dotOf(dot)))) return undefined;
@@ -180,7 +180,7 @@ export function latestIn(shared: CausalContext, versions: readonly ReadSibling[]
   return missing.upper.size === 0 ? latest : undefined;
 }
 
-/** Returns `undefined` if a user has to decide. */
+/** Merges `edit` into `holder`. Returns `undefined` if they conflict, so that a user has to decide. */
 export function mergedOf(
   holder: ReadSibling,
   edit: ReadSibling,

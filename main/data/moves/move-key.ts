@@ -39,11 +39,11 @@ import { unusedKey } from './unused-key.ts';
 import { DEPARTED, isDeletion, isDeparture, type Step, writeStep } from './writes.ts';
 
 export interface MoveOptions {
-  /** The id of the move of a prefix. A concurrent deletion beats such a move, and rival moves ask no question. */
+  /** The id of the enclosing folder move. A concurrent deletion beats such a move, and it asks no title question. */
   readonly folder?: string;
   /** Further marks for the copy. */
   readonly marks?: CausalContext;
-  /** Derives further marks from the source's context. A record's own move gets them from level 3 on. */
+  /** Derives further marks from the source's context. For an own move, it is called only from level 3 on. */
   readonly inherit?: (source: CausalContext) => CausalContext;
 }
 
@@ -74,7 +74,7 @@ async function moveSiblings(
     logOf(to),
     ...source.siblings.map(({ dot }) => dot),
     ...(folder === undefined ? [] : [FOLDER_MOVE]),
-    // One id must not get two depths. Equal moves on two devices are two acts, and a deletion may have seen only one.
+    // Own moves get distinct ids: their depth differs, and a deletion may have seen only one of two equal moves.
     ...(outranks === true ? ['move', ports.self] : []),
   );
   const depth = depthAfter(arrivalsIn(context), outranks === true ? 'move' : 'forward');
@@ -126,7 +126,7 @@ async function requireMovable(
     throw stillArriving();
 }
 
-/** Whether `name` has the deletion of a rival copy of these values. A forward that replaced it would hide it from their join. */
+/** Whether `name` has the deletion of a rival copy of these values. A forward over it would hide it from their join. */
 async function awaitsJoin(
   ports: MovePorts,
   from: KeyName,
@@ -145,7 +145,7 @@ async function awaitsJoin(
   return false;
 }
 
-/** Like `followMoves`. A record that was moved or undeleted onto another one then gets a numbered key. */
+/** Like `followMoves`. If a record was moved or undeleted onto another one, one of them then gets a numbered key. */
 export async function followAndSeparate(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<Followed> {
   let followed = await followMoves(ports, name, read);
   for (let left = read.siblings.length; left > 0 && followed.state === 'several-notes'; left -= 1) {
@@ -156,8 +156,8 @@ export async function followAndSeparate(ports: MovePorts, name: KeyName, read: R
 }
 
 /**
- * Moves away the record whose move has the lowest rank. A record that has yet to follow its folder goes first, because
- * the record that stays inherits the folder marks of both.
+ * Moves one record to a numbered key, usually the one whose move has the lowest rank. A record that has yet to follow
+ * its folder goes first, because the record that stays inherits the folder marks of both.
  * @returns False if all siblings stay.
  */
 async function separateOne(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<boolean> {
@@ -172,7 +172,7 @@ async function separateOne(ports: MovePorts, name: KeyName, read: ReadOutcome): 
       !isBirth(arrival) ||
       isReturn(name, arrival, past) ||
       values.some((one) => isEnded(one.past, arrival));
-    // A record without an arrival must leave, because another record's departure would rename its stay.
+    // A record without an arrival must be the one to leave: another's departure would change the name of its stay.
     return { arrival, record, hasCome, order: arrival ? folderMarksIn(past).upper.size : -1 };
   });
   if (!stays.some(({ hasCome }) => hasCome)) return false;
@@ -201,12 +201,12 @@ export async function separateRecord(
   const lineage = await lineageOf(ports, name, read);
   if (!lineage.isComplete) return undefined;
   const values = read.siblings.filter(isLive);
-  // A departure would rename the stay of a record without an arrival.
+  // A departure would change the stay name of any record here that has no arrival.
   if (values.some(({ past }) => lineage.arrivalsOf(past).length === 0)) return undefined;
   const siblings = read.siblings.filter((one) => !isDeparture(one) && lineage.isSameNote(one.past, version.past));
   if (!siblings.every((one) => movable.includes(one))) return undefined;
   const departure = lineage.departureOf(version);
-  // A late edit follows its record without a further move.
+  // A late edit will be carried to its record anyway, so no move is needed.
   if (departure !== undefined) return { to: departure.to, siblings };
   const records = await Promise.all(values.map((one) => counted(ports, name, one)));
   return moveApart(ports, { name, read, lineage, records }, await counted(ports, name, version), wanted);
@@ -257,13 +257,13 @@ async function moveApart(
   return { to, siblings };
 }
 
-/** Whether a birth continues an earlier record. A backup's versions do not count, because its siblings stay siblings. */
+/** Whether a birth restores an earlier record. False for imports, so that a backup's siblings stay siblings. */
 function isReturn(name: KeyName, birth: Arrival, past: CausalContext): boolean {
   const origins = originsOf(name, past, [stayOf(birth)]);
   return !isImported(past) && !originsOf(name, EMPTY_CONTEXT, [stayOf(birth)]).some((own) => origins.includes(own));
 }
 
-/** In a last-writer-wins bucket, the deletion also replaces a write that came after the move had read the key. */
+/** In a last-writer-wins bucket, the move's deletion can overwrite a concurrent write. Copies that to the new key. */
 async function copyOverwritten(ports: MovePorts, move: Move, movedAt: number): Promise<void> {
   const [last] = (await ports.keys.history(move.from)).versions;
   if (last === undefined || covers(move.context, dotOf(last.dot)) || last.writtenAt < movedAt) return;
@@ -279,12 +279,12 @@ export async function finishIfArrived(ports: MovePorts, move: Move): Promise<voi
   if (hasBegun) await finish(ports, move, source, target);
 }
 
-/** The context of the old key starts again when its deletion has been collected. */
+/** Whether the old key still covers a moved version. Its context is reset once its tombstone is collected. */
 function descendsFrom(source: Source, { versions }: Move): boolean {
   return versions.some((dot) => covers(contextOf(source), dotOf(dot)));
 }
 
-/** Whether the note at `to` came from `from`. A job asks this when it is resumed or undone. */
+/** Whether the record at `to` came from `from`. Jobs check this when they are resumed or undone. */
 export async function hasArrived(ports: MovePorts, from: KeyName, to: KeyName): Promise<boolean> {
   const read = await ports.keys.read(to);
   const lineage = await lineageOf(ports, to, read);
@@ -299,14 +299,14 @@ async function readEnds(
 ): Promise<readonly [ReadOutcome, ReadOutcome]> {
   const [source, target] = await Promise.all([readFollowed(ports, from), ports.keys.read(to)]);
   if (!withFolder || !needsFollowing(target)) return [source, target];
-  // The copy would replace a late deletion at the new key, which may be a deletion of this very record.
+  // Resolve the new key first: the copy would replace a late deletion there, which may be of this same record.
   const followed = await readFollowed(ports, to);
   return [await readFollowed(ports, from), followed];
 }
 
 /**
- * Late edits of a note that left this key earlier must follow that note, not this move. The result has a base only if
- * its siblings are one note.
+ * Reads a key after carrying its late edits away, since they belong to a record that left earlier, not to this move.
+ * The result has a base only if its siblings are one record.
  */
 async function readFollowed(ports: MovePorts, name: KeyName): Promise<ReadOutcome> {
   const read = await ports.keys.read(name);
@@ -317,7 +317,7 @@ async function readFollowed(ports: MovePorts, name: KeyName): Promise<ReadOutcom
   return followed.state === 'one-note' ? followed.read : { ...followed.read, base: undefined };
 }
 
-/** The move that has reached the new key but has not left the old one. */
+/** Finds an interrupted move: its copy is at the new key, but the old key has no departure mark. */
 async function unfinished(
   ports: MovePorts,
   from: KeyName,
@@ -345,7 +345,7 @@ async function finish(ports: MovePorts, move: Move, source: Source, target: Read
   await depart(ports, move, '');
 }
 
-/** Siblings are written over a copy of their common ancestor, so that they merge at the new key as at the old one. */
+/** Writes the copies. Siblings are written over a copy of their common ancestor, so that they keep their merge base. */
 async function arrive(
   ports: MovePorts,
   move: Move,
@@ -366,7 +366,7 @@ async function arrive(
   const there = contextOf(target);
   const deleted = (await lineageOf(ports, move.to, target)).arrivalsOf(there);
   const ended = unionOf(deleted.filter(({ id }) => id !== move.id).map((one) => endedMark(there, one)));
-  // Reads show a value with the movements of a deletion beside it, and the deletion does not move.
+  // Reads add a sibling deletion's movements to the value. The deletion does not move, so the copy must include them.
   const beside = isFollowedIn(ports, move.from.bucket) ? siblings : [];
   const others = await Promise.all(beside.filter((one) => !isLive(one)).map((one) => counted(ports, move.from, one)));
   const over = { context: target.context, past: union(ended, marks), others, beside };

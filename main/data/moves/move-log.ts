@@ -17,33 +17,33 @@ export interface Move {
   readonly id: string;
   readonly from: KeyName;
   readonly to: KeyName;
-  /** The note's stay at `to`. */
+  /** The start of the record's stay at `to`. */
   readonly arrival: Arrival;
   /** Covers the versions that moved and their ancestors. */
   readonly context: CausalContext;
   /** The dots of the versions that moved. */
   readonly versions: readonly string[];
-  /** The context of each version, if there were several. They may be different notes that met at the old key. */
+  /** The context of each version, if there were several. They may be different records that met at the old key. */
   readonly parts?: readonly CausalContext[];
   /** The mover's member id. */
   readonly by?: string;
   /** The mover's wall time in ms. */
   readonly at: number;
   /**
-   * Present if this move joins two copies of a note that was moved twice. It copies nothing itself: the versions at
-   * `from` follow like late edits. The field names the old key and the history that both copies share.
+   * Present if this move is a join (`rivals.ts`). A join copies nothing itself: the versions at `from` are carried like
+   * late edits. `at` is the key that both rival moves left, and `context` the history that both copies share.
    */
   readonly fork?: {
     readonly at: KeyName;
     readonly context: CausalContext;
     /** The ids of the moves that took the two copies from the old key. */
     readonly rivals?: { readonly from: string; readonly to: string };
-    /** Which of the copies moved only with its folder, which release 0.4 needs to settle a deletion. */
+    /** Whether each copy moved only with its folder. Release 0.4 needs this to resolve a concurrent deletion. */
     readonly withFolder?: { readonly from: boolean; readonly to: boolean };
   };
-  /** The id of the move of a prefix that this move is part of, or `NO_JOB`. Such a move asks no question. */
+  /** The id of the folder move that this move is part of, or `NO_JOB`. Such a move asks no title question. */
   readonly folder?: string;
-  /** The note was deleted, and has left its key to another note. The move copies nothing itself. */
+  /** The record was already deleted, and usually another record has taken its key. The move copies nothing itself. */
   readonly isDeleted?: true;
 }
 
@@ -61,7 +61,7 @@ export interface MoveLog {
   readonly isWhole: boolean;
 }
 
-/** The `folder` of a move that nobody chose and that belongs to no move of a prefix. */
+/** The `folder` of an automatic move that is not part of a folder move, such as one to a numbered key. */
 export const NO_JOB = '';
 
 export const EMPTY_LOG: MoveLog = { moves: [], lost: [], isOverwritten: false, isWhole: true };
@@ -70,11 +70,11 @@ export const EMPTY_LOG: MoveLog = { moves: [], lost: [], isOverwritten: false, i
 export const ABANDONED_MS = 30 * 24 * 3_600_000;
 
 const FORMAT = 1;
-/** Entries kept for one key. Each contains a context that grows with every move. */
+/** The most moves kept per key. Each stores a context, which grows with every move. */
 const MOVES_MAX = 32;
-/** Entries of all contexts in one log: about 6 MB. */
+/** The most context entries kept in one log, summed over its moves: about 6 MB. */
 const ENTRIES_MAX = 300_000;
-/** Following a move reads its log many times, so the last log above this size is parsed only once. */
+/** The last parsed log above this size is cached, because following a move reads its log many times. */
 const LARGE_BYTES = 64 * 1024;
 /** The write ids of `backup/overwrite.ts`. */
 const OVERWRITE_ID = /^[0-9a-f]{32}$/;
@@ -150,7 +150,7 @@ function parse(value: Uint8Array): v.SafeParseResult<typeof stored> {
   return result;
 }
 
-/** The newest moves that the log has room for, and at least the last. */
+/** The newest moves that fit the log's limits. The last move is always kept. */
 function keptOf(moves: readonly Move[]): readonly Move[] {
   let entries = 0;
   return moves

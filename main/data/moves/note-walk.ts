@@ -36,7 +36,7 @@ export interface NoteWalkInit<T extends Found> {
   readonly read: (name: KeyName) => Promise<T>;
   /** Whether the key is one of those that the caller lists. */
   readonly includes: (name: KeyName) => boolean;
-  /** The caller has said that offline devices may have further keys. */
+  /** The caller accepts a result that lacks keys which only offline devices have. */
   readonly acceptsStale: boolean;
   /** A second result for a key replaces the first, as a later line of a backup does. */
   readonly replacesEarlier?: boolean;
@@ -59,9 +59,9 @@ interface Lead {
   readonly isListed: boolean;
 }
 
-/** The result of following a note back through its moves. */
+/** The result of tracing a record back through its moves. */
 interface Source {
-  /** The last move, if nobody has edited its copy. */
+  /** The last move, if the copy that it wrote is unedited. */
   readonly copyOf: Move | undefined;
   /** The note was returned under a key that it has left since. */
   readonly isReturned: boolean;
@@ -78,7 +78,7 @@ export class NoteWalk<T extends Found> {
   readonly #ports: MovePorts;
   /** Reads the move log from every reachable device, because this one may not have the latest entries yet. */
   readonly #thorough: MovePorts;
-  /** Only keys with a value. */
+  /** The keys that were returned with a value. */
   readonly #returned = new ReturnedKeys();
   /** The ids of the arrivals in all returned keys. */
   readonly #arrived = new Set<string>();
@@ -88,7 +88,7 @@ export class NoteWalk<T extends Found> {
   readonly #departures = new Map<string, KeyName>();
   readonly #followed = new Set<string>();
   readonly #leads: Lead[] = [];
-  /** Whether this device was removed, or any device demoted, since the walk began. No handoff precedes either. */
+  /** Whether this device was removed, or any device demoted, since the walk began. Both happen without a handoff. */
   readonly #hasLostOwners: () => boolean;
   /** A listed key had neither a value nor a tombstone after such a change. */
   #hasLostKeys = false;
@@ -127,7 +127,7 @@ export class NoteWalk<T extends Found> {
   async read(name: KeyName, isListedLive: boolean): Promise<T | undefined> {
     const found = await this.#init.read(name);
     this.#hasLostKeys ||= isListedLive && found.siblings.length === 0 && this.#hasLostOwners();
-    // Moves refuse these buckets.
+    // Keys in internal buckets cannot be moved.
     if (internalBucket(name.bucket) !== undefined) return found;
     const context = contextOfToken(name.bucket, name.key, found.context);
     if (isListedLive && found.siblings.some(isDeparture) && !found.siblings.some(isLive))
@@ -176,7 +176,7 @@ export class NoteWalk<T extends Found> {
       if (!hasCode(error, 'QUORUM_UNREACHABLE') || !(lead.isListed || this.#init.acceptsStale)) throw error;
       return 'unknown' as const;
     });
-    // The note of an old departure may have been deleted and collected since, so only a listed note is missed.
+    // Retry only listed notes. The note of an old departure may have been deleted and collected since.
     if (caught === 'moved-on' || (caught === 'unknown' && lead.isListed)) this.#leads.push(lead);
     return typeof caught === 'string' ? undefined : caught;
   }
@@ -199,7 +199,7 @@ export class NoteWalk<T extends Found> {
     return { name, found, listedAs: isListed ? from : undefined };
   }
 
-  /** Records a read, and returns whether the caller gets it. It must not yield, because reads overlap. */
+  /** Records a read, and returns false for a duplicate. It must be synchronous, because reads overlap. */
   #admit(name: KeyName, { siblings }: T, context: CausalContext, { copyOf, isReturned }: Source): boolean {
     const log = logOf(name);
     const live = siblings.filter(isLive);
@@ -219,7 +219,7 @@ export class NoteWalk<T extends Found> {
     return true;
   }
 
-  /** A move's context also covers the notes that had left the key before, but it has more marks than theirs. */
+  /** Whether the walk returned the moved note at its old key. Earlier notes there are excluded by their fewer marks. */
   #hasTakenReturned({ from, context }: Move): boolean {
     return this.#returned
       .of(logOf(from))

@@ -1,6 +1,6 @@
 /**
- * A record's identity. A *stay* is the time that one record spends at one key. The record's *origin* is a hash of its
- * first key and stay, and a mark names it in every later stay. docs/design/identity.md explains the design.
+ * A record's identity (docs/design/identity.md). A *stay* is the time that one record spends at one key: renaming `A`
+ * to `B` and back makes three. The *origin* is a hash of the first key and stay. A mark repeats it in each later stay.
  */
 import { EMPTY_CONTEXT, union, unionOf, type CausalContext, type ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
@@ -37,8 +37,8 @@ export function stayOf({ id }: Pick<MoveRef, 'id'>): string {
 }
 
 /**
- * The names of the stay of the record that has this context; new marks use the first. A stay is named after the record's
- * birth or the move that brought it, or else the move that vacated the key. Concurrent moves give it several names.
+ * The names of the record's stay; new marks use the first. A name is a prefix of the id of the record's birth, of the
+ * move that brought it, or else of the move that vacated the key. Concurrent moves give a stay several names.
  */
 export function staysOf(lineage: Lineage, context: CausalContext): readonly [string, ...string[]] {
   const arrivals = lineage.arrivalsOf(context);
@@ -48,7 +48,7 @@ export function staysOf(lineage: Lineage, context: CausalContext): readonly [str
   return [first, ...others];
 }
 
-/** The origins of the record with these stays, the usual one first. Records that a user has merged have several. */
+/** The origins of the record with these stays, primary first. A record has several if a user has merged records. */
 export function originsOf(name: KeyName, context: CausalContext, stays: readonly string[]): readonly string[] {
   const rankOf = (origin: string): number => Number(stays.some((stay) => isFurtherOrigin(context, origin, stay)));
   const marked = stays
@@ -81,21 +81,21 @@ export async function lineageSeenBy(ports: MovePorts, name: KeyName, context: Ca
   return lineage;
 }
 
-/** The marks that begin a stay without a move. Equal seeds give one stay. Without `origin`, the record is new. */
+/** The marks of a birth. Equal seeds give the same stay. With `origin`, the birth continues that record. */
 export function birthMarks(name: KeyName, seed: string, origin?: string): CausalContext {
   const birth = birthOf(hashOf(logOf(name), seed, origin));
   return union(arrivalMark(birth), origin === undefined ? EMPTY_CONTEXT : originMark(origin, stayOf(birth)));
 }
 
 /**
- * A record without an arrival cannot resume its stay once another record has left the key, so it gets this birth.
- * A move of the deleted record names the birth in advance, and thus takes a concurrent undelete along.
+ * The birth for undeleting a record that has no arrival, and so cannot resume its stay once another record has left the
+ * key. A move of the deleted record names this birth in advance, so that a concurrent undelete follows the move.
  */
 export function rebirthMarks(name: KeyName, origin: string): CausalContext {
   return birthMarks(name, 'rebirth', origin);
 }
 
-/** The marks that leave a write over `over` with exactly these arrivals. */
+/** The marks for a write over `over` that keeps the arrivals in `kept` and ends all others. */
 export function marksToKeep(lineage: Lineage, over: CausalContext, kept: readonly Arrival[]): CausalContext {
   const others = lineage.arrivalsOf(over).filter(({ id }) => !kept.some((one) => one.id === id));
   return unionOf([
@@ -106,8 +106,8 @@ export function marksToKeep(lineage: Lineage, over: CausalContext, kept: readonl
 }
 
 /**
- * The marks that make a write over `over` a version of the record `origin`. Any other record at the key ends.
- * @param seed Equal for repetitions of the write.
+ * The marks that make a write over `over` a version of the record `origin`, and end any other record at the key.
+ * @param seed Must be the same for each retry of the write.
  */
 export async function marksToRestore(
   ports: MovePorts,
@@ -119,7 +119,7 @@ export async function marksToRestore(
   if (!isFollowedIn(ports, name.bucket)) return EMPTY_CONTEXT;
   const lineage = await lineageSeenBy(ports, name, over);
   const isOwn = (stay: string): boolean => originsOf(name, over, [stay]).includes(origin);
-  // The member would take a write without any context for a new record.
+  // Without a birth here, `births.ts` would treat a write with an empty context as a new record.
   if (over.upper.size === 0) return birthMarks(name, seed, origin);
   if (staysOf(lineage, over).every(isOwn)) return closingMarks(over);
   if (staysOf(lineage, over).some(isOwn)) {
@@ -147,8 +147,8 @@ export async function marksToRestore(
 }
 
 /**
- * The marks of a value that continues the chosen versions. A deletion does not join the records that it replaces, so
- * those that a move had brought to one key stay apart, unless one of `values` has merged them.
+ * The marks of a value that undeletes the chosen versions. If one deletion replaced several records that moves had
+ * brought to this key, only the chosen one returns, unless one of `values` has merged them.
  */
 export function marksToRevive(
   lineage: Lineage,
@@ -175,7 +175,7 @@ export async function marksToDepart(ports: MovePorts, name: KeyName, past: Causa
   return unionOf(staysOf(await lineageSeenBy(ports, name, past), past).map((stay) => otherTeamMark(past, stay)));
 }
 
-/** Whether `later` is or has seen a deletion that the record with context `past` has not seen, and did not revert it. */
+/** Whether `later` is or has seen a deletion of the record that `past` has not seen, and is not its undelete. */
 export function hasDeleted(lineage: Lineage, later: ReadSibling, past: CausalContext): boolean {
   const living: readonly string[] = isLive(later) ? staysOf(lineage, later.past) : [];
   return staysOf(lineage, past).every(
@@ -187,7 +187,7 @@ export function hasDeleted(lineage: Lineage, later: ReadSibling, past: CausalCon
 export function isDisplaced(lineage: Lineage, edit: ReadSibling, siblings: readonly ReadSibling[]): boolean {
   // A write without a context or a birth belongs to no earlier record.
   if (!isLive(edit) || (edit.isFirst === true && arrivalsIn(edit.past).length === 0)) return false;
-  // If somebody has undeleted the record, all its values stay, and a user decides.
+  // If the record was undeleted, all its values remain as siblings, and a user decides.
   const own = siblings.filter((one) => isLive(one) && sharesStay(lineage, one.past, edit.past));
   return siblings.some(
     (other) => !sharesStay(lineage, other.past, edit.past) && own.every(({ past }) => hasDeleted(lineage, other, past)),
@@ -195,8 +195,8 @@ export function isDisplaced(lineage: Lineage, edit: ReadSibling, siblings: reado
 }
 
 /**
- * Whether a value is known to be a record of its own, unlike a put without a context beside another value. A record from
- * before level 2 has no birth, so only a move or an undelete shows that.
+ * Whether a value is known to be a separate record, unlike a put without a context beside another value. A record from
+ * before level 2 has no birth, so it qualifies only after a move or an undelete.
  */
 export function isOwnRecord(lineage: Lineage, past: CausalContext): boolean {
   return lineage.arrivalsOf(past).length > 0 || staysOf(lineage, past).some((stay) => deletionsOf(past, stay) > 0);

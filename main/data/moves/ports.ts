@@ -14,7 +14,7 @@ export interface MovePorts {
   readonly clock: Clock;
   /** The member that a move's log entry names. Ports that only read have none. */
   readonly self?: string;
-  /** Ports without it write as in a team below level 3. */
+  /** If absent, writes behave as in a team below level 3. */
   readonly level?: { readonly reach: (feature: 'acts') => Promise<boolean> };
 }
 
@@ -28,7 +28,7 @@ export function movePortsOf(engine: Pick<Engine, 'execute' | 'clock' | 'keyOrder
   };
 }
 
-/** Edits follow a move only where members may merge by themselves. */
+/** Whether late edits follow moves in this bucket. They do only if it keeps siblings and merges them automatically. */
 export function isFollowedIn({ bucketSettings }: MovePorts, bucket: string): boolean {
   const { merging, resolution } = bucketSettings(bucket);
   return merging === 'auto' && resolution === 'siblings';

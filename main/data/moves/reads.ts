@@ -61,7 +61,7 @@ export async function readHistory(engine: Engine, params: Params<'history'>): Pr
   return toHistoryResult({ ...trail, ...(merge && { merge }) }, whoIn(engine));
 }
 
-/** Undoing a merge writes its inputs again, which must not take back the movements of counts. */
+/** Aligns the inputs of a merge. Undoing the merge writes them again, which must not revert any movement. */
 async function withAlignedInputs(ports: MovePorts, name: KeyName, merge: Merge): Promise<Merge> {
   if (!merge.versions.some(({ past }) => hasMovements(past))) return merge;
   const inputs = await Promise.all(merge.versions.map((version) => counted(ports, name, version)));

@@ -1,6 +1,6 @@
 /**
- * The states in which a walk has returned its keys. A walk remembers every key with a value, so the states are lines
- * of a few long strings. A map entry with an object for each key would need six times the memory.
+ * Remembers the state in which a walk returned each key. A walk returns every key with a value, so the states are
+ * packed as lines into a few long strings. A `Map` with an object per key would need six times the memory.
  */
 
 export interface Returned {
@@ -15,7 +15,7 @@ const SHARD_CHARS = 2;
 export class ReturnedKeys {
   readonly #shards = new Map<string, string>();
 
-  /** @param log The `logOf` the key. */
+  /** @param log The key's hash, from `logOf`. */
   add(log: string, { dots, marks }: Returned): void {
     const shard = log.slice(0, SHARD_CHARS);
     // `join` copies the characters, whereas `+` would keep each piece as an object.
@@ -31,7 +31,7 @@ export class ReturnedKeys {
       });
   }
 
-  /** Returns whether the key was there. */
+  /** Returns whether the key had an entry. */
   delete(log: string): boolean {
     const [first, ...others] = this.#split(log);
     if (others.length === 0) return false;
@@ -39,7 +39,7 @@ export class ReturnedKeys {
     return true;
   }
 
-  /** Each piece after the first begins with one of the key's states. */
+  /** Splits the key's shard at its lines. Each piece after the first begins with one of its states. */
   #split(log: string): readonly string[] {
     return (this.#shards.get(log.slice(0, SHARD_CHARS)) ?? '').split(startOf(log));
   }

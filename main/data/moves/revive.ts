@@ -16,11 +16,7 @@ import { birthMarks, lineageSeenBy, marksToKeep, marksToRestore, originsOf, stay
 import { unusedKey } from './unused-key.ts';
 import { type Content, DEPARTED, writeStep } from './writes.ts';
 
-/**
- * Writes `contents` as siblings. If another record has the key, the deleted one moves to a free key first.
- * @param name The key at which the record is deleted.
- * @returns The record's key.
- */
+/** Writes `contents` as siblings at the key of the deletion, or at a free key if that is taken. Returns the key. */
 export async function revive(
   ports: MovePorts,
   { bucket, key }: KeyName,
@@ -35,19 +31,19 @@ export async function revive(
   const id = [origin, ...read.siblings.map(({ dot }) => dot)];
   const over = contextOf(read);
   const past = union(over, await marksToRestore(ports, to, over, origin, id.join()));
-  // Equal undeletes on two devices are two acts, and a deletion may have seen only one. Plain buckets cannot merge them.
+  // Add the device, as a deletion may see only one of two equal undeletes. Without auto-merge, the two would conflict.
   if (isFollowedIn(ports, to.bucket)) id.push(ports.self ?? randomUUID());
   for (const content of contents)
     await writeStep(ports, to, content, { id, context: read.context, past, kind: 'revive' });
   return to;
 }
 
-/** Returns `undefined` if the value at the key is the record itself. */
+/** Finds a key for a deleted record whose own key is taken. `undefined` if the value there is the record itself. */
 async function freeKey(ports: MovePorts, name: KeyName, origin: string): Promise<KeyName | undefined> {
   const deleted = await deletedAt(ports, name, origin);
   if (deleted === undefined) return undefined;
   const { source, record, context } = deleted;
-  // Without a marked deletion, the team may be below the level that moves deleted records.
+  // If the deletion has no mark, the team's level may be too low to move deleted records.
   if (!isFollowedIn(ports, name.bucket) || !hasDeletion(source)) return unusedKey(ports, name);
   const to = await moveDeleted(ports, { from: name, source }, record, context);
   await followMoves(ports, name, await ports.keys.read(name));
@@ -70,7 +66,7 @@ async function deletedAt(ports: MovePorts, name: KeyName, origin: string): Promi
   const own = all.filter(({ origins }) => origins.includes(origin));
   if (own.some(({ version }) => siblings.includes(version))) return undefined;
   const [last] = own;
-  // A version that was carried from a rival copy lacks the folder marks with which the record arrived.
+  // A version carried from a rival copy lacks the record's folder marks, so collect them from all its versions.
   const folders = folderMarksIn(covering(own.map(({ version }) => version)));
   return {
     source: contextOf(history),
@@ -91,7 +87,7 @@ export interface Revival {
 }
 
 /**
- * Prepares to revive a record at another key than that of its deletion. This writes nothing.
+ * Prepares to undelete a record at a different key than the one where it was deleted. This writes nothing.
  * @param over The context of `to`, which has no value.
  * @returns `undefined` if the record is live, or its deletion has no marks.
  */
@@ -120,7 +116,7 @@ export async function planRevival(
   };
 }
 
-/** Identifies a record of which the history has no version left. */
+/** The marks that identify a record when the history has none of its versions left. */
 function marksOfStay(name: KeyName, context: CausalContext, origin: string): CausalContext {
   const arrivals = arrivalsIn(context).filter((one) => originsOf(name, context, [stayOf(one)]).includes(origin));
   // A team that imports the log lacks the marks of the key, so the entry itself must name the origin.
@@ -129,8 +125,8 @@ function marksOfStay(name: KeyName, context: CausalContext, origin: string): Cau
 }
 
 /**
- * Lets labels find a record that a restore had moved without the log, and that is back at `to`. The entry has no
- * departure, so only `locate` follows it. Its time of 0 keeps members from waiting for one.
+ * Logs that a record is back at `to` after a restore had moved it without a log entry, so that its permanent ids
+ * resolve. The entry has no departure, so only `locate` follows it. Its time is 0, so members do not wait for one.
  */
 export async function logReturn(
   { ports, hasOrigins }: { readonly ports: MovePorts; readonly hasOrigins: () => Promise<boolean> },
@@ -144,7 +140,7 @@ export async function logReturn(
   await addMove(ports, { id: arrival.id, from, to, arrival, context, versions: [], at: 0 });
 }
 
-/** Gives a free key to a record of which `name` has no trace. The log entry lets labels and later imports find it. */
+/** Gives a free key to a record of which `name` has no trace. The log entry lets ids and later imports find it. */
 export async function moveUntraced(ports: MovePorts, name: KeyName, origin: string): Promise<KeyName> {
   const record = { origins: [origin], movements: EMPTY_CONTEXT };
   const source = contextOf(await ports.keys.read(name));

@@ -1,4 +1,4 @@
-/** Lets a line in which members have only rewritten links yield to another change of that line. */
+/** Avoids merge conflicts on a line where one side has only an automatic link rewrite: the other side's line wins. */
 import type { ReadSibling } from '../../../p2p/index.ts';
 import { textOf } from './counted.ts';
 
@@ -14,10 +14,7 @@ export interface Side {
   readonly relinks: readonly Relink[];
 }
 
-/**
- * Gives the base one side's rewrite of each line that both sides have changed, so that a merge takes the other side's
- * line. The result does not depend on the order of the sides.
- */
+/** Applies one side's link rewrite to each base line that both sides changed. The order of `sides` is irrelevant. */
 export function rewrittenBase(base: ReadSibling, sides: readonly Side[]): ReadSibling {
   const lines = linesOf(base);
   const known = new Set(lines);
@@ -34,7 +31,7 @@ export function rewrittenBase(base: ReadSibling, sides: readonly Side[]): ReadSi
   return lines.length === 0 ? base : { ...base, value: Buffer.from(rewritten.join('\n')) };
 }
 
-/** Maps each line to the lines that rewrites have made of it. */
+/** Maps each line to the lines that link rewrites have replaced it with. */
 function stepsOf(relinks: readonly Relink[]): ReadonlyMap<string, readonly string[]> {
   const steps = new Map<string, readonly string[]>();
   for (const { before, after } of relinks) {

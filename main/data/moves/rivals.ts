@@ -1,6 +1,6 @@
 /**
- * Resolves a conflict in the move log. If two moves took the same note to different keys, the copy with the lower rank
- * is moved into the other, and the note asks which title it should keep if that overrules a person's choice.
+ * Resolves a conflict in the move log. Concurrent moves of one record are *rivals*, and leave two copies. A *join*
+ * moves the lower-ranked copy into the other. If that overrules an own move, users are asked which title to keep.
  */
 import { EMPTY_CONTEXT, intersection, MOVES_BUCKET, union, type ReadOutcome } from '../../../p2p/index.ts';
 import { Acts, arrivalOf } from './acts.ts';
@@ -13,7 +13,7 @@ import { ABANDONED_MS, addMove, logIn, type Move, NO_JOB, writeLog } from './mov
 import { isFollowedIn, type MovePorts } from './ports.ts';
 import { DEPARTED, writeStep } from './writes.ts';
 
-/** Returns false if the conflict has to remain until more writes have arrived. It is the only reminder to try again. */
+/** Returns false if more writes must arrive first. The conflict then remains, because only it triggers a retry. */
 export async function resolveLog(ports: MovePorts, log: string, read: ReadOutcome): Promise<boolean> {
   const stored = logIn(read);
   const { moves, isWhole } = stored;
@@ -25,14 +25,14 @@ export async function resolveLog(ports: MovePorts, log: string, read: ReadOutcom
   const open = moves.filter((move) => !lineage.moves.includes(move));
   for (const move of open) await finishIfArrived(ports, move);
   let isDone = open.every((move) => ports.clock.wallMs() - move.at > ABANDONED_MS);
-  // Two departures raise no conflict at their key, but one of them may have seen a deletion.
+  // Two departures do not conflict at their key, but one of them may have seen a deletion that must be carried.
   if (isFollowedIn(ports, from.bucket) && !(await carryDeletions(ports, lineage, history.siblings, history.versions)))
     isDone = false;
   for (const [index, a] of lineage.moves.entries())
     for (const b of lineage.moves.slice(index + 1))
       if (partsOf(b).some((part) => lineage.hasTaken(a, part)) && !(await join(ports, a, b))) isDone = false;
   if (!isDone || !isWhole) return false;
-  // The checks may outlast a turn. A second resolution would conflict with the first, and start them again.
+  // Another owner may have resolved the log meanwhile. A second resolution would conflict, and restart the checks.
   const { siblings } = await ports.keys.read({ bucket: MOVES_BUCKET, key: log });
   if (!read.siblings.every(({ writeId }) => siblings.some((one) => one.writeId === writeId)))
     return siblings.length === 1;
@@ -49,7 +49,7 @@ async function join(ports: MovePorts, a: Move, b: Move): Promise<boolean> {
   if (one === undefined || other === undefined) return false;
   if (one.arrival.id === other.arrival.id) return true;
   if (![one, other].every(({ name }) => isFollowedIn(ports, name.bucket))) return true;
-  // A join would take a late edit out of the Trash, or put a note into it.
+  // Do not join a deleted copy: that would take a late edit out of the Trash, or put a live record into it.
   if ([one, other].some(({ isDeleted, read }) => isDeleted && !read.siblings.some(isLive))) return true;
   const sides = [one, other].map(({ name, arrival }) => arrivalOf({ to: name, arrival }));
   const fate = (await Acts.read(ports, sides))?.fateOf(sides);
@@ -72,7 +72,7 @@ async function join(ports: MovePorts, a: Move, b: Move): Promise<boolean> {
     ...(fate.overruled.length === 0 && { folder: a.folder ?? b.folder ?? NO_JOB }),
   };
   await addMove(ports, move);
-  // This deletion replaces nothing. It turns the versions at the key into late edits, which then follow.
+  // This deletion replaces no version. It turns the versions at the key into late edits, which are then carried.
   await writeStep(ports, move.from, DEPARTED, { id: [move.id], past: union(move.context, departureMark(move)) });
   return true;
 }

@@ -13,7 +13,7 @@ import type { MovePorts } from './ports.ts';
 import { resolveLog } from './rivals.ts';
 import { isSame, writeStep } from './writes.ts';
 
-/** Tracing searches the record's histories for the base of each pair of siblings. */
+/** The most siblings for which bases are *traced*: searched for in the histories of all keys, once per pair. */
 const TRACED_MAX = 5;
 
 /** Returns `undefined` at once if neither a move nor a movement of a count is involved. */
@@ -27,7 +27,7 @@ export function settleMoves(ports: MovePorts, name: KeyName, read: ReadOutcome):
 async function settle(ports: MovePorts, name: KeyName, first: ReadOutcome): Promise<Followed> {
   const followed = await followAndSeparate(ports, name, first);
   const added = needsAddingUp(followed) ? await addUp(ports, name, followed) : followed;
-  // The base at this key may be from before the record arrived, and then says nothing about its siblings.
+  // The base at this key may predate the record's arrival, and is then not an ancestor of its siblings.
   const read = added.state === 'one-note' ? added.read : withoutBases(added.read);
   if (added.state === 'waiting' || !needsTracing(read)) return added;
   if (added.state === 'several-notes' && !isOneNote(await lineageOf(ports, name, read), read)) return added;
@@ -43,7 +43,7 @@ function withoutBases({ rounds: _, isBaseOld: __, ...read }: ReadOutcome): ReadO
   return { ...read, base: undefined };
 }
 
-/** Whether the values' base may be at another key, or they may clash only because links were rewritten. */
+/** Whether the values' base may be at another key, or they may conflict only because links were rewritten. */
 function needsTracing({ siblings, base, isBaseOld, rounds }: ReadOutcome): boolean {
   const [a, b] = siblings;
   if (a === undefined || b === undefined || siblings.length > TRACED_MAX || !siblings.every(isLive)) return false;
@@ -71,7 +71,7 @@ function areEqualCopies({ siblings }: ReadOutcome): boolean {
   return siblings.length > 1 && siblings.every((one) => writeTraits(one).isMoveCopy && isSame(one, siblings[0]));
 }
 
-/** Siblings that differ only in their movements need no common ancestor, and their sum is not offered for undo. */
+/** Aligns the siblings, and writes their sum if only movements differ. A sum needs no base and offers no undo. */
 async function addUp(ports: MovePorts, name: KeyName, followed: Followed): Promise<Followed> {
   const { read, siblings, sum } = await alignedRead(ports, name, followed.read);
   const [first] = siblings;

@@ -1,4 +1,4 @@
-/** Finds a record from its last sighting, by the marks that the key's context has gained since. */
+/** Finds a record from a sighting, using the marks that the key's context has gained since. */
 import { covers, EMPTY_CONTEXT, foreignActor, intersection, unionOf } from '../../../p2p/index.ts';
 import type { CausalContext, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
@@ -10,7 +10,7 @@ import type { MovePorts } from './ports.ts';
 import { hasDeleted, isDisplaced, stayOf } from './origin.ts';
 import { isDeparture } from './writes.ts';
 
-/** A record at a key. */
+/** Where a record was seen at some time. Permanent ids store this, to find the record again later. */
 export interface Sighting extends KeyName {
   /** The context of the key at that time. */
   readonly context: CausalContext;
@@ -35,7 +35,7 @@ export type Located =
       /** Present if the sighting that was followed is out of date. */
       readonly update?: Sighting;
     }
-  /** Never means deleted. Unless a move is still arriving, the reachable devices have no trace of the record. */
+  /** `unknown` does not mean deleted: a move is still arriving, or no reachable device has a trace of the record. */
   | { readonly state: 'unknown'; readonly isArriving: boolean };
 
 /** The longest chain of backups, each imported into another team, after which a sighting is recognized. */
@@ -74,7 +74,7 @@ export async function followSighting(ports: MovePorts, sighting: Sighted): Promi
   return stayed ?? replaced(sighting, read);
 }
 
-/** @returns `undefined` if the key lacks the sighted version: it has not arrived, or its deletion was collected. */
+/** How often the sighted version was imported into another team. `undefined` if it has not arrived or was collected. */
 function importsSince({ dot, context: seen }: Sighted, context: CausalContext): number | undefined {
   if (dot === undefined) return intersection(seen, context).upper.size > 0 ? 0 : undefined;
   let renamed = dotOf(dot);
@@ -85,7 +85,7 @@ function importsSince({ dot, context: seen }: Sighted, context: CausalContext): 
   return undefined;
 }
 
-/** An import writes the record under a new dot, from which later moves descend. */
+/** The result if no record has come or gone. Updates the sighting if an import has given the record a new dot. */
 function unmoved(sighting: Sighted, read: ReadOutcome, isImported: boolean): Located {
   const live = read.siblings.find(isLive);
   const { dot } = sighting;
@@ -93,7 +93,7 @@ function unmoved(sighting: Sighted, read: ReadOutcome, isImported: boolean): Loc
   return at(sighting, read, read.siblings, live && isRewritten ? sightingOf(sighting, read, live) : undefined);
 }
 
-/** Stands in for the sighted version, which the history may no longer have. */
+/** A placeholder for the sighted version, which the history may have dropped. */
 function sightedVersion({ dot }: Sighted, { siblings: [any] }: ReadOutcome): readonly ReadSibling[] {
   return any === undefined || dot === undefined ? [] : [{ ...any, dot, value: new Uint8Array() }];
 }
@@ -133,7 +133,7 @@ interface KeyNow {
   readonly versions: readonly ReadSibling[];
 }
 
-/** The record, if the moves at its key were those of other records. */
+/** Finds the record at its sighted key, in case only other records have moved. */
 function staying(sighting: Sighted, { read, lineage, versions }: KeyNow): Located | undefined {
   const isOwn = (version: ReadSibling): boolean => lineage.isSameNote(sighting.context, covering([version]));
   const own = read.siblings.filter(
@@ -141,7 +141,7 @@ function staying(sighting: Sighted, { read, lineage, versions }: KeyNow): Locate
   );
   const [only, ...others] = read.siblings;
   if (only === undefined || others.length > 0) return own.length === 0 ? undefined : at(sighting, read, own);
-  // A record that came here without seeing this one has conflicted with it, and a user has joined the two.
+  // Another record came here concurrently and conflicted with this one, and a user has merged the two.
   const isBeside = (arrived: ReadSibling): boolean =>
     (arrived.origin === 'moved' || arrived.isFirst === true) &&
     !isOwn(arrived) &&

@@ -1,4 +1,4 @@
-/** Reads along moves: where a note went, which versions it had under earlier keys, and which other title it was given. */
+/** Reads across moves: a record's new key, its versions at earlier keys, and the title from a rival move. */
 import { covers, unionOf } from '../../../p2p/index.ts';
 import type { CausalContext, EarlierVersion, HistoryOutcome, KeyState, ReadSibling } from '../../../p2p/index.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
@@ -30,7 +30,7 @@ export async function movedTo(ports: MovePorts, name: KeyName, state: KeyState):
 export interface TrailVersion extends EarlierVersion {
   /** The key that stores this version, if the note has moved since. */
   readonly at?: KeyName;
-  /** The version belongs to a note that had the key when this one arrived. Such versions come last. */
+  /** The version belongs to another record, which had the key when this one arrived. Such versions come last. */
   readonly otherRecord?: true;
 }
 
@@ -90,7 +90,7 @@ export async function trailOf(
     const { own } = splitByOrigin(move.from, before, move.context, moved);
     hops.push({ move, own: own.map((version) => ({ ...version, at: move.from })) });
     for (const member of old.silent) silent.add(member);
-    // Later notes at the old key push this note's versions out of that key's history.
+    // Versions of later records at the old key can evict this record's versions from that key's history.
     isWhole &&= old.isWhole && (own.length > 0 || old.versions.length === 0);
     arrival = before.lastArrivalOf(move.context);
   }
@@ -179,7 +179,7 @@ export function splitVersions(
   };
 }
 
-/** Like `splitVersions`, with the versions that a restored note had before it was deleted and others took its key. */
+/** Like `splitVersions`, but a restored record also owns its versions from before it was deleted and replaced. */
 function splitByOrigin(
   name: KeyName,
   lineage: Lineage,
@@ -199,7 +199,7 @@ function splitByOrigin(
   return { own: all, others: others.filter(({ dot }) => !all.some((one) => one.dot === dot)) };
 }
 
-/** The other key that the note was moved to at the same time, until a user has chosen between the two. */
+/** The key that a rival move chose for the record. `undefined` once a user has chosen between the two titles. */
 export async function otherTitleOf(ports: MovePorts, name: KeyName, state: KeyState): Promise<KeyName | undefined> {
   const { siblings } = state;
   const context = covering(siblings);

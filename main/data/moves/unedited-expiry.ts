@@ -1,4 +1,4 @@
-/** A member's own write, such as a rewritten link or a copy, does not renew a record that has expired on another device. */
+/** An automatic write, such as a link rewrite or a copy, does not renew a record that has expired on another device. */
 import type { KeyState } from '../../../p2p/index.ts';
 import { isByMember } from '../../../p2p/write-id.ts';
 import { covering } from '../../base/formats/versions.ts';
@@ -9,7 +9,7 @@ import { lineageOf } from './lineage.ts';
 import type { MovePorts } from './ports.ts';
 import { writeStep } from './writes.ts';
 
-/** Repeats a hidden expiry over the key's values, unless they have an act that it had not seen. */
+/** Writes an overruled expiry again over the key's values, unless they have a user's act that it had not seen. */
 export async function expireUnedited(
   ports: MovePorts,
   name: KeyName,
@@ -34,7 +34,7 @@ export async function expireUnedited(
   const id = replaced.map(({ dot }) => dot);
   let context = '';
   if (expiries[0] !== undefined) {
-    // The Trash offers the last version, which must have the edits that the member had not seen.
+    // The Trash restores the last version, which must have the edits that the automatic write had not seen.
     const last = expiredBy(expiries[0], versions);
     if (last === undefined || expiries.length > 1) return undefined;
     context = await writeStep(ports, name, last, { id, kind: 'relink', past: covering([...siblings, last]) });

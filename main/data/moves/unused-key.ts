@@ -12,7 +12,7 @@ const NUMBER_MAX = 1_000;
 /**
  * Returns the first of `Plan.md`, `Plan 2.md`, … that was never used, so that a new note does not continue the history
  * of a deleted one.
- * @param isUsable Decides instead, given the siblings of a key.
+ * @param isUsable Replaces the test for "never used", given the siblings of a key.
  * @throws ApiError `KEY_EXISTS`, `BAD_REQUEST`.
  */
 export async function unusedKey(

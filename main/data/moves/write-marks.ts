@@ -17,15 +17,15 @@ export { folderMarksIn } from './marks.ts';
 export { marksToDepart, marksToRestore } from './origin.ts';
 export { closingMarks };
 
-/** The version that a file on disk continues. */
+/** The version that a file on disk is based on. */
 export interface Continued extends KeyName {
   readonly context: CausalContext;
   readonly isBase: (version: ReadSibling) => boolean;
 }
 
 /**
- * Returns the file's context at the record's new key. It covers only versions with the very value that the file
- * continues, so a save replaces nothing that the disk has not shown. `undefined` if the record has not moved.
+ * Returns the context for saving a file at its record's new key, or `undefined` if the record has not moved. The
+ * context covers only versions equal to the file's base, so a save cannot overwrite an edit that the file lacks.
  */
 export async function afterMove(
   ports: MovePorts,
@@ -49,7 +49,7 @@ export async function afterMove(
   return { name, past: unionOf([arrival, source, await marksFor(ports, name, arrival, record)]) };
 }
 
-/** The marks that lead a merge to the version that a file continues, which has stayed at an earlier key. */
+/** The marks that let a merge find the file's base version, which is stored at an earlier key. */
 async function marksOfBase(ports: MovePorts, { context, isBase, bucket, key }: Continued): Promise<CausalContext> {
   if (!isFollowedIn(ports, bucket)) return EMPTY_CONTEXT;
   if (withoutMarks(context).upper.size === 0) return carriedMarksIn(context);
@@ -73,13 +73,13 @@ export async function revivingMarks(
   return stays.some((stay) => hasLeftTeam(seen, stay)) ? EMPTY_CONTEXT : closingMarks(seen);
 }
 
-/** The marks of a context, without the movements of counts. They say which record a version belongs to. */
+/** The marks of a context, except those of movements. They identify the record that a version belongs to. */
 export function identityMarks(context: CausalContext): CausalContext {
   const isKept = (mark: readonly [string, number]): boolean => !hasMovements({ upper: new Map([mark]), except: [] });
   return { upper: new Map(markEntries(context).filter(isKept)), except: [] };
 }
 
-/** Ends the records that were added beside the siblings with these dots. A plain write over both would join the two. */
+/** Marks that end the records added beside the siblings with these dots. A plain write over all would merge them. */
 export async function marksToSeparate(
   ports: MovePorts,
   { name, siblings }: { readonly name: KeyName; readonly siblings: readonly ReadSibling[] },

@@ -1,4 +1,4 @@
-/** The writes of moves. Each id is derived from the write, so that members that repeat a step make one write. */
+/** Performs the writes of moves. Write ids are deterministic, so a step that several members repeat is stored once. */
 import { contextOfToken, union, withLastChange, type CausalContext, type ReadSibling } from '../../../p2p/index.ts';
 import { createWriteId } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
@@ -18,9 +18,9 @@ export interface Step {
   readonly past: CausalContext;
   /** A token that the write also covers. */
   readonly context?: string;
-  /** Given if the write is an arrival or an undelete, or changes only links. */
+  /** Set for a move's copy, a link rewrite or an undelete. The default is `follow`, or `move` for a departure. */
   readonly kind?: 'move' | 'relink' | 'revive';
-  /** The write repeats a version, and does not count as its last change. So do an arrival and a change of links. */
+  /** The write repeats a version, and keeps its last change's author and time. Default for `move` and `relink`. */
   readonly isCopy?: boolean;
 }
 
@@ -36,13 +36,13 @@ export function writeStep(
   // A version that a user took out of a merge must not be merged automatically at another key either.
   const own = createWriteId(origin === 'apart' ? 'apart' : usual, hashOf(...id, contentType, value));
   const writeId = isCopy && isLive(content) && 'writeId' in content ? withLastChange(own, content) : own;
-  // The step's own marks say which record it writes, so it must not count as a creation over a deletion.
+  // Close open deletions here, or `births.ts` would treat this write as the creation of a new record.
   const seen = context === '' ? past : union(past, contextOfToken(bucket, key, context));
   const marked = value === undefined ? past : union(past, closingMarks(seen));
   return keys.write({ bucket, key, value, contentType, writeId, context, past: marked });
 }
 
-/** Whether the step with this id and the kind `move` wrote the version. The last change may have shortened its id. */
+/** Whether the `move` step with this id wrote the version. Compares a prefix, as `withLastChange` may shorten ids. */
 export function isMovedBy({ writeId, contentType, value, origin }: ReadSibling, id: Step['id']): boolean {
   const [own = ''] = writeId.split(' ');
   if (origin === undefined) return false;
