@@ -77,19 +77,38 @@ export async function followMoves(ports: MovePorts, name: KeyName, first: ReadOu
   return { state: 'waiting', read };
 }
 
-async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<Followed['state'] | 'changed'> {
-  const { versions } = await ports.keys.history(name);
-  const { siblings } = read;
-  const lineage = await lineageOf(ports, name, read, versions);
-  if (!lineage.isComplete) return 'waiting';
+/** The cases that `step` handles, in its order. */
+interface Cases {
+  /** A value of a deleted record whose key another record has taken. It is undeleted, or moved to a free key. */
+  readonly displaced: ReadSibling | undefined;
+  /** The late changes, each with the move that it had not seen. Edits are carried to the new key. */
+  readonly late: ReadonlyMap<ReadSibling, Move>;
+  /** Departures, late changes and other records' deletions. Once nothing is left to carry, one write replaces them. */
+  readonly obsolete: readonly ReadSibling[];
+  /** The sibling that this write repeats, because a tombstone would conflict with a value that remains. */
+  readonly keeper: ReadSibling | undefined;
+}
+
+function classifySiblings(name: KeyName, lineage: Lineage, siblings: readonly ReadSibling[]): Cases {
   const late = new Map<ReadSibling, Move>();
   for (const sibling of siblings) {
     const move = isDeparture(sibling) ? undefined : lineage.departureOf(sibling);
     if (move !== undefined) late.set(sibling, move);
   }
-  if (!(await carryDeletions(ports, lineage, siblings, versions))) return 'waiting';
+  const others = siblings.filter((one) => !late.has(one) && !isDeparture(one));
+  const staying = others.filter((one) => !isOtherDeletion(name, lineage, one, others.filter(isLive)));
+  const displaced = others.find((one) => isDisplaced(lineage, one, siblings));
+  const obsolete = siblings.filter((one) => !staying.includes(one));
+  return { displaced, late, obsolete, keeper: staying.find(isLive) ?? staying[0] };
+}
+
+async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<Followed['state'] | 'changed'> {
+  const { versions } = await ports.keys.history(name);
+  const { siblings } = read;
+  const lineage = await lineageOf(ports, name, read, versions);
+  if (!lineage.isComplete || !(await carryDeletions(ports, lineage, siblings, versions))) return 'waiting';
   if (await isOutdated(ports, name, lineage, siblings)) return 'changed';
-  const displaced = siblings.find((one) => !late.has(one) && isDisplaced(lineage, one, siblings));
+  const { displaced, late, obsolete, keeper } = classifySiblings(name, lineage, siblings);
   if (displaced !== undefined) {
     const kept = await keepDisplaced(ports, name, lineage, siblings, versions);
     if (kept !== undefined) return kept;
@@ -108,30 +127,19 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
   if (results.has('waiting')) return 'waiting';
   // If the record has moved back, its edits are carried to this same key, so `siblings` may be out of date.
   if (results.has('written')) return 'changed';
-  const live = siblings.filter((one) => isLive(one) && !late.has(one));
-  const gone = siblings.filter((one) => isDeparture(one) || late.has(one) || isOtherDeletion(name, lineage, one, live));
-  const staying = siblings.filter((sibling) => !gone.includes(sibling));
-  if (gone.length === 0)
-    return (
-      (await settleUnedited(ports, name, lineage, siblings)) ??
-      (isOneNote(lineage, read) ? 'one-note' : 'several-notes')
-    );
-  // A tombstone would conflict with a remaining value, so rewrite a remaining sibling over the obsolete ones.
-  const keeper = staying.find(isLive) ?? staying[0];
-  const replaced = keeper === undefined ? gone : [keeper, ...gone];
-  const past = unionOf([
-    covering(replaced),
-    ...[...late.values()].flatMap((move) => [move.context, departureMark(move)]),
-  ]);
+  if (obsolete.length === 0) {
+    const settled = await settleUnedited(ports, name, lineage, siblings);
+    return settled ?? (isOneNote(lineage, read) ? 'one-note' : 'several-notes');
+  }
+  const replaced = keeper === undefined ? obsolete : [keeper, ...obsolete];
+  const departures = [...late.values()].flatMap((move) => [move.context, departureMark(move)]);
+  const past = unionOf([covering(replaced), ...departures]);
   const next =
     keeper === undefined
       ? { content: DEPARTED, past }
       : await rewritten(ports, name, keeper, union(past, marksOfKeeper(lineage, keeper, past)));
-  await writeStep(ports, name, next.content, {
-    id: replaced.map(({ dot }) => dot),
-    past: next.past,
-    isCopy: next.content === keeper,
-  });
+  const id = replaced.map(({ dot }) => dot);
+  await writeStep(ports, name, next.content, { id, past: next.past, isCopy: next.content === keeper });
   return 'changed';
 }
 
