@@ -11,7 +11,7 @@ export interface MovePorts {
   readonly clock: Clock;
   /** The member that a move's log entry names. Ports that only read have none. */
   readonly self?: string;
-  /** Ports without it write as in a team below level 3. */
+  /** If absent, writes behave as in a team below level 3. */
   readonly level?: { readonly reach: (feature: 'acts') => Promise<boolean> };
 }
 
@@ -19,7 +19,7 @@ export function movePortsOf(keys: Keys): MovePorts {
   return { keys, bucketSettings: (bucket) => keys.engine.bucketSettings(bucket), clock: keys.engine.clock };
 }
 
-/** Edits follow a move only where members may merge by themselves. */
+/** Whether late edits follow moves in this bucket. They do only if it keeps siblings and merges them automatically. */
 export function isFollowedIn(source: Pick<MovePorts, 'bucketSettings'>, bucket: string): boolean {
   const { merging, resolution } = source.bucketSettings(bucket);
   return merging === 'auto' && resolution === 'siblings';
@@ -30,7 +30,7 @@ export function stillArriving(): ApiError {
   return new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
 }
 
-/** Its reads also see the marks of the deletions that a read hides, which the key's token has. */
+/** Gives each read the key's whole context as `withHidden`, so that it has the marks of hidden versions too. */
 export function withHiddenContexts(keys: Keys): Keys {
   return {
     ...keys,
