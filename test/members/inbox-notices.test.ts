@@ -1,10 +1,12 @@
 // @tier ci
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
-import type { KeyName } from '../../main/contract/index.ts';
+import type { KeyName, ReadResult } from '../../main/contract/index.ts';
 import { commentsText } from '../../main/shared/comment-text.ts';
 import { readKey } from '../../main/shared/reads.ts';
+import { savePlan } from '../../renderer/workspace/conflicts/model/save-plan.ts';
 import { isUndone, undoOf, undoStep, type WriteApi } from '../../renderer/workspace/conflicts/model/saving.ts';
+import { mergeInput } from '../../renderer/workspace/conflicts/model/siblings.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
 const TASK = { bucket: 'lab', key: 'Order' };
@@ -22,6 +24,14 @@ async function save(device: Device, name: KeyName, content: string | object, opt
   const [value, contentType] =
     typeof content === 'string' ? [content, 'text/markdown'] : [JSON.stringify(content), 'application/json'];
   return device.call('put', { ...name, value, contentType, encoding: 'utf8', ...(context && { context }), ...options });
+}
+
+const noteOf = (value: string) => ({ value, encoding: 'utf8', contentType: 'text/markdown' }) as const;
+
+/** Keeps Ada's version at its key and Ben's under a new one, as the window does. */
+function keepBoth(device: Device, read: ReadResult) {
+  const columns = mergeInput(read).columns.toSorted((a, b) => a.value.localeCompare(b.value));
+  return savePlan(apiOf(device), NOTE, read.context, { do: 'split', columns });
 }
 
 /** Ben has two computers. */
@@ -109,7 +119,7 @@ test('an overruled author learns of it after being off, unless the merge is undo
   const { versions } = await desk.call('history', NOTE);
   assert.equal(versions.find(({ dot }) => dot === notice?.version)?.value, 'Meet on Tuesday');
   const api = apiOf(ada);
-  const value = { value: 'Meet on Friday', encoding: 'utf8', contentType: 'text/markdown' } as const;
+  const value = noteOf('Meet on Friday');
   let undo = undoOf(NOTE, conflict, { context: merged.context, newKeys: [], value });
   for (let step = 0; step < 10 && !isUndone(undo); step += 1) undo = await undoStep(api, undo);
   await shows(desk);
@@ -124,9 +134,11 @@ test('a version that is taken, combined or kept as a copy causes no notice', asy
     await save(ada, { ...NOTE, key }, key);
     await shows(desk);
   }
-  await disagree(NOTE);
-  await save(ada, { ...NOTE, key: 'Copy.md' }, 'Meet on Tuesday');
-  await save(ada, NOTE, 'Meet on Friday');
+  await keepBoth(ada, await disagree(NOTE));
+  await shows(desk);
+  const other = { ...NOTE, key: 'Other.md' };
+  const { siblings } = await disagree(other);
+  await ada.call('keepBoth', { ...other, dot: siblings.find(({ value }) => value === 'Meet on Friday')?.dot ?? '' });
   await shows(desk);
   await shows(ada);
 });
@@ -161,12 +173,27 @@ test('editing another record to the same text does not count as keeping a versio
 test('a copy that an undo has deleted does not count as keeping a version', async (t) => {
   const { ada, desk, shows, disagree } = await setUp(t);
   const conflict = await disagree(NOTE);
-  const copy = await save(ada, { ...NOTE, key: 'Copy.md' }, 'Meet on Tuesday');
-  const { context } = await save(ada, NOTE, 'Meet on Friday');
-  const value = { value: 'Meet on Friday', encoding: 'utf8', contentType: 'text/markdown' } as const;
-  let undo = undoOf(NOTE, conflict, { context, newKeys: [{ key: 'Copy.md', context: copy.context }], value });
+  let undo = undoOf(NOTE, conflict, await keepBoth(ada, conflict));
   for (let step = 0; step < 10 && !isUndone(undo); step += 1) undo = await undoStep(apiOf(ada), undo);
   await shows(desk);
   await save(ada, NOTE, 'Meet on Friday');
   await shows(desk, 'overruled Plan.md');
+});
+
+test('a merge notifies after a restart between its read and its write', async (t) => {
+  const { ada, desk, shows, disagree } = await setUp(t);
+  const { context } = await disagree(NOTE);
+  await ada.stop();
+  await ada.start();
+  await ada.call('put', { ...NOTE, ...noteOf('Meet on Friday'), context, fallback: true });
+  await shows(desk, 'overruled Plan.md');
+});
+
+test('keeping both causes no notice if the member crashes right afterwards', async (t) => {
+  const { ada, desk, shows, disagree } = await setUp(t);
+  await keepBoth(ada, await disagree(NOTE));
+  await ada.crash();
+  await ada.start();
+  await shows(desk);
+  await shows(desk);
 });

@@ -7,7 +7,7 @@ import * as v from 'valibot';
 import { COLUMNS_BUCKET, contextOfToken, covers, EMPTY_CONTEXT, EXPIRED_TYPE } from '../../../p2p/index.ts';
 import { isInternalBucket, union } from '../../../p2p/index.ts';
 import type { KeyCommand, MemberId, Outcome, ReadSibling, Store } from '../../../p2p/index.ts';
-import { writeKind, writeTraits } from '../../../p2p/write-id.ts';
+import { writeTraits } from '../../../p2p/write-id.ts';
 import type { ColumnSpec, KeyName } from '../../contract/index.ts';
 import { isReader } from '../../base/engine/access.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -15,7 +15,7 @@ import { setUp } from '../../base/engine/internal-buckets.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 import type { EngineStep, KeyEngine } from '../../base/engine/steps.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
-import { dotOf, hashOf, isLive, storedContext, withContexts } from '../../base/formats/versions.ts';
+import { dotOf, hashOfKey, isLive, storedContext, withContexts } from '../../base/formats/versions.ts';
 import { setNewest } from '../../base/runtime/newest.ts';
 import { savedRows, type SavedRows } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
@@ -39,22 +39,21 @@ interface SenderInit {
   readonly self: MemberId;
 }
 
+const NAME = v.object({ bucket: v.string(), key: v.string() });
 const UNSENT = v.object({
   id: v.string(),
-  name: v.object({ bucket: v.string(), key: v.string() }),
+  name: NAME,
   /** A context that identifies the record. */
   past: storedContext,
   by: v.string(),
   at: v.string(),
   cause: noticeCause,
-  /** The hash of an overruled value. */
-  lost: v.exactOptional(v.string()),
 });
 
 type Unsent = v.InferOutput<typeof UNSENT>;
 type Put = Extract<KeyCommand, { readonly kind: 'put' }>;
 
-/** Leaves time to finish the sentence, or to save the other version under a new key. */
+/** Leaves time to finish the sentence. */
 const DELAY_MS = 3_000;
 const REMEMBERED_MAX = 10_000;
 const AT_SIGN = 0x40;
@@ -65,18 +64,19 @@ export class NoticeSender {
   readonly #saved: SavedRows<Unsent>;
   readonly #queue: WorkQueue<Unsent>;
   readonly #columns = new Map<string, readonly ColumnSpec[]>();
-  /** The keys that were read with several siblings. A merge follows such a read. */
-  readonly #conflicts = new Map<string, true>();
-  /** The hashes of those siblings, each with the key to which it was copied since. */
-  readonly #copies = new Map<string, string | undefined>();
-  /** The sizes of those siblings, so that writes of other sizes are not hashed. */
-  readonly #sizes = new Map<number, true>();
+  /**
+   * The keys that were read with several siblings. A program's merge is an ordinary put, and this spares all other puts
+   * a read. That read must precede the write, which may drop the siblings and their base from the history.
+   */
+  readonly #conflicts = new Map<string, KeyName>();
+  readonly #savedConflicts: SavedRows<KeyName>;
   #schemaChanges = 0;
 
   constructor(scope: Scope, init: SenderInit) {
     this.#scope = scope;
     this.#init = init;
     this.#saved = savedRows(init.store, 'inbox/unsent/', { schema: UNSENT, replacer: withContexts });
+    this.#savedConflicts = savedRows(init.store, 'inbox/conflicts/', { schema: NAME });
     this.#queue = new WorkQueue<Unsent>(scope, {
       idOf: ({ id }) => id,
       run: (unsent) => this.#send(unsent),
@@ -94,6 +94,8 @@ export class NoticeSender {
 
   async resume(): Promise<void> {
     for (const row of (await this.#saved.all()).values()) if ('value' in row) this.#queue.add(row.value);
+    for (const row of (await this.#savedConflicts.all()).values())
+      if ('value' in row) this.#conflicts.set(keyId(row.value), row.value);
   }
 
   readonly step: EngineStep = (command, next) => {
@@ -105,32 +107,21 @@ export class NoticeSender {
     )
       return next.execute(command);
     if (command.kind === 'get') return next.execute(command).then((outcome) => this.#noteRead(command, outcome));
-    this.#noteCopy(command);
     return this.#mayNotify(command) ? this.#write(command, next) : next.execute(command);
   };
 
-  #noteRead(name: KeyName, outcome: Outcome): Outcome {
-    if (outcome.kind !== 'read') return outcome;
-    if (outcome.siblings.length > 1) {
-      setNewest(this.#conflicts, keyId(name), true, REMEMBERED_MAX);
-      for (const { value } of outcome.siblings) {
-        if (value === undefined) continue;
-        const hash = hashOf(value);
-        setNewest(this.#copies, hash, this.#copies.get(hash), REMEMBERED_MAX);
-        setNewest(this.#sizes, value.length, true, REMEMBERED_MAX);
-      }
-    }
+  /** A read neither waits for the disk nor fails with it. */
+  #noteRead({ bucket, key }: KeyName, outcome: Outcome): Outcome {
+    const name = { bucket, key };
+    if (outcome.kind !== 'read' || outcome.siblings.length < 2 || this.#conflicts.has(keyId(name))) return outcome;
+    const [oldest] = this.#conflicts.set(keyId(name), name).values();
+    this.#savedConflicts.put(hashOfKey(name), name).catch(() => undefined);
+    if (oldest !== undefined && this.#conflicts.size > REMEMBERED_MAX) this.#forget(oldest);
     return outcome;
   }
 
-  /** Only a write without a context makes a copy. The undo of a merge restores the version and deletes its copy. */
-  #noteCopy(put: Put): void {
-    const { value, context = '' } = put;
-    if (value === undefined || !this.#sizes.has(value.length)) return;
-    const isCopy = context === '' && !this.#conflicts.has(keyId(put));
-    if (!isCopy && writeKind(put) !== 'apart') return;
-    const hash = hashOf(value);
-    if (this.#copies.has(hash)) this.#copies.set(hash, isCopy ? keyId(put) : undefined);
+  #forget(name: KeyName): void {
+    if (this.#conflicts.delete(keyId(name))) this.#savedConflicts.remove(hashOfKey(name)).catch(() => undefined);
   }
 
   /** Lets most writes pass without parsing or reading anything. */
@@ -199,7 +190,7 @@ export class NoticeSender {
     };
     const before = siblings.map((one) => addresseesOf(one, columns, people.all));
     const notices = addedCauses(now, before).map((cause) => unsent(cause));
-    if (read === undefined || siblings.length < 2) this.#conflicts.delete(keyId(name));
+    if (read === undefined || siblings.length < 2) this.#forget(name);
     else {
       const earlier = siblings.some(isDerived) ? await this.#versionsOf(name) : [];
       for (const { version, sibling } of overruledVersions({ read, earlier, result: put, seen, columns })) {
@@ -210,7 +201,7 @@ export class NoticeSender {
           sibling: sibling.dot,
           ...(isLive(version) && { dot: version.dot }),
         } as const;
-        notices.push({ ...unsent(cause, sibling.past), lost: hashOf(sibling.value) });
+        notices.push(unsent(cause, sibling.past));
       }
     }
     return notices.filter(({ cause }) => isColleague(cause));
@@ -233,9 +224,9 @@ export class NoticeSender {
     return 'done';
   }
 
-  async #isNews({ name, past, cause, lost }: Unsent, origin: string): Promise<boolean> {
+  async #isNews({ name, past, cause }: Unsent, origin: string): Promise<boolean> {
     const { engine, people } = this.#init;
-    if (lost !== undefined) return (this.#copies.get(lost) ?? keyId(name)) === keyId(name);
+    if (cause.reason === 'overruled') return true;
     const { ports } = new Registry(engine);
     const columns = await this.#columnsOf(name.bucket);
     const earlier = [];

@@ -10,7 +10,8 @@ import { isUtf8 } from 'node:buffer';
 import { createHash } from 'node:crypto';
 import { buffer } from 'node:stream/consumers';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
-import { covers, EMPTY_CONTEXT, union, unionOf, type CausalContext, type ReadOutcome } from '../../../p2p/index.ts';
+import { covers, EMPTY_CONTEXT, union, unionOf } from '../../../p2p/index.ts';
+import type { CausalContext, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import { createWriteId } from '../../../p2p/write-id.ts';
 import { checkFileSize, type EncodedManifest } from '../../data/files/uploads.ts';
 import { exactStat } from '../../base/disk/spelling.ts';
@@ -155,10 +156,10 @@ async function prepare(space: Workspace, entry: Entry, stat: Stat): Promise<Writ
   if (entry.hasReusedPath && entry.hash !== '') return prepare(space, { ...newEntry(path, key), contentType }, stat);
   const same = await siblingsHeldBy(space, file, read);
   const seen = seenBy(bucket, entry);
-  const isReplacing = read?.siblings.some(
+  const replacing = (read?.siblings ?? []).filter(
     (one) => covers(seen, dotOf(one.dot)) && !same.some(({ dot }) => dot === one.dot),
   );
-  if (read !== undefined && same[0] !== undefined && isReplacing !== true && !isBehind(bucket, entry, read))
+  if (read !== undefined && same[0] !== undefined && replacing.length === 0 && !isBehind(bucket, entry, read))
     return (await hasChanged()) ? {} : { set: [{ ...file, ...originOf(read, same), ...factsOf(same[0]) }] };
 
   const stored = bytes === undefined ? await upload(space, file) : { value: bytes, contentType };
@@ -175,7 +176,15 @@ async function prepare(space: Workspace, entry: Entry, stat: Stat): Promise<Writ
   const next = { ...file, past: undefined, base: hashOfBytes(stored.value) };
   if (alternative !== undefined)
     return { entry, put: { ...put, writeId: createWriteId('apart', writeId) }, alternative, next };
-  return { entry, put: { ...put, past: unionOf([put.past, replaced, marks]), writeId }, next };
+  const keepsBoth = same.length > 0 && replacing.length > 0 && replacing.every((one) => isCopied(space, key, one));
+  const past = unionOf([put.past, replaced, marks]);
+  return { entry, put: { ...put, past, writeId: keepsBoth ? createWriteId('keepBoth', writeId) : writeId }, next };
+}
+
+/** Whether another key's file has the version, as after the user has given a conflict copy an ordinary name. */
+function isCopied({ ledger }: Workspace, key: string, { value }: ReadSibling): boolean {
+  const base = value && hashOfBytes(value);
+  return ledger.entries.some((entry) => entry.key !== key && entry.base === base);
 }
 
 async function siblingsHeldBy({ bucket, disk }: Workspace, file: Entry, read?: ReadOutcome): Promise<Version[]> {

@@ -44,6 +44,7 @@ const RELEASED: Record<Exclude<WriteKind, 'edit'>, readonly string[]> = {
   mirror: [`mirror-${HASH}`],
   workingCopy: [`edit-${HASH}`],
   tableMerge: [`bulk-${JOB}`],
+  keepBoth: ['kept-0123456789abcdef01234567', `kept-mirror-${HASH}`],
 };
 
 test('the ids of every release keep their kind', () => {

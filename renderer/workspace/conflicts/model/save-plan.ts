@@ -7,7 +7,12 @@ import { t } from '../../../client/messages.ts';
 import { inEnglish } from '../../../../main/shared/i18n/translator.ts';
 import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
 import { hasCode } from '../../../../main/shared/reads.ts';
+import { newWriteId } from '../../../../main/shared/write-id.ts';
+import type { WRITE_KINDS } from '../../../../p2p/write-id.ts';
 import { type WriteApi, type Saved, type Content, type NewKey, write } from './saving.ts';
+
+/** `createWriteId` would put the table of kinds into the first bundle. */
+const KEEP_BOTH: typeof WRITE_KINDS.keepBoth.prefix = 'kept-';
 
 export async function savePlan(api: WriteApi, name: KeyName, context: string, plan: Plan): Promise<Saved> {
   const [first, ...rest] = plan.do === 'split' ? plan.columns : [];
@@ -19,7 +24,8 @@ export async function savePlan(api: WriteApi, name: KeyName, context: string, pl
     const { context: written } = await write(api, { bucket: name.bucket, key }, '', column);
     newKeys.push({ key, context: written });
   }
-  return savedOf(await write(api, name, context, value), newKeys, value);
+  const writeId = rest.length > 0 ? KEEP_BOTH + newWriteId() : undefined;
+  return savedOf(await write(api, name, context, value, writeId), newKeys, value);
 }
 
 /** Adds the author to a key: `report.pdf` → `report (Bo 2).pdf`. */

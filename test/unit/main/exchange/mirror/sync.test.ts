@@ -5,6 +5,7 @@ import { MARKER_FILE } from '../../../../../main/exchange/backup/daily/layout.ts
 import { isCopyName, nameOf } from '../../../../../main/exchange/mirror/names.ts';
 import { moveKey } from '../../../../../main/data/moves/move-key.ts';
 import { movedTo } from '../../../../../main/data/moves/trail.ts';
+import { writeKind } from '../../../../../p2p/write-id.ts';
 import { BUCKET, FOLDER } from '../../../../sim/moves/team.ts';
 import { Crash, Mirrored } from './mirrored.ts';
 
@@ -97,6 +98,17 @@ test('the copies of files with long names fit into 255 bytes, and stay apart', a
   }
   await mirrored.run();
   assert.deepEqual(await mirrored.keys(), Object.fromEntries(paths.map((path) => [path, ['mine']])));
+});
+
+test('giving the copy a name keeps both versions, and deleting it does not', async () => {
+  for (const kind of ['keepBoth', 'mirror']) {
+    const { mirrored, copy } = await inConflict();
+    if (kind === 'keepBoth') mirrored.disk.rename(copy, 'b.md');
+    else mirrored.disk.remove(copy);
+    await mirrored.run(10_000);
+    const { siblings } = await mirrored.team.finish(mirrored.ben.keys.read({ bucket: BUCKET, key: 'a.md' }));
+    assert.deepEqual(siblings.map(writeKind), [kind]);
+  }
 });
 
 const RESOLUTIONS: readonly (readonly [
