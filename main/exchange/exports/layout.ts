@@ -11,7 +11,7 @@ import type { ListedKey } from './source.ts';
 import { Vault } from './vault.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { titleOfBucket, type FolderTitles } from '../../shared/folder-titles.ts';
-import { withoutSuffix, withSlashes } from '../../shared/meaning/rows.ts';
+import { TITLE_SLASH, withoutSuffix, withSlashes } from '../../shared/meaning/rows.ts';
 import { withoutControls } from '../../shared/fields/text-field.ts';
 
 export interface PlacedKey extends ListedKey {
@@ -79,7 +79,7 @@ export class Layout implements LinkTargets {
   /** A folder's title as one segment of a path. */
   nameOf(bucket: string): string {
     const title = titleOfBucket(this.folders, bucket);
-    return linkablePath(this.#usesTitles ? segmentOf(title) : title.replaceAll('/', '∕'), DEFAULT_CONTENT_TYPE);
+    return linkablePath(this.#usesTitles ? segmentOf(title) : title.replaceAll('/', TITLE_SLASH), DEFAULT_CONTENT_TYPE);
   }
 
   pathOf(name: KeyName): string | undefined {

@@ -4,12 +4,11 @@ import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { toKey } from '../../base/formats/names.ts';
 import { locate } from '../../data/moves/identity.ts';
 import { type MovePorts, stillArriving } from '../../data/moves/ports.ts';
-import { cellToText } from '../../shared/fields/cell.ts';
 import { groupBy } from '../../shared/group-by.ts';
-import { retitledRow, type RowTitles, shownTitle, SUFFIX, withSlashes } from '../../shared/meaning/rows.ts';
+import { retitledRow, type RowTitles, shownTitle, SUFFIX } from '../../shared/meaning/rows.ts';
 import { t } from '../../shared/messages/sheets.ts';
 import { exportedTitle } from './row-ids.ts';
-import { type KeyedRow, keyFromText } from './row-keys.ts';
+import { type KeyedRow, keyFromText, textIn } from './row-keys.ts';
 import type { RowId } from './sheet.ts';
 import type { Column } from './table.ts';
 import type { RowMatch } from './tally.ts';
@@ -108,8 +107,8 @@ function withoutClashes(
   });
 }
 
-function titleIn({ cells }: KeyedRow, column: Column | undefined): string {
-  return column === undefined ? '' : keyFromText(withSlashes(cellToText(cells[column.index])));
+function titleIn(row: KeyedRow, column: Column | undefined): string {
+  return keyFromText(textIn(row, column));
 }
 
 /** Whether the title cell is this key, or a spreadsheet's spelling of it, such as `7` for `007`. */

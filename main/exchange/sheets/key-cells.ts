@@ -2,13 +2,13 @@
 import type { ColumnSpec } from '../../contract/index.ts';
 import { valuesOf } from '../../data/queries/table-sources.ts';
 import { titleColumn } from '../../shared/columns/roles.ts';
-import { SUFFIX, titleCell, withoutSuffix, withSlashes } from '../../shared/meaning/rows.ts';
+import { SUFFIX, titleCell, withSlashes } from '../../shared/meaning/rows.ts';
 import { codeOfKey, keyOfCode } from './key-codes.ts';
 import { exportedTitle } from './row-ids.ts';
 
 /** Whether a key has a hidden suffix or a stored slash. */
 export function isStoredName(key: string): boolean {
-  return withSlashes(withoutSuffix(key)) !== key;
+  return exportedTitle(key) !== key;
 }
 
 export class KeyCells {

@@ -6,6 +6,7 @@ import { KEY_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { toKey } from '../../base/formats/names.ts';
 import { isEmpty, cellToText } from '../../shared/fields/cell.ts';
+import { plainTitle } from '../../shared/meaning/rows.ts';
 import type { Phrase } from '../../contract/phrase.ts';
 import { keyOfCode } from './key-codes.ts';
 import type { RowMatch } from './tally.ts';
@@ -148,6 +149,11 @@ export function numbered(name: string, count: number): string {
 /** Turns a cell's text into a key. */
 export function keyFromText(text: string): string {
   return truncate(text.replace(/[\p{Cc}\s]+/gu, ' ').trim());
+}
+
+/** A cell's text as titles are compared. */
+export function textIn({ cells }: KeyedRow, column: Column | undefined): string {
+  return column === undefined ? '' : plainTitle(cellToText(cells[column.index]));
 }
 
 /** Truncates at a character boundary. */

@@ -22,15 +22,14 @@ import { isLive } from '../../base/formats/versions.ts';
 import { savedFile, valueOf } from '../../base/runtime/saved.ts';
 import type { DataFiles } from '../../base/runtime/data-files.ts';
 import { movePortsOf } from '../../data/moves/ports.ts';
-import { cellToText } from '../../shared/fields/cell.ts';
 import { groupBy } from '../../shared/group-by.ts';
 import {
   hiddenSuffix,
   type RowTitles,
   shownTitle,
+  slashSpellings,
   storedTitle,
   SUFFIX,
-  withSlashes,
 } from '../../shared/meaning/rows.ts';
 import { t } from '../../shared/messages/sheets.ts';
 import { matchIds } from './id-matches.ts';
@@ -42,6 +41,7 @@ import {
   type KeyedTable,
   keyFromText,
   numbered,
+  textIn,
   UnusableKey,
 } from './row-keys.ts';
 import type { Column, Table } from './table.ts';
@@ -311,8 +311,7 @@ class Matcher {
   async #numberedKey(stem: string, isOwn?: (key: string) => Promise<boolean>): Promise<string> {
     const listed = await this.#listed();
     const isTaken = async (key: string): Promise<boolean> =>
-      this.#claimed.has(key) ||
-      ([key, storedTitle(key), withSlashes(key)].some((one) => listed.has(one)) && (await isOwn?.(key)) !== true);
+      this.#claimed.has(key) || (slashSpellings(key).some((one) => listed.has(one)) && (await isOwn?.(key)) !== true);
     let key: string;
     do key = numbered(stem, next(this.#numbers.keys, stem));
     while (await isTaken(key));
@@ -396,12 +395,6 @@ function isAdded({ key }: KeyedRow): boolean {
 
 function copiedKey({ key }: KeyedRow): string | undefined {
   return key instanceof UnusableKey ? key.repeated : undefined;
-}
-
-function textIn({ cells }: KeyedRow, column: Column | undefined): string {
-  return column === undefined
-    ? ''
-    : withSlashes(cellToText(cells[column.index])).replaceAll(/\s+/g, ' ').trim().normalize('NFC');
 }
 
 function suffixed(stem: string, seed: string): string {

@@ -67,7 +67,7 @@ export class RowTitles {
     const titled = this.titled(text);
     if (titled.length > 0) return titled;
     const typed = text.trim().normalize('NFC');
-    const key = [text, typed, storedTitle(typed), withSlashes(typed)].find((one) => this.#titles.has(one));
+    const key = [text, ...slashSpellings(typed)].find((one) => this.#titles.has(one));
     return key === undefined ? this.#inAnyCase(text) : [key];
   }
 
@@ -81,7 +81,8 @@ export function foldedTitle(text: string): string {
   return plainTitle(text).toLowerCase();
 }
 
-function plainTitle(text: string): string {
+/** Removes the differences of spacing, Unicode form and kind of slash. */
+export function plainTitle(text: string): string {
   return oneLine(text).normalize('NFC');
 }
 
@@ -117,6 +118,11 @@ export function storedTitle(typed: string): string {
 /** Restores the typed slashes in a key or in the path of a folder. */
 export function withSlashes(stored: string): string {
   return stored.replaceAll(TITLE_SLASH, '/');
+}
+
+/** The keys that a text can mean, best first. The window stores a title's slashes, while an import may keep them. */
+export function slashSpellings(text: string): readonly string[] {
+  return [text, storedTitle(text), withSlashes(text)];
 }
 
 /** A key, or the end of one, with its typed slashes and without `.md`, `.json` or the hidden suffix. */

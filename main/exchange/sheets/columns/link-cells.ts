@@ -10,7 +10,7 @@ import { isRecordId } from '../../../shared/record-id.ts';
 import type { Phrase } from '../../../contract/phrase.ts';
 import type { SheetWarning } from '../../../contract/sheet-report.ts';
 import { t } from '../../../shared/messages/sheets.ts';
-import { RowTitles, shownTitle, storedTitle, withSlashes } from '../../../shared/meaning/rows.ts';
+import { RowTitles, shownTitle, slashSpellings } from '../../../shared/meaning/rows.ts';
 import { changedRecord, recordIn, storedCell } from '../record-row.ts';
 import type { KeyedRow, KeyedTable } from '../row-keys.ts';
 import type { Column } from '../table.ts';
@@ -174,13 +174,10 @@ export class LinkCells {
     return name;
   }
 
-  /** A slash may separate folders, or belong to a title that was typed in the window. */
   async #idOfKey(bucket: string | undefined, text: string): Promise<string | null> {
-    return (
-      (await this.#idOf(bucket, keyIn(text))) ??
-      (await this.#idOf(bucket, keyIn(storedTitle(text)))) ??
-      this.#idOf(bucket, keyIn(withSlashes(text)))
-    );
+    let id: string | null = null;
+    for (const spelling of slashSpellings(text)) id ??= await this.#idOf(bucket, keyIn(spelling));
+    return id;
   }
 
   async #idOf(bucket: string | undefined, key: string | undefined): Promise<string | null> {
