@@ -44,7 +44,7 @@ export async function readSchema(engine: KeyEngine, bucket: string, access: Acce
  * a schema that arrives later is announced by an event.
  */
 export async function readLocalSchema(
-  engine: KeyEngine & Pick<Engine, 'standing'>,
+  engine: Engine,
   store: Pick<Store, 'list'>,
   bucket: string,
 ): Promise<TableSchema> {

@@ -3,7 +3,7 @@
  * for each person would hide the comments that arrive late.
  */
 import { expectWithRetry } from '../../base/engine/backoff.ts';
-import type { Engine } from '../../base/engine/engine.ts';
+import type { KeyEngine } from '../../base/engine/steps.ts';
 import { readLocal } from '../../base/engine/keys.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 
@@ -26,12 +26,7 @@ export function parseReadMark(key: string): ReadMark | undefined {
 }
 
 /** Creates or deletes a mark or a notice, whose value never changes, without waiting for other devices. */
-export async function setFlagKey(
-  engine: Pick<Engine, 'execute' | 'clock'>,
-  key: string,
-  isSet: boolean,
-  json = VALUE,
-): Promise<void> {
+export async function setFlagKey(engine: KeyEngine, key: string, isSet: boolean, json = VALUE): Promise<void> {
   const name = { bucket: COMMENTS_BUCKET, key };
   const { context, siblings } = await readLocal(engine, name);
   if (siblings.some(({ value }) => value !== undefined) === isSet) return;

@@ -13,7 +13,6 @@ import { type ListOutcome, PARTS_BUCKET } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { everyKey } from '../../base/engine/every-key.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
-import type { Engine } from '../../base/engine/engine.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { fileFactsOf, isFileType, manifestsIn } from '../../base/formats/manifest.ts';
@@ -23,10 +22,6 @@ import { EqualSweeper } from './equal/equal-sweeper.ts';
 import { HOUR_MS, type SweeperInit } from './key-versions.ts';
 import type { Sweeper } from './layout.ts';
 import { removeTexts, TextSweeper } from './stored-texts.ts';
-
-export interface CollectorInit extends SweeperInit {
-  readonly engine: Engine;
-}
 
 interface File {
   readonly sweeper: Sweeper;
@@ -38,11 +33,11 @@ const FIRST_MS = 600_000;
 const REST_MS = 50;
 
 export class Collector {
-  readonly #init: CollectorInit;
+  readonly #init: SweeperInit;
   readonly #sweepers: readonly Sweeper[];
   readonly #scope: Scope;
 
-  constructor(scope: Scope, init: CollectorInit) {
+  constructor(scope: Scope, init: SweeperInit) {
     this.#scope = scope;
     this.#init = init;
     this.#sweepers = [new EqualSweeper(init), new ChunkedSweeper(init), new TextSweeper(init.parts)];

@@ -8,7 +8,7 @@ import { type Manifest, manifestsIn } from '../../base/formats/manifest.ts';
 import type { Parts } from './parts.ts';
 
 export interface SweeperInit {
-  readonly engine: Pick<Engine, 'execute' | 'clock' | 'members'>;
+  readonly engine: Engine;
   readonly parts: Parts;
   readonly self: string;
   /** Whether some writer is not known to write its notes at home. */

@@ -5,6 +5,7 @@
 import type { BucketSettings } from '../../../p2p/index.ts';
 import { DEFAULT_SETTINGS, isInternalBucket } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import type { KeyEngine } from '../../base/engine/steps.ts';
 import { listPages } from '../../base/engine/every-key.ts';
 import { expect } from '../../base/engine/outcomes.ts';
 import type { EverywhereOffer } from '../../contract/index.ts';
@@ -16,10 +17,8 @@ export const ASKED_BUCKET = 'Ringleaf: every device';
 /** Time limit for adding up the size of the folders. */
 const COUNT_MS = 3_000;
 
-type Commands = Pick<Engine, 'execute' | 'clock' | 'bucketSettings'>;
-
 /** Whether the bucket has neither keys nor settings. */
-export async function isNewBucket(engine: Pick<Engine, 'execute' | 'clock'>, bucket: string): Promise<boolean> {
+export async function isNewBucket(engine: KeyEngine, bucket: string): Promise<boolean> {
   const { buckets, configured } = expect(await engine.execute({ kind: 'buckets' }), 'buckets');
   return !buckets.includes(bucket) && !configured.some((one) => one.bucket === bucket);
 }
@@ -27,7 +26,7 @@ export async function isNewBucket(engine: Pick<Engine, 'execute' | 'clock'>, buc
 /**
  * Gives a new bucket the settings of a window's folder. A bucket that already has keys or settings is left unchanged.
  */
-export async function beginBucket(engine: Commands, bucket: string): Promise<BucketSettings> {
+export async function beginBucket(engine: KeyEngine, bucket: string): Promise<BucketSettings> {
   if (await isNewBucket(engine, bucket)) {
     const settings = { ...DEFAULT_SETTINGS, ...EVERYWHERE, merging: 'auto' } as const;
     expect(await engine.execute({ kind: 'import-bucket', bucket, settings, dryRun: false }), 'bucket-imported');
@@ -39,7 +38,7 @@ export async function beginBucket(engine: Commands, bucket: string): Promise<Buc
  * Describes the buckets that are not yet on every device. Returns `null` if there are none or the team has already
  * answered.
  */
-export async function everywhereOffer(engine: Commands & Pick<Engine, 'members'>): Promise<EverywhereOffer | null> {
+export async function everywhereOffer(engine: Engine): Promise<EverywhereOffer | null> {
   const { buckets, configured } = expect(await engine.execute({ kind: 'buckets' }), 'buckets');
   if (configured.some(({ bucket }) => bucket === ASKED_BUCKET)) return null;
   const machines = new Set(
@@ -57,7 +56,7 @@ export async function everywhereOffer(engine: Commands & Pick<Engine, 'members'>
 }
 
 /** Records the team's answer. On yes, only the replica count and quorums of each bucket change. */
-export async function answerEverywhere(engine: Commands, isWanted: boolean): Promise<void> {
+export async function answerEverywhere(engine: KeyEngine, isWanted: boolean): Promise<void> {
   const { buckets } = expect(await engine.execute({ kind: 'buckets' }), 'buckets');
   for (const bucket of isWanted ? buckets : []) {
     const { n, r, w } = engine.bucketSettings(bucket);
@@ -75,7 +74,7 @@ export async function answerEverywhere(engine: Commands, isWanted: boolean): Pro
 }
 
 async function sizeOf(
-  engine: Commands,
+  engine: KeyEngine,
   buckets: readonly string[],
 ): Promise<Pick<EverywhereOffer, 'bytes' | 'isWhole'>> {
   const untilMs = engine.clock.nowMs() + COUNT_MS;

@@ -6,6 +6,7 @@
 import { BUCKET_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { FOLDER_BUCKETS as MARK } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import type { KeyEngine } from '../../base/engine/steps.ts';
 import { expect } from '../../base/engine/outcomes.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { beginBucket } from './everywhere.ts';
@@ -30,11 +31,7 @@ function markedFolders(engine: Pick<Engine, 'bucketsWithSettings'>, isKept: bool
 }
 
 /** @throws ApiError `BAD_REQUEST` if the name is too long for the marker's prefix, or `STORE_READ_ONLY`. */
-export async function keepFolder(
-  engine: Pick<Engine, 'execute' | 'clock' | 'bucketSettings'>,
-  bucket: string,
-  isKept: boolean,
-): Promise<void> {
+export async function keepFolder(engine: KeyEngine, bucket: string, isKept: boolean): Promise<void> {
   if (Buffer.byteLength(bucket) > MADE_NAME_BYTES_MAX)
     throw new ApiError(
       'BAD_REQUEST',

@@ -10,7 +10,6 @@ import { hasCode } from '../../shared/reads.ts';
 import { parseRecordId, RANDOM_LETTERS, spellRecordId } from '../../shared/record-id.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { Registry } from './registry.ts';
-import { inBatches } from '../../base/engine/batches.ts';
 import { groupsOf, UNSIZED_BYTES, UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
@@ -38,8 +37,8 @@ export class Ids {
 
   /** @param engine The member's own engine, which identifies the member. */
   constructor(engine: KeyEngine) {
-    this.#registry = new Registry(inBatches(engine));
-    this.#issuer = new Registry(inBatches(engine), { acceptsUnfetched: true });
+    this.#registry = new Registry(engine, { batched: true });
+    this.#issuer = new Registry(engine, { batched: true, acceptsUnfetched: true });
     this.#ports = movePortsOf(openKeys(engine, { batched: true }));
     this.#running = issuing.get(engine) ?? new Map<string, Promise<string | null>>();
     issuing.set(engine, this.#running);

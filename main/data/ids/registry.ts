@@ -46,10 +46,10 @@ export class Registry {
   readonly #acceptsUnfetched: boolean;
 
   /** @param acceptsUnfetched Whether the entries of a device that is still joining suffice if no owner replies. */
-  constructor(engine: KeyEngine, { acceptsUnfetched = false } = {}) {
+  constructor(engine: KeyEngine, { acceptsUnfetched = false, batched = false } = {}) {
     this.#acceptsUnfetched = acceptsUnfetched;
     this.#engine = engine;
-    this.#access = openKeys(engine);
+    this.#access = openKeys(engine, { batched: batched || undefined });
     this.ports = movePortsOf(
       withHiddenContexts({
         ...this.#access,

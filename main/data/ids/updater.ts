@@ -10,7 +10,6 @@ import { repeat, WorkQueue } from '../../base/runtime/work-queue.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { updateId } from './ids.ts';
 import { idOfEntry, Registry } from './registry.ts';
-import { inBatches } from '../../base/engine/batches.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { turnOf } from '../../base/engine/turns.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
@@ -54,7 +53,7 @@ class IdUpdater {
     this.#scope = scope;
     this.#init = init;
     const { engine } = init;
-    this.#registry = new Registry(inBatches(engine));
+    this.#registry = new Registry(engine, { batched: true });
     this.#rounds = new WorkQueue(scope, { run: () => this.#round(), failure: FAILURE, isDetached: true });
     const unsubscribes = [
       engine.onKeyChange(IDS_BUCKET, (key) => {

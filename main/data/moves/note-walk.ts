@@ -13,7 +13,6 @@ import { writeTraits } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { isRemoved } from '../../base/engine/access.ts';
-import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { requireCompleteListing } from '../../base/engine/every-key.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
@@ -93,19 +92,15 @@ export class NoteWalk<T extends Found> {
   /** A listed key had neither a value nor a tombstone after such a change. */
   #hasLostKeys = false;
 
-  constructor(
-    engine: Pick<Engine, 'execute' | 'clock' | 'keyOrder' | 'bucketSettings' | 'standing' | 'members'>,
-    init: NoteWalkInit<T>,
-  ) {
+  constructor(engine: Engine, init: NoteWalkInit<T>) {
     const wasRemoved = isRemoved(engine);
     const readers = () =>
       engine.members().flatMap(({ record, access }) => (access === 'reader' ? [record.member] : []));
     const earlier = new Set(readers());
     this.#hasLostOwners = () => (!wasRemoved && isRemoved(engine)) || readers().some((one) => !earlier.has(one));
-    const batched = inBatches(engine);
     this.#init = init;
-    this.#access = openKeys(batched);
-    this.#ports = movePortsOf(openKeys(batched));
+    this.#access = openKeys(engine, { batched: true });
+    this.#ports = movePortsOf(openKeys(this.#access.engine));
     const { keys } = this.#ports;
     const read = async (name: KeyName): Promise<ReadOutcome> => {
       const found = await keys.read(name);

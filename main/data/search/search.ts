@@ -8,7 +8,6 @@ import type { KeyName, SearchHit, SearchPage } from '../../contract/index.ts';
 import { fileFactsOf } from '../../base/formats/manifest.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import type { KeyEngine } from '../../base/engine/steps.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { looseQueryOf } from '../../shared/search/loose.ts';
 import { wordsOf } from '../../shared/search/words.ts';
@@ -54,7 +53,7 @@ export interface SearchInit {
   readonly partitions: number;
   readonly engine: Pick<Engine, 'onNotice' | 'bucketSettings'>;
   /** Without it, comments are neither followed nor found. */
-  readonly comments?: KeyEngine & Pick<Engine, 'onKeyChange'>;
+  readonly comments?: Engine;
   readonly documents?: FollowerInit['documents'];
 }
 

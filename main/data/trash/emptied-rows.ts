@@ -4,16 +4,9 @@
  */
 import type { IndexEntry } from '../../../p2p/index.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
+import type { Engine } from '../../base/engine/engine.ts';
 import { keyId } from '../../shared/same-key.ts';
-import {
-  decodeEmptied,
-  EMPTIED,
-  type Emptied,
-  FORMAT,
-  type Marker,
-  type TrashEngine,
-  type TrashRecords,
-} from './trash-records.ts';
+import { decodeEmptied, EMPTIED, type Emptied, FORMAT, type Marker, type TrashRecords } from './trash-records.ts';
 
 export type IsEmptied = (bucket: string, row: Pick<IndexEntry, 'key' | 'live' | 'writtenAt'>) => boolean;
 
@@ -21,11 +14,11 @@ export type IsEmptied = (bucket: string, row: Pick<IndexEntry, 'key' | 'live' | 
 const CHECKED_AFTER_MS = 30 * 24 * 3_600_000;
 
 export class EmptiedRows {
-  readonly #engine: TrashEngine;
+  readonly #engine: Engine;
   readonly #records: TrashRecords;
   #stored: Promise<ReadonlySet<string>> | undefined;
 
-  constructor(engine: TrashEngine, records: TrashRecords) {
+  constructor(engine: Engine, records: TrashRecords) {
     this.#engine = engine;
     this.#records = records;
   }

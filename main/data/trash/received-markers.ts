@@ -4,10 +4,11 @@
  */
 import type { RowName, Store } from '../../../p2p/index.ts';
 import { executeWithRetry, expectWithRetry } from '../../base/engine/backoff.ts';
+import type { Engine } from '../../base/engine/engine.ts';
 import { savedRows, type SavedSet } from '../../base/runtime/saved.ts';
 import type { DataFiles } from '../../base/runtime/data-files.ts';
 import { eraseFromJournals } from '../undo/journal.ts';
-import { type Marker, MARKER_FORMAT, type TrashEngine } from './trash-records.ts';
+import { type Marker, MARKER_FORMAT } from './trash-records.ts';
 
 const ROW = 'trash-marker/';
 const GRACE_MS = 24 * 3_600_000;
@@ -18,7 +19,7 @@ type MarkerStore = Pick<Store, 'meta' | 'commit'> & { readonly changes: Pick<Sto
 type EraseCopies = (versions: Marker['versions']) => Promise<void>;
 
 export class ReceivedMarkers {
-  readonly #engine: TrashEngine;
+  readonly #engine: Engine;
   readonly #rows: SavedSet<Marker>;
   readonly #changes: MarkerStore['changes'];
   readonly #files: DataFiles;
@@ -29,7 +30,7 @@ export class ReceivedMarkers {
   readonly #unswept = new Map<string, readonly RowName[]>();
   #eraseCopies: EraseCopies | undefined;
 
-  private constructor(engine: TrashEngine, store: MarkerStore, files: DataFiles) {
+  private constructor(engine: Engine, store: MarkerStore, files: DataFiles) {
     this.#files = files;
     this.#engine = engine;
     this.#changes = store.changes;
@@ -37,7 +38,7 @@ export class ReceivedMarkers {
   }
 
   /** Call this before the network starts, so that no peer can give forgotten versions back. */
-  static async open(engine: TrashEngine, store: MarkerStore, files: DataFiles): Promise<ReceivedMarkers> {
+  static async open(engine: Engine, store: MarkerStore, files: DataFiles): Promise<ReceivedMarkers> {
     const received = new ReceivedMarkers(engine, store, files);
     for (const [id, read] of await received.#rows.all()) if ('value' in read) await received.#apply(id, read.value);
     return received;

@@ -8,14 +8,12 @@
 import * as v from 'valibot';
 import { TRASH_BUCKET, type IndexEntry, type Store } from '../../../p2p/index.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
-import type { Engine } from '../../base/engine/engine.ts';
+import type { KeyEngine } from '../../base/engine/steps.ts';
 import { storedRows } from '../../base/engine/every-key.ts';
 import { setUp } from '../../base/engine/internal-buckets.ts';
 import { readLocal } from '../../base/engine/keys.ts';
 import { parseJsonOrNull } from '../../base/formats/parse.ts';
 import { storedContext, withContexts } from '../../base/formats/versions.ts';
-
-export type TrashEngine = Pick<Engine, 'execute' | 'clock' | 'earliestMs'>;
 
 export const MARKER = 'marker/';
 export const HEARD = 'heard/';
@@ -61,10 +59,10 @@ function decode<Schema extends v.GenericSchema>(
 
 /** Reads this device's copy of the bucket, and writes without waiting for other devices. */
 export class TrashRecords {
-  readonly #engine: Pick<Engine, 'execute' | 'clock' | 'bucketSettings'>;
+  readonly #engine: KeyEngine;
   readonly #store: Pick<Store, 'list'>;
 
-  constructor(engine: Pick<Engine, 'execute' | 'clock' | 'bucketSettings'>, store: Pick<Store, 'list'>) {
+  constructor(engine: KeyEngine, store: Pick<Store, 'list'>) {
     this.#engine = engine;
     this.#store = store;
   }

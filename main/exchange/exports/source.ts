@@ -9,7 +9,6 @@ import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { listSchemas, readSchema } from '../../data/columns/schemas.ts';
 import type { ExportReport, KeyName, TableSchema } from '../../contract/index.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
-import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { pagesOf, requireCompleteListing } from '../../base/engine/every-key.ts';
 import { fetchMissed } from '../../base/engine/fetch-missed.ts';
@@ -108,7 +107,6 @@ export class TeamSource implements ExportSource {
   readonly teamId: string;
   readonly clock: Clock;
   readonly #team: Team;
-  readonly #batched: Engine;
   readonly #access: Keys;
   readonly #isReachable: boolean;
   readonly #signal: AbortSignal;
@@ -125,8 +123,7 @@ export class TeamSource implements ExportSource {
     this.teamId = team.engine.teamId;
     this.clock = team.engine.clock;
     this.#team = team;
-    this.#batched = inBatches(team.engine);
-    this.#access = openKeys(this.#batched);
+    this.#access = openKeys(team.engine, { batched: true });
     this.#isReachable = isReachable;
     this.#signal = signal;
     this.#notes = new NoteWalk(team.engine, {
@@ -208,12 +205,12 @@ export class TeamSource implements ExportSource {
 
   async #versionsIn(name: KeyName, found: ReadOutcome): Promise<readonly Version[]> {
     this.#away.note(found);
-    const { siblings } = await withCounts(this.#batched, name, found);
-    const isMerged = this.#batched.bucketSettings(name.bucket).merging === 'auto';
+    const { siblings } = await withCounts(this.#access.engine, name, found);
+    const isMerged = this.#access.engine.bucketSettings(name.bucket).merging === 'auto';
     const needsManifest = isMerged && siblings.some((one) => writeKind(one) !== 'import');
     const origins = new Map<string, string | undefined>();
     for (const one of isMerged ? siblings : [])
-      origins.set(one.dot, await unlessUnreachable(originOf(movePortsOf(openKeys(this.#batched)), name, one)));
+      origins.set(one.dot, await unlessUnreachable(originOf(movePortsOf(openKeys(this.#access.engine)), name, one)));
     return siblings
       .map(asLastChanged)
       .toSorted((a, b) => b.writtenAt - a.writtenAt)
@@ -258,7 +255,7 @@ export class TeamSource implements ExportSource {
 
   #read(name: KeyName): Promise<ReadOutcome> {
     if (this.#isReachable) return this.#access.read(name);
-    return expectWithRetry(this.#batched, { kind: 'get', ...name, acceptsMiss: false }, 'read');
+    return expectWithRetry(this.#access.engine, { kind: 'get', ...name, acceptsMiss: false }, 'read');
   }
 
   /** A zip cannot take back a file that breaks off. While a device is offline, the file is therefore read twice. */

@@ -2,7 +2,6 @@
 import * as v from 'valibot';
 import { covers, type ReadSibling, type Store } from '../../../p2p/index.ts';
 import { isReader } from '../../base/engine/access.ts';
-import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
@@ -35,7 +34,7 @@ export async function adoptLostIds(registry: Registry, name: KeyName): Promise<v
  * of bases is checked once; the pass repeats because a teammate may still run 0.4.
  */
 export function repairReturnedRows(scope: Scope, engine: Engine, store: Pick<Store, 'meta' | 'commit'>): void {
-  const registry = new Registry(inBatches(engine));
+  const registry = new Registry(engine, { batched: true });
   const pages = new BasePages(engine);
   const saved = savedRows(store, 'checked-base-page/1/', { schema: v.literal(true) });
   repeat(scope, REPAIR, async () => {

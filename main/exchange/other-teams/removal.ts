@@ -10,7 +10,6 @@ import { EMPTY_CONTEXT, IDS_BUCKET, type CausalContext, type ReadOutcome } from 
 import { createWriteId, writeKind } from '../../../p2p/write-id.ts';
 import { ApiError, errorWithPhrase } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { inBatches } from '../../base/engine/batches.ts';
 import { fetchMissed, setUpUsed } from '../../base/engine/fetch-missed.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
@@ -74,9 +73,8 @@ export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]
   for (const bucket of await setUpUsed(source.engine, [IDS_BUCKET, COMMENTS_BUCKET]))
     await fetchMissed(source.engine, bucket);
   const comments = await MovedComments.open(source, target, job);
-  const engine = inBatches(source.engine);
-  const ports = movePortsOf(openKeys(engine));
-  const here = ports.keys;
+  const here = openKeys(source.engine, { batched: true });
+  const ports = movePortsOf(here);
   const there = openKeys(target.engine, { batched: true });
   const [sourceIds, targetIds] = [new Ids(source.engine), new Ids(target.engine)];
   const merging = keys.filter(({ bucket }) => isFollowedIn(ports, bucket));
@@ -91,7 +89,7 @@ export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]
       await comments.erase(name);
       return 'removed';
     }
-    const counted = await withCounts(engine, name, read);
+    const counted = await withCounts(here.engine, name, read);
     const copy = init.targetOf(name);
     if (!(await isHeld(source, counted, await withCounts(target.engine, copy, await there.read(copy)))))
       return init.hasFailed(name) ? 'uncopied' : { key: name.key, error: changed() };

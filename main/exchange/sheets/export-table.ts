@@ -36,7 +36,6 @@ import { cellToText, type Cell } from '../../shared/fields/cell.ts';
 import { revived, type Rows } from './sheet.ts';
 import { isTotalLabel } from './total-row.ts';
 import { t } from '../../shared/messages/sheets.ts';
-import { inBatches } from '../../base/engine/batches.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import { readPersonResolver } from '../../data/people/people.ts';
 
@@ -97,13 +96,14 @@ export async function exportTable(
   const leftOut = new Set<string>();
   let inConflict = 0;
   let bytes = 0;
-  const batched = inBatches(engine);
-  const reach = openKeys(batched, { fallback: isHereEnough });
+  const reach = openKeys(engine, { batched: true, fallback: isHereEnough });
 
   const read = (name: KeyName): Promise<ReadOutcome> =>
-    isHereEnough ? reach.read(name) : expectWithRetry(batched, { kind: 'get', ...name, acceptsMiss: false }, 'read');
+    isHereEnough
+      ? reach.read(name)
+      : expectWithRetry(reach.engine, { kind: 'get', ...name, acceptsMiss: false }, 'read');
   const versionsIn = async (name: KeyName, found: ReadOutcome): Promise<ReadOutcome['siblings']> => {
-    const counted = found.siblings.length > 1 ? await withCounts(batched, name, found) : found;
+    const counted = found.siblings.length > 1 ? await withCounts(reach.engine, name, found) : found;
     return counted.siblings.filter(({ value }) => value !== undefined);
   };
   const listing = { bucket, acceptsStale: isHereEnough, onAway: (page: ListOutcome) => away.note(page) };

@@ -51,7 +51,6 @@ import type { Steps } from '../../data/undo/steps.ts';
 import type { Column } from './table.ts';
 import { type FieldValues, withFields } from '../../shared/columns/auto-values.ts';
 import { t } from '../../shared/messages/sheets.ts';
-import { inBatches } from '../../base/engine/batches.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { NewKeys } from '../../base/engine/new-keys.ts';
 import { type Keys, openKeys } from '../../base/engine/keys.ts';
@@ -124,8 +123,8 @@ export async function importTable(
     void warnings.push({ row, code, message: phrase.text, phrase });
   const giveWay = createYielder();
   const away = new OfflineDevices();
-  const batched = inBatches(engine);
-  const reach = openKeys(batched, { fallback: isHereEnough });
+  const reach = openKeys(engine, { batched: true, fallback: isHereEnough });
+  const batched = reach.engine;
   const listing = (): NewKeys => new NewKeys(engine, (page) => away.note(page));
   const newKeys = { key: listing(), plainKey: listing() };
   const person = await readPersonResolver(engine);

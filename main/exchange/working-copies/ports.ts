@@ -6,7 +6,7 @@ import type { MovePorts } from '../../data/moves/ports.ts';
 
 export interface EditingTeam {
   readonly id: string;
-  readonly engine: Pick<Engine, 'execute' | 'clock' | 'onNotice'>;
+  readonly engine: Engine;
   /** Reads and writes with the offline fallback, and protects the parts of the files that it writes. */
   readonly moves: MovePorts;
   readonly files: Pick<Files, 'read' | 'uploads'>;

@@ -16,7 +16,7 @@ import type { CopyServer } from './copy-server.ts';
 import { decodeKeyCopy, type KeyCopy } from './key-copy.ts';
 
 export interface TeamCopiesInit {
-  readonly engine: Pick<Engine, 'execute' | 'clock' | 'members' | 'ownersOf' | 'nameOf'>;
+  readonly engine: Engine;
   readonly server: Pick<CopyServer, 'answer'>;
   readonly self: string;
 }
