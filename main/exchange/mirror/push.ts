@@ -155,11 +155,8 @@ async function prepare(space: Workspace, entry: Entry, stat: Stat): Promise<Writ
   // As a new file, the save becomes a sibling. An empty hash means that the user has resolved a conflict.
   if (entry.hasReusedPath && entry.hash !== '') return prepare(space, { ...newEntry(path, key), contentType }, stat);
   const same = await siblingsHeldBy(space, file, read);
-  const seen = seenBy(bucket, entry);
-  const replacing = (read?.siblings ?? []).filter(
-    (one) => covers(seen, dotOf(one.dot)) && !same.some(({ dot }) => dot === one.dot),
-  );
-  if (read !== undefined && same[0] !== undefined && replacing.length === 0 && !isBehind(bucket, entry, read))
+  const dropped = droppedBy(bucket, entry, same, read);
+  if (read !== undefined && same[0] !== undefined && dropped.length === 0 && !isBehind(bucket, entry, read))
     return (await hasChanged()) ? {} : { set: [{ ...file, ...originOf(read, same), ...factsOf(same[0]) }] };
 
   const stored = bytes === undefined ? await upload(space, file) : { value: bytes, contentType };
@@ -176,15 +173,23 @@ async function prepare(space: Workspace, entry: Entry, stat: Stat): Promise<Writ
   const next = { ...file, past: undefined, base: hashOfBytes(stored.value) };
   if (alternative !== undefined)
     return { entry, put: { ...put, writeId: createWriteId('apart', writeId) }, alternative, next };
-  const keepsBoth = same.length > 0 && replacing.length > 0 && replacing.every((one) => isCopied(space, key, one));
   const past = unionOf([put.past, replaced, marks]);
-  return { entry, put: { ...put, past, writeId: keepsBoth ? createWriteId('keepBoth', writeId) : writeId }, next };
+  return { entry, put: { ...put, past, writeId: withKind(space, key, same, dropped, writeId) }, next };
 }
 
-/** Whether another key's file has the version, as after the user has given a conflict copy an ordinary name. */
-function isCopied({ ledger }: Workspace, key: string, { value }: ReadSibling): boolean {
-  const base = value && hashOfBytes(value);
-  return ledger.entries.some((entry) => entry.key !== key && entry.base === base);
+/** The siblings that a save replaces, except those with the file's content. */
+function droppedBy(bucket: string, entry: Entry, same: readonly Version[], read?: ReadOutcome): ReadSibling[] {
+  const seen = seenBy(bucket, entry);
+  return read?.siblings.filter(({ dot }) => covers(seen, dotOf(dot)) && !same.some((one) => one.dot === dot)) ?? [];
+}
+
+/** A save keeps both if the user has given the conflict's other files ordinary names. */
+function withKind({ ledger }: Workspace, key: string, same: Version[], dropped: ReadSibling[], id: string): string {
+  const isCopied = ({ value }: ReadSibling): boolean => {
+    const base = value && hashOfBytes(value);
+    return ledger.entries.some((entry) => entry.key !== key && entry.base === base);
+  };
+  return same.length > 0 && dropped.length > 0 && dropped.every(isCopied) ? createWriteId('keepBoth', id) : id;
 }
 
 async function siblingsHeldBy({ bucket, disk }: Workspace, file: Entry, read?: ReadOutcome): Promise<Version[]> {
