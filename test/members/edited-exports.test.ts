@@ -190,3 +190,9 @@ test('without a base, the window has to ask, and a program gets a warning', TIME
   assert.deepEqual(codesOf(await asProgram(file)), ['NO_BASE']);
   assert.deepEqual(await stock(ada), ['Bolt 85 1', 'Nut 50 2']);
 });
+
+test('a copy of a row under another title is added, although no other cell was edited', TIMEOUT, async (t) => {
+  const { ada, csv } = await setUp(t);
+  await importCsv(ada, csv.replace(/^Nut(,.*)/m, '$&\r\nWasher$1'));
+  assert.deepEqual(await stock(ada), ['Bolt 70 1', 'Nut 49 1', 'Washer 50 1']);
+});

@@ -28,6 +28,7 @@ import { type ConflictOptions, decideConflicts } from './changes/decide-conflict
 import { matchesDeleted } from './changes/earlier-values.ts';
 import type { FileBases, RowBase } from './changes/export-base.ts';
 import { locate, movedTo, originOf } from '../../data/moves/identity.ts';
+import { exportedKey } from './row-ids.ts';
 import type { Rename, Renamed } from './row-renames.ts';
 import { keyOfCode } from './key-codes.ts';
 import { readNamed } from './padded-names.ts';
@@ -510,13 +511,13 @@ async function findExportBase(
   table: KeyedTable,
   row: KeyedRow,
   { name, read }: Target,
-  { exported, ports, namedBucket }: RowContext,
+  { exported, ports, namedBucket, rowIds }: RowContext,
 ): Promise<RowBase | 'gone' | undefined> {
   if (exported === undefined) return undefined;
   const version = read.siblings.find(isLive);
   const own = version && exported.ofRecord({ ...name, origin: await originOf(ports, name, version) });
   if (own !== undefined) return own;
-  const former = exported.ofKey({ bucket: namedBucket, key: row.id?.key ?? name.key });
+  const former = exported.ofKey({ bucket: namedBucket, key: exportedKey(row, rowIds?.titles) ?? name.key });
   const isUnedited = (column: Column): boolean => former?.isUnedited(column, row.cells[column.index]) === true;
   return former !== undefined && table.columns.every(isUnedited) ? 'gone' : undefined;
 }

@@ -11,7 +11,8 @@
 import { cellToText, isEmpty } from '../../shared/fields/cell.ts';
 import { withoutSuffix, withSlashes } from '../../shared/meaning/rows.ts';
 import { codeOfKey, keyOfCode } from './key-codes.ts';
-import type { RowId } from './sheet.ts';
+import { isJsonShown } from './record-row.ts';
+import type { RowId, TableRow } from './sheet.ts';
 import type { Column, Table } from './table.ts';
 
 const HEADING_END = ' (Ringleaf ID)';
@@ -39,6 +40,12 @@ export function idCell({ origin, key }: RowId): string {
 /** The title cell beside an id. */
 export function exportedTitle(key: string): string {
   return withSlashes(withoutSuffix(key));
+}
+
+/** The key in the row's id, unless the row has got another title in the column `titles`. */
+export function exportedKey({ id, cells }: TableRow, titles: Column | undefined): string | undefined {
+  if (id === undefined || titles === undefined) return id?.key;
+  return isJsonShown(JSON.stringify(exportedTitle(id.key)), cells[titles.index], titles) ? id.key : undefined;
 }
 
 /** Moves the ids from their column into the rows. A row that has only its id is an empty row. */
