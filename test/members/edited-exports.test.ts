@@ -196,3 +196,11 @@ test('a copy of a row under another title is added, although no other cell was e
   await importCsv(ada, csv.replace(/^Nut(,.*)/m, '$&\r\nWasher$1'));
   assert.deepEqual(await stock(ada), ['Bolt 70 1', 'Nut 49 1', 'Washer 50 1']);
 });
+
+test('a record that has replaced the exported one gets only the edited cells', TIMEOUT, async (t) => {
+  const { ada, csv, asProgram } = await setUp(t, { isTitled: true });
+  await ada.call('deleteRecord', { bucket, key: 'Nut' });
+  await create(ada, 'Nut', { name: 'Nut', n: 500, price: 1 });
+  await asProgram(edited(csv, 'Nut', 'Price', '2'));
+  assert.deepEqual(await stock(ada), ['Bolt 70 1', 'Nut 500 2']);
+});

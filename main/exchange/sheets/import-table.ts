@@ -506,7 +506,10 @@ async function importRow(
   return withHeldTargets(options.engine.keyOrder, [{ bucket: options.bucket, key }], read);
 }
 
-/** Returns the base of the target's record, or `gone` if the row is unedited and its own record is not at the key. */
+/**
+ * Returns the base of the target's record, or else of the record that it has replaced. Returns `gone` if the row is
+ * unedited and its own record is not at the key.
+ */
 async function findExportBase(
   table: KeyedTable,
   row: KeyedRow,
@@ -519,7 +522,8 @@ async function findExportBase(
   if (own !== undefined) return own;
   const former = exported.ofKey({ bucket: namedBucket, key: exportedKey(row, rowIds?.titles) ?? name.key });
   const isUnedited = (column: Column): boolean => former?.isUnedited(column, row.cells[column.index]) === true;
-  return former !== undefined && table.columns.every(isUnedited) ? 'gone' : undefined;
+  if (former !== undefined && table.columns.every(isUnedited)) return 'gone';
+  return version && former;
 }
 
 /** @throws ApiError if the row's key cell is the code of a record that has moved to another bucket. */
