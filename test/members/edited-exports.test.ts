@@ -204,3 +204,10 @@ test('a record that has replaced the exported one gets only the edited cells', T
   await asProgram(edited(csv, 'Nut', 'Price', '2'));
   assert.deepEqual(await stock(ada), ['Bolt 70 1', 'Nut 500 2']);
 });
+
+test('a text whose line breaks a spreadsheet has changed is neither an edit nor outdated', TIMEOUT, async (t) => {
+  const { ada } = await setUp(t);
+  await setField(ada, 'Nut', 'note', `${'long '.repeat(10)}\r\ntext`);
+  const report = await importCsv(ada, (await exportCsv(ada)).replaceAll('\r\n', '\n'));
+  assert.deepEqual([report.written, report.later], [0, undefined]);
+});

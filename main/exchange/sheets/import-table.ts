@@ -665,13 +665,13 @@ async function applyRow(
     return { is: 'unchanged', isLater: true };
   const version = siblings.find(isLive);
   const isExport = table.isExport === true || options.rowIds !== undefined || options.exported !== undefined;
-  const { outdated, conflicts } =
+  const { outdated, conflicts, respelled } =
     before === undefined || version === undefined
       ? ALL_WRITTEN
       : await compareRow({ ...step, version, before, columns, cells, isExport }, options);
   const hasBase = exported !== undefined;
   const { kept, ...decided } = await decideConflicts(conflicts, { row, key, before: before ?? '', hasBase }, options);
-  const own = columns.filter((column) => !outdated.includes(column) && !kept.includes(column));
+  const own = columns.filter((column) => ![outdated, kept, respelled].some((skipped) => skipped.includes(column)));
   const isLater = outdated.length > 0;
   if (!hasBase) keptCounts(before, outdated, cells).forEach((phrase) => onWarning(row.number, 'COUNT_KEPT', phrase));
   if (isLater && keepsLater === undefined)

@@ -47,9 +47,11 @@ interface Sources {
 export interface Comparison {
   readonly outdated: readonly Column[];
   readonly conflicts: readonly Column[];
+  /** Unedited and unchanged, although the cell's text differs from the record's. */
+  readonly respelled: readonly Column[];
 }
 
-export const ALL_WRITTEN: Comparison = { outdated: [], conflicts: [] };
+export const ALL_WRITTEN: Comparison = { outdated: [], conflicts: [], respelled: [] };
 
 export async function compareRow(pair: Pair, sources: Sources): Promise<Comparison> {
   const { name, version, before, columns, cells, exported, isExport } = pair;
@@ -58,7 +60,8 @@ export async function compareRow(pair: Pair, sources: Sources): Promise<Comparis
   if (exported !== undefined) return compareWithBase(pair, differing, exported);
   const outdated = await findOutdated(pair, differing, sources);
   const replaces = (column: Column): boolean => !outdated.includes(column) && !isEmpty(storedCell(before, column));
-  return { outdated, conflicts: isExport && !isCreation(name, version) ? differing.filter(replaces) : [] };
+  const conflicts = isExport && !isCreation(name, version) ? differing.filter(replaces) : [];
+  return { outdated, conflicts, respelled: [] };
 }
 
 /** Once a file is imported, that import is the base for the file's further edits. */
@@ -68,12 +71,16 @@ function compareWithBase(
   exported: RowBase,
 ): Comparison {
   const last = base !== undefined && imported.isFromExport(base, exported.exportId) ? base : {};
-  const repeated = imported.outdated(last, before, differing);
-  const open = differing.filter((column) => !repeated.includes(column) && !imported.isStored(last, before, column));
-  const unedited = open.filter((column) => exported.isUnedited(column, cells[column.index]));
+  const isUnedited = (column: Column): boolean => exported.isUnedited(column, cells[column.index]);
+  const isChanged = (column: Column): boolean => exported.isChangedIn(before, column);
+  const respelled = differing.filter((column) => isUnedited(column) && !isChanged(column));
+  const others = differing.filter((column) => !respelled.includes(column));
+  const repeated = imported.outdated(last, before, others);
+  const open = others.filter((column) => !repeated.includes(column) && !imported.isStored(last, before, column));
   return {
-    outdated: [...repeated, ...unedited],
-    conflicts: open.filter((column) => !unedited.includes(column) && exported.isChangedIn(before, column)),
+    outdated: [...repeated, ...open.filter(isUnedited)],
+    conflicts: open.filter((column) => !isUnedited(column) && isChanged(column)),
+    respelled,
   };
 }
 
