@@ -211,3 +211,13 @@ test('a text whose line breaks a spreadsheet has changed is neither an edit nor 
   const report = await importCsv(ada, (await exportCsv(ada)).replaceAll('\r\n', '\n'));
   assert.deepEqual([report.written, report.later], [0, undefined]);
 });
+
+test('a heading means the exported column, although that has another label now', TIMEOUT, async (t) => {
+  const { ada, csv } = await setUp(t);
+  const [count, ...others] = COLUMNS;
+  const columns = [{ ...count, label: 'On hand' }, ...others, { field: 'm', label: 'Stock', kind: 'number' } as const];
+  await ada.call('setColumns', { bucket, columns });
+  const report = await importCsv(ada, edited(csv, 'Nut', 'Stock', '60'), { onConflict: 'overwrite' });
+  assert.deepEqual([report.written, cellsOf(report)], [1, ['Nut Stock 49 60']]);
+  assert.deepEqual(await stock(ada), ['Bolt 70 1', 'Nut 60 1']);
+});

@@ -140,7 +140,7 @@ export async function exportTable(
   const declared = new ExportColumns(specs, sources, chosen, titles === true);
   const keyCells = new KeyCells(declared.shown, titles === true);
   const ports = { ...movePortsOf(engine), keys: reach };
-  const bases = base === true ? new ExportBases(engine.teamId) : undefined;
+  const bases = base === true ? new ExportBases(engine.teamId, declared.shown) : undefined;
   const ownColumns = Number(keyCells.needsIds) + Number(bases !== undefined);
   const keys = view === undefined ? only : await viewKeys(engine, bucket, criteria, reader, { me, mayRead });
   for await (const { key, name, found } of everyNote(

@@ -107,7 +107,8 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
   const source = sourceOf(sheet, table);
   const { named, bases, bucket, basis, keyWarnings } = await targetOf(engine, table, layout.isNamed, request);
   const { folder, respelled: known, save } = basis;
-  const plan = await planColumns(named, folder, {
+  const withFields = exported?.withExportedFields(named.columns, folder.declared) ?? named.columns;
+  const plan = await planColumns({ ...named, columns: withFields }, folder, {
     choices: new Map(table.columns.map(({ index, name }) => [index, request.choices?.get(name)])),
     formats: sheet.formats ?? [],
     readsAmounts: request.readsAmounts === true,

@@ -2,7 +2,8 @@
  * The *base* of an exported row records what each of its cells held, so that an import knows which cells were edited.
  * It is the row's last cell. Format 1 is `base1:` and the base64url of a tag and an encrypted text:
  *
- *     text    EXPORT BUCKET KEY ORIGIN, then a NUL and NAME VALUE for each field that has a value
+ *     text    EXPORT BUCKET KEY ORIGIN LABELS, then a NUL and NAME VALUE for each field that has a value
+ *     LABELS  LABEL NAME for each declared column whose label is not its field's name
  *     VALUE   `~` and the hash of the exported cell, if that is not the stored text, as for a link;
  *             then the JSON, or `#` and the hash of a long text
  *
@@ -11,7 +12,7 @@
  * deletes before passing the file on cannot be read from the base.
  */
 import { createCipheriv, createHmac, hkdfSync, randomBytes } from 'node:crypto';
-import type { KeyName } from '../../../contract/index.ts';
+import type { ColumnSpec, KeyName } from '../../../contract/index.ts';
 import { type Cell, cellToText } from '../../../shared/fields/cell.ts';
 import { isRecordId } from '../../../shared/record-id.ts';
 import { fieldHash } from '../../import-bases/field-hashes.ts';
@@ -26,6 +27,7 @@ const HASH_CHARS = fieldHash('').length;
 const NAME_CHARS = 4;
 /** No spreadsheet reads a longer text as a date, a time or a boolean. */
 const VERBATIM_CHARS_MAX = 40;
+const LABEL_PAIRS = new RegExp(`.{${2 * NAME_CHARS}}`, 'g');
 const NUMERIC = /^[\d.,+-]+$/;
 /** Excel's limit for a cell. */
 const CELL_CHARS_MAX = 32_767;
@@ -70,9 +72,13 @@ export class BaseCipher {
 export class ExportBases {
   readonly #cipher: BaseCipher;
   readonly #exportId = randomBytes(HASH_CHARS).toString('base64url').slice(0, HASH_CHARS);
+  readonly #labels: string;
 
-  constructor(teamId: string) {
+  /** @param declared The exported columns that are declared. */
+  constructor(teamId: string, declared: readonly ColumnSpec[] = []) {
     this.#cipher = new BaseCipher(teamId);
+    const labelled = declared.filter(({ label, field }) => label !== field);
+    this.#labels = labelled.map(({ label, field }) => labelPair(label, field)).join('');
   }
 
   /**
@@ -89,7 +95,7 @@ export class ExportBases {
         return [nameHash(name), shown + (isKept ? json.slice(value.from, value.to) : `#${textHash(stored)}`)];
       }),
     );
-    const head = this.#exportId + [bucket, key, origin ?? ''].map(fieldHash).join('');
+    const head = this.#exportId + [bucket, key, origin ?? ''].map(fieldHash).join('') + this.#labels;
     const cell = this.#cipher.seal([head, ...Array.from(entries, (entry) => entry.join(''))].join('\0'));
     return entries.size === fields.length && cell.length <= CELL_CHARS_MAX ? cell : null;
   }
@@ -99,12 +105,26 @@ export class ExportBases {
 export class FileBases {
   readonly #byOrigin = new Map<string, string>();
   readonly #byName = new Map<string, string>();
+  /** The `LABELS` of each export that the file has rows of. */
+  readonly #labels = new Set<string>();
 
   /** @param text A result of `BaseCipher.open`. */
   add(text: string): void {
-    const { name, origin } = headOf(text);
+    const { name, origin, labels } = headOf(text);
+    this.#labels.add(labels);
     this.#byName.set(name, text);
     if (origin !== NO_ORIGIN) this.#byOrigin.set(origin, text);
+  }
+
+  /** Gives each column the field that had its heading as a label at the export, if that label has changed since. */
+  withExportedFields(columns: readonly Column[], declared: readonly ColumnSpec[]): readonly Column[] {
+    const pairs = new Set([...this.#labels].flatMap((labels) => labels.match(LABEL_PAIRS) ?? []));
+    // If a label is ambiguous, the export has the field as its heading.
+    const absent = declared.filter(({ field }) => !columns.some(({ name }) => name === field));
+    return columns.map((column) => {
+      const spec = absent.find(({ field }) => pairs.has(labelPair(column.name, field)));
+      return spec === undefined || spec.label.trim() === column.name ? column : { ...column, field: spec.field };
+    });
   }
 
   /** The base that was exported from this record, wherever the record is now. */
@@ -177,9 +197,14 @@ export class RowBase {
   }
 }
 
-function headOf(text: string): { readonly exportId: string; readonly name: string; readonly origin: string } {
+function headOf(text: string): Readonly<Record<'exportId' | 'name' | 'origin' | 'labels', string>> {
   const part = (from: number, to: number): string => text.slice(from * HASH_CHARS, to * HASH_CHARS);
-  return { exportId: part(0, 1), name: part(1, 3), origin: part(3, 4) };
+  const [labels = ''] = text.slice(4 * HASH_CHARS).split('\0', 1);
+  return { exportId: part(0, 1), name: part(1, 3), origin: part(3, 4), labels };
+}
+
+function labelPair(label: string, field: string): string {
+  return nameHash(label.trim()) + nameHash(field);
 }
 
 function nameHash(field: string): string {
