@@ -4,6 +4,7 @@ import { test, type TestContext } from 'node:test';
 import type { Params, SheetReport } from '../../main/contract/index.ts';
 import { importNow, type SheetState } from '../../main/exchange/sheets/sheet-job.ts';
 import { TIMEOUT } from '../patience.ts';
+import { loadRelease } from './releases.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
 type Options = Partial<Params<'openSheetImport'>>;
@@ -220,4 +221,18 @@ test('a heading means the exported column, although that has another label now',
   const report = await importCsv(ada, edited(csv, 'Nut', 'Stock', '60'), { onConflict: 'overwrite' });
   assert.deepEqual([report.written, cellsOf(report)], [1, ['Nut Stock 49 60']]);
   assert.deepEqual(await stock(ada), ['Bolt 70 1', 'Nut 60 1']);
+});
+
+// @tier full: runs an earlier release
+// @needs history
+test('beside 0.5, the window omits the base, and a program is told to update', TIMEOUT, async (t) => {
+  const released = await loadRelease('b5f3b76e');
+  const { ada, team } = await formTeam(t, ['ada']);
+  const ben = await team.add('ben', released);
+  await ben.call('join', { invite: (await ada.call('invite', {})).invite });
+  await team.until(async () => assert.equal((await ada.call('status', {})).level?.behind[0]?.understood, 3));
+  await team.until(() => create(ada, 'Bolt', { n: 1 }));
+  assert.doesNotMatch(await exportCsv(ada), /base1:|Original values/);
+  const refused = team.run(ada.member.dispatch.session().level.require('exportBases'));
+  await assert.rejects(refused, { code: 'NEEDS_UPDATE', message: /ben/ });
 });
