@@ -76,8 +76,8 @@ async function stock(device: Device, folder = bucket): Promise<string[]> {
 }
 
 /** Bolt has fallen from 100 to 85 at the export, and to 70 since. Nut has fallen from 50 to 49. */
-async function setUp(t: TestContext, { isTitled = false, names = ['ada'] } = {}) {
-  const { team } = await formTeam(t, names);
+async function setUp(t: TestContext, { isTitled = false, hasTeammate = false } = {}) {
+  const { team } = await formTeam(t, hasTeammate ? ['ada', 'ben'] : ['ada']);
   const [ada = assert.fail(), ben = ada] = team.devices;
   await ada.call('beginBucket', { bucket });
   await ada.call('setColumns', { bucket, columns: isTitled ? [NAME, ...COLUMNS] : COLUMNS });
@@ -110,7 +110,7 @@ for (const isTitled of [false, true])
 
 // @tier ci
 test('another device knows the edits a year later, in a sorted and respelled file', TIMEOUT, async (t) => {
-  const { team, ben, csv } = await setUp(t, { names: ['ada', 'ben'] });
+  const { team, ben, csv } = await setUp(t, { hasTeammate: true });
   for (let month = 0; month < 12; month += 1) {
     team.clock.jump(31 * DAY_MS);
     await team.pass(10_000);
