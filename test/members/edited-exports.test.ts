@@ -223,6 +223,18 @@ test('a heading means the exported column, although that has another label now',
   assert.deepEqual(await stock(ada), ['Bolt 70 1', 'Nut 60 1']);
 });
 
+// @tier ci
+test('a reader gets a base once an editor has raised the level, and is told so', TIMEOUT, async (t) => {
+  const { ada, team } = await formTeam(t, ['ada']);
+  await create(ada, 'Bolt', { n: 1 });
+  await ada.call('enableAccess', { enabled: true });
+  const reader = await team.join('dee', ada, { access: 'reader' });
+  const refused = team.run(reader.member.dispatch.session().level.require('exportBases'));
+  await assert.rejects(refused, { code: 'NEEDS_UPDATE', message: /editor/ });
+  await exportCsv(ada);
+  await team.until(async () => assert.match(await exportCsv(reader), /base1:/));
+});
+
 // @tier full: runs an earlier release
 // @needs history
 test('beside 0.5, the window omits the base, and a program is told to update', TIMEOUT, async (t) => {

@@ -93,7 +93,7 @@ export default {
     notACount: 'Das Feld „{ $field }“ ist keine Zahl, daher lässt sich nichts hinzuzählen.',
     badAmount: 'Die Menge für „{ $field }“ muss eine Zahl mit höchstens 15 Ziffern und 9 Nachkommastellen sein.',
     basesNeedUpdate: `{ $count ->
-    [0] Ein Export kann keine Basis enthalten, während ein Gerät mit einer älteren Ringleaf-Version beitritt.
+    [0] Den ersten Export mit Basis muss ein Gerät mit Schreibrecht erstellen, während kein Gerät mit einer älteren Ringleaf-Version beitritt.
    *[other] Ein Export mit Basis erfordert eine neuere Ringleaf-Version auf { $names }. Aktualisieren Sie dort, und gehen Sie einmal online.
   }`,
     countsNeedUpdate: `{ $count ->

@@ -91,7 +91,7 @@ export const t = translator('memberErrors', {
   notACount: 'The field "{ $field }" is not a number, so nothing can be added to it.',
   badAmount: 'The amount for "{ $field }" must be a number with at most 15 digits and 9 decimals.',
   basesNeedUpdate: `{ $count ->
-    [0] An export cannot have a base while a device with an older version of Ringleaf is joining.
+    [0] An editor has to make the team's first export with a base, while no device with an older version of Ringleaf is joining.
    *[other] An export with a base needs a newer version of Ringleaf on { $names }. Update it there, and go online once.
   }`,
   countsNeedUpdate: `{ $count ->
