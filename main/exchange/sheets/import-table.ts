@@ -28,6 +28,7 @@ import { type ConflictOptions, decideConflicts } from './changes/decide-conflict
 import { matchesDeleted } from './changes/earlier-values.ts';
 import type { FileBases, RowBase } from './changes/export-base.ts';
 import { locate, movedTo, originOf } from '../../data/moves/identity.ts';
+import { exportedKey } from './row-ids.ts';
 import type { Rename, Renamed } from './row-renames.ts';
 import { keyOfCode } from './key-codes.ts';
 import { readNamed } from './padded-names.ts';
@@ -505,20 +506,24 @@ async function importRow(
   return withHeldTargets(options.engine.keyOrder, [{ bucket: options.bucket, key }], read);
 }
 
-/** Returns the base of the target's record, or `gone` if the row is unedited and its own record is not at the key. */
+/**
+ * Returns the base of the target's record, or else of the record that it has replaced. Returns `gone` if the row is
+ * unedited and its own record is not at the key.
+ */
 async function findExportBase(
   table: KeyedTable,
   row: KeyedRow,
   { name, read }: Target,
-  { exported, ports, namedBucket }: RowContext,
+  { exported, ports, namedBucket, rowIds }: RowContext,
 ): Promise<RowBase | 'gone' | undefined> {
   if (exported === undefined) return undefined;
   const version = read.siblings.find(isLive);
   const own = version && exported.ofRecord({ ...name, origin: await originOf(ports, name, version) });
   if (own !== undefined) return own;
-  const former = exported.ofKey({ bucket: namedBucket, key: row.id?.key ?? name.key });
+  const former = exported.ofKey({ bucket: namedBucket, key: exportedKey(row, rowIds?.titles) ?? name.key });
   const isUnedited = (column: Column): boolean => former?.isUnedited(column, row.cells[column.index]) === true;
-  return former !== undefined && table.columns.every(isUnedited) ? 'gone' : undefined;
+  if (former !== undefined && table.columns.every(isUnedited)) return 'gone';
+  return version && former;
 }
 
 /** @throws ApiError if the row's key cell is the code of a record that has moved to another bucket. */
@@ -660,13 +665,13 @@ async function applyRow(
     return { is: 'unchanged', isLater: true };
   const version = siblings.find(isLive);
   const isExport = table.isExport === true || options.rowIds !== undefined || options.exported !== undefined;
-  const { outdated, conflicts } =
+  const { outdated, conflicts, respelled } =
     before === undefined || version === undefined
       ? ALL_WRITTEN
       : await compareRow({ ...step, version, before, columns, cells, isExport }, options);
   const hasBase = exported !== undefined;
   const { kept, ...decided } = await decideConflicts(conflicts, { row, key, before: before ?? '', hasBase }, options);
-  const own = columns.filter((column) => !outdated.includes(column) && !kept.includes(column));
+  const own = columns.filter((column) => ![outdated, kept, respelled].some((skipped) => skipped.includes(column)));
   const isLater = outdated.length > 0;
   if (!hasBase) keptCounts(before, outdated, cells).forEach((phrase) => onWarning(row.number, 'COUNT_KEPT', phrase));
   if (isLater && keepsLater === undefined)
