@@ -17,7 +17,7 @@ import { movePortsOf } from '../../data/moves/ports.ts';
 import { NoteWalk } from '../../data/moves/note-walk.ts';
 import { withCounts } from '../../data/moves/reads.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import type { ListOutcome, ReadOutcome } from '../../../p2p/index.ts';
+import type { ListOutcome, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 
 import { readSchema } from '../../data/columns/schemas.ts';
 import { criteriaOf } from '../../data/queries/criteria.ts';
@@ -142,6 +142,24 @@ export async function exportTable(
   const ports = { ...movePortsOf(engine), keys: reach };
   const bases = base === true ? new ExportBases(engine.teamId, declared.shown) : undefined;
   const ownColumns = Number(keyCells.needsIds) + Number(bases !== undefined);
+  const readRow = async (
+    { key, name, version }: { key: string; name: KeyName; version: ReadSibling },
+    { json, fields }: StoredRecord,
+  ): Promise<readonly Cell[]> => {
+    const origin = ownColumns > 0 ? await originOf(ports, name, version) : undefined;
+    const cells = [
+      ...(await declared.cells(key, json, fields)),
+      ...Array.from(columns, (name) => fields.get(name) ?? null),
+    ];
+    const names = [...declared.shown.map(({ field }) => field), ...columns];
+    return [
+      keyCells.needsIds && origin !== undefined ? idCell({ origin, key }) : null,
+      bases?.write({ bucket, key, origin }, json, new Map(names.map((field, at) => [field, cells[at] ?? null]))) ??
+        null,
+      key,
+      ...cells,
+    ];
+  };
   const keys = view === undefined ? only : await viewKeys(engine, bucket, criteria, reader, { me, mayRead });
   for await (const { key, name, found } of everyNote(
     engine,
@@ -166,19 +184,7 @@ export async function exportTable(
     count += 1;
     checkSize(count, declared.shown.length + columns.size + ownColumns, bytes);
     keyCells.add(key, json);
-    const origin = ownColumns > 0 ? await originOf(ports, name, version) : undefined;
-    const cells = [
-      ...(await declared.cells(key, json, fields)),
-      ...Array.from(columns, (name) => fields.get(name) ?? null),
-    ];
-    const names = [...declared.shown.map(({ field }) => field), ...columns];
-    records.add([
-      keyCells.needsIds && origin !== undefined ? idCell({ origin, key }) : null,
-      bases?.write({ bucket, key, origin }, json, new Map(names.map((field, at) => [field, cells[at] ?? null]))) ??
-        null,
-      key,
-      ...cells,
-    ]);
+    records.add(await readRow({ key, name, version }, record));
     if (onRecord?.() === false) break;
   }
   return {

@@ -22,7 +22,7 @@ import { adoptLostIds } from '../import-bases/returned-rows.ts';
 import { Registry } from '../../data/ids/registry.ts';
 import { type MovePorts, movePortsOf } from '../../data/moves/ports.ts';
 import { ImportedRow } from './imported-row.ts';
-import { ALL_WRITTEN, compareRow } from './changes/compare-row.ts';
+import { compareRow } from './changes/compare-row.ts';
 import { CONFLICTS_MAX } from './changes/conflict-options.ts';
 import { type ConflictOptions, decideConflicts } from './changes/decide-conflicts.ts';
 import { matchesDeleted } from './changes/earlier-values.ts';
@@ -645,11 +645,37 @@ async function completeLinks(reach: BulkAccess, { row, at }: Step, options: RowC
   await withHeldTargets(options.engine.keyOrder, [name], () => Promise.resolve({ targets: [name], write }));
 }
 
+type PreparedRow = Step & Target & { readonly imported: ImportedRow; readonly exported: RowBase | undefined };
+
+/** Returns the columns to write as `own`, and warns of those in which the record keeps a later change. */
+async function chooseColumns(
+  table: KeyedTable,
+  step: PreparedRow,
+  { before, columns, cells }: { before: string | undefined; columns: readonly Column[]; cells: readonly Cell[] },
+  options: RowContext,
+): Promise<Omit<Imported, 'is'> & { readonly own: readonly Column[]; readonly undecided?: readonly Column[] }> {
+  const { row, name, read, exported } = step;
+  const { keepsLater, onWarning } = options;
+  const version = read.siblings.find(isLive);
+  if (before === undefined || version === undefined) return { own: columns, isLater: false };
+  const isExport = table.isExport === true || options.rowIds !== undefined || options.exported !== undefined;
+  const pair = { ...step, version, before, columns, cells, isExport };
+  const { outdated, conflicts, respelled } = await compareRow(pair, options);
+  const hasBase = exported !== undefined;
+  const { kept, ...decided } = await decideConflicts(conflicts, { row, key: name.key, before, hasBase }, options);
+  const own = columns.filter((column) => ![outdated, kept, respelled].some((skipped) => skipped.includes(column)));
+  const isLater = outdated.length > 0;
+  if (!hasBase) keptCounts(before, outdated, cells).forEach((phrase) => onWarning(row.number, 'COUNT_KEPT', phrase));
+  if (isLater && keepsLater === undefined)
+    onWarning(row.number, 'EDIT_KEPT', t.phrase('editKept', { columns: outdated.map((one) => one.name).join(', ') }));
+  return { own, isLater, ...decided };
+}
+
 /** Also returns the token of the write, if there was one, and the conflicts that nobody has decided. */
 async function applyRow(
   reach: BulkAccess,
   table: KeyedTable,
-  step: Step & Target & { readonly imported: ImportedRow; readonly exported: RowBase | undefined },
+  step: PreparedRow,
   options: RowContext,
 ): Promise<Imported & { readonly token?: string; readonly undecided?: readonly Column[] }> {
   const { bucket, dryRun, keepsLater, links, declarations, bases, steps, onWarning } = options;
@@ -663,23 +689,11 @@ async function applyRow(
   const isDeleted = before === undefined && context !== '';
   if (isDeleted && keepsLater === true && (await matchesDeleted(reach, name, columns, cells)))
     return { is: 'unchanged', isLater: true };
-  const version = siblings.find(isLive);
-  const isExport = table.isExport === true || options.rowIds !== undefined || options.exported !== undefined;
-  const { outdated, conflicts, respelled } =
-    before === undefined || version === undefined
-      ? ALL_WRITTEN
-      : await compareRow({ ...step, version, before, columns, cells, isExport }, options);
-  const hasBase = exported !== undefined;
-  const { kept, ...decided } = await decideConflicts(conflicts, { row, key, before: before ?? '', hasBase }, options);
-  const own = columns.filter((column) => ![outdated, kept, respelled].some((skipped) => skipped.includes(column)));
-  const isLater = outdated.length > 0;
-  if (!hasBase) keptCounts(before, outdated, cells).forEach((phrase) => onWarning(row.number, 'COUNT_KEPT', phrase));
-  if (isLater && keepsLater === undefined)
-    onWarning(row.number, 'EDIT_KEPT', t.phrase('editKept', { columns: outdated.map((one) => one.name).join(', ') }));
+  const { own, ...decided } = await chooseColumns(table, step, { before, columns, cells }, options);
   const after =
     before === undefined ? withFields(newRecord(columns, cells), options.defaults) : changedRecord(before, own, cells);
   if (after === undefined) throw new ApiError('BAD_REQUEST', t.phrase('notARecord', { key }));
-  if (after === before) return { is: 'unchanged', isLater, ...decided };
+  if (after === before) return { is: 'unchanged', ...decided };
   steps?.refuseOthers(name, siblings);
   if (row.isNumbered === true && before !== undefined)
     throw new ApiError(
@@ -687,7 +701,7 @@ async function applyRow(
       t.phrase(options.withPhrases === true ? 'ambiguousName' : 'ambiguousNameOption', { key }),
     );
   for (const { code, phrase } of cellWarnings(before, after, own, cells)) onWarning(row.number, code, phrase);
-  const result = { ...(await outcomeOf(row, key, { before, columns: own, cells }, options)), isLater, ...decided };
+  const result = { ...(await outcomeOf(row, key, { before, columns: own, cells }, options)), ...decided };
   if (dryRun) return result;
   await Promise.all([declarations.beforeWrite(cells), bases.areKeptIn(bucket)]);
   return { ...result, token: await writeRow(reach, step, after, options) };

@@ -107,7 +107,7 @@ export default {
     rowDeleted:
       'Die Zeile wird übersprungen, weil ihr Datensatz nach dem Export gelöscht oder verschoben wurde. bringBack=true oder --bring-back schreibt sie.',
     cellConflict:
-      '„{ $column }“ wurde in der Datei auf „{ $cell }“ und in der Tabelle auf „{ $stored }“ geändert. Die Tabelle behält ihren Wert. Verwenden Sie onConflict oder --on-conflict mit keep oder overwrite.',
+      'Konflikt in „{ $column }“: Die Datei enthält „{ $cell }“, und die Tabelle behält „{ $stored }“. Verwenden Sie onConflict oder --on-conflict mit keep oder overwrite.',
     noBase:
       'Die Datei hält nicht fest, welche Zellen bearbeitet wurden, und kann daher neuere Werte überschreiben, etwa die von „{ $title }“. Exportieren Sie mit base=true oder --base, oder verwenden Sie onConflict oder --on-conflict mit keep oder overwrite.',
     readAsNumber:

@@ -87,7 +87,7 @@ export const t = translator('sheets', {
   rowDeleted:
     'The row is skipped, because its record was deleted or moved after the export. Use bringBack=true or --bring-back to write it.',
   cellConflict:
-    '"{ $column }" was changed to "{ $cell }" in the file and to "{ $stored }" in the table, which keeps its value. Use onConflict or --on-conflict with keep or overwrite.',
+    '"{ $column }" has a conflict: the file has "{ $cell }", and the table keeps "{ $stored }". Use onConflict or --on-conflict with keep or overwrite.',
   noBase:
     'The file does not record which cells were edited, so it may overwrite newer values, such as those of "{ $title }". Export with base=true or --base, or use onConflict or --on-conflict with keep or overwrite.',
   readAsNumber:

@@ -175,8 +175,8 @@ export default {
     addAsNew: 'Als neue Zeilen hinzufügen',
     asNewHint: 'Jede Zeile der Datei kommt hinzu. Die vorhandenen Zeilen bleiben, wie sie sind.',
     cellConflicts: `{ $count ->
-       [one] 1 Wert wurde in der Datei und in der Tabelle geändert. Welche Version soll gelten?
-      *[other] { $count } Werte wurden in der Datei und in der Tabelle geändert. Welche Versionen sollen gelten?
+       [one] 1 Wert der Datei steht im Konflikt mit der Tabelle. Welche Version soll gelten?
+      *[other] { $count } Werte der Datei stehen im Konflikt mit der Tabelle. Welche Versionen sollen gelten?
     }`,
     cellsWithoutBase: `{ $count ->
        [one] 1 Wert weicht von der Tabelle ab. Die Datei zeigt nicht, ob er bearbeitet wurde oder veraltet ist. Welche Version soll gelten?

@@ -172,8 +172,8 @@ export const t = translator('transfer', {
   addAsNew: 'Add as new rows',
   asNewHint: 'Every row of the file is added. The existing rows stay as they are.',
   cellConflicts: `{ $count ->
-     [one] 1 value was changed both in the file and in the table. Which version do you want?
-    *[other] { $count } values were changed both in the file and in the table. Which versions do you want?
+     [one] 1 value in the file conflicts with the table. Which version do you want?
+    *[other] { $count } values in the file conflict with the table. Which versions do you want?
   }`,
   cellsWithoutBase: `{ $count ->
      [one] 1 value differs from the table. The file doesn’t show whether it was edited or is out of date. Which version do you want?

@@ -118,7 +118,7 @@ test('the preview of an edited export asks about the cells that changed on both 
   const { page } = opened;
   await drop(page, 'Stock.csv', text.replaceAll(',1,base1', ',2,base1'));
   const conflicts = page.getByTestId('sheet-conflicts');
-  await page.getByText('2 values were changed both in the file and in the table.').waitFor();
+  await page.getByText('2 values in the file conflict with the table.').waitFor();
   assert.ok(await page.getByTestId('sheet-import').isDisabled());
   await conflicts.getByRole('row', { name: 'Nut' }).getByRole('radio', { name: '2' }).check();
   await page.getByTestId('sheet-replaced').getByRole('row', { name: 'Nut Price 4 → 2' }).waitFor();

@@ -44,14 +44,14 @@ interface Sources {
   readonly ports: MovePorts;
 }
 
-export interface Comparison {
+interface Comparison {
   readonly outdated: readonly Column[];
   readonly conflicts: readonly Column[];
   /** Unedited and unchanged, although the cell's text differs from the record's. */
   readonly respelled: readonly Column[];
 }
 
-export const ALL_WRITTEN: Comparison = { outdated: [], conflicts: [], respelled: [] };
+const ALL_WRITTEN: Comparison = { outdated: [], conflicts: [], respelled: [] };
 
 export async function compareRow(pair: Pair, sources: Sources): Promise<Comparison> {
   const { name, version, before, columns, cells, exported, isExport } = pair;
@@ -73,13 +73,14 @@ function compareWithBase(
   const last = base !== undefined && imported.isFromExport(base, exported.exportId) ? base : {};
   const isUnedited = (column: Column): boolean => exported.isUnedited(column, cells[column.index]);
   const isChanged = (column: Column): boolean => exported.isChangedIn(before, column);
+  const mayBeMisread = (column: Column): boolean => exported.mayBeMisread(column, cells[column.index]);
   const respelled = differing.filter((column) => isUnedited(column) && !isChanged(column));
   const others = differing.filter((column) => !respelled.includes(column));
   const repeated = imported.outdated(last, before, others);
   const open = others.filter((column) => !repeated.includes(column) && !imported.isStored(last, before, column));
   return {
     outdated: [...repeated, ...open.filter(isUnedited)],
-    conflicts: open.filter((column) => !isUnedited(column) && isChanged(column)),
+    conflicts: open.filter((column) => !isUnedited(column) && (isChanged(column) || mayBeMisread(column))),
     respelled,
   };
 }

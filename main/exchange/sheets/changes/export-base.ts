@@ -17,7 +17,9 @@ import { type Cell, cellToText } from '../../../shared/fields/cell.ts';
 import { isRecordId } from '../../../shared/record-id.ts';
 import { fieldHash } from '../../import-bases/field-hashes.ts';
 import { cellOf, cellOfJson, isJsonShown, recordIn, storedCell, valueIn } from '../record-row.ts';
+import { withDecimals } from '../sheet.ts';
 import type { Column } from '../table.ts';
+import { matchesText } from '../text-readings.ts';
 
 export const BASE_HEADING = 'Original values (Ringleaf)';
 
@@ -174,6 +176,19 @@ export class RowBase {
     const { shown, json, hash } = this.#entry(column);
     const cellHash = textHash(cellToText(cell));
     return cellHash === shown || (hash === undefined ? isJsonShown(json, cell, column) : cellHash === hash);
+  }
+
+  /**
+   * Whether the cell is what a spreadsheet with a decimal comma makes of the exported number. It reads `1.249` as a
+   * thousand, and `1.5` as the first of May. The user may also have typed that.
+   */
+  mayBeMisread(column: Column, cell: Cell | undefined): boolean {
+    const number = cellOfJson(this.#entry(column).json);
+    if (typeof number !== 'number') return false;
+    const text = withDecimals(number, column.spec?.decimals);
+    const digits = (spelled: string): number => Number(spelled.replaceAll('.', ''));
+    const isGrouped = /\.\d{3}$/.test(text) && digits(cellToText(cell)) === digits(text);
+    return isGrouped || (text.includes('.') && matchesText(cell, column, text));
   }
 
   /** Whether the record `text` has another value than at the export. */

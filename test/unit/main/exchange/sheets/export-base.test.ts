@@ -33,6 +33,14 @@ test('a rounded number, a reformatted date or code, and other line breaks are no
   assert.equal((await take(bucket, [heading, saved.with(4, `${LONG}!`)])).conflicted, 1);
 });
 
+test('a number that a spreadsheet with a decimal comma has misread is a question', async () => {
+  const stored = { a: 1249.505, b: 1.249, c: 1.5, d: 1.5 };
+  const bucket = new OneBucket().put('r', JSON.stringify(stored));
+  const [heading = [], row = []] = await rowsOf(bucket);
+  const { conflicts = [] } = await take(bucket, [heading, ['r', 1249505, 1249, '01. Mai', 15, row.at(-1) ?? null]]);
+  assert.deepEqual([conflicts.map(({ column }) => column), bucket.json('r')], [['a', 'b', 'c'], { ...stored, d: 15 }]);
+});
+
 test('columns may be moved, deleted and added, and a sort may leave the bases behind', async () => {
   const bucket = new OneBucket().put('a', '{"x":1,"y":1,"z":1}').put('b', '{"x":2,"y":2,"z":2}');
   const [heading, a, b] = (await rowsOf(bucket)).map((row) => row.at(-1) ?? null);
