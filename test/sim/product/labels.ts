@@ -39,7 +39,9 @@ export const LABELLED_PATCH: Operation = {
     const text = result.text ?? '';
     const written = { before: content, after: contentOf([text]), fields: differingFields([...texts, text]) };
     person.record(thing, { kind: 'write', place, ...written });
-    const [linked] = (await api.resolveIds({ ids: [String(JSON.parse(text)[column])] })).records;
+    const id = String(JSON.parse(text)[column]);
+    const [linked] = (await api.resolveIds({ ids: [id] })).records;
     demand(!!linked && placeOf(linked) === placeOf(target), 'effect', () => `${text} does not link to ${other}`);
+    person.world.labels.set(id, other);
   },
 };

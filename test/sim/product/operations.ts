@@ -41,9 +41,11 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
     weight: 8,
     isBasic: true,
     draw: (choose) => [choose.thing(), ...(choose.random.chance(0.5) ? [choose.among(BURSTS)] : [])],
-    run(person, thing, saves = '1') {
+    async run(person, thing, saves = '1') {
       const item = person.open(thing);
-      return person.save(item, edited(item.texts[0]!, person.now.step), Number(saves) - 1);
+      await person.save(item, edited(item.texts[0]!, person.now.step), Number(saves) - 1);
+      // A thing may follow its folder during a burst. The later saves then follow it as late edits.
+      if (saves !== '1' && itemOf(await viewOf(person.api), thing)?.place !== item.place) await person.world.settle();
     },
   },
   'edit-if-unchanged': CONDITIONAL_EDIT,

@@ -810,4 +810,14 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     1,
     '4 ada create shop/N4.md; 5 ben separate; 6 ada edit t4 30; 7 ada move t4 shop/N7.md; 8 ada edit t4 12; 9 ben edit t4 30',
   ],
+  [
+    'a burst of saves follows a note that moves meanwhile',
+    1,
+    '1 ada create shop/N1.json; 3 ada create shop/N3.md; 12 ben move-bucket shop/ office/; 20 ben move t3 office/N20.md; 25 ben undo 12; 26 ada edit t3 12; 27 ada move-bucket shop/ attic/ crash=2',
+  ],
+  [
+    'a link by title may issue a second id',
+    1,
+    '4 ben create office/a/N4.json; 13 cleo move t4 office/N4.json; 24 cleo reuse-title office/a/N4.json; 31 ada patch-by-label t24 t4; 35 cleo link-row t4 t4',
+  ],
 ];
