@@ -1,5 +1,5 @@
 /** Carries a late edit from a note's old key to its new key: merged into the note if possible, else as a sibling. */
-import { covers, isExpiry, union, unionOf } from '../../../p2p/index.ts';
+import { covers, intersection, isExpiry, union, unionOf, withoutMarks } from '../../../p2p/index.ts';
 import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
 import { isByMember } from '../../../p2p/write-id.ts';
 import { isSameKey } from '../../shared/same-key.ts';
@@ -40,7 +40,11 @@ export async function carry(
   const holders = holdersOf(home, move, edit, base);
   const isDisputed = move.fork !== undefined && move.folder === undefined && !isSameKey(move.from, home.name);
   const late = { ...(await counted(ports, move.from, edit, beside)), name: move.from };
+  const deletion = home.read.siblings.find((one) => !isLive(one) && home.lineage.hasArrival(one.past, home.arrival));
   const sharedWith: Carried['sharedWith'] = async (holder) => {
+    // A late edit that arrived after the copy's deletion lacks the copy's changes. `tracedBase` finds its real base.
+    if (deletion !== undefined && isFollowedIn(ports, home.name.bucket) && !sharesWrite(holder, deletion))
+      return undefined;
     const ancestry = await ancestryOf(ports, home, holder);
     const shared = ancestry && (await baseOf(ports, move, edit, { earlier, beside, home }, ancestry));
     return shared && counted(ports, earlier.includes(shared) ? move.from : (move.fork?.at ?? move.from), shared);
@@ -52,7 +56,6 @@ export async function carry(
     ...(isDisputed ? [questionMark({ log: logOf(move.from), id: move.id })] : []),
   ]);
   const id = [...carried.upper.keys()];
-  const deletion = home.read.siblings.find((one) => !isLive(one) && home.lineage.hasArrival(one.past, home.arrival));
   if (deletion !== undefined) {
     const mayLive = await mayLiveAt(ports, home, move, late);
     if (mayLive === undefined) return 'waiting';
@@ -85,6 +88,10 @@ export async function carry(
   const context = shared === undefined || holder === undefined ? '' : await graft(ports, home, holder, shared, id);
   await writeStep(ports, home.name, late.version, { id, context, past: marks });
   return 'written';
+}
+
+function sharesWrite(value: ReadSibling, deletion: ReadSibling): boolean {
+  return withoutMarks(intersection(covering([value]), deletion.past)).upper.size > 0;
 }
 
 /** False if the record came to `home` deleted, and the edit does not outlive that deletion. */

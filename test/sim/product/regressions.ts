@@ -820,4 +820,9 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     1,
     '4 ben create office/a/N4.json; 13 cleo move t4 office/N4.json; 24 cleo reuse-title office/a/N4.json; 31 ada patch-by-label t24 t4; 35 cleo link-row t4 t4',
   ],
+  [
+    'late edits that outlive a deleted copy keep what the copy had',
+    1,
+    '3 ada create shop/N3.json; 17 ada separate; 19 cleo add-column t3; 23 cleo separate cleo; 25 cleo press-done t3; 35 ada import-by-title t3; 38 ben move-bucket shop/ yard/; 40 ben catch-up t3 delete 4',
+  ],
 ];
