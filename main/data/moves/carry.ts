@@ -4,11 +4,11 @@ import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
 import { isByMember } from '../../../p2p/write-id.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { Acts, type VersionAt, writesOf } from './acts.ts';
-import { aligned, counted, type Counted, isSameRecord, marksIn } from './counted.ts';
+import { aligned, counted, type Counted, deletedMovements, isSameRecord, marksIn } from './counted.ts';
 import { outlives } from './displaced.ts';
 import { expiredBy, unexpire } from './expired.ts';
 import { homeAfter, type Home } from './lineage.ts';
-import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
+import { contextOf, covering, dotOf, isLive } from '../../base/formats/versions.ts';
 import { arrivalMark, carriedMark, hasLeftTeam, hasMark, logOf, originsIn, questionMark } from './marks.ts';
 import { ancestryOf, baseOf, mergedOf, tracedBase } from './merge-base.ts';
 import type { Move } from './move-log.ts';
@@ -86,7 +86,11 @@ export async function carry(
   const [holder] = holders;
   const shared = holder && (await sharedWith(holder));
   const context = shared === undefined || holder === undefined ? '' : await graft(ports, home, holder, shared, id);
-  await writeStep(ports, home.name, late.version, { id, context, past: marks });
+  // Reads hide the expiry of a successor, and with it the movements that were deleted with the copy.
+  const stay = stayOf(home.arrival);
+  const deleted = holder === undefined ? [{ ...late, movements: deletedMovements(contextOf(home.read), [stay]) }] : [];
+  const sum = aligned(late, deleted);
+  await writeStep(ports, home.name, sum.version, { id, context, past: union(marks, marksIn(stay, sum)) });
   return 'written';
 }
 

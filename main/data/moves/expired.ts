@@ -3,7 +3,7 @@ import { covers, difference, intersection, union, unionOf, withoutMarks } from '
 import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
 import { writeKind } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { aligned, counted, isSameRecord } from './counted.ts';
+import { aligned, counted, type Counted, isSameRecord, marksFor } from './counted.ts';
 import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
 import { isOtherDeletion } from './deleted.ts';
 import { type Lineage, lineageOf } from './lineage.ts';
@@ -68,9 +68,11 @@ export async function mergeExpired(ports: MovePorts, name: KeyName): Promise<boo
   // The expiry stays if it may have deleted a later version than the history has shown.
   const seen = covering([expired]);
   const isLast = [...withoutMarks(expiry.past).upper].every(([actor, counter]) => covers(seen, { actor, counter }));
-  await writeStep(ports, name, merged ?? expired, {
+  const past = unionOf([covering(inputs), ...(isLast ? [replacing(expiry)] : [])]);
+  await writeStep(ports, name, merged?.version ?? expired, {
     id: [expiry, ...inputs].map(({ dot }) => dot),
-    past: unionOf([covering(inputs), ...(isLast ? [replacing(expiry)] : [])]),
+    // If the record has left the key and returned, the expired version marks its movements for the earlier stay.
+    past: merged === undefined ? past : union(past, await marksFor(ports, name, past, merged)),
     isCopy: true,
   });
   return isLast && others.length === 0;
@@ -93,12 +95,14 @@ async function mergeOf(
   name: KeyName,
   [value, expired]: readonly [ReadSibling, ReadSibling],
   versions: readonly ReadSibling[],
-): Promise<Content | undefined> {
+): Promise<Counted<Content> | undefined> {
   const sides = await Promise.all([counted(ports, name, value), counted(ports, name, expired)]);
   if (!isSameRecord(...sides)) return undefined;
   const base = latestIn(intersection(value.past, expired.past), versions);
   const shared = base && aligned(await counted(ports, name, base), sides).version;
-  return mergedOf(aligned(sides[0], sides).version, aligned(sides[1], sides).version, shared, true);
+  const { version: held, movements, origins } = aligned(sides[0], sides);
+  const version = mergedOf(held, aligned(sides[1], sides).version, shared, true);
+  return version && { version, movements, origins };
 }
 
 /** Omits the marks of expiry, with which the record would count as brought back and outlive its time. */

@@ -825,4 +825,14 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     1,
     '3 ada create shop/N3.json; 17 ada separate; 19 cleo add-column t3; 23 cleo separate cleo; 25 cleo press-done t3; 35 ada import-by-title t3; 38 ben move-bucket shop/ yard/; 40 ben catch-up t3 delete 4',
   ],
+  [
+    'a late edit gets the takings of a copy whose successor has expired',
+    1,
+    '3 ada create office/a/N3.json; 5 ben separate ada; 7 ada move-bucket office/ shop/; 8 ben take t3; 10 cleo assign t3 Bert; 14 ada replace t3; 16 ben expire shop; 19 cleo heal; 26 cleo choose t3 a',
+  ],
+  [
+    'an expired taking counts once in a row that has left and returned',
+    310084,
+    '1 ada create office/a/N1.json; 9 ben separate; 16 ben move-bucket office/ shop/; 17 ben undo 16; 23 ada join; 30 ben choose t1 a; 33 cleo join; 39 eve take t1; 40 eve expire office',
+  ],
 ];
