@@ -348,8 +348,10 @@ export async function backUp(world: World, device: Device, step: number): Promis
 export function demandFiles(law: string, dir: string, view: View, leftovers: readonly string[] = []): void {
   const files = filesIn(dir).filter(({ path }) => !leftovers.some((one) => join(one) === path));
   const spell = (text: string): string => [thingIn(text), ...Object.values(contentOf([text])).flat()].join(' ');
+  // A device shows a thing at two places while a move is interrupted.
+  const versionsOf = (thing: string) => view.flatMap((item) => (item.thing === thing ? item.texts : []));
   for (const [thing, { length }] of groupBy(files, (file) => file.thing))
-    demand(length <= (itemOf(view, thing)?.texts.length ?? 0), law, () => `the disk has ${length} files of ${thing}`);
+    demand(length <= versionsOf(thing).length, law, () => `the disk has ${length} files of ${thing}`);
   demandSame(
     law,
     'the disk',

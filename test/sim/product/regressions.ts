@@ -835,4 +835,9 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     310084,
     '1 ada create office/a/N1.json; 9 ben separate; 16 ben move-bucket office/ shop/; 17 ben undo 16; 23 ada join; 30 ben choose t1 a; 33 cleo join; 39 eve take t1; 40 eve expire office',
   ],
+  [
+    'an export has both copies of a half-moved row',
+    310191,
+    '3 eve create office/a/N3.json; 8 ben open-file t3; 17 ada move-folder office/a/ office/c/ crash-alone=4; 20 ben save-file 8; 22 dan separate ben; 25 dan export',
+  ],
 ];
