@@ -194,17 +194,14 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
   },
   access: wrongAccess,
 
-  async *links({ model, api, view }) {
+  async *links({ api, view }) {
     for (const note of view.filter(({ isConflict }) => !isConflict))
-      for (const { step, thing, target } of linksIn(note.texts[0]!)) {
+      for (const { thing, target } of linksIn(note.texts[0]!)) {
         const place = itemOf(view, thing)?.place;
         if (place === undefined) continue;
         const query = { note: nameOf(note.place), targets: [{ kind: 'name', target }] } as const;
         const [to] = (await api.resolveLinks(query)).resolved;
         const found = to && placeOf(to);
-        // A link is a name. Once another thing has replaced its target, it follows that thing.
-        if (model.successors(thing, step).some((other) => found !== undefined && itemOf(view, other)?.place === found))
-          continue;
         if (found !== place) yield `[[${target}]] in ${note.place} leads to ${found}, not ${place}`;
       }
   },

@@ -131,7 +131,7 @@ export class Model {
     if (certain.length === 0) return survivors.length === 0 ? 'gone' : 'either';
     const isLateEdit = (event: Event): boolean =>
       ['write', 'count'].includes(event.kind) &&
-      ends.some((end) => areConcurrent(end, event) && this.#successorsOf(thing, end).length > 0);
+      ends.some((end) => areConcurrent(end, event) && this.#isSucceeded(thing, end));
     if (!this.isBelowActs || !certain.every(isLateEdit)) return 'live';
     const isErased = (edit: Event): boolean =>
       edit.step < this.expiredAt || this.events(thing, 'purge').some((purge) => saw(purge, edit));
@@ -160,11 +160,6 @@ export class Model {
     return [...this.things.keys()].filter(
       (other) => other !== thing && [...this.#trail(other)].some((place) => own.has(place)),
     );
-  }
-
-  /** The things that have taken this thing's title over a deletion after `step`. */
-  successors(thing: string, step: number): string[] {
-    return this.events(thing, 'delete').flatMap((end) => (end.step > step ? this.#successorsOf(thing, end) : []));
   }
 
   /** Things that are created apart at one place are versions of one record, which share their count and label. */
@@ -402,13 +397,11 @@ export class Model {
     return places;
   }
 
-  /** The other things that people have put over this deletion. */
-  #successorsOf(thing: string, end: Event): string[] {
-    return this.contenders(thing).filter((other) =>
-      this.events(other, 'create', 'move', 'carry', 'revive').some(
-        (one) => titleOf(one.place) === titleOf(end.place) && (one.step === end.step || saw(one, end)),
-      ),
-    );
+  /** Whether somebody has put another thing over this deletion. */
+  #isSucceeded(thing: string, end: Event): boolean {
+    return this.contenders(thing)
+      .flatMap((other) => this.events(other, 'create', 'move', 'carry', 'revive'))
+      .some((one) => titleOf(one.place) === titleOf(end.place) && (one.step === end.step || saw(one, end)));
   }
 
   #unseenByDeletions(thing: string): Event[] {
