@@ -1,6 +1,7 @@
 /** Finds a record from any key that it has had. Every feature that remembers a record asks here. */
 import { contextOfToken, union, type CausalContext, type ReadOutcome } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
+import { isSameKey } from '../../shared/same-key.ts';
 import { movesTo } from './earlier.ts';
 import { HOPS_MAX, Lineage, partsOf } from './lineage.ts';
 import { contextOf, hashOf, isLive } from '../../base/formats/versions.ts';
@@ -40,10 +41,9 @@ export async function locate(ports: MovePorts, ref: RecordRef): Promise<Located>
   if (found.state === 'unknown') return sighted;
   // Only a restore brings a record back in a way that its sighting does not show, and it leaves a mark.
   // Below level 2, the record that replaced it has the same origin after an import into another team.
+  const mayBeSuccessor = ref.isReplaced === true && sighted !== NO_TRACE && isSameKey(found.name, name);
   const restored = found.siblings.find(
-    (one) =>
-      isLive(one) &&
-      (arrivalsIn(one.past).length > 0 || (isImported(one.past) && !(ref.isReplaced && sighted !== NO_TRACE))),
+    (one) => isLive(one) && (arrivalsIn(one.past).length > 0 || (isImported(one.past) && !mayBeSuccessor)),
   );
   if (restored !== undefined && isFollowedIn(ports, found.name.bucket))
     return { ...found, update: sightingOf(found.name, found.read, restored) };

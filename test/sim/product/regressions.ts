@@ -841,8 +841,8 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     '3 eve create office/a/N3.json; 8 ben open-file t3; 17 ada move-folder office/a/ office/c/ crash-alone=4; 20 ben save-file 8; 22 dan separate ben; 25 dan export',
   ],
   [
-    'a link follows the row that has replaced its target',
-    310115,
-    '1 cleo create office/N1.md; 4 cleo create shop/a/N4.json; 6 eve link t1 t4; 10 dan replace t4; 20 cleo move-folder shop/a/ shop/b/; 22 cleo edit t1 3; 25 ada undelete t4; 26 cleo move t4 shop/a/N4.json; 36 ada link t1 t4',
+    'a label finds an early row that a later backup has returned to its first key',
+    1,
+    '1 ada create shop/a/N1.md; 3 ada create shop/a/N3.json; 6 ada mention t3 Bert; 7 ada label t3; 9 cleo move-folder shop/a/ shop/c/; 11 cleo delete t3; 13 cleo undo 9; 19 cleo back-up; 33 ben undelete t3',
   ],
 ];
