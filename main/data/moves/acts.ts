@@ -312,7 +312,7 @@ export class Acts {
       this.#add('edit', { name: move.from, context: only(dotOf(dot)) });
   }
 
-  /** Whether a move took the copy that an earlier move had written at an unused key. An edit would cover a second write. */
+  /** Whether a move took an earlier move's copy at an unused key. The context of an edit would cover two writes. */
   #tookFirstCopy({ from, context, versions: [dot, ...others] }: Move): boolean {
     if (dot === undefined || others.length > 0 || hasCarried(context) || isImported(context)) return false;
     const arrival = this.#sites.get(keyId(from))?.lineage.lastArrivalOf(context);

@@ -219,7 +219,7 @@ async function deleteCopy(
   );
   const copies: readonly Pick<EarlierVersion, 'past' | 'dot' | 'attempts'>[] = [
     ...kept,
-    ...dropped.map(({ context, versions }) => ({ past: context, dot: versions[0]! })),
+    ...dropped.flatMap(({ context, versions }) => versions.map((dot) => ({ past: context, dot }))),
   ];
   // Several writes at the old key can show one deletion. Carried again, it would conflict with its own undelete.
   const isUndelete = (one: ReadSibling): boolean =>

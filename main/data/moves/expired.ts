@@ -1,6 +1,6 @@
 /** A write that overrules an expiry must meet the expired version, as it would have without the expiry. */
 import { covers, difference, intersection, union, unionOf, withoutMarks } from '../../../p2p/index.ts';
-import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
+import type { CausalContext, HistoryOutcome, ReadSibling } from '../../../p2p/index.ts';
 import { writeKind } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { aligned, counted, type Counted, isSameRecord, marksFor } from './counted.ts';
@@ -62,6 +62,16 @@ export async function mergeExpired(ports: MovePorts, name: KeyName): Promise<boo
     await writeStep(ports, name, value, { id: [expiry.dot, value.dot], past: union(past, marks), isCopy: true });
     return others.length === 0;
   }
+  return (await restoreExpired(ports, name, history, { expiry, expired, value })) && others.length === 0;
+}
+
+/** Merges the expired version into the value, or makes it a sibling. Returns false if the expiry stays. */
+async function restoreExpired(
+  ports: MovePorts,
+  name: KeyName,
+  { siblings, versions }: HistoryOutcome,
+  { expiry, expired, value }: Readonly<Record<'expiry' | 'expired' | 'value', ReadSibling>>,
+): Promise<boolean> {
   const mayMerge = siblings.length === 1 && isFollowedIn(ports, name.bucket);
   const merged = mayMerge ? await mergeOf(ports, name, [value, expired], versions) : undefined;
   const inputs = merged === undefined ? [expired] : [value, expired];
@@ -75,7 +85,7 @@ export async function mergeExpired(ports: MovePorts, name: KeyName): Promise<boo
     past: merged === undefined ? past : union(past, await marksFor(ports, name, past, merged)),
     isCopy: true,
   });
-  return isLast && others.length === 0;
+  return isLast;
 }
 
 /** Whether the expired record is still at the key, and all values belong to other records. */

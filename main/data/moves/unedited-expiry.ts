@@ -1,4 +1,4 @@
-/** A member's own write, such as a rewritten link or a copy, does not renew a record that has expired on another device. */
+/** A member's own write, such as a rewritten link or a copy, does not renew a record that has expired apart. */
 import type { KeyState } from '../../../p2p/index.ts';
 import { isByMember } from '../../../p2p/write-id.ts';
 import { covering } from '../../base/formats/versions.ts';
