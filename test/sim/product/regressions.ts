@@ -810,4 +810,39 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     1,
     '4 ada create shop/N4.md; 5 ben separate; 6 ada edit t4 30; 7 ada move t4 shop/N7.md; 8 ada edit t4 12; 9 ben edit t4 30',
   ],
+  [
+    'a burst of saves follows a note that moves meanwhile',
+    1,
+    '1 ada create shop/N1.json; 3 ada create shop/N3.md; 12 ben move-bucket shop/ office/; 20 ben move t3 office/N20.md; 25 ben undo 12; 26 ada edit t3 12; 27 ada move-bucket shop/ attic/ crash=2',
+  ],
+  [
+    'a link by title may issue a second id',
+    1,
+    '4 ben create office/a/N4.json; 13 cleo move t4 office/N4.json; 24 cleo reuse-title office/a/N4.json; 31 ada patch-by-label t24 t4; 35 cleo link-row t4 t4',
+  ],
+  [
+    'late edits that outlive a deleted copy keep what the copy had',
+    1,
+    '3 ada create shop/N3.json; 17 ada separate; 19 cleo add-column t3; 23 cleo separate cleo; 25 cleo press-done t3; 35 ada import-by-title t3; 38 ben move-bucket shop/ yard/; 40 ben catch-up t3 delete 4',
+  ],
+  [
+    'a late edit gets the takings of a copy whose successor has expired',
+    1,
+    '3 ada create office/a/N3.json; 5 ben separate ada; 7 ada move-bucket office/ shop/; 8 ben take t3; 10 cleo assign t3 Bert; 14 ada replace t3; 16 ben expire shop; 19 cleo heal; 26 cleo choose t3 a',
+  ],
+  [
+    'an expired taking counts once in a row that has left and returned',
+    310084,
+    '1 ada create office/a/N1.json; 9 ben separate; 16 ben move-bucket office/ shop/; 17 ben undo 16; 23 ada join; 30 ben choose t1 a; 33 cleo join; 39 eve take t1; 40 eve expire office',
+  ],
+  [
+    'an export has both copies of a half-moved row',
+    310191,
+    '3 eve create office/a/N3.json; 8 ben open-file t3; 17 ada move-folder office/a/ office/c/ crash-alone=4; 20 ben save-file 8; 22 dan separate ben; 25 dan export',
+  ],
+  [
+    'a label finds an early row that a later backup has returned to its first key',
+    1,
+    '1 ada create shop/a/N1.md; 3 ada create shop/a/N3.json; 6 ada mention t3 Bert; 7 ada label t3; 9 cleo move-folder shop/a/ shop/c/; 11 cleo delete t3; 13 cleo undo 9; 19 cleo back-up; 33 ben undelete t3',
+  ],
 ];
