@@ -142,6 +142,7 @@ export async function exportTable(
   const ports = { ...movePortsOf(engine), keys: reach };
   const bases = base === true ? new ExportBases(engine.teamId, declared.shown) : undefined;
   const ownColumns = Number(keyCells.needsIds) + Number(bases !== undefined);
+  const isUndeclared = (field: string): boolean => !declared.fields.has(field) && chosen?.includes(field) !== false;
   const readRow = async (
     { key, name, version }: { key: string; name: KeyName; version: ReadSibling },
     { json, fields }: StoredRecord,
@@ -179,8 +180,7 @@ export async function exportTable(
     if (siblings.length > 1) inConflict += 1;
     bytes += siblings.reduce((sum, { value }) => sum + (value?.length ?? 0), 0);
     const { json, fields } = record;
-    for (const name of fields.keys())
-      if (!declared.fields.has(name) && chosen?.includes(name) !== false) columns.add(name);
+    for (const field of fields.keys()) if (isUndeclared(field)) columns.add(field);
     count += 1;
     checkSize(count, declared.shown.length + columns.size + ownColumns, bytes);
     keyCells.add(key, json);
