@@ -81,6 +81,8 @@ export class Inbox {
       delayMs: CLEANUP_MS,
       failure: 'The read marks of deleted comments could not be deleted.',
     });
+    // The last run of the member may have ended before its cleanup.
+    if (hasComments(engine)) cleanup.add();
     const changed = (): void => void (hasComments(engine) && this.#events.add());
     scope.onStop(
       engine.onKeyChange(COMMENTS_BUCKET, () => {

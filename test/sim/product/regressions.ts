@@ -845,4 +845,9 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     1,
     '1 ada create shop/a/N1.md; 3 ada create shop/a/N3.json; 6 ada mention t3 Bert; 7 ada label t3; 9 cleo move-folder shop/a/ shop/c/; 11 cleo delete t3; 13 cleo undo 9; 19 cleo back-up; 33 ben undelete t3',
   ],
+  [
+    'the read mark of an erased comment is deleted after a crash',
+    2,
+    '2 cleo create shop/N2.md; 22 ben comment t2; 25 cleo mention t2 Dora; 29 dan read 25; 37 ben move-to-team t2; 39 dan crash',
+  ],
 ];
