@@ -4,6 +4,7 @@ import { test, type TestContext } from 'node:test';
 import type { Params, SheetReport } from '../../main/contract/index.ts';
 import { importNow, type SheetState } from '../../main/exchange/sheets/sheet-job.ts';
 import { TIMEOUT } from '../patience.ts';
+import { loadRelease } from './releases.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
 type Options = Partial<Params<'openSheetImport'>>;
@@ -189,4 +190,61 @@ test('without a base, the window has to ask, and a program gets a warning', TIME
   assert.deepEqual([asked.written, asked.conflicts?.map(({ hasNoBase }) => hasNoBase)], [0, [true, true]]);
   assert.deepEqual(codesOf(await asProgram(file)), ['NO_BASE']);
   assert.deepEqual(await stock(ada), ['Bolt 85 1', 'Nut 50 2']);
+});
+
+test('a copy of a row under another title is added, although no other cell was edited', TIMEOUT, async (t) => {
+  const { ada, csv } = await setUp(t);
+  await importCsv(ada, csv.replace(/^Nut(,.*)/m, '$&\r\nWasher$1'));
+  assert.deepEqual(await stock(ada), ['Bolt 70 1', 'Nut 49 1', 'Washer 50 1']);
+});
+
+test('a record that has replaced the exported one gets only the edited cells', TIMEOUT, async (t) => {
+  const { ada, csv, asProgram } = await setUp(t, { isTitled: true });
+  await ada.call('deleteRecord', { bucket, key: 'Nut' });
+  await create(ada, 'Nut', { name: 'Nut', n: 500, price: 1 });
+  await asProgram(edited(csv, 'Nut', 'Price', '2'));
+  assert.deepEqual(await stock(ada), ['Bolt 70 1', 'Nut 500 2']);
+});
+
+test('a text whose line breaks a spreadsheet has changed is neither an edit nor outdated', TIMEOUT, async (t) => {
+  const { ada } = await setUp(t);
+  await setField(ada, 'Nut', 'note', `${'long '.repeat(10)}\r\ntext`);
+  const report = await importCsv(ada, (await exportCsv(ada)).replaceAll('\r\n', '\n'));
+  assert.deepEqual([report.written, report.later], [0, undefined]);
+});
+
+test('a heading means the exported column, although that has another label now', TIMEOUT, async (t) => {
+  const { ada, csv } = await setUp(t);
+  const [count, ...others] = COLUMNS;
+  const columns = [{ ...count, label: 'On hand' }, ...others, { field: 'm', label: 'Stock', kind: 'number' } as const];
+  await ada.call('setColumns', { bucket, columns });
+  const report = await importCsv(ada, edited(csv, 'Nut', 'Stock', '60'), { onConflict: 'overwrite' });
+  assert.deepEqual([report.written, cellsOf(report)], [1, ['Nut Stock 49 60']]);
+  assert.deepEqual(await stock(ada), ['Bolt 70 1', 'Nut 60 1']);
+});
+
+// @tier ci
+test('a reader gets a base once an editor has raised the level, and is told so', TIMEOUT, async (t) => {
+  const { ada, team } = await formTeam(t, ['ada']);
+  await create(ada, 'Bolt', { n: 1 });
+  await ada.call('enableAccess', { enabled: true });
+  const reader = await team.join('dee', ada, { access: 'reader' });
+  const refused = team.run(reader.member.dispatch.session().level.require('exportBases'));
+  await assert.rejects(refused, { code: 'NEEDS_UPDATE', message: /editor/ });
+  await exportCsv(ada);
+  await team.until(async () => assert.match(await exportCsv(reader), /base1:/));
+});
+
+// @tier full: runs an earlier release
+// @needs history
+test('beside 0.5, the window omits the base, and a program is told to update', TIMEOUT, async (t) => {
+  const released = await loadRelease('b5f3b76e');
+  const { ada, team } = await formTeam(t, ['ada']);
+  const ben = await team.add('ben', released);
+  await ben.call('join', { invite: (await ada.call('invite', {})).invite });
+  await team.until(async () => assert.equal((await ada.call('status', {})).level?.behind[0]?.understood, 3));
+  await team.until(() => create(ada, 'Bolt', { n: 1 }));
+  assert.doesNotMatch(await exportCsv(ada), /base1:|Original values/);
+  const refused = team.run(ada.member.dispatch.session().level.require('exportBases'));
+  await assert.rejects(refused, { code: 'NEEDS_UPDATE', message: /ben/ });
 });

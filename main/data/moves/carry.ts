@@ -1,14 +1,14 @@
 /** To *carry* a late edit is to write it to the record's new key: merged into the value there, or else as a sibling. */
-import { covers, isExpiry, union, unionOf } from '../../../p2p/index.ts';
+import { covers, intersection, isExpiry, union, unionOf, withoutMarks } from '../../../p2p/index.ts';
 import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
 import { isByMember } from '../../../p2p/write-id.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { Acts, type VersionAt, writesOf } from './acts.ts';
-import { aligned, counted, type Counted, isSameRecord, marksIn } from './counted.ts';
+import { aligned, counted, type Counted, deletedMovements, isSameRecord, marksIn } from './counted.ts';
 import { outlives } from './displaced.ts';
 import { expiredBy, unexpire } from './expired.ts';
 import { homeAfter, type Home } from './lineage.ts';
-import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
+import { contextOf, covering, dotOf, isLive } from '../../base/formats/versions.ts';
 import { arrivalMark, carriedMark, hasLeftTeam, hasMark, logOf, originsIn, questionMark } from './marks.ts';
 import { ancestryOf, baseOf, mergedOf, tracedBase } from './merge-base.ts';
 import type { Move } from './move-log.ts';
@@ -38,7 +38,11 @@ export async function carry(
   const holders = holdersOf(home, move, edit, base);
   const isDisputed = move.fork !== undefined && move.folder === undefined && !isSameKey(move.from, home.name);
   const late = { ...(await counted(ports, move.from, edit, beside)), name: move.from };
+  const deletion = home.read.siblings.find((one) => !isLive(one) && home.lineage.hasArrival(one.past, home.arrival));
   const sharedWith: Carried['sharedWith'] = async (holder) => {
+    // A late edit that arrived after the copy's deletion lacks the copy's changes. `tracedBase` finds its real base.
+    if (deletion !== undefined && isFollowedIn(ports, home.name.bucket) && !sharesWrite(holder, deletion))
+      return undefined;
     const ancestry = await ancestryOf(ports, home, holder);
     const shared = ancestry && (await baseOf(ports, move, edit, { earlier, beside, home }, ancestry));
     return shared && counted(ports, earlier.includes(shared) ? move.from : (move.fork?.at ?? move.from), shared);
@@ -50,7 +54,6 @@ export async function carry(
     ...(isDisputed ? [questionMark({ log: logOf(move.from), id: move.id })] : []),
   ]);
   const id = [...carried.upper.keys()];
-  const deletion = home.read.siblings.find((one) => !isLive(one) && home.lineage.hasArrival(one.past, home.arrival));
   if (deletion !== undefined) {
     const mayLive = await mayLiveAt(ports, home, move, late);
     if (mayLive === undefined) return 'waiting';
@@ -81,8 +84,16 @@ export async function carry(
   const [holder] = holders;
   const shared = holder && (await sharedWith(holder));
   const context = shared === undefined || holder === undefined ? '' : await graft(ports, home, holder, shared, id);
-  await writeStep(ports, home.name, late.version, { id, context, past: marks });
+  // Reads hide the expiry of a successor, and with it the movements that were deleted with the copy.
+  const stay = stayOf(home.arrival);
+  const deleted = holder === undefined ? [{ ...late, movements: deletedMovements(contextOf(home.read), [stay]) }] : [];
+  const sum = aligned(late, deleted);
+  await writeStep(ports, home.name, sum.version, { id, context, past: union(marks, marksIn(stay, sum)) });
   return 'written';
+}
+
+function sharesWrite(value: ReadSibling, deletion: ReadSibling): boolean {
+  return withoutMarks(intersection(covering([value]), deletion.past)).upper.size > 0;
 }
 
 /** False if the record was already deleted when it moved to `home`, and the edit does not survive that deletion. */

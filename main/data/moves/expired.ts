@@ -1,9 +1,9 @@
 /** An *expiry* is the deletion of an expired key. If a concurrent write wins, the expired version is merged back in. */
 import { covers, difference, intersection, union, unionOf, withoutMarks } from '../../../p2p/index.ts';
-import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
+import type { CausalContext, HistoryOutcome, ReadSibling } from '../../../p2p/index.ts';
 import { writeKind } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { aligned, counted, isSameRecord } from './counted.ts';
+import { aligned, counted, type Counted, isSameRecord, marksFor } from './counted.ts';
 import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
 import { isOtherDeletion } from './deleted.ts';
 import { type Lineage, lineageOf } from './lineage.ts';
@@ -62,18 +62,30 @@ export async function mergeExpired(ports: MovePorts, name: KeyName): Promise<boo
     await writeStep(ports, name, value, { id: [expiry.dot, value.dot], past: union(past, marks), isCopy: true });
     return others.length === 0;
   }
+  return (await restoreExpired(ports, name, history, { expiry, expired, value })) && others.length === 0;
+}
+
+/** Merges the expired version into the value, or makes it a sibling. Returns false if the expiry stays. */
+async function restoreExpired(
+  ports: MovePorts,
+  name: KeyName,
+  { siblings, versions }: HistoryOutcome,
+  { expiry, expired, value }: Readonly<Record<'expiry' | 'expired' | 'value', ReadSibling>>,
+): Promise<boolean> {
   const mayMerge = siblings.length === 1 && isFollowedIn(ports, name.bucket);
   const merged = mayMerge ? await mergeOf(ports, name, [value, expired], versions) : undefined;
   const inputs = merged === undefined ? [expired] : [value, expired];
   // Keep the expiry if it may have deleted a later version than the one found in the history.
   const seen = covering([expired]);
   const isLast = [...withoutMarks(expiry.past).upper].every(([actor, counter]) => covers(seen, { actor, counter }));
-  await writeStep(ports, name, merged ?? expired, {
+  const past = unionOf([covering(inputs), ...(isLast ? [replacing(expiry)] : [])]);
+  await writeStep(ports, name, merged?.version ?? expired, {
     id: [expiry, ...inputs].map(({ dot }) => dot),
-    past: unionOf([covering(inputs), ...(isLast ? [replacing(expiry)] : [])]),
+    // If the record has left the key and returned, the expired version marks its movements for the earlier stay.
+    past: merged === undefined ? past : union(past, await marksFor(ports, name, past, merged)),
     isCopy: true,
   });
-  return isLast && others.length === 0;
+  return isLast;
 }
 
 /** Whether the expired record is still at the key, and all values belong to other records. */
@@ -93,12 +105,14 @@ async function mergeOf(
   name: KeyName,
   [value, expired]: readonly [ReadSibling, ReadSibling],
   versions: readonly ReadSibling[],
-): Promise<Content | undefined> {
+): Promise<Counted<Content> | undefined> {
   const sides = await Promise.all([counted(ports, name, value), counted(ports, name, expired)]);
   if (!isSameRecord(...sides)) return undefined;
   const base = latestIn(intersection(value.past, expired.past), versions);
   const shared = base && aligned(await counted(ports, name, base), sides).version;
-  return mergedOf(aligned(sides[0], sides).version, aligned(sides[1], sides).version, shared, true);
+  const { version: held, movements, origins } = aligned(sides[0], sides);
+  const version = mergedOf(held, aligned(sides[1], sides).version, shared, true);
+  return version && { version, movements, origins };
 }
 
 /** A context that replaces the expiry. It omits the expiry marks, which would keep the record from expiring again. */

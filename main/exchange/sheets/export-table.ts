@@ -16,7 +16,7 @@ import { movePortsOf } from '../../data/moves/ports.ts';
 import { NoteWalk } from '../../data/moves/note-walk.ts';
 import { withCounts } from '../../data/moves/reads.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import type { ListOutcome, ReadOutcome } from '../../../p2p/index.ts';
+import type { ListOutcome, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 
 import { readSchema } from '../../data/columns/schemas.ts';
 import { criteriaOf } from '../../data/queries/criteria.ts';
@@ -140,8 +140,27 @@ export async function exportTable(
   const declared = new ExportColumns(specs, sources, chosen, titles === true);
   const keyCells = new KeyCells(declared.shown, titles === true);
   const ports = movePortsOf(reach);
-  const bases = base === true ? new ExportBases(engine.teamId) : undefined;
+  const bases = base === true ? new ExportBases(engine.teamId, declared.shown) : undefined;
   const ownColumns = Number(keyCells.needsIds) + Number(bases !== undefined);
+  const isUndeclared = (field: string): boolean => !declared.fields.has(field) && chosen?.includes(field) !== false;
+  const readRow = async (
+    { key, name, version }: { key: string; name: KeyName; version: ReadSibling },
+    { json, fields }: StoredRecord,
+  ): Promise<readonly Cell[]> => {
+    const origin = ownColumns > 0 ? await originOf(ports, name, version) : undefined;
+    const cells = [
+      ...(await declared.cells(key, json, fields)),
+      ...Array.from(columns, (name) => fields.get(name) ?? null),
+    ];
+    const names = [...declared.shown.map(({ field }) => field), ...columns];
+    return [
+      keyCells.needsIds && origin !== undefined ? idCell({ origin, key }) : null,
+      bases?.write({ bucket, key, origin }, json, new Map(names.map((field, at) => [field, cells[at] ?? null]))) ??
+        null,
+      key,
+      ...cells,
+    ];
+  };
   const keys = view === undefined ? only : await viewKeys(engine, bucket, criteria, reader, { me, mayRead });
   for await (const { key, name, found } of everyNote(
     engine,
@@ -161,24 +180,11 @@ export async function exportTable(
     if (siblings.length > 1) inConflict += 1;
     bytes += siblings.reduce((sum, { value }) => sum + (value?.length ?? 0), 0);
     const { json, fields } = record;
-    for (const name of fields.keys())
-      if (!declared.fields.has(name) && chosen?.includes(name) !== false) columns.add(name);
+    for (const field of fields.keys()) if (isUndeclared(field)) columns.add(field);
     count += 1;
     checkSize(count, declared.shown.length + columns.size + ownColumns, bytes);
     keyCells.add(key, json);
-    const origin = ownColumns > 0 ? await originOf(ports, name, version) : undefined;
-    const cells = [
-      ...(await declared.cells(key, json, fields)),
-      ...Array.from(columns, (name) => fields.get(name) ?? null),
-    ];
-    const names = [...declared.shown.map(({ field }) => field), ...columns];
-    records.add([
-      keyCells.needsIds && origin !== undefined ? idCell({ origin, key }) : null,
-      bases?.write({ bucket, key, origin }, json, new Map(names.map((field, at) => [field, cells[at] ?? null]))) ??
-        null,
-      key,
-      ...cells,
-    ]);
+    records.add(await readRow({ key, name, version }, record));
     if (onRecord?.() === false) break;
   }
   return {

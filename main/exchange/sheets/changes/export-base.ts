@@ -2,7 +2,8 @@
  * The *base* of an exported row records what each of its cells held, so that an import knows which cells were edited.
  * It is the row's last cell. Format 1 is `base1:` and the base64url of a tag and an encrypted text:
  *
- *     text    EXPORT BUCKET KEY ORIGIN, then a NUL and NAME VALUE for each field that has a value
+ *     text    EXPORT BUCKET KEY ORIGIN LABELS, then a NUL and NAME VALUE for each field that has a value
+ *     LABELS  LABEL NAME for each declared column whose label is not its field's name
  *     VALUE   `~` and the hash of the exported cell, if that is not the stored text, as for a link;
  *             then the JSON, or `#` and the hash of a long text
  *
@@ -11,12 +12,14 @@
  * deletes before passing the file on cannot be read from the base.
  */
 import { createCipheriv, createHmac, hkdfSync, randomBytes } from 'node:crypto';
-import type { KeyName } from '../../../contract/index.ts';
+import type { ColumnSpec, KeyName } from '../../../contract/index.ts';
 import { type Cell, cellToText } from '../../../shared/fields/cell.ts';
 import { isRecordId } from '../../../shared/record-id.ts';
 import { fieldHash } from '../../import-bases/field-hashes.ts';
 import { cellOf, cellOfJson, isJsonShown, recordIn, storedCell, valueIn } from '../record-row.ts';
+import { withDecimals } from '../sheet.ts';
 import type { Column } from '../table.ts';
+import { matchesText } from '../text-readings.ts';
 
 export const BASE_HEADING = 'Original values (Ringleaf)';
 
@@ -26,6 +29,7 @@ const HASH_CHARS = fieldHash('').length;
 const NAME_CHARS = 4;
 /** No spreadsheet reads a longer text as a date, a time or a boolean. */
 const VERBATIM_CHARS_MAX = 40;
+const LABEL_PAIRS = new RegExp(`.{${2 * NAME_CHARS}}`, 'g');
 const NUMERIC = /^[\d.,+-]+$/;
 /** Excel's limit for a cell. */
 const CELL_CHARS_MAX = 32_767;
@@ -70,9 +74,13 @@ export class BaseCipher {
 export class ExportBases {
   readonly #cipher: BaseCipher;
   readonly #exportId = randomBytes(HASH_CHARS).toString('base64url').slice(0, HASH_CHARS);
+  readonly #labels: string;
 
-  constructor(teamId: string) {
+  /** @param declared The exported columns that are declared. */
+  constructor(teamId: string, declared: readonly ColumnSpec[] = []) {
     this.#cipher = new BaseCipher(teamId);
+    const labelled = declared.filter(({ label, field }) => label !== field);
+    this.#labels = labelled.map(({ label, field }) => labelPair(label, field)).join('');
   }
 
   /**
@@ -89,7 +97,7 @@ export class ExportBases {
         return [nameHash(name), shown + (isKept ? json.slice(value.from, value.to) : `#${textHash(stored)}`)];
       }),
     );
-    const head = this.#exportId + [bucket, key, origin ?? ''].map(fieldHash).join('');
+    const head = this.#exportId + [bucket, key, origin ?? ''].map(fieldHash).join('') + this.#labels;
     const cell = this.#cipher.seal([head, ...Array.from(entries, (entry) => entry.join(''))].join('\0'));
     return entries.size === fields.length && cell.length <= CELL_CHARS_MAX ? cell : null;
   }
@@ -99,12 +107,26 @@ export class ExportBases {
 export class FileBases {
   readonly #byOrigin = new Map<string, string>();
   readonly #byName = new Map<string, string>();
+  /** The `LABELS` of each export that the file has rows of. */
+  readonly #labels = new Set<string>();
 
   /** @param text A result of `BaseCipher.open`. */
   add(text: string): void {
-    const { name, origin } = headOf(text);
+    const { name, origin, labels } = headOf(text);
+    this.#labels.add(labels);
     this.#byName.set(name, text);
     if (origin !== NO_ORIGIN) this.#byOrigin.set(origin, text);
+  }
+
+  /** Gives each column the field that had its heading as a label at the export, if that label has changed since. */
+  withExportedFields(columns: readonly Column[], declared: readonly ColumnSpec[]): readonly Column[] {
+    const pairs = new Set([...this.#labels].flatMap((labels) => labels.match(LABEL_PAIRS) ?? []));
+    // If a label is ambiguous, the export has the field as its heading.
+    const absent = declared.filter(({ field }) => !columns.some(({ name }) => name === field));
+    return columns.map((column) => {
+      const spec = absent.find(({ field }) => pairs.has(labelPair(column.name, field)));
+      return spec === undefined || spec.label.trim() === column.name ? column : { ...column, field: spec.field };
+    });
   }
 
   /** The base that was exported from this record, wherever the record is now. */
@@ -156,6 +178,19 @@ export class RowBase {
     return cellHash === shown || (hash === undefined ? isJsonShown(json, cell, column) : cellHash === hash);
   }
 
+  /**
+   * Whether the cell is what a spreadsheet with a decimal comma makes of the exported number. It reads `1.249` as a
+   * thousand, and `1.5` as the first of May. The user may also have typed that.
+   */
+  mayBeMisread(column: Column, cell: Cell | undefined): boolean {
+    const number = cellOfJson(this.#entry(column).json);
+    if (typeof number !== 'number') return false;
+    const text = withDecimals(number, column.spec?.decimals);
+    const digits = (spelled: string): number => Number(spelled.replaceAll('.', ''));
+    const isGrouped = /\.\d{3}$/.test(text) && digits(cellToText(cell)) === digits(text);
+    return isGrouped || (text.includes('.') && matchesText(cell, column, text));
+  }
+
   /** Whether the record `text` has another value than at the export. */
   isChangedIn(text: string, column: Column): boolean {
     const { json, hash = textHash(cellToText(cellOfJson(json))) } = this.#entry(column);
@@ -177,9 +212,14 @@ export class RowBase {
   }
 }
 
-function headOf(text: string): { readonly exportId: string; readonly name: string; readonly origin: string } {
+function headOf(text: string): Readonly<Record<'exportId' | 'name' | 'origin' | 'labels', string>> {
   const part = (from: number, to: number): string => text.slice(from * HASH_CHARS, to * HASH_CHARS);
-  return { exportId: part(0, 1), name: part(1, 3), origin: part(3, 4) };
+  const [labels = ''] = text.slice(4 * HASH_CHARS).split('\0', 1);
+  return { exportId: part(0, 1), name: part(1, 3), origin: part(3, 4), labels };
+}
+
+function labelPair(label: string, field: string): string {
+  return nameHash(label.trim()) + nameHash(field);
 }
 
 function nameHash(field: string): string {
