@@ -142,7 +142,7 @@ test('a query reports what offline owners hide, and an export fails', TIMEOUT, a
     (await ada.call('rows', { bucket })).rows.map(({ key }) => key).filter((key) => key >= 'r1010'),
   );
   await assert.rejects(team.run(exportTable(engineOf(ada), bucket, { view: 'v' })), { code: 'QUORUM_UNREACHABLE' });
-  const { rows, isMaybeStale } = await team.run(exportTable(engineOf(ada), bucket, { view: 'v', isHereEnough: true }));
+  const { rows, isMaybeStale } = await team.run(exportTable(engineOf(ada), bucket, { view: 'v', fallback: true }));
   assert.deepEqual([[...rows].slice(1).map(([key]) => key), isMaybeStale], [owned, true]);
 
   await ben.start();

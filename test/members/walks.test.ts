@@ -55,7 +55,7 @@ const WALKS: Readonly<Record<string, (engine: Engine) => Promise<readonly [numbe
   async table(engine) {
     let count = 0;
     const table = await exportTable(engine, bucket, {
-      isHereEnough: exportsReachable(engine),
+      fallback: exportsReachable(engine),
       onRecord: () => (count += 1) > 0,
     });
     return [count, table.isMaybeStale === true || table.away !== undefined];

@@ -238,19 +238,19 @@ export class Parts {
 
   /**
    * Restores a part from a backup, even if it was deleted. This is safe because parts are immutable.
-   * @param alone Enables the offline fallback, and is called before a local-only write.
+   * @param fallback Enables the offline fallback, and is called before a local-only write.
    */
-  async restore(key: string, value: Uint8Array, contentType: string, alone?: () => Promise<void>): Promise<void> {
+  async restore(key: string, value: Uint8Array, contentType: string, fallback?: () => Promise<void>): Promise<void> {
     await this.#setUp();
     const part = { key, value, contentType };
     const command = { kind: 'get', bucket: PARTS_BUCKET, key } as const;
     const outcome = await executeWithRetry(this.#engine, command);
     const isThere = (found: Outcome): boolean =>
       found.kind === 'read' && found.siblings.some((one) => hasSameValue(one, part));
-    if (alone === undefined || outcome.kind !== 'unreachable') {
+    if (fallback === undefined || outcome.kind !== 'unreachable') {
       if (!isThere(expect(outcome, 'read'))) await this.#put(part, WAITS_MS);
     } else if (!isThere(await executeWithRetry(this.#engine, { ...command, r: 'one' }))) {
-      await alone();
+      await fallback();
       await this.#put({ ...part, w: 'any' }, []);
     }
   }

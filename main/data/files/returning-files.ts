@@ -36,7 +36,7 @@ export interface ImportedFilesInit {
   /** Chooses ids without storing anything. */
   readonly dryRun: boolean;
   /** Enables the offline fallback, and records the files written with it. */
-  readonly alone?: Pick<UnreplicatedFiles, 'note'>;
+  readonly fallback?: Pick<UnreplicatedFiles, 'note'>;
   /** The team's level. Without it, files of format 2 are refused. */
   readonly level?: ImportLevel;
 }
@@ -74,7 +74,7 @@ export class ImportedFiles {
 
   /** Stores a part from a backup. Parts are not counted separately in the report. */
   async restorePart(key: string, value: Uint8Array, contentType: string): Promise<void> {
-    const { dryRun, alone } = this.#init;
+    const { dryRun, fallback } = this.#init;
     const name = partNameOf(key);
     if (name?.generation !== undefined) {
       // Below the level, the file's own line reports the refusal.
@@ -87,7 +87,12 @@ export class ImportedFiles {
     if (!FAMILIES.includes(family)) return;
     const id = await this.#idOf(old, key);
     if (!dryRun)
-      await this.#parts.restore([family, id, ...place].join('/'), value, contentType, alone && (() => this.#noted(id)));
+      await this.#parts.restore(
+        [family, id, ...place].join('/'),
+        value,
+        contentType,
+        fallback && (() => this.#noted(id)),
+      );
   }
 
   /**
@@ -153,16 +158,17 @@ export class ImportedFiles {
     const known = this.#chunked.get(id);
     if (known !== undefined) return known;
     const generation = await newGeneration(this.#init.dryRun ? undefined : this.#init.level);
-    const alone = this.#init.alone && (() => this.#noted(id));
+    const fallback = this.#init.fallback && (() => this.#noted(id));
     // A concurrent call for another part may have added the file in the meantime.
     const chunks =
-      this.#chunked.get(id) ?? new ImportedChunks(id, { engine: this.#engine, parts: this.#parts, generation, alone });
+      this.#chunked.get(id) ??
+      new ImportedChunks(id, { engine: this.#engine, parts: this.#parts, generation, fallback });
     this.#chunked.set(id, chunks);
     return chunks;
   }
 
   async #noted(id: string): Promise<void> {
-    await this.#init.alone?.note(id);
+    await this.#init.fallback?.note(id);
   }
 
   #idOf(old: string, part: string): Promise<string> {

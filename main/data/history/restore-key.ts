@@ -46,14 +46,14 @@ const NOTHING = { value: undefined, contentType: '' } as const;
 export class KeyRestorer {
   readonly #engine: Engine;
   readonly #reach: Keys;
-  readonly #isHereEnough: boolean;
+  readonly #fallback: boolean;
   #waitsUntilMs: number | undefined;
   /** Offline devices that may hold the only copy of a newer write. */
   readonly away = new OfflineDevices();
 
   constructor(engine: Engine, options: KeysOptions & { readonly fallback: boolean }) {
     const keys = openKeys(engine, options);
-    [this.#reach, this.#engine, this.#isHereEnough] = [keys, keys.engine, options.fallback];
+    [this.#reach, this.#engine, this.#fallback] = [keys, keys.engine, options.fallback];
   }
 
   /**
@@ -66,7 +66,7 @@ export class KeyRestorer {
     dryRun: boolean,
     { isListedLive = false, writeId, isPlanned = () => true }: KeyPlan = {},
   ): Promise<KeyRestored> {
-    const read = await (this.#isHereEnough ? unlessUnreachable(this.#read(name, at)) : this.#read(name, at));
+    const read = await (this.#fallback ? unlessUnreachable(this.#read(name, at)) : this.#read(name, at));
     if (read === undefined) return { is: 'unknown' };
     const [history, now] = read;
     this.away.note(now);

@@ -284,7 +284,7 @@ function importChoice(
     bringBack,
     level,
     files,
-    ...(fallback && { alone: files.unreplicated ?? { note: () => Promise.resolve() } }),
+    ...(fallback && { fallback: files.unreplicated ?? { note: () => Promise.resolve() } }),
   };
 }
 

@@ -137,7 +137,7 @@ class ImportRun {
   /** The buckets that the lines name. */
   readonly buckets = new Set<string>();
   readonly #engine: Engine;
-  readonly #isHereEnough: boolean;
+  readonly #fallback: boolean;
   readonly #choice: ImportChoice;
   readonly #keys: KeyPorts;
   readonly #deferred: { readonly line: FileLine; readonly work: () => Promise<void> }[] = [];
@@ -168,7 +168,7 @@ class ImportRun {
   #silentMs: number | undefined;
 
   constructor(engine: Engine, choice: ImportChoice) {
-    const { dryRun, bringBack: bringsBack = false, alone, resumed } = choice;
+    const { dryRun, bringBack: bringsBack = false, fallback, resumed } = choice;
     const { dryRun: _, failed, settings, broughtBack = 0, away, ...counts } = resumed?.report ?? noLines(dryRun);
     this.#resumed = resumed;
     this.#failed = [...failed];
@@ -177,7 +177,7 @@ class ImportRun {
     this.#broughtBack = broughtBack;
     this.#away.note({ away });
     this.#engine = engine;
-    this.#isHereEnough = alone !== undefined;
+    this.#fallback = fallback !== undefined;
     this.#choice = choice;
     this.#keys = keyPorts(engine, choice);
     this.#returning = new ImportedFiles(engine, choice);
@@ -359,7 +359,7 @@ class ImportRun {
 
   /** A folder created from a window is replicated to every device. Backups carry their own settings instead. */
   async #begin(bucket: string): Promise<void> {
-    if (!this.#isHereEnough || this.#dryRun) return;
+    if (!this.#fallback || this.#dryRun) return;
     const begun = this.#begun.get(bucket) ?? beginBucket(this.#engine, bucket);
     this.#begun.set(bucket, begun);
     // Let a later line retry.
@@ -369,7 +369,7 @@ class ImportRun {
 
   /** An import from a window does not wait for devices that are known to be offline. */
   #areAway(silent: readonly string[] = []): boolean {
-    if (!this.#isHereEnough || silent.length === 0) return false;
+    if (!this.#fallback || silent.length === 0) return false;
     const alive = new Set(
       this.#engine
         .members()
@@ -462,8 +462,8 @@ class ImportRun {
 type KeyPorts = Omit<BringBackInit, 'onChange'>;
 
 function keyPorts(engine: Engine, choice: ImportChoice): KeyPorts {
-  const { dryRun, alone, journal, files, resumed } = choice;
-  const fallback = alone !== undefined;
+  const { dryRun, journal, files, resumed } = choice;
+  const fallback = choice.fallback !== undefined;
   const [reader, writer] = [openKeys(engine), openKeys(engine, { files, fallback })];
   const ports = movePortsOf({ ...withHiddenContexts(reader), put: writer.put, write: writer.write });
   return {

@@ -237,7 +237,7 @@ export class TeamSource implements ExportSource {
   async table(bucket: string, only: readonly string[], wantsTitles: boolean): ReturnType<ExportSource['table']> {
     const { exportTable, writeTable } = await import('../sheets/index.ts');
     const titles = wantsTitles && (await this.#team.level?.reach('sheetTitles')) !== false;
-    const options = { only, titles, isHereEnough: this.#isReachable, onRecord: () => !this.#signal.aborted };
+    const options = { only, titles, fallback: this.#isReachable, onRecord: () => !this.#signal.aborted };
     try {
       const table = await this.#orOffline(exportTable(this.#team.engine, bucket, options));
       return table === undefined ? 'offline' : writeTable(table.rows, 'csv');

@@ -78,7 +78,7 @@ export interface TableExport extends Partial<Caller> {
   /** Adds a last column from which an import knows the edited cells. */
   readonly base?: boolean | undefined;
   /** Falls back to the local copy if other devices are offline. */
-  readonly isHereEnough?: boolean;
+  readonly fallback?: boolean;
   /** Called after each record. Returning `false` stops the export. */
   readonly onRecord?: () => boolean;
 }
@@ -87,7 +87,7 @@ export interface TableExport extends Partial<Caller> {
 export async function exportTable(
   engine: Engine,
   bucket: string,
-  { only, view, me = null, mayRead, titles, base, isHereEnough = false, onRecord }: TableExport = {},
+  { only, view, me = null, mayRead, titles, base, fallback = false, onRecord }: TableExport = {},
 ): Promise<ExportedTable> {
   const away = new OfflineDevices();
   const records = new PackedRows();
@@ -96,17 +96,15 @@ export async function exportTable(
   const leftOut = new Set<string>();
   let inConflict = 0;
   let bytes = 0;
-  const reach = openKeys(engine, { batched: true, fallback: isHereEnough });
+  const reach = openKeys(engine, { batched: true, fallback });
 
   const read = (name: KeyName): Promise<ReadOutcome> =>
-    isHereEnough
-      ? reach.read(name)
-      : expectWithRetry(reach.engine, { kind: 'get', ...name, acceptsMiss: false }, 'read');
+    fallback ? reach.read(name) : expectWithRetry(reach.engine, { kind: 'get', ...name, acceptsMiss: false }, 'read');
   const versionsIn = async (name: KeyName, found: ReadOutcome): Promise<ReadOutcome['siblings']> => {
     const counted = found.siblings.length > 1 ? await withCounts(reach.engine, name, found) : found;
     return counted.siblings.filter(({ value }) => value !== undefined);
   };
-  const listing = { bucket, acceptsStale: isHereEnough, onAway: (page: ListOutcome) => away.note(page) };
+  const listing = { bucket, acceptsStale: fallback, onAway: (page: ListOutcome) => away.note(page) };
   const criteria = criteriaOf(
     await readSchema(engine, bucket, { withQuorum: true }),
     view === undefined ? {} : { view },

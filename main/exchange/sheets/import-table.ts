@@ -75,7 +75,7 @@ interface ImportOptions extends MatchOptions, ConflictOptions {
   /** The report is for the window. */
   readonly withPhrases?: boolean;
   /** Falls back to the local copy if other devices are offline. */
-  readonly isHereEnough?: boolean;
+  readonly fallback?: boolean;
   /** See `SheetImport`. */
   readonly keepsLater?: boolean;
   /** Called before the first row, with the columns as adjusted to the existing records. */
@@ -109,7 +109,7 @@ export async function importTable(
   keyed: KeyedTable,
   options: ImportOptions,
 ): Promise<Omit<SheetReport, 'headerRow'>> {
-  const { bucket, dryRun, isHereEnough = false, signal, declarations, steps, onColumns, onTally } = options;
+  const { bucket, dryRun, fallback = false, signal, declarations, steps, onColumns, onTally } = options;
   const counts = { done: 0, written: 0, changed: 0, overwritten: 0, unchanged: 0, later: 0, failed: 0, warned: 0 };
   let tally: SheetTally = steps?.resumed ?? {
     ...counts,
@@ -124,7 +124,7 @@ export async function importTable(
     void warnings.push({ row, code, message: phrase.text, phrase });
   const giveWay = createYielder();
   const away = new OfflineDevices();
-  const reach = openKeys(engine, { batched: true, fallback: isHereEnough });
+  const reach = openKeys(engine, { batched: true, fallback });
   const batched = reach.engine;
   const listing = (): NewKeys => new NewKeys(engine, (page) => away.note(page));
   const newKeys = { key: listing(), plainKey: listing() };

@@ -61,7 +61,7 @@ export interface SheetImport extends LayoutOptions, ConflictOptions {
   readonly defaults?: AutoContext;
   readonly dryRun: boolean;
   /** Falls back to the local copy if other devices are offline. */
-  readonly isHereEnough?: boolean;
+  readonly fallback?: boolean;
   /**
    * If `true`, changes and deletions that were made after the file was saved stay. If absent, only the changes since
    * the last import of a cell stay. If `false`, every cell is written.
@@ -228,12 +228,12 @@ async function basesOf(
   engine: Engine,
   { rows }: KeyedTable,
   isNamed: boolean,
-  { bucket, keyColumn = KEY_COLUMN, isHereEnough = false, writer }: SheetImport,
+  { bucket, keyColumn = KEY_COLUMN, fallback = false, writer }: SheetImport,
 ): Promise<{ readonly bases: ImportBases; readonly bucket: string }> {
   const keys = rows.flatMap(({ key }) => (typeof key === 'string' ? key : []));
   const bases = new ImportBases(engine, {
     source: isNamed && keyColumn === KEY_COLUMN ? 'exported-sheet' : 'sheet',
-    fallback: isHereEnough,
+    fallback,
     names: () => Promise.resolve(new Set(keys.map((key) => keyId({ bucket, key })))),
     writer,
   });
@@ -263,11 +263,11 @@ async function basisOf(engine: Engine, { bucket, job }: SheetImport): Promise<Ba
 function findNormalizedNames(
   table: KeyedTable,
   engine: Engine,
-  { bucket, dryRun, isHereEnough = false, findsRespelled, asNew }: SheetImport,
+  { bucket, dryRun, fallback = false, findsRespelled, asNew }: SheetImport,
 ): Promise<readonly NormalizedName[]> {
   if (asNew === true) return Promise.resolve([]);
   if (dryRun || findsRespelled === true)
-    return normalizedNames(engine, table, { bucket, acceptsStale: isHereEnough || findsRespelled !== true });
+    return normalizedNames(engine, table, { bucket, acceptsStale: fallback || findsRespelled !== true });
   return findsRespelled === false ? Promise.resolve([]) : normalizedNamesForReport(engine, table, bucket);
 }
 

@@ -57,7 +57,7 @@ export interface MatchOptions {
   readonly titles?: boolean;
   readonly asNew?: boolean;
   readonly keyColumn?: string | undefined;
-  readonly isHereEnough?: boolean;
+  readonly fallback?: boolean;
   /** The fields from which the bucket's records have their keys. */
   readonly keyFields?: readonly string[];
   readonly rowIds?: Table['ids'];
@@ -321,7 +321,7 @@ class Matcher {
 
   /** Every key that was written. */
   #listed(): Promise<ReadonlySet<string>> {
-    const { engine, bucket, isHereEnough: acceptsStale = false } = this.#context;
+    const { engine, bucket, fallback: acceptsStale = false } = this.#context;
     const list = async (): Promise<ReadonlySet<string>> => {
       const keys = new Set<string>();
       for await (const page of pagesOf(engine, { bucket, withDeleted: true, acceptsStale, requiresAllOwners: false }))

@@ -27,7 +27,7 @@ export function sheetExport(engine: Engine, { bucket, format, keys: only, level 
       ...(only && { only }),
       titles: await level.reach('sheetTitles'),
       base: await level.reach('exportBases'),
-      isHereEnough: true,
+      fallback: true,
       onRecord,
     });
     signal.throwIfAborted();

@@ -63,6 +63,7 @@ const request = v.object({
       v.readonly(),
     ),
   ),
+  /** The saved name of `fallback`. */
   isHereEnough: flag,
   keepsLater: flag,
   findsRespelled: flag,
@@ -170,7 +171,7 @@ export async function importNow(
   name: string,
   options: SheetState['request'],
 ): Promise<SheetReport> {
-  if (options.dryRun) return (await sheets()).importSheet(engine, bytes, { ...options, rows });
+  if (options.dryRun) return (await sheets()).importSheet(engine, bytes, { ...importOf(options), rows });
   const job = openImport(runner, name, options);
   await upload({ engine }, job, bytes, true);
   const { state: ended, error, status } = await job.ended();
@@ -188,17 +189,16 @@ async function runImport(
   writing?: Pick<SheetImport, 'writer' | 'rename'>,
 ): Promise<void> {
   const { importSheet } = await sheets();
-  const { columns = [], makesFolder, ...options } = job.state.request;
+  const options = job.state.request;
   const bytes = await job.files.read(join(job.scratch, INPUT_FILE)).catch((error: unknown) => {
     throw isMissing(error) ? new ApiError('NOT_FOUND', t.phrase('jobInputLost')) : error;
   });
   const withDetails = (change: Partial<SheetDetails>): Pick<SheetState, 'details'> => ({
     details: { ...job.state.details, ...change },
   });
-  if (makesFolder === true && !options.dryRun) await beginBucket(engine, options.bucket);
+  if (options.makesFolder === true && !options.dryRun) await beginBucket(engine, options.bucket);
   const report = await importSheet(engine, bytes, {
-    ...options,
-    choices: new Map(columns.map(({ name, ...choice }) => [name, choice])),
+    ...importOf(options),
     rows: cache,
     signal: job.signal,
     ...(!options.dryRun && { job, ...writing }),
@@ -223,6 +223,10 @@ async function runImport(
       }),
   });
   job.report(withDetails({ report }));
+}
+
+function importOf({ isHereEnough = false, columns = [], ...options }: SheetState['request']): SheetImport {
+  return { ...options, fallback: isHereEnough, choices: new Map(columns.map(({ name, ...choice }) => [name, choice])) };
 }
 
 function examplesIn(rows: readonly TableRow[], index: number): readonly string[] {

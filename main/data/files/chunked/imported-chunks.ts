@@ -30,7 +30,7 @@ export interface ChunksInit {
   /** The generation of the parts that the import stores. */
   readonly generation: string;
   /** Enables the offline fallback, and is called before a local-only write. */
-  readonly alone: (() => Promise<void>) | undefined;
+  readonly fallback: (() => Promise<void>) | undefined;
 }
 
 export class ImportedChunks {
@@ -52,16 +52,16 @@ export class ImportedChunks {
   /** @throws ApiError `BAD_REQUEST` if the bytes do not match the hash in their key. */
   async restore({ place, hash }: PartName, value: Uint8Array, contentType: string): Promise<void> {
     if (!hash.equals(sha256(value))) throw new ApiError('BAD_REQUEST', t.phrase('importedPartDamaged'));
-    const { parts, alone } = this.#init;
+    const { parts, fallback } = this.#init;
     const usable = await this.#findUsable();
     const keys = usable.get(nameOf(hash)) ?? [partKey({ id: this.#id, generation: this.#generation, place, hash })];
     usable.set(nameOf(hash), keys);
     await this.#hold();
     const beforeLocalWrite =
-      alone &&
+      fallback &&
       ((): Promise<void> => {
         this.#isScarce = true;
-        return alone();
+        return fallback();
       });
     // This also repairs a shared part that the team has lost.
     for (const key of keys) await parts.restore(key, value, contentType, beforeLocalWrite);

@@ -221,7 +221,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           engine,
           toBucket(bucket),
           {
-            isHereEnough: exportsReachable(engine, reachable),
+            fallback: exportsReachable(engine, reachable),
             titles: titles === true,
             base: base === true,
             mayRead: grant?.mayRead,

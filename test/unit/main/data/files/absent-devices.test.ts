@@ -509,7 +509,7 @@ test('a device alone imports a file, and notes that others lack it', async () =>
   const noted = new Set<string>();
   const { failed, written } = await importLines(engineOf(team), Readable.from(backup), {
     dryRun: false,
-    alone: { note: (id) => Promise.resolve(void noted.add(id)) },
+    fallback: { note: (id) => Promise.resolve(void noted.add(id)) },
   });
   assert.deepEqual([failed, written], [[], 1]);
   const outcome = await team.engine.execute({ kind: 'get', ...NAME, r: 'one' });

@@ -431,7 +431,7 @@ test('the window imports locally while other devices are offline', async () => {
     [0, 'QUORUM_UNREACHABLE'],
     'a program decides for itself',
   );
-  const report = await importSheet(engine, Buffer.from(INVENTORY), { ...options, isHereEnough: true });
+  const report = await importSheet(engine, Buffer.from(INVENTORY), { ...options, fallback: true });
   assert.deepEqual([report.written, report.failed], [3, 0]);
   assert.ok(asked.includes('put here'));
 });

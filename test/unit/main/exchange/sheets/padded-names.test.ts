@@ -45,7 +45,7 @@ test("a new record's key has the displayed leading zeros", async () => {
 // @tier ci
 test('a record with the unpadded key is matched', async () => {
   for (const keyColumn of [undefined, 'Number']) {
-    for (const options of [{}, { keepsLater: true, findsRespelled: true, isHereEnough: true }]) {
+    for (const options of [{}, { keepsLater: true, findsRespelled: true, fallback: true }]) {
       const bucket = plain();
       const all = { ...options, ...(keyColumn !== undefined && { keyColumn }) };
       assert.equal((await take(bucket, ROWS, all)).written, 0);
