@@ -78,7 +78,7 @@
     <Later load={firstSteps}>{#snippet children(FirstSteps)}<FirstSteps />{/snippet}</Later>
   {/if}
 {:else}
-  <div class="folder">
+  <div class="folder one-column">
     <div>
       {#if shown !== undefined && !isAlone}<ExpiryNotice bucket={shown} use="folder" />{/if}
     </div>
@@ -140,9 +140,7 @@
 
 <style>
   .folder {
-    display: grid;
     grid-template-rows: auto minmax(0, 1fr);
-    grid-template-columns: minmax(0, 1fr);
     height: 100%;
   }
   .keys {

@@ -82,7 +82,7 @@
 <FileDrop />
 <div class={['shell', { wide: isWide, compact: isCompact }]}>
   <Sidebar {isCompact} />
-  <div class="screen">
+  <div class="screen pane-column">
     <Banners />
     {#if hasSeenConversion}
       {#await import('../status/encryption/ConversionBanner.svelte') then banner}<banner.default />{/await}
@@ -144,10 +144,7 @@
     height: 100%;
   }
   .screen {
-    display: flex;
-    flex-direction: column;
     min-width: 0;
-    min-height: 0;
   }
   .shell :global([data-drop='refused']) {
     outline: 2px dashed var(--line-strong);

@@ -34,16 +34,13 @@
     {#snippet action()}<Button {busy} data-testid={testid} onclick={onRetry}>{t('tryAgain')}</Button>{/snippet}
   </EmptyState>
 {:else}
-  <p role="status" data-testid="waiting"><Spinner />{waiting}</p>
+  <p class="inline-s" role="status" data-testid="waiting"><Spinner />{waiting}</p>
 {/if}
 
 <style>
   /* Most responses arrive quickly, so the text is delayed to avoid a flash. */
   p {
-    display: flex;
-    align-items: center;
     justify-content: center;
-    gap: var(--space-2);
     min-height: 60%;
     padding: var(--space-6);
     color: var(--text-muted);

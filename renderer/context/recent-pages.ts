@@ -4,6 +4,7 @@ import { guessContentType } from '../../main/shared/content-type.ts';
 import { readKey } from '../../main/shared/reads.ts';
 import { isSameKey } from '../../main/shared/same-key.ts';
 import { RECENT_ITEM } from '../client/storage-items.ts';
+import { readStoredList } from '../client/stored-list.ts';
 
 const VISITS_MAX = 30;
 
@@ -40,12 +41,7 @@ export class RecentPages {
   }
 
   #visits(): readonly Visit[] {
-    try {
-      const stored: unknown = JSON.parse(this.#storage.getItem(RECENT_ITEM) ?? '[]');
-      return Array.isArray(stored) ? stored.filter(isVisit) : [];
-    } catch {
-      return [];
-    }
+    return readStoredList(this.#storage, RECENT_ITEM, isVisit);
   }
 }
 

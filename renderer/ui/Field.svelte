@@ -17,7 +17,7 @@
 </script>
 
 <div class={['field', { beside: action !== undefined }]}>
-  <label for={id}>{label}</label>
+  <label class="form-label" for={id}>{label}</label>
   <input
     class="text-box"
     {...rest}
@@ -46,10 +46,6 @@
   label,
   p {
     grid-column: 1 / -1;
-  }
-  label {
-    font-size: var(--size-s);
-    font-weight: var(--weight-medium);
   }
   input {
     width: 100%;

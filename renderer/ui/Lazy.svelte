@@ -15,7 +15,7 @@
 </script>
 
 {#await load()}
-  <div class="loading"><Spinner label={t('opening')} /></div>
+  <div class="loading inline-s"><Spinner label={t('opening')} /></div>
 {:then { default: view }}
   {@render children(view)}
 {:catch}
@@ -26,9 +26,6 @@
 
 <style>
   .loading {
-    display: flex;
-    gap: var(--space-2);
-    align-items: center;
     justify-content: center;
     height: 100%;
     color: var(--text-muted);

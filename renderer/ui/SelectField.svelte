@@ -9,7 +9,7 @@
   let { label, value = $bindable(), children, ...rest }: Props = $props();
 </script>
 
-<label>
+<label class="form-label">
   {label}
   <select {...rest} bind:value>{@render children?.()}</select>
 </label>
@@ -19,8 +19,6 @@
     display: grid;
     gap: var(--space-1);
     min-width: 0;
-    font-size: var(--size-s);
-    font-weight: var(--weight-medium);
   }
   select {
     width: 100%;

@@ -16,7 +16,7 @@
   const app = getApp();
 </script>
 
-<div class="panel">
+<div class="panel stack-l">
   <section>
     {#if app.isPhone}
       <h2>{safety.text}</h2>
@@ -44,8 +44,6 @@
 
 <style>
   .panel {
-    display: grid;
-    gap: var(--space-4);
     font-size: var(--size-s);
     overflow-wrap: anywhere;
   }

@@ -30,7 +30,7 @@
     </strong>
     <p>{t('everywhereHint')}</p>
     <ErrorText error={answer.error} />
-    <div>
+    <div class="button-row">
       <Button disabled={everywhere.isAnswering} data-testid="everywhere-yes" onclick={() => void answer.run(true)}>
         {t('everywhereAccept')}
       </Button>
@@ -45,9 +45,6 @@
 
 <style>
   div {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
     padding-top: var(--space-2);
   }
 </style>

@@ -11,6 +11,7 @@ import { bucketIn } from '../../context/screens.ts';
 import { changesSubfolders, listSubfolders, type Subfolders } from './subfolders.ts';
 import { folderId, isFolderRow, treeRows, type TreeRow, type TreeSource } from './tree-rows.ts';
 import { windowStorage } from '../../client/window-storage.ts';
+import { readStoredList } from '../../client/stored-list.ts';
 
 /** The pages that an expanded folder reads at first. Each "more" multiplies them by `MORE_FACTOR`. */
 const EXPANDED_PAGES = 20;
@@ -57,7 +58,7 @@ export class Tree {
     this.favouriteTitle = favouriteTitle;
     this.#app = app;
     this.#storageKey = `ringleaf.tree:${app.status?.team?.teamId ?? ''}`;
-    this.#expanded = new Set(this.#readExpanded());
+    this.#expanded = new Set(readStoredList(windowStorage, this.#storageKey, (id) => typeof id === 'string'));
     this.rows = $derived(
       treeRows({
         favourites: favourites.all,
@@ -125,15 +126,6 @@ export class Tree {
     if (view !== '') this.setExpanded(folderId({ bucket, key: '' }), true);
     for (let key = path; key !== ''; key = parentOf(key))
       this.setExpanded(folderId({ bucket, key: parentOf(key) }), true);
-  }
-
-  #readExpanded(): readonly string[] {
-    try {
-      const stored: unknown = JSON.parse(windowStorage.getItem(this.#storageKey) ?? '[]');
-      return Array.isArray(stored) ? stored.filter((id) => typeof id === 'string') : [];
-    } catch {
-      return [];
-    }
   }
 }
 

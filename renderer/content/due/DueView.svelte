@@ -28,7 +28,7 @@
 </script>
 
 <div class="due stack one-column" data-testid="due">
-  <header>
+  <header class="inline-s">
     <h2>{t('title')}</h2>
     {#if query.value?.hasReminders === true}
       <select
@@ -100,10 +100,7 @@
     container-type: inline-size;
   }
   header {
-    display: flex;
     flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
   }
   h2 {
     flex: 1;

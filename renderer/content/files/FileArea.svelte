@@ -85,10 +85,10 @@
   );
 </script>
 
-<div class="file" data-testid="file">
+<div class="file pane-column" data-testid="file">
   <EditStatus {name} />
   {#if isInConflict}<FileVersions {name} {read} canResolve={!app.isReader} />{/if}
-  <div class="bar">
+  <div class="bar inline-s">
     {#if transfer === null || file.size === 0}
       <p data-testid="file-kind">
         {kind} · {formatSize(file.size)}{file.guessedCharset === ''
@@ -138,35 +138,30 @@
       <PdfPreview source={file.pages} title={visible(file.title)} />
     {:else if file.text !== null}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-      <pre tabindex="0" aria-label={t('textOf', { title: visible(file.title) })}>{file.text}{file.isCut
-          ? '\n…'
-          : ''}</pre>
+      <pre
+        class="source-text"
+        tabindex="0"
+        aria-label={t('textOf', { title: visible(file.title) })}>{file.text}{file.isCut ? '\n…' : ''}</pre>
     {:else if file.needsConfirmation}
-      <span class="none">
+      <span class="none stack">
         {t('needsDownload', { size: formatSize(file.size) })}<Button onclick={() => void file.show()}>
           {t('showPreview')}
         </Button>
       </span>
     {:else if file.preview === null}
-      <span class="none"><File size={48} aria-hidden="true" />{t('noPreview')}</span>
+      <span class="none stack"><File size={48} aria-hidden="true" />{t('noPreview')}</span>
     {/if}
   </div>
 </div>
 
 <style>
   .file {
-    display: flex;
     flex: 1;
-    flex-direction: column;
     min-width: 0;
-    min-height: 0;
     overflow-y: auto;
   }
   .bar {
-    display: flex;
     flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
     padding: var(--space-2) var(--space-4);
     border-bottom: 1px solid var(--line);
   }
@@ -215,15 +210,9 @@
     place-self: stretch;
     padding: var(--space-4);
     background: var(--bg);
-    font-family: var(--font-mono);
-    font-size: var(--size-s);
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
   }
   .none {
-    display: grid;
     justify-items: center;
-    gap: var(--space-3);
     color: var(--text-muted);
   }
 </style>

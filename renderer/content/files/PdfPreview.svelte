@@ -175,7 +175,7 @@
         </Message>
       </label>
     {/if}
-    <div class="list" {@attach watched}>
+    <div class="list stack-l" {@attach watched}>
       {#each { length: pdf.count }, index (index)}
         <figure
           data-page={index + 1}
@@ -242,9 +242,7 @@
     width: 4.5em;
   }
   .list {
-    display: grid;
     justify-items: center;
-    gap: var(--space-4);
   }
   figure {
     position: relative;

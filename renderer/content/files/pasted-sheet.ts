@@ -1,5 +1,6 @@
 /** Turns cells copied from a spreadsheet into a TSV file for the import dialog. */
 import { readBlock } from '../../ui/clipboard-cells.ts';
+import { freeName } from '../../client/free-name.ts';
 
 const NAME = 'Pasted table'; // eslint-disable-line ringleaf/no-bare-text -- stored as the folder's name
 const TYPE = 'text/tab-separated-values';
@@ -17,11 +18,5 @@ export function pastedSheet(data: Pick<DataTransfer, 'getData'>, folders: readon
     rows.length > 1 &&
     rows.every((row) => row.length === columns) &&
     (columns > 1 || /<table[\s>]/i.test(data.getData('text/html')));
-  return isTable ? new File([text], `${freeName(folders)}.tsv`, { type: TYPE }) : null;
-}
-
-function freeName(folders: readonly string[]): string {
-  let name = NAME;
-  for (let number = 2; folders.includes(name); number += 1) name = `${NAME} ${number}`;
-  return name;
+  return isTable ? new File([text], `${freeName(NAME, folders)}.tsv`, { type: TYPE }) : null;
 }

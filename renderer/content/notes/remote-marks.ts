@@ -1,12 +1,10 @@
 /** Passes teammates' unsaved typing to the editor extensions that display it in lines and in table cells. */
 import { StateEffect } from '@codemirror/state';
 import { applySplices } from '../text/unsaved.ts';
+import type { Splice } from '../../../main/shared/merge/changes.ts';
 
 /** Offsets refer to the document. */
-export interface DrawnMark {
-  readonly from: number;
-  readonly to: number;
-  readonly insert: string;
+export interface DrawnMark extends Splice {
   /** The teammate's cursor offset within `insert`; `null` if it is elsewhere. */
   readonly cursor: number | null;
   readonly name: string;

@@ -23,8 +23,8 @@
 </script>
 
 {#if groups.length > 0 || query.error !== null || !complete}
-  <section aria-labelledby={id} data-testid="linked-from">
-    <h3 {id}>{t('linkedFrom')}</h3>
+  <section class="stack-s one-column" aria-labelledby={id} data-testid="linked-from">
+    <h3 class="fine-print" {id}>{t('linkedFrom')}</h3>
     {#each groups as group (group.bucket)}<LinkedGroup {group} {links} isWhole={complete && !partial} />{/each}
     <ErrorText small error={query.error && t('linksFailed', { reason: query.error })} />
     {#if !complete || partial}<p class="fine-print">{complete ? t('linksPartial') : t('linksLoading')}</p>{/if}
@@ -33,16 +33,11 @@
 
 <style>
   section {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-2);
     padding: var(--space-3);
     border-top: 1px solid var(--line);
     font-size: var(--size-s);
   }
   h3 {
-    color: var(--text-muted);
-    font-size: var(--size-xs);
     font-weight: var(--weight-strong);
   }
 </style>

@@ -6,13 +6,9 @@ import { bodyFieldOf } from '../../../main/shared/merge/body-field.ts';
 import { specsOf } from '../../../main/shared/merge/json-merge.ts';
 import type { Version } from '../../../main/shared/merge/versions.ts';
 import { bodyIn, withBody } from './record-body.ts';
-import { withTablesMerged } from './table-merge.ts';
+import { withTablesMerged, type Texts } from './table-merge.ts';
 
-export interface Sides {
-  /** The common base. */
-  readonly common: string;
-  readonly mine: string;
-  readonly theirs: string;
+export interface Sides extends Texts {
   /** Determines whether the merge compares fields or lines. */
   readonly contentType: string;
   /** The declared columns of a record's folder. */

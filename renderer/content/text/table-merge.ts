@@ -7,6 +7,7 @@ import { matchTables, type Indexes } from './table-match.ts';
 import { isRuler, readTable, type Table } from './table-text.ts';
 
 export interface Texts {
+  /** The common base. */
   readonly common: string;
   readonly mine: string;
   readonly theirs: string;

@@ -12,7 +12,7 @@
   const mirror = $derived(mirrors.value?.find((one) => one.bucket === bucket));
 </script>
 
-<section aria-labelledby="settings-mirror" data-testid="settings-mirror">
+<section class="stack one-column" aria-labelledby="settings-mirror" data-testid="settings-mirror">
   <h2 id="settings-mirror">{t('heading')}</h2>
   {#if mirror === undefined}<p>{t(app.isReader ? 'introReader' : 'intro')}</p>{:else}<MirrorLine {mirror} />{/if}
   <Button onclick={() => app.overlays.showMirror(bucket)}>{t(mirror === undefined ? 'open' : 'manage')}</Button>
@@ -20,9 +20,6 @@
 
 <style>
   section {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
     justify-items: start;
-    gap: var(--space-3);
   }
 </style>

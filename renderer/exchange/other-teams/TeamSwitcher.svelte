@@ -10,6 +10,7 @@
   import Badge from '../../ui/Badge.svelte';
   import Leaf from '../../ui/Leaf.svelte';
   import { notify } from '../../ui/notices.ts';
+  import MenuContent from '../../ui/MenuContent.svelte';
   import RemoveTeamDialog from './RemoveTeamDialog.svelte';
   import { t } from './messages.ts';
   import { isRemovable, nameOf, noteOf, teamsOf } from './teams.svelte.ts';
@@ -78,56 +79,47 @@
         <span class="chevron"><ChevronDown size={14} aria-hidden="true" /></span>
         {#if onPage}<span class="visually-hidden">{t('switchTeam')}</span>{/if}
       </DropdownMenu.Trigger>
-      <DropdownMenu.Portal disabled>
-        <DropdownMenu.Content
-          class="menu team-menu"
-          align="start"
-          sideOffset={4}
-          collisionPadding={12}
-          strategy="fixed"
-          data-testid="team-menu"
-        >
-          {#if items}{@render items()}<DropdownMenu.Separator class="menu-line" />{/if}
-          {#each teams.all as team (team.id)}
-            {const note = $derived(noteOf(team))}
-            <DropdownMenu.Item
-              class="menu-item"
-              data-testid="team-{team.id}"
-              onSelect={() => void (team.current || teams.switchTo(team.id))}
-            >
-              <span class="check">
-                {#if team.current}<Check size={16} aria-hidden="true" />{/if}
-              </span>
-              <span class="words">
-                {nameOf(team)}
-                {#if team.current}<span class="visually-hidden">{t('shown')}</span>{/if}
-                {#if note !== ''}<span class="note fine-print">{note}</span>{/if}
-              </span>
-              {#if team.conflicts > 0}<Badge tone="conflict">{t('toMerge', { count: team.conflicts })}</Badge>{/if}
-            </DropdownMenu.Item>
-          {/each}
-          {#if teams.list.value?.error !== undefined}
-            <DropdownMenu.Item class="menu-item" disabled>
-              <span class="note fine-print">{errorText(teams.list.value.error)}</span>
-            </DropdownMenu.Item>
-          {/if}
-          {#if !hasOnlyMe}
-            <DropdownMenu.Item class="menu-item" data-testid="add-only-me" onSelect={addOnlyMe}>
-              <Lock size={16} aria-hidden="true" />{t('addOnlyMe')}
-            </DropdownMenu.Item>
-          {/if}
-          {#if current?.name !== null}
-            <DropdownMenu.Item class="menu-item" data-testid="add-team" onSelect={() => add({})}>
-              <Plus size={16} aria-hidden="true" />{t('addTeam')}
-            </DropdownMenu.Item>
-          {/if}
-          {#if current !== undefined && isRemovable(current)}
-            <DropdownMenu.Item class="menu-item" data-testid="remove-team" onSelect={() => (isRemoving = true)}>
-              <ListX size={16} aria-hidden="true" />{t('remove')}
-            </DropdownMenu.Item>
-          {/if}
-        </DropdownMenu.Content>
-      </DropdownMenu.Portal>
+      <MenuContent class="menu team-menu" align="start" data-testid="team-menu">
+        {#if items}{@render items()}<DropdownMenu.Separator class="menu-line" />{/if}
+        {#each teams.all as team (team.id)}
+          {const note = $derived(noteOf(team))}
+          <DropdownMenu.Item
+            class="menu-item"
+            data-testid="team-{team.id}"
+            onSelect={() => void (team.current || teams.switchTo(team.id))}
+          >
+            <span class="check">
+              {#if team.current}<Check size={16} aria-hidden="true" />{/if}
+            </span>
+            <span class="words">
+              {nameOf(team)}
+              {#if team.current}<span class="visually-hidden">{t('shown')}</span>{/if}
+              {#if note !== ''}<span class="note fine-print">{note}</span>{/if}
+            </span>
+            {#if team.conflicts > 0}<Badge tone="conflict">{t('toMerge', { count: team.conflicts })}</Badge>{/if}
+          </DropdownMenu.Item>
+        {/each}
+        {#if teams.list.value?.error !== undefined}
+          <DropdownMenu.Item class="menu-item" disabled>
+            <span class="note fine-print">{errorText(teams.list.value.error)}</span>
+          </DropdownMenu.Item>
+        {/if}
+        {#if !hasOnlyMe}
+          <DropdownMenu.Item class="menu-item" data-testid="add-only-me" onSelect={addOnlyMe}>
+            <Lock size={16} aria-hidden="true" />{t('addOnlyMe')}
+          </DropdownMenu.Item>
+        {/if}
+        {#if current?.name !== null}
+          <DropdownMenu.Item class="menu-item" data-testid="add-team" onSelect={() => add({})}>
+            <Plus size={16} aria-hidden="true" />{t('addTeam')}
+          </DropdownMenu.Item>
+        {/if}
+        {#if current !== undefined && isRemovable(current)}
+          <DropdownMenu.Item class="menu-item" data-testid="remove-team" onSelect={() => (isRemoving = true)}>
+            <ListX size={16} aria-hidden="true" />{t('remove')}
+          </DropdownMenu.Item>
+        {/if}
+      </MenuContent>
     </DropdownMenu.Root>
   </nav>
 {/if}

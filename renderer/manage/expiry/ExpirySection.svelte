@@ -76,7 +76,7 @@
     <p data-testid="expiry-rule">{ruleText(query.value)}</p>
     {#each problemTexts(query.value) as text (text)}<p class="small-print" role="status">{text}</p>{/each}
     {#if app.isAdmin}
-      <form {onsubmit}>
+      <form class="inline" {onsubmit}>
         <select aria-label={t('heading')} bind:value={choice} data-testid="expiry-choice">
           <option value="never">{t('never')}</option>
           <option value="age">{t('whenUnchanged')}</option>
@@ -126,10 +126,7 @@
 
 <style>
   form {
-    display: flex;
     flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-3);
   }
   input {
     width: 6rem;

@@ -12,6 +12,7 @@
   import FolderFiles from './FolderFiles.svelte';
   import Unanswered from '../../context/LoadingState.svelte';
   import ErrorText from '../../ui/ErrorText.svelte';
+  import { preventDefault } from '../../ui/prevent-default.ts';
   import { t } from './messages.ts';
   import { visibleFolder } from '../../client/folder-names.ts';
 
@@ -48,11 +49,6 @@
   );
   const words = $derived(form.draft === null ? null : explainSettings(form.draft, Math.max(1, machines)));
   const names = $derived([...new Set([...(app.buckets ?? []), bucket])]);
-
-  function onsubmit(event: SubmitEvent): void {
-    event.preventDefault();
-    void form.save();
-  }
 </script>
 
 <section aria-labelledby="settings-bucket" data-testid="settings-bucket">
@@ -78,7 +74,11 @@
       testid="settings-retry"
     />
   {:else}
-    <form class={{ fixed: !app.isAdmin }} {onsubmit} aria-labelledby="settings-bucket">
+    <form
+      class={{ fixed: !app.isAdmin }}
+      onsubmit={preventDefault(() => form.save())}
+      aria-labelledby="settings-bucket"
+    >
       {#if app.isAdmin}
         <BucketFields {form} draft={form.draft} />
       {/if}
@@ -94,7 +94,7 @@
         {/each}
       </div>
       {#if app.isAdmin}
-        <footer>
+        <footer class="inline-s">
           <ErrorText error={form.error} small />
           {#if app.connection !== 'open'}<p class="small-print">{t('changesWait')}</p>{/if}
           <Button
@@ -115,7 +115,9 @@
           </Button>
         </footer>
       {:else}
-        <footer><p class="small-print" data-testid="ask-admin">{whomToAsk('askAboutSettings', app.members)}</p></footer>
+        <footer class="inline-s">
+          <p class="small-print" data-testid="ask-admin">{whomToAsk('askAboutSettings', app.members)}</p>
+        </footer>
       {/if}
     </form>
     {#key bucket}<FolderFiles {bucket} />{/key}
@@ -169,12 +171,9 @@
     margin-top: 0.1875rem;
   }
   footer {
-    display: flex;
     flex-wrap: wrap;
     grid-column: 1 / -1;
-    align-items: center;
     justify-content: flex-end;
-    gap: var(--space-2);
     padding: var(--space-3) var(--space-4);
     border-top: 1px solid var(--line);
   }

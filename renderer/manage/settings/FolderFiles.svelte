@@ -34,7 +34,7 @@
   }
 </script>
 
-<form {onsubmit} data-testid="folder-files">
+<form class="inline" {onsubmit} data-testid="folder-files">
   <p>
     {files === null ? t('files') : t('filesSize', { size: formatSize(files.totalBytes) })}
     {#if files !== null && files.bytesMax !== null}{t('filesCounted', { size: formatSize(files.bytes) })}{/if}
@@ -58,10 +58,7 @@
 
 <style>
   form {
-    display: flex;
     flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-3);
     padding: var(--space-4) 0;
   }
   p {

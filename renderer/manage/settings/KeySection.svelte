@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Shows and changes the protection of this device's key file. */
   import Button from '../../ui/Button.svelte';
+  import { preventDefault } from '../../ui/prevent-default.ts';
   import { protectionChoices } from './access-text.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { encryptionQuery } from './encryption/query.ts';
@@ -20,11 +21,6 @@
     return protection.current === 'passphrase' ? t('changePassphrase') : t('encryptKey');
   });
   const hasButton = $derived(protection.choice === 'passphrase' || protection.choice !== protection.current);
-
-  function onsubmit(event: SubmitEvent): void {
-    event.preventDefault();
-    void protection.change();
-  }
 </script>
 
 {#if app.status !== null}
@@ -32,7 +28,7 @@
     <h2 class="card-title" id="settings-key">{t('keyProtection')}</h2>
     <div class="card stack outlined">
       <p data-testid="key-state">{t('keyState', { protection: protection.current })}</p>
-      <form class="stack" {onsubmit} aria-busy={protection.changing.isBusy}>
+      <form class="stack" onsubmit={preventDefault(() => protection.change())} aria-busy={protection.changing.isBusy}>
         <KeyFields {protection} {choices} />
         {#if hasButton}
           <div class="button-row">

@@ -34,7 +34,7 @@
 
 <section aria-labelledby="settings-relay" data-testid="settings-relay">
   <h2 class="card-title" id="settings-relay">{t('relayTitle')}</h2>
-  <div class="card outlined">
+  <div class="card outlined stack-l one-column">
     <SwitchRow
       label={t('relaySwitch')}
       hint={others[0] === undefined || form.info?.enabled
@@ -80,9 +80,6 @@
 
 <style>
   .card {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-4);
     padding: var(--space-3) var(--space-4);
     overflow-wrap: anywhere;
   }

@@ -73,7 +73,7 @@
     </div>
     {#if app.self !== null}
       <section class="stack-s" aria-labelledby="own-words">
-        <h3 id="own-words">{t('ownWords')}</h3>
+        <h3 class="form-label" id="own-words">{t('ownWords')}</h3>
         <MemberWords words={app.self.words} large testid="own-words" />
       </section>
     {/if}
@@ -138,10 +138,6 @@
     aspect-ratio: 1;
     border: 1px solid var(--line);
     border-radius: var(--radius-m);
-  }
-  h3 {
-    font-size: var(--size-s);
-    font-weight: var(--weight-medium);
   }
   .came {
     color: var(--ok);

@@ -23,7 +23,7 @@
 {#snippet name(text: string)}<bdi>{text}</bdi>{/snippet}
 
 <section class="stack-s" aria-labelledby="near-you" data-testid="near-you">
-  <h2 class="inline-s" id="near-you"><Radar size={16} aria-hidden="true" />{t('teamsNearby')}</h2>
+  <h2 class="inline-s form-label" id="near-you"><Radar size={16} aria-hidden="true" />{t('teamsNearby')}</h2>
   {#if asksAbove}<PersonField {welcome} {isNext} />{/if}
   {#if neighbours.info.neighbours.length === 0}
     <p class="small-print">
@@ -32,7 +32,7 @@
   {:else}
     <ul class="stack-s">
       {#each neighbours.info.neighbours as neighbour (neighbour.id)}
-        <li data-testid="neighbour">
+        <li class="inline" data-testid="neighbour">
           <span class="names">
             <strong><bdi>{neighbour.team}</bdi></strong>
             {#if neighbour.person !== null}<span class="small-print">
@@ -58,17 +58,10 @@
 </section>
 
 <style>
-  h2 {
-    font-size: var(--size-s);
-    font-weight: var(--weight-medium);
-  }
   h2 :global(svg) {
     color: var(--accent);
   }
   li {
-    display: flex;
-    gap: var(--space-3);
-    align-items: center;
     justify-content: space-between;
     padding: var(--space-3) var(--space-4);
     border: 1px solid var(--accent);

@@ -52,7 +52,7 @@
     <div class="grant"><AccessChoice bind:value={grant.access} /></div>
     <p class="warning">{t('refuseGuestHint')}</p>
   {/if}
-  <div class="actions">
+  <div class="actions button-row">
     {#if asking !== null}
       <Button data-testid="let-in-no" disabled={pairingHost.change.isBusy} onclick={() => void answer(false)}>
         {t('no')}
@@ -123,9 +123,6 @@
     grid-column: 1 / 3;
   }
   .actions {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
     justify-content: flex-end;
   }
   @media (max-width: 40rem) {

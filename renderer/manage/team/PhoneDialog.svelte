@@ -67,11 +67,11 @@
       {/if}
       <PhonePersonField bind:value={typedPerson} />
       <Field label={t('phoneName')} bind:value={() => name, (typed) => (typedName = typed)} data-testid="phone-name" />
-      {#if !app.isReader}<label class="check">
+      {#if !app.isReader}<label class="check form-label">
           <input type="checkbox" bind:checked={readOnly} data-testid="phone-read-only" />{t('phoneReadOnly')}
         </label>{/if}
       {#if hosts.length > 1}
-        <label>
+        <label class="form-label">
           {t('phoneHost')}
           <select bind:value={host} data-testid="phone-host">
             {#each hosts as host, index (host)}<option value={index === 0 ? '' : host}>
@@ -130,8 +130,6 @@
   }
   label {
     gap: var(--space-1);
-    font-size: var(--size-s);
-    font-weight: var(--weight-medium);
   }
   .open-air,
   .came {

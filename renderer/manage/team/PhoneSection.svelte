@@ -32,7 +32,7 @@
         {app.isReader ? t('phonesOfReader') : phones.length === 0 ? t('noPhonesText') : t('phonesText')}
       </p>
     </div>
-    <div class="buttons">
+    <div class="button-row">
       <Button data-testid="phone-tls" onclick={() => (isEditingTls = true)}>{certificateText('open')}</Button>
       <Button data-testid="use-phone" onclick={() => (isAdding = true)}>
         <Smartphone aria-hidden="true" />{t('usePhone')}
@@ -65,11 +65,6 @@
     align-items: center;
     justify-content: space-between;
     gap: var(--space-2) var(--space-4);
-  }
-  .buttons {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
   }
   h2 {
     font-size: var(--size-l);

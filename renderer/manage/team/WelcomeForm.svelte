@@ -1,6 +1,7 @@
 <script lang="ts">
   import Button from '../../ui/Button.svelte';
   import Field from '../../ui/Field.svelte';
+  import { preventDefault } from '../../ui/prevent-default.ts';
   import { untrack } from 'svelte';
   import type { Welcome } from './welcome.svelte.ts';
   import InvitePictureField from './InvitePictureField.svelte';
@@ -29,14 +30,9 @@
     if (!isBegun) field.focus();
     isBegun = true;
   }
-
-  function onsubmit(event: SubmitEvent): void {
-    event.preventDefault();
-    void welcome.submit();
-  }
 </script>
 
-<form class="stack-l" {onsubmit} aria-busy={welcome.submission.isBusy}>
+<form class="stack-l" onsubmit={preventDefault(() => welcome.submit())} aria-busy={welcome.submission.isBusy}>
   {#if joining}
     <Field
       label={t('inviteField')}

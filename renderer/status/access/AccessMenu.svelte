@@ -3,6 +3,7 @@
   import { Check, ChevronDown } from '@lucide/svelte';
   import { DropdownMenu } from 'bits-ui';
   import type { Access } from '../../../main/contract/index.ts';
+  import MenuContent from '../../ui/MenuContent.svelte';
   import { ACCESS_LEVELS } from './access-text.ts';
   import { t } from './messages.ts';
 
@@ -25,36 +26,27 @@
       <button {...props}>{text}<ChevronDown size={14} aria-hidden="true" /></button>
     {/snippet}
   </DropdownMenu.Trigger>
-  <DropdownMenu.Portal to="main">
-    <DropdownMenu.Content
-      class="menu"
-      align="end"
-      sideOffset={4}
-      collisionPadding={12}
-      strategy="fixed"
-      aria-label={name}
-    >
-      <DropdownMenu.RadioGroup value={value ?? ''}>
-        {#each levels as level (level)}
-          <DropdownMenu.RadioItem
-            value={level}
-            data-testid="grant-{level}"
-            disabled={mustStayAdmin && level !== 'admin'}
-            onSelect={() => onChoose(level)}
-          >
-            {#snippet child({ props })}
-              <div {...props} class="menu-item level">
-                <span class="tick">
-                  {#if level === value}<Check size={16} aria-hidden="true" />{/if}
-                </span>
-                <span>{t(level)}<small class="small-print">{t(`${level}May`)}</small></span>
-              </div>
-            {/snippet}
-          </DropdownMenu.RadioItem>
-        {/each}
-      </DropdownMenu.RadioGroup>
-    </DropdownMenu.Content>
-  </DropdownMenu.Portal>
+  <MenuContent to="main" aria-label={name}>
+    <DropdownMenu.RadioGroup value={value ?? ''}>
+      {#each levels as level (level)}
+        <DropdownMenu.RadioItem
+          value={level}
+          data-testid="grant-{level}"
+          disabled={mustStayAdmin && level !== 'admin'}
+          onSelect={() => onChoose(level)}
+        >
+          {#snippet child({ props })}
+            <div {...props} class="menu-item level">
+              <span class="tick">
+                {#if level === value}<Check size={16} aria-hidden="true" />{/if}
+              </span>
+              <span>{t(level)}<small class="small-print">{t(`${level}May`)}</small></span>
+            </div>
+          {/snippet}
+        </DropdownMenu.RadioItem>
+      {/each}
+    </DropdownMenu.RadioGroup>
+  </MenuContent>
 </DropdownMenu.Root>
 
 <style>

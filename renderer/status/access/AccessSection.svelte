@@ -34,11 +34,11 @@
   <div>
     <h2 id="who-may" tabindex="-1" bind:this={heading}>{t('heading')}</h2>
     {#if !isOn}
-      <p>{t('offText')}</p>
+      <p class="small-print">{t('offText')}</p>
     {:else if app.isAdmin}
-      <p>{t('adminText')}</p>
+      <p class="small-print">{t('adminText')}</p>
     {:else}
-      <p data-testid="ask-admin">
+      <p class="small-print" data-testid="ask-admin">
         {t(app.isReader ? 'readerText' : 'editorText')}
         {whomToAsk(app.isReader ? 'askToWrite' : 'askAboutTeam', app.members)}
       </p>
@@ -69,10 +69,5 @@
 
   h2 {
     font-size: var(--size-l);
-  }
-
-  p {
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
 </style>

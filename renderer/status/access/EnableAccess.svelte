@@ -27,7 +27,7 @@
   });
 </script>
 
-<div class="enable" data-testid="enable-access">
+<div class="enable stack" data-testid="enable-access">
   <ul class="stack-s">
     <li>{t('enableSelf')}</li>
     <li>{t('enableOthers')}</li>
@@ -44,9 +44,7 @@
 
 <style>
   .enable {
-    display: grid;
     justify-items: end;
-    gap: var(--space-3);
   }
 
   ul {

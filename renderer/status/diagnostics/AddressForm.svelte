@@ -3,6 +3,7 @@
   import Button from '../../ui/Button.svelte';
   import Field from '../../ui/Field.svelte';
   import IconButton from '../../ui/IconButton.svelte';
+  import { preventDefault } from '../../ui/prevent-default.ts';
   import type { Doctor } from './doctor.svelte.ts';
   import type { DialResult } from '../../../main/contract/index.ts';
   import { dialAnswer, translated } from '../../../main/shared/phrases.ts';
@@ -19,15 +20,10 @@
     if (reached && name !== null) return t('memberReached', { name });
     return translated(dialAnswer(outcome, doctor.platform));
   }
-
-  function onsubmit(event: SubmitEvent): void {
-    event.preventDefault();
-    void doctor.dial();
-  }
 </script>
 
 <section class="stack-s" aria-label={t('connectByAddress')}>
-  <form {onsubmit} aria-busy={doctor.dialling}>
+  <form onsubmit={preventDefault(() => doctor.dial())} aria-busy={doctor.dialling}>
     <Field
       label={t('connectByAddress')}
       bind:value={doctor.address}
@@ -57,10 +53,10 @@
     {/if}
   </p>
   {#if doctor.keptAddresses.length > 0}
-    <h3>{t('savedAddresses')}</h3>
+    <h3 class="form-label">{t('savedAddresses')}</h3>
     <ul>
       {#each doctor.keptAddresses as address (address)}
-        <li data-testid="doctor-kept">
+        <li class="inline-s" data-testid="doctor-kept">
           <code class="truncate">{address}</code>
           <IconButton label={t('forgetAddress', { address })} onclick={() => void doctor.forget(address)}>
             <X />
@@ -98,17 +94,10 @@
   .failed :global(svg) {
     color: var(--danger);
   }
-  h3 {
-    font-size: var(--size-s);
-    font-weight: var(--weight-medium);
-  }
   ul {
     display: grid;
   }
   li {
-    display: flex;
-    gap: var(--space-2);
-    align-items: center;
     justify-content: space-between;
     border-top: 1px solid var(--line);
   }

@@ -15,7 +15,7 @@
 </script>
 
 <Drawer title={t('connectionHelp')} {description} width="narrow" testid="doctor" onClose={() => app.overlays.close()}>
-  <div class="all">
+  <div class="all pane-column">
     <!-- Focusable, so that the keyboard can scroll it. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="body" role="region" aria-label={t('findingsRegion')} tabindex="0"><FindingList {doctor} /></div>
@@ -25,10 +25,7 @@
 
 <style>
   .all {
-    display: flex;
     flex: 1;
-    flex-direction: column;
-    min-height: 0;
   }
   .body {
     flex: 1;

@@ -81,7 +81,7 @@
   }
 </script>
 
-<div class="drawing">
+<div class="drawing stack-s">
   <div
     class={['dial', { compact: screen.lookup !== null }]}
     role="slider"
@@ -152,9 +152,7 @@
 
 <style>
   .drawing {
-    display: grid;
     justify-items: center;
-    gap: var(--space-2);
   }
   .dial {
     width: min(100%, 38rem, calc(100vh - 15rem));

@@ -76,7 +76,7 @@
 <svelte:window {onkeydown} />
 
 <div class="ring" bind:this={root} data-testid="ring">
-  <header>
+  <header class="inline">
     <div class="words">
       <h1 class="screen-title">{t('ring')}</h1>
       {#if ring !== null}
@@ -122,7 +122,7 @@
           <RingDrawing {screen} {ring} {members} />
         {/if}
       </div>
-      <aside aria-label={t('aboutRing')}>
+      <aside class="pane-column" aria-label={t('aboutRing')}>
         <MemberLegend {screen} {ring} {members} />
         <Traffic {members} />
         <RepairSection {members} onRepaired={() => screen.refreshLookup()} />
@@ -138,10 +138,7 @@
     height: 100%;
   }
   header {
-    display: flex;
     flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-3);
     padding: var(--space-5) var(--space-5) var(--space-4);
   }
   .words {
@@ -170,10 +167,7 @@
     overflow: auto;
   }
   aside {
-    display: flex;
-    flex-direction: column;
     gap: var(--space-5);
-    min-height: 0;
     padding: var(--space-4);
     overflow: auto;
     border-left: 1px solid var(--line);

@@ -7,6 +7,7 @@ import { dateFormat } from '../../ui/date-format.ts';
 import { t } from './messages.ts';
 import { isDeparture, isSameBatch, movesOnce, moveText } from './move-lines.ts';
 import { folderName, visibleFolder, visiblePlace } from '../../client/folder-names.ts';
+import { keyId } from '../../../main/shared/same-key.ts';
 
 export type Topic = 'writes' | 'conflicts' | 'members' | 'copies' | 'trouble';
 
@@ -117,20 +118,16 @@ export function isRoutine({ kind }: ActivityEntry): boolean {
 
 /** Counts the distinct records that were merged automatically. */
 export function countAutoMerged(entries: readonly ActivityEntry[]): number {
-  return new Set(entries.flatMap((entry) => (isMerged(entry) ? [nameOf(entry)] : []))).size;
+  return new Set(entries.flatMap((entry) => (isMerged(entry) ? [keyId(entry)] : []))).size;
 }
 
 /** Omits conflicts that were later merged automatically. */
 function unsettled(entries: readonly ActivityEntry[]): readonly ActivityEntry[] {
   const settled = new Set<string>();
   return entries.filter((entry) => {
-    if (isMerged(entry)) settled.add(nameOf(entry));
-    return entry.kind !== 'conflict' || !settled.has(nameOf(entry));
+    if (isMerged(entry)) settled.add(keyId(entry));
+    return entry.kind !== 'conflict' || !settled.has(keyId(entry));
   });
-}
-
-function nameOf({ bucket, key }: { readonly bucket: string; readonly key: string }): string {
-  return JSON.stringify([bucket, key]);
 }
 
 function isMerged(entry: ActivityEntry): entry is Write & { readonly byItself: true } {
@@ -198,7 +195,7 @@ function lineOf(bundle: Bundle, names: Names): Line {
         const saves = savesByKey.get(key);
         return [
           [
-            nameOf(entry),
+            keyId(entry),
             {
               bucket,
               key,

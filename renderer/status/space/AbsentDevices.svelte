@@ -44,7 +44,7 @@
   <Banner tone="warn" testid="absent-devices">
     <div class="stack-s">
       {#each absent.slice(0, SHOWN_MAX) as { member, name, days } (member)}
-        <div class="device" data-testid="absent-device">
+        <div class="device inline-s" data-testid="absent-device">
           <strong>{t('absentDevice', { name, days })}</strong>
           {#if app.isAdmin}
             <Button
@@ -85,10 +85,7 @@
 
 <style>
   .device {
-    display: flex;
     flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
   }
   strong {
     flex: 1 1 10rem;

@@ -23,7 +23,7 @@
   const bytes = $derived(report.folders.reduce((sum, { trash }) => sum + trash, 0));
 </script>
 
-<section aria-labelledby="{id}-folders" data-testid="team-space">
+<section class="stack one-column" aria-labelledby="{id}-folders" data-testid="team-space">
   <h2 id="{id}-folders">{t('teamFiles')}</h2>
   <p class="hint">{t('teamFilesHint')}</p>
   {#if report.maybeStale}<p class="stale">{t('maybeStale')}</p>{/if}
@@ -55,7 +55,7 @@
       </tbody>
     </table>
   {/if}
-  <div class="trash">
+  <div class="trash inline">
     <p data-testid="space-trash">{t('trashTotal', { count: items, size: formatSize(bytes) })}</p>
     {#if !app.isReader}
       <Button disabled={items === 0} data-testid="empty-trash" onclick={onEmpty}>{t('emptyTrash')}</Button>
@@ -64,7 +64,7 @@
 </section>
 
 {#if report.largest.length > 0}
-  <section aria-labelledby="{id}-largest">
+  <section class="stack one-column" aria-labelledby="{id}-largest">
     <h2 id="{id}-largest">{t('largest')}</h2>
     <table aria-labelledby="{id}-largest">
       <thead>
@@ -86,11 +86,6 @@
 {/if}
 
 <style>
-  section {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-3);
-  }
   .hint,
   thead {
     color: var(--text-muted);
@@ -124,10 +119,7 @@
     white-space: nowrap;
   }
   .trash {
-    display: flex;
     flex-wrap: wrap;
-    align-items: center;
     justify-content: space-between;
-    gap: var(--space-3);
   }
 </style>

@@ -52,7 +52,7 @@
     <progress max={Math.max(1, total)} value={done} aria-label={t('progressLabel')}></progress>
     <p role="status">{t('progress', { done, total })}</p>
   {:else if hasEnded}
-    <div class="ends" role="status" data-testid="safe-done">
+    <div class="stack-s" role="status" data-testid="safe-done">
       {#if hereOnly > 0}<p>{t('bulkSavedLocally', { count: hereOnly })}</p>{/if}
       {#if conflicted > 0}<p>{t('bulkNewVersions', { count: conflicted })}</p>{/if}
       {#if bulk.phase === 'undone' && kept > 0}<p>{t('bulkKept', { count: kept })}</p>{/if}
@@ -64,7 +64,7 @@
     </div>
   {:else if bulk.mergeable.length > 0}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (scrolls by keyboard) -->
-    <ul tabindex="0" role="list" aria-label={t('bulkList')}>
+    <ul class="stack-s" tabindex="0" role="list" aria-label={t('bulkList')}>
       {#each bulk.mergeable as look (rowId(look.row))}<SafeItem {look} {bulk} />{/each}
     </ul>
   {/if}
@@ -96,8 +96,6 @@
 
 <style>
   ul {
-    display: grid;
-    gap: var(--space-2);
     max-height: 50vh;
     margin: 0 calc(-1 * var(--space-2));
     padding: var(--space-1) var(--space-2);
@@ -106,10 +104,6 @@
   p {
     color: var(--text-muted);
     font-size: var(--size-s);
-  }
-  .ends {
-    display: grid;
-    gap: var(--space-2);
   }
   .failed {
     color: var(--danger);

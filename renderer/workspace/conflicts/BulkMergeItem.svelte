@@ -33,7 +33,7 @@
   {:else}
     <dl>
       {#each rows as decision (decision.id)}
-        <dt>{decision.label}</dt>
+        <dt class="small-print">{decision.label}</dt>
         <dd>
           {#if decision.kind === 'whole'}
             <span class="quiet">{t('onlyChangedFile')}</span>
@@ -82,8 +82,6 @@
     margin: var(--space-2) 0 0 1.375rem;
   }
   dt {
-    color: var(--text-muted);
-    font-size: var(--size-s);
     overflow-wrap: anywhere;
   }
   dd {

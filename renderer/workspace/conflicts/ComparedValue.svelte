@@ -22,7 +22,7 @@
 </script>
 
 {#if text === ''}
-  <span class="none">{t('empty')}</span>
+  <span class="none small-print">{t('empty')}</span>
 {:else}
   <span class="value">
     {#if view.shape === 'text' && isChanged && isWords}
@@ -59,8 +59,6 @@
     text-decoration: none;
   }
   .none {
-    color: var(--text-muted);
-    font-size: var(--size-s);
     font-style: italic;
   }
 </style>

@@ -1,11 +1,13 @@
 <script lang="ts">
   /** The menu of the open key. */
-  import { Ellipsis, Printer } from '@lucide/svelte';
+  import { Printer } from '@lucide/svelte';
   import { DropdownMenu } from 'bits-ui';
   import { getApp } from '../../context/app.svelte.ts';
   import type { Deletion } from '../history/deletion/deletion.svelte.ts';
   import { itemMenu } from '../menus/item-menu.ts';
   import MenuItems from '../menus/MenuItems.svelte';
+  import MenuContent from '../../ui/MenuContent.svelte';
+  import MenuTrigger from '../../ui/MenuTrigger.svelte';
   import type { Entry } from './entry.svelte.ts';
   import { t } from './messages.ts';
   import { hasPathInTitle } from './row-title.ts';
@@ -47,18 +49,8 @@
 </script>
 
 <DropdownMenu.Root>
-  <DropdownMenu.Trigger
-    class="menu-trigger"
-    disabled={items.length === 0}
-    aria-label={t('more')}
-    title={t('more')}
-    data-testid="editor-menu"
-  >
-    <Ellipsis size={16} aria-hidden="true" />
-  </DropdownMenu.Trigger>
-  <DropdownMenu.Portal disabled>
-    <DropdownMenu.Content class="menu" align="end" sideOffset={4} collisionPadding={12} strategy="fixed">
-      <MenuItems {items} testidOf={(id) => TESTIDS[id]} />
-    </DropdownMenu.Content>
-  </DropdownMenu.Portal>
+  <MenuTrigger label={t('more')} disabled={items.length === 0} data-testid="editor-menu" />
+  <MenuContent>
+    <MenuItems {items} testidOf={(id) => TESTIDS[id]} />
+  </MenuContent>
 </DropdownMenu.Root>

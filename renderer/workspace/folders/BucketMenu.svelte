@@ -1,6 +1,5 @@
 <script lang="ts">
   /** Actions for a whole folder. */
-  import { Ellipsis } from '@lucide/svelte';
   import { DropdownMenu } from 'bits-ui';
   import { getApp } from '../../context/app.svelte.ts';
   import { folderActions } from '../menus/folder-actions.ts';
@@ -8,6 +7,8 @@
   import { loadLocal } from '../../status/local/lazy.svelte.ts';
   import { t } from './messages.ts';
   import { visibleFolder } from '../../client/folder-names.ts';
+  import MenuContent from '../../ui/MenuContent.svelte';
+  import MenuTrigger from '../../ui/MenuTrigger.svelte';
 
   interface Props {
     bucket: string;
@@ -35,27 +36,10 @@
 
 {#if !app.isPhone}
   <DropdownMenu.Root onOpenChange={() => loadLocal(app)}>
-    <DropdownMenu.Trigger
-      class="menu-trigger"
-      aria-label={t('folderMenu')}
-      title={t('folderMenu')}
-      data-testid="bucket-menu"
-    >
-      <Ellipsis size={16} aria-hidden="true" />
-    </DropdownMenu.Trigger>
-    <!-- Rendered in place, so that screen readers find the menu inside the list. -->
-    <DropdownMenu.Portal disabled>
-      <DropdownMenu.Content
-        class="menu"
-        align="end"
-        sideOffset={4}
-        collisionPadding={12}
-        strategy="fixed"
-        data-testid="bucket-menu-items"
-      >
-        <MenuItems items={folderActions(app, bucket)} testidOf={(id) => (id === 'keep-local' ? 'keep-bucket' : id)} />
-      </DropdownMenu.Content>
-    </DropdownMenu.Portal>
+    <MenuTrigger label={t('folderMenu')} data-testid="bucket-menu" />
+    <MenuContent data-testid="bucket-menu-items">
+      <MenuItems items={folderActions(app, bucket)} testidOf={(id) => (id === 'keep-local' ? 'keep-bucket' : id)} />
+    </MenuContent>
   </DropdownMenu.Root>
 {/if}
 

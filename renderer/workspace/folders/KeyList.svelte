@@ -292,7 +292,7 @@
 
 <section
   bind:this={section}
-  class="key-list"
+  class="key-list pane-column"
   aria-label={t('notesIn', { folder: visibleFolder(bucket) })}
   data-testid="key-list"
 >
@@ -316,9 +316,6 @@
 
 <style>
   .key-list {
-    display: flex;
-    flex-direction: column;
-    min-height: 0;
     border-right: 1px solid var(--line);
   }
 </style>

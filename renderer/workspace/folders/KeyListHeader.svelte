@@ -46,7 +46,7 @@
   }
 </script>
 
-<header>
+<header class="stack one-column">
   <div class="top">
     {#if browser.folder !== ''}
       <IconButton
@@ -101,9 +101,6 @@
 
 <style>
   header {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-3);
     padding: var(--space-3) var(--space-3) var(--space-3) var(--space-4);
     border-bottom: 1px solid var(--line);
   }

@@ -34,7 +34,9 @@
 <ContextMenu.Root>
   <ContextMenu.Trigger>
     {#snippet child({ props })}
-      <div {...props} class="place" role="presentation" oncontextmenucapture={pick}>{@render children()}</div>
+      <div {...props} class="place pane-column" role="presentation" oncontextmenucapture={pick}>
+        {@render children()}
+      </div>
     {/snippet}
   </ContextMenu.Trigger>
   <ContextMenu.Portal disabled>
@@ -52,9 +54,6 @@
 
 <style>
   .place {
-    display: flex;
     flex: 1;
-    flex-direction: column;
-    min-height: 0;
   }
 </style>

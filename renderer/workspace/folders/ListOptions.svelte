@@ -4,6 +4,8 @@
   import { DropdownMenu } from 'bits-ui';
   import { LIST_ORDERS, type ListOrder } from './list-order.ts';
   import { t } from './messages.ts';
+  import MenuContent from '../../ui/MenuContent.svelte';
+  import MenuTrigger from '../../ui/MenuTrigger.svelte';
 
   interface Props {
     current: ListOrder;
@@ -14,36 +16,27 @@
 </script>
 
 <DropdownMenu.Root>
-  <DropdownMenu.Trigger
-    class="menu-trigger"
-    aria-label={t('listOptions')}
-    title={t('listOptions')}
-    data-testid="list-options"
-  >
-    <ArrowUpDown size={16} aria-hidden="true" />
-  </DropdownMenu.Trigger>
-  <DropdownMenu.Portal disabled>
-    <DropdownMenu.Content class="menu" align="end" sideOffset={4} collisionPadding={12} strategy="fixed">
-      <DropdownMenu.RadioGroup value={current} aria-label={t('sortOrder')}>
-        {#each LIST_ORDERS as order (order)}
-          <DropdownMenu.RadioItem
-            class="menu-item"
-            value={order}
-            data-testid="sort-{order}"
-            onSelect={() => onSort(order)}
-          >
-            <span class="tick">
-              {#if order === current}<Check size={16} aria-hidden="true" />{/if}
-            </span>{t('sortBy', { order })}
-          </DropdownMenu.RadioItem>
-        {/each}
-      </DropdownMenu.RadioGroup>
-      <DropdownMenu.Separator class="menu-line" />
-      <DropdownMenu.Item class="menu-item" data-testid="choose-several" onSelect={onChoose}>
-        <CircleCheck size={16} aria-hidden="true" />{t('chooseSeveral')}
-      </DropdownMenu.Item>
-    </DropdownMenu.Content>
-  </DropdownMenu.Portal>
+  <MenuTrigger label={t('listOptions')} icon={ArrowUpDown} data-testid="list-options" />
+  <MenuContent>
+    <DropdownMenu.RadioGroup value={current} aria-label={t('sortOrder')}>
+      {#each LIST_ORDERS as order (order)}
+        <DropdownMenu.RadioItem
+          class="menu-item"
+          value={order}
+          data-testid="sort-{order}"
+          onSelect={() => onSort(order)}
+        >
+          <span class="tick">
+            {#if order === current}<Check size={16} aria-hidden="true" />{/if}
+          </span>{t('sortBy', { order })}
+        </DropdownMenu.RadioItem>
+      {/each}
+    </DropdownMenu.RadioGroup>
+    <DropdownMenu.Separator class="menu-line" />
+    <DropdownMenu.Item class="menu-item" data-testid="choose-several" onSelect={onChoose}>
+      <CircleCheck size={16} aria-hidden="true" />{t('chooseSeveral')}
+    </DropdownMenu.Item>
+  </MenuContent>
 </DropdownMenu.Root>
 
 <style>

@@ -28,6 +28,7 @@
   import type { KeyKind } from '../../context/overlays.svelte.ts';
   import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';
+  import { preventDefault } from '../../ui/prevent-default.ts';
   import { bucketOfTyped, folderName, visibleFolder } from '../../client/folder-names.ts';
 
   const app = getApp();
@@ -240,16 +241,7 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (Esc gives the page up wherever one is on it) -->
-<form
-  class="page"
-  aria-label={t('newPage')}
-  data-testid="new-page"
-  {onkeydown}
-  onsubmit={(event) => {
-    event.preventDefault();
-    void begin();
-  }}
->
+<form class="page stack" aria-label={t('newPage')} data-testid="new-page" {onkeydown} onsubmit={preventDefault(begin)}>
   {#if inBucket === ''}
     <label class="folder">
       <span>{t('folder')}</span>
@@ -331,9 +323,7 @@
 
 <style>
   .page {
-    display: grid;
     align-content: start;
-    gap: var(--space-3);
     min-width: 0;
     min-height: 0;
     padding: var(--space-5);

@@ -26,7 +26,7 @@
   <!-- Keyed by index, because a field's name can equal another field's path. -->
   {#each diff.fields as field, index (index)}
     <li data-testid="history-field" data-path={field.path}>
-      <p class="name">{field.path === '' ? t('wholeValue') : visible(labels.label(field.path))}</p>
+      <p class="name form-label">{field.path === '' ? t('wholeValue') : visible(labels.label(field.path))}</p>
       {#if labels.isBody(field.path)}
         <LinesCompared
           diff={lineDiff(labels.view(field.path, field.before).text, labels.view(field.path, field.after).text)}
@@ -47,8 +47,6 @@
     padding-bottom: var(--space-3);
   }
   .name {
-    font-size: var(--size-s);
-    font-weight: var(--weight-medium);
     overflow-wrap: anywhere;
   }
   .then,

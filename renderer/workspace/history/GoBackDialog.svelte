@@ -20,6 +20,7 @@
   import ErrorText from '../../ui/ErrorText.svelte';
   import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';
+  import { preventDefault } from '../../ui/prevent-default.ts';
   import { visibleFolder } from '../../client/folder-names.ts';
 
   interface Props {
@@ -119,16 +120,11 @@
     most += 8 * SHOWN_STEP;
     void back.describe(shown);
   }
-
-  function look(event: SubmitEvent): void {
-    event.preventDefault();
-    void back.preview();
-  }
 </script>
 
 <Dialog open title={TITLES[back.phase]} step={back.phase} testid="back-dialog" onClose={close}>
   {#if back.phase === 'choose'}
-    <form class="stack" id="back" onsubmit={look}>
+    <form class="stack" id="back" onsubmit={preventDefault(() => back.preview())}>
       <p>{t('restoreIntro', { what })}</p>
       <Field
         label={t('time')}

@@ -150,7 +150,7 @@
       <Comparison {history} />
     </div>
     {#if !app.isReader}
-      <footer>
+      <footer class="inline">
         <p class="keys small-print">
           <Message parts={t.rich('historyKeys')}>
             {#snippet move()}<Kbd keys={['j']} /> <Kbd keys={['k']} />{/snippet}{#snippet restore()}<Kbd
@@ -190,10 +190,7 @@
     grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
   }
   footer {
-    display: flex;
-    align-items: center;
     justify-content: space-between;
-    gap: var(--space-3);
     padding: var(--space-3) var(--space-5);
     border-top: 1px solid var(--line);
     background: var(--surface);

@@ -46,7 +46,7 @@
     {/snippet}
   </Virtualizer>
   {#if trash.hasMore}
-    <p class="more small-print">
+    <p class="more small-print inline">
       <span>
         {t('scannedSoFar', { count: trash.seen })}{#if trash.error !== null}&nbsp;{trash.error}{/if}
       </span>
@@ -59,9 +59,6 @@
 
 <style>
   .more {
-    display: flex;
-    gap: var(--space-3);
-    align-items: center;
     justify-content: center;
     padding: var(--space-4);
   }

@@ -4,6 +4,7 @@ import type { Api, ApiEvent, KeyName } from '../../../main/contract/index.ts';
 import { readKey } from '../../../main/shared/reads.ts';
 import { isSameKey } from '../../../main/shared/same-key.ts';
 import { isChange } from '../../client/client.ts';
+import { readStoredList } from '../../client/stored-list.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
 
 type FavouritesApi = Pick<Api, 'get' | 'keys'>;
@@ -75,12 +76,7 @@ export class Favourites {
 
   /** Reads the storage each time, because another window may have changed it. */
   #read(): readonly KeyName[] {
-    try {
-      const stored: unknown = JSON.parse(this.#storage.getItem(this.#storageKey) ?? '[]');
-      return Array.isArray(stored) ? stored.filter(isKeyName) : [];
-    } catch {
-      return [];
-    }
+    return readStoredList(this.#storage, this.#storageKey, isKeyName);
   }
 
   #write(names: readonly KeyName[]): void {

@@ -6,6 +6,7 @@
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import ErrorText from '../../ui/ErrorText.svelte';
+  import { preventDefault } from '../../ui/prevent-default.ts';
   import { t as folderText } from '../folders/messages.ts';
   import Choices from './Choices.svelte';
   import FolderFields from './FolderFields.svelte';
@@ -18,11 +19,6 @@
   let choice = $state(NAMED_CHOICES.find((one) => one === requested));
   let fields = $state<{ create(): Promise<void> }>();
   const create = action(async () => fields?.create());
-
-  function onsubmit(event: SubmitEvent): void {
-    event.preventDefault();
-    void create.run();
-  }
 
   function back(): void {
     create.clearError();
@@ -49,7 +45,12 @@
   {#if choice === undefined}
     <Choices {bucket} {path} onName={(chosen) => (choice = chosen)} />
   {:else}
-    <form class="stack" id="new-folder" {onsubmit} oninput={() => create.clearError()}>
+    <form
+      class="stack"
+      id="new-folder"
+      onsubmit={preventDefault(() => create.run())}
+      oninput={() => create.clearError()}
+    >
       {#if choice === 'folder'}
         <FolderFields bind:this={fields} {bucket} {path} />
       {:else}

@@ -4,6 +4,7 @@
   import { visible } from '../../../main/shared/visible.ts';
   import { folderTitle, visibleFolder } from '../../client/folder-names.ts';
   import { validateName } from '../../client/key-name.ts';
+  import { freeName } from '../../client/free-name.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import CurrencyField from '../../ui/CurrencyField.svelte';
   import Field from '../../ui/Field.svelte';
@@ -19,20 +20,14 @@
   const buckets = untrack(() => app.buckets ?? []);
   const titles = buckets.map(folderTitle);
 
-  let name = $state(untrack(() => freeTitle(t(choice), titles)));
+  let name = $state(untrack(() => freeName(t(choice), titles)));
   /** Empty for a new table. */
   let suppliers = $state(buckets.find((one) => folderTitle(one).toLowerCase() === t('suppliers').toLowerCase()) ?? '');
   let currency = $state(localCurrency());
   let tried = $state(false);
   const title = $derived(name.trim().normalize('NFC'));
-  const suppliersTitle = $derived(freeTitle(t('suppliers'), [...titles, title]));
+  const suppliersTitle = $derived(freeName(t('suppliers'), [...titles, title]));
   const nameError = $derived(validateName('bucket', title));
-
-  function freeTitle(wanted: string, taken: readonly string[]): string {
-    let free = wanted;
-    for (let number = 2; taken.includes(free); number += 1) free = `${wanted} ${number}`;
-    return free;
-  }
 
   /** Refuses an existing folder, whose columns would be overwritten. */
   async function claim(wanted: string): Promise<string> {

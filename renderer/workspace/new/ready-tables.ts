@@ -1,6 +1,7 @@
 /** The columns and views of new tables, in the window's language. As in a column that people add, the field is the label. */
 import type { ColourRule, ColumnSpec, SavedView, TableSchema } from '../../../main/contract/index.ts';
 import { quoteText } from '../../../main/shared/formula/tokens.ts';
+import { bracketName } from '../../../main/shared/formula/bracket-name.ts';
 import { ALL_VIEW } from '../../../main/shared/table/colour-rules.ts';
 import { comparisonFormula, pastFormula, soonFormula } from '../table/colours/rule-draft.ts';
 import { t } from './messages.ts';
@@ -23,7 +24,7 @@ export function readyTable(choice: Exclude<TableChoice, 'stock'>): TableSchema {
 }
 
 export function stockTable({ currency, suppliers }: StockOptions): TableSchema {
-  const count = quoted(t('inStock'));
+  const count = bracketName(t('inStock'));
   const colours: ColourRule[] = [
     { name: t('expired'), colour: 'red', formula: pastFormula(t('expires')) },
     { name: t('low'), colour: 'amber', formula: comparisonFormula(t('inStock'), '<', t('minimum')) },
@@ -33,10 +34,10 @@ export function stockTable({ currency, suppliers }: StockOptions): TableSchema {
       column(t('inStock'), 'count'),
       column(t('minimum'), 'number', { summary: 'none' }),
       column(t('price'), 'money', { currency, summary: 'none' }),
-      column(t('value'), 'formula', { formula: `${quoted(t('price'))} * ${count}` }),
+      column(t('value'), 'formula', { formula: `${bracketName(t('price'))} * ${count}` }),
       column(t('supplier'), 'link', { folder: suppliers }),
       column(t('expires'), 'date'),
-      column(t('reorder'), 'formula', { hidden: true, formula: `${count} < ${quoted(t('minimum'))}` }),
+      column(t('reorder'), 'formula', { hidden: true, formula: `${count} < ${bracketName(t('minimum'))}` }),
     ],
     views: [
       {
@@ -53,12 +54,12 @@ export function stockTable({ currency, suppliers }: StockOptions): TableSchema {
 
 /** @param stock The bucket of the `stockTable` that links to this table. */
 export function suppliersTable(stock: string): TableSchema {
-  const items = quoted(stock) + quoted(t('supplier'));
+  const items = bracketName(stock) + bracketName(t('supplier'));
   return {
     columns: [
       ...[t('contactPerson'), t('phone'), t('email')].map((label) => column(label, 'text')),
       column(t('items'), 'formula', { formula: `COUNT(${items})` }),
-      column(t('stockValue'), 'formula', { formula: `SUM(${items}.${quoted(t('value'))})` }),
+      column(t('stockValue'), 'formula', { formula: `SUM(${items}.${bracketName(t('value'))})` }),
     ],
     views: [],
   };
@@ -84,7 +85,7 @@ function emptyTable(): TableSchema {
 }
 
 function tasksTable(): TableSchema {
-  const isOpen = `${quoted(t('status'))} <> ${quoteText(t('done'))}`;
+  const isOpen = `${bracketName(t('status'))} <> ${quoteText(t('done'))}`;
   const colours: ColourRule[] = [
     { name: t('overdue'), colour: 'red', formula: `AND(${pastFormula(t('due'))}, ${isOpen})` },
   ];
@@ -163,8 +164,4 @@ function allView(colours: readonly ColourRule[]): SavedView {
 
 function column(label: string, kind: ColumnSpec['kind'], options: Partial<ColumnSpec> = {}): ColumnSpec {
   return { field: label, label, kind, ...options };
-}
-
-function quoted(name: string): string {
-  return `[${name.replaceAll(']', ']]')}]`;
 }

@@ -50,7 +50,7 @@
 <section aria-label={t('versions')} data-testid="file-versions">
   <ul>
     {#each versions as version, index (version.dot)}
-      <li data-testid="file-version">
+      <li class="inline-s" data-testid="file-version">
         <p id="{id}-{index}">
           <strong>{writerText(writerOf(version))}</strong>
           <span>{formatTimestamp(version.writtenAt, app.clock.nowMs)} · {formatSize(sizeOf(version))}</span>
@@ -67,7 +67,7 @@
       </li>
     {/each}
     {#if canResolve && versions.length > 1}
-      <li>
+      <li class="inline-s">
         <p id="{id}-both"><span>{t('keepBothHint', { count: versions.length })}</span></p>
         <Button
           data-testid="keep-both"
@@ -84,10 +84,7 @@
 
 <style>
   li {
-    display: flex;
     flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
     padding: var(--space-2) var(--space-4);
     border-bottom: 1px solid var(--line);
   }

@@ -10,6 +10,7 @@
   import Field from '../../../ui/Field.svelte';
   import { copyAndNotify } from '../../../ui/notices.ts';
   import SelectField from '../../../ui/SelectField.svelte';
+  import { preventDefault } from '../../../ui/prevent-default.ts';
   import { assistantConfig, type AssistantAccess } from './assistant-config.ts';
   import { t } from './messages.ts';
 
@@ -38,11 +39,6 @@
     access = { ...commandLine, ...scope, token };
     onCreated();
   });
-
-  function submit(event: SubmitEvent): void {
-    event.preventDefault();
-    void create.run();
-  }
 </script>
 
 <Dialog
@@ -53,10 +49,10 @@
   onClose={() => !create.isBusy && onClose()}
 >
   {#if text === undefined}
-    <form id={formId} class="stack" onsubmit={submit}>
+    <form id={formId} class="stack" onsubmit={preventDefault(() => create.run())}>
       <Field label={t('name')} hint={t('nameHint')} bind:value={name} data-testid="token-name" />
       <fieldset>
-        <legend>{t('folders')}</legend>
+        <legend class="form-label">{t('folders')}</legend>
         <div class="folders outlined">
           {#each app.buckets ?? [] as bucket (bucket)}
             <label class="inline-s">
@@ -133,8 +129,6 @@
   }
   legend {
     padding: 0 0 var(--space-1);
-    font-size: var(--size-s);
-    font-weight: var(--weight-medium);
   }
   .folders {
     max-height: 12rem;

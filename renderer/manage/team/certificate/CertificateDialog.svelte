@@ -10,6 +10,7 @@
   import ErrorText from '../../../ui/ErrorText.svelte';
   import Field from '../../../ui/Field.svelte';
   import { exactTime } from '../../../ui/time.ts';
+  import { preventDefault } from '../../../ui/prevent-default.ts';
   import { t } from './messages.ts';
 
   let { tls, list, onClose }: { tls: PhoneTls; list: Phones; onClose: () => void } = $props();
@@ -37,11 +38,6 @@
     await app.client.removePhoneTls({});
     onClose();
   });
-
-  function submit(event: SubmitEvent): void {
-    event.preventDefault();
-    void saving.run();
-  }
 </script>
 
 {#snippet newAddress()}
@@ -76,7 +72,7 @@
     disabled={name.trim() === '' || toPath(certFile) === ''}
     {onClose}
   >
-    <form id={formId} onsubmit={submit}>
+    <form class="stack-l" id={formId} onsubmit={preventDefault(() => saving.run())}>
       {#if name.trim().toLowerCase() !== tls.name}{@render newAddress()}{/if}
       <p>{tls.expiresAt === null ? t('intro') : t('validUntil', { time: exactTime(tls.expiresAt) })}</p>
       <Field
@@ -95,10 +91,3 @@
     {/snippet}
   </ConfirmDialog>
 {/if}
-
-<style>
-  form {
-    display: grid;
-    gap: var(--space-4);
-  }
-</style>

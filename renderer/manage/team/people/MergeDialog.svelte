@@ -7,6 +7,7 @@
   import Button from '../../../ui/Button.svelte';
   import Field from '../../../ui/Field.svelte';
   import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
+  import { preventDefault } from '../../../ui/prevent-default.ts';
   import { t } from '../messages.ts';
 
   let { to, onClose }: { to: string; onClose: () => void } = $props();
@@ -27,11 +28,6 @@
     onClose();
   });
   const separate = action((name: string) => app.client.separatePerson({ name }));
-
-  function onsubmit(event: SubmitEvent): void {
-    event.preventDefault();
-    void merge.run();
-  }
 </script>
 
 <ConfirmDialog
@@ -45,7 +41,7 @@
   testid="merge-people-dialog"
   {onClose}
 >
-  <form id={form} {onsubmit}>
+  <form id={form} onsubmit={preventDefault(() => merge.run())}>
     <Field label={t('otherName')} hint={t('otherNameHint')} bind:value={typed} />
   </form>
   {#each app.people.find(to)?.aliases ?? [] as alias (alias)}

@@ -7,6 +7,7 @@
   import { errorOfField } from '../../../client/field-error.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
+  import { preventDefault } from '../../../ui/prevent-default.ts';
   import PhonePersonField from './PhonePersonField.svelte';
   import { t } from '../messages.ts';
 
@@ -22,11 +23,6 @@
     await app.client.changePhone({ phoneId: phone.phoneId, person, samePerson });
     onClose();
   });
-
-  function onsubmit(event: SubmitEvent): void {
-    event.preventDefault();
-    void save.run();
-  }
 </script>
 
 <ConfirmDialog
@@ -37,7 +33,7 @@
   error={errorOfField(save.failure, 'person') ?? save.error}
   {onClose}
 >
-  <form id={form} class="stack" {onsubmit}>
+  <form id={form} class="stack" onsubmit={preventDefault(() => save.run())}>
     <PhonePersonField bind:value={typed} />
     {#if phone.person !== null}
       <label class="inline-s">

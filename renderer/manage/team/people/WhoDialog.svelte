@@ -8,6 +8,7 @@
   import ChoiceCard from '../../../ui/ChoiceCard.svelte';
   import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
   import Field from '../../../ui/Field.svelte';
+  import { preventDefault } from '../../../ui/prevent-default.ts';
   import { t } from '../messages.ts';
 
   interface Props {
@@ -31,11 +32,6 @@
     await app.client.rename({ person, samePerson: false });
     onDone();
   });
-
-  function onsubmit(event: SubmitEvent): void {
-    event.preventDefault();
-    void save.run();
-  }
 </script>
 
 <ConfirmDialog
@@ -48,7 +44,7 @@
   testid="who-dialog"
   {onClose}
 >
-  <form id={form} class="stack-l" {onsubmit}>
+  <form id={form} class="stack-l" onsubmit={preventDefault(() => save.run())}>
     <Field
       label={t('yourName')}
       bind:value={typed}

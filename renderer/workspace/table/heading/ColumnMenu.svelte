@@ -23,6 +23,7 @@
   import { NAME_COLUMN } from '../../../../main/shared/table/rows.ts';
   import { getColumnCommands } from './column-commands.svelte.ts';
   import { t as viewText } from '../views/messages.ts';
+  import MenuContent from '../../../ui/MenuContent.svelte';
   import { t } from './messages.ts';
 
   interface Props {
@@ -122,25 +123,19 @@
     <ChevronDown size={14} aria-hidden="true" />
   </DropdownMenu.Trigger>
   <!-- The grid would clip the menu. -->
-  <DropdownMenu.Portal to="main">
-    <DropdownMenu.Content
-      class="menu"
-      align="end"
-      sideOffset={4}
-      collisionPadding={12}
-      strategy="fixed"
-      aria-label={t('menu', { column: heading })}
-      data-testid="column-menu-items"
-      onCloseAutoFocus={afterClose}
-    >
-      {#each sections() as items, at (at)}
-        {#if at > 0}<DropdownMenu.Separator class="menu-line" />{/if}
-        {#each items as [id, Icon, label, run] (id)}
-          <DropdownMenu.Item class="menu-item" data-testid="column-{id}" onSelect={() => (chosen = run)}>
-            <Icon size={16} aria-hidden="true" />{label}
-          </DropdownMenu.Item>
-        {/each}
+  <MenuContent
+    to="main"
+    aria-label={t('menu', { column: heading })}
+    data-testid="column-menu-items"
+    onCloseAutoFocus={afterClose}
+  >
+    {#each sections() as items, at (at)}
+      {#if at > 0}<DropdownMenu.Separator class="menu-line" />{/if}
+      {#each items as [id, Icon, label, run] (id)}
+        <DropdownMenu.Item class="menu-item" data-testid="column-{id}" onSelect={() => (chosen = run)}>
+          <Icon size={16} aria-hidden="true" />{label}
+        </DropdownMenu.Item>
       {/each}
-    </DropdownMenu.Content>
-  </DropdownMenu.Portal>
+    {/each}
+  </MenuContent>
 </DropdownMenu.Root>

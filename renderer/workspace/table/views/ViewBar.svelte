@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The tabs of a folder's views. */
-  import { Copy, Ellipsis, PencilLine, Plus, Trash2 } from '@lucide/svelte';
+  import { Copy, PencilLine, Plus, Trash2 } from '@lucide/svelte';
   import { DropdownMenu } from 'bits-ui';
   import { visible } from '../../../../main/shared/visible.ts';
   import { getApp } from '../../../context/app.svelte.ts';
@@ -13,6 +13,8 @@
   import type { TableViews } from './table-views.svelte.ts';
   import ViewSwitch from '../../folders/ViewSwitch.svelte';
   import IconButton from '../../../ui/IconButton.svelte';
+  import MenuContent from '../../../ui/MenuContent.svelte';
+  import MenuTrigger from '../../../ui/MenuTrigger.svelte';
   import type { FolderView } from '../folder-view.svelte.ts';
   import ViewOptions from './ViewOptions.svelte';
 
@@ -102,21 +104,12 @@
       </IconButton>{/if}
     {#if !app.isReader && views.open !== undefined}
       <DropdownMenu.Root>
-        <DropdownMenu.Trigger
-          class="menu-trigger"
-          aria-label={t('viewMenu')}
-          title={t('viewMenu')}
-          data-testid="view-menu"
-        >
-          <Ellipsis size={16} aria-hidden="true" />
-        </DropdownMenu.Trigger>
-        <DropdownMenu.Portal disabled>
-          <DropdownMenu.Content class="menu" align="start" sideOffset={4} collisionPadding={12} strategy="fixed">
-            {@render item('rename', PencilLine, t('renameView'), () => (views.naming = 'rename'))}
-            {@render item('duplicate', Copy, t('duplicateView'), () => void views.duplicate())}
-            {@render item('delete', Trash2, t('deleteView'), () => void views.remove().then(focusTab))}
-          </DropdownMenu.Content>
-        </DropdownMenu.Portal>
+        <MenuTrigger label={t('viewMenu')} data-testid="view-menu" />
+        <MenuContent align="start">
+          {@render item('rename', PencilLine, t('renameView'), () => (views.naming = 'rename'))}
+          {@render item('duplicate', Copy, t('duplicateView'), () => void views.duplicate())}
+          {@render item('delete', Trash2, t('deleteView'), () => void views.remove().then(focusTab))}
+        </MenuContent>
       </DropdownMenu.Root>
     {/if}
   </div>

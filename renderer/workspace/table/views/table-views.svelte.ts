@@ -3,6 +3,7 @@ import type { ColourRule, SavedView, SchemaChange } from '../../../../main/contr
 import { visible } from '../../../../main/shared/visible.ts';
 import { newWriteId } from '../../../../main/shared/write-id.ts';
 import { messageOf } from '../../../client/client.ts';
+import { freeName } from '../../../client/free-name.ts';
 import type { notify } from '../../../ui/notices.ts';
 import type { FolderView } from '../folder-view.svelte.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
@@ -196,11 +197,11 @@ export class TableViews {
   async addLayoutColumn(): Promise<void> {
     const table = this.#table;
     const isBoard = this.#layout === 'board';
-    const taken = new Set([
+    const taken = [
       table.nameTitle,
       ...table.allColumns.flatMap(({ name, label }) => [name, label]),
       ...table.schema.columns.map(({ field }) => field),
-    ]);
+    ];
     const label = freeName(t(isBoard ? 'statusColumn' : 'dateColumn'), taken);
     const set = isBoard
       ? ({ label, kind: 'choice', choices: [t('toDo'), t('inProgress'), t('done')] } as const)
@@ -217,7 +218,10 @@ export class TableViews {
   }
 
   #copyName({ name }: Pick<SavedView, 'name'>): string {
-    return freeName(name, new Set(this.all.map((view) => view.name)));
+    return freeName(
+      name,
+      this.all.map((view) => view.name),
+    );
   }
 
   /** @param done The text of a toast. A change without one can be undone too. */
@@ -254,11 +258,4 @@ export class TableViews {
     if (changed.has('groupBy')) table.groupBy = wanted.groupBy;
     if (changed.has('fields')) table.fields = wanted.fields;
   }
-}
-
-/** Returns `name`, followed by the lowest free number if it is taken. */
-function freeName(name: string, taken: ReadonlySet<string>): string {
-  let free = name;
-  for (let number = 2; taken.has(free); number += 1) free = `${name} ${number}`;
-  return free;
 }

@@ -1,0 +1,16 @@
+<script lang="ts">
+  /** The icon button that opens a `DropdownMenu.Root`. */
+  import { Ellipsis } from '@lucide/svelte';
+  import { DropdownMenu } from 'bits-ui';
+
+  interface Props extends DropdownMenu.TriggerProps {
+    /** The tooltip and the accessible name. */
+    label: string;
+    icon?: typeof Ellipsis;
+  }
+  let { label, icon: Icon = Ellipsis, ...trigger }: Props = $props();
+</script>
+
+<DropdownMenu.Trigger class="menu-trigger" aria-label={label} title={label} {...trigger}>
+  <Icon size={16} aria-hidden="true" />
+</DropdownMenu.Trigger>
