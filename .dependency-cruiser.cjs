@@ -178,7 +178,10 @@ module.exports = {
       'p2p-public-api',
       'Modules outside the public API may change freely.',
       { path: '^main/' },
-      { path: '^p2p/', pathNot: ['^p2p/(index|bounds|buckets|ports|rename|types)\\.ts$', WRITE_ID, '^p2p/libp2p/'] },
+      {
+        path: '^p2p/',
+        pathNot: ['^p2p/(index|bounds|buckets|maps|ports|rename|types)\\.ts$', WRITE_ID, '^p2p/libp2p/'],
+      },
     ),
     forbid(
       'storage-public-api',

@@ -434,6 +434,7 @@ export interface LeafSpan {
 
 /** Leaves of each partition's Merkle tree: fixed ranges of position, in ring order. */
 export const LEAVES_PER_PARTITION = 64;
+export const LEAF_BYTES = 8;
 
 /** A record failed its checksum. It must be neither served nor treated as absent. */
 export class CorruptRecordError extends Error {

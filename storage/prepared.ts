@@ -2,7 +2,7 @@
  * Computes the keys and checksummed values of a commit, which do not depend on the database. This work overlaps with
  * the sync of the previous group.
  */
-import { laneOfBucket, type Mutation } from '../p2p/ports.ts';
+import { laneOfBucket, LEAF_BYTES, type Mutation } from '../p2p/ports.ts';
 import type { KeyRef, PartitionId } from '../p2p/types.ts';
 import { PARTS_BUCKET } from '../p2p/buckets.ts';
 import { type Operation, deleteOperation, putOperation } from './level/database.ts';
@@ -11,7 +11,6 @@ import { conflictKey, deletionKey, hintKey, indexKey, metaKey, objectKey } from 
 import type { LogStep } from './rows/change-rows.ts';
 import { encodeNotedAt, encodeSummary } from './rows/records.ts';
 import { hintPointer, mayHintBeChunked, wholeHint } from './rows/hint-rows.ts';
-import { LEAF_BYTES } from './rows/merkle-leaves.ts';
 import { mayBeChunked, objectPointer, wholeObject } from './rows/object-rows.ts';
 import type { TouchedPart } from './parts/file-rows.ts';
 import type { MaintenanceMutation } from './parts/maintained-store.ts';

@@ -6,12 +6,11 @@
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { replaceFileSync } from '../base/disk/durable.ts';
+import type { Env } from '../base/device/data-dir-name.ts';
 
 export const AUTOSTART_FILE = 'ringleaf.desktop';
 /** Starts in the tray without showing the window. Ignored if there is no tray. */
 export const HIDDEN_SWITCH = '--hidden';
-
-type Env = Readonly<Record<string, string | undefined>>;
 
 export function autostartDir(env: Env, home: string): string {
   const asked = env['XDG_CONFIG_HOME'];

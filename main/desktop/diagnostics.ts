@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { parseJsonOrNull } from '../base/formats/parse.ts';
+import { isRecord } from '../shared/objects.ts';
 /* eslint-disable ringleaf/no-bare-text -- the bundle is for developers */
 /**
  * The diagnostics bundle is one JSON file that the user can review before sending it. Its fields come from allowlists,
@@ -169,8 +170,4 @@ function isPlain(value: unknown): boolean {
 
 function picked(from: Readonly<Record<string, unknown>>, names: readonly string[]): Record<string, unknown> {
   return Object.fromEntries(names.filter((name) => from[name] !== undefined).map((name) => [name, from[name]]));
-}
-
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -1,8 +1,7 @@
 /** Sample tables with declared columns: the stock of a workshop, its suppliers, and its machines with their service dates. */
 import type { ColumnSpec, SavedView } from '../contract/index.ts';
 import type { SampleMember } from './sample-member.ts';
-
-const DAY_MS = 24 * 60 * 60_000;
+import { DAY_MS } from '../shared/time-of-day.ts';
 
 const STOCK_COLUMNS: readonly ColumnSpec[] = [
   { field: 'stock', label: 'In stock', kind: 'count' },

@@ -8,3 +8,8 @@ export function isSameKey(a: KeyName, b: KeyName): boolean {
 export function keyId({ bucket, key }: KeyName): string {
   return `${bucket}\0${key}`;
 }
+
+/** Drops all properties but the bucket and the key. */
+export function keyNameOf({ bucket, key }: KeyName): KeyName {
+  return { bucket, key };
+}

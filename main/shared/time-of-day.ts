@@ -4,6 +4,8 @@
  */
 
 const DAY_CHARS = 10;
+export const MINUTE_MS = 60_000;
+export const HOUR_MS = 3_600_000;
 export const DAY_MS = 86_400_000;
 /** The form of a stored date. It does not check that the day exists. */
 export const ISO_DATE = /^\d{4}-\d{2}-\d{2}(?:[T ](?:[01]\d|2[0-3]):[0-5]\d(?::[0-5]\d(?:\.\d{1,9})?)?)?$/;
@@ -26,6 +28,15 @@ export function timeMs(time: string): number {
 /** The milliseconds since 1970, as if the date were in UTC. */
 export function dateMs(date: string): number {
   return Date.parse(dayPart(date)) + timeMs(timePart(date));
+}
+
+/** The day in UTC at `ms` since 1970. */
+export function dayAt(ms: number): string {
+  return new Date(ms).toISOString().replace(/T.*/, '');
+}
+
+export function addDays(day: string, count: number): string {
+  return dayAt(Date.parse(day) + count * DAY_MS);
 }
 
 const formats = new Map<string, Intl.DateTimeFormat>();

@@ -19,6 +19,7 @@ import type { Seniority } from './statement-graph.ts';
 import { StatementGraph } from './statement-graph.ts';
 import type { Claim, Statement } from './statement.ts';
 import { encodeStatements, PARENTS_MAX, signStatement, STATEMENTS_MAX } from './statement.ts';
+import { append } from '../maps.ts';
 
 /** The log's view of the member records. */
 export interface Members {
@@ -291,10 +292,4 @@ export class AccessLog {
     const ids = this.statements().map(({ id }) => id);
     this.digest = { hash: sha256(utf8Encode(ids.sort().join())) };
   }
-}
-
-function append<T>(lists: Map<MemberId, T[]>, member: MemberId, item: T): void {
-  const list = lists.get(member);
-  if (list === undefined) lists.set(member, [item]);
-  else list.push(item);
 }

@@ -21,6 +21,7 @@ import type { ActorId, Dot } from '../types.ts';
 import type { Span } from './dot-span.ts';
 import { differenceOfSpans, overlapOfSpans, unionOfSpans } from './dot-span.ts';
 import { changedEntries, SharedVector, withEntries } from './shared-vector.ts';
+import { append } from '../maps.ts';
 
 /** A range of consecutive counters of one actor. */
 export interface DotRange extends Span {
@@ -162,20 +163,14 @@ type SpansOfActor = readonly [ActorId, readonly Span[]];
 
 function spansByActor({ upper, except }: CausalContext): readonly SpansOfActor[] {
   const holes = new Map<ActorId, Span[]>();
-  for (const range of except) add(holes, range.actor, range);
+  for (const range of except) append(holes, range.actor, range);
   return [...upper].map(([actor, to]) => [actor, differenceOfSpans([{ from: 1, to }], holes.get(actor) ?? [])]);
 }
 
 function allSpans(contexts: readonly CausalContext[]): ReadonlyMap<ActorId, readonly Span[]> {
   const all = new Map<ActorId, Span[]>();
-  for (const [actor, spans] of contexts.flatMap(spansByActor)) for (const span of spans) add(all, actor, span);
+  for (const [actor, spans] of contexts.flatMap(spansByActor)) for (const span of spans) append(all, actor, span);
   return all;
-}
-
-function add(all: Map<ActorId, Span[]>, actor: ActorId, span: Span): void {
-  const known = all.get(actor);
-  if (known === undefined) all.set(actor, [span]);
-  else known.push(span);
 }
 
 function canonical(seen: readonly SpansOfActor[]): CausalContext {

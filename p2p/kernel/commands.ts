@@ -19,6 +19,8 @@ import type { WriteOrigin } from '../write-id.ts';
 
 const KEY_KINDS = ['get', 'put', 'import', 'export', 'history'] as const;
 
+export type CommandOf<K extends Command['kind']> = Extract<Command, { readonly kind: K }>;
+
 /** A command that reads or writes one key, and can be part of a batch. */
 export type KeyCommand = Extract<Command, { readonly kind: (typeof KEY_KINDS)[number] }> & {
   /** The driver makes one `BatchCommand` of the commands of a turn that have the same value. */
@@ -282,6 +284,10 @@ export const OWN_COPY_UNREAD: Refusal = {
   kind: 'overloaded',
   message: 'This member could not read its own copy. Try again.',
 };
+
+export function badRequest(message: string): Refusal {
+  return { kind: 'bad-request', code: 'BAD_REQUEST', message };
+}
 
 /** Failures of membership commands, and of any command once this device is outside its team. */
 export type MemberRefusal =

@@ -116,11 +116,3 @@ export const DEFAULT_HOST_LIMITS: HostLimits = {
   strangersMax: 32,
   reservationMs: 20 * 60_000,
 };
-
-/** Inserts the entry as the newest, and evicts the oldest beyond `max`. */
-export function setNewest<K, V>(map: Map<K, V>, key: K, value: V, max: number): void {
-  map.delete(key);
-  map.set(key, value);
-  const oldest = map.keys().next();
-  if (map.size > max && oldest.done !== true) map.delete(oldest.value);
-}

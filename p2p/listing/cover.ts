@@ -9,6 +9,7 @@
  * Invariant: a fallback is chosen only if too few primaries are available.
  */
 import type { MemberId } from '../types.ts';
+import { append } from '../maps.ts';
 
 /** One partition of the buckets with a given `n`. */
 export interface Slot {
@@ -28,9 +29,7 @@ export function extendCover(slots: readonly Slot[], canAsk: (member: MemberId) =
   const helped = new Map<MemberId, number[]>();
   for (const [index, members] of helpers.entries()) {
     for (const member of members) {
-      const known = helped.get(member);
-      if (known === undefined) helped.set(member, [index]);
-      else known.push(index);
+      append(helped, member, index);
     }
   }
   const gains = new Map([...helped].map(([member, indexes]) => [member, indexes.length]));

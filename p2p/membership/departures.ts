@@ -9,7 +9,7 @@
  * acknowledges data that only it has. The `left` status is durable before it is announced. Otherwise a member that
  * crashed in between would consider itself an owner while peers ignored it.
  */
-import type { MemberRefusal, Outcome } from '../kernel/commands.ts';
+import { badRequest, type MemberRefusal, type Outcome } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { MemberId, MemberRecord, OwnStatus } from '../types.ts';
 import type { DurableChanges, DurableChange } from './durable-changes.ts';
@@ -63,7 +63,7 @@ export class Departures {
     if (!force && !this.hasSuccessors) {
       const message =
         "No member stays that could take over what this device keeps. Leaving by force keeps it in this device's data folder only.";
-      return { kind: 'bad-request', code: 'BAD_REQUEST', message };
+      return badRequest(message);
     }
     if (force) this.#depart();
     else if (this.#on.status() !== 'leaving') this.#on.declare('leaving');

@@ -4,7 +4,7 @@
  */
 import type { Claim, Statement } from '../access/statement.ts';
 import { decodeStatement, decodeStatements, encodeStatement, NAMED_MAX } from '../access/statement.ts';
-import type { Command, Outcome, Refusal } from '../kernel/commands.ts';
+import { badRequest, type Command, type Outcome, type Refusal } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Signer } from '../ports.ts';
 import type { MemberId } from '../types.ts';
@@ -260,8 +260,4 @@ export class Grants {
 
 function isClaim(made: Claim | Outcome): made is Claim {
   return made.kind === 'enable' || made.kind === 'grant' || made.kind === 'remove';
-}
-
-function badRequest(message: string): Refusal {
-  return { kind: 'bad-request', code: 'BAD_REQUEST', message };
 }

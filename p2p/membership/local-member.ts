@@ -11,7 +11,7 @@ import type { RecoveryKey } from '../access/recovery-keys.ts';
 import { decodeStatements } from '../access/statement.ts';
 import { INCARNATION_MAX, MEMBER_NAME_BYTES_MAX, RENAMES_PER_BOOT, SLEEPS_PER_BOOT } from '../bounds.ts';
 import { utf8Encode } from '../bytes/utf8.ts';
-import type { Outcome, Refusal } from '../kernel/commands.ts';
+import { badRequest, type Outcome, type Refusal } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { chooseSeed } from '../ring/seed-choice.ts';
 import type {
@@ -279,8 +279,7 @@ export class LocalMember {
 
   /** Publishes new device and user names, unless they are unchanged. */
   rename({ name, person }: Naming): Outcome {
-    if (!isFit(name, person))
-      return { kind: 'bad-request', code: 'BAD_REQUEST', message: 'no name of a device or of a person' };
+    if (!isFit(name, person)) return badRequest('no name of a device or of a person');
     if (name === this.#profile.name && person === this.#profile.person) return { kind: 'renamed' };
     if (this.#renamings >= RENAMES_PER_BOOT)
       return {

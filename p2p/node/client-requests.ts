@@ -14,14 +14,16 @@ import type { LiveTyping } from '../gossip/live-typing.ts';
 import type { MergePresence } from '../gossip/merge-presence.ts';
 import type { Absences } from '../handoff/absences.ts';
 import { signOff } from '../handoff/sign-off.ts';
-import type {
-  BatchCommand,
-  Command,
-  KeyCommand,
-  MemberRefusal,
-  Outcome,
-  Refusal,
-  WriteOutcome,
+import {
+  badRequest,
+  type BatchCommand,
+  type Command,
+  type CommandOf,
+  type KeyCommand,
+  type MemberRefusal,
+  type Outcome,
+  type Refusal,
+  type WriteOutcome,
 } from '../kernel/commands.ts';
 import { isKeyCommand } from '../kernel/commands.ts';
 import type { Token } from '../kernel/events.ts';
@@ -98,8 +100,6 @@ const GRANTS: ReadonlySet<Command['kind']> = new Set([
   'set-recovery-key',
   'recover',
 ]);
-
-type CommandOf<K extends Command['kind']> = Extract<Command, { readonly kind: K }>;
 
 type TeamCommand = CommandOf<
   | 'repair'
@@ -569,8 +569,4 @@ export function parseQuorum(text: string): WriteQuorumSpec {
 
 function badQuorum(name: 'r' | 'w', value: unknown, n: number | 'all'): Refusal {
   return badRequest(`${name}=${String(value)} can never be met: the bucket keeps ${n} copies`);
-}
-
-function badRequest(message: string): Refusal {
-  return { kind: 'bad-request', code: 'BAD_REQUEST', message };
 }

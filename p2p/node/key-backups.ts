@@ -18,7 +18,7 @@ import { planImport } from '../causality/import-plan.ts';
 import { EMPTY_OBJECT } from '../causality/key-object.ts';
 import type { KeyObject, StoredSibling } from '../causality/sibling.ts';
 import { stampOf } from '../causality/stamp.ts';
-import type { Command, ImportOutcome, Outcome, Refusal } from '../kernel/commands.ts';
+import { badRequest, type CommandOf, type ImportOutcome, type Outcome, type Refusal } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { isSettings } from '../membership/bucket-registry.ts';
 import type { LocalMember } from '../membership/local-member.ts';
@@ -41,7 +41,6 @@ export interface BackupParts {
   readonly isLost: (ref: KeyRef) => boolean;
 }
 
-type CommandOf<K extends Command['kind']> = Extract<Command, { readonly kind: K }>;
 type Respond = (outcome: Outcome) => void;
 
 interface Writing {
@@ -115,7 +114,7 @@ export class KeyBackups {
   importBucket({ bucket, settings, dryRun }: CommandOf<'import-bucket'>, respond: Respond): void {
     const { n, r, w } = settings;
     if (!isSettings(settings) || !isPossible(r, n) || !isPossible(w, n)) {
-      respond(refused(`n=${n}, r=${r}, w=${w} do not go together`));
+      respond(badRequest(`n=${n}, r=${r}, w=${w} do not go together`));
       return;
     }
     if (dryRun) {
@@ -193,7 +192,7 @@ export class KeyBackups {
       const dot = named && given.known(named);
       const origin = parseBackupContext(reader, ref, token);
       if (isRefused(origin)) return origin;
-      if (dot === undefined || !covers(given.seen, dot)) return refused('the context does not cover the siblings');
+      if (dot === undefined || !covers(given.seen, dot)) return badRequest('the context does not cover the siblings');
       siblings.push({ ...sibling, dot, seen: union(origin.seen, past) });
       context = union(context, past);
     }
@@ -201,7 +200,9 @@ export class KeyBackups {
     const isTwice = siblings.some(
       ({ dot }, index) => index > 0 && compareDots(siblings[index - 1]?.dot ?? dot, dot) === 0,
     );
-    return isTwice ? refused('two siblings have one dot') : { context, siblings, isForeign: given.isForeign === true };
+    return isTwice
+      ? badRequest('two siblings have one dot')
+      : { context, siblings, isForeign: given.isForeign === true };
   }
 
   /** Performs the writes in sequence, and stops at the first failure. */
@@ -239,8 +240,4 @@ export class KeyBackups {
 
 function outcomeOf({ present, superseded, changed, writes }: ImportPlan): ImportOutcome {
   return { kind: 'imported', written: writes.length, present, superseded, changed };
-}
-
-function refused(message: string): Refusal {
-  return { kind: 'bad-request', code: 'BAD_REQUEST', message };
 }

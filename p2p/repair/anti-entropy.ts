@@ -22,7 +22,8 @@ import { MEMBERS_IN_LIST, PARTITIONS_IN_TREE } from '../wire/limits.ts';
 import type { ExchangeTurns } from './exchange-turns.ts';
 import type { KeyRepair } from './key-repair.ts';
 import type { Difference, DifferingRoots, MerkleDiff } from './merkle-diff.ts';
-import { EMPTY_ROOT, groupsOf, hashOfAll, LEAF_BYTES } from './merkle-hash.ts';
+import { EMPTY_ROOT, groupsOf, hashOfAll } from './merkle-hash.ts';
+import { LEAF_BYTES } from '../ports.ts';
 import type { MerkleTrees } from './merkle-trees.ts';
 
 /** Partitions whose keys are compared together: bounds the memory of an exchange. */

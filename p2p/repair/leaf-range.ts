@@ -7,7 +7,7 @@
  *     leaf ── 16 parts ── 16 parts ── … ── at most ENTRIES_WHOLE_MAX keys: listed
  */
 import type { KeyRef, PartitionId, Position } from '../types.ts';
-import { LEAF_BYTES } from './merkle-hash.ts';
+import { LEAF_BYTES } from '../ports.ts';
 
 /** A leaf, or a part of it. `path` has one number from 0 to 15 per level. */
 export interface LeafRange {

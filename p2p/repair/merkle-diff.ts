@@ -13,7 +13,8 @@ import { RANGES_IN_TREE } from '../wire/limits.ts';
 import type { MessageOf } from '../wire/message.ts';
 import type { Entry, LeafRange } from './leaf-range.ts';
 import { briefOf, decodeEntries, differingParts, partHashes, runsOf, WHOLE_LEAF } from './leaf-range.ts';
-import { differingLeaves, EMPTY_ROOT, LEAF_BYTES } from './merkle-hash.ts';
+import { differingLeaves, EMPTY_ROOT } from './merkle-hash.ts';
+import { LEAF_BYTES } from '../ports.ts';
 import type { MerkleTrees } from './merkle-trees.ts';
 
 const READS_AT_ONCE = 16;

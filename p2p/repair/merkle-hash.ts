@@ -10,9 +10,8 @@
  */
 import { shortHash } from '../bytes/short-hash.ts';
 import { batchesOf } from '../kernel/batches.ts';
-import { LEAVES_PER_PARTITION } from '../ports.ts';
+import { LEAF_BYTES, LEAVES_PER_PARTITION } from '../ports.ts';
 
-export const LEAF_BYTES = 8;
 /**
  * Near √1024, the root of the usual partition count, so that sending all group hashes costs as much as sending one
  * group's roots.

@@ -14,7 +14,8 @@ import type { MessageOf } from '../wire/message.ts';
 import type { ExchangeTurns } from './exchange-turns.ts';
 import type { Entry, LeafRange } from './leaf-range.ts';
 import { briefOf, encodeEntries, isListed, partHashes, runsOf, WHOLE_LEAF } from './leaf-range.ts';
-import { EMPTY_ROOT, groupsOf, hashOfAll, LEAF_BYTES } from './merkle-hash.ts';
+import { EMPTY_ROOT, groupsOf, hashOfAll } from './merkle-hash.ts';
+import { LEAF_BYTES } from '../ports.ts';
 import type { MerkleTrees } from './merkle-trees.ts';
 
 /** Approximate size limit of a reply. The peer requests the rest separately. */

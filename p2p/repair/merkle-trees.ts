@@ -10,7 +10,9 @@ import { isInScope, scopeName } from '../ring/scope.ts';
 import type { PartitionId } from '../types.ts';
 import type { Entry, LeafRange } from './leaf-range.ts';
 import { isWithin } from './leaf-range.ts';
-import { EMPTY_ROOT, LEAF_BYTES, rootOf, sumLeaves } from './merkle-hash.ts';
+import { EMPTY_ROOT, rootOf, sumLeaves } from './merkle-hash.ts';
+import { LEAF_BYTES } from '../ports.ts';
+import { append } from '../maps.ts';
 
 /** Concurrent store queries per exchange. */
 const QUERIES_AT_ONCE = 64;
@@ -153,9 +155,7 @@ export class MerkleTrees {
         const byLeaf = new Map<number, Entry[]>();
         for (const entry of answer.entries) {
           if (!this.#isInScope(scope, entry.ref.bucket)) continue;
-          const ofLeaf = byLeaf.get(entry.ref.leaf);
-          if (ofLeaf === undefined) byLeaf.set(entry.ref.leaf, [entry]);
-          else ofLeaf.push(entry);
+          append(byLeaf, entry.ref.leaf, entry);
         }
         done(run.map(({ leaf, path }) => (byLeaf.get(leaf) ?? []).filter(({ ref }) => isWithin(ref.position, path))));
       },

@@ -10,6 +10,7 @@
 import type { MemberId } from '../types.ts';
 import type { RingMember } from './ring-member.ts';
 import { zoneOf } from './ring-member.ts';
+import { append } from '../maps.ts';
 
 interface Bounds {
   readonly weight: number;
@@ -67,9 +68,7 @@ function divide(total: number, parts: readonly Bounds[]): readonly number[] {
 function groups(members: readonly RingMember[], keyOf: (member: RingMember) => string): Map<string, RingMember[]> {
   const found = new Map<string, RingMember[]>();
   for (const member of members) {
-    const group = found.get(keyOf(member));
-    if (group === undefined) found.set(keyOf(member), [member]);
-    else group.push(member);
+    append(found, keyOf(member), member);
   }
   return found;
 }

@@ -15,7 +15,7 @@ import { contextToken, readToken } from '../causality/context-token.ts';
 import { dotName } from '../causality/dot.ts';
 import { writesWithId } from '../causality/replaced-writes.ts';
 import type { ReplacedWrite } from '../causality/sibling.ts';
-import type { Refusal } from '../kernel/commands.ts';
+import { badRequest, type Refusal } from '../kernel/commands.ts';
 import { keyRef } from '../ring/position.ts';
 import type { ActorId, BucketName, Dot, KeyRef } from '../types.ts';
 import type { DotAllocator } from './dot-allocator.ts';
@@ -50,7 +50,7 @@ export function parseContext(reader: Reader, ref: KeyRef, token: string | undefi
   if (token === undefined || token === '') return NOTHING;
   const reading = sealedOrNot(reader, ref, token);
   if ('kind' in reading) return reading;
-  return reading.isSealed ? reading : refused('the context was not given out by a member of this team');
+  return reading.isSealed ? reading : badRequest('the context was not given out by a member of this team');
 }
 
 /** A token that also covers `past`. An invalid token is returned unchanged, for `parseContext` to refuse. */
@@ -109,10 +109,10 @@ function sealedOrNot(
   if (reading.kind === 'mismatch') {
     return { kind: 'bad-request', code: 'CONTEXT_MISMATCH', message: 'the context belongs to another key' };
   }
-  if (reading.kind === 'malformed') return refused('the context is damaged');
+  if (reading.kind === 'malformed') return badRequest('the context is damaged');
   const { context, stamp, writes, isSealed } = reading;
   if (isSealed && !dotAllocator.mayKnow(context.upper))
-    return refused('the context speaks of writes that were never made');
+    return badRequest('the context speaks of writes that were never made');
   return { seen: context, seenStamp: stamp, seenWrites: writes, isSealed };
 }
 
@@ -125,8 +125,4 @@ export function foreignContext(seen: CausalContext): CausalContext {
 /** The name that an actor has after a backup was imported into another team. */
 export function foreignActor(actor: ActorId): ActorId {
   return toBase64url(sha256(utf8Encode(`${PURPOSE}\0${actor}`)).subarray(0, ACTOR_BYTES));
-}
-
-function refused(message: string): Refusal {
-  return { kind: 'bad-request', code: 'BAD_REQUEST', message };
 }

@@ -4,7 +4,7 @@
  */
 import { contextToken } from '../causality/context-token.ts';
 import { NO_RETRY } from '../causality/replaced-writes.ts';
-import type { Refusal, WriteOutcome } from '../kernel/commands.ts';
+import { badRequest, type Refusal, type WriteOutcome } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import { laneOfBucket } from '../ports.ts';
@@ -201,7 +201,7 @@ export function outcomeOf(
     case 'context-mismatch':
       return { kind: 'bad-request', code: 'CONTEXT_MISMATCH', message };
     case 'bad-request':
-      return { kind: 'bad-request', code: 'BAD_REQUEST', message };
+      return badRequest(message);
     case 'too-large':
       return { kind: 'too-large', message };
     case 'read-only':

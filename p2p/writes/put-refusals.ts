@@ -3,7 +3,7 @@ import { VALUE_BYTES_MAX } from '../bounds.ts';
 import { covers } from '../causality/causal-context.ts';
 import { hasFailedOver, isReused, mayBeForgotten } from '../causality/replaced-writes.ts';
 import type { KeyObject } from '../causality/sibling.ts';
-import type { Refusal } from '../kernel/commands.ts';
+import { badRequest, type Refusal } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { BucketName } from '../types.ts';
@@ -25,10 +25,9 @@ export function refusalOf(
   team: TeamState,
 ): Refusal | undefined {
   const { ref, value, seen } = request;
-  if (isReused(before, request)) return { kind: 'bad-request', code: 'BAD_REQUEST', message: WRITE_ID_REUSED };
+  if (isReused(before, request)) return badRequest(WRITE_ID_REUSED);
   // A repeated write would be hidden by its own mark, or replace later writes in a last-writer-wins bucket.
-  if (hasFailedOver(before.context, request))
-    return { kind: 'bad-request', code: 'BAD_REQUEST', message: 'this write has already been made and replaced' };
+  if (hasFailedOver(before.context, request)) return badRequest('this write has already been made and replaced');
   const { objectBytesMax, siblingsMax } = kernel.config;
   // A last-writer-wins write replaces all existing siblings.
   const beside = team.isLatestOnly(ref.bucket) ? [] : before.siblings;

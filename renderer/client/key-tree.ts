@@ -95,11 +95,6 @@ export function lastKeyIn(folder: string): string {
   return folder + LAST_CHARACTER.repeat(Math.max(0, Math.floor((KEY_BYTES_MAX - bytes) / LAST_CHARACTER_BYTES)));
 }
 
-/** The parent folder, or `''` at the top level. */
-export function parentOf(folder: string): string {
-  return folder.slice(0, folder.slice(0, -1).lastIndexOf('/') + 1);
-}
-
 /** Inserts or replaces a row, keeping the rows sorted by key. */
 export function withRow(rows: readonly KeyRow[], row: KeyRow): readonly KeyRow[] {
   const others = rows.filter((other) => other.key !== row.key);

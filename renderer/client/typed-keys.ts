@@ -4,7 +4,7 @@ import { hiddenSuffix, storedTitle, withSlashes } from '../../main/shared/meanin
 import { withoutControls } from '../../main/shared/fields/text-field.ts';
 import { newWriteId } from '../../main/shared/write-id.ts';
 import { validateName } from './key-name.ts';
-import { parentOf } from './key-tree.ts';
+import { parentOf } from '../../main/shared/links/resolve.ts';
 
 type KeysApi = Pick<Api, 'keys'>;
 

@@ -3,7 +3,7 @@ import type { Job, MoveItem } from '../../main/contract/index.ts';
 import { visibleTitle, withoutKeyMarks } from '../../main/shared/meaning/rows.ts';
 import { visible } from '../../main/shared/visible.ts';
 import { errorText } from '../client/error-text.ts';
-import { parentOf } from '../client/key-tree.ts';
+import { parentOf } from '../../main/shared/links/resolve.ts';
 import { pathOf, titleOf } from './movable.ts';
 import { t } from './messages.ts';
 import { folderName } from '../client/folder-names.ts';

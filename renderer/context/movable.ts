@@ -1,6 +1,6 @@
 /** The items that can be moved or deleted together, and the names they get in another folder. */
 import type { KeyName } from '../../main/contract/index.ts';
-import { parentOf } from '../client/key-tree.ts';
+import { parentOf } from '../../main/shared/links/resolve.ts';
 import { folderName } from '../client/folder-names.ts';
 
 /** A key or, with `isFolder`, all keys that start with `key`. An empty `key` then means the whole bucket. */

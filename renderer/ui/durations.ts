@@ -1,7 +1,7 @@
 /** Formats durations and absences, and counts calendar days. */
 import { dateFormat } from './date-format.ts';
 import { t } from './messages.ts';
-import { MINUTE_MS, HOUR_MS, DAY_MS } from './time.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../main/shared/time-of-day.ts';
 
 /** Formats a duration in its largest unit: "4 s", "3 min". */
 export function formatDuration(ms: number): string {

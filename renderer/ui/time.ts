@@ -1,10 +1,8 @@
 /** Relative and exact times as text. */
 import { dateFormat } from './date-format.ts';
 import { t } from './messages.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../main/shared/time-of-day.ts';
 
-export const MINUTE_MS = 60_000;
-export const HOUR_MS = 60 * MINUTE_MS;
-export const DAY_MS = 24 * HOUR_MS;
 /** Applies to the near future too, because the writer's clock may be ahead. */
 const JUST_NOW_MS = 45_000;
 

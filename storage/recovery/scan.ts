@@ -5,12 +5,12 @@
  *
  * The scan does not block writes, so a concurrently written leaf may be reported as miscounted.
  */
-import type { BucketLeaves, LeafPlace, ScanPage } from '../../p2p/ports.ts';
+import { type BucketLeaves, LEAF_BYTES, type LeafPlace, type ScanPage } from '../../p2p/ports.ts';
 import { LEAVES_PER_PARTITION } from '../../p2p/ports.ts';
 import type { BucketName, KeyRef, PartitionId } from '../../p2p/types.ts';
 import type { Database } from '../level/database.ts';
 import * as keyspace from '../base/keyspace.ts';
-import { LEAF_BYTES, xorInto } from '../rows/merkle-leaves.ts';
+import { xorInto } from '../rows/merkle-leaves.ts';
 import { objectIn } from '../rows/object-rows.ts';
 import type { WholeRows } from '../parts/whole-rows.ts';
 import { decodeSummary, hashOf, pointerIn } from '../rows/records.ts';

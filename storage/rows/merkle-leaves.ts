@@ -7,13 +7,12 @@
  *
  * A group's changes take effect once it is durable, so a failed group changes nothing.
  */
-import type { BucketLeaves } from '../../p2p/ports.ts';
+import { type BucketLeaves, LEAF_BYTES } from '../../p2p/ports.ts';
 import { LEAVES_PER_PARTITION } from '../../p2p/ports.ts';
 import type { BucketName, PartitionId } from '../../p2p/types.ts';
 import { type Database, type Operation, deleteOperation, putOperation } from '../level/database.ts';
 import { leafRowKey, leafRowsRange, parseLeafRowKey } from '../base/keyspace.ts';
 
-export const LEAF_BYTES = 8;
 const LEAVES_BYTES = LEAVES_PER_PARTITION * LEAF_BYTES;
 /** Limits the cache to 64 MiB. Beyond that, the oldest partitions are evicted. */
 const BUCKETS_KEPT_MAX = (64 * 1024 * 1024) / LEAVES_BYTES;

@@ -2,15 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import {
-  differingLeaves,
-  EMPTY_ROOT,
-  GROUPS_MAX,
-  groupsOf,
-  LEAF_BYTES,
-  rootOf,
-  sumLeaves,
-} from '../../p2p/repair/merkle-hash.ts';
+import { differingLeaves, EMPTY_ROOT, GROUPS_MAX, groupsOf, rootOf, sumLeaves } from '../../p2p/repair/merkle-hash.ts';
 import { xorBytes } from '../../p2p/bytes/bytes.ts';
 import { clockHash } from '../../p2p/causality/object-codec.ts';
 import type { KeyObject } from '../../p2p/causality/sibling.ts';
@@ -25,7 +17,7 @@ import {
   WHOLE_LEAF,
 } from '../../p2p/repair/leaf-range.ts';
 import type { Entry, LeafRange } from '../../p2p/repair/leaf-range.ts';
-import { LEAVES_PER_PARTITION } from '../../p2p/ports.ts';
+import { LEAF_BYTES, LEAVES_PER_PARTITION } from '../../p2p/ports.ts';
 import { hashPosition, keyRef } from '../../p2p/ring/position.ts';
 import { keyObject } from './arbitraries.ts';
 

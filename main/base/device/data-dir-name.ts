@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 
 /** Exists in an encrypted data folder. See `folder-keys.ts`. */
 export const RECOVERY_FILE = 'identity.recovery';
-type Env = Readonly<Record<string, string | undefined>>;
+export type Env = Readonly<Record<string, string | undefined>>;
 
 /** `sun_path` holds 104 bytes on macOS and 108 on Linux, including the terminating zero. */
 const SOCKET_PATH_BYTES_MAX = 103;

@@ -17,7 +17,7 @@ import { isPersonName } from '../../../p2p/index.ts';
 import { tcpMultiaddr } from '../formats/dial-address.ts';
 import { PORT_MAX } from '../formats/multiaddr.ts';
 import { isTitle, PERSON_ERROR, normalizeName, titleError } from '../formats/names.ts';
-import { dataDirOf } from './data-dir-name.ts';
+import { dataDirOf, type Env } from './data-dir-name.ts';
 import { FLAG_OPTIONS, LIST_OPTIONS, TEXT_OPTIONS } from './option-names.ts';
 import { chosenTeamDir } from './team-list.ts';
 import { StartError } from '../engine/start-error.ts';
@@ -66,8 +66,6 @@ export interface StartOptions {
   /** Restore the key file from the unlock words. It has no environment variable either. */
   readonly recover: boolean;
 }
-
-type Env = Readonly<Record<string, string | undefined>>;
 
 const LISTEN_DEFAULT = ['/ip4/0.0.0.0/tcp/0', '/ip6/::/tcp/0'];
 const PARTITIONS_DEFAULT = 1_024;

@@ -12,7 +12,7 @@ import type { KeyName } from '../../contract/index.ts';
 import type { Engine } from './engine.ts';
 import { storedRows } from './every-key.ts';
 import { type Manifest, partNameOf, type StoredPart } from '../formats/manifest.ts';
-import { setNewest } from '../runtime/newest.ts';
+import { setNewest } from '../../../p2p/maps.ts';
 
 /** A program that polls lists the same unchanged keys each time. An entry takes about 100 bytes. */
 const CACHED_TIMES_MAX = 20_000;

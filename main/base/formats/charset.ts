@@ -12,6 +12,7 @@
  * one language, so the device's language chooses the code page.
  */
 import type { TextReading } from '../../contract/index.ts';
+import { essenceOf } from '../../shared/content-type.ts';
 
 const MARKS: readonly (readonly [charset: string, mark: readonly number[]])[] = [
   ['utf-8', [0xef, 0xbb, 0xbf]],
@@ -118,11 +119,6 @@ export function charsetOf(contentType: string): string | undefined {
   }
 }
 
-export function essenceOf(contentType: string): string {
-  const end = contentType.indexOf(';');
-  return (end === -1 ? contentType : contentType.slice(0, end)).trim().toLowerCase();
-}
-
 function decoded(bytes: Uint8Array, charset: string, isGuess: boolean): TextReading | undefined {
   try {
     if (charset === 'utf-8') return { value: UTF8.decode(bytes), charset, isGuess };
@@ -172,3 +168,5 @@ function ownLanguage(): string {
 export function isJsonType(contentType: string): boolean {
   return contentType === 'application/json' || /[/+]json$/.test(essenceOf(contentType));
 }
+
+export { essenceOf } from '../../shared/content-type.ts';

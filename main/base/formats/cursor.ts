@@ -2,11 +2,7 @@
 import { ApiError } from '../../contract/api-error.ts';
 import { BUCKET_BYTES_MAX, KEY_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { toKey, toStoredBucket } from './names.ts';
-
-export interface RowName {
-  readonly bucket: string;
-  readonly key: string;
-}
+import type { RowName } from '../../../p2p/index.ts';
 
 /** Names cannot contain control characters. */
 const BETWEEN = '\0';

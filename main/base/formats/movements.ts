@@ -15,9 +15,9 @@
  */
 import { createHash } from 'node:crypto';
 import { type CausalContext, EMPTY_CONTEXT, markEntries, unionOf } from '../../../p2p/index.ts';
-import { readRecord, type RecordField, withField } from '../../shared/fields/record.ts';
-import { parseSource } from '../../shared/merge/json-source.ts';
+import { type RecordField, withField } from '../../shared/fields/record.ts';
 import { MARKS } from './marks.ts';
+import { fieldsOfText } from '../../shared/fields/resolved-record.ts';
 
 /** A context that has only movements, without stays. */
 export type Movements = CausalContext;
@@ -101,7 +101,7 @@ export function marksOf(movements: Movements, stay: string): CausalContext {
  * @param had The movements that the record already includes.
  */
 export function withMovements(text: string, added: Movements, names: readonly string[], had = EMPTY_CONTEXT): string {
-  const fields = fieldsOf(text);
+  const fields = fieldsOfText(text);
   if (fields === undefined) return text;
   const sums = sumsOf(added);
   const earlier = sumsOf(had);
@@ -112,12 +112,6 @@ export function withMovements(text: string, added: Movements, names: readonly st
     const number = isBlank(field) && !earlier.has(id) ? parseDecimal('0') : parseDecimal(field?.written ?? '');
     return sum === undefined || number === undefined ? source : withField(source, name, decimalText(plus(number, sum)));
   }, text);
-}
-
-/** Returns `undefined` unless the text is a JSON object with unique names. */
-export function fieldsOf(text: string): readonly RecordField[] | undefined {
-  const parsed = parseSource(text);
-  return 'root' in parsed ? readRecord(text, parsed.root) : undefined;
 }
 
 export function isBlank(field: RecordField | undefined): boolean {
@@ -182,3 +176,5 @@ function renamed(context: CausalContext, rename: (actor: string) => string | und
 function digest(text: string, length: number): string {
   return createHash('sha256').update(text).digest('base64url').slice(0, length);
 }
+
+export { fieldsOfText as fieldsOf } from '../../shared/fields/resolved-record.ts';

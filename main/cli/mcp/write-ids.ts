@@ -1,6 +1,6 @@
 /** An assistant retries by repeating a call. The repetition of a failed or cancelled call therefore gets its write id. */
 import { createHash, randomUUID } from 'node:crypto';
-import { setNewest } from '../../base/runtime/newest.ts';
+import { setNewest } from '../../../p2p/maps.ts';
 import { canonical, type Json } from '../../shared/merge/json-value.ts';
 
 const CALLS_MAX = 1_000;

@@ -5,6 +5,7 @@ import { columnsNamed } from '../../shared/meaning/columns.ts';
 import { comparedTextAt, renamedText } from '../../shared/formula/compared-texts.ts';
 import { quoteText, tokenize } from '../../shared/formula/tokens.ts';
 import { withColourRules } from '../../shared/table/colour-rules.ts';
+import { propertyOf } from '../../shared/objects.ts';
 
 /** The properties of columns and views that can name a choice. */
 export const REFERRING_PROPERTIES: readonly string[] = [
@@ -67,10 +68,6 @@ export function withRenamedReferences(
         : { ...rule, formula: renamedFormula(rule.formula, column, renames, isColumn) },
     );
   return { columns: columns.map(inColumn), views: views.map(inView) };
-}
-
-function propertyOf(value: unknown, name: string): unknown {
-  return typeof value === 'object' && value !== null ? Reflect.get(value, name) : undefined;
 }
 
 /** The changes of the formulas that reach the column through links, such as `Supplier.Status = "Open"`. */

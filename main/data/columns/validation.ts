@@ -4,6 +4,7 @@ import { isWellFormed } from '../../base/formats/names.ts';
 import { bucket, integer, list, optional, text } from '../../base/formats/schemas.ts';
 import { problemIn } from '../../base/formats/registers.ts';
 import { EVERY_MAX } from '../../shared/columns/reminder-rules.ts';
+import { isRecord } from '../../shared/objects.ts';
 
 export const COLUMNS_MAX = 1_000;
 export const VIEWS_MAX = 100;
@@ -117,7 +118,7 @@ const viewChanges = {
 /** A union would report that no alternative matches. Choosing the alternative first names the invalid property. */
 export const changes = list(
   v.lazy((input) => {
-    const has = (key: string): boolean => isObject(input) && key in input;
+    const has = (key: string): boolean => isRecord(input) && key in input;
     const forms = has('view') ? viewChanges : columnChanges;
     if (has('remove')) return forms.remove;
     return has('after') ? forms.after : forms.set;
@@ -133,7 +134,7 @@ function optionalEach(entries: Readonly<Record<string, v.GenericSchema>>): v.Obj
 }
 
 function object<Entries extends v.ObjectEntries>(entries: Entries) {
-  return v.pipe(v.unknown(), v.check(isObject, 'an object'), v.looseObject(entries));
+  return v.pipe(v.unknown(), v.check(isRecord, 'an object'), v.looseObject(entries));
 }
 
 /** A column, a view, or the properties to set in one. */
@@ -166,8 +167,4 @@ function distinct<Item>(idOf: (item: Item) => string) {
     (items) => repeated(items) === undefined,
     ({ input }) => `${JSON.stringify(repeated(input))} occurs twice`,
   );
-}
-
-function isObject(input: unknown): input is object {
-  return typeof input === 'object' && input !== null && !Array.isArray(input);
 }

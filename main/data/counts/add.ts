@@ -19,14 +19,7 @@ import { createWriteId, WRITE_ID_REUSED } from '../../../p2p/write-id.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
-import {
-  type Decimal,
-  decimalText,
-  fieldsOf,
-  isBlank,
-  parseDecimal,
-  withMovements,
-} from '../../base/formats/movements.ts';
+import { type Decimal, decimalText, isBlank, parseDecimal, withMovements } from '../../base/formats/movements.ts';
 import { alignedRead, counted, type Counted, homeOf, isSameRecord, marksIn, stayAt, textOf } from '../moves/counted.ts';
 import { type Followed, followMoves, needsFollowing } from '../moves/follow.ts';
 import { covering, hashOf, isLive } from '../../base/formats/versions.ts';
@@ -35,6 +28,7 @@ import { movedTo } from '../moves/identity.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { type Attempt, attemptsIn, type Change, netMovements, writeEntry } from './ledger.ts';
 import { type LinePorts, reserve } from './lines.ts';
+import { fieldsOfText } from '../../shared/fields/resolved-record.ts';
 
 export interface CountPorts extends MovePorts, LinePorts {
   readonly self: string;
@@ -148,7 +142,7 @@ async function targetIn(ports: MovePorts, name: KeyName, first: ReadOutcome, ori
   );
   const record = sum ?? records.toSorted((a, b) => b.version.writtenAt - a.version.writtenAt)[0];
   const text = record && textOf(record.version);
-  if (record === undefined || record.origins.length === 0 || text === undefined || fieldsOf(text) === undefined)
+  if (record === undefined || record.origins.length === 0 || text === undefined || fieldsOfText(text) === undefined)
     throw new ApiError('BAD_REQUEST', t.phrase('notARecord'));
   if (!records.every((other) => isSameRecord(record, other)))
     throw new ApiError('HAS_SIBLINGS', t.phrase('mergeFirst'));
@@ -200,7 +194,7 @@ function putOf({ bucket, key }: KeyName, target: Target, attempts: readonly Atte
 
 /** @throws ApiError `BAD_REQUEST` if a field is neither a number nor blank. */
 function checkNumbers(text: string, additions: readonly Addition[]): void {
-  const fields = fieldsOf(text) ?? [];
+  const fields = fieldsOfText(text) ?? [];
   for (const { field } of additions) {
     const found = fields.find(({ name }) => name === field);
     if (!isBlank(found) && parseDecimal(found?.written ?? '') === undefined)

@@ -28,6 +28,7 @@ import { readForWrite, readOptionsOf } from '../../shared/reads.ts';
 import { repeat } from '../../base/runtime/work-queue.ts';
 import { type Addition, type CountPorts, prepareAddition } from './add.ts';
 import { attemptsIn } from './ledger.ts';
+import { DAY_MS } from '../../shared/time-of-day.ts';
 
 export interface CountsInit {
   readonly engine: Engine;
@@ -37,7 +38,6 @@ export interface CountsInit {
   readonly requireLevel: () => Promise<void>;
 }
 
-const DAY_MS = 24 * 3_600_000;
 /** A retry is recognized for this long. */
 const RETRY_DAYS = 30;
 /** A record's newest entries stay longer, to show who took what. */

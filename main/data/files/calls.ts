@@ -25,7 +25,7 @@ import {
   writeOptions,
   type writeParams,
 } from '../../base/formats/schemas.ts';
-import { setNewest } from '../../base/runtime/newest.ts';
+import { setNewest } from '../../../p2p/maps.ts';
 import { readHistory } from '../moves/reads.ts';
 import type { FileLinks } from './file-links.ts';
 import type { Files } from './files.ts';

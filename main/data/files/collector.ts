@@ -20,7 +20,8 @@ import { fileFactsOf, isFileType, manifestsIn } from '../../base/formats/manifes
 import { repeat } from '../../base/runtime/work-queue.ts';
 import { ChunkedSweeper } from './chunked/chunked-sweeper.ts';
 import { EqualSweeper } from './equal/equal-sweeper.ts';
-import { HOUR_MS, type SweeperInit } from './key-versions.ts';
+import type { SweeperInit } from './key-versions.ts';
+import { HOUR_MS } from '../../shared/time-of-day.ts';
 import type { Sweeper } from './layout.ts';
 import { removeTexts, TextSweeper } from './stored-texts.ts';
 

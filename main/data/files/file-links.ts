@@ -6,7 +6,7 @@
 import { randomBytes } from 'node:crypto';
 import type { KeyName } from '../../contract/index.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
-import { setNewest } from '../../base/runtime/newest.ts';
+import { setNewest } from '../../../p2p/maps.ts';
 
 export interface FileLink {
   readonly name: KeyName;

@@ -6,6 +6,7 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { expect } from '../../base/engine/outcomes.ts';
 import { type Manifest, manifestsIn } from '../../base/formats/manifest.ts';
 import type { Parts } from './parts.ts';
+import { HOUR_MS } from '../../shared/time-of-day.ts';
 
 export interface SweeperInit {
   readonly engine: Pick<Engine, 'execute' | 'clock' | 'members'>;
@@ -26,7 +27,6 @@ export interface KeyVersions {
   readonly isWhole: boolean;
 }
 
-export const HOUR_MS = 3_600_000;
 /** How long an interrupted upload can be resumed. */
 export const RESUMABLE_MS = 30 * 24 * HOUR_MS;
 /** With more offline devices, nothing is collected, because a note must list them all. */

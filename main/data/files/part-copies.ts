@@ -3,7 +3,7 @@
  * quorum are known to. For parts from an earlier attempt or an offline write, the owners are queried.
  */
 import type { Manifest, Part } from '../../base/formats/manifest.ts';
-import { setNewest } from '../../base/runtime/newest.ts';
+import { setNewest } from '../../../p2p/maps.ts';
 import type { Parts } from './parts.ts';
 
 /** A part with fewer copies than its write requires. */

@@ -1,6 +1,6 @@
 /** Keeps the parts that were read last in memory, so that adjacent ranges share one read. */
 import type { Clock } from '../../base/runtime/clock.ts';
-import { setNewest } from '../../base/runtime/newest.ts';
+import { setNewest } from '../../../p2p/maps.ts';
 
 const PARTS_MAX = 8;
 const KEPT_MS = 2_000;

@@ -32,7 +32,7 @@ import { forwardColumns, reclaimColumns } from '../columns/late-columns.ts';
 import { updateIdsAt } from '../ids/ids.ts';
 import { ownFolderMarks } from '../moves/folder-marks.ts';
 import { followMoves } from '../moves/follow.ts';
-import { contextOf, covering, hashOf, isLive } from '../../base/formats/versions.ts';
+import { contextOf, covering, hashOf, hashOfKey, isLive } from '../../base/formats/versions.ts';
 import { wasFiled } from '../moves/identity.ts';
 import { moveKey } from '../moves/move-key.ts';
 import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
@@ -78,7 +78,7 @@ export class Forwarder {
     this.#ports = init.portsOf(inBatches(init.engine));
     this.#rows = savedRows(init.store, 'folder-sweep/1/', { schema: v.string() });
     this.#sweeps = new WorkQueue(scope, {
-      idOf,
+      idOf: hashOfKey,
       run: (place) => this.#sweep(place),
       backoff: { firstMs: FIRST_MS, maxMs: 300_000 },
       failure: 'Keys could not follow their folder; it is tried again.',
@@ -129,12 +129,12 @@ export class Forwarder {
   #places(): ReadonlyMap<string, { readonly place: KeyName; readonly hash: string }> {
     const places = new Map<string, { place: KeyName; hash: string }>();
     for (const { from, id } of this.#init.moves.routes.rules.filter(isForwarding))
-      places.set(idOf(from), { place: from, hash: hashOf(places.get(idOf(from))?.hash, id) });
+      places.set(hashOfKey(from), { place: from, hash: hashOf(places.get(hashOfKey(from))?.hash, id) });
     return places;
   }
 
   #schedule(place: KeyName): void {
-    const id = idOf(place);
+    const id = hashOfKey(place);
     if (this.#written.has(id)) return;
     this.#written.add(id);
     // If the row stays, only a restart before the sweep leaves the work to the other owners.
@@ -144,7 +144,7 @@ export class Forwarder {
 
   async #sweep(place: KeyName): Promise<Progress> {
     const { engine, moves } = this.#init;
-    const id = idOf(place);
+    const id = hashOfKey(place);
     const hash = this.#places().get(id)?.hash;
     this.#written.delete(id);
     if (hash === undefined || isReader(engine)) return 'done';
@@ -295,8 +295,4 @@ export class Forwarder {
 
 function isForwarding({ forwards, done }: Rule): boolean {
   return forwards && done !== undefined;
-}
-
-function idOf({ bucket, key }: KeyName): string {
-  return hashOf(bucket, key);
 }

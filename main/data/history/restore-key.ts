@@ -17,6 +17,7 @@ import { contextOf, isLive } from '../../base/formats/versions.ts';
 import { closingMarks, marksToRestore } from '../moves/write-marks.ts';
 import { isFollowedIn, movePortsOf } from '../moves/ports.ts';
 import { isDeparture } from '../moves/writes.ts';
+import { DAY_MS } from '../../shared/time-of-day.ts';
 
 /** `skipped`: somebody wrote the key after it was planned. `restored`: the job wrote it before a restart. */
 export type KeyRestored =
@@ -37,7 +38,6 @@ export interface KeyPlan {
 type Version = ReadOutcome['siblings'][number];
 type Then = TrailVersion | 'absent' | 'unknown';
 
-const DAY_MS = 24 * 3_600_000;
 /** A restore stops waiting for automatic merges this long after its first wait. */
 const MERGE_WAIT_MS = 15_000;
 const MERGE_POLL_MS = 250;

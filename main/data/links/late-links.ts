@@ -18,13 +18,14 @@ import type { KeyName, WrittenTarget } from '../../contract/index.ts';
 import { isFile, languageOf } from '../../shared/content-type.ts';
 import { distinctNames } from '../../shared/links/graph.ts';
 import { scanNote } from '../../shared/links/scan.ts';
-import { isSameKey, keyId } from '../../shared/same-key.ts';
+import { isSameKey, keyId, keyNameOf } from '../../shared/same-key.ts';
 import { locate, movesFrom, originOf, trailOf, type TrailVersion } from '../moves/identity.ts';
 import { dotOf, hashOf, hashOfKey, isLive } from '../../base/formats/versions.ts';
 import { isFollowedIn, type MovePorts, movePortsOf } from '../moves/ports.ts';
 import { hasSeen, latestOf } from './link-author.ts';
 import type { Links } from './links.ts';
 import { type LineFilter, relink } from './relink.ts';
+import { DAY_MS } from '../../shared/time-of-day.ts';
 
 const RECORD = v.object({ bucket: v.string(), key: v.string(), origin: v.string() });
 const WRITTEN_LINK = v.object({
@@ -52,7 +53,6 @@ interface LateLinksInit {
   readonly self: string;
 }
 
-const DAY_MS = 86_400_000;
 const KEPT_MS = 180 * DAY_MS;
 const LINKS_MAX = 20_000;
 /** The move's own job has usually rewritten the link by then. */
@@ -243,7 +243,7 @@ class LateLinks {
     // The trail lists a late edit only once if it has followed its note unchanged.
     const histories = await Promise.all(
       distinctNames([written.note, ...trail.map(({ at }) => at)]).map(async (at) => {
-        const found = isSameKey(at, note) ? history : await ports.keys.history(nameOf(at));
+        const found = isSameKey(at, note) ? history : await ports.keys.history(keyNameOf(at));
         return [...found.siblings, ...found.versions].map((one) => ({ ...one, at }));
       }),
     );
@@ -361,8 +361,4 @@ function textOf({ value = new Uint8Array() }: ReadSibling): string {
 
 function linesOf(text: string): readonly string[] {
   return text.split('\n');
-}
-
-function nameOf({ bucket, key }: KeyName): KeyName {
-  return { bucket, key };
 }

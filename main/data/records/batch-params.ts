@@ -4,6 +4,7 @@ import { BATCH_KEYS_MAX } from '../../../p2p/bounds.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { bucket, flag, optional, quorum, writeOptions } from '../../base/formats/schemas.ts';
 import { tooLarge } from '../../base/formats/values.ts';
+import { propertyOf } from '../../shared/objects.ts';
 
 export const BATCH_BYTES_MAX = 16 * 1024 * 1024;
 export const BATCH_LISTS = ['puts', 'deletes', 'gets'] as const;
@@ -39,7 +40,7 @@ export const batchParams = v.strictObject({
 /** Runs before the schema, so that an oversized batch is not validated item by item. @throws ApiError `VALUE_TOO_LARGE`. */
 export function checkBatchSize(params: unknown): void {
   const [puts = [], deletes = [], gets = []] = BATCH_LISTS.map((name): readonly unknown[] => {
-    const list = fieldOf(params, name);
+    const list = propertyOf(params, name);
     return Array.isArray(list) ? list : [];
   });
   const keys = puts.length + deletes.length + gets.length;
@@ -47,12 +48,8 @@ export function checkBatchSize(params: unknown): void {
     throw new ApiError('VALUE_TOO_LARGE', `A batch has at most ${BATCH_KEYS_MAX} keys; this one has ${keys}.`);
   let bytes = 0;
   for (const item of puts) {
-    const value = fieldOf(item, 'value');
+    const value = propertyOf(item, 'value');
     if (typeof value === 'string') bytes += Buffer.byteLength(value);
   }
   if (bytes > BATCH_BYTES_MAX) throw tooLarge('body', BATCH_BYTES_MAX);
-}
-
-function fieldOf(object: unknown, name: string): unknown {
-  return typeof object === 'object' && object !== null ? Reflect.get(object, name) : undefined;
 }

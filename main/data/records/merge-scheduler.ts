@@ -31,6 +31,7 @@ import { createWriteId } from '../../../p2p/write-id.ts';
 import { keyId } from '../../shared/same-key.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
 import { turnOf } from '../../base/engine/turns.ts';
+import { MINUTE_MS } from '../../shared/time-of-day.ts';
 
 export interface MergePorts {
   readonly self: MemberId;
@@ -64,7 +65,6 @@ const LOOK_AFTER_MS = 15_000;
 const LOOK_AGAIN_MS = 10 * 60_000;
 /** Rate limit per key. Without it, two releases that merge differently could loop forever. */
 const MERGES_A_MINUTE = 10;
-const MINUTE_MS = 60_000;
 /** Limit on scheduled keys. The next scan picks up the rest. */
 const WAITING_MAX = 10_000;
 /** Delays between attempts while a move is still arriving. The periodic scan takes over after the last. */

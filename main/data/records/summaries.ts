@@ -5,7 +5,8 @@
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
-import { essenceOf, readText } from '../../base/formats/charset.ts';
+import { readText } from '../../base/formats/charset.ts';
+import { essenceOf } from '../../shared/content-type.ts';
 import { parseJson } from '../../base/formats/parse.ts';
 import { FRONT_MATTER_CHARS_MAX, frontMatterEnd } from '../../shared/links/front-matter.ts';
 import { withoutKeyMarks } from '../../shared/meaning/rows.ts';

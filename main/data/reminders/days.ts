@@ -1,17 +1,11 @@
 /** Arithmetic on ISO 8601 days. It uses UTC, where every day has the same length. */
 import type { Reminder } from '../../contract/index.ts';
+import { addDays, DAY_MS } from '../../shared/time-of-day.ts';
 
 export type Repeat = NonNullable<Reminder['repeat']>;
 
-const DAY_MS = 24 * 60 * 60_000;
-
 export function daysBetween(from: string, to: string): number {
   return (Date.parse(to) - Date.parse(from)) / DAY_MS;
-}
-
-export function addDays(day: string, days: number): string {
-  const at = new Date(Date.parse(day) + days * DAY_MS);
-  return format(at.getUTCFullYear(), at.getUTCMonth() + 1, at.getUTCDate());
 }
 
 /**

@@ -5,7 +5,8 @@ import { titleCell } from '../../shared/meaning/rows.ts';
 import { titleColumn } from '../../shared/columns/roles.ts';
 import { nameResolver } from '../../shared/people/names.ts';
 import type { DatedRow, DateQuery } from '../search/protocol.ts';
-import { addDays, daysBetween, isDay } from './days.ts';
+import { daysBetween, isDay } from './days.ts';
+import { addDays } from '../../shared/time-of-day.ts';
 import { DONE, stateField } from './state-field.ts';
 
 export interface ReminderColumn extends Reminder {

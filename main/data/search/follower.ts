@@ -17,6 +17,7 @@ import { isAboutComments } from './comment-tables.ts';
 import type { Index } from './index-thread.ts';
 import type { Document, Leaves } from './protocol.ts';
 import { TextQueue, type StoredKey, type TextSource } from './text-queue.ts';
+import { LEAF_BYTES } from '../../../p2p/ports.ts';
 
 export interface FollowerInit {
   readonly store: Pick<Store, 'leaves' | 'leafEntries' | 'read'>;
@@ -44,7 +45,6 @@ const CHANGED_MAX = 20_000;
 /** A periodic comparison catches keys that moved off this device and changes that could not be read. */
 const COMPARE_AGAIN_MS = 10 * 60_000;
 const TRY_AGAIN_MS = 60_000;
-const LEAF_BYTES = 8;
 /** The size of an indexing batch, which a query may have to wait for. */
 const BATCH_BYTES = 1024 * 1024;
 const BATCH_KEYS = 500;

@@ -7,6 +7,7 @@ import { STORE_DIR } from '../../base/device/data-dir.ts';
 import { INDEX_DIR } from '../search/search.ts';
 import { mapLimit } from '../../shared/each-limit.ts';
 import { EDITING_DIR } from '../../shared/editing.ts';
+import { sum } from '../../shared/sum.ts';
 
 const FILES_AT_ONCE = 16;
 
@@ -45,8 +46,4 @@ async function bytesIn(dir: string, recursive: boolean): Promise<number> {
       return stats?.isFile() === true ? stats.size : 0;
     }),
   );
-}
-
-function sum(sizes: readonly number[]): number {
-  return sizes.reduce((total, size) => total + size, 0);
 }

@@ -2,6 +2,7 @@
 import type { WrittenTarget } from '../../contract/index.ts';
 import { folderOf } from '../../shared/links/resolve.ts';
 import { isExternal, joined } from '../../shared/links/targets.ts';
+import { append } from '../../../p2p/maps.ts';
 
 export class Vault {
   /** Paths by their file name in lower case. */
@@ -9,9 +10,7 @@ export class Vault {
 
   add(path: string): void {
     const name = nameOf(path.toLowerCase());
-    const same = this.#byName.get(name);
-    if (same === undefined) this.#byName.set(name, [path]);
-    else same.push(path);
+    append(this.#byName, name, path);
   }
 
   /** The files that match a link in the note at `from`. Obsidian opens the first. Aliases do not count. */

@@ -1,6 +1,6 @@
 /** The hashes of files and fields in a base. Each field is the hash of its name and of its value, and a space ends it. */
 import { createHash, type Hash } from 'node:crypto';
-import { essenceOf } from '../../base/formats/charset.ts';
+import { essenceOf } from '../../shared/content-type.ts';
 
 /** Hashes of values, by the hash of their field's name. */
 export type FieldHashes = ReadonlyMap<string, string>;

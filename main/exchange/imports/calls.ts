@@ -3,7 +3,7 @@ import { isAbsolute } from 'node:path';
 import * as v from 'valibot';
 import type { FileImport } from '../../contract/index.ts';
 import { defineCalls } from '../../base/engine/call.ts';
-import { bucket, flag, hexId, list, noParams, optional, parsed, prefix, text } from '../../base/formats/schemas.ts';
+import { bucket, flag, jobParams, list, noParams, optional, parsed, prefix, text } from '../../base/formats/schemas.ts';
 import { decodeValue } from '../../base/formats/values.ts';
 import type { ExpiryPorts } from '../../data/expiry/scan.ts';
 import { expiryWarnings } from '../../data/expiry/warnings.ts';
@@ -32,7 +32,6 @@ export const codePage = v.pipe(
   v.number(),
   v.check((page) => CODE_PAGES.some((one) => one === page), `one of ${CODE_PAGES.join(', ')}`),
 );
-const byId = v.strictObject({ id: hexId(16) });
 const uploadedFile = v.strictObject({
   path: text(PATH_CHARS_MAX),
   bytes: parsed((encoded) => decodeValue(encoded, 'base64', UPLOAD_BYTES_MAX)),
@@ -84,7 +83,7 @@ export const IMPORT_CALLS = defineCalls<ImportsHost>()({
   uploadFileImport: {
     needs: 'editor',
     params: v.strictObject({
-      ...byId.entries,
+      ...jobParams.entries,
       files: list(uploadedFile, UPLOADS_MAX),
       unreadable: optional(list(text(PATH_CHARS_MAX), UPLOADS_MAX)),
     }),
@@ -98,7 +97,7 @@ export const IMPORT_CALLS = defineCalls<ImportsHost>()({
   previewFileImport: {
     needs: 'editor',
     params: v.strictObject({
-      ...byId.entries,
+      ...jobParams.entries,
       bucket: optional(bucket),
       prefix: optional(prefix),
       codePage: optional(codePage),
@@ -108,13 +107,13 @@ export const IMPORT_CALLS = defineCalls<ImportsHost>()({
   },
   runFileImport: {
     needs: 'editor',
-    params: byId,
+    params: jobParams,
     http: { ...action('run', 'Write a previewed import, or continue a stopped one'), isBulk: true },
     handle: (host, { id }) => start(host, id, (job) => job.run()),
   },
   awaitFileImport: {
     needs: 'reader',
-    params: byId,
+    params: jobParams,
     http: {
       method: 'GET',
       path: '/v1/imports/:id',
@@ -141,7 +140,7 @@ export const IMPORT_CALLS = defineCalls<ImportsHost>()({
   },
   stopFileImport: {
     needs: 'reader',
-    params: byId,
+    params: jobParams,
     http: action('stop', 'Stop an import'),
     async handle(host, { id }) {
       const stopped = host.session.imports.get(id);
@@ -151,7 +150,7 @@ export const IMPORT_CALLS = defineCalls<ImportsHost>()({
   },
   undoFileImport: {
     needs: 'editor',
-    params: byId,
+    params: jobParams,
     http: { ...action('undo', 'Start undoing an import'), isBulk: true },
     async handle(host, { id }) {
       const undone = host.session.imports.get(id);

@@ -21,8 +21,7 @@ import { runPlan } from './run.ts';
 import { Scratch } from './scratch.ts';
 import type { Upload } from './sources/source.ts';
 import { NO_TALLY } from './tally.ts';
-
-type Chunks = Iterable<Uint8Array> | AsyncIterable<Uint8Array>;
+import type { Chunks } from '../../base/runtime/block-file.ts';
 
 /** Without `paths` and `items`, the files are uploaded. */
 export interface ImportSource {

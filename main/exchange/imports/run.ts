@@ -33,7 +33,7 @@ import { refuseLater } from '../../data/undo/steps.ts';
 import type { Move } from '../../shared/links/plan.ts';
 import { t } from '../../shared/messages/imports.ts';
 import { t as teams } from '../../shared/messages/teams.ts';
-import { isSameKey, keyId } from '../../shared/same-key.ts';
+import { isSameKey, keyId, keyNameOf } from '../../shared/same-key.ts';
 import { descendsFrom, historyAcrossMoves } from '../import-bases/ancestry.ts';
 import type { Base } from '../import-bases/base-pages.ts';
 import { ImportBases, type Sighting } from '../import-bases/bases.ts';
@@ -254,8 +254,8 @@ class Run {
           for (const id of step.ids) {
             const mayReturn = this.#options.keepsExisting || this.#revived.has(step);
             const from = mayReturn ? await registry.departedFrom(id) : undefined;
-            if (from === undefined) await registry.adopt(id, nameOf(step), isImported);
-            else returns.push({ id, from, to: nameOf(step) });
+            if (from === undefined) await registry.adopt(id, keyNameOf(step), isImported);
+            else returns.push({ id, from, to: keyNameOf(step) });
           }
           return result;
         } catch (error) {
@@ -283,7 +283,7 @@ class Run {
     const { step } = file;
     const pending = step.isSibling ? undefined : this.#pending.get(step.at);
     // The interrupted run made this write, or somebody has edited the key since. Neither is replaced.
-    if (pending !== undefined && pending.dots !== dotsOf((await this.#keys.read(nameOf(pending))).siblings)) {
+    if (pending !== undefined && pending.dots !== dotsOf((await this.#keys.read(keyNameOf(pending))).siblings)) {
       await this.#bases?.setWritten(step, pending, (base) => file.hashesAfter(base));
       return resultOf(pending);
     }
@@ -300,7 +300,7 @@ class Run {
       this.#elsewhere.add(step);
       if (!this.#options.bringBack) return 'superseded';
     }
-    const name = nameOf(step);
+    const name = keyNameOf(step);
     const read = isNew ? NEVER_WRITTEN : await this.#keys.read(name);
     const former = read.siblings.some(isLive) ? undefined : await this.#formerTarget(step);
     return this.#compare(file, former ?? { name, read });
@@ -433,10 +433,6 @@ class Run {
     await beginBucket(this.#options.team.engine, bucket);
     this.#begunBuckets.add(bucket);
   }
-}
-
-function nameOf({ bucket, key }: KeyName): KeyName {
-  return { bucket, key };
 }
 
 function isLarge({ size }: ValueStep): boolean {

@@ -1,6 +1,6 @@
 /** Compares an imported value with a stored version, without fetching the parts of a file. */
 import { createHash } from 'node:crypto';
-import { essenceOf } from '../../base/formats/charset.ts';
+import { essenceOf } from '../../shared/content-type.ts';
 import { decodeManifest, type Manifest } from '../../base/formats/manifest.ts';
 
 interface Imported {

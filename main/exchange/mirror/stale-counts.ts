@@ -5,13 +5,14 @@
 import { buffer } from 'node:stream/consumers';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
-import { fieldsOf, hasMovementsOf, parseDecimal } from '../../base/formats/movements.ts';
+import { hasMovementsOf, parseDecimal } from '../../base/formats/movements.ts';
 import { textOf } from '../../data/moves/counted.ts';
 import { isFollowedIn } from '../../data/moves/ports.ts';
 import { withField } from '../../shared/fields/record.ts';
 import type { Entry } from './ledger.ts';
 import { seenBy, type Version } from './versions.ts';
 import type { Workspace } from './workspace.ts';
+import { fieldsOfText } from '../../shared/fields/resolved-record.ts';
 
 /** The `newNumbers` of the main file that shows `version` in place of `entries`. */
 export async function newNumbersOf(
@@ -38,7 +39,7 @@ export async function withCurrentCounts(
   value: Uint8Array | undefined,
 ): Promise<Uint8Array | undefined> {
   const text = entry.newNumbers && textOf({ value, contentType: entry.contentType });
-  if (text === undefined || fieldsOf(text) === undefined) return undefined;
+  if (text === undefined || fieldsOfText(text) === undefined) return undefined;
   const saved = writtenIn(text);
   const changed = entry.newNumbers?.filter(([field, written]) => Number(saved.get(field)) !== Number(written)) ?? [];
   if (changed.length === 0) return undefined;
@@ -49,5 +50,5 @@ export async function withCurrentCounts(
 }
 
 function writtenIn(text = ''): Map<string, string> {
-  return new Map(fieldsOf(text)?.map(({ name, written }) => [name, written]));
+  return new Map(fieldsOfText(text)?.map(({ name, written }) => [name, written]));
 }

@@ -7,7 +7,7 @@ import { defineCalls, type EngineHost } from '../../base/engine/call.ts';
 import { WORDS_CHARS_MAX } from '../../base/formats/printed-words.ts';
 import {
   flag,
-  hexId,
+  jobParams,
   key,
   list,
   noParams,
@@ -46,7 +46,6 @@ export interface TeamsHost extends EngineHost {
 
 const KEYS_MAX = 100_000;
 const team = text(TEAM_NAME_BYTES_MAX);
-const byId = v.strictObject({ id: hexId(16) });
 /** Valibot's default messages quote the input. */
 const passphrase = v.pipe(v.string('a text'), v.maxLength(PASSPHRASE_CHARS_MAX, 'too long'));
 const words = v.pipe(v.string('a text'), v.maxLength(WORDS_CHARS_MAX, 'too long'));
@@ -171,7 +170,7 @@ export const TEAM_COPY_CALLS = defineCalls<TeamsHost>()({
   },
   awaitTeamCopy: {
     needs: 'reader',
-    params: byId,
+    params: jobParams,
     http: {
       method: 'GET',
       path: '/v1/team-copies/:id',
@@ -183,19 +182,19 @@ export const TEAM_COPY_CALLS = defineCalls<TeamsHost>()({
   },
   runTeamCopy: {
     needs: 'reader',
-    params: byId,
+    params: jobParams,
     http: { ...action('run', 'Write a previewed copy'), isBulk: true },
     handle: async (host, { id }) => (await copiesToSearch(host)).run(id),
   },
   stopTeamCopy: {
     needs: 'reader',
-    params: byId,
+    params: jobParams,
     http: action('stop', 'Stop a copy'),
     handle: async (host, { id }) => (await copiesToSearch(host)).stop(id),
   },
   undoTeamCopy: {
     needs: 'reader',
-    params: byId,
+    params: jobParams,
     http: { ...action('undo', 'Start undoing a copy or a move'), isBulk: true },
     handle: async (host, { id }) => (await copiesToSearch(host)).undo(id),
   },

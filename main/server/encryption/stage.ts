@@ -10,6 +10,7 @@ import { fileBytesToConvert } from '../../base/runtime/convert-files.ts';
 import { convertLocalCopies } from '../../data/files/local/convert-copies.ts';
 import { LOCAL_DIR } from '../../data/files/local/copy-folder.ts';
 import { stagingOf } from './settle.ts';
+import { sum } from '../../shared/sum.ts';
 
 export interface Source {
   readonly dataDir: string;
@@ -68,8 +69,4 @@ async function treeBytes(path: string): Promise<number> {
   if (found?.isDirectory() === true)
     for (const name of (await unlessMissing(readdir(path))) ?? []) bytes += await treeBytes(join(path, name));
   return bytes;
-}
-
-function sum(numbers: Iterable<number>): number {
-  return [...numbers].reduce((total, one) => total + one, 0);
 }

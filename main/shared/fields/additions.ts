@@ -3,6 +3,7 @@ import type { ColumnSpec } from '../../contract/tables.ts';
 import { valueJson } from '../meaning/values.ts';
 import type { Notation } from './kind.ts';
 import { numberKind } from './kinds/number.ts';
+import { decimals } from '../merge/decision.ts';
 
 /**
  * The amount that the input adds, or `undefined` if it is a plain value. `-5` takes only from a count, because other
@@ -39,10 +40,5 @@ export function withoutEquals(input: string): string {
 /** Adds with the decimals of the operands, so that 0.1 and 0.2 make 0.3. An empty value counts as zero. */
 export function plus(value: unknown, amount: number): number {
   const before = typeof value === 'number' ? value : 0;
-  return Number((before + amount).toFixed(Math.min(100, Math.max(decimalsOf(before), decimalsOf(amount)))));
-}
-
-function decimalsOf(value: number): number {
-  const [mantissa = '', exponent = '0'] = String(value).split('e');
-  return Math.max(0, (mantissa.split('.')[1] ?? '').length - Number(exponent));
+  return Number((before + amount).toFixed(Math.min(100, Math.max(decimals(before), decimals(amount)))));
 }

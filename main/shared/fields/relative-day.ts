@@ -1,5 +1,5 @@
 /** Parses the dates that depend on today. */
-import { DAY_MS } from '../time-of-day.ts';
+import { addDays, DAY_MS, dayAt } from '../time-of-day.ts';
 import { dateOf } from './spellings.ts';
 
 /** The words of every language are understood, because a team may use several. */
@@ -86,12 +86,4 @@ function addUnits(day: string, count: number, word: string): string | undefined 
   const month = from.getUTCMonth() + count * unit.months;
   const ms = Math.min(Date.UTC(year, month, from.getUTCDate()), Date.UTC(year, month + 1, 0));
   return dayAt(ms + count * unit.days * DAY_MS);
-}
-
-function addDays(day: string, count: number): string {
-  return dayAt(Date.parse(day) + count * DAY_MS);
-}
-
-function dayAt(ms: number): string {
-  return new Date(ms).toISOString().slice(0, 10);
 }

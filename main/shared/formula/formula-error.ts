@@ -1,4 +1,5 @@
 /** The errors of formulas. This file has no imports, so that a table can recognize an error before the interpreter is loaded. */
+import type { Span } from '../span.ts';
 
 const SHORT_NAMES = {
   syntax: '#SYNTAX!',
@@ -19,12 +20,6 @@ const SHORT_NAMES = {
 } as const;
 
 export type FormulaErrorCode = keyof typeof SHORT_NAMES;
-
-/** Offsets in a formula's text. `to` is exclusive. */
-export interface Span {
-  readonly from: number;
-  readonly to: number;
-}
 
 /** The result of a formula that has no value. It is returned, never thrown. */
 export class FormulaError {

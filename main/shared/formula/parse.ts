@@ -6,7 +6,8 @@
  * tokenizer for unfinished formulas.
  */
 import { comparedTextAt, type ComparedText } from './compared-texts.ts';
-import { FormulaError, type FormulaErrorCode, type Span } from './formula-error.ts';
+import { FormulaError, type FormulaErrorCode } from './formula-error.ts';
+import type { Span } from '../span.ts';
 import { DEPTH_MAX, LENGTH_MAX } from './limits.ts';
 import { t } from './messages.ts';
 import { PRECEDENCE, type Operator } from './operators.ts';

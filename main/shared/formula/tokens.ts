@@ -1,6 +1,6 @@
 /** Splits a formula into tokens. It accepts any text, because the editor also completes unfinished formulas. */
 import { bracketName } from './bracket-name.ts';
-import type { Span } from './formula-error.ts';
+import type { Span } from '../span.ts';
 
 export interface Token extends Span {
   /** A `word` is a bare name, and a `column` is a name in square brackets. A `symbol` is an operator or any other character. */

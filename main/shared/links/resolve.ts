@@ -208,6 +208,11 @@ export function folderOf(key: string): string {
   return key.slice(0, key.lastIndexOf('/') + 1);
 }
 
+/** The parent folder, or `''` at the top level. */
+export function parentOf(folder: string): string {
+  return folderOf(folder.slice(0, -1));
+}
+
 function fragmentOf({ kind }: WrittenTarget, { fragment }: Split): string {
   return kind === 'address' ? decoded(fragment) : fragment.trim();
 }

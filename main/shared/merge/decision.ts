@@ -132,7 +132,7 @@ function numberIn(cell: Cell | undefined): number | undefined {
   return cell?.is === 'value' && typeof cell.value === 'number' ? cell.value : undefined;
 }
 
-function decimals(value: number): number {
+export function decimals(value: number): number {
   const [mantissa = '', exponent = '0'] = String(value).split('e');
   return Math.max(0, (mantissa.split('.')[1] ?? '').length - Number(exponent));
 }

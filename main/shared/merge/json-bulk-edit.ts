@@ -1,5 +1,6 @@
 /** Edits of a JSON text that span several parts. They keep its formatting. */
-import type { SourceArray, SourceObject, Span } from './json-source.ts';
+import type { SourceArray, SourceObject } from './json-source.ts';
+import type { Span } from '../span.ts';
 import { type Container, replace, insertParts, colonIn, newlineOf, indentAt, indentOf } from './json-edit.ts';
 
 export interface Edit extends Span {

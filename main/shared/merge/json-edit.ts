@@ -2,7 +2,8 @@
  * Local edits of JSON source text. Text outside the edit is unchanged, and new text copies the formatting of its
  * neighbours.
  */
-import type { SourceArray, SourceMember, SourceObject, Span } from './json-source.ts';
+import type { SourceArray, SourceMember, SourceObject } from './json-source.ts';
+import type { Span } from '../span.ts';
 
 export type Container = SourceObject | SourceArray;
 

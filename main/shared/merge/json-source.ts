@@ -11,13 +11,7 @@
 import type { Phrase } from '../../contract/phrase.ts';
 import { translate } from '../i18n/translator.ts';
 import { t } from '../messages.ts';
-
-export interface Span {
-  /** Offset of the first character. */
-  readonly from: number;
-  /** Offset after the last character. */
-  readonly to: number;
-}
+import type { Span } from '../span.ts';
 
 export interface SourceMember extends Span {
   readonly name: string;

@@ -7,7 +7,8 @@
  *                   p  p  p  → q was silent for `RESOLVED_AFTER_MS`: it has stopped, and p is admitted
  */
 import type { MemberId } from '../../types.ts';
-import { BOOT_NONCES_KEPT, PEER_BOOK_MAX, RESOLVED_AFTER_MS, setNewest } from '../limits.ts';
+import { BOOT_NONCES_KEPT, PEER_BOOK_MAX, RESOLVED_AFTER_MS } from '../limits.ts';
+import { setNewest } from '../../maps.ts';
 
 export type BootVerdict = 'same-run' | 'new-run' | 'copied';
 

@@ -3,7 +3,7 @@
  * other teams. The data is bounded, kept in memory, and affects no decisions.
  */
 import type { MemberId } from '../../types.ts';
-import { setNewest } from '../limits.ts';
+import { setNewest } from '../../maps.ts';
 import type { DialOutcome, NetworkSeen } from './facts.ts';
 
 /** The reason a member gave for refusing us. */

@@ -9,7 +9,7 @@ import type { Ed25519PrivateKey } from '@libp2p/interface';
 import { peerIdFromPrivateKey, peerIdFromString } from '@libp2p/peer-id';
 import type { Signer } from '../../ports.ts';
 import type { MemberId } from '../../types.ts';
-import { setNewest } from '../limits.ts';
+import { setNewest } from '../../maps.ts';
 
 export interface Identity {
   readonly privateKey: Ed25519PrivateKey;

@@ -3,7 +3,7 @@ import { untrack } from 'svelte';
 import { SvelteMap } from 'svelte/reactivity';
 import type { KeyName } from '../../../main/contract/index.ts';
 import { SerialQueue } from '../../../main/shared/serial-queue.ts';
-import { parentOf } from '../../client/key-tree.ts';
+import { parentOf } from '../../../main/shared/links/resolve.ts';
 import { liveQuery } from '../../client/live-query.svelte.ts';
 import type { App } from '../../context/app.svelte.ts';
 import type { Place } from '../../context/router.svelte.ts';

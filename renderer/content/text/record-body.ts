@@ -1,7 +1,8 @@
 /** Converts texts, offsets and edits between a record's JSON and its body, which is a string inside that JSON. */
 import { withField } from '../../../main/shared/fields/record.ts';
 import type { Splice } from '../../../main/shared/merge/changes.ts';
-import { memberNamed, parseSource, type Span } from '../../../main/shared/merge/json-source.ts';
+import { memberNamed, parseSource } from '../../../main/shared/merge/json-source.ts';
+import type { Span } from '../../../main/shared/span.ts';
 import type { Piece } from './rebase.ts';
 import { applySplices } from './unsaved.ts';
 

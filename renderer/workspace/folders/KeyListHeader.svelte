@@ -16,7 +16,7 @@
   import ListOptions from './ListOptions.svelte';
   import type { ListOrder } from './list-order.ts';
   import type { ListSelection } from './list-selection.svelte.ts';
-  import { parentOf } from '../../client/key-tree.ts';
+  import { parentOf } from '../../../main/shared/links/resolve.ts';
   import ViewSwitch from './ViewSwitch.svelte';
   import { getUploads } from '../../content/files/uploads.svelte.ts';
   import { focusAfterScan, handleScan } from '../../content/labels/scan.ts';

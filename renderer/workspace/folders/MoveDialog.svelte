@@ -6,7 +6,7 @@
   import { action } from '../../client/action.svelte.ts';
   import { bucketOfTyped, visibleFolder } from '../../client/folder-names.ts';
   import { validateName } from '../../client/key-name.ts';
-  import { parentOf } from '../../client/key-tree.ts';
+  import { parentOf } from '../../../main/shared/links/resolve.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { canMoveInto, type Movable } from '../../context/movable.ts';
   import ExpiryNotice from '../../status/expiry/ExpiryNotice.svelte';

@@ -4,7 +4,8 @@
   import { withSlashes } from '../../../main/shared/meaning/rows.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { messageOf } from '../../client/client.ts';
-  import { entriesIn, isFolder, parentOf } from '../../client/key-tree.ts';
+  import { entriesIn, isFolder } from '../../client/key-tree.ts';
+  import { parentOf } from '../../../main/shared/links/resolve.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { contains, type Movable } from '../../context/movable.ts';
   import ErrorText from '../../ui/ErrorText.svelte';

@@ -11,11 +11,11 @@ import {
   idOf,
   sortEntries,
   isFolder,
-  parentOf,
   withoutKey,
   withRow,
   type ListEntry,
 } from '../../client/key-tree.ts';
+import { parentOf } from '../../../main/shared/links/resolve.ts';
 import { NO_RECENT_ROWS, sortByChange, withRecentPage, type ListOrder, type RecentRows } from './list-order.ts';
 import { NOTHING_LISTED, withPage, type LoadedPages } from './loaded-pages.ts';
 import { NotePictures } from './note-pictures.ts';

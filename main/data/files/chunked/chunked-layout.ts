@@ -15,7 +15,8 @@ import { type Manifest, type Part, partNameOf, type StoredPart } from '../../../
 import { parseOrNull } from '../../../base/formats/parse.ts';
 import { t } from '../../../shared/messages/errors.ts';
 import { newId } from '../file-ids.ts';
-import { HOUR_MS, versionsUnder } from '../key-versions.ts';
+import { versionsUnder } from '../key-versions.ts';
+import { HOUR_MS } from '../../../shared/time-of-day.ts';
 import { asUploaded, type Keeping, type Kept, type Layout, type Upload, type UploadName } from '../layout.ts';
 import { partGone, type Parts, type PartsEngine } from '../parts.ts';
 import { type HomeLevel, newGeneration } from './home.ts';

@@ -10,14 +10,8 @@
  */
 import { unlessUnreachable } from '../../../base/engine/outcomes.ts';
 import { parseOrNull } from '../../../base/formats/parse.ts';
-import {
-  HOUR_MS,
-  offlineMembers,
-  RESUMABLE_MS,
-  type SweeperInit,
-  UNHEARD_MAX,
-  versionsUnder,
-} from '../key-versions.ts';
+import { offlineMembers, RESUMABLE_MS, type SweeperInit, UNHEARD_MAX, versionsUnder } from '../key-versions.ts';
+import { HOUR_MS } from '../../../shared/time-of-day.ts';
 import type { Scan, Sweeper, Verdict } from '../layout.ts';
 import { eachLimit } from '../../../shared/each-limit.ts';
 import { newId } from '../file-ids.ts';

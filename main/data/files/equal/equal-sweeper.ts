@@ -6,14 +6,8 @@
  *
  * The `unused` state is part of the claim. Restoring an old version revokes it.
  */
-import {
-  HOUR_MS,
-  offlineMembers,
-  RESUMABLE_MS,
-  type SweeperInit,
-  UNHEARD_MAX,
-  versionsUnder,
-} from '../key-versions.ts';
+import { offlineMembers, RESUMABLE_MS, type SweeperInit, UNHEARD_MAX, versionsUnder } from '../key-versions.ts';
+import { HOUR_MS } from '../../../shared/time-of-day.ts';
 import type { Scan, Sweeper, Verdict } from '../layout.ts';
 import { Claims, type Owner } from './claims.ts';
 

@@ -19,6 +19,7 @@ import { UPDATE_FAILED } from './key-queue.ts';
 import type { LocalCopies } from './local-copies.ts';
 import { pagesOf } from './pages.ts';
 import type { TeamCopies } from './team-copies.ts';
+import { HOUR_MS } from '../../../shared/time-of-day.ts';
 
 export interface FillerInit {
   readonly engine: Engine;
@@ -35,7 +36,6 @@ export interface FillerInit {
 
 /** Keeps the work away from a start, and from a file that is saved repeatedly. */
 const DELAY_MS = 30_000;
-const HOUR_MS = 3_600_000;
 /** Beyond this, keys are left to the next scan. */
 const QUEUED_MAX = 1_000;
 

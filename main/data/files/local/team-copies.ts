@@ -9,7 +9,7 @@ import type { Engine, MemberSnapshot } from '../../../base/engine/engine.ts';
 import { partNameOf, type StoredPart } from '../../../base/formats/manifest.ts';
 import { parseJsonOrNull, parseOrNull } from '../../../base/formats/parse.ts';
 import { within } from '../../../base/runtime/clock.ts';
-import { setNewest } from '../../../base/runtime/newest.ts';
+import { setNewest } from '../../../../p2p/maps.ts';
 import type { Keeper, KeyName } from '../../../contract/index.ts';
 import { decodeInventory, type Inventory, KEEPER_STATE, type Query, ROWS, type RowsQuery } from './copy-queries.ts';
 import type { CopyServer } from './copy-server.ts';

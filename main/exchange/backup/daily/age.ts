@@ -8,7 +8,8 @@ import { createHmac, randomBytes, scrypt, hkdfSync } from 'node:crypto';
 import { open } from 'node:fs/promises';
 import { Decrypter, Encrypter, generateX25519Identity, identityToRecipient, Stanza } from 'age-encryption';
 import { noiseCipher } from '../../../../p2p/libp2p/tuning/noise-cipher.ts';
-import type { Chunks, Cipher } from './cipher.ts';
+import type { Cipher } from './cipher.ts';
+import type { Chunks } from '../../../base/runtime/block-file.ts';
 import { AGE_EXTENSION } from './layout.ts';
 
 /** The default of the `age` tool, which needs 256 MiB. It is also the most that a key file may demand. */

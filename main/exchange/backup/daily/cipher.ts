@@ -1,6 +1,5 @@
 /** The interface through which the files of a backup set are encrypted, or left plain. */
-
-export type Chunks = Iterable<Uint8Array> | AsyncIterable<Uint8Array>;
+import type { Chunks } from '../../../base/runtime/block-file.ts';
 
 export interface Cipher {
   /** Ends the names of the files. */

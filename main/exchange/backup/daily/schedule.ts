@@ -6,10 +6,8 @@ import { type Backoff, backoff } from '../../../base/runtime/clock.ts';
 import { t } from '../../../shared/messages/backups.ts';
 import type { BackupSettings } from './settings.ts';
 import type { WrittenBackup } from './write-backup.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../shared/time-of-day.ts';
 
-const MINUTE_MS = 60_000;
-const HOUR_MS = 60 * MINUTE_MS;
-const DAY_MS = 24 * HOUR_MS;
 const RETRY: Backoff = { firstMs: 5 * MINUTE_MS, maxMs: 2 * HOUR_MS };
 /** A long weekend causes no warning. */
 const OLD_DAYS = 4;

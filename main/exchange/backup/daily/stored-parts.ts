@@ -14,7 +14,8 @@ import { readText } from '../../../base/formats/charset.ts';
 import { parseLine, splitLines, type FileLine } from '../../../base/formats/json-lines.ts';
 import { isFileType, partNameOf } from '../../../base/formats/manifest.ts';
 import { keyLine, LINE_BYTES_MAX, LINE_STRUCTURE, siblingJson, STORED_PART_FIELD } from '../backup-line.ts';
-import type { Chunks, Cipher } from './cipher.ts';
+import type { Cipher } from './cipher.ts';
+import type { Chunks } from '../../../base/runtime/block-file.ts';
 import { partPath } from './layout.ts';
 
 /** A file for a smaller value would save little. */

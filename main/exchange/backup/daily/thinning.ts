@@ -1,6 +1,6 @@
 /** Chooses the backups to remove. It counts backups and never reads the clock, so a wrong clock removes none. */
+import { DAY_MS } from '../../../shared/time-of-day.ts';
 
-const DAY_MS = 86_400_000;
 /** 1970-01-01 was a Thursday, and weeks begin on Monday. */
 const WEEK_OFFSET_DAYS = 3;
 

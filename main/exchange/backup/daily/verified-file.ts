@@ -7,7 +7,8 @@ import { temporaryIn } from '../../../base/disk/durable.ts';
 import { chunksOf } from '../../../base/disk/local-file.ts';
 import { hashed } from '../../../base/formats/content-hash.ts';
 import { t } from '../../../shared/messages/backups.ts';
-import type { Chunks, Cipher } from './cipher.ts';
+import type { Cipher } from './cipher.ts';
+import type { Chunks } from '../../../base/runtime/block-file.ts';
 import { renameWithRetry } from '../../../base/disk/rename.ts';
 
 export interface Writing {

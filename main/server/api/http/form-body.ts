@@ -1,6 +1,6 @@
 /** Rejects uploads that a form or `curl --data` has wrapped or altered. */
 import { ApiError } from '../../../contract/api-error.ts';
-import { essenceOf } from '../../../base/formats/charset.ts';
+import { essenceOf } from '../../../shared/content-type.ts';
 
 const HOW = 'Send the file itself, as "curl --data-binary @FILE" does.';
 

@@ -3,7 +3,7 @@
  * labels everything as a form, and `curl --upload-file` sends no type.
  */
 import { isUtf8 } from 'node:buffer';
-import { essenceOf } from '../../../base/formats/charset.ts';
+import { essenceOf } from '../../../shared/content-type.ts';
 import { typeOfName } from '../../../base/formats/name-type.ts';
 import { DEFAULT_CONTENT_TYPE, toContentType } from '../../../base/formats/values.ts';
 

@@ -1,7 +1,7 @@
 /** Translates between a stored formula, which names fields, and the editor's text, which names labels. */
 import { bracketName } from '../../../../main/shared/formula/bracket-name.ts';
 import type { ColumnSpec } from '../../../../main/contract/index.ts';
-import type { Span } from '../../../../main/shared/formula/formula-error.ts';
+import type { Span } from '../../../../main/shared/span.ts';
 import { rollupAt, withTables } from '../../../../main/shared/formula/table-names.ts';
 import { booleanNamed, isSymbol, quoteName, tokenize, type Token } from '../../../../main/shared/formula/tokens.ts';
 import { columnsNamed, columnsShownAs, nameOfColumn } from '../../../../main/shared/meaning/columns.ts';

@@ -1,6 +1,6 @@
 /** The columns and functions that fit at the caret of a formula. */
 import type { ColumnSpec } from '../../../../main/contract/index.ts';
-import type { Span } from '../../../../main/shared/formula/formula-error.ts';
+import type { Span } from '../../../../main/shared/span.ts';
 import {
   FUNCTION_NAMES,
   functionName,

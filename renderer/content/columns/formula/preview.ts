@@ -1,7 +1,8 @@
 /** Evaluates the editor's text for a sample record. */
 import type { ColumnSpec } from '../../../../main/contract/index.ts';
 import { kindOfValue } from '../../../../main/shared/formula/expression-kinds.ts';
-import { FormulaError, type FormulaValue, type Span } from '../../../../main/shared/formula/formula-error.ts';
+import { FormulaError, type FormulaValue } from '../../../../main/shared/formula/formula-error.ts';
+import type { Span } from '../../../../main/shared/span.ts';
 import { compileFormulas, type FormulaRecord, type FormulaSources } from '../../../../main/shared/formula/formulas.ts';
 import { MissingField, readUndeclared } from '../../../../main/shared/formula/references.ts';
 import { reviewFormula } from '../../../../main/shared/formula/review.ts';

@@ -3,7 +3,7 @@
  * digits as the id. Their subpages, rows and attachments lie in a folder beside them.
  */
 import { posix } from 'node:path';
-import { folderOf } from '../../../../shared/links/resolve.ts';
+import { folderOf, parentOf } from '../../../../shared/links/resolve.ts';
 import type { Source, SourceFile } from '../../reader.ts';
 
 const NAMED = /^(?:(.*) )?([0-9a-f]{32})(_all)?\.(md|html|csv)$/s;
@@ -77,10 +77,6 @@ function ownersOf(blocks: readonly Block[], paths: readonly string[]): ReadonlyM
     if (own !== undefined) owners.set(own, block);
   }
   return owners;
-}
-
-export function parentOf(folder: string): string {
-  return folderOf(folder.slice(0, -1));
 }
 
 export function foldersAbove(path: string): readonly string[] {

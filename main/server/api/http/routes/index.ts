@@ -3,7 +3,7 @@ import { concurrencyLimit, type Limit } from '../../../../base/engine/backoff.ts
 import { type Grant, outOfScope } from '../../../../base/engine/grant.ts';
 import { accessFor } from '../../../../base/engine/internal-buckets.ts';
 import { within } from '../../../../base/runtime/clock.ts';
-import { setNewest } from '../../../../base/runtime/newest.ts';
+import { setNewest } from '../../../../../p2p/maps.ts';
 import { ApiError } from '../../../../contract/api-error.ts';
 import { withoutHiddenKeys } from '../../../../data/moves/hidden.ts';
 import { ALWAYS_OPEN } from '../../../encryption/gate.ts';

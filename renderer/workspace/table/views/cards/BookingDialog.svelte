@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import { defaultsOf } from '../../../../../main/shared/columns/auto-values.ts';
   import { NAME_COLUMN, rowOf } from '../../../../../main/shared/table/rows.ts';
-  import { dayPart, timePart } from '../../../../../main/shared/time-of-day.ts';
+  import { dayPart, HOUR_MS, timePart } from '../../../../../main/shared/time-of-day.ts';
   import { visible } from '../../../../../main/shared/visible.ts';
   import { action } from '../../../../client/action.svelte.ts';
   import Banner from '../../../../ui/Banner.svelte';
@@ -16,7 +16,7 @@
   import type { RecordTable } from '../../record-table.svelte.ts';
   import { writtenIn } from '../../saving/save-field.ts';
   import type { SelectionCommands } from '../../selection-commands.svelte.ts';
-  import { HOUR_MS, intersects, resourcesOf, shifted, spanOf, type Booking } from './bookings.ts';
+  import { intersects, resourcesOf, shifted, spanOf, type Booking } from './bookings.ts';
   import { t } from './messages.ts';
 
   interface Props {

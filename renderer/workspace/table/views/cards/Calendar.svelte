@@ -11,7 +11,7 @@
   import { NAME_COLUMN, type TableRow } from '../../../../../main/shared/table/rows.ts';
   import type { TableSession } from '../../saving/table-session.svelte.ts';
   import type { SelectionCommands } from '../../selection-commands.svelte.ts';
-  import { dateMs, DAY_MS, formatTime } from '../../../../../main/shared/time-of-day.ts';
+  import { addDays, dateMs, DAY_MS, formatTime } from '../../../../../main/shared/time-of-day.ts';
   import { dateFormat } from '../../../../ui/date-format.ts';
   import { bookingColumns } from '../layout-columns.ts';
   import type { TableViews } from '../table-views.svelte.ts';
@@ -33,7 +33,6 @@
   import CardList from './CardList.svelte';
   import CardSurface from './CardSurface.svelte';
   import {
-    addDays,
     addMonths,
     dayOf,
     firstWeekday,

@@ -2,10 +2,9 @@
 import { isEmptyValue } from '../../../../../main/shared/fields/column-types.ts';
 import type { TableColumn } from '../../../../../main/shared/table/columns.ts';
 import { valueIn, type TableRow } from '../../../../../main/shared/table/rows.ts';
-import { DAY_MS, formatTime, timeMs } from '../../../../../main/shared/time-of-day.ts';
-import { dayAt, dayOf, formatDay, NO_DATE, timeOf, withDay } from './days.ts';
+import { DAY_MS, dayAt, formatTime, HOUR_MS, timeMs } from '../../../../../main/shared/time-of-day.ts';
+import { dayOf, formatDay, NO_DATE, timeOf, withDay } from './days.ts';
 
-export const HOUR_MS = 3_600_000;
 /** The step by which a booking moves within a day. */
 export const SLOT_MS = HOUR_MS / 2;
 

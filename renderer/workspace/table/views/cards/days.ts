@@ -1,6 +1,6 @@
 /** Calendar arithmetic. A day is `2027-04-03` and a month is `2027-04`. It uses UTC, where all days are equally long. */
 import { dateFormat } from '../../../../ui/date-format.ts';
-import { DAY_MS, ISO_DATE, timePart } from '../../../../../main/shared/time-of-day.ts';
+import { addDays, dayAt, ISO_DATE, timePart } from '../../../../../main/shared/time-of-day.ts';
 
 /** Stands for the day of records whose value is empty or no date. */
 export const NO_DATE = '';
@@ -9,13 +9,7 @@ const MONDAY = 1;
 /** Matches a date, or the date part of a timestamp such as `2026-03-02T14:30`. */
 const DAY = /^\d{4}-\d{2}-\d{2}(?![^T ])/;
 
-export const dayAt = (ms: number): string => new Date(ms).toISOString().replace(/T.*/, '');
-
 export const monthOf = (day: string): string => day.slice(0, -3);
-
-export function addDays(day: string, count: number): string {
-  return dayAt(Date.parse(day) + count * DAY_MS);
-}
 
 export function addMonths(month: string, count: number): string {
   const first = new Date(`${month}-01`);

@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { rowOf, valueIn, type TableRow } from '../../../../../../main/shared/table/rows.ts';
 import {
-  addDays,
   addMonths,
   firstWeekday,
   nearestMonths,
@@ -11,6 +10,7 @@ import {
   weeksOf,
   withDay,
 } from '../../../../../../renderer/workspace/table/views/cards/days.ts';
+import { addDays } from '../../../../../../main/shared/time-of-day.ts';
 import { bookingsOf, byStart } from '../../../../../../renderer/workspace/table/views/cards/bookings.ts';
 import { lanesOf } from '../../../../../../renderer/workspace/table/views/cards/lanes.ts';
 

@@ -1,0 +1,5 @@
+/** Offsets in a text. `to` is exclusive. */
+export interface Span {
+  readonly from: number;
+  readonly to: number;
+}
