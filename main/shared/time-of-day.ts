@@ -30,15 +30,6 @@ export function dateMs(date: string): number {
   return Date.parse(dayPart(date)) + timeMs(timePart(date));
 }
 
-/** The day in UTC at `ms` since 1970. */
-export function dayAt(ms: number): string {
-  return new Date(ms).toISOString().replace(/T.*/, '');
-}
-
-export function addDays(day: string, count: number): string {
-  return dayAt(Date.parse(day) + count * DAY_MS);
-}
-
 const formats = new Map<string, Intl.DateTimeFormat>();
 
 /** Formats a `timePart` in the system's locale. Seconds are shown unless they are zero. */

@@ -12,6 +12,7 @@
 import { describeError } from '../base/errors.ts';
 import type { Level } from '../level/level.ts';
 import { type LiveTable, liveTables } from '../tables/manifest.ts';
+import { nameOf } from '../level/row-codec.ts';
 
 /** Returns the keys that appear in two tables of the same level. */
 export function splitRows(tables: readonly LiveTable[]): readonly Buffer[] {
@@ -48,5 +49,3 @@ function readRow(level: Level, key: Buffer): readonly { readonly key: Buffer; re
     return [];
   }
 }
-
-const nameOf = (key: Buffer): string => key.toString('latin1');

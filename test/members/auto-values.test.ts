@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import type { ColumnSpec } from '../../main/contract/index.ts';
-import { addDays } from '../../main/shared/time-of-day.ts';
+import { addDays } from '../../main/shared/days.ts';
 import { defaultsOf } from '../../main/shared/columns/auto-values.ts';
 import { readRowChanges } from '../../renderer/app/home/row-changes.ts';
 import { TIMEOUT } from '../patience.ts';

@@ -1,6 +1,7 @@
 /** Arithmetic on ISO 8601 days. It uses UTC, where every day has the same length. */
 import type { Reminder } from '../../contract/index.ts';
-import { addDays, DAY_MS } from '../../shared/time-of-day.ts';
+import { DAY_MS } from '../../shared/time-of-day.ts';
+import { addDays } from '../../shared/days.ts';
 
 export type Repeat = NonNullable<Reminder['repeat']>;
 

@@ -6,7 +6,7 @@ import { titleColumn } from '../../shared/columns/roles.ts';
 import { nameResolver } from '../../shared/people/names.ts';
 import type { DatedRow, DateQuery } from '../search/protocol.ts';
 import { daysBetween, isDay } from './days.ts';
-import { addDays } from '../../shared/time-of-day.ts';
+import { addDays } from '../../shared/days.ts';
 import { DONE, stateField } from './state-field.ts';
 
 export interface ReminderColumn extends Reminder {

@@ -1,5 +1,6 @@
 /** Parses the dates that depend on today. */
-import { addDays, DAY_MS, dayAt } from '../time-of-day.ts';
+import { DAY_MS } from '../time-of-day.ts';
+import { addDays, dayAt } from '../days.ts';
 import { dateOf } from './spellings.ts';
 
 /** The words of every language are understood, because a team may use several. */

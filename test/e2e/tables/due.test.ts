@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { localDay } from '../../../main/base/formats/timestamp.ts';
-import { addDays } from '../../../main/shared/time-of-day.ts';
+import { addDays } from '../../../main/shared/days.ts';
 import { soon } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { pathOf, writeInTurn } from '../harness/apart.ts';

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
 import { localDay } from '../../../main/base/formats/timestamp.ts';
-import { addDays } from '../../../main/shared/time-of-day.ts';
+import { addDays } from '../../../main/shared/days.ts';
 import { BODY_FIELD } from '../../../main/shared/merge/body-field.ts';
 import { goTo, runCommand } from '../harness/browser.ts';
 import { printedPages } from '../harness/printed-codes.ts';

@@ -2,12 +2,13 @@
 import { posix } from 'node:path';
 import { extensionOfType, splitExtension, typeOfName } from '../../../base/formats/name-type.ts';
 import type { Titles } from './notes.ts';
-import { DEFAULT_CONTENT_TYPE } from '../../../base/formats/values.ts';
 
 export interface Attachment {
   readonly key: string;
   readonly contentType: string;
 }
+
+const UNKNOWN = 'application/octet-stream';
 
 /**
  * Claims `attachments/Title/name.png` beside the note `Title.md`. With a folder for each note, two imports into one
@@ -17,9 +18,9 @@ export interface Attachment {
 export function claimAttachment(titles: Titles, noteKey: string, fileName: string, declaredType: string): Attachment {
   const type = declaredType.toLowerCase();
   const contentType =
-    /^[\w.+-]{1,60}\/[\w.+-]{1,100}$/.test(type) && type !== DEFAULT_CONTENT_TYPE
+    /^[\w.+-]{1,60}\/[\w.+-]{1,100}$/.test(type) && type !== UNKNOWN
       ? type
-      : (typeOfName(fileName, undefined) ?? DEFAULT_CONTENT_TYPE);
+      : (typeOfName(fileName, undefined) ?? UNKNOWN);
   const [stem, extension] = splitExtension(fileName);
   const { dir, name } = posix.parse(noteKey);
   const title = stem.trim() === '' ? (contentType.startsWith('image/') ? 'image' : 'file') : stem;

@@ -11,7 +11,8 @@
   import { NAME_COLUMN, type TableRow } from '../../../../../main/shared/table/rows.ts';
   import type { TableSession } from '../../saving/table-session.svelte.ts';
   import type { SelectionCommands } from '../../selection-commands.svelte.ts';
-  import { addDays, dateMs, DAY_MS, formatTime } from '../../../../../main/shared/time-of-day.ts';
+  import { dateMs, DAY_MS, formatTime } from '../../../../../main/shared/time-of-day.ts';
+  import { addDays } from '../../../../../main/shared/days.ts';
   import { dateFormat } from '../../../../ui/date-format.ts';
   import { bookingColumns } from '../layout-columns.ts';
   import type { TableViews } from '../table-views.svelte.ts';

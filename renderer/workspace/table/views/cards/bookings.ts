@@ -2,7 +2,8 @@
 import { isEmptyValue } from '../../../../../main/shared/fields/column-types.ts';
 import type { TableColumn } from '../../../../../main/shared/table/columns.ts';
 import { valueIn, type TableRow } from '../../../../../main/shared/table/rows.ts';
-import { DAY_MS, dayAt, formatTime, HOUR_MS, timeMs } from '../../../../../main/shared/time-of-day.ts';
+import { DAY_MS, formatTime, HOUR_MS, timeMs } from '../../../../../main/shared/time-of-day.ts';
+import { dayAt } from '../../../../../main/shared/days.ts';
 import { dayOf, formatDay, NO_DATE, timeOf, withDay } from './days.ts';
 
 /** The step by which a booking moves within a day. */

@@ -1,6 +1,7 @@
 /** Calendar arithmetic. A day is `2027-04-03` and a month is `2027-04`. It uses UTC, where all days are equally long. */
 import { dateFormat } from '../../../../ui/date-format.ts';
-import { addDays, dayAt, ISO_DATE, timePart } from '../../../../../main/shared/time-of-day.ts';
+import { ISO_DATE, timePart } from '../../../../../main/shared/time-of-day.ts';
+import { addDays, dayAt } from '../../../../../main/shared/days.ts';
 
 /** Stands for the day of records whose value is empty or no date. */
 export const NO_DATE = '';

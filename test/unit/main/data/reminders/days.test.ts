@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { localDay } from '../../../../../main/base/formats/timestamp.ts';
 import { isDay, type Repeat } from '../../../../../main/data/reminders/days.ts';
-import { addDays } from '../../../../../main/shared/time-of-day.ts';
+import { addDays } from '../../../../../main/shared/days.ts';
 import { MARK_DONE, UNDO_DONE } from '../../../../../main/data/reminders/done.ts';
 
 type Dated = Parameters<typeof MARK_DONE>[0];

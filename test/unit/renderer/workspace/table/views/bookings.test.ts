@@ -18,7 +18,7 @@ import {
   type Booking,
 } from '../../../../../../renderer/workspace/table/views/cards/bookings.ts';
 import { barsOf, hoursOf, type CardBox } from '../../../../../../renderer/workspace/table/views/cards/card-boxes.ts';
-import { addDays } from '../../../../../../main/shared/time-of-day.ts';
+import { addDays } from '../../../../../../main/shared/days.ts';
 
 const column = (name: string) => undeclaredColumn({ name, isNumeric: false });
 const DAY = '2027-03-28';

@@ -10,7 +10,7 @@ import {
   weeksOf,
   withDay,
 } from '../../../../../../renderer/workspace/table/views/cards/days.ts';
-import { addDays } from '../../../../../../main/shared/time-of-day.ts';
+import { addDays } from '../../../../../../main/shared/days.ts';
 import { bookingsOf, byStart } from '../../../../../../renderer/workspace/table/views/cards/bookings.ts';
 import { lanesOf } from '../../../../../../renderer/workspace/table/views/cards/lanes.ts';
 
