@@ -4,6 +4,8 @@
  */
 
 const DAY_CHARS = 10;
+export const MINUTE_MS = 60_000;
+export const HOUR_MS = 3_600_000;
 export const DAY_MS = 86_400_000;
 /** The form of a stored date. It does not check that the day exists. */
 export const ISO_DATE = /^\d{4}-\d{2}-\d{2}(?:[T ](?:[01]\d|2[0-3]):[0-5]\d(?::[0-5]\d(?:\.\d{1,9})?)?)?$/;
