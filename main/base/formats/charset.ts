@@ -168,5 +168,3 @@ function ownLanguage(): string {
 export function isJsonType(contentType: string): boolean {
   return contentType === 'application/json' || /[/+]json$/.test(essenceOf(contentType));
 }
-
-export { essenceOf } from '../../shared/content-type.ts';

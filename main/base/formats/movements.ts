@@ -176,5 +176,3 @@ function renamed(context: CausalContext, rename: (actor: string) => string | und
 function digest(text: string, length: number): string {
   return createHash('sha256').update(text).digest('base64url').slice(0, length);
 }
-
-export { fieldsOfText as fieldsOf } from '../../shared/fields/resolved-record.ts';

@@ -16,7 +16,7 @@ import { toIso } from '../../base/engine/outcomes.ts';
 import type { EngineStep, KeyEngine } from '../../base/engine/steps.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { dotOf, hashOfKey, isLive, storedContext, withContexts } from '../../base/formats/versions.ts';
-import { setNewest } from '../../base/runtime/newest.ts';
+import { setNewest } from '../../../p2p/maps.ts';
 import { savedRows, type SavedRows } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { type Progress, WorkQueue } from '../../base/runtime/work-queue.ts';

@@ -9,14 +9,8 @@ import { covers, difference, EMPTY_CONTEXT, unionOf } from '../../../p2p/index.t
 import type { CausalContext, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import { isByMember } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
-import {
-  fieldsOf,
-  hasMovements,
-  marksOf,
-  type Movements,
-  movementsIn,
-  withMovements,
-} from '../../base/formats/movements.ts';
+import { hasMovements, marksOf, type Movements, movementsIn, withMovements } from '../../base/formats/movements.ts';
+import { fieldsOfText } from '../../shared/fields/resolved-record.ts';
 import { encodeValue, mergeVersionOf } from '../../base/formats/values.ts';
 import { areRivalStocktakings } from '../../shared/merge/stocktakings.ts';
 import { groupEqual, kindOf } from '../../shared/merge/versions.ts';
@@ -99,7 +93,7 @@ export function aligned<V extends Content>(one: Counted<V>, others: readonly Cou
   const missing = difference(unionOf(same.map(({ movements }) => movements)), one.movements);
   const text = missing.upper.size === 0 ? undefined : textOf(one.version);
   if (text === undefined) return one;
-  const names = same.flatMap(({ version }) => fieldsOf(textOf(version) ?? '') ?? []).map(({ name }) => name);
+  const names = same.flatMap(({ version }) => fieldsOfText(textOf(version) ?? '') ?? []).map(({ name }) => name);
   const value = Buffer.from(withMovements(text, missing, names, one.movements));
   return { ...one, version: { ...one.version, value }, movements: unionOf([one.movements, missing]) };
 }

@@ -1,6 +1,7 @@
 /** Reads CSV and TSV, whether typed by hand or saved by Excel, LibreOffice or Google Sheets. */
 import { ApiError } from '../../contract/api-error.ts';
-import { essenceOf, readText } from '../../base/formats/charset.ts';
+import { readText } from '../../base/formats/charset.ts';
+import { essenceOf } from '../../shared/content-type.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
 import { csvRows, LINE_END } from './csv-rows.ts';
 import { unescapeFormula } from './formula-escape.ts';

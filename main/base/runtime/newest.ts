@@ -1,1 +1,0 @@
-export { setNewest } from '../../../p2p/maps.ts';
