@@ -67,12 +67,12 @@ const OBJECT_FAMILY = 0x6f;
 export async function bytesToConvert(dir: string): Promise<number> {
   const rowBytes = await encryptedRowBytes(dir);
   const compactionBytes = Math.min(rowBytes, PURGE_ROOM_BYTES);
-  return rowBytes + compactionBytes + (await partBytesIn(dir));
+  return rowBytes + compactionBytes + (await sumPartFileSizes(dir));
 }
 
 /** Encrypted rows do not compress, so a table can grow twentyfold. */
 async function encryptedRowBytes(dir: string): Promise<number> {
-  let total = FILE_GROWTH * (await bytesIn(dir));
+  let total = FILE_GROWTH * (await sumFileSizes(dir));
   let reader: FileReader | undefined;
   for (const table of liveTables(dir) ?? []) {
     try {
@@ -101,7 +101,7 @@ export async function convertStore(options: ConvertOptions): Promise<void> {
     checks.converted(false);
     await rm(to, { recursive: true, force: true });
     await mkdir(to, { mode: 0o700 });
-    const copy = new StoreCopy(options, await bytesIn(from), await partBytesIn(from));
+    const copy = new StoreCopy(options, await sumFileSizes(from), await sumPartFileSizes(from));
     await copy.run(level, create);
     if (copy.hasSkipped) checks.converted(true);
   } catch (error) {
@@ -139,7 +139,7 @@ class StoreCopy {
     copyBootFiles(from, to);
     await withLevel(create(to), (target) => this.#copyRows(source, target));
     await withLevel(create(to), (target) => this.#verifyRows(target));
-    const parts = this.#files.to.hasFolder ? [...(await pathsIn(join(to, PARTS_DIR))), join(to, PARTS_DIR)] : [];
+    const parts = this.#files.to.hasFolder ? [...(await listEntryPaths(join(to, PARTS_DIR))), join(to, PARTS_DIR)] : [];
     if (process.platform !== 'win32') for (const path of [...parts, to, dirname(to)]) await syncFolder(path, partDisk);
     await defaultFlush?.(to);
     onProgress?.(this.#totalBytes, this.#totalBytes);
@@ -270,20 +270,21 @@ async function withLevel(level: Level, work: (level: Level) => Promise<void>): P
   }
 }
 
-async function pathsIn(dir: string): Promise<readonly string[]> {
+async function listEntryPaths(dir: string): Promise<readonly string[]> {
   return (await readdir(dir)).map((name) => join(dir, name));
 }
 
 /** Sums the files directly in a folder. Unreadable ones count as empty. */
-async function bytesIn(dir: string): Promise<number> {
+async function sumFileSizes(dir: string): Promise<number> {
   const found = await Promise.all(
-    (await pathsIn(dir).catch(() => [])).map((path) => stat(path).catch(() => undefined)),
+    (await listEntryPaths(dir).catch(() => [])).map((path) => stat(path).catch(() => undefined)),
   );
   return found.reduce((sum, file) => sum + (file?.isFile() === true ? file.size : 0), 0);
 }
 
-async function partBytesIn(store: string): Promise<number> {
+async function sumPartFileSizes(store: string): Promise<number> {
   let bytes = 0;
-  for (const folder of await pathsIn(join(store, PARTS_DIR)).catch(() => [])) bytes += await bytesIn(folder);
+  for (const folder of await listEntryPaths(join(store, PARTS_DIR)).catch(() => []))
+    bytes += await sumFileSizes(folder);
   return bytes;
 }

@@ -4,7 +4,7 @@ import { beginWrite, idOf } from './calls.ts';
 import type { Operation } from './connection.ts';
 import type { Contexts, Use } from './contexts.ts';
 import { copyOf, keyFailure } from './error-kinds.ts';
-import { absent, valueOf, writtenOf, type Found, type Keys } from './keys.ts';
+import { absent, resolveEntryValue, writtenOf, type Found, type Keys } from './keys.ts';
 import type {
   Batch,
   BatchResults,
@@ -81,14 +81,14 @@ async function getAll<T>(
     await sendAll(keys, items, options, operation);
     for (const [index, { key, answer }] of items.entries()) {
       try {
-        const entry = await keys.entryOf(
+        const entry = await keys.decodeEntry(
           key,
           answer instanceof Error ? absent(answer) : (answer as Found),
           options,
           operation,
         );
         const { etag } = entry;
-        const value = await valueOf(key, entry, options.resolve);
+        const value = await resolveEntryValue(key, entry, options.resolve);
         results.push({ key, ok: true, value, ...(etag !== undefined && { etag }) });
         seen.set(ids[index], entry.context);
       } catch (error) {

@@ -4,7 +4,7 @@ import { beginWrite, idOf } from './calls.ts';
 import type { Operation } from './connection.ts';
 import type { Contexts } from './contexts.ts';
 import { expiryOf } from './expiry.ts';
-import { valueOf, type Keys } from './keys.ts';
+import { resolveEntryValue, type Keys } from './keys.ts';
 import { list } from './list.ts';
 import { query } from './query.ts';
 import type { Turns } from './turns.ts';
@@ -46,7 +46,7 @@ export function bucketOf<T>(keys: Keys<T>, contexts: Contexts, turns: Turns, def
         let seen: string | undefined;
         try {
           const entry = await keys.read(key, options, operation);
-          const value = await valueOf(key, entry, options.resolve);
+          const value = await resolveEntryValue(key, entry, options.resolve);
           seen = entry.context;
           return value;
         } finally {
@@ -62,7 +62,7 @@ export function bucketOf<T>(keys: Keys<T>, contexts: Contexts, turns: Turns, def
       call(given, (options, operation) =>
         turns.run(idOf(bucket, key), operation.signal, async () => {
           const entry = await keys.read(key, options, operation, options);
-          const value = await change(await valueOf(key, entry, options.resolve));
+          const value = await change(await resolveEntryValue(key, entry, options.resolve));
           if (value === undefined) throw new TypeError('The function given to update returned no value.');
           operation.signal.throwIfAborted();
           await write(key, codec.encode(value), { ...options, context: entry.context }, operation);

@@ -152,11 +152,11 @@ export class Connection {
     const { signal } = this.#closing;
     const response = await this.#send(endpoint, CHECK, signal);
     if (response.statusCode !== 200) {
-      const error = await this.#failureOf(response, signal);
+      const error = await this.#readErrorResponse(response, signal);
       const code = error.status === 404 ? 'NEEDS_UPDATE' : error.code;
       throw newError(code, `${endpoint.name} cannot be used: ${code}`, { cause: error, details: error.details });
     }
-    const { teamId } = parse(String(await this.#bodyOf(response, signal))) as { readonly teamId: string };
+    const { teamId } = parse(String(await this.#readResponseBody(response, signal))) as { readonly teamId: string };
     if (teamId !== (this.#teamId ??= teamId)) throw newError('OTHER_TEAM', `${endpoint.name} is in another team.`);
     return endpoint;
   }
@@ -220,7 +220,7 @@ export class Connection {
 
   /** Makes one attempt and reads the response. */
   async bytes(request: Request, signal: AbortSignal): Promise<Buffer> {
-    return this.#bodyOf(await this.open(request, signal), signal);
+    return this.#readResponseBody(await this.open(request, signal), signal);
   }
 
   /** Makes one attempt. A request that an unfit member or an outdated address has refused is repeated at once. */
@@ -230,7 +230,7 @@ export class Connection {
     const response = await this.#send(endpoint, request, signal);
     const { statusCode = 0 } = response;
     if (statusCode < 400) return response;
-    const refusal = await this.#failureOf(response, signal);
+    const refusal = await this.#readErrorResponse(response, signal);
     if (refusal.code === 'NO_CONNECTION') this.#endpoint = undefined;
     if (this.#hasSeveral && !refusal.details.unfit) {
       // A member that is stopping still answers.
@@ -294,7 +294,7 @@ export class Connection {
     };
   }
 
-  async #bodyOf(response: IncomingMessage, signal: AbortSignal): Promise<Buffer> {
+  async #readResponseBody(response: IncomingMessage, signal: AbortSignal): Promise<Buffer> {
     const chunks: Buffer[] = [];
     await this.#read(response, signal, (chunk) => chunks.push(chunk as Buffer));
     return Buffer.concat(chunks);
@@ -320,8 +320,8 @@ export class Connection {
     });
   }
 
-  async #failureOf(response: IncomingMessage, signal: AbortSignal): Promise<RingleafError> {
-    const text = (await this.#bodyOf(response, signal)).toString();
+  async #readErrorResponse(response: IncomingMessage, signal: AbortSignal): Promise<RingleafError> {
+    const text = (await this.#readResponseBody(response, signal)).toString();
     const retryAfterMs = 1_000 * Math.max(Number(response.headers['retry-after']), 0) || 0;
     let body: unknown;
     try {

@@ -58,7 +58,7 @@ export class Keys<T> {
     const { used, result } = await operation
       .backoff()
       .retry(() => readForWrite({ w, fallback, r: options.r }, ({ r }) => attempt(r ? { ...options, r } : options)));
-    return this.entryOf(key, result, used, operation);
+    return this.decodeEntry(key, result, used, operation);
   }
 
   async write(write: Write, options: WriteOptions, operation: Operation): Promise<Written> {
@@ -114,16 +114,16 @@ export class Keys<T> {
   }
 
   /** @throws RingleafError `BAD_VALUE` if a sibling cannot be decoded. */
-  async entryOf(key: string, result: Found, options: ReadOptions, operation: Operation): Promise<Entry<T>> {
+  async decodeEntry(key: string, result: Found, options: ReadOptions, operation: Operation): Promise<Entry<T>> {
     const siblings: Version<T>[] = [];
-    for (const sibling of result.siblings) siblings.push(await this.#versionOf(key, sibling, options, operation));
+    for (const sibling of result.siblings) siblings.push(await this.#decodeSibling(key, sibling, options, operation));
     // An ancestor in another format must not make the key unreadable.
-    const base = result.base && (await this.#versionOf(key, result.base, options, operation).catch(unlessBadValue));
+    const base = result.base && (await this.#decodeSibling(key, result.base, options, operation).catch(unlessBadValue));
     const { context, etag, baseIsOld = false, maybeStale = false } = result;
     return { siblings, base, baseIsOld, context, ...(etag !== undefined && { etag }), maybeStale };
   }
 
-  async #versionOf(key: string, sibling: Sibling, options: ReadOptions, operation: Operation): Promise<Version<T>> {
+  async #decodeSibling(key: string, sibling: Sibling, options: ReadOptions, operation: Operation): Promise<Version<T>> {
     const { value, encoding, text, file, dot, writtenBy, writtenAt, storedAt } = sibling;
     const facts = {
       contentType: (file ?? sibling).contentType,
@@ -164,7 +164,11 @@ export function absent(error: unknown): Found {
 }
 
 /** @throws RingleafError `HAS_SIBLINGS` if the key has several values and there is no `resolve`. */
-export async function valueOf<T>(key: string, entry: Entry<T>, resolve?: Resolver<T>): Promise<T | undefined> {
+export async function resolveEntryValue<T>(
+  key: string,
+  entry: Entry<T>,
+  resolve?: Resolver<T>,
+): Promise<T | undefined> {
   const values = entry.siblings.map(({ value }) => value);
   if (values.length <= 1) return values[0];
   if (resolve !== undefined) return resolve(values, entry.base?.value, entry);

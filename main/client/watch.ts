@@ -31,7 +31,7 @@ export async function* watch(
       try {
         // The new stream is open by now, so a caller that reads the keys again misses nothing.
         if (since === undefined) yield { type };
-        for await (const event of eventsOf(response)) {
+        for await (const event of readWatchEvents(response)) {
           signal.throwIfAborted();
           query.since = 'cursor' in event ? event.cursor : query.since;
           yield event;
@@ -51,7 +51,7 @@ export async function* watch(
 }
 
 /** Ends when the stream ends or breaks. Contexts are left out, because they cover values that the caller has not seen. */
-async function* eventsOf(response: IncomingMessage): AsyncGenerator<WatchEvent | FeedEvent, void, undefined> {
+async function* readWatchEvents(response: IncomingMessage): AsyncGenerator<WatchEvent | FeedEvent, void, undefined> {
   let rest = '';
   try {
     for await (const chunk of response.setEncoding('utf8')) {

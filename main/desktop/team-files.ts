@@ -61,7 +61,7 @@ export class TeamFiles {
   }
 
   #stream(url: string, file: FileLinkParts, range: ByteRange): ReadableStream<Uint8Array> {
-    const pieces = piecesOf(
+    const pieces = streamWithReadAhead(
       (offset) => this.#read({ bucket: file.bucket, key: file.key, dot: file.dot, offset }, teamIn(url)),
       range,
     );
@@ -111,7 +111,7 @@ function isType(text = ''): text is string {
 /**
  * Each read ends at a part boundary. Read-ahead starts once a whole part has been read, which reveals the part size.
  */
-async function* piecesOf(
+async function* streamWithReadAhead(
   read: (offset: number) => Promise<Buffer>,
   { start, end }: ByteRange,
 ): AsyncGenerator<Buffer, void> {

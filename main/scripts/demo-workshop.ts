@@ -87,11 +87,11 @@ export async function writeWorkshop(members: readonly [SampleMember, ...SampleMe
   for (const [name, record] of Object.entries(SUPPLIERS))
     await first.json('PUT', recordPath('suppliers', name), record);
 
-  const idsOf = async (bucket: string, keys: readonly string[]): Promise<readonly string[]> =>
+  const fetchRecordIds = async (bucket: string, keys: readonly string[]): Promise<readonly string[]> =>
     (await first.json<{ ids: readonly string[] }>('POST', `/v1/buckets/${bucket}/ids`, { keys })).ids;
   const machines = MACHINES.map(([name]) => name);
-  const ids = await idsOf('machines', machines);
-  const [toolService, wholesaler] = await idsOf('suppliers', Object.keys(SUPPLIERS));
+  const ids = await fetchRecordIds('machines', machines);
+  const [toolService, wholesaler] = await fetchRecordIds('suppliers', Object.keys(SUPPLIERS));
   await first.json('PUT', '/v1/buckets/stock/columns', { columns: STOCK_COLUMNS });
   await first.json('PUT', '/v1/buckets/stock/views', { views: STOCK_VIEWS });
   for (const [name, stock, minimum, price, shelf, machine = ''] of STOCK)

@@ -34,7 +34,7 @@ export interface PackOptions {
 
 /** @returns the folder of the packed app. @throws if there is no Electron to pack. */
 export async function pack(options: PackOptions = {}): Promise<string> {
-  const electron = await electronOf(options);
+  const electron = await resolveElectronFolder(options);
   await build();
   const forTest = options.forTest ?? false;
   let packed = '';
@@ -65,7 +65,7 @@ interface ElectronFolder {
   readonly version: string;
 }
 
-async function electronOf(options: PackOptions): Promise<ElectronFolder> {
+async function resolveElectronFolder(options: PackOptions): Promise<ElectronFolder> {
   const requested = options.electronDist ?? process.env['ELECTRON_DIST'];
   const dist = resolve(requested ?? (await officialDist()));
   const versionFile = join(dist, 'version');

@@ -81,7 +81,7 @@ export function joinHandler(membership: Membership, invites: Invites, level: Tea
       };
       if (asks === 'never' || !(await invites.redeem(inviteId, provesSecret, joiner, asks === 'again', isRecent)))
         return undefined;
-      const access = await invites.accessOf(inviteId);
+      const access = await invites.readInviteAccess(inviteId);
       const admitted = access && (await membership.engine.execute({ kind: 'admit', member: joiner, access }));
       if (admitted?.kind !== 'granted') return undefined;
       await level.announceFor(joiner, understood);

@@ -129,7 +129,7 @@ export class Invites {
   }
 
   /** The access that an invite grants if access is on. `undefined` if the invite no longer exists. */
-  async accessOf(inviteId: string): Promise<Access | undefined> {
+  async readInviteAccess(inviteId: string): Promise<Access | undefined> {
     const row = await this.#find(inviteId);
     return row && (row.access ?? DEFAULT_ACCESS);
   }

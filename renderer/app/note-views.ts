@@ -11,13 +11,13 @@ type Contexts = Map<unknown, unknown>;
 
 export function noteViews(app: App, context: Contexts): ViewSource {
   return {
-    list: async () => (await Promise.all((app.buckets ?? []).map((bucket) => viewsOf(app, bucket)))).flat(),
+    list: async () => (await Promise.all((app.buckets ?? []).map((bucket) => fetchLabelledViews(app, bucket)))).flat(),
     load: async (name) => liveCopies(name, context),
     open: (name) => app.router.enter(name),
   };
 }
 
-async function viewsOf({ client }: App, bucket: string): Promise<readonly LabelledView[]> {
+async function fetchLabelledViews({ client }: App, bucket: string): Promise<readonly LabelledView[]> {
   const { columns, views } = await client.schema({ bucket });
   if (columns.length + views.length === 0) return [];
   const label = folderName(bucket);

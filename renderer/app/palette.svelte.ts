@@ -9,7 +9,7 @@ import { commandsOf, type Command } from './commands.ts';
 import { essenceOf, recordKindOf, type RecordKind } from '../../main/shared/content-type.ts';
 import { toSearchQuery } from '../../main/shared/search-query.ts';
 import { existingPages } from '../context/recent-pages.ts';
-import { recordKindsOf, type Typed } from '../workspace/folders/record-kinds.ts';
+import { fetchRecordKinds, type Typed } from '../workspace/folders/record-kinds.ts';
 import { hrefOfComment } from '../context/router.svelte.ts';
 import { bucketIn } from '../context/screens.ts';
 import { findTemplates } from '../content/templates/find-templates.ts';
@@ -252,7 +252,7 @@ export class Palette {
   async #toCommands(hits: readonly Hit[]): Promise<readonly Command[]> {
     const { client } = this.#app;
     const [things, titleOf] = await Promise.all([
-      recordKindsOf(client, hits),
+      fetchRecordKinds(client, hits),
       readRowTitles(client, this.#features.tables, hits),
     ]);
     return hits.map((hit, at) => this.#openCommand(hit, things[at] ?? recordKindOf(hit.contentType), titleOf(hit)));

@@ -21,7 +21,11 @@ export function titledKey(title: string): string {
 }
 
 /** Finds another key that is shown with the same title: one with a hidden extension, or an imported row with a slash. */
-export async function namesakeOf(api: KeysApi, { bucket, key }: KeyName, isRow: boolean): Promise<string | undefined> {
+export async function findSameTitleKey(
+  api: KeysApi,
+  { bucket, key }: KeyName,
+  isRow: boolean,
+): Promise<string | undefined> {
   const spellings = [`${key}.md`, `${key}.json`, ...(isRow ? [withSlashes(key)] : [])].filter((one) => one !== key);
   const found = await Promise.all(spellings.map((spelling) => firstKey(api, bucket, spelling)));
   return spellings.find((spelling, at) => found[at] === spelling);

@@ -209,7 +209,7 @@ export class Moves {
   /** Returns `null` for an explicitly created folder that is empty, which needs no job. */
   async #startDeletion(items: readonly Movable[]): Promise<Job | null> {
     // A text that cannot be saved stays a draft.
-    await this.#unsavedIn(items);
+    await this.#saveTextsWithin(items);
     try {
       return await this.#app.client.startDeletion({
         items: items.map(({ bucket, key, isFolder }) => ({ bucket, key, folder: isFolder })),
@@ -224,7 +224,7 @@ export class Moves {
 
   /** Saves this window's pending changes to a record. */
   async settle(name: KeyName): Promise<void> {
-    await this.#unsavedIn([{ bucket: name.bucket, key: name.key, isFolder: false }]);
+    await this.#saveTextsWithin([{ bucket: name.bucket, key: name.key, isFolder: false }]);
   }
 
   /** Stops saving a deleted record, because a later save would recreate it. */
@@ -400,12 +400,12 @@ export class Moves {
 
   /** Saves first, or pending changes would be saved under the old title after the move. */
   async #saveBeforeMove(items: readonly Movable[]): Promise<void> {
-    const unsaved = await this.#unsavedIn(items);
+    const unsaved = await this.#saveTextsWithin(items);
     if (unsaved !== undefined) throw new Error(t('moveUnsaved', { title: visibleTitle(unsaved.key) }));
   }
 
   /** Saves the texts within the items. Returns the first one that could not be saved. */
-  async #unsavedIn(items: readonly Movable[]): Promise<OpenText | undefined> {
+  async #saveTextsWithin(items: readonly Movable[]): Promise<OpenText | undefined> {
     let unsaved: OpenText | undefined;
     for (const text of this.#texts)
       if (items.some((item) => contains(item, text)) && !(await text.settle())) unsaved ??= text;

@@ -104,7 +104,7 @@ export class KeyOrder {
     };
     if (walk.gte >= walk.lt) return;
     if (walk.gte.startsWith('q')) return this.#rows.walkRows(range, chunkRows, visit);
-    for await (const group of this.#groupsIn(walk)) {
+    for await (const group of this.#iterateGroups(walk)) {
       if (!isSorted || isSingle(group)) await this.#walkUnsorted(group, walk);
       else if (IS_SMALL.test(group)) await this.#walkWhole(group, walk);
       else if (HAS_LEAVES.test(group)) await this.#walkLeaves(group, walk);
@@ -113,7 +113,7 @@ export class KeyOrder {
     }
   }
 
-  async *#groupsIn({ gte, lt }: Walk): AsyncGenerator<string> {
+  async *#iterateGroups({ gte, lt }: Walk): AsyncGenerator<string> {
     const family = gte.charAt(0);
     for (let from = gte, group = groupOf(gte); from < lt; group = undefined) {
       group ??= (await load(this.#groupsByFamily, family, (names) => this.#listGroups(family, names)))

@@ -114,7 +114,7 @@ export class PartFiles {
   }
 
   /** Returns the owner that the file names, which is not verified. */
-  async ownerOf(name: string): Promise<Buffer> {
+  async readPartOwner(name: string): Promise<Buffer> {
     return this.#ownerIn(name, await this.#readStart(name, HEADER_BYTES_MAX));
   }
 

@@ -27,7 +27,7 @@ export async function sweep(store: MaintainedStore, rest: Rest): Promise<void> {
   await store.commitRow(NO_ROW);
   let hasLost = false;
   for (let folder = 0; folder < FOLDERS; folder += 1) {
-    const found = await filesIn(store, folderName(folder));
+    const found = await listFilesWithRows(store, folderName(folder));
     for (let at = 0; at < found.length; at += FILES_PER_STEP) {
       const targets = await store.hintTargets();
       for (const file of found.slice(at, at + FILES_PER_STEP)) if (await check(store, file, targets)) hasLost = true;
@@ -38,7 +38,10 @@ export async function sweep(store: MaintainedStore, rest: Rest): Promise<void> {
 }
 
 /** Reads the rows first, so that the file of each row was written before the folder is listed. */
-async function filesIn({ rows: { database, files } }: MaintainedStore, folder: string): Promise<readonly Found[]> {
+async function listFilesWithRows(
+  { rows: { database, files } }: MaintainedStore,
+  folder: string,
+): Promise<readonly Found[]> {
   const rows = new Map(
     await database.collect(filesRange(folder), Infinity, (key, row) => [key.toString('latin1', 1), row] as const),
   );
@@ -58,7 +61,7 @@ async function check(
 ): Promise<boolean> {
   const { database, files } = store.rows;
   if (files.isBusy(name)) return false;
-  const ref = row === undefined ? parseObjectKey(await files.ownerOf(name)) : fileOwner(row);
+  const ref = row === undefined ? parseObjectKey(await files.readPartOwner(name)) : fileOwner(row);
   if (ref === undefined) {
     await files.remove([name]);
     return false;

@@ -8,7 +8,7 @@ import { test, type TestContext } from 'node:test';
 import { createWriteId } from '../../p2p/write-id.ts';
 import type { ImportReport, KeyName } from '../../main/contract/index.ts';
 import { contextOf } from '../../main/base/formats/versions.ts';
-import { marksToDepart, originOf } from '../../main/data/moves/origin.ts';
+import { marksToDepart, resolveRecordOrigin } from '../../main/data/moves/origin.ts';
 import type { ExportLine } from '../../main/exchange/backup/backup-line.ts';
 import { exportLines } from '../../main/exchange/backup/transfer-export.ts';
 import { originsAt } from '../../main/data/moves/identity.ts';
@@ -100,7 +100,7 @@ class Office {
 
   async origin(path: string): Promise<string | undefined> {
     const { siblings } = await this.world.run(this.session.moves.keys.read(nameOf(path)));
-    return this.world.run(originOf(this.session.moves, nameOf(path), siblings[0]!));
+    return this.world.run(resolveRecordOrigin(this.session.moves, nameOf(path), siblings[0]!));
   }
 
   async export(bucket?: string, waitMs = 5_000): Promise<string> {

@@ -189,7 +189,7 @@ test('a keeper that missed a deletion drops the file when it learns that the Tra
       (await ben.call('keys', { bucket })).keys.map(({ key }) => key),
       [kept.key],
     );
-    assert.equal((await sessionOf(nas).local.copies.partsOf(emptied.manifest.id)).size, 0);
+    assert.equal((await sessionOf(nas).local.copies.listCopiedParts(emptied.manifest.id)).size, 0);
   }, 60_000);
   assert.equal(await team.run(sessionOf(ben).local.team.readKey(name)), undefined);
   await opens(team, ben, kept);

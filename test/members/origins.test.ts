@@ -3,7 +3,7 @@ import { test, type TestContext } from 'node:test';
 import { locate } from '../../main/data/moves/locate.ts';
 import { contextOf } from '../../main/base/formats/versions.ts';
 import { moveKey } from '../../main/data/moves/move-key.ts';
-import { marksToDepart, originOf } from '../../main/data/moves/origin.ts';
+import { marksToDepart, resolveRecordOrigin } from '../../main/data/moves/origin.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
@@ -55,7 +55,7 @@ for (const age of ['from before level 2', 'created at level 2', 'that was moved'
     const id = (await ada.call('recordIds', { bucket, keys: ['Drill'] })).ids[0]!;
     await team.pass(5_000);
     const [first] = (await team.run(portsOf(ada).keys.read(nameOf('Drill')))).siblings;
-    const origin = (await team.run(originOf(portsOf(ada), nameOf('Drill'), first!)))!;
+    const origin = (await team.run(resolveRecordOrigin(portsOf(ada), nameOf('Drill'), first!)))!;
     /** Heals the team, and waits until every device shows this stock, and finds the first record in this state. */
     async function expect(stock: object, state: 'live' | 'deleted' | 'departed', key: string): Promise<void> {
       await team.heal();

@@ -78,7 +78,7 @@ export class FolderKeys {
    */
   static async open(dataDir: string, openers: KeyOpeners, recovery?: Recovery): Promise<FolderKeys> {
     if (recovery !== undefined) return FolderKeys.#recover(dataDir, recovery);
-    const before = await fingerprintOf(dataDir);
+    const before = await readKeyFileFingerprint(dataDir);
     const check = await folderKeyCheck(dataDir);
     const file = await (check === undefined ? DeviceKey.open(dataDir, openers) : unlock(dataDir, openers, check));
     const keys = new FolderKeys(dataDir, file, await decodeKeys(file.dataKeys));
@@ -95,7 +95,7 @@ export class FolderKeys {
   }
 
   static async #recover(dataDir: string, { key, passphrase }: Recovery): Promise<FolderKeys> {
-    const before = await fingerprintOf(dataDir);
+    const before = await readKeyFileFingerprint(dataDir);
     await assertOpens(dataDir, key);
     const copy = await readCopy(dataDir, key);
     const contents = copy ?? encodeContents(await newIdentity(), encodeKeys({ current: key, all: [key] }));
@@ -167,7 +167,7 @@ export class FolderKeys {
   async #lockAnd(before: string, step: () => Promise<void>): Promise<this> {
     this.#releaseLock = await takeLock(join(this.#dataDir, LOCK_DIR));
     try {
-      if ((await fingerprintOf(this.#dataDir)) !== before)
+      if ((await readKeyFileFingerprint(this.#dataDir)) !== before)
         throw new StartError(5, `${KEY_FILE} changed while it was being unlocked. Start again.`);
       await step();
       return this;
@@ -278,7 +278,7 @@ async function archiveNeeding(dataDir: string, keys: readonly DataKey[]): Promis
   return archives.find((name) => keys.some((key) => mayNeedKey(join(dataDir, name), key)));
 }
 
-async function fingerprintOf(dataDir: string): Promise<string> {
+async function readKeyFileFingerprint(dataDir: string): Promise<string> {
   return (await holdsDataKeys(dataDir)) ? String((await readIfExists(join(dataDir, KEY_FILE)))?.join()) : '';
 }
 

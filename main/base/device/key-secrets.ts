@@ -51,7 +51,10 @@ export function openersOf({ passphrase, keychain }: KeySources, dataDir: string,
 }
 
 /** @throws ApiError `KEYCHAIN_UNAVAILABLE`. */
-export async function protectionOf(choice: KeyChoice, keychain: Keychain | undefined): Promise<KeyProtection | null> {
+export async function createKeyProtection(
+  choice: KeyChoice,
+  keychain: Keychain | undefined,
+): Promise<KeyProtection | null> {
   if ('passphrase' in choice)
     return choice.passphrase === null ? null : { by: 'passphrase', passphrase: choice.passphrase };
   if (keychain === undefined) throw new ApiError('KEYCHAIN_UNAVAILABLE', t.phrase('keychainNeedsDesktop'));

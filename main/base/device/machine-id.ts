@@ -39,10 +39,10 @@ function hashed(own: string): string {
 async function askSystem(): Promise<string | undefined> {
   switch (process.platform) {
     case 'darwin':
-      return platformUuidIn(await outputOf('/usr/sbin/ioreg', ['-rd1', '-c', 'IOPlatformExpertDevice']));
+      return platformUuidIn(await readProgramOutput('/usr/sbin/ioreg', ['-rd1', '-c', 'IOPlatformExpertDevice']));
     case 'win32':
       return registryGuidIn(
-        await outputOf(join(process.env['SystemRoot'] ?? 'C:\\Windows', 'System32', 'reg.exe'), [
+        await readProgramOutput(join(process.env['SystemRoot'] ?? 'C:\\Windows', 'System32', 'reg.exe'), [
           'query',
           'HKLM\\SOFTWARE\\Microsoft\\Cryptography',
           '/v',
@@ -55,7 +55,7 @@ async function askSystem(): Promise<string | undefined> {
 }
 
 /** Runs a program and returns its output, or an empty string on failure or timeout. */
-async function outputOf(program: string, args: readonly string[]): Promise<string> {
+async function readProgramOutput(program: string, args: readonly string[]): Promise<string> {
   try {
     const { stdout } = await promisify(execFile)(program, [...args], {
       timeout: ASK_TIMEOUT_MS,

@@ -29,7 +29,7 @@ export async function takeNewIdentity(
   store: Store,
   replaceKey?: () => Promise<unknown>,
 ): Promise<void> {
-  const [team] = await rowsOf(store, CREDENTIALS_ROW);
+  const [team] = await readMetaRows(store, CREDENTIALS_ROW);
   const own = (await Promise.all(OWN_ROWS.map((prefix) => store.meta(prefix)))).flat();
   const batch: Mutation[] = own.map(({ name }) => ({ kind: 'meta', name, bytes: undefined }));
   if (team !== undefined) {
@@ -49,7 +49,7 @@ export async function takeNewIdentity(
 
 /** The credentials of the team whose records a previous identity left in this store. */
 export async function formerTeam(store: Store): Promise<Uint8Array | undefined> {
-  return (await rowsOf(store, FORMER_TEAM_ROW))[0];
+  return (await readMetaRows(store, FORMER_TEAM_ROW))[0];
 }
 
 /** @throws ApiError `FOREIGN_RECORDS` if the stored records belong to another team. */
@@ -61,6 +61,6 @@ export function assertFormerTeam(
   throw new ApiError('FOREIGN_RECORDS', t.phrase('foreignRecords', { team: former.name }));
 }
 
-async function rowsOf(store: Store, row: string): Promise<readonly Uint8Array[]> {
+async function readMetaRows(store: Store, row: string): Promise<readonly Uint8Array[]> {
   return (await store.meta(row)).filter(({ name }) => name === row).map(({ bytes }) => bytes);
 }

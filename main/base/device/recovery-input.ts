@@ -46,7 +46,7 @@ export async function askDataKey(check: string, dataDir: string): Promise<DataKe
 }
 
 /** Checks the input of a call. @throws ApiError `BAD_REQUEST`. */
-export async function recoveryOf(dataDir: string, words: string, passphrase: string): Promise<Recovery> {
+export async function validateRecoveryInput(dataDir: string, words: string, passphrase: string): Promise<Recovery> {
   const key = await keyOfWords(words);
   if (key.check !== (await folderKeyCheck(dataDir))) throw new ApiError('BAD_REQUEST', t.phrase('otherUnlockWords'));
   if (passphrase.length < PASSPHRASE_CHARS_MIN)

@@ -17,7 +17,7 @@ const ZIP_END = Buffer.from('PK\x05\x06', 'latin1');
 const ZIP_END_BYTES_MAX = 22 + 0xffff;
 
 /** Returns `undefined` if the file does not exist. */
-export async function stateOf(path: string): Promise<FileState | undefined> {
+export async function readFileState(path: string): Promise<FileState | undefined> {
   const found = await unlessMissing(lstat(path, { bigint: true }));
   return found && { stamp: stampOf(found), size: Number(found.size), isFile: found.isFile() };
 }
@@ -58,7 +58,11 @@ export function readTextOrEmpty(path: string): string {
 }
 
 /** Streams a file, and adds its bytes to `hash`. */
-export async function* chunksOf(path: string, hash: Hash, signal?: AbortSignal): AsyncGenerator<Buffer, void> {
+export async function* streamHashedChunks(
+  path: string,
+  hash: Hash,
+  signal?: AbortSignal,
+): AsyncGenerator<Buffer, void> {
   const stream: AsyncIterable<Buffer> = createReadStream(path, { highWaterMark: CHUNK_BYTES, signal });
   for await (const chunk of stream) {
     hash.update(chunk);
@@ -68,7 +72,7 @@ export async function* chunksOf(path: string, hash: Hash, signal?: AbortSignal):
 
 export async function hashOfFile(path: string, signal?: AbortSignal): Promise<string> {
   const hash = createHash('sha256');
-  const chunks = chunksOf(path, hash, signal);
+  const chunks = streamHashedChunks(path, hash, signal);
   while ((await chunks.next()).done !== true);
   return hash.digest('hex');
 }

@@ -32,7 +32,7 @@ type Settling =
   | { readonly isSettled: true; readonly isTruncated: boolean };
 
 /** Decides whether a save has settled. If not, `dueMs` is the monotonic time at which to ask again. */
-export async function settlingOf(save: Save, nowMs: number, use: keyof typeof SLOW_SETTLE_MS): Promise<Settling> {
+export async function checkSaveSettled(save: Save, nowMs: number, use: keyof typeof SLOW_SETTLE_MS): Promise<Settling> {
   const { sinceMs, isEmptied } = save;
   if (nowMs < sinceMs + SETTLE_MS) return { isSettled: false, dueMs: sinceMs + SETTLE_MS };
   const isTruncated = !isEmptied && (await save.isTruncated());

@@ -16,7 +16,7 @@ const DISK = /^(sd|hd|vd|xvd|nvme|mmcblk)/;
 const LAYERS_MAX = 16;
 
 export async function dmCryptState(system: System, dir: string): Promise<EncryptionState> {
-  const id = await system.volumeOf(dir);
+  const id = await system.identifyVolume(dir);
   const mounts = (await system.read('/proc/self/mountinfo')).split('\n').map((line) => line.split(' '));
   // ID PARENT MAJOR:MINOR ROOT POINT OPTIONS [TAG…] - TYPE SOURCE OPTIONS
   const mount = mounts.find((fields) => fields[0] === id) ?? [];

@@ -48,7 +48,8 @@ async function fileVaultState(system: System, dir: string): Promise<EncryptionSt
 async function bitLockerState(system: System, dir: string): Promise<EncryptionState> {
   const drive = /^[a-z]:\\/i.exec(dir)?.[0];
   // Another volume may be mounted in a folder of the drive.
-  if (drive === undefined || (await system.volumeOf(dir)) !== (await system.volumeOf(drive))) return 'unknown';
+  if (drive === undefined || (await system.identifyVolume(dir)) !== (await system.identifyVolume(drive)))
+    return 'unknown';
   const shell = win32.join(
     process.env['SystemRoot'] ?? 'C:\\Windows',
     'System32/WindowsPowerShell/v1.0/powershell.exe',

@@ -9,7 +9,7 @@ export interface System {
   list(dir: string): Promise<readonly string[]>;
   realpath(path: string): Promise<string>;
   /** Identifies the volume of a folder. On Linux it is the mount id, which is exact even if mounts hide each other. */
-  volumeOf(dir: string): Promise<string | undefined>;
+  identifyVolume(dir: string): Promise<string | undefined>;
   /** Runs a program without a shell, and returns its output. */
   run(program: string, ...args: string[]): Promise<string>;
 }
@@ -24,7 +24,7 @@ export function realSystem(signal: AbortSignal): System {
     read: (path) => readFile(path, 'utf8'),
     list: readdir,
     realpath,
-    async volumeOf(dir) {
+    async identifyVolume(dir) {
       if (process.platform !== 'linux') return String((await stat(dir)).dev);
       const handle = await open(dir);
       const info = await readFile(`/proc/self/fdinfo/${handle.fd}`, 'utf8').finally(() => handle.close());

@@ -49,14 +49,14 @@ export async function* everyKey<T>(
   };
   const listed: (readonly Listed[])[] = [];
   if (listsFirst)
-    for await (const page of pagesOf(engine, walk))
+    for await (const page of listIndexPages(engine, walk))
       listed.push(page.map(({ key, live, size }) => ({ key, live, size })));
-  for await (const page of listsFirst ? listed : pagesOf(engine, walk))
+  for await (const page of listsFirst ? listed : listIndexPages(engine, walk))
     for (const group of groupsOf(page, bytesOf))
       yield* await Promise.all(group.map(async ({ key, live }) => ({ key, found: await read(key, live > 0) })));
 }
 
-export async function* pagesOf(
+export async function* listIndexPages(
   engine: Engine,
   walk: Omit<Walk<unknown>, 'read'>,
 ): AsyncGenerator<readonly IndexEntry[], void> {

@@ -33,7 +33,7 @@ export class OwnStore {
   }
 
   /** The key's current values. Returns `undefined` if the key is missing or damaged. */
-  async valuesOf({ bucket, key }: KeyName): Promise<readonly StoredValue[] | undefined> {
+  async readCurrentValues({ bucket, key }: KeyName): Promise<readonly StoredValue[] | undefined> {
     const { store, partitions, engine } = this.#init;
     const bytes = await store.read(keyRef(bucket, key, partitions)).catch(() => undefined);
     return bytes && storedValues(bytes, engine.bucketSettings(bucket).resolution === 'lww');
@@ -54,7 +54,7 @@ export class OwnStore {
   }
 
   /** The keys of the stored parts that have the file's id. Reads only index rows. */
-  async partsOf({ parts: [first] }: Manifest): Promise<ReadonlySet<string>> {
+  async listStoredPartKeys({ parts: [first] }: Manifest): Promise<ReadonlySet<string>> {
     return new Set(first === undefined ? [] : (await this.partsBeside(first.key)).map(({ key }) => key));
   }
 

@@ -42,7 +42,7 @@ export async function* readBlocks(
   start = 0,
   end = Infinity,
 ): AsyncGenerator<Buffer, void> {
-  const { header, size } = await tailOf(frames, file);
+  const { header, size } = await readLastBlock(frames, file);
   const stop = Math.min(end, size);
   for (let at = start; at < stop;) {
     const first = blockAt(at);
@@ -63,7 +63,7 @@ export async function appendBlocks(frames: Frames, path: string, bytes: Uint8Arr
     const isNew = (await file.stat()).size === 0;
     const { header, size, frame, block } = isNew
       ? { header: newHeader(), size: 0, frame: EMPTY, block: EMPTY }
-      : await tailOf(frames, file);
+      : await readLastBlock(frames, file);
     const encoder = new BlockEncoder(frames, header, blockAt(size));
     const position = isNew ? 0 : frameStart(blockAt(size));
     const stored = Buffer.concat([isNew ? header : EMPTY, encoder.push(block), encoder.push(bytes), encoder.end()]);
@@ -78,7 +78,7 @@ export async function appendBlocks(frames: Frames, path: string, bytes: Uint8Arr
   }
 }
 
-export async function tailOf(
+export async function readLastBlock(
   frames: Frames,
   file: FileHandle,
 ): Promise<{ header: Buffer; size: number; frame: Buffer; block: Buffer }> {

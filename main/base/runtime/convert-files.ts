@@ -57,14 +57,14 @@ export async function convertFiles({
     const [read, written] = [createHash('sha256'), createHash('sha256')];
     await makeFolder(dirname(join(to, name)), 0o700);
     try {
-      await write(target, name, contentOf(source, name, read, signal));
+      await write(target, name, streamHashedContent(source, name, read, signal));
     } catch (error) {
       if (error instanceof DamagedFileError) damaged.push(name);
       // A job may expire meanwhile.
       else if (!isMissing(error) || (await original()) !== undefined) throw error;
       continue;
     }
-    for await (const _ of contentOf(target, name, written, signal));
+    for await (const _ of streamHashedContent(target, name, written, signal));
     if (!read.digest().equals(written.digest())) throw new Error(`The copy of ${name} differs from the original.`);
     // An interrupted export compares the time of its log.
     await utimes(join(to, name), found.atime, found.mtime);
@@ -88,7 +88,7 @@ export async function commitFiles(dataDir: string, staged: string): Promise<void
 }
 
 /** Yields the chunks of a file or the lines of a log, and adds them to `hash`. */
-async function* contentOf(
+async function* streamHashedContent(
   files: DataFiles,
   name: string,
   hash: Hash,

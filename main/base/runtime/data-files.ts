@@ -19,7 +19,7 @@ import {
   openBlocks,
   readAt,
   readBlocks,
-  tailOf,
+  readLastBlock,
   writeAt,
 } from './block-file.ts';
 import { type Layout, layoutOf, originalName } from './data-layout.ts';
@@ -151,7 +151,7 @@ export class DataFiles {
   /** The size of the content. */
   size(path: string): Promise<number> {
     return this.#run(path, 'blocks', async (frames) => {
-      const { size } = await (frames ? withFile(path, 'r', (file) => tailOf(frames, file)) : stat(path));
+      const { size } = await (frames ? withFile(path, 'r', (file) => readLastBlock(frames, file)) : stat(path));
       return size;
     });
   }
@@ -273,7 +273,7 @@ export class DataFiles {
 export const PLAIN_FILES = new DataFiles(NO_FOLDER);
 
 /** Splits at line breaks, and omits empty lines. */
-export async function* linesIn(chunks: AsyncIterable<Buffer>): AsyncGenerator<Line, void> {
+export async function* splitNonEmptyLines(chunks: AsyncIterable<Buffer>): AsyncGenerator<Line, void> {
   let start = 0;
   let pieces: Buffer[] = [];
   for await (const chunk of chunks) {
@@ -292,7 +292,7 @@ export async function* linesIn(chunks: AsyncIterable<Buffer>): AsyncGenerator<Li
 }
 
 async function* logLines(frames: Frames | undefined, file: FileHandle): AsyncGenerator<Line, void> {
-  for await (const line of linesIn(plainChunks(file))) {
+  for await (const line of splitNonEmptyLines(plainChunks(file))) {
     const bytes = frames ? frames.decryptLine(line.start, line.bytes) : line.bytes;
     if (bytes !== undefined) yield { ...line, bytes };
   }

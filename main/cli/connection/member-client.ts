@@ -52,7 +52,7 @@ export function memberClient(dataDir: string, scope?: RequestScope): MemberClien
   };
   const stream = async (ask: MemberRequest): Promise<IncomingMessage> => {
     const answer = await send(path, dataDir, { ...ask, headers: { ...ask.headers, ...scopeHeaders } });
-    if ((answer.statusCode ?? 500) >= 400) throw await failureOf(answer);
+    if ((answer.statusCode ?? 500) >= 400) throw await readErrorResponse(answer);
     if (scope !== undefined && answer.headers['x-scope'] !== 'applied') {
       answer.destroy();
       throw new CliError(5, `the member on ${dataDir} runs a release without scopes: update and restart it`);
@@ -117,7 +117,7 @@ async function whole(answer: IncomingMessage, dataDir: string): Promise<string> 
   return text(answer).catch((error: Error) => Promise.reject(lost(error, dataDir)));
 }
 
-async function failureOf(answer: IncomingMessage): Promise<CliError> {
+async function readErrorResponse(answer: IncomingMessage): Promise<CliError> {
   const body = await text(answer).catch(() => '');
   try {
     const failure = JSON.parse(body) as { code?: unknown; message?: unknown };

@@ -17,7 +17,7 @@ export async function withBucketNames(command: Command, call: Invocation): Promi
   // An earlier release lacks the route. The command itself reports a member that is missing or has no team.
   const { folders = [] }: { folders?: FolderTitles } = await call.api.folderTitles({}).catch(() => ({}));
   const buckets = new Map<string, string>();
-  for (const word of typed) buckets.set(word, await bucketOf(call, folders, word));
+  for (const word of typed) buckets.set(word, await resolveTitledBucket(call, folders, word));
   const words = call.words.map((word, at) => (isBucket(at) ? (buckets.get(word) ?? word) : word));
   const named = options.map((word) => buckets.get(word) ?? word);
   const isNamed = (name: string): boolean => name === 'bucket' && named.length > 0;
@@ -33,10 +33,10 @@ export async function withBucketNames(command: Command, call: Invocation): Promi
 /** Resolves words that name buckets at places that the command's declaration does not show. */
 export async function bucketsNamed(call: Invocation, words: readonly string[]): Promise<readonly string[]> {
   const { folders } = await call.api.folderTitles({});
-  return Promise.all(words.map((word) => bucketOf(call, folders, word)));
+  return Promise.all(words.map((word) => resolveTitledBucket(call, folders, word)));
 }
 
-async function bucketOf(call: Invocation, folders: FolderTitles, word: string): Promise<string> {
+async function resolveTitledBucket(call: Invocation, folders: FolderTitles, word: string): Promise<string> {
   const title = word.normalize('NFC');
   const titled = folders.filter((one) => one.title === title && one.bucket !== title).map(({ bucket }) => bucket);
   if (titled.length === 0) return word;

@@ -20,7 +20,7 @@ export async function backups(call: Invocation): Promise<ExitCode> {
     case undefined:
       return showState(call, await call.api.backups({}));
     case 'set':
-      await showState(call, await call.api.setBackups(await choiceOf(call, path)));
+      await showState(call, await call.api.setBackups(await readBackupOptions(call, path)));
       // The choice is saved, even if the last run failed.
       return 0;
     case 'run':
@@ -47,11 +47,11 @@ export async function restoreParams(call: Invocation, file: string): Promise<Par
     bringBack: call.has('bring-back'),
     ...(call.has('salvage') && { salvage: true }),
     ...(call.has('fallback') && { fallback: true }),
-    ...(file.endsWith(AGE_EXTENSION) && { passphrase: await passphraseOf('Passphrase of the backup: ') }),
+    ...(file.endsWith(AGE_EXTENSION) && { passphrase: await readBackupPassphrase('Passphrase of the backup: ') }),
   };
 }
 
-async function choiceOf(call: Invocation, dir: string | undefined): Promise<Params<'setBackups'>> {
+async function readBackupOptions(call: Invocation, dir: string | undefined): Promise<Params<'setBackups'>> {
   const keep = call.option('keep');
   if (dir === '') throw new CliError(1, 'DIR is empty');
   if (keep !== undefined && !/^\d+$/.test(keep)) throw new CliError(1, '--keep: a whole number');
@@ -65,12 +65,12 @@ async function choiceOf(call: Invocation, dir: string | undefined): Promise<Para
 }
 
 async function newPassphrase(): Promise<string> {
-  const passphrase = await passphraseOf('New passphrase for the backups: ');
-  if (passphrase !== (await passphraseOf('Repeat it: '))) throw new CliError(1, 'the two passphrases differ');
+  const passphrase = await readBackupPassphrase('New passphrase for the backups: ');
+  if (passphrase !== (await readBackupPassphrase('Repeat it: '))) throw new CliError(1, 'the two passphrases differ');
   return passphrase;
 }
 
-async function passphraseOf(prompt: string): Promise<string> {
+async function readBackupPassphrase(prompt: string): Promise<string> {
   const given = process.env[VARIABLE] ?? '';
   if (given !== '') return given;
   if (!standardInput().isTTY) throw new CliError(1, `give the passphrase in ${VARIABLE}, or use a terminal`);

@@ -4,7 +4,7 @@ import { PARTS_BUCKET } from '../../../p2p/buckets.ts';
 import { CliError } from '../exit-codes.ts';
 
 /** Passes the bytes through. @throws CliError (exit 1) before yielding the end of a line for another bucket. */
-export async function* backupOf(
+export async function* requireBackupBucket(
   bucket: string,
   body: AsyncIterable<Uint8Array>,
   ending: string,

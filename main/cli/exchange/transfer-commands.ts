@@ -8,7 +8,7 @@ import { REPORTED_ROWS_MAX } from '../../exchange/sheets/sheet.ts';
 import { inAscii } from '../output/ascii-json.ts';
 import { warnOfAbsent } from '../output/absent.ts';
 import { isDailyBackup, restoreParams } from './backup-commands.ts';
-import { backupOf } from './backup-of.ts';
+import { requireBackupBucket } from './backup-of.ts';
 import { CliError, failureCode, type ExitCode } from '../exit-codes.ts';
 import { warnOfExpiry } from '../records/expiry-command.ts';
 import { openFile, saveTo } from '../input/files.ts';
@@ -143,8 +143,8 @@ export async function importAll(call: Invocation): Promise<ExitCode> {
   if (bucket === undefined) return importBackup(call, body);
   if (!BACKUP_NAME.test(file) && !(await beginsAsJson(body))) return importSheet(call, body, bucket);
   if (file === '-')
-    return importBackup(call, Readable.from(backupOf(bucket, body, 'what stands before it may be written')));
-  for await (const piece of backupOf(bucket, body, 'nothing was written')) void piece;
+    return importBackup(call, Readable.from(requireBackupBucket(bucket, body, 'what stands before it may be written')));
+  for await (const piece of requireBackupBucket(bucket, body, 'nothing was written')) void piece;
   return importBackup(call, await openFile(file));
 }
 

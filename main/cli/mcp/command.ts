@@ -51,13 +51,15 @@ function serverOf(tools: readonly Tool[], open: () => Promise<Session>): McpServ
   const server = new McpServer({ name: 'ringleaf', version: manifest.version }, { instructions: INSTRUCTIONS });
   for (const { name, run, ...config } of tools)
     server.registerTool(name, config, async (input: unknown, { mcpReq }) => ({
-      content: [{ type: 'text', text: await answerOf(open().then((session) => run(input, session, mcpReq.signal))) }],
+      content: [
+        { type: 'text', text: await serializeToolResult(open().then((session) => run(input, session, mcpReq.signal))) },
+      ],
     }));
   return server;
 }
 
 /** The library reports a thrown error to the assistant as the tool's result. */
-async function answerOf(running: Promise<unknown>): Promise<string> {
+async function serializeToolResult(running: Promise<unknown>): Promise<string> {
   const text = JSON.stringify(await running.catch(rethrowWithCode));
   if (text.length <= ANSWER_CHARS_MAX) return text;
   throw new Error(

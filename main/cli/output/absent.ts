@@ -13,7 +13,7 @@ export async function memberNames(call: Invocation): Promise<(id: string) => str
 }
 
 /** @param members Ids. */
-export async function namesOf(call: Invocation, members: readonly string[]): Promise<string> {
+export async function formatMemberNames(call: Invocation, members: readonly string[]): Promise<string> {
   const names = members.map(await memberNames(call));
   const more = names.length - NAMED_MAX;
   return names.slice(0, NAMED_MAX).join(', ') + (more > 0 ? ` and ${more} more` : '');
@@ -22,7 +22,9 @@ export async function namesOf(call: Invocation, members: readonly string[]): Pro
 /** @param what The start of the warning, saying what may be stale or incomplete. */
 export async function warnOfAbsent(call: Invocation, what: string, away: readonly string[] | undefined): Promise<void> {
   if (away !== undefined && away.length > 0)
-    call.warn(`${what}: it was made without ${await namesOf(call, away)}, which may have what nobody else has`);
+    call.warn(
+      `${what}: it was made without ${await formatMemberNames(call, away)}, which may have what nobody else has`,
+    );
 }
 
 /** Warns of the gaps in an answer from the member's own index. */
@@ -41,6 +43,7 @@ export function inOptionSpelling(message: string): string {
 export async function refusedWithNames(call: Invocation, error: unknown): Promise<never> {
   if (!(error instanceof CliError) || error.api?.code !== 'QUORUM_UNREACHABLE') throw error;
   const { silent = [] } = JSON.parse(error.api.body) as Partial<ApiErrorBody>;
-  const names = silent.length === 0 ? '' : ` Without an answer, and may have it: ${await namesOf(call, silent)}`;
+  const names =
+    silent.length === 0 ? '' : ` Without an answer, and may have it: ${await formatMemberNames(call, silent)}`;
   throw new CliError(error.exitCode, inOptionSpelling(error.message) + names, error.api);
 }

@@ -37,7 +37,7 @@ export async function givenBody(file: string | undefined): Promise<Uint8Array | 
   if (size === 0) return valueOrBody(await openFile(file));
   if (size <= VALUE_BYTES_MAX) return bytesOfFile(file);
   const rest = await openFile(file);
-  const head = await startOf(rest, HEAD_BYTES);
+  const head = await readStreamStart(rest, HEAD_BYTES);
   return {
     head: Buffer.concat(head),
     rest: again(head, rest),
@@ -51,7 +51,7 @@ export async function sendLarge(call: Invocation, { rest, file }: LargeBody, ask
   rest.destroy();
   const { size } = file;
   const upload = createHash('sha256').update(JSON.stringify(file)).digest('hex').slice(0, 32);
-  const from = await receivedOf(call, file.path, { ...ask, query: { upload } });
+  const from = await countReceivedBytes(call, file.path, { ...ask, query: { upload } });
   const progress = progressOf(call, size);
   const headers = {
     ...ask.headers,
@@ -115,7 +115,11 @@ export async function* receiveLarge(
 }
 
 /** Returns how many bytes the member already has, up to the first part that differs from the local file. */
-async function receivedOf(call: Invocation, path: string, { path: key, query }: MemberRequest): Promise<number> {
+async function countReceivedBytes(
+  call: Invocation,
+  path: string,
+  { path: key, query }: MemberRequest,
+): Promise<number> {
   const { partBytes, hashes } = await call.client.json<HttpBodies['upload']>({
     path: `${key}/upload`,
     query: query ?? {},
@@ -137,13 +141,13 @@ function rangeOf(from: number, size: number): string {
 }
 
 async function valueOrBody(source: Readable): Promise<Uint8Array | LargeBody> {
-  const start = await startOf(source, VALUE_BYTES_MAX + 1);
+  const start = await readStreamStart(source, VALUE_BYTES_MAX + 1);
   const head = Buffer.concat(start);
   return head.length <= VALUE_BYTES_MAX ? head : { head: head.subarray(0, HEAD_BYTES), rest: again(start, source) };
 }
 
 /** Reads at least `bytes` bytes, or to the end. The rest stays in the stream. */
-async function startOf(source: Readable, bytes: number): Promise<readonly Buffer[]> {
+async function readStreamStart(source: Readable, bytes: number): Promise<readonly Buffer[]> {
   const pieces: Buffer[] = [];
   let size = 0;
   for await (const piece of source.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {

@@ -5,7 +5,7 @@ import { saveTo } from '../input/files.ts';
 import type { Invocation } from '../invocation.ts';
 import { at } from '../connection/member-client.ts';
 import { showName, table } from '../output/table.ts';
-import { memberIdOf } from './team-commands.ts';
+import { resolveMemberId } from './team-commands.ts';
 
 /** Shows everybody's access, switches access on, or grants a member its access. */
 export async function access(call: Invocation): Promise<ExitCode> {
@@ -17,7 +17,7 @@ export async function access(call: Invocation): Promise<ExitCode> {
       () => 'access is on; this device is an administrator\n',
     );
   if (granted === undefined) throw new CliError(1, `say what ${wanted} may do: admin, editor or reader`);
-  const change = { memberId: await memberIdOf(call, wanted), access: granted, force: call.has('force') };
+  const change = { memberId: await resolveMemberId(call, wanted), access: granted, force: call.has('force') };
   return call.print(await call.api.setAccess(change), (one) => `${showName(one.name)}: ${accessText(one)}\n`);
 }
 

@@ -18,7 +18,9 @@ export async function follow(call: Invocation, file: string, filter: object): Pr
     const first = await page(saved || 'now');
     let since = saved || first.cursor;
     await saveCursor(file, since);
-    for await (const events of eventsOf(await call.client.stream({ path: at('watch'), query: { ...query, since } }))) {
+    for await (const events of readEventBlocks(
+      await call.client.stream({ path: at('watch'), query: { ...query, since } }),
+    )) {
       await print(events.filter((event) => !event.startsWith('event: cursor\n')).join(''));
       since = /\nid: (\S+)\n\n$/.exec(events.at(-1) ?? '')?.[1] ?? since;
       await saveCursor(file, since);
@@ -40,7 +42,7 @@ function withAdvice(error: CliError, file: string): CliError {
 }
 
 /** Yields the complete events of each chunk, until the stream ends or breaks. */
-async function* eventsOf(response: IncomingMessage): AsyncGenerator<readonly string[], void, undefined> {
+async function* readEventBlocks(response: IncomingMessage): AsyncGenerator<readonly string[], void, undefined> {
   let rest = '';
   try {
     for await (const chunk of response.setEncoding('utf8')) {

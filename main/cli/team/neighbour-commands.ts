@@ -111,7 +111,7 @@ async function ask(call: Invocation, { neighbours }: NeighboursInfo, wanted: str
   for (;;) {
     const { team } = await call.api.status({});
     if (team !== null) return call.print(team, () => `joined ${show(team.name)}\n`);
-    const failure = await failureOf(call);
+    const failure = await fetchPairingFailure(call);
     if (failure !== undefined) throw new CliError(4, failure);
     await systemClock.sleep(LOOK_EVERY_MS);
   }
@@ -129,7 +129,7 @@ export async function saysYes(question: string): Promise<boolean> {
 const isYes = (said: string): boolean => /^y(es)?$/i.test(said.trim());
 
 /** Returns `undefined` while pairing is in progress or has just succeeded. */
-async function failureOf(call: Invocation): Promise<string | undefined> {
+async function fetchPairingFailure(call: Invocation): Promise<string | undefined> {
   try {
     const { asked } = await call.api.neighbours({});
     return asked?.message ?? undefined;

@@ -4,7 +4,7 @@ import { pipeline } from 'node:stream/promises';
 import type { InviteInfo, KeyPage, MemberInfo, Result, Status } from '../../contract/index.ts';
 import { formatAuthor } from '../../base/formats/author.ts';
 import { outdatedDevices } from '../../shared/outdated-devices.ts';
-import { namesOf, warnOfIndexGaps } from '../output/absent.ts';
+import { formatMemberNames, warnOfIndexGaps } from '../output/absent.ts';
 import type { MemberApi } from '../connection/api.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import { pageOf, type Invocation, nextPage } from '../invocation.ts';
@@ -250,7 +250,7 @@ export async function repair(call: Invocation): Promise<ExitCode> {
   const row = [partitions, exchanged, differing, repaired];
   call.print(report, () => table(['partitions', 'comparisons', 'keys that differed', 'repaired'], [row]));
   if (leftOut.length > 0)
-    call.warn(`busy, and not wholly compared with: ${await namesOf(call, leftOut)}. Repair again later`);
+    call.warn(`busy, and not wholly compared with: ${await formatMemberNames(call, leftOut)}. Repair again later`);
   return 0;
 }
 
@@ -314,12 +314,12 @@ export async function leave(call: Invocation): Promise<ExitCode> {
 }
 
 export async function remove(call: Invocation): Promise<ExitCode> {
-  const member = await memberIdOf(call, call.word(0, 'MEMBER (its id or name)'));
+  const member = await resolveMemberId(call, call.word(0, 'MEMBER (its id or name)'));
   return call.print(await call.api.removeMember({ member }), ({ name, memberId }) => `removed ${name} ${memberId}\n`);
 }
 
 /** Finds a member by id or by unique name. */
-export async function memberIdOf(call: Invocation, wanted: string): Promise<string> {
+export async function resolveMemberId(call: Invocation, wanted: string): Promise<string> {
   const all = await call.api.members({});
   const named = all.filter(
     ({ memberId, name, status: now }) =>

@@ -23,7 +23,7 @@ export interface BulkInit extends Pick<RunInit, 'folderMoves' | 'forwarder' | 'o
   readonly engine: Engine;
   readonly portsOf: (engine: Engine) => MovePorts;
   readonly store: Pick<Store, 'meta' | 'commit'>;
-  readonly links: Pick<Links, 'planRelink' | 'attachmentsOf'>;
+  readonly links: Pick<Links, 'planRelink' | 'findExclusiveAttachments'>;
   readonly jobs: Jobs;
 }
 
@@ -33,7 +33,7 @@ export interface Bulk {
   /** Waits for the end of a job. */
   ended(id: string): Promise<JobInfo>;
   /** Like `ended` for a move, but one that changed nothing is forgotten, and its first error is thrown. */
-  resultOf(id: string): Promise<JobInfo>;
+  awaitMoveResult(id: string): Promise<JobInfo>;
 }
 
 type BulkJob = Job<BulkState>;
@@ -113,7 +113,7 @@ export async function startBulk(scope: Scope, init: BulkInit): Promise<Bulk> {
   for (const job of moves.list()) if (job.state.isUnfinished === true && !job.isRunning) job.resume(moves.ready);
 
   const ended = (id: string): Promise<JobInfo> => jobs.use(id, (job) => job.ended());
-  const resultOf = async (id: string): Promise<JobInfo> => {
+  const awaitMoveResult = async (id: string): Promise<JobInfo> => {
     const job = moves.get(id);
     const info = await ended(id);
     const error = firstErrors.get(job);
@@ -123,7 +123,7 @@ export async function startBulk(scope: Scope, init: BulkInit): Promise<Bulk> {
   };
   return {
     ended,
-    resultOf,
+    awaitMoveResult,
     async startMove(items) {
       // A mirror starts moves without a call.
       requireAccess(engine, 'editor');
@@ -138,7 +138,7 @@ export async function startBulk(scope: Scope, init: BulkInit): Promise<Bulk> {
         { kind: 'move', items },
         { steps, emptyTargets, folders: await folderMoves.plan(items, steps) },
       );
-      return items.length === 1 && items[0]?.folder !== true ? resultOf(id) : jobs.use(id);
+      return items.length === 1 && items[0]?.folder !== true ? awaitMoveResult(id) : jobs.use(id);
     },
     async startDeletion(items) {
       const { id } = await start({ kind: 'deletion', items }, { steps: await deletionSteps(engine, items) });

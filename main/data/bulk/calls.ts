@@ -62,7 +62,7 @@ export const BULK_CALLS = defineCalls<BulkHost & LabelsHost>()({
     },
     async handle({ session: { bulk, expiry } }, item) {
       const started = await bulk.startMove([item]);
-      const { id, done, relinked, linksIncomplete, failures } = await bulk.resultOf(started.id);
+      const { id, done, relinked, linksIncomplete, failures } = await bulk.awaitMoveResult(started.id);
       return {
         moved: done,
         relinked,

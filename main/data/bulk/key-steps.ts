@@ -8,7 +8,7 @@ import { alignedDeleted } from '../moves/counted.ts';
 import { contextOf, isLive } from '../../base/formats/versions.ts';
 import { hasArrived, moveKey, type MoveOptions } from '../moves/move-key.ts';
 import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
-import { cameFrom, originOf, recordOf } from '../moves/identity.ts';
+import { cameFrom, resolveRecordOrigin, locateVersionRecord } from '../moves/identity.ts';
 import { revive } from '../moves/revive.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { hasCode } from '../../shared/reads.ts';
@@ -59,7 +59,7 @@ export async function findStep(
   const live = siblings.filter(isLive);
   if (kind === 'undeletion') return live.length > 0 ? { from, restored: live.map(hashOfVersion) } : undefined;
   if (live.length > 0 || (await journal.replaced(from)).length === 0) return undefined;
-  const origin = siblings[0] && (await originOf(ports, from, siblings[0]));
+  const origin = siblings[0] && (await resolveRecordOrigin(ports, from, siblings[0]));
   return { from, ...(origin !== undefined && { origin }) };
 }
 
@@ -110,7 +110,7 @@ async function reviveExpired(ports: MovePorts, source: KeyName, name: KeyName): 
   if (source.bucket === name.bucket) return false;
   const version = await expiredVersion(ports, name, (await ports.keys.read(name)).siblings);
   if (version === undefined) return false;
-  const origin = await originOf(ports, name, version);
+  const origin = await resolveRecordOrigin(ports, name, version);
   if (origin === undefined || !(await cameFrom(ports, name, version, source))) return false;
   await revive(ports, name, origin, [version]);
   return hasArrived(ports, source, name);
@@ -128,7 +128,7 @@ async function remove(
   if (isResumed && live.some(({ writtenAt }) => writtenAt > startedAt)) throw changed();
   if (restored !== undefined && live.some((one) => !restored.includes(hashOfVersion(one)))) throw changed();
   const [version] = [...live, ...siblings];
-  const origin = version && (await originOf(ports, name, version));
+  const origin = version && (await resolveRecordOrigin(ports, name, version));
   if (live.length > 0) await journal.append([entryOf(name, siblings, DELETION)]);
   if (live.length > 0) await keys.write({ ...name, ...DELETION, context });
   else if (!isResumed) throw new ApiError('NOT_FOUND', t.phrase('moveSourceMissing'));
@@ -151,25 +151,26 @@ export async function undelete(
   const history = await ports.keys.history(name);
   const versions = await alignedDeleted(ports, name, history);
   const deleted = versions.filter(({ dot }) => dots.includes(dot));
-  const { origin, found } = await recordOf(ports, name, deleted[0] ?? { past: contextOf(history) }, known);
+  const { origin, found } = await locateVersionRecord(ports, name, deleted[0] ?? { past: contextOf(history) }, known);
   if (found.state === 'live' && isResumed)
     return { from: found.name, restored: found.siblings.filter(isLive).map(hashOfVersion) };
   if (found.state === 'live' || (found.state === 'departed' && known !== undefined)) throw changed();
   const saved = deleted.length > 0 && deleted.length === dots.length ? deleted : await journal.replaced(name);
-  const restored = [saved, deleted].find(({ length }) => length > 0) ?? (await lastOf(ports, name, origin, versions));
+  const restored =
+    [saved, deleted].find(({ length }) => length > 0) ?? (await findNewestRecordVersion(ports, name, origin, versions));
   if (restored.length === 0) throw new ApiError('NOT_FOUND', t.phrase('noEarlierVersion'));
   const from = await revive(ports, found.state === 'unknown' ? name : found.name, origin, restored);
   return { from, restored: restored.map(hashOfVersion) };
 }
 
 /** The newest version of a record, if any. A key's history also has the versions of other records. */
-async function lastOf(
+async function findNewestRecordVersion(
   ports: MovePorts,
   name: KeyName,
   origin: string,
   versions: readonly ReadSibling[],
 ): Promise<readonly ReadSibling[]> {
-  for (const version of versions) if ((await originOf(ports, name, version)) === origin) return [version];
+  for (const version of versions) if ((await resolveRecordOrigin(ports, name, version)) === origin) return [version];
   return [];
 }
 

@@ -23,7 +23,7 @@ type MoveStep = JobStep & { readonly to: KeyName };
 /** @throws ApiError `BAD_REQUEST`, or `NOT_FOUND` if there is nothing to move. */
 export async function moveSteps(
   engine: Engine,
-  links: Pick<Links, 'attachmentsOf'>,
+  links: Pick<Links, 'findExclusiveAttachments'>,
   items: readonly MoveItem[],
 ): Promise<readonly MoveStep[]> {
   const steps = new Map<string, MoveStep>();
@@ -31,7 +31,7 @@ export async function moveSteps(
     if (isSameKey(from, to)) throw new ApiError('BAD_REQUEST', t.phrase('moveToItself'));
     const isInside = from.bucket === to.bucket && to.key.startsWith(from.key) && folderOf(from.key) === from.key;
     if (folder && isInside) throw new ApiError('BAD_REQUEST', t.phrase('moveIntoItself'));
-    for (const name of await keysOf(engine, { ...from, folder }))
+    for (const name of await listKeysToDelete(engine, { ...from, folder }))
       steps.set(keyId(name), {
         from: name,
         to: { bucket: to.bucket, key: toKey(to.key + name.key.slice(from.key.length)) },
@@ -41,7 +41,7 @@ export async function moveSteps(
   const leaving = items.filter(
     ({ from, to, folder }) => folder !== true && (from.bucket !== to.bucket || folderOf(from.key) !== folderOf(to.key)),
   );
-  const files = leaving.length === 0 ? [] : await links.attachmentsOf(leaving.map(({ from }) => from));
+  const files = leaving.length === 0 ? [] : await links.findExclusiveAttachments(leaving.map(({ from }) => from));
   const indexes = new Map([...steps.keys()].map((id, index) => [id, index]));
   const attachments = leaving.flatMap(({ from, to }, at) =>
     (files[at] ?? []).flatMap((file): readonly MoveStep[] => {
@@ -57,7 +57,8 @@ export async function moveSteps(
 /** @throws ApiError `NOT_FOUND` if there is nothing to delete. */
 export async function deletionSteps(engine: Engine, items: readonly DeletionItem[]): Promise<readonly JobStep[]> {
   const steps = new Map<string, JobStep>();
-  for (const item of items) for (const name of await keysOf(engine, item)) steps.set(keyId(name), { from: name });
+  for (const item of items)
+    for (const name of await listKeysToDelete(engine, item)) steps.set(keyId(name), { from: name });
   return requireSome([...steps.values()]);
 }
 
@@ -94,7 +95,7 @@ export async function prepareBuckets(
   }
 }
 
-async function keysOf(engine: Engine, { bucket, key, folder }: DeletionItem): Promise<readonly KeyName[]> {
+async function listKeysToDelete(engine: Engine, { bucket, key, folder }: DeletionItem): Promise<readonly KeyName[]> {
   if (folder !== true) return [{ bucket, key }];
   const names: KeyName[] = [];
   // Keys in a partition without a reachable owner would stay behind unnoticed.

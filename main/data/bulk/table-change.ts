@@ -19,7 +19,7 @@ import { withField } from '../../shared/fields/record.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { dotOf, isLive } from '../../base/formats/versions.ts';
-import { linesIn } from '../../base/runtime/data-files.ts';
+import { splitNonEmptyLines } from '../../base/runtime/data-files.ts';
 import { withCounts } from '../moves/reads.ts';
 import { fieldPatches, parseRecord, recordOf } from '../records/patch.ts';
 import { DELETION, storedOf } from '../undo/journal.ts';
@@ -123,7 +123,7 @@ export async function changeRecords(
     const outcome = planned.write && (await steps.write(keys, at, { ...name, ...planned.write }));
     return { ...planned, isWritten: outcome !== undefined, outcome };
   };
-  for await (const group of groupsIn(job.files.stream(join(job.scratch, INPUT_FILE)), bucket, progress.done)) {
+  for await (const group of readChangeGroups(job.files.stream(join(job.scratch, INPUT_FILE)), bucket, progress.done)) {
     await giveWay();
     job.signal.throwIfAborted();
     steps.reach(progress);
@@ -159,7 +159,7 @@ interface Input {
   readonly isRepeated: boolean;
 }
 
-async function* groupsIn(
+async function* readChangeGroups(
   input: AsyncIterable<Buffer>,
   bucket: string,
   from: number,
@@ -167,7 +167,7 @@ async function* groupsIn(
   const seen = new Set<string>();
   const group: Input[] = [];
   let at = 0;
-  for await (const { bytes } of linesIn(input)) {
+  for await (const { bytes } of splitNonEmptyLines(input)) {
     const change = v.parse(inputLine, bytes.toString());
     const name = { bucket: ('merge' in change ? change.bucket : undefined) ?? bucket, key: change.key };
     if (at >= from) group.push({ name, change, isRepeated: seen.has(keyId(name)) });

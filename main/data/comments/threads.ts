@@ -42,7 +42,7 @@ export interface StoredComment {
  * The keys that hold or have held one comment, among those under these record ids.
  * @param acceptsUnfetched Whether the store of a device that is still joining suffices if no owner replies.
  */
-export async function copiesOf(
+export async function readCommentCopies(
   engine: KeyEngine,
   records: readonly string[],
   id: string,

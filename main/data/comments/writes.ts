@@ -10,7 +10,7 @@ import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { Ids } from '../ids/ids.ts';
 import { commentKey, encodeComment, textsOf, withOtherTexts } from './format.ts';
-import { commentOf, commentsUnder, copiesOf, type StoredComment } from './threads.ts';
+import { commentOf, commentsUnder, readCommentCopies, type StoredComment } from './threads.ts';
 
 export function addComment(engine: KeyEngine, params: NewComment, by: string): Promise<RecordComment> {
   const { bucket, key, writeId = randomUUID(), mentions = [], origin: expected, ...written } = params;
@@ -24,11 +24,11 @@ export function addComment(engine: KeyEngine, params: NewComment, by: string): P
       createHash('sha256').update(`${origin} ${writeId} ${written.text}`).digest('hex').slice(0, 32),
     );
     for (const id of commentIds) {
-      const copies = await copiesOf(engine, records, id, { acceptsUnfetched: true });
+      const copies = await readCommentCopies(engine, records, id, { acceptsUnfetched: true });
       if (copies.length > 0) return commentOf(copies) ?? notFound('noSuchComment');
     }
     const [id = ''] = commentIds;
-    const record = records[0] ?? (await ids.idOf(name)) ?? notFound('noRecordToComment');
+    const record = records[0] ?? (await ids.findOrIssueId(name)) ?? notFound('noRecordToComment');
     const at = timeAfter(engine, (await commentsUnder(engine, records)).at(-1)?.at);
     const comment = { record, id, ...written, by, at, mentions };
     await ids.pin(record, name);
@@ -79,7 +79,7 @@ function withCopies(
     const ids = new Ids(engine);
     const name = await ids.resolve(record);
     const identity = name === null ? undefined : await ids.identify(name);
-    return change(await copiesOf(engine, [...new Set([record, ...(identity?.ids ?? [])])], id));
+    return change(await readCommentCopies(engine, [...new Set([record, ...(identity?.ids ?? [])])], id));
   });
 }
 

@@ -20,7 +20,16 @@ import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { type Decimal, decimalText, isBlank, parseDecimal, withMovements } from '../../base/formats/movements.ts';
-import { alignedRead, counted, type Counted, homeOf, isSameRecord, marksIn, stayAt, textOf } from '../moves/counted.ts';
+import {
+  alignedRead,
+  counted,
+  type Counted,
+  locateCountedRecord,
+  isSameRecord,
+  marksIn,
+  stayAt,
+  textOf,
+} from '../moves/counted.ts';
 import { type Followed, followMoves, needsFollowing } from '../moves/follow.ts';
 import { covering, hashOf, isLive } from '../../base/formats/versions.ts';
 import { isFollowedIn, type MovePorts, stillArriving } from '../moves/ports.ts';
@@ -63,7 +72,7 @@ export async function prepareAddition(
   first: ReadOutcome,
   { additions, writeId }: { readonly additions: readonly Addition[]; readonly writeId: string },
 ): Promise<RecordPut> {
-  const target = await targetIn(ports, name, first);
+  const target = await findMovementTarget(ports, name, first);
   const wanted = additions.filter(({ amount }) => amount.units !== 0n);
   checkNumbers(target.text, additions);
   if (wanted.length === 0) return putOf(name, target, []);
@@ -116,10 +125,10 @@ export async function settleEntry(ports: MovePorts, key: string, entry: ReadOutc
   // Where members do not add siblings up, each attempt is a sibling, and a user keeps one of them.
   if (first !== undefined && attempts.length > 1 && isFollowedIn(ports, first.name.bucket)) {
     const [origin = ''] = key.split('/');
-    const home = await homeOf(ports, first, origin);
+    const home = await locateCountedRecord(ports, first, origin);
     if (home === 'waiting') return { state: 'waiting', read: entry };
     if (home !== 'deleted') {
-      const target = await targetIn(ports, home.name, home.read, origin);
+      const target = await findMovementTarget(ports, home.name, home.read, origin);
       const same = attempts.filter(({ changes }) => summaryOf(changes) === summaryOf(first.changes));
       if (difference(netMovements(same), target.movements).upper.size > 0)
         await ports.keys.write(putOf(home.name, target, same));
@@ -134,7 +143,12 @@ export async function settleEntry(ports: MovePorts, key: string, entry: ReadOutc
  * movement, and readers see it in all of them. Taking turns would leave each context a gap for each change of the other.
  * @param origin Selects the record, if the key has several.
  */
-async function targetIn(ports: MovePorts, name: KeyName, first: ReadOutcome, origin?: string): Promise<Target> {
+async function findMovementTarget(
+  ports: MovePorts,
+  name: KeyName,
+  first: ReadOutcome,
+  origin?: string,
+): Promise<Target> {
   const read = await settledRead(ports, name, first);
   const { siblings, sum } = await alignedRead(ports, name, read);
   const records = siblings.filter(

@@ -127,7 +127,7 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
       const parts = hashes.map((hash) => Buffer.from(hash, 'base64url'));
       const sent = { uploadId, fileId, generation, size, sizes, contentType, hashes: parts };
       return withFallback(write, async (options) => {
-        const record = await host.session.files.uploads.recordOf(options, sent);
+        const record = await host.session.files.uploads.buildUploadManifest(options, sent);
         return writeKey(host, { ...options, contentType: record.contentType }, record.value);
       });
     },

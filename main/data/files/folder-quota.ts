@@ -28,7 +28,11 @@ export class FolderQuota {
   }
 
   async usage(bucket: string): Promise<FolderFiles> {
-    return { bucket, ...(await this.#sizesIn({ bucket, key: '' })), bytesMax: await this.#limitOf(bucket) };
+    return {
+      bucket,
+      ...(await this.#sumBucketSizes({ bucket, key: '' })),
+      bytesMax: await this.#readQuotaLimit(bucket),
+    };
   }
 
   /** @param bytesMax `null` removes the quota. @throws ApiError `QUORUM_UNREACHABLE`, `STORE_READ_ONLY`. */
@@ -38,7 +42,7 @@ export class FolderQuota {
 
   /** Gives a bucket the quota of the one that is renamed to it. @param isReplaced Also if it has a quota. */
   async inherit(from: string, to: string, isReplaced: boolean): Promise<void> {
-    const [source, target] = await Promise.all([this.#limitOf(from), this.#limitOf(to)]);
+    const [source, target] = await Promise.all([this.#readQuotaLimit(from), this.#readQuotaLimit(to)]);
     if (source !== target && (target === null || isReplaced)) await this.limit(to, source);
   }
 
@@ -47,9 +51,9 @@ export class FolderQuota {
    * @throws ApiError `VALUE_TOO_LARGE` if `size` exceeds it.
    */
   async mustFit(name: KeyName, size: number): Promise<number> {
-    const bytesMax = await this.#limitOf(name.bucket);
+    const bytesMax = await this.#readQuotaLimit(name.bucket);
     if (bytesMax === null) return Infinity;
-    const room = Math.max(0, bytesMax - (await this.#sizesIn(name)).bytes);
+    const room = Math.max(0, bytesMax - (await this.#sumBucketSizes(name)).bytes);
     if (size > room)
       throw new ApiError(
         'VALUE_TOO_LARGE',
@@ -63,12 +67,12 @@ export class FolderQuota {
     return room;
   }
 
-  async #limitOf(bucket: string): Promise<number | null> {
+  async #readQuotaLimit(bucket: string): Promise<number | null> {
     return parseOrNull(LIMIT, (await this.#parts.reachableNote(noteOf(bucket)))?.facts)?.bytesMax ?? null;
   }
 
   /** Sums the sizes of the bucket's values, except the one under `key`. */
-  async #sizesIn({ bucket, key: but }: KeyName): Promise<Pick<FolderFiles, 'bytes' | 'totalBytes'>> {
+  async #sumBucketSizes({ bucket, key: but }: KeyName): Promise<Pick<FolderFiles, 'bytes' | 'totalBytes'>> {
     const sizes = { bytes: 0, totalBytes: 0 };
     for await (const { entries } of listPages(this.#engine, { bucket, prefix: '' }))
       for (const { contentType, size } of entries.filter(({ key }) => key !== but)) {

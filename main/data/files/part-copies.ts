@@ -55,7 +55,7 @@ export class PartCopies {
     const least = w === 'all' ? Infinity : typeof w === 'number' ? w : 0;
     const completeOne = async (index: number, part: Part): Promise<ScarcePart | undefined> => {
       if (least <= 1 && (!isUnverified(part) || this.#enough.get(id)?.has(part.key) === true)) return undefined;
-      const { holders, owners, needed: usual } = await this.#parts.copiesOf(part.key);
+      const { holders, owners, needed: usual } = await this.#parts.findPartHolders(part.key);
       const needed = Math.max(usual, Math.min(least, owners));
       if (holders.length < needed) {
         if (w === 'any' || this.#parts.clock.nowMs() > untilMs) return { index, needed, holders };

@@ -161,7 +161,7 @@ export class Parts {
   }
 
   /** Returns the responding holders of a part, its write quorum and its number of owners. */
-  async copiesOf(
+  async findPartHolders(
     key: string,
   ): Promise<{ readonly needed: number; readonly owners: number; readonly holders: readonly string[] }> {
     const placement = { kind: 'placement', bucket: PARTS_BUCKET, key } as const;
@@ -177,7 +177,7 @@ export class Parts {
   /** Whether each of these parts is on a majority of its owners. */
   async haveCopies(parts: readonly StoredPart[]): Promise<boolean> {
     for (const { key } of parts) {
-      const { needed, holders } = await this.copiesOf(key);
+      const { needed, holders } = await this.findPartHolders(key);
       if (holders.length < needed) return false;
     }
     return true;

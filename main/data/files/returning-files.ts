@@ -79,13 +79,13 @@ export class ImportedFiles {
     if (name?.generation !== undefined) {
       // Below the level, the file's own line reports the refusal.
       if (!dryRun && (await this.#mayCutByContent()))
-        await (await this.#chunksOf(name.id)).restore(name, value, contentType);
+        await (await this.#openImportedChunks(name.id)).restore(name, value, contentType);
       return;
     }
     const [family = '', old = '', ...place] = key.split('/');
     // Skip the other metadata of the parts bucket, which exports from the first release contain.
     if (!FAMILIES.includes(family)) return;
-    const id = await this.#idOf(old, key);
+    const id = await this.#resolveFileId(old, key);
     if (!dryRun)
       await this.#parts.restore(
         [family, id, ...place].join('/'),
@@ -108,7 +108,7 @@ export class ImportedFiles {
 
   /** Protects a file's parts before its manifest is written. @throws ApiError `NOT_FOUND` if parts are missing. */
   async claim({ bucket, key }: KeyName, manifest: Manifest): Promise<void> {
-    if (manifest.format === 2) return (await this.#chunksOf(manifest.id)).claim({ bucket, key }, manifest);
+    if (manifest.format === 2) return (await this.#openImportedChunks(manifest.id)).claim({ bucket, key }, manifest);
     await this.#claims.claim(manifest.id, { bucket, key }, 'kept');
     await this.#parts.mustBeThere(manifest);
   }
@@ -141,7 +141,7 @@ export class ImportedFiles {
     }
     const equal = (await this.#filesUnder({ bucket, key })).filter((one) => isSameFile(one, manifest));
     const isIdentical = (one: Manifest): boolean => one.parts.every((part, at) => part.key === manifest.parts[at]?.key);
-    return equal.find(isIdentical) ?? equal[0] ?? (await this.#chunksOf(manifest.id)).renamed(manifest);
+    return equal.find(isIdentical) ?? equal[0] ?? (await this.#openImportedChunks(manifest.id)).renamed(manifest);
   }
 
   async #filesUnder({ bucket, key }: KeyName): Promise<readonly Manifest[]> {
@@ -154,7 +154,7 @@ export class ImportedFiles {
     return level !== undefined && (dryRun ? level.isWithinReach('chunkedFiles') : await level.reach('chunkedFiles'));
   }
 
-  async #chunksOf(id: string): Promise<ImportedChunks> {
+  async #openImportedChunks(id: string): Promise<ImportedChunks> {
     const known = this.#chunked.get(id);
     if (known !== undefined) return known;
     const generation = await newGeneration(this.#init.dryRun ? undefined : this.#init.level);
@@ -171,7 +171,7 @@ export class ImportedFiles {
     await this.#init.fallback?.note(id);
   }
 
-  #idOf(old: string, part: string): Promise<string> {
+  #resolveFileId(old: string, part: string): Promise<string> {
     const known = this.#ids.get(old);
     if (known !== undefined) return known;
     const chosen = this.#choose(old, part);

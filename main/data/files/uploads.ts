@@ -140,7 +140,7 @@ export class Uploads {
     name: KeyName,
     { offset, bytes, w, ...of }: OfUpload & { readonly offset: number; readonly bytes: Uint8Array; readonly w?: 'any' },
   ): Promise<Buffer> {
-    const upload = await this.#nameOf(name, of);
+    const upload = await this.#resolveUploadName(name, of);
     const { bytesMax } = cutOf(upload);
     if (bytes.length === 0 || bytes.length > bytesMax)
       throw new ApiError('BAD_REQUEST', `bytes: a part has 1 to ${bytesMax}`);
@@ -154,9 +154,12 @@ export class Uploads {
    * Builds the manifest of an upload whose parts were sent separately. `sizes` is needed if they were cut by content.
    * @throws ApiError `BAD_REQUEST`, `NOT_FOUND`.
    */
-  async recordOf(name: KeyName, { size, contentType, hashes, sizes = [], ...of }: SentParts): Promise<EncodedManifest> {
+  async buildUploadManifest(
+    name: KeyName,
+    { size, contentType, hashes, sizes = [], ...of }: SentParts,
+  ): Promise<EncodedManifest> {
     checkFileSize(size);
-    const upload = await this.#nameOf(name, of);
+    const upload = await this.#resolveUploadName(name, of);
     let end = 0;
     const parts = hashes.map((hash, index) => {
       const bytes = upload.generation === undefined ? Math.min(PART_BYTES, size - end) : (sizes[index] ?? 0);
@@ -218,7 +221,7 @@ export class Uploads {
     return generation === undefined ? this.#init.equal : this.#init.chunked;
   }
 
-  async #nameOf(name: KeyName, { uploadId, fileId, generation }: OfUpload): Promise<UploadName> {
+  async #resolveUploadName(name: KeyName, { uploadId, fileId, generation }: OfUpload): Promise<UploadName> {
     const id = fileId ?? (await this.#init.equal.claims.inUse(startOfUpload(name, uploadId), name));
     if (id === undefined || (generation !== undefined && !(await this.#reachLevel())))
       throw new ApiError('NOT_FOUND', t.phrase('uploadExpired'));

@@ -12,7 +12,7 @@ import type { Move } from '../../shared/links/plan.ts';
 import { exactNamesOf, splitsOf, titleKey } from '../../shared/links/resolve.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import type { Links } from '../links/links.ts';
-import { lineageOf } from '../moves/lineage.ts';
+import { loadLineage } from '../moves/lineage.ts';
 import { covering, isLive } from '../../base/formats/versions.ts';
 import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
 import { findMove, movedTo } from '../moves/trail.ts';
@@ -47,7 +47,7 @@ export async function repairLinks(
   const targets: KeyName[] = [];
   const merging = distinctNames(notes).filter(({ bucket }) => isFollowedIn(ports, bucket));
   await eachLimit(merging, UNSIZED_KEYS, async (note) => {
-    const { links, former } = await deadLinksOf(init, note, editedAt);
+    const { links, former } = await findDeadLinks(init, note, editedAt);
     dead.set(keyId(note), links);
     if (former !== undefined) moves.set(keyId(former), { from: former, to: note });
     for (const name of links.flatMap((link) => exactNamesOf(link, former ?? note)))
@@ -74,7 +74,7 @@ export async function repairLinks(
 }
 
 /** `former` is `editedAt`, or the key from which a folder's move took the note. Relative links were written there. */
-async function deadLinksOf(
+async function findDeadLinks(
   { ports, links, search }: LinkPorts,
   note: KeyName,
   editedAt: KeyName | undefined,
@@ -88,7 +88,7 @@ async function deadLinksOf(
   const dead = targets.filter((_, at) => resolved[at] === null);
   if (dead.length === 0) return { links: [] };
   if (editedAt !== undefined) return { links: dead, former: editedAt };
-  const arrival = (await lineageOf(ports, note, read)).lastArrivalOf(covering(read.siblings));
+  const arrival = (await loadLineage(ports, note, read)).lastArrivalOf(covering(read.siblings));
   const move = arrival && (await findMove(ports, arrival));
   return { links: dead, ...(move?.folder !== undefined && { former: move.from }) };
 }

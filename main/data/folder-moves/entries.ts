@@ -95,7 +95,7 @@ export class Entries {
     for (const { key } of await storedRows(store, FOLDER_MOVES_BUCKET, this.#prefix)) {
       const id = key.slice(this.#prefix.length);
       if (this.#records.has(id)) continue;
-      const [stored] = (await own.valuesOf({ bucket: FOLDER_MOVES_BUCKET, key })) ?? [];
+      const [stored] = (await own.readCurrentValues({ bucket: FOLDER_MOVES_BUCKET, key })) ?? [];
       const record = stored && parseJsonOrNull(RECORD, Buffer.from(stored.value).toString());
       if (record) arrived.set(id, record);
     }

@@ -36,7 +36,7 @@ import { contextOf, covering, hashOf, hashOfKey, isLive } from '../../base/forma
 import { wasFiled } from '../moves/identity.ts';
 import { moveKey } from '../moves/move-key.ts';
 import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
-import { originOf } from '../moves/origin.ts';
+import { resolveRecordOrigin } from '../moves/origin.ts';
 import { unusedKey } from '../moves/unused-key.ts';
 import { isDeparture, writeStep } from '../moves/writes.ts';
 import { notesLinkingTo, relinkMoved } from '../links/relink-moved.ts';
@@ -209,7 +209,7 @@ export class Forwarder {
     const { state, read } = await followMoves(ports, from, await ports.keys.read(from));
     if (state === 'waiting') return state;
     const live = read.siblings.filter(isLive);
-    const { to: wanted, marks, rules } = await this.#routeOf(from, read.siblings);
+    const { to: wanted, marks, rules } = await this.#resolveRoute(from, read.siblings);
     const folder = rules.at(-1)?.job;
     if (live.length === 0 || folder === undefined || isSameKey(wanted, from)) return undefined;
     if (Buffer.byteLength(wanted.key) > KEY_BYTES_MAX) return undefined;
@@ -226,7 +226,7 @@ export class Forwarder {
     return to;
   }
 
-  async #routeOf(name: KeyName, siblings: readonly ReadSibling[]): Promise<Route> {
+  async #resolveRoute(name: KeyName, siblings: readonly ReadSibling[]): Promise<Route> {
     const { routes } = this.#init.moves;
     // `#pin` cannot give a record a mark that its key already has.
     const mayPin = this.#init.level.behind('folderMoves').length > 0;
@@ -249,7 +249,7 @@ export class Forwarder {
   async #freeKey(from: KeyName, live: readonly ReadSibling[], wanted: KeyName): Promise<KeyName> {
     const ports = this.#ports;
     const originsAt = (name: KeyName, siblings: readonly ReadSibling[]) =>
-      Promise.all(siblings.filter((one) => !isDeparture(one)).map((one) => originOf(ports, name, one)));
+      Promise.all(siblings.filter((one) => !isDeparture(one)).map((one) => resolveRecordOrigin(ports, name, one)));
     const own = await originsAt(from, live);
     const taken: [KeyName, readonly ReadSibling[]][] = [];
     const free = await unusedKey(ports, wanted, (siblings, name) => {

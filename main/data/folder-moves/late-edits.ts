@@ -8,7 +8,7 @@ import type { KeyName } from '../../contract/index.ts';
 import { folderOf } from '../../shared/links/resolve.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { carry, missingColumns, unlessSchemaRefused } from '../columns/carry.ts';
-import { homeAfter, lineageOf } from '../moves/lineage.ts';
+import { homeAfter, loadLineage } from '../moves/lineage.ts';
 import { contextOf, dotOf, isLive } from '../../base/formats/versions.ts';
 import { carriedMark, departuresIn, hasMark, logOf } from '../moves/marks.ts';
 import { readMoves } from '../moves/move-log.ts';
@@ -66,7 +66,7 @@ async function homesOfLateEdits(
   if (departuresIn(contextOf(read)).length === 0) return [];
   // The edit may belong to any record that has left the key.
   const { versions } = await ports.keys.history(from);
-  const lineage = await lineageOf(ports, from, read, versions);
+  const lineage = await loadLineage(ports, from, read, versions);
   if (read.siblings.some((one) => isLive(one) && lineage.departureOf(one) !== undefined)) return 'waiting';
   const homes = to === undefined ? [] : [to];
   for (const move of await readMoves(ports, logOf(from))) {

@@ -5,7 +5,7 @@ import { unlessRefused } from '../../base/engine/outcomes.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { homeAfter, lineageOf } from '../moves/lineage.ts';
+import { homeAfter, loadLineage } from '../moves/lineage.ts';
 import { departureMark, hasMark } from '../moves/marks.ts';
 import { isFollowedIn, movePortsOf } from '../moves/ports.ts';
 import { isCreation } from './marking.ts';
@@ -29,7 +29,7 @@ export async function forwardingTargets(
   if (context === '' || !isFollowedIn(ports, name.bucket)) return targets;
   // If the read is refused, the write's own outcome tells the caller why.
   const read = await unlessRefused(ports.keys.read(name));
-  const lineage = read && (await lineageOf(ports, name, read));
+  const lineage = read && (await loadLineage(ports, name, read));
   for (const move of lineage?.moves ?? [])
     if (!hasMark(seen, departureMark(move)) && lineage?.hasTaken(move, seen) === true)
       targets.push((await homeAfter(ports, move))?.name ?? move.to);

@@ -52,7 +52,7 @@ export async function everywhereOffer(engine: Engine): Promise<EverywhereOffer |
     return !isInternalBucket(bucket) && n !== 'all' && n < machines;
   });
   if (partly.length === 0) return null;
-  return { folders: partly.length, ...(await sizeOf(engine, partly)) };
+  return { folders: partly.length, ...(await estimateBucketBytes(engine, partly)) };
 }
 
 /** Records the team's answer. On yes, only the replica count and quorums of each bucket change. */
@@ -73,7 +73,7 @@ export async function answerEverywhere(engine: KeyEngine, isWanted: boolean): Pr
   expect(await engine.execute({ kind: 'set-bucket', bucket: ASKED_BUCKET, settings: {} }), 'settings');
 }
 
-async function sizeOf(
+async function estimateBucketBytes(
   engine: KeyEngine,
   buckets: readonly string[],
 ): Promise<Pick<EverywhereOffer, 'bytes' | 'isWhole'>> {

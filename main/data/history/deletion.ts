@@ -5,7 +5,7 @@ import { createWriteId } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Api, KeyName, Params, ReadResult, Result, Sibling, UndeletedKey } from '../../contract/index.ts';
 import type { Links } from '../links/links.ts';
-import { recordOf } from '../moves/identity.ts';
+import { locateVersionRecord } from '../moves/identity.ts';
 import { alignedDeleted } from '../moves/counted.ts';
 import { type Remains, replacedAt } from '../moves/deleted-records.ts';
 import { hashOf } from '../../base/formats/versions.ts';
@@ -77,7 +77,7 @@ export async function undeleteVersion(
   const deleted = own === undefined ? history : { siblings: [], versions: own.versions };
   const version = (await alignedDeleted(ports, name, deleted)).find((one) => one.dot === dot);
   if (version?.value === undefined) throw new ApiError('NOT_FOUND', t.phrase('noEarlierVersion'));
-  const { origin, found } = await recordOf(ports, name, version);
+  const { origin, found } = await locateVersionRecord(ports, name, version);
   if (found.state === 'live') return { undeleted: [] };
   const to = await revive(ports, found.state === 'unknown' ? name : found.name, origin, [version]);
   const { context } = await ports.keys.read(to);

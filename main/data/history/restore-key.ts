@@ -12,7 +12,7 @@ import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { type Keys, type KeysOptions, openKeys } from '../../base/engine/keys.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { locate, originOf, type Trail, trailOf, type TrailVersion } from '../moves/identity.ts';
+import { locate, resolveRecordOrigin, type Trail, loadHistoryTrail, type TrailVersion } from '../moves/identity.ts';
 import { contextOf, isLive } from '../../base/formats/versions.ts';
 import { closingMarks, marksToRestore } from '../moves/write-marks.ts';
 import { isFollowedIn, movePortsOf } from '../moves/ports.ts';
@@ -98,7 +98,7 @@ export class KeyRestorer {
     for (const version of isFollowedIn(ports, name.bucket) ? versions : []) {
       const { writtenAt, until } = version;
       if (until !== undefined && until <= at) continue;
-      const origin = await originOf(ports, name, version);
+      const origin = await resolveRecordOrigin(ports, name, version);
       const found = origin === undefined ? undefined : await locate(ports, { ...name, origin });
       if (found?.state !== 'deleted' || !isSameKey(found.name, name)) continue;
       if (writtenAt <= at && until !== undefined) return { ...version, otherRecord: true };
@@ -115,7 +115,7 @@ export class KeyRestorer {
   ): Promise<CausalContext | 'unchanged' | 'unknown'> {
     if (then.otherRecord !== true && now.siblings.some(isLive)) return EMPTY_CONTEXT;
     const ports = movePortsOf(openKeys(this.#engine));
-    const origin = await originOf(ports, then.at ?? name, then);
+    const origin = await resolveRecordOrigin(ports, then.at ?? name, then);
     if (origin === undefined) return 'unknown';
     const { state } = await locate(ports, { ...name, origin });
     if (state === 'departed') return 'unchanged';
@@ -205,10 +205,15 @@ export class KeyRestorer {
   async #trail(name: KeyName, at: number): Promise<Trail> {
     const ports = movePortsOf(openKeys(this.#engine));
     const history = await this.#reach.history(name);
-    const trail = await trailOf(ports, name, history, { withLate: false });
+    const trail = await loadHistoryTrail(ports, name, history, { withLate: false });
     const oldest = trail.versions.at(-1);
     if (trail.hasMoved === true || oldest?.otherRecord !== true || oldest.writtenAt <= at) return trail;
-    const earlier = await trailOf(ports, name, { ...history, siblings: [oldest], versions: [] }, { withLate: false });
+    const earlier = await loadHistoryTrail(
+      ports,
+      name,
+      { ...history, siblings: [oldest], versions: [] },
+      { withLate: false },
+    );
     const versions = [...trail.versions, ...earlier.versions.map((one) => ({ ...one, otherRecord: true as const }))];
     return { ...trail, versions, silent: earlier.silent, isWhole: earlier.isWhole };
   }

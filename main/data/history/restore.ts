@@ -10,7 +10,7 @@ import { createWriteId } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName, RestoreChange, RestoreReport } from '../../contract/index.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
-import { everyKey, pagesOf } from '../../base/engine/every-key.ts';
+import { everyKey, listIndexPages } from '../../base/engine/every-key.ts';
 import { groupsOf, HISTORY_BYTES } from '../../base/engine/groups.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 import { withWriteTimes } from '../../base/engine/write-times.ts';
@@ -132,7 +132,7 @@ export class Restores {
       hasChanged: ({ restored, columns, isComplete }) => restored > 0 || columns !== undefined || !isComplete,
       async run(job) {
         await restoreColumns(ports.engine, new UndoJournal(job), job.state);
-        await restoreSteps(ports, job, await planOf(job), false);
+        await restoreSteps(ports, job, await readRestorePlan(job), false);
         job.report({ isComplete: true });
       },
       undo: (job) => revertJournal(ports, job),
@@ -177,7 +177,7 @@ export class Restores {
 
   /** @throws ApiError `NOT_FOUND` unless the job has a preview. */
   async changes(id: string): Promise<readonly RestoreChange[]> {
-    return (await planOf(this.#previewed(id))).flatMap(({ key, shown }) => (shown ? { key, ...shown } : []));
+    return (await readRestorePlan(this.#previewed(id))).flatMap(({ key, shown }) => (shown ? { key, ...shown } : []));
   }
 
   /** @throws ApiError `NOT_FOUND` unless the job has a preview. */
@@ -221,7 +221,7 @@ export class Restores {
     const offline = new OfflineDevices();
     const access = openKeys(this.#ports.engine, { batched: true, fallback });
     const arrived = await this.#arrivedSince(bucket, at);
-    for await (const entries of pagesOf(this.#ports.engine, { ...walk, onAway: (page) => offline.note(page) })) {
+    for await (const entries of listIndexPages(this.#ports.engine, { ...walk, onAway: (page) => offline.note(page) })) {
       job.signal.throwIfAborted();
       let { unchanged, undoAt } = job.state;
       for (const { key, live, writtenAt } of await withWriteTimes(access, bucket, entries)) {
@@ -370,7 +370,7 @@ async function savePlan(job: Job<State>, steps: readonly Step[]): Promise<void> 
   await planFile(job).write(steps);
 }
 
-async function planOf(job: Job<State>): Promise<readonly Step[]> {
+async function readRestorePlan(job: Job<State>): Promise<readonly Step[]> {
   const steps = valueOf(await planFile(job).read());
   if (steps === undefined) throw new ApiError('NOT_FOUND', t.phrase('jobInputLost'));
   return steps;

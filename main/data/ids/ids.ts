@@ -45,9 +45,9 @@ export class Ids {
   }
 
   /** Returns the key's id, and issues it if it is missing. `null` if the key has no value, or none can be issued. */
-  idOf(name: KeyName): Promise<string | null> {
+  findOrIssueId(name: KeyName): Promise<string | null> {
     const slot = hashOfKey(name);
-    const id = this.#running.get(slot) ?? idOf(this.#issuer, name).finally(() => this.#running.delete(slot));
+    const id = this.#running.get(slot) ?? findOrIssueId(this.#issuer, name).finally(() => this.#running.delete(slot));
     this.#running.set(slot, id);
     return id;
   }
@@ -111,12 +111,12 @@ export class Ids {
 
   /** Returns the id's key. `null` if the record is deleted, or the text is no known id. */
   async resolve(id: string): Promise<KeyName | null> {
-    const target = await this.targetOf(id);
+    const target = await this.resolveIdTarget(id);
     return target === 'pending' ? null : target;
   }
 
   /** Like `resolve`, but `pending` if the id's entry or its record's last move has not reached this device. */
-  async targetOf(id: string): Promise<KeyName | null | 'pending'> {
+  async resolveIdTarget(id: string): Promise<KeyName | null | 'pending'> {
     const record = await find(this.#registry, id);
     if (record.state === 'found') return { bucket: record.bucket, key: record.key };
     return record.state === 'deleted' || parseRecordId(id) === undefined ? null : 'pending';
@@ -135,12 +135,12 @@ export function recordIds(
   keys: readonly string[],
 ): Promise<readonly (string | null)[]> {
   const ids = new Ids(engine);
-  return mapLimit(keys, UNSIZED_KEYS, (key) => ids.idOf({ bucket, key }));
+  return mapLimit(keys, UNSIZED_KEYS, (key) => ids.findOrIssueId({ bucket, key }));
 }
 
 export async function resolveTargets(engine: KeyEngine, texts: readonly string[]): Promise<Result<'resolveIds'>> {
   const ids = new Ids(engine);
-  const targets = await mapLimit(texts, UNSIZED_KEYS, (id) => ids.targetOf(id));
+  const targets = await mapLimit(texts, UNSIZED_KEYS, (id) => ids.resolveIdTarget(id));
   const pending = texts.filter((_, at) => targets[at] === 'pending');
   return { records: targets.map((one) => (one === 'pending' ? null : one)), ...(pending.length > 0 && { pending }) };
 }
@@ -199,7 +199,7 @@ async function isAt(registry: Registry, id: string, name: KeyName): Promise<bool
   return record.state === 'found' && isSameKey(record, name);
 }
 
-async function idOf(registry: Registry, name: KeyName): Promise<string | null> {
+async function findOrIssueId(registry: Registry, name: KeyName): Promise<string | null> {
   const read = await registry.ports.keys.read(name);
   const live = read.siblings.find(isLive);
   // A late edit is about to follow its record to another key.

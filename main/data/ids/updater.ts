@@ -60,7 +60,7 @@ class IdUpdater {
         const id = idOfEntry(key);
         if (id !== undefined) this.#add(key, () => [id]);
       }),
-      engine.onKeyChange(MOVES_BUCKET, (log) => this.#add(`log ${log}`, (registry) => idsMovedIn(registry, log))),
+      engine.onKeyChange(MOVES_BUCKET, (log) => this.#add(`log ${log}`, (registry) => listMovedIds(registry, log))),
       engine.onNotice((notice) => {
         if (!('by' in notice && 'context' in notice)) return;
         const { bucket, key, kind, isMove = false } = notice;
@@ -117,7 +117,7 @@ class IdUpdater {
 }
 
 /** A device that stores only part of a bucket receives no notice of the move itself. */
-async function idsMovedIn(registry: Registry, log: string): Promise<readonly string[]> {
+async function listMovedIds(registry: Registry, log: string): Promise<readonly string[]> {
   const last = (await movesFrom(registry.ports, log)).at(-1);
   return last === undefined ? [] : [...(await registry.idsAt(last.from)), ...(await registry.idsAt(last.to))];
 }

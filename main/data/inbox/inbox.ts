@@ -20,7 +20,7 @@ import { readSchema } from '../columns/schemas.ts';
 import { reportComments } from '../comments/events.ts';
 import { hasComments } from '../comments/format.ts';
 import { readMarkKey, setFlagKey } from '../comments/read-marks.ts';
-import { commentOf, copiesOf } from '../comments/threads.ts';
+import { commentOf, readCommentCopies } from '../comments/threads.ts';
 import { findRecord } from '../ids/ids.ts';
 import { Registry } from '../ids/registry.ts';
 import type { People } from '../people/people.ts';
@@ -104,10 +104,10 @@ export class Inbox {
 
   async list(params: Params<'inbox'>, phone?: Phone): Promise<InboxList> {
     const { rows, notices, complete } = await this.#rows(phone);
-    const comments = await pageOf(rows, params, (some, most) => this.#locate(some, most));
+    const comments = await buildInboxPage(rows, params, (some, most) => this.#locate(some, most));
     const list = { items: await this.#items(comments.page), unread: comments.unread, complete };
     if (params.notices !== true) return list;
-    const { page, unread } = await pageOf(notices, params, (some, most) => this.#notices(some, most));
+    const { page, unread } = await buildInboxPage(notices, params, (some, most) => this.#notices(some, most));
     return { ...list, notices: page, unread: Math.min(list.unread + unread, INBOX_ITEMS_MAX) };
   }
 
@@ -198,14 +198,14 @@ export class Inbox {
     const located: Located[] = [];
     for (const row of rows) {
       if (located.length >= most) break;
-      if (!names.has(row.record)) names.set(row.record, await this.#keyOf(row.record));
+      if (!names.has(row.record)) names.set(row.record, await this.#findRecordKey(row.record));
       const name = names.get(row.record);
       if (name !== undefined) located.push({ ...row, ...name });
     }
     return located;
   }
 
-  async #keyOf(record: string): Promise<KeyName | undefined> {
+  async #findRecordKey(record: string): Promise<KeyName | undefined> {
     const { engine } = this.#init;
     const sighting = await new Registry(engine).read(record);
     if (sighting === undefined) return undefined;
@@ -222,7 +222,7 @@ export class Inbox {
   async #items(rows: readonly Located[]): Promise<readonly InboxItem[]> {
     const items: InboxItem[] = [];
     for (const { record, id, bucket, key, isMention, isRead } of rows) {
-      const comment = commentOf(await copiesOf(this.#init.engine, [record], id));
+      const comment = commentOf(await readCommentCopies(this.#init.engine, [record], id));
       const reason = isMention === 1 ? 'mention' : 'reply';
       if (comment !== undefined) items.push({ ...comment, bucket, key, reason, isRead: isRead === 1 });
     }
@@ -244,7 +244,7 @@ export class Inbox {
 }
 
 /** Puts unread items first. `find` returns the first `most` items that an inbox shows. */
-async function pageOf<Row extends InboxRow | NoticeRow, Item>(
+async function buildInboxPage<Row extends InboxRow | NoticeRow, Item>(
   rows: readonly Row[],
   { unread: onlyUnread, limit = LIMIT_DEFAULT }: Params<'inbox'>,
   find: (rows: readonly Row[], most: number) => Promise<readonly Item[]>,

@@ -56,7 +56,7 @@ export class NoticeReader {
     this.#init.watch(found.name);
     const notice = { id, bucket, key, reason: cause.reason, by, at, isRead: isRead === 1 };
     if (cause.reason !== 'overruled') {
-      const text = await this.#textOf(cause, bucket, found.siblings.filter(isLive));
+      const text = await this.#readNoticeText(cause, bucket, found.siblings.filter(isLive));
       return text === undefined ? undefined : { ...notice, text };
     }
     const { siblings, versions } = await this.#ports.keys.history({ bucket: record.bucket, key: record.key });
@@ -70,7 +70,7 @@ export class NoticeReader {
   }
 
   /** Returns `undefined` if the record does not assign or mention the person. */
-  async #textOf(
+  async #readNoticeText(
     cause: Exclude<NoticeCause, { reason: 'overruled' }>,
     bucket: string,
     siblings: readonly ReadSibling[],

@@ -27,7 +27,7 @@ import { readLocalSchema } from '../columns/schemas.ts';
 import { noticeCause, type NoticeCause, noticeKey, type StoredNotice } from '../comments/notice-format.ts';
 import { setFlagKey } from '../comments/read-marks.ts';
 import { Registry } from '../ids/registry.ts';
-import { originOf } from '../moves/identity.ts';
+import { resolveRecordOrigin } from '../moves/identity.ts';
 import type { People } from '../people/people.ts';
 import { addedCauses, addresseesOf, isPutBack, namesPerson } from './addressees.ts';
 import { isDerived, overruledVersions } from './overruled.ts';
@@ -140,7 +140,7 @@ export class NoticeSender {
     if (columns !== undefined) return columns.some(({ kind }) => kind === 'person');
     if (namesPerson(put, this.#init.people.all)) return true;
     // After a failure, the next write tries again.
-    this.#columnsOf(put.bucket).catch(() => undefined);
+    this.#loadColumns(put.bucket).catch(() => undefined);
     return false;
   }
 
@@ -149,7 +149,7 @@ export class NoticeSender {
     const { store } = this.#init;
     const warn = (error: unknown): undefined =>
       void this.#scope.log('warn', 'The notices of a write could not be prepared.', { err: error });
-    const notices = (await this.#noticesOf(put).catch(warn)) ?? [];
+    const notices = (await this.#collectNotices(put).catch(warn)) ?? [];
     const outcome = await next.execute(put);
     // A write that misses its quorum may be stored, and its retry then changes nothing.
     if (notices.length > 0 && (outcome.kind === 'written' || (outcome.kind === 'unreachable' && outcome.durable > 0))) {
@@ -159,13 +159,13 @@ export class NoticeSender {
     return outcome;
   }
 
-  async #noticesOf(put: Put): Promise<readonly Unsent[]> {
+  async #collectNotices(put: Put): Promise<readonly Unsent[]> {
     const { engine, people, self } = this.#init;
     const { bucket, key, context = '', batch, timeoutMs } = put;
     const name = { bucket, key };
     const by = people.actor() ?? engine.nameOf(self);
     const isColleague = ({ to }: NoticeCause): boolean => to !== by && people.all.some((one) => one.name === to);
-    const columns = await this.#columnsOf(bucket);
+    const columns = await this.#loadColumns(bucket);
     const now = addresseesOf(put, columns, people.all);
     const isMerge = this.#conflicts.has(keyId(name));
     if (!isMerge && !addedCauses(now, []).some(isColleague)) return [];
@@ -192,7 +192,7 @@ export class NoticeSender {
     const notices = addedCauses(now, before).map((cause) => unsent(cause));
     if (read === undefined || siblings.length < 2) this.#forget(name);
     else {
-      const earlier = siblings.some(isDerived) ? await this.#versionsOf(name) : [];
+      const earlier = siblings.some(isDerived) ? await this.#readVersions(name) : [];
       for (const { version, sibling } of overruledVersions({ read, earlier, result: put, seen, columns })) {
         const to = people.resolve(engine.personOf(version.writtenBy) ?? '');
         const cause = {
@@ -211,7 +211,7 @@ export class NoticeSender {
     const { engine } = this.#init;
     const { id, name, by, at, cause } = unsent;
     const registry = new Registry(engine);
-    const origin = await originOf(registry.ports, name, unsent);
+    const origin = await resolveRecordOrigin(registry.ports, name, unsent);
     if (origin === undefined) return 'retry';
     if (!isReader(engine) && (await this.#isNews(unsent, origin))) {
       // Every release expects the bucket of ids wherever that of comments exists.
@@ -228,20 +228,20 @@ export class NoticeSender {
     const { engine, people } = this.#init;
     if (cause.reason === 'overruled') return true;
     const { ports } = new Registry(engine);
-    const columns = await this.#columnsOf(name.bucket);
+    const columns = await this.#loadColumns(name.bucket);
     const earlier = [];
-    for (const version of await this.#versionsOf(name))
-      if (covers(past, dotOf(version.dot)) && (await originOf(ports, name, version)) === origin)
+    for (const version of await this.#readVersions(name))
+      if (covers(past, dotOf(version.dot)) && (await resolveRecordOrigin(ports, name, version)) === origin)
         earlier.push(addresseesOf(version, columns, people.all));
     return !isPutBack(cause, earlier);
   }
 
-  async #versionsOf(name: KeyName): Promise<readonly ReadSibling[]> {
+  async #readVersions(name: KeyName): Promise<readonly ReadSibling[]> {
     const outcome = await this.#init.engine.execute({ kind: 'history', ...name, r: 'one', withOlder: true });
     return outcome.kind === 'history' ? outcome.versions : [];
   }
 
-  async #columnsOf(bucket: string): Promise<readonly ColumnSpec[]> {
+  async #loadColumns(bucket: string): Promise<readonly ColumnSpec[]> {
     const { engine, store } = this.#init;
     const changes = this.#schemaChanges;
     const columns = this.#columns.get(bucket) ?? (await readLocalSchema(engine, store, bucket)).columns;

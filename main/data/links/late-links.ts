@@ -19,7 +19,7 @@ import { isFile, languageOf } from '../../shared/content-type.ts';
 import { distinctNames } from '../../shared/links/graph.ts';
 import { scanNote } from '../../shared/links/scan.ts';
 import { isSameKey, keyId, keyNameOf } from '../../shared/same-key.ts';
-import { locate, movesFrom, originOf, trailOf, type TrailVersion } from '../moves/identity.ts';
+import { locate, movesFrom, resolveRecordOrigin, loadHistoryTrail, type TrailVersion } from '../moves/identity.ts';
 import { dotOf, hashOf, hashOfKey, isLive } from '../../base/formats/versions.ts';
 import { isFollowedIn, type MovePorts, movePortsOf } from '../moves/ports.ts';
 import { hasSeen, latestOf } from './link-author.ts';
@@ -139,7 +139,7 @@ class LateLinks {
     const scanned = await links.scan(name.bucket, [{ bytes: own.value, contentType: own.contentType }]);
     const [text, before] = [textOf(own), parents.map(textOf)];
     const targets = scanned.links.filter((link) => isAdded(link, text, before));
-    const origin = targets.length === 0 ? undefined : await originOf(this.#local, name, own);
+    const origin = targets.length === 0 ? undefined : await resolveRecordOrigin(this.#local, name, own);
     if (origin === undefined) return;
     // A write must not scan a table.
     const { resolved } = await links.resolve({ note: name, targets }, { byTitle: false });
@@ -167,7 +167,7 @@ class LateLinks {
   async #recordsAt({ bucket, key }: KeyName): Promise<readonly WrittenLink['target'][]> {
     const name = { bucket, key };
     const live = (await this.#local.keys.read(name)).siblings.filter(isLive);
-    const origins = await Promise.all(live.map((one) => originOf(this.#local, name, one)));
+    const origins = await Promise.all(live.map((one) => resolveRecordOrigin(this.#local, name, one)));
     return [...new Set(origins)].flatMap((origin) => (origin === undefined ? [] : { ...name, origin }));
   }
 
@@ -238,7 +238,7 @@ class LateLinks {
     const { ports, links, self } = this.#init;
     const history = await ports.keys.history(note);
     if (!mayCorrect && !hasLink(history.siblings, written.link)) return 'settled';
-    const { siblings, versions } = await trailOf(ports, note, history);
+    const { siblings, versions } = await loadHistoryTrail(ports, note, history);
     const trail = [...siblings, ...versions].map((one) => ({ at: note, ...one }));
     // The trail lists a late edit only once if it has followed its note unchanged.
     const histories = await Promise.all(

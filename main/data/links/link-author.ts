@@ -6,7 +6,7 @@ import { exactNamesOf, titleKey } from '../../shared/links/resolve.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { covering, dotOf } from '../../base/formats/versions.ts';
 import type { MovePorts } from '../moves/ports.ts';
-import { trailOf, type TrailVersion } from '../moves/identity.ts';
+import { loadHistoryTrail, type TrailVersion } from '../moves/identity.ts';
 import type { Links } from './links.ts';
 
 /**
@@ -18,7 +18,7 @@ export async function editsAddingLink(
   source: KeyName,
   file: KeyName,
 ): Promise<readonly ReadSibling[]> {
-  const trail = await trailOf(ports, source, await ports.keys.history(source));
+  const trail = await loadHistoryTrail(ports, source, await ports.keys.history(source));
   const versions: readonly TrailVersion[] = [...trail.siblings, ...trail.versions];
   const linking = new Set<TrailVersion>();
   for (const version of versions) {

@@ -36,7 +36,7 @@ export async function findLinkingRows(
     folders.length > 0
       ? await index.idsInCells()
       : (await mapLimit(items, UNSIZED_KEYS, (name) => ids.listedAt(name))).flat();
-  const names = await mapLimit(candidates, UNSIZED_KEYS, (id) => unlessUnreachable(ids.targetOf(id)));
+  const names = await mapLimit(candidates, UNSIZED_KEYS, (id) => unlessUnreachable(ids.resolveIdTarget(id)));
   const cells = await index.cellsWithIds(
     candidates.filter((_, at) => {
       const name = names[at];

@@ -85,7 +85,7 @@ export class Links {
   async links(name: KeyName, grant?: Grant): Promise<KeyLinks> {
     const isVisible = ({ bucket }: { readonly bucket: string }): boolean => grant?.mayRead(bucket) ?? true;
     const index = this.#search.linkIndex();
-    const values = await this.#valuesOf(name);
+    const values = await this.#readValues(name);
     if (values.length === 0) throw new ApiError('NOT_FOUND', 'There is no record with this key.');
     const scanned = await this.scan(name.bucket, values);
     const complete = await index.catchUp(WAIT_MS);
@@ -207,7 +207,7 @@ export class Links {
     const isDead = resolved[0] === null;
     if (rewrite === undefined) return { rewrites: [], isDead };
     // `[[C# notes]]` must not be read as a heading of a renamed note `C`.
-    const others = (await this.scan(note.bucket, await this.#valuesOf(note))).links
+    const others = (await this.scan(note.bucket, await this.#readValues(note))).links
       .map(({ kind, target }) => ({ kind, from: target.trim(), to: target.trim() }))
       .filter(({ from }) => from !== rewrite.from && from !== link.target.trim());
     const body = bodiesOf(await this.#tables()).get(note.bucket);
@@ -225,7 +225,7 @@ export class Links {
    * Returns, in the order of `notes`, the files in or below each note's folder that no key outside `notes` links to. A
    * file is listed only once. No file is listed while the index is catching up, or if it lacks part of a bucket.
    */
-  async attachmentsOf(notes: readonly KeyName[]): Promise<readonly (readonly KeyName[])[]> {
+  async findExclusiveAttachments(notes: readonly KeyName[]): Promise<readonly (readonly KeyName[])[]> {
     const index = this.#search.linkIndex();
     const isWhole = [...new Set(notes.map(({ bucket }) => bucket))].every((bucket) => holdsAll(this.#engine, bucket));
     if (!isWhole || !(await index.catchUp(MOVE_WAIT_MS))) return notes.map(() => []);
@@ -391,13 +391,13 @@ export class Links {
     const wanted = names.filter(({ bucket }) => !whole.has(bucket));
     const batched = inBatches(this.#engine);
     const found = await mapLimit(wanted, UNSIZED_KEYS, async ({ bucket, key }) => {
-      const values = (await unlessRefused(this.#valuesOf({ bucket, key }, batched))) ?? [];
+      const values = (await unlessRefused(this.#readValues({ bucket, key }, batched))) ?? [];
       return values.length === 0 ? [] : [{ bucket, key, ...(await this.scan(bucket, values)) }];
     });
     return found.flat();
   }
 
-  async #valuesOf({ bucket, key }: KeyName, engine = this.#engine): Promise<readonly Value[]> {
+  async #readValues({ bucket, key }: KeyName, engine = this.#engine): Promise<readonly Value[]> {
     const command = { kind: 'get', bucket, key, r: 'one', isHere: holdsAll(this.#engine, bucket) } as const;
     return valuesIn(await expectWithRetry(engine, command, 'read'));
   }

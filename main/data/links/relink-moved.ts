@@ -13,7 +13,7 @@ interface RelinkPorts {
 
 /** Rewrites the links to and from keys that have just moved. Returns false if some may be left. */
 export async function relinkMoved(init: RelinkPorts, moves: readonly Move[]): Promise<boolean> {
-  const { sources, complete } = await planOf(init, moves);
+  const { sources, complete } = await planRelinkAfterMoves(init, moves);
   let isComplete = complete;
   await eachLimit(sources, UNSIZED_KEYS, async ({ rewrites, ...note }) => {
     if ((await relink(init.ports, note, rewrites)) === 'skipped') isComplete = false;
@@ -23,10 +23,10 @@ export async function relinkMoved(init: RelinkPorts, moves: readonly Move[]): Pr
 
 /** The notes whose links these moves break, by their present keys. */
 export async function notesLinkingTo(init: RelinkPorts, moves: readonly Move[]): Promise<readonly RelinkSource[]> {
-  return (await planOf(init, moves)).sources;
+  return (await planRelinkAfterMoves(init, moves)).sources;
 }
 
-async function planOf({ links }: RelinkPorts, moves: readonly Move[]): ReturnType<Links['planRelink']> {
+async function planRelinkAfterMoves({ links }: RelinkPorts, moves: readonly Move[]): ReturnType<Links['planRelink']> {
   if (moves.length === 0) return { sources: [], complete: true };
   const now = new Map(moves.map(({ from, to }) => [keyId(from), to]));
   const { sources, complete } = await links.planRelink(moves);

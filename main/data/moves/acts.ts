@@ -16,7 +16,7 @@ import { isByMember, writeKind } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { type Act, type Fate, fateOf } from './fate.ts';
-import { HOPS_MAX, type Lineage, lineageOf, partsOf } from './lineage.ts';
+import { HOPS_MAX, type Lineage, loadLineage, partsOf } from './lineage.ts';
 import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
 import { arrivalMark, arrivalsIn, carriedMark, departuresIn, hasCarried, hasDeletion } from './marks.ts';
 import { hasMark, isBirth, isImported } from './marks.ts';
@@ -279,7 +279,7 @@ export class Acts {
     const known = this.#sites.get(keyId(name));
     if (known !== undefined) return known;
     const history = await ports.keys.history(name);
-    const lineage = await lineageOf(ports, name, history, history.versions);
+    const lineage = await loadLineage(ports, name, history, history.versions);
     const site: Site = {
       name,
       lineage,

@@ -102,7 +102,7 @@ export class BackupRecords {
   ): Promise<BackedUp> {
     const name = { bucket, key };
     const past = contextOfToken(bucket, key, siblings.length === 1 ? context : sibling.seen);
-    const lineage = await this.#lineageOf(name, past);
+    const lineage = await this.#loadLineage(name, past);
     const stays = staysOf(lineage, past);
     const origins = lineage.isComplete ? originsOf(name, past, stays) : [];
     const dot = dotOf(sibling.dot);
@@ -202,7 +202,7 @@ export class BackupRecords {
 
   /** Finds the record at the move's old key, where the import of an earlier backup may have put it. */
   async #before({ from, context }: Move): Promise<Located> {
-    const [origin = ''] = originsOf(from, context, staysOf(await this.#lineageOf(from, context), context));
+    const [origin = ''] = originsOf(from, context, staysOf(await this.#loadLineage(from, context), context));
     const now = contextOf(await this.#ports.keys.read(from));
     if (arrivalsIn(context).length === 0 && intersection(now, foreignContext(context)).upper.size === 0)
       return NO_TRACE;
@@ -210,7 +210,7 @@ export class BackupRecords {
     return found === NO_TRACE ? locate(this.#ports, { ...from, context: foreignContext(context) }) : found;
   }
 
-  async #lineageOf(name: KeyName, context: CausalContext): Promise<Lineage> {
+  async #loadLineage(name: KeyName, context: CausalContext): Promise<Lineage> {
     return new Lineage(context, departuresIn(context).length === 0 ? EMPTY_LOG : await this.#log(logOf(name)));
   }
 

@@ -35,7 +35,7 @@ import {
   marksToKeep,
   marksToRestore,
   marksToRevive,
-  originOf,
+  resolveRecordOrigin,
 } from './origin.ts';
 import { splitVersions } from './trail.ts';
 import { isDeparture } from './writes.ts';
@@ -94,7 +94,7 @@ async function blindMarks(ports: MovePorts, put: Put): Promise<CausalContext> {
       ports,
       put,
       { lineage, seen: context },
-      (await historyOf(ports, put)).versions,
+      (await readHistoryOrEmpty(ports, put)).versions,
     );
     if (restoring !== undefined) return union(context, restoring);
   }
@@ -102,7 +102,7 @@ async function blindMarks(ports: MovePorts, put: Put): Promise<CausalContext> {
 }
 
 async function marksOverDeletion(ports: MovePorts, put: Put, seen: CausalContext): Promise<CausalContext> {
-  const { siblings, versions } = await historyOf(ports, put);
+  const { siblings, versions } = await readHistoryOrEmpty(ports, put);
   const isSeen = ({ dot }: ReadSibling): boolean => covers(seen, dotOf(dot));
   const attempt = attemptOf(
     put,
@@ -143,7 +143,7 @@ async function restoringMarks(
   const isSame = (version: ReadSibling): boolean => hasSameValue(version, put);
   if (put.writeId !== undefined && writeKind(put) === 'revive') {
     const other = own.some(isSame) ? undefined : others.find(isSame);
-    const origin = other && (await originOf(ports, put, other));
+    const origin = other && (await resolveRecordOrigin(ports, put, other));
     return origin === undefined
       ? marksToRevive(lineage, seen, own, isSame)
       : marksToRestore(ports, put, seen, origin, put.writeId);
@@ -154,7 +154,7 @@ async function restoringMarks(
 }
 
 /** Returns an empty history if the key is unreachable. A write over a deletion then creates a new record. */
-async function historyOf(
+async function readHistoryOrEmpty(
   { keys }: MovePorts,
   { bucket, key }: Put,
 ): Promise<Pick<HistoryOutcome, 'siblings' | 'versions'>> {

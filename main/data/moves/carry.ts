@@ -10,7 +10,7 @@ import { expiredBy, unexpire } from './expired.ts';
 import { homeAfter, type Home } from './lineage.ts';
 import { contextOf, covering, dotOf, isLive } from '../../base/formats/versions.ts';
 import { arrivalMark, carriedMark, hasLeftTeam, hasMark, logOf, originsIn, questionMark } from './marks.ts';
-import { ancestryOf, baseOf, mergedOf, tracedBase } from './merge-base.ts';
+import { traceAncestry, findLateEditBase, mergedOf, tracedBase } from './merge-base.ts';
 import type { Move } from './move-log.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
 import { stayOf } from './origin.ts';
@@ -34,7 +34,7 @@ export async function carry(
   if (home === undefined) return 'waiting';
   const carried = carriedMark(move, edit);
   if (hasMark(home.passed, carried)) return 'there';
-  const base = await baseOf(ports, move, edit, { earlier, home }, home.passed);
+  const base = await findLateEditBase(ports, move, edit, { earlier, home }, home.passed);
   const holders = holdersOf(home, move, edit, base);
   const isDisputed = move.fork !== undefined && move.folder === undefined && !isSameKey(move.from, home.name);
   const late = { ...(await counted(ports, move.from, edit, beside)), name: move.from };
@@ -43,8 +43,8 @@ export async function carry(
     // A late edit that arrived after the copy's deletion lacks the copy's changes. `tracedBase` finds its real base.
     if (deletion !== undefined && isFollowedIn(ports, home.name.bucket) && !sharesWrite(holder, deletion))
       return undefined;
-    const ancestry = await ancestryOf(ports, home, holder);
-    const shared = ancestry && (await baseOf(ports, move, edit, { earlier, beside, home }, ancestry));
+    const ancestry = await traceAncestry(ports, home, holder);
+    const shared = ancestry && (await findLateEditBase(ports, move, edit, { earlier, beside, home }, ancestry));
     return shared && counted(ports, earlier.includes(shared) ? move.from : (move.fork?.at ?? move.from), shared);
   };
   const record = union(arrivalMark(home.arrival), marksIn(stayOf(home.arrival), late));

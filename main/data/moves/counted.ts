@@ -16,7 +16,7 @@ import { areRivalStocktakings } from '../../shared/merge/stocktakings.ts';
 import { groupEqual, kindOf } from '../../shared/merge/versions.ts';
 import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
 import { isCreation } from './identity.ts';
-import { homeAfter, lineageOf, partsOf } from './lineage.ts';
+import { homeAfter, loadLineage, partsOf } from './lineage.ts';
 import { deletionsOf, expiryMarksIn, originMark } from './marks.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
 import { lineageSeenBy, originsOf, staysOf } from './origin.ts';
@@ -168,13 +168,13 @@ export function textOf({ value }: Content): string | undefined {
 }
 
 /** Finds the current key of the record that had this stay. */
-export async function homeOf(
+export async function locateCountedRecord(
   ports: MovePorts,
   { name, stay }: { readonly name: KeyName; readonly stay: string },
   origin: string,
 ): Promise<{ readonly name: KeyName; readonly read: ReadOutcome } | 'waiting' | 'deleted'> {
   const read = await ports.keys.read(name);
-  const lineage = await lineageOf(ports, name, read);
+  const lineage = await loadLineage(ports, name, read);
   const move = lineage.moves.find((one) => partsOf(one).some((part) => staysOf(lineage, part).includes(stay)));
   const home = move === undefined ? { name, read } : await homeAfter(ports, move);
   if (home === undefined || !lineage.isComplete) return 'waiting';
@@ -202,7 +202,7 @@ export async function alignedApart(
 ): Promise<ReadSibling> {
   if (!needsAligning(read) || !isFollowedIn(ports, name.bucket)) return version;
   const { versions } = await ports.keys.history(name);
-  const lineage = await lineageOf(ports, name, read, versions);
+  const lineage = await loadLineage(ports, name, read, versions);
   const creations = [...read.siblings, ...versions].filter(
     (one) => isLive(one) && !isByMember(one) && one.origin === undefined && isCreation(name, one),
   );

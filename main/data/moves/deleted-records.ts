@@ -5,7 +5,7 @@ import { isByMember, writeKind } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { groupBy } from '../../shared/group-by.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
-import { HOPS_MAX, lineageOf, partsOf, type Lineage } from './lineage.ts';
+import { HOPS_MAX, loadLineage, partsOf, type Lineage } from './lineage.ts';
 import { endedStays, locate } from './locate.ts';
 import { contextOf, covering, dotOf, isLive } from '../../base/formats/versions.ts';
 import { type Arrival, arrivalMark, arrivalsIn, deletionsOf, departureMark, departuresIn, hasMark } from './marks.ts';
@@ -67,13 +67,13 @@ export function mayHaveReplaced(context: CausalContext): boolean {
  * @param history The history of a key that has only deletions.
  * @param others Replaced records, which the Trash lists separately. Their versions are excluded.
  */
-export async function remainsOf(
+export async function collectRemains(
   ports: MovePorts,
   name: KeyName,
   history: HistoryOutcome,
   others: readonly Replaced[],
 ): Promise<readonly Remains[]> {
-  const key = await keyOf(ports, name, history);
+  const key = await loadDeletedKey(ports, name, history);
   // Without the whole move log, the record's versions cannot be told from those of another record.
   if (!key.lineage.isComplete) return [{ ...key.name, context: EMPTY_CONTEXT, versions: [] }];
   const last = staysAt(key, covering(history.siblings)).filter(
@@ -94,7 +94,7 @@ export async function replacedAt(
   { withLast = false } = {},
 ): Promise<readonly Replaced[]> {
   if (!mayHaveReplaced(contextOf(history))) return [];
-  const key = await keyOf(ports, name, history);
+  const key = await loadDeletedKey(ports, name, history);
   const held = history.siblings.filter(isLive).flatMap(({ past }) => originsAt(key, past));
   if (held.length === 0 && !withLast) held.push(...lastOrigins(key));
   const versions = key.history.versions.filter((one) => isLive(one) && !key.strays.has(one));
@@ -126,7 +126,7 @@ function lastOrigins(key: Key): readonly string[] {
 
 /** Reads a key's history, and adds the departure mark to versions that were put at a vacated key without a context. */
 export async function historyWithStays(ports: MovePorts, name: KeyName): Promise<HistoryOutcome> {
-  return (await keyOf(ports, name, await ports.keys.history(name))).history;
+  return (await loadDeletedKey(ports, name, await ports.keys.history(name))).history;
 }
 
 /**
@@ -134,7 +134,7 @@ export async function historyWithStays(ports: MovePorts, name: KeyName): Promise
  * @param erased What emptying the Trash has erased at one key.
  * @returns `undefined` while a copy is live, because the deletion may still be carried to it.
  */
-export async function lateCopiesOf(
+export async function findLateCopies(
   ports: MovePorts,
   erased: Omit<Remains, 'versions'>,
 ): Promise<LateCopies | undefined> {
@@ -142,7 +142,7 @@ export async function lateCopiesOf(
   const { context, ...name } = erased;
   if (!isFollowedIn(ports, name.bucket)) return none;
   const history = await ports.keys.history(name);
-  const lineage = await lineageOf(ports, name, history);
+  const lineage = await loadLineage(ports, name, history);
   const isErased = (dot: string): boolean => covers(context, dotOf(dot));
   const lateMove = lineage.moves.find(
     (move) => !hasMark(context, departureMark(move)) && move.versions.length > 0 && move.versions.every(isErased),
@@ -153,7 +153,7 @@ export async function lateCopiesOf(
     staysOf(lineage, past).some((stay) => deletionsOf(context, stay) > deletionsOf(past, stay));
   const late = lateMove?.context ?? [...history.siblings, ...history.versions].find(isLateRewrite)?.past;
   if (late === undefined) return lineage.isComplete ? none : undefined;
-  const stays = await allStays(ports, staysAt(await keyOf(ports, name, history), late));
+  const stays = await allStays(ports, staysAt(await loadDeletedKey(ports, name, history), late));
   if (stays === undefined) return undefined;
   const remains = stays.map((stay) => remainsIn(ports, stay, false));
   const last = stays.filter(({ moves, versions }) => moves.length === 0 && versions.length > 0);
@@ -175,7 +175,7 @@ async function allStays(ports: MovePorts, first: readonly Stay[]): Promise<reado
   const stays = [...first];
   const keys = new Map(first.map(({ key }) => [keyId(key.name), key]));
   const read = async (name: KeyName): Promise<Key> => {
-    const key = keys.get(keyId(name)) ?? (await keyOf(ports, name, await ports.keys.history(name)));
+    const key = keys.get(keyId(name)) ?? (await loadDeletedKey(ports, name, await ports.keys.history(name)));
     keys.set(keyId(name), key);
     return key;
   };
@@ -204,10 +204,10 @@ async function allStays(ports: MovePorts, first: readonly Stay[]): Promise<reado
   return stays;
 }
 
-async function keyOf(ports: MovePorts, { bucket, key }: KeyName, history: HistoryOutcome): Promise<Key> {
+async function loadDeletedKey(ports: MovePorts, { bucket, key }: KeyName, history: HistoryOutcome): Promise<Key> {
   const name = { bucket, key };
   const { siblings, versions } = history;
-  const lineage = await lineageOf(ports, name, history, versions);
+  const lineage = await loadLineage(ports, name, history, versions);
   const endedWith = (version: ReadSibling, stay: string): boolean => {
     const seen = deletionsOf(version.past, stay);
     const later = [...siblings, ...versions].filter(({ past }) => deletionsOf(past, stay) > seen);

@@ -17,7 +17,7 @@ import type { KeyName } from '../../contract/index.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { Acts, arrivalOf, isOwnMove, writesOf } from './acts.ts';
 import { aligned, counted, type Counted, deletedMovements, marksIn } from './counted.ts';
-import { homeAfter, type Lineage, lineageOf, partsOf } from './lineage.ts';
+import { homeAfter, type Lineage, loadLineage, partsOf } from './lineage.ts';
 import { contextOf, covering, dotOf, hashOf, isLive } from '../../base/formats/versions.ts';
 import {
   arrivalMark,
@@ -197,7 +197,7 @@ async function deleteCopy(
   { sibling, seen, known, hasLeft }: LateDeletion,
 ): Promise<'deleted' | 'survived' | 'waiting'> {
   const history = await ports.keys.history(move.to);
-  const lineage = await lineageOf(ports, move.to, history);
+  const lineage = await loadLineage(ports, move.to, history);
   const carried = carriedMark(move, { ...sibling, value: undefined });
   if (hasMark(contextOf(history), carried)) return 'deleted';
   if (!hasMark(contextOf(history), arrivalMark(move.arrival)) || !lineage.isComplete) return 'waiting';

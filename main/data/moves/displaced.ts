@@ -8,7 +8,7 @@ import { covering, dotOf } from '../../base/formats/versions.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { Acts, type Deletion, type VersionAt, type Writes, writesOf } from './acts.ts';
 import { counted, marksFor } from './counted.ts';
-import { type Lineage, lineageOf } from './lineage.ts';
+import { type Lineage, loadLineage } from './lineage.ts';
 import { closingMarks, deletionMark, deletionsOf, hasLeftTeam, resumedMark } from './marks.ts';
 import { hasDeleted, isDisplaced, staysOf } from './origin.ts';
 import type { MovePorts } from './ports.ts';
@@ -52,7 +52,7 @@ export async function keepDisplaced(
  */
 export async function outlives(ports: MovePorts, value: VersionAt, stay: Writes): Promise<boolean | undefined> {
   const history = await ports.keys.history(stay.name);
-  const lineage = await lineageOf(ports, stay.name, history, history.versions);
+  const lineage = await loadLineage(ports, stay.name, history, history.versions);
   return outlivesAll(ports, value, replacedDeletions(stay, lineage, [...history.siblings, ...history.versions]));
 }
 

@@ -8,7 +8,7 @@ import { HOPS_MAX, Lineage } from './lineage.ts';
 import { type Arrival, departureMark } from './marks.ts';
 import { type Move, type MoveLog, readLog } from './move-log.ts';
 import type { MovePorts } from './ports.ts';
-import { trailOf } from './trail.ts';
+import { loadHistoryTrail } from './trail.ts';
 
 /** The move that caused `last`, and the record's earlier moves, newest first. Stops at a gap in the log. */
 export async function movesUpTo(
@@ -35,7 +35,7 @@ export async function beforeRelinking(
 ): Promise<readonly ReadSibling[]> {
   const isEdit = (one: ReadSibling): boolean => !writeTraits(one).changesOnlyLinks;
   if (siblings.length !== 1 || siblings.some(isEdit)) return [];
-  const { versions } = await trailOf(ports, name, await ports.keys.history(name), { withLate: false });
+  const { versions } = await loadHistoryTrail(ports, name, await ports.keys.history(name), { withLate: false });
   // The history keeps only some of the versions beyond this limit, so an edit could be missing there.
   const newest = versions
     .filter((one) => one.otherRecord === undefined)

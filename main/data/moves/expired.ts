@@ -6,7 +6,7 @@ import type { KeyName } from '../../contract/index.ts';
 import { aligned, counted, type Counted, isSameRecord, marksFor } from './counted.ts';
 import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
 import { isOtherDeletion } from './deleted.ts';
-import { type Lineage, lineageOf } from './lineage.ts';
+import { type Lineage, loadLineage } from './lineage.ts';
 import { EXPIRED, expiryMarksIn, hasMark } from './marks.ts';
 import { latestIn, mergedOf } from './merge-base.ts';
 import { hasDeleted, isDisplaced, marksToKeep, originsOf, staysOf } from './origin.ts';
@@ -40,7 +40,7 @@ export async function mergeExpired(ports: MovePorts, name: KeyName): Promise<boo
   const value = siblings.find(isLive);
   if (expiry === undefined || value === undefined) return true;
   const expired = expiredBy(expiry, versions);
-  const lineage = await lineageOf(ports, name, history, versions);
+  const lineage = await loadLineage(ports, name, history, versions);
   if (!lineage.isComplete) return false;
   const values = siblings.filter(isLive);
   const isReplaced = expired !== undefined && values.every((one) => hasDeleted(lineage, one, expired.past));
@@ -73,7 +73,7 @@ async function restoreExpired(
   { expiry, expired, value }: Readonly<Record<'expiry' | 'expired' | 'value', ReadSibling>>,
 ): Promise<boolean> {
   const mayMerge = siblings.length === 1 && isFollowedIn(ports, name.bucket);
-  const merged = mayMerge ? await mergeOf(ports, name, [value, expired], versions) : undefined;
+  const merged = mayMerge ? await mergeWithExpired(ports, name, [value, expired], versions) : undefined;
   const inputs = merged === undefined ? [expired] : [value, expired];
   // Keep the expiry if it may have deleted a later version than the one found in the history.
   const seen = covering([expired]);
@@ -100,7 +100,7 @@ function isOtherExpiry(name: KeyName, lineage: Lineage, expiry: ReadSibling, val
   return !isRenewed && lineage.departureOf(expiry) === undefined && values.every(isOther);
 }
 
-async function mergeOf(
+async function mergeWithExpired(
   ports: MovePorts,
   name: KeyName,
   [value, expired]: readonly [ReadSibling, ReadSibling],

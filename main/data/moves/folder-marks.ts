@@ -2,7 +2,7 @@
 import { type CausalContext, covers, type ReadSibling, unionOf } from '../../../p2p/index.ts';
 import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { lineageOf } from './lineage.ts';
+import { loadLineage } from './lineage.ts';
 import { arrivalsIn, folderMarksIn, hasMark } from './marks.ts';
 import { sharesStay } from './origin.ts';
 import type { MovePorts } from './ports.ts';
@@ -22,7 +22,7 @@ export async function ownFolderMarks(
   const live = siblings.filter(isLive);
   if (all.upper.size === 0 || live.length === 0 || arrivalsIn(context).length < 2) return all;
   const history = await ports.keys.history(name);
-  const lineage = await lineageOf(ports, name, history, history.versions);
+  const lineage = await loadLineage(ports, name, history, history.versions);
   if (!lineage.isComplete) return all;
   const versions = [...siblings, ...history.versions];
   const own = versions.filter(

@@ -21,7 +21,7 @@ import { carry, carryExpired } from './carry.ts';
 import { aligned, counted, marksFor } from './counted.ts';
 import { carryDeletions, settleUnedited, isOtherDeletion, moveDeleted } from './deleted.ts';
 import { keepDisplaced } from './displaced.ts';
-import { lineageOf, type Lineage } from './lineage.ts';
+import { loadLineage, type Lineage } from './lineage.ts';
 import { contextOf, covering, dotOf, isLive } from '../../base/formats/versions.ts';
 import {
   arrivalsIn,
@@ -105,7 +105,7 @@ function classifySiblings(name: KeyName, lineage: Lineage, siblings: readonly Re
 async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<Followed['state'] | 'changed'> {
   const { versions } = await ports.keys.history(name);
   const { siblings } = read;
-  const lineage = await lineageOf(ports, name, read, versions);
+  const lineage = await loadLineage(ports, name, read, versions);
   if (!lineage.isComplete || !(await carryDeletions(ports, lineage, siblings, versions))) return 'waiting';
   if (await isOutdated(ports, name, lineage, siblings)) return 'changed';
   const { displaced, late, obsolete, keeper } = classifySiblings(name, lineage, siblings);

@@ -11,7 +11,7 @@ import type { BatchResult, HistoryResult, KeyName, Params, ReadResult, Sibling }
 import { mapLimit } from '../../shared/each-limit.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { movesUpTo } from './earlier.ts';
-import { homeAfter, type Lineage, lineageOf } from './lineage.ts';
+import { homeAfter, type Lineage, loadLineage } from './lineage.ts';
 import { contextOf, covering, dotOf } from '../../base/formats/versions.ts';
 import { arrivalsIn, departureMark, departuresIn, hasCarried, hasMark, isBirth } from './marks.ts';
 import { type Move, readLog } from './move-log.ts';
@@ -83,7 +83,7 @@ async function shownAt(ports: MovePorts, { bucket, key }: KeyName, grant: Grant)
   const context = contextOf(history);
   if (departuresIn(context).length === 0 && arrivalsIn(context).every(isBirth)) return () => true;
   const all: readonly EarlierVersion[] = [...history.siblings, ...history.versions];
-  const lineage = await lineageOf(ports, { bucket, key }, history, history.versions);
+  const lineage = await loadLineage(ports, { bucket, key }, history, history.versions);
   const hidden = new Set(await foreignAncestors(ports, lineage, all, grant));
   for (const move of lineage.moves) {
     const taken = all.filter((one) => lineage.hasTaken(move, covering([one])));

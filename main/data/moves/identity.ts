@@ -9,15 +9,15 @@ import { isLive } from '../../base/formats/versions.ts';
 import { locate } from './locate.ts';
 import { arrivalsIn, byRank, departureMark, departuresIn, hasMark, logOf } from './marks.ts';
 import { type Move, readMoves } from './move-log.ts';
-import { birthMarks, knownLineage, originOf, originsOf, staysOf } from './origin.ts';
+import { birthMarks, knownLineage, resolveRecordOrigin, originsOf, staysOf } from './origin.ts';
 import { type MovePorts, stillArriving } from './ports.ts';
 import { ARRIVING, type Located } from './sightings.ts';
 import { findMove } from './trail.ts';
 
 export { beforeRelinking, movesTo, wasFiled } from './earlier.ts';
 export { NO_TRACE, type Sighting, sightingOf } from './sightings.ts';
-export { keepTitle, movedTo, type Trail, trailOf, type TrailVersion } from './trail.ts';
-export { locate, type Located, originOf };
+export { keepTitle, movedTo, type Trail, loadHistoryTrail, type TrailVersion } from './trail.ts';
+export { locate, type Located, resolveRecordOrigin };
 
 /** Whether the record has moved to another team. Also works without marks: below level 2, or without auto-merge. */
 export function hasDeparted(found: Located): boolean {
@@ -39,13 +39,13 @@ export function isSharedOrigin(name: KeyName, origin: string): boolean {
 }
 
 /** Finds the record of a version. @throws ApiError `QUORUM_UNREACHABLE` while one of its moves is arriving. */
-export async function recordOf(
+export async function locateVersionRecord(
   ports: MovePorts,
   name: KeyName,
   version: Pick<ReadSibling, 'past'>,
   knownOrigin?: string,
 ): Promise<{ readonly origin: string; readonly found: Located }> {
-  const origin = knownOrigin ?? (await originOf(ports, name, version));
+  const origin = knownOrigin ?? (await resolveRecordOrigin(ports, name, version));
   const found = origin === undefined ? ARRIVING : await locate(ports, { ...name, origin });
   if (origin === undefined || found === ARRIVING) throw stillArriving();
   return { origin, found };
@@ -58,7 +58,7 @@ export async function movesFrom(ports: MovePorts, key: KeyName | string, seen?: 
 }
 
 /** The key from which a move has copied this version. */
-export async function sourceOf(ports: MovePorts, { past }: ReadSibling): Promise<KeyName | undefined> {
+export async function findMoveSource(ports: MovePorts, { past }: ReadSibling): Promise<KeyName | undefined> {
   const [arrival] = arrivalsIn(past).toSorted(byRank);
   return arrival && (await findMove(ports, arrival))?.from;
 }

@@ -14,7 +14,7 @@ import type { KeyName } from '../../contract/index.ts';
 import { carryDeletions } from './deleted.ts';
 import { mergeExpired } from './expired.ts';
 import { followMoves } from './follow.ts';
-import { lineageOf } from './lineage.ts';
+import { loadLineage } from './lineage.ts';
 import { departuresIn, logOf } from './marks.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
 import { expireUnedited } from './unedited-expiry.ts';
@@ -68,7 +68,7 @@ async function reconcile(ports: MovePorts, name: KeyName): Promise<boolean> {
   const first = await ports.keys.read(name);
   if (first.overruled !== undefined && isFollowedIn(ports, name.bucket)) {
     const { versions } = await ports.keys.history(name);
-    const lineage = await lineageOf(ports, name, first, versions);
+    const lineage = await loadLineage(ports, name, first, versions);
     if (!lineage.isComplete || !(await carryDeletions(ports, lineage, first.overruled, versions))) return false;
   }
   const followed = isFollowedIn(ports, name.bucket) ? await followMoves(ports, name, first) : undefined;

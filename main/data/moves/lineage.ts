@@ -148,7 +148,7 @@ export function partsOf({ parts, context }: Move): readonly CausalContext[] {
 }
 
 /** Reads the move log only if a record has left the key. */
-export async function lineageOf(
+export async function loadLineage(
   ports: MovePorts,
   name: KeyName,
   state: KeyState,
@@ -188,7 +188,7 @@ export async function homeAfter(ports: MovePorts, first: Move): Promise<Home | u
     const { to: name, arrival } = move;
     const read = await ports.keys.read(name);
     const context = contextOf(read);
-    const lineage = await lineageOf(ports, name, read);
+    const lineage = await loadLineage(ports, name, read);
     if (!hasMark(context, arrivalMark(arrival)) || !lineage.isComplete) return undefined;
     contexts.push(context);
     isDirect &&= move.versions.length === 1;

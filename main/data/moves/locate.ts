@@ -20,7 +20,7 @@ import {
 } from './marks.ts';
 import { ABANDONED_MS, EMPTY_LOG, type Move, type MoveLog, readLog } from './move-log.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
-import { isDisplaced, originOf, originsOf, stayOf, staysOf } from './origin.ts';
+import { isDisplaced, resolveRecordOrigin, originsOf, stayOf, staysOf } from './origin.ts';
 import { ARRIVING, followSighting, type Located, NO_TRACE, type Sighted, sightingOf } from './sightings.ts';
 import { isDeparture } from './writes.ts';
 
@@ -36,7 +36,7 @@ export async function locate(ports: MovePorts, ref: RecordRef): Promise<Located>
   if (sighted.state === 'live' || sighted === ARRIVING) return sighted;
   // Without a birth or a move, the origin is a hash of the key, which recurs once the key's deletion is collected.
   if (sighted === NO_TRACE && arrivalsIn(ref.context).length === 0) return sighted;
-  const origin = await originOf(ports, name, { past: ref.context });
+  const origin = await resolveRecordOrigin(ports, name, { past: ref.context });
   const found = origin === undefined ? NO_TRACE : await followOrigin(ports, await keysUpTo(ports, ref), origin);
   if (found.state === 'unknown') return sighted;
   // The sighting leads to no live record. Only a restore can have revived it, and a restore leaves a mark.

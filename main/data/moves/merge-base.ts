@@ -37,7 +37,7 @@ interface Surroundings {
  * A context with the marks of a version at `home` and of its ancestors at earlier keys, but not of their siblings.
  * Returns `undefined` if the record was joined with a rival copy that has not been carried into this version.
  */
-export async function ancestryOf(
+export async function traceAncestry(
   ports: MovePorts,
   { onward }: Home,
   { past }: ReadSibling,
@@ -69,7 +69,7 @@ function broughtBy(move: Move, side: CausalContext, versions: readonly ReadSibli
 }
 
 /** The latest ancestor of a late edit that `side`, at the new key, also contains. `undefined` if that is uncertain. */
-export async function baseOf(
+export async function findLateEditBase(
   ports: MovePorts,
   move: Move,
   edit: ReadSibling,
@@ -107,18 +107,18 @@ async function baseAtFork(
 
 /** Searches all keys of a record for a base from which two of its values merge. The result is aligned with both. */
 export async function tracedBase(ports: MovePorts, a: Value, b: Value): Promise<ReadSibling | undefined> {
-  const acts = await actsOf(ports, [a, b]);
-  return acts && baseIn(ports, acts, a, b);
+  const acts = await readSharedActs(ports, [a, b]);
+  return acts && findBaseInActs(ports, acts, a, b);
 }
 
 /** Returns `undefined` if the values belong to different records, or while a move is still arriving. */
-async function actsOf(ports: MovePorts, values: readonly Value[]): Promise<Acts | undefined> {
+async function readSharedActs(ports: MovePorts, values: readonly Value[]): Promise<Acts | undefined> {
   if (!values.every((a) => values.every((b) => isSameRecord(a, b)))) return undefined;
   const starts = values.map(({ name, version }) => writesOf(name, version));
   return Acts.read(ports, starts);
 }
 
-async function baseIn(ports: MovePorts, acts: Acts, a: Value, b: Value): Promise<ReadSibling | undefined> {
+async function findBaseInActs(ports: MovePorts, acts: Acts, a: Value, b: Value): Promise<ReadSibling | undefined> {
   const align = (one: Counted): ReadSibling => aligned(one, [a, b]).version;
   let rewritten: ReadSibling | undefined;
   for (const found of acts.basesOf(a, b)) {
@@ -146,12 +146,12 @@ async function joinedBase(ports: MovePorts, acts: Acts, a: Value, b: Value): Pro
 
 /** Plans the merge of aligned siblings. Two groups merge if every pair of values across them has the same base. */
 export async function tracedRounds(ports: MovePorts, values: readonly Value[]): Promise<ReadOutcome['rounds']> {
-  const acts = await actsOf(ports, values);
+  const acts = await readSharedActs(ports, values);
   if (acts === undefined) return undefined;
   let pairs: { readonly of: readonly [string, string]; readonly base: ReadSibling }[] = [];
   for (const [at, a] of values.entries())
     for (const b of values.slice(at + 1)) {
-      const base = await baseIn(ports, acts, a, b);
+      const base = await findBaseInActs(ports, acts, a, b);
       if (base === undefined) return undefined;
       pairs.push({ of: [a.version.dot, b.version.dot], base });
     }

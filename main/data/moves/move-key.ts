@@ -11,7 +11,7 @@ import { Acts, writesOf } from './acts.ts';
 import { aligned, counted, type Counted, isSameRecord, marksIn } from './counted.ts';
 import { depthAfter } from './fate.ts';
 import { type Followed, followMoves, needsFollowing } from './follow.ts';
-import { type Lineage, lineageOf } from './lineage.ts';
+import { type Lineage, loadLineage } from './lineage.ts';
 import { contextOf, covering, dotOf, hashOf, isLive } from '../../base/formats/versions.ts';
 import {
   type Arrival,
@@ -161,7 +161,7 @@ export async function followAndSeparate(ports: MovePorts, name: KeyName, read: R
  * @returns False if all siblings stay.
  */
 async function separateOne(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<boolean> {
-  const lineage = await lineageOf(ports, name, read);
+  const lineage = await loadLineage(ports, name, read);
   const values = read.siblings.filter((one) => isLive(one) && isOwnRecord(lineage, one.past));
   const records = await Promise.all(values.map((one) => counted(ports, name, one)));
   const stays = records.map((record) => {
@@ -198,7 +198,7 @@ export async function separateRecord(
   { version, wanted, movable }: { version: ReadSibling; wanted: KeyName; movable: readonly ReadSibling[] },
 ): Promise<Separated | undefined> {
   if (!isFollowedIn(ports, name.bucket)) return undefined;
-  const lineage = await lineageOf(ports, name, read);
+  const lineage = await loadLineage(ports, name, read);
   if (!lineage.isComplete) return undefined;
   const values = read.siblings.filter(isLive);
   // A departure would change the stay name of any record here that has no arrival.
@@ -287,7 +287,7 @@ function descendsFrom(source: Source, { versions }: Move): boolean {
 /** Whether the record at `to` came from `from`. Jobs check this when they are resumed or undone. */
 export async function hasArrived(ports: MovePorts, from: KeyName, to: KeyName): Promise<boolean> {
   const read = await ports.keys.read(to);
-  const lineage = await lineageOf(ports, to, read);
+  const lineage = await loadLineage(ports, to, read);
   return lineage.arrivalsOf(covering(read.siblings.filter(isLive))).some(({ log }) => log === logOf(from));
 }
 
@@ -364,7 +364,7 @@ async function arrive(
 ): Promise<void> {
   const hasBase = versions.length > 1 && base?.value !== undefined;
   const there = contextOf(target);
-  const deleted = (await lineageOf(ports, move.to, target)).arrivalsOf(there);
+  const deleted = (await loadLineage(ports, move.to, target)).arrivalsOf(there);
   const ended = unionOf(deleted.filter(({ id }) => id !== move.id).map((one) => endedMark(there, one)));
   // Reads add a sibling deletion's movements to the value. The deletion does not move, so the copy must include them.
   const beside = isFollowedIn(ports, move.from.bucket) ? siblings : [];

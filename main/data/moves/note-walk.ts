@@ -124,7 +124,7 @@ export class NoteWalk<T extends Found> {
     const context = contextOfToken(name.bucket, name.key, found.context);
     if (isListedLive && found.siblings.some(isDeparture) && !found.siblings.some(isLive))
       this.#leads.push({ from: name, context, isListed: true });
-    return this.#admit(name, found, context, await this.#sourceOf(name, found, context)) ? found : undefined;
+    return this.#admit(name, found, context, await this.#traceSource(name, found, context)) ? found : undefined;
   }
 
   /**
@@ -186,7 +186,7 @@ export class NoteWalk<T extends Found> {
     const there = contextOfToken(name.bucket, name.key, found.context);
     if (!hasMark(there, arrivalMark(arrival))) return 'unknown';
     if (departuresIn(there).some((id) => !hasMark(contextOf(home.read), departureMark({ id })))) return 'moved-on';
-    const source = await this.#sourceOf(name, found, there);
+    const source = await this.#traceSource(name, found, there);
     if (this.#arrived.has(arrival.id) || !this.#admit(name, found, there, source)) return 'settled';
     return { name, found, listedAs: isListed ? from : undefined };
   }
@@ -219,7 +219,7 @@ export class NoteWalk<T extends Found> {
   }
 
   /** Follows a note back through the move log. A key with several notes has no source. */
-  async #sourceOf(name: KeyName, { siblings }: T, context: CausalContext): Promise<Source> {
+  async #traceSource(name: KeyName, { siblings }: T, context: CausalContext): Promise<Source> {
     const live = siblings.filter(isLive);
     if (live.length === 0 || arrivalsIn(context).every(isBirth)) return NO_SOURCE;
     const [last, other] = new Lineage(context, await this.#log(logOf(name), context)).arrivalsOf(context);

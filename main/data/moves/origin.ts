@@ -60,7 +60,7 @@ export function originsOf(name: KeyName, context: CausalContext, stays: readonly
 }
 
 /** Returns `undefined` while the log entry of a move that the version has seen is still arriving. */
-export async function originOf(
+export async function resolveRecordOrigin(
   ports: MovePorts,
   name: KeyName,
   { past }: Pick<ReadSibling, 'past'>,

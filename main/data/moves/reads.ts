@@ -13,7 +13,7 @@ import { mergeExpired } from './expired.ts';
 import { contextOf } from '../../base/formats/versions.ts';
 import { hasQuestions } from './marks.ts';
 import { isFollowedIn, type MovePorts, movePortsOf } from './ports.ts';
-import { movedTo, otherTitleOf, trailOf } from './trail.ts';
+import { movedTo, findRivalMoveTarget, loadHistoryTrail } from './trail.ts';
 import { isDeparture } from './writes.ts';
 
 type Merge = NonNullable<HistoryOutcome['merge']>;
@@ -49,7 +49,7 @@ export async function withMoves(engine: Engine, params: Params<'get'>, read: Cou
   const ports = movePortsOf(openKeys(engine, { timeoutMs: params.timeoutMs }));
   const name = { bucket: params.bucket, key: params.key };
   const [to, otherTitle] = await Promise.all(
-    [movedTo, otherTitleOf].map((find) => find(ports, name, read).catch(() => undefined)),
+    [movedTo, findRivalMoveTarget].map((find) => find(ports, name, read).catch(() => undefined)),
   );
   return { ...toReadResult(read, whoIn(engine)), ...(to && { movedTo: to }), ...(otherTitle && { otherTitle }) };
 }
@@ -58,7 +58,10 @@ export async function readHistory(engine: Engine, params: Params<'history'>): Pr
   const history = await execute(engine, { kind: 'history', ...params }, 'history');
   const ports = movePortsOf(openKeys(engine, { timeoutMs: params.timeoutMs }));
   const name = { bucket: params.bucket, key: params.key };
-  const trail = await trailOf(ports, name, { ...history, versions: await alignedDeleted(ports, name, history) });
+  const trail = await loadHistoryTrail(ports, name, {
+    ...history,
+    versions: await alignedDeleted(ports, name, history),
+  });
   const merge = trail.merge && (await withAlignedInputs(ports, name, trail.merge));
   return toHistoryResult({ ...trail, ...(merge && { merge }) }, whoIn(engine));
 }

@@ -4,7 +4,7 @@ import { writeKind, writeTraits } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { aligned, alignedRead, counted, isSameRecord, marksFor, needsAligning } from './counted.ts';
 import { isOneNote, needsFollowing, type Followed } from './follow.ts';
-import { lineageOf } from './lineage.ts';
+import { loadLineage } from './lineage.ts';
 import { covering, isLive } from '../../base/formats/versions.ts';
 import { hasCarried } from './marks.ts';
 import { mergedOf, tracedRounds } from './merge-base.ts';
@@ -30,7 +30,7 @@ async function settle(ports: MovePorts, name: KeyName, first: ReadOutcome): Prom
   // The base at this key may predate the record's arrival, and is then not an ancestor of its siblings.
   const read = added.state === 'one-note' ? added.read : withoutBases(added.read);
   if (added.state === 'waiting' || !needsTracing(read)) return added;
-  if (added.state === 'several-notes' && !isOneNote(await lineageOf(ports, name, read), read)) return added;
+  if (added.state === 'several-notes' && !isOneNote(await loadLineage(ports, name, read), read)) return added;
   const all = await Promise.all(followed.read.siblings.map((one) => counted(ports, name, one)));
   const rounds = await tracedRounds(
     ports,

@@ -2,7 +2,7 @@
 import { covers, EMPTY_CONTEXT, foreignActor, intersection, unionOf } from '../../../p2p/index.ts';
 import type { CausalContext, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { type Home, homeAfter, type Lineage, lineageOf } from './lineage.ts';
+import { type Home, homeAfter, type Lineage, loadLineage } from './lineage.ts';
 import { contextOf, covering, dotOf, isLive } from '../../base/formats/versions.ts';
 import { arrivalMark, arrivalsIn, departuresIn, isEnded, originMark, originsIn } from './marks.ts';
 import type { Move } from './move-log.ts';
@@ -60,7 +60,7 @@ export async function followSighting(ports: MovePorts, sighting: Sighted): Promi
   if (newDepartures(context, seen).length + newArrivals(context, seen).length === 0 && !isSwapped)
     return unmoved(sighting, read, imports > 0);
   const { versions } = await ports.keys.history(name);
-  const lineage = await lineageOf(ports, sighting, read, [...versions, ...sightedVersion(sighting, read)]);
+  const lineage = await loadLineage(ports, sighting, read, [...versions, ...sightedVersion(sighting, read)]);
   if (!lineage.isComplete) return ARRIVING;
   const hasAncestry = imports === 0 && !isLastWriterWins(ports, sighting);
   const dropped = newDepartures(context, seen).filter((id) => !lineage.moves.some((move) => move.id === id));

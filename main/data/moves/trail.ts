@@ -3,7 +3,7 @@ import { covers, unionOf } from '../../../p2p/index.ts';
 import type { CausalContext, EarlierVersion, HistoryOutcome, KeyState, ReadSibling } from '../../../p2p/index.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { homeAfter, HOPS_MAX, lineageOf, partsOf, type Lineage } from './lineage.ts';
+import { homeAfter, HOPS_MAX, loadLineage, partsOf, type Lineage } from './lineage.ts';
 import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
 import { answerMark, arrivalsIn, deletionsOf, departuresIn, isBirth, logOf, openQuestionsIn } from './marks.ts';
 import type { Arrival, MoveRef } from './marks.ts';
@@ -19,7 +19,7 @@ import { isDeparture, writeStep } from './writes.ts';
 export async function movedTo(ports: MovePorts, name: KeyName, state: KeyState): Promise<KeyName | undefined> {
   const { siblings } = state;
   if (!siblings.some(isDeparture)) return undefined;
-  const lineage = await lineageOf(ports, name, state);
+  const lineage = await loadLineage(ports, name, state);
   const move = lineage.lastMove;
   if (move === undefined || siblings.some((one) => !isDeparture(one) && !lineage.departureOf(one))) return undefined;
   const home = (await homeAfter(ports, move))?.name ?? move.to;
@@ -55,7 +55,7 @@ interface KeyHistory {
  * A key's history, without the notes that have left it, and with the note's versions under its earlier keys.
  * @param withLate Whether to list the versions of a live note that were written concurrently with its moves.
  */
-export async function trailOf(
+export async function loadHistoryTrail(
   ports: MovePorts,
   name: KeyName,
   history: HistoryOutcome,
@@ -66,7 +66,7 @@ export async function trailOf(
   const isPlain = arrivalsIn(context).length + departuresIn(context).length === 0;
   // A vacated key keeps the history of the note that left.
   if (isPlain || siblings.every(isDeparture)) return history;
-  const lineage = await lineageOf(ports, name, history, history.versions);
+  const lineage = await loadLineage(ports, name, history, history.versions);
   const silent = new Set(history.silent);
   let { isWhole } = history;
   let arrival = lineage.lastArrivalOf(context);
@@ -105,7 +105,7 @@ export async function trailOf(
 
 async function readKeyHistory(ports: MovePorts, name: KeyName): Promise<KeyHistory> {
   const history = await ports.keys.history(name);
-  return { history, lineage: await lineageOf(ports, name, history, history.versions) };
+  return { history, lineage: await loadLineage(ports, name, history, history.versions) };
 }
 
 /** Lists each hop's late versions before its own. A late edit that was carried unchanged is listed only at its new key. */
@@ -200,18 +200,22 @@ function splitByOrigin(
 }
 
 /** The key that a rival move chose for the record. `undefined` once a user has chosen between the two titles. */
-export async function otherTitleOf(ports: MovePorts, name: KeyName, state: KeyState): Promise<KeyName | undefined> {
+export async function findRivalMoveTarget(
+  ports: MovePorts,
+  name: KeyName,
+  state: KeyState,
+): Promise<KeyName | undefined> {
   const { siblings } = state;
   const context = covering(siblings);
   const questions = openQuestionsIn(context);
   if (questions.length === 0 || !siblings.some(isLive)) return undefined;
-  const gone = (await lineageOf(ports, name, state)).seenBy(context);
+  const gone = (await loadLineage(ports, name, state)).seenBy(context);
   const earlier = gone.flatMap((move) => openQuestionsIn(move.context).map(({ id }) => id));
   const question = questions.find(({ id }) => !earlier.includes(id));
   return question && (await findMove(ports, question))?.from;
 }
 
-/** Answers the question of `otherTitleOf` in favour of the current key. */
+/** Answers the question of `findRivalMoveTarget` in favour of the current key. */
 export async function keepTitle(ports: MovePorts, name: KeyName): Promise<void> {
   const { siblings } = await ports.keys.read(name);
   const answers = openQuestionsIn(covering(siblings)).map(answerMark);

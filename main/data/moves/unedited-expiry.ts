@@ -5,7 +5,7 @@ import { covering } from '../../base/formats/versions.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { Acts, writesOf } from './acts.ts';
 import { expiredBy } from './expired.ts';
-import { lineageOf } from './lineage.ts';
+import { loadLineage } from './lineage.ts';
 import type { MovePorts } from './ports.ts';
 import { writeStep } from './writes.ts';
 
@@ -19,7 +19,7 @@ export async function expireUnedited(
   const [expiry] = overruled;
   if (expiry === undefined || !siblings.every(isByMember)) return undefined;
   const { versions } = await ports.keys.history(name);
-  const lineage = await lineageOf(ports, name, state, versions);
+  const lineage = await loadLineage(ports, name, state, versions);
   if (!lineage.isComplete) return 'waiting';
   // An expiry also covers the records that had the key before, and one of them may have returned.
   if (!siblings.every(({ past }) => overruled.every((one) => lineage.isSameNote(one.past, past)))) return undefined;

@@ -5,7 +5,7 @@ import type { KeyName } from '../../contract/index.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { hasMovements } from '../../base/formats/movements.ts';
 import { counted, marksFor } from './counted.ts';
-import { lineageOf } from './lineage.ts';
+import { loadLineage } from './lineage.ts';
 import type { Located } from './locate.ts';
 import { contextOf, covering, dotOf } from '../../base/formats/versions.ts';
 import { arrivalMark, carriedMark, carriedMarksIn, closingMarks, hasLeftTeam, isVacated } from './marks.ts';
@@ -56,7 +56,7 @@ async function marksOfBase(ports: MovePorts, { context, isBase, bucket, key }: C
   const history = await unlessUnreachable(ports.keys.history({ bucket, key }));
   const base = history?.versions.find((one) => covers(context, dotOf(one.dot)) && isBase(one));
   if (history === undefined || base === undefined) return EMPTY_CONTEXT;
-  const lineage = await lineageOf(ports, { bucket, key }, history, history.versions);
+  const lineage = await loadLineage(ports, { bucket, key }, history, history.versions);
   const move = lineage.moves.find((one) => lineage.hasTaken(one, covering([base])));
   return move === undefined ? EMPTY_CONTEXT : carriedMark(move, base);
 }

@@ -76,13 +76,13 @@ export class FieldReader {
     const taken = new Set([...changes.fields, ...(changes.add ?? [])].map(({ field }) => field));
     const fields: FieldPatch[] = [];
     for (const change of changes.fields) {
-      const column = await this.#columnOf(change.field, taken, stored);
-      const to = column && change.to !== null ? await this.#valueOf(column, change.to, stored) : change.to;
+      const column = await this.#resolveColumn(change.field, taken, stored);
+      const to = column && change.to !== null ? await this.#coerceValue(column, change.to, stored) : change.to;
       fields.push({ ...change, field: column?.field ?? change.field, to });
     }
     const add = [];
     for (const { field, amount } of changes.add ?? []) {
-      const column = await this.#columnOf(field, taken, stored);
+      const column = await this.#resolveColumn(field, taken, stored);
       if (column !== undefined) this.#checkValue(column, JSON.stringify(Number(amount)));
       add.push({ field: column?.field ?? field, amount });
     }
@@ -101,7 +101,7 @@ export class FieldReader {
   }
 
   /** @param taken The fields that the request names. The result's field is added. */
-  async #columnOf(name: string, taken: Set<string>, stored: Stored): Promise<ColumnSpec | undefined> {
+  async #resolveColumn(name: string, taken: Set<string>, stored: Stored): Promise<ColumnSpec | undefined> {
     const named = columnsNamed(name, this.#columns);
     const [column] = named;
     if (column?.field === name || this.#columns.length === 0) {
@@ -124,7 +124,7 @@ export class FieldReader {
     return undefined;
   }
 
-  async #valueOf(column: ColumnSpec, json: string, stored: Stored): Promise<string> {
+  async #coerceValue(column: ColumnSpec, json: string, stored: Stored): Promise<string> {
     const value: unknown = JSON.parse(json.trim());
     if (misfitOf(column, value) === undefined) return json;
     const text = typeof value === 'string' ? value : json.trim();
@@ -174,7 +174,7 @@ export class FieldReader {
     // A link may also lead to a note or a file, which has only its key.
     const asKey = v.safeParse(keySchema, text);
     const key = keys[0] ?? (asKey.success ? asKey.output : undefined);
-    const id = key === undefined ? null : await unlessUnreachable(this.#ids.idOf({ bucket: folder, key }));
+    const id = key === undefined ? null : await unlessUnreachable(this.#ids.findOrIssueId({ bucket: folder, key }));
     return id ?? unlinked('no row with this title or key was found');
   }
 

@@ -44,7 +44,7 @@ export async function queryRecords(
     if (!isSorted && page.isFull && (selection.hasAllColumns || start !== undefined)) break;
   }
   await selection.requireColumns(start === undefined && reader.isComplete);
-  const records = await recordsOf(page.matches, criteria, selection);
+  const records = await readPageRecords(page.matches, criteria, selection);
   const last = page.isFull || records.length < page.matches.length ? page.matches[records.length - 1] : undefined;
   return {
     records,
@@ -92,7 +92,11 @@ function warningsOf({ warnings, sources }: Selection, reader: RowReader): QueryP
 }
 
 /** Returns the leading records that fit into a page. */
-async function recordsOf(page: readonly Match[], criteria: Criteria, selection: Selection): Promise<QueriedRecord[]> {
+async function readPageRecords(
+  page: readonly Match[],
+  criteria: Criteria,
+  selection: Selection,
+): Promise<QueriedRecord[]> {
   const { sources } = selection;
   const cellsOf = cellReader(criteria, sources);
   const records: QueriedRecord[] = [];

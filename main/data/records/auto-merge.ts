@@ -43,7 +43,7 @@ export class AutoMerge {
       ownersOf: (bucket, key) => engine.ownersOf(bucket, key),
       clock: scope.clock,
       settleMoves: (name, read) => settle(moves, name, read),
-      columnsOf: async (bucket) => (await unlessRefused(readSchema(reader, bucket)))?.columns,
+      readDeclaredColumns: async (bucket) => (await unlessRefused(readSchema(reader, bucket)))?.columns,
       failed,
     });
     scope.onStop(() => this.#merges.stop());

@@ -45,7 +45,7 @@ export interface MergePorts {
   /** Resolves the part of a conflict that moves or counts have caused. Returns `undefined` if there is none. */
   readonly settleMoves?: (name: KeyName, read: ReadOutcome) => Promise<Followed> | undefined;
   /** The bucket's declared columns; `undefined` if they cannot be read. */
-  readonly columnsOf?: (bucket: string) => Promise<readonly ColumnSpec[] | undefined>;
+  readonly readDeclaredColumns?: (bucket: string) => Promise<readonly ColumnSpec[] | undefined>;
   /** Reports an exception in the merge code. That key stays in conflict; other keys are still merged. */
   readonly failed: (error: unknown) => void;
 }
@@ -208,9 +208,10 @@ export class MergeScheduler {
     if (read === undefined || read.siblings.length < 2) return done(read !== undefined);
     const write = (columns?: readonly ColumnSpec[]): void =>
       this.#write(name, read, this.#mergedOf(read, columns), done, past);
-    const { columnsOf } = this.#ports;
-    if (columnsOf === undefined || !read.siblings.every(({ contentType }) => isJsonType(contentType))) return write();
-    columnsOf(name.bucket).then(write, (error: unknown) => {
+    const { readDeclaredColumns } = this.#ports;
+    if (readDeclaredColumns === undefined || !read.siblings.every(({ contentType }) => isJsonType(contentType)))
+      return write();
+    readDeclaredColumns(name.bucket).then(write, (error: unknown) => {
       this.#ports.failed(error);
       done(false);
     });

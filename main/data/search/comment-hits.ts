@@ -4,7 +4,7 @@ import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { hasComments, textsOf } from '../comments/format.ts';
-import { commentOf, copiesOf } from '../comments/threads.ts';
+import { commentOf, readCommentCopies } from '../comments/threads.ts';
 import { hitOfId } from './id-hit.ts';
 import type { Index } from './index-thread.ts';
 import type { Query } from './protocol.ts';
@@ -37,7 +37,7 @@ export async function commentHits(engine: KeyEngine, index: Index, query: Query)
     if (hit === undefined || listed.has(keyId(hit))) continue;
     listed.add(keyId(hit));
     if (listed.size > end) return { hits, hasNext: true, isCut: false };
-    const comment = listed.size > query.from ? commentOf(await copiesOf(engine, [record], id)) : undefined;
+    const comment = listed.size > query.from ? commentOf(await readCommentCopies(engine, [record], id)) : undefined;
     if (comment === undefined) continue;
     const values = textsOf(comment).map((text) => ({
       bytes: new TextEncoder().encode(text),

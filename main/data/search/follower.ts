@@ -225,7 +225,7 @@ export class Follower {
       const beganMs = this.#scope.clock.nowMs();
       const batch: Document[] = [];
       for (let bytes = 0; from < changed.length && batch.length < BATCH_KEYS && bytes < BATCH_BYTES; from += 1) {
-        const document = await this.#documentOf(changed[from]);
+        const document = await this.#loadDocument(changed[from]);
         if (document !== undefined) batch.push(document);
         bytes += document?.values.reduce((sum, value) => sum + (value.text ?? value.bytes).length, 0) ?? 0;
       }
@@ -242,7 +242,7 @@ export class Follower {
   }
 
   /** Returns `undefined` for a corrupt record. Its repair triggers a new change notice. */
-  async #documentOf(changed: Changed | undefined): Promise<Document | undefined> {
+  async #loadDocument(changed: Changed | undefined): Promise<Document | undefined> {
     if (changed === undefined) return undefined;
     const { ref, hash } = changed;
     const { bucket, key, partition, leaf } = ref;

@@ -10,7 +10,7 @@ import { type Progress, WorkQueue } from '../../base/runtime/work-queue.ts';
 export interface TextSource {
   isDocument(key: string, value: StoredValue): boolean;
   /** Returns `undefined` while another device is expected to provide the text. */
-  textOf(name: KeyName, value: StoredValue, waitedMs: number, signal: AbortSignal): Promise<string | undefined>;
+  obtainText(name: KeyName, value: StoredValue, waitedMs: number, signal: AbortSignal): Promise<string | undefined>;
 }
 
 export interface StoredKey {
@@ -100,7 +100,7 @@ export class TextQueue {
     const texts: (string | undefined)[] = [];
     for (const value of stored.values) {
       const isDocument = source.isDocument(ref.key, value);
-      const text = isDocument ? await source.textOf(ref, value, clock.nowMs() - sinceMs, signal) : undefined;
+      const text = isDocument ? await source.obtainText(ref, value, clock.nowMs() - sinceMs, signal) : undefined;
       if (isDocument && text === undefined) return false;
       texts.push(text);
     }

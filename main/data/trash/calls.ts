@@ -38,7 +38,7 @@ export const TRASH_CALLS = defineCalls<TrashHost>()({
       summary: 'Measure the Trash',
       query: { bucket: 'text', key: 'text', version: 'text' },
     },
-    handle: async (host, params) => contentsOf(await itemsIn(host, params)),
+    handle: async (host, params) => contentsOf(await listScopedTrashItems(host, params)),
   },
   trashItems: {
     needs: 'reader',
@@ -76,7 +76,7 @@ export const TRASH_CALLS = defineCalls<TrashHost>()({
     },
     async handle(host, { ifUnchanged, ...params }) {
       await host.session.level.require('trash');
-      const items = await itemsIn(host, params);
+      const items = await listScopedTrashItems(host, params);
       const { token, ...emptied } = contentsOf(items);
       if (ifUnchanged !== undefined && ifUnchanged !== token)
         throw new ApiError('CHANGED_MEANWHILE', t.phrase('trashChanged'));
@@ -104,7 +104,7 @@ export const TRASH_CALLS = defineCalls<TrashHost>()({
   },
 });
 
-async function itemsIn(host: TrashHost, params: TrashScope): Promise<readonly TrashItem[]> {
+async function listScopedTrashItems(host: TrashHost, params: TrashScope): Promise<readonly TrashItem[]> {
   if (params.key !== undefined && params.bucket === undefined)
     throw new ApiError('BAD_REQUEST', 'A key needs its bucket.');
   if (params.version !== undefined && params.key === undefined)

@@ -15,7 +15,7 @@ import { keyId } from '../../shared/same-key.ts';
 import { hasComments, parseCommentKey } from '../comments/format.ts';
 import { idOfEntry, Registry } from '../ids/registry.ts';
 import { historyWithStays, mayHaveReplaced } from '../moves/deleted-records.ts';
-import { locate, originOf } from '../moves/identity.ts';
+import { locate, resolveRecordOrigin } from '../moves/identity.ts';
 import { contextOf, dotOf, isLive } from '../../base/formats/versions.ts';
 import { isFollowedIn } from '../moves/ports.ts';
 import { DELETION } from '../undo/journal.ts';
@@ -110,9 +110,11 @@ async function eraseIfEmptied({ engine, store }: EraserInit, id: string, emptied
   if (siblings.length > 0 && !isEmptied(siblings) && !isEmptied(read.siblings)) return 'done';
   if (!isEmptied(siblings) || (isFollowedIn(ports, name.bucket) && mayHaveReplaced(contextOf(read)))) {
     // The emptying may have been that of another record. This record can be restored while it has a version.
-    const own = await originOf(ports, sighting, { past: sighting.context });
+    const own = await resolveRecordOrigin(ports, sighting, { past: sighting.context });
     const { versions } = await historyWithStays(ports, name);
-    const origins = await Promise.all(versions.filter(isLive).map((version) => originOf(ports, name, version)));
+    const origins = await Promise.all(
+      versions.filter(isLive).map((version) => resolveRecordOrigin(ports, name, version)),
+    );
     if (own === undefined || origins.some((origin) => origin === undefined || origin === own)) return 'done';
   }
   // Reading the comments first keeps those that a concurrent restore writes.

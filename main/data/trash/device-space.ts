@@ -20,7 +20,7 @@ export async function deviceSpace(
   const archived = (await readdir(dataDir)).filter((name) => name.startsWith(`${STORE_DIR}.`));
   const disk = await statfs(dataDir).catch(() => undefined);
   const bytesInAll = async (names: readonly string[]): Promise<number> =>
-    sum(await mapLimit(names, 1, (name) => bytesIn(join(dataDir, name), true)));
+    sum(await mapLimit(names, 1, (name) => measureDirectoryBytes(join(dataDir, name), true)));
   return {
     records: await databaseBytes(dataDir),
     fileParts: fileBytes,
@@ -33,11 +33,11 @@ export async function deviceSpace(
 
 /** The size of LevelDB's files. File parts are in a subfolder, and the store counts them itself. */
 export function databaseBytes(dataDir: string): Promise<number> {
-  return bytesIn(join(dataDir, STORE_DIR), false);
+  return measureDirectoryBytes(join(dataDir, STORE_DIR), false);
 }
 
 /** A folder or file that is missing, or disappears meanwhile, counts as empty. */
-async function bytesIn(dir: string, recursive: boolean): Promise<number> {
+async function measureDirectoryBytes(dir: string, recursive: boolean): Promise<number> {
   // Node 20.11 lacks `Dirent.parentPath`, so this lists relative paths.
   const paths = await readdir(dir, { recursive }).catch(() => []);
   return sum(

@@ -5,7 +5,7 @@ import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { WorkQueue } from '../../base/runtime/work-queue.ts';
-import { lateCopiesOf } from '../moves/deleted-records.ts';
+import { findLateCopies } from '../moves/deleted-records.ts';
 import { movePortsOf } from '../moves/ports.ts';
 import { markersOfCopies } from './markers.ts';
 import type { Marker } from './trash-records.ts';
@@ -35,7 +35,7 @@ export function lateCopyEraser(
     async run(check) {
       const open: Marker['versions'] = [];
       for (const group of groupsOf(check.open, () => HISTORY_BYTES)) {
-        const found = await Promise.all(group.map((erased) => unlessUnreachable(lateCopiesOf(ports, erased))));
+        const found = await Promise.all(group.map((erased) => unlessUnreachable(findLateCopies(ports, erased))));
         open.push(...group.filter((_, at) => found[at] === undefined));
         const remains = found.flatMap((copies) => copies?.remains ?? []);
         const deletions = found.flatMap((copies) => copies?.deletions ?? []);

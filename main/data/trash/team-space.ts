@@ -7,11 +7,11 @@ import { everyKey } from '../../base/engine/every-key.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import { fileFactsOf } from '../../base/formats/manifest.ts';
 import { movePortsOf } from '../moves/ports.ts';
-import { trailOf } from '../moves/identity.ts';
+import { loadHistoryTrail } from '../moves/identity.ts';
 import { isFile } from '../../shared/content-type.ts';
 import type { IsEmptied } from './emptied-rows.ts';
 import { footprintOf, SizeCount, type Footprint } from './size-count.ts';
-import { bucketsOf, trashItems } from './trash-items.ts';
+import { listUserBuckets, trashItems } from './trash-items.ts';
 
 type Use = 'current' | 'earlier' | 'trash';
 
@@ -26,7 +26,7 @@ export async function teamSpace(engine: Engine, isEmptied: IsEmptied): Promise<O
   const folders = new Map<string, { -readonly [Field in keyof FolderSpace]: FolderSpace[Field] }>();
   const offline = new OfflineDevices();
   const onAway = (page: ListOutcome): void => offline.note(page);
-  for (const bucket of await bucketsOf(engine)) {
+  for (const bucket of await listUserBuckets(engine)) {
     const folder = { bucket, current: 0, earlier: 0, trash: 0, trashItems: 0 };
     folders.set(bucket, folder);
     // A small file is a plain value. Its size is in the index, whereas its history would have to be transferred.
@@ -38,7 +38,11 @@ export async function teamSpace(engine: Engine, isEmptied: IsEmptied): Promise<O
       return large !== undefined;
     };
     const read = async (key: string) => {
-      const { siblings, versions } = await trailOf(ports, { bucket, key }, await ports.keys.history({ bucket, key }));
+      const { siblings, versions } = await loadHistoryTrail(
+        ports,
+        { bucket, key },
+        await ports.keys.history({ bucket, key }),
+      );
       return { current: footprintOf(siblings), earlier: footprintOf(versions) };
     };
     const walk = { bucket, withDeleted: false, acceptsStale: true, requiresAllOwners: false };

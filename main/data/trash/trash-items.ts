@@ -4,14 +4,14 @@ import type { CausalContext, IndexEntry, ListOutcome, ReadSibling } from '../../
 import type { KeyName, Params, TrashPage, TrashRow, TrashScope } from '../../contract/index.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { pagesOf } from '../../base/engine/every-key.ts';
+import { listIndexPages } from '../../base/engine/every-key.ts';
 import { groupsOf, HISTORY_BYTES } from '../../base/engine/groups.ts';
 import { toIso, toKeyPage, unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import { KEYS_LIMIT_MAX } from '../../base/formats/schemas.ts';
 import { MOVED_TYPE } from '../../base/formats/values.ts';
 import { folderMarksIn } from '../moves/write-marks.ts';
-import { mayHaveReplaced, type Remains, remainsOf, replacedAt } from '../moves/deleted-records.ts';
+import { mayHaveReplaced, type Remains, collectRemains, replacedAt } from '../moves/deleted-records.ts';
 import { contextOf, covering, isLive } from '../../base/formats/versions.ts';
 import { isFollowedIn, type MovePorts, movePortsOf } from '../moves/ports.ts';
 import type { IsEmptied } from './emptied-rows.ts';
@@ -28,7 +28,7 @@ export interface TrashItem extends KeyName {
   readonly footprint: Footprint;
 }
 
-export async function bucketsOf(engine: Engine): Promise<readonly string[]> {
+export async function listUserBuckets(engine: Engine): Promise<readonly string[]> {
   const { buckets } = await expectWithRetry(engine, { kind: 'buckets' }, 'buckets');
   return buckets.filter((bucket) => !isInternalBucket(bucket));
 }
@@ -42,12 +42,12 @@ export async function trashItems(
 ): Promise<readonly TrashItem[]> {
   const ports = movePortsOf(openKeys(engine, { batched: true }));
   const items: TrashItem[] = [];
-  for (const bucket of scope.bucket === undefined ? await bucketsOf(engine) : [scope.bucket]) {
+  for (const bucket of scope.bucket === undefined ? await listUserBuckets(engine) : [scope.bucket]) {
     const only = ({ key }: IndexEntry): boolean => scope.key === undefined || key === scope.key;
     const walk = { bucket, prefix: scope.key ?? '', withDeleted: true, acceptsStale: true, requiresAllOwners: false };
-    for await (const entries of pagesOf(engine, { ...walk, onAway, only }))
+    for await (const entries of listIndexPages(engine, { ...walk, onAway, only }))
       items.push(
-        ...(await readEach(await candidatesIn(engine, ports, isEmptied, bucket, entries), (one) =>
+        ...(await readEach(await findTrashCandidates(engine, ports, isEmptied, bucket, entries), (one) =>
           itemsAt(ports, one),
         )),
       );
@@ -69,7 +69,7 @@ export async function trashPage(
   const keys = key === undefined ? { prefix: '', limit } : { prefix: key, limit: 1 };
   const page = await expectWithRetry(engine, { kind: 'list', ...range, ...keys, withDeleted: true }, 'listed');
   const entries = page.entries.filter((entry) => key === undefined || entry.key === key);
-  const items = await readEach(await candidatesIn(engine, ports, isEmptied, range.bucket, entries), (one) =>
+  const items = await readEach(await findTrashCandidates(engine, ports, isEmptied, range.bucket, entries), (one) =>
     rowsAt(ports, one),
   );
   const { keys: _, ...rest } = toKeyPage({ ...page, entries: [], next: key === undefined ? page.next : undefined });
@@ -87,7 +87,7 @@ interface Candidate {
 }
 
 /** The index does not show that a key was reused, so each key of a bucket that merges automatically is scanned. */
-async function candidatesIn(
+async function findTrashCandidates(
   engine: Engine,
   ports: MovePorts,
   isEmptied: IsEmptied,
@@ -192,6 +192,6 @@ async function itemsAt(ports: MovePorts, { name, deletion, withLast }: Candidate
     !siblings.some(({ writtenAt }) => writtenAt === deletion.writtenAt)
   )
     return items;
-  const remains = [...(await remainsOf(ports, name, history, listed)), ...unlisted.flatMap((one) => one.remains)];
+  const remains = [...(await collectRemains(ports, name, history, listed)), ...unlisted.flatMap((one) => one.remains)];
   return [itemOf(deletion.writtenAt, siblings, remains), ...items];
 }

@@ -183,13 +183,13 @@ export async function eraseFromJournals(
   for (const root of [
     join(files.dir, IMPORTS_DIR),
     join(files.dir, COPIES_DIR),
-    ...(await pathsIn(join(files.dir, JOBS_DIR))),
+    ...(await listSubdirectories(join(files.dir, JOBS_DIR))),
   ])
-    for (const path of (await pathsIn(root)).map((folder) => join(folder, JOURNAL_FILE)))
+    for (const path of (await listSubdirectories(root)).map((folder) => join(folder, JOURNAL_FILE)))
       if (files.holds(path)) await files.eraseLines(path, (line) => parsed(line).some(isForgotten));
 }
 
-async function pathsIn(folder: string): Promise<readonly string[]> {
+async function listSubdirectories(folder: string): Promise<readonly string[]> {
   const entries = await readdir(folder, { withFileTypes: true }).catch((error: unknown) => {
     if (!isMissing(error)) throw error;
     return [];

@@ -10,7 +10,7 @@ import { applyChanges } from '../../shared/columns/changes.ts';
 import { storedFields } from '../columns/contents.ts';
 import { changeSchema, readSchema, updateSchema } from '../columns/schemas.ts';
 import { contextOf, isLive } from '../../base/formats/versions.ts';
-import { originOf } from '../moves/identity.ts';
+import { resolveRecordOrigin } from '../moves/identity.ts';
 import { movePortsOf } from '../moves/ports.ts';
 import { withCounts } from '../moves/reads.ts';
 import { entryOf, type UndoJournal } from './journal.ts';
@@ -30,8 +30,8 @@ export function journalWrites(journal: UndoJournal): EngineStep {
     const replaced = read.siblings.find(isLive);
     if (replaced === undefined || !isLive(put) || put.past === undefined || put.past.upper.size === 0) return undefined;
     const ports = movePortsOf(keys);
-    const origin = await originOf(ports, put, { past: union(contextOf(read), put.past) });
-    return origin === (await originOf(ports, put, replaced)) ? undefined : origin;
+    const origin = await resolveRecordOrigin(ports, put, { past: union(contextOf(read), put.past) });
+    return origin === (await resolveRecordOrigin(ports, put, replaced)) ? undefined : origin;
   };
   const record = async (keys: Keys, put: Put): Promise<void> => {
     const { bucket, key, context } = put;

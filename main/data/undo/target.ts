@@ -18,7 +18,7 @@ import {
   isSharedOrigin,
   locate,
   movesFrom,
-  originOf,
+  resolveRecordOrigin,
 } from '../moves/identity.ts';
 import { contextOf, covering, dotOf, isLive } from '../../base/formats/versions.ts';
 import { folderMarksIn, marksToRestore, marksToSeparate } from '../moves/write-marks.ts';
@@ -60,7 +60,8 @@ export async function findTarget(
   const { siblings } = read;
   if (hasOnlyLeftTeam(read)) return undefined;
   const marks = marksOf(entry);
-  const origin = entry.marks && entry.before.length > 0 ? await originOf(ports, name, { past: marks }) : undefined;
+  const origin =
+    entry.marks && entry.before.length > 0 ? await resolveRecordOrigin(ports, name, { past: marks }) : undefined;
   const here = { name, read, siblings, isShared: false, origin };
   const isUndone = siblings.length > 0 && siblings.every((one) => isByUndo(one, writeId));
   if (entry.marks === undefined || hasHeldOneRecord(read) || isUndone || written.includes(hashOfVersion(DEPARTED)))
@@ -109,7 +110,7 @@ async function createdOrigin(
   const first = [...read.siblings, ...versions].findLast(
     (one) => written.includes(hashOfVersion(one)) && hasSeen(one.past, entry),
   );
-  return first && originOf(ports, name, first);
+  return first && resolveRecordOrigin(ports, name, first);
 }
 
 /**

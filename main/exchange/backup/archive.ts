@@ -66,7 +66,9 @@ export class ArchivedStores {
   /** Rescans the data folder. Call this after archiving a store. */
   async refresh(): Promise<void> {
     const found = (await readdir(this.#dataDir)).filter((name) => FOLDER.test(name)).toSorted();
-    const noted = await Promise.all(found.map(async (folder) => ({ folder, ...(await this.#noteIn(folder)) })));
+    const noted = await Promise.all(
+      found.map(async (folder) => ({ folder, ...(await this.#readArchiveNote(folder)) })),
+    );
     this.#all = noted.filter(({ isDone }) => !isDone).map(({ folder, team }) => ({ folder, team }));
   }
 
@@ -84,7 +86,7 @@ export class ArchivedStores {
    */
   async open(folder: string): Promise<StoredRecords> {
     if (!FOLDER.test(folder)) throw new ApiError('NOT_FOUND', t.phrase('notAnArchive', { folder }));
-    const { writes } = await this.#noteIn(folder);
+    const { writes } = await this.#readArchiveNote(folder);
     const keyOf = (check: string) => this.#keys.dataKeys.find((key) => key.check === check);
     const records = await openStoredRecords(join(this.#dataDir, folder), writes, { keyOf }).catch((error: unknown) => {
       if (codeOf(error) === 'STORE_KEY')
@@ -97,11 +99,11 @@ export class ArchivedStores {
 
   /** Stops offering a store, because the team has all of its records, or offers it again. */
   async settle(folder: string, isDone = true): Promise<void> {
-    await this.note(folder, { ...(await this.#noteIn(folder)), isDone });
+    await this.note(folder, { ...(await this.#readArchiveNote(folder)), isDone });
     await this.refresh();
   }
 
-  async #noteIn(folder: string): Promise<Note> {
+  async #readArchiveNote(folder: string): Promise<Note> {
     const read = await this.#noteFile(folder).read();
     if ('value' in read) return read.value;
     const none = TOO_OLD.test(folder) ? NO_WRITES : NO_NOTE;

@@ -12,7 +12,13 @@ import type { ImportOutcome, KeyState, ReadSibling } from '../../../p2p/index.ts
 import { createWriteId, writeKind } from '../../../p2p/write-id.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import type { ImportedRecord, KeyName } from '../../contract/index.ts';
-import { hasAnyLeft, type Located, NO_TRACE, originOf, trailOf } from '../../data/moves/identity.ts';
+import {
+  hasAnyLeft,
+  type Located,
+  NO_TRACE,
+  resolveRecordOrigin,
+  loadHistoryTrail,
+} from '../../data/moves/identity.ts';
 import { contextOf, covering, dotOf, hashOf, isLive } from '../../base/formats/versions.ts';
 import { moveKey } from '../../data/moves/move-key.ts';
 import { isFollowedIn, type MovePorts } from '../../data/moves/ports.ts';
@@ -76,7 +82,7 @@ export async function importKey(init: KeyImportInit, command: KeyLine, defer: De
   const plans: Plan[] = [];
   for (const sibling of command.siblings) {
     const version = await records.identify(command, sibling, planned.isForeign === true);
-    if (planned.written > 0) plans.push(await planOf(init, { command, now, defer }, version));
+    if (planned.written > 0) plans.push(await planVersionImport(init, { command, now, defer }, version));
     else await reportMove(init, version, now);
   }
   if (planned.written === 0) return planned;
@@ -104,7 +110,7 @@ async function reportMove(
   if (found?.state === 'live') await onMoved(version.name, found.name);
 }
 
-async function planOf(init: KeyImportInit, line: Line, version: BackedUp): Promise<Plan> {
+async function planVersionImport(init: KeyImportInit, line: Line, version: BackedUp): Promise<Plan> {
   const { name, sibling, isForeign } = version;
   const { now } = line;
   if (covers(contextOf(now), version.dot)) {
@@ -114,7 +120,7 @@ async function planOf(init: KeyImportInit, line: Line, version: BackedUp): Promi
     init.onChange({ ...name, becomes: 'changed' });
     return { sibling, entry: () => entryFor(init, name, now, version) };
   }
-  if (isInternalBucket(name.bucket)) return { sibling: await copyOf(init, line, version, NO_TRACE) };
+  if (isInternalBucket(name.bucket)) return { sibling: await adaptSiblingToTeam(init, line, version, NO_TRACE) };
   // The team's own versions at the key stay, or move when the line of the record's new key is imported.
   if (isForeign && isDeparture(sibling) && replacedIn(now, version).length < now.siblings.length) return 'superseded';
   const found = isDeparture(sibling) ? NO_TRACE : await init.records.find(version, now);
@@ -140,7 +146,7 @@ async function planHere(init: KeyImportInit, line: Line, version: BackedUp, foun
     ...(await entryFor(init, name, line.now, version)),
     ...(origin !== undefined && (!isForeign || (await init.hasOrigins(name.bucket))) && { origin }),
   });
-  return { sibling: await copyOf(init, line, version, found), entry };
+  return { sibling: await adaptSiblingToTeam(init, line, version, found), entry };
 }
 
 /** Returns `undefined` if the version is imported at its own key, whatever the other key holds. */
@@ -199,7 +205,9 @@ async function planLateEdit(
 async function joinEdits(init: KeyImportInit, line: Line, version: BackedUp, found: Found): Promise<Plan> {
   const { ports } = init;
   const { name, sibling } = version;
-  const { versions } = await trailOf(ports, found.name, await ports.keys.history(found.name), { withLate: false });
+  const { versions } = await loadHistoryTrail(ports, found.name, await ports.keys.history(found.name), {
+    withLate: false,
+  });
   const own: typeof versions = [...found.siblings, ...versions.filter((one) => one.otherRecord === undefined)];
   const bases = own.filter((one) => isAncestor(one, version));
   const base = bases.find((one) => !bases.some(({ past }) => covers(past, dotOf(one.dot))));
@@ -238,7 +246,7 @@ async function repeatMove(
   const to = { bucket, key };
   const [source, target] = await Promise.all([ports.keys.read(found.name), ports.keys.read(to)]);
   const origins = await Promise.all(
-    [...found.siblings, ...source.siblings].map((one) => originOf(ports, found.name, one)),
+    [...found.siblings, ...source.siblings].map((one) => resolveRecordOrigin(ports, found.name, one)),
   );
   if (!source.siblings.some(isLive)) return;
   const marks = foreignContext(contextOfToken(bucket, key, context));
@@ -265,7 +273,7 @@ async function entryFor(
 }
 
 /** Gives a sibling the past that it needs in this team. */
-async function copyOf(
+async function adaptSiblingToTeam(
   init: KeyImportInit,
   { command, now }: Line,
   version: BackedUp,

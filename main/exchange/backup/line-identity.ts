@@ -10,7 +10,7 @@ import { COMMENTS_BUCKET, PEOPLE_BUCKET, TITLES_BUCKET } from '../../base/format
 import { Ids } from '../../data/ids/ids.ts';
 import { hashOfKey } from '../../base/formats/versions.ts';
 import { isFollowedIn, type MovePorts, movePortsOf } from '../../data/moves/ports.ts';
-import { hasAnyLeft, movesTo, originOf } from '../../data/moves/identity.ts';
+import { hasAnyLeft, movesTo, resolveRecordOrigin } from '../../data/moves/identity.ts';
 import { isDeparture } from '../../data/moves/writes.ts';
 import { mapLimit } from '../../shared/each-limit.ts';
 import { isRecordId } from '../../shared/record-id.ts';
@@ -34,13 +34,13 @@ export class LineIdentity {
    * Adds the origins. A key of a plain bucket needs no read unless it has been moved.
    * @param withRelated Also adds the records' move logs, permanent ids and comments, which the backup would otherwise lack.
    */
-  async of(name: KeyName, found: ExportOutcome, withRelated: boolean): Promise<ExportedKey> {
+  async addRecordOrigins(name: KeyName, found: ExportOutcome, withRelated: boolean): Promise<ExportedKey> {
     const { bucket, key } = name;
     if (isInternalBucket(bucket)) return found;
     const hasOrigins = this.#settings.get(bucket)?.merging === 'auto' && isFollowedIn(this.#ports, bucket);
     const siblings = found.siblings.map(async (sibling) => {
       if (!hasOrigins || isDeparture(sibling)) return sibling;
-      const record = await originOf(this.#ports, name, { past: contextOfToken(bucket, key, sibling.seen) });
+      const record = await resolveRecordOrigin(this.#ports, name, { past: contextOfToken(bucket, key, sibling.seen) });
       return { ...sibling, ...(record !== undefined && { record }) };
     });
     const line = { ...found, siblings: await Promise.all(siblings) };

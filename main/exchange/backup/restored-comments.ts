@@ -20,7 +20,7 @@ export function isComment(command: ImportCommand): boolean {
 
 /** Whether the comment's record was moved to another team. */
 export async function isOfDeparted(engine: Engine, { key }: KeyLine): Promise<boolean> {
-  return hasDeparted(await recordOf(new Registry(engine), key));
+  return hasDeparted(await locateCommentedRecord(new Registry(engine), key));
 }
 
 /** Writes a comment again if it was erased with its record, and the record is back. */
@@ -31,7 +31,7 @@ export async function bringBackComment(engine: Engine, { bucket, key, siblings }
   const comment = decodeComment(siblings.map(({ value }) => value));
   if (comment === undefined || now.siblings.length === 0) return;
   if (!now.siblings.every((one) => writeKind(one) === 'erase')) return;
-  if ((await recordOf(registry, key)).state === 'live')
+  if ((await locateCommentedRecord(registry, key)).state === 'live')
     await keys.write({
       bucket,
       key,
@@ -41,7 +41,7 @@ export async function bringBackComment(engine: Engine, { bucket, key, siblings }
     });
 }
 
-async function recordOf(registry: Registry, key: string): Promise<Located> {
+async function locateCommentedRecord(registry: Registry, key: string): Promise<Located> {
   const id = parseCommentKey(key)?.record;
   const sighting = id !== undefined && registry.exists ? await registry.read(id) : undefined;
   return sighting === undefined ? NO_TRACE : locate(registry.ports, sighting);

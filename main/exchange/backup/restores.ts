@@ -235,7 +235,7 @@ export class BackupRestores {
 
 async function importSource(ports: BackupRestorePorts, job: Job<State>, dryRun: boolean): Promise<void> {
   const { source, bringBack, fallback, line, report: soFar } = job.state;
-  const records = await recordsOf(ports, job);
+  const records = await openRestoreSource(ports, job);
   const journal = new UndoJournal(job);
   const report = await importLines(ports.engine, records.lines, {
     // After a restart, the other devices may not have connected yet.
@@ -258,11 +258,11 @@ async function importSource(ports: BackupRestorePorts, job: Job<State>, dryRun: 
     await ports.archives.settle(source.folder).catch(() => undefined);
 }
 
-async function recordsOf({ archives, daily }: BackupSources, job: Job<State>): Promise<SourceRecords> {
+async function openRestoreSource({ archives, daily }: BackupSources, job: Job<State>): Promise<SourceRecords> {
   const { source } = job.state;
   if (source.kind === 'upload') {
     if (source.isPartial === true && job.isResumed) throw new ApiError('NOT_FOUND', t.phrase('backupNotSaved'));
-    return { lines: uploadOf(job), close: () => Promise.resolve() };
+    return { lines: streamUploadedBackup(job), close: () => Promise.resolve() };
   }
   const records = await (source.kind === 'archive'
     ? archives.open(source.folder)
@@ -317,7 +317,7 @@ function withFailure(report: ImportReport, message: string): ImportReport {
   return { ...report, lines: line, failures: report.failures + 1, failed: [...report.failed, { line, error }] };
 }
 
-async function* uploadOf(job: Job<State>): AsyncGenerator<Buffer, void> {
+async function* streamUploadedBackup(job: Job<State>): AsyncGenerator<Buffer, void> {
   yield* job.files.stream(uploadPath(job));
   yield* rests.get(job) ?? [];
 }

@@ -74,9 +74,13 @@ export async function openStoredRecords(
     ? await openCopy(dir, key, disk)
     : await openInPlace(dir, key);
   let isWhole = !hasGaps;
-  const all = { ...(await teamOf(store, dirname(resolve(dir)), key)), writes, onMissing: () => (isWhole = false) };
+  const all = {
+    ...(await readStoreTeam(store, dirname(resolve(dir)), key)),
+    writes,
+    onMissing: () => (isWhole = false),
+  };
   return {
-    lines: linesOf(store, all),
+    lines: streamStoreLines(store, all),
     warnings: store.identity.warnings,
     lacksSome: () => !isWhole || store.counts().corrupt > 0,
     close,
@@ -146,7 +150,7 @@ function isReadOnly(dir: string): Promise<boolean> {
  * Reads the store's team, which is needed to seal context tokens. Without credentials, the store is treated as another
  * team's.
  */
-async function teamOf(
+async function readStoreTeam(
   store: Store,
   dataDir: string,
   key: DataKey | undefined,
@@ -167,14 +171,14 @@ interface Wanted extends Pick<Team, 'nonce' | 'partitions'> {
 }
 
 /** Settings precede the keys whose placement they determine, parts their files, and records their comments. */
-async function* linesOf(store: Store, { writes, onMissing, ...team }: Wanted): AsyncGenerator<string> {
+async function* streamStoreLines(store: Store, { writes, onMissing, ...team }: Wanted): AsyncGenerator<string> {
   for (const { bytes } of [...(await store.meta('bucket/')), ...(await store.meta(KEPT_SETTINGS_ROW))]) {
     const { bucket, settings } = decodeBucketRecord(bytes);
     if (isBackedUp(bucket)) yield settingsLine(bucket, settings);
   }
   const anyOf = storedBackups(team);
   const backupOf = storedBackups(team, writes);
-  const files = writes === undefined ? new Set<string>() : await filesIn(store, team.partitions, backupOf);
+  const files = writes === undefined ? new Set<string>() : await collectFileIds(store, team.partitions, backupOf);
   let missing = await countListed(store);
   const last = (await store.buckets()).filter((bucket) => internalBucket(bucket)?.teamBackup === 'last');
   const passes = [PARTS_BUCKET, undefined, ...last];
@@ -204,7 +208,7 @@ async function countListed(store: Store): Promise<number> {
 }
 
 /** Collects the ids of the files among the selected records. */
-async function filesIn(
+async function collectFileIds(
   store: Store,
   partitions: number,
   backupOf: ReturnType<typeof storedBackups>,

@@ -90,7 +90,7 @@ export async function* exportLines(
   const rank = (bucket: string): number =>
     ['first', 'any', 'last'].indexOf(internalBucket(bucket)?.teamBackup ?? 'any');
   names.sort((a, b) => rank(a) - rank(b));
-  const reading = await readingOf(
+  const reading = await prepareExportReading(
     engine,
     { names, settings, unasked: only === undefined ? partial : [], isMaybeStale },
     choice,
@@ -119,7 +119,7 @@ async function* bucketLines(
   const identity = new LineIdentity(batched, settings);
   const ofParts = settings.get(PARTS_BUCKET);
   let isSaid = ofParts === undefined;
-  async function* linesOf(name: KeyName, found: ExportedKey): AsyncGenerator<ExportLine, void> {
+  async function* streamKeyLines(name: KeyName, found: ExportedKey): AsyncGenerator<ExportLine, void> {
     for await (const line of keyLines(name, found, read, reading)) {
       // Only an export with files includes the settings of the parts bucket.
       if (line.kind === 'part' && !isSaid && ofParts !== undefined)
@@ -146,16 +146,16 @@ async function* bucketLines(
       async read(listed, isLive) {
         const name = { bucket, key: listed };
         const note = await notes.read(name, isLive);
-        return note && identity.of(name, note, !isTeam);
+        return note && identity.addRecordOrigins(name, note, !isTeam);
       },
     }))
-      if (found !== undefined) yield* linesOf({ bucket, key }, found);
+      if (found !== undefined) yield* streamKeyLines({ bucket, key }, found);
   }
   const begun = new Set(names);
   for await (const { name, found } of notes.catchUp()) {
     if (!begun.has(name.bucket)) yield* furtherBucket(engine, name.bucket);
     begun.add(name.bucket);
-    yield* linesOf(name, await identity.of(name, found, true));
+    yield* streamKeyLines(name, await identity.addRecordOrigins(name, found, true));
   }
 }
 
@@ -214,7 +214,7 @@ interface Exported {
 }
 
 /** @throws ApiError if a complete export is required and data may be missing. */
-async function readingOf(
+async function prepareExportReading(
   engine: Engine,
   { names, settings, unasked, isMaybeStale }: Exported,
   { isReachable = false, onStale, ...lines }: ExportChoice,

@@ -340,7 +340,7 @@ class ImportRun {
     const imported = await importOne(this.#engine, keys, command, { isNew, defer: (work) => void works.push(work) });
     if (works.length > 0) this.#deferred.push({ line, work: () => eachLimit(works, 1, (work) => work()) });
     if (this.#related.has(asked)) return;
-    this.#count(line, command, await this.#broughtBackOf(keys, command, imported));
+    this.#count(line, command, await this.#bringBackSkipped(keys, command, imported));
     if (!this.#dryRun) return;
     this.#recordCount += changes.size;
     this.#records.push(...[...changes.values()].slice(0, RECORDS_MAX - this.#records.length));
@@ -393,7 +393,7 @@ class ImportRun {
    * With `bringBack`, writes the values that the import skipped as superseded or changed. Internal buckets only merge,
    * because other keys rely on their later entries.
    */
-  async #broughtBackOf(keys: BringBackInit, command: ImportCommand, outcome: Outcome): Promise<Outcome> {
+  async #bringBackSkipped(keys: BringBackInit, command: ImportCommand, outcome: Outcome): Promise<Outcome> {
     if (
       !this.#bringsBack ||
       command.kind === 'import-bucket' ||

@@ -32,7 +32,7 @@ export function plainExport(
 }
 
 /** @param start The archive's position in its file. */
-export function zipOf(files: AsyncIterable<ZipFile>, start?: number): AsyncGenerator<Uint8Array, void> {
+export function streamExportZip(files: AsyncIterable<ZipFile>, start?: number): AsyncGenerator<Uint8Array, void> {
   const levelOf = (path: string): number =>
     COMPRESSIBLE.test(impliedType(path)) ? constants.Z_BEST_SPEED : constants.Z_NO_COMPRESSION;
   return writeZip(files, levelOf, start);

@@ -47,7 +47,7 @@ export class Layout implements LinkTargets {
     this.#isTeam = isTeam;
   }
 
-  static async of(
+  static async fromListing(
     listed: ReadonlyMap<string, readonly ListedKey[]>,
     isTeam: boolean,
     folders: FolderTitles,

@@ -127,7 +127,7 @@ export class PlainExport {
       if (!this.#usesTitles) this.#hasStoredNames ||= hasRoles || keys.some(({ key }) => isStoredName(key));
       else if (hasRoles) listed.set(bucket, await this.#withTitles(bucket, keys));
     }
-    return Layout.of(listed, this.#bucket === undefined, await this.#source.titles(), this.#usesTitles);
+    return Layout.fromListing(listed, this.#bucket === undefined, await this.#source.titles(), this.#usesTitles);
   }
 
   #columnsOf(bucket: string): TableSchema['columns'] {
@@ -207,7 +207,7 @@ export class PlainExport {
     const [newest] = versions;
     if (newest === undefined) this.#vacated.set(keyId(name), { placed, key });
     yield* this.#versions(layout, placed, key, versions);
-    const json = newest && !isNote(key) ? await jsonOf(newest) : undefined;
+    const json = newest && !isNote(key) ? await readJsonValues(newest) : undefined;
     if (newest === undefined || json === undefined) return;
     if (this.#usesTitles) yield* this.#body(layout, placed, key, json, newest.writtenAt);
     const items = itemsIn(json);
@@ -378,7 +378,7 @@ function textOf(content: Content | undefined): string | undefined {
 }
 
 /** Returns `undefined` unless the version is a JSON object or array. */
-async function jsonOf(version: Version): Promise<Values | undefined> {
+async function readJsonValues(version: Version): Promise<Values | undefined> {
   return languageOf(version.contentType) === 'json' ? objectIn(await version.open()) : undefined;
 }
 

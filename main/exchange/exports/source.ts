@@ -10,7 +10,7 @@ import { listSchemas, readSchema } from '../../data/columns/schemas.ts';
 import type { ExportReport, KeyName, TableSchema } from '../../contract/index.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { pagesOf, requireCompleteListing } from '../../base/engine/every-key.ts';
+import { listIndexPages, requireCompleteListing } from '../../base/engine/every-key.ts';
 import { fetchMissed } from '../../base/engine/fetch-missed.ts';
 import { TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
@@ -19,7 +19,7 @@ import type { Files } from '../../data/files/files.ts';
 import { decodeManifest, fileFactsOf, type Manifest } from '../../base/formats/manifest.ts';
 import { everyId } from '../../data/ids/ids.ts';
 import { NoteWalk } from '../../data/moves/note-walk.ts';
-import { originOf } from '../../data/moves/identity.ts';
+import { resolveRecordOrigin } from '../../data/moves/identity.ts';
 import { movePortsOf } from '../../data/moves/ports.ts';
 import { withCounts } from '../../data/moves/reads.ts';
 import { isLive } from '../../base/formats/versions.ts';
@@ -157,7 +157,7 @@ export class TeamSource implements ExportSource {
   async *list(bucket: string, prefix = ''): AsyncGenerator<ListedKey, void> {
     this.#folders.push({ bucket, key: prefix });
     const walk = { bucket, prefix, withDeleted: true, acceptsStale: this.#isReachable, requiresAllOwners: false };
-    for await (const entries of pagesOf(this.#team.engine, { ...walk, onAway: (page) => this.#away.note(page) }))
+    for await (const entries of listIndexPages(this.#team.engine, { ...walk, onAway: (page) => this.#away.note(page) }))
       for (const { key, contentType, size, live } of entries) {
         const weight = live > 1 ? live * Math.max(size, UNSIZED_BYTES) : size;
         if (live === 0) this.#deleted.push({ bucket, key });
@@ -172,7 +172,7 @@ export class TeamSource implements ExportSource {
     if (found === 'repeated') return [];
     // A deletion leaves a tombstone, so a listed key without siblings is on other devices.
     if (found === undefined || (found.siblings.length === 0 && this.#isReachable)) return undefined;
-    return this.#versionsIn(name, found);
+    return this.#prepareVersions(name, found);
   }
 
   async peek(name: KeyName): Promise<Uint8Array | undefined> {
@@ -191,11 +191,11 @@ export class TeamSource implements ExportSource {
       for (const [at, name] of group.entries()) {
         const read = found[at];
         if (read?.siblings.some(isLive) === true)
-          yield { name, listedAs: undefined, versions: await this.#versionsIn(name, read) };
+          yield { name, listedAs: undefined, versions: await this.#prepareVersions(name, read) };
       }
     }
     for await (const { name, listedAs, found } of this.#notes.catchUp())
-      if (found.siblings.some(isLive)) yield { name, listedAs, versions: await this.#versionsIn(name, found) };
+      if (found.siblings.some(isLive)) yield { name, listedAs, versions: await this.#prepareVersions(name, found) };
     for (const name of this.#unfound.splice(0)) yield { name, listedAs: name, versions: undefined };
   }
 
@@ -203,14 +203,17 @@ export class TeamSource implements ExportSource {
     return this.#isTeam || this.#folders.some((folder) => folder.bucket === bucket && key.startsWith(folder.key));
   }
 
-  async #versionsIn(name: KeyName, found: ReadOutcome): Promise<readonly Version[]> {
+  async #prepareVersions(name: KeyName, found: ReadOutcome): Promise<readonly Version[]> {
     this.#away.note(found);
     const { siblings } = await withCounts(this.#access.engine, name, found);
     const isMerged = this.#access.engine.bucketSettings(name.bucket).merging === 'auto';
     const needsManifest = isMerged && siblings.some((one) => writeKind(one) !== 'import');
     const origins = new Map<string, string | undefined>();
     for (const one of isMerged ? siblings : [])
-      origins.set(one.dot, await unlessUnreachable(originOf(movePortsOf(openKeys(this.#access.engine)), name, one)));
+      origins.set(
+        one.dot,
+        await unlessUnreachable(resolveRecordOrigin(movePortsOf(openKeys(this.#access.engine)), name, one)),
+      );
     return siblings
       .map(asLastChanged)
       .toSorted((a, b) => b.writtenAt - a.writtenAt)

@@ -8,9 +8,9 @@ import type { Team } from './source.ts';
 export function zipExport(team: Team, selection: Selection): Export {
   let exported: PlainExport | undefined;
   async function* open(signal: AbortSignal): AsyncGenerator<Uint8Array, void> {
-    const { plainExport, zipOf } = await import('./index.ts');
+    const { plainExport, streamExportZip } = await import('./index.ts');
     exported = plainExport(team, { ...selection, titles: true }, signal);
-    yield* zipOf(exported.files('zip'));
+    yield* streamExportZip(exported.files('zip'));
   }
   return new ChunkExport(team.engine.clock, open, () => {
     const { keys = 0, total = 0, missing = 0, maybeStale, away } = exported?.report ?? {};

@@ -48,7 +48,12 @@ export class FileTexts implements TextSource {
     return documentKind(key, value) !== undefined;
   }
 
-  async textOf(name: KeyName, value: StoredValue, waitedMs: number, signal: AbortSignal): Promise<string | undefined> {
+  async obtainText(
+    name: KeyName,
+    value: StoredValue,
+    waitedMs: number,
+    signal: AbortSignal,
+  ): Promise<string | undefined> {
     const kind = documentKind(name.key, value);
     if (kind === undefined) return '';
     const text = await this.#obtain(name, kind, value, waitedMs, signal);
@@ -70,7 +75,11 @@ export class FileTexts implements TextSource {
     const stored = await readStoredText(parts, manifest);
     // The writer has the parts, so it goes first. The key's other owners follow, in case it is an older release.
     if (stored !== undefined || waitedMs < turnOf(this.#init, name, value.writtenBy) * TURN_MS) return stored;
-    const text = await this.#extract(name, { kind, bytes: await this.#bytesOf(manifest, kind, signal) }, signal);
+    const text = await this.#extract(
+      name,
+      { kind, bytes: await this.#readDocumentBytes(manifest, kind, signal) },
+      signal,
+    );
     // Another device may have the time or the memory that this one lacked.
     if (text !== undefined && !isReader(this.#init.engine)) await storeText(parts, manifest, text);
     return text ?? '';
@@ -87,12 +96,18 @@ export class FileTexts implements TextSource {
     const stored = manifest && (await readStoredText(this.#init.files.parts, manifest));
     if (stored !== undefined) return stored;
     return this.#requests.take(async () => {
-      const bytes = manifest ? await this.#bytesOf(manifest, kind, this.#stopped) : Uint8Array.from(version.value);
+      const bytes = manifest
+        ? await this.#readDocumentBytes(manifest, kind, this.#stopped)
+        : Uint8Array.from(version.value);
       return (await this.#extract(name, { kind, bytes }, this.#stopped)) ?? '';
     });
   }
 
-  async #bytesOf(manifest: Manifest, kind: DocumentKind, signal: AbortSignal): Promise<Uint8Array<ArrayBuffer>> {
+  async #readDocumentBytes(
+    manifest: Manifest,
+    kind: DocumentKind,
+    signal: AbortSignal,
+  ): Promise<Uint8Array<ArrayBuffer>> {
     const bytes = new Uint8Array(kind === 'text' ? Math.min(manifest.size, TEXT_BYTES_MAX) : manifest.size);
     let at = 0;
     for await (const chunk of this.#init.files.read(manifest, 0, bytes.length)) {

@@ -3,13 +3,13 @@ import { covers, type HistoryOutcome, type KeyState, parseDot } from '../../../p
 import type { KeyName } from '../../contract/index.ts';
 import { contextOf } from '../../base/formats/versions.ts';
 import type { MovePorts } from '../../data/moves/ports.ts';
-import { movesFrom, movesTo, originOf, trailOf } from '../../data/moves/identity.ts';
+import { movesFrom, movesTo, resolveRecordOrigin, loadHistoryTrail } from '../../data/moves/identity.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 
 /** The key's history, followed by the versions that its record had under earlier keys. */
 export async function historyAcrossMoves(ports: MovePorts, name: KeyName): Promise<HistoryOutcome> {
   const history = await ports.keys.history(name);
-  const { versions } = await trailOf(ports, name, history);
+  const { versions } = await loadHistoryTrail(ports, name, history);
   return { ...history, versions: [...history.versions, ...versions.filter(({ at }) => at !== undefined)] };
 }
 
@@ -29,7 +29,7 @@ export async function descendsFrom(
   // A late edit has followed the record, but only the old key's context covers its dot.
   for (const { id, from, context: past } of version.record === undefined ? [] : moves) {
     const old = contextOf(await ports.keys.read(from));
-    if (!covers(old, dot) || (await originOf(ports, from, { past })) !== version.record) continue;
+    if (!covers(old, dot) || (await resolveRecordOrigin(ports, from, { past })) !== version.record) continue;
     if ((await movesFrom(ports, from, old)).some((move) => move.id === id)) return true;
   }
   return false;

@@ -16,7 +16,7 @@ import { isEmpty } from '../../data/columns/contents.ts';
 import { FOLDER_MOVE, type FolderMove } from '../../data/folder-moves/entries.ts';
 import { contains, moved } from '../../data/folder-moves/routes.ts';
 import { Ids } from '../../data/ids/ids.ts';
-import { locate, type Located, originOf } from '../../data/moves/identity.ts';
+import { locate, type Located, resolveRecordOrigin } from '../../data/moves/identity.ts';
 import { isFollowedIn, type MovePorts, movePortsOf, stillArriving } from '../../data/moves/ports.ts';
 import { withCounts } from '../../data/moves/reads.ts';
 import { planRevival, type Revival } from '../../data/moves/revive.ts';
@@ -119,11 +119,11 @@ export class ImportBases {
 
   /** Whether a bucket was imported into, and all its records have moved away or were deleted since. */
   async isVacated(bucket: string): Promise<boolean> {
-    return (await this.#of(bucket)).bases.size > 0 && isEmpty(this.#engine, bucket);
+    return (await this.#loadCachedBases(bucket)).bases.size > 0 && isEmpty(this.#engine, bucket);
   }
 
   /** The bucket to which the first of these imported records has moved, if its own is vacated. */
-  async homeOf(bucket: string, keys: readonly string[]): Promise<string> {
+  async resolveHomeBucket(bucket: string, keys: readonly string[]): Promise<string> {
     for (const key of (await this.isVacated(bucket)) ? keys : []) {
       const found = (await this.#locate({ bucket, key }))?.found;
       if (found?.state === 'live') return found.name.bucket;
@@ -159,13 +159,13 @@ export class ImportBases {
     const named = await locateExported(this.#ports, exported);
     if (named?.found.state === 'unknown' && named.found.isArriving) throw stillArriving();
     const isInTeam = named?.found.state === 'live' || named?.found.state === 'deleted';
-    const record = isInTeam ? named : ((await this.#copyOf(name, incoming)) ?? named);
+    const record = isInTeam ? named : ((await this.#findDeletedCopy(name, incoming)) ?? named);
     if (record === undefined) return this.#imported(name, incoming);
     const { origin, found } = record;
     if (found.state === 'unknown')
       return (await this.#imported(name, incoming)) ?? this.#collected(name, origin, exported);
     if (found.state === 'live') {
-      const base = (await this.#of(name.bucket)).bases.get(name.key);
+      const base = (await this.#loadCachedBases(name.bucket)).bases.get(name.key);
       return this.#live(found, base?.origin === origin ? base : undefined);
     }
     return this.#deleted(name, incoming, exported, record);
@@ -211,7 +211,7 @@ export class ImportBases {
   }
 
   /** Finds the deleted record that an earlier import has made of the same file. */
-  async #copyOf(name: KeyName, incoming: Incoming): Promise<ExportedRecord | undefined> {
+  async #findDeletedCopy(name: KeyName, incoming: Incoming): Promise<ExportedRecord | undefined> {
     const copy = this.#pages.exist ? await this.#locate(name) : undefined;
     if (copy?.found.state !== 'deleted' || !(await incoming.matchesBase(copy.base))) return undefined;
     return { origin: copy.base.origin, found: copy.found };
@@ -267,9 +267,9 @@ export class ImportBases {
     if (!(await this.areKeptIn(name.bucket))) return;
     const { bucket, key } = record;
     const past = typeof record.past === 'string' ? contextOfToken(bucket, key, record.past) : record.past;
-    const origin = await originOf(this.#ports, record, { past });
+    const origin = await resolveRecordOrigin(this.#ports, record, { past });
     if (origin === undefined) return;
-    const { bases, unsaved } = await this.#of(name.bucket);
+    const { bases, unsaved } = await this.#loadCachedBases(name.bucket);
     const known = bases.get(name.key);
     const hashes = await hashesOf(known?.origin === origin ? known : {});
     if (isDeepStrictEqual(known, { ...known, origin, ...hashes })) return;
@@ -316,7 +316,7 @@ export class ImportBases {
   }
 
   async #locate(name: KeyName): Promise<{ readonly base: Base; readonly found: Located } | undefined> {
-    const { bases, undone } = await this.#of(name.bucket);
+    const { bases, undone } = await this.#loadCachedBases(name.bucket);
     const find = async (base?: Base) => base && { base, found: await locateBase(this.#ports, name.bucket, base) };
     const undeleted = await find(undone.get(name.key));
     return undeleted?.found.state === 'live' ? undeleted : find(bases.get(name.key));
@@ -348,7 +348,7 @@ export class ImportBases {
     return (await this.#ports.keys.read({ bucket, key })).siblings.filter(isLive);
   }
 
-  #of(bucket: string): Promise<BucketBases> {
+  #loadCachedBases(bucket: string): Promise<BucketBases> {
     const loading = this.#buckets.get(bucket) ?? this.#load(bucket);
     this.#buckets.set(bucket, loading);
     return loading;

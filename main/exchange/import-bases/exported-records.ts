@@ -2,7 +2,14 @@
 import { type CausalContext, MOVES_BUCKET, type ReadOutcome, type ReadSibling, union } from '../../../p2p/index.ts';
 import { isSetUp } from '../../base/engine/internal-buckets.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { hasAnyLeft, isSharedOrigin, locate, type Located, movesFrom, originOf } from '../../data/moves/identity.ts';
+import {
+  hasAnyLeft,
+  isSharedOrigin,
+  locate,
+  type Located,
+  movesFrom,
+  resolveRecordOrigin,
+} from '../../data/moves/identity.ts';
 import { contextOf, isLive } from '../../base/formats/versions.ts';
 import { closingMarks, marksToRestore } from '../../data/moves/write-marks.ts';
 import type { MovePorts } from '../../data/moves/ports.ts';
@@ -69,7 +76,7 @@ export async function locateByValue(
   const moves = await knownMoves(ports, name);
   if (moves.length === 0 || (await ports.keys.read(name)).siblings.some(isLive)) return undefined;
   for (const { context: past } of moves.toReversed()) {
-    const origin = await originOf(ports, name, { past });
+    const origin = await resolveRecordOrigin(ports, name, { past });
     if (origin === undefined) continue;
     const found = await locate(ports, { ...name, origin });
     if (found.state !== 'live') continue;

@@ -10,7 +10,7 @@ import type { Scope } from '../../base/runtime/scope.ts';
 import { repeat } from '../../base/runtime/work-queue.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { Registry } from '../../data/ids/registry.ts';
-import { isCreation, locate, originOf, sightingOf } from '../../data/moves/identity.ts';
+import { isCreation, locate, resolveRecordOrigin, sightingOf } from '../../data/moves/identity.ts';
 import { dotOf, isLive } from '../../base/formats/versions.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
@@ -83,7 +83,7 @@ async function repairRow(registry: Registry, { name, origin, at, hasPredecessor 
   const { siblings, versions } = await ports.keys.history(name);
   const own: ReadSibling[] = [];
   for (const one of [...siblings, ...versions].filter(isLive))
-    if ((await originOf(ports, name, one)) === origin) own.push(one);
+    if ((await resolveRecordOrigin(ports, name, one)) === origin) own.push(one);
   // A user who reuses a title makes another record, even if an import updates that record later.
   const first = own.find((one) => one.origin === 'moved' || isCreation(name, one));
   const isImported = first ? first.origin !== 'moved' && at - first.writtenAt < PAGE_DELAY_MS : hasPredecessor;

@@ -6,7 +6,7 @@ import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { ImportApp, ImportCounts, KeyName, LeftOutFile, LeftOutReason } from '../../contract/index.ts';
 import { syncFolder } from '../../base/disk/durable.ts';
-import { stateOf } from '../../base/disk/local-file.ts';
+import { readFileState } from '../../base/disk/local-file.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
 import { essenceOf } from '../../shared/content-type.ts';
 import { hashOfBytes } from '../../base/formats/content-hash.ts';
@@ -193,7 +193,7 @@ export class PlanWriter {
     // Opening fails for a locked file, which the preview must name.
     const state = await open(path)
       .then((file) => file.close())
-      .then(() => stateOf(path))
+      .then(() => readFileState(path))
       .catch(() => undefined);
     if (state?.size !== size) return undefined;
     this.#needed.add(onDisk);

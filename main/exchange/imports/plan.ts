@@ -7,9 +7,9 @@
 import { join } from 'node:path';
 import { ApiError } from '../../contract/api-error.ts';
 import type { FileImport, KeyName } from '../../contract/index.ts';
-import { stateOf } from '../../base/disk/local-file.ts';
+import { readFileState } from '../../base/disk/local-file.ts';
 import { GROUP_KEYS } from '../../base/engine/groups.ts';
-import { type DataFiles, linesIn } from '../../base/runtime/data-files.ts';
+import { type DataFiles, splitNonEmptyLines } from '../../base/runtime/data-files.ts';
 import { t } from '../../shared/messages/imports.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import type { ExportedVersion, TableItem } from './reader.ts';
@@ -61,7 +61,7 @@ export class Plan {
    */
   async *pages(from: number): AsyncGenerator<TableStep | readonly ValueStep[], void> {
     let page: ValueStep[] = [];
-    for await (const { bytes } of linesIn(this.#files.stream(join(this.#folder, PLAN_FILE)))) {
+    for await (const { bytes } of splitNonEmptyLines(this.#files.stream(join(this.#folder, PLAN_FILE)))) {
       const step = JSON.parse(bytes.toString()) as Step;
       if (step.at < from) continue;
       if (
@@ -86,7 +86,7 @@ export class Plan {
   }
 
   /** Reads the content of consecutive small steps in one request. */
-  async bytesOf(steps: readonly ValueStep[]): Promise<ReadonlyMap<ValueStep, Buffer>> {
+  async readSmallSteps(steps: readonly ValueStep[]): Promise<ReadonlyMap<ValueStep, Buffer>> {
     const placed = steps.flatMap((step) => ('offset' in step.content ? { step, offset: step.content.offset } : []));
     const start = placed[0]?.offset ?? 0;
     const length = placed.reduce((sum, { step }) => sum + step.size, 0);
@@ -101,13 +101,13 @@ export class Plan {
   }
 
   /** Streams the content of a large step. @throws ApiError `CHANGED_MEANWHILE` if its file has changed. */
-  async *chunksOf({ key, size, content }: ValueStep, signal: AbortSignal): AsyncGenerator<Buffer, void> {
+  async *streamLargeStep({ key, size, content }: ValueStep, signal: AbortSignal): AsyncGenerator<Buffer, void> {
     const check = async (): Promise<void> => {
       // Nobody edits the job's own files, and encrypting them changes their stamps.
       if (
         'path' in content &&
         !this.#files.holds(content.path) &&
-        (await stateOf(content.path))?.stamp !== content.stamp
+        (await readFileState(content.path))?.stamp !== content.stamp
       )
         throw new ApiError('CHANGED_MEANWHILE', t.phrase('changedOnDisk', { name: key }));
     };

@@ -9,7 +9,7 @@ import type { PlanSummary } from './plan.ts';
 import { PlanWriter } from './plan-writer.ts';
 import type { ReadCalls, ReadJob } from './read-thread.ts';
 import type { ReadContext } from './reader.ts';
-import { readerOf } from './readers/index.ts';
+import { detectImportReader } from './readers/index.ts';
 import { Scratch } from './scratch.ts';
 import { ArchiveError } from './sources/archives.ts';
 import type { FileEntry } from './sources/entry.ts';
@@ -49,7 +49,7 @@ async function read(
   const { files, leftOut } = await listSource(given, { files: scratch.files, spool, onProgress, zipNames });
   for (const one of leftOut) writer.leaveOut(one);
   const source = { files: files.map((file): FileEntry => ({ ...file, chunks: () => watched(file.chunks()) })) };
-  const reader = await readerOf(source);
+  const reader = await detectImportReader(source);
   for await (const item of reader.read(source, { bucket, prefix, spool, tables, bodies })) {
     if (damage !== undefined) break;
     await writer.add(

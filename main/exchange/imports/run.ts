@@ -209,8 +209,10 @@ class Run {
 
   async #importGroup(steps: readonly ValueStep[], added: ReadonlySet<unknown>): Promise<readonly Result[]> {
     const { plan, team, signal, dryRun } = this.#options;
-    const contents = await plan.bytesOf(steps.filter((step) => !isLarge(step)));
-    const files = steps.map((step) => new ImportedFile(step, contents.get(step), () => plan.chunksOf(step, signal)));
+    const contents = await plan.readSmallSteps(steps.filter((step) => !isLarge(step)));
+    const files = steps.map(
+      (step) => new ImportedFile(step, contents.get(step), () => plan.streamLargeStep(step, signal)),
+    );
     const read = async (): Promise<PreparedWrite<readonly Result[]>> => {
       const prepared = await Promise.all(
         files.map((file) =>
@@ -383,7 +385,7 @@ class Run {
     const { job, plan, team, fallback, signal } = this.#options;
     const { at, bucket, key, size, contentType } = step;
     const file = { bucket, key, size, contentType, uploadId: `import-${job.id}-${at}` };
-    return team.files.uploads.store({ ...file, ...(fallback && { w: 'any' }) }, plan.chunksOf(step, signal));
+    return team.files.uploads.store({ ...file, ...(fallback && { w: 'any' }) }, plan.streamLargeStep(step, signal));
   }
 
   async #write({ file, entry, value, contentType, context, marks, revival }: Write): Promise<Result> {

@@ -55,7 +55,7 @@ export interface Team {
   /** The prefix of the folder whose move took a key to `to`. `undefined` if the key was moved on its own. */
   movedFolderOf(from: KeyName, to: KeyName): string | undefined;
   /** The fields whose columns are declared as counts. */
-  countsOf(bucket: string): Promise<readonly string[]>;
+  readCountFields(bucket: string): Promise<readonly string[]>;
   /** The name of a member's user or device. */
   writerOf(member: string): string;
 }

@@ -6,11 +6,11 @@ import { hashOfBytes } from '../../base/formats/content-hash.ts';
 import { dotOf } from '../../base/formats/versions.ts';
 import { t } from '../../shared/messages/mirror.ts';
 import { stillArriving } from '../../data/moves/ports.ts';
-import { hasDeparted, sourceOf } from '../../data/moves/identity.ts';
+import { hasDeparted, findMoveSource } from '../../data/moves/identity.ts';
 import type { Entry } from './ledger.ts';
 import { copyPathOf, type Names } from './names.ts';
-import { isElsewhere, movedEntry, recordOf } from './records.ts';
-import { newNumbersOf } from './stale-counts.ts';
+import { isElsewhere, movedEntry, locateEntryRecord } from './records.ts';
+import { computeNewNumbers } from './stale-counts.ts';
 import { perform, stage } from './swaps.ts';
 import { factsOf, isBehind, isVersion, originOf, seenBy } from './versions.ts';
 import { withAllAdditions, type Version } from './versions.ts';
@@ -45,7 +45,7 @@ export async function pull(space: Workspace, keys: readonly string[], pulling: P
       space.changed.delete(key);
       space.withheld.delete(key);
       try {
-        const plan = await planOf(space, key, pulling);
+        const plan = await planKeyPull(space, key, pulling);
         plans.set(key, plan.swaps);
         kept.push(...plan.kept);
       } catch (error) {
@@ -64,7 +64,7 @@ export async function pull(space: Workspace, keys: readonly string[], pulling: P
   for (const key of plans.keys()) if (!space.changed.has(key)) space.unfetched.delete(key);
 }
 
-async function planOf(space: Workspace, key: string, pulling: Pulling): Promise<Plan> {
+async function planKeyPull(space: Workspace, key: string, pulling: Pulling): Promise<Plan> {
   const { bucket, team, ledger } = space;
   const name = { bucket, key };
   let read = await team.moves.keys.read(name);
@@ -119,7 +119,7 @@ async function planFiles(
     const path =
       at === 0 ? mainPath : names().claimPath(copyPathOf(mainPath, space.team.writerOf(first.writtenBy), base));
     if (space.tree.rules.ignores(path)) continue;
-    const newNumbers = at === 0 ? await newNumbersOf(space, entries, first) : undefined;
+    const newNumbers = at === 0 ? await computeNewNumbers(space, entries, first) : undefined;
     plan.swaps.push(await stage(space, first, { ...origin, key, path, role, newNumbers }, old));
   }
   for (const old of unused) plan.swaps.push({ name: space.newId(), old });
@@ -140,7 +140,7 @@ async function planFiles(
 /** Removes a file, or renames it if its record has moved within the bucket. A later pull brings any new content. */
 async function planLeaving(space: Workspace, old: Entry, pulling: Pulling): Promise<Staged> {
   const { bucket, ledger, team, tree } = space;
-  const found = await recordOf(space, old);
+  const found = await locateEntryRecord(space, old);
   if (found.state === 'unknown' && found.isArriving) throw stillArriving();
   const moved = old.role === 'main' && found.state === 'live' ? await movedEntry(space, old, found) : undefined;
   const folder = found.state === 'live' ? team.movedFolderOf({ bucket, key: old.key }, found.name) : undefined;
@@ -167,7 +167,7 @@ function claim({ tree, withheld }: Workspace, names: Names, key: string, content
 
 async function comesFromFile({ bucket, team, ledger }: Workspace, { siblings }: ReadOutcome): Promise<boolean> {
   const arrived = siblings.find((one) => isVersion(one) && one.origin === 'moved');
-  const from = arrived && (await sourceOf(team.moves, arrived));
+  const from = arrived && (await findMoveSource(team.moves, arrived));
   return (
     from?.bucket === bucket &&
     ledger.of(from.key).some(({ base }) => base === hashOfBytes(arrived?.value ?? Buffer.of()))

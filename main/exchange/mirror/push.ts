@@ -26,7 +26,7 @@ import { hasDeparted } from '../../data/moves/identity.ts';
 import type { Change, Entry } from './ledger.ts';
 import type { Stat } from './ports.ts';
 import { departedError } from './problems.ts';
-import { marksOfReturn, recordOf, unlinked } from './records.ts';
+import { marksOfReturn, locateEntryRecord, unlinked } from './records.ts';
 import { withCurrentCounts } from './stale-counts.ts';
 import { encodePast, factsOf, holds, isBehind, isVersion } from './versions.ts';
 import { hasUnseenAddition, originOf, pastOf, seenBy, type Version } from './versions.ts';
@@ -205,7 +205,7 @@ async function marksOfSave(space: Workspace, file: Entry, read?: ReadOutcome): P
   if (file.base === '') return marksOfReturn(space, file);
   const seen = seenBy(space.bucket, file);
   const isCurrent = read?.siblings.some((one) => isLive(one) && covers(seen, dotOf(one.dot))) ?? true;
-  return !isCurrent && hasDeparted(await recordOf(space, file)) ? 'departed' : EMPTY_CONTEXT;
+  return !isCurrent && hasDeparted(await locateEntryRecord(space, file)) ? 'departed' : EMPTY_CONTEXT;
 }
 
 /** Leaves a save on the disk. A replaced file keeps its entry, without which no scan would find it. */

@@ -23,7 +23,7 @@ interface Place {
   readonly team: { readonly moves: MovePorts };
 }
 
-export function recordOf({ bucket, team }: Place, entry: Entry): Promise<Located> {
+export function locateEntryRecord({ bucket, team }: Place, entry: Entry): Promise<Located> {
   return locate(team.moves, { bucket, key: entry.key, context: seenBy(bucket, entry) });
 }
 
@@ -49,7 +49,7 @@ export function unrelatedEntry(entry: Entry, key: string): Entry {
 export async function changeBucket(moves: MovePorts, ledger: Ledger, settings: MirrorSettings): Promise<void> {
   const place = { bucket: ledger.settings.bucket, team: { moves } };
   const follow = async (entry: Entry): Promise<Entry> => {
-    const found = await recordOf(place, entry);
+    const found = await locateEntryRecord(place, entry);
     const moved = (await movedEntry(place, entry, found, settings.bucket)) ?? {
       ...unrelatedEntry(entry, entry.key),
       isElsewhere: isElsewhere(entry) || isKnown(place, entry, found),

@@ -6,7 +6,7 @@ import { hasCode } from '../../shared/reads.ts';
 import type { Change, Entry } from './ledger.ts';
 import { isCopyName, type Names } from './names.ts';
 import type { Stat } from './ports.ts';
-import { movedEntry, recordOf, unlinked, unrelatedEntry } from './records.ts';
+import { movedEntry, locateEntryRecord, unlinked, unrelatedEntry } from './records.ts';
 import type { Workspace } from './workspace.ts';
 
 /** A move that fails with one of these codes would fail again. */
@@ -66,7 +66,7 @@ export async function moveKeys(space: Workspace, entries: readonly Entry[]): Pro
     changed.add(key).add(movesTo);
     // After a refusal the file counts as new, and joins whatever has its key.
     if (error !== undefined) return void changes.push({ drop: [path] });
-    const moved = await recordOf(space, entry)
+    const moved = await locateEntryRecord(space, entry)
       .then((found) => movedEntry(space, entry, found))
       .catch(() => undefined);
     const next = moved?.key === movesTo ? moved : unrelatedEntry(entry, movesTo);

@@ -15,7 +15,7 @@ import type { Workspace } from './workspace.ts';
 import { fieldsOfText } from '../../shared/fields/resolved-record.ts';
 
 /** The `newNumbers` of the main file that shows `version` in place of `entries`. */
-export async function newNumbersOf(
+export async function computeNewNumbers(
   { bucket, disk, team }: Workspace,
   entries: readonly Entry[],
   version: Version,
@@ -43,7 +43,7 @@ export async function withCurrentCounts(
   const saved = writtenIn(text);
   const changed = entry.newNumbers?.filter(([field, written]) => Number(saved.get(field)) !== Number(written)) ?? [];
   if (changed.length === 0) return undefined;
-  const [declared, seen] = [await team.countsOf(bucket), seenBy(bucket, entry)];
+  const [declared, seen] = [await team.readCountFields(bucket), seenBy(bucket, entry)];
   const counts = changed.filter(([field]) => declared.includes(field) || hasMovementsOf(seen, field));
   if (counts.length === 0) return undefined;
   return Buffer.from(counts.reduce((source, [field, written]) => withField(source, field, written), text));

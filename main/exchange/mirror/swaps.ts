@@ -76,7 +76,7 @@ export async function perform(space: Workspace, plans: ReadonlyMap<string, reado
         isOn = swap.next === undefined ? outcome.isAside : outcome.isPlaced;
         if (!isOn) fetchAgain(space, swap);
       }
-      changes.push(await changeOf(space, swap, outcome));
+      changes.push(await computeSwapChange(space, swap, outcome));
     }
   }
   await finish(space, all, changes);
@@ -91,7 +91,7 @@ export async function recoverSwaps(space: Workspace): Promise<void> {
     const { name } = swap;
     const isPlaced = await wasPlaced(space, swap);
     const isAside = (await disk.stat(pathIn(space, ASIDE + name))) !== undefined || (isPlaced && isRename(swap));
-    changes.push(await changeOf(space, swap, { isAside, isPlaced }));
+    changes.push(await computeSwapChange(space, swap, { isAside, isPlaced }));
     fetchAgain(space, swap);
   }
   await finish(space, swaps, changes);
@@ -146,7 +146,11 @@ async function run(space: Workspace, swap: Staged, outcome: Outcome): Promise<vo
   outcome.isOvertaken = !outcome.isPlaced && next.path === old?.path;
 }
 
-async function changeOf(space: Workspace, swap: Staged, { isAside, isPlaced, isOvertaken }: Outcome): Promise<Change> {
+async function computeSwapChange(
+  space: Workspace,
+  swap: Staged,
+  { isAside, isPlaced, isOvertaken }: Outcome,
+): Promise<Change> {
   const { name, old, next, modified } = swap;
   const drop: string[] = [];
   const set: Entry[] = [];

@@ -7,7 +7,7 @@
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Mirror, MirrorAnswer, MirrorQuestion } from '../../contract/index.ts';
-import { observe, SAVE_GAP_MS, SETTLE_MS, settlingOf } from '../../base/disk/saves.ts';
+import { observe, SAVE_GAP_MS, SETTLE_MS, checkSaveSettled } from '../../base/disk/saves.ts';
 import { exactStat } from '../../base/disk/spelling.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { Semaphore } from '../../data/files/semaphore.ts';
@@ -420,7 +420,7 @@ export class Sync {
     if (unstored.isWaiting(entry.path)) return false;
     const isEmptied = size === 0 && entry.size > 0;
     const isTruncated = (): Promise<boolean> => disk.isTruncated(entry.path, size).catch(() => false);
-    const settling = await settlingOf({ sinceMs, isEmptied, isTruncated }, clock.nowMs(), 'mirror');
+    const settling = await checkSaveSettled({ sinceMs, isEmptied, isTruncated }, clock.nowMs(), 'mirror');
     return settling.isSettled || this.#waitUntil(settling.dueMs);
   }
 

@@ -5,7 +5,7 @@ import type { KeyName, MoveItem } from '../../contract/index.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { readSchema } from '../../data/columns/schemas.ts';
-import { pagesOf } from '../../data/files/local/pages.ts';
+import { listFolderPages } from '../../data/files/local/pages.ts';
 import type { Bulk } from '../../data/bulk/bulk.ts';
 import type { MovePorts } from '../../data/moves/ports.ts';
 import type { KnownMoves } from '../../data/folder-moves/folder-moves.ts';
@@ -32,11 +32,11 @@ export function teamOf(services: MirrorServices, signal: AbortSignal): Team {
     moves: portsOf(inBatches(engine)),
     files,
     merge,
-    list: (bucket) => pagesOf(engine, { bucket, prefix: '' }),
+    list: (bucket) => listFolderPages(engine, { bucket, prefix: '' }),
     writerOf: (member) => engine.personOf(member) ?? engine.nameOf(member),
     movedFolderOf: (from, to) =>
       folderMoves.routes.rulesAt(from).find((rule) => isSameKey(moved(from, rule), to))?.from.key,
-    async countsOf(bucket) {
+    async readCountFields(bucket) {
       const { columns } = await readSchema(engine, bucket);
       return columns.filter(({ kind }) => kind === 'count').map(({ field }) => field);
     },

@@ -60,14 +60,14 @@ export async function startCopies(jobs: Jobs, ports: CopyPorts): Promise<Copies>
     undo: (job) => revert(ports, job),
     // The import may have failed, or its team may be gone.
     discard: (job) =>
-      importOf(ports, job).then(
+      findTargetImport(ports, job).then(
         ({ imported }) => imported.job.stop(),
         () => undefined,
       ),
   });
   const saveKeys = async (job: CopyJob): Promise<void> => {
     const keys = readKeysOf.get(job);
-    await importOf(ports, job);
+    await findTargetImport(ports, job);
     await job.makeFolder();
     if (keys !== undefined) await keysFile(job).write(keys);
     readKeysOf.delete(job);
@@ -160,7 +160,7 @@ function infoOf({ id, status, error, isSaved, state: all }: CopyJob): TeamCopy {
 }
 
 async function write(ports: CopyPorts, job: CopyJob): Promise<void> {
-  const { target, imported } = await importOf(ports, job);
+  const { target, imported } = await findTargetImport(ports, job);
   const { toBucket, toTitle: title = toBucket } = job.state;
   if (title !== toBucket && (await target.level.reach('titles')))
     await initializeTitle(target.engine, { bucket: toBucket, title, formerTitles: [] });
@@ -196,7 +196,7 @@ async function revert(ports: CopyPorts, job: CopyJob): Promise<void> {
   const source = await ports.team(ports.id);
   const places = await restoreRemoved(source, job, signal);
   job.report({ removed: 0 });
-  const { target, imported } = await importOf(ports, job);
+  const { target, imported } = await findTargetImport(ports, job);
   await imported.job.stop();
   const { selected, copied } = await readKeys(job);
   const comments = await MovedComments.open(source, target, job);
@@ -245,7 +245,10 @@ function count(job: CopyJob, results: readonly Removal[]): void {
   });
 }
 
-async function importOf(ports: CopyPorts, { state }: CopyJob): Promise<{ target: CopyTeam; imported: ImportJob }> {
+async function findTargetImport(
+  ports: CopyPorts,
+  { state }: CopyJob,
+): Promise<{ target: CopyTeam; imported: ImportJob }> {
   const target = await ports.team(state.team);
   const imported = target.teamId === state.targetTeamId ? target.imports.find(state.importId) : undefined;
   if (imported === undefined) throw new ApiError('NOT_FOUND', t.phrase('unknownCopy'));

@@ -17,7 +17,13 @@ import { type Keys, openKeys } from '../../base/engine/keys.ts';
 import { savedFile, type SavedFile } from '../../base/runtime/saved.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { commentKey, encodeComment, hasComments } from '../../data/comments/format.ts';
-import { commentOf, commentsUnder, copiesOf, readThread, type StoredComment } from '../../data/comments/threads.ts';
+import {
+  commentOf,
+  commentsUnder,
+  readCommentCopies,
+  readThread,
+  type StoredComment,
+} from '../../data/comments/threads.ts';
 import { findRecord, Ids } from '../../data/ids/ids.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import type { JobFolder } from '../../base/runtime/job.ts';
@@ -71,11 +77,12 @@ export class MovedComments {
     if (!(await target.level.reach('comments')))
       throw new ApiError('NEEDS_UPDATE', t.phrase('commentsNotMoved', { team: target.name }));
     const ids = new Ids(target.engine);
-    const targetId = await ids.idOf(to);
+    const targetId = await ids.findOrIssueId(to);
     if (targetId === null) throw new ApiError('CHANGED_MEANWHILE', t.phrase('changed'));
     await ids.pin(targetId, to);
     await setUp(target.engine, COMMENTS_BUCKET);
-    for (const { id } of comments) await merge(target, { record: targetId, id }, await copiesOf(engine, sourceIds, id));
+    for (const { id } of comments)
+      await merge(target, { record: targetId, id }, await readCommentCopies(engine, sourceIds, id));
     this.#threads.set(keyId(from), { ...from, sourceIds, targetId, comments });
     this.#needsSave = true;
   }
@@ -89,7 +96,7 @@ export class MovedComments {
     const thread = this.#threads.get(keyId(name));
     if (thread === undefined) return;
     for (const { id } of thread.comments) {
-      const copies = await copiesOf(this.#source.engine, thread.sourceIds, id);
+      const copies = await readCommentCopies(this.#source.engine, thread.sourceIds, id);
       // The comment may have been edited since it was copied.
       await merge(this.#target, { record: thread.targetId, id }, copies);
       await remove(this.#source, copies);
@@ -100,9 +107,9 @@ export class MovedComments {
   async restore(): Promise<void> {
     for (const { targetId, comments } of this.#threads.values())
       for (const name of comments) {
-        const [here] = await copiesOf(this.#source.engine, [name.record], name.id);
+        const [here] = await readCommentCopies(this.#source.engine, [name.record], name.id);
         if (here?.read.siblings.every((one) => writeKind(one) === 'depart') ?? true)
-          await merge(this.#source, name, await copiesOf(this.#target.engine, [targetId], name.id));
+          await merge(this.#source, name, await readCommentCopies(this.#target.engine, [targetId], name.id));
       }
   }
 
@@ -128,13 +135,13 @@ export class MovedComments {
     const { engine } = this.#target;
     for (const { targetId, comments } of this.#threads.values())
       if ((await findRecord(engine, targetId)).state === 'deleted')
-        for (const { id } of comments) await remove(this.#target, await copiesOf(engine, [targetId], id));
+        for (const { id } of comments) await remove(this.#target, await readCommentCopies(engine, [targetId], id));
   }
 }
 
 /** Joins the other team's copies of a comment with the one that this team may have. */
 async function merge({ engine, access }: Side, name: CommentName, copies: readonly StoredComment[]): Promise<void> {
-  const own = await copiesOf(engine, [name.record], name.id);
+  const own = await readCommentCopies(engine, [name.record], name.id);
   const [before, value] = [commentOf(own), commentOf([...own, ...copies])].map((one) => one && encodeComment(one));
   if (value === undefined || (before !== undefined && Buffer.compare(before, value) === 0)) return;
   const put = { bucket: COMMENTS_BUCKET, key: commentKey(name), value, contentType: 'application/json' };

@@ -23,7 +23,7 @@ import { streamed } from '../imports/sources/entry.ts';
 import type { KeyFailure } from '../../base/runtime/job-progress.ts';
 import { undelete } from '../../data/bulk/key-steps.ts';
 import { Ids } from '../../data/ids/ids.ts';
-import { locate, originOf } from '../../data/moves/identity.ts';
+import { locate, resolveRecordOrigin } from '../../data/moves/identity.ts';
 import { contextOf, covering, hashOf, isLive } from '../../base/formats/versions.ts';
 import type { JobFolder } from '../../base/runtime/job.ts';
 import { isFollowedIn, type MovePorts, movePortsOf } from '../../data/moves/ports.ts';
@@ -95,7 +95,7 @@ export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]
       return init.hasFailed(name) ? 'uncopied' : { key: name.key, error: changed() };
     if (role !== 'note' && (await isNeeded(init, { ...name, role }))) return 'shared';
     // The id lets links find the record again if it returns under another key.
-    const id = linked.has(keyId(name)) ? await sourceIds.idOf(name) : null;
+    const id = linked.has(keyId(name)) ? await sourceIds.findOrIssueId(name) : null;
     if (id !== null) await targetIds.adopt(id, copy, isImported);
     await comments.copy(name, copy);
     const hasOrigins = isFollowedIn(ports, name.bucket) && (await source.level.reach('origins'));
@@ -174,7 +174,7 @@ async function restoreKey(
   const version = versions.find(({ dot }) => dots.includes(dot)) ?? siblings.find((one) => writeKind(one) === 'depart');
   const found = version && (await locate(ports, { ...name, context: covering([version]), dot: version.dot }));
   if (found?.state === 'live') return found.name;
-  const origin = version && (await originOf(ports, name, version));
+  const origin = version && (await resolveRecordOrigin(ports, name, version));
   if (found?.state === 'departed' && origin !== undefined) {
     const revived = await revive(ports, found.name, origin, await journal.replaced(name));
     return isSameKey(revived, name) ? undefined : revived;

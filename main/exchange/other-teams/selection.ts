@@ -85,13 +85,13 @@ export class Selection {
       for (const [at, name] of group.entries()) {
         await giveWay();
         this.#signal.throwIfAborted();
-        const item = await this.#itemOf(name, found[at], areLinked);
+        const item = await this.#buildValueItem(name, found[at], areLinked);
         if (item !== undefined) yield item;
       }
     }
   }
 
-  async #itemOf(
+  async #buildValueItem(
     name: KeyName,
     versions: readonly Version[] | undefined,
     isLinked: boolean,

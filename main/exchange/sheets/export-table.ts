@@ -7,11 +7,11 @@ import { deserialize, serialize } from 'node:v8';
 import { constants, deflateRawSync, inflateRawSync } from 'node:zlib';
 import { ApiError } from '../../contract/api-error.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
-import { everyKey, pagesOf, readKeys, type Walk } from '../../base/engine/every-key.ts';
+import { everyKey, listIndexPages, readKeys, type Walk } from '../../base/engine/every-key.ts';
 import { createYielder, expectWithRetry } from '../../base/engine/backoff.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
 import { encodeValue } from '../../base/formats/values.ts';
-import { originOf } from '../../data/moves/identity.ts';
+import { resolveRecordOrigin } from '../../data/moves/identity.ts';
 import { movePortsOf } from '../../data/moves/ports.ts';
 import { NoteWalk } from '../../data/moves/note-walk.ts';
 import { withCounts } from '../../data/moves/reads.ts';
@@ -100,7 +100,7 @@ export async function exportTable(
 
   const read = (name: KeyName): Promise<ReadOutcome> =>
     fallback ? reach.read(name) : expectWithRetry(reach.engine, { kind: 'get', ...name, acceptsMiss: false }, 'read');
-  const versionsIn = async (name: KeyName, found: ReadOutcome): Promise<ReadOutcome['siblings']> => {
+  const resolveLiveVersions = async (name: KeyName, found: ReadOutcome): Promise<ReadOutcome['siblings']> => {
     const counted = found.siblings.length > 1 ? await withCounts(reach.engine, name, found) : found;
     return counted.siblings.filter(({ value }) => value !== undefined);
   };
@@ -112,7 +112,7 @@ export async function exportTable(
   const { specs, fields: chosen } = criteria;
   const reader: RecordReader = {
     person: await readPersonResolver(engine),
-    one: async (name) => newestRecord(await versionsIn(name, await read(name)))?.json,
+    one: async (name) => newestRecord(await resolveLiveVersions(name, await read(name)))?.json,
     async *all(table) {
       let unreachable = 0;
       const onAway = (page: ListOutcome): void => {
@@ -126,7 +126,7 @@ export async function exportTable(
         undefined,
         mayRead,
       )) {
-        const versions = (await versionsIn(name, found)).filter(({ contentType }) => isJsonType(contentType));
+        const versions = (await resolveLiveVersions(name, found)).filter(({ contentType }) => isJsonType(contentType));
         const json = newestRecord(versions)?.json;
         if (json !== undefined) yield { key: name.key, json };
         else if (view !== undefined && table === bucket && found.siblings.some(isJsonFile)) leftOut.add(name.key);
@@ -145,7 +145,7 @@ export async function exportTable(
     { key, name, version }: { key: string; name: KeyName; version: ReadSibling },
     { json, fields }: StoredRecord,
   ): Promise<readonly Cell[]> => {
-    const origin = ownColumns > 0 ? await originOf(ports, name, version) : undefined;
+    const origin = ownColumns > 0 ? await resolveRecordOrigin(ports, name, version) : undefined;
     const cells = [
       ...(await declared.cells(key, json, fields)),
       ...Array.from(columns, (name) => fields.get(name) ?? null),
@@ -167,7 +167,7 @@ export async function exportTable(
     keys,
     mayRead,
   )) {
-    const siblings = await versionsIn(name, found);
+    const siblings = await resolveLiveVersions(name, found);
     const [version] = siblings;
     if (version === undefined) continue;
     const record = newestRecord(siblings);
@@ -232,7 +232,7 @@ async function* everyNote(
   const walk = { ...listing, withDeleted: true, requiresAllOwners: false };
   const unlisted = new Set(only);
   if (only !== undefined)
-    for await (const page of pagesOf(engine, walk))
+    for await (const page of listIndexPages(engine, walk))
       for (const { key } of page) {
         unlisted.delete(key);
         onListed?.(key);

@@ -26,7 +26,7 @@ import { CONFLICTS_MAX } from './changes/conflict-options.ts';
 import { type ConflictOptions, decideConflicts } from './changes/decide-conflicts.ts';
 import { matchesDeleted } from './changes/earlier-values.ts';
 import type { FileBases, RowBase } from './changes/export-base.ts';
-import { locate, movedTo, originOf } from '../../data/moves/identity.ts';
+import { locate, movedTo, resolveRecordOrigin } from '../../data/moves/identity.ts';
 import { exportedKey } from './row-ids.ts';
 import type { Rename, Renamed } from './row-renames.ts';
 import { keyOfCode } from './key-codes.ts';
@@ -131,20 +131,20 @@ export async function importTable(
   const person = await readPersonResolver(engine);
   const { columns: declared } = await readSchema(engine, bucket);
   const titleField = titleColumn(declared)?.field;
-  const titlesOf = titleReader(engine, options, () =>
+  const loadRowTitles = titleReader(engine, options, () =>
     onWarning(keyed.rows[0]?.number ?? 0, 'SAME_TITLE', t.phrase('titlesIncomplete')),
   );
   const withPeople = keyed.columns.map((one) => (one.spec?.kind === 'person' ? { ...one, person } : one));
   const matched = await withMatches(
     { ...keyed, columns: withPeople },
-    { ...options, engine, reach, titleField, titlesOf, hasWritten: steps?.resumed !== undefined },
+    { ...options, engine, reach, titleField, loadRowTitles, hasWritten: steps?.resumed !== undefined },
   );
   const table = { ...matched, columns: await adjustToExisting(reach, matched, bucket) };
   onColumns?.(table.columns);
   const links = new LinkCells(engine, table, {
     ...options,
     titleColumn: columnOfField(table, titleField),
-    titlesOf,
+    loadRowTitles,
     onWarning,
   });
   const ports = movePortsOf(reach);
@@ -517,7 +517,7 @@ async function findExportBase(
 ): Promise<RowBase | 'gone' | undefined> {
   if (exported === undefined) return undefined;
   const version = read.siblings.find(isLive);
-  const own = version && exported.ofRecord({ ...name, origin: await originOf(ports, name, version) });
+  const own = version && exported.ofRecord({ ...name, origin: await resolveRecordOrigin(ports, name, version) });
   if (own !== undefined) return own;
   const former = exported.ofKey({ bucket: namedBucket, key: exportedKey(row, rowIds?.titles) ?? name.key });
   const isUnedited = (column: Column): boolean => former?.isUnedited(column, row.cells[column.index]) === true;
@@ -595,10 +595,10 @@ async function resumedRow(
     return { is: at + 1 < all.length ? 'added' : 'changed', isLater: false };
   const cells = [...row.cells];
   for (const column of columns) cells[column.index] = storedCell(after, column) ?? null;
-  return { ...(await outcomeOf(row, key, { before, columns, cells }, options)), isLater: false };
+  return { ...(await describeRowOutcome(row, key, { before, columns, cells }, options)), isLater: false };
 }
 
-async function outcomeOf(
+async function describeRowOutcome(
   { number, match, cells: written }: KeyedRow,
   key: string,
   { before, ...change }: { before: string | undefined; columns: readonly Column[]; cells: readonly Cell[] },
@@ -608,7 +608,7 @@ async function outcomeOf(
     if (match?.warning !== undefined) onWarning(number, match.warning.code, match.warning.phrase);
     return { is: 'added' };
   }
-  const cells = await replacedCells({ ...change, before, written }, (stored) => links.titleOf(stored));
+  const cells = await replacedCells({ ...change, before, written }, (stored) => links.resolveLinkTitle(stored));
   const title = shortened(titleOfRow(key, declared, valuesOf(before)));
   return { is: 'changed', ...(cells.length > 0 && { replaced: { row: number, key, title, cells } }) };
 }
@@ -700,7 +700,7 @@ async function applyRow(
       t.phrase(options.withPhrases === true ? 'ambiguousName' : 'ambiguousNameOption', { key }),
     );
   for (const { code, phrase } of cellWarnings(before, after, own, cells)) onWarning(row.number, code, phrase);
-  const result = { ...(await outcomeOf(row, key, { before, columns: own, cells }, options)), ...decided };
+  const result = { ...(await describeRowOutcome(row, key, { before, columns: own, cells }, options)), ...decided };
   if (dryRun) return result;
   await Promise.all([declarations.beforeWrite(cells), bases.areKeptIn(bucket)]);
   return { ...result, token: await writeRow(reach, step, after, options) };

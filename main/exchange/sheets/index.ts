@@ -105,7 +105,12 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
   const table = withRowIds(withoutBases);
   if (table.columns.length === 0) throw new ApiError('BAD_REQUEST', t.phrase('tableEmpty'));
   const source = sourceOf(sheet, table);
-  const { named, bases, bucket, basis, keyWarnings } = await targetOf(engine, table, layout.isNamed, request);
+  const { named, bases, bucket, basis, keyWarnings } = await resolveImportTarget(
+    engine,
+    table,
+    layout.isNamed,
+    request,
+  );
   const { folder, respelled: known, save } = basis;
   const withFields = exported?.withExportedFields(named.columns, folder.declared) ?? named.columns;
   const plan = await planColumns({ ...named, columns: withFields }, folder, {
@@ -193,14 +198,19 @@ interface Target {
 }
 
 /** Finds the bucket and the keys to which the rows are written. */
-async function targetOf(engine: Engine, table: Table, isNamed: boolean, request: SheetImport): Promise<Target> {
+async function resolveImportTarget(
+  engine: Engine,
+  table: Table,
+  isNamed: boolean,
+  request: SheetImport,
+): Promise<Target> {
   const inFileOrder = withPlainKeys(keyRows(table, request.keyColumn));
-  const home = await basesOf(engine, inFileOrder, isNamed, request);
-  const basis = await basisOf(engine, { ...request, bucket: home.bucket });
+  const home = await openImportBases(engine, inFileOrder, isNamed, request);
+  const basis = await loadFolderSnapshot(engine, { ...request, bucket: home.bucket });
   const moved = isNamed ? undefined : movedKeyColumn(table, basis.folder);
   if (moved === undefined) return { ...home, named: inFileOrder, basis, keyWarnings: [] };
   const named = keyedFrom(moved, table);
-  const { bases } = await basesOf(engine, named, isNamed, request);
+  const { bases } = await openImportBases(engine, named, isNamed, request);
   const phrase = t.phrase('keyColumnKept', { column: moved.name });
   const keyWarnings = [columnWarning(moved, table.head?.number ?? 0, 'KEY_COLUMN', phrase)];
   return { ...home, named, bases, basis, keyWarnings };
@@ -224,7 +234,7 @@ function keyedFrom(first: Column, table: Table): KeyedTable {
 }
 
 /** Also returns the bucket for columns and new rows, which follow if all records have moved to another one. */
-async function basesOf(
+async function openImportBases(
   engine: Engine,
   { rows }: KeyedTable,
   isNamed: boolean,
@@ -237,7 +247,7 @@ async function basesOf(
     names: () => Promise.resolve(new Set(keys.map((key) => keyId({ bucket, key })))),
     writer,
   });
-  return { bases, bucket: await bases.homeOf(bucket, keys.slice(0, SAMPLE_ROWS)) };
+  return { bases, bucket: await bases.resolveHomeBucket(bucket, keys.slice(0, SAMPLE_ROWS)) };
 }
 
 interface Basis {
@@ -247,7 +257,7 @@ interface Basis {
 }
 
 /** Reads the folder, unless the job has saved it before a restart. */
-async function basisOf(engine: Engine, { bucket, job }: SheetImport): Promise<Basis> {
+async function loadFolderSnapshot(engine: Engine, { bucket, job }: SheetImport): Promise<Basis> {
   if (job === undefined) return { folder: await readFolder(engine, bucket) };
   const file = savedFile(job.files, join(job.scratch, 'basis.json'), { schema: sheetBasis });
   const saved = valueOf(await file.read());

@@ -9,7 +9,7 @@ import { ApiError } from '../../contract/api-error.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
 import type { SheetReport } from '../../contract/sheet-report.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { pagesOf } from '../../base/engine/every-key.ts';
+import { listIndexPages } from '../../base/engine/every-key.ts';
 import { readingsOfCell, readingsOfText } from './text-readings.ts';
 import type { KeyedRow, KeyedTable } from './row-keys.ts';
 import { cellToText } from '../../shared/fields/cell.ts';
@@ -52,7 +52,12 @@ export async function normalizedNames(
   const named = new Set(rows.map((row) => (typeof row.key === 'string' ? row.key : nameIn(row))));
   const existing = new Set<string>();
   const others = new Map<string, string[]>();
-  for await (const page of pagesOf(engine, { bucket, withDeleted: false, acceptsStale, requiresAllOwners: false }))
+  for await (const page of listIndexPages(engine, {
+    bucket,
+    withDeleted: false,
+    acceptsStale,
+    requiresAllOwners: false,
+  }))
     for (const { key } of page) {
       existing.add(key);
       if (existing.size > scannedKeysMax) return [];

@@ -16,7 +16,7 @@ import type { Phrase } from '../../contract/phrase.ts';
 import type { SheetWarning } from '../../contract/sheet-report.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { pagesOf } from '../../base/engine/every-key.ts';
+import { listIndexPages } from '../../base/engine/every-key.ts';
 import type { Keys } from '../../base/engine/keys.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { savedFile, valueOf } from '../../base/runtime/saved.ts';
@@ -69,7 +69,7 @@ interface MatchContext extends MatchOptions {
   readonly reach: Keys;
   /** The field of the bucket's title column. */
   readonly titleField: string | undefined;
-  readonly titlesOf: (bucket: string) => Promise<RowTitles>;
+  readonly loadRowTitles: (bucket: string) => Promise<RowTitles>;
   /** The job was interrupted after a write. */
   readonly hasWritten: boolean;
 }
@@ -105,7 +105,7 @@ async function decide(table: KeyedTable, context: MatchContext): Promise<readonl
   const hasInnerLinks = table.columns.some(({ spec }) => spec?.kind === 'link' && spec.folder === bucket);
   const mayDouble = rowIds !== undefined || (table.isExport ? table.rows.some(isAdded) : titleField !== undefined);
   if (titles !== true && asNew !== true && !hasInnerLinks && !mayDouble) return [];
-  const stored = await context.titlesOf(bucket);
+  const stored = await context.loadRowTitles(bucket);
   const ports = movePortsOf(reach);
   const byId =
     rowIds === undefined || asNew === true
@@ -259,7 +259,7 @@ class Matcher {
     for (const [name, rows] of groupBy(this.#table.rows, (row) => copiedKey(row) ?? row.key)) {
       const key = rows[0] && this.#storedKey(rows[0]);
       if (typeof name !== 'string' || rows.length === 1 || key === undefined) continue;
-      const original = await this.#originalOf(key, rows);
+      const original = await this.#findOriginalRow(key, rows);
       const title = this.#titles.titleOf(key) ?? '';
       for (const row of rows) {
         if (original === undefined) this.#set(row, { name: key, doubt: t.phrase('copyAmbiguous', { title }) });
@@ -274,7 +274,7 @@ class Matcher {
   }
 
   /** The original is the row that equals the record, or else the only row with the record's title. */
-  async #originalOf(key: string, rows: readonly KeyedRow[]): Promise<KeyedRow | undefined> {
+  async #findOriginalRow(key: string, rows: readonly KeyedRow[]): Promise<KeyedRow | undefined> {
     const values = await this.#valuesAt(key);
     const equal = rows.filter(({ cells }) => new ImportedRow(this.#table.columns, cells).matchesValue(values));
     const naming = this.#titleColumn ?? columnOfField(this.#table, this.#context.keyFields?.[0]);
@@ -324,7 +324,12 @@ class Matcher {
     const { engine, bucket, fallback: acceptsStale = false } = this.#context;
     const list = async (): Promise<ReadonlySet<string>> => {
       const keys = new Set<string>();
-      for await (const page of pagesOf(engine, { bucket, withDeleted: true, acceptsStale, requiresAllOwners: false }))
+      for await (const page of listIndexPages(engine, {
+        bucket,
+        withDeleted: true,
+        acceptsStale,
+        requiresAllOwners: false,
+      }))
         for (const { key } of page) keys.add(key);
       return keys;
     };

@@ -11,7 +11,7 @@ import { covering } from '../../base/formats/versions.ts';
 import { t } from '../../shared/messages/editing.ts';
 import { fileNameOf } from './file-names.ts';
 import { journalOf, writeJournal, type CopyRecord, type Journal } from './journal.ts';
-import { stateOf } from '../../base/disk/local-file.ts';
+import { readFileState } from '../../base/disk/local-file.ts';
 import { markAsDownloaded } from '../../base/disk/quarantine.ts';
 import { renameWithRetry } from '../../base/disk/rename.ts';
 import type { DataFiles } from '../../base/runtime/data-files.ts';
@@ -62,7 +62,7 @@ export async function checkOut(checkout: Checkout): Promise<{ readonly folder: s
       context: read.context,
       seen: covering(read.siblings),
       base: hashOfValue(version.value),
-      stored: { hash: hash.digest('hex'), size, stamp: (await stateOf(path))?.stamp ?? '' },
+      stored: { hash: hash.digest('hex'), size, stamp: (await readFileState(path))?.stamp ?? '' },
       saves: 0,
       usedAt: wallMs,
       lock: 'none',

@@ -15,7 +15,7 @@ import { Copy, type CopyPorts } from './copy.ts';
 import { isDisposable, isDocument } from '../../base/disk/program-files.ts';
 import { SETTLE_MS } from '../../base/disk/saves.ts';
 import { journalOf, writeJournal, type Journal } from './journal.ts';
-import { stateOf, unlessMissing } from '../../base/disk/local-file.ts';
+import { readFileState, unlessMissing } from '../../base/disk/local-file.ts';
 import { spelledStat } from '../../base/disk/spelling.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import type { EditingPorts } from './ports.ts';
@@ -65,7 +65,7 @@ export class CopyFolder {
   async refresh(): Promise<void> {
     const names = await this.#names();
     const find = spelledStat({
-      stat: (name) => stateOf(join(this.#ports.folder, name)),
+      stat: (name) => readFileState(join(this.#ports.folder, name)),
       list: () => Promise.resolve(names),
     });
     const listed = await Promise.all(this.#copies.map(async ({ record }) => (await find(record.file))?.path));

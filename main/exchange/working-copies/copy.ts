@@ -20,18 +20,18 @@ import { isSameKey } from '../../shared/same-key.ts';
 import { type Backoff, backoff } from '../../base/runtime/clock.ts';
 import { messageOf } from '../../shared/message-of.ts';
 import { isLocked, lockNamesOf } from '../../base/disk/program-files.ts';
-import { observe, settlingOf, type Observed } from '../../base/disk/saves.ts';
+import { observe, checkSaveSettled, type Observed } from '../../base/disk/saves.ts';
 import type { CopyRecord } from './journal.ts';
 import {
-  chunksOf,
+  streamHashedChunks,
   hashOfFile,
   isMissing,
   isTruncatedZip,
-  stateOf,
+  readFileState,
   type FileState,
 } from '../../base/disk/local-file.ts';
 import type { EditingPorts, EditingTeam } from './ports.ts';
-import { contextOfWrite, hashOfValue, hasReturned, targetOf, type Target } from './target.ts';
+import { contextOfWrite, hashOfValue, hasReturned, resolveSaveTarget, type Target } from './target.ts';
 
 /** A copy without a lock file counts as possibly open for this long after its last use. */
 export const MAYBE_OPEN_MS = 60 * 60_000;
@@ -106,7 +106,7 @@ export class Copy {
 
   /** Checks for a change without reading the file. A missing file is no change, because many saves begin that way. */
   async refresh(): Promise<void> {
-    const state = await stateOf(this.path);
+    const state = await readFileState(this.path);
     this.#exists = state !== undefined;
     if (state === undefined || state.stamp === this.#record.stored.stamp) this.#change = undefined;
     else {
@@ -144,7 +144,7 @@ export class Copy {
       if (!(await this.hasReturned())) return;
       await this.#note({ hasDeparted: false });
     }
-    const target = await targetOf(team.moves, this.#record).catch(() => undefined);
+    const target = await resolveSaveTarget(team.moves, this.#record).catch(() => undefined);
     if (target === 'departed') return this.#note({ hasDeparted: true });
     if (target === undefined || !this.isStored || isSameKey(target.name, this.#record.name)) return;
     const { name, context, seen } = target;
@@ -187,7 +187,7 @@ export class Copy {
     const found =
       base === ''
         ? { name: await unusedKey(moves, this.#record.name), context: '', seen: EMPTY_CONTEXT, past: EMPTY_CONTEXT }
-        : await targetOf(moves, this.#record);
+        : await resolveSaveTarget(moves, this.#record);
     if (found === 'departed') throw departed();
     const { past, ...target } = found;
     const { value, contentType, hash } = await this.#read(target, change);
@@ -199,7 +199,7 @@ export class Copy {
 
   async #hasSettled({ sinceMs, size, isFile }: Observed<FileState>): Promise<boolean> {
     const save = { sinceMs, isEmptied: !isFile || size === 0, isTruncated: () => isTruncatedZip(this.path, size) };
-    const settling = await settlingOf(save, this.#ports.clock.nowMs(), 'workingCopy');
+    const settling = await checkSaveSettled(save, this.#ports.clock.nowMs(), 'workingCopy');
     if (!settling.isSettled) return false;
     if (!isFile || settling.isTruncated)
       throw new ApiError('BAD_REQUEST', t.phrase(isFile ? 'incomplete' : 'notAFile'));
@@ -210,7 +210,7 @@ export class Copy {
   async #read({ name }: Pick<Target, 'name'>, { size, stamp }: FileState) {
     const { contentType } = this.#record;
     const hash = createHash('sha256');
-    const chunks = chunksOf(this.path, hash, this.#ports.signal);
+    const chunks = streamHashedChunks(this.path, hash, this.#ports.signal);
     const uploadId = hashOf(this.path, stamp);
     const stored =
       size <= VALUE_BYTES_MAX

@@ -27,7 +27,10 @@ export interface Target extends Omit<Origin, 'base'> {
  * Follows the file's moves. The copy's context is never refreshed, because that would overwrite a teammate's save. It
  * is only extended by siblings with the very value that the copy continues, which a move or a choice has written again.
  */
-export async function targetOf(ports: MovePorts, { name, context, seen, base }: Origin): Promise<Target | 'departed'> {
+export async function resolveSaveTarget(
+  ports: MovePorts,
+  { name, context, seen, base }: Origin,
+): Promise<Target | 'departed'> {
   const isBase = ({ value }: ReadSibling): boolean => value !== undefined && hashOfValue(value) === base;
   const ref = { ...name, context: union(seen, contextOfToken(name.bucket, name.key, context)) };
   const here = { name, context, seen, past: seen };

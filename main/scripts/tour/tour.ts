@@ -55,7 +55,7 @@ export class Tour {
     const members = await Promise.all(
       this.#team.members.map(async (member) => {
         const { name, person, url, power, isCut } = member;
-        const report = power === 'on' ? await reportOf(member).catch(() => null) : null;
+        const report = power === 'on' ? await fetchMemberReport(member).catch(() => null) : null;
         return { name, person, url: url.href, power, isCut, report };
       }),
     );
@@ -89,7 +89,7 @@ export class Tour {
   }
 }
 
-async function reportOf(member: SampleMember): Promise<Report> {
+async function fetchMemberReport(member: SampleMember): Promise<Report> {
   const [members, { siblings = [] }] = await Promise.all([
     member.json<readonly MemberInfo[]>('GET', '/v1/members'),
     read(member),

@@ -12,7 +12,7 @@ import type { SessionDispatch } from './socket/frames.ts';
 /** The members of this process, by their id in the list of teams. */
 export interface TeamDispatches {
   /** Waits for a team that is starting. @throws ApiError `TEAM_UNAVAILABLE`. */
-  dispatchOf(id: string): Promise<Dispatch>;
+  awaitDispatch(id: string): Promise<Dispatch>;
   running(): readonly Dispatch[];
   teamsFor(id: string): Teams;
   /** Subscribes to changes of the list and of the teams' states. Returns a function that unsubscribes. */
@@ -32,7 +32,7 @@ export function teamSession(teams: TeamDispatches, id: string): SessionDispatch 
       params: unknown,
       ...caller: [Phone?, Grant?, AbortSignal?]
     ): Promise<Result<C>> {
-      if (!Object.hasOwn(TEAM_LIST_CALLS, name)) return (await teams.dispatchOf(id)).call(name, params, ...caller);
+      if (!Object.hasOwn(TEAM_LIST_CALLS, name)) return (await teams.awaitDispatch(id)).call(name, params, ...caller);
       const call: (typeof CALLS)[C] = CALLS[name];
       // These calls use only `teams`.
       return call.handle({ teams: teams.teamsFor(id) } as CallHost, checkParams(call.params, params));
@@ -42,7 +42,7 @@ export function teamSession(teams: TeamDispatches, id: string): SessionDispatch 
       let source: Dispatch | undefined;
       let stop: (() => void) | undefined;
       const follow = async (): Promise<boolean> => {
-        const now = await teams.dispatchOf(id).catch((error: unknown) => {
+        const now = await teams.awaitDispatch(id).catch((error: unknown) => {
           if (error instanceof ApiError) return undefined;
           throw error;
         });

@@ -14,18 +14,22 @@ const FOLDERS = new Map<string, PlainPlace['kind']>([
 ]);
 
 /** @param launchDir The data folder in which the desktop app keeps the opened files of all teams. */
-export async function plainPlacesIn(source: Source, launchDir: string): Promise<readonly PlainPlace[]> {
+export async function findPlainPlaces(source: Source, launchDir: string): Promise<readonly PlainPlace[]> {
   const places: PlainPlace[] = [];
   const paths = (await readdir(source.dataDir)).sort().map((name) => join(source.dataDir, name));
   for (const path of new Set([...paths, join(launchDir, OPENED_DIR)])) {
     // The member may delete an entry meanwhile.
-    const kind = await kindOf(basename(path), path, source).catch(() => undefined);
+    const kind = await classifyPlainPlace(basename(path), path, source).catch(() => undefined);
     if (kind !== undefined) places.push({ kind, path });
   }
   return places;
 }
 
-async function kindOf(name: string, path: string, { disk }: Source): Promise<PlainPlace['kind'] | undefined> {
+async function classifyPlainPlace(
+  name: string,
+  path: string,
+  { disk }: Source,
+): Promise<PlainPlace['kind'] | undefined> {
   if (ARCHIVED_STORE.test(name)) return disk.keyCheckOf(path) === undefined ? 'archive' : undefined;
   if (/^identity\.key\.[a-z]+-\d+$/.test(name))
     return disk.isKeyProtected(await readFile(path)) ? undefined : 'formerKey';

@@ -69,7 +69,7 @@ export async function interruptedConversion(
   dataDir: string,
   key: DataKey | undefined,
 ): Promise<Interrupted | undefined> {
-  const state = await stateOf(dataDir);
+  const state = await readConversionState(dataDir);
   return state?.isCommitted === false ? { to: state.to, key } : undefined;
 }
 
@@ -86,7 +86,7 @@ export async function settleConversion(dataDir: string, deviceKey: KeyHolder): P
 
 /** Moves the copies of a committed conversion into place, and returns the key in effect. */
 export async function replaceOriginals(dataDir: string, { dataKey }: KeyHolder): Promise<DataKey | undefined> {
-  const state = await stateOf(dataDir);
+  const state = await readConversionState(dataDir);
   if (state?.isCommitted === true) {
     const { root, folders, files } = stagingOf(dataDir);
     // The commit must be durable before an original changes.
@@ -114,7 +114,7 @@ export async function replaceOriginals(dataDir: string, { dataKey }: KeyHolder):
  * this fails.
  */
 export async function cleanUp(dataDir: string, deviceKey: KeyHolder): Promise<void> {
-  const state = await stateOf(dataDir);
+  const state = await readConversionState(dataDir);
   if (state === undefined) return;
   const { root, folders } = stagingOf(dataDir);
   // A start without the key file skips `replaceOriginals`, and the copies may be all that is left.
@@ -139,7 +139,7 @@ async function lastOpening(dataDir: string): Promise<string> {
   return found === undefined ? '' : `${found.mtimeMs} ${await readFile(path, 'utf8')}`;
 }
 
-async function stateOf(dataDir: string): Promise<State | undefined> {
+async function readConversionState(dataDir: string): Promise<State | undefined> {
   const names = await readdir(dataDir);
   return STATES.find((state) => names.includes(nameOf(state)));
 }

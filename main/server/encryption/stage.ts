@@ -29,7 +29,9 @@ const BLOCK_BYTES = 4_096;
 
 /** An upper estimate of the free space that a conversion needs. */
 export async function bytesNeeded(source: Source): Promise<number> {
-  return sum((await foldersOf(source)).values()) + FILE_GROWTH * (await fileBytesToConvert(source.dataDir));
+  return (
+    sum((await measureFoldersToConvert(source)).values()) + FILE_GROWTH * (await fileBytesToConvert(source.dataDir))
+  );
 }
 
 /** @param onProgress Receives a share from 0 to 1. */
@@ -37,7 +39,7 @@ export async function stageFolders(staging: Staging, onProgress: (share: number)
   const { dataDir, disk, fromKey, toKey, signal } = staging;
   const { folders } = stagingOf(dataDir);
   await mkdir(folders, { recursive: true, mode: 0o700 });
-  const sizes = await foldersOf(staging);
+  const sizes = await measureFoldersToConvert(staging);
   const totalBytes = Math.max(1, sum(sizes.values()));
   let doneBytes = 0;
   for (const [name, bytes] of sizes) {
@@ -57,7 +59,7 @@ export async function stageFolders(staging: Staging, onProgress: (share: number)
 }
 
 /** The folders to convert, with their sizes. */
-async function foldersOf({ dataDir, disk }: Source): Promise<ReadonlyMap<string, number>> {
+async function measureFoldersToConvert({ dataDir, disk }: Source): Promise<ReadonlyMap<string, number>> {
   const sizes = new Map([[STORE_DIR, await disk.bytesToConvert(join(dataDir, STORE_DIR))]]);
   const local = join(dataDir, LOCAL_DIR);
   return existsSync(local) ? sizes.set(LOCAL_DIR, await treeBytes(local)) : sizes;

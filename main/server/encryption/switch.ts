@@ -19,7 +19,7 @@ import { messageOf } from '../../shared/message-of.ts';
 import { t } from '../../shared/messages/encryption.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import { CallGate } from './gate.ts';
-import { plainPlacesIn } from './plain-places.ts';
+import { findPlainPlaces } from './plain-places.ts';
 import { begin, cleanUp, commit, type Direction, type Interrupted, replaceOriginals, stagingOf } from './settle.ts';
 import { bytesNeeded, type Source, stageFolders } from './stage.ts';
 
@@ -150,7 +150,7 @@ export class EncryptionSwitch {
 
   async #findPlain(): Promise<void> {
     this.#staysPlain = [
-      ...(await plainPlacesIn(this.#source, this.#init.launchDir)),
+      ...(await findPlainPlaces(this.#source, this.#init.launchDir)),
       ...(await this.#init.plainOutside()),
     ];
   }

@@ -36,7 +36,7 @@ import { fileMode, httpTokenFile } from '../../base/device/data-dir.ts';
 import type { TeamCredentials, Engine } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { Entering } from './entering.ts';
-import { type Keychain, protectionOf } from '../../base/device/key-secrets.ts';
+import { type Keychain, createKeyProtection } from '../../base/device/key-secrets.ts';
 import { createMetrics, type Metrics } from '../status/metrics.ts';
 import type { NewTeam } from '../../team/calls.ts';
 import { KEY_FILE } from '../../base/device/new-identity.ts';
@@ -262,7 +262,7 @@ class LocalBackend implements MemberBackend {
   }
 
   async protectKey(choice: KeyChoice): Promise<AccessInfo> {
-    const protection = await protectionOf(choice, this.#init.keychain);
+    const protection = await createKeyProtection(choice, this.#init.keychain);
     await this.encryption.changeKey(() => this.#init.localState.key.protect(protection));
     return this.access();
   }

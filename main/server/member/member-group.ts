@@ -10,7 +10,7 @@ import type { TeamDispatches } from '../api/team-dispatch.ts';
 import { ApiError, errorWithPhrase } from '../../contract/api-error.ts';
 import type { LocalTeam, Params, Result, TeamList } from '../../contract/index.ts';
 import { makeDataDir } from '../../base/device/data-dir.ts';
-import { recoveryOf } from '../../base/device/recovery-input.ts';
+import { validateRecoveryInput } from '../../base/device/recovery-input.ts';
 import type { AskPassphrase, KeySources } from '../../base/device/key-secrets.ts';
 import { furtherOptions, type StartOptions } from '../../base/device/options.ts';
 import {
@@ -141,7 +141,7 @@ export class MemberGroup implements TeamDispatches {
     for (const { member } of this.#slots) for (const one of member?.backend.certificates() ?? []) one.reload();
   }
 
-  async dispatchOf(id: string): Promise<Dispatch> {
+  async awaitDispatch(id: string): Promise<Dispatch> {
     return (await this.#slot(id).running()).dispatch;
   }
 
@@ -155,15 +155,15 @@ export class MemberGroup implements TeamDispatches {
   }
 
   teamsFor(id: string): Teams {
-    const infoOf = (slot: TeamSlot): Promise<LocalTeam> => slot.info(slot.id === id, this.#slots.length > 1);
+    const readSlotInfo = (slot: TeamSlot): Promise<LocalTeam> => slot.info(slot.id === id, this.#slots.length > 1);
     return {
       list: async (): Promise<TeamList> => {
-        const teams = await Promise.all(this.#slots.map(infoOf));
+        const teams = await Promise.all(this.#slots.map(readSlotInfo));
         const isSafe = teams.every(({ closing }) => closing?.isSafe !== false);
         return { teams, isSafe, ...(this.#listError && { error: errorWithPhrase(this.#listError) }) };
       },
-      add: async (params) => infoOf(await this.#changing.run(() => this.#add(params, id))),
-      open: async (params) => infoOf(await this.#open(params)),
+      add: async (params) => readSlotInfo(await this.#changing.run(() => this.#add(params, id))),
+      open: async (params) => readSlotInfo(await this.#open(params)),
       remove: (team) => this.#changing.run(() => this.#remove(this.#named(team))),
       takeReminders: async (team) => (await this.#named(team).running()).dispatch.call('takeReminders', {}),
       plainDirs: async () => {
@@ -249,7 +249,8 @@ export class MemberGroup implements TeamDispatches {
 
   async #open({ team, passphrase, words }: Params<'openTeam'>): Promise<TeamSlot> {
     const slot = this.#named(team);
-    const recovery = words === undefined ? undefined : await recoveryOf(slot.dataDir, words, passphrase ?? '');
+    const recovery =
+      words === undefined ? undefined : await validateRecoveryInput(slot.dataDir, words, passphrase ?? '');
     const isDown = slot.state === 'locked' || slot.state === 'failed';
     await (isDown ? slot.start(offer(passphrase), undefined, recovery) : slot.running()).catch(() => undefined);
     if (slot.state === 'locked' && passphrase !== undefined)

@@ -119,7 +119,7 @@ export class TeamSlot implements ListedTeam {
 
   /** @throws ApiError `TEAM_UNAVAILABLE`, `NO_TEAM`. */
   async copies(): Promise<Copies> {
-    return this.#copiesOf(await this.running());
+    return this.#loadCopies(await this.running());
   }
 
   /** Lists the copies of the current session, without waiting for a start. */
@@ -135,11 +135,11 @@ export class TeamSlot implements ListedTeam {
    */
   async #resumeCopies(member: Member): Promise<Member> {
     if (member.backend.team() && existsSync(join(this.dataDir, COPIES_DIR)))
-      await this.#copiesOf(member).catch(() => undefined);
+      await this.#loadCopies(member).catch(() => undefined);
     return member;
   }
 
-  async #copiesOf({ backend }: Member): Promise<Copies> {
+  async #loadCopies({ backend }: Member): Promise<Copies> {
     const { jobs } = backend.session;
     if (this.#copies?.jobs !== jobs) {
       const loading = import('../../exchange/other-teams/copies.ts');

@@ -29,7 +29,7 @@ export async function explainFolderError(dataDir: string, error: unknown): Promi
 
 async function placeFacts(dataDir: string): Promise<Pick<FolderFacts, 'dataDir' | 'folder' | 'freeBytes'>> {
   const folder = await folderState(dataDir);
-  return { dataDir, folder, freeBytes: await freeBytesOf(folder === 'missing' ? dirname(dataDir) : dataDir) };
+  return { dataDir, folder, freeBytes: await readFreeDiskBytes(folder === 'missing' ? dirname(dataDir) : dataDir) };
 }
 
 async function folderFacts(dataDir: string): Promise<FolderFacts> {
@@ -38,7 +38,7 @@ async function folderFacts(dataDir: string): Promise<FolderFacts> {
     ...(await placeFacts(dataDir)),
     socket: await probeSocket(socketPath(dataDir)),
     ...(await lockState(lock)),
-    hasStore: (await failureOf(stat(join(dataDir, 'store', 'CURRENT')))) === undefined,
+    hasStore: (await catchErrorCode(stat(join(dataDir, 'store', 'CURRENT')))) === undefined,
     keyBy: await keyProtectedBy(dataDir),
   };
 }
@@ -49,7 +49,7 @@ async function folderState(dataDir: string): Promise<FolderFacts['folder']> {
   } catch (error) {
     return codeOf(error) === 'ENOENT' ? 'missing' : codeOf(error) === 'ENOTDIR' ? 'no-folder' : 'denied';
   }
-  const refusal = await failureOf(access(dataDir, constants.R_OK | constants.W_OK | constants.X_OK));
+  const refusal = await catchErrorCode(access(dataDir, constants.R_OK | constants.W_OK | constants.X_OK));
   return refusal === undefined ? 'there' : refusal === 'EROFS' ? 'read-only' : 'denied';
 }
 
@@ -72,7 +72,7 @@ function probeSocket(path: string | undefined): Promise<FolderFacts['socket']> {
 /** Linux lists lock holders in /proc/locks, and Windows refuses to open a locked file. Other systems offer no check. */
 async function lockState(path: string): Promise<Pick<FolderFacts, 'lock' | 'lockedBy'>> {
   if (process.platform === 'win32') {
-    const refusal = await failureOf(open(path, 'r+').then((file) => file.close()));
+    const refusal = await catchErrorCode(open(path, 'r+').then((file) => file.close()));
     return { lock: refusal === 'EBUSY' ? 'held' : 'free', lockedBy: null };
   }
   const [locks, inode] = await Promise.all([
@@ -88,7 +88,7 @@ async function lockState(path: string): Promise<Pick<FolderFacts, 'lock' | 'lock
   return held === null ? { lock: 'free', lockedBy: null } : { lock: 'held', lockedBy: Number(held[1]) };
 }
 
-async function failureOf(attempt: Promise<unknown>): Promise<string | undefined> {
+async function catchErrorCode(attempt: Promise<unknown>): Promise<string | undefined> {
   try {
     await attempt;
     return undefined;
@@ -103,7 +103,7 @@ function messageIn(error: unknown): string {
 }
 
 /** The disk space available to this user, or `null` if unknown. */
-export async function freeBytesOf(folder: string): Promise<number | null> {
+export async function readFreeDiskBytes(folder: string): Promise<number | null> {
   try {
     const { bavail, bsize } = await statfs(folder);
     return bavail * bsize;

@@ -6,7 +6,7 @@ import { t } from '../../shared/messages/backups.ts';
 import { t as certificateText } from '../../shared/messages/certificates.ts';
 import type { Phrase } from '../../contract/phrase.ts';
 import { finding } from './finding.ts';
-import { freeBytesOf } from './folder.ts';
+import { readFreeDiskBytes } from './folder.ts';
 import { backupWarning, levelFrom, type StatusSource } from './status.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
@@ -60,7 +60,7 @@ async function memberFacts(source: ReportSource): Promise<DoctorFacts> {
   const membership = source.membership();
   const { readOnly = null, corrupt } = source.counts();
   const { owed = 0, keysMoved = 0 } = engine?.transfers() ?? {};
-  const freeBytes = await freeBytesOf(source.dataDir);
+  const freeBytes = await readFreeDiskBytes(source.dataDir);
   return {
     release: source.version,
     platform: process.platform,

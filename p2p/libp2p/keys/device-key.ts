@@ -70,7 +70,8 @@ export class DeviceKey {
    */
   static async open(dataDir: string, openers: KeyOpeners): Promise<DeviceKey> {
     const path = join(dataDir, KEY_FILE);
-    const key = (await DeviceKey.read(dataDir, openers)) ?? new DeviceKey(path, await madeIn(dataDir, path));
+    const key =
+      (await DeviceKey.read(dataDir, openers)) ?? new DeviceKey(path, await createDeviceKeyFile(dataDir, path));
     await key.removeTempFiles();
     return key;
   }
@@ -188,7 +189,7 @@ export function decodeContents(contents: Uint8Array, path: string): Omit<Opened,
   return { identity: identityOf(decodeKey(contents.subarray(1, end), path)), dataKeys: contents.subarray(end) };
 }
 
-async function madeIn(dataDir: string, path: string): Promise<Opened> {
+async function createDeviceKeyFile(dataDir: string, path: string): Promise<Opened> {
   const made = { identity: await newIdentity(), dataKeys: NO_DATA_KEYS, lock: undefined };
   // Windows refuses `mkdir` for the root of a drive.
   if (!existsSync(dataDir)) await mkdir(dataDir, { recursive: true });

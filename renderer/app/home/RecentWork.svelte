@@ -15,7 +15,7 @@
   import { hrefOf } from '../../context/router.svelte.ts';
   import EmptySection from '../../ui/EmptySection.svelte';
   import KindIcon from '../../workspace/folders/KindIcon.svelte';
-  import { recordKindsOf } from '../../workspace/folders/record-kinds.ts';
+  import { fetchRecordKinds } from '../../workspace/folders/record-kinds.ts';
   import { getFolderTables } from '../folder-tables.svelte.ts';
   import { t } from '../messages.ts';
   import { liveRowTitles } from '../row-titles.svelte.ts';
@@ -34,7 +34,7 @@
     async () => {
       const existing = await existingPages(app.client, visited);
       watched = [...visited, ...existing];
-      const kinds = await recordKindsOf(app.client, existing);
+      const kinds = await fetchRecordKinds(app.client, existing);
       return existing.map((page, index) => ({ ...page, kind: kinds[index] ?? recordKindOf(page.contentType) }));
     },
     { when: (event) => isChange(event) && watched.some((page) => isSameKey(page, event)), throttleMs: 1_000 },

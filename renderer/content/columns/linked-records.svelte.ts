@@ -117,7 +117,7 @@ export class LinkedRecords {
   }
 
   /** Issues the id if necessary. @throws If the key has no value. */
-  async idOf(bucket: string, key: string): Promise<string> {
+  async ensureRecordId(bucket: string, key: string): Promise<string> {
     const [id] = (await this.#client.recordIds({ bucket, keys: [key] })).ids;
     if (id === null || id === undefined) throw new Error(t('recordGone', { key: visibleTitle(key) }));
     return id;

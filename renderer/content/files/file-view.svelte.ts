@@ -17,7 +17,7 @@ type SaveHandler = (name: string, file: Blob | string, saving?: SaveOptions) => 
 export interface FilePorts {
   readonly client: Pick<Client, 'readFile'>;
   /** A URL for streaming the file; `null` on a phone and for plain values. */
-  readonly addressOf: (name: KeyName, version: Sibling) => Promise<string | null>;
+  readonly resolveStreamUrl: (name: KeyName, version: Sibling) => Promise<string | null>;
   readonly save: SaveHandler;
   /** Opens the file's working copy. `null` in a browser, which cannot launch other programs. */
   readonly open: ((name: KeyName, options: Required<SaveOptions>) => Promise<void>) | null;
@@ -218,7 +218,7 @@ export class FileView {
 
   /** Returns `null` if the file must be fetched whole, because it is small or cannot be streamed. */
   async #address(): Promise<string | null> {
-    return this.size <= WHOLE_BYTES_MAX ? null : this.#ports.addressOf(this.#name, this.#version);
+    return this.size <= WHOLE_BYTES_MAX ? null : this.#ports.resolveStreamUrl(this.#name, this.#version);
   }
 
   async #whole(): Promise<Blob> {

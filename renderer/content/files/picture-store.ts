@@ -116,14 +116,14 @@ export class Pictures {
       return t(isNote ? 'embedMissing' : 'pictureMissing', { name: visible(shownTarget(target)) });
     }
     if (blobs.every((one) => one instanceof Error)) return failure(target, blobs[0]);
-    const imageOf = async (one: Blob | Error): Promise<HTMLImageElement | string> =>
+    const loadPreviewImage = async (one: Blob | Error): Promise<HTMLImageElement | string> =>
       one instanceof Error
         ? failure(target, one)
         : previewUrl(one).then(
             (src) => Object.assign(new Image(), { src }),
             (error: unknown) => failure(target, error),
           );
-    return pictureEmbed(target, await Promise.all(blobs.map(imageOf)));
+    return pictureEmbed(target, await Promise.all(blobs.map(loadPreviewImage)));
   }
 
   /** Web pictures are shown as links. Loading one would reveal to its host who reads the note, and when. */

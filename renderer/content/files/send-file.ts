@@ -43,7 +43,7 @@ export async function sendFile(
     const value = {
       ...write,
       ...(await replaced()),
-      value: toBase64(await bytesOf(file)),
+      value: toBase64(await readBlobBytes(file)),
       encoding: 'base64',
     } as const;
     return api.put({ ...value, fallback: true });
@@ -56,13 +56,13 @@ export async function sendFile(
   const known = new Set(parts.map(({ index }) => index));
   const hashes: string[] = [];
   const sizes: number[] = [];
-  const unsent = partsOf(file, begun);
+  const unsent = splitFileIntoParts(file, begun);
   let sent = 0;
   const sendRest = async (): Promise<void> => {
     for await (const { index, bytes } of unsent) {
       signal?.throwIfAborted();
       const at = sizes.push(bytes.length) - 1;
-      const hash = known.has(index) ? await hashOf(bytes) : undefined;
+      const hash = known.has(index) ? await computePartHash(bytes) : undefined;
       const isThere = hash !== undefined && there.has(`${index} ${hash}`);
       hashes[at] = isThere
         ? hash
@@ -78,13 +78,13 @@ export async function sendFile(
 }
 
 /** Cuts a file as the member asks. `index` is the value for `putPart`. */
-async function* partsOf(
+async function* splitFileIntoParts(
   file: Blob,
   { generation, partBytes }: FileBegun,
 ): AsyncGenerator<{ readonly index: number; readonly bytes: Uint8Array<ArrayBuffer> }, void> {
   const isEqual = generation === undefined;
   for (let offset = 0; offset < file.size;) {
-    const ahead = await bytesOf(file.slice(offset, offset + (isEqual ? partBytes : PART_BYTES_MAX)));
+    const ahead = await readBlobBytes(file.slice(offset, offset + (isEqual ? partBytes : PART_BYTES_MAX)));
     if (ahead.length === 0) throw new Error(t('sourceUnreadable'));
     const bytes = isEqual ? ahead : ahead.subarray(0, firstPartSize(ahead));
     yield { index: isEqual ? offset / partBytes : offset, bytes };
@@ -107,7 +107,7 @@ function uploadIdOf({ size, lastModified }: Sending['file']): string {
 }
 
 /** `crypto.subtle` needs a secure context, which a phone's plain HTTP connection is not. */
-async function hashOf(bytes: Uint8Array<ArrayBuffer>): Promise<string> {
+async function computePartHash(bytes: Uint8Array<ArrayBuffer>): Promise<string> {
   const digest = globalThis.isSecureContext
     ? new Uint8Array(await crypto.subtle.digest('SHA-256', bytes))
     : (await import('@noble/hashes/sha2.js')).sha256(bytes);
@@ -115,7 +115,7 @@ async function hashOf(bytes: Uint8Array<ArrayBuffer>): Promise<string> {
 }
 
 /** @throws Error with a displayable message if the file was moved, changed or locked after it was picked. */
-async function bytesOf(file: Blob): Promise<Uint8Array<ArrayBuffer>> {
+async function readBlobBytes(file: Blob): Promise<Uint8Array<ArrayBuffer>> {
   try {
     return new Uint8Array(await file.arrayBuffer());
   } catch {

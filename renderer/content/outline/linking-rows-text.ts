@@ -18,13 +18,16 @@ export async function linkingRowsText(client: Client, items: readonly DeletionIt
       items: items.map(({ bucket, key, folder = false }) => ({ bucket, key, folder })),
     });
     const tables = [...groupBy(rows, ({ bucket }) => bucket)];
-    return (await Promise.all(tables.map(([bucket, some]) => sentenceOf(client, bucket, some)))).join(' ') || undefined;
+    return (
+      (await Promise.all(tables.map(([bucket, some]) => describeLostLinks(client, bucket, some)))).join(' ') ||
+      undefined
+    );
   } catch {
     return undefined;
   }
 }
 
-async function sentenceOf(client: Client, bucket: string, all: readonly KeyName[]): Promise<string> {
+async function describeLostLinks(client: Client, bucket: string, all: readonly KeyName[]): Promise<string> {
   const only = all.slice(0, NAMED_MAX).map(({ key }) => key);
   const [{ columns }, { rows }] = await Promise.all([client.schema({ bucket }), client.rows({ bucket, only })]);
   const names = rows.map(({ key, text }) => visible(titleOfRow(key, columns, valuesIn(text)))).join(', ');

@@ -15,7 +15,7 @@ export async function readPicture(file: Blob): Promise<string> {
   const head = new Uint8Array(await file.slice(0, PICTURE_HEAD_BYTES).arrayBuffer());
   const problem = pictureProblem(file.size, head);
   if (problem !== undefined) throw new PictureError(problem);
-  const pixels = await pixelsOf(file);
+  const pixels = await decodePixels(file);
   try {
     return decodeQR(pixels, { timeLimit: DECODE_MS_MAX });
   } catch {
@@ -23,7 +23,7 @@ export async function readPicture(file: Blob): Promise<string> {
   }
 }
 
-async function pixelsOf(file: Blob): Promise<ImageData> {
+async function decodePixels(file: Blob): Promise<ImageData> {
   const picture = await createImageBitmap(file).catch(() => {
     throw new PictureError(t('pictureDamaged'));
   });

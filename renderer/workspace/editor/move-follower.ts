@@ -53,7 +53,7 @@ export class MoveFollower {
     // The new key may still hold the deletion of an earlier move.
     const hasArrived = read !== null && read.siblings.length > 0 && read.movedTo === undefined;
     if (!hasArrived) return { to, by: '', read: null };
-    const arrival = await arrivalIn(client, to, read);
+    const arrival = await findArrivalVersion(client, to, read);
     return { to, by: arrival === undefined ? t('somebody') : writerText(writerOf(arrival)), read };
   }
 
@@ -83,7 +83,11 @@ export class MoveFollower {
 }
 
 /** The copy that the mover wrote. The deletion does not name the mover: carrying a late edit writes it again. */
-async function arrivalIn(client: Pick<Api, 'history'>, to: KeyName, read: ReadResult): Promise<Sibling | undefined> {
+async function findArrivalVersion(
+  client: Pick<Api, 'history'>,
+  to: KeyName,
+  read: ReadResult,
+): Promise<Sibling | undefined> {
   const isArrival = ({ origin, deleted }: Sibling): boolean => origin === 'moved' && !deleted;
   return read.siblings.find(isArrival) ?? (await readHistory(client, to).catch(() => null))?.versions.find(isArrival);
 }

@@ -11,7 +11,7 @@
   import { untrack } from 'svelte';
   import Button from '../../ui/Button.svelte';
   import { freeKey } from '../../client/free-key.ts';
-  import { namesakeOf, titledKey } from '../../client/typed-keys.ts';
+  import { findSameTitleKey, titledKey } from '../../client/typed-keys.ts';
   import { fieldsIn, isAmongRecords, recordTemplate } from '../../content/forms/record-template.ts';
   import { kindOfName, templateOf, TEMPLATES } from '../../content/forms/templates.ts';
   import { messageOf } from '../../client/client.ts';
@@ -118,7 +118,7 @@
     if (titled !== undefined) return open(titled.name, 'record', titled.text);
     const [free, namesake] = await Promise.all([
       freeKeyFor(wanted),
-      namesakeOf(app.client, wanted, isRow).catch(() => undefined),
+      findSameTitleKey(app.client, wanted, isRow).catch(() => undefined),
     ]);
     const key =
       namesake !== undefined && free === wanted.key ? await freeKeyFor({ ...wanted, key: `${free} 2` }) : free;

@@ -10,7 +10,7 @@ export interface Typed extends KeyName {
 }
 
 /** Returns the kinds in the order of `pages`. */
-export async function recordKindsOf(
+export async function fetchRecordKinds(
   client: Pick<Api, 'summaries'>,
   pages: readonly Typed[],
 ): Promise<readonly RecordKind[]> {

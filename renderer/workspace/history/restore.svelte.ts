@@ -88,7 +88,7 @@ export class FolderRestore {
     const wanted = this.keys === null ? undefined : new Set(this.keys);
     const some = wanted === undefined ? rows : rows.filter(({ key }) => wanted.has(key));
     this.bulkEdits =
-      (isWhole ? await this.#worksIn(some) : null) ??
+      (isWhole ? await this.#findBulkEditPoints(some) : null) ??
       bulkEditsIn(some).map((work) => ({ ...work, beforeMs: timeBefore(work, some) }));
   }
 
@@ -96,7 +96,7 @@ export class FolderRestore {
    * Finds the exact start of each bulk edit by fetching the histories of all records written since the oldest one.
    * Returns `null` if there are too many histories or one cannot be read.
    */
-  async #worksIn(rows: readonly KeyRow[]): Promise<readonly RestorePoint[] | null> {
+  async #findBulkEditPoints(rows: readonly KeyRow[]): Promise<readonly RestorePoint[] | null> {
     const writes: KeyWrite[] = [...rows];
     const asked = new Set<string>();
     while (!this.#isStopped) {

@@ -79,7 +79,7 @@ test('a further team knows the opened files and the copies of the first', LONG, 
   const { id } = await dispatch.call('addTeam', { name: 'Mine' });
   const path = join(dataDir, 'opened');
   mkdirSync(join(path, 'file'), { recursive: true });
-  const mine = await group.dispatchOf(id);
+  const mine = await group.awaitDispatch(id);
   assert.deepEqual((await mine.call('dataEncryption', {})).staysPlain, [
     { kind: 'opened', path },
     { kind: 'team', path: dataDir },

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { moveKey } from '../../../main/data/moves/move-key.ts';
-import { keepTitle, movedTo, otherTitleOf, trailOf } from '../../../main/data/moves/trail.ts';
+import { keepTitle, movedTo, findRivalMoveTarget, loadHistoryTrail } from '../../../main/data/moves/trail.ts';
 import { isLive } from '../../../main/base/formats/versions.ts';
 import type { ReadOutcome } from '../../../p2p/index.ts';
 import { FOLDER, MoveTeam, textOf, type TeamOptions } from './team.ts';
@@ -104,7 +104,7 @@ for (const isBlind of [false, true]) {
     });
     assert.deepEqual(titles, { a: '456', b: '789', c: '12Y' });
     const history = await team.finish(ben.ports.keys.history(nameOf('a')));
-    const { versions } = await team.finish(trailOf(ben.ports, nameOf('a'), history));
+    const { versions } = await team.finish(loadHistoryTrail(ben.ports, nameOf('a'), history));
     assert.deepEqual(new Set(versions.map(lettersOf)), new Set(['456']));
   });
 }
@@ -147,7 +147,7 @@ test('two moves of one note end as one note that asks for its title', async () =
   });
   const [kept, other] = 'c' in titles ? ['c', 'd'] : ['d', 'c'];
   assert.deepEqual(titles, { b: '789', [kept]: 'X2Y' });
-  const question = async () => team.finish(otherTitleOf(ben.ports, nameOf(kept), await ben.read(kept)));
+  const question = async () => team.finish(findRivalMoveTarget(ben.ports, nameOf(kept), await ben.read(kept)));
   assert.deepEqual(await question(), nameOf(other));
   await team.finish(keepTitle(ben.ports, nameOf(kept)));
   assert.equal(await question(), undefined);
@@ -160,7 +160,7 @@ test('two moves to the same title ask nothing', async () => {
     await other.move('ac');
   });
   assert.deepEqual(titles, { b: '789', c: 'X23' });
-  assert.equal(await team.finish(otherTitleOf(ben.ports, nameOf('c'), await ben.read('c'))), undefined);
+  assert.equal(await team.finish(findRivalMoveTarget(ben.ports, nameOf('c'), await ben.read('c'))), undefined);
 });
 
 test('in a last-writer-wins bucket, a write during the move reaches the new key', async () => {

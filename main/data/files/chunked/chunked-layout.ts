@@ -137,7 +137,7 @@ export class ChunkedLayout implements Layout {
       await Promise.all([this.#parts.note(guard, {}), noteUser(this.#parts, id, name)]);
       const notes = await this.#awaitDeletions(manifest);
       await this.#parts.mustBeThere(manifest);
-      const uploads = await this.#uploadsOf(
+      const uploads = await this.#findUploadHolds(
         manifest,
         notes.filter(({ key }) => key !== guard),
       );
@@ -199,7 +199,7 @@ export class ChunkedLayout implements Layout {
   }
 
   /** Returns the holds of the uploads that produced this manifest. A copy or a restore has none. */
-  async #uploadsOf(manifest: Manifest, notes: readonly ListedNote[]): Promise<readonly ListedNote[]> {
+  async #findUploadHolds(manifest: Manifest, notes: readonly ListedNote[]): Promise<readonly ListedNote[]> {
     const holds = notes.filter(({ kind }) => kind === 'hold');
     const read = await Promise.all(holds.map(({ key }) => this.#parts.reachableNote(key)));
     const result = resultOf(manifest);

@@ -109,12 +109,12 @@ export class ChunkedSweeper implements Sweeper {
     );
     await this.#parts.remove(stale.map((note) => note.key));
     return {
-      home: await this.#dueIn(id, 'home', usage, isUrgent),
-      anywhere: await this.#dueIn(id, 'anywhere', usage, isUrgent),
+      home: await this.#checkPartsDue(id, 'home', usage, isUrgent),
+      anywhere: await this.#checkPartsDue(id, 'anywhere', usage, isUrgent),
     };
   }
 
-  async #dueIn(id: string, group: Group, usage: Usage, isUrgent: boolean): Promise<Due> {
+  async #checkPartsDue(id: string, group: Group, usage: Usage, isUrgent: boolean): Promise<Due> {
     const { notes, isOver, absent } = usage;
     const unused = usage.unused[group];
     if (unused === undefined) return 'waiting';

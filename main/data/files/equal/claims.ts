@@ -49,7 +49,7 @@ export class Claims {
   }
 
   /** Reads the claim, the record that key `name` uses file `id`. Returns `undefined` if no reachable device has it. */
-  async claimOf(id: string, name: KeyName): Promise<Owner | undefined> {
+  async readFileClaim(id: string, name: KeyName): Promise<Owner | undefined> {
     return ownerIn(await this.#parts.reachableNote(ownerKey(id, name)));
   }
 

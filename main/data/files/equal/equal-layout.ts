@@ -42,7 +42,7 @@ export class EqualLayout implements Layout {
   }
 
   async keep({ name, manifest, put }: Keeping): Promise<Kept> {
-    const owner = await this.claims.claimOf(manifest.id, name);
+    const owner = await this.claims.readFileClaim(manifest.id, name);
     if (owner === undefined || owner.state === 'unused') {
       await this.begin(name, manifest);
       await this.claims.awaitPendingDeletion(manifest.id);

@@ -40,7 +40,7 @@ export async function convertLocalCopies({
   const items: { readonly folders: Folders; readonly item: string }[] = [];
   for (const team of (await unlessLost(readdir(join(from, LOCAL_DIR)))) ?? []) {
     const folders = { from: new CopyFolder(from, team, fromKey), to: new CopyFolder(to, team, toKey) };
-    for (const item of await namesIn(folders.from, [])) items.push({ folders, item });
+    for (const item of await listDecodedNames(folders.from, [])) items.push({ folders, item });
   }
   for (const [index, { folders, item }] of items.entries()) {
     await convert(folders, [item], signal);
@@ -61,7 +61,7 @@ async function convert(
   if (found === undefined) return;
   if (found.isFile()) await convertFile(folders, path);
   else {
-    for (const name of await namesIn(from, path)) await convert(folders, [...path, name], signal);
+    for (const name of await listDecodedNames(from, path)) await convert(folders, [...path, name], signal);
     await unlessMissing(syncFolder(to.pathOf(...path)));
   }
   // The times decide which copies are evicted first.
@@ -80,7 +80,7 @@ async function convertFile({ from, to }: Folders, path: readonly string[]): Prom
 }
 
 /** Unlike `CopyFolder.list`, throws if the folder cannot be read at present. */
-async function namesIn(folder: CopyFolder, path: readonly string[]): Promise<readonly string[]> {
+async function listDecodedNames(folder: CopyFolder, path: readonly string[]): Promise<readonly string[]> {
   const names = (await unlessLost(readdir(folder.pathOf(...path)))) ?? [];
   return names.flatMap((name) => folder.format.decodeName(name) ?? []);
 }

@@ -50,7 +50,7 @@ export class CopyServer {
     const { copies, own } = this.#init;
     const id = partNameOf(key)?.id;
     if (id === undefined) return undefined;
-    const [copied, stored] = await Promise.all([copies.partsOf(id), own.partsBeside(key)]);
+    const [copied, stored] = await Promise.all([copies.listCopiedParts(id), own.partsBeside(key)]);
     const inventory = new Map(stored.map(({ hash, size }) => [hash.toString('hex'), size]));
     for (const name of copied) if (sizeOfPart(name) > 0) inventory.set(name.slice(0, 2 * HASH_BYTES), sizeOfPart(name));
     return encodeInventory(inventory);
@@ -61,7 +61,7 @@ export class CopyServer {
     const name = partNameOf(key);
     if (name === undefined) return undefined;
     const stored = async (one: string): Promise<Uint8Array | undefined> =>
-      (await own.valuesOf({ bucket: PARTS_BUCKET, key: one }))?.[0]?.value;
+      (await own.readCurrentValues({ bucket: PARTS_BUCKET, key: one }))?.[0]?.value;
     const bytes = (await copies.readPart(name.id, { key, size, hash: name.hash })) ?? (await stored(key));
     if (bytes !== undefined) return bytes;
     // A file may have the same content under several keys.

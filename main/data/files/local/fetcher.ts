@@ -14,7 +14,7 @@ import { type Obstacle, OBSTACLES, type Progress, KeyQueue } from './key-queue.t
 
 export interface FetcherInit {
   readonly copies: LocalCopies;
-  readonly own: Pick<OwnStore, 'partsOf'>;
+  readonly own: Pick<OwnStore, 'listStoredPartKeys'>;
   readonly ownership: Pick<Ownership, 'owns'>;
   /** Reading a part copies it. */
   readonly parts: Pick<Parts, 'read'>;
@@ -70,7 +70,7 @@ export class Fetcher {
   /** The indexes of the missing parts. A stored part that this device does not own counts, since handoff removes it. */
   async #missing(manifest: Manifest): Promise<readonly number[]> {
     const { copies, own, ownership } = this.#init;
-    const [copied, stored] = await Promise.all([copies.partsOf(manifest.id), own.partsOf(manifest)]);
+    const [copied, stored] = await Promise.all([copies.listCopiedParts(manifest.id), own.listStoredPartKeys(manifest)]);
     return manifest.parts.flatMap((part, index) =>
       copied.has(partName(part)) || (stored.has(part.key) && ownership.owns(PARTS_BUCKET, part.key)) ? [] : [index],
     );

@@ -17,14 +17,14 @@ import { partName } from './copy-folder.ts';
 import { encodeKeyCopy } from './key-copy.ts';
 import { UPDATE_FAILED } from './key-queue.ts';
 import type { LocalCopies } from './local-copies.ts';
-import { pagesOf } from './pages.ts';
+import { listFolderPages } from './pages.ts';
 import type { TeamCopies } from './team-copies.ts';
 import { HOUR_MS } from '../../../shared/time-of-day.ts';
 
 export interface FillerInit {
   readonly engine: Engine;
   readonly ownership: Pick<Ownership, 'owns' | 'ownsAll'>;
-  readonly own: Pick<OwnStore, 'valuesOf'>;
+  readonly own: Pick<OwnStore, 'readCurrentValues'>;
   readonly copies: LocalCopies;
   readonly choices: Choices;
   readonly team: TeamCopies;
@@ -78,7 +78,7 @@ export class Filler {
     const hasFiles = buckets.some(({ bucket }) => bucket === PARTS_BUCKET);
     for (const { bucket, settings } of hasFiles && this.#isNeeded ? buckets : []) {
       if (settings.n !== 'all' || isInternalBucket(bucket)) continue;
-      for await (const { entries } of pagesOf(engine, { bucket, prefix: '' }))
+      for await (const { entries } of listFolderPages(engine, { bucket, prefix: '' }))
         for (const { key } of entries.filter(mayBeFile)) {
           if (signal.aborted) return 'done';
           if (!this.#keys.has(keyId({ bucket, key }))) this.#keys.add({ bucket, key });
@@ -91,7 +91,7 @@ export class Filler {
   async #fill(name: KeyName, signal: AbortSignal): Promise<Progress> {
     const { engine, own, copies, choices, team, isDirect, onCopied } = this.#init;
     if (!this.#isNeeded || choices.keptAs(name) !== null) return 'done';
-    const files = await this.#missing((await own.valuesOf(name)) ?? []);
+    const files = await this.#missing((await own.readCurrentValues(name)) ?? []);
     let bytesLeft = files.flatMap(({ parts }) => parts).reduce((sum, { size }) => sum + size, 0);
     if (bytesLeft === 0 || !(await copies.hasSpare(bytesLeft))) return 'done';
     for (const { parts } of files) if ((await team.locate(parts, isDirect)).unreported.length > 0) return 'retry';
@@ -128,7 +128,7 @@ export class Filler {
     const { copies, ownership } = this.#init;
     return Promise.all(
       manifestsIn(values).map(async ({ id, parts }) => {
-        const copied = await copies.partsOf(id);
+        const copied = await copies.listCopiedParts(id);
         const missing = parts.filter((part) => !copied.has(partName(part)) && !ownership.owns(PARTS_BUCKET, part.key));
         return { id, parts: [...new Map(missing.map((part) => [partName(part), part])).values()] };
       }),

@@ -18,7 +18,7 @@ import { KeyQueue, type Progress } from './key-queue.ts';
 import type { Choices } from './choices.ts';
 import { headOf, rowOf } from './key-copy.ts';
 import type { LocalCopies } from './local-copies.ts';
-import { type Folder, pagesOf } from './pages.ts';
+import { type Folder, listFolderPages } from './pages.ts';
 
 export interface FollowerInit {
   readonly engine: KeyEngine;
@@ -122,7 +122,7 @@ export class Follower {
   async #compareFolder(folder: Folder, current: Set<string>): Promise<boolean> {
     const { engine, copies } = this.#init;
     let isListed = true;
-    for await (const { entries, isWhole } of pagesOf(engine, folder)) {
+    for await (const { entries, isWhole } of listFolderPages(engine, folder)) {
       isListed &&= isWhole;
       for (const row of entries.filter(({ live }) => live > 0)) {
         if (this.#signal.aborted) return false;

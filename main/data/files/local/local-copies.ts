@@ -18,7 +18,7 @@ import type { OwnStore } from '../../../base/engine/own-store.ts';
 
 export interface CopiesInit {
   readonly folder: CopyFolder;
-  readonly own: Pick<OwnStore, 'partsOf'>;
+  readonly own: Pick<OwnStore, 'listStoredPartKeys'>;
   readonly ownership: Pick<Ownership, 'owns'>;
   readonly self: string;
   readonly isKept: (name: KeyName) => boolean;
@@ -116,7 +116,7 @@ export class LocalCopies {
   }
 
   /** The names of a file's copied parts, as `partName` builds them. */
-  async partsOf(id: string): Promise<ReadonlySet<string>> {
+  async listCopiedParts(id: string): Promise<ReadonlySet<string>> {
     return new Set(await this.#init.folder.list(fileItem(id)));
   }
 
@@ -217,7 +217,7 @@ export class LocalCopies {
     this.#pruneAt.delete(item);
     this.#uploadingUntil.delete(item);
     try {
-      const needed = await this.#neededIn(item);
+      const needed = await this.#collectNeededParts(item);
       await this.#retain(item, (name) => needed.has(name));
     } catch {
       this.#pruneIn(item, READ_MS);
@@ -235,12 +235,12 @@ export class LocalCopies {
   }
 
   /** The parts that a current version uses, except those that this device owns and stores. */
-  async #neededIn(item: string): Promise<ReadonlySet<string>> {
+  async #collectNeededParts(item: string): Promise<ReadonlySet<string>> {
     const { own, ownership } = this.#init;
     const needed = new Set<string>();
     for (const user of this.ledger.usersOf(item)) {
       for (const manifest of manifestsIn((await this.readKey(user))?.siblings ?? [])) {
-        const stored = await own.partsOf(manifest);
+        const stored = await own.listStoredPartKeys(manifest);
         for (const part of manifest.parts)
           if (!stored.has(part.key) || !ownership.owns(PARTS_BUCKET, part.key)) needed.add(partName(part));
       }

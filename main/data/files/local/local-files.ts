@@ -29,7 +29,7 @@ import { LocalCopies } from './local-copies.ts';
 import { localCopiesStep } from './offline-engine.ts';
 import { OwnStore } from '../../../base/engine/own-store.ts';
 import type { EngineStep } from '../../../base/engine/steps.ts';
-import { presenceOf } from './presence.ts';
+import { readLocalPresence } from './presence.ts';
 import { TeamCopies } from './team-copies.ts';
 
 export interface LocalFilesInit {
@@ -197,7 +197,7 @@ export class LocalFiles {
   }
 
   async presence(name: KeyName): Promise<LocalFile> {
-    const file = await presenceOf({ copies: this.copies, own: this.own }, name, this.#choices.keptAs(name));
+    const file = await readLocalPresence({ copies: this.copies, own: this.own }, name, this.#choices.keptAs(name));
     // A copy that was complete has been damaged or deleted on disk.
     const isLost = file.state === 'fetching' && this.copies.ledger.recordOf(name) !== undefined;
     if (isLost && !this.#fetcher.queue.has(keyId(name)) && !this.#follower.queue.has(keyId(name)))

@@ -8,7 +8,7 @@ export interface Folder {
 }
 
 /** Lists a folder with its deleted keys, as far as the reachable devices know it. */
-export async function* pagesOf(
+export async function* listFolderPages(
   engine: Pick<Engine, 'execute' | 'clock'>,
   { bucket, prefix }: Folder,
 ): AsyncGenerator<{ readonly entries: readonly IndexEntry[]; readonly isWhole: boolean }, void> {

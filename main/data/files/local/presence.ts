@@ -6,16 +6,16 @@ import type { LocalCopies } from './local-copies.ts';
 import type { OwnStore } from '../../../base/engine/own-store.ts';
 
 export interface PresenceSources {
-  readonly copies: Pick<LocalCopies, 'readKey' | 'partsOf'>;
-  readonly own: Pick<OwnStore, 'valuesOf' | 'partsOf'>;
+  readonly copies: Pick<LocalCopies, 'readKey' | 'listCopiedParts'>;
+  readonly own: Pick<OwnStore, 'readCurrentValues' | 'listStoredPartKeys'>;
 }
 
-export async function presenceOf(
+export async function readLocalPresence(
   { copies, own }: PresenceSources,
   name: KeyName,
   kept: LocalFile['kept'],
 ): Promise<LocalFile> {
-  const values = (await own.valuesOf(name)) ?? (await copies.readKey(name))?.siblings ?? [];
+  const values = (await own.readCurrentValues(name)) ?? (await copies.readKey(name))?.siblings ?? [];
   let size = 0;
   let bytesHere = 0;
   let isKnown = false;
@@ -29,7 +29,7 @@ export async function presenceOf(
       bytesHere += value.length;
       continue;
     }
-    const [copied, stored] = await Promise.all([copies.partsOf(manifest.id), own.partsOf(manifest)]);
+    const [copied, stored] = await Promise.all([copies.listCopiedParts(manifest.id), own.listStoredPartKeys(manifest)]);
     for (const part of manifest.parts) {
       const isCopied = copied.size > 0 && copied.has(partName(part));
       isOpened ||= isCopied;

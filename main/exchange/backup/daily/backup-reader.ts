@@ -7,7 +7,7 @@ import { manifestsIn } from '../../../base/formats/manifest.ts';
 import { importCommand, LINE_BYTES_MAX } from '../backup-line.ts';
 import type { Cipher } from './cipher.ts';
 import { type ExpectedLines, nameOfLine } from './line-index.ts';
-import { backupLineOf, fileLines, linesIn, readPart } from './stored-parts.ts';
+import { backupLineOf, fileLines, splitPlaintextLines, readPart } from './stored-parts.ts';
 
 const LOST_MAX = 100;
 
@@ -43,7 +43,9 @@ export class BackupReader {
 
   async *lines(): AsyncGenerator<string, void> {
     const expected = this.#salvage?.expected;
-    const lines = this.#salvage ? linesIn(this.#cipher.salvage(this.#file)) : fileLines(this.#file, this.#cipher);
+    const lines = this.#salvage
+      ? splitPlaintextLines(this.#cipher.salvage(this.#file))
+      : fileLines(this.#file, this.#cipher);
     try {
       // The empty line keeps the numbers of the others, by which an interrupted restore continues.
       for await (const line of lines) yield (await this.#expand(line)) ?? '\n';
@@ -60,7 +62,7 @@ export class BackupReader {
     const name = nameOfLine(bytes);
     try {
       const { hashes, expand } = backupLineOf(line);
-      const contents = await this.#contentsOf(hashes);
+      const contents = await this.#readPartContents(hashes);
       if (contents === undefined) return this.#lose(name && { ...name, reason: 'contents' });
       const text = expand(contents);
       if (name?.bucket === PARTS_BUCKET) this.#parts.add(name.key ?? '');
@@ -99,7 +101,7 @@ export class BackupReader {
   }
 
   /** Returns `undefined` if one of them is missing or damaged, or if they would not fit into a line. */
-  async #contentsOf(hashes: readonly Buffer[]): Promise<Buffer[] | undefined> {
+  async #readPartContents(hashes: readonly Buffer[]): Promise<Buffer[] | undefined> {
     const contents: Buffer[] = [];
     let room = LINE_BYTES_MAX;
     for (const hash of hashes) {

@@ -57,30 +57,30 @@ export function receiptFile(set: string, stem: string): SavedFile<Receipt> {
 }
 
 /** Returns `undefined` if the marker is missing or damaged. @throws ApiError for a later format. */
-export async function markerOf(set: string): Promise<Marker | undefined> {
+export async function readSetMarker(set: string): Promise<Marker | undefined> {
   const read = await markerFile(set).read();
   if ('problem' in read && read.problem === 'newer')
     throw new ApiError('BAD_REQUEST', t.phrase('laterFormat', { dir: set }));
   return unlessDriveFailed(read);
 }
 
-export async function receiptOf(set: string, stem: string): Promise<Receipt | undefined> {
+export async function readBackupReceipt(set: string, stem: string): Promise<Receipt | undefined> {
   return unlessDriveFailed(await receiptFile(set, stem).read());
 }
 
 /** Newest first. */
-export async function backupsIn(set: string): Promise<readonly StoredBackup[]> {
+export async function listStoredBackups(set: string): Promise<readonly StoredBackup[]> {
   const found: StoredBackup[] = [];
   for (const entry of await readdir(set, { withFileTypes: true })) {
     const name = entry.isFile() ? backupNameOf(entry.name) : undefined;
     if (name !== undefined)
-      found.push({ ...name, file: join(set, entry.name), receipt: await receiptOf(set, name.stem) });
+      found.push({ ...name, file: join(set, entry.name), receipt: await readBackupReceipt(set, name.stem) });
   }
   return found.sort((a, b) => b.sequence - a.sequence);
 }
 
 /** The paths of the sets directly inside a folder. */
-export async function setsIn(dir: string): Promise<readonly string[]> {
+export async function listBackupSets(dir: string): Promise<readonly string[]> {
   const entries = await readdir(dir, { withFileTypes: true });
   return entries
     .filter((one) => one.isDirectory() && one.name.startsWith(SET_PREFIX))
@@ -94,11 +94,11 @@ export async function setsIn(dir: string): Promise<readonly string[]> {
 export async function listBackups(dir: string): Promise<readonly ListedBackup[]> {
   await requireFolder(dir);
   const listed: { readonly backup: ListedBackup; readonly orderMs: number }[] = [];
-  for (const set of [dir, ...(await setsIn(dir))]) {
+  for (const set of [dir, ...(await listBackupSets(dir))]) {
     // Another user's set may be unreadable, and another release's may have a later format.
-    const marker = await markerOf(set).catch(() => undefined);
+    const marker = await readSetMarker(set).catch(() => undefined);
     let orderMs = Infinity;
-    for (const { file, receipt } of await backupsIn(set).catch(() => [])) {
+    for (const { file, receipt } of await listStoredBackups(set).catch(() => [])) {
       const found = await stat(file).catch(() => undefined);
       if (found === undefined) continue;
       const backup = {

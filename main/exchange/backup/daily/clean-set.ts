@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { syncFolder } from '../../../base/disk/durable.ts';
 import { hashOfFile, unlessMissing } from '../../../base/disk/local-file.ts';
 import { splitLines } from '../../../base/formats/json-lines.ts';
-import { backupsIn, type StoredBackup } from './backup-set.ts';
+import { listStoredBackups, type StoredBackup } from './backup-set.ts';
 import type { Cipher } from './cipher.ts';
 import { backupNameOf, CONTENTS_DIR, INDEX_DIR, PART_NAME, partListPath, TEMPORARY_NAME } from './layout.ts';
-import { linesOf } from './stored-parts.ts';
+import { readBackupLines } from './stored-parts.ts';
 import { surplusOf } from './thinning.ts';
 
 /** One pass holds the names of this much of the longest list in memory, which is about 60,000 names. */
@@ -17,7 +17,7 @@ const NAME_BYTES_MAX = 80;
 const SHARD = /^[0-9a-f]{2}$/;
 
 export async function thin(set: string, keep: number): Promise<void> {
-  const own = (await backupsIn(set)).flatMap(({ file, day, receipt }) =>
+  const own = (await listStoredBackups(set)).flatMap(({ file, day, receipt }) =>
     receipt === undefined ? [] : [{ file, day, isComplete: receipt.complete }],
   );
   for (const { file } of surplusOf(own, keep)) await rm(file, { force: true });
@@ -30,17 +30,17 @@ export async function thin(set: string, keep: number): Promise<void> {
  * @throws before it removes a part if the parts of some backup cannot be determined.
  */
 export async function removeUnused(set: string, cipher: Cipher, signal: AbortSignal): Promise<void> {
-  const backups = await backupsIn(set);
+  const backups = await listStoredBackups(set);
   const stems = new Set(backups.map(({ stem }) => stem));
   await removeFrom(set, () => false);
   await removeFrom(join(set, INDEX_DIR), (name) => {
     const stem = backupNameOf(name.replace(/\.(?:json|contents|lines)$/, '.jsonl'))?.stem;
     return stem !== undefined && !stems.has(stem);
   });
-  const shards = (await namesIn(join(set, CONTENTS_DIR))).filter((name) => SHARD.test(name));
+  const shards = (await listNamesOrEmpty(join(set, CONTENTS_DIR))).filter((name) => SHARD.test(name));
   if (shards.length === 0) return;
   const lists: PartList[] = [];
-  for (const backup of backups) lists.push(await partListOf(set, backup, cipher, signal));
+  for (const backup of backups) lists.push(await openPartList(set, backup, cipher, signal));
   const passes = Math.ceil(Math.max(1, ...lists.map(({ bytes }) => bytes)) / LIST_BYTES_PER_PASS);
   for (let pass = 0; pass < passes; pass += 1) {
     const isInPass = (name: string): boolean => Number.parseInt(name.slice(0, 2), 16) % passes === pass;
@@ -60,7 +60,7 @@ interface PartList {
 }
 
 /** Reads the backup itself if its list is missing or damaged. */
-async function partListOf(
+async function openPartList(
   set: string,
   { stem, file, receipt }: StoredBackup,
   cipher: Cipher,
@@ -74,16 +74,17 @@ async function partListOf(
     async *names() {
       if (isIntact)
         for await (const { bytes } of splitLines(createReadStream(path), NAME_BYTES_MAX)) yield String(bytes);
-      else for await (const { hashes } of linesOf(file, cipher)) yield* hashes.map((one) => cipher.partName(one));
+      else
+        for await (const { hashes } of readBackupLines(file, cipher)) yield* hashes.map((one) => cipher.partName(one));
     },
   };
 }
 
 async function removeFrom(folder: string, isUnused: (name: string) => boolean): Promise<void> {
-  for (const name of await namesIn(folder))
+  for (const name of await listNamesOrEmpty(folder))
     if (TEMPORARY_NAME.test(name) || isUnused(name)) await rm(join(folder, name), { force: true });
 }
 
-async function namesIn(folder: string): Promise<readonly string[]> {
+async function listNamesOrEmpty(folder: string): Promise<readonly string[]> {
   return (await unlessMissing(readdir(folder))) ?? [];
 }

@@ -6,9 +6,9 @@ import { codeOf, hashOfFile } from '../../../base/disk/local-file.ts';
 import { t } from '../../../shared/messages/backups.ts';
 import type { BackupDamage, Params } from '../../../contract/index.ts';
 import type { StoredRecords } from '../stored-records.ts';
-import { markerOf, receiptOf, type Receipt } from './backup-set.ts';
+import { readSetMarker, readBackupReceipt, type Receipt } from './backup-set.ts';
 import type { Cipher } from './cipher.ts';
-import { cipherOf } from './set-cipher.ts';
+import { loadSetCipher } from './set-cipher.ts';
 import { AGE_EXTENSION, backupNameOf, KEY_FILE, lineIndexPath } from './layout.ts';
 import { BackupReader, type Salvage } from './backup-reader.ts';
 import { expectedLines } from './line-index.ts';
@@ -32,9 +32,9 @@ export async function unlockBackup({
   salvage = false,
 }: Params<'restoreBackup'>): Promise<UnlockedBackup> {
   const set = dirname(file);
-  const sha256 = await hashOf(file);
-  await markerOf(set).catch(unreadable(file)); // Throws for a later format.
-  const identity = file.endsWith(AGE_EXTENSION) ? await identityOf(set, passphrase) : undefined;
+  const sha256 = await hashBackupFile(file);
+  await readSetMarker(set).catch(unreadable(file)); // Throws for a later format.
+  const identity = file.endsWith(AGE_EXTENSION) ? await unlockSetIdentity(set, passphrase) : undefined;
   if (!salvage && (await differingReceipt(file, sha256)) !== undefined)
     throw new ApiError('BAD_REQUEST', t.phrase('salvageable', { file }));
   return { file, sha256, identity };
@@ -42,11 +42,11 @@ export async function unlockBackup({
 
 /** @throws ApiError if the file is gone, or has changed since it was unlocked. */
 export async function openBackup({ file, sha256, identity }: UnlockedBackup): Promise<OpenBackup> {
-  if ((await hashOf(file)) !== sha256) throw new ApiError('BAD_REQUEST', t.phrase('damaged', { file }));
+  if ((await hashBackupFile(file)) !== sha256) throw new ApiError('BAD_REQUEST', t.phrase('damaged', { file }));
   if (identity === undefined && file.endsWith(AGE_EXTENSION))
     throw new ApiError('BAD_REQUEST', t.phrase('passphraseNeeded'));
-  const cipher = await cipherOf(identity);
-  const reader = new BackupReader(file, cipher, await salvageOf(file, sha256, cipher));
+  const cipher = await loadSetCipher(identity);
+  const reader = new BackupReader(file, cipher, await prepareSalvage(file, sha256, cipher));
   const lines = reader.lines();
   return { lines, damage: () => reader.damage, close: async () => void (await lines.return()) };
 }
@@ -55,11 +55,11 @@ export async function openBackup({ file, sha256, identity }: UnlockedBackup): Pr
 async function differingReceipt(file: string, sha256: string): Promise<(Receipt & { stem: string }) | undefined> {
   const stem = backupNameOf(basename(file))?.stem;
   if (stem === undefined) return undefined;
-  const receipt = await receiptOf(dirname(file), stem).catch(unreadable(file));
+  const receipt = await readBackupReceipt(dirname(file), stem).catch(unreadable(file));
   return receipt === undefined || receipt.sha256 === sha256 ? undefined : { ...receipt, stem };
 }
 
-async function salvageOf(file: string, sha256: string, cipher: Cipher): Promise<Salvage | undefined> {
+async function prepareSalvage(file: string, sha256: string, cipher: Cipher): Promise<Salvage | undefined> {
   const receipt = await differingReceipt(file, sha256);
   if (receipt === undefined) return undefined;
   const index = lineIndexPath(dirname(file), receipt.stem);
@@ -67,7 +67,7 @@ async function salvageOf(file: string, sha256: string, cipher: Cipher): Promise<
   return { expected: isIntact ? await expectedLines(index, cipher).catch(unreadable(file)) : undefined };
 }
 
-async function hashOf(file: string): Promise<string> {
+async function hashBackupFile(file: string): Promise<string> {
   const found = await stat(file).catch(() => undefined);
   if (found?.isFile() !== true) throw new ApiError('NOT_FOUND', t.phrase('noSuchBackup', { file }));
   return hashOfFile(file, new AbortController().signal).catch(unreadable(file));
@@ -81,7 +81,7 @@ function unreadable(file: string): (error: unknown) => never {
   };
 }
 
-async function identityOf(set: string, passphrase: string | undefined): Promise<string> {
+async function unlockSetIdentity(set: string, passphrase: string | undefined): Promise<string> {
   if (passphrase === undefined) throw new ApiError('BAD_REQUEST', t.phrase('passphraseNeeded'));
   const file = join(set, KEY_FILE);
   const { unlockIdentity } = await import('./age.ts');

@@ -7,8 +7,8 @@ import type { Engine } from '../../../base/engine/engine.ts';
 import type { Log } from '../../../base/runtime/scope.ts';
 import { roomForFiles } from '../../../data/files/disk-room.ts';
 import { t } from '../../../shared/messages/backups.ts';
-import { markerOf } from './backup-set.ts';
-import { cipherOf } from './set-cipher.ts';
+import { readSetMarker } from './backup-set.ts';
+import { loadSetCipher } from './set-cipher.ts';
 import { removeUnused, thin } from './clean-set.ts';
 import type { BackupSettings } from './settings.ts';
 import { writeBackup, type WrittenBackup } from './write-backup.ts';
@@ -32,17 +32,19 @@ export async function runBackup(init: RunInit): Promise<void> {
   const { settings, signal, log } = init;
   const { dir, keep, key } = settings;
   const set = join(dir, settings.set);
-  const isThere = async (): Promise<boolean> => (await markerOf(set))?.owner === settings.owner;
+  const isThere = async (): Promise<boolean> => (await readSetMarker(set))?.owner === settings.owner;
   const missing = new ApiError('NOT_FOUND', t.phrase('folderMissing', { dir }));
   if (!(await isThere().catch((error: unknown) => Promise.reject(explained(error, dir))))) throw missing;
-  const cipher = await cipherOf(key?.identity);
+  const cipher = await loadSetCipher(key?.identity);
   const clean = async (work: () => Promise<void>): Promise<void> => {
     if (init.isRestoring()) return;
     await work().catch((error: unknown) => log('warn', 'Old backups could not be removed.', { err: error }));
   };
   try {
     const keyFile = key && Buffer.from(key.file, 'base64');
-    await init.onVerified(await writeBackup({ ...init, set, cipher, keyFile, onBytes: await roomIn(set, init) }));
+    await init.onVerified(
+      await writeBackup({ ...init, set, cipher, keyFile, onBytes: await createDiskSpaceGuard(set, init) }),
+    );
   } catch (error) {
     if (!(await isThere().catch(() => false))) throw missing;
     // After other failures the new parts stay, so that the next run continues.
@@ -56,7 +58,7 @@ export async function runBackup(init: RunInit): Promise<void> {
 }
 
 /** On the disk of the data folder, a backup leaves the reserve that the store needs. */
-async function roomIn(set: string, { dataDir }: RunInit): Promise<(bytes: number) => void> {
+async function createDiskSpaceGuard(set: string, { dataDir }: RunInit): Promise<(bytes: number) => void> {
   const [own, data] = await Promise.all([stat(set), stat(dataDir)]);
   let room = own.dev === data.dev ? await roomForFiles(set) : Infinity;
   return (bytes) => {

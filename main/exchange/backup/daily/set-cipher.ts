@@ -13,6 +13,6 @@ const PLAIN: Cipher = {
 };
 
 /** @param identity An age identity, or `undefined` for plain files. */
-export async function cipherOf(identity: string | undefined): Promise<Cipher> {
+export async function loadSetCipher(identity: string | undefined): Promise<Cipher> {
   return identity === undefined ? PLAIN : (await import('./age.ts')).ageCipher(identity);
 }

@@ -6,7 +6,7 @@ import { ApiError } from '../../../contract/api-error.ts';
 import { syncFolder, writeDurably } from '../../../base/disk/durable.ts';
 import { contains } from '../../../base/disk/paths.ts';
 import { t } from '../../../shared/messages/backups.ts';
-import { makeFolder, markerFile, markerOf, requireFolder, setsIn, type Marker } from './backup-set.ts';
+import { makeFolder, markerFile, readSetMarker, requireFolder, listBackupSets, type Marker } from './backup-set.ts';
 import { KEY_FILE, SET_FORMAT, SET_PREFIX } from './layout.ts';
 import { explained } from './run.ts';
 import type { BackupSettings } from './settings.ts';
@@ -34,13 +34,13 @@ export async function prepareSet(
   const { dir, owner, names, present } = choice;
   try {
     await prepareFolder(choice);
-    if (!choice.isChosen && (await markerOf(join(dir, present?.set ?? '')))?.owner !== owner)
+    if (!choice.isChosen && (await readSetMarker(join(dir, present?.set ?? '')))?.owner !== owner)
       throw new ApiError('BAD_REQUEST', t.phrase('folderMissing', { dir }));
     const key = await keyFor(choice);
     const name = setName(owner, key?.identity);
     const set = join(dir, name);
     await makeFolder(set);
-    const isNew = (await markerOf(set)) === undefined;
+    const isNew = (await readSetMarker(set)) === undefined;
     if (key !== undefined) await writeDurably(join(set, KEY_FILE), Buffer.from(key.file, 'base64'));
     await markerFile(set).write({ format: SET_FORMAT, owner, ...(key === undefined && names) });
     await syncFolder(dir);
@@ -75,7 +75,7 @@ async function keyFor({ dir, owner, passphrase, present }: SetChoice): Promise<K
 /** Finds this device's set with the same passphrase, so that switching backups off and on stores no file twice. */
 async function earlierIdentity(dir: string, owner: string, passphrase: string): Promise<string | undefined> {
   const { unlockIdentity } = await import('./age.ts');
-  for (const set of await setsIn(dir)) {
+  for (const set of await listBackupSets(dir)) {
     if (!basename(set).startsWith(`${setName(owner, undefined)}-`)) continue;
     const identity = await readFile(join(set, KEY_FILE))
       .then((file) => unlockIdentity(file, passphrase))

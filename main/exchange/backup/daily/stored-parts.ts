@@ -83,15 +83,15 @@ export async function readPart(set: string, cipher: Cipher, hash: Buffer): Promi
   return sha256(bytes).equals(hash) ? bytes : undefined;
 }
 
-export async function* linesOf(file: string, cipher: Cipher): AsyncGenerator<BackupLine, void> {
+export async function* readBackupLines(file: string, cipher: Cipher): AsyncGenerator<BackupLine, void> {
   for await (const line of fileLines(file, cipher)) yield backupLineOf(line);
 }
 
 export function fileLines(file: string, cipher: Cipher): AsyncIterable<FileLine> {
-  return linesIn(cipher.decrypt(opened(() => createReadStream(file))));
+  return splitPlaintextLines(cipher.decrypt(opened(() => createReadStream(file))));
 }
 
-export function linesIn(plain: Chunks): AsyncIterable<FileLine> {
+export function splitPlaintextLines(plain: Chunks): AsyncIterable<FileLine> {
   const buffers = async function* (): AsyncGenerator<Buffer> {
     for await (const chunk of plain) yield Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength);
   };

@@ -4,7 +4,7 @@ import { rm, stat, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { ApiError } from '../../../contract/api-error.ts';
 import { temporaryIn } from '../../../base/disk/durable.ts';
-import { chunksOf } from '../../../base/disk/local-file.ts';
+import { streamHashedChunks } from '../../../base/disk/local-file.ts';
 import { hashed } from '../../../base/formats/content-hash.ts';
 import { t } from '../../../shared/messages/backups.ts';
 import type { Cipher } from './cipher.ts';
@@ -39,7 +39,7 @@ export async function writeVerified(
     const chunks = cipher.encrypt(hashed(plain, written, onBytes));
     await writeFile(temporary, chunks, { flush: true, flag: 'wx', mode: 0o600, signal });
     try {
-      for await (const chunk of cipher.decrypt(chunksOf(temporary, stored, signal))) read.update(chunk);
+      for await (const chunk of cipher.decrypt(streamHashedChunks(temporary, stored, signal))) read.update(chunk);
     } catch {
       signal.throwIfAborted();
       throw notVerified();

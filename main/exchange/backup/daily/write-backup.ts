@@ -11,7 +11,7 @@ import type { Engine } from '../../../base/engine/engine.ts';
 import { sha256 } from '../../../data/files/parts.ts';
 import { partNameOf } from '../../../base/formats/manifest.ts';
 import { exportLines } from '../transfer-export.ts';
-import { backupsIn, makeFolder, receiptFile } from './backup-set.ts';
+import { listStoredBackups, makeFolder, receiptFile } from './backup-set.ts';
 import { CONTENTS_DIR, INDEX_DIR, KEY_FILE, partListPath, partPath, stemOf, lineIndexPath } from './layout.ts';
 import { readPart, storedKeyLine, storedPartLine } from './stored-parts.ts';
 import { writeVerified, type Writing } from './verified-file.ts';
@@ -37,7 +37,7 @@ export async function writeBackup(order: BackupOrder): Promise<WrittenBackup> {
   const { set, cipher, wallMs, signal } = order;
   await restoreKeyFile(order);
   await makeFolder(join(set, INDEX_DIR));
-  const [newest] = await backupsIn(set);
+  const [newest] = await listStoredBackups(set);
   const stem = stemOf(wallMs, (newest?.sequence ?? 0) + 1);
   const file = join(set, `${stem}.jsonl${cipher.extension}`);
   const at = new Date(wallMs).toISOString();

@@ -20,7 +20,7 @@ const READERS: readonly Reader[] = [
   wordReader,
 ];
 
-export async function readerOf(source: Source): Promise<Reader> {
+export async function detectImportReader(source: Source): Promise<Reader> {
   for (const reader of READERS) if (await reader.recognizes(source)) return reader;
   return filesReader;
 }

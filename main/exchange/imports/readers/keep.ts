@@ -7,7 +7,7 @@ import { htmlToMarkdown } from '../../../shared/html/to-markdown.ts';
 import { folderOf } from '../../../shared/links/resolve.ts';
 import type { Item, Reader, Source, SourceFile } from '../reader.ts';
 import { claimFile, compare, fileItem, leftOut, noteItem, unreadable } from './app-notes.ts';
-import { linkTo, safeTag, textOf, Titles } from './notes.ts';
+import { linkTo, safeTag, readSourceText, Titles } from './notes.ts';
 
 const NOTE_BYTES_MAX = 8 * 1024 ** 2;
 /** Recognition reads this many JSON files of each folder, so that a damaged note does not hide the export. */
@@ -42,15 +42,15 @@ type Note = v.InferOutput<typeof NOTE>;
 
 export const keepReader: Reader = {
   app: 'keep',
-  recognizes: async (source) => (await keepFolderOf(source)) !== undefined,
+  recognizes: async (source) => (await findKeepFolder(source)) !== undefined,
   async *read(source) {
-    const folder = await keepFolderOf(source);
+    const folder = await findKeepFolder(source);
     const files = source.files.filter(({ path }) => folderOf(path) === folder);
     const notes: { readonly note: Note; readonly name: string }[] = [];
     for (const file of files.filter(isJson)) {
       const name = posix.basename(file.path);
       try {
-        const note = parseNote(await textOf(file, NOTE_BYTES_MAX));
+        const note = parseNote(await readSourceText(file, NOTE_BYTES_MAX));
         if (note === undefined) yield leftOut(name, 'damaged');
         else notes.push({ note, name: name.slice(0, -'.json'.length) });
       } catch (error) {
@@ -69,14 +69,14 @@ export const keepReader: Reader = {
 };
 
 /** Takeout translates the folder's name, so the content identifies it. */
-async function keepFolderOf({ files }: Source): Promise<string | undefined> {
+async function findKeepFolder({ files }: Source): Promise<string | undefined> {
   const tried = new Map<string, number>();
   for (const file of files.filter(isJson)) {
     const folder = folderOf(file.path);
     const count = tried.get(folder) ?? 0;
     if (count === TRIED_NOTES || folder.split('/').length > 4) continue;
     if (tried.set(folder, count + 1).size > TRIED_FOLDERS) break;
-    const note = parseNote(await textOf(file, NOTE_BYTES_MAX).catch(() => ''));
+    const note = parseNote(await readSourceText(file, NOTE_BYTES_MAX).catch(() => ''));
     if (note !== undefined && note.createdTimestampUsec + note.userEditedTimestampUsec > 0)
       return isTakeout(files, folder) ? folder : undefined;
   }

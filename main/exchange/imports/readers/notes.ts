@@ -15,7 +15,7 @@ const TITLE_BYTES_MAX = 200;
 const PLAIN_SCALAR = /^(?!(?:true|false|null|yes|no|on|off|y|n)$)\p{L}(?:[\p{L}\p{N} _/.-]*[\p{L}\p{N}])?$/iu;
 
 /** Reads a whole file. @throws ApiError `VALUE_TOO_LARGE`, or `BAD_REQUEST` if its archive is damaged. */
-export async function bytesOf(file: SourceFile, bytesMax = READ_BYTES_MAX): Promise<Buffer> {
+export async function readSourceBytes(file: SourceFile, bytesMax = READ_BYTES_MAX): Promise<Buffer> {
   if (file.size > bytesMax)
     throw new ApiError('VALUE_TOO_LARGE', t.phrase('tooLargeToRead', { name: file.path, mib: bytesMax / MIB }));
   const chunks: Uint8Array[] = [];
@@ -24,7 +24,7 @@ export async function bytesOf(file: SourceFile, bytesMax = READ_BYTES_MAX): Prom
 }
 
 /** Reads the first `length` bytes of a file, or all of a shorter one. */
-export async function headOf(file: SourceFile, length: number): Promise<Buffer> {
+export async function readSourceHead(file: SourceFile, length: number): Promise<Buffer> {
   let head = Buffer.alloc(0);
   for await (const chunk of file.chunks()) {
     head = Buffer.concat([head, chunk]);
@@ -34,8 +34,8 @@ export async function headOf(file: SourceFile, length: number): Promise<Buffer> 
 }
 
 /** Reads a whole file as text in its own encoding, without a byte order mark. Line ends are unchanged. */
-export async function textOf(file: SourceFile, bytesMax = READ_BYTES_MAX): Promise<string> {
-  const bytes = await bytesOf(file, bytesMax);
+export async function readSourceText(file: SourceFile, bytesMax = READ_BYTES_MAX): Promise<string> {
+  const bytes = await readSourceBytes(file, bytesMax);
   return readText(bytes, 'text/plain')?.value ?? new TextDecoder().decode(bytes);
 }
 

@@ -20,7 +20,7 @@ import { restored } from '../../exports/relink.ts';
 import { hashOfBytes, hashOfChunks } from '../../../base/formats/content-hash.ts';
 import { languageOf } from '../../../shared/content-type.ts';
 import type { Item, ReadContext, Reader, Source, SourceFile, ValueItem } from '../reader.ts';
-import { bytesOf } from './notes.ts';
+import { readSourceBytes } from './notes.ts';
 import { ReturningLinks } from './ringleaf-links.ts';
 import { keyId } from '../../../shared/same-key.ts';
 import { replace } from '../../../shared/merge/json-edit.ts';
@@ -48,7 +48,7 @@ export const ringleafReader: Reader = {
   async *read(source, context): AsyncGenerator<Item, void> {
     const file = manifestIn(source);
     if (file === undefined) return;
-    const manifest = parseManifest((await bytesOf(file, MANIFEST_BYTES_MAX)).toString());
+    const manifest = parseManifest((await readSourceBytes(file, MANIFEST_BYTES_MAX)).toString());
     const others = source.files.filter((one) => one !== file);
     const placed = await placeAll(others, file.path.length - MANIFEST_NAME.length, manifest);
     yield* tablesOf(manifest, context);
@@ -68,7 +68,11 @@ export const ringleafReader: Reader = {
         continue;
       }
       const contentType = listed?.type ?? impliedType(path);
-      const content = await (languageOf(contentType) === 'markdown' ? noteOf : rowOf)(one, name, links);
+      const content = await (languageOf(contentType) === 'markdown' ? restoreNoteLinks : restoreRowBody)(
+        one,
+        name,
+        links,
+      );
       yield {
         kind: 'value',
         key,
@@ -166,7 +170,7 @@ function linkedName(placed: Placed, context: ReadContext): KeyName | undefined {
   return placed.role === 'derived' && placed.listed?.key === undefined ? undefined : nameOf(placed, context);
 }
 
-async function rowOf(row: Placed, name: KeyName, links: ReturningLinks): Promise<SourceFile | string> {
+async function restoreRowBody(row: Placed, name: KeyName, links: ReturningLinks): Promise<SourceFile | string> {
   const { editedBody: body, file } = row;
   if (body === undefined) return file;
   const relink = (text: string): string =>
@@ -185,7 +189,7 @@ async function withBody(
 ): Promise<string | undefined> {
   const body = listed?.body;
   if (body === undefined || Math.max(row.file.size, file.size) > VALUE_BYTES_MAX) return undefined;
-  const [record, edited] = [await bytesOf(row.file), await bytesOf(file)];
+  const [record, edited] = [await readSourceBytes(row.file), await readSourceBytes(file)];
   if (!isUtf8(record) || !isUtf8(edited)) return undefined;
   const json = record.toString();
   const parsed = parseSource(json);
@@ -197,14 +201,14 @@ async function withBody(
   return Buffer.byteLength(withText(text)) > VALUE_BYTES_MAX ? undefined : withText(relink(text));
 }
 
-async function noteOf(
+async function restoreNoteLinks(
   { file, path, listed }: Placed,
   name: KeyName,
   links: ReturningLinks,
 ): Promise<SourceFile | string> {
   const splices = listed?.links ?? [];
   if (file.size > (splices.length > 0 ? RELINKED_BYTES_MAX : VALUE_BYTES_MAX)) return file;
-  const bytes = await bytesOf(file);
+  const bytes = await readSourceBytes(file);
   if (!bytes.includes('[') || !isUtf8(bytes)) return file;
   const text = bytes.toString();
   const original = listed?.hash === hashOfBytes(bytes) ? restored(text, splices) : undefined;

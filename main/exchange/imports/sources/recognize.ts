@@ -19,7 +19,7 @@ const WORKBOOK_PART = /^\/?xl\//i;
 /** The start of the first entry of a package, whose name follows the local header. */
 const PACKAGE_START = /^PK.{28}(?:\[Content_Types\]|_rels\/|docProps\/|xl\/|mimetype)/s;
 
-/** Decides by the first `HEAD_BYTES`. A `zip` may still be a document: see `formatOf`. */
+/** Decides by the first `HEAD_BYTES`. A `zip` may still be a document: see `detectSourceFormat`. */
 export function formatOfHead(head: Buffer): Format {
   const text = head.toString('latin1', 0, HEAD_BYTES);
   if (text.startsWith('PK\x03\x04') || text.startsWith('PK\x05\x06')) return 'zip';
@@ -42,20 +42,20 @@ function gunzippedStart(head: Buffer): string {
 }
 
 export function formatOfBytes(bytes: Uint8Array): Promise<Format> {
-  return formatOf(bufferSource(bytes));
+  return detectSourceFormat(bufferSource(bytes));
 }
 
 /** @param files Needed if the file may be an upload. */
 export async function formatOfFile(path: string, files?: DataFiles): Promise<Format> {
   const file = files?.holds(path) ? files.openBytes(path) : openBytes(path);
   try {
-    return await formatOf(file);
+    return await detectSourceFormat(file);
   } finally {
     file.close();
   }
 }
 
-async function formatOf(source: ByteSource): Promise<Format> {
+async function detectSourceFormat(source: ByteSource): Promise<Format> {
   const head = source.read(0, HEAD_BYTES);
   const format = formatOfHead(head);
   if (format !== 'zip') return format;

@@ -19,7 +19,7 @@ export interface ConflictOptions {
 
 interface Context extends ConflictOptions {
   readonly declared: readonly ColumnSpec[];
-  readonly links: Pick<LinkCells, 'titleOf'>;
+  readonly links: Pick<LinkCells, 'resolveLinkTitle'>;
   readonly onWarning: (row: number, code: 'CELL_CONFLICT', phrase: Phrase) => void;
 }
 
@@ -52,7 +52,7 @@ export async function decideConflicts(
       column: column.name,
       key,
       title,
-      ...(await describeCell({ before, written }, column, (stored) => links.titleOf(stored))),
+      ...(await describeCell({ before, written }, column, (stored) => links.resolveLinkTitle(stored))),
       ...(!hasBase && { hasNoBase: true as const }),
     })),
   );

@@ -24,7 +24,7 @@ interface LinkOptions {
   /** The file's column with the titles of its own rows. */
   readonly titleColumn: Column | undefined;
   /** The titles before the import's first write. */
-  readonly titlesOf: (bucket: string) => Promise<RowTitles>;
+  readonly loadRowTitles: (bucket: string) => Promise<RowTitles>;
   readonly onWarning: (row: number, code: SheetWarning['code'], phrase: Phrase) => void;
 }
 
@@ -115,11 +115,11 @@ export class LinkCells {
   }
 
   /** The title of a link's record, or else the stored text. */
-  async titleOf(stored: string): Promise<string> {
-    const name = isRecordId(stored) ? await this.#nameOf(stored) : null;
+  async resolveLinkTitle(stored: string): Promise<string> {
+    const name = isRecordId(stored) ? await this.#resolveRecordKey(stored) : null;
     return name === null
       ? stored
-      : ((await this.#options.titlesOf(name.bucket)).titleOf(name.key) ?? shownTitle(name.key));
+      : ((await this.#options.loadRowTitles(name.bucket)).titleOf(name.key) ?? shownTitle(name.key));
   }
 
   async #resolve(
@@ -148,27 +148,27 @@ export class LinkCells {
 
   /** The stored `link` stays if the text names its record, even if other records have that title. */
   async #find(bucket: string | undefined, text: string, link: string | undefined): Promise<Found> {
-    const current = link === undefined ? null : await this.#nameOf(link);
+    const current = link === undefined ? null : await this.#resolveRecordKey(link);
     const byKey = async (): Promise<Found> => (current?.key === text ? (link ?? null) : this.#idOfKey(bucket, text));
     const byTitle = async (): Promise<Found> => {
-      if (link !== undefined && (await this.titleOf(link)) === text) return link;
+      if (link !== undefined && (await this.resolveLinkTitle(link)) === text) return link;
       const keys = bucket === undefined ? [] : await this.#keysTitled(bucket, text);
       if (current !== null && current.bucket === bucket && keys.includes(current.key)) return link ?? null;
-      return keys.length > 1 ? AMBIGUOUS : this.#idOf(bucket, keys[0]);
+      return keys.length > 1 ? AMBIGUOUS : this.#lookUpCachedId(bucket, keys[0]);
     };
     return this.#options.titles === true ? ((await byTitle()) ?? byKey()) : ((await byKey()) ?? byTitle());
   }
 
   /** In the imported table, the titles after the import come first. */
   async #keysTitled(bucket: string, text: string): Promise<readonly string[]> {
-    const stored = await this.#options.titlesOf(bucket);
+    const stored = await this.#options.loadRowTitles(bucket);
     if (bucket !== this.#options.bucket) return stored.find(text);
     const own = this.#ownTitles;
     const exact = [...own.titled(text), ...stored.titled(text).filter((key) => own.titleOf(key) === undefined)];
     return exact.length > 0 ? exact : [...new Set([...own.find(text), ...stored.find(text)])];
   }
 
-  #nameOf(id: string): Promise<KeyName | null> {
+  #resolveRecordKey(id: string): Promise<KeyName | null> {
     const name = this.#names.get(id) ?? this.#registry.resolve(id);
     this.#names.set(id, name);
     return name;
@@ -176,11 +176,11 @@ export class LinkCells {
 
   async #idOfKey(bucket: string | undefined, text: string): Promise<string | null> {
     let id: string | null = null;
-    for (const spelling of slashSpellings(text)) id ??= await this.#idOf(bucket, keyIn(spelling));
+    for (const spelling of slashSpellings(text)) id ??= await this.#lookUpCachedId(bucket, keyIn(spelling));
     return id;
   }
 
-  async #idOf(bucket: string | undefined, key: string | undefined): Promise<string | null> {
+  async #lookUpCachedId(bucket: string | undefined, key: string | undefined): Promise<string | null> {
     if (bucket === undefined || key === undefined) return null;
     const slot = keyId({ bucket, key });
     const id = this.#ids.get(slot) ?? this.#lookUp({ bucket, key });
@@ -190,7 +190,7 @@ export class LinkCells {
 
   /** A dry run must not issue ids. It returns a placeholder that differs from any stored value. */
   async #lookUp({ bucket, key }: KeyName): Promise<string | null> {
-    if (!this.#options.dryRun) return this.#registry.idOf({ bucket, key });
+    if (!this.#options.dryRun) return this.#registry.findOrIssueId({ bucket, key });
     const { siblings } = await openKeys(this.#engine).read({ bucket, key });
     const exists = siblings.some(({ value }) => value !== undefined);
     return exists || (bucket === this.#options.bucket && this.#rowsByKey.has(key)) ? `\0${key}` : null;

@@ -24,7 +24,7 @@ export async function readXlsx(archive: Package, wanted: string | undefined): Pr
   const { entries, context } = await readWorkbookPart(archive);
   const filled: (SheetEntry & { readonly content: Content })[] = [];
   for (const entry of entries) {
-    const content = await contentOf(archive, entry.part, context);
+    const content = await classifySheet(archive, entry.part, context);
     if (content !== 'nothing') filled.push({ ...entry, content });
   }
   const chosen = wanted === undefined ? defaultSheet(filled) : sheetNamed(wanted, entries);
@@ -77,7 +77,7 @@ async function readWorkbookPart(
 }
 
 /** Classifies a sheet, and stops parsing as soon as it proves to be a list. */
-async function contentOf(archive: Package, part: string, context: CellContext): Promise<Content> {
+async function classifySheet(archive: Package, part: string, context: CellContext): Promise<Content> {
   const widths = new Map<number, number>();
   const cells = new CellReader(context, ({ row, value }) => {
     if (!isEmpty(value)) widths.set(row, (widths.get(row) ?? 0) + 1);

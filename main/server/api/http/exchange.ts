@@ -62,7 +62,7 @@ export async function readBody(request: IncomingMessage, bytesMax: number): Prom
  */
 export function readStart(request: IncomingMessage, bytesMax: number): Promise<Buffer | AsyncIterable<Buffer>> {
   const declared = Number(request.headers['content-length'] ?? 0);
-  if (declared > bytesMax) return Promise.resolve(streamOf(request, []));
+  if (declared > bytesMax) return Promise.resolve(streamRequestBody(request, []));
   const room = Number.isSafeInteger(declared) && declared > 0 ? declared : bytesMax;
   if (bodiesBytes + room > BODIES_BYTES_MAX) {
     discard(request);
@@ -89,7 +89,7 @@ function collect(request: IncomingMessage, bytesMax: number): Promise<Buffer | A
       if (size <= bytesMax) return;
       stop();
       request.pause();
-      resolve(streamOf(request, chunks));
+      resolve(streamRequestBody(request, chunks));
     };
     const end = (): void => {
       stop();
@@ -110,7 +110,7 @@ function collect(request: IncomingMessage, bytesMax: number): Promise<Buffer | A
 }
 
 /** Streams a body with backpressure. */
-async function* streamOf(request: IncomingMessage, head: readonly Buffer[]): AsyncGenerator<Buffer, void> {
+async function* streamRequestBody(request: IncomingMessage, head: readonly Buffer[]): AsyncGenerator<Buffer, void> {
   yield* head;
   try {
     // Keep the socket open if the reader stops early, so that the client still gets a response.

@@ -159,7 +159,7 @@
     const [records, before] = [links, value];
     onPickLater(
       finding
-        .then((record) => records.idOf(folder, record))
+        .then((record) => records.ensureRecordId(folder, record))
         .then(
           (id) => (id === before ? undefined : JSON.stringify(id)),
           (error: unknown) => void report(error),

@@ -8,7 +8,7 @@
   import { getUploads } from '../../../content/files/uploads.svelte.ts';
   import AskStep from './AskStep.svelte';
   import ChooseStep from './ChooseStep.svelte';
-  import { diskPathsOf } from './disk-paths.ts';
+  import { requestDiskPaths } from './disk-paths.ts';
   import { ImportDraft } from './draft.svelte.ts';
   import PreviewStep from './PreviewStep.svelte';
   import RunStep from './RunStep.svelte';
@@ -42,7 +42,7 @@
     // The default folder of a new team does not exist yet.
     const offered = app.buckets?.length === 0 ? null : place;
     draft = new ImportDraft(app.client, items, offered, place !== uploads.place);
-    await draft.start(app.desktop.isAvailable ? diskPathsOf(items) : Promise.resolve(null));
+    await draft.start(app.desktop.isAvailable ? requestDiskPaths(items) : Promise.resolve(null));
   }
 
   /** Rows go into the chosen folder if it is empty or has records. Otherwise the file names a new table. */

@@ -2,7 +2,7 @@
 import type { Picked } from '../../../context/overlays.svelte.ts';
 
 /** Returns `null` if an item is not on disk, such as a pasted picture. */
-export async function diskPathsOf(items: readonly Picked[]): Promise<readonly string[] | null> {
+export async function requestDiskPaths(items: readonly Picked[]): Promise<readonly string[] | null> {
   const files = items.map(({ file, folder }) => (folder === undefined || 'createReader' in folder ? file : folder[0]));
   const { port1, port2 } = new MessageChannel();
   const found = await new Promise<readonly string[]>((resolve) => {

@@ -9,7 +9,7 @@ import { nameOf } from '../../../content/files/file-title.ts';
 import type { Place } from '../../../content/files/uploads.svelte.ts';
 import { hasExpiry } from '../has-expiry.ts';
 import { t } from './messages.ts';
-import { filesOf, folderNameOf, isCollection, sizeOf, UnreadableError } from './source.ts';
+import { listPickedFiles, folderNameOf, isCollection, sizeOf, UnreadableError } from './source.ts';
 import { upload, type Sent } from './upload.ts';
 import { bucketOfTyped } from '../../../client/folder-names.ts';
 
@@ -92,7 +92,7 @@ export class ImportDraft {
       this.#id = id;
       const { signal } = this.#discarded;
       if (known === null)
-        await upload(this.#api, id, filesOf(this.items), { signal, onProgress: (sent) => (this.sent = sent) });
+        await upload(this.#api, id, listPickedFiles(this.items), { signal, onProgress: (sent) => (this.sent = sent) });
       signal.throwIfAborted();
       this.sent = null;
       await this.#read(id);

@@ -91,7 +91,7 @@ export function sizeOf(items: readonly Picked[]): number | null {
 }
 
 /** Lists the files lazily. The paths in a single folder omit the folder's name, as the member's do. */
-export async function* filesOf(items: readonly Picked[]): AsyncGenerator<SourceFile> {
+export async function* listPickedFiles(items: readonly Picked[]): AsyncGenerator<SourceFile> {
   const taken = new Set<string>();
   for (const { name, file, folder } of items) {
     // The member would join two files that are uploaded under one path.

@@ -31,7 +31,7 @@ export async function upload(
   let firstUnreadable: string | undefined;
   let hasRead = false;
   let previous: Promise<void> = Promise.resolve();
-  for await (const pieces of callsOf(source)) {
+  for await (const pieces of batchUploadPieces(source)) {
     // The next call is read while the member stores the previous one. Calls stay in order, because they append.
     const [results] = await Promise.all([Promise.all(pieces.map(read)), previous]);
     signal.throwIfAborted();
@@ -54,7 +54,7 @@ export async function upload(
 }
 
 /** Groups small files and splits large ones. A path occurs once in a call. */
-async function* callsOf(source: AsyncIterable<SourceFile>): AsyncGenerator<readonly Piece[]> {
+async function* batchUploadPieces(source: AsyncIterable<SourceFile>): AsyncGenerator<readonly Piece[]> {
   let pieces: Piece[] = [];
   let room = CALL_BYTES;
   for await (const { file, ...facts } of source) {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { KeyRow, Params } from '../../../../main/contract/index.ts';
 import { storedTitle } from '../../../../main/shared/meaning/rows.ts';
-import { inExistingFolder, namesakeOf } from '../../../../renderer/client/typed-keys.ts';
+import { inExistingFolder, findSameTitleKey } from '../../../../renderer/client/typed-keys.ts';
 
 const KEYS = ['Office/Rota', 'Plan.md', `${storedTitle('Q1/Q2')}/Goals`, 'Trip.md.bak', 'Tube 26/28'];
 const api = {
@@ -11,7 +11,8 @@ const api = {
 };
 
 test('a title is taken by a key that looks the same', async () => {
-  const find = (title: string, isRow: boolean) => namesakeOf(api, { bucket: 'b', key: storedTitle(title) }, isRow);
+  const find = (title: string, isRow: boolean) =>
+    findSameTitleKey(api, { bucket: 'b', key: storedTitle(title) }, isRow);
   assert.equal(await find('Plan', false), 'Plan.md');
   assert.equal(await find('Trip', false), undefined);
   assert.equal(await find('Tube 26/28', true), 'Tube 26/28');

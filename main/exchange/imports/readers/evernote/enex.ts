@@ -51,7 +51,7 @@ export async function isEnex(head: Uint8Array): Promise<boolean> {
  * @param keep Without it, resources and contents are skipped.
  * @throws Truncated after the last whole part, if the file ends before its root element does.
  */
-export async function* partsOf<Data>(file: SourceFile, keep?: Keep<Data>): AsyncGenerator<EnexPart<Data>, void> {
+export async function* readEnexParts<Data>(file: SourceFile, keep?: Keep<Data>): AsyncGenerator<EnexPart<Data>, void> {
   const scanner = new XmlScanner(file.chunks());
   try {
     for (let tag = await scanner.nextTag(); tag.name !== ROOT || tag.kind === 'open'; tag = await scanner.nextTag())
@@ -63,7 +63,7 @@ export async function* partsOf<Data>(file: SourceFile, keep?: Keep<Data>): Async
 
 async function* noteParts<Data>(scanner: XmlScanner, keep?: Keep<Data>): AsyncGenerator<EnexPart<Data>, void> {
   const note: Note = { fields: new Map(), tags: [], tasks: [], content: '' };
-  for await (const { name } of childrenOf(scanner, 'note')) {
+  for await (const { name } of readChildTags(scanner, 'note')) {
     if (name === 'content' && keep !== undefined) note.content = await readContent(scanner);
     else if (name === 'tag') note.tags.push(await readText(scanner, name));
     else if (name === 'task') note.tasks.push((await readGroup(scanner, name)).fields);
@@ -75,7 +75,7 @@ async function* noteParts<Data>(scanner: XmlScanner, keep?: Keep<Data>): AsyncGe
 }
 
 /** Yields the opening tags up to the end of `parent`. The caller consumes each element. Attribute groups are flattened. */
-async function* childrenOf(scanner: XmlScanner, parent: string): AsyncGenerator<Tag, void> {
+async function* readChildTags(scanner: XmlScanner, parent: string): AsyncGenerator<Tag, void> {
   for (let tag = await scanner.nextTag(); tag.kind !== 'close' || tag.name !== parent; tag = await scanner.nextTag())
     if (tag.kind === 'open' && !tag.name.endsWith('-attributes')) yield tag;
 }
@@ -87,7 +87,7 @@ async function readGroup<Data>(
 ): Promise<{ readonly fields: Fields; readonly data: Data | undefined }> {
   const fields: Fields = new Map();
   let data: Data | undefined;
-  for await (const { name } of childrenOf(scanner, group)) {
+  for await (const { name } of readChildTags(scanner, group)) {
     if (name === 'data' && keep !== undefined) data = await keep(fromBase64(scanner.content(name)));
     else await readField(scanner, name, fields);
   }

@@ -1,8 +1,8 @@
 /** The first pass over ENEX files. It gives every note its key, so that a link can lead to a later note. */
 import { posix } from 'node:path';
 import type { SourceFile } from '../../reader.ts';
-import { headOf, safeTitle, type Titles } from '../notes.ts';
-import { dateOf, isEnex, partsOf } from './enex.ts';
+import { readSourceHead, safeTitle, type Titles } from '../notes.ts';
+import { dateOf, isEnex, readEnexParts } from './enex.ts';
 import { Truncated } from './xml-scanner.ts';
 
 export interface Notebook {
@@ -18,7 +18,7 @@ const NOTE_ADDRESS =
   /^(?:evernote:\/+view\/[^/]+\/[^/]+|https?:\/\/(?:[\w-]+\.)?(?:evernote|yinxiang)\.com\/(?:shard\/[^/]+\/nl\/[^/]+|note))\/([\w-]+)/i;
 
 export async function beginsAsEnex(file: SourceFile): Promise<boolean> {
-  return isEnex(await headOf(file, HEAD_BYTES));
+  return isEnex(await readSourceHead(file, HEAD_BYTES));
 }
 
 export class NoteIndex {
@@ -38,7 +38,7 @@ export class NoteIndex {
     const notes: { readonly title: string; readonly id: string; readonly createdMs: number; key: string }[] = [];
     let defect: Notebook['defect'];
     try {
-      for await (const part of partsOf(file)) {
+      for await (const part of readEnexParts(file)) {
         if (part.kind !== 'note') continue;
         const { title = '', guid = '', created } = Object.fromEntries(part.note.fields);
         notes.push({ title, id: guid.toLowerCase(), createdMs: dateOf(created)?.getTime() ?? 0, key: '' });

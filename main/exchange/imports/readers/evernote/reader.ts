@@ -5,7 +5,7 @@ import { t } from '../../../../shared/messages/imports.ts';
 import type { Item, ReadContext, Reader, Source, SourceFile } from '../../reader.ts';
 import { filesReader } from '../files.ts';
 import { Titles } from '../notes.ts';
-import { partsOf } from './enex.ts';
+import { readEnexParts } from './enex.ts';
 import { NoteWriter, type Resource } from './note.ts';
 import { beginsAsEnex, NoteIndex, type Notebook } from './notebooks.ts';
 
@@ -38,7 +38,7 @@ export const evernoteReader: Reader = {
       );
     for (const notebook of notebooks) {
       if (notebook.defect !== undefined) yield { kind: 'left-out', name: notebook.file.path, reason: notebook.defect };
-      yield* itemsOf(notebook, (key) => new NoteWriter(key, titles, index), context);
+      yield* readNotebookItems(notebook, (key) => new NoteWriter(key, titles, index), context);
     }
     yield* filesReader.read({ files: others }, context);
   },
@@ -50,12 +50,12 @@ function divided({ files }: Source): Readonly<Record<'exports' | 'others', reado
 }
 
 /** Stops after the last whole note, so the resources of a truncated note are not read. */
-async function* itemsOf(
+async function* readNotebookItems(
   { file, keys }: Notebook,
   writerOf: (key: string) => NoteWriter,
   context: ReadContext,
 ): AsyncGenerator<Item, void> {
-  const parts = partsOf(file, (bytes) => kept(bytes, context));
+  const parts = readEnexParts(file, (bytes) => kept(bytes, context));
   try {
     for (const key of keys) {
       const writer = writerOf(key);

@@ -5,7 +5,7 @@ import { escaped } from '../../../../shared/html/escape.ts';
 import { folderOf } from '../../../../shared/links/resolve.ts';
 import type { Item, Reader, Source, SourceFile } from '../../reader.ts';
 import { compare, fileItem, leftOut, noteItem, unreadable } from '../app-notes.ts';
-import { addressFrom, safeTag, textOf, Titles } from '../notes.ts';
+import { addressFrom, safeTag, readSourceText, Titles } from '../notes.ts';
 import { fromHtml, fromMarkdown, idsIn } from './bodies.ts';
 import { isSet, parseItem, timeOf, TYPE, type Parsed } from './items.ts';
 
@@ -31,7 +31,7 @@ export const joplinReader: Reader = {
     const { items, others } = layoutOf(source);
     if (others.some(({ path }) => /\.md$/i.test(path))) return false;
     for (const [id, file] of [...items].slice(0, TRIED_ITEMS))
-      if (parseItem(await textOf(file).catch(() => ''))?.properties.get('id') === id) return true;
+      if (parseItem(await readSourceText(file).catch(() => ''))?.properties.get('id') === id) return true;
     return false;
   },
   async *read(source) {
@@ -39,7 +39,7 @@ export const joplinReader: Reader = {
     const entries: Entry[] = [];
     for (const [id, file] of items) {
       try {
-        const item = parseItem(await textOf(file));
+        const item = parseItem(await readSourceText(file));
         if (item === undefined) yield leftOut(file.path, 'damaged');
         else entries.push({ id, file, title: item.title, properties: item.properties, linked: idsIn(item.body) });
       } catch (error) {
@@ -184,7 +184,7 @@ class Conversion {
       return targetKey && addressFrom(key, targetKey);
     };
     const convert = properties.get('markup_language') === HTML ? fromHtml : fromMarkdown;
-    const body = convert(parseItem(await textOf(file))?.body ?? '', addressOf);
+    const body = convert(parseItem(await readSourceText(file))?.body ?? '', addressOf);
     const task = isSet(note, 'is_todo') ? `- [${isSet(note, 'todo_completed') ? 'x' : ' '}] ${escaped(title)}\n\n` : '';
     const hasPlace = isSet(note, 'latitude') || isSet(note, 'longitude');
     const front = {

@@ -4,7 +4,7 @@ import { VALUE_BYTES_MAX } from '../../../../../p2p/bounds.ts';
 import type { Reader, SourceFile } from '../../reader.ts';
 import { leftOut } from '../app-notes.ts';
 import { itemOf } from '../files.ts';
-import { bytesOf, textOf } from '../notes.ts';
+import { readSourceBytes, readSourceText } from '../notes.ts';
 import { Graph } from './graph.ts';
 import { Naming } from './names.ts';
 import { outlineOf, type Outline } from './outline.ts';
@@ -19,13 +19,15 @@ export const logseqReader: Reader = {
   recognizes: ({ files }) => files.some(({ path }) => path === CONFIG),
   async *read({ files }) {
     const config = files.find(({ path }) => path === CONFIG);
-    const naming = new Naming(config === undefined ? '' : await textOf(config, VALUE_BYTES_MAX).catch(() => ''));
+    const naming = new Naming(
+      config === undefined ? '' : await readSourceText(config, VALUE_BYTES_MAX).catch(() => ''),
+    );
     const isNamed = ({ path }: SourceFile): boolean => naming.isPage(path) || WHITEBOARD.test(path);
     const paths = new Set(files.map(({ path }) => path));
     const graph = new Graph();
     const keys = new Map<SourceFile, string>();
     for (const file of files) {
-      const page = naming.isPage(file.path) ? await pageOf(file) : undefined;
+      const page = naming.isPage(file.path) ? await readOutlinePage(file) : undefined;
       const renamed = file.path.replace(ORG, (org) => (paths.has(file.path.replace(ORG, '.md')) ? `${org}.md` : '.md'));
       if (page !== undefined) keys.set(file, renamed);
       graph.add(keys.get(file) ?? file.path, isNamed(file) ? naming.namesOf(file.path) : [], page?.outline);
@@ -34,7 +36,7 @@ export const logseqReader: Reader = {
     for (const file of files) {
       const { path, modifiedMs } = file;
       const key = keys.get(file);
-      const page = key === undefined ? undefined : await pageOf(file);
+      const page = key === undefined ? undefined : await readOutlinePage(file);
       if (key === undefined || page === undefined) {
         yield itemOf(file);
         if (isNamed(file)) yield leftOut(path, 'format');
@@ -60,8 +62,10 @@ export const logseqReader: Reader = {
 };
 
 /** Returns `undefined` if the file is unreadable, too large for a note, or not UTF-8. */
-async function pageOf(file: SourceFile): Promise<{ readonly bytes: Buffer; readonly outline: Outline } | undefined> {
-  const bytes = await bytesOf(file, VALUE_BYTES_MAX).catch(() => undefined);
+async function readOutlinePage(
+  file: SourceFile,
+): Promise<{ readonly bytes: Buffer; readonly outline: Outline } | undefined> {
+  const bytes = await readSourceBytes(file, VALUE_BYTES_MAX).catch(() => undefined);
   if (bytes === undefined || !isUtf8(bytes)) return undefined;
   return { bytes, outline: outlineOf(new TextDecoder().decode(bytes), ORG.test(file.path)) };
 }

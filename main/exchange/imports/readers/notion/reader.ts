@@ -3,7 +3,7 @@ import { escaped } from '../../../../shared/html/escape.ts';
 import { folderOf } from '../../../../shared/links/resolve.ts';
 import type { Item, Reader, SourceFile } from '../../reader.ts';
 import { fileItem, leftOut, noteItem } from '../app-notes.ts';
-import { headOf, safeTag } from '../notes.ts';
+import { readSourceHead, safeTag } from '../notes.ts';
 import { foldersAbove, layoutOf, type Block } from './layout.ts';
 import { tableItems } from './records.ts';
 import type { Row } from './rows.ts';
@@ -34,7 +34,7 @@ export const notionReader: Reader = {
     const workspace = new Workspace(layoutOf(source), context);
     await workspace.load();
     const { blocks, attachments, redundant } = workspace.layout;
-    for (const block of blocks.values()) yield* await noteOf(block, workspace);
+    for (const block of blocks.values()) yield* await convertBlockToNote(block, workspace);
     for (const database of workspace.databases.values())
       if (database.shown === undefined) yield* tableItems(database, workspace);
       else yield leftOut(workspace.notes.get(database.block.id)?.key ?? database.block.name, 'view');
@@ -46,16 +46,16 @@ export const notionReader: Reader = {
 
 /** An unreadable page is no evidence. */
 async function isForeign(page: SourceFile): Promise<boolean> {
-  const head = (await headOf(page, HEAD_BYTES).catch(() => '')).toString();
+  const head = (await readSourceHead(page, HEAD_BYTES).catch(() => '')).toString();
   return head !== '' && !(page.path.endsWith('.md') ? /^\uFEFF?#(?:\s|$)/ : /class="page[ "]/).test(head);
 }
 
-async function noteOf(block: Block, workspace: Workspace): Promise<readonly Item[]> {
+async function convertBlockToNote(block: Block, workspace: Workspace): Promise<readonly Item[]> {
   const note = workspace.notes.get(block.id);
   const of = workspace.rows.get(block.id);
   if (note === undefined || (of && !workspace.noteOfRow(of.row))) return [];
   const place = { key: note.key };
-  const page = await workspace.pageOf(block);
+  const page = await workspace.readBlockPage(block);
   const database = workspace.databases.get(block.id);
   const record = of?.database.records.get(of.row);
   const parts = [

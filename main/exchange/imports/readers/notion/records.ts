@@ -31,7 +31,7 @@ export async function* tableItems(database: Database, workspace: Workspace): Asy
   const specs = columns.map(({ spec }) => spec).filter(({ field }) => field.length <= NAME_CHARS_MAX);
   yield { kind: 'table', bucket, columns: specs.slice(0, COLUMNS_MAX) };
   for (const [row, record] of records) {
-    const body = await workspace.bodyOf(row, record);
+    const body = await workspace.readRowBody(row, record);
     // An object would move names that are numbers to the front.
     const members = columns.map(({ spec, valueOf }) => {
       const value = valueOf(row, record, body);

@@ -9,7 +9,7 @@ import { bodyColumn } from '../../../../shared/columns/roles.ts';
 import { bodyFieldOf } from '../../../../shared/merge/body-field.ts';
 import type { LeftOutItem, ReadContext, SourceFile } from '../../reader.ts';
 import { claimFile, leftOut, unreadable } from '../app-notes.ts';
-import { addressFrom, textOf, Titles } from '../notes.ts';
+import { addressFrom, readSourceText, Titles } from '../notes.ts';
 import { htmlPage } from './html-page.ts';
 import { idIn, isUrl, type Block, type Layout } from './layout.ts';
 import { markdownPage } from './markdown-page.ts';
@@ -84,8 +84,8 @@ export class Workspace {
     const grids = new Map<Block, Grid>();
     const children = new Map<Block | undefined, Block[]>();
     for (const block of blocks.values()) {
-      const page = await this.pageOf(block);
-      const csv = await this.#textOf(block.csv);
+      const page = await this.readBlockPage(block);
+      const csv = await this.#readCachedText(block.csv);
       const grid = csv === undefined ? page?.grid : csvGrid(csv);
       if (grid !== undefined) grids.set(block, grid);
       if (grid !== undefined || page !== undefined) this.#pageTitles.set(block.id, page?.title || block.name);
@@ -107,8 +107,8 @@ export class Workspace {
   }
 
   /** Returns `undefined` if the block has no page, or the page is unreadable. */
-  async pageOf({ page }: Block): Promise<Page | undefined> {
-    const text = await this.#textOf(page);
+  async readBlockPage({ page }: Block): Promise<Page | undefined> {
+    const text = await this.#readCachedText(page);
     if (text === undefined) return undefined;
     return page?.path.endsWith('.md') === true ? markdownPage(text) : htmlPage(text);
   }
@@ -138,10 +138,10 @@ export class Workspace {
     return of?.database.bodyField !== undefined && of.hasText && of.fitsRecord;
   }
 
-  async bodyOf(row: Row, record: Place): Promise<string | undefined> {
+  async readRowBody(row: Row, record: Place): Promise<string | undefined> {
     const block = this.layout.blocks.get(row.page?.id ?? '');
     if (block === undefined || !this.hasBody(row)) return undefined;
-    const text = (await this.pageOf(block))?.markdown(this.targetsFrom(record, [block.folder]), row.cells);
+    const text = (await this.readBlockPage(block))?.markdown(this.targetsFrom(record, [block.folder]), row.cells);
     return text && `${text.replace(/^\n+/, '').trimEnd()}\n`;
   }
 
@@ -167,10 +167,10 @@ export class Workspace {
     return place && note && { place, title: note.title || posix.basename(note.key, '.md') };
   }
 
-  async #textOf(file: SourceFile | undefined): Promise<string | undefined> {
+  async #readCachedText(file: SourceFile | undefined): Promise<string | undefined> {
     if (file === undefined) return undefined;
     try {
-      const text = this.#texts.get(file) ?? (await textOf(file)).replaceAll('\r\n', '\n');
+      const text = this.#texts.get(file) ?? (await readSourceText(file)).replaceAll('\r\n', '\n');
       if (text.length <= CACHED_CHARS_MAX) this.#texts.set(file, text);
       return text;
     } catch (error) {
@@ -183,7 +183,7 @@ export class Workspace {
     const names = grid.names.map((name) => name.trim());
     const pages: RowPage[] = [];
     for (const child of children) {
-      const page = await this.pageOf(child);
+      const page = await this.readBlockPage(child);
       // The clone does not keep the whole text in memory, as a substring does.
       if (page) pages.push(structuredClone({ id: child.id, title: page.title, properties: page.properties(names) }));
     }
@@ -194,7 +194,7 @@ export class Workspace {
     this.databases.set(block.id, database);
     for (const row of database.rows) {
       const child = this.layout.blocks.get(row.page?.id ?? '');
-      const page = child && (await this.pageOf(child));
+      const page = child && (await this.readBlockPage(child));
       if (child === undefined || page === undefined) continue;
       // Without targets, the pictures of an HTML page leave no text.
       let hasLinks = false;

@@ -3,7 +3,7 @@ import { ApiError } from '../../../../contract/api-error.ts';
 import type { Phrase } from '../../../../contract/phrase.ts';
 import { t } from '../../../../shared/messages/imports.ts';
 import type { Package } from '../../../sheets/workbook/package.ts';
-import { boxesOf, withMarks, type Boxes } from './ticks.ts';
+import { readCheckboxLevels, withMarks, type Boxes } from './ticks.ts';
 
 export interface Docx {
   /** The `src` of a picture is the name of its part. List items have the marks of `ticks.ts`. */
@@ -40,7 +40,7 @@ const MARGINS = new Set(['header', 'footer']);
 export async function readDocx(archive: Package, name: string): Promise<Docx> {
   const { default: mammoth } = await import('mammoth');
   const pictures = new Map<string, string>();
-  const parts = new Parts(archive, name, await boxesOf(archive));
+  const parts = new Parts(archive, name, await readCheckboxLevels(archive));
   const convertImage = mammoth.images.imgElement(async (image) => {
     const src = (await image.readAsBuffer()).toString();
     // The type is null if the document declares none.

@@ -9,7 +9,7 @@ import { t } from '../../../../shared/messages/imports.ts';
 import { Package } from '../../../sheets/workbook/package.ts';
 import type { Item, ReadContext, Reader, SourceFile } from '../../reader.ts';
 import { claimAttachment } from '../attachments.ts';
-import { addressFrom, bytesOf, headOf, linkTo, safeTitle, Titles } from '../notes.ts';
+import { addressFrom, readSourceBytes, readSourceHead, linkTo, safeTitle, Titles } from '../notes.ts';
 import { explodes, readDocx, type Docx } from './docx.ts';
 import { markdownWithFootnotes } from './footnotes.ts';
 import { withoutMarks, withTicks } from './ticks.ts';
@@ -51,7 +51,7 @@ export const wordReader: Reader = {
     );
     for (const file of files) {
       const document = await open(file);
-      if (!('error' in document)) yield* itemsOf(file, document, { titles, keys }, context);
+      if (!('error' in document)) yield* convertDocumentToItems(file, document, { titles, keys }, context);
       else if (source.files.length === 1) throw document.error;
       else yield { kind: 'left-out', name: file.path, reason: document.reason };
     }
@@ -69,14 +69,14 @@ async function isOverview(page: SourceFile, documents: readonly SourceFile[]): P
   const isAbove = documents.every(({ path }) => path.startsWith(top) && folderOf(path) !== top);
   if (!isAbove || !page.path.endsWith('.html')) return false;
   return /<title>[^<]*(?:Google|Takeout)|takeout\.google\./.test(
-    String(await headOf(page, OVERVIEW_HEAD_BYTES).catch(() => '')),
+    String(await readSourceHead(page, OVERVIEW_HEAD_BYTES).catch(() => '')),
   );
 }
 
 async function open(file: SourceFile): Promise<Opened | Refusal> {
   const { path: name } = file;
   try {
-    const bytes = await bytesOf(file, FILE_BYTES_MAX);
+    const bytes = await readSourceBytes(file, FILE_BYTES_MAX);
     if (bytes.subarray(0, COMPOUND.length).equals(COMPOUND))
       return { reason: 'encrypted', error: new ApiError('BAD_REQUEST', t.phrase('documentProtected', { name })) };
     const archive = await Package.open(bytes);
@@ -88,7 +88,7 @@ async function open(file: SourceFile): Promise<Opened | Refusal> {
   }
 }
 
-async function* itemsOf(
+async function* convertDocumentToItems(
   { path, modifiedMs }: SourceFile,
   { archive, html, pictures, external, unconverted }: Opened,
   { titles, keys }: { readonly titles: Titles; readonly keys: ReadonlyMap<string, string> },

@@ -18,7 +18,7 @@ interface Level {
   style?: string;
 }
 
-export async function boxesOf(archive: Package): Promise<Boxes> {
+export async function readCheckboxLevels(archive: Package): Promise<Boxes> {
   const boxes = new Map<string, string>();
   if (!archive.has(NUMBERING_PART)) return boxes;
   const definitions = new Map<string, Map<string, string>>();

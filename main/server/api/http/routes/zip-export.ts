@@ -13,7 +13,7 @@ export async function sendZip(dispatch: Dispatch, exchange: Exchange, selection:
   const { request, method, response, grant } = exchange;
   // This export follows a note that moves while it runs, also into another bucket.
   if (grant !== undefined) throw outOfScope('exports as a zip');
-  const { plainExport, zipOf } = await import('../../../../exchange/exports/index.ts');
+  const { plainExport, streamExportZip } = await import('../../../../exchange/exports/index.ts');
   const closed = new AbortController();
   response.once('close', () => closed.abort());
   const exported = plainExport(
@@ -21,7 +21,7 @@ export async function sendZip(dispatch: Dispatch, exchange: Exchange, selection:
     selection,
     closed.signal,
   );
-  const zip = zipOf(exported.files('zip'));
+  const zip = streamExportZip(exported.files('zip'));
   try {
     // The keys are listed before the first chunk, so an incomplete list is refused before any header is set.
     const first = await zip.next();

@@ -3,7 +3,12 @@ import { test } from 'node:test';
 import { CALLS } from '../../../../../main/server/api/calls.ts';
 import { checkParams } from '../../../../../main/base/formats/schemas.ts';
 import { FolderLockedError } from '../../../../../main/base/device/folder-keys.ts';
-import { type Keychain, KeychainError, openersOf, protectionOf } from '../../../../../main/base/device/key-secrets.ts';
+import {
+  type Keychain,
+  KeychainError,
+  openersOf,
+  createKeyProtection,
+} from '../../../../../main/base/device/key-secrets.ts';
 
 const SEALED = new Uint8Array([9, 9, 9]);
 const passphrase = (): Promise<string> => Promise.resolve('correct horse');
@@ -52,21 +57,21 @@ test('SC-17 each choice of a keychain has its own secret', async () => {
     seal: (secret) => Promise.resolve(given.push(secret) > 0 ? SEALED : SEALED),
     open: () => assert.fail('nothing is opened'),
   };
-  const one = await protectionOf({ keychain: true }, keychain);
+  const one = await createKeyProtection({ keychain: true }, keychain);
   assert.deepEqual(one, { by: 'keychain', secret: given[0], sealed: SEALED });
-  await protectionOf({ keychain: true }, keychain);
+  await createKeyProtection({ keychain: true }, keychain);
   assert.equal(given[0]?.byteLength, 32);
   assert.notDeepEqual(given[0], given[1]);
-  assert.deepEqual(await protectionOf({ passphrase: 'correct horse' }, undefined), {
+  assert.deepEqual(await createKeyProtection({ passphrase: 'correct horse' }, undefined), {
     by: 'passphrase',
     passphrase: 'correct horse',
   });
-  assert.equal(await protectionOf({ passphrase: null }, keychain), null);
-  await assert.rejects(protectionOf({ keychain: true }, undefined), {
+  assert.equal(await createKeyProtection({ passphrase: null }, keychain), null);
+  await assert.rejects(createKeyProtection({ keychain: true }, undefined), {
     code: 'KEYCHAIN_UNAVAILABLE',
     message: /Only the desktop app/,
   });
-  await assert.rejects(protectionOf({ keychain: true }, failing(new KeychainError('It is locked.'))), {
+  await assert.rejects(createKeyProtection({ keychain: true }, failing(new KeychainError('It is locked.'))), {
     code: 'KEYCHAIN_UNAVAILABLE',
     message: 'It is locked.',
   });

@@ -14,7 +14,7 @@ function systemWith(platform: System['platform'], outputs: Record<string, string
     read: missing,
     list: missing,
     realpath: async (path) => path,
-    volumeOf: async (dir) => (dir.includes('mounted') ? '8' : '7'),
+    identifyVolume: async (dir) => (dir.includes('mounted') ? '8' : '7'),
     run: async (program) => outputs[win32.basename(program)] ?? missing(),
   };
 }

@@ -5,7 +5,7 @@ import { Readable } from 'node:stream';
 import { test } from 'node:test';
 import { exportLines } from '../../../../../main/exchange/backup/transfer-export.ts';
 import { importLines } from '../../../../../main/exchange/backup/transfer-import.ts';
-import { backupOf } from '../../../../../main/cli/exchange/backup-of.ts';
+import { requireBackupBucket } from '../../../../../main/cli/exchange/backup-of.ts';
 import type { ApiEvent, SchemaChange } from '../../../../../main/contract/index.ts';
 import { loneMember, putRecord } from './lone-member.ts';
 
@@ -94,7 +94,7 @@ test('the backup of one bucket has its schema and no other, and merges with that
   for await (const { text } of exportLines(member.engine(), 'saved')) lines.push(Buffer.from(text));
   assert.doesNotMatch(String(Buffer.concat(lines)), /unsaved/);
   await other.call('changeSchema', { bucket: 'saved', changes: [{ column: 'price', set: { label: 'Cost' } }] });
-  const body = Readable.from(backupOf('saved', Readable.from(lines), ''));
+  const body = Readable.from(requireBackupBucket('saved', Readable.from(lines), ''));
   assert.equal((await importLines(other.engine(), body, { dryRun: false })).failures, 0);
   assert.deepEqual(await schemaOf('saved', other), {
     columns: [{ field: 'price', label: 'Cost', kind: 'money' }],

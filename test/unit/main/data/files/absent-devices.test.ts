@@ -254,10 +254,12 @@ test('an upload continues without a file id', async () => {
   const { id } = await files.uploads.begin(NAME, 'lift', size);
   const hash = await files.uploads.storePart(NAME, { uploadId: 'lift', offset: 0, bytes: bodyOf('a') });
   const record = { uploadId: 'lift', size, contentType: 'video/x', hashes: [hash] };
-  const manifest = manifestOf(await files.uploads.recordOf(NAME, record));
+  const manifest = manifestOf(await files.uploads.buildUploadManifest(NAME, record));
   assert.equal(manifest.id, id);
   assert.ok((await buffer(files.read(manifest))).equals(bodyOf('a')));
-  await assert.rejects(files.uploads.recordOf(NAME, { ...record, uploadId: 'other' }), { code: 'NOT_FOUND' });
+  await assert.rejects(files.uploads.buildUploadManifest(NAME, { ...record, uploadId: 'other' }), {
+    code: 'NOT_FOUND',
+  });
 });
 
 test('a read waiting for a device does not block other reads', async () => {

@@ -11,7 +11,7 @@ import { convertLocalCopies } from '../../../../../main/data/files/local/convert
 import { CopyFolder, fileItem, keyItem, partName } from '../../../../../main/data/files/local/copy-folder.ts';
 import { Fetcher } from '../../../../../main/data/files/local/fetcher.ts';
 import { LocalCopies, MARGIN_BYTES } from '../../../../../main/data/files/local/local-copies.ts';
-import { presenceOf } from '../../../../../main/data/files/local/presence.ts';
+import { readLocalPresence } from '../../../../../main/data/files/local/presence.ts';
 import { OBSTACLES } from '../../../../../main/data/files/local/key-queue.ts';
 import { sha256 } from '../../../../../main/data/files/parts.ts';
 import { encodeManifest, manifestWith, partKey, storedTypeOf } from '../../../../../main/base/formats/manifest.ts';
@@ -43,7 +43,7 @@ async function device(t: TestContext, dataKey?: DataKey) {
   const state = { bytesMax: Infinity, diskBytes: Infinity, nowMs: Date.now(), dataKey };
   const [kept, owned] = [new Set<string>(), new Set<string>()];
   const ports = {
-    own: { partsOf: () => Promise.resolve(owned), valuesOf: () => Promise.resolve(undefined) },
+    own: { listStoredPartKeys: () => Promise.resolve(owned), readCurrentValues: () => Promise.resolve(undefined) },
     ownership: { owns: (_: string, key: string) => owned.has(key) },
     isKept: ({ key }: { readonly key: string }) => kept.has(key),
     onChange: () => undefined,
@@ -83,9 +83,12 @@ async function device(t: TestContext, dataKey?: DataKey) {
       state.nowMs += seconds * 1_000;
       await self.copies.prune();
     },
-    partCount: async ({ id }: File) => [...(await self.copies.partsOf(id))].filter((name) => name.includes('-')).length,
+    partCount: async ({ id }: File) =>
+      [...(await self.copies.listCopiedParts(id))].filter((name) => name.includes('-')).length,
     async states(...files: readonly File[]) {
-      const found = await Promise.all(files.map((file) => presenceOf({ ...ports, copies: self.copies }, file, null)));
+      const found = await Promise.all(
+        files.map((file) => readLocalPresence({ ...ports, copies: self.copies }, file, null)),
+      );
       return found.map((one) => one.state);
     },
   };

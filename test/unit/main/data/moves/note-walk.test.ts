@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { test } from 'node:test';
-import { cipherOf } from '../../../../../main/exchange/backup/daily/set-cipher.ts';
+import { loadSetCipher } from '../../../../../main/exchange/backup/daily/set-cipher.ts';
 import { writeBackup } from '../../../../../main/exchange/backup/daily/write-backup.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { KeyOrder } from '../../../../../main/base/engine/key-order.ts';
@@ -165,7 +165,7 @@ test('a daily backup restores each note of a folder that was renamed while it ra
   const bucket = await filledBucket();
   await team.member.call('setColumns', { bucket, columns: [{ field: 'name', label: 'Name', kind: 'text' }] });
   const engine = interrupted(listing(bucket), () => team.move(`${bucket}/`, 'Archive/'));
-  const cipher = await cipherOf(undefined);
+  const cipher = await loadSetCipher(undefined);
   const ignored = { onKey: () => undefined, onBytes: () => undefined, keyFile: undefined };
   const { file, complete } = await writeBackup({ engine, set, cipher, signal: SIGNAL, wallMs: Date.now(), ...ignored });
   assert.equal(complete, true);

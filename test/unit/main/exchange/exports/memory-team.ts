@@ -7,7 +7,7 @@ import { isLitter } from '../../../../../main/shared/litter.ts';
 import { PlainExport } from '../../../../../main/exchange/exports/plain-export.ts';
 import type { ExportSource } from '../../../../../main/exchange/exports/source.ts';
 import type { Item, SourceFile } from '../../../../../main/exchange/imports/reader.ts';
-import { readerOf } from '../../../../../main/exchange/imports/readers/index.ts';
+import { detectImportReader } from '../../../../../main/exchange/imports/readers/index.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 export const MARKDOWN = 'text/markdown';
@@ -76,7 +76,7 @@ export async function imported(tree: Tree, bucket: string, prefix = '') {
     }));
   const values: Stored[] = [];
   const others: Item[] = [];
-  const reader = await readerOf({ files });
+  const reader = await detectImportReader({ files });
   for await (const item of reader.read({ files }, { bucket, prefix, spool: () => assert.fail('spooled') })) {
     if (item.kind !== 'value') others.push(item);
     else {

@@ -7,10 +7,10 @@ import { test } from 'node:test';
 import { crc32 } from 'node:zlib';
 import { fromBufferPromise, fromRandomAccessReaderPromise, RandomAccessReader, type ZipFile } from 'yauzl';
 import type { ExportedFile } from '../../../../../main/exchange/exports/plain-export.ts';
-import { zipOf } from '../../../../../main/exchange/exports/index.ts';
+import { streamExportZip } from '../../../../../main/exchange/exports/index.ts';
 
 const AT = Date.UTC(2026, 2, 4, 5, 6, 7);
-const zipped = (files: readonly ExportedFile[], start = 0) => buffer(zipOf(Readable.from(files), start));
+const zipped = (files: readonly ExportedFile[], start = 0) => buffer(streamExportZip(Readable.from(files), start));
 
 async function contentsOf(zip: ZipFile): Promise<readonly ExportedFile[]> {
   const files: ExportedFile[] = [];

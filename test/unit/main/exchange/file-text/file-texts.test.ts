@@ -15,8 +15,8 @@ async function searchIn(t: TestContext, value: Uint8Array, contentType: string, 
   t.after(() => scope.stop());
   const parts = { reachableNote: () => Promise.resolve({ facts: { version: 1, text: stored } }) };
   const texts = new FileTexts(scope, { files: { parts } } as unknown as FileTextsInit);
-  const version = { value, contentType } as Parameters<FileTexts['textOf']>[1];
-  const text = await texts.textOf({ bucket: 'manuals', key: 'a' }, version, 0, scope.signal);
+  const version = { value, contentType } as Parameters<FileTexts['obtainText']>[1];
+  const text = await texts.obtainText({ bucket: 'manuals', key: 'a' }, version, 0, scope.signal);
   return (query: string) => findIn('a', [{ bytes: value, contentType, text }], wordsOf(query))?.snippet;
 }
 

@@ -1,7 +1,7 @@
 /** Ada's mirror on a disk in memory, in a simulated team with Ben. The members run the real engine, merges and moves. */
 import assert from 'node:assert/strict';
 import type { Mirror, MirrorAnswer } from '../../../../../main/contract/index.ts';
-import { pagesOf } from '../../../../../main/data/files/local/pages.ts';
+import { listFolderPages } from '../../../../../main/data/files/local/pages.ts';
 import type { SyncPorts, Team } from '../../../../../main/exchange/mirror/ports.ts';
 import { savedSettings } from '../../../../../main/exchange/mirror/settings.ts';
 import { Sync } from '../../../../../main/exchange/mirror/sync.ts';
@@ -131,7 +131,7 @@ export class Mirrored {
     const read = async (): Promise<Record<string, readonly string[]>> => {
       const keys: Record<string, readonly string[]> = {};
       const engine = { clock: systemClock, execute: this.team.execute.bind(this.team, 'ben') };
-      for await (const { entries } of pagesOf(engine, { bucket: BUCKET, prefix: '' })) {
+      for await (const { entries } of listFolderPages(engine, { bucket: BUCKET, prefix: '' })) {
         for (const { key } of entries.filter(({ live }) => live > 0)) {
           const { siblings } = await this.ben.keys.read({ bucket: BUCKET, key });
           keys[key] = siblings.map((one) => (isLive(one) ? textOf(one) : '-')).sort();
@@ -184,11 +184,14 @@ export class Mirrored {
       moves,
       files: { read: large, uploads: { store: large } },
       list: (bucket) =>
-        pagesOf({ clock: systemClock, execute: this.team.execute.bind(this.team, 'ada') }, { bucket, prefix: '' }),
+        listFolderPages(
+          { clock: systemClock, execute: this.team.execute.bind(this.team, 'ada') },
+          { bucket, prefix: '' },
+        ),
       // The members' schedulers merge a little later, so passes also meet the conflicts that do not last.
       merge: () => Promise.resolve(),
       movedFolderOf: () => undefined,
-      countsOf: () => Promise.resolve([]),
+      readCountFields: () => Promise.resolve([]),
       writerOf: () => 'Ben',
       // A job has its own journal, and finishes even if the mirror crashes.
       move: async (items) => {

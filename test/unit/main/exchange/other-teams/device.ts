@@ -74,7 +74,7 @@ export class Device {
     return (this.#lead as Member).backend.activeSession;
   }
 
-  async member(team: string): ReturnType<MemberGroup['dispatchOf']> {
-    return (this.#group as MemberGroup).dispatchOf(team);
+  async member(team: string): ReturnType<MemberGroup['awaitDispatch']> {
+    return (this.#group as MemberGroup).awaitDispatch(team);
   }
 }

@@ -57,7 +57,7 @@ test('linked records are loaded in batches', async (t) => {
     [null, ...ids.slice(1)],
   );
   assert.equal(member.resolveCalls, 2);
-  await assert.rejects(links.idOf('people', 'Ada'), /Ada/);
+  await assert.rejects(links.ensureRecordId('people', 'Ada'), /Ada/);
 });
 
 test('a linked record follows edits, renames, deletion, undeletion and its columns', async (t) => {

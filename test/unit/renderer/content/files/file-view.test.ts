@@ -35,7 +35,7 @@ async function look(key: string, version: object, ports: Partial<FilePorts> = {}
           return Promise.resolve({ bytes: Buffer.alloc(Math.min(length, PART_BYTES), 'x').toString('base64') });
         },
       },
-      addressOf: () => Promise.resolve(ADDRESS),
+      resolveStreamUrl: () => Promise.resolve(ADDRESS),
       open: async ({ key: title }, options) => void (await give(title, 'working copy', options)),
       save: give,
       showsPdf: false,
@@ -111,7 +111,9 @@ test('a text preview uses the member’s decoding', async () => {
 test('a video streams from its URL; a phone asks before downloading', async () => {
   const { file, read } = await look('Tour.mp4', fileOf('video/mp4', 900_000_000));
   await holds(() => assert.equal(file.url, ADDRESS));
-  const phone = await look('Tour.mp4', fileOf('video/mp4', 900_000_000), { addressOf: () => Promise.resolve(null) });
+  const phone = await look('Tour.mp4', fileOf('video/mp4', 900_000_000), {
+    resolveStreamUrl: () => Promise.resolve(null),
+  });
   await holds(() => assert.equal(phone.file.needsConfirmation, true));
   assert.deepEqual([read, phone.read], [[], []]);
 });

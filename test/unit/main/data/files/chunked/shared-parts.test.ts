@@ -412,7 +412,7 @@ test('a window’s upload is cut by content, and a retry has the same manifest',
       hashes: parts.map(sha256),
       sizes: parts.map(({ length }) => length),
     };
-    const { value, contentType } = await office.files.uploads.recordOf(NAME, record);
+    const { value, contentType } = await office.files.uploads.buildUploadManifest(NAME, record);
     return decodeManifest(value, contentType) ?? assert.fail();
   };
   const first = await send();

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { cipherOf } from '../../../../../../main/exchange/backup/daily/set-cipher.ts';
+import { loadSetCipher } from '../../../../../../main/exchange/backup/daily/set-cipher.ts';
 import {
   coverageAfter,
   haveReturned,
@@ -95,7 +95,7 @@ test('old backups cause a warning, and so does a week without a complete one', (
 test('a file that reads back differently never gets its name', async (context) => {
   const dir = await temporaryDir();
   context.after(() => removeDir(dir));
-  const cipher = { ...(await cipherOf(undefined)), decrypt: () => [Buffer.from('other')] };
+  const cipher = { ...(await loadSetCipher(undefined)), decrypt: () => [Buffer.from('other')] };
   const writing = { cipher, signal: new AbortController().signal, onBytes: () => undefined };
   await assert.rejects(writeVerified(join(dir, 'backup'), [Buffer.from('lines')], writing), /did not return/);
   assert.deepEqual(await readdir(dir), []);

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import type { ColumnSpec } from '../../../../../../main/contract/index.ts';
 import type { ReadContext, Source } from '../../../../../../main/exchange/imports/reader.ts';
-import { readerOf } from '../../../../../../main/exchange/imports/readers/index.ts';
-import { bytesOf } from '../../../../../../main/exchange/imports/readers/notes.ts';
+import { detectImportReader } from '../../../../../../main/exchange/imports/readers/index.ts';
+import { readSourceBytes } from '../../../../../../main/exchange/imports/readers/notes.ts';
 import { catalogueOf, resolve } from '../../../../../../main/shared/links/resolve.ts';
 import { scan } from '../../../../../../main/shared/links/scan.ts';
 
@@ -24,13 +24,13 @@ function sourceOf(files: Files): Source {
 }
 
 export async function appOf(files: Files): Promise<string> {
-  return (await readerOf(sourceOf(files))).app;
+  return (await detectImportReader(sourceOf(files))).app;
 }
 
 /** Imports into the bucket `b` below `in/`. A value there is named by its key, and any other as `bucket:key`. */
 export async function imported(files: Files, context: Pick<ReadContext, 'tables' | 'bodies'> = {}) {
   const source = sourceOf(files);
-  const reader = await readerOf(source);
+  const reader = await detectImportReader(source);
   const values = new Map<string, { bucket: string; key: string; text: string; contentType: string }>();
   const tables = new Map<string, readonly ColumnSpec[]>();
   const leftOut: string[] = [];
@@ -46,7 +46,8 @@ export async function imported(files: Files, context: Pick<ReadContext, 'tables'
     else {
       const { content, contentType, bucket = 'b' } = item;
       const key = item.bucket === undefined ? `in/${item.key}` : item.key;
-      const text = typeof content === 'object' && 'chunks' in content ? (await bytesOf(content)).toString() : content;
+      const text =
+        typeof content === 'object' && 'chunks' in content ? (await readSourceBytes(content)).toString() : content;
       assert.ok(typeof text === 'string' && !values.has(nameOf(bucket, key)), key);
       values.set(nameOf(bucket, key), { bucket, key, text, contentType });
     }

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import type { SourceFile } from '../../../../../../main/exchange/imports/reader.ts';
-import { readerOf } from '../../../../../../main/exchange/imports/readers/index.ts';
+import { detectImportReader } from '../../../../../../main/exchange/imports/readers/index.ts';
 
 export const md5 = (bytes: string | Uint8Array): string => createHash('md5').update(bytes).digest('hex');
 export const ENEX_HEAD =
@@ -28,7 +28,7 @@ export async function read(given: Readonly<Record<string, string | Uint8Array>>,
     );
     return { path, size: bytes.length, modifiedMs: undefined, chunks: () => Readable.from(chunks) };
   });
-  const reader = await readerOf({ files });
+  const reader = await detectImportReader({ files });
   const spools: Buffer[] = [];
   const spool = async (chunks: AsyncIterable<Uint8Array>): Promise<{ spooled: string; size: number }> => {
     const bytes = await buffer(chunks);
