@@ -25,7 +25,7 @@ import { type MenuActions, offerContextMenu, setMenu } from './desktop/menu.ts';
 import { SystemKeychain } from './desktop/keychain.ts';
 import type { LinkPort } from './desktop/member-link.ts';
 import { teamIn, homeUrl } from './desktop/app-files.ts';
-import { chosenTeamDir, placeOf, teamDirOf } from './base/device/team-list.ts';
+import { chosenTeamDir, parseTeamDir, teamDirOf } from './base/device/team-list.ts';
 import { exitLikeNode } from './desktop/node-exit.ts';
 import { keepForGood, sweepCopies } from './desktop/opened-copies.ts';
 import { pageRequestOf } from './desktop/page-request.ts';
@@ -221,7 +221,7 @@ class Desktop {
   /** Resolves `--team` to an id. An unknown name is reported, and leaves the current team. */
   teamNamed(name: string | undefined): string | undefined {
     try {
-      return name === undefined ? undefined : placeOf(chosenTeamDir(this.#launch.dataDir, name)).id;
+      return name === undefined ? undefined : parseTeamDir(chosenTeamDir(this.#launch.dataDir, name)).id;
     } catch (error) {
       console.error(`ringleaf: ${messageOf(error)}`);
       return undefined;
@@ -396,7 +396,7 @@ class Desktop {
   }
 
   get #shownDataDir(): string {
-    return teamDirOf(placeOf(this.#launch.dataDir).firstDir, this.#companion.team);
+    return teamDirOf(parseTeamDir(this.#launch.dataDir).firstDir, this.#companion.team);
   }
 
   #onMemberDown(): void {

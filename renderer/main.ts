@@ -6,7 +6,7 @@ import './ui/styles/phone.css';
 import { mount } from 'svelte';
 import Root from './app/Root.svelte';
 import { App } from './context/app.svelte.ts';
-import { connect } from './client/client.ts';
+import { connectWindowClient } from './client/client.ts';
 import { followKeyboard } from './ui/phone-keyboard.ts';
 import { rememberRoutes, restoreLastRoute } from './app/last-route.ts';
 import { Features } from './app/features.ts';
@@ -26,7 +26,7 @@ windowStorage.lock(() => {
 restoreLastRoute(window, windowStorage);
 rememberRoutes(window, windowStorage);
 const language = new WindowLanguage({ de: () => import('./app/german.ts') });
-const app = new App(connect());
+const app = new App(connectWindowClient());
 const features = new Features(app);
 // Mount after a timeout, so that responses that have already arrived are handled first and appear in the first paint.
 void language.ready.then(() =>

@@ -9,7 +9,7 @@ import type { AddedVersion } from '../p2p/ports.ts';
 import type { KeyRef, MemberId } from '../p2p/types.ts';
 import { INTERNAL_PREFIX, PARTS_BUCKET } from '../p2p/buckets.ts';
 import type { StoredChangeLog } from './rows/change-log.ts';
-import { dropStep, type LogDraft, type LogStep, STATE_KEY, writeStep } from './rows/change-rows.ts';
+import { dropStep, type LogDraft, type LogStep, STATE_KEY, changeLogStepOf } from './rows/change-rows.ts';
 import { type Counters, CountersDraft, decodeCounters, encodeCounters, NO_COUNTERS } from './rows/counters.ts';
 import { type Database, type Operation, deleteOperation, putOperation } from './level/database.ts';
 import { unseal } from './base/envelope.ts';
@@ -26,7 +26,7 @@ import {
   marksKey,
   objectKey,
   systemKey,
-  targetOf,
+  hintTargetOf,
   versionKey,
 } from './base/keyspace.ts';
 import { updateLiveIndex } from './rows/live-index.ts';
@@ -39,7 +39,7 @@ import {
   encodeMarks,
   hintBytes,
   hintManifestOf,
-  manifestOf,
+  payloadManifest,
   pointerIn,
   type SlotMark,
   withPointer,
@@ -53,7 +53,7 @@ import {
   RECOUNT_CONFLICTS,
   countSlice,
   findHintTargets,
-  isCounted,
+  affectsCounters,
   RECOUNT_FROM_KEYS,
   knowsHints,
   type RecountPosition,
@@ -267,7 +267,7 @@ export class BatchBuilder {
     draft.leaves.fold(from.ref.partition, from.ref.bucket, from.ref.leaf, from.leafDelta);
     const wasInConflict = this.#isInConflict(draft, conflict.key);
     count(this.#database, draft, prepared, wasInConflict);
-    draft.logSteps?.push(writeStep(from, wasInConflict));
+    draft.logSteps?.push(changeLogStepOf(from, wasInConflict));
     if (conflict.value !== undefined) this.#conflictRows = true;
     if (conflict.value !== undefined || wasInConflict) push(draft, conflict);
     // Only keys with siblings are chunked, so other writes skip the lookup for chunks.
@@ -299,7 +299,7 @@ export class BatchBuilder {
   /** Removes a replaced record from the key count. */
   #uncount(draft: Draft, { id, bucket }: KeyRef): void {
     const key = indexKey(id);
-    if (this.#isListed(key) && isCounted(this.#database, draft.recountPosition, key))
+    if (this.#isListed(key) && affectsCounters(this.#database, draft.recountPosition, key))
       draft.counters.addKeys(bucket, -1);
   }
 
@@ -317,7 +317,7 @@ export class BatchBuilder {
     const row = file === undefined || this.#isUsable(draft, from.ref, file) ? prepared : undefined;
     const key = hintKey(from.target, from.ref.id);
     const kept = this.#storedHint(draft, from.target, key);
-    if (isCounted(this.#database, draft.recountPosition, key))
+    if (affectsCounters(this.#database, draft.recountPosition, key))
       draft.counters.addHint(from.target, Number(kept === undefined), from.object.length - (kept?.bytes ?? 0));
     for (const operation of hintRows(from, row, kept, (one) => this.#find(draft, one))) push(draft, operation);
   }
@@ -332,14 +332,16 @@ export class BatchBuilder {
             isDamaged: ({ name }) => this.#rows.files.isDamaged(name),
           });
     if (kept === undefined || dropped.length === 0) return;
-    if (isCounted(this.#database, draft.recountPosition, row.key)) draft.counters.addHint(from.target, -1, -kept.bytes);
+    if (affectsCounters(this.#database, draft.recountPosition, row.key))
+      draft.counters.addHint(from.target, -1, -kept.bytes);
     for (const operation of dropped) push(draft, operation);
   }
 
   #addMove(draft: Draft, { from, key, row, file }: Prepared<'move'>): void {
     if (this.#get(draft, key)?.equals(row) !== true || !this.#isUsable(draft, from.ref, file)) return;
     push(draft, putOperation(key, withPointer(key, row, file.pointer)));
-    for (const chunk of dropChunks(key, isHintKey(key) ? hintManifestOf(row) : manifestOf(row))) push(draft, chunk);
+    for (const chunk of dropChunks(key, isHintKey(key) ? hintManifestOf(row) : payloadManifest(row)))
+      push(draft, chunk);
   }
 
   /** False if a hint was to share the file of an object that has been replaced since. The hint then holds its bytes. */
@@ -352,13 +354,13 @@ export class BatchBuilder {
 
   async #addFiles(draft: Draft, parts: readonly TouchedPart[]): Promise<void> {
     const stored = this.knowsHints ? this.#counters.hints.keys() : await findHintTargets(this.#database);
-    const added = [...draft.pending.values()].flatMap(({ key }) => (isHintKey(key) ? [targetOf(key)] : []));
+    const added = [...draft.pending.values()].flatMap(({ key }) => (isHintKey(key) ? [hintTargetOf(key)] : []));
     const changes = fileChanges(this.#database, parts, [...new Set([...stored, ...added])], (key) =>
       this.#find(draft, key),
     );
     draft.operations.push(...changes.operations);
     for (const { key, bytes } of changes.sizes)
-      if (isCounted(this.#database, draft.recountPosition, key)) draft.counters.addFileBytes(bytes);
+      if (affectsCounters(this.#database, draft.recountPosition, key)) draft.counters.addFileBytes(bytes);
     if (changes.freed.length > 0)
       draft.operations.push(removingOperation([...this.#rows.files.removing, ...changes.freed]));
     draft.freed = changes.freed;
@@ -440,8 +442,9 @@ function count(
   { from, row, conflict }: Prepared<'object'> | Prepared<'drop'>,
   wasInConflict: boolean,
 ): void {
-  if (isCounted(database, draft.recountPosition, row.key)) draft.counters.addKeys(from.ref.bucket, from.keysDelta);
-  if (isCounted(database, draft.recountPosition, conflict.key))
+  if (affectsCounters(database, draft.recountPosition, row.key))
+    draft.counters.addKeys(from.ref.bucket, from.keysDelta);
+  if (affectsCounters(database, draft.recountPosition, conflict.key))
     draft.counters.addConflicts(from.ref.bucket, Number(conflict.value !== undefined) - Number(wasInConflict));
 }
 

@@ -24,7 +24,7 @@ import { isFormatKey, type RowCodec, rowCodec } from './level/row-codec.ts';
 import { openOrArchive } from './open-level.ts';
 import { beginMigration } from './parts/migration.ts';
 import type { PartDisk } from './parts/part-disk.ts';
-import { PartFiles, PARTS_DIR, syncFolder } from './parts/part-files.ts';
+import { PartFiles, PARTS_DIR, syncPartFolder } from './parts/part-files.ts';
 import { copyNote } from './recovery/archive.ts';
 import { invalidateStaleRows } from './recovery/stale-rows.ts';
 import type { Pointer } from './rows/pointer.ts';
@@ -140,7 +140,8 @@ class StoreCopy {
     await withLevel(create(to), (target) => this.#copyRows(source, target));
     await withLevel(create(to), (target) => this.#verifyRows(target));
     const parts = this.#files.to.hasFolder ? [...(await listEntryPaths(join(to, PARTS_DIR))), join(to, PARTS_DIR)] : [];
-    if (process.platform !== 'win32') for (const path of [...parts, to, dirname(to)]) await syncFolder(path, partDisk);
+    if (process.platform !== 'win32')
+      for (const path of [...parts, to, dirname(to)]) await syncPartFolder(path, partDisk);
     await defaultFlush?.(to);
     onProgress?.(this.#totalBytes, this.#totalBytes);
   }

@@ -15,7 +15,7 @@
  */
 import { closeSync, fsyncSync, openSync, readFileSync, statSync, writeSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { renameWithRetrySync } from './base/rename.ts';
+import { renameStoreFileSync } from './base/rename.ts';
 
 const FILE = 'ringleaf-store';
 const NEXT = 'ringleaf-store.next';
@@ -43,7 +43,7 @@ export function prepareMarker(dir: string, text: string): string | undefined {
 
 /** Call this after the database has saved both markers, so that either file is valid after a crash. */
 export function placeMarker(dir: string): void {
-  renameWithRetrySync(join(dir, NEXT), join(dir, FILE));
+  renameStoreFileSync(join(dir, NEXT), join(dir, FILE));
 }
 
 /** Returns the marker of a file that has inherited the birth time of the file that it replaced, as on NTFS. */

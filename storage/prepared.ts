@@ -60,10 +60,10 @@ export interface PreparedCommit extends Commit {
 }
 
 /** @param files The part files that have been written for the batch. */
-export function prepare(batch: readonly Mutation[], files?: Placements): PreparedCommit {
+export function prepareCommit(batch: readonly Mutation[], files?: Placements): PreparedCommit {
   return commitOf(
     batch.map((mutation) => prepareOne(mutation, files?.get(mutation))),
-    rankOf(batch),
+    commitRankOf(batch),
   );
 }
 
@@ -100,7 +100,7 @@ export function deletesParts({ mutations }: PreparedCommit): boolean {
 }
 
 /** A mutation that is not tied to a key may depend on any earlier write, so its commit must not be reordered. */
-export function rankOf(batch: readonly Mutation[]): Commit['rank'] {
+export function commitRankOf(batch: readonly Mutation[]): Commit['rank'] {
   let rank: Commit['rank'] = 'other';
   for (const mutation of batch) {
     if (

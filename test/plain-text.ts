@@ -67,9 +67,9 @@ function unpack(path: string, file: Buffer): readonly Buffer[] {
   if (file.subarray(0, GZIP_MAGIC.length).equals(GZIP_MAGIC))
     return [gunzipSync(file, { finishFlush: constants.Z_SYNC_FLUSH })];
   const footer = format.readFooter(file.subarray(-format.FOOTER_BYTES), file.length);
-  const index = footer && format.contentOf(format.blockAt(file, footer.index));
+  const index = footer && format.decompressBlock(format.sliceTableBlock(file, footer.index));
   return ((index && format.readIndex(index)) ?? []).flatMap((handle) => {
-    const block = format.contentOf(format.blockAt(file, handle));
+    const block = format.decompressBlock(format.sliceTableBlock(file, handle));
     return ((block && format.readEntries(block)) ?? []).flatMap(({ key, value }) => [key, value]);
   });
 }

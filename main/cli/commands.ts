@@ -29,7 +29,7 @@ Each put prints the context for the next one; "ringleaf resolve" replaces all va
     words: 'BUCKET KEY',
     does: 'change fields of a record',
     options: ['set', 'unset', 'add', 'labels', ...CONDITIONS, ...WRITING],
-    load: async () => (await import('./records/key-commands.ts')).patch,
+    load: async () => (await import('./records/key-commands.ts')).patchCommand,
   }),
   defineCommand('batch', {
     words: 'BUCKET [FILE|-]',
@@ -50,7 +50,7 @@ Each key succeeds or fails on its own. --json prints the values in full.`,
     words: 'BUCKET [TITLE]',
     does: 'show or change the title of a folder; no key moves',
     more: 'Commands take a title for BUCKET if no bucket has that name, and only one folder has that title.',
-    load: async () => (await import('./records/folder-commands.ts')).title,
+    load: async () => (await import('./records/folder-commands.ts')).titleCommand,
   }),
   defineCommand('expiry', {
     words: 'BUCKET',
@@ -65,21 +65,21 @@ Each key succeeds or fails on its own. --json prints the values in full.`,
     does: "list a bucket's columns, or replace them from a file",
     options: ['file'],
     more: 'The file has JSON as --json prints it, or only the list: [{"field": "price", "kind": "money"}]',
-    load: async () => (await import('./records/column-commands.ts')).columns,
+    load: async () => (await import('./records/column-commands.ts')).columnsCommand,
   }),
   defineCommand('views', {
     words: 'BUCKET [FILE|-]',
     does: "list a bucket's saved views, or replace them from a file",
     options: ['file'],
     more: 'The file has JSON as --json prints it, or only the list: [{"name": "By place", "groupBy": "place"}]',
-    load: async () => (await import('./records/column-commands.ts')).views,
+    load: async () => (await import('./records/column-commands.ts')).viewsCommand,
   }),
   defineCommand('query', {
     words: 'BUCKET',
     does: 'list the records that pass a saved view or a formula',
     options: ['view', 'where', 'sort', 'fields', 'limit', 'after'],
     more: "Columns are named by field or label:\n  ringleaf query stock --where '[Stock] < [Minimum]' --sort -Price",
-    load: async () => (await import('./records/query-command.ts')).query,
+    load: async () => (await import('./records/query-command.ts')).queryCommand,
   }),
   defineCommand('del', {
     words: 'BUCKET KEY',
@@ -91,7 +91,7 @@ Each key succeeds or fails on its own. --json prints the values in full.`,
     words: 'BUCKET KEY',
     does: 'restore a deleted key and the files that it links to',
     options: ['version'],
-    load: async () => (await import('./records/key-commands.ts')).undelete,
+    load: async () => (await import('./records/key-commands.ts')).undeleteCommand,
   }),
   defineCommand('trash', {
     words: '[BUCKET [KEY]]',
@@ -136,7 +136,7 @@ Each key succeeds or fails on its own. --json prints the values in full.`,
   defineCommand('duplicate', {
     words: 'BUCKET KEY',
     does: 'copy a key to an unused name beside it',
-    load: async () => (await import('./records/job-commands.ts')).duplicate,
+    load: async () => (await import('./records/job-commands.ts')).duplicateCommand,
   }),
   defineCommand('del-all', {
     words: 'BUCKET PREFIX',
@@ -201,7 +201,7 @@ Each key succeeds or fails on its own. --json prints the values in full.`,
   defineCommand('keep-both', {
     words: 'BUCKET KEY DOT',
     does: 'keep the sibling DOT, and give each other one a key of its own',
-    load: async () => (await import('./records/editing-commands.ts')).keepBoth,
+    load: async () => (await import('./records/editing-commands.ts')).keepBothCommand,
   }),
   defineCommand('mirror', {
     words: '[BUCKET [DIR]]',
@@ -216,7 +216,7 @@ If the folder or many of its files are gone, the mirror pauses until --answer de
     words: 'BUCKET KEY [VALUE]',
     does: 'replace all siblings by one value',
     options: ['take', 'file', 'type', 'context', 'r', ...WRITING],
-    load: async () => (await import('./records/key-commands.ts')).resolve,
+    load: async () => (await import('./records/key-commands.ts')).resolveCommand,
   }),
   defineCommand('ls', {
     words: '[BUCKET [PREFIX]]',
@@ -239,7 +239,7 @@ If the folder or many of its files are gone, the mirror pauses until --answer de
   defineCommand('locate', {
     words: 'ID',
     does: 'print the bucket and key of the record that has a permanent id',
-    load: async () => (await import('./records/id-commands.ts')).locate,
+    load: async () => (await import('./records/id-commands.ts')).locateCommand,
   }),
   defineCommand('links', {
     words: 'BUCKET KEY',
@@ -272,7 +272,7 @@ If the folder or many of its files are gone, the mirror pauses until --answer de
   defineCommand('undone', {
     words: 'BUCKET KEY FIELD DATE',
     does: 'revert "ringleaf done" with the same words',
-    load: async () => (await import('./records/reminder-commands.ts')).undone,
+    load: async () => (await import('./records/reminder-commands.ts')).undoneCommand,
   }),
   defineCommand('inbox', {
     does: 'list your mentions, and the replies in your threads',
@@ -300,18 +300,18 @@ If the folder or many of its files are gone, the mirror pauses until --answer de
     does: 'replace the text of a comment',
     options: ['mention'],
     more: 'COMMENT is RECORD/ID, as "ringleaf comments" prints it. --mention "" removes all mentions.',
-    load: async () => (await import('./records/comment-commands.ts')).editComment,
+    load: async () => (await import('./records/comment-commands.ts')).editCommentCommand,
   }),
   defineCommand('delete-comment', {
     words: 'COMMENT',
     does: 'delete a comment, and print it',
-    load: async () => (await import('./records/comment-commands.ts')).deleteComment,
+    load: async () => (await import('./records/comment-commands.ts')).deleteCommentCommand,
   }),
   defineCommand('restore-comment', {
     does: 'restore a deleted comment',
     options: ['file'],
     more: 'Reads the output of "ringleaf delete-comment --json" from standard input or --file.',
-    load: async () => (await import('./records/comment-commands.ts')).restoreComment,
+    load: async () => (await import('./records/comment-commands.ts')).restoreCommentCommand,
   }),
   defineCommand('conflicts', {
     words: '[BUCKET]',
@@ -323,7 +323,7 @@ If the folder or many of its files are gone, the mirror pauses until --answer de
     words: '[BUCKET [PREFIX]]',
     does: 'print changes as they happen',
     options: ['prefix', 'cursor-file', 'partial'],
-    load: async () => (await import('./team/team-commands.ts')).watch,
+    load: async () => (await import('./team/team-commands.ts')).watchCommand,
   }),
   defineCommand('history', {
     words: 'BUCKET KEY',
@@ -338,7 +338,7 @@ If the folder or many of its files are gone, the mirror pauses until --answer de
     more: `DOT names the version, as "ringleaf history" lists it. With --at, all of a bucket goes back to a time:
   ringleaf restore notes --at 2026-03-02T16:40 --dry-run`,
     isBulk: (call) => call.has('at'),
-    load: async () => (await import('./records/key-commands.ts')).restore,
+    load: async () => (await import('./records/key-commands.ts')).restoreCommand,
   }),
   defineCommand('where', {
     words: 'BUCKET KEY',
@@ -403,13 +403,13 @@ With --json and empty input, "on" only prints the words. Repeat it with the word
     options: ['access', 'expires-in-s', 'list', 'withdraw'],
     isBulk: (call) => !call.has('list') && !call.has('withdraw'),
     harmless: ['name', 'person'],
-    load: async () => (await import('./team/team-commands.ts')).invite,
+    load: async () => (await import('./team/team-commands.ts')).inviteCommand,
   }),
   defineCommand('join', {
     words: 'INVITE',
     does: 'join a team',
     options: ['person'],
-    load: async () => (await import('./team/team-commands.ts')).join,
+    load: async () => (await import('./team/team-commands.ts')).joinCommand,
   }),
   defineCommand('near', {
     words: '[TEAM]',
@@ -424,7 +424,7 @@ With --json and empty input, "on" only prints the words. Repeat it with the word
     more: 'It ends once somebody is in, after ten minutes, or with Ctrl-C.',
     isBulk: true,
     harmless: ['name', 'person'],
-    load: async () => (await import('./team/neighbour-commands.ts')).admit,
+    load: async () => (await import('./team/neighbour-commands.ts')).admitCommand,
   }),
   defineCommand('names', {
     does: 'show or set what this device is called, and who works at it',
@@ -441,7 +441,7 @@ With --json and empty input, "on" only prints the words. Repeat it with the word
     words: 'MEMBER',
     does: 'take out a member that will not come back, by its id or name',
     isBulk: true,
-    load: async () => (await import('./team/team-commands.ts')).remove,
+    load: async () => (await import('./team/team-commands.ts')).removeCommand,
   }),
   defineCommand('access', {
     words: '[MEMBER] [ACCESS]',
@@ -453,7 +453,7 @@ With --json and empty input, "on" only prints the words. Repeat it with the word
 
 With --force, nobody waits for a new reader to hand over its teammates' writes.`,
     isBulk: (call) => call.words.length > 0,
-    load: async () => (await import('./team/access-commands.ts')).access,
+    load: async () => (await import('./team/access-commands.ts')).accessCommand,
   }),
   defineCommand('people', {
     words: '[ACTION] …',

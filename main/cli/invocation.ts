@@ -34,7 +34,7 @@ export function keyNamed(call: Invocation): KeyName {
   return { bucket: call.word(0, 'BUCKET'), key: call.word(1, 'KEY') };
 }
 
-export function pageOf(call: Invocation): Readonly<Record<'after' | 'limit', string | undefined>> {
+export function pagingOptionsOf(call: Invocation): Readonly<Record<'after' | 'limit', string | undefined>> {
   return { after: call.option('after'), limit: call.option('limit') };
 }
 

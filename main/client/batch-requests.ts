@@ -4,7 +4,14 @@ import { BATCH_KEYS_MAX, VALUE_BYTES_MAX } from '../../p2p/bounds.ts';
 import type { BatchDelete, BatchPut, BatchResult } from '../contract/index.ts';
 import type { Write } from './calls.ts';
 import { JSON_HEADERS, type Operation } from './connection.ts';
-import { failureOf, hasCode, isMemberFault, isTransient, keyFailure, newError } from './error-kinds.ts';
+import {
+  errorFromResponse,
+  isRingleafErrorWithCode,
+  isMemberFault,
+  isTransient,
+  keyFailure,
+  newError,
+} from './error-kinds.ts';
 import { RingleafError } from './error.ts';
 import { Failover } from './failover.ts';
 import type { Keys } from './keys.ts';
@@ -113,7 +120,7 @@ async function sendChunk<T>(
     for (const { list, sent } of lists)
       for (const [index, { item }] of sent.entries()) {
         const { key: _, status = 500, ...fields } = answers[list][index] ?? {};
-        item.answer = status < 400 ? fields : failureOf(status, fields);
+        item.answer = status < 400 ? fields : errorFromResponse(status, fields);
       }
     // The refused keys share one check of the member.
     await Promise.all(
@@ -137,5 +144,5 @@ async function sendChunk<T>(
 
 /** The member refuses the remaining gets once its answer is full. */
 function isCutOff({ list, answer }: Item): boolean {
-  return list === 'gets' && hasCode(answer, 'VALUE_TOO_LARGE');
+  return list === 'gets' && isRingleafErrorWithCode(answer, 'VALUE_TOO_LARGE');
 }

@@ -1,6 +1,6 @@
 /** Runs the writes of a batch and then its reads, with the contexts and results of single calls. */
 import { sendAll, type Item } from './batch-requests.ts';
-import { beginWrite, idOf } from './calls.ts';
+import { beginWrite, normalizedKeyId } from './calls.ts';
 import type { Operation } from './connection.ts';
 import type { Contexts, Use } from './contexts.ts';
 import { copyOf, keyFailure } from './error-kinds.ts';
@@ -25,12 +25,12 @@ export interface BatchRun<T> {
 
 type Wanted = WriteIdentity & Conditions & { readonly key: string; readonly value: Buffer | undefined };
 
-export async function runBatch<T>(
+export async function runClientBatch<T>(
   run: BatchRun<T>,
   { puts = [], deletes = [], gets = [] }: Batch<T>,
 ): Promise<BatchResults<T>> {
   // An invalid argument must fail the call before anything is written.
-  const ids = gets.map((key) => idOf(run.keys.bucket, key));
+  const ids = gets.map((key) => normalizedKeyId(run.keys.bucket, key));
   const written = await writeAll(run, [
     ...puts.map((put) => ({ ...put, value: run.keys.codec.encode(put.value) })),
     ...deletes.map((one) => ({ ...(typeof one === 'string' ? { key: one } : one), value: undefined })),

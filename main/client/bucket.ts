@@ -1,15 +1,15 @@
 /** The handle of a bucket. */
-import { runBatch } from './batch.ts';
-import { beginWrite, idOf } from './calls.ts';
+import { runClientBatch } from './batch.ts';
+import { beginWrite, normalizedKeyId } from './calls.ts';
 import type { Operation } from './connection.ts';
 import type { Contexts } from './contexts.ts';
-import { expiryOf } from './expiry.ts';
+import { createBucketExpiry } from './expiry.ts';
 import { resolveEntryValue, type Keys } from './keys.ts';
-import { list } from './list.ts';
-import { query } from './query.ts';
+import { streamListedKeys } from './list.ts';
+import { streamQueriedRecords } from './query.ts';
 import type { Turns } from './turns.ts';
 import type { Bucket, BucketOptions, Conditions, WriteIdentity, WriteOptions, Written } from './types.ts';
-import { watch } from './watch.ts';
+import { streamWatchEvents } from './watch.ts';
 
 export function bucketOf<T>(keys: Keys<T>, contexts: Contexts, turns: Turns, defaults: BucketOptions<T>): Bucket<T> {
   const { connection, bucket, codec } = keys;
@@ -39,10 +39,10 @@ export function bucketOf<T>(keys: Keys<T>, contexts: Contexts, turns: Turns, def
 
   return {
     name: bucket,
-    expiry: expiryOf(connection, bucket, defaults),
+    expiry: createBucketExpiry(connection, bucket, defaults),
     get: (key, given) =>
       call(given, async (options, operation) => {
-        const use = contexts.read(idOf(bucket, key));
+        const use = contexts.read(normalizedKeyId(bucket, key));
         let seen: string | undefined;
         try {
           const entry = await keys.read(key, options, operation);
@@ -60,7 +60,7 @@ export function bucketOf<T>(keys: Keys<T>, contexts: Contexts, turns: Turns, def
     patch: (key, patch, given) => call(given, (options, operation) => keys.patch(key, patch, options, operation)),
     update: (key, change, given) =>
       call(given, (options, operation) =>
-        turns.run(idOf(bucket, key), operation.signal, async () => {
+        turns.run(normalizedKeyId(bucket, key), operation.signal, async () => {
           const entry = await keys.read(key, options, operation, options);
           const value = await change(await resolveEntryValue(key, entry, options.resolve));
           if (value === undefined) throw new TypeError('The function given to update returned no value.');
@@ -70,9 +70,9 @@ export function bucketOf<T>(keys: Keys<T>, contexts: Contexts, turns: Turns, def
         }),
       ),
     batch: (batch, given) =>
-      call(given, (options, operation) => runBatch({ keys, contexts, options, operation }, batch)),
-    list: (options) => list(connection, bucket, { retryForMs: defaults.retryForMs, ...options }),
-    query: (options) => query(connection, bucket, { retryForMs: defaults.retryForMs, ...options }),
-    watch: ((options = {}) => watch(connection, bucket, options)) as Bucket<T>['watch'],
+      call(given, (options, operation) => runClientBatch({ keys, contexts, options, operation }, batch)),
+    list: (options) => streamListedKeys(connection, bucket, { retryForMs: defaults.retryForMs, ...options }),
+    query: (options) => streamQueriedRecords(connection, bucket, { retryForMs: defaults.retryForMs, ...options }),
+    watch: ((options = {}) => streamWatchEvents(connection, bucket, options)) as Bucket<T>['watch'],
   };
 }

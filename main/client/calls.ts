@@ -19,7 +19,7 @@ export interface Write {
 }
 
 /** Identifies a key as the member does, which normalizes names. @throws TypeError */
-export function idOf(bucket: string, key: string): string {
+export function normalizedKeyId(bucket: string, key: string): string {
   return keyId({ bucket, key: checkText(key, 'key') }).normalize('NFC');
 }
 
@@ -33,7 +33,7 @@ export function beginWrite(
   { key, value, contentType }: Pick<Write, 'key' | 'value' | 'contentType'>,
   { context: given, writeId = randomUUID(), ifMatch, ifAbsent }: WriteIdentity & Conditions,
 ): { readonly write: Write; readonly use: Use } {
-  const id = idOf(bucket, key);
+  const id = normalizedKeyId(bucket, key);
   const conditions = { ...(ifMatch !== undefined && { ifMatch }), ...(ifAbsent === true && { ifAbsent }) };
   const isConditional = Object.keys(conditions).length > 0;
   const context = given ?? (isConditional ? '' : undefined);

@@ -6,7 +6,15 @@ import { systemClock, type Cancel } from '../base/runtime/clock.ts';
 import { NO_CONDITIONS, obeysConditions } from '../shared/conditions.ts';
 import { onAbort, untilAborted } from './abort.ts';
 import type { Endpoint, Locate } from './endpoint.ts';
-import { failureOf, hasCode, isMemberFault, isNotListening, isTransient, keyFailure, newError } from './error-kinds.ts';
+import {
+  errorFromResponse,
+  isRingleafErrorWithCode,
+  isMemberFault,
+  isNotListening,
+  isTransient,
+  keyFailure,
+  newError,
+} from './error-kinds.ts';
 import type { RingleafError } from './error.ts';
 import { Backoff } from './retry.ts';
 import type { RetryOptions } from './types.ts';
@@ -126,7 +134,7 @@ export class Connection {
     try {
       this.#obeysConditions = obeysConditions(await this.json({ path: ['status'] }, signal));
     } catch (error) {
-      if (!hasCode(error, 'FORBIDDEN')) throw error;
+      if (!isRingleafErrorWithCode(error, 'FORBIDDEN')) throw error;
       await this.json({ path: ['buckets'] }, signal);
       // Every release with scoped tokens has conditions.
       this.#obeysConditions = true;
@@ -137,7 +145,7 @@ export class Connection {
   async #probeAll(): Promise<void> {
     const probes = this.#members.map((locate) =>
       this.#check(locate, 'member').catch((error: unknown) => {
-        if (hasCode(error, 'UNAUTHORIZED', 'FORBIDDEN', 'NEEDS_UPDATE', 'OTHER_TEAM')) throw error;
+        if (isRingleafErrorWithCode(error, 'UNAUTHORIZED', 'FORBIDDEN', 'NEEDS_UPDATE', 'OTHER_TEAM')) throw error;
       }),
     );
     await Promise.all([...probes, this.#select()]);
@@ -188,7 +196,7 @@ export class Connection {
       } catch (error) {
         if (required === 'writable' && isMemberFault(error) && error.details.unfit) candidates.push([locate, 'member']);
         // An unreachable member may return, so its error keeps the retries going.
-        else if (!hasCode(failure, 'NO_CONNECTION')) failure = error;
+        else if (!isRingleafErrorWithCode(failure, 'NO_CONNECTION')) failure = error;
       }
     }
     throw failure;
@@ -327,9 +335,9 @@ export class Connection {
     try {
       body = JSON.parse(text);
     } catch {
-      // `failureOf` reports the missing body.
+      // `errorFromResponse` reports the missing body.
     }
-    return failureOf(response.statusCode ?? 0, body, retryAfterMs);
+    return errorFromResponse(response.statusCode ?? 0, body, retryAfterMs);
   }
 
   #lost(cause: Error, name: string): RingleafError {

@@ -11,7 +11,7 @@ export function newError(code: RingleafErrorCode, message: string, init?: ErrorI
 }
 
 /** Converts the body of an error response, or a failed item of a batch. */
-export function failureOf(status: number, body: unknown, retryAfterMs = 0): RingleafError {
+export function errorFromResponse(status: number, body: unknown, retryAfterMs = 0): RingleafError {
   const { code, message = '', ...details } = (body ?? {}) as Partial<ApiErrorBody>;
   if (typeof code === 'string') return newError(code, message, { status, details, retryAfterMs });
   return GATEWAY_STATUSES.includes(status)
@@ -26,18 +26,21 @@ export function copyOf<E>(error: E, writeId?: string): E | RingleafError {
   return newError(code, message, { status, details, retryAfterMs, cause, writeId });
 }
 
-export function hasCode(error: unknown, ...codes: readonly RingleafErrorCode[]): error is RingleafError {
+export function isRingleafErrorWithCode(
+  error: unknown,
+  ...codes: readonly RingleafErrorCode[]
+): error is RingleafError {
   return error instanceof RingleafError && codes.includes(error.code);
 }
 
 /** A write that fails like this may have taken effect. Its retry is safe because it keeps the write id. */
 export function isTransient(error: unknown): error is RingleafError {
-  return hasCode(error, 'NO_CONNECTION', 'OVERLOADED', 'QUORUM_UNREACHABLE');
+  return isRingleafErrorWithCode(error, 'NO_CONNECTION', 'OVERLOADED', 'QUORUM_UNREACHABLE');
 }
 
 /** Whether the member itself cannot write, so that another member might. */
 export function isMemberFault(error: unknown): error is RingleafError {
-  return hasCode(error, 'NO_TEAM', 'STORE_READ_ONLY', 'QUARANTINED', 'CONVERTING');
+  return isRingleafErrorWithCode(error, 'NO_TEAM', 'STORE_READ_ONLY', 'QUARANTINED', 'CONVERTING');
 }
 
 export function isNotListening(cause: unknown): boolean {

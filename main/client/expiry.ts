@@ -2,7 +2,7 @@
 import { JSON_HEADERS, type Connection, type Request } from './connection.ts';
 import type { BucketExpiry, RetryOptions } from './types.ts';
 
-export function expiryOf(connection: Connection, bucket: string, defaults: RetryOptions): BucketExpiry {
+export function createBucketExpiry(connection: Connection, bucket: string, defaults: RetryOptions): BucketExpiry {
   const path = ['buckets', bucket, 'expiry'];
   const send = <R>(request: Request, { signal, retryForMs = defaults.retryForMs }: RetryOptions): Promise<R> =>
     connection.retry({ signal, retryForMs }, (own) => connection.json<R>(request, own));

@@ -5,7 +5,7 @@ import type { JoinedAnswer, JoinedCall } from '../contract/index.ts';
 import { JOINED_CALLS_MAX, READ_SINGLY } from '../shared/joined-calls.ts';
 import { onAbort } from './abort.ts';
 import { JSON_HEADERS, searchOf, type Connection, type Request } from './connection.ts';
-import { copyOf, failureOf, hasCode, isMemberFault, newError } from './error-kinds.ts';
+import { copyOf, errorFromResponse, isRingleafErrorWithCode, isMemberFault, newError } from './error-kinds.ts';
 import { RingleafError } from './error.ts';
 
 export interface KeyRequest extends Request {
@@ -75,7 +75,7 @@ export class Joiner {
         },
         reject: (error) => {
           // The member may come back as a later release.
-          if (hasCode(error, 'NO_CONNECTION')) this.#hasRoute = true;
+          if (isRingleafErrorWithCode(error, 'NO_CONNECTION')) this.#hasRoute = true;
           end();
           reject(error);
         },
@@ -166,7 +166,7 @@ export class Joiner {
         if (attempt === undefined) return;
         if (status === READ_SINGLY) this.#sendSingle(attempt);
         else if (status < 400) attempt.resolve(body);
-        else this.#fail(attempt, failureOf(status, body, retryAfterMs), switches);
+        else this.#fail(attempt, errorFromResponse(status, body, retryAfterMs), switches);
         remove(index);
       });
       // A proxy that speaks HTTP/1.0 to the member passes a broken response on as a complete one.

@@ -2,10 +2,10 @@
 import { randomUUID } from 'node:crypto';
 import type { ReadResult, Sibling } from '../contract/index.ts';
 import { readForWrite } from '../shared/reads.ts';
-import { idOf, type Write } from './calls.ts';
+import { normalizedKeyId, type Write } from './calls.ts';
 import { checkText, type Codec } from './codecs.ts';
 import { JSON_HEADERS, type Connection, type Operation } from './connection.ts';
-import { copyOf, hasCode, newError } from './error-kinds.ts';
+import { copyOf, isRingleafErrorWithCode, newError } from './error-kinds.ts';
 import { Failover } from './failover.ts';
 import type { Joiner, KeyRequest } from './joiner.ts';
 import type { KeyOrder } from './key-order.ts';
@@ -53,7 +53,7 @@ export class Keys<T> {
       const send = () => this.#joiner.json<ReadResult>(request, operation.signal);
       // A read gives up its place after each attempt.
       const call = { isWrite: false, signal: operation.signal, timeoutMs: used.timeoutMs, retryForMs: 0 };
-      return { used, result: await this.#order.run(idOf(this.bucket, key), call, send).catch(absent) };
+      return { used, result: await this.#order.run(normalizedKeyId(this.bucket, key), call, send).catch(absent) };
     };
     const { used, result } = await operation
       .backoff()
@@ -107,7 +107,7 @@ export class Keys<T> {
       });
     };
     try {
-      return await this.#order.run(idOf(this.bucket, request.path[3]), call, send);
+      return await this.#order.run(normalizedKeyId(this.bucket, request.path[3]), call, send);
     } catch (error) {
       throw copyOf(error, writeId);
     }
@@ -158,7 +158,7 @@ export type Found = Pick<ReadResult, 'siblings' | 'context' | 'etag' | 'base' | 
 
 /** Converts `NOT_FOUND` to a read without siblings, and throws any other error. */
 export function absent(error: unknown): Found {
-  if (!hasCode(error, 'NOT_FOUND')) throw error;
+  if (!isRingleafErrorWithCode(error, 'NOT_FOUND')) throw error;
   const { context = '', maybeStale } = error.details;
   return { siblings: [], context, ...(maybeStale && { maybeStale }) };
 }
@@ -180,6 +180,6 @@ export function writtenOf({ context, etag, maybeStale, acks, needed, siblings }:
 }
 
 function unlessBadValue(error: unknown): undefined {
-  if (!hasCode(error, 'BAD_VALUE')) throw error;
+  if (!isRingleafErrorWithCode(error, 'BAD_VALUE')) throw error;
   return undefined;
 }

@@ -6,7 +6,7 @@ import type { ListedKey, ListOptions } from './types.ts';
 
 const PAGE_KEYS = 1_000;
 
-export async function* list(
+export async function* streamListedKeys(
   connection: Connection,
   bucket: string,
   options: ListOptions,

@@ -10,7 +10,7 @@ const PAGE_RECORDS = 1_000;
 /** These warnings point to a mistake in the program, so they are shown even without a handler. */
 const MISTAKES = /^(DOUBTFUL_FILTER|AMBIGUOUS_COLUMN)$/;
 
-export async function* query<Values>(
+export async function* streamQueriedRecords<Values>(
   connection: Connection,
   bucket: string,
   options: QueryOptions,

@@ -2,14 +2,14 @@
 import type { IncomingMessage } from 'node:http';
 import { systemClock } from '../base/runtime/clock.ts';
 import type { Connection } from './connection.ts';
-import { hasCode, newError } from './error-kinds.ts';
+import { isRingleafErrorWithCode, newError } from './error-kinds.ts';
 import type { FeedEvent, FeedOptions, WatchEvent } from './types.ts';
 
 const EVENT = /^event: (put|delete|conflict|resolved|dropped|cursor)\ndata: ([^\n]*)/;
 /** Limits the rate of reconnections if streams end as soon as they open. */
 const RECONNECT_MS = 100;
 
-export async function* watch(
+export async function* streamWatchEvents(
   connection: Connection,
   bucket: string,
   { prefix, since, allowPartial: partial, signal: given, retryForMs = Infinity }: Partial<FeedOptions>,
@@ -21,7 +21,9 @@ export async function* watch(
     // A member without this route would ignore `since`.
     if (since !== undefined)
       await connection.json({ path: ['changes'], query: { ...query, limit: 1 } }, signal).catch((error: unknown) => {
-        throw hasCode(error, 'NOT_FOUND') ? newError('NEEDS_UPDATE', 'The member has no change feed.') : error;
+        throw isRingleafErrorWithCode(error, 'NOT_FOUND')
+          ? newError('NEEDS_UPDATE', 'The member has no change feed.')
+          : error;
       });
     return connection.open({ path: ['watch'], query, isUnpooled: true }, signal);
   };

@@ -14,10 +14,10 @@ import { titleOfBucket, type FolderTitles } from '../shared/folder-titles.ts';
 
 /** Gives auto-merge time to resolve conflicts before the user is notified. */
 export const GATHER_MS = 10_000;
-export const QUIET_MS = 60_000;
+export const NOTIFICATION_COOLDOWN_MS = 60_000;
 /** The most reported keys to remember. Older keys may be reported again. */
 export const REPORTED_MAX = 1_000;
-export const NAMED_MAX = 3;
+export const NOTIFIED_KEYS_MAX = 3;
 const NAME_CHARS_MAX = 60;
 
 export interface NotificationState {
@@ -62,7 +62,7 @@ function onConflict(state: NotificationState, { bucket, key }: KeyName, now: num
   const one = { bucket, key };
   if (holds(state.reported, one) || holds(state.gathered, one)) return quiet(state);
   const gathered = [...state.gathered, one].slice(-REPORTED_MAX);
-  const quietUntil = state.lastShownAt === null ? now : state.lastShownAt + QUIET_MS;
+  const quietUntil = state.lastShownAt === null ? now : state.lastShownAt + NOTIFICATION_COOLDOWN_MS;
   const dueAt = state.dueAt ?? Math.max(now + GATHER_MS, quietUntil);
   return quiet({ ...state, gathered, dueAt });
 }
@@ -114,9 +114,9 @@ export function notificationText(
   const title = t('conflictTitle', { count: keys.length });
   if (!showNames) return { title, body: t('conflictBody'), route };
   const named = keys
-    .slice(0, NAMED_MAX)
+    .slice(0, NOTIFIED_KEYS_MAX)
     .map((one) => shortened(`${titleOfBucket(folders, one.bucket)} / ${one.title ?? shownTitle(one.key)}`));
-  const more = keys.length > NAMED_MAX ? [t('conflictMore', { count: keys.length - NAMED_MAX })] : [];
+  const more = keys.length > NOTIFIED_KEYS_MAX ? [t('conflictMore', { count: keys.length - NOTIFIED_KEYS_MAX })] : [];
   return { title, body: [...named, ...more].join('\n'), route };
 }
 

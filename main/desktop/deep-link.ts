@@ -17,7 +17,7 @@ export function parseDeepLink(text: string): DeepLink | null {
   return invite === undefined ? null : { invite };
 }
 
-export function linkOf({ invite }: DeepLink): string {
+export function formatDeepLink({ invite }: DeepLink): string {
   return `ringleaf://join/${invite}`;
 }
 

@@ -1,5 +1,5 @@
 import { join, resolve } from 'node:path';
-import { deepLinkIn, type DeepLink, linkOf, looksLikeDeepLink } from './deep-link.ts';
+import { deepLinkIn, type DeepLink, formatDeepLink, looksLikeDeepLink } from './deep-link.ts';
 import { HIDDEN_SWITCH } from './autostart.ts';
 import { windowsDataDir } from '../base/device/data-dir-name.ts';
 import { FLAG_OPTIONS, LIST_OPTIONS, TEXT_OPTIONS } from '../base/device/option-names.ts';
@@ -55,7 +55,7 @@ export function launchOf(argv: readonly string[], surroundings: LaunchEnvironmen
 /** Arguments for a relaunch, with a visible window and the new deep link, if any. */
 export function relaunchArgs(argv: readonly string[], link: DeepLink | null): string[] {
   const kept = argv.filter((argument) => argument !== HIDDEN_SWITCH && !looksLikeDeepLink(argument));
-  return link === null ? kept : [...kept, linkOf(link)];
+  return link === null ? kept : [...kept, formatDeepLink(link)];
 }
 
 /**

@@ -60,7 +60,7 @@ export interface MemberSnapshot {
   readonly safeModeReason: string | null;
 }
 
-export function factsOf({ phase, status, conflicts, safeModeReason }: MemberSnapshot): DesktopFacts {
+export function toDesktopFacts({ phase, status, conflicts, safeModeReason }: MemberSnapshot): DesktopFacts {
   return {
     phase,
     team: status?.team?.name ?? null,

@@ -4,7 +4,7 @@ import {
   notificationStep,
   isCausedLocally,
   INITIAL_NOTIFICATION_STATE,
-  NAMED_MAX,
+  NOTIFIED_KEYS_MAX,
   type TitledKey,
   type NotificationEvent,
   type NotificationState,
@@ -12,7 +12,7 @@ import {
 import {
   needsManualMerge,
   parseConflictCount,
-  factsOf,
+  toDesktopFacts,
   isAutoMergeOn,
   parseFolderTitles,
   parseComments,
@@ -71,7 +71,7 @@ export class MemberWatch {
   }
 
   get facts(): DesktopFacts {
-    return factsOf({
+    return toDesktopFacts({
       phase: this.#phase,
       status: this.#status,
       conflicts: this.#conflicts,
@@ -213,8 +213,10 @@ export class MemberWatch {
         break;
       }
     }
-    const named = await Promise.all(questions.slice(0, NAMED_MAX).map((one) => this.#withTitle(one).catch(() => one)));
-    if (named.length > 0) this.#parts.onConflicts([...named, ...questions.slice(NAMED_MAX)], this.#folders);
+    const named = await Promise.all(
+      questions.slice(0, NOTIFIED_KEYS_MAX).map((one) => this.#withTitle(one).catch(() => one)),
+    );
+    if (named.length > 0) this.#parts.onConflicts([...named, ...questions.slice(NOTIFIED_KEYS_MAX)], this.#folders);
   }
 
   async #withTitle(name: KeyName): Promise<TitledKey> {

@@ -3,7 +3,7 @@
  * videos. Only a few parts of a file are in memory at a time.
  */
 import type { FileLinkParts } from '../contract/desktop.ts';
-import { type ByteRange, rangeOf } from '../server/api/http/byte-range.ts';
+import { type ByteRange, parseRangeHeader } from '../server/api/http/byte-range.ts';
 import { isAppUrl, teamIn } from './app-files.ts';
 import { t } from './messages.ts';
 import { messageOf } from '../shared/message-of.ts';
@@ -40,7 +40,7 @@ export class TeamFiles {
     if (file === null) return null;
     this.#errors.delete(url);
     const { size, contentType } = file;
-    const asked = rangeOf({ range: headers.get('range') ?? undefined, ifRange: undefined }, '', size);
+    const asked = parseRangeHeader({ range: headers.get('range') ?? undefined, ifRange: undefined }, '', size);
     const range = typeof asked === 'string' ? null : asked;
     const { start, end } = range ?? { start: 0, end: size };
     return new Response(this.#stream(url, file, { start, end }), {

@@ -69,7 +69,7 @@ export interface TrayModel {
 const TOOLTIP_CHARS_MAX = 120;
 
 export function trayModel(facts: DesktopFacts, pausedNotifications: boolean): TrayModel {
-  const words = stateText(facts);
+  const words = trayStateText(facts);
   const name = facts.team === null ? 'Ringleaf' : `Ringleaf: ${facts.team}`;
   const toMerge = t('trayConflicts', { count: facts.conflicts });
   const conflicts: readonly TrayItem[] =
@@ -91,13 +91,15 @@ export function trayModelOfTeams(teams: readonly TeamFacts[], pausedNotification
   if (teams.length <= 1) return trayModel(teams[0]?.facts ?? FACTS_UNKNOWN, pausedNotifications);
   const line = ({ team }: DesktopFacts, text: string): string => (team === null ? text : t('inTeam', { team, text }));
   const items = teams.flatMap(({ id: team, facts }): readonly TrayItem[] => {
-    const state = { kind: 'action', action: 'open', team, label: line(facts, stateText(facts)) } as const;
+    const state = { kind: 'action', action: 'open', team, label: line(facts, trayStateText(facts)) } as const;
     const label = line(facts, t('trayConflicts', { count: facts.conflicts }));
     return facts.conflicts === 0 ? [state] : [state, { kind: 'action', action: 'conflicts', team, label }];
   });
   // The tooltip is short, so the teams that are not safe to close come first.
   const isUnsafe = ({ facts }: TeamFacts): number => Number(facts.notSafe !== null || facts.problem !== null);
-  const lines = teams.toSorted((a, b) => isUnsafe(b) - isUnsafe(a)).map(({ facts }) => line(facts, stateText(facts)));
+  const lines = teams
+    .toSorted((a, b) => isUnsafe(b) - isUnsafe(a))
+    .map(({ facts }) => line(facts, trayStateText(facts)));
   const states = teams.map(({ facts }) => trayState(facts));
   return {
     state: (['problem', 'conflicts', 'alone'] as const).find((state) => states.includes(state)) ?? 'fine',
@@ -128,7 +130,7 @@ export function trayState(facts: DesktopFacts): TrayState {
 }
 
 /** A short summary of the sync state. */
-export function stateText(facts: DesktopFacts): string {
+export function trayStateText(facts: DesktopFacts): string {
   if (facts.problem !== null) return facts.problem;
   if (facts.phase === 'starting') return t('starting');
   if (facts.phase === 'stopped') return t('stopped');

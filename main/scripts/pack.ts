@@ -33,7 +33,7 @@ export interface PackOptions {
 }
 
 /** @returns the folder of the packed app. @throws if there is no Electron to pack. */
-export async function pack(options: PackOptions = {}): Promise<string> {
+export async function packApp(options: PackOptions = {}): Promise<string> {
   const electron = await resolveElectronFolder(options);
   await build();
   const forTest = options.forTest ?? false;
@@ -93,7 +93,7 @@ async function main(): Promise<void> {
   });
   // CI passes a missing secret as an empty string, which electron-builder would treat as the path of a certificate.
   for (const name of ['CSC_LINK', 'WIN_CSC_LINK']) if (process.env[name] === '') delete process.env[name];
-  const packed = await pack({
+  const packed = await packApp({
     electronDist: values['electron-dist'],
     electronVersion: values['electron-version'],
     outDir: values.out,

@@ -34,7 +34,7 @@ export function languageOf(contentType: string): EditorLanguage {
 }
 
 /** The display name of a content type, such as "Markdown". An unknown type is shown as it is. */
-export function labelOf(contentType: string): string {
+export function contentTypeLabel(contentType: string): string {
   const essence = essenceOf(contentType);
   return CONTENT_KINDS.find((kind) => kind.contentType === essence)?.label ?? visible(essence);
 }

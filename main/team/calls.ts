@@ -26,8 +26,8 @@ import { findMember, listMembers, type MembersHost } from '../base/engine/member
 import { toDialAddress } from '../base/formats/dial-address.ts';
 import { dialAnswerText } from '../base/formats/dial-messages.ts';
 import {
-  access,
-  flag,
+  accessRoleSchema,
+  optionalFlag,
   hexId,
   integer,
   memberId,
@@ -36,7 +36,7 @@ import {
   person,
   text,
   timeoutMs,
-  title,
+  displayNameSchema,
 } from '../base/formats/schemas.ts';
 import { DEFAULT_ACCESS, type Invites } from './invites.ts';
 import type { PairingGuest } from './pairing-guest.ts';
@@ -81,7 +81,7 @@ const INVITE_EXPIRES_S_DEFAULT = 24 * 3_600;
 const INVITE_EXPIRES_S_MAX = 30 * 24 * 3_600;
 const PAIRING_S_MAX = PAIRING_OPEN_MAX_MS / 1_000;
 
-export const invite = v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(INVITE_CHARS_MAX));
+export const inviteTextSchema = v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(INVITE_CHARS_MAX));
 const devices = {
   members: optional(v.pipe(v.array(memberId), v.maxLength(CHANGED_MEMBERS_MAX))),
   phones: optional(v.pipe(v.array(v.strictObject({ memberId, phoneId: hexId(16) })), v.maxLength(CHANGED_MEMBERS_MAX))),
@@ -99,7 +99,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
   createTeam: {
     needs: 'reader',
     params: v.strictObject({
-      name: title(TEAM_NAME_BYTES_MAX),
+      name: displayNameSchema(TEAM_NAME_BYTES_MAX),
       partitions: optional(partitions),
       person: optional(person),
     }),
@@ -113,7 +113,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
   },
   join: {
     needs: 'reader',
-    params: v.strictObject({ invite, person: optional(person) }),
+    params: v.strictObject({ invite: inviteTextSchema, person: optional(person) }),
     http: {
       method: 'POST',
       path: '/v1/join',
@@ -132,7 +132,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
   },
   leave: {
     needs: 'reader',
-    params: v.strictObject({ force: flag, timeoutMs: optional(timeoutMs) }),
+    params: v.strictObject({ force: optionalFlag, timeoutMs: optional(timeoutMs) }),
     http: {
       method: 'POST',
       path: '/v1/leave',
@@ -182,7 +182,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
   },
   setMembersAccess: {
     needs: 'admin',
-    params: v.strictObject({ ...devices, access, force: flag }),
+    params: v.strictObject({ ...devices, access: accessRoleSchema, force: optionalFlag }),
     http: {
       method: 'PUT',
       path: '/v1/members/access',
@@ -218,7 +218,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
     params: v.strictObject({
       expiresInS: optional(integer(1, INVITE_EXPIRES_S_MAX)),
       role: optional(v.picklist(['member'])),
-      access: optional(access),
+      access: optional(accessRoleSchema),
     }),
     http: { method: 'POST', path: '/v1/invites', summary: 'Create an invite for one device' },
     handle: (host, { expiresInS = INVITE_EXPIRES_S_DEFAULT, access: chosen }) =>
@@ -240,7 +240,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
   },
   readInvite: {
     needs: 'reader',
-    params: v.strictObject({ invite }),
+    params: v.strictObject({ invite: inviteTextSchema }),
     http: {
       method: 'POST',
       path: '/v1/invites/read',
@@ -265,7 +265,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
   },
   askNeighbour: {
     needs: 'reader',
-    params: v.strictObject({ id: memberId, person: optional(person), confirms: flag }),
+    params: v.strictObject({ id: memberId, person: optional(person), confirms: optionalFlag }),
     http: {
       method: 'POST',
       path: '/v1/neighbours/:id/ask',
@@ -320,7 +320,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
   },
   answerDoor: {
     needs: 'admin',
-    params: v.strictObject({ member: memberId, isWelcome: v.boolean(), access: optional(access) }),
+    params: v.strictObject({ member: memberId, isWelcome: v.boolean(), access: optional(accessRoleSchema) }),
     http: {
       method: 'POST',
       path: '/v1/door/answer',

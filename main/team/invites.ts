@@ -13,10 +13,10 @@ import { ApiError } from '../contract/api-error.ts';
 import type { Access } from '../contract/index.ts';
 import { INVITE_ID_BYTES, INVITE_SECRET_BYTES } from '../../p2p/libp2p/joining/invite.ts';
 import type { InviteRecord } from '../base/engine/outcomes.ts';
-import { access as accessSchema } from '../base/formats/schemas.ts';
+import { accessRoleSchema as accessSchema } from '../base/formats/schemas.ts';
 import { t } from '../shared/messages/membership.ts';
 import type { Clock } from '../base/runtime/clock.ts';
-import { type SavedRows, savedRows, valueOf, type Read } from '../base/runtime/saved.ts';
+import { type SavedRows, savedRows, savedValueOrUndefined, type Read } from '../base/runtime/saved.ts';
 import { SerialQueue } from '../shared/serial-queue.ts';
 
 export interface NewInvite {
@@ -174,7 +174,7 @@ export class Invites {
       this.#reported.add(inviteId);
       this.#log('warn', 'An invite cannot be read.', { inviteId });
     }
-    return valueOf(read);
+    return savedValueOrUndefined(read);
   }
 
   async #dropExpired(): Promise<void> {

@@ -1,7 +1,7 @@
 /** The joining side of pairing. A device without a team discovers nearby hosts and asks one to admit it. */
 import { ApiError } from '../contract/api-error.ts';
 import type { AskedNeighbour, NeighboursInfo, TeamInfo } from '../contract/index.ts';
-import { wordsOf } from '../base/formats/member-words.ts';
+import { hashToWords } from '../base/formats/member-words.ts';
 import { joinAdvicePhrase } from '../base/formats/dial-messages.ts';
 import type { JoinerNames, Identity, Neighbour, PairingEnd, Parts } from '../base/engine/engine.ts';
 import type { Scope } from '../base/runtime/scope.ts';
@@ -85,7 +85,7 @@ export class PairingGuest {
     };
     say('reaching', { words: [] });
     const onCompare = (digest: Uint8Array): void => {
-      say('comparing', { words: wordsOf(digest), toConfirm: confirms });
+      say('comparing', { words: hashToWords(digest), toConfirm: confirms });
       resolve();
     };
     this.#pairAndJoin(neighbour, person, {

@@ -7,7 +7,7 @@ import type { MemberId } from '../../p2p/index.ts';
 import { toIso } from '../base/engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { Access, DoorInfo } from '../contract/index.ts';
-import { wordsOf } from '../base/formats/member-words.ts';
+import { hashToWords } from '../base/formats/member-words.ts';
 import type { PairingPrompt, Offer, RunningHost } from '../base/engine/engine.ts';
 import type { Scope } from '../base/runtime/scope.ts';
 import { t } from '../shared/messages/membership.ts';
@@ -59,7 +59,12 @@ export class PairingHost {
       asking:
         asked === undefined
           ? null
-          : { memberId: asked.member, name: asked.name, person: asked.person || null, words: wordsOf(asked.digest) },
+          : {
+              memberId: asked.member,
+              name: asked.name,
+              person: asked.person || null,
+              words: hashToWords(asked.digest),
+            },
     };
   }
 

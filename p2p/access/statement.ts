@@ -39,7 +39,7 @@ export type Statement = Claim & {
 /** From least to most. */
 export const ACCESS_LEVELS: readonly Access[] = ['reader', 'editor', 'admin'];
 export const PARENTS_MAX = 64;
-export const NAMED_MAX = 1_024;
+export const STATEMENT_MEMBERS_MAX = 1_024;
 export const STATEMENTS_MAX = 8_192;
 export const STATEMENT_BYTES_MAX = 256 * 1024;
 
@@ -102,7 +102,7 @@ function idOf(body: Uint8Array): StatementId {
 function writeClaim(writer: ByteWriter, claim: Claim): ByteWriter {
   switch (claim.kind) {
     case 'enable':
-      return writeTexts(writeTexts(writer, claim.members, NAMED_MAX), claim.removed, NAMED_MAX);
+      return writeTexts(writeTexts(writer, claim.members, STATEMENT_MEMBERS_MAX), claim.removed, STATEMENT_MEMBERS_MAX);
     case 'grant':
       return writer
         .text(claim.member, MEMBER_BYTES_MAX)
@@ -112,13 +112,13 @@ function writeClaim(writer: ByteWriter, claim: Claim): ByteWriter {
     case 'resign':
       return writer.text(claim.member, MEMBER_BYTES_MAX);
     case 'confirm':
-      return writeTexts(writer.text(claim.of), claim.members, NAMED_MAX);
+      return writeTexts(writer.text(claim.of), claim.members, STATEMENT_MEMBERS_MAX);
   }
 }
 
 function readClaim(reader: ByteReader): Claim {
   const kind = KINDS[reader.u8()];
-  const members = (): readonly MemberId[] => readTexts(reader, NAMED_MAX, MEMBER_BYTES_MAX);
+  const members = (): readonly MemberId[] => readTexts(reader, STATEMENT_MEMBERS_MAX, MEMBER_BYTES_MAX);
   switch (kind) {
     case 'enable':
       return { kind, members: members(), removed: members() };

@@ -81,7 +81,7 @@ export interface BasedRound {
   readonly base: StoredSibling;
 }
 
-export function baseOf(contexts: readonly CausalContext[], versions: readonly StoredSibling[]): Base | undefined {
+export function commonBaseOf(contexts: readonly CausalContext[], versions: readonly StoredSibling[]): Base | undefined {
   const latest = allLatestCommon(contexts, versions);
   const version = latestOf(latest);
   // Members that auto-merge concurrently create duplicates of one write; a reader of any duplicate has effectively seen

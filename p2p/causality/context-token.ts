@@ -35,7 +35,7 @@ import type { CausalContext } from './causal-context.ts';
 import { covers } from './causal-context.ts';
 import { readContext, writeContext } from './object-codec.ts';
 import { REPLACED_MAX, WRITE_TAG_BYTES } from './replaced-writes.ts';
-import { rankOf, sortedActors } from './shared-vector.ts';
+import { lowerBoundIndex, sortedActors } from './shared-vector.ts';
 import type { ReplacedWrite } from './sibling.ts';
 import { CLIENT_STAMP_MAX } from './stamp.ts';
 
@@ -101,7 +101,7 @@ export function contextToken(
 function writeWrites(writer: ByteWriter, context: CausalContext, writes: readonly ReplacedWrite[]): void {
   const actors = sortedActors(context.upper);
   writer.varint(writes.length);
-  for (const { tag, dot } of writes) writer.raw(tag).varint(rankOf(actors, dot.actor)).varint(dot.counter);
+  for (const { tag, dot } of writes) writer.raw(tag).varint(lowerBoundIndex(actors, dot.actor)).varint(dot.counter);
 }
 
 /** @throws MalformedError */

@@ -45,8 +45,8 @@ export const EMPTY_OBJECT: KeyObject = { context: EMPTY_CONTEXT, siblings: [] };
  */
 export function merge(a: KeyObject, b: KeyObject): KeyObject {
   const siblings = [
-    ...a.siblings.filter((sibling) => holds(b, sibling.dot) || !covers(b.context, sibling.dot)),
-    ...b.siblings.filter((sibling) => !holds(a, sibling.dot) && !covers(a.context, sibling.dot)),
+    ...a.siblings.filter((sibling) => holdsDot(b, sibling.dot) || !covers(b.context, sibling.dot)),
+    ...b.siblings.filter((sibling) => !holdsDot(a, sibling.dot) && !covers(a.context, sibling.dot)),
   ];
   const context = union(a.context, b.context);
   if (siblings.length > 0) return { context, siblings: inOrder(siblings) };
@@ -71,7 +71,7 @@ export interface Written {
 }
 
 /** Applies a write on its coordinator: replaces exactly the siblings that `seen` covers, and adds one sibling. */
-export function write(
+export function applyWrite(
   object: KeyObject,
   seen: CausalContext,
   sibling: NewSibling,
@@ -138,7 +138,7 @@ export function writeLatest(
 ): Written {
   const later = object.siblings.filter((other) => isLater(other, sibling)).map(({ dot }) => only(dot));
   const known = union(object.context, seen);
-  const written = write(object, later.length === 0 ? known : difference(known, unionOf(later)), sibling, {
+  const written = applyWrite(object, later.length === 0 ? known : difference(known, unionOf(later)), sibling, {
     writerSaw: seen,
     ...options,
   });
@@ -147,7 +147,7 @@ export function writeLatest(
 
 /** Siblings of `before` that `after` no longer has. */
 export function superseded(before: KeyObject, after: KeyObject): readonly StoredSibling[] {
-  return before.siblings.filter(({ dot }) => !holds(after, dot));
+  return before.siblings.filter(({ dot }) => !holdsDot(after, dot));
 }
 
 /** Keeps only the latest sibling by (stamp, dot), for last-writer-wins reads. Every replica picks the same one. */
@@ -158,7 +158,7 @@ export function latestOnly(object: KeyObject): KeyObject {
 }
 
 /** Whether a read would return a value. A late retry of a write that another sibling has replaced does not count. */
-export function isLive({ siblings }: KeyObject): boolean {
+export function hasLiveValue({ siblings }: KeyObject): boolean {
   return distinctWrites(siblings).some(({ value }) => value !== undefined);
 }
 
@@ -174,7 +174,7 @@ export function hasPast({ context, siblings }: KeyObject): boolean {
   return false;
 }
 
-export function holds(object: KeyObject, dot: Dot): boolean {
+export function holdsDot(object: KeyObject, dot: Dot): boolean {
   return object.siblings.some((sibling) => sameDot(sibling.dot, dot));
 }
 

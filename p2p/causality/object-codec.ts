@@ -24,7 +24,7 @@ import { STAMP_MAX } from './stamp.ts';
 import { readDot, readVector, writeDot, writeVector } from './vector-codec.ts';
 
 export const VERSION = 1;
-export const HASH_BYTES = 8;
+export const CLOCK_HASH_BYTES = 8;
 /** Most siblings that a decoder accepts. */
 const SIBLINGS_MAX = 65_536;
 /** Largest value that repair and transfer accept, independent of the limit for user writes. */
@@ -57,7 +57,7 @@ export function decodeObject(bytes: Uint8Array): KeyObject {
 export function clockHash(ref: KeyRef, object: KeyObject): Uint8Array {
   const writer = new ByteWriter().text(ref.id);
   writeClocks(writer, object);
-  return writer.use((written) => shortHash(written, HASH_BYTES));
+  return writer.use((written) => shortHash(written, CLOCK_HASH_BYTES));
 }
 
 export function encodeSibling(sibling: StoredSibling): Uint8Array {

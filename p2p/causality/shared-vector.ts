@@ -59,7 +59,7 @@ export class SharedVector implements Vector {
     const runs: Run[] = [];
     let from = 0;
     for (const actor of [...this.changes.keys()].sort()) {
-      const to = rankOf(actors, actor);
+      const to = lowerBoundIndex(actors, actor);
       runs.push({ from, to, actor: this.has(actor) ? actor : undefined });
       from = actors[to] === actor ? to + 1 : to;
     }
@@ -121,7 +121,7 @@ export function changedEntries(from: Vector, to: Vector): Vector {
 }
 
 /** The number of items below `item`. */
-export function rankOf<T>(sorted: readonly T[], item: T): number {
+export function lowerBoundIndex<T>(sorted: readonly T[], item: T): number {
   let [low, high] = [0, sorted.length];
   while (low < high) {
     const middle = (low + high) >> 1;

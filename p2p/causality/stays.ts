@@ -7,7 +7,7 @@ import { shortHash } from '../bytes/short-hash.ts';
 import { utf8Encode } from '../bytes/utf8.ts';
 import type { CausalContext } from './causal-context.ts';
 import { markEntries } from './marks.ts';
-import { decodeSibling, HASH_BYTES } from './object-codec.ts';
+import { decodeSibling, CLOCK_HASH_BYTES } from './object-codec.ts';
 
 export interface VersionFacts {
   readonly stay: string;
@@ -29,7 +29,7 @@ export function hasEndedStay(context: CausalContext): boolean {
 export function versionFacts(sibling: Uint8Array): VersionFacts | undefined {
   try {
     const marks = markEntries(decodeSibling(sibling).seen).filter(([actor]) => BOUNDARY.test(actor));
-    return { stay: shortHash(utf8Encode(marks.join()), HASH_BYTES).join(), bytes: sibling.length };
+    return { stay: shortHash(utf8Encode(marks.join()), CLOCK_HASH_BYTES).join(), bytes: sibling.length };
   } catch (error) {
     if (error instanceof MalformedError) return undefined;
     throw error;

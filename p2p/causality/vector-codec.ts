@@ -8,7 +8,14 @@ import { ByteWriter } from '../bytes/byte-writer.ts';
 import type { ActorId, Dot } from '../types.ts';
 import { readActor, writeActor } from './actor-codec.ts';
 import { isMark } from './marks.ts';
-import { changedEntries, rankOf, SharedVector, sortedActors, type Stem, type Vector } from './shared-vector.ts';
+import {
+  changedEntries,
+  lowerBoundIndex,
+  SharedVector,
+  sortedActors,
+  type Stem,
+  type Vector,
+} from './shared-vector.ts';
 
 /** Smaller vectors are plain maps. */
 const SHARED_MIN = 512;
@@ -101,7 +108,7 @@ function readOverStem(reader: ByteReader, size: number, stem: Stem): SharedVecto
   while (left > 0) {
     const start = offsets[next] ?? 0;
     const sameEnd = start + commonLength(bytes.subarray(start), reader.rest);
-    const same = Math.min(left, rankOf(offsets, sameEnd + 1) - 1 - next);
+    const same = Math.min(left, lowerBoundIndex(offsets, sameEnd + 1) - 1 - next);
     next += same;
     left -= same;
     reader.raw((offsets[next] ?? 0) - start);

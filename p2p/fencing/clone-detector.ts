@@ -9,7 +9,7 @@
  *              its partitions (`handoff/partition-fetcher.ts`), and hands off nothing until that is done.
  *     cloned   The other boot is still running: it overtakes us again, or a peer rejects us because it sees two
  *              instances. This instance rejects writes and exchanges only gossip until the other has been
- *              silent for `QUIET_MS`.
+ *              silent for `CLONE_SILENCE_MS`.
  *
  * A heartbeat is evidence of either only if this member's own key signed that boot (`signed-boots.ts`). Without a
  * signature the member only jumps past the heartbeat, so that peers who accepted it still see progress.
@@ -32,7 +32,7 @@ import { SignedBoots } from './signed-boots.ts';
 
 const STARTS = HEARTBEATS_PER_BOOT / 2;
 /** A clone counts as stopped after this much silence. Must exceed the pause between its connection attempts. */
-export const QUIET_MS = 60_000;
+export const CLONE_SILENCE_MS = 60_000;
 /**
  * Minimum interval between raising our heartbeat above a clone's, so that each clone keeps seeing the other's
  * heartbeats.
@@ -172,7 +172,7 @@ export class CloneDetector {
   watch(): void {
     const { now } = this.#kernel;
     const { detector } = this.#team;
-    if (this.#copySeenMs === undefined || now.nowMs - this.#copySeenMs < QUIET_MS) return;
+    if (this.#copySeenMs === undefined || now.nowMs - this.#copySeenMs < CLONE_SILENCE_MS) return;
     if (!this.#team.others().some((member) => detector.isConnected(member))) return;
     this.#copySeenMs = undefined;
     this.#others.clear();

@@ -5,7 +5,7 @@
 import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { MemberId } from '../types.ts';
-import { CloneDetector, QUIET_MS } from './clone-detector.ts';
+import { CloneDetector, CLONE_SILENCE_MS } from './clone-detector.ts';
 import { CollectionEpoch } from './collection-epoch.ts';
 
 const COPIED =
@@ -58,7 +58,7 @@ export class Fencing {
   get warnings(): readonly string[] {
     const { nowMs } = this.#kernel.now;
     const cloned = [...this.clonedMembers]
-      .filter(([, seenMs]) => nowMs - seenMs < QUIET_MS)
+      .filter(([, seenMs]) => nowMs - seenMs < CLONE_SILENCE_MS)
       .map(([member]) => {
         const name = this.#team.roster.get(member)?.name ?? member;
         return `Two devices are running with the data folder of "${name}", so neither is let in. Stop one of them.`;

@@ -15,7 +15,7 @@
 import { bytesEqual } from '../bytes/bytes.ts';
 import type { Fencing } from '../fencing/fencing.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import { decodeRecord, encodeRecord } from '../membership/member-record.ts';
+import { decodeRecord, encodeMemberRecord } from '../membership/member-record.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { MemberId, MemberRecord } from '../types.ts';
 import { NEWS_MAX } from '../wire/limits.ts';
@@ -200,7 +200,7 @@ export class Gossip {
         member: self,
         heartbeat: heartbeats.of(self),
         boot: identity.bootNonce,
-        record: encodeRecord(record),
+        record: encodeMemberRecord(record),
       },
     });
   }

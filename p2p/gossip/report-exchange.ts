@@ -19,7 +19,7 @@ import { decodeEach } from '../membership/decode-each.ts';
 import { RecordPersister } from '../membership/record-persister.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { MemberId } from '../types.ts';
-import { HASH_BYTES, MEMBERS_IN_LIST } from '../wire/limits.ts';
+import { WIRE_HASH_BYTES, MEMBERS_IN_LIST } from '../wire/limits.ts';
 import { type MessageOf, signedReport } from '../wire/message.ts';
 
 type Report = MessageOf<'report'>['report'];
@@ -145,7 +145,7 @@ export class ReportExchange {
     if (this.#cachedDigest === undefined) {
       const writer = new ByteWriter();
       for (const { member, version } of this.#versions()) writer.text(member).varint(version);
-      this.#cachedDigest = sha256(writer.finish()).slice(0, HASH_BYTES);
+      this.#cachedDigest = sha256(writer.finish()).slice(0, WIRE_HASH_BYTES);
     }
     return this.#cachedDigest;
   }

@@ -10,7 +10,7 @@ import type { Fencing } from '../fencing/fencing.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { decodeEach } from '../membership/decode-each.ts';
 import type { TeamState } from '../membership/team-state.ts';
-import { copiesOf } from '../ring/scope.ts';
+import { toCopiesSetting } from '../ring/scope.ts';
 import type { LongAbsence } from '../tombstones/tombstone-collector.ts';
 import type { MemberId } from '../types.ts';
 import { MEMBERS_IN_LIST } from '../wire/limits.ts';
@@ -124,7 +124,7 @@ export class Absences {
       // In another ring, a witness may own partitions that it did not compare.
       const valid = witnesses.filter(({ ring }) => n === 0 || ring === placement.version);
       for (let partition = 0; partition < partitions; partition += 1)
-        if (!valid.some(({ witness }) => placement.isPrimary(witness, partition, copiesOf({ n })))) return false;
+        if (!valid.some(({ witness }) => placement.isPrimary(witness, partition, toCopiesSetting({ n })))) return false;
       return true;
     };
     const used = new Set(this.#team.classes().map(({ n }) => n));

@@ -23,7 +23,7 @@ import { isEmptyRoot } from '../repair/merkle-hash.ts';
 import type { MerkleTrees } from '../repair/merkle-trees.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Scope } from '../ring/scope.ts';
-import { classOf, copiesOf } from '../ring/scope.ts';
+import { classOf, toCopiesSetting } from '../ring/scope.ts';
 import type { KeyRef, MemberId, PartitionId } from '../types.ts';
 import type { Transfer } from './partition-fetcher.ts';
 import type { VersionOffers } from './version-offers.ts';
@@ -193,7 +193,7 @@ export class PartitionHandoff {
   /** `isGiven` is true if every owner has all local data of this class. */
   #class(scope: Scope, isLeaving: boolean, done: (isGiven: boolean) => void): void {
     const { self } = this.#team;
-    const n = copiesOf(scope);
+    const n = toCopiesSetting(scope);
     const foreign: PartitionId[] = [];
     for (let partition = 0; partition < this.#team.partitions; partition += 1) {
       const keeps = isLeaving
@@ -281,8 +281,8 @@ export class PartitionHandoff {
   /** The partition's owners, excluding this member. */
   #ownersOf({ n }: Pick<Scope, 'n'>, partition: PartitionId): readonly MemberId[] {
     const owners = this.#parts.departures.isLeaving
-      ? this.#team.pendingPlacement.preferenceList(partition, copiesOf({ n })).primaries
-      : this.#team.ownersOf(partition, copiesOf({ n }));
+      ? this.#team.pendingPlacement.preferenceList(partition, toCopiesSetting({ n })).primaries
+      : this.#team.ownersOf(partition, toCopiesSetting({ n }));
     return owners.filter((owner) => owner !== this.#team.self);
   }
 
@@ -314,7 +314,12 @@ export class PartitionHandoff {
     // quorum.
     const { requestTimeoutMaxMs, requestTimeoutMs } = this.#kernel.config;
     const isQuiet = this.#parts.trees.quietMs(partition) >= requestTimeoutMaxMs + requestTimeoutMs;
-    if (owners.length === 0 || this.#isOurs(partition, copiesOf(scope)) || !isQuiet || compared.includes(undefined)) {
+    if (
+      owners.length === 0 ||
+      this.#isOurs(partition, toCopiesSetting(scope)) ||
+      !isQuiet ||
+      compared.includes(undefined)
+    ) {
       done();
       return;
     }

@@ -14,7 +14,7 @@
  */
 import type { Placement } from '../ring/placement.ts';
 import type { Scope } from '../ring/scope.ts';
-import { classOf, copiesOf, scopeName } from '../ring/scope.ts';
+import { classOf, toCopiesSetting, scopeName } from '../ring/scope.ts';
 import type { BucketName, MemberId, PartitionId } from '../types.ts';
 import { DEFAULT_SETTINGS } from '../buckets.ts';
 
@@ -45,7 +45,7 @@ const DEFAULT_CLASS = classOf(DEFAULT_SETTINGS.n);
 
 /** The partitions that a member owns at this class, in the current or the pending ring. */
 export function owned({ current, pending }: PlacementSnapshot, member: MemberId, n: number): ReadonlySet<PartitionId> {
-  const copies = copiesOf({ n });
+  const copies = toCopiesSetting({ n });
   const partitions = new Set<PartitionId>();
   for (let partition = 0; partition < current.partitions; partition += 1) {
     if (current.isPrimary(member, partition, copies) || pending.isPrimary(member, partition, copies))
@@ -141,7 +141,7 @@ export function isOfMoreCopies(debt: PendingTransfer, partition: PartitionId, me
 }
 
 function primariesOf({ source, sourceClass }: PendingTransfer, partition: PartitionId): readonly MemberId[] {
-  return source.preferenceList(partition, copiesOf({ n: sourceClass })).primaries;
+  return source.preferenceList(partition, toCopiesSetting({ n: sourceClass })).primaries;
 }
 
 /** Carries a pending transfer over a placement change, under the scopes that its keys now belong to. */

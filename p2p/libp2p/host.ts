@@ -12,7 +12,7 @@ import { FRAME_BYTES } from '../wire/limits.ts';
 import { memberOf } from './dialling/addresses.ts';
 import { startBroadcasts } from './broadcasts.ts';
 import type { DialOutcome, NetworkSeen } from './dialling/facts.ts';
-import { NoAddressError, outcomeOf } from './dialling/dial-failure.ts';
+import { NoAddressError, classifyDialFailure } from './dialling/dial-failure.ts';
 import { dialFirst } from './dialling/dial-first.ts';
 import type { DialAddress } from './dialling/dial-first.ts';
 import { byHand, Dialler } from './dialling/dialler.ts';
@@ -200,7 +200,7 @@ export async function startHost(init: HostInit): Promise<Host> {
     links.sweep();
     relaying.tick();
     dialler.tick();
-  }, bounds.TICK_MS);
+  }, bounds.NETWORK_TICK_MS);
   dialler.tick();
 
   return {
@@ -394,7 +394,7 @@ async function reach({ node, links, dialler, encounters }: HostParts, address: s
   try {
     member = await dialler.tryNow(address);
   } catch (error) {
-    return { outcome: outcomeOf(error), member: undefined };
+    return { outcome: classifyDialFailure(error), member: undefined };
   }
   const connection = node.getConnections(peerIdFromString(member)).find(({ status }) => status === 'open');
   if (connection !== undefined) await links.whenAdmitted(connection, bounds.HELD_STREAMS_MAX);

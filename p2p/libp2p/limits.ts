@@ -94,7 +94,7 @@ export const GUEST_CIRCUIT_MS = 20_000;
 export const GUEST_BYTES_MAX = 256 * 1024;
 
 /** Interval for checking deadlines, removed members and due dials. */
-export const TICK_MS = 250;
+export const NETWORK_TICK_MS = 250;
 /** Minimum interval between progress events for a member's transfers. */
 export const MOVING_EVERY_MS = 1_000;
 /** A clone that has not tried to connect for this long is considered stopped. Must exceed the longest backoff. */

@@ -3,7 +3,7 @@ import type { TeamState } from '../membership/team-state.ts';
 import { countsLostStores, mayHaveAlone } from '../quorum/absent-owners.ts';
 import { overlapSize, quorumSize } from '../quorum/quorum-size.ts';
 import type { Placement } from '../ring/placement.ts';
-import { copiesOf } from '../ring/scope.ts';
+import { toCopiesSetting } from '../ring/scope.ts';
 import type { MemberId, PartitionId, QuorumSpec, WriteQuorumSpec } from '../types.ts';
 import { extendCover } from './cover.ts';
 import type { RangeStream } from './range-stream.ts';
@@ -122,7 +122,7 @@ export class CoveragePlan {
       const silent = primaries.filter((member) => !answered.includes(member));
       const isShort =
         answered.length < needed ||
-        (w !== undefined && mayHaveAlone(this.#team, { n: copiesOf({ n }), w }, primaries, silent));
+        (w !== undefined && mayHaveAlone(this.#team, { n: toCopiesSetting({ n }), w }, primaries, silent));
       if (isShort) for (const member of silent) away.add(member);
     }
     return [...away];
@@ -136,7 +136,11 @@ export class CoveragePlan {
 
   /** The owners that have replied for a partition. */
   answered(n: number, partition: PartitionId): readonly MemberId[] {
-    return this.#answeredOf(this.#team.placement.preferenceList(partition, copiesOf({ n })).primaries, n, partition);
+    return this.#answeredOf(
+      this.#team.placement.preferenceList(partition, toCopiesSetting({ n })).primaries,
+      n,
+      partition,
+    );
   }
 
   #answeredOf(primaries: readonly MemberId[], n: number, partition: PartitionId): readonly MemberId[] {
@@ -182,7 +186,7 @@ function joined(lists: readonly (readonly Place[])[]): readonly Place[] {
 
 function placesOf(team: TeamState, { n, reads, w: acknowledging }: BucketClass): ClassPlaces {
   const { placement } = team;
-  const wantsAll = countsLostStores(team, { n: copiesOf({ n }) });
+  const wantsAll = countsLostStores(team, { n: toCopiesSetting({ n }) });
   const id = JSON.stringify([n, reads, acknowledging, wantsAll]);
   const cached = cachedPlaces.get(placement) ?? new Map<string, ClassPlaces>();
   const known = cached.get(id);
@@ -191,7 +195,7 @@ function placesOf(team: TeamState, { n, reads, w: acknowledging }: BucketClass):
   const byList = new Map<string, Place>();
   const ranks = new Map(placement.members.map(({ member }, rank) => [member, rank]));
   const all = Array.from({ length: team.partitions }, (_, partition): Place => {
-    const { primaries, fallbacks } = placement.preferenceList(partition, copiesOf({ n }));
+    const { primaries, fallbacks } = placement.preferenceList(partition, toCopiesSetting({ n }));
     for (const member of primaries) owned.set(member, (owned.get(member) ?? 0) + 1);
     const needed = Math.max(...reads.map((r) => quorumSize(r, primaries.length)));
     // A read quorum of one makes no overlap guarantee.

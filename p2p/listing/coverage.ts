@@ -18,7 +18,7 @@ import type { ConflictsQuery } from '../ports.ts';
 import { absentOwners, demotedOwners } from '../quorum/absent-owners.ts';
 import { quorumSize } from '../quorum/quorum-size.ts';
 import { showsValue, summarize, visibleSiblings } from '../replica/object-summary.ts';
-import { classOf, copiesOf } from '../ring/scope.ts';
+import { classOf, toCopiesSetting } from '../ring/scope.ts';
 import type { BucketName, BucketSettings, MemberId, PartitionId } from '../types.ts';
 import { DEFAULT_SETTINGS, LIVE_INDEXED_BUCKETS } from '../buckets.ts';
 import { BucketDigest, type DigestSource } from './bucket-digest.ts';
@@ -314,7 +314,7 @@ export class Coverage {
     const { self, partitions, placement } = this.#team;
     return this.#team.classes().some((scope) =>
       Array.from({ length: partitions }, (_, partition) => partition).some((partition) => {
-        const { primaries } = placement.preferenceList(partition, copiesOf(scope));
+        const { primaries } = placement.preferenceList(partition, toCopiesSetting(scope));
         if (!primaries.includes(self) || !this.#owes(scope, partition)) return false;
         const others = primaries.filter((member) => member !== self && this.#team.liveness(member) === 'alive');
         return others.length < quorumSize('quorum', primaries.length);

@@ -9,7 +9,7 @@ import type { Answer, Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { ConflictsQuery, IndexEntry } from '../ports.ts';
 import type { Scope } from '../ring/scope.ts';
-import { classOf, copiesOf } from '../ring/scope.ts';
+import { classOf, toCopiesSetting } from '../ring/scope.ts';
 import type { BucketName, MemberId, PartitionId } from '../types.ts';
 import { PAGE_MAX } from '../wire/limits.ts';
 import type { MessageOf } from '../wire/message.ts';
@@ -123,7 +123,7 @@ export class ListingServer {
     const bits = new Uint8Array(Math.ceil(partitions / 8));
     for (let partition = 0; partition < partitions; partition += 1) {
       const isGood =
-        this.#team.isOwner(this.#team.self, partition, copiesOf(scope)) && !this.#on.owes(scope, partition);
+        this.#team.isOwner(this.#team.self, partition, toCopiesSetting(scope)) && !this.#on.owes(scope, partition);
       if (isGood) bits[partition >> 3] = (bits[partition >> 3] ?? 0) | (1 << (partition & 7));
     }
     return bits;

@@ -20,7 +20,7 @@ import type { MemberId, PartitionId } from '../types.ts';
 import type { BucketClass } from './coverage-plan.ts';
 import { CoveragePlan } from './coverage-plan.ts';
 import type { ListingServer, RangePage, RangeQuery, Row } from './listing-server.ts';
-import { compareNames, nameOf, RangeStream } from './range-stream.ts';
+import { compareRowNames, rowNameOf, RangeStream } from './range-stream.ts';
 
 export interface ScanRequest {
   readonly classes: readonly BucketClass[];
@@ -283,7 +283,7 @@ export class RangeScan {
     this.#read(doubtful, (read) => {
       this.#isReading = false;
       const wanted = [...taken, ...read.filter((row) => this.#request.isWanted(row))];
-      this.#shown.push(...wanted.sort((a, b) => compareNames(nameOf(a), nameOf(b))));
+      this.#shown.push(...wanted.sort((a, b) => compareRowNames(rowNameOf(a), rowNameOf(b))));
       this.#advance(through, isEnd);
     });
   }
@@ -332,7 +332,7 @@ export class RangeScan {
     let least: RowName | undefined;
     for (const { state, isOpen, end } of this.#streams.values()) {
       if (state !== 'heard' || !isOpen || end === undefined) continue;
-      if (least === undefined || compareNames(end, least) < 0) least = end;
+      if (least === undefined || compareRowNames(end, least) < 0) least = end;
     }
     return least;
   }
@@ -344,15 +344,15 @@ export class RangeScan {
     >();
     for (const { member, rows } of this.#streams.values()) {
       for (const row of rows) {
-        const name = nameOf(row);
-        if (frontier !== undefined && compareNames(name, frontier) > 0) break;
+        const name = rowNameOf(row);
+        if (frontier !== undefined && compareRowNames(name, frontier) > 0) break;
         const id = `${name.bucket}\0${name.key}`;
         const known = groups.get(id);
         if (known === undefined) groups.set(id, { name, rows: [{ member, row }] });
         else known.rows.push({ member, row });
       }
     }
-    return [...groups.values()].sort((a, b) => compareNames(a.name, b.name));
+    return [...groups.values()].sort((a, b) => compareRowNames(a.name, b.name));
   }
 
   #preferringOwn(group: Group): Group {

@@ -42,8 +42,8 @@ export class RangeStream {
   take({ rows, isMore, answersFor }: RangePage): boolean {
     let last = this.end;
     for (const row of rows) {
-      const name = nameOf(row);
-      if (last !== undefined && compareNames(name, last) <= 0) return this.#fail();
+      const name = rowNameOf(row);
+      if (last !== undefined && compareRowNames(name, last) <= 0) return this.#fail();
       last = name;
     }
     if (isMore && rows.length === 0) return this.#fail();
@@ -69,8 +69,8 @@ export class RangeStream {
 
   /** Discards settled rows. A stream that has fallen behind resumes after `name`. */
   dropThrough(name: RowName): void {
-    if (this.state === 'heard' && this.end !== undefined && compareNames(this.end, name) < 0) this.end = name;
-    const first = this.rows.findIndex((row) => compareNames(nameOf(row), name) > 0);
+    if (this.state === 'heard' && this.end !== undefined && compareRowNames(this.end, name) < 0) this.end = name;
+    const first = this.rows.findIndex((row) => compareRowNames(rowNameOf(row), name) > 0);
     this.rows = first < 0 ? [] : this.rows.slice(first);
   }
 
@@ -80,10 +80,10 @@ export class RangeStream {
   }
 }
 
-export function nameOf({ bucket, entry }: Row): RowName {
+export function rowNameOf({ bucket, entry }: Row): RowName {
   return { bucket, key: entry.key };
 }
 
-export function compareNames(a: RowName, b: RowName): number {
+export function compareRowNames(a: RowName, b: RowName): number {
   return compareText(a.bucket, b.bucket) || compareText(a.key, b.key);
 }

@@ -17,7 +17,7 @@ import type { MemberId, MemberRecord } from '../types.ts';
 import { FACT_RANGES } from '../wire/limits.ts';
 import type { BucketRecord, BucketRegistry } from './bucket-registry.ts';
 import { encodeBucketRecord } from './bucket-registry.ts';
-import { encodeRecord } from './member-record.ts';
+import { encodeMemberRecord } from './member-record.ts';
 import type { Roster } from './roster.ts';
 
 export const FACT_HASH_BYTES = 8;
@@ -149,7 +149,7 @@ interface Digest {
 const digests = new WeakMap<Fact['record'], Digest>();
 
 function memberDigest(record: MemberRecord): Digest {
-  return digests.get(record) ?? digestOf('m', record.member, record, encodeRecord(record));
+  return digests.get(record) ?? digestOf('m', record.member, record, encodeMemberRecord(record));
 }
 
 function bucketDigest(record: BucketRecord): Digest {
@@ -175,7 +175,7 @@ function digestOf(kind: FactKind, name: string, record: Fact['record'], content:
   const hash = sha256(new ByteWriter().text(`${kind}${name}`).bytes(content).finish());
   const view = new DataView(hash.buffer, hash.byteOffset);
   const words = Array.from({ length: FACT_HASH_WORDS }, (_, word) => view.getUint32(4 * word));
-  const digest = { range: rangeOf(kind, name), words };
+  const digest = { range: factRangeOf(kind, name), words };
   digests.set(record, digest);
   return digest;
 }
@@ -202,11 +202,11 @@ export function factHash(fact: Fact): Uint8Array {
 }
 
 export function encodeFact(fact: Exclude<Fact, { readonly kind: 'access' }>): Uint8Array {
-  return fact.kind === 'member' ? encodeRecord(fact.record) : encodeBucketRecord(fact.record);
+  return fact.kind === 'member' ? encodeMemberRecord(fact.record) : encodeBucketRecord(fact.record);
 }
 
 /** FNV-1a folded to a byte. It spreads names evenly but is not cryptographic. */
-export function rangeOf(kind: FactKind, name: string): number {
+export function factRangeOf(kind: FactKind, name: string): number {
   let hash = Math.imul(0x811c9dc5 ^ kind.charCodeAt(0), 0x01000193);
   for (let index = 0; index < name.length; index += 1) hash = Math.imul(hash ^ name.charCodeAt(index), 0x01000193);
   return ((hash >>> 24) ^ (hash >>> 16) ^ (hash >>> 8) ^ hash) & (FACT_RANGES - 1);

@@ -3,7 +3,7 @@
  * it owes, and stores those of its peers.
  */
 import type { Claim, Statement } from '../access/statement.ts';
-import { decodeStatement, decodeStatements, encodeStatement, NAMED_MAX } from '../access/statement.ts';
+import { decodeStatement, decodeStatements, encodeStatement, STATEMENT_MEMBERS_MAX } from '../access/statement.ts';
 import { badRequest, type Command, type Outcome, type Refusal } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Signer } from '../ports.ts';
@@ -79,7 +79,9 @@ export class Grants {
     // The statuses still date from before this log, so they show which members were admitted apart.
     if (!wasOn && !this.#isSigning && !added.some(({ by }) => by === this.#team.self)) {
       const known = new Set([...roster.members(), ...this.#arriving]);
-      const members = [...known].filter((member) => access.standing(member) === undefined).slice(0, NAMED_MAX);
+      const members = [...known]
+        .filter((member) => access.standing(member) === undefined)
+        .slice(0, STATEMENT_MEMBERS_MAX);
       if (access.standing(this.#team.self)?.isEarlier === true) this.#sign({ kind: 'confirm', of: first.id, members });
     }
     this.#parts.changed();
@@ -232,7 +234,8 @@ export class Grants {
     const records = this.#team.roster.all();
     const removed = records.filter(({ status }) => status === 'removed').map(({ member }) => member);
     const known = new Set([...records.map(({ member }) => member), ...this.#arriving]);
-    if (known.size > NAMED_MAX) return badRequest(`Access is for teams that have had up to ${NAMED_MAX} devices.`);
+    if (known.size > STATEMENT_MEMBERS_MAX)
+      return badRequest(`Access is for teams that have had up to ${STATEMENT_MEMBERS_MAX} devices.`);
     return { kind: 'enable', members: [...known].filter((member) => !removed.includes(member)), removed };
   }
 

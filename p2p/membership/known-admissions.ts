@@ -28,7 +28,7 @@ export const ADMITTED_MAX = 256;
  * Maximum length of the admission chain from a signer to the founder. With a longer chain, admissions are judged by
  * date alone.
  */
-export const PATH_MAX = 8;
+export const ADMISSION_CHAIN_MAX = 8;
 
 /**
  * The admissions that `signer` knows of. `undefined` if there are too many, or if its own membership derives from
@@ -43,7 +43,7 @@ export function knownAdmissions(
   const path: Admission[] = [];
   for (let at = signer; at !== founder;) {
     const admission = records.get(at)?.admission;
-    if (admission === undefined || admission.by === removed || path.length === PATH_MAX) return undefined;
+    if (admission === undefined || admission.by === removed || path.length === ADMISSION_CHAIN_MAX) return undefined;
     path.push(admission);
     at = admission.by;
   }
@@ -80,7 +80,7 @@ export function writeKnown(writer: ByteWriter, { admitted, path }: KnownAdmissio
   const isSound = admitted.every((hash, index) => hash.length === HASH_BYTES && comesAfter(admitted[index - 1], hash));
   if (!isSound) throw new RangeError('known admissions are not hashes in order');
   for (const hash of admitted) writer.raw(hash);
-  writer.varint(path.length, PATH_MAX);
+  writer.varint(path.length, ADMISSION_CHAIN_MAX);
   for (const admission of path) writeStatement(writer, admission);
   return writer;
 }
@@ -94,7 +94,7 @@ export function readKnown(reader: ByteReader): KnownAdmissions {
     admitted.push(hash);
   }
   const path: Admission[] = [];
-  for (let left = reader.varint(PATH_MAX); left > 0; left -= 1) path.push(readStatement(reader));
+  for (let left = reader.varint(ADMISSION_CHAIN_MAX); left > 0; left -= 1) path.push(readStatement(reader));
   return { admitted, path };
 }
 

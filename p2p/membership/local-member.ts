@@ -36,7 +36,7 @@ import { DurableChanges } from './durable-changes.ts';
 import { Grants, STATEMENT_ROW } from './grants.ts';
 import { addressesToAdvertise } from './listen-addresses.ts';
 import { RecordPersister } from './record-persister.ts';
-import { decodeRecord, encodeRecord } from './member-record.ts';
+import { decodeRecord, encodeMemberRecord } from './member-record.ts';
 import type { PeerStatsSnapshot, PeerStats } from './peer-stats.ts';
 import { isPersonName } from './person-name.ts';
 import { PlacementUpdater } from './placement-updater.ts';
@@ -487,7 +487,7 @@ export class LocalMember {
 }
 
 function rowOf(record: MemberRecord): Pick<DurableChange, 'row' | 'bytes'> {
-  return { row: `${MEMBER_ROW}${record.member}`, bytes: encodeRecord(record) };
+  return { row: `${MEMBER_ROW}${record.member}`, bytes: encodeMemberRecord(record) };
 }
 
 function isFit(name: string, person: string | undefined): boolean {

@@ -114,7 +114,7 @@ function isWeight(weight: number): boolean {
   return weight >= 0 && weight <= WEIGHT_MAX;
 }
 
-export function encodeRecord(record: MemberRecord): Uint8Array {
+export function encodeMemberRecord(record: MemberRecord): Uint8Array {
   const writer = new ByteWriter().bytes(recordBody(record)).bytes(record.signature, SIGNATURE_BYTES_MAX);
   return writeRemoval(writer, record.removal).finish();
 }

@@ -6,7 +6,7 @@ import type { Kernel } from '../kernel/kernel.ts';
 import type { MemberId, MemberRecord } from '../types.ts';
 import { RECORDS_IN_DELTA, STATEMENTS_BYTES } from '../wire/limits.ts';
 import { memberFactName } from './fact-tree.ts';
-import { encodeRecord } from './member-record.ts';
+import { encodeMemberRecord } from './member-record.ts';
 import type { TeamState } from './team-state.ts';
 
 /** @param wantedMembers Members whose records the peer should send back. */
@@ -21,7 +21,7 @@ export function sendRecords(
   kernel.send(to, 'quorum', {
     kind: 'gossip-delta',
     root: team.facts.root(),
-    records: records.slice(0, RECORDS_IN_DELTA).map(encodeRecord),
+    records: records.slice(0, RECORDS_IN_DELTA).map(encodeMemberRecord),
     buckets: [],
     wanted: wantedMembers.map(memberFactName),
   });

@@ -10,7 +10,7 @@ import type { Signer } from '../ports.ts';
 import type { MemberId, MemberRecord, MemberStatus, Team } from '../types.ts';
 import { isAuthentic, outlivesRemoval, removeMember } from './admission.ts';
 import { knownAdmissions } from './known-admissions.ts';
-import { decodeRecord, encodeRecord, mergeRecords, RECORD_BYTES_MAX, subsumes } from './member-record.ts';
+import { decodeRecord, encodeMemberRecord, mergeRecords, RECORD_BYTES_MAX, subsumes } from './member-record.ts';
 
 /** The product targets 50 members; this limit only keeps a hostile peer from exhausting memory. */
 export const MEMBERS_MAX = 20_000;
@@ -227,7 +227,7 @@ export function isActive(status: MemberStatus | undefined): boolean {
 
 export function encodeRecords(records: readonly MemberRecord[]): Uint8Array {
   const writer = new ByteWriter().varint(records.length);
-  for (const record of records) writer.bytes(encodeRecord(record));
+  for (const record of records) writer.bytes(encodeMemberRecord(record));
   return writer.finish();
 }
 

@@ -17,7 +17,7 @@ import type { Scope } from '../ring/scope.ts';
 import { classOf } from '../ring/scope.ts';
 import type { BucketName, KeyRef, Liveness, MachineId, MemberId, PartitionId, Team } from '../types.ts';
 import { DEFAULT_SETTINGS } from '../buckets.ts';
-import { HASH_BYTES } from '../wire/limits.ts';
+import { WIRE_HASH_BYTES } from '../wire/limits.ts';
 import { BucketRegistry } from './bucket-registry.ts';
 import { FactTree } from './fact-tree.ts';
 import { FailureDetector } from './failure-detector.ts';
@@ -208,7 +208,7 @@ export class TeamState implements Team {
     for (const { bucket, settings } of records) {
       if (settings.n !== DEFAULT_SETTINGS.n) writer.text(bucket).varint(classOf(settings.n));
     }
-    const hash = sha256(writer.finish()).slice(0, HASH_BYTES);
+    const hash = sha256(writer.finish()).slice(0, WIRE_HASH_BYTES);
     this.#view = { placement, pending: pendingPlacement, revision: buckets.revision, hash };
     return hash;
   }

@@ -45,7 +45,7 @@ import type { Reading } from '../reads/get-request.ts';
 import { readOwnCopy } from '../reads/own-copy.ts';
 import { PlacementLookup } from '../reads/placement-lookup.ts';
 import { toReadOutcome } from '../reads/read-outcome.ts';
-import { scan } from '../reads/scan.ts';
+import { coordinateScan } from '../reads/scan.ts';
 import type { AntiEntropy } from '../repair/anti-entropy.ts';
 import { repairNow } from '../repair/repair-now.ts';
 import { forgetVersions } from '../replica/forget-versions.ts';
@@ -60,7 +60,7 @@ import type { DotAllocator } from '../writes/dot-allocator.ts';
 import type { PutCoordinator } from '../writes/put-coordinator.ts';
 import type { PutRouter } from '../writes/put-forward.ts';
 import { valueBytesMaxIn } from '../writes/put-refusals.ts';
-import { newWriteId, replyOf } from '../writes/put-forward.ts';
+import { newNoRetryWriteId, replyOf } from '../writes/put-forward.ts';
 import type { PutRequest } from '../writes/put-request.ts';
 import { isStrict } from '../writes/put-request.ts';
 import { BatchQueue } from './batch-queue.ts';
@@ -230,7 +230,7 @@ export class ClientRequests {
       case 'get':
         return this.#get(command, respond);
       case 'scan':
-        return scan({ kernel: this.#kernel, team: this.#team }, this.#parts.replicaServer, command, respond);
+        return coordinateScan({ kernel: this.#kernel, team: this.#team }, this.#parts.replicaServer, command, respond);
       case 'put':
         return this.#put(command, respond);
       case 'pack-token':
@@ -467,7 +467,7 @@ export class ClientRequests {
       w,
       sloppy: command.sloppy ?? settings.sloppy,
       timeoutMs: command.timeoutMs ?? this.#kernel.config.requestTimeoutMs,
-      writeId: command.writeId ?? newWriteId(this.#kernel),
+      writeId: command.writeId ?? newNoRetryWriteId(this.#kernel),
       writtenBy: this.#team.self,
       imported: undefined,
       isLocal: true,

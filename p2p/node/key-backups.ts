@@ -26,7 +26,7 @@ import type { TeamState } from '../membership/team-state.ts';
 import { isPossible, quorumSize } from '../quorum/quorum-size.ts';
 import type { GetCoordinator } from '../reads/get-coordinator.ts';
 import type { Reading } from '../reads/get-request.ts';
-import { backupOf, backupToken } from '../replica/stored-backup.ts';
+import { toExportOutcome, backupToken } from '../replica/stored-backup.ts';
 import type { KeyRef, MemberId, WriteQuorumSpec } from '../types.ts';
 import { parseBackupContext, isRefused } from '../writes/client-context.ts';
 import type { DotAllocator } from '../writes/dot-allocator.ts';
@@ -64,7 +64,7 @@ export class KeyBackups {
   exportKey({ bucket, key, acceptsStale = false }: CommandOf<'export'>, respond: Respond): void {
     const ref = this.#team.keyRef(bucket, key);
     const then = ({ object, away }: Reading): void => {
-      respond({ ...backupOf(ref, object, this.#team.seal), ...(away.length > 0 && { away }) });
+      respond({ ...toExportOutcome(ref, object, this.#team.seal), ...(away.length > 0 && { away }) });
     };
     if (acceptsStale) this.#readHere(ref, respond, then);
     else this.#read(ref, respond, then);

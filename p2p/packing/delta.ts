@@ -25,7 +25,7 @@ export interface Segment {
 
 export const NO_SEGMENT: Segment = { id: '', context: EMPTY_CONTEXT };
 
-export function idOf(delta: Uint8Array): string {
+export function segmentIdOf(delta: Uint8Array): string {
   return toHex(shortHash(delta, SEGMENT_ID_CHARS / 2));
 }
 
@@ -46,7 +46,7 @@ export function deltaOf(parent: Segment, context: CausalContext): Uint8Array {
 }
 
 /** The id of the segment that a delta continues. @throws MalformedError */
-export function parentOf(delta: Uint8Array): string {
+export function parentSegmentIdOf(delta: Uint8Array): string {
   const id = new ByteReader(delta).text(SEGMENT_ID_CHARS);
   if (id !== '' && id.length !== SEGMENT_ID_CHARS) throw new MalformedError('not the id of a segment');
   return id;

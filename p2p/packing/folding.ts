@@ -17,7 +17,11 @@ export function isFolded({ upper }: CausalContext): boolean {
 }
 
 /** The delta has the whole context if this store lacks the marked segment. */
-export function pack(segments: Segments, context: CausalContext, done: (delta: Uint8Array) => void): void {
+export function packContextAsDelta(
+  segments: Segments,
+  context: CausalContext,
+  done: (delta: Uint8Array) => void,
+): void {
   const mark = context.upper.get(SEGMENT_MARK);
   const prefix = mark === undefined ? '' : (mark % PREFIXES).toString(16).padStart(PREFIX_CHARS, '0');
   segments.find(prefix, [], (segment = NO_SEGMENT) => done(deltaOf(segment, context)));
@@ -31,7 +35,7 @@ export function fold(
   done: (marks: CausalContext) => void,
 ): void {
   const folds = 1 + Math.floor((context.upper.get(SEGMENT_MARK) ?? 0) / PREFIXES);
-  pack(segments, context, (delta) => {
+  packContextAsDelta(segments, context, (delta) => {
     if (delta.length <= bytesMax || folds > FOLDS_MAX) return done(EMPTY_CONTEXT);
     segments.add(delta, context, (segment) => {
       if (segment === undefined) return done(EMPTY_CONTEXT);

@@ -33,7 +33,7 @@ export function withoutContexts(message: Message, contexts: readonly PlacedConte
 }
 
 /** @throws MalformedError */
-export function withContexts(message: Message, contexts: readonly PlacedContext[]): Message {
+export function insertMessageContexts(message: Message, contexts: readonly PlacedContext[]): Message {
   return splice(message, contexts, (reader, writer, { offset, bytes }) => {
     if (offset < writer.length) throw new MalformedError('contexts overlap');
     writer.raw(reader.raw(offset - writer.length)).raw(bytes);

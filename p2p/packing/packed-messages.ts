@@ -15,9 +15,9 @@ import type { MemberId } from '../types.ts';
 import { decodeMessage, encodeMessage } from '../wire/codec.ts';
 import { CONTEXTS_IN_MESSAGE, FRAME_BYTES, SEGMENT_ID_CHARS } from '../wire/limits.ts';
 import type { Message, MessageOf } from '../wire/message.ts';
-import { applied, parentOf, type Segment } from './delta.ts';
-import { isFolded, pack } from './folding.ts';
-import { largeContexts, type PlacedContext, withContexts, withoutContexts } from './message-contexts.ts';
+import { applied, parentSegmentIdOf, type Segment } from './delta.ts';
+import { isFolded, packContextAsDelta } from './folding.ts';
+import { largeContexts, type PlacedContext, insertMessageContexts, withoutContexts } from './message-contexts.ts';
 import type { Segments } from './segments.ts';
 
 export type PackingMessage = MessageOf<'packed' | 'accepts-packed' | 'new-segment'>;
@@ -66,7 +66,7 @@ export class PackedMessages {
         cut.contexts.map(
           ({ context, ...place }) =>
             (done) =>
-              pack(this.#segments, context, (bytes) => done({ ...place, bytes })),
+              packContextAsDelta(this.#segments, context, (bytes) => done({ ...place, bytes })),
         ),
         (deltas) => post({ kind: 'packed', frame: cut.frame, deltas }),
       );
@@ -107,7 +107,7 @@ export class PackedMessages {
   #expand(from: MemberId, { frame, deltas }: MessageOf<'packed'>, deliver: (whole: Message) => void): void {
     const message = decodeMessage(frame);
     if (isPacking(message) || deltas.length === 0) throw new MalformedError('not a packed message');
-    const parents = [...new Set(deltas.map(({ bytes }) => parentOf(bytes)))];
+    const parents = [...new Set(deltas.map(({ bytes }) => parentSegmentIdOf(bytes)))];
     const release = this.#reserve(deltas.reduce((sum, { bytes }) => sum + bytes.length, frame.length));
     if (release === undefined) return;
     const isLate = this.#deadline(message);
@@ -118,13 +118,13 @@ export class PackedMessages {
         const contexts: PlacedContext[] = [];
         let size = frame.length;
         for (const delta of deltas) {
-          const segment = segments[parents.indexOf(parentOf(delta.bytes))];
+          const segment = segments[parents.indexOf(parentSegmentIdOf(delta.bytes))];
           if (segment === undefined || isLate()) return;
           const bytes = encodeContext(applied(segment.context, [delta.bytes]));
           if ((size += bytes.length) > FRAME_BYTES) throw new MalformedError('a packed message is too large');
           contexts.push({ ...delta, bytes });
         }
-        deliver(withContexts(message, contexts));
+        deliver(insertMessageContexts(message, contexts));
       },
     );
   }

@@ -14,8 +14,8 @@ import { encodeContext, readContext } from '../causality/object-codec.ts';
 import type { Outcome } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
-import { applied, deltaOf, idOf, parentOf } from './delta.ts';
-import { pack } from './folding.ts';
+import { applied, deltaOf, segmentIdOf, parentSegmentIdOf } from './delta.ts';
+import { packContextAsDelta } from './folding.ts';
 import type { Segments } from './segments.ts';
 
 const VERSION = 4;
@@ -48,10 +48,10 @@ export function packToken({ kernel, team, segments }: Ports, token: string, resp
     const body = new ByteWriter().u8(VERSION).raw(head).bytes(delta).raw(tail).finish();
     answer(new ByteWriter().raw(body).raw(team.seal(body)).use(toBase64url));
   };
-  pack(segments, context, (delta) => {
+  packContextAsDelta(segments, context, (delta) => {
     if (delta.length <= 2 * kernel.config.foldBytes) return finish(delta);
     // No write has folded this context yet, so no write carries its segment to the others.
-    const others = segments.has(idOf(delta)) ? [] : team.alivePeers();
+    const others = segments.has(segmentIdOf(delta)) ? [] : team.alivePeers();
     segments.add(delta, context, (segment) => {
       if (segment === undefined) return answer(token);
       for (const peer of others) kernel.send(peer, 'bulk', { kind: 'new-segment', segment: segment.id });
@@ -71,7 +71,7 @@ export function expandToken(
   const isOwn = body[0] === VERSION && bytesEqual(team.seal(body), bytes.subarray(body.length));
   const parts = parse(isOwn ? body.subarray(1) : undefined, (reader) => {
     const [head, delta] = [reader.raw(CONTEXT_OFFSET), reader.bytes(reader.left)];
-    return { head, delta, parent: parentOf(delta), tail: reader.rest };
+    return { head, delta, parent: parentSegmentIdOf(delta), tail: reader.rest };
   });
   if (parts === undefined) return respond({ kind: 'token', token });
   const { head, delta, parent, tail } = parts;

@@ -11,7 +11,7 @@ import { requestWithRetry } from '../kernel/request-with-retry.ts';
 import type { MemberId } from '../types.ts';
 import { SEGMENTS_IN_REPLY, TREE_ANSWER_BYTES } from '../wire/limits.ts';
 import type { MessageOf } from '../wire/message.ts';
-import { applied, idOf, NO_SEGMENT, parentOf, type Segment } from './delta.ts';
+import { applied, segmentIdOf, NO_SEGMENT, parentSegmentIdOf, type Segment } from './delta.ts';
 
 export const SEGMENT_ROW = 'segment/1/';
 /** A mark has room for this much of an id. */
@@ -68,7 +68,7 @@ export class Segments {
 
   /** Stores `delta` as the segment of `context`. `done` gets nothing if the disk refuses. */
   add(delta: Uint8Array, context: CausalContext, done: Found): void {
-    const id = idOf(delta);
+    const id = segmentIdOf(delta);
     this.#save(id, encodeContext(context), this.has(id) ? [] : [delta], (isSaved) =>
       done(isSaved ? { id, context } : undefined),
     );
@@ -87,7 +87,7 @@ export class Segments {
           return reply();
         }
         deltas.push(delta);
-        next(parentOf(delta), bytes + delta.length);
+        next(parentSegmentIdOf(delta), bytes + delta.length);
       });
     };
     next(segment, 0);
@@ -107,7 +107,7 @@ export class Segments {
       search.chain.push(delta);
       search.bytes += delta.length;
       if (stored === undefined) search.unsaved.push(delta);
-      const parent = this.#guarded(() => parentOf(delta));
+      const parent = this.#guarded(() => parentSegmentIdOf(delta));
       if (parent === undefined || search.bytes > TOKEN_CHARS_MAX) search.done(undefined);
       else this.#walk(parent, search);
     });
@@ -124,7 +124,7 @@ export class Segments {
       (reply) => {
         search.fetched.clear();
         for (const delta of reply?.kind === 'segments-reply' ? reply.deltas : [])
-          search.fetched.set(idOf(delta), delta.slice());
+          search.fetched.set(segmentIdOf(delta), delta.slice());
         if (!search.fetched.has(segment)) search.peers.shift();
         this.#walk(segment, search);
       },
@@ -138,14 +138,14 @@ export class Segments {
     const bytes = this.#guarded(() => encodeContext(applied(root.context, chain.toReversed())));
     const context = bytes && this.#guarded(() => decodeContext(bytes));
     if (bytes === undefined || context === undefined) return done(undefined);
-    const id = idOf(newest);
+    const id = segmentIdOf(newest);
     this.#save(id, bytes, unsaved, () => done({ id, context }));
   }
 
   #read(id: string, done: (delta: Uint8Array | undefined) => void): void {
     this.#kernel.query({ kind: 'meta', prefix: SEGMENT_ROW + id }, (answer) => {
       const rows = answer?.kind === 'meta' ? answer.rows : [];
-      done(rows.find(({ name, bytes }) => name === SEGMENT_ROW + idOf(bytes))?.bytes);
+      done(rows.find(({ name, bytes }) => name === SEGMENT_ROW + segmentIdOf(bytes))?.bytes);
     });
   }
 
@@ -156,7 +156,7 @@ export class Segments {
     };
     if (deltas.length === 0) return saved({ ok: true });
     this.#kernel.commit(
-      deltas.map((bytes) => ({ kind: 'meta', name: SEGMENT_ROW + idOf(bytes), bytes })),
+      deltas.map((bytes) => ({ kind: 'meta', name: SEGMENT_ROW + segmentIdOf(bytes), bytes })),
       saved,
     );
   }

@@ -6,7 +6,7 @@ import { MEMBER_NAME_BYTES_MAX, PERSON_BYTES_MAX } from '../bounds.ts';
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
 
-export const NONCE_BYTES = 32;
+export const PAIRING_NONCE_BYTES = 32;
 export const COMMITMENT_BYTES = 32;
 /** Exceeds the length of any invite link. */
 const INVITE_BYTES_MAX = 8 * 1_024;
@@ -55,7 +55,7 @@ export function decodeRequest(bytes: Uint8Array): Request {
   return { commitment, name, person };
 }
 
-export function encodeAnswer(answer: Answer): Uint8Array {
+export function encodePairingAnswer(answer: Answer): Uint8Array {
   const writer = new ByteWriter();
   if (answer.kind === 'nonce') return writer.u8(ANSWER_KINDS.nonce).raw(answer.nonce).finish();
   if (answer.kind === 'invite') return writer.u8(ANSWER_KINDS.invite).text(answer.invite, INVITE_BYTES_MAX).finish();
@@ -71,7 +71,7 @@ export function decodeAnswer(bytes: Uint8Array): Answer {
 }
 
 function readAnswer(kind: number, reader: ByteReader): Answer {
-  if (kind === ANSWER_KINDS.nonce) return { kind: 'nonce', nonce: reader.raw(NONCE_BYTES).slice() };
+  if (kind === ANSWER_KINDS.nonce) return { kind: 'nonce', nonce: reader.raw(PAIRING_NONCE_BYTES).slice() };
   if (kind === ANSWER_KINDS.invite) return { kind: 'invite', invite: reader.text(INVITE_BYTES_MAX) };
   if (kind === ANSWER_KINDS.no) return { kind: 'refused', why: 'no' };
   if (kind === ANSWER_KINDS.busy) return { kind: 'refused', why: 'busy' };

@@ -18,7 +18,7 @@ import { bytesEqual } from '../bytes/bytes.ts';
 import { MalformedError } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
 import type { MemberId } from '../types.ts';
-import { decodeAnswer, decodeRequest, encodeAnswer, encodeRequest, NONCE_BYTES } from './messages.ts';
+import { decodeAnswer, decodeRequest, encodePairingAnswer, encodeRequest, PAIRING_NONCE_BYTES } from './messages.ts';
 import type { JoinerNames, Refusal } from './messages.ts';
 
 /** The two peer ids, as authenticated by the encrypted connection. */
@@ -97,11 +97,11 @@ export class PairingMember {
     if ('kind' in request) return request;
     const { commitment, name, person } = request;
     this.#asked = { request: frame.slice(), commitment, asker: { name, person } };
-    return { kind: 'asked', say: encodeAnswer({ kind: 'nonce', nonce: this.#init.nonce }) };
+    return { kind: 'asked', say: encodePairingAnswer({ kind: 'nonce', nonce: this.#init.nonce }) };
   }
 
   #receiveNonce(nonce: Uint8Array, { request, commitment, asker }: Asked): MemberStep {
-    if (nonce.length !== NONCE_BYTES || !bytesEqual(commitmentTo(nonce, this.#init), commitment))
+    if (nonce.length !== PAIRING_NONCE_BYTES || !bytesEqual(commitmentTo(nonce, this.#init), commitment))
       return { kind: 'broken' };
     return {
       kind: 'compare',

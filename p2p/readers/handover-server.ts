@@ -6,7 +6,7 @@ import type { TeamState } from '../membership/team-state.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { MemberId } from '../types.ts';
 import type { MessageOf } from '../wire/message.ts';
-import { objectOf } from './kept-writes.ts';
+import { keyObjectFromSiblings } from './kept-writes.ts';
 
 export interface HandoverParts {
   readonly team: TeamState;
@@ -23,5 +23,7 @@ export function takeHandover(
   const reply = (durable: boolean): void => answer({ kind: 'replicate-reply', id, durable, notOwner: false });
   const sibling = decodeSibling(bytes.slice());
   if (!team.access.isHandingOver(from) || sibling.writtenBy === from || departures.isClosed) return reply(false);
-  replica.merge(team.keyRef(bucket, key), encodeObject(objectOf([sibling])), { readEpoch }, ({ ok }) => reply(ok));
+  replica.merge(team.keyRef(bucket, key), encodeObject(keyObjectFromSiblings([sibling])), { readEpoch }, ({ ok }) =>
+    reply(ok),
+  );
 }

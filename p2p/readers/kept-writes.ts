@@ -18,7 +18,7 @@ const PAGE = { limit: 32, bytesMax: 4 * 1024 * 1024 };
 type InTeam = (ref: KeyRef, siblings: readonly StoredSibling[], done: (isInTeam: boolean) => void) => void;
 
 /** The smallest object with these siblings. It replaces only what their writers had seen. */
-export function objectOf(siblings: readonly StoredSibling[]): KeyObject {
+export function keyObjectFromSiblings(siblings: readonly StoredSibling[]): KeyObject {
   return {
     context: unionOf(siblings.map(({ seen, dot }) => union(seen, only(dot)))),
     siblings: siblings.toSorted((a, b) => compareDots(a.dot, b.dot)),
@@ -59,7 +59,7 @@ export class KeptWrites {
   keep(ref: KeyRef, siblings: readonly StoredSibling[], done: (isDurable: boolean) => void): void {
     const known = this.#contexts?.get(ref.id);
     if (siblings.every(({ dot }) => known !== undefined && covers(known, dot))) return done(true);
-    let object = objectOf(siblings);
+    let object = keyObjectFromSiblings(siblings);
     const store = (isRead: boolean): void => {
       if (!isRead) return done(false);
       this.#kernel.commit([{ kind: 'hint', target: this.#self, ref, object: encodeObject(object) }], ({ ok }) => {

@@ -23,7 +23,7 @@ import { MEMBER_ROW } from '../membership/local-member.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Scope } from '../ring/scope.ts';
-import { copiesOf } from '../ring/scope.ts';
+import { toCopiesSetting } from '../ring/scope.ts';
 import type { MemberId, PartitionId } from '../types.ts';
 import type { CountedRequest } from '../wire/message.ts';
 import type { KeptWrites } from './kept-writes.ts';
@@ -268,7 +268,7 @@ export class ReaderRole {
 
   #partitionsOf(peer: MemberId, scope: Scope): readonly PartitionId[] {
     const all = Array.from({ length: this.#team.partitions }, (_, partition) => partition);
-    return all.filter((partition) => this.#team.isOwner(peer, partition, copiesOf(scope)));
+    return all.filter((partition) => this.#team.isOwner(peer, partition, toCopiesSetting(scope)));
   }
 
   /** A handover needs every owner of each partition. The other tasks need one. */

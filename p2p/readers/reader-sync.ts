@@ -7,7 +7,7 @@
  *     align       keep what has to be kept, then replace the key with the owner's
  */
 import { covers, difference as uncovered } from '../causality/causal-context.ts';
-import { EMPTY_OBJECT, holds } from '../causality/key-object.ts';
+import { EMPTY_OBJECT, holdsDot } from '../causality/key-object.ts';
 import { clockHash, decodeObject, decodeSibling, encodeSibling } from '../causality/object-codec.ts';
 import type { KeyObject, StoredSibling } from '../causality/sibling.ts';
 import { newestFirst } from '../causality/version-order.ts';
@@ -230,6 +230,6 @@ export class ReaderSync {
 function isAhead(ours: KeyObject, theirs: KeyObject): boolean {
   return (
     uncovered(ours.context, theirs.context).upper.size > 0 ||
-    theirs.siblings.some(({ dot }) => covers(ours.context, dot) && !holds(ours, dot))
+    theirs.siblings.some(({ dot }) => covers(ours.context, dot) && !holdsDot(ours, dot))
   );
 }

@@ -9,7 +9,7 @@ import type { CausalContext } from '../causality/causal-context.ts';
 import { covers, difference, unionOf, withWrite } from '../causality/causal-context.ts';
 import {
   allLatestCommon,
-  baseOf,
+  commonBaseOf,
   closestOf,
   latestCommon,
   roundsOf,
@@ -38,7 +38,7 @@ import type { GetCoordinator } from './get-coordinator.ts';
 import type { Reading } from './get-request.ts';
 import type { Answers, Versions } from './history-gathering.ts';
 import { asksForDots, HistoryGathering, versionsIn } from './history-gathering.ts';
-import { tokenOfReading, readSibling, stateOf } from './read-outcome.ts';
+import { tokenOfReading, readSibling, keyStateOf } from './read-outcome.ts';
 import { writeKind } from '../write-id.ts';
 
 /** A search for a merge base, with its deadline. */
@@ -221,13 +221,14 @@ export class HistoryReader {
 
   #baseOf({ ref, reading, deadlineMs }: BaseSearch, siblings: Round, done: (base: Base | undefined) => void): void {
     const contexts = siblings.map(({ seen }) => seen);
-    const found = (versions: readonly StoredSibling[]): void => done(baseOf(contexts, versions));
+    const found = (versions: readonly StoredSibling[]): void => done(commonBaseOf(contexts, versions));
     const merge = mergeOfAllCommon(siblings, reading.object.siblings);
     if (merge !== undefined) {
       done({ version: merge, isOld: false });
       return;
     }
-    const isEnough = ({ versions }: Pick<Versions, 'versions'>): boolean => baseOf(contexts, versions)?.isOld === false;
+    const isEnough = ({ versions }: Pick<Versions, 'versions'>): boolean =>
+      commonBaseOf(contexts, versions)?.isOld === false;
     const query = {
       ref,
       seen: contexts,
@@ -369,7 +370,7 @@ function present(team: TeamState, { ref, reading, answers, silent, withOlder }: 
   return {
     kind: 'history',
     context: tokenOfReading(team, ref, reading),
-    ...stateOf(reading.object),
+    ...keyStateOf(reading.object),
     versions,
     unbroken: onePerWrite(gaplessPrefix(siblings, earlier, all)).length,
     replies: reading.replies.map(({ member, role }) => ({ member, role })),
@@ -395,7 +396,7 @@ function mergeOf(
       .map((version) => [dotName(version.dot), version]),
   );
   const merged = onePerWrite([...latest.values()]);
-  const base = baseOf(
+  const base = commonBaseOf(
     merged.map((version) => version.seen),
     versions,
   );

@@ -18,7 +18,7 @@ export function toReadOutcome(team: TeamState, ref: KeyRef, reading: Reading, ba
   return {
     kind: 'read',
     context: tokenOfReading(team, ref, reading),
-    ...stateOf(reading.object),
+    ...keyStateOf(reading.object),
     base: base && readSibling(base.version),
     ...(base?.isOld === true && { isBaseOld: true }),
     ...(base?.rounds && {
@@ -33,7 +33,7 @@ export function toReadOutcome(team: TeamState, ref: KeyRef, reading: Reading, ba
   };
 }
 
-export function stateOf(object: KeyObject): KeyState {
+export function keyStateOf(object: KeyObject): KeyState {
   const { context, siblings } = object;
   const visible = distinctWrites(siblings);
   const expiries = unmergedExpiries(siblings, visible);

@@ -11,7 +11,7 @@ import { tokenOf, visibleSiblings } from '../replica/object-summary.ts';
 import type { ReplicaServer } from '../replica/replica-server.ts';
 import { uncachedKeyRef } from '../ring/position.ts';
 
-export function scan(
+export function coordinateScan(
   { kernel, team }: { readonly kernel: Kernel; readonly team: TeamState },
   replicaServer: ReplicaServer,
   { bucket, entries }: Extract<Command, { readonly kind: 'scan' }>,

@@ -16,13 +16,13 @@ import type { Kernel } from '../kernel/kernel.ts';
 import { requestWithRetry } from '../kernel/request-with-retry.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { Scope } from '../ring/scope.ts';
-import { copiesOf } from '../ring/scope.ts';
+import { toCopiesSetting } from '../ring/scope.ts';
 import type { MemberId, PartitionId } from '../types.ts';
 import { MEMBERS_IN_LIST, PARTITIONS_IN_TREE } from '../wire/limits.ts';
 import type { ExchangeTurns } from './exchange-turns.ts';
 import type { KeyRepair } from './key-repair.ts';
 import type { Difference, DifferingRoots, MerkleDiff } from './merkle-diff.ts';
-import { EMPTY_ROOT, groupsOf, hashOfAll } from './merkle-hash.ts';
+import { EMPTY_ROOT, splitPartitionRuns, hashOfAll } from './merkle-hash.ts';
 import { LEAF_BYTES } from '../ports.ts';
 import type { MerkleTrees } from './merkle-trees.ts';
 
@@ -297,7 +297,7 @@ export class AntiEntropy {
   /** @param goesOn Decides whether to continue, once the peer is known to differ. */
   #compare(round: Round, scope: Scope, goesOn: () => boolean, done: Done): void {
     const { peer, skipsOwed, triesLeft } = round;
-    const shared = this.#team.sharedPartitions(this.#team.self, peer, copiesOf(scope));
+    const shared = this.#team.sharedPartitions(this.#team.self, peer, toCopiesSetting(scope));
     if (shared.length === 0) {
       done(NOTHING, true);
       return;
@@ -307,7 +307,7 @@ export class AntiEntropy {
         done(NOTHING, false);
         return;
       }
-      const groups = groupsOf(shared);
+      const groups = splitPartitionRuns(shared);
       const hashes = groups.map((group) => hashOfAll(group.map((partition) => roots.get(partition) ?? EMPTY_ROOT)));
       requestWithRetry(
         this.#kernel,
@@ -397,7 +397,7 @@ export class AntiEntropy {
   }
 
   #repair({ peer, scope }: SyncRequest, found: readonly Difference[], done: (repairs: Repairs) => void): void {
-    const n = copiesOf(scope);
+    const n = toCopiesSetting(scope);
     const isOurs = ({ partition }: Difference): boolean => this.#team.isOwner(this.#team.self, partition, n);
     const isSource = !this.#fencing.clones.isStale;
     const isTheirs = ({ partition }: Difference): boolean => isSource && this.#team.isOwner(peer, partition, n);

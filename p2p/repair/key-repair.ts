@@ -19,7 +19,7 @@ import { KEYS_IN_FETCH } from '../wire/limits.ts';
 import { briefOf } from './leaf-range.ts';
 import type { Difference } from './merkle-diff.ts';
 import type { Arrival } from './version-gathering.ts';
-import { seenBy, type VersionTransfer } from './version-transfer.ts';
+import { siblingSeenContexts, type VersionTransfer } from './version-transfer.ts';
 
 /** An exchange fetches 128 keys and sends 16 at once. Further keys are queued. */
 const FULL_SPEED = { keysInFetch: KEYS_IN_FETCH, fetches: 2, pushes: 16 };
@@ -157,7 +157,7 @@ export class KeyRepair {
   #withPast({ ref, object: bytes, difference: { ours } }: Omit<Taken, 'earlier'>): readonly Arrival[] {
     const object = decodeStored(bytes);
     return object !== undefined && this.#versions.mayHavePast(ref, object)
-      ? [{ ref, seen: seenBy(object), isNew: ours === undefined }]
+      ? [{ ref, seen: siblingSeenContexts(object), isNew: ours === undefined }]
       : [];
   }
 

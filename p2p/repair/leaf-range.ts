@@ -30,7 +30,7 @@ export const PARTS = 16;
  * leaf.
  */
 export const BRIEF_BYTES = 8;
-export const PATH_MAX = 2 * BRIEF_BYTES;
+export const LEAF_PATH_BYTES_MAX = 2 * BRIEF_BYTES;
 export const ENTRY_BYTES = BRIEF_BYTES + LEAF_BYTES;
 /** Up to this many keys, listing them costs about as much as another split. */
 const ENTRIES_WHOLE_MAX = 32;
@@ -69,7 +69,7 @@ export function isWithin(position: Position, path: Uint8Array): boolean {
 }
 
 export function isListed(entries: readonly Entry[], path: Uint8Array): boolean {
-  return entries.length <= ENTRIES_WHOLE_MAX || path.length >= PATH_MAX;
+  return entries.length <= ENTRIES_WHOLE_MAX || path.length >= LEAF_PATH_BYTES_MAX;
 }
 
 /**

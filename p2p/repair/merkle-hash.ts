@@ -63,6 +63,6 @@ export function isEmptyRoot(root: Uint8Array): boolean {
  * Cuts the partitions that two members share into at most GROUPS_MAX runs of equal length, so that
  * roots travel only for the runs that differ.
  */
-export function groupsOf<T>(items: readonly T[]): readonly (readonly T[])[] {
+export function splitPartitionRuns<T>(items: readonly T[]): readonly (readonly T[])[] {
   return batchesOf(items, Math.max(1, Math.ceil(items.length / GROUPS_MAX)));
 }

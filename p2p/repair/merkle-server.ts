@@ -7,14 +7,14 @@ import type { Answer } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { DiskReserve } from '../replica/disk-reserve.ts';
 import type { Scope } from '../ring/scope.ts';
-import { copiesOf } from '../ring/scope.ts';
+import { toCopiesSetting } from '../ring/scope.ts';
 import type { KeyRef, MemberId, PartitionId } from '../types.ts';
 import { OBJECTS_AT_ONCE } from '../wire/limits.ts';
 import type { MessageOf } from '../wire/message.ts';
 import type { ExchangeTurns } from './exchange-turns.ts';
 import type { Entry, LeafRange } from './leaf-range.ts';
 import { briefOf, encodeEntries, isListed, partHashes, runsOf, WHOLE_LEAF } from './leaf-range.ts';
-import { EMPTY_ROOT, groupsOf, hashOfAll } from './merkle-hash.ts';
+import { EMPTY_ROOT, splitPartitionRuns, hashOfAll } from './merkle-hash.ts';
 import { LEAF_BYTES } from '../ports.ts';
 import type { MerkleTrees } from './merkle-trees.ts';
 
@@ -64,10 +64,10 @@ export class MerkleServer {
     }
     // Placement is computed and cached per `n`, so reject values that no bucket uses.
     if (!this.#team.classes().some(({ n }) => n === scope.n)) throw new MalformedError('no bucket has so many copies');
-    const shared = this.#team.sharedPartitions(this.#team.self, from, copiesOf(scope));
+    const shared = this.#team.sharedPartitions(this.#team.self, from, toCopiesSetting(scope));
     this.#trees.roots(scope, shared, (roots) => {
       if (roots === undefined) return answer();
-      const hashes = groupsOf(shared).map((group) =>
+      const hashes = splitPartitionRuns(shared).map((group) =>
         hashOfAll(group.map((partition) => roots.get(partition) ?? EMPTY_ROOT)),
       );
       if (bytesEqual(hashOfAll(hashes), top)) answer({ ...reply, verdict: 'same' });

@@ -3,7 +3,7 @@ import type { RepairOutcome } from '../kernel/commands.ts';
 import { forEachLimit } from '../kernel/for-each-limit.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { Scope } from '../ring/scope.ts';
-import { classOf, copiesOf } from '../ring/scope.ts';
+import { classOf, toCopiesSetting } from '../ring/scope.ts';
 import type { BucketName, MemberId } from '../types.ts';
 import type { AntiEntropy } from './anti-entropy.ts';
 
@@ -28,7 +28,7 @@ export function repairNow(
       exchange.round(peer, scopes, (result) => {
         if (result.partitions > 0) {
           for (const scope of scopes)
-            for (const partition of team.sharedPartitions(team.self, peer, copiesOf(scope)))
+            for (const partition of team.sharedPartitions(team.self, peer, toCopiesSetting(scope)))
               compared.add(`${scope.n} ${partition}`);
         }
         if (result.isCut === true) leftOut.push(peer);

@@ -108,7 +108,7 @@ export class VersionTransfer {
     if (this.#waiting.size >= WAITING_MAX || !this.mayHavePast(ref, object) || !this.#isOurs(ref)) return;
     // A key whose contexts show no history may still have one on its former owners.
     if (hasPast(object) || this.#owesKey(ref))
-      this.#wait({ ref, seen: seenBy(object), isNew, from: undefined, done: () => undefined });
+      this.#wait({ ref, seen: siblingSeenContexts(object), isNew, from: undefined, done: () => undefined });
   }
 
   /**
@@ -124,7 +124,7 @@ export class VersionTransfer {
       if (isWhole) done();
       else this.#owed.add(from, [ref], done);
     });
-    this.#take({ ref, seen: seenBy(object) }, from, finished);
+    this.#take({ ref, seen: siblingSeenContexts(object) }, from, finished);
   }
 
   /**
@@ -264,5 +264,6 @@ export class VersionTransfer {
   }
 }
 
-export const seenBy = ({ siblings }: KeyObject): readonly CausalContext[] => siblings.map(({ seen }) => seen);
+export const siblingSeenContexts = ({ siblings }: KeyObject): readonly CausalContext[] =>
+  siblings.map(({ seen }) => seen);
 const nameOf = ({ id }: KeyRef, from: MemberId | undefined): string => `${from ?? ''} ${id}`;

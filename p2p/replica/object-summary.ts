@@ -2,7 +2,7 @@
 import { MalformedError } from '../bytes/byte-reader.ts';
 import { contextToken } from '../causality/context-token.ts';
 import { isExpiry, withoutUnmergedExpiries } from '../causality/expiry.ts';
-import { isLive, latestOnly, liveSiblings } from '../causality/key-object.ts';
+import { hasLiveValue, latestOnly, liveSiblings } from '../causality/key-object.ts';
 import { asLastChanged } from '../causality/last-change.ts';
 import { decodeObject } from '../causality/object-codec.ts';
 import { distinctWrites, replacedBy } from '../causality/replaced-writes.ts';
@@ -32,7 +32,7 @@ export function visibleSiblings(team: TeamState, { bucket }: Pick<KeyRef, 'bucke
 
 /** Whether a read returns a value. In a last-writer-wins bucket, a later tombstone hides a stored value. */
 export function showsValue(team: TeamState, ref: Pick<KeyRef, 'bucket'>, object: KeyObject): boolean {
-  return isLive(visibleSiblings(team, ref, object));
+  return hasLiveValue(visibleSiblings(team, ref, object));
 }
 
 /** The context token for a read of the object, with its newest writes and latest stamp. */

@@ -23,7 +23,7 @@ export function storedBackups(
     const object = decodeStored(bytes);
     return (
       object &&
-      backupOf(
+      toExportOutcome(
         ref,
         after === undefined ? object : partOf(object, ({ actor, counter }) => counter > (after.get(actor) ?? Infinity)),
         seal,
@@ -45,7 +45,7 @@ function partOf({ context, siblings }: KeyObject, isPart: (dot: Dot) => boolean)
 }
 
 /** Omits retries of replaced writes. A backup lacks the tags that hide them, so an import would revive them. */
-export function backupOf(ref: KeyRef, { context, siblings }: KeyObject, seal: Seal): ExportOutcome {
+export function toExportOutcome(ref: KeyRef, { context, siblings }: KeyObject, seal: Seal): ExportOutcome {
   const kept = siblings.length > 1 ? withoutReplaced(siblings) : siblings;
   return {
     kind: 'exported',

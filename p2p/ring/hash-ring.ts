@@ -38,7 +38,7 @@ export function ownerIndex(ring: HashRing, position: bigint): number {
 }
 
 /** The first `limit` virtual nodes clockwise from a position, one per machine. */
-export function walk(
+export function walkRing(
   ring: HashRing,
   position: bigint,
   seats: ReadonlyMap<MemberId, FailureDomain>,

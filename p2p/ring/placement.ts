@@ -13,7 +13,7 @@ import type { Bounds, Holders, Candidate } from './bounded-loads.ts';
 import { boundLoads } from './bounded-loads.ts';
 import { fairShares } from './fair-share.ts';
 import type { HashRing, VirtualNode } from './hash-ring.ts';
-import { createRing, preferZones, walk } from './hash-ring.ts';
+import { createRing, preferZones, walkRing } from './hash-ring.ts';
 import { partitionEnd, ringSteps } from './position.ts';
 import type { RingMember } from './ring-member.ts';
 import { zoneOf } from './ring-member.ts';
@@ -102,7 +102,7 @@ export class Placement {
   /** The machines in ring order, with those that add a new zone first. */
   #walk(partition: PartitionId, copies: number): readonly VirtualNode[] {
     this.#ring ??= createRing(this.members.flatMap(virtualNodes));
-    const met = walk(
+    const met = walkRing(
       this.#ring,
       partitionEnd(partition, this.partitions),
       this.#domains,

@@ -16,7 +16,7 @@ export function classOf(n: BucketSettings['n']): number {
 }
 
 /** Converts a scope's `n` to a bucket setting, where 0 becomes `'all'`. */
-export function copiesOf({ n }: Pick<Scope, 'n'>): BucketSettings['n'] {
+export function toCopiesSetting({ n }: Pick<Scope, 'n'>): BucketSettings['n'] {
   return n === 0 ? 'all' : n;
 }
 

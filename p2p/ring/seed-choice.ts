@@ -10,7 +10,7 @@
 import type { MemberId } from '../types.ts';
 import { fairShares } from './fair-share.ts';
 import type { VirtualNode } from './hash-ring.ts';
-import { createRing, ownerIndex, walk } from './hash-ring.ts';
+import { createRing, ownerIndex, walkRing } from './hash-ring.ts';
 import { partitionEnd } from './position.ts';
 import type { RingMember } from './ring-member.ts';
 import { tokenCount, virtualNodes } from './virtual-nodes.ts';
@@ -60,7 +60,7 @@ function walkAll(
   const lasts: Last[] = [];
   for (let partition = 0; partition < partitions; partition += 1) {
     const end = partitionEnd(partition, partitions);
-    const met = walk(ring, end, seats, COPIES);
+    const met = walkRing(ring, end, seats, COPIES);
     for (const { member } of met) loads.set(member, (loads.get(member) ?? 0) + 1);
     const last = met.at(-1);
     if (last !== undefined) lasts.push({ end, member: last.member, token: last.token });

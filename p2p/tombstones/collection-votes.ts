@@ -23,7 +23,7 @@ import type { TeamState } from '../membership/team-state.ts';
 import type { Mutation } from '../ports.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { KeyRef, MemberId } from '../types.ts';
-import { HASH_BYTES } from '../wire/limits.ts';
+import { WIRE_HASH_BYTES } from '../wire/limits.ts';
 import type { MessageOf } from '../wire/message.ts';
 import { StorePurges } from './store-purges.ts';
 import type { Watch } from './store-purges.ts';
@@ -103,7 +103,7 @@ export class CollectionVotes {
       this.#team.handingOver().length === 0 &&
       !this.#fencing.epoch.isBefore(readEpoch) &&
       minEpoch <= this.#fencing.epoch.readEpoch &&
-      bytesEqual(team, teamOf(this.#team))
+      bytesEqual(team, memberListHash(this.#team))
     );
   }
 
@@ -305,8 +305,8 @@ export class CollectionVotes {
 }
 
 /** A hash of the member list. Members with different lists may overlook a copy. */
-export function teamOf(team: TeamState): Uint8Array {
+export function memberListHash(team: TeamState): Uint8Array {
   const writer = new ByteWriter();
   for (const member of [team.self, ...team.peers()].sort()) writer.text(member);
-  return sha256(writer.finish()).slice(0, HASH_BYTES);
+  return sha256(writer.finish()).slice(0, WIRE_HASH_BYTES);
 }

@@ -25,7 +25,7 @@ import { decodeStored } from '../replica/object-summary.ts';
 import type { KeyRef, MemberId } from '../types.ts';
 import { KEYS_IN_REAP } from '../wire/limits.ts';
 import type { Consent, CollectionProposal, CollectionVotes } from './collection-votes.ts';
-import { teamOf } from './collection-votes.ts';
+import { memberListHash } from './collection-votes.ts';
 
 /** Deletion marks scanned per step. They contain no values. */
 const PAGE = 256;
@@ -243,7 +243,7 @@ export class TombstoneCollector {
     done: (consent: Consent | undefined) => void,
   ): void {
     const { readEpoch, minEpoch } = this.#fencing.epoch;
-    const proposal: CollectionProposal = { phase, epoch, keys, readEpoch, minEpoch, team: teamOf(this.#team) };
+    const proposal: CollectionProposal = { phase, epoch, keys, readEpoch, minEpoch, team: memberListHash(this.#team) };
     if (member === this.#team.self) {
       this.#votes.answer(member, proposal, done);
       return;

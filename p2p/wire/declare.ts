@@ -76,7 +76,7 @@ export const background = (): RequestCost => ({
   answerBytes: 0,
   isScan: false,
 });
-export const scan = (bytes: number, answerBytes = 0): RequestCost => ({
+export const scanCost = (bytes: number, answerBytes = 0): RequestCost => ({
   account: 'upkeep',
   lane: 'bulk',
   bytes,

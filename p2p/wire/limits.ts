@@ -2,7 +2,7 @@
 import { BUCKET_BYTES_MAX, MEMBER_BYTES_MAX } from '../bounds.ts';
 import { LEAVES_PER_PARTITION } from '../ports.ts';
 
-export const HASH_BYTES = 8;
+export const WIRE_HASH_BYTES = 8;
 export const BOOT_NONCE_BYTES = 32;
 export const RELEASE_BYTES = 32;
 export const MESSAGE_BYTES = 1024;

@@ -37,7 +37,7 @@ export const flag: Schema<boolean> = {
   read: (reader) => reader.flag(),
 };
 
-export function text(maxBytes: number): Schema<string> {
+export function wireText(maxBytes: number): Schema<string> {
   return { write: (writer, value) => void writer.text(value, maxBytes), read: (reader) => reader.text(maxBytes) };
 }
 
@@ -46,7 +46,7 @@ export function bytes(max: number): Schema<Uint8Array> {
   return { write: (writer, value) => void writer.bytes(value, max), read: (reader) => reader.bytes(max) };
 }
 
-export function optional<T>(schema: Schema<T>): Schema<T | undefined> {
+export function wireOptional<T>(schema: Schema<T>): Schema<T | undefined> {
   return {
     write: (writer, value) => {
       writer.u8(value === undefined ? 0 : 1);
@@ -56,7 +56,7 @@ export function optional<T>(schema: Schema<T>): Schema<T | undefined> {
   };
 }
 
-export function list<T>(schema: Schema<T>, max: number): Schema<readonly T[]> {
+export function wireList<T>(schema: Schema<T>, max: number): Schema<readonly T[]> {
   return {
     write: (writer, values) => {
       writer.varint(values.length, max);

@@ -14,7 +14,7 @@
 import { covers } from '../causality/causal-context.ts';
 import { contextToken } from '../causality/context-token.ts';
 import { dotName, sameDot } from '../causality/dot.ts';
-import { replyContext, merge, write, writeLatest } from '../causality/key-object.ts';
+import { replyContext, merge, applyWrite, writeLatest } from '../causality/key-object.ts';
 import { dotOfWrite, replacedBy } from '../causality/replaced-writes.ts';
 import type { KeyObject, NewSibling, ReplacedWrite } from '../causality/sibling.ts';
 import { latestStamp, stampOfImport } from '../causality/stamp.ts';
@@ -190,7 +190,7 @@ export class PutCoordinator {
     put.stamp = this.#stampOf(request, before);
     const writtenAt = imported?.writtenAt ?? this.#kernel.now.wallMs;
     const sibling: NewSibling = { dot, value, contentType, writtenBy, writtenAt, writeId, stamp: put.stamp };
-    const make = isLatestOnly ? writeLatest : write;
+    const make = isLatestOnly ? writeLatest : applyWrite;
     const written = make(before, request.seen, sibling, {
       tokenWrites: request.seenWrites,
       writerSaw: imported?.seen ?? request.seen,

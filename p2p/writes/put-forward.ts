@@ -118,7 +118,7 @@ export class PutRouter {
         kind: 'trace',
         event: { kind: 'write-forwarded', to: next, bucket: ref.bucket, key: ref.key },
       });
-      request.respond(outcomeOf(answer, this.#team.self, w === 'any'));
+      request.respond(forwardedPutOutcome(answer, this.#team.self, w === 'any'));
     });
   }
 
@@ -142,7 +142,7 @@ function isRefusal({ outcome, acks }: MessageOf<'forward-put-reply'>): boolean {
 }
 
 /** Generates an id for a write whose client supplied none. */
-export function newWriteId({ random }: Kernel): string {
+export function newNoRetryWriteId({ random }: Kernel): string {
   return `${NO_RETRY}${random.uint32().toString(36)}-${random.uint32().toString(36)}-${random.uint32().toString(36)}`;
 }
 
@@ -185,7 +185,7 @@ export function replyOf(id: number, outcome: WriteOutcome | Refusal): MessageOf<
   }
 }
 
-export function outcomeOf(
+export function forwardedPutOutcome(
   reply: MessageOf<'forward-put-reply'>,
   self: MemberId,
   isAny: boolean,

@@ -5,7 +5,7 @@ import { commentsText } from '../../main/shared/comment-text.ts';
 import { reminderText } from '../../main/shared/due-text.ts';
 import { LiveQuery } from '../client/live-query.svelte.ts';
 import { unreadIds } from '../content/comments/unread.ts';
-import { idOf, ROWS_MAX } from '../content/due/due-screen.svelte.ts';
+import { occurrenceId, DUE_ROWS_MAX } from '../content/due/due-screen.svelte.ts';
 import { t } from '../content/due/messages.ts';
 import type { App } from '../context/app.svelte.ts';
 
@@ -35,9 +35,9 @@ export function watchInbox(app: App): () => void {
       text: reminderText,
       async waiting(shown) {
         const days = Math.max(0, ...shown.map(({ inDays }) => inDays));
-        const { items, total, complete } = await client.due({ days, limit: ROWS_MAX });
-        const due = new Set(items.map(idOf));
-        return (item) => !complete || total > items.length || due.has(idOf(item));
+        const { items, total, complete } = await client.due({ days, limit: DUE_ROWS_MAX });
+        const due = new Set(items.map(occurrenceId));
+        return (item) => !complete || total > items.length || due.has(occurrenceId(item));
       },
     }),
     watch(app, {

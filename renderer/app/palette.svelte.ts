@@ -4,7 +4,7 @@ import { BODY_FIELD } from '../../main/shared/merge/body-field.ts';
 import { visibleTitle, withoutKeyMarks } from '../../main/shared/meaning/rows.ts';
 import { visible } from '../../main/shared/visible.ts';
 import type { App } from '../context/app.svelte.ts';
-import { messageOf } from '../client/client.ts';
+import { displayMessageOf } from '../client/client.ts';
 import { commandsOf, type Command } from './commands.ts';
 import { essenceOf, recordKindOf, type RecordKind } from '../../main/shared/content-type.ts';
 import { toSearchQuery } from '../../main/shared/search-query.ts';
@@ -14,7 +14,7 @@ import { hrefOfComment } from '../context/router.svelte.ts';
 import { bucketIn } from '../context/screens.ts';
 import { findTemplates } from '../content/templates/find-templates.ts';
 import type { Features } from './features.ts';
-import { readRowTitles } from './row-titles.svelte.ts';
+import { fetchRowTitles } from './row-titles.svelte.ts';
 import { t } from './messages.ts';
 import { folderName, visibleFolder } from '../client/folder-names.ts';
 
@@ -209,7 +209,7 @@ export class Palette {
         failure: '',
       };
     } catch (error) {
-      return { hits: [], isMore: false, complete: false, failure: messageOf(error) };
+      return { hits: [], isMore: false, complete: false, failure: displayMessageOf(error) };
     }
   }
 
@@ -253,7 +253,7 @@ export class Palette {
     const { client } = this.#app;
     const [things, titleOf] = await Promise.all([
       fetchRecordKinds(client, hits),
-      readRowTitles(client, this.#features.tables, hits),
+      fetchRowTitles(client, this.#features.tables, hits),
     ]);
     return hits.map((hit, at) => this.#openCommand(hit, things[at] ?? recordKindOf(hit.contentType), titleOf(hit)));
   }

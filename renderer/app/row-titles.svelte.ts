@@ -18,7 +18,7 @@ type Tables = Pick<FolderTables, 'columnsOf'>;
 const KEYS_PER_CALL = 64;
 const THROTTLE_MS = 500;
 
-export async function readRowTitles(
+export async function fetchRowTitles(
   client: Pick<Api, 'summaries'>,
   tables: Tables,
   names: readonly KeyName[],
@@ -45,7 +45,7 @@ export async function readRowTitles(
 /** Keeps the titles current. Call it while a component initializes. */
 export function liveRowTitles(app: App, tables: Tables, names: () => readonly KeyName[]): RowTitles {
   const rows = $derived(titled(tables, names()));
-  const query = liveQuery(app, () => readRowTitles(app.client, tables, rows), {
+  const query = liveQuery(app, () => fetchRowTitles(app.client, tables, rows), {
     when: (event) => isChange(event) && rows.some((row) => isSameKey(row, event)),
     throttleMs: THROTTLE_MS,
   });

@@ -1,5 +1,5 @@
 /** Turns work that a person starts into state: whether it runs, and why it failed. */
-import { messageOf } from './client.ts';
+import { displayMessageOf } from './client.ts';
 import type { LiveQuery } from './live-query.svelte.ts';
 
 class AsyncAction<Args extends readonly unknown[]> {
@@ -18,7 +18,7 @@ class AsyncAction<Args extends readonly unknown[]> {
   }
 
   get error(): string | null {
-    return this.failure === null ? null : messageOf(this.failure);
+    return this.failure === null ? null : displayMessageOf(this.failure);
   }
 
   /** Resolves with whether the work succeeded, and never rejects. A call during a run does nothing. */

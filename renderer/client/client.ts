@@ -73,7 +73,7 @@ const RESEND_MS = 1_000;
  */
 const ANNOUNCEMENTS: ReadonlySet<CallName> = new Set(['sayTyping', 'sayMerging']);
 
-export function connect(): Client {
+export function connectWindowClient(): Client {
   const pending = new Map<number, Pending>();
   const eventHandlers = new Set<(event: ApiEvent) => void>();
   const answerHandlers = new Set<(answer: Answer) => void>();
@@ -175,7 +175,7 @@ export function isChange(event: ApiEvent): event is ChangeEvent {
 }
 
 /** A displayable message for any thrown value. */
-export function messageOf(error: unknown): string {
+export function displayMessageOf(error: unknown): string {
   if (error instanceof Error) return error.message;
   return t('unknownError');
 }

@@ -1,5 +1,5 @@
 import { languageTag } from '../../main/shared/i18n/translator.ts';
-import { CallError, messageOf } from './client.ts';
+import { CallError, displayMessageOf } from './client.ts';
 
 /**
  * Describes an error if the member rejected the parameter `field`, and returns `null` for any other error. The member
@@ -7,7 +7,7 @@ import { CallError, messageOf } from './client.ts';
  */
 export function errorOfField(error: unknown, field: string): string | null {
   const prefix = `${field}: `;
-  const shown = messageOf(error);
+  const shown = displayMessageOf(error);
   const english = (error instanceof CallError ? error.body?.message : undefined) ?? shown;
   if (!english.startsWith(prefix)) return null;
   if (languageTag() !== 'en') return shown;

@@ -4,6 +4,6 @@ import { visible } from '../../main/shared/visible.ts';
 import { folderName } from './folder-names.ts';
 
 /** The bucket and the folders of a key, for display: `Shed/Tools`. */
-export function placeOf({ bucket, key }: KeyName): string {
+export function keyLocationText({ bucket, key }: KeyName): string {
   return visible(withSlashes([folderName(bucket), ...key.split('/').slice(0, -1)].join('/')));
 }

@@ -28,12 +28,12 @@ export function isFolder(entry: ListEntry): entry is FolderEntry {
   return 'path' in entry;
 }
 
-export function idOf(entry: ListEntry): string {
+export function listEntryId(entry: ListEntry): string {
   return isFolder(entry) ? `folder:${entry.path}` : `key:${entry.key}`;
 }
 
 /** The direct children of `folder`, or all rows while searching. `passed` holds the subfolders that were skipped. */
-export function entriesIn(
+export function toFolderEntries(
   rows: readonly KeyRow[],
   folder: string,
   searching: boolean,

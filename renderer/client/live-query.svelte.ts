@@ -2,7 +2,7 @@
 import { untrack } from 'svelte';
 import type { ApiEvent } from '../../main/contract/index.ts';
 import { oneAtATime } from '../ui/one-at-a-time.ts';
-import { isChange, messageOf, type Unsubscribe } from './client.ts';
+import { isChange, displayMessageOf, type Unsubscribe } from './client.ts';
 
 export interface QueryEvents {
   readonly onEvent: (handler: (event: ApiEvent) => void) => Unsubscribe;
@@ -89,7 +89,7 @@ export class LiveQuery<Value> {
       this.set(value);
       if (this.#options.isIncomplete?.(value) === true) this.#refreshLater();
     } catch (error) {
-      if (version === this.#version) this.error = messageOf(error);
+      if (version === this.#version) this.error = displayMessageOf(error);
     } finally {
       this.isLoading = false;
     }

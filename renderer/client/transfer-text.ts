@@ -100,7 +100,7 @@ export function lostText({ bucket, key, reason }: LostEntry): { readonly name: s
 }
 
 /** The number of changes that an import of this file would make. */
-export function changesOf(report: ImportReport): number {
+export function countImportChanges(report: ImportReport): number {
   return report.written + (report.broughtBack ?? 0) + report.settings.written;
 }
 

@@ -9,7 +9,7 @@ import { compareNames } from '../ui/name-order.ts';
 import { writerAt, writerShort, type Writer } from '../client/writer.ts';
 import { accessOf, isAllowed, type Restricted } from './access.ts';
 import { Actions } from './actions.svelte.ts';
-import { isChange, isCode, messageOf, type Client, type Unsubscribe } from '../client/client.ts';
+import { isChange, isCode, displayMessageOf, type Client, type Unsubscribe } from '../client/client.ts';
 import { formatConflictCount } from './conflict-count.ts';
 import { Desktop } from './desktop.svelte.ts';
 import { CONFLICTS_SHOWN } from '../client/preconnect.ts';
@@ -410,7 +410,7 @@ export class App {
     } catch (error) {
       if (what === 'team' && isCode(error, 'TEAM_UNAVAILABLE')) this.isTeamDown = true;
       const isError = this.connection === 'open' && !isCode(error, 'NO_TEAM');
-      this.errors = { ...this.errors, [what]: isError ? messageOf(error) : undefined };
+      this.errors = { ...this.errors, [what]: isError ? displayMessageOf(error) : undefined };
     }
   }
 }

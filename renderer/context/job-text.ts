@@ -4,7 +4,7 @@ import { visibleTitle, withoutKeyMarks } from '../../main/shared/meaning/rows.ts
 import { visible } from '../../main/shared/visible.ts';
 import { errorText } from '../client/error-text.ts';
 import { parentOf } from '../../main/shared/links/resolve.ts';
-import { pathOf, titleOf } from './movable.ts';
+import { pathOf, movableTitleOf } from './movable.ts';
 import { t } from './messages.ts';
 import { folderName } from '../client/folder-names.ts';
 import { isMoveOrDeletion } from '../../main/shared/jobs.ts';
@@ -22,17 +22,17 @@ export function jobName(job: Job): string {
 export function jobTitle(job: Job): string {
   const [first] = job.items;
   if (first === undefined) return jobName(job);
-  const name = visibleTitle(titleOf('from' in first ? first.from : first));
+  const name = visibleTitle(movableTitleOf('from' in first ? first.from : first));
   return undoText('jobTitle', { job: jobName(job), name, others: job.items.length - 1 });
 }
 
 /** Says what an undo has left as it was, or returns `null` if it has reverted everything. */
 export function undoShortfall(job: Job): Notice | null {
-  if (isMoveOrDeletion(job)) return isComplete(job) ? null : { tone: 'error', text: outcomeOf(job) };
+  if (isMoveOrDeletion(job)) return isComplete(job) ? null : { tone: 'error', text: jobOutcomeText(job) };
   const { failed, kept = 0, error } = job;
   const remarks = [
     ...(kept > 0 ? [undoText('kept', { count: kept })] : []),
-    ...(failed > 0 ? [undoText('failed', { count: failed }), failureOf(job)] : []),
+    ...(failed > 0 ? [undoText('failed', { count: failed }), firstFailureText(job)] : []),
     ...(error === undefined ? [] : [errorText(error)]),
   ];
   if (remarks.length === 0) return null;
@@ -45,14 +45,14 @@ export function isComplete({ state, failed }: Job): boolean {
 }
 
 /** The reason for the job's first failure, or an empty string. */
-export function failureOf({ failures: [first] }: Job): string {
+export function firstFailureText({ failures: [first] }: Job): string {
   return first === undefined ? '' : errorText(first);
 }
 
-export function outcomeOf(job: Job): string {
+export function jobOutcomeText(job: Job): string {
   const sentences = [
     isComplete(job) ? successOf(job) : shortfallOf(job),
-    failureOf(job),
+    firstFailureText(job),
     job.relinked === 0 ? '' : t('linksUpdated', { count: job.relinked }),
     job.linksIncomplete === true ? t('linksMaybeStale') : '',
   ];
@@ -69,7 +69,7 @@ function successOf(job: Job): string {
   if (job.kind === 'move') return movedText(job.items);
   const [only, ...others] = job.items;
   return only !== undefined && others.length === 0
-    ? t('deletedOne', { title: visibleTitle(titleOf(only)) })
+    ? t('deletedOne', { title: visibleTitle(movableTitleOf(only)) })
     : t('deletedMany', { count: job.done });
 }
 
@@ -79,8 +79,8 @@ function movedText(items: readonly MoveItem[]): string {
   const { from, to } = first;
   const folder = visible(withoutKeyMarks(pathOf({ bucket: to.bucket, key: parentOf(to.key) })));
   if (items.length > 1) return t('movedMany', { count: items.length, folder });
-  if (to.key !== '' && titleOf(from) === titleOf(to))
-    return t('movedOne', { title: visibleTitle(titleOf(to)), folder });
+  if (to.key !== '' && movableTitleOf(from) === movableTitleOf(to))
+    return t('movedOne', { title: visibleTitle(movableTitleOf(to)), folder });
   return t('renamed', {
     from: visibleTitle(from.key || folderName(from.bucket)),
     to: visibleTitle(to.key || folderName(to.bucket)),

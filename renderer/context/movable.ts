@@ -10,7 +10,7 @@ export interface Movable extends KeyName {
   readonly title?: string;
 }
 
-export function contains(item: Movable, { bucket, key }: KeyName): boolean {
+export function movableContains(item: Movable, { bucket, key }: KeyName): boolean {
   return item.bucket === bucket && (item.isFolder ? key.startsWith(item.key) : key === item.key);
 }
 
@@ -21,12 +21,12 @@ export function nameIn(folder: KeyName, item: Movable): KeyName {
 
 /** Returns false if the folder is within one of the items, or if all of them are in it already. */
 export function canMoveInto(items: readonly Movable[], folder: KeyName): boolean {
-  if (items.some((item) => item.isFolder && contains(item, folder))) return false;
+  if (items.some((item) => item.isFolder && movableContains(item, folder))) return false;
   return items.some((item) => item.bucket !== folder.bucket || item.key !== nameIn(folder, item).key);
 }
 
 /** The last segment of the key, or the name of a whole bucket. */
-export function titleOf({ bucket, key }: KeyName): string {
+export function movableTitleOf({ bucket, key }: KeyName): string {
   return key === '' ? folderName(bucket) : key.slice(parentOf(key).length).replace(/\/$/, '');
 }
 

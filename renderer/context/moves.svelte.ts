@@ -8,12 +8,12 @@ import { hasCode, readKey } from '../../main/shared/reads.ts';
 import { isSameKey } from '../../main/shared/same-key.ts';
 import { visibleTitle } from '../../main/shared/meaning/rows.ts';
 import { visible } from '../../main/shared/visible.ts';
-import { messageOf, type Client } from '../client/client.ts';
+import { displayMessageOf, type Client } from '../client/client.ts';
 import { followJob, type JobEvents } from '../client/follow-job.ts';
 import type { CreatedFolders } from './created-folders.svelte.ts';
-import { failureOf, isComplete, jobTitle, outcomeOf, undoShortfall } from './job-text.ts';
+import { firstFailureText, isComplete, jobTitle, jobOutcomeText, undoShortfall } from './job-text.ts';
 import { Jobs } from './jobs.svelte.ts';
-import { contains, nameIn, type Movable } from './movable.ts';
+import { movableContains, nameIn, type Movable } from './movable.ts';
 import type { Router } from './router.svelte.ts';
 import { t } from './messages.ts';
 import { visibleFolder } from '../client/folder-names.ts';
@@ -81,7 +81,7 @@ export class Moves {
     for (const job of this.jobs.running.filter(isMoveOrDeletion))
       this.#run(sourcesOf(job), () => Promise.resolve(job)).then(
         (ended) => ended?.undoes === undefined && this.#report(ended),
-        (error: unknown) => this.#announce('error', messageOf(error)),
+        (error: unknown) => this.#announce('error', displayMessageOf(error)),
       );
   }
 
@@ -104,7 +104,7 @@ export class Moves {
 
   /** Stops a job. Keys that it has moved or deleted stay so. */
   stop({ id }: Job): void {
-    this.#app.client.stopJob({ id }).catch((error: unknown) => this.#announce('error', messageOf(error)));
+    this.#app.client.stopJob({ id }).catch((error: unknown) => this.#announce('error', displayMessageOf(error)));
   }
 
   /** Registers a text to be saved before it moves. Returns a function that unregisters it. */
@@ -115,7 +115,7 @@ export class Moves {
 
   /** Whether a job of this window is moving or deleting the key. */
   isMoving(name: KeyName): boolean {
-    return this.#leaving.some((items) => items.some((item) => contains(item, name)));
+    return this.#leaving.some((items) => items.some((item) => movableContains(item, name)));
   }
 
   /** Resolves when the move has ended. Returns false, and sets `error`, if nothing could be moved. */
@@ -163,7 +163,7 @@ export class Moves {
   async discard(names: readonly KeyName[]): Promise<void> {
     const items = names.map(({ bucket, key }) => ({ bucket, key, isFolder: key === '' }));
     const job = await this.#run(items, () => this.#startDeletion(items));
-    if (job !== null && !isComplete(job)) throw new Error(outcomeOf(job));
+    if (job !== null && !isComplete(job)) throw new Error(jobOutcomeText(job));
   }
 
   /** Adds a job that this window has started to the undo stack. */
@@ -303,8 +303,8 @@ export class Moves {
       close();
       return true;
     } catch (error) {
-      if (job.isInBackground || this.dialog !== dialog) this.#announce('error', messageOf(error));
-      else this.error = messageOf(error);
+      if (job.isInBackground || this.dialog !== dialog) this.#announce('error', displayMessageOf(error));
+      else this.error = displayMessageOf(error);
       return false;
     }
   }
@@ -314,7 +314,7 @@ export class Moves {
     const { undo } = this.#app;
     const step = undo.stepOfJob(job.id);
     const action = step && { label: undoText('undo'), onClick: () => void undo.undo(step) };
-    this.#announce(isComplete(job) ? 'success' : 'info', outcomeOf(job), action);
+    this.#announce(isComplete(job) ? 'success' : 'info', jobOutcomeText(job), action);
   }
 
   /** Resolves with the ended job. @throws If the job cannot start, or if it fails for every key. */
@@ -325,7 +325,7 @@ export class Moves {
       if (started === null) return null;
       this.jobs.update(started);
       const job = isRunning(started) ? await followJob(this.#app, started.id, (now) => this.jobs.update(now)) : started;
-      if (job.done === 0 && job.failed > 0) throw new Error(failureOf(job));
+      if (job.done === 0 && job.failed > 0) throw new Error(firstFailureText(job));
       await this.#afterKeys(job, items);
       // The keys decide which folders are listed, so a failure here leaves at most an empty folder.
       if (isComplete(job)) await this.#afterBuckets(job).catch(() => undefined);
@@ -339,7 +339,7 @@ export class Moves {
   /** Keeps a moved note open, and closes the deleted ones. */
   async #afterKeys({ kind }: Job, items: readonly Movable[]): Promise<void> {
     const { client, router } = this.#app;
-    const isAffected = (name: KeyName): boolean => items.some((item) => contains(item, name));
+    const isAffected = (name: KeyName): boolean => items.some((item) => movableContains(item, name));
     if (kind === 'move') {
       const open = this.#open;
       if (open !== null && isAffected(open)) await this.#stayOpen(open);
@@ -408,7 +408,7 @@ export class Moves {
   async #saveTextsWithin(items: readonly Movable[]): Promise<OpenText | undefined> {
     let unsaved: OpenText | undefined;
     for (const text of this.#texts)
-      if (items.some((item) => contains(item, text)) && !(await text.settle())) unsaved ??= text;
+      if (items.some((item) => movableContains(item, text)) && !(await text.settle())) unsaved ??= text;
     return unsaved;
   }
 

@@ -20,7 +20,11 @@ export async function saveFile(name: string, file: Blob | string, saving: SaveOp
 }
 
 /** Opens a read-only copy with the system's default program. Works only in the desktop app. */
-export async function openFile(name: string, file: Blob | string, saving: SaveOptions = {}): Promise<SaveOutcome> {
+export async function openInDefaultProgram(
+  name: string,
+  file: Blob | string,
+  saving: SaveOptions = {},
+): Promise<SaveOutcome> {
   const url = urlOf(file);
   const acknowledged = nextMessage('ringleaf-desktop-state');
   askDesktop({ type: 'open-file', url });

@@ -1,7 +1,7 @@
 import { statfsSync } from 'node:fs';
 
 /** Returns the free space of the disk that holds `dir`, or `Infinity` if it is unknown. */
-export function freeBytesOf(dir: string): number {
+export function readFreeBytesSync(dir: string): number {
   try {
     const { bavail, blocks, bsize } = statfsSync(dir);
     // Some network and FUSE file systems report no size.

@@ -123,7 +123,7 @@ export function hintsRange(target: MemberId): KeyRange {
 }
 
 /** Returns the target member of a hint's key. */
-export function targetOf(key: Buffer): MemberId {
+export function hintTargetOf(key: Buffer): MemberId {
   const end = key.indexOf(0);
   return key.toString('utf8', 1, end < 0 ? key.length : end);
 }

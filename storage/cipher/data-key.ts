@@ -5,7 +5,7 @@ import { loadPrimitives, type Primitives } from './primitives.ts';
 /** Each purpose has its own subkeys. The names are part of the stored format. */
 export type Purpose = 'check' | 'rows' | 'parts' | 'local' | 'files' | 'search' | 'window';
 
-export const SECRET_BYTES = 16;
+export const DATA_KEY_SECRET_BYTES = 16;
 const KEY_BYTES = 32;
 const NONCE_BYTES = 24;
 const TAG_BYTES = 16;
@@ -28,7 +28,7 @@ export class DataKey {
   }
 
   static async from(secret: Uint8Array, primitives?: Primitives): Promise<DataKey> {
-    if (secret.length !== SECRET_BYTES) throw new RangeError(`A data key has ${SECRET_BYTES} bytes.`);
+    if (secret.length !== DATA_KEY_SECRET_BYTES) throw new RangeError(`A data key has ${DATA_KEY_SECRET_BYTES} bytes.`);
     return new DataKey(new Uint8Array(secret), primitives ?? (await loadPrimitives()));
   }
 

@@ -13,7 +13,7 @@
  */
 import { setImmediate } from 'node:timers/promises';
 import { type KeyRange, prefixRange } from '../base/keyspace.ts';
-import { type EncryptedRows, groupOf, HEAD_BYTES, keyOf, leafOf, nameOf } from './row-codec.ts';
+import { type EncryptedRows, groupOf, ROW_KEY_HEAD_BYTES, keyOf, leafOf, keyToRowName } from './row-codec.ts';
 import { SortedNames } from './sorted-names.ts';
 
 /** `payload` is `undefined` for a damaged row. Returning false ends the walk. */
@@ -80,7 +80,7 @@ export class KeyOrder {
   update(changes: readonly Change[], isWritten: boolean): void {
     for (const { key, value, isStored } of changes) {
       if (isStored) continue;
-      const name = nameOf(key);
+      const name = keyToRowName(key);
       const group = groupOf(name) ?? name;
       const names = this.#namesByGroup.get(group)?.names;
       if (value !== undefined) {
@@ -96,8 +96,8 @@ export class KeyOrder {
    */
   async walk(range: KeyRange, chunkRows: number, visit: Visit, isSorted: boolean): Promise<void> {
     const walk: Walk = {
-      gte: nameOf(range.gte),
-      lt: nameOf(range.lt),
+      gte: keyToRowName(range.gte),
+      lt: keyToRowName(range.lt),
       chunkRows,
       visit: (key, payload) => !(walk.isOver = !visit(key, payload)),
       isOver: false,
@@ -121,7 +121,7 @@ export class KeyOrder {
         .at(0);
       if (group === undefined) return;
       yield group;
-      from = isSingle(group) ? `${group}\0` : nameOf(prefixRange(keyOf(group)).lt);
+      from = isSingle(group) ? `${group}\0` : keyToRowName(prefixRange(keyOf(group)).lt);
     }
   }
 
@@ -133,23 +133,23 @@ export class KeyOrder {
       await this.#rows.walkKeys({ gte, lt: all.lt }, 1, ({ key, stored }) => {
         // A seek in a damaged block can land too early.
         if (stored.compare(gte) < 0) return true;
-        const name = nameOf(key);
+        const name = keyToRowName(key);
         groups.add(groupOf(name) ?? name);
-        next = prefixRange(stored.subarray(0, HEAD_BYTES)).lt;
+        next = prefixRange(stored.subarray(0, ROW_KEY_HEAD_BYTES)).lt;
         return false;
       });
     }
   }
 
   #walkUnsorted(group: string, walk: Walk): Promise<void> {
-    const visit: Visit = (key, payload) => !includes(walk, nameOf(key)) || walk.visit(key, payload);
+    const visit: Visit = (key, payload) => !includes(walk, keyToRowName(key)) || walk.visit(key, payload);
     return this.#rows.walkRows(this.#rangeOf(group), walk.chunkRows, visit);
   }
 
   async #walkWhole(group: string, walk: Walk): Promise<void> {
     const rows: { readonly name: string; readonly key: Buffer; readonly payload: Buffer | undefined }[] = [];
     await this.#rows.walkRows(this.#rangeOf(group), LOAD_ROWS, (key, payload) => {
-      const name = nameOf(key);
+      const name = keyToRowName(key);
       if (name.startsWith(group) && includes(walk, name)) rows.push({ name, key, payload });
       return true;
     });
@@ -159,7 +159,7 @@ export class KeyOrder {
   async #walkLoaded(group: string, walk: Walk): Promise<void> {
     const fill = (names: SortedNames): Promise<void> =>
       this.#rows.walkKeys(this.#rangeOf(group), LOAD_ROWS, ({ key }) => {
-        const name = nameOf(key);
+        const name = keyToRowName(key);
         if (name.startsWith(group)) names.add(name);
         return true;
       });
@@ -173,7 +173,7 @@ export class KeyOrder {
         walk.visit,
       );
       if (last === undefined) return;
-      from = `${nameOf(last)}\0`;
+      from = `${keyToRowName(last)}\0`;
       if (names.slice(from, walk.lt, 1).length === 0) return;
     }
   }
@@ -197,7 +197,7 @@ export class KeyOrder {
       const rows: (Located & { readonly name: string })[] = [];
       next = undefined;
       await this.#rows.walkKeys(range, LOAD_ROWS, ({ key, stored }) => {
-        const name = nameOf(key);
+        const name = keyToRowName(key);
         if (!name.startsWith(group)) return true;
         if (rows.length >= walk.chunkRows && leafOf(name) > leafOf(rows.at(-1)?.name ?? '')) next = leafRange(name).gte;
         else if (includes(walk, name)) rows.push({ key, stored, name });

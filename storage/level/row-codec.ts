@@ -38,8 +38,8 @@ export const rowCodec = (key: DataKey | undefined): RowCodec =>
   key === undefined ? PLAIN_ROWS : new EncryptedRows(key);
 
 /** The length of the family and the group's hash. */
-export const HEAD_BYTES = 9;
-const NAME_AT = HEAD_BYTES + 1;
+export const ROW_KEY_HEAD_BYTES = 9;
+const NAME_AT = ROW_KEY_HEAD_BYTES + 1;
 const HEADS_CACHED = 16_384;
 /** Covers the keys that concurrent writes read before they replace them. */
 const KEYS_CACHED = 1_024;
@@ -56,12 +56,12 @@ export class EncryptedRows implements RowCodec {
 
   storedKey(key: Buffer): Buffer {
     if (keepsKey(key)) return key;
-    const name = nameOf(key);
+    const name = keyToRowName(key);
     let stored = this.#keys.get(name);
     if (stored !== undefined) return stored;
     stored = this.#cipher.encryptName(key, NAME_AT);
     stored.set(this.headOf(groupOf(name) ?? name));
-    stored[HEAD_BYTES] = leafOf(name);
+    stored[ROW_KEY_HEAD_BYTES] = leafOf(name);
     if (this.#keys.size >= KEYS_CACHED) this.#keys.clear();
     this.#keys.set(name, stored);
     return stored;
@@ -71,9 +71,9 @@ export class EncryptedRows implements RowCodec {
     if (keepsKey(stored)) return stored;
     const key = this.#cipher.decryptName(stored.subarray(NAME_AT));
     if (key === undefined) return undefined;
-    const name = nameOf(key);
+    const name = keyToRowName(key);
     const isInPlace = this.headOf(groupOf(name) ?? name).every((byte, at) => byte === stored[at]);
-    return isInPlace && stored[HEAD_BYTES] === leafOf(name) ? key : undefined;
+    return isInPlace && stored[ROW_KEY_HEAD_BYTES] === leafOf(name) ? key : undefined;
   }
 
   storedValue(stored: Buffer, payload: Buffer): Buffer {
@@ -95,9 +95,9 @@ export class EncryptedRows implements RowCodec {
   headOf(group: string): Uint8Array {
     let head = this.#heads.get(group);
     if (head !== undefined) return head;
-    head = new Uint8Array(HEAD_BYTES);
+    head = new Uint8Array(ROW_KEY_HEAD_BYTES);
     head[0] = group.charCodeAt(0);
-    head.set(this.#cipher.hash(keyOf(group)).subarray(0, HEAD_BYTES - 1), 1);
+    head.set(this.#cipher.hash(keyOf(group)).subarray(0, ROW_KEY_HEAD_BYTES - 1), 1);
     if (this.#heads.size >= HEADS_CACHED) this.#heads.clear();
     // This family has one group for each record, which would displace all others.
     if (!group.startsWith('r')) this.#heads.set(group, head);
@@ -106,7 +106,7 @@ export class EncryptedRows implements RowCodec {
 }
 
 /** A name is a plain key as a string, which sorts as the bytes do. */
-export const nameOf = (key: Buffer): string => key.toString('latin1');
+export const keyToRowName = (key: Buffer): string => key.toString('latin1');
 export const keyOf = (name: string): Buffer => Buffer.from(name, 'latin1');
 
 /**

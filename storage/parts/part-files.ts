@@ -36,7 +36,7 @@ const CANNOT_SYNC = new Set(['EINVAL', 'ENOTSUP']);
 /** Bounds memory. */
 const DAMAGED_MAX = 100_000;
 
-export const folderName = (folder: number): string => folder.toString(16).padStart(2, '0');
+export const partFolderName = (folder: number): string => folder.toString(16).padStart(2, '0');
 
 export class PartFiles {
   /** Called when a file could not be removed. */
@@ -172,7 +172,7 @@ export class PartFiles {
   }
 
   #nextFolder(): { readonly name: string; readonly made: Promise<void> } {
-    const name = folderName(Math.floor(this.#written / FILES_PER_TURN) % FOLDERS);
+    const name = partFolderName(Math.floor(this.#written / FILES_PER_TURN) % FOLDERS);
     this.#written += 1;
     if (this.#folder?.name !== name) this.#folder = { name, made: this.#makeFolder(name) };
     return this.#folder;
@@ -206,7 +206,7 @@ export class PartFiles {
       this.#nextSync.get(path) ??
       this.#writers.run(async () => {
         this.#nextSync.delete(path);
-        await syncFolder(path, this.#disk);
+        await syncPartFolder(path, this.#disk);
       });
     this.#nextSync.set(path, sync);
     return sync;
@@ -242,7 +242,7 @@ export class PartFiles {
 }
 
 /** Makes the names in a folder durable. Do not call this on Windows. */
-export async function syncFolder(path: string, disk: Pick<PartDisk, 'open'> = systemDisk): Promise<void> {
+export async function syncPartFolder(path: string, disk: Pick<PartDisk, 'open'> = systemDisk): Promise<void> {
   const folder = await disk.open(path, 'r');
   try {
     await folder.sync();

@@ -22,7 +22,7 @@ export function needsFile(mutation: Mutation): mutation is WithObject {
 }
 
 /** An object and its hints share one file. If this throws, no new file is left. */
-export async function stage(rows: WholeRows, batch: readonly Mutation[]): Promise<Placements> {
+export async function stagePartFiles(rows: WholeRows, batch: readonly Mutation[]): Promise<Placements> {
   const placements = new Map<WithObject, Placement>();
   try {
     for (const mutation of batch.filter(needsFile)) {

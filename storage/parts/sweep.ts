@@ -9,7 +9,7 @@ import { filesRange, objectKey, parseObjectKey } from '../base/keyspace.ts';
 import { NO_ROW } from '../level/purge.ts';
 import { fileOwner, referencesOf } from './file-rows.ts';
 import type { MaintainedStore, Rest } from './maintained-store.ts';
-import { FOLDERS, folderName } from './part-files.ts';
+import { FOLDERS, partFolderName } from './part-files.ts';
 
 const FILES_PER_STEP = 64;
 
@@ -27,7 +27,7 @@ export async function sweep(store: MaintainedStore, rest: Rest): Promise<void> {
   await store.commitRow(NO_ROW);
   let hasLost = false;
   for (let folder = 0; folder < FOLDERS; folder += 1) {
-    const found = await listFilesWithRows(store, folderName(folder));
+    const found = await listFilesWithRows(store, partFolderName(folder));
     for (let at = 0; at < found.length; at += FILES_PER_STEP) {
       const targets = await store.hintTargets();
       for (const file of found.slice(at, at + FILES_PER_STEP)) if (await check(store, file, targets)) hasLost = true;

@@ -4,7 +4,14 @@ import { isHintKey, type KeyRange, objectKey, parseObjectKey } from '../base/key
 import type { Database } from '../level/database.ts';
 import { type FoundRow, findWhole } from '../rows/chunked-objects.ts';
 import { objectIn } from '../rows/object-rows.ts';
-import { hashOf, hintManifestOf, hintObject, manifestOf, objectOf, pointerIn } from '../rows/records.ts';
+import {
+  payloadHash,
+  hintManifestOf,
+  hintObject,
+  payloadManifest,
+  payloadObjectBytes,
+  pointerIn,
+} from '../rows/records.ts';
 import type { PartFiles } from './part-files.ts';
 import type { Pointer } from '../rows/pointer.ts';
 
@@ -39,7 +46,8 @@ export class WholeRows {
       if (found === undefined || found === 'damaged') return found;
       const { row, joined } = found;
       const pointer = pointerIn(key, row);
-      if (pointer === undefined) return { row, object: joined ?? (isHintKey(key) ? hintObject(row) : objectOf(row)) };
+      if (pointer === undefined)
+        return { row, object: joined ?? (isHintKey(key) ? hintObject(row) : payloadObjectBytes(row)) };
       const object = await this.files.read(objectKey(ref), pointer);
       if (object !== undefined) return { row, object };
       // A file is removed after the commit that replaces its row, so an unchanged row means damage.
@@ -63,7 +71,7 @@ export class WholeRows {
   hashes(range: KeyRange): Promise<readonly ClockHash[]> {
     return this.database.collect(range, Infinity, (key, payload) => {
       const [ref, pointer] = [parseObjectKey(key), pointerIn(key, payload)];
-      const hash = pointer === undefined ? objectIn(this.database, key, payload)?.hash : hashOf(payload);
+      const hash = pointer === undefined ? objectIn(this.database, key, payload)?.hash : payloadHash(payload);
       return ref && hash && { ref, hash, pointer };
     });
   }
@@ -83,6 +91,6 @@ export class WholeRows {
   }
 
   #row(key: Buffer): FoundRow | 'damaged' | undefined {
-    return findWhole(this.database, key, isHintKey(key) ? hintManifestOf : manifestOf);
+    return findWhole(this.database, key, isHintKey(key) ? hintManifestOf : payloadManifest);
   }
 }

@@ -6,7 +6,7 @@
  */
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { renameWithRetrySync } from '../base/rename.ts';
+import { renameStoreFileSync } from '../base/rename.ts';
 
 /** Exists in an archived store once the user has been notified. */
 const REPORTED_FILE = 'ringleaf-told';
@@ -55,7 +55,7 @@ export function repairFolders(dir: string): RepairFolders {
 /** Renames the directory to the next free archive name, and returns that path. */
 export function archiveStore(dir: string): string {
   const aside = archiveNames(dir).free;
-  renameWithRetrySync(dir, aside);
+  renameStoreFileSync(dir, aside);
   return aside;
 }
 

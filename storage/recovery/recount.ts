@@ -12,7 +12,7 @@
 import type { MemberId } from '../../p2p/types.ts';
 import type { CountersDraft } from '../rows/counters.ts';
 import type { Database } from '../level/database.ts';
-import { familyRange, hintsRange, justAfter, parseRowKey, targetOf } from '../base/keyspace.ts';
+import { familyRange, hintsRange, justAfter, parseRowKey, hintTargetOf } from '../base/keyspace.ts';
 import { fileLength } from '../parts/file-rows.ts';
 import { hintLength } from '../rows/hint-rows.ts';
 import { decodeSummary, hintBytes } from '../rows/records.ts';
@@ -20,7 +20,7 @@ import { decodeSummary, hintBytes } from '../rows/records.ts';
 const FAMILIES = ['h', 'f', 'i', 'c'] as const;
 
 /** The rows per slice, which take a few milliseconds. */
-export const SLICE_ROWS = 1_024;
+export const RECOUNT_SLICE_ROWS = 1_024;
 const CHUNK_ROWS = 256;
 
 /** The position of a recount. All earlier families, and the rows of this family before `from`, have been counted. */
@@ -38,7 +38,7 @@ export const RECOUNT_CONFLICTS: RecountPosition = { family: 3, from: familyRange
  * Whether a change to this row must update the counters.
  * @param uncounted `undefined` if no recount is running.
  */
-export function isCounted({ codec }: Database, uncounted: RecountPosition | undefined, key: Buffer): boolean {
+export function affectsCounters({ codec }: Database, uncounted: RecountPosition | undefined, key: Buffer): boolean {
   if (uncounted === undefined) return true;
   const family = FAMILIES.findIndex((letter) => letter.charCodeAt(0) === key[0]);
   return family < uncounted.family || (family === uncounted.family && codec.storedKey(key).compare(uncounted.from) < 0);
@@ -49,13 +49,13 @@ export function knowsHints(uncounted: RecountPosition | undefined): boolean {
   return uncounted === undefined || uncounted.family > 0;
 }
 
-/** Adds up to `SLICE_ROWS` rows to the counters. Returns the next position, or `undefined` when finished. */
+/** Adds up to `RECOUNT_SLICE_ROWS` rows to the counters. Returns the next position, or `undefined` when finished. */
 export async function countSlice(
   database: Database,
   uncounted: RecountPosition,
   counters: CountersDraft,
 ): Promise<RecountPosition | undefined> {
-  let left = SLICE_ROWS;
+  let left = RECOUNT_SLICE_ROWS;
   for (const [family, letter] of FAMILIES.entries()) {
     if (family < uncounted.family) continue;
     const { gte, lt } = familyRange(letter);
@@ -80,7 +80,7 @@ function countRow(
   switch (key[0]) {
     case 0x68:
       return counters.addHint(
-        targetOf(key),
+        hintTargetOf(key),
         1,
         payload === undefined ? hintBytes(database.sizeOf(key) ?? 0) : hintLength(key, payload),
       );
@@ -103,7 +103,7 @@ export async function findHintTargets(database: Database): Promise<readonly Memb
   for (;;) {
     const key = await database.nextKey(range);
     if (key === undefined) return targets;
-    const target = targetOf(key);
+    const target = hintTargetOf(key);
     targets.push(target);
     range = { gte: hintsRange(target).lt, lt: range.lt };
   }

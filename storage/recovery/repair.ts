@@ -32,9 +32,9 @@ import {
   repairFolders,
 } from './archive.ts';
 import { lockedOr } from '../base/store-lock.ts';
-import { type ReadAt, readAt } from '../tables/read-table.ts';
+import { type ReadAt, readIntoBuffer } from '../tables/read-table.ts';
 import { copySound, linkOrCopy } from '../tables/sound-table.ts';
-import { renameWithRetrySync } from '../base/rename.ts';
+import { renameStoreFileSync } from '../base/rename.ts';
 import { isInternalBucket } from '../../p2p/buckets.ts';
 
 const BATCH_BYTES = 4 * 1024 * 1024;
@@ -48,7 +48,7 @@ export async function finishRepair(dir: string, create: LevelFactory): Promise<v
   const { work, ready } = repairFolders(dir);
   if (!existsSync(work)) return;
   await withRepairLock(dir, create, () => {
-    if (!existsSync(dir) && existsSync(ready)) renameWithRetrySync(ready, dir);
+    if (!existsSync(dir) && existsSync(ready)) renameStoreFileSync(ready, dir);
     return Promise.resolve();
   });
 }
@@ -69,7 +69,7 @@ export async function repairStore(
   dir: string,
   create: LevelFactory,
   { codec, addFiles, beforeSwap }: RepairOptions,
-  read: ReadAt = readAt,
+  read: ReadAt = readIntoBuffer,
 ): Promise<string | undefined> {
   return withRepairLock(dir, create, async ({ files, fresh, ready }) => {
     clearSalvageCount(dir);
@@ -83,12 +83,12 @@ export async function repairStore(
     copyNote(dir, fresh);
     addFiles(fresh);
     await linkParts(dir, fresh);
-    renameWithRetrySync(fresh, ready);
+    renameStoreFileSync(fresh, ready);
     beforeSwap(hasGaps);
     // Write the count before the rename, so that the next start can report it even if this process dies.
     saveSalvageCount(dir, records);
     const aside = archiveStore(dir);
-    renameWithRetrySync(ready, dir);
+    renameStoreFileSync(ready, dir);
     return aside;
   });
 }

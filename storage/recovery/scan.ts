@@ -13,7 +13,7 @@ import * as keyspace from '../base/keyspace.ts';
 import { xorInto } from '../rows/merkle-leaves.ts';
 import { objectIn } from '../rows/object-rows.ts';
 import type { WholeRows } from '../parts/whole-rows.ts';
-import { decodeSummary, hashOf, pointerIn } from '../rows/records.ts';
+import { decodeSummary, payloadHash, pointerIn } from '../rows/records.ts';
 
 const CHUNK_ROWS = 64;
 
@@ -31,7 +31,7 @@ type Sums = Map<BucketName, Uint8Array>;
 
 type LeavesOf = (partition: PartitionId) => Promise<readonly BucketLeaves[]>;
 
-export async function scan(
+export async function scanLeafPage(
   rows: WholeRows,
   leavesOf: LeavesOf,
   from: LeafPlace,
@@ -99,7 +99,7 @@ async function sumUp(
       database.find(keyspace.indexKey(ref.id)) !== undefined ||
       database.find(keyspace.objectKey(ref)) !== undefined
     )
-      addRecord(database, { page, sums }, ref, typeof found === 'object' ? hashOf(found.row) : undefined);
+      addRecord(database, { page, sums }, ref, typeof found === 'object' ? payloadHash(found.row) : undefined);
   }
   return isOver ? current + 1 : LEAVES_PER_PARTITION;
 }
@@ -118,7 +118,7 @@ function addRecord(
   const sum = sums.get(ref.bucket) ?? new Uint8Array(LEAVES_PER_PARTITION * LEAF_BYTES);
   xorInto(sum, ref.leaf * LEAF_BYTES, hash);
   sums.set(ref.bucket, sum);
-  const row = found && rowOf(database, ref.id, hashOf(found));
+  const row = found && rowOf(database, ref.id, payloadHash(found));
   if (row === 'absent' || row === 'outdated') page.unlisted.push(ref);
   if (row === 'outdated') page.outdated.push(ref);
 }

@@ -12,7 +12,7 @@
 import { describeError } from '../base/errors.ts';
 import type { Level } from '../level/level.ts';
 import { type LiveTable, liveTables } from '../tables/manifest.ts';
-import { nameOf } from '../level/row-codec.ts';
+import { keyToRowName } from '../level/row-codec.ts';
 
 /** Returns the keys that appear in two tables of the same level. */
 export function splitRows(tables: readonly LiveTable[]): readonly Buffer[] {
@@ -22,7 +22,7 @@ export function splitRows(tables: readonly LiveTable[]): readonly Buffer[] {
   const keys = new Map<string, Buffer>();
   for (const [index, { level, lastKey }] of inOrder.entries()) {
     const next = inOrder[index + 1];
-    if (next?.level === level && next.firstKey.equals(lastKey)) keys.set(nameOf(lastKey), lastKey);
+    if (next?.level === level && next.firstKey.equals(lastKey)) keys.set(keyToRowName(lastKey), lastKey);
   }
   return [...keys.values()];
 }
@@ -31,9 +31,9 @@ export function splitRows(tables: readonly LiveTable[]): readonly Buffer[] {
 export async function joinSplitRows(dir: string, level: Level): Promise<void> {
   const rows = splitRows(liveTables(dir) ?? []).flatMap((key) => readRow(level, key));
   if (rows.length === 0) return;
-  const inPlace = new Set(splitRows(liveTables(dir) ?? []).map(nameOf));
+  const inPlace = new Set(splitRows(liveTables(dir) ?? []).map(keyToRowName));
   const batch = level.batch();
-  for (const { key, sealed } of rows.filter((row) => inPlace.has(nameOf(row.key)))) {
+  for (const { key, sealed } of rows.filter((row) => inPlace.has(keyToRowName(row.key)))) {
     if (sealed === undefined) batch.del(key);
     else batch.put(key, sealed);
   }

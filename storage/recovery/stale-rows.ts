@@ -12,7 +12,7 @@
 import type { Database, Operation } from '../level/database.ts';
 import * as keyspace from '../base/keyspace.ts';
 import { MerkleLeaves } from '../rows/merkle-leaves.ts';
-import { decodeSummary, hashOf } from '../rows/records.ts';
+import { decodeSummary, payloadHash } from '../rows/records.ts';
 import type { KeyRef } from '../../p2p/types.ts';
 import type { RowSpan } from '../tables/table-format.ts';
 
@@ -66,7 +66,9 @@ async function differing(database: Database, range: keyspace.KeyRange): Promise<
 
 /** A record without an index row is accepted; the scan will index it again. */
 function isSameWrite(row: Buffer | 'damaged' | undefined, payload: Buffer): boolean {
-  return row === undefined || (row !== 'damaged' && Buffer.compare(decodeSummary(row).hash, hashOf(payload)) === 0);
+  return (
+    row === undefined || (row !== 'damaged' && Buffer.compare(decodeSummary(row).hash, payloadHash(payload)) === 0)
+  );
 }
 
 /** Whether the bucket's Merkle leaf matches the current records. A damaged leaf counts as matching. */
@@ -79,7 +81,7 @@ async function isCounted(database: Database, { partition, leaf, bucket }: KeyRef
     Infinity,
     (key, payload) => {
       const ref = keyspace.parseObjectKey(key);
-      return ref && { bucket: ref.bucket, hash: hashOf(payload) };
+      return ref && { bucket: ref.bucket, hash: payloadHash(payload) };
     },
   );
   return !leaves.deltas(partition, leaf, hashes).some((delta) => delta.bucket === bucket);

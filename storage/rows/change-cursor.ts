@@ -6,10 +6,10 @@
 import { createCipheriv, createDecipheriv } from 'node:crypto';
 import { SEQUENCE_BYTES } from '../base/keyspace.ts';
 
-export const SECRET_BYTES = 32;
-export const NONCE_BYTES = 6;
+export const CURSOR_SECRET_BYTES = 32;
+export const CURSOR_NONCE_BYTES = 6;
 export const SALT_BYTES = 4;
-const BLOCK_BYTES = SEQUENCE_BYTES + NONCE_BYTES + SALT_BYTES;
+const BLOCK_BYTES = SEQUENCE_BYTES + CURSOR_NONCE_BYTES + SALT_BYTES;
 const CIPHER = 'aes-256-ecb';
 
 export interface Position {
@@ -24,7 +24,7 @@ export function cursorEncoder(secret: string): (position: Position, salt?: Buffe
     const block = Buffer.alloc(BLOCK_BYTES);
     block.writeUIntBE(sequence, 0, SEQUENCE_BYTES);
     nonce.copy(block, SEQUENCE_BYTES);
-    salt?.copy(block, SEQUENCE_BYTES + NONCE_BYTES);
+    salt?.copy(block, SEQUENCE_BYTES + CURSOR_NONCE_BYTES);
     return cipher.update(block).toString('base64url');
   };
 }

@@ -3,7 +3,14 @@ import { createHash } from 'node:crypto';
 import { isInternalBucket } from '../../p2p/buckets.ts';
 import type { ChangeLog, ChangesQuery, LoggedChange, LoggedChanges } from '../../p2p/ports.ts';
 import { changeKey, changeLogRange, sequenceOf, startAfter } from '../base/keyspace.ts';
-import { cursorEncoder, decodeCursor, NONCE_BYTES, type Position, SALT_BYTES, SECRET_BYTES } from './change-cursor.ts';
+import {
+  cursorEncoder,
+  decodeCursor,
+  CURSOR_NONCE_BYTES,
+  type Position,
+  SALT_BYTES,
+  CURSOR_SECRET_BYTES,
+} from './change-cursor.ts';
 import {
   type ChangeRow,
   decodeRow,
@@ -11,9 +18,9 @@ import {
   type LogRows,
   type LogState,
   type LogStep,
-  MARKER,
+  LOG_START_MARKER,
   type Name,
-  SLICE_ROWS,
+  CHANGE_SLICE_ROWS,
   STATE_KEY,
 } from './change-rows.ts';
 
@@ -42,7 +49,7 @@ export class StoredChangeLog implements ChangeLog {
 
   constructor(init: LogInit) {
     this.#init = init;
-    this.#nonce = createHash('sha256').update(init.bootNonce).digest().subarray(0, NONCE_BYTES);
+    this.#nonce = createHash('sha256').update(init.bootNonce).digest().subarray(0, CURSOR_NONCE_BYTES);
   }
 
   get isOn(): boolean {
@@ -134,7 +141,11 @@ export class StoredChangeLog implements ChangeLog {
       return true;
     };
     if (from.sequence < last)
-      await this.#init.rows.walk({ gte: changeKey(from.sequence + 1), lt: changeKey(last + 1) }, SLICE_ROWS, visit);
+      await this.#init.rows.walk(
+        { gte: changeKey(from.sequence + 1), lt: changeKey(last + 1) },
+        CHANGE_SLICE_ROWS,
+        visit,
+      );
     if (!more && position.sequence < last) return undefined;
     const salt = query.isSalted ? this.#init.randomBytes(SALT_BYTES) : undefined;
     return { changes, cursor: cursorOf(position, salt), more };
@@ -147,17 +158,17 @@ export class StoredChangeLog implements ChangeLog {
     const isDue = (sequence: number): boolean =>
       sequence <= last - rowsMax || (this.#row(sequence)?.wallMs ?? -Infinity) < beforeMs;
     let first = from;
-    while (first < Math.min(last, from + SLICE_ROWS) && isDue(first + 1)) first += 1;
+    while (first < Math.min(last, from + CHANGE_SLICE_ROWS) && isDue(first + 1)) first += 1;
     return first === from ? undefined : { kind: 'trim', first };
   }
 
   /** Switches the log on, or appends a marker if its last row is damaged. */
   async #start(): Promise<void> {
     if (this.#end() !== undefined) return;
-    if (this.isOn) return this.commit(MARKER);
+    if (this.isOn) return this.commit(LOG_START_MARKER);
     await this.#sweep();
     const { epoch, randomBytes } = this.#init;
-    await this.commit({ kind: 'start', epoch, secret: randomBytes(SECRET_BYTES).toString('hex') });
+    await this.commit({ kind: 'start', epoch, secret: randomBytes(CURSOR_SECRET_BYTES).toString('hex') });
   }
 
   async #sweep(): Promise<void> {
@@ -165,7 +176,7 @@ export class StoredChangeLog implements ChangeLog {
     while (!this.isOn && !this.#isSwept) {
       const keys: Buffer[] = [];
       const range = startAfter(changeLogRange(), after);
-      await this.#init.rows.walkStored(range, SLICE_ROWS, ({ stored }) => keys.push(stored) < SLICE_ROWS);
+      await this.#init.rows.walkStored(range, CHANGE_SLICE_ROWS, ({ stored }) => keys.push(stored) < CHANGE_SLICE_ROWS);
       after = keys.at(-1);
       if (after === undefined) this.#isSwept = true;
       else await this.commit({ kind: 'sweep', keys });

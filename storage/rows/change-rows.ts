@@ -9,16 +9,16 @@ import type { ChangeType, Mutation } from '../../p2p/ports.ts';
 import type { KeyRef } from '../../p2p/types.ts';
 import { changeKey, keyChangeKey, keyChangesRange, sequenceOf, systemKey } from '../base/keyspace.ts';
 import { type Database, deleteOperation, deleteStored, type Operation, putOperation } from '../level/database.ts';
-import { NONCE_BYTES } from './change-cursor.ts';
+import { CURSOR_NONCE_BYTES } from './change-cursor.ts';
 
 /** The version of the rows, the state and the cursors. Opening a store with another version resets its log. */
 export const LOG_VERSION = 1;
 export const STATE_KEY = systemKey('change-log');
 /** The number of rows that one step reads or removes. */
-export const SLICE_ROWS = 1_000;
+export const CHANGE_SLICE_ROWS = 1_000;
 /** A row stores the index of its type. */
 const TYPES: readonly ChangeType[] = ['put', 'delete', 'conflict', 'resolved', 'dropped'];
-const TYPE_AT = NONCE_BYTES + 8;
+const TYPE_AT = CURSOR_NONCE_BYTES + 8;
 
 export type LogRows = Pick<Database, 'ready' | 'get' | 'walk' | 'walkStored'>;
 
@@ -52,9 +52,9 @@ export type LogStep =
   /** Removes rows of a log that was reset, by their stored keys. */
   | { readonly kind: 'sweep'; readonly keys: readonly Buffer[] };
 
-export const MARKER = { kind: 'append', type: 'put', name: { bucket: '', key: '' } } as const;
+export const LOG_START_MARKER = { kind: 'append', type: 'put', name: { bucket: '', key: '' } } as const;
 
-export function writeStep(
+export function changeLogStepOf(
   { ref, summary, visibleAs }: Extract<Mutation, { readonly kind: 'object' }>,
   wasInConflict: boolean,
 ): LogStep {
@@ -70,14 +70,20 @@ export function decodeRow(payload: Buffer | undefined): ChangeRow | undefined {
   const type = payload && TYPES[payload.readUInt8(TYPE_AT)];
   if (payload === undefined || type === undefined) return undefined;
   const [bucket = '', key = ''] = payload.toString('utf8', TYPE_AT + 1).split('\0');
-  return { nonce: payload.subarray(0, NONCE_BYTES), wallMs: payload.readDoubleBE(NONCE_BYTES), type, bucket, key };
+  return {
+    nonce: payload.subarray(0, CURSOR_NONCE_BYTES),
+    wallMs: payload.readDoubleBE(CURSOR_NONCE_BYTES),
+    type,
+    bucket,
+    key,
+  };
 }
 
 function encodeRow(row: ChangeRow): Buffer {
   const id = idOf(row);
   const payload = Buffer.allocUnsafe(TYPE_AT + 1 + Buffer.byteLength(id));
   row.nonce.copy(payload);
-  payload.writeDoubleBE(row.wallMs, NONCE_BYTES);
+  payload.writeDoubleBE(row.wallMs, CURSOR_NONCE_BYTES);
   payload[TYPE_AT] = TYPES.indexOf(row.type);
   payload.write(id, TYPE_AT + 1);
   return payload;
@@ -117,7 +123,8 @@ export class LogDraft {
 
   #addWhileOff(step: LogStep): void {
     if (step.kind === 'sweep') this.operations.push(...step.keys.map(deleteStored));
-    if (step.kind === 'start') this.#append({ epoch: step.epoch, secret: step.secret, first: 1, last: 0 }, MARKER);
+    if (step.kind === 'start')
+      this.#append({ epoch: step.epoch, secret: step.secret, first: 1, last: 0 }, LOG_START_MARKER);
   }
 
   #append(state: LogState, { type, name }: Extract<LogStep, { readonly kind: 'append' }>): void {
@@ -139,7 +146,7 @@ export class LogDraft {
 
   async #erase(id: string, onlyIfDropped: boolean): Promise<void> {
     const sequences: number[] = [];
-    await this.#rows.walk(keyChangesRange(id), SLICE_ROWS, (key) => {
+    await this.#rows.walk(keyChangesRange(id), CHANGE_SLICE_ROWS, (key) => {
       sequences.push(sequenceOf(key));
       return true;
     });

@@ -3,7 +3,14 @@ import type { Mutation } from '../../p2p/ports.ts';
 import { type Database, type FindRow, type Operation, deleteOperation, putOperation } from '../level/database.ts';
 import { isHintKey, type KeyRange, objectKey, parseChunkKey } from '../base/keyspace.ts';
 import { dropChunks, findWhole, CHUNKED_BYTES_MIN, chunkObject, chunkCount } from './chunked-objects.ts';
-import { hashOf, hintManifestOf, manifestOf, objectOf, objectPrefix, withPointer } from './records.ts';
+import {
+  payloadHash,
+  hintManifestOf,
+  payloadManifest,
+  payloadObjectBytes,
+  objectPrefix,
+  withPointer,
+} from './records.ts';
 import type { Pointer } from './pointer.ts';
 
 const CHUNK_ROWS = 64;
@@ -34,9 +41,11 @@ export function objectPointer({ ref, summary }: ObjectMutation, pointer: Pointer
  */
 export function objectIn(database: Database, key: Buffer, payload: Buffer): FoundObject | undefined {
   const found =
-    manifestOf(payload) === undefined ? { row: payload, joined: undefined } : findWhole(database, key, manifestOf);
+    payloadManifest(payload) === undefined
+      ? { row: payload, joined: undefined }
+      : findWhole(database, key, payloadManifest);
   if (found === undefined || found === 'damaged') return undefined;
-  return { hash: hashOf(found.row), object: found.joined ?? objectOf(found.row) };
+  return { hash: payloadHash(found.row), object: found.joined ?? payloadObjectBytes(found.row) };
 }
 
 /**
@@ -62,7 +71,7 @@ export async function orphanedChunks(database: Database, range: KeyRange): Promi
   await database.walk(range, CHUNK_ROWS, (key) => {
     const { owner, part } = parseChunkKey(key);
     const row = database.get(owner);
-    const manifest = row && (isHintKey(owner) ? hintManifestOf(row) : manifestOf(row));
+    const manifest = row && (isHintKey(owner) ? hintManifestOf(row) : payloadManifest(row));
     if (manifest === undefined || part > chunkCount(manifest)) lost.push(deleteOperation(key));
     return true;
   });
@@ -71,5 +80,5 @@ export async function orphanedChunks(database: Database, range: KeyRange): Promi
 
 function manifestNow(key: Buffer, find: FindRow): Uint8Array | 'damaged' | undefined {
   const row = find(key);
-  return row === undefined || row === 'damaged' ? row : manifestOf(row);
+  return row === undefined || row === 'damaged' ? row : payloadManifest(row);
 }

@@ -35,17 +35,17 @@ export function objectPrefix(hash: Uint8Array, isParted = false): Buffer {
 }
 
 /** Returns the object's bytes, or its manifest if it is chunked. */
-export function objectOf(payload: Buffer): Uint8Array {
-  return plain(payload.subarray(1 + hashLength(payload)));
+export function payloadObjectBytes(payload: Buffer): Uint8Array {
+  return asUint8Array(payload.subarray(1 + hashLength(payload)));
 }
 
-export function hashOf(payload: Buffer): Uint8Array {
-  return plain(payload.subarray(1, 1 + hashLength(payload)));
+export function payloadHash(payload: Buffer): Uint8Array {
+  return asUint8Array(payload.subarray(1, 1 + hashLength(payload)));
 }
 
 /** Returns the chunk manifest, or `undefined` if the object is stored whole. */
-export function manifestOf(payload: Buffer): Uint8Array | undefined {
-  return ((payload[0] ?? 0) & IS_CHUNKED) === 0 ? undefined : objectOf(payload);
+export function payloadManifest(payload: Buffer): Uint8Array | undefined {
+  return ((payload[0] ?? 0) & IS_CHUNKED) === 0 ? undefined : payloadObjectBytes(payload);
 }
 
 function hashLength(payload: Buffer): number {
@@ -62,7 +62,7 @@ export function hintPrefix(ref: KeyRef, isParted = false): Buffer {
 
 /** Returns the hinted object's bytes, or its manifest if it is chunked. */
 export function hintObject(payload: Buffer): Uint8Array {
-  return plain(payload.subarray(HINT_HEADER_BYTES));
+  return asUint8Array(payload.subarray(HINT_HEADER_BYTES));
 }
 
 export function hintManifestOf(payload: Buffer): Uint8Array | undefined {
@@ -158,6 +158,6 @@ export function decodeMarks(payload: Uint8Array): readonly SlotMark[] {
 }
 
 /** Returns a plain `Uint8Array` view of a Buffer, as the port requires. */
-export function plain(buffer: Buffer): Uint8Array {
+export function asUint8Array(buffer: Buffer): Uint8Array {
   return new Uint8Array(buffer.buffer, buffer.byteOffset, buffer.length);
 }

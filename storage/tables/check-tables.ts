@@ -24,9 +24,9 @@ import { StoreUnavailableError, describeError } from '../base/errors.ts';
 import { assertUnlocked } from '../base/store-lock.ts';
 import { type Finding, type Patch, inspectTable } from './inspect-table.ts';
 import type { LiveTable } from './manifest.ts';
-import { type ReadAt, readAt, readTable } from './read-table.ts';
+import { type ReadAt, readIntoBuffer, readTableFile } from './read-table.ts';
 import type { RowSpan } from './table-format.ts';
-import { renameWithRetrySync } from '../base/rename.ts';
+import { renameStoreFileSync } from '../base/rename.ts';
 
 export interface Fenced {
   /** Tables with fenced blocks that still have to be hollowed out. */
@@ -69,7 +69,7 @@ export async function fenceTables(
   dir: string,
   tables: readonly LiveTable[],
   access: Access,
-  read = readAt,
+  read = readIntoBuffer,
 ): Promise<Fenced> {
   const lost: LiveTable[] = [];
   const lostRows: RowSpan[] = [];
@@ -103,7 +103,7 @@ export async function fenceTables(
  * Permanently replaces fenced blocks with empty ones. The database must be closed.
  * @throws StoreLockedError, or an I/O error if the disk refuses the change.
  */
-export async function hollowTables(dir: string, tables: readonly LiveTable[], read = readAt): Promise<void> {
+export async function hollowTables(dir: string, tables: readonly LiveTable[], read = readIntoBuffer): Promise<void> {
   for (const table of tables) {
     const { path, findings } = await inspect(dir, table, WHILE_CLOSED, read);
     if (findings.length === 0) continue;
@@ -119,7 +119,7 @@ export async function hollowTables(dir: string, tables: readonly LiveTable[], re
 
 async function inspect(dir: string, { number, size }: LiveTable, { pause }: Access, read: ReadAt) {
   const path = pathOf(dir, number);
-  const file = await readTable(path, read);
+  const file = await readTableFile(path, read);
   const findings: Finding[] = [];
   for (const finding of file === undefined ? [] : inspectTable(file.bytes, size)) {
     if (finding === undefined) await pause();
@@ -129,13 +129,13 @@ async function inspect(dir: string, { number, size }: LiveTable, { pause }: Acce
 }
 
 /** Returns the tables that have unreadable sectors. Their checksums are not verified. */
-export async function unreadable(
+export async function findUnreadableTables(
   dir: string,
   tables: readonly LiveTable[],
-  read = readAt,
+  read = readIntoBuffer,
 ): Promise<readonly LiveTable[]> {
   const found: LiveTable[] = [];
-  for (const table of tables) if ((await readTable(pathOf(dir, table.number), read))?.hasGaps) found.push(table);
+  for (const table of tables) if ((await readTableFile(pathOf(dir, table.number), read))?.hasGaps) found.push(table);
   return found;
 }
 
@@ -187,7 +187,7 @@ function replaceTable(path: string, bytes: Buffer): void {
   if (!existsSync(path)) return;
   const next = path.replace(/ldb$/, 'dbtmp');
   writeFileSync(next, bytes, { flush: true, mode: 0o600 });
-  renameWithRetrySync(next, path);
+  renameStoreFileSync(next, path);
 }
 
 /** Writes the patches durably. Does nothing if a compaction has deleted the file. */

@@ -74,7 +74,7 @@ function* inspectFilter(table: Buffer, metaindex: Handle): Generator<Finding> {
   const names = yield* inspectBlock(table, metaindex, { part: 'filter', isValid: isNames, hollow: undefined });
   for (const { value } of (names && format.readEntries(names)) ?? []) {
     const handle = format.readHandle(value, 0)?.handle;
-    if (handle === undefined || format.endOf(handle) !== metaindex.offset) continue;
+    if (handle === undefined || format.blockEndOffset(handle) !== metaindex.offset) continue;
     yield* inspectBlock(table, handle, { part: 'filter', isValid: () => true, hollow: undefined });
   }
 }
@@ -92,15 +92,15 @@ function* inspectBlock(
   handle: Handle,
   { part, isValid, hollow, rows }: Expected,
 ): Generator<Finding, Buffer | undefined> {
-  const block = format.blockAt(table, handle);
-  if (format.isWhole(block)) return format.contentOf(block);
+  const block = format.sliceTableBlock(table, handle);
+  if (format.isWhole(block)) return format.decompressBlock(block);
   const mended = correctBlock(block, handle, isValid);
   const isFenced = block[handle.size] === UNKNOWN_TYPE;
   const inItsPlace = part === 'data' ? hollowBlock(handle) : hollow;
   yield { part, correction: mended, fence: typeFence(handle), isFenced, hollow: inItsPlace, ...(rows && { rows }) };
   if (mended === undefined) return undefined;
   table.set(mended.bytes, mended.offset);
-  return format.contentOf(block);
+  return format.decompressBlock(block);
 }
 
 const isIndex = (content: Buffer): boolean => format.readIndex(content) !== undefined;
@@ -137,9 +137,10 @@ function* findFooter(table: Buffer): Generator<Finding, Footer | undefined> {
 
 /** An offset and a size can be wrong by the same amount and still be adjacent, so verify both blocks too. */
 function isRight(table: Buffer, { metaindex, index }: Footer): boolean {
-  const names = format.blockAt(table, metaindex);
+  const names = format.sliceTableBlock(table, metaindex);
   return (
-    format.isWhole(format.blockAt(table, index)) && (format.isWhole(names) || names[metaindex.size] === UNKNOWN_TYPE)
+    format.isWhole(format.sliceTableBlock(table, index)) &&
+    (format.isWhole(names) || names[metaindex.size] === UNKNOWN_TYPE)
   );
 }
 
@@ -148,7 +149,7 @@ function correctBlock(block: Buffer, { offset }: Handle, isSense: (content: Buff
   const checked = block.length - 4;
   const actual = crc32c(block, 0, checked);
   const makesSense = (candidate: Buffer) => {
-    const content = format.contentOf(candidate);
+    const content = format.decompressBlock(candidate);
     return content !== undefined && isSense(content);
   };
   const right = Buffer.alloc(4);
@@ -190,7 +191,7 @@ function hollowBlock({ offset, size }: Handle): Patch {
   const entriesEnd = size - HOLLOW_BYTES;
   if (entriesEnd >= 0)
     [entriesEnd, entriesEnd, 2].forEach((value, index) => block.writeUInt32LE(value, entriesEnd + 4 * index));
-  block[size] = format.PLAIN;
+  block[size] = format.UNCOMPRESSED;
   block.writeUInt32LE(masked(crc32c(block, 0, size + 1)), size + 1);
   return { offset, bytes: block };
 }

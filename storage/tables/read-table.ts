@@ -11,7 +11,8 @@ import { describeError } from '../base/errors.ts';
  */
 export type ReadAt = (file: FileHandle, into: Buffer, offset: number) => Promise<number>;
 
-export const readAt: ReadAt = async (file, into, offset) => (await file.read(into, 0, into.length, offset)).bytesRead;
+export const readIntoBuffer: ReadAt = async (file, into, offset) =>
+  (await file.read(into, 0, into.length, offset)).bytesRead;
 
 const CHUNK_BYTES = 1024 * 1024;
 /** The granularity of read errors: disks lose whole sectors, and the kernel reads whole pages. */
@@ -24,7 +25,7 @@ export interface Read {
 }
 
 /** Returns `undefined` if the file is missing, as after a compaction, or on any error other than EIO. */
-export async function readTable(path: string, read: ReadAt): Promise<Read | undefined> {
+export async function readTableFile(path: string, read: ReadAt): Promise<Read | undefined> {
   const file = await open(path).catch(() => undefined);
   if (file === undefined) return undefined;
   try {

@@ -7,8 +7,8 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { StoreUnavailableError } from '../base/errors.ts';
 import { mayHaveObjects } from '../base/keyspace.ts';
 import { inspectTable } from './inspect-table.ts';
-import { type ReadAt, readTable } from './read-table.ts';
-import { FOOTER_BYTES, blockAt, contentOf, readEntries, readFooter, readIndex } from './table-format.ts';
+import { type ReadAt, readTableFile } from './read-table.ts';
+import { FOOTER_BYTES, sliceTableBlock, decompressBlock, readEntries, readFooter, readIndex } from './table-format.ts';
 
 /** A shorter file cannot hold a row in addition to its footer. */
 const LENGTH_MIN = 2 * FOOTER_BYTES;
@@ -19,7 +19,7 @@ const LENGTH_MIN = 2 * FOOTER_BYTES;
  * files.
  */
 export async function copySound(from: string, to: string, read: ReadAt): Promise<boolean> {
-  const table = await readTable(from, read);
+  const table = await readTableFile(from, read);
   if (table === undefined) throw new StoreUnavailableError(`${from} cannot be read`);
   const { bytes, hasGaps } = table;
   if (bytes.length < LENGTH_MIN) return false;
@@ -52,9 +52,9 @@ export function linkOrCopy(from: string, to: string): void {
 
 function hasRows(table: Buffer): boolean {
   const footer = readFooter(table.subarray(-FOOTER_BYTES), table.length);
-  const index = footer && contentOf(blockAt(table, footer.index));
+  const index = footer && decompressBlock(sliceTableBlock(table, footer.index));
   return ((index && readIndex(index)) ?? []).some((handle) => {
-    const content = contentOf(blockAt(table, handle));
+    const content = decompressBlock(sliceTableBlock(table, handle));
     return content !== undefined && (readEntries(content) ?? []).length > 0;
   });
 }

@@ -14,11 +14,18 @@
 import { closeSync, fsyncSync, openSync, readFileSync, writeSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { mayHaveObjects } from '../base/keyspace.ts';
-import { type Access, WHILE_CLOSED, fenceTables, hollowTables, unreadable, whileOpen } from './check-tables.ts';
+import {
+  type Access,
+  WHILE_CLOSED,
+  fenceTables,
+  hollowTables,
+  findUnreadableTables,
+  whileOpen,
+} from './check-tables.ts';
 import { type LiveTable, liveTables } from './manifest.ts';
 import type { ReadAt } from './read-table.ts';
 import type { RowSpan } from './table-format.ts';
-import { renameWithRetrySync } from '../base/rename.ts';
+import { renameStoreFileSync } from '../base/rename.ts';
 
 /** About 0.3 s of CPU time at a measured 450 MB/s. */
 const AT_OPENING_BYTES = 128 * 1024 * 1024;
@@ -117,7 +124,7 @@ export class TableChecks {
       hasOneState: hasOneState || tables.length === 0,
     });
     await this.#hollowOut(
-      await this.#fence([...inTurn, ...(await unreadable(this.#dir, others, this.#readAt))], WHILE_CLOSED),
+      await this.#fence([...inTurn, ...(await findUnreadableTables(this.#dir, others, this.#readAt))], WHILE_CLOSED),
     );
   }
 
@@ -255,7 +262,7 @@ function replaceFile(path: string, text: string, isDurable: boolean): void {
   } finally {
     closeSync(file);
   }
-  renameWithRetrySync(next, path);
+  renameStoreFileSync(next, path);
   // Directories cannot be synced on Windows.
   if (isDurable && process.platform !== 'win32') syncFolder(dirname(path));
 }

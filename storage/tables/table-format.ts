@@ -16,7 +16,7 @@ import { readVarint } from './varint.ts';
 
 export const FOOTER_BYTES = 48;
 export const TRAILER_BYTES = 5;
-export const PLAIN = 0;
+export const UNCOMPRESSED = 0;
 const SNAPPY = 1;
 const HANDLES_BYTES = 40;
 export const MAGIC = Buffer.from('57fb808b247547db', 'hex');
@@ -39,7 +39,7 @@ export interface Entry {
   readonly value: Buffer;
 }
 
-export const endOf = ({ offset, size }: Handle): number => offset + size + TRAILER_BYTES;
+export const blockEndOffset = ({ offset, size }: Handle): number => offset + size + TRAILER_BYTES;
 
 /** Returns `undefined` if this is not a valid footer for a table of `size` bytes. */
 export function readFooter(footer: Buffer, size: number): Footer | undefined {
@@ -47,7 +47,8 @@ export function readFooter(footer: Buffer, size: number): Footer | undefined {
   const metaindex = readHandle(footer, 0);
   const index = metaindex && readHandle(footer, metaindex.end);
   if (metaindex === undefined || index === undefined || index.end > HANDLES_BYTES) return undefined;
-  const isInPlace = endOf(metaindex.handle) === index.handle.offset && endOf(index.handle) === size - FOOTER_BYTES;
+  const isInPlace =
+    blockEndOffset(metaindex.handle) === index.handle.offset && blockEndOffset(index.handle) === size - FOOTER_BYTES;
   return isInPlace ? { metaindex: metaindex.handle, index: index.handle } : undefined;
 }
 
@@ -61,8 +62,8 @@ export function readHandle(
 }
 
 /** Returns the block including its trailer. */
-export function blockAt(table: Buffer, handle: Handle): Buffer {
-  return table.subarray(handle.offset, endOf(handle));
+export function sliceTableBlock(table: Buffer, handle: Handle): Buffer {
+  return table.subarray(handle.offset, blockEndOffset(handle));
 }
 
 export function isWhole(block: Buffer): boolean {
@@ -71,10 +72,10 @@ export function isWhole(block: Buffer): boolean {
 }
 
 /** Returns the uncompressed content of a block. */
-export function contentOf(block: Buffer): Buffer | undefined {
+export function decompressBlock(block: Buffer): Buffer | undefined {
   const content = block.subarray(0, block.length - TRAILER_BYTES);
   const type = block[content.length];
-  if (type === PLAIN) return content;
+  if (type === UNCOMPRESSED) return content;
   return type === SNAPPY ? snappyDecode(content, content.length * SNAPPY_RATIO_MAX) : undefined;
 }
 
@@ -125,7 +126,7 @@ export function readIndex(content: Buffer): readonly DataBlock[] | undefined {
       from: blocks.at(-1)?.to ?? Buffer.alloc(0),
       to: key.subarray(0, -KEY_TRAILER_BYTES),
     });
-    next = endOf(read.handle);
+    next = blockEndOffset(read.handle);
   }
   return blocks;
 }

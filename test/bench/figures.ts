@@ -10,7 +10,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { EMPTY_OBJECT, write } from '../../p2p/causality/key-object.ts';
+import { EMPTY_OBJECT, applyWrite } from '../../p2p/causality/key-object.ts';
 import { EMPTY_CONTEXT } from '../../p2p/causality/causal-context.ts';
 import { clockHash, encodeObject } from '../../p2p/causality/object-codec.ts';
 import { summarize } from '../../p2p/replica/object-summary.ts';
@@ -128,7 +128,7 @@ async function fill(dir: string, writtenBy: string): Promise<void> {
     const ref = keyRef('figures', `key-${index}`, PARTITIONS);
     const dot = { actor: 'AAAAAAAAAAA', counter: index + 1 };
     const sibling = { dot, value, contentType: 'text/plain', writtenBy, writtenAt: WRITTEN_AT, writeId: `w${index}` };
-    const { object } = write(EMPTY_OBJECT, EMPTY_CONTEXT, sibling);
+    const { object } = applyWrite(EMPTY_OBJECT, EMPTY_CONTEXT, sibling);
     const hash = clockHash(ref, object);
     return {
       kind: 'object',

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
-import { hashOf } from '../../main/base/formats/versions.ts';
+import { hashOfParts } from '../../main/base/formats/versions.ts';
 import { arrivalMark, birthOf, closingMarks, deletionMark, endedMark } from '../../main/data/moves/marks.ts';
 import { birthMarks, stayOf } from '../../main/data/moves/origin.ts';
 import { contextOfToken, EMPTY_CONTEXT, union, unionOf } from '../../p2p/index.ts';
@@ -143,7 +143,7 @@ test('a title that was reused daily for five years still begins a new record', T
   const { team, ada } = await formTeam(t, ['ada']);
   const name = { bucket, key: 'Drill' };
   await ada.call('beginBucket', { bucket });
-  const ended = Array.from({ length: 1_250 }, (_, day) => birthOf(hashOf(`${day}`))).flatMap((birth) => [
+  const ended = Array.from({ length: 1_250 }, (_, day) => birthOf(hashOfParts(`${day}`))).flatMap((birth) => [
     arrivalMark(birth),
     endedMark(EMPTY_CONTEXT, birth),
     closingMarks(deletionMark(EMPTY_CONTEXT, stayOf(birth))),

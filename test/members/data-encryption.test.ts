@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import type { Parts } from '../../main/base/engine/engine.ts';
 import { grantOf } from '../../main/base/engine/grant.ts';
-import { newDataKey, wordsOf } from '../../main/base/formats/printed-words.ts';
+import { newDataKey, unlockWordsOf } from '../../main/base/formats/printed-words.ts';
 import { phoneDispatch } from '../../main/server/api/phone/phone-dispatch.ts';
 import { scopedDispatch } from '../../main/server/api/tokens/scoped-dispatch.ts';
 import { begin, commit, settleConversion, stagingOf } from '../../main/server/encryption/settle.ts';
@@ -53,7 +53,7 @@ test('only the words that were shown start a conversion', TIMEOUT, async (t) => 
   const [first, second] = await Promise.all([offer(ada), offer(ada)]);
   assert.match(first, /^(?:[a-z]+ ){11}[a-z]+$/);
   assert.equal(second, first);
-  await assert.rejects(confirm(ada, wordsOf(await newDataKey())), /not the unlock words/);
+  await assert.rejects(confirm(ada, unlockWordsOf(await newDataKey())), /not the unlock words/);
   assert.deepEqual(readdirSync(ada.dataDir), before);
   await ada.stop();
   await ada.start();

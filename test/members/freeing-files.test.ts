@@ -7,7 +7,7 @@ import { buffer } from 'node:stream/consumers';
 import { test, type TestContext } from 'node:test';
 import { decodeManifest } from '../../main/base/formats/manifest.ts';
 import { writeKey } from '../../main/data/files/calls.ts';
-import { homeOf } from '../../main/data/files/chunked/home.ts';
+import { homePartitionOf } from '../../main/data/files/chunked/home.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
 const bucket = 'plans';
@@ -36,7 +36,9 @@ async function setUp(t: TestContext) {
   };
   await attach(a, name.key);
   await team.pass(40_000);
-  const owners = engine.ring().owners[homeOf(manifest.id, engine.partitions)]!.map((member) => engine.nameOf(member));
+  const owners = engine
+    .ring()
+    .owners[homePartitionOf(manifest.id, engine.partitions)]!.map((member) => engine.nameOf(member));
   const home = team.devices.filter((device) => owners.includes(device.name)) as [Device, Device, Device];
   const others = team.devices.filter((device) => !home.includes(device)) as [Device, Device, Device];
   const storedAt = (device: Device) => team.run(sessionOf(device).files.parts.known(manifest.id, 2));

@@ -12,7 +12,7 @@ import {
   StoreReadOnlyError,
 } from '../../p2p/ports.ts';
 import { isInternalBucket } from '../../p2p/buckets.ts';
-import { dropStep, type LogStep, writeStep } from '../../storage/rows/change-rows.ts';
+import { dropStep, type LogStep, changeLogStepOf } from '../../storage/rows/change-rows.ts';
 import { hintBytesOf } from '../sim/disk/disk-answers.ts';
 import { Disk, type Written } from '../sim/disk/disk.ts';
 import { EventQueue } from '../sim/world/queue.ts';
@@ -109,7 +109,7 @@ function storeOn(disk: Disk, queue: EventQueue, logRows: Map<string, Buffer>, wa
 function logSteps({ objects }: Disk, mutation: Mutation): readonly LogStep[] {
   if (mutation.kind !== 'object' && mutation.kind !== 'drop') return [];
   const { live = 0, siblings = 0 } = objects.get(mutation.ref.id)?.summary ?? {};
-  return [mutation.kind === 'object' ? writeStep(mutation, siblings > 1) : dropStep(mutation.ref, live > 0)];
+  return [mutation.kind === 'object' ? changeLogStepOf(mutation, siblings > 1) : dropStep(mutation.ref, live > 0)];
 }
 
 function countsOf({ objects, hints }: Disk): StoreCounts {

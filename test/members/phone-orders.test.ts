@@ -4,7 +4,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import type { PhoneRef } from '../../main/contract/index.ts';
-import { PHONE_ORDERS_MAX, STAMP_MAX } from '../../main/shared/people/limits.ts';
+import { PHONE_ORDERS_MAX, REPORT_STAMP_MAX } from '../../main/shared/people/limits.ts';
 import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
 
 const [FIRST, SECOND] = ['1'.repeat(16), '2'.repeat(16)];
@@ -116,7 +116,7 @@ test('only an administrator’s order counts, and only on the computer that it n
   // Cleo's own member would withdraw the order.
   const { membership } = cleo.member.backend.activeSession;
   t.mock.method(reportsOn(cleo), 'publish', () => undefined);
-  const twin = { id: FIRST, name: 'Phone', person: 'Dana', isReadOnly: false, stamp: STAMP_MAX };
+  const twin = { id: FIRST, name: 'Phone', person: 'Dana', isReadOnly: false, stamp: REPORT_STAMP_MAX };
   const phoneOrders = [{ ...phone, access: 'removed', stamp: 1 }];
   membership.reports.publishReport(Buffer.from(JSON.stringify({ phones: [twin], phoneOrders })));
   await team.until(() => {

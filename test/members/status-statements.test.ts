@@ -1,7 +1,7 @@
 /** The facts behind what the window says about copies, sizes and merges. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { linesOf } from '../../renderer/status/diagnostics/activity-lines.ts';
+import { buildActivityLines } from '../../renderer/status/diagnostics/activity-lines.ts';
 import { formTeam } from './virtual-team.ts';
 
 const name = { bucket: 'notes', key: 'Plan' };
@@ -34,7 +34,7 @@ test('a merge that deletes a note is listed as a deletion, also after a restart'
   await ada.start();
   const { entries } = await ada.call('activity', {});
   const names = { self: (await ada.call('status', {})).memberId, nameOf: String, writerOf: String };
-  assert.match(linesOf(entries, names, new Set(), 'Plan')[0]?.words ?? '', /^You deleted /);
+  assert.match(buildActivityLines(entries, names, new Set(), 'Plan')[0]?.words ?? '', /^You deleted /);
 });
 
 test('a device that has just joined soon lists all conflicts', async (t) => {

@@ -5,12 +5,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import fc from 'fast-check';
-import { BLOCK_BYTES, BlockFile } from '../../main/data/search/block-file.ts';
-import { DataKey, OVERHEAD_BYTES, SECRET_BYTES } from '../../storage/cipher/data-key.ts';
+import { SQLITE_PAGE_BYTES, BlockFile } from '../../main/data/search/block-file.ts';
+import { DataKey, OVERHEAD_BYTES, DATA_KEY_SECRET_BYTES } from '../../storage/cipher/data-key.ts';
 
 const SEEDED = { seed: 1, numRuns: 200 };
-const STORED_BYTES = BLOCK_BYTES + OVERHEAD_BYTES;
-const cipher = (await DataKey.from(new Uint8Array(SECRET_BYTES))).cipher('search');
+const STORED_BYTES = SQLITE_PAGE_BYTES + OVERHEAD_BYTES;
+const cipher = (await DataKey.from(new Uint8Array(DATA_KEY_SECRET_BYTES))).cipher('search');
 const dir = fs.mkdtempSync(join(tmpdir(), 'ringleaf-blocks-'));
 const path = join(dir, 'encrypted');
 const [fd, plain] = [fs.openSync(path, 'w+'), fs.openSync(join(dir, 'plain'), 'w+')];
@@ -30,8 +30,10 @@ function contentOf(file: BlockFile): Buffer {
   return bytes;
 }
 
-const nearBoundary = fc.tuple(fc.nat(3), fc.nat(2)).map(([block, by]) => Math.max(0, block * BLOCK_BYTES + by - 1));
-const offset = fc.oneof(nearBoundary, fc.nat(3 * BLOCK_BYTES));
+const nearBoundary = fc
+  .tuple(fc.nat(3), fc.nat(2))
+  .map(([block, by]) => Math.max(0, block * SQLITE_PAGE_BYTES + by - 1));
+const offset = fc.oneof(nearBoundary, fc.nat(3 * SQLITE_PAGE_BYTES));
 const step = fc.record({
   kind: fc.constantFrom('write', 'write', 'read', 'truncate', 'reopen'),
   position: offset,
@@ -67,7 +69,7 @@ test('a block file reads, writes and truncates as a plain file does', () => {
 });
 
 test('a changed, torn or moved block cannot be read', () => {
-  fileWith().truncate(2 * BLOCK_BYTES);
+  fileWith().truncate(2 * SQLITE_PAGE_BYTES);
   const stored = fs.readFileSync(path);
   const assertDamaged = (file: BlockFile): void => {
     assert.throws(() => contentOf(file), /damaged/);

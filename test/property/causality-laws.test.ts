@@ -19,7 +19,7 @@ import {
 import { contextToken, readToken, sealOf } from '../../p2p/causality/context-token.ts';
 import { dotName } from '../../p2p/causality/dot.ts';
 import type { KeyObject, NewSibling } from '../../p2p/causality/sibling.ts';
-import { EMPTY_OBJECT, merge, superseded, write } from '../../p2p/causality/key-object.ts';
+import { EMPTY_OBJECT, merge, superseded, applyWrite } from '../../p2p/causality/key-object.ts';
 import { clockHash, decodeObject, encodeObject } from '../../p2p/causality/object-codec.ts';
 import { keyRef } from '../../p2p/ring/position.ts';
 import { ACTORS, context, dot, keyObject } from './arbitraries.ts';
@@ -183,10 +183,10 @@ test('CV-17 a thousand chained writes beside a sibling do not grow the context',
     writtenAt: 0,
     writeId: String(counter),
   });
-  let { object } = write(EMPTY_OBJECT, EMPTY_CONTEXT, at(7));
+  let { object } = applyWrite(EMPTY_OBJECT, EMPTY_CONTEXT, at(7));
   let seen = EMPTY_CONTEXT;
   for (let counter = 10; counter < 10_000; counter += 10)
-    ({ object, context: seen } = write(object, seen, at(counter)));
+    ({ object, context: seen } = applyWrite(object, seen, at(counter)));
   assert.equal(object.siblings.length, 2);
   assert.ok(seen.upper.size === 1 && seen.except.length <= 1);
 });
@@ -221,7 +221,7 @@ test('CV-5 a hundred writes of two stale clients leave two siblings', () => {
       writtenAt: 0,
       writeId: String(counter),
     };
-    const written = write(object, clients[client] ?? EMPTY_CONTEXT, sibling);
+    const written = applyWrite(object, clients[client] ?? EMPTY_CONTEXT, sibling);
     object = written.object;
     clients[client] = written.context;
   }

@@ -12,7 +12,7 @@ import { sealOf } from '../../p2p/causality/context-token.ts';
 import { decodeObject, decodeSibling, encodeObject, encodeSibling } from '../../p2p/causality/object-codec.ts';
 import { decodeBucketRecord, encodeBucketRecord } from '../../p2p/membership/bucket-registry.ts';
 import { writeKnown } from '../../p2p/membership/known-admissions.ts';
-import { decodeRecord, encodeRecord } from '../../p2p/membership/member-record.ts';
+import { decodeRecord, encodeMemberRecord } from '../../p2p/membership/member-record.ts';
 import { decodeWithLog, encodeRecords } from '../../p2p/membership/roster.ts';
 import { decodeTeam, encodeTeam } from '../../p2p/membership/team.ts';
 import { decodeMessage, encodeMessage } from '../../p2p/wire/codec.ts';
@@ -38,7 +38,7 @@ interface Codec {
 const codecs: readonly Codec[] = [
   { name: 'object', value: keyObject, encode: encodeObject, decode: decodeObject },
   { name: 'sibling', value: dot.chain(sibling), encode: encodeSibling, decode: decodeSibling },
-  { name: 'member record', value: memberRecord, encode: encodeRecord, decode: decodeRecord },
+  { name: 'member record', value: memberRecord, encode: encodeMemberRecord, decode: decodeRecord },
   {
     name: 'credentials',
     value: fc.array(memberRecord, { maxLength: 3 }),

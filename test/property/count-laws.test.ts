@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { type LinePorts, reserve } from '../../main/data/counts/lines.ts';
+import { type LinePorts, reserveMovement } from '../../main/data/counts/lines.ts';
 import { inverseOf, movementsOf, parseDecimal, withMovements } from '../../main/base/formats/movements.ts';
-import { aligned, type Counted, textOf } from '../../main/data/moves/counted.ts';
+import { aligned, type Counted, utf8TextOf } from '../../main/data/moves/counted.ts';
 import type { Content } from '../../main/data/moves/writes.ts';
 import { EMPTY_CONTEXT, union } from '../../p2p/index.ts';
 
@@ -59,9 +59,9 @@ test('a count is the exact sum of the changes that it has seen', async () => {
         } else {
           const change = amountOf((one.hundredths / 100).toFixed(2));
           const added = movementsOf([
-            await reserve(lines[one.device] ?? assert.fail(), NAME, change, record.movements),
+            await reserveMovement(lines[one.device] ?? assert.fail(), NAME, change, record.movements),
           ]);
-          const version = contentOf(withMovements(textOf(record.version) ?? '', added, []));
+          const version = contentOf(withMovements(utf8TextOf(record.version) ?? '', added, []));
           next = {
             record: { ...record, version, movements: union(record.movements, added) },
             seen: new Map(seen).set(index, one.hundredths),
@@ -69,20 +69,21 @@ test('a count is the exact sum of the changes that it has seen', async () => {
         }
         replicas[one.at] = next;
         const hundredths = [...next.seen.values()].reduce((sum, amount) => sum + amount, 1_000);
-        assert.equal(textOf(next.record.version), `{"n":${hundredths / 100}}`);
+        assert.equal(utf8TextOf(next.record.version), `{"n":${hundredths / 100}}`);
       }
     }),
   );
 });
 
 test('an inverse cancels its movement', async () => {
-  const movement = await reserve(linesOf(0), NAME, amountOf('-2.5'), EMPTY_CONTEXT);
+  const movement = await reserveMovement(linesOf(0), NAME, amountOf('-2.5'), EMPTY_CONTEXT);
   assert.equal(withMovements('{"n":1e1}', movementsOf([movement, inverseOf(movement)]), []), '{"n":10}');
 });
 
 test('a line outlasts a restart, but not a restore of the store', async () => {
   const rows = new Map<string, Uint8Array>();
-  const take = (restoredAt: number) => reserve(linesOf(0, restoredAt, rows), NAME, amountOf('-2'), EMPTY_CONTEXT);
+  const take = (restoredAt: number) =>
+    reserveMovement(linesOf(0, restoredAt, rows), NAME, amountOf('-2'), EMPTY_CONTEXT);
   const [first, second, third] = [await take(0), await take(0), await take(7)];
   assert.deepEqual([second.line === first.line, second.from, third.line === first.line], [true, 2, false]);
 });

@@ -11,7 +11,7 @@ import { STAMP_MAX } from '../../p2p/causality/stamp.ts';
 import { parseDot } from '../../p2p/causality/dot.ts';
 import { signRecord } from '../../p2p/membership/admission.ts';
 import { decodeBucketRecord, encodeBucketRecord, isSettings } from '../../p2p/membership/bucket-registry.ts';
-import { decodeRecord, encodeRecord } from '../../p2p/membership/member-record.ts';
+import { decodeRecord, encodeMemberRecord } from '../../p2p/membership/member-record.ts';
 import { decodeTeam, encodeTeam, foundTeam } from '../../p2p/membership/team.ts';
 import { decodeInvite, encodeInvite } from '../../p2p/libp2p/joining/invite.ts';
 import type { Message } from '../../p2p/wire/message.ts';
@@ -105,7 +105,7 @@ test('WR-10 accepted device options round-trip in the member record', () => {
         },
         fakeSigner('ada'),
       );
-      assert.deepEqual(decodeRecord(encodeRecord(record)), record);
+      assert.deepEqual(decodeRecord(encodeMemberRecord(record)), record);
       if (start.createTeam !== undefined)
         encodeTeam(
           foundTeam({

@@ -8,7 +8,7 @@ import fc from 'fast-check';
 import * as keyspace from '../../storage/base/keyspace.ts';
 import { Database, deleteOperation, putOperation } from '../../storage/level/database.ts';
 import { createLevel } from '../../storage/level/level.ts';
-import { groupOf, nameOf, PLAIN_ROWS, type RowCodec, rowCodec } from '../../storage/level/row-codec.ts';
+import { groupOf, keyToRowName, PLAIN_ROWS, type RowCodec, rowCodec } from '../../storage/level/row-codec.ts';
 import { FileReader } from '../../storage/tables/file-reader.ts';
 import { TEST_KEY } from '../contract/store-formats.ts';
 import { keyRef } from '../contract/store-samples.ts';
@@ -58,11 +58,11 @@ async function open(codec: RowCodec, dir = mkdtempSync(join(root, 'store-'))): P
 }
 
 const rowsOf = (database: Database, range: keyspace.KeyRange, limit = Infinity) =>
-  database.collect(range, limit, (key, payload) => [nameOf(key), nameOf(payload)]);
+  database.collect(range, limit, (key, payload) => [keyToRowName(key), keyToRowName(payload)]);
 
 async function answersOf(database: Database, key: Buffer, range: keyspace.KeyRange, limit: number) {
   const next = await database.nextKey(range);
-  const group = next && (groupOf(nameOf(next)) ?? next);
+  const group = next && (groupOf(keyToRowName(next)) ?? next);
   return [database.find(key), database.sizeOf(key), group, await rowsOf(database, range, limit)];
 }
 
@@ -110,7 +110,7 @@ test('ST-180 writes during the first walk of a large group are listed, also with
         ...some(from + 5_000, 20).map((key) => putOperation(key, key)),
       ]);
     const walked = new Set((await walk).map(([name]) => name));
-    assert.ok(some(3_500, 500).every((key) => walked.has(nameOf(key))));
+    assert.ok(some(3_500, 500).every((key) => walked.has(keyToRowName(key))));
   }
   const expected = await rowsOf(plain, range);
   assert.deepEqual(await rowsOf(encrypted, range), expected);

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { catalogueOf, resolve } from '../../main/shared/links/resolve.ts';
+import { catalogueOf, resolveWrittenTarget } from '../../main/shared/links/resolve.ts';
 import { scanNote } from '../../main/shared/links/scan.ts';
 import { addressTo } from '../../main/shared/links/targets.ts';
 import {
@@ -98,7 +98,7 @@ test('every link that works in Ringleaf opens the same note or file in Obsidian'
         const after = scanNote(String(tree.get(pathOf(note)))).links;
         assert.equal(after.length, before.length);
         for (const [at, written] of before.entries()) {
-          const was = resolve(written, note, catalogue);
+          const was = resolveWrittenTarget(written, note, catalogue);
           if (was === undefined || was.written === '' || (!was.isUnique && only !== undefined)) continue;
           const target = values.find((one) => one.bucket === was.bucket && one.key === was.key)!;
           const opened = openedBy(after[at]!, pathOf(note), paths);

@@ -26,7 +26,7 @@ import { convert } from '../../main/shared/fields/field-input.ts';
 import { fitsField, fromField } from '../../main/shared/fields/text-field.ts';
 import { isFullyAutomatic } from '../../main/shared/merge/merge-model.ts';
 import { mergeModel } from '../../renderer/workspace/conflicts/model/merge-model.ts';
-import { outcomeOf } from '../../renderer/workspace/conflicts/model/outcome.ts';
+import { computeMergeOutcome } from '../../renderer/workspace/conflicts/model/outcome.ts';
 import { reading, sibling } from '../unit/renderer/workspace/conflicts/support.ts';
 
 /** Spellings that a round trip through JSON.parse and JSON.stringify would change. */
@@ -353,7 +353,7 @@ test('edits and additions of different items merge automatically', () => {
       );
       assert.equal(model.kind, 'json');
       assert.ok(isFullyAutomatic(model), JSON.stringify([base, left, right]));
-      const outcome = outcomeOf(model, {});
+      const outcome = computeMergeOutcome(model, {});
       assert.ok(outcome.ready && outcome.plan.do === 'put');
       const merged = new Map(itemsOf(outcome.plan.value).map((item) => [item.key, item]));
       assert.equal(merged.size, items.length + 2);

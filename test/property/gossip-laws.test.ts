@@ -3,12 +3,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
 import { BucketRegistry } from '../../p2p/membership/bucket-registry.ts';
-import { FACT_HASH_BYTES, FactTree, rangeOf } from '../../p2p/membership/fact-tree.ts';
+import { FACT_HASH_BYTES, FactTree, factRangeOf } from '../../p2p/membership/fact-tree.ts';
 import { FACT_RANGES } from '../../p2p/wire/limits.ts';
 import { Column } from '../../p2p/membership/member-slots.ts';
 import { Roster } from '../../p2p/membership/roster.ts';
 import { foundTeam } from '../../p2p/membership/team.ts';
-import { encodeRecord } from '../../p2p/membership/member-record.ts';
+import { encodeMemberRecord } from '../../p2p/membership/member-record.ts';
 import type { MemberId, MemberRecord } from '../../p2p/types.ts';
 import { DEFAULT_SETTINGS } from '../../p2p/buckets.ts';
 import { decodeMessage, encodeMessage } from '../../p2p/wire/codec.ts';
@@ -84,7 +84,7 @@ class Pair {
 
 function stateOf({ core }: GossipMember): ReadonlyMap<MemberId, string> {
   return new Map(
-    core.team.roster.all().map((record) => [record.member, Buffer.from(encodeRecord(record)).toString('hex')]),
+    core.team.roster.all().map((record) => [record.member, Buffer.from(encodeMemberRecord(record)).toString('hex')]),
   );
 }
 
@@ -188,7 +188,7 @@ test('MB-21 any change to a record changes the root', () => {
       ),
       (one, other, field) => {
         const changed = { ...one, [field]: other[field] };
-        const same = Buffer.compare(encodeRecord(one), encodeRecord(changed)) === 0;
+        const same = Buffer.compare(encodeMemberRecord(one), encodeMemberRecord(changed)) === 0;
         assert.equal(rootOf(one) === rootOf(changed), same);
       },
     ),
@@ -210,7 +210,7 @@ test('MB-21 ranges differ exactly where a fact does', () => {
       const after = treeOf(
         records.map((record) => (record === changed ? gossipRecord(team, record.member, 2) : record)),
       );
-      assert.deepEqual(before.differing(after.ranges()), [rangeOf('m', changed.member)]);
+      assert.deepEqual(before.differing(after.ranges()), [factRangeOf('m', changed.member)]);
       assert.deepEqual(before.differing(before.ranges()), []);
       assert.equal(before.ranges().length, FACT_RANGES * FACT_HASH_BYTES);
     }),
@@ -301,7 +301,7 @@ test('MB-23 unresponsive peers get at most half of the contacts', () => {
 
 test('MB-24 a heartbeat signed by another member is ignored', () => {
   const pair = new Pair([recordOf(2)], []);
-  const record = encodeRecord(recordOf(3));
+  const record = encodeMemberRecord(recordOf(3));
   pair.a.receive('m1', { kind: 'heartbeat', member: 'm2', heartbeat: 77, boot: 'm2-1', record }, 1);
   assert.deepEqual([pair.a.core.team.heartbeats.of('m2'), pair.a.core.team.roster.get('m3')], [0, undefined]);
   pair.a.receive('m2', { kind: 'heartbeat', member: 'm2', heartbeat: 77, boot: 'm2-1', record }, 1);

@@ -6,7 +6,7 @@ import { contextsEqual, covers, difference, EMPTY_CONTEXT, only, union } from '.
 import { dotName, parseDot, sameDot } from '../../p2p/causality/dot.ts';
 import { planImport } from '../../p2p/causality/import-plan.ts';
 import type { KeyObject, StoredSibling } from '../../p2p/causality/sibling.ts';
-import { EMPTY_OBJECT, holds, latestOnly, merge, write, writeLatest } from '../../p2p/causality/key-object.ts';
+import { EMPTY_OBJECT, holdsDot, latestOnly, merge, applyWrite, writeLatest } from '../../p2p/causality/key-object.ts';
 import { distinctWrites } from '../../p2p/causality/replaced-writes.ts';
 import { stampOf } from '../../p2p/causality/stamp.ts';
 import { decodeObject, encodeObject } from '../../p2p/causality/object-codec.ts';
@@ -26,7 +26,7 @@ function imported(
   let object = now;
   for (const [index, { sibling, replaces }] of writes.entries()) {
     const renamed = { ...sibling, dot: { actor, counter: index + 1 } };
-    const make = isLww ? writeLatest : write;
+    const make = isLww ? writeLatest : applyWrite;
     ({ object } = make(object, replaces, { ...renamed, stamp: stampOf(sibling) }, { writerSaw: sibling.seen }));
   }
   return { object, written: writes.length };
@@ -97,7 +97,7 @@ test('a partial import followed by a full import equals a merge', () => {
         .slice(0, cut % (writes.length + 1))
         .reduce(
           (object, { sibling, replaces }, index) =>
-            write(
+            applyWrite(
               object,
               replaces,
               { ...sibling, dot: { actor: 'half', counter: index + 1 } },
@@ -126,7 +126,7 @@ test('a changed file replaces nothing and is added once', () => {
       for (const now of reached) {
         const { object, written } = imported(now, change(now));
         assert.equal(written, now.siblings.length);
-        assert.ok(now.siblings.every(({ dot: held }) => holds(object, held)));
+        assert.ok(now.siblings.every(({ dot: held }) => holdsDot(object, held)));
         assert.equal(shown(object).length, 2 * shown(now).length, 'changed values hide behind no write id');
         assert.equal(imported(object, change(now), false, 'again').written, 0);
         const elsewhere = imported(EMPTY_OBJECT, now).object;
@@ -145,7 +145,7 @@ test('a file replaces only what its context covers', () => {
   fc.assert(
     fc.property(keyObject, keyObject, (now, backup) => {
       const { object } = imported(now, backup);
-      for (const { dot: held } of now.siblings) assert.ok(holds(object, held) || covers(backup.context, held));
+      for (const { dot: held } of now.siblings) assert.ok(holdsDot(object, held) || covers(backup.context, held));
       assert.ok(
         now.context.upper.size === 0 || contextsEqual(union(object.context, now.context), object.context),
         'nothing is forgotten',

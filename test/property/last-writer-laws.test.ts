@@ -9,7 +9,7 @@ import type { CausalContext } from '../../p2p/causality/causal-context.ts';
 import { covers, EMPTY_CONTEXT } from '../../p2p/causality/causal-context.ts';
 import { compareDots, dotName, sameDot } from '../../p2p/causality/dot.ts';
 import type { KeyObject, StoredSibling } from '../../p2p/causality/sibling.ts';
-import { EMPTY_OBJECT, latestOnly, merge, write, writeLatest } from '../../p2p/causality/key-object.ts';
+import { EMPTY_OBJECT, latestOnly, merge, applyWrite, writeLatest } from '../../p2p/causality/key-object.ts';
 import { decodeObject, encodeObject } from '../../p2p/causality/object-codec.ts';
 import { SKEW_MAX_MS, HybridClock } from '../../p2p/causality/hybrid-clock.ts';
 import { latestStamp, stampOf, stampOfWall } from '../../p2p/causality/stamp.ts';
@@ -83,7 +83,7 @@ function run(actions: readonly Step[]): Run {
       const seen = shown[step.seen % shown.length]!;
       const stamp = machine.stamps.stamp(Math.max(seen.stamp, latestStamp(before.siblings)));
       const dot = { actor: ACTORS[step.at]!, counter: index + 1 };
-      const result = (machine.isLatestOnly ? writeLatest : write)(before, seen.context, {
+      const result = (machine.isLatestOnly ? writeLatest : applyWrite)(before, seen.context, {
         dot,
         value: new Uint8Array([index]),
         contentType: '',
@@ -194,7 +194,7 @@ test('LW-2 no merge drops a write that nothing replaced', () => {
 
 test('LW-2 last-writer-wins hides concurrent siblings without dropping them', () => {
   const at = (actor: string, stamp: number): KeyObject =>
-    write(EMPTY_OBJECT, EMPTY_CONTEXT, {
+    applyWrite(EMPTY_OBJECT, EMPTY_CONTEXT, {
       dot: { actor, counter: 1 },
       value: new Uint8Array(1),
       contentType: '',
@@ -213,7 +213,7 @@ test('LW-2 last-writer-wins hides concurrent siblings without dropping them', ()
 
 test('LW-3 a late retry is ordered by its own stamp', () => {
   const made = { value: new Uint8Array(1), contentType: '', writtenBy: '', writtenAt: 0 };
-  const first = write(EMPTY_OBJECT, EMPTY_CONTEXT, {
+  const first = applyWrite(EMPTY_OBJECT, EMPTY_CONTEXT, {
     ...made,
     dot: { actor: 'x', counter: 1 },
     stamp: 1,
@@ -245,7 +245,7 @@ test('LW-3 a late retry is ordered by its own stamp', () => {
 
 test('LW-6 states of early development versions lose nothing', () => {
   const one = (actor: string, writtenAt: number): KeyObject => ({
-    ...write(EMPTY_OBJECT, EMPTY_CONTEXT, {
+    ...applyWrite(EMPTY_OBJECT, EMPTY_CONTEXT, {
       dot: { actor, counter: 1 },
       value: new Uint8Array(1),
       contentType: '',
@@ -322,7 +322,7 @@ test('LW-5 stamps stay later than a reaped deletion if the clock is set back', (
 
 test('CV-10 writes without stamps are ordered by wall time', () => {
   const at = (actor: string, writtenAt: number): KeyObject =>
-    write(EMPTY_OBJECT, EMPTY_CONTEXT, {
+    applyWrite(EMPTY_OBJECT, EMPTY_CONTEXT, {
       dot: { actor, counter: 1 },
       value: new Uint8Array(1),
       contentType: '',

@@ -5,7 +5,7 @@ import { test, type TestContext } from 'node:test';
 import fc from 'fast-check';
 import type { ApiEvent, Params, ReadResult, Sibling, TypingWindow, WriteResult } from '../../main/contract/index.ts';
 import { autoMerge } from '../../main/shared/merge/auto-merge.ts';
-import { changesOf } from '../../main/shared/merge/changes.ts';
+import { changesFromSplices } from '../../main/shared/merge/changes.ts';
 import type { App } from '../../renderer/context/app.svelte.ts';
 import { ClosedEntries } from '../../renderer/workspace/editor/closed-entries.ts';
 import { ReadAhead } from '../../renderer/client/read-ahead.ts';
@@ -292,7 +292,7 @@ async function writeTogether(
       person.nextMs = nowMs + (isPause ? random.uint32() % 4_000 : 60 + (random.uint32() % 300));
       const letter = isPause ? ' ' : (letters[random.uint32() % letters.length] ?? '');
       const at = person.entry.text.indexOf(person.mark) + person.mark.length + person.typed.length;
-      person.entry.edit(changesOf(person.entry.text, [{ from: at, to: at, insert: letter }]), 'source', true);
+      person.entry.edit(changesFromSplices(person.entry.text, [{ from: at, to: at, insert: letter }]), 'source', true);
       person.typed += letter;
       person.history.push({ ms: nowMs, typed: person.typed });
     }

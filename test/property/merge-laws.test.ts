@@ -7,9 +7,9 @@ import { cellKey, sameCell, type Cell, type Decision } from '../../main/shared/m
 import { canonical, parseLossless, type Json } from '../../main/shared/merge/json-value.ts';
 import { isFullyAutomatic } from '../../main/shared/merge/merge-model.ts';
 import { mergeModel, type MergeModel } from '../../renderer/workspace/conflicts/model/merge-model.ts';
-import { outcomeOf, type Outcome } from '../../renderer/workspace/conflicts/model/outcome.ts';
+import { computeMergeOutcome, type Outcome } from '../../renderer/workspace/conflicts/model/outcome.ts';
 import { chosenCell, type Choices } from '../../renderer/workspace/conflicts/model/resolution.ts';
-import { readDraft, restore, writeDraft } from '../../renderer/workspace/conflicts/model/draft.ts';
+import { readDraft, restoreMergeDraft, writeDraft } from '../../renderer/workspace/conflicts/model/draft.ts';
 import { variantsOf } from '../../renderer/workspace/conflicts/model/variants.ts';
 import { jsonReading, reading, sibling, textReading } from '../unit/renderer/workspace/conflicts/support.ts';
 
@@ -55,7 +55,7 @@ test('choosing one sibling everywhere gives that sibling', () => {
     fc.property(fc.option(record, { nil: undefined }), records, (base, values) => {
       const model = mergeModel(jsonReading(base, values));
       model.columns.forEach((column, index) => {
-        const result = valueOf(outcomeOf(model, allFrom(model, index)));
+        const result = valueOf(computeMergeOutcome(model, allFrom(model, index)));
         assert.equal(canonical(normal(parseLossless(result))), canonical(normal(column.json)));
       });
     }),
@@ -68,7 +68,7 @@ test('choosing one text everywhere gives that text, byte for byte', () => {
     fc.property(fc.option(text, { nil: undefined }), texts, (base, values) => {
       const model = mergeModel(textReading(base, values));
       model.columns.forEach((column, index) => {
-        assert.equal(valueOf(outcomeOf(model, allFrom(model, index))), column.value);
+        assert.equal(valueOf(computeMergeOutcome(model, allFrom(model, index))), column.value);
       });
     }),
     { numRuns: 400 },
@@ -111,7 +111,7 @@ test('a deletion is never accepted or dropped automatically', () => {
     fc.property(record, records, (base, values) => {
       const model = mergeModel(jsonReading(base, [...values.slice(0, 3), undefined]));
       assert.equal(model.existence?.verdict.state, 'choose');
-      assert.equal(outcomeOf(model, {}).ready, false);
+      assert.equal(computeMergeOutcome(model, {}).ready, false);
     }),
   );
 });
@@ -132,7 +132,7 @@ test('merging equal siblings is the identity, and asks only about stocktakings',
       }
       assert.equal(model.columns.length, 1);
       assert.equal(model.columns[0]?.authors.length, n);
-      assert.equal(valueOf(outcomeOf(model, {})), JSON.stringify(value));
+      assert.equal(valueOf(computeMergeOutcome(model, {})), JSON.stringify(value));
     }),
   );
 });
@@ -150,7 +150,7 @@ test('the order in which siblings arrive changes nothing', () => {
   fc.assert(
     fc.property(shuffled, ([read, other]) => {
       assert.deepEqual(mergeModel(other), mergeModel(read));
-      assert.deepEqual(outcomeOf(mergeModel(other), {}), outcomeOf(mergeModel(read), {}));
+      assert.deepEqual(computeMergeOutcome(mergeModel(other), {}), computeMergeOutcome(mergeModel(read), {}));
     }),
   );
 });
@@ -170,7 +170,7 @@ test('edits of different fields merge automatically', () => {
       const model = mergeModel(jsonReading(make(zero), values));
       assert.ok(isFullyAutomatic(model));
       assert.ok(model.decisions.every(({ verdict }) => verdict.state === 'auto' && verdict.by.length === 1));
-      same(valueOf(outcomeOf(model, {})), JSON.stringify(make(numbers)));
+      same(valueOf(computeMergeOutcome(model, {})), JSON.stringify(make(numbers)));
     }),
   );
 });
@@ -179,8 +179,8 @@ test('safe merges commute: who wrote which version does not matter', () => {
   fc.assert(
     fc.property(record, records, fc.nat(), (base, values, turn) => {
       const turned = values.map((_, index) => values[(index + turn) % values.length] ?? null);
-      const one = outcomeOf(mergeModel(jsonReading(base, values)), {});
-      const two = outcomeOf(mergeModel(jsonReading(base, turned)), {});
+      const one = computeMergeOutcome(mergeModel(jsonReading(base, values)), {});
+      const two = computeMergeOutcome(mergeModel(jsonReading(base, turned)), {});
       assert.equal(one.ready, two.ready);
       if (one.ready)
         assert.equal(
@@ -196,10 +196,13 @@ test('safe text merges commute, also in pairs', () => {
   fc.assert(
     fc.property(text, texts, (base, values) => {
       const model = mergeModel(textReading(base, values));
-      const whole = outcomeOf(model, {});
-      assert.deepEqual(outcomeOf(mergeModel(textReading(base, values.toReversed())), {}).ready, whole.ready);
+      const whole = computeMergeOutcome(model, {});
+      assert.deepEqual(computeMergeOutcome(mergeModel(textReading(base, values.toReversed())), {}).ready, whole.ready);
       if (!whole.ready) return;
-      assert.equal(valueOf(outcomeOf(mergeModel(textReading(base, values.toReversed())), {})), valueOf(whole));
+      assert.equal(
+        valueOf(computeMergeOutcome(mergeModel(textReading(base, values.toReversed())), {})),
+        valueOf(whole),
+      );
     }),
     { numRuns: 500 },
   );
@@ -235,10 +238,10 @@ test('binary values are taken whole or all kept', () => {
         const model = mergeModel(reading(siblings, base === undefined ? undefined : sibling('r:1', base, over)));
         assert.deepEqual(new Set(model.columns.map(({ value }) => value)), new Set(values));
         model.columns.forEach((column, index) =>
-          assert.equal(valueOf(outcomeOf(model, allFrom(model, index))), column.value),
+          assert.equal(valueOf(computeMergeOutcome(model, allFrom(model, index))), column.value),
         );
         if (model.columns.length < 2) return;
-        const all = outcomeOf(model, { whole: { take: 'all' } });
+        const all = computeMergeOutcome(model, { whole: { take: 'all' } });
         assert.ok(all.ready && all.plan.do === 'split');
         assert.deepEqual(
           all.plan.columns.map(({ value }) => value),
@@ -255,9 +258,9 @@ test('a draft’s choices are never applied to other decisions', () => {
       const model = mergeModel(jsonReading(base, before));
       const state = { choices: allFrom(model, column % model.columns.length), past: [], typing: null };
       const draft = readDraft(writeDraft('c0', model, state)) ?? assert.fail();
-      assert.deepEqual(restore(draft, 'c0', model), { resolution: state, lost: 0 });
+      assert.deepEqual(restoreMergeDraft(draft, 'c0', model), { resolution: state, lost: 0 });
       const other = mergeModel(jsonReading(base, after));
-      const { resolution, lost } = restore(draft, 'c1', other);
+      const { resolution, lost } = restoreMergeDraft(draft, 'c1', other);
       assert.equal(Object.keys(resolution.choices).length + lost, Object.keys(state.choices).length);
       for (const decision of other.decisions.filter(({ id }) => Object.hasOwn(resolution.choices, id))) {
         const asked = model.decisions.find(({ id }) => id === decision.id) ?? assert.fail();
@@ -272,7 +275,7 @@ test('merging never pollutes prototypes', () => {
   fc.assert(
     fc.property(record, records, (base, values) => {
       const model = mergeModel(jsonReading(base, values));
-      const built = parseLossless(valueOf(outcomeOf(model, allFrom(model, 0))));
+      const built = parseLossless(valueOf(computeMergeOutcome(model, allFrom(model, 0))));
       assert.ok(typeof built === 'object' && built !== null);
       assert.equal(Object.getPrototypeOf(built), Object.prototype);
       assert.equal(Object.getOwnPropertyNames(Object.prototype).includes('a'), false);

@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { canonical, parseLossless, type Json } from '../../main/shared/merge/json-value.ts';
 import { serializeLike } from '../../main/shared/merge/json-style.ts';
 import type { Choice, Choices } from '../../renderer/workspace/conflicts/model/resolution.ts';
-import { outcomeOf } from '../../renderer/workspace/conflicts/model/outcome.ts';
+import { computeMergeOutcome } from '../../renderer/workspace/conflicts/model/outcome.ts';
 import { mergeModel } from '../../renderer/workspace/conflicts/model/merge-model.ts';
 import { reading, sibling } from '../unit/renderer/workspace/conflicts/support.ts';
 
@@ -43,7 +43,7 @@ test('a merged record keeps its members’ order and spelling', () => {
     base.replace('B12', 'B14').replace('"n":2}', '"n":2.50}'),
     base.replace('"x"', '"y",\r\n  "price": 1.10').replace('1e0', '7.0'),
   ];
-  const outcome = outcomeOf(
+  const outcome = computeMergeOutcome(
     mergeModel(
       reading(
         siblings.map((text, index) => sibling(`s${index}:1`, text, type)),
@@ -59,7 +59,7 @@ test('a merged record keeps its members’ order and spelling', () => {
 
 const spelt = (base: string, siblings: readonly string[], choices: Choices = {}): string | null => {
   const shown = (text: string, index: number) => sibling(`s${index}:1`, text, { contentType: 'application/json' });
-  const outcome = outcomeOf(mergeModel(reading(siblings.map(shown), shown(base, 9))), choices);
+  const outcome = computeMergeOutcome(mergeModel(reading(siblings.map(shown), shown(base, 9))), choices);
   return outcome.ready && outcome.plan.do === 'put' ? outcome.plan.value : null;
 };
 

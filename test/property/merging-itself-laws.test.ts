@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { autoMerge } from '../../main/shared/merge/auto-merge.ts';
 import type { Version } from '../../main/shared/merge/versions.ts';
 import { mergeModel } from '../../renderer/workspace/conflicts/model/merge-model.ts';
-import { outcomeOf } from '../../renderer/workspace/conflicts/model/outcome.ts';
+import { computeMergeOutcome } from '../../renderer/workspace/conflicts/model/outcome.ts';
 import { reading, sibling } from '../unit/renderer/workspace/conflicts/support.ts';
 
 const RUNS = { seed: 20_261_221, numRuns: 300 };
@@ -49,7 +49,7 @@ test('members auto-merge whatever the window would merge without asking', () => 
   fc.assert(
     fc.property(apart, ({ base, versions }) => {
       const shown = ({ dot, value, contentType }: Version) => sibling(dot, value, { contentType });
-      const outcome = outcomeOf(mergeModel(reading(versions.map(shown), shown(base))), {});
+      const outcome = computeMergeOutcome(mergeModel(reading(versions.map(shown), shown(base))), {});
       if (outcome.ready && outcome.plan.do === 'put')
         assert.deepEqual(autoMerge(versions, base), {
           value: outcome.plan.value,

@@ -2,7 +2,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { differingLeaves, EMPTY_ROOT, GROUPS_MAX, groupsOf, rootOf, sumLeaves } from '../../p2p/repair/merkle-hash.ts';
+import {
+  differingLeaves,
+  EMPTY_ROOT,
+  GROUPS_MAX,
+  splitPartitionRuns,
+  rootOf,
+  sumLeaves,
+} from '../../p2p/repair/merkle-hash.ts';
 import { xorBytes } from '../../p2p/bytes/bytes.ts';
 import { clockHash } from '../../p2p/causality/object-codec.ts';
 import type { KeyObject } from '../../p2p/causality/sibling.ts';
@@ -200,7 +207,7 @@ test('AE-6 ranges are split into short runs that contain each range once', () =>
 test('AE-6 groups hold every partition once, in order', () => {
   fc.assert(
     fc.property(fc.uniqueArray(fc.nat(65_535), { maxLength: 300 }), (partitions) => {
-      const groups = groupsOf(partitions);
+      const groups = splitPartitionRuns(partitions);
       assert.deepEqual(groups.flat(), partitions);
       assert.ok(groups.length <= GROUPS_MAX);
     }),

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import {
   apply,
-  changesOf,
+  changesFromSplices,
   transform,
   invert,
   compose,
@@ -12,15 +12,15 @@ import {
   type Changes,
 } from '../../main/shared/merge/changes.ts';
 import { changesBetween } from '../../main/shared/merge/difference.ts';
-import { mergeText } from '../../renderer/content/text/merge-text.ts';
-import { toStored, toShown } from '../../renderer/content/text/line-endings.ts';
+import { mergeEditorText } from '../../renderer/content/text/merge-text.ts';
+import { toStoredTextChanges, toEditorLineEndings } from '../../renderer/content/text/line-endings.ts';
 import {
   edited,
   withSavePoint,
   opened,
   received,
   redone,
-  undone,
+  undoEditStep,
   type UndoHistory,
 } from '../../renderer/content/text/undo-history.ts';
 
@@ -38,7 +38,7 @@ type AnySplice = typeof splice extends fc.Arbitrary<infer T> ? T : never;
 
 function changing(source: string, { at, length, insert }: AnySplice): Changes {
   const from = at % (source.length + 1);
-  return changesOf(source, [{ from, to: Math.min(source.length, from + length), insert }]);
+  return changesFromSplices(source, [{ from, to: Math.min(source.length, from + length), insert }]);
 }
 
 test('concurrent changes converge when rebased onto each other', () => {
@@ -67,7 +67,10 @@ const event: fc.Arbitrary<Event> = fc.oneof(
   { weight: 2, arbitrary: fc.record({ is: fc.constant('theirs' as const), what: splice }) },
 );
 
-function turnedAll(edits: UndoHistory, turn: typeof undone): { readonly edits: UndoHistory; readonly steps: number } {
+function turnedAll(
+  edits: UndoHistory,
+  turn: typeof undoEditStep,
+): { readonly edits: UndoHistory; readonly steps: number } {
   let steps = 0;
   for (let turned = turn(edits); turned !== undefined; turned = turn(edits)) [edits, steps] = [turned.edits, steps + 1];
   return { edits, steps };
@@ -80,7 +83,7 @@ test('undo stops at the latest remote text', () => {
       let [edits, outside] = [opened(first), first];
       for (const one of events) {
         if (one.is === 'type') edits = edited(edits, changing(edits.text, one.what), 'text', one.goesOn);
-        else if (one.is === 'undo') edits = undone(edits)?.edits ?? edits;
+        else if (one.is === 'undo') edits = undoEditStep(edits)?.edits ?? edits;
         else if (one.is === 'redo') edits = redone(edits)?.edits ?? edits;
         else {
           const news = {
@@ -88,13 +91,13 @@ test('undo stops at the latest remote text', () => {
             theirs: apply(outside, changing(outside, one.what)),
             contentType: 'text/plain',
           };
-          const joined = mergeText({ ...news, mine: edits.text });
+          const joined = mergeEditorText({ ...news, mine: edits.text });
           if (joined === undefined) continue;
           edits = received(edits, news, joined);
           outside = news.theirs;
         }
       }
-      const back = turnedAll(edits, undone);
+      const back = turnedAll(edits, undoEditStep);
       assert.equal(back.edits.text, outside);
       let again = back.edits;
       for (let step = 0; step < back.steps; step += 1) again = redone(again)?.edits ?? assert.fail('a step is gone');
@@ -125,18 +128,19 @@ test('remote text is shown, and undo does not remove it', () => {
         count += 1;
         if (is === 'type')
           edits = edited(edits, replacement(edits.text, withLine(edits.text, at, `own ${count}`)), 'text', false);
-        else if (is === 'undo') edits = undone(edits)?.edits ?? edits;
+        else if (is === 'undo') edits = undoEditStep(edits)?.edits ?? edits;
         else if (is === 'save') [edits, common] = [withSavePoint(edits), edits.text];
         else {
           const isSaved = edits.text === common;
           const news = { common, theirs: withLine(common, at, `THEIRS ${count}`), contentType: 'text/markdown' };
-          const joined = mergeText({ ...news, mine: edits.text }) ?? assert.fail('two new lines contradict each other');
+          const joined =
+            mergeEditorText({ ...news, mine: edits.text }) ?? assert.fail('two new lines contradict each other');
           edits = received(edits, news, joined);
           common = news.theirs;
           if (isSaved) assert.equal(edits.text, common);
         }
       }
-      const back = turnedAll(edits, undone).edits.text;
+      const back = turnedAll(edits, undoEditStep).edits.text;
       assert.doesNotMatch(back, /own/);
       const others = common.split('\n').filter((one) => /^[A-Z]/.test(one));
       assert.deepEqual(
@@ -182,14 +186,14 @@ test('undo and redo produce only values that were actually written', () => {
             theirs: textOf({ ...fieldsOf(common), [field]: value }),
             contentType: 'application/json',
           };
-          const joined = mergeText({ ...news, mine: edits.text });
+          const joined = mergeEditorText({ ...news, mine: edits.text });
           if (joined === undefined) continue;
           edits = received(edits, news, joined);
           common = news.theirs;
           others.set(field, value);
         } else {
           // The user presses the key again after each refusal.
-          const [turn, ahead] = is === 'undo' ? [undone, edits.past] : [redone, edits.future];
+          const [turn, ahead] = is === 'undo' ? [undoEditStep, edits.past] : [redone, edits.future];
           const before = edits;
           edits = ahead.map(({ id }) => turn(before, id)).findLast(Boolean)?.edits ?? edits;
         }
@@ -211,12 +215,12 @@ test('typing leaves all other line ends alone', () => {
       fc.nat({ max: 3 }),
       fc.constantFrom('', 'x', 'x\ny'),
       (kept, at, length, insert) => {
-        const shown = toShown(kept);
+        const shown = toEditorLineEndings(kept);
         const from = at % (shown.length + 1);
         const to = Math.min(shown.length, from + length);
-        const changes = toStored(kept, [{ from, to, insert }]);
+        const changes = toStoredTextChanges(kept, [{ from, to, insert }]);
         const after = apply(kept, changes);
-        assert.equal(toShown(after), shown.slice(0, from) + insert + shown.slice(to));
+        assert.equal(toEditorLineEndings(after), shown.slice(0, from) + insert + shown.slice(to));
         if (/\r(?!\n)/.test(kept)) return;
         const breaks = (source: string): readonly string[] => source.match(/\r\n?|\n/g) ?? [];
         const untouched = (source: string, end: number): number => breaks(source.slice(0, end)).length;

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { resolve } from '../../main/shared/links/resolve.ts';
+import { resolveWrittenTarget } from '../../main/shared/links/resolve.ts';
 import { scanNote } from '../../main/shared/links/scan.ts';
 import { graphOf, moved, nameOf, shown, type Vault } from '../unit/main/shared/links/vault.ts';
 
@@ -23,9 +23,9 @@ const note = fc
   .tuple(fc.constantFrom('', '', '---\naliases: also\n---\n'), fc.array(link, { maxLength: 6 }))
   .map(([front, links]) => front + links.join(' '));
 
-function destinations(vault: Vault, name: string): readonly ReturnType<typeof resolve>[] {
+function destinations(vault: Vault, name: string): readonly ReturnType<typeof resolveWrittenTarget>[] {
   const graph = graphOf(vault);
-  return scanNote(vault[name] ?? '').links.map((one) => resolve(one, nameOf(name), graph));
+  return scanNote(vault[name] ?? '').links.map((one) => resolveWrittenTarget(one, nameOf(name), graph));
 }
 
 test('after any move each link leads to the same note, and a second rewrite changes nothing', () => {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { ADMITTED_MAX, knownAdmissions, PATH_MAX } from '../../p2p/membership/known-admissions.ts';
+import { ADMITTED_MAX, knownAdmissions, ADMISSION_CHAIN_MAX } from '../../p2p/membership/known-admissions.ts';
 import { decodeTeamRecords, encodeRecords, Roster } from '../../p2p/membership/roster.ts';
 import type { Admission, MemberRecord } from '../../p2p/types.ts';
 import { learn, letIn, recordOf, remove, removed, signerOf, stateOf, team } from './signed-members.ts';
@@ -128,12 +128,12 @@ test('MB-38 a removal with too many admissions to list falls back to dates', () 
     assert.equal(record.removal?.known !== undefined, says);
     assert.deepEqual(decodeTeamRecords(encodeRecords([record])), [record]);
   }
-  const chain = Array.from({ length: PATH_MAX + 1 }, (_, index) =>
+  const chain = Array.from({ length: ADMISSION_CHAIN_MAX + 1 }, (_, index) =>
     letIn(`c${index}`, index === 0 ? 'founder' : `c${index - 1}`, 7),
   );
   for (const [signer, says] of [
-    [PATH_MAX - 1, true],
-    [PATH_MAX, false],
+    [ADMISSION_CHAIN_MAX - 1, true],
+    [ADMISSION_CHAIN_MAX, false],
   ] as const) {
     const roster = new Roster(team, signerOf(`c${signer}`));
     roster.offer([recordOf(0, 1, 'up'), recordOf(1, 1, 'up'), ...chain]);

@@ -7,7 +7,7 @@ import type { CausalContext } from '../../p2p/causality/causal-context.ts';
 import { EMPTY_CONTEXT } from '../../p2p/causality/causal-context.ts';
 import { dotName } from '../../p2p/causality/dot.ts';
 import type { KeyObject } from '../../p2p/causality/sibling.ts';
-import { EMPTY_OBJECT, merge, write } from '../../p2p/causality/key-object.ts';
+import { EMPTY_OBJECT, merge, applyWrite } from '../../p2p/causality/key-object.ts';
 import type { Dot } from '../../p2p/types.ts';
 
 const ACTORS = ['x', 'y', 'z'];
@@ -71,7 +71,7 @@ export function run(script: readonly Action[]): Run {
       counters[at] = counters[at]! + 1 + action.gap;
       const dot = { actor: ACTORS[at]!, counter: counters[at] };
       const before = replicas[at]!;
-      const written = write(before, handedIn, {
+      const written = applyWrite(before, handedIn, {
         dot,
         value: new Uint8Array([writes.length]),
         contentType: 't',

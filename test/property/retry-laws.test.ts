@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import type { CausalContext } from '../../p2p/causality/causal-context.ts';
 import { EMPTY_CONTEXT } from '../../p2p/causality/causal-context.ts';
 import type { KeyObject, ReplacedWrite, StoredSibling } from '../../p2p/causality/sibling.ts';
-import { EMPTY_OBJECT, merge, write } from '../../p2p/causality/key-object.ts';
+import { EMPTY_OBJECT, merge, applyWrite } from '../../p2p/causality/key-object.ts';
 import { decodeObject, encodeObject } from '../../p2p/causality/object-codec.ts';
 import { distinctWrites, dotOfWrite, isReused, REPLACED_MAX, replacedBy } from '../../p2p/causality/replaced-writes.ts';
 
@@ -77,7 +77,7 @@ class Team {
     this.#counter += 1;
     const dot = { actor: `a${at}`, counter: this.#counter };
     this.hasRetried ||= this.replicas.some((replica) => dotOfWrite(replica, attemptOf(id)) !== undefined);
-    this.replicas[at] = write(
+    this.replicas[at] = applyWrite(
       before,
       seen,
       { dot, value: new Uint8Array([1]), contentType: '', writtenBy: '', writtenAt: 0, writeId: id },
@@ -130,9 +130,14 @@ test('CV-11 a write is hidden only if another write replaced it', () => {
 /** Builds a key where write `over` is replaced, a blind write is replaced by eight siblings, and those are merged. */
 function mergeOfMany(over: string, idOf: (index: number) => string): KeyObject {
   let counter = 0;
-  const add = (object: KeyObject, seen: CausalContext, writeId: string): ReturnType<typeof write> => {
+  const add = (object: KeyObject, seen: CausalContext, writeId: string): ReturnType<typeof applyWrite> => {
     counter += 1;
-    return write(object, seen, { ...attemptOf(writeId), dot: { actor: 'a', counter }, writtenBy: '', writtenAt: 0 });
+    return applyWrite(object, seen, {
+      ...attemptOf(writeId),
+      dot: { actor: 'a', counter },
+      writtenBy: '',
+      writtenAt: 0,
+    });
   };
   const first = add(EMPTY_OBJECT, EMPTY_CONTEXT, over);
   const second = add(first.object, first.context, '~second');
@@ -148,7 +153,7 @@ test('CV-110 replaced write ids that siblings share are stored once', () => {
     const merged = mergeOfMany('over', idOf);
     assert.notEqual(dotOfWrite(merged, attemptOf('over')), undefined);
     assert.notEqual(dotOfWrite(merged, attemptOf('blind')), undefined);
-    const late = write(EMPTY_OBJECT, EMPTY_CONTEXT, {
+    const late = applyWrite(EMPTY_OBJECT, EMPTY_CONTEXT, {
       ...attemptOf('over'),
       dot: { actor: 'z', counter: 1 },
       writtenBy: '',
@@ -163,7 +168,7 @@ test('CV-110 replaced write ids that siblings share are stored once', () => {
 
 test('CV-110 a write made on many coordinators uses one slot', () => {
   const made = (actor: string, writeId: string): KeyObject =>
-    write(EMPTY_OBJECT, EMPTY_CONTEXT, {
+    applyWrite(EMPTY_OBJECT, EMPTY_CONTEXT, {
       ...attemptOf(writeId),
       dot: { actor, counter: 1 },
       writtenBy: '',
@@ -171,7 +176,7 @@ test('CV-110 a write made on many coordinators uses one slot', () => {
     }).object;
   const retried = Array.from({ length: REPLACED_MAX }, (_, index) => made(`b${index}`, 'retried'));
   const all = retried.reduce(merge, made('a', 'first'));
-  const { object } = write(all, all.context, {
+  const { object } = applyWrite(all, all.context, {
     ...attemptOf('merge'),
     dot: { actor: 'c', counter: 1 },
     writtenBy: '',
@@ -181,7 +186,7 @@ test('CV-110 a write made on many coordinators uses one slot', () => {
 });
 
 test('CV-11 a write that cannot be retried adds no metadata to later writes', () => {
-  const of = (counter: number, writeId: string): Parameters<typeof write>[2] => ({
+  const of = (counter: number, writeId: string): Parameters<typeof applyWrite>[2] => ({
     dot: { actor: 'a', counter },
     value: undefined,
     contentType: '',
@@ -189,12 +194,12 @@ test('CV-11 a write that cannot be retried adds no metadata to later writes', ()
     writtenAt: 0,
     writeId,
   });
-  const once = write(EMPTY_OBJECT, EMPTY_CONTEXT, of(1, '~own')).object;
-  assert.equal(write(once, once.context, of(2, 'given')).object.siblings[0]?.replaced, undefined);
+  const once = applyWrite(EMPTY_OBJECT, EMPTY_CONTEXT, of(1, '~own')).object;
+  assert.equal(applyWrite(once, once.context, of(2, 'given')).object.siblings[0]?.replaced, undefined);
 });
 
 test('CV-11 a write without an id is never taken for another', () => {
-  const one = write(EMPTY_OBJECT, EMPTY_CONTEXT, {
+  const one = applyWrite(EMPTY_OBJECT, EMPTY_CONTEXT, {
     dot: { actor: 'a', counter: 1 },
     value: undefined,
     contentType: '',
@@ -202,7 +207,7 @@ test('CV-11 a write without an id is never taken for another', () => {
     writtenAt: 0,
     writeId: '',
   });
-  const two = write(one.object, EMPTY_CONTEXT, {
+  const two = applyWrite(one.object, EMPTY_CONTEXT, {
     dot: { actor: 'a', counter: 2 },
     value: undefined,
     contentType: '',
@@ -216,14 +221,14 @@ test('CV-11 a write without an id is never taken for another', () => {
 
 test('QP-42 a write id reused with another value is a different write', () => {
   const attempt = (text: string) => ({ writeId: 'nightly', value: new TextEncoder().encode(text), contentType: 't/p' });
-  const of = (actor: string, text: string): Parameters<typeof write>[2] => ({
+  const of = (actor: string, text: string): Parameters<typeof applyWrite>[2] => ({
     ...attempt(text),
     dot: { actor, counter: 1 },
     writtenBy: '',
     writtenAt: 0,
   });
-  const one = write(EMPTY_OBJECT, EMPTY_CONTEXT, of('a', 'one')).object;
-  const replaced = write(one, one.context, { ...of('b', 'new'), writeId: 'other' }).object;
+  const one = applyWrite(EMPTY_OBJECT, EMPTY_CONTEXT, of('a', 'one')).object;
+  const replaced = applyWrite(one, one.context, { ...of('b', 'new'), writeId: 'other' }).object;
   for (const object of [one, replaced]) {
     assert.deepEqual(dotOfWrite(object, attempt('one')), { actor: 'a', counter: 1 });
     assert.deepEqual([dotOfWrite(object, attempt('two')), isReused(object, attempt('two'))], [undefined, true]);
@@ -231,7 +236,7 @@ test('QP-42 a write id reused with another value is a different write', () => {
   }
   assert.equal(dotOfWrite(one, { ...attempt('one'), contentType: 't/x' }), undefined);
   assert.equal(dotOfWrite(one, { ...attempt(''), value: undefined }), undefined);
-  const apart = write(EMPTY_OBJECT, EMPTY_CONTEXT, of('c', 'two')).object;
+  const apart = applyWrite(EMPTY_OBJECT, EMPTY_CONTEXT, of('c', 'two')).object;
   assert.equal(distinctWrites(merge(one, apart).siblings).length, 2, 'two clients with one id lose nothing');
   assert.equal(distinctWrites(merge(replaced, apart).siblings).length, 2);
   assert.equal(
@@ -241,7 +246,7 @@ test('QP-42 a write id reused with another value is a different write', () => {
 });
 
 test('CV-11 older stores remember a write by its id alone', () => {
-  const object = write(EMPTY_OBJECT, EMPTY_CONTEXT, {
+  const object = applyWrite(EMPTY_OBJECT, EMPTY_CONTEXT, {
     dot: { actor: 'b', counter: 1 },
     value: new Uint8Array(),
     contentType: '',

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
 import type { FailureDomain, VirtualNode } from '../../p2p/ring/hash-ring.ts';
-import { createRing, ownerIndex, preferZones, walk } from '../../p2p/ring/hash-ring.ts';
+import { createRing, ownerIndex, preferZones, walkRing } from '../../p2p/ring/hash-ring.ts';
 import { fairShares } from '../../p2p/ring/fair-share.ts';
 import type { RingMember } from '../../p2p/ring/ring-member.ts';
 import { zoneOf } from '../../p2p/ring/ring-member.ts';
@@ -56,7 +56,7 @@ test('RG-4 a ring walk matches a naive implementation', () => {
       fc.bigInt(0n, 70n),
       fc.nat(5),
       (nodes, where, position, limit) => {
-        const members = walk(createRing(nodes), position, where, limit).map(({ member }) => member);
+        const members = walkRing(createRing(nodes), position, where, limit).map(({ member }) => member);
         assert.deepEqual(members, dumbWalk(nodes, position, where, limit));
         assert.equal(new Set(members.map((member) => where.get(member)?.machine)).size, members.length);
       },
@@ -81,7 +81,7 @@ test('RG-5 a zone’s second copy comes after every zone’s first', () => {
       seats,
       fc.integer({ min: 1, max: 4 }),
       (nodes, where, n) => {
-        const all = walk(createRing(nodes), 0n, where, 99);
+        const all = walkRing(createRing(nodes), 0n, where, 99);
         const ordered = preferZones(all, where, n);
         assert.deepEqual(new Set(ordered), new Set(all), 'nobody is lost');
         const chosen = ordered.slice(0, n).map(({ member }) => where.get(member)?.zone);

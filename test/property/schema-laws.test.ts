@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { decode, encode, join, type Registers } from '../../main/base/formats/registers.ts';
-import { SchemaDraft, schemaOf } from '../../main/data/columns/schema-draft.ts';
+import { parseRegisters, encode, joinRegisters, type Registers } from '../../main/base/formats/registers.ts';
+import { SchemaDraft, tableSchemaOf } from '../../main/data/columns/schema-draft.ts';
 import type { SchemaChange, TableSchema } from '../../main/contract/index.ts';
 import { applyChanges, EMPTY_SCHEMA } from '../../main/shared/columns/changes.ts';
 import { choiceColour, colourAt } from '../../main/shared/columns/choices.ts';
@@ -36,7 +36,7 @@ const changes = fc.array(change, { maxLength: 25, size: 'max' });
 function changed(registers: Registers, list: readonly SchemaChange[], wallMs: number): Registers {
   const draft = new SchemaDraft(registers, wallMs);
   draft.change(list);
-  const stored = decode(encode(draft.registers));
+  const stored = parseRegisters(encode(draft.registers));
   return typeof stored === 'object' ? stored : assert.fail('unreadable');
 }
 
@@ -62,12 +62,12 @@ test('choices keep their colours, and only unusual ones are listed', () => {
     fc.property(changes, fc.boolean(), (list, isReplaced) => {
       let registers: Registers = new Map();
       for (const one of list) {
-        const before = schemaOf(registers).columns;
+        const before = tableSchemaOf(registers).columns;
         const draft = new SchemaDraft(registers, 5);
         if (isReplaced) draft.replace(withoutColours(applyChanges(draft.schema, [one]).schema));
         else draft.change([one]);
         ({ registers } = draft);
-        for (const column of schemaOf(registers).columns) {
+        for (const column of tableSchemaOf(registers).columns) {
           const old = before.find(({ field }) => field === column.field);
           const unusual = (column.choices ?? [])
             .map((choice) => ({ choice, colour: choiceColour(column, choice) }))
@@ -90,7 +90,7 @@ test('the stored schema equals that of the pure changes, whatever the clock show
     fc.property(fc.array(fc.tuple(changes, fc.nat(1_000)), { maxLength: 4 }), (writes) => {
       const stored = writes.reduce<Registers>((registers, [list, ms]) => changed(registers, list, ms), new Map());
       const all = writes.flatMap(([list]) => list);
-      assert.deepEqual(withoutColours(schemaOf(stored)), applyChanges(EMPTY_SCHEMA, all).schema);
+      assert.deepEqual(withoutColours(tableSchemaOf(stored)), applyChanges(EMPTY_SCHEMA, all).schema);
     }),
     SEEDED,
   );
@@ -103,9 +103,9 @@ test('a replaced list reads back, and replacing it again writes nothing', () => 
       const { schema } = applyChanges(EMPTY_SCHEMA, second);
       const draft = new SchemaDraft(changed(new Map(), first, 5), 9);
       draft.replace(schema);
-      assert.deepEqual(withoutColours(schemaOf(draft.registers)), schema);
+      assert.deepEqual(withoutColours(tableSchemaOf(draft.registers)), schema);
       const again = new SchemaDraft(draft.registers, 10);
-      again.replace(schemaOf(draft.registers));
+      again.replace(tableSchemaOf(draft.registers));
       again.replace(schema);
       assert.equal(again.isChanged, false);
     }),
@@ -122,11 +122,14 @@ test('devices that change and merge at random end with the same record', () => {
       const devices: Registers[] = [new Map(), new Map(), new Map()];
       const on = (at: number): Registers => devices[at] ?? assert.fail();
       for (const { at, from, list, wallMs } of steps)
-        devices[at] = changed(join([on(at), on(from ?? at)]), list, wallMs);
-      const merged = join(devices);
-      for (const other of [join([on(2), join([on(1), on(0)])]), join([on(1), merged, on(0)])]) {
+        devices[at] = changed(joinRegisters([on(at), on(from ?? at)]), list, wallMs);
+      const merged = joinRegisters(devices);
+      for (const other of [
+        joinRegisters([on(2), joinRegisters([on(1), on(0)])]),
+        joinRegisters([on(1), merged, on(0)]),
+      ]) {
         assert.equal(encode(other), encode(merged));
-        assert.deepEqual(schemaOf(other), schemaOf(merged));
+        assert.deepEqual(tableSchemaOf(other), tableSchemaOf(merged));
       }
     }),
     SEEDED,
@@ -146,7 +149,7 @@ test('each device changes its own property, adds a choice and a column, and one 
         const set = { [`own${at}`]: value, choices: ['old', `choice${at}`] };
         return changed(base, [{ column, set }, at === 0 ? move : { column: `new${at}`, set: {} }], wallMs);
       });
-      const merged = schemaOf(join(versions));
+      const merged = tableSchemaOf(joinRegisters(versions));
       for (const [at, { column, value }] of devices.entries()) {
         const spec = merged.columns.find(({ field }) => field === column) ?? assert.fail();
         assert.equal(Reflect.get(spec, `own${at}`), value);
@@ -154,7 +157,7 @@ test('each device changes its own property, adds a choice and a column, and one 
       }
       assert.equal(merged.columns.length, FIELDS.length + devices.length - 1);
       const order = ({ columns }: TableSchema) => columns.map(({ field }) => field).filter((f) => FIELDS.includes(f));
-      assert.deepEqual(order(merged), order(applyChanges(schemaOf(base), [move]).schema));
+      assert.deepEqual(order(merged), order(applyChanges(tableSchemaOf(base), [move]).schema));
     }),
     SEEDED,
   );
@@ -166,7 +169,7 @@ test('a later declaration of all columns keeps what another device has changed',
   fc.assert(
     fc.property(fc.array(edit), (edits) => {
       const edited = changed(new Map(), [...declare, ...edits], 1);
-      assert.deepEqual(schemaOf(join([edited, changed(new Map(), declare, 99)])), schemaOf(edited));
+      assert.deepEqual(tableSchemaOf(joinRegisters([edited, changed(new Map(), declare, 99)])), tableSchemaOf(edited));
     }),
     SEEDED,
   );
@@ -178,7 +181,7 @@ test('the later of two changes of one property wins', () => {
     changed(base, [{ column: 'a', set: { label: 'Z' } }], 5),
     changed(base, [{ column: 'a', set: { label: 'B' } }], 6),
   ];
-  assert.equal(schemaOf(join([late, early])).columns[0]?.label, 'B');
+  assert.equal(tableSchemaOf(joinRegisters([late, early])).columns[0]?.label, 'B');
 });
 
 test('hundreds of moves into one gap keep the order', () => {
@@ -187,12 +190,12 @@ test('hundreds of moves into one gap keep the order', () => {
   const draft = new SchemaDraft(changed(new Map(), declared, 1), 2);
   for (const move of moves) {
     draft.change([move]);
-    assert.deepEqual(schemaOf(draft.registers), draft.schema);
+    assert.deepEqual(tableSchemaOf(draft.registers), draft.schema);
   }
 });
 
 test('a kind of a later release reads as text, and survives a new label', () => {
   const later = changed(new Map(), [{ column: 'a', set: JSON.parse('{"kind":"rating"}') }], 1);
-  assert.equal(schemaOf(later).columns[0]?.kind, 'text');
+  assert.equal(tableSchemaOf(later).columns[0]?.kind, 'text');
   assert.match(encode(changed(later, [{ column: 'a', set: { label: 'Stars' } }], 2)), /"rating"/);
 });

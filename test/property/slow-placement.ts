@@ -4,7 +4,7 @@
  */
 import type { Bounds, Holders, Candidate } from '../../p2p/ring/bounded-loads.ts';
 import { fairShares } from '../../p2p/ring/fair-share.ts';
-import { createRing, preferZones, walk } from '../../p2p/ring/hash-ring.ts';
+import { createRing, preferZones, walkRing } from '../../p2p/ring/hash-ring.ts';
 import type { PreferenceList } from '../../p2p/ring/placement.ts';
 import { partitionEnd, RING_SIZE } from '../../p2p/ring/position.ts';
 import type { RingMember } from '../../p2p/ring/ring-member.ts';
@@ -25,7 +25,7 @@ export function slowLists(all: readonly RingMember[], partitions: number, n: num
   const ring = createRing(members.flatMap(virtualNodes));
   const ends = Array.from({ length: partitions }, (_, partition) => partitionEnd(partition, partitions));
   const walks = ends.map((end) => {
-    const met = walk(ring, end, seats, hasZones ? machineCount : copies + 32);
+    const met = walkRing(ring, end, seats, hasZones ? machineCount : copies + 32);
     return hasZones ? preferZones(met, seats, copies) : met;
   });
   const meetings = walks.map((met, partition) =>

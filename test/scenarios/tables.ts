@@ -15,7 +15,7 @@ import { Heartbeats } from '../../p2p/membership/heartbeats.ts';
 import { LEAF_BYTES, LEAVES_PER_PARTITION } from '../../p2p/ports.ts';
 import { differingLeaves, rootOf } from '../../p2p/repair/merkle-hash.ts';
 import type { FailureDomain, VirtualNode } from '../../p2p/ring/hash-ring.ts';
-import { createRing, walk } from '../../p2p/ring/hash-ring.ts';
+import { createRing, walkRing } from '../../p2p/ring/hash-ring.ts';
 import { keyRef } from '../../p2p/ring/position.ts';
 import type { KeyRef } from '../../p2p/types.ts';
 import type { Words } from '../sim/plans/step-text.ts';
@@ -70,7 +70,7 @@ export class Tables {
     const seats = new Map<string, FailureDomain>(
       this.#ring.map(({ member }) => [member, { machine: member, zone: undefined }]),
     );
-    const nodes = walk(this.#ring, BigInt(position), seats, n);
+    const nodes = walkRing(this.#ring, BigInt(position), seats, n);
     return `${position}: ${nodes.map(({ member, token }) => `${member}${token}`).join(' ')}`;
   }
 

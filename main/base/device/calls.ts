@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { PASSPHRASE_CHARS_MAX, PASSPHRASE_CHARS_MIN } from '../../../p2p/bounds.ts';
 import type { AccessInfo, KeyChoice, PersonChange, PhoneRegistry } from '../../contract/index.ts';
 import { defineCalls } from '../engine/call.ts';
-import { flag, hexId, noParams, optional, person, title } from '../formats/schemas.ts';
+import { optionalFlag, hexId, noParams, optional, person, displayNameSchema } from '../formats/schemas.ts';
 import type { NameChange } from './own-names.ts';
 
 export interface DeviceHost {
@@ -43,7 +43,7 @@ const filePath = v.pipe(v.string(), v.nonEmpty('a path'), v.maxLength(4_096));
 export const DEVICE_CALLS = defineCalls<DeviceHost>()({
   rename: {
     needs: 'reader',
-    params: v.strictObject({ name: optional(title()), person: optional(person), samePerson: flag }),
+    params: v.strictObject({ name: optional(displayNameSchema()), person: optional(person), samePerson: optionalFlag }),
     http: { method: 'PUT', path: '/v1/names', summary: 'Set the names of this device and its user' },
     async handle(host, change) {
       await host.rename(change);
@@ -70,9 +70,9 @@ export const DEVICE_CALLS = defineCalls<DeviceHost>()({
   addPhone: {
     needs: 'reader',
     params: v.strictObject({
-      name: title(),
+      name: displayNameSchema(),
       host: optional(v.pipe(v.string(), v.ip('an IP address'))),
-      readOnly: flag,
+      readOnly: optionalFlag,
       person: optional(person),
     }),
     http: { method: 'POST', path: '/v1/phones', summary: 'Create a link that admits one phone' },
@@ -81,7 +81,12 @@ export const DEVICE_CALLS = defineCalls<DeviceHost>()({
   changePhone: {
     needs: 'reader',
     params: v.pipe(
-      v.strictObject({ phoneId: hexId(16), readOnly: flag, person: optional(person), samePerson: flag }),
+      v.strictObject({
+        phoneId: hexId(16),
+        readOnly: optionalFlag,
+        person: optional(person),
+        samePerson: optionalFlag,
+      }),
       v.check((change) => 'readOnly' in change || 'person' in change, 'readOnly or person'),
     ),
     http: {

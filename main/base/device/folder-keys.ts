@@ -15,7 +15,7 @@ import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { decodeContents, DeviceKey, encodeContents, holdsDataKeys } from '../../../p2p/libp2p/keys/device-key.ts';
 import { type Identity, newIdentity } from '../../../p2p/libp2p/keys/identity.ts';
-import { DataKey, SECRET_BYTES } from '../../../storage/cipher/data-key.ts';
+import { DataKey, DATA_KEY_SECRET_BYTES } from '../../../storage/cipher/data-key.ts';
 import { isPlainStore, keyCheckOf, mayNeedKey, takeLock } from '../../../storage/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { messageOf } from '../../shared/message-of.ts';
@@ -27,7 +27,7 @@ import { StartError } from '../engine/start-error.ts';
 import { shellWord } from '../formats/shell-word.ts';
 import { RECOVERY_FILE } from './data-dir-name.ts';
 import { ARCHIVED_STORE, archivePath, CONVERSION_PREFIX, readIfExists, STORE_DIR } from './data-dir.ts';
-import { KEY_FILE } from './new-identity.ts';
+import { IDENTITY_KEY_FILE } from './new-identity.ts';
 
 const LOCK_DIR = 'lock';
 const MAGIC = Buffer.from('RINGREC1');
@@ -168,7 +168,7 @@ export class FolderKeys {
     this.#releaseLock = await takeLock(join(this.#dataDir, LOCK_DIR));
     try {
       if ((await readKeyFileFingerprint(this.#dataDir)) !== before)
-        throw new StartError(5, `${KEY_FILE} changed while it was being unlocked. Start again.`);
+        throw new StartError(5, `${IDENTITY_KEY_FILE} changed while it was being unlocked. Start again.`);
       await step();
       return this;
     } catch (error) {
@@ -269,7 +269,7 @@ async function unlock(dataDir: string, openers: KeyOpeners, check: string): Prom
   } catch (error) {
     throw new FolderLockedError(messageOf(error), dataDir);
   }
-  throw new FolderLockedError(`${KEY_FILE} is missing, is damaged, or does not belong to this data.`, dataDir);
+  throw new FolderLockedError(`${IDENTITY_KEY_FILE} is missing, is damaged, or does not belong to this data.`, dataDir);
 }
 
 /** Returns the name of an archived store that may need one of the keys. */
@@ -279,7 +279,7 @@ async function archiveNeeding(dataDir: string, keys: readonly DataKey[]): Promis
 }
 
 async function readKeyFileFingerprint(dataDir: string): Promise<string> {
-  return (await holdsDataKeys(dataDir)) ? String((await readIfExists(join(dataDir, KEY_FILE)))?.join()) : '';
+  return (await holdsDataKeys(dataDir)) ? String((await readIfExists(join(dataDir, IDENTITY_KEY_FILE)))?.join()) : '';
 }
 
 async function readCopy(dataDir: string, key: DataKey): Promise<Buffer | undefined> {
@@ -294,7 +294,7 @@ function encodeKeys({ current, all }: DataKeys): Uint8Array {
 
 async function decodeKeys(bytes: Uint8Array = new Uint8Array()): Promise<DataKeys> {
   const all: DataKey[] = [];
-  for (let at = 1; at < bytes.length; at += SECRET_BYTES)
-    all.push(await DataKey.from(bytes.subarray(at, at + SECRET_BYTES)));
+  for (let at = 1; at < bytes.length; at += DATA_KEY_SECRET_BYTES)
+    all.push(await DataKey.from(bytes.subarray(at, at + DATA_KEY_SECRET_BYTES)));
   return { current: bytes[0] === 1 ? all[0] : undefined, all };
 }

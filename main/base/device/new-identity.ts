@@ -16,7 +16,7 @@ export const CREDENTIALS_FILE = 'team.charter';
 const FORMER_TEAM_ROW = 'former-team';
 /** The old member's rows: its record, clocks, boots and invites. */
 const OWN_ROWS = ['self/', 'invite/'];
-export const KEY_FILE = 'identity.key';
+export const IDENTITY_KEY_FILE = 'identity.key';
 /** Files inherited from the original folder. The last two are recreated at startup. */
 const OWN_FILES = [CREDENTIALS_FILE, 'http-token', 'machine-id'];
 
@@ -41,7 +41,7 @@ export async function takeNewIdentity(
   await store.commit(batch);
   // Move the key last. After a crash, an old key without a team can rejoin, but a team with a new key would be a member
   // that was never admitted.
-  const key = join(dataDir, KEY_FILE);
+  const key = join(dataDir, IDENTITY_KEY_FILE);
   if (replaceKey !== undefined) await replaceKey();
   else if (existsSync(key)) await archivePath(key, 'former');
   for (const file of OWN_FILES) await rm(join(dataDir, file), { force: true });

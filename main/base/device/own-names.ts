@@ -8,13 +8,13 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
 import { isPersonName } from '../../../p2p/index.ts';
-import { storedTitle } from '../formats/schemas.ts';
+import { storedNameSchema } from '../formats/schemas.ts';
 import type { StartOptions } from './options.ts';
 import { openSettings, type SettingsFile } from './settings-file.ts';
 import type { DataFiles } from '../runtime/data-files.ts';
 
 const form = v.object({
-  name: v.exactOptional(storedTitle),
+  name: v.exactOptional(storedNameSchema),
   person: v.exactOptional(v.pipe(v.string(), v.check(isPersonName))),
   formerPerson: v.exactOptional(v.pipe(v.string(), v.check(isPersonName))),
 });

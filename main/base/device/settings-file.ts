@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type Format, savedFile, valueOf } from '../runtime/saved.ts';
+import { type Format, savedFile, savedValueOrUndefined } from '../runtime/saved.ts';
 import { archivePath } from './data-dir.ts';
 import type { DataFiles } from '../runtime/data-files.ts';
 
@@ -32,7 +32,7 @@ export async function openSettings<T>(
     .map((one) => join(files.dir, one));
   let isUnreadable = 'problem' in read && read.problem !== 'missing';
   return {
-    value: valueOf(read),
+    value: savedValueOrUndefined(read),
     unreadable: () => (isUnreadable ? [...archived, path] : archived),
     async write(value) {
       if (isUnreadable && existsSync(path))

@@ -25,7 +25,7 @@ export function isTeamId(id: unknown): id is string {
 }
 
 /** Finds the first data folder and the team's id from the absolute path of any team's data folder. */
-export function placeOf(dataDir: string): { readonly firstDir: string; readonly id: string } {
+export function parseTeamDir(dataDir: string): { readonly firstDir: string; readonly id: string } {
   const parent = dirname(dataDir);
   const id = basename(dataDir);
   return FURTHER_ID.test(id) && parent.endsWith(SUFFIX) && basename(parent) !== SUFFIX
@@ -43,7 +43,7 @@ export function teamDirOf(firstDir: string, id: string): string {
 
 /** The folders that hold the data of all teams. They need not exist. */
 export function allDataDirs(dataDir: string): readonly string[] {
-  const { firstDir } = placeOf(dataDir);
+  const { firstDir } = parseTeamDir(dataDir);
   return [firstDir, teamsDirOf(firstDir)];
 }
 
@@ -80,9 +80,9 @@ export function teamsNamed<Team extends ListedTeam>(teams: readonly Team[], want
 export function chosenTeamDir(
   dataDir: string,
   wanted: string,
-  teams = readTeamList(placeOf(dataDir).firstDir),
+  teams = readTeamList(parseTeamDir(dataDir).firstDir),
 ): string {
-  const { firstDir } = placeOf(dataDir);
+  const { firstDir } = parseTeamDir(dataDir);
   if (wanted === FIRST_TEAM) return firstDir;
   const [found, ...others] = teamsNamed(teams, wanted);
   if (found !== undefined && others.length === 0) return teamDirOf(firstDir, found.id);

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import * as v from 'valibot';
 import type { WindowKeys } from '../../contract/desktop.ts';
 import type { DataFiles } from '../runtime/data-files.ts';
-import { savedFile, valueOf, type SavedFile } from '../runtime/saved.ts';
+import { savedFile, savedValueOrUndefined, type SavedFile } from '../runtime/saved.ts';
 
 const schema = v.object({ version: v.literal(1), former: v.array(v.pipe(v.string(), v.regex(/^[\w+/]{43}=$/))) });
 
@@ -28,7 +28,7 @@ export class WindowKeyring {
 
   /** Call at the start and after each conversion. Windows must not get the key of a conversion that can still fail. */
   async load(): Promise<void> {
-    const former = valueOf(await this.#file.read())?.former ?? this.#keys.former;
+    const former = savedValueOrUndefined(await this.#file.read())?.former ?? this.#keys.former;
     this.#keys = { current: this.#files.key?.subkey('window', 'storage').toString('base64') ?? null, former };
   }
 

@@ -19,10 +19,10 @@ const ZIP_END_BYTES_MAX = 22 + 0xffff;
 /** Returns `undefined` if the file does not exist. */
 export async function readFileState(path: string): Promise<FileState | undefined> {
   const found = await unlessMissing(lstat(path, { bigint: true }));
-  return found && { stamp: stampOf(found), size: Number(found.size), isFile: found.isFile() };
+  return found && { stamp: fileStampOf(found), size: Number(found.size), isFile: found.isFile() };
 }
 
-export function stampOf({ size, ino, mtimeNs, ctimeNs }: BigIntStats): string {
+export function fileStampOf({ size, ino, mtimeNs, ctimeNs }: BigIntStats): string {
   return [size, ino, mtimeNs, ctimeNs].join();
 }
 

@@ -38,7 +38,7 @@ const HASH_DIGITS = 8;
  */
 export function pathOfKey(key: string, contentType: string): string {
   const names = (key + addedExtension(key, contentType)).split('/');
-  return names.map((name, at) => shortened(escaped(name, names[at - 1]))).join('/');
+  return names.map((name, at) => shortenFileName(escaped(name, names[at - 1]))).join('/');
 }
 
 /** Only for paths that `pathOfKey` may have made. Files from elsewhere keep their names, because links use them. */
@@ -66,7 +66,7 @@ function escaped(name: string, parent: string | undefined): string {
 }
 
 /** Cuts a long name, and adds a hash that keeps it distinct. */
-export function shortened(name: string): string {
+export function shortenFileName(name: string): string {
   if (Buffer.byteLength(name) <= NAME_BYTES_MAX) return name;
   const [stem, extension] = splitExtension(name);
   const ending = ` ${createHash('sha256').update(name).digest('hex').slice(0, HASH_DIGITS)}${extension}`;
@@ -79,7 +79,7 @@ export function startOf(text: string, bytesMax: number): string {
 }
 
 /** Whether an absolute path is the folder, or lies below it. */
-export function contains(folder: string, path: string): boolean {
+export function containsPath(folder: string, path: string): boolean {
   const way = relative(folder, path);
   return way.split(sep)[0] !== '..' && !isAbsolute(way);
 }
@@ -104,10 +104,10 @@ export class UniquePaths {
       const [stem, extension] = isFolder ? [name, ''] : splitExtension(name);
       for (let number = 1; ; number += 1) {
         const tried = number === 1 ? name : `${stem} (${number})${extension}`;
-        const found = entries.get(folded(tried));
+        const found = entries.get(foldFileName(tried));
         if (found !== undefined && !(isFolder && found.name === tried && found.entries !== undefined)) continue;
         const entry = found ?? { name: tried, ...(isFolder && { entries: new Map<string, Entry>() }) };
-        entries.set(folded(tried), entry);
+        entries.set(foldFileName(tried), entry);
         entries = entry.entries ?? entries;
         return tried;
       }
@@ -117,6 +117,6 @@ export class UniquePaths {
 }
 
 /** Equal for the names that a disk may treat as one. */
-export function folded(name: string): string {
+export function foldFileName(name: string): string {
   return name.normalize().toUpperCase().toLowerCase();
 }

@@ -29,7 +29,7 @@ export function isTemporary(path: string): boolean {
 }
 
 /** Whether a file with a temporary name may be one that a user wants to keep. */
-export function mayBeData(path: string): boolean {
+export function mayBeUserFile(path: string): boolean {
   return ALSO_DATA.test(path);
 }
 

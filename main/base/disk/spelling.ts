@@ -1,5 +1,5 @@
 /** A disk may accept a name in any letter case or Unicode form. Only a listing shows how the name is spelled. */
-import { folded } from './paths.ts';
+import { foldFileName } from './paths.ts';
 
 /** Paths are relative to the folder, which is `''`, and have `/` between segments. */
 interface Folder<Stat> {
@@ -19,7 +19,7 @@ export function spelledStat<Stat>(disk: Folder<Stat>): Lookup<{ readonly path: s
     for (const name of given.split('/')) {
       const names = listings.get(path) ?? new Set(await disk.list(path));
       listings.set(path, names);
-      const listed = names.has(name) ? name : [...names].find((other) => folded(other) === folded(name));
+      const listed = names.has(name) ? name : [...names].find((other) => foldFileName(other) === foldFileName(name));
       if (listed === undefined) return undefined;
       path = path === '' ? listed : `${path}/${listed}`;
     }

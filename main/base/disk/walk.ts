@@ -19,7 +19,7 @@ const AT_ONCE = 64;
  * Follows no symbolic link. An entry that disappears meanwhile is omitted, and one whose name is not UTF-8 is skipped.
  * @throws the file system's error if the root cannot be read. Any other such file or folder is `unreadable`.
  */
-export async function* walk(root: string, skips: (path: string) => boolean): AsyncGenerator<Walked, void> {
+export async function* walkFolderTree(root: string, skips: (path: string) => boolean): AsyncGenerator<Walked, void> {
   const folders = [''];
   for (const folder of folders) {
     const listing = readdir(join(root, folder));

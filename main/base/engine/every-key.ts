@@ -103,7 +103,7 @@ export async function storedRows(
 }
 
 /** Reads a group of keys at a time, and yields them in the given order. */
-export async function* readKeys<T>(
+export async function* readKeysInGroups<T>(
   keys: readonly string[],
   read: (key: string) => Promise<T>,
 ): AsyncGenerator<{ readonly key: string; readonly found: T }, void> {

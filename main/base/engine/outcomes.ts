@@ -85,7 +85,7 @@ export function unlessRefused<T>(request: Promise<T>): Promise<T | undefined> {
   });
 }
 
-export function readKey(engine: Engine, params: Params<'get'>): Promise<ReadOutcome> {
+export function readKeyOutcome(engine: Engine, params: Params<'get'>): Promise<ReadOutcome> {
   if (params.here === undefined) return execute(engine, { kind: 'get', isHere: false, ...params }, 'read');
   const { here: isHere, ...others } = params;
   return execute(engine, { kind: 'get', isHere, ...others }, 'read');

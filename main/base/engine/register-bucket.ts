@@ -8,14 +8,14 @@ import { ApiError } from '../../contract/api-error.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { hasCode } from '../../shared/reads.ts';
 import type { InternalBucketName } from '../formats/internal-buckets.ts';
-import { decode, encode, join, type Registers } from '../formats/registers.ts';
+import { parseRegisters, encode, joinRegisters, type Registers } from '../formats/registers.ts';
 import type { Scope } from '../runtime/scope.ts';
 import { WorkQueue } from '../runtime/work-queue.ts';
 import { isReader } from './access.ts';
 import { expectWithRetry } from './backoff.ts';
 import type { Engine } from './engine.ts';
 import { isSetUp, setUp } from './internal-buckets.ts';
-import { turnOf } from './turns.ts';
+import { workerRankOf } from './turns.ts';
 import { openKeys, readLocal } from './keys.ts';
 import type { KeyEngine } from './steps.ts';
 
@@ -52,8 +52,8 @@ export class RegisterBucket {
       if (!hasCode(error, 'QUORUM_UNREACHABLE') || isSetUp(engine, this.#bucket)) throw error;
       return { siblings: [], context: '' };
     });
-    const versions = siblings.map(({ value }) => value && decode(Buffer.from(value).toString()));
-    const registers = this.#afterJoin(join(versions.filter((version) => typeof version === 'object')));
+    const versions = siblings.map(({ value }) => value && parseRegisters(Buffer.from(value).toString()));
+    const registers = this.#afterJoin(joinRegisters(versions.filter((version) => typeof version === 'object')));
     return { registers, context, siblings, hasLaterFormat: versions.includes('later') };
   }
 
@@ -100,7 +100,7 @@ export class RegisterBucket {
     });
     const unsubscribe = engine.onConflict((name) => {
       if (name.bucket !== bucket || isReader(engine)) return;
-      const postpone = (): void => postponed.add(name.key, TURN_MS * (1 + turnOf({ engine, self }, name)));
+      const postpone = (): void => postponed.add(name.key, TURN_MS * (1 + workerRankOf({ engine, self }, name)));
       joinKey(name.key, postpone).catch((error: unknown) => scope.log('warn', failure, { bucket, err: error }));
     });
     scope.onStop(unsubscribe);

@@ -7,7 +7,7 @@ import type { Engine } from './engine.ts';
  * order of the ring, then everybody else. A caller waits in proportion, so usually only the first member does the work.
  * @param preferred This member goes first if it is an owner.
  */
-export function turnOf(
+export function workerRankOf(
   { engine, self }: { readonly engine: Pick<Engine, 'ownersOf'>; readonly self: MemberId },
   { bucket, key }: KeyName,
   preferred?: MemberId,

@@ -16,7 +16,7 @@ import type { Sibling } from '../../contract/index.ts';
 export const FILE_BYTES_MAX = 2 * 1024 * 1024 * 1024;
 /** The size of a part in format 1, and the unit in which HTTP uploads resume and windows read. */
 export const PART_BYTES = 512 * 1024;
-export const HASH_BYTES = 32;
+export const MANIFEST_HASH_BYTES = 32;
 
 export interface FileFacts {
   /** 16 bytes in base64url. It is part of the keys of the file's parts. In format 2, a file's versions share it. */
@@ -60,7 +60,7 @@ const PART_SIZE_BYTES = 4;
 const TYPE_LENGTH_BYTES = 2;
 const PLACE_BYTES = 4;
 const CHUNK_SIZE_BYTES = 3;
-const CHUNK_BYTES = ID_BYTES + PLACE_BYTES + CHUNK_SIZE_BYTES + HASH_BYTES;
+const CHUNK_BYTES = ID_BYTES + PLACE_BYTES + CHUNK_SIZE_BYTES + MANIFEST_HASH_BYTES;
 const PART_KEY = /^(?:part\/([\w-]{22})\/(\d{5})|chunk\/([\w-]{22})\/([\w-]{22})\/(\d{10}))\/([\w-]{43})$/;
 
 const FILE_TYPE = 'application/vnd.ringleaf.file';
@@ -160,9 +160,10 @@ function decodeEqualParts(
   size: number,
   partBytes: number,
 ): readonly StoredPart[] | undefined {
-  if (partBytes > VALUE_BYTES_MAX || list.length !== HASH_BYTES * Math.ceil(size / partBytes)) return undefined;
-  return Array.from({ length: list.length / HASH_BYTES }, (_, place) => {
-    const hash = list.subarray(place * HASH_BYTES, (place + 1) * HASH_BYTES);
+  if (partBytes > VALUE_BYTES_MAX || list.length !== MANIFEST_HASH_BYTES * Math.ceil(size / partBytes))
+    return undefined;
+  return Array.from({ length: list.length / MANIFEST_HASH_BYTES }, (_, place) => {
+    const hash = list.subarray(place * MANIFEST_HASH_BYTES, (place + 1) * MANIFEST_HASH_BYTES);
     return { key: partKey({ id, place, hash }), size: Math.min(partBytes, size - place * partBytes), hash };
   });
 }
@@ -174,7 +175,7 @@ function decodeChunks(id: string, list: Buffer): readonly StoredPart[] | undefin
     const generation = list.toString('base64url', at, (at += ID_BYTES));
     const place = list.readUInt32BE(at);
     const size = list.readUIntBE((at += PLACE_BYTES), CHUNK_SIZE_BYTES);
-    const hash = list.subarray((at += CHUNK_SIZE_BYTES), at + HASH_BYTES);
+    const hash = list.subarray((at += CHUNK_SIZE_BYTES), at + MANIFEST_HASH_BYTES);
     return { key: partKey({ id, generation, place, hash }), size, hash };
   });
 }

@@ -13,11 +13,11 @@ const BITS_PER_WORD = 11;
 const DOMAIN = 'ringleaf member words 1\0';
 
 export function memberWords(member: MemberId): readonly string[] {
-  return wordsOf(createHash('sha256').update(DOMAIN).update(member).digest());
+  return hashToWords(createHash('sha256').update(DOMAIN).update(member).digest());
 }
 
 /** Encodes the first 66 bits of a hash as six words. */
-export function wordsOf(hash: Uint8Array): readonly string[] {
+export function hashToWords(hash: Uint8Array): readonly string[] {
   const digest = Buffer.from(hash);
   let bits = (digest.readBigUInt64BE(0) << 8n) | BigInt(digest.readUInt8(8));
   bits >>= BigInt(72 - WORDS * BITS_PER_WORD);

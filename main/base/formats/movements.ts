@@ -90,7 +90,7 @@ export function movementsIn(context: CausalContext, stays: readonly string[]): M
 }
 
 /** The marks for movements that a record includes during a stay. */
-export function marksOf(movements: Movements, stay: string): CausalContext {
+export function movementMarksOf(movements: Movements, stay: string): CausalContext {
   return renamed(movements, (line) => line + stay);
 }
 
@@ -109,12 +109,12 @@ export function withMovements(text: string, added: Movements, names: readonly st
     const id = digest(name, FIELD_CHARS);
     const sum = sums.get(id);
     const field = fields.find((one) => one.name === name);
-    const number = isBlank(field) && !earlier.has(id) ? parseDecimal('0') : parseDecimal(field?.written ?? '');
+    const number = isBlankField(field) && !earlier.has(id) ? parseDecimal('0') : parseDecimal(field?.written ?? '');
     return sum === undefined || number === undefined ? source : withField(source, name, decimalText(plus(number, sum)));
   }, text);
 }
 
-export function isBlank(field: RecordField | undefined): boolean {
+export function isBlankField(field: RecordField | undefined): boolean {
   return field === undefined || field.written === 'null' || field.written === '""';
 }
 

@@ -5,7 +5,7 @@
 import { randomBytes } from 'node:crypto';
 import { entropyToMnemonic, mnemonicToEntropy, validateMnemonic } from '@scure/bip39';
 import { wordlist } from '@scure/bip39/wordlists/english.js';
-import { DataKey, SECRET_BYTES } from '../../../storage/cipher/data-key.ts';
+import { DataKey, DATA_KEY_SECRET_BYTES } from '../../../storage/cipher/data-key.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { t } from '../../shared/messages/access.ts';
 
@@ -19,11 +19,11 @@ const MESSAGES = {
 } as const;
 
 export function newDataKey(): Promise<DataKey> {
-  return DataKey.from(randomBytes(SECRET_BYTES));
+  return DataKey.from(randomBytes(DATA_KEY_SECRET_BYTES));
 }
 
 /** Returns the unlock words, separated by spaces. */
-export function wordsOf(key: DataKey): string {
+export function unlockWordsOf(key: DataKey): string {
   return invertChecksum(entropyToMnemonic(key.secret, wordlist).split(' '));
 }
 

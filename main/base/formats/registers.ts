@@ -35,7 +35,7 @@ export function pathKey(path: Path): string {
 }
 
 /** The join is commutative, associative and idempotent: the higher stamp wins, and then the higher JSON text. */
-export function join(versions: readonly Registers[]): Registers {
+export function joinRegisters(versions: readonly Registers[]): Registers {
   const joined = new Map<string, Register>();
   for (const [key, register] of versions.flatMap((registers) => [...registers])) {
     const other = joined.get(key);
@@ -57,7 +57,7 @@ export function encode(registers: Registers): string {
 }
 
 /** Returns `'later'` for the format of a later release, and `undefined` for any other value. */
-export function decode(text: string): Registers | 'later' | undefined {
+export function parseRegisters(text: string): Registers | 'later' | undefined {
   const record = v.safeParse(versioned, text);
   if (!record.success) return undefined;
   if (record.output.version > FORMAT) return 'later';

@@ -64,25 +64,25 @@ export const list = <S extends v.GenericSchema>(item: S, lengthMax: number) =>
 export const hexId = (digits: number) =>
   v.pipe(v.string(), v.regex(new RegExp(`^[0-9a-f]{${digits}}$`), `${digits} hex digits`));
 /** A string, converted by a function that throws an `ApiError` for invalid input. */
-export const parsed = <T>(parse: (text: string) => T) => v.pipe(v.string(), v.transform(parse));
+export const parsedString = <T>(parse: (text: string) => T) => v.pipe(v.string(), v.transform(parse));
 /** The display name of a team, a device or a phone. */
-export const title = (bytesMax = MEMBER_NAME_BYTES_MAX) =>
+export const displayNameSchema = (bytesMax = MEMBER_NAME_BYTES_MAX) =>
   v.pipe(
-    parsed(normalizeName),
+    parsedString(normalizeName),
     v.check((name) => isTitle(name, bytesMax), titleError(bytesMax)),
   );
 
 /** The saved name of a device or a phone. It is not normalized again. */
-export const storedTitle = v.pipe(
+export const storedNameSchema = v.pipe(
   v.string(),
   v.check((name) => isTitle(name, MEMBER_NAME_BYTES_MAX)),
 );
 
 export const noParams = v.strictObject({});
 export const memberId = v.pipe(v.string(), v.minLength(1), v.maxLength(MEMBER_BYTES_MAX));
-export const access = v.picklist(['admin', 'editor', 'reader'], 'admin, editor or reader');
-export const flag = optional(v.boolean());
-export const bucket = parsed(toBucket);
+export const accessRoleSchema = v.picklist(['admin', 'editor', 'reader'], 'admin, editor or reader');
+export const optionalFlag = optional(v.boolean());
+export const bucket = parsedString(toBucket);
 const bucketExcept = (isReserved: (name: string) => boolean) =>
   v.pipe(
     bucket,
@@ -92,18 +92,18 @@ const bucketExcept = (isReserved: (name: string) => boolean) =>
 export const userBucket = bucketExcept(isInternalBucket);
 /** Refuses only the internal buckets that exist, because earlier releases accepted the other reserved names. */
 export const dataBucket = bucketExcept((name) => internalBucket(name) !== undefined);
-export const key = parsed(toKey);
+export const key = parsedString(toKey);
 export const keyName = { bucket, key };
-export const prefix = parsed(toPrefix);
+export const prefix = parsedString(toPrefix);
 export const pageLimit = integer(1, KEYS_LIMIT_MAX);
-export const contentType = parsed(toContentType);
-export const base64Bytes = parsed((encoded) => decodeValue(encoded, 'base64'));
+export const contentType = parsedString(toContentType);
+export const base64Bytes = parsedString((encoded) => decodeValue(encoded, 'base64'));
 export const dot = text(DOT_CHARS_MAX);
 export const context = v.pipe(text(TOKEN_CHARS_MAX), v.regex(/^[A-Za-z0-9_-]+$/, 'not a context'));
 export const writeId = v.pipe(v.string(), v.regex(/^[A-Za-z0-9_-]{1,64}$/, '1 to 64 letters, digits, - or _'));
 export const timeoutMs = integer(1, DEFAULT_CONFIG.requestTimeoutMaxMs);
 /** The device's user; `null` clears the name. */
-export const person = v.nullable(v.pipe(parsed(normalizeName), v.check(isPersonName, PERSON_ERROR)));
+export const person = v.nullable(v.pipe(parsedString(normalizeName), v.check(isPersonName, PERSON_ERROR)));
 
 const copies = integer(1, COPIES_MAX);
 export const quorum = v.union([copies, v.picklist(['one', 'quorum', 'all'])], 'a number, one, quorum or all');
@@ -111,10 +111,10 @@ const writeQuorum = v.union([copies, v.picklist(['one', 'quorum', 'all', 'any'])
 
 export const writeOptions = {
   w: optional(writeQuorum),
-  sloppy: flag,
+  sloppy: optionalFlag,
   timeoutMs: optional(timeoutMs),
   writeId: optional(writeId),
-  fallback: flag,
+  fallback: optionalFlag,
   failover: optional(integer(1, 2 ** 31)),
 };
 

@@ -9,7 +9,7 @@ import type { KeyName } from '../../contract/index.ts';
 export const HASH_CHARS = 14;
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
-/** A causal context in JSON, as `withContexts` writes it. */
+/** A causal context in JSON, as `contextJsonReplacer` writes it. */
 export const storedContext = v.pipe(
   v.object({
     upper: v.array(v.tuple([v.string(), count])),
@@ -19,11 +19,11 @@ export const storedContext = v.pipe(
 );
 
 /** A replacer for `JSON.stringify` that writes causal contexts. */
-export function withContexts(_: string, value: unknown): unknown {
+export function contextJsonReplacer(_: string, value: unknown): unknown {
   return value instanceof Map ? [...value] : value;
 }
 
-export function hashOf(...parts: readonly (string | Uint8Array | undefined)[]): string {
+export function hashOfParts(...parts: readonly (string | Uint8Array | undefined)[]): string {
   const hash = createHash('sha256');
   for (const part of parts) hash.update(`${part?.length ?? -1}:`).update(part ?? '');
   return hash.digest('base64url').slice(0, HASH_CHARS);
@@ -31,7 +31,7 @@ export function hashOf(...parts: readonly (string | Uint8Array | undefined)[]): 
 
 /** A short name for a key. The move log and the registry of ids store their entries under it. */
 export function hashOfKey({ bucket, key }: KeyName): string {
-  return hashOf(bucket, key);
+  return hashOfParts(bucket, key);
 }
 
 /** A context that replaces exactly these versions. */

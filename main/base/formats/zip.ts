@@ -40,7 +40,7 @@ export function bufferSource(bytes: Uint8Array): ByteSource {
   return { size: buffer.length, read: (position, length) => buffer.subarray(position, position + length) };
 }
 
-export function* rangeOf(source: ByteSource, start: number, length: number): Generator<Buffer, void> {
+export function* readRangeInChunks(source: ByteSource, start: number, length: number): Generator<Buffer, void> {
   const end = Math.min(source.size, start + length);
   for (let at = start; at < end; at += CHUNK_BYTES) yield source.read(at, Math.min(CHUNK_BYTES, end - at));
 }
@@ -109,7 +109,7 @@ function decompressed(source: ByteSource, entry: ZipEntry): Iterable<Buffer> | A
     throw new ZipError('data', 'its header is missing');
   const { nameLengthAt, extraLengthAt } = LOCAL_HEADER;
   const start = offset + LOCAL_HEADER.bytes + header.readUInt16LE(nameLengthAt) + header.readUInt16LE(extraLengthAt);
-  const packed = rangeOf(source, start, compressedSize);
+  const packed = readRangeInChunks(source, start, compressedSize);
   if (compressionMethod === METHOD.stored || compressedSize === 0) return packed;
   // A stream costs several times as much as inflating a small entry.
   if (Math.max(compressedSize, uncompressedSize) <= CHUNK_BYTES)

@@ -3,10 +3,10 @@ import { closeSync, constants, ftruncateSync, openSync, readSync, writeSync } fr
 import { type FileHandle, open } from 'node:fs/promises';
 import { openBytes, type OpenFile } from '../disk/disk-bytes.ts';
 import {
-  BLOCK_BYTES,
-  blockAt,
+  FRAME_BLOCK_BYTES,
+  blockIndexAt,
   BlockEncoder,
-  FRAME_BYTES,
+  ENCRYPTED_FRAME_BYTES,
   type Frames,
   frameStart,
   HEADER_BYTES,
@@ -45,14 +45,18 @@ export async function* readBlocks(
   const { header, size } = await readLastBlock(frames, file);
   const stop = Math.min(end, size);
   for (let at = start; at < stop;) {
-    const first = blockAt(at);
-    const count = Math.min(BLOCKS_PER_READ, blockAt(stop - 1) - first + 1);
-    const stored = await readAt(file, frameStart(first), count * FRAME_BYTES);
+    const first = blockIndexAt(at);
+    const count = Math.min(BLOCKS_PER_READ, blockIndexAt(stop - 1) - first + 1);
+    const stored = await readAt(file, frameStart(first), count * ENCRYPTED_FRAME_BYTES);
     const blocks = Array.from({ length: count }, (_, n) =>
-      frames.decryptBlock(header, first + n, stored.subarray(n * FRAME_BYTES, (n + 1) * FRAME_BYTES)),
+      frames.decryptBlock(
+        header,
+        first + n,
+        stored.subarray(n * ENCRYPTED_FRAME_BYTES, (n + 1) * ENCRYPTED_FRAME_BYTES),
+      ),
     );
-    yield Buffer.concat(blocks).subarray(at - first * BLOCK_BYTES, stop - first * BLOCK_BYTES);
-    at = (first + count) * BLOCK_BYTES;
+    yield Buffer.concat(blocks).subarray(at - first * FRAME_BLOCK_BYTES, stop - first * FRAME_BLOCK_BYTES);
+    at = (first + count) * FRAME_BLOCK_BYTES;
   }
 }
 
@@ -64,8 +68,8 @@ export async function appendBlocks(frames: Frames, path: string, bytes: Uint8Arr
     const { header, size, frame, block } = isNew
       ? { header: newHeader(), size: 0, frame: EMPTY, block: EMPTY }
       : await readLastBlock(frames, file);
-    const encoder = new BlockEncoder(frames, header, blockAt(size));
-    const position = isNew ? 0 : frameStart(blockAt(size));
+    const encoder = new BlockEncoder(frames, header, blockIndexAt(size));
+    const position = isNew ? 0 : frameStart(blockIndexAt(size));
     const stored = Buffer.concat([isNew ? header : EMPTY, encoder.push(block), encoder.push(bytes), encoder.end()]);
     await writeAt(file, position, stored).catch(async (error: unknown) => {
       await file.truncate(position + frame.length);
@@ -84,8 +88,8 @@ export async function readLastBlock(
 ): Promise<{ header: Buffer; size: number; frame: Buffer; block: Buffer }> {
   const size = frames.sizeOf((await file.stat()).size);
   const header = await readAt(file, 0, HEADER_BYTES);
-  const frame = await readAt(file, frameStart(blockAt(size)), FRAME_BYTES);
-  return { header, size, frame, block: frames.decryptBlock(header, blockAt(size), frame) };
+  const frame = await readAt(file, frameStart(blockIndexAt(size)), ENCRYPTED_FRAME_BYTES);
+  return { header, size, frame, block: frames.decryptBlock(header, blockIndexAt(size), frame) };
 }
 
 /** Keeps the latest block, because archives are read in many small steps. */
@@ -96,16 +100,16 @@ export function openBlocks(frames: Frames, path: string): OpenFile {
     const header = file.read(0, HEADER_BYTES);
     const load = (index: number) => ({
       index,
-      block: frames.decryptBlock(header, index, file.read(frameStart(index), FRAME_BYTES)),
+      block: frames.decryptBlock(header, index, file.read(frameStart(index), ENCRYPTED_FRAME_BYTES)),
     });
-    let latest = load(blockAt(size));
+    let latest = load(blockIndexAt(size));
     return {
       size,
       read(position, length) {
         const bytes = Buffer.allocUnsafe(Math.max(0, Math.min(length, size - position)));
         for (let at = position; at < position + bytes.length;) {
-          if (latest.index !== blockAt(at)) latest = load(blockAt(at));
-          at += latest.block.copy(bytes, at - position, at % BLOCK_BYTES);
+          if (latest.index !== blockIndexAt(at)) latest = load(blockIndexAt(at));
+          at += latest.block.copy(bytes, at - position, at % FRAME_BLOCK_BYTES);
         }
         return bytes;
       },
@@ -139,11 +143,11 @@ export function createWriter(frames: Frames | undefined, path: string): FileWrit
     write: (bytes) => raw.write(encoder.push(bytes)),
     truncate(size) {
       raw.write(encoder.end());
-      const index = blockAt(size);
-      const frame = Buffer.allocUnsafe(FRAME_BYTES);
-      const length = readSync(fd, frame, 0, FRAME_BYTES, frameStart(index));
+      const index = blockIndexAt(size);
+      const frame = Buffer.allocUnsafe(ENCRYPTED_FRAME_BYTES);
+      const length = readSync(fd, frame, 0, ENCRYPTED_FRAME_BYTES, frameStart(index));
       encoder = new BlockEncoder(frames, header, index);
-      encoder.push(frames.decryptBlock(header, index, frame.subarray(0, length)).subarray(0, size % BLOCK_BYTES));
+      encoder.push(frames.decryptBlock(header, index, frame.subarray(0, length)).subarray(0, size % FRAME_BLOCK_BYTES));
       raw.truncate(frameStart(index));
     },
     end() {

@@ -7,7 +7,7 @@ import { makeFolder, syncFolder } from '../disk/durable.ts';
 import { isMissing, unlessMissing } from '../disk/local-file.ts';
 import { renameWithRetry } from '../disk/rename.ts';
 import { DataFiles } from './data-files.ts';
-import { holdsDataFiles, layoutOf } from './data-layout.ts';
+import { holdsDataFiles, dataFileLayoutOf } from './data-layout.ts';
 import { DamagedFileError } from './frames.ts';
 
 export interface FileConversion {
@@ -95,7 +95,7 @@ async function* streamHashedContent(
   signal?: AbortSignal,
 ): AsyncGenerator<Buffer, void> {
   const path = join(files.dir, name);
-  for await (const piece of layoutOf(name) === 'log' ? files.lines(path) : files.stream(path)) {
+  for await (const piece of dataFileLayoutOf(name) === 'log' ? files.lines(path) : files.stream(path)) {
     signal?.throwIfAborted();
     // A torn line may end inside a character, which a log of text cannot hold.
     const bytes = Buffer.isBuffer(piece) ? piece : Buffer.from(piece.bytes.toString());
@@ -106,7 +106,7 @@ async function* streamHashedContent(
 
 async function write(files: DataFiles, name: string, content: AsyncIterable<Buffer>): Promise<void> {
   const path = join(files.dir, name);
-  if (layoutOf(name) === 'blocks') return files.replace(path, content, { mode: 0o600 });
+  if (dataFileLayoutOf(name) === 'blocks') return files.replace(path, content, { mode: 0o600 });
   const lines: string[] = [];
   let bytes = 0;
   for await (const line of content) {
@@ -128,7 +128,7 @@ async function list(root: string): Promise<Record<'names' | 'folders' | 'leftove
       const name = folder === '' ? entry : `${folder}/${entry}`;
       if (LEFTOVER.test(entry)) leftovers.push(name);
       else if (holdsDataFiles(name) && (await statOf(join(root, name)))?.isDirectory()) folders.push(name);
-      else if (layoutOf(name) !== undefined && (await statOf(join(root, name)))?.isFile()) names.push(name);
+      else if (dataFileLayoutOf(name) !== undefined && (await statOf(join(root, name)))?.isFile()) names.push(name);
     }
   return { names, folders, leftovers };
 }

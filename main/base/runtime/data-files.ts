@@ -22,8 +22,8 @@ import {
   readLastBlock,
   writeAt,
 } from './block-file.ts';
-import { type Layout, layoutOf, originalName } from './data-layout.ts';
-import { BLOCK_BYTES, DamagedFileError, Frames } from './frames.ts';
+import { type Layout, dataFileLayoutOf, originalName } from './data-layout.ts';
+import { FRAME_BLOCK_BYTES, DamagedFileError, Frames } from './frames.ts';
 
 export interface Range {
   readonly start: number;
@@ -112,7 +112,7 @@ export class DataFiles {
 
   /** Whether `path` is one of this folder's listed files. */
   holds(path: string): boolean {
-    return this.dir !== NO_FOLDER && layoutOf(this.#nameOf(path)) !== undefined;
+    return this.dir !== NO_FOLDER && dataFileLayoutOf(this.#nameOf(path)) !== undefined;
   }
 
   /** Reads a path that may also be a file of the user. */
@@ -255,7 +255,8 @@ export class DataFiles {
     const { cipher } = this.#unlocked();
     if (this.dir === NO_FOLDER) return undefined;
     const name = this.#nameOf(path);
-    if (layoutOf(name) !== layout) throw new Error(`The layout of the data folder does not list ${name} as ${layout}.`);
+    if (dataFileLayoutOf(name) !== layout)
+      throw new Error(`The layout of the data folder does not list ${name} as ${layout}.`);
     return cipher && new Frames(cipher, originalName(name));
   }
 
@@ -299,7 +300,7 @@ async function* logLines(frames: Frames | undefined, file: FileHandle): AsyncGen
 }
 
 async function* plainChunks(file: FileHandle, range?: Range): AsyncGenerator<Buffer, void> {
-  const [end, step] = range ? [range.start + range.length, RANGE_CHUNK_BYTES] : [Infinity, BLOCK_BYTES];
+  const [end, step] = range ? [range.start + range.length, RANGE_CHUNK_BYTES] : [Infinity, FRAME_BLOCK_BYTES];
   for (let at = range?.start ?? 0; at < end; at += step) {
     const chunk = await readAt(file, at, Math.min(step, end - at));
     if (chunk.length > 0) yield chunk;

@@ -18,7 +18,7 @@ const LAYOUTS: readonly (readonly [RegExp, Layout])[] = [
 const FOLDERS = new RegExp(`^(?:editing|imports|team-copies|jobs(?:/[^/]+)?|${JOB}(?:/.+)?)$`);
 
 /** @param name The path in the data folder, with `/` between segments. */
-export function layoutOf(name: string): Layout | undefined {
+export function dataFileLayoutOf(name: string): Layout | undefined {
   const original = originalName(name);
   return LAYOUTS.find(([pattern]) => pattern.test(original))?.[1];
 }

@@ -14,8 +14,8 @@ import { type Cipher, OVERHEAD_BYTES } from '../../../storage/cipher/data-key.ts
 const MAGIC = 'RLF1';
 const ID_BYTES = 16;
 export const HEADER_BYTES = MAGIC.length + ID_BYTES;
-export const BLOCK_BYTES = 64 * 1024;
-export const FRAME_BYTES = BLOCK_BYTES + OVERHEAD_BYTES;
+export const FRAME_BLOCK_BYTES = 64 * 1024;
+export const ENCRYPTED_FRAME_BYTES = FRAME_BLOCK_BYTES + OVERHEAD_BYTES;
 
 export class DamagedFileError extends Error {
   readonly code = 'FILE_DAMAGED';
@@ -30,12 +30,12 @@ export function newHeader(): Buffer {
 }
 
 /** The index of the block that holds a position of the content. */
-export function blockAt(position: number): number {
-  return Math.floor(position / BLOCK_BYTES);
+export function blockIndexAt(position: number): number {
+  return Math.floor(position / FRAME_BLOCK_BYTES);
 }
 
 export function frameStart(index: number): number {
-  return HEADER_BYTES + index * FRAME_BYTES;
+  return HEADER_BYTES + index * ENCRYPTED_FRAME_BYTES;
 }
 
 /** Encrypts and decrypts the frames of one file. */
@@ -51,9 +51,9 @@ export class Frames {
   /** The size of the content. Only decrypting the last block confirms it. @throws DamagedFileError */
   sizeOf(fileBytes: number): number {
     const body = fileBytes - HEADER_BYTES;
-    const last = (body % FRAME_BYTES) - OVERHEAD_BYTES;
+    const last = (body % ENCRYPTED_FRAME_BYTES) - OVERHEAD_BYTES;
     if (last < 0) throw new DamagedFileError(this.#name);
-    return Math.floor(body / FRAME_BYTES) * BLOCK_BYTES + last;
+    return Math.floor(body / ENCRYPTED_FRAME_BYTES) * FRAME_BLOCK_BYTES + last;
   }
 
   encryptBlock(header: Buffer, index: number, block: Uint8Array): Buffer {
@@ -89,7 +89,7 @@ export class Frames {
 export class BlockEncoder {
   readonly #frames: Frames;
   readonly #header: Buffer;
-  readonly #block = Buffer.allocUnsafe(BLOCK_BYTES);
+  readonly #block = Buffer.allocUnsafe(FRAME_BLOCK_BYTES);
   #index: number;
   #filled = 0;
 
@@ -103,10 +103,10 @@ export class BlockEncoder {
   push(bytes: Uint8Array): Buffer {
     const full: Buffer[] = [];
     for (let at = 0; at < bytes.length;) {
-      const piece = bytes.subarray(at, at + BLOCK_BYTES - this.#filled);
+      const piece = bytes.subarray(at, at + FRAME_BLOCK_BYTES - this.#filled);
       this.#block.set(piece, this.#filled);
       at += piece.length;
-      this.#filled = (this.#filled + piece.length) % BLOCK_BYTES;
+      this.#filled = (this.#filled + piece.length) % FRAME_BLOCK_BYTES;
       if (this.#filled === 0) full.push(this.#frames.encryptBlock(this.#header, this.#index++, this.#block));
     }
     return Buffer.concat(full);

@@ -77,7 +77,7 @@ export function savedRows<T>(store: Pick<Store, 'meta' | 'commit'>, prefix: stri
 }
 
 /** Returns `undefined` for every problem. Use it only for state whose loss does no harm. */
-export function valueOf<T>(read: Read<T>): T | undefined {
+export function savedValueOrUndefined<T>(read: Read<T>): T | undefined {
   return 'value' in read ? read.value : undefined;
 }
 

@@ -10,9 +10,9 @@ export async function inChosenTeam(call: Invocation): Promise<Invocation> {
 }
 
 async function dataDirOfTeam({ dataDir, api }: Invocation, team: string): Promise<string> {
-  const { chosenTeamDir, placeOf, readTeamList } = await import('../../base/device/team-list.ts');
+  const { chosenTeamDir, parseTeamDir, readTeamList } = await import('../../base/device/team-list.ts');
   try {
-    const listed = readTeamList(placeOf(dataDir).firstDir);
+    const listed = readTeamList(parseTeamDir(dataDir).firstDir);
     if (listed.length > 0) return chosenTeamDir(dataDir, team, listed);
     // A device with one team has no list, so only its member knows the name.
     const { teams } = await api.teams({});

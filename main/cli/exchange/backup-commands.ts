@@ -8,7 +8,7 @@ import { hiddenLine } from '../../base/device/passphrase.ts';
 import { warnOfAbsent } from '../output/absent.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
-import { show as printable, table } from '../output/table.ts';
+import { show as printable, formatTerminalTable } from '../output/table.ts';
 
 const VARIABLE = 'RINGLEAF_BACKUP_PASSPHRASE';
 
@@ -119,5 +119,5 @@ async function list(call: Invocation, dir: string | undefined): Promise<ExitCode
     one.complete ? 'yes' : 'no',
     one.file,
   ]);
-  return call.print(result, () => table(['time', 'team', 'bytes', 'complete', 'file'], rows));
+  return call.print(result, () => formatTerminalTable(['time', 'team', 'bytes', 'complete', 'file'], rows));
 }

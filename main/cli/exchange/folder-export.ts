@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 import { warnOfAbsent } from '../output/absent.ts';
 import { CliError, type ExitCode, jobError } from '../exit-codes.ts';
-import { followJob } from '../output/follow-job.ts';
+import { followJobInTerminal } from '../output/follow-job.ts';
 import type { Invocation } from '../invocation.ts';
 import { warnOfNoBucket } from '../output/no-bucket.ts';
 
@@ -20,7 +20,7 @@ export async function exportFolder(call: Invocation, bucket: string | undefined)
     reachable: call.has('reachable'),
     ...(call.has('titles') && { titles: true }),
   });
-  const { details: run } = await followJob<'export'>(call, id, () => call.api.stopFolderExport({ id }));
+  const { details: run } = await followJobInTerminal<'export'>(call, id, () => call.api.stopFolderExport({ id }));
   const { state, error, keys, files, bytes, inConflict, missing, maybeStale, away } = run;
   if (error !== undefined) {
     const advice = error.code === 'QUORUM_UNREACHABLE' ? `; ${USE_REACHABLE}` : '';

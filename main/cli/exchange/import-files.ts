@@ -2,11 +2,11 @@
 import { readFile, stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { FileImport, FileImportReport, LeftOutReason } from '../../contract/index.ts';
-import { reportOf } from '../../exchange/imports/report.ts';
+import { fileImportReportOf } from '../../exchange/imports/report.ts';
 import { CliError, failureCode, type ExitCode, jobError } from '../exit-codes.ts';
-import { followJob } from '../output/follow-job.ts';
+import { followJobInTerminal } from '../output/follow-job.ts';
 import type { Invocation } from '../invocation.ts';
-import { show, table, textOfLines } from '../output/table.ts';
+import { show, formatTerminalTable, textOfLines } from '../output/table.ts';
 
 const JSON_BYTES_MAX = 64 * 1024 ** 2;
 const REASONS: Readonly<Record<LeftOutReason, string>> = {
@@ -61,13 +61,13 @@ export async function importFiles(call: Invocation, path: string, bucket: string
     ...(call.has('bring-back') && { bringBack: true }),
     ...(call.has('titles') && { titles: true }),
   });
-  const { details: ended } = await followJob<'import'>(call, id, () => call.api.stopFileImport({ id }));
+  const { details: ended } = await followJobInTerminal<'import'>(call, id, () => call.api.stopFileImport({ id }));
   if (dryRun && ended.state !== 'stopped') await call.api.stopFileImport({ id: ended.id });
   if (ended.error !== undefined) {
     if (ended.written > 0 && !dryRun) call.warn(`${ended.written} keys were written: ${undoHint(ended.id)}`);
     throw jobError(ended.error);
   }
-  return printReport(call, reportOf(ended, dryRun));
+  return printReport(call, fileImportReportOf(ended, dryRun));
 }
 
 export function printReport(call: Invocation, report: FileImportReport): ExitCode {
@@ -98,7 +98,7 @@ export function printReport(call: Invocation, report: FileImportReport): ExitCod
       ...failureLines(report),
       ...(id !== undefined && written > 0 ? [undoHint(id)] : []),
     ];
-    return table([...head, 'of them replacing', 'unchanged', 'failed'], [row]) + textOfLines(lines);
+    return formatTerminalTable([...head, 'of them replacing', 'unchanged', 'failed'], [row]) + textOfLines(lines);
   });
   if (report.app === 'notion' && counts.records > 0 && !call.has('titles'))
     call.warn('any text of a row is a separate note: with --titles, a first import makes it the body of the row');
@@ -107,13 +107,16 @@ export function printReport(call: Invocation, report: FileImportReport): ExitCod
   return 1;
 }
 
-export async function undoImport(call: Invocation, id: string): Promise<ExitCode> {
+export async function undoImportCommand(call: Invocation, id: string): Promise<ExitCode> {
   if (call.dryRun) throw new CliError(1, '--undo has no --dry-run');
   await call.api.undoFileImport({ id });
-  const { details: ended } = await followJob<'import'>(call, id);
+  const { details: ended } = await followJobInTerminal<'import'>(call, id);
   const { error, done, kept = 0, failed, failures } = ended;
   if (error !== undefined) throw jobError(error);
-  const counts = table(['reverted', 'kept, as changed since', 'failed'], [[done - kept - failed, kept, failed]]);
+  const counts = formatTerminalTable(
+    ['reverted', 'kept, as changed since', 'failed'],
+    [[done - kept - failed, kept, failed]],
+  );
   call.print(ended, () => counts + textOfLines(failureLines(ended)));
   return failureCode(failures.map(({ code }) => code));
 }

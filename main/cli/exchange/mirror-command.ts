@@ -4,7 +4,7 @@ import type { Mirror } from '../../contract/index.ts';
 import { CliError, exitCodeOf, type ExitCode } from '../exit-codes.ts';
 import { warnOfExpiry } from '../records/expiry-command.ts';
 import type { Invocation } from '../invocation.ts';
-import { showName, table } from '../output/table.ts';
+import { showName, formatTerminalTable } from '../output/table.ts';
 
 export async function mirror(call: Invocation): Promise<ExitCode> {
   const [bucket, dir] = call.words;
@@ -32,7 +32,7 @@ async function list(call: Invocation, bucket: string | undefined): Promise<ExitC
   if (bucket !== undefined && mirrors.length === 0)
     throw new CliError(exitCodeOf('NOT_FOUND'), `${showName(bucket)} has no mirror`);
   const rows = mirrors.map((one) => [showName(one.bucket), one.state, `${one.files}`, `${one.conflicts}`, one.dir]);
-  call.print({ mirrors }, () => table(['BUCKET', 'STATE', 'FILES', 'CONFLICTS', 'DIR'], rows));
+  call.print({ mirrors }, () => formatTerminalTable(['BUCKET', 'STATE', 'FILES', 'CONFLICTS', 'DIR'], rows));
   for (const one of mirrors) warn(call, one);
   return 0;
 }

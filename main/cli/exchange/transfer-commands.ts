@@ -11,15 +11,15 @@ import { isDailyBackup, restoreParams } from './backup-commands.ts';
 import { requireBackupBucket } from './backup-of.ts';
 import { CliError, failureCode, type ExitCode } from '../exit-codes.ts';
 import { warnOfExpiry } from '../records/expiry-command.ts';
-import { openFile, saveTo } from '../input/files.ts';
+import { openInputFile, saveTo } from '../input/files.ts';
 import { exportFolder, USE_REACHABLE, USE_TITLES, warnOfMissing } from './folder-export.ts';
 import { withProgress } from '../output/follow-job.ts';
-import { holdsFiles, importFiles, printReport, refuseForeignJson, undoImport } from './import-files.ts';
+import { holdsFiles, importFiles, printReport, refuseForeignJson, undoImportCommand } from './import-files.ts';
 import type { Invocation } from '../invocation.ts';
 import { at, type MemberRequest, orAdvice } from '../connection/member-client.ts';
 import { warnOfNoBucket } from '../output/no-bucket.ts';
 import { shellWord } from '../../base/formats/shell-word.ts';
-import { show as printable, showName, table, summaryTable, textOfLines } from '../output/table.ts';
+import { show as printable, showName, formatTerminalTable, summaryTable, textOfLines } from '../output/table.ts';
 
 const HALF_IMPORTED =
   'the member stopped in the middle of the import, and a part was written. Start it and import the same file again: that finishes it, and writes nothing twice';
@@ -122,7 +122,7 @@ export async function importAll(call: Invocation): Promise<ExitCode> {
     const part = call.given.find((option) => option === 'key' || option === 'prefix');
     if (part !== undefined)
       throw new CliError(1, `--undo takes back a whole import, and has no --${part}; nothing was done`);
-    return undoImport(call, undone);
+    return undoImportCommand(call, undone);
   }
   const file = call.either(call.option('file'), call.words[0]) ?? call.word(0, 'FILE (or -)');
   const bucket = call.option('bucket');
@@ -139,13 +139,13 @@ export async function importAll(call: Invocation): Promise<ExitCode> {
   await refuseForeignJson(file);
   if (SHEET_NAME.test(file) && bucket === undefined)
     throw new CliError(1, `a table goes into a bucket: import ${file} --bucket BUCKET`);
-  const body = file === '-' ? standardInput() : await openFile(file);
+  const body = file === '-' ? standardInput() : await openInputFile(file);
   if (bucket === undefined) return importBackup(call, body);
   if (!BACKUP_NAME.test(file) && !(await beginsAsJson(body))) return importSheet(call, body, bucket);
   if (file === '-')
     return importBackup(call, Readable.from(requireBackupBucket(bucket, body, 'what stands before it may be written')));
   for await (const piece of requireBackupBucket(bucket, body, 'nothing was written')) void piece;
-  return importBackup(call, await openFile(file));
+  return importBackup(call, await openInputFile(file));
 }
 
 /** @throws CliError (exit 1) for an option that asks for a part of a backup, whose lines name their own keys. */
@@ -279,7 +279,9 @@ async function importSheet(call: Invocation, body: Readable, bucket: string): Pr
     ]);
     const head = ['rows', call.dryRun ? 'would be written' : 'written', 'unchanged', 'failed'];
     const errors = failures.map(({ row, code, message }) => `row ${row}: ${code} ${printable(message)}`);
-    const tables = table(['column', 'read as'], kinds) + table(head, [[rows, written, unchanged, failed]]);
+    const tables =
+      formatTerminalTable(['column', 'read as'], kinds) +
+      formatTerminalTable(head, [[rows, written, unchanged, failed]]);
     return tables + textOfLines([...remarksOn(report), ...replacementsIn(report), ...errors]);
   });
   if (!call.has('respelled')) warnOfRespelled(call, report, `ringleaf restore ${shellWord(bucket)} --at ${before}`);

@@ -28,7 +28,7 @@ export async function bytesOfFile(file: string): Promise<Uint8Array> {
 }
 
 /** Opens a file early, so that errors surface before the member is contacted. @throws CliError (exit 1). */
-export async function openFile(file: string): Promise<ReadStream> {
+export async function openInputFile(file: string): Promise<ReadStream> {
   const source = createReadStream(file);
   // Listen before awaiting `stat`, or the `open` event could be missed.
   const opened = new Promise((resolve, reject) => source.once('open', resolve).once('error', reject));

@@ -4,11 +4,11 @@ import { standardInput } from '../../base/device/standard-input.ts';
 import { toUtf8 } from '../../base/formats/utf8-body.ts';
 import { messageOf } from '../../shared/message-of.ts';
 import { CliError } from '../exit-codes.ts';
-import { openFile } from './files.ts';
+import { openInputFile } from './files.ts';
 
 /** Reads a file, or standard input for `-`. Also reads UTF-16, which a redirection in Windows PowerShell writes. */
-export async function readJson(file: string): Promise<unknown> {
-  const bytes = await buffer(toUtf8(file === '-' ? standardInput() : await openFile(file), undefined));
+export async function readJsonInput(file: string): Promise<unknown> {
+  const bytes = await buffer(toUtf8(file === '-' ? standardInput() : await openInputFile(file), undefined));
   try {
     return JSON.parse(new TextDecoder().decode(bytes));
   } catch (error) {

@@ -9,7 +9,7 @@ import { ConnectionLost } from '../connection/member-client.ts';
 const POLL_MS = 300;
 
 /** @param stop Runs at the first Ctrl+C. Without it, Ctrl+C ends the command, and the job goes on. */
-export async function followJob<Kind extends Job['kind'] = Job['kind']>(
+export async function followJobInTerminal<Kind extends Job['kind'] = Job['kind']>(
   call: Invocation,
   id: string,
   stop?: () => Promise<unknown>,
@@ -60,7 +60,7 @@ export async function withProgress<Report>(
     while ((await Promise.race([request, sleep(POLL_MS, 'waiting', { ref: false })])) === 'waiting') {
       const { jobs } = await call.api.jobs({ all: true });
       const job = jobs.findLast((one) => one.kind === kind && one.startedAt >= sentAt);
-      if (job !== undefined) return followJob(call, job.id);
+      if (job !== undefined) return followJobInTerminal(call, job.id);
     }
     return undefined;
   };

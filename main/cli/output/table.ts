@@ -1,5 +1,5 @@
 /** Formats tables and untrusted text for the terminal. */
-export function table(head: readonly string[], rows: readonly (readonly unknown[])[]): string {
+export function formatTerminalTable(head: readonly string[], rows: readonly (readonly unknown[])[]): string {
   const cells = [head, ...rows.map((row) => row.map(show))];
   const widths = head.map((_, column) => Math.max(...cells.map((row) => (row[column] ?? '').length)));
   const padded = cells.map((row) => row.map((cell, column) => cell.padEnd(widths[column] ?? 0)));
@@ -9,7 +9,7 @@ export function table(head: readonly string[], rows: readonly (readonly unknown[
 /** A table with one row, given as pairs of heading and value. It omits the columns whose value is `undefined`. */
 export function summaryTable(columns: readonly (readonly [string, unknown])[]): string {
   const shown = columns.filter(([, value]) => value !== undefined);
-  return table(
+  return formatTerminalTable(
     shown.map(([heading]) => heading),
     [shown.map(([, value]) => value)],
   );

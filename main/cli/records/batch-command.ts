@@ -3,10 +3,10 @@ import type { BatchResult } from '../../contract/index.ts';
 import { inOptionSpelling } from '../output/absent.ts';
 import { exitCodeOf, type ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
-import { readJson } from '../input/json-input.ts';
+import { readJsonInput } from '../input/json-input.ts';
 import { readQuery, writeQuery } from './key-commands.ts';
 import { at } from '../connection/member-client.ts';
-import { showName, table } from '../output/table.ts';
+import { showName, formatTerminalTable } from '../output/table.ts';
 
 type Item = BatchResult[keyof BatchResult][number];
 
@@ -16,7 +16,7 @@ const VALUE_CHARS_MAX = 60;
 
 export async function batch(call: Invocation): Promise<ExitCode> {
   const path = at('buckets', call.word(0, 'the bucket'), 'batch');
-  const lists = await readJson(call.either(call.option('file'), call.words[1]) ?? '-');
+  const lists = await readJsonInput(call.either(call.option('file'), call.words[1]) ?? '-');
   const result = await call.client.json<BatchResult>({
     method: 'POST',
     path,
@@ -28,7 +28,7 @@ export async function batch(call: Invocation): Promise<ExitCode> {
   const rows = Object.entries({ put: puts, delete: deletes, get: gets }).flatMap(([request, items]) =>
     items.map((item: Item) => [request, showName(item.key), item.status, summaryOf(item)]),
   );
-  call.print(result, () => table(['request', 'key', 'status', 'result'], rows));
+  call.print(result, () => formatTerminalTable(['request', 'key', 'status', 'result'], rows));
   const codes = new Set([...puts, ...deletes, ...gets].map(exitCodeOfItem));
   return WORST_FIRST.find((code) => codes.has(code)) ?? 0;
 }

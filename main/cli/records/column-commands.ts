@@ -2,27 +2,29 @@
 import type { ColumnSpec, SavedView, TableSchema } from '../../contract/index.ts';
 import type { ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
-import { readJson } from '../input/json-input.ts';
+import { readJsonInput } from '../input/json-input.ts';
 import { at } from '../connection/member-client.ts';
-import { showName, table } from '../output/table.ts';
+import { showName, formatTerminalTable } from '../output/table.ts';
 
-export async function columns(call: Invocation): Promise<ExitCode> {
+export async function columnsCommand(call: Invocation): Promise<ExitCode> {
   const answer = await request(call, 'columns');
   const rowOf = ({ field, label, kind, ...others }: ColumnSpec) => [showName(field), label, kind, settings(others)];
-  return call.print(answer, () => table(['field', 'label', 'kind', 'settings'], answer.columns.map(rowOf)));
+  return call.print(answer, () =>
+    formatTerminalTable(['field', 'label', 'kind', 'settings'], answer.columns.map(rowOf)),
+  );
 }
 
-export async function views(call: Invocation): Promise<ExitCode> {
+export async function viewsCommand(call: Invocation): Promise<ExitCode> {
   const answer = await request(call, 'views');
   const rowOf = ({ id, name, layout, ...others }: SavedView) => [showName(id), name, layout, settings(others)];
-  return call.print(answer, () => table(['id', 'name', 'layout', 'settings'], answer.views.map(rowOf)));
+  return call.print(answer, () => formatTerminalTable(['id', 'name', 'layout', 'settings'], answer.views.map(rowOf)));
 }
 
 /** Replaces the list if a file is named, and returns the list. */
 async function request<List extends keyof TableSchema>(call: Invocation, list: List): Promise<Pick<TableSchema, List>> {
   const path = at('buckets', call.word(0, 'BUCKET'), list);
   const file = call.either(call.option('file'), call.words[1]);
-  const given = file === undefined ? undefined : await readJson(file);
+  const given = file === undefined ? undefined : await readJsonInput(file);
   if (given === undefined) return call.client.json({ path });
   // The file is sent as it is, for the member to validate.
   const body = JSON.stringify(Array.isArray(given) ? { [list]: given } : given);

@@ -3,7 +3,7 @@ import type { CommentName, RecordComment } from '../../contract/index.ts';
 import { keyTexts } from '../connection/titled-rows.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import { type Invocation, keyNamed } from '../invocation.ts';
-import { readJson } from '../input/json-input.ts';
+import { readJsonInput } from '../input/json-input.ts';
 import { show, showName, textOfLines } from '../output/table.ts';
 
 export async function comments(call: Invocation): Promise<ExitCode> {
@@ -23,18 +23,18 @@ export async function comment(call: Invocation): Promise<ExitCode> {
   return call.print(added, ({ record, id }) => `${record}/${id}\n`);
 }
 
-export async function editComment(call: Invocation): Promise<ExitCode> {
+export async function editCommentCommand(call: Invocation): Promise<ExitCode> {
   const mentions = call.has('mention') ? call.all('mention').filter((name) => name !== '') : undefined;
   const edited = await call.api.editComment({ ...commentNamed(call), text: call.word(1, 'TEXT'), mentions });
   return call.print(edited, showComment);
 }
 
-export async function deleteComment(call: Invocation): Promise<ExitCode> {
+export async function deleteCommentCommand(call: Invocation): Promise<ExitCode> {
   return call.print(await call.api.deleteComment(commentNamed(call)), (deleted) => `deleted ${showComment(deleted)}`);
 }
 
-export async function restoreComment(call: Invocation): Promise<ExitCode> {
-  const deleted = (await readJson(call.option('file') ?? '-')) as RecordComment;
+export async function restoreCommentCommand(call: Invocation): Promise<ExitCode> {
+  const deleted = (await readJsonInput(call.option('file') ?? '-')) as RecordComment;
   return call.print(await call.api.restoreComment({ ...deleted }), showComment);
 }
 

@@ -2,7 +2,7 @@
 import type { WorkingCopy } from '../../contract/index.ts';
 import { CliError, exitCodeOf, type ExitCode } from '../exit-codes.ts';
 import { keyNamed, type Invocation } from '../invocation.ts';
-import { showName, table } from '../output/table.ts';
+import { showName, formatTerminalTable } from '../output/table.ts';
 
 export async function edit(call: Invocation): Promise<ExitCode> {
   const copy = await call.api.edit(keyNamed(call));
@@ -15,7 +15,7 @@ export async function edit(call: Invocation): Promise<ExitCode> {
 export async function edits(call: Invocation): Promise<ExitCode> {
   const result = await call.api.edits({});
   const rows = result.copies.map((one) => [showName(one.bucket), showName(one.key), one.state, one.open, one.path]);
-  call.print(result, () => table(['bucket', 'key', 'state', 'open', 'path'], rows));
+  call.print(result, () => formatTerminalTable(['bucket', 'key', 'state', 'open', 'path'], rows));
   warnOfFailures(call, result.copies);
   return 0;
 }
@@ -31,7 +31,7 @@ export async function editDone(call: Invocation): Promise<ExitCode> {
   return 4;
 }
 
-export async function keepBoth(call: Invocation): Promise<ExitCode> {
+export async function keepBothCommand(call: Invocation): Promise<ExitCode> {
   const result = await call.api.keepBoth({ ...keyNamed(call), dot: call.word(2, 'DOT') });
   return call.print(result, () => result.keys.map((key) => `${showName(key)}\n`).join(''));
 }

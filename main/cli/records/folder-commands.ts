@@ -3,7 +3,7 @@ import type { ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
 import { showName } from '../output/table.ts';
 
-export async function title(call: Invocation): Promise<ExitCode> {
+export async function titleCommand(call: Invocation): Promise<ExitCode> {
   const bucket = call.word(0, 'BUCKET');
   const given = call.words[1];
   const result = await (given === undefined

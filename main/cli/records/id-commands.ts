@@ -10,7 +10,7 @@ export async function id(call: Invocation): Promise<ExitCode> {
   return call.print(result, () => `${issued}\n`);
 }
 
-export async function locate(call: Invocation): Promise<ExitCode> {
+export async function locateCommand(call: Invocation): Promise<ExitCode> {
   const record = await call.api.findRecord({ id: call.word(0, 'the id') });
   if (record.state === 'found')
     return call.print(record, () => `${showName(record.bucket)}\t${showName(record.key)}\n`);

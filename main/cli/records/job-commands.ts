@@ -5,10 +5,10 @@ import type { Job, MoveReport, Params, RecordChange } from '../../contract/index
 import { startInPieces } from '../../shared/table-change.ts';
 import { CliError, exitCodeOf, type ExitCode } from '../exit-codes.ts';
 import { warnOfExpiry } from './expiry-command.ts';
-import { followJob } from '../output/follow-job.ts';
+import { followJobInTerminal } from '../output/follow-job.ts';
 import { keyNamed, type Invocation } from '../invocation.ts';
 import { givenFields } from './key-commands.ts';
-import { show, showName, showState, table } from '../output/table.ts';
+import { show, showName, showState, formatTerminalTable } from '../output/table.ts';
 
 const DONE: Partial<Record<Job['kind'], string>> = { move: 'moved', deletion: 'deleted', undeletion: 'undeleted' };
 /** A request's body has at most 64 KiB, and one character may take three bytes. */
@@ -55,7 +55,7 @@ export async function renameChoice(call: Invocation): Promise<ExitCode> {
   return awaitJob(call, await call.api.renameChoices({ ...column, renames }));
 }
 
-export async function duplicate(call: Invocation): Promise<ExitCode> {
+export async function duplicateCommand(call: Invocation): Promise<ExitCode> {
   const copy = await call.api.duplicate(keyNamed(call));
   return call.print(copy, () => `${showName(copy.key)}\n`);
 }
@@ -74,11 +74,11 @@ export async function jobs(call: Invocation): Promise<ExitCode> {
     `${done}/${total}`,
     canUndo ? 'yes' : 'no',
   ]);
-  return call.print(result, () => table(['JOB', 'KIND', 'STATE', 'KEYS', 'UNDO'], rows));
+  return call.print(result, () => formatTerminalTable(['JOB', 'KIND', 'STATE', 'KEYS', 'UNDO'], rows));
 }
 
 async function awaitJob(call: Invocation, { id }: Pick<Job, 'id'>): Promise<ExitCode> {
-  const job = await followJob(call, id);
+  const job = await followJobInTerminal(call, id);
   const kept = (job.kept ?? 0) > 0 ? `, kept ${job.kept}` : '';
   const code = finish(call, job, `${DONE[job.kind] ?? job.state} ${job.done} of ${job.total}${kept}; job ${id}`);
   if (job.error !== undefined) throw new CliError(exitCodeOf(job.error.code), job.error.message);

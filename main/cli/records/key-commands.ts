@@ -30,7 +30,7 @@ import { warnOfNoBucket } from '../output/no-bucket.ts';
 import { shellWord } from '../../base/formats/shell-word.ts';
 import { NO_CONDITIONS, obeysConditions } from '../../shared/conditions.ts';
 import { type ReadChoice, readForWrite } from '../../shared/reads.ts';
-import { show, showName, table, summaryTable, textOfLines } from '../output/table.ts';
+import { show, showName, formatTerminalTable, summaryTable, textOfLines } from '../output/table.ts';
 
 const PREVIEW_CHARS = 40;
 /** Options that apply only to a single key. */
@@ -74,7 +74,7 @@ export async function put(call: Invocation): Promise<ExitCode> {
   );
 }
 
-export function patch(call: Invocation): Promise<ExitCode> {
+export function patchCommand(call: Invocation): Promise<ExitCode> {
   const name = keyNamed(call);
   if (!call.has('set') && !call.has('unset') && !call.has('add'))
     throw new CliError(1, '--set, --unset or --add is missing');
@@ -108,7 +108,7 @@ export async function movements(call: Invocation): Promise<ExitCode> {
     `${amount > 0 ? '+' : ''}${amount}`,
     byPerson ?? byName,
   ]);
-  return call.print(result, () => table(['when', 'field', 'amount', 'by'], rows));
+  return call.print(result, () => formatTerminalTable(['when', 'field', 'amount', 'by'], rows));
 }
 
 function jsonOrText(value: string): string {
@@ -120,7 +120,7 @@ function jsonOrText(value: string): string {
   }
 }
 
-export async function undelete(call: Invocation): Promise<ExitCode> {
+export async function undeleteCommand(call: Invocation): Promise<ExitCode> {
   const result = await call.api.undelete({ ...keyNamed(call), version: call.option('version') });
   call.print(result, () =>
     textOfLines(result.undeleted.map(({ bucket, key }) => `undeleted ${show(bucket)} ${show(key)}`)),
@@ -155,7 +155,7 @@ async function seenContext(call: Invocation, severalAre: string): Promise<string
 }
 
 /** Replaces the siblings that were just read, or those covered by `--context`, with one value. */
-export async function resolve(call: Invocation): Promise<ExitCode> {
+export async function resolveCommand(call: Invocation): Promise<ExitCode> {
   const result = await beforeWrite(call, read);
   const context = call.option('context') ?? result.context;
   const take = call.option('take');
@@ -179,12 +179,12 @@ export async function history(call: Invocation): Promise<ExitCode> {
   return call.print(await earlier(call), ({ versions, partial, context }) => {
     const rows = versions.map((one) => [one.dot, one.writtenAt, writerOf(one), typeOf(one), preview(one)]);
     const more = partial === undefined ? '' : `there may be more: ${partial.silent.length} replicas did not answer\n`;
-    return `${table(['version', 'written', 'by', 'type', 'value'], rows)}${more}context ${context}\n`;
+    return `${formatTerminalTable(['version', 'written', 'by', 'type', 'value'], rows)}${more}context ${context}\n`;
   });
 }
 
 /** Replaces the key's single value, or the siblings covered by `--context`, with an earlier version. */
-export async function restore(call: Invocation): Promise<ExitCode> {
+export async function restoreCommand(call: Invocation): Promise<ExitCode> {
   const time = call.option('at');
   if (time !== undefined) return restoreBucket(call, time);
   const dot = call.word(2, 'DOT (the version, as "history" names it)');

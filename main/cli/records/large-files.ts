@@ -8,7 +8,7 @@ import { standardInput } from '../../base/device/standard-input.ts';
 import { systemClock } from '../../base/runtime/clock.ts';
 import type { HttpBodies, Sibling, WriteResult } from '../../contract/index.ts';
 import { CliError } from '../exit-codes.ts';
-import { bytesOfFile, openFile } from '../input/files.ts';
+import { bytesOfFile, openInputFile } from '../input/files.ts';
 import type { Invocation } from '../invocation.ts';
 import { ConnectionLost, type MemberRequest } from '../connection/member-client.ts';
 
@@ -34,9 +34,9 @@ export async function givenBody(file: string | undefined): Promise<Uint8Array | 
   if (file === undefined) return valueOrBody(standardInput());
   const { size, mtimeMs } = await stat(file).catch(() => ({ size: 0, mtimeMs: 0 }));
   // A pipe reports size 0, so read it to find out.
-  if (size === 0) return valueOrBody(await openFile(file));
+  if (size === 0) return valueOrBody(await openInputFile(file));
   if (size <= VALUE_BYTES_MAX) return bytesOfFile(file);
-  const rest = await openFile(file);
+  const rest = await openInputFile(file);
   const head = await readStreamStart(rest, HEAD_BYTES);
   return {
     head: Buffer.concat(head),

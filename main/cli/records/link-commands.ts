@@ -2,9 +2,9 @@
 import type { Indexed, KeyName, TitlePage } from '../../contract/index.ts';
 import { keyTexts } from '../connection/titled-rows.ts';
 import type { ExitCode } from '../exit-codes.ts';
-import { pageOf, type Invocation, nextPage } from '../invocation.ts';
+import { pagingOptionsOf, type Invocation, nextPage } from '../invocation.ts';
 import { warnOfIndexGaps } from '../output/absent.ts';
-import { showName, table } from '../output/table.ts';
+import { showName, formatTerminalTable } from '../output/table.ts';
 
 export async function links(call: Invocation): Promise<ExitCode> {
   const name = { bucket: call.word(0, 'the bucket'), key: call.word(1, 'the key') };
@@ -13,7 +13,7 @@ export async function links(call: Invocation): Promise<ExitCode> {
   const cells = (to: KeyName | null): readonly string[] =>
     to === null ? ['', '(missing)'] : [showName(to.bucket), showName(textOf(to))];
   return show(call, result, (found) =>
-    table(
+    formatTerminalTable(
       ['kind', 'written', 'bucket', 'key'],
       [
         ...found.links.map(({ target, embed, to }) => [embed ? 'embed' : 'link', showName(target), ...cells(to)]),
@@ -28,9 +28,12 @@ export async function tags(call: Invocation): Promise<ExitCode> {
   const [tag] = call.words;
   const bucket = call.option('bucket');
   if (tag !== undefined)
-    return showTitles(call, await call.api.tagged({ tag, bucket, prefix: call.option('prefix'), ...pageOf(call) }));
+    return showTitles(
+      call,
+      await call.api.tagged({ tag, bucket, prefix: call.option('prefix'), ...pagingOptionsOf(call) }),
+    );
   return show(call, await call.api.tags({ bucket }), (found) =>
-    table(
+    formatTerminalTable(
       ['tag', 'notes'],
       found.tags.map((one) => [showName(one.tag), one.count]),
     ),
@@ -40,7 +43,7 @@ export async function tags(call: Invocation): Promise<ExitCode> {
 export async function titles(call: Invocation): Promise<ExitCode> {
   const bucket = call.either(call.option('bucket'), call.words[0]);
   const prefix = call.either(call.option('prefix'), call.words[1]);
-  return showTitles(call, await call.api.titles({ bucket, prefix, ...pageOf(call) }));
+  return showTitles(call, await call.api.titles({ bucket, prefix, ...pagingOptionsOf(call) }));
 }
 
 async function showTitles(call: Invocation, page: TitlePage): Promise<ExitCode> {
@@ -51,7 +54,7 @@ async function showTitles(call: Invocation, page: TitlePage): Promise<ExitCode> 
       showName(textOf({ bucket, key })),
       writtenAt,
     ]);
-    return table(['bucket', 'key', 'written'], rows) + nextPage(page);
+    return formatTerminalTable(['bucket', 'key', 'written'], rows) + nextPage(page);
   });
 }
 

@@ -1,8 +1,8 @@
 /** The commands that show which files are on this device, and choose which ones it keeps. */
 import type { KeptPlace, LocalCopies } from '../../contract/index.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
-import { pageOf, type Invocation, nextPage } from '../invocation.ts';
-import { showName, table } from '../output/table.ts';
+import { pagingOptionsOf, type Invocation, nextPage } from '../invocation.ts';
+import { showName, formatTerminalTable } from '../output/table.ts';
 
 const BLOCKED = {
   'disk-full': 'kept files are incomplete, because the disk is too full',
@@ -26,7 +26,7 @@ export async function keepEverything(call: Invocation): Promise<ExitCode> {
   if (action !== undefined) throw new CliError(1, `"${action}" is neither on nor off`);
   return call.print(await call.api.keepers({}), ({ keepers, isEverywhere }) => {
     const rows = keepers.map(({ name, state }) => [showName(name), state]);
-    if (rows.length > 0) return table(['device', 'state'], rows);
+    if (rows.length > 0) return formatTerminalTable(['device', 'state'], rows);
     return isEverywhere ? 'Every device stores all files.\n' : NO_KEEPER;
   });
 }
@@ -38,15 +38,18 @@ export async function local(call: Invocation): Promise<ExitCode> {
     throw new CliError(1, '--bytes-max takes a number of bytes, and applies to all buckets');
   if (limit !== undefined) return showReport(call, await call.api.limitLocalCopies({ bytesMax: Number(limit) }));
   if (bucket === undefined) return showReport(call, await call.api.localCopies({}));
-  const page = await call.api.localFiles({ bucket, prefix, ...pageOf(call) });
+  const page = await call.api.localFiles({ bucket, prefix, ...pagingOptionsOf(call) });
   const rows = page.files.map((file) => [showName(file.key), file.state, file.kept ?? '', file.bytesHere, file.size]);
-  return call.print(page, () => table(['key', 'state', 'kept', 'bytes here', 'size'], rows) + nextPage(page));
+  return call.print(
+    page,
+    () => formatTerminalTable(['key', 'state', 'kept', 'bytes here', 'size'], rows) + nextPage(page),
+  );
 }
 
 function showReport(call: Invocation, report: LocalCopies): ExitCode {
   const { bytes, keptBytes, bytesMax, kept, waiting, blockedBy } = report;
   const summary = `${keptBytes} bytes kept, ${bytes - keptBytes} of at most ${bytesMax} other bytes, ${waiting} keys waiting\n`;
-  const places = kept.length === 0 ? '' : table(['kept', 'bucket', 'key'], kept.map(cellsOf));
+  const places = kept.length === 0 ? '' : formatTerminalTable(['kept', 'bucket', 'key'], kept.map(cellsOf));
   call.print(report, () => summary + places + (report.keepsEverything ? 'This device keeps everything.\n' : ''));
   if (blockedBy !== null) call.warn(BLOCKED[blockedBy]);
   return 0;

@@ -1,14 +1,14 @@
 /** The `query` command. */
 import { isForPeople, keyTexts } from '../connection/titled-rows.ts';
 import type { ExitCode } from '../exit-codes.ts';
-import { nextPage, pageOf, type Invocation } from '../invocation.ts';
+import { nextPage, pagingOptionsOf, type Invocation } from '../invocation.ts';
 import { warnOfNoBucket } from '../output/no-bucket.ts';
-import { show, showName, table } from '../output/table.ts';
+import { show, showName, formatTerminalTable } from '../output/table.ts';
 
-export async function query(call: Invocation): Promise<ExitCode> {
+export async function queryCommand(call: Invocation): Promise<ExitCode> {
   const bucket = call.word(0, 'BUCKET');
   const [view, where, sort, fields] = (['view', 'where', 'sort', 'fields'] as const).map((name) => call.option(name));
-  const page = await call.api.queryRecords({ bucket, view, where, sort, fields, ...pageOf(call) });
+  const page = await call.api.queryRecords({ bucket, view, where, sort, fields, ...pagingOptionsOf(call) });
   const { records, partial, warnings } = page;
   const { columns } = isForPeople(call) ? await call.api.columns({ bucket }) : { columns: [] };
   const linkOf = (name: string, key: unknown) => {
@@ -27,7 +27,7 @@ export async function query(call: Invocation): Promise<ExitCode> {
       showName(textOf({ bucket, key })),
       ...names.map((name) => (Object.hasOwn(values, name) ? cellOf(name, values[name]) : undefined)),
     ]);
-    return table(['key', ...names.map(showName)], rows) + nextPage(page);
+    return formatTerminalTable(['key', ...names.map(showName)], rows) + nextPage(page);
   });
   for (const { message } of warnings) call.warn(show(message));
   const inConflict = records.filter(({ siblings }) => siblings > 1).length;

@@ -4,7 +4,7 @@ import { byKeyOrTitle, keyTexts } from '../connection/titled-rows.ts';
 import type { ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
 import { warnOfIndexGaps } from '../output/absent.ts';
-import { showName, table } from '../output/table.ts';
+import { showName, formatTerminalTable } from '../output/table.ts';
 
 export async function due(call: Invocation): Promise<ExitCode> {
   const query = { for: call.option('for'), days: call.option('days'), limit: call.option('limit') };
@@ -23,7 +23,7 @@ export async function due(call: Invocation): Promise<ExitCode> {
     ...(hasTitles ? [showName(item.title ?? '-')] : []),
   ]);
   call.print(list, () =>
-    table(
+    formatTerminalTable(
       ['when', 'bucket', 'key', 'field', 'date', 'for', ...(hasTimes ? ['time'] : []), ...(hasTitles ? ['title'] : [])],
       rows,
     ),
@@ -39,7 +39,7 @@ export function done(call: Invocation): Promise<ExitCode> {
   return change(call, 'done');
 }
 
-export function undone(call: Invocation): Promise<ExitCode> {
+export function undoneCommand(call: Invocation): Promise<ExitCode> {
   return change(call, 'undone');
 }
 

@@ -4,7 +4,7 @@ import type { Emptying, SpaceReport, TrashAmount, TrashRow } from '../../contrac
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
 import { saysYes } from '../team/neighbour-commands.ts';
-import { show, showName, table } from '../output/table.ts';
+import { show, showName, formatTerminalTable } from '../output/table.ts';
 
 export async function trash(call: Invocation): Promise<ExitCode> {
   if (call.has('list')) return list(call);
@@ -29,7 +29,7 @@ async function list(call: Invocation): Promise<ExitCode> {
   }
   if (!isComplete) call.warn('offline devices may hold records that are not listed');
   const rows = items.map((one) => [showName(one.bucket), showName(one.key), one.writtenAt, one.version ?? null]);
-  return call.print({ items }, () => table(['BUCKET', 'KEY', 'DELETED', 'VERSION'], rows));
+  return call.print({ items }, () => formatTerminalTable(['BUCKET', 'KEY', 'DELETED', 'VERSION'], rows));
 }
 
 export async function emptyTrash(call: Invocation): Promise<ExitCode> {
@@ -60,9 +60,9 @@ function spaceTables(report: SpaceReport): string {
   ]);
   const largest = report.largest.map(({ bucket, key, bytes }) => [showName(bucket), showName(key), size(bytes)]);
   return [
-    table(['THIS DEVICE', 'SIZE'], device),
-    table(['BUCKET', 'CURRENT', 'EARLIER', 'TRASH'], folders),
-    table(['BUCKET', 'LARGEST FILES', 'SIZE'], largest),
+    formatTerminalTable(['THIS DEVICE', 'SIZE'], device),
+    formatTerminalTable(['BUCKET', 'CURRENT', 'EARLIER', 'TRASH'], folders),
+    formatTerminalTable(['BUCKET', 'LARGEST FILES', 'SIZE'], largest),
   ].join('\n');
 }
 

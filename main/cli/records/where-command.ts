@@ -4,7 +4,7 @@ import { formatExceptions, nameActors } from '../../shared/version-vector.ts';
 import type { ExitCode } from '../exit-codes.ts';
 import { keyNamed, type Invocation } from '../invocation.ts';
 import { memberNames } from '../output/absent.ts';
-import { table } from '../output/table.ts';
+import { formatTerminalTable } from '../output/table.ts';
 
 export async function where(call: Invocation): Promise<ExitCode> {
   const placed = await call.api.placement({ ...keyNamed(call), vectors: true });
@@ -29,6 +29,8 @@ export async function where(call: Invocation): Promise<ExitCode> {
   // A member of an earlier release reports no vectors.
   const head = ['role', 'member', 'holds', 'durable', 'name', ...(actors ? ['state', 'vector'] : [])];
   call.out(`partition ${placed.partition}, position ${placed.position}\n`);
-  call.out(table(head, [...rowsOf('primary', placed.primaries), ...rowsOf('fallback', placed.fallbacks)]));
+  call.out(
+    formatTerminalTable(head, [...rowsOf('primary', placed.primaries), ...rowsOf('fallback', placed.fallbacks)]),
+  );
   return 0;
 }

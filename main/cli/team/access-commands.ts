@@ -4,11 +4,11 @@ import { CliError, type ExitCode } from '../exit-codes.ts';
 import { saveTo } from '../input/files.ts';
 import type { Invocation } from '../invocation.ts';
 import { at } from '../connection/member-client.ts';
-import { showName, table } from '../output/table.ts';
+import { showName, formatTerminalTable } from '../output/table.ts';
 import { resolveMemberId } from './team-commands.ts';
 
 /** Shows everybody's access, switches access on, or grants a member its access. */
-export async function access(call: Invocation): Promise<ExitCode> {
+export async function accessCommand(call: Invocation): Promise<ExitCode> {
   const [wanted, granted] = call.words;
   if (wanted === undefined) return showAccess(call);
   if (wanted === 'on' && granted === undefined)
@@ -28,7 +28,7 @@ async function showAccess(call: Invocation): Promise<ExitCode> {
     .map((one) => [one.self ? `${one.name} (this device)` : one.name, one.person, accessText(one), one.memberId]);
   return call.print(await call.api.teamAccess({}), ({ enabled }) =>
     enabled
-      ? table(['name', 'person', 'access', 'member'], rows)
+      ? formatTerminalTable(['name', 'person', 'access', 'member'], rows)
       : 'access is off: every device may do everything. "ringleaf access on" switches it on for good\n',
   );
 }
@@ -72,5 +72,5 @@ function keptTable({ changes, count }: KeptChanges): string {
     writtenAt,
   ]);
   const more = count > changes.length ? `and ${count - changes.length} more\n` : '';
-  return table(['bucket', 'key', 'change', 'at'], rows) + more;
+  return formatTerminalTable(['bucket', 'key', 'change', 'at'], rows) + more;
 }

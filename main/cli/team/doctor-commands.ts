@@ -5,7 +5,7 @@ import { isFine } from '../../contract/doctor-report.ts';
 import { span } from '../../base/formats/dial-messages.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
-import { show, table } from '../output/table.ts';
+import { show, formatTerminalTable } from '../output/table.ts';
 
 /** A hung member would keep the socket open forever. */
 const ANSWER_WITHIN_MS = 10_000;
@@ -31,7 +31,7 @@ export async function dial(call: Invocation): Promise<ExitCode> {
   if (call.has('forget')) {
     const left = await call.api.forgetAddress({ address });
     const rows = left.keptAddresses.map((one) => [one]);
-    return call.print(left, () => table(['still dialled'], rows));
+    return call.print(left, () => formatTerminalTable(['still dialled'], rows));
   }
   const result = await call.api.dial({ address });
   const who = result.member === null ? '' : `${show(result.memberName ?? result.member)}\n`;
@@ -76,5 +76,7 @@ function membersOf({ members }: DoctorFacts): string {
           : `${span(one.clockOffsetMs)} ${one.clockOffsetMs > 0 ? 'ahead' : 'behind'}`,
       one.release,
     ]);
-  return rows.length === 0 ? '' : `\n${table(['device', 'liveness', 'round trip', 'clock', 'release'], rows)}`;
+  return rows.length === 0
+    ? ''
+    : `\n${formatTerminalTable(['device', 'liveness', 'round trip', 'clock', 'release'], rows)}`;
 }

@@ -1,7 +1,7 @@
 /** The `encryption` command, which lists each device's last report on its disk and its data folder. */
 import type { ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
-import { table } from '../output/table.ts';
+import { formatTerminalTable } from '../output/table.ts';
 
 const STEPS = {
   windows: 'Windows: search the Start menu for "Device encryption" or "Manage BitLocker", and turn it on or resume it.',
@@ -20,6 +20,8 @@ export async function encryption(call: Invocation): Promise<ExitCode> {
       return [name, person, status, state, system, at, dataFolder];
     });
     const advice = steps.size === 0 ? '' : `\nTo switch it on:\n${[...steps].join('')}${OWN_STEP}\n`;
-    return table(['name', 'person', 'status', 'encryption', 'system', 'reported', 'folder'], rows) + advice;
+    return (
+      formatTerminalTable(['name', 'person', 'status', 'encryption', 'system', 'reported', 'folder'], rows) + advice
+    );
   });
 }

@@ -5,7 +5,7 @@ import { systemClock } from '../../base/runtime/clock.ts';
 import type { NeighbourInfo, NeighboursInfo } from '../../contract/index.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
-import { show, table } from '../output/table.ts';
+import { show, formatTerminalTable } from '../output/table.ts';
 import { personGiven } from './team-commands.ts';
 
 /** How long to search for nearby teams. Discovery usually takes less than 3 s. */
@@ -18,12 +18,12 @@ export async function near(call: Invocation): Promise<ExitCode> {
   const found = await search(call, wanted);
   if (wanted !== undefined) return ask(call, found, wanted);
   const rows = found.neighbours.map(({ team, person, id }) => [team, person, id]);
-  call.print(found, () => table(['team', 'person', 'id'], rows));
+  call.print(found, () => formatTerminalTable(['team', 'person', 'id'], rows));
   return rows.length === 0 ? 2 : 0;
 }
 
 /** Accepts pairing requests until one device is admitted. Exits with 4 if pairing ends first. */
-export async function admit(call: Invocation): Promise<ExitCode> {
+export async function admitCommand(call: Invocation): Promise<ExitCode> {
   let info = await call.api.openDoor({});
   call.warn(
     'this team is listed now on devices nearby that are in none: "ringleaf near", or "Teams near you" in the window',

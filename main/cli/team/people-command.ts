@@ -2,7 +2,7 @@
 import type { DeviceSelection, MemberInfo, PeopleList } from '../../contract/index.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
-import { table } from '../output/table.ts';
+import { formatTerminalTable } from '../output/table.ts';
 
 const PHONE_ID = /^[0-9a-f]{16}$/;
 
@@ -58,10 +58,10 @@ function peopleTable(list: PeopleList): string {
       device?.pending,
     ]),
   );
-  return table(['person', 'formerly', 'device', 'kind', 'access', 'id', 'pending'], rows);
+  return formatTerminalTable(['person', 'formerly', 'device', 'kind', 'access', 'id', 'pending'], rows);
 }
 
 function membersTable(members: readonly MemberInfo[]): string {
   const rows = members.map(({ name, person, status, access, memberId }) => [name, person, status, access, memberId]);
-  return table(['name', 'person', 'status', 'access', 'member'], rows);
+  return formatTerminalTable(['name', 'person', 'status', 'access', 'member'], rows);
 }

@@ -5,7 +5,7 @@ import { standardInput } from '../../base/device/standard-input.ts';
 import type { PhoneTls } from '../../contract/index.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
-import { table } from '../output/table.ts';
+import { formatTerminalTable } from '../output/table.ts';
 import { saysYes } from './neighbour-commands.ts';
 
 export async function phoneTls(call: Invocation): Promise<ExitCode> {
@@ -13,7 +13,7 @@ export async function phoneTls(call: Invocation): Promise<ExitCode> {
   for (const warning of result.warnings) call.warn(warning);
   return call.print(result, ({ enabled, name, expiresAt, certFile, keyFile }) =>
     enabled
-      ? table(['NAME', 'EXPIRES', 'CERTIFICATE', 'KEY'], [[name, expiresAt, certFile, keyFile]])
+      ? formatTerminalTable(['NAME', 'EXPIRES', 'CERTIFICATE', 'KEY'], [[name, expiresAt, certFile, keyFile]])
       : 'phones connect without encryption\n',
   );
 }

@@ -7,11 +7,11 @@ import { outdatedDevices } from '../../shared/outdated-devices.ts';
 import { formatMemberNames, warnOfIndexGaps } from '../output/absent.ts';
 import type { MemberApi } from '../connection/api.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
-import { pageOf, type Invocation, nextPage } from '../invocation.ts';
+import { pagingOptionsOf, type Invocation, nextPage } from '../invocation.ts';
 import { at } from '../connection/member-client.ts';
 import { warnOfNoBucket } from '../output/no-bucket.ts';
 import { shellWord } from '../../base/formats/shell-word.ts';
-import { show as printable, showName, table } from '../output/table.ts';
+import { show as printable, showName, formatTerminalTable } from '../output/table.ts';
 import { follow } from './follow.ts';
 
 /** The member's default page size. */
@@ -25,11 +25,11 @@ export async function ls(call: Invocation): Promise<ExitCode> {
       if (maybeStale === true) call.warn(STALE_LIST);
       const titled = new Map(Object.entries(titles));
       const rows = buckets.map((name) => (titled.size > 0 ? [name, titled.get(name) ?? name] : [name]).map(showName));
-      return table(titled.size > 0 ? ['bucket', 'title'] : ['bucket'], rows) + missing(partial);
+      return formatTerminalTable(titled.size > 0 ? ['bucket', 'title'] : ['bucket'], rows) + missing(partial);
     });
   }
   const prefix = call.either(call.option('prefix'), call.words[1]);
-  const page = await filledPage(call, { bucket, prefix, ...pageOf(call), deleted: call.has('deleted') });
+  const page = await filledPage(call, { bucket, prefix, ...pagingOptionsOf(call), deleted: call.has('deleted') });
   call.print(page, ({ keys, next, partial, maybeStale }) => {
     if (maybeStale === true) call.warn(STALE_LIST);
     const rows = keys.map(({ key, siblings, contentType, size, writtenAt, deleted }) => [
@@ -40,7 +40,7 @@ export async function ls(call: Invocation): Promise<ExitCode> {
       writtenAt,
     ]);
     const more = next === undefined ? '' : `more: --after=${shellWord(next)}\n`;
-    return table(['key', 'siblings', 'type', 'bytes', 'written'], rows) + more + missing(partial);
+    return formatTerminalTable(['key', 'siblings', 'type', 'bytes', 'written'], rows) + more + missing(partial);
   });
   if (!call.json && page.keys.length === 0) await warnOfNoBucket(call, bucket);
   return 0;
@@ -49,7 +49,7 @@ export async function ls(call: Invocation): Promise<ExitCode> {
 export async function search(call: Invocation): Promise<ExitCode> {
   call.word(0, 'a word to look for');
   const query = { q: call.words.join(' '), loose: call.has('loose'), bucket: call.option('bucket') };
-  const page = await call.api.search({ ...query, ...pageOf(call) });
+  const page = await call.api.search({ ...query, ...pagingOptionsOf(call) });
   const textOf = await keyTexts(call, page.hits);
   call.print(page, () => {
     const rows = page.hits.map(({ bucket, key, where, field, snippet }) => [
@@ -58,7 +58,7 @@ export async function search(call: Invocation): Promise<ExitCode> {
       printable(field ?? (where === 'text' ? '' : where)),
       printable(snippet),
     ]);
-    return table(['bucket', 'key', 'field', 'line'], rows) + nextPage(page);
+    return formatTerminalTable(['bucket', 'key', 'field', 'line'], rows) + nextPage(page);
   });
   if (page.cut === true) call.warn('too many words match loosely: a longer word may find more');
   else if (!page.complete) call.warn('the index is being made: there may be more');
@@ -68,10 +68,10 @@ export async function search(call: Invocation): Promise<ExitCode> {
 
 export async function conflicts(call: Invocation): Promise<ExitCode> {
   const bucket = call.either(call.words[0], call.option('bucket'));
-  return call.print(await call.api.conflicts({ bucket, ...pageOf(call) }), (page) => {
+  return call.print(await call.api.conflicts({ bucket, ...pagingOptionsOf(call) }), (page) => {
     if (page.maybeStale === true) call.warn(STALE_LIST);
     const rows = page.conflicts.map((row) => [showName(row.bucket), showName(row.key), row.siblings, row.writtenAt]);
-    return table(['bucket', 'key', 'siblings', 'written'], rows) + nextPage(page) + missing(page.partial);
+    return formatTerminalTable(['bucket', 'key', 'siblings', 'written'], rows) + nextPage(page) + missing(page.partial);
   });
 }
 
@@ -84,7 +84,7 @@ export async function status(call: Invocation): Promise<ExitCode> {
   const now = await call.api.status({});
   const absent = call.json ? [] : await absentRows(call, now);
   return call.print(now, () =>
-    table(
+    formatTerminalTable(
       ['what', 'now'],
       [
         ['member', now.memberId],
@@ -174,11 +174,11 @@ export async function members(call: Invocation): Promise<ExitCode> {
   const nameOf = ({ name, self }: MemberInfo): string => (self ? `${name} (this device)` : name);
   return call.print(await call.api.members({}), (all) =>
     call.has('words')
-      ? table(
+      ? formatTerminalTable(
           ['name', 'person', 'words', 'member'],
           all.map((one) => [nameOf(one), one.person, one.words.join(' '), one.memberId]),
         )
-      : table(
+      : formatTerminalTable(
           [
             'name',
             'person',
@@ -218,7 +218,7 @@ export async function ring(call: Invocation): Promise<ExitCode> {
   const namesById = new Map(all.map(({ memberId, name }) => [memberId, name]));
   const body = call.has('summary')
     ? sharesTable(now, all)
-    : table(
+    : formatTerminalTable(
         ['partition', 'owners', ...(isWide(call) ? ['names'] : [])],
         now.owners.map((owners, index) => [
           index,
@@ -236,7 +236,7 @@ function sharesTable({ owners, tokensPerMember }: Result<'ring'>, all: readonly 
     const first = owned.filter(([owner]) => owner === memberId);
     return owned.length === 0 ? [] : [[name, machine, virtualNodes, first.length, owned.length]];
   });
-  return table(['name', 'machine', 'virtual nodes', 'first copies', 'all copies'], rows);
+  return formatTerminalTable(['name', 'machine', 'virtual nodes', 'first copies', 'all copies'], rows);
 }
 
 function deletionsText({ waiting, reaped, blockedBy }: Status['reaping']): string {
@@ -248,13 +248,13 @@ export async function repair(call: Invocation): Promise<ExitCode> {
   const report = await call.api.repair({ bucket: call.either(call.words[0], call.option('bucket')) });
   const { partitions, exchanged, differing, repaired, leftOut = [] } = report;
   const row = [partitions, exchanged, differing, repaired];
-  call.print(report, () => table(['partitions', 'comparisons', 'keys that differed', 'repaired'], [row]));
+  call.print(report, () => formatTerminalTable(['partitions', 'comparisons', 'keys that differed', 'repaired'], [row]));
   if (leftOut.length > 0)
     call.warn(`busy, and not wholly compared with: ${await formatMemberNames(call, leftOut)}. Repair again later`);
   return 0;
 }
 
-export async function invite(call: Invocation): Promise<ExitCode> {
+export async function inviteCommand(call: Invocation): Promise<ExitCode> {
   const withdrawn = call.option('withdraw');
   if (withdrawn !== undefined) return call.print(await call.api.withdrawInvite({ inviteId: withdrawn }), invitesTable);
   if (call.has('list')) return call.print(await call.api.invites({}), invitesTable);
@@ -274,10 +274,10 @@ function invitesTable(all: readonly InviteInfo[]): string {
     used?.at,
     access,
   ]);
-  return table(['invite', 'state', 'made', 'expires', 'used', 'access'], rows);
+  return formatTerminalTable(['invite', 'state', 'made', 'expires', 'used', 'access'], rows);
 }
 
-export async function join(call: Invocation): Promise<ExitCode> {
+export async function joinCommand(call: Invocation): Promise<ExitCode> {
   const team = await call.api.join({ invite: call.word(0, 'INVITE'), ...personGiven(call) });
   return call.print(team, ({ name }) => `joined ${name}\n`);
 }
@@ -289,7 +289,7 @@ export async function names(call: Invocation): Promise<ExitCode> {
     throw new CliError(1, '--same-person is true or false');
   const change = { name: call.option('name'), ...personGiven(call), ...(same && { samePerson: same === 'true' }) };
   return call.print(await call.api.rename(change), (now) =>
-    table(
+    formatTerminalTable(
       ['what', 'now'],
       [
         ['device', now.name],
@@ -313,7 +313,7 @@ export async function leave(call: Invocation): Promise<ExitCode> {
   return answer.status === 'left' ? 0 : 4;
 }
 
-export async function remove(call: Invocation): Promise<ExitCode> {
+export async function removeCommand(call: Invocation): Promise<ExitCode> {
   const member = await resolveMemberId(call, call.word(0, 'MEMBER (its id or name)'));
   return call.print(await call.api.removeMember({ member }), ({ name, memberId }) => `removed ${name} ${memberId}\n`);
 }
@@ -329,7 +329,7 @@ export async function resolveMemberId(call: Invocation, wanted: string): Promise
   return named[0]?.memberId ?? wanted;
 }
 
-export async function watch(call: Invocation): Promise<ExitCode> {
+export async function watchCommand(call: Invocation): Promise<ExitCode> {
   const query = { bucket: call.words[0], prefix: call.either(call.option('prefix'), call.words[1]) };
   const cursorFile = call.option('cursor-file');
   if (cursorFile !== undefined) return follow(call, cursorFile, query);

@@ -3,9 +3,9 @@ import { standardInput } from '../../base/device/standard-input.ts';
 import type { LocalTeam, Params, TeamCopy } from '../../contract/index.ts';
 import { askAtTerminal, askGiven, takePassphrase } from '../../base/device/passphrase.ts';
 import { CliError, exitCodeOf, failureCode, type ExitCode } from '../exit-codes.ts';
-import { followJob } from '../output/follow-job.ts';
+import { followJobInTerminal } from '../output/follow-job.ts';
 import type { Invocation } from '../invocation.ts';
-import { show as printable, showName, showState, table } from '../output/table.ts';
+import { show as printable, showName, showState, formatTerminalTable } from '../output/table.ts';
 
 export async function teams(call: Invocation): Promise<ExitCode> {
   const [action] = call.words;
@@ -41,7 +41,7 @@ export async function copies(call: Invocation): Promise<ExitCode> {
     showState(state, written + unchanged, failed),
     `${done}/${total}`,
   ]);
-  return call.print(result, () => table(['ID', 'KIND', 'BUCKET', 'TO', 'STATE', 'KEYS'], rows));
+  return call.print(result, () => formatTerminalTable(['ID', 'KIND', 'BUCKET', 'TO', 'STATE', 'KEYS'], rows));
 }
 
 async function list(call: Invocation): Promise<ExitCode> {
@@ -83,7 +83,7 @@ function tableOf(all: readonly LocalTeam[]): string {
     String(conflicts),
     dataDir,
   ]);
-  return table(['ID', 'TEAM', 'STATE', 'TO MERGE', 'DATA FOLDER'], rows);
+  return formatTerminalTable(['ID', 'TEAM', 'STATE', 'TO MERGE', 'DATA FOLDER'], rows);
 }
 
 async function start(call: Invocation, move: boolean): Promise<ExitCode> {
@@ -106,7 +106,7 @@ async function ended(call: Invocation, started: TeamCopy): Promise<TeamCopy> {
   // A preview that was stopped is forgotten already.
   return started.state === 'stopped' || started.state === 'failed'
     ? started
-    : (await followJob<'copy'>(call, started.id)).details;
+    : (await followJobInTerminal<'copy'>(call, started.id)).details;
 }
 
 function report(call: Invocation, copy: TeamCopy): ExitCode {

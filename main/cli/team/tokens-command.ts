@@ -2,7 +2,7 @@
 import type { TokenInfo } from '../../contract/index.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
-import { table } from '../output/table.ts';
+import { formatTerminalTable } from '../output/table.ts';
 import { bucketsNamed } from '../connection/titled-buckets.ts';
 
 export async function tokens(call: Invocation): Promise<ExitCode> {
@@ -24,7 +24,7 @@ export async function tokens(call: Invocation): Promise<ExitCode> {
 }
 
 function tokenTable(all: readonly TokenInfo[]): string {
-  return table(
+  return formatTerminalTable(
     ['id', 'name', 'access', 'created', 'buckets'],
     all.map(({ id, name, write, createdAt, buckets, metrics }) => [
       id,

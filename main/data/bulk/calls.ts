@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName, MoveItem } from '../../contract/index.ts';
 import { defineCalls } from '../../base/engine/call.ts';
-import { bucket, flag, hexId, keyName, list, optional, prefix } from '../../base/formats/schemas.ts';
+import { bucket, optionalFlag, hexId, keyName, list, optional, prefix } from '../../base/formats/schemas.ts';
 import { internalBucket } from '../../base/formats/internal-buckets.ts';
 import type { JobRunner, Jobs } from '../../base/runtime/jobs.ts';
 import { choiceRenames } from '../columns/validation.ts';
@@ -42,11 +42,11 @@ const place = v.strictObject({
   key: prefix,
 });
 const moveItem = v.pipe(
-  v.strictObject({ from: place, to: place, folder: flag }),
+  v.strictObject({ from: place, to: place, folder: optionalFlag }),
   v.check(({ from, to, folder }) => folder === true || (from.key !== '' && to.key !== ''), EMPTY_KEY),
 );
 const deletionItem = v.pipe(
-  v.strictObject({ ...place.entries, folder: flag }),
+  v.strictObject({ ...place.entries, folder: optionalFlag }),
   v.check(({ key, folder }) => folder === true || key !== '', EMPTY_KEY),
 );
 
@@ -107,8 +107,8 @@ export const BULK_CALLS = defineCalls<BulkHost & LabelsHost>()({
     params: v.strictObject({
       bucket: place.entries.bucket,
       records: list(recordChange, ITEMS_MAX),
-      more: flag,
-      labels: flag,
+      more: optionalFlag,
+      labels: optionalFlag,
       id: optional(hexId(16)),
     }),
     http: {

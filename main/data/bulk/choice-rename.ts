@@ -6,7 +6,7 @@ import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
 import type { ChoiceRename, ColumnSpec, Params, RecordChange, TableSchema } from '../../contract/index.ts';
 import { syncFolder } from '../../base/disk/durable.ts';
-import { listPages, readKeys } from '../../base/engine/every-key.ts';
+import { listPages, readKeysInGroups } from '../../base/engine/every-key.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import type { Job, JobKind } from '../../base/runtime/job.ts';
 import type { JobRunner, Jobs } from '../../base/runtime/jobs.ts';
@@ -23,9 +23,9 @@ import { SerialQueue } from '../../shared/serial-queue.ts';
 import { linkedFormulaChanges } from '../columns/choice-references.ts';
 import { fieldMeant } from '../columns/field-meant.ts';
 import { listSchemas, readSchema, updateSchema } from '../columns/schemas.ts';
-import { recordOf } from '../records/patch.ts';
+import { parseSoleRecord } from '../records/patch.ts';
 import type { UndoPorts } from '../undo/revert.ts';
-import { changeRecords, NO_TALLY, TABLE_CHANGE_STATE, writeRecords } from './table-change.ts';
+import { changeRecords, NO_TABLE_CHANGE_TALLY, TABLE_CHANGE_STATE, writeRecords } from './table-change.ts';
 
 export interface ChoiceRenames {
   /** Returns the job's id. */
@@ -45,7 +45,7 @@ const STATE = v.object({
 type State = v.InferOutput<typeof STATE>;
 type RenameJob = Job<State>;
 
-const NEW = { ...NO_TALLY, hasWritten: false, reached: 'start' } as const;
+const NEW = { ...NO_TABLE_CHANGE_TALLY, hasWritten: false, reached: 'start' } as const;
 const QUORUM = { withQuorum: true };
 
 export async function openChoiceRenames(jobs: Jobs, ports: UndoPorts): Promise<ChoiceRenames> {
@@ -132,13 +132,13 @@ async function planRecords({ engine }: UndoPorts, job: RenameJob): Promise<void>
   const keys = openKeys(engine, { batched: true });
   const records: RecordChange[] = [];
   for await (const { entries } of listPages(engine, { bucket, prefix: '' })) {
-    const reads = readKeys(
+    const reads = readKeysInGroups(
       entries.map(({ key }) => key),
       (key) => keys.read({ bucket, key }),
     );
     for await (const { key, found } of reads) {
       job.signal.throwIfAborted();
-      for (const written of found.siblings.flatMap((sibling) => recordOf([sibling])?.fields.get(field) ?? [])) {
+      for (const written of found.siblings.flatMap((sibling) => parseSoleRecord([sibling])?.fields.get(field) ?? [])) {
         const stored: unknown = JSON.parse(written);
         const name = fresh.find((one) => [stored].flat().includes(one));
         if (name !== undefined) throw new ApiError('BAD_REQUEST', t.phrase('choiceNameStored', { key, name }));

@@ -1,6 +1,13 @@
 /** Runs one move or deletion: its steps, several at a time, and then the rewriting of links. */
 import { dirname, join } from 'node:path';
-import { adaptUndo, carry, carryBack, planCarry, type Moved, unlessSchemaRefused } from '../columns/carry.ts';
+import {
+  adaptUndo,
+  applySchemaSteps,
+  carryBack,
+  planCarry,
+  type Moved,
+  unlessSchemaRefused,
+} from '../columns/carry.ts';
 import { clearCarried } from '../columns/late-columns.ts';
 import { ApiError, errorBody, fromDiskError } from '../../contract/api-error.ts';
 import type { JobFailure, KeyName, MoveItem } from '../../contract/index.ts';
@@ -10,7 +17,7 @@ import { type Job, STOPPED } from '../../base/runtime/job.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import type { FolderMoves } from '../folder-moves/folder-moves.ts';
 import type { Forwarder } from '../folder-moves/forwarder.ts';
-import { carriedBy, contains, moved } from '../folder-moves/routes.ts';
+import { carriedBy, folderContainsKey, moved } from '../folder-moves/routes.ts';
 import type { Links } from '../links/links.ts';
 import { relink } from '../links/relink.ts';
 import { isLive } from '../../base/formats/versions.ts';
@@ -58,7 +65,7 @@ export class JobRun {
       isUndo: undoes !== undefined,
       optionsFor: (from, to) =>
         plan.folders?.some(
-          (folder) => contains(folder.from, from) && isSameKey(moved(from, folder), to) && folder.forwards,
+          (folder) => folderContainsKey(folder.from, from) && isSameKey(moved(from, folder), to) && folder.forwards,
         ) === true
           ? { ...carriedBy(job.id), inherit: (source) => init.folderMoves.joinMarks(from, source) }
           : { inherit: (source) => init.folderMoves.renameMarks(from, to, source) },
@@ -210,7 +217,7 @@ export class JobRun {
     this.#plan = { ...this.#plan, schemas };
     if (schemas.steps.length === 0) return;
     await this.#save({});
-    await unlessSchemaRefused(scope.log, (isRevert ? carryBack : carry)(engine, schemas.steps));
+    await unlessSchemaRefused(scope.log, (isRevert ? carryBack : applySchemaSteps)(engine, schemas.steps));
     for (const { from, forwards } of this.#plan.folders ?? [])
       if (forwards && from.key === '')
         await unlessSchemaRefused(scope.log, clearCarried(engine, from.bucket, schemas.steps));

@@ -6,7 +6,7 @@ import { expiredVersion } from '../expiry/brought-back.ts';
 import { updateIdsAt } from '../ids/ids.ts';
 import { alignedDeleted } from '../moves/counted.ts';
 import { contextOf, isLive } from '../../base/formats/versions.ts';
-import { hasArrived, moveKey, type MoveOptions } from '../moves/move-key.ts';
+import { hasArrivedFrom, moveKey, type MoveOptions } from '../moves/move-key.ts';
 import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
 import { cameFrom, resolveRecordOrigin, locateVersionRecord } from '../moves/identity.ts';
 import { revive } from '../moves/revive.ts';
@@ -45,7 +45,7 @@ export async function runStep(
     return { from: to, to: from };
   }
   return keys.update(from, () =>
-    context.kind === 'deletion' ? remove(context, from, restored) : undelete(context, from, versions, origin),
+    context.kind === 'deletion' ? remove(context, from, restored) : undeleteVersions(context, from, versions, origin),
   );
 }
 
@@ -54,7 +54,7 @@ export async function findStep(
   { ports, kind, journal }: StepContext,
   { from, to }: JobStep,
 ): Promise<JobStep | undefined> {
-  if (to !== undefined) return (await hasArrived(ports, from, to)) ? { from: to, to: from } : undefined;
+  if (to !== undefined) return (await hasArrivedFrom(ports, from, to)) ? { from: to, to: from } : undefined;
   const { siblings } = await ports.keys.read(from);
   const live = siblings.filter(isLive);
   if (kind === 'undeletion') return live.length > 0 ? { from, restored: live.map(hashOfVersion) } : undefined;
@@ -80,11 +80,11 @@ export async function moveWithIds(
   await updateIds(from);
   try {
     // An undo must not take along another note that has the title now.
-    if (isUndo && !(await hasArrived(ports, to, from)) && !(await reviveExpired(ports, to, from))) throw changed();
+    if (isUndo && !(await hasArrivedFrom(ports, to, from)) && !(await reviveExpired(ports, to, from))) throw changed();
     await moveKey(acceptingUnfetched(ports, from, to), from, to, optionsFor(from, to));
   } catch (error) {
     const mayBeDone = (['NOT_FOUND', 'KEY_EXISTS', 'CHANGED_MEANWHILE'] as const).some((code) => hasCode(error, code));
-    if (!isResumed || !mayBeDone || !(await hasArrived(ports, from, to))) throw error;
+    if (!isResumed || !mayBeDone || !(await hasArrivedFrom(ports, from, to))) throw error;
   }
   await updateIds(to, from);
 }
@@ -113,7 +113,7 @@ async function reviveExpired(ports: MovePorts, source: KeyName, name: KeyName): 
   const origin = await resolveRecordOrigin(ports, name, version);
   if (origin === undefined || !(await cameFrom(ports, name, version, source))) return false;
   await revive(ports, name, origin, [version]);
-  return hasArrived(ports, source, name);
+  return hasArrivedFrom(ports, source, name);
 }
 
 /** The returned step names no versions if the key was deleted before a restart. */
@@ -142,7 +142,7 @@ async function remove(
  * @param known The record's origin, if the deletion has saved it. Such a record does not return from another team.
  * @returns The step that deletes the record again.
  */
-export async function undelete(
+export async function undeleteVersions(
   { ports, isResumed, journal }: Pick<StepContext, 'ports' | 'isResumed' | 'journal'>,
   name: KeyName,
   dots: readonly string[],

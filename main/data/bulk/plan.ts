@@ -6,7 +6,7 @@ import { type JobProgress, PROGRESS, reported } from '../../base/runtime/job-pro
 import { savedFile, type SavedFile } from '../../base/runtime/saved.ts';
 import type { JobFolder } from '../../base/runtime/job.ts';
 import type { CarryPlan } from '../columns/carry.ts';
-import { FOLDER_MOVE, type FolderMove } from '../folder-moves/entries.ts';
+import { FOLDER_MOVE_SCHEMA, type FolderMove } from '../folder-moves/entries.ts';
 import type { RelinkPlan } from '../links/links.ts';
 
 export interface JobStep {
@@ -71,7 +71,7 @@ const request = v.variant('kind', [
 const plan = v.object({
   startedAt: v.number(),
   steps,
-  folders: v.exactOptional(v.array(FOLDER_MOVE)),
+  folders: v.exactOptional(v.array(FOLDER_MOVE_SCHEMA)),
   stayed: v.exactOptional(v.union([v.array(name), v.literal('all')])),
   emptyTargets: texts,
   schemas: v.exactOptional(reported<CarryPlan>({ steps: v.array(v.unknown()) })),

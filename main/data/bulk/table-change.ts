@@ -21,7 +21,7 @@ import { keyId } from '../../shared/same-key.ts';
 import { dotOf, isLive } from '../../base/formats/versions.ts';
 import { splitNonEmptyLines } from '../../base/runtime/data-files.ts';
 import { withCounts } from '../moves/reads.ts';
-import { fieldPatches, parseRecord, recordOf } from '../records/patch.ts';
+import { fieldPatches, parseRecord, parseSoleRecord } from '../records/patch.ts';
 import { DELETION, storedOf } from '../undo/journal.ts';
 import { revertJournal, type UndoPorts } from '../undo/revert.ts';
 import { refuseLater, type SteppedJob, Steps, type StepWrite } from '../undo/steps.ts';
@@ -59,7 +59,7 @@ interface Plan {
 }
 
 const INPUT_FILE = 'records.jsonl';
-export const NO_TALLY = { ...NO_PROGRESS, changed: 0, hereOnly: 0, conflicted: 0 };
+export const NO_TABLE_CHANGE_TALLY = { ...NO_PROGRESS, changed: 0, hereOnly: 0, conflicted: 0 };
 
 export function tableChangeKind(ports: UndoPorts): JobKind<TableChangeState> {
   return {
@@ -81,7 +81,8 @@ export async function startTableChange(
   runner: JobRunner<TableChangeState>,
   { bucket, records, id, more = false }: Params<'startTableChange'>,
 ): Promise<Job<TableChangeState>> {
-  const job = id === undefined ? runner.create({ ...NO_TALLY, bucket, hasWritten: false }) : runner.get(id);
+  const job =
+    id === undefined ? runner.create({ ...NO_TABLE_CHANGE_TALLY, bucket, hasWritten: false }) : runner.get(id);
   if (job.status !== 'open' || job.state.bucket !== bucket)
     throw new ApiError('BAD_REQUEST', 'id: this job does not wait for records of this bucket');
   await writeRecords(job, records, 'append');
@@ -110,7 +111,7 @@ export async function changeRecords(
   const keys = openKeys(engine, { batched: true, files });
   const steps = await Steps.open(job, tally);
   const giveWay = createYielder();
-  let progress = steps.resumed ?? { ...NO_TALLY, total };
+  let progress = steps.resumed ?? { ...NO_TABLE_CHANGE_TALLY, total };
   job.report(progress);
 
   const apply = async ({ name, change, isRepeated }: Input, at: number): Promise<Applied> => {
@@ -207,7 +208,7 @@ function plan(read: ReadOutcome, change: Exclude<RecordChange, RecordMerge>): Pl
   if (!exists) return { error: new ApiError('NOT_FOUND', t.phrase('noSuchRecord')) };
   if ('delete' in change) return { write: { read: { ...read, context: change.context ?? read.context }, ...DELETION } };
   if (read.siblings.length > 1) return { error: new ApiError('HAS_SIBLINGS', t.phrase('mergeFirst')) };
-  const record = recordOf(read.siblings);
+  const record = parseSoleRecord(read.siblings);
   if (record === undefined) return { error: new ApiError('BAD_REQUEST', t.phrase('notARecord')) };
 
   const valueOf = ({ field }: FieldPatch): string | null => record.fields.get(field) ?? null;

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { defineCalls } from '../../base/engine/call.ts';
-import { flag, optional, pageLimit, prefix, userBucket } from '../../base/formats/schemas.ts';
+import { optionalFlag, optional, pageLimit, prefix, userBucket } from '../../base/formats/schemas.ts';
 import type { Feed } from './feed.ts';
 
 export interface ChangesHost {
@@ -17,7 +17,7 @@ export const CHANGE_CALLS = defineCalls<ChangesHost>()({
       cursor: optional(v.string()),
       after: optional(v.string()),
       limit: optional(pageLimit),
-      partial: flag,
+      partial: optionalFlag,
     }),
     http: {
       method: 'GET',

@@ -7,7 +7,7 @@ import { unitedChoices, withLateNames } from './choice-registers.ts';
 import { applyChanges, EMPTY_SCHEMA } from '../../shared/columns/changes.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { keyId } from '../../shared/same-key.ts';
-import { fieldsAt, isEmpty, storedFields } from './contents.ts';
+import { fieldsAt, hasNoLiveKeys, storedFields } from './contents.ts';
 import { changeSchema, listSchemas, readSchema, updateSchema } from './schemas.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
 
@@ -49,7 +49,7 @@ export async function findEmptyTargets(engine: KeyEngine, items: readonly MoveIt
   for (const bucket of new Set(
     items.filter((item) => isWhole(item) || becomesBucket(engine, item)).map(({ to }) => to.bucket),
   ))
-    if (await isEmpty(engine, bucket)) empty.push(bucket);
+    if (await hasNoLiveKeys(engine, bucket)) empty.push(bucket);
   return empty;
 }
 
@@ -82,7 +82,7 @@ export async function planCarry(engine: KeyEngine, { items, keys, emptyTargets }
     carried.push({
       from,
       to,
-      isEmptied: isWhole(item) && (await isEmpty(engine, from)),
+      isEmptied: isWhole(item) && (await hasNoLiveKeys(engine, from)),
       schema: { ...source, columns: source.columns.filter(({ field }) => !foreign.has(field)) },
       ...(emptyTargets.includes(to) && { covered: await storedFields(engine, to, coveringFields(target)) }),
     });
@@ -130,13 +130,13 @@ export async function adaptUndo(
     const removed = removedBy(changes).filter((field) => !exempt.includes(field));
     adapted.push({ bucket, changes: without(changes, await storedFields(engine, bucket, removed)), undeclared });
   }
-  for (const { bucket, changes } of await missingColumns(engine, keys))
+  for (const { bucket, changes } of await planMissingColumns(engine, keys))
     adapted.push({ bucket, changes: without(changes, new Set(declared(bucket))) });
   return adapted;
 }
 
 /** The steps that declare the columns and renamed choices which moved records use, and which their new bucket lacks. */
-export async function missingColumns(engine: KeyEngine, keys: Moved['keys']): Promise<readonly BucketChanges[]> {
+export async function planMissingColumns(engine: KeyEngine, keys: Moved['keys']): Promise<readonly BucketChanges[]> {
   const steps: BucketChanges[] = [];
   for (const { to, schema } of await carriedByRows(
     engine,
@@ -154,7 +154,7 @@ export async function missingColumns(engine: KeyEngine, keys: Moved['keys']): Pr
 }
 
 /** Repeating the steps after an interruption does no harm. */
-export async function carry(engine: KeyEngine, steps: readonly BucketChanges[]): Promise<void> {
+export async function applySchemaSteps(engine: KeyEngine, steps: readonly BucketChanges[]): Promise<void> {
   for (const { bucket, changes } of steps) await changeSchema(engine, bucket, changes);
 }
 

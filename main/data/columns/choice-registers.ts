@@ -9,7 +9,14 @@
  */
 import * as v from 'valibot';
 import type { ColumnSpec } from '../../contract/index.ts';
-import { choiceColour, colourAt, COLOURS, formerNames, isColour, type Renames } from '../../shared/columns/choices.ts';
+import {
+  choiceColour,
+  colourAt,
+  CHOICE_COLOUR_COUNT,
+  formerNames,
+  isColour,
+  type Renames,
+} from '../../shared/columns/choices.ts';
 import { inOrder, newPlaces } from './places.ts';
 import { pathKey, type Path, type Register } from '../../base/formats/registers.ts';
 
@@ -147,7 +154,7 @@ function coloursOf(stored: ReadonlyMap<string, unknown>, before: Choices, after:
   if (v.is(colourList, choiceColours)) for (const { choice, colour } of choiceColours) colours.set(choice, colour);
   if (isFirst) return colours;
   const uses = Array.from(
-    { length: COLOURS },
+    { length: CHOICE_COLOUR_COUNT },
     (_, at) => choices.filter((name) => colours.get(name) === at + 1).length,
   );
   for (const name of choices.filter((one) => !colours.has(one))) {

@@ -1,11 +1,11 @@
 /** Reads what a bucket holds, as far as a change of its columns depends on it. */
-import { listPages, readKeys } from '../../base/engine/every-key.ts';
+import { listPages, readKeysInGroups } from '../../base/engine/every-key.ts';
 import { withWriteTimes } from '../../base/engine/write-times.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
 import { parseSource } from '../../shared/merge/json-source.ts';
 
-export async function isEmpty(engine: KeyEngine, bucket: string, prefix = ''): Promise<boolean> {
+export async function hasNoLiveKeys(engine: KeyEngine, bucket: string, prefix = ''): Promise<boolean> {
   // A page of deleted keys has no entries.
   for await (const { entries } of listPages(engine, { bucket, prefix })) if (entries.length > 0) return false;
   return true;
@@ -31,7 +31,7 @@ export async function storedFields(
     let rows = entries.filter(({ key }) => only(key));
     if (sinceMs !== undefined)
       rows = (await withWriteTimes(access, bucket, rows)).filter(({ writtenAt }) => writtenAt >= sinceMs);
-    for await (const { found } of readKeys(
+    for await (const { found } of readKeysInGroups(
       rows.map(({ key }) => key),
       (key) => access.read({ bucket, key }),
     )) {
@@ -51,7 +51,7 @@ export async function fieldsAt(
 ): Promise<ReadonlySet<string>> {
   const fields = new Set<string>();
   const access = openKeys(engine, { batched: true });
-  for await (const { found } of readKeys(keys, (key) => access.read({ bucket, key })))
+  for await (const { found } of readKeysInGroups(keys, (key) => access.read({ bucket, key })))
     for (const field of found.siblings.flatMap(({ value }) => fieldsIn(value))) fields.add(field);
   return fields;
 }

@@ -6,8 +6,8 @@ import type { KeyName } from '../../contract/index.ts';
 import { groupBy } from '../../shared/group-by.ts';
 import { type BucketChanges, coveringFields, followingMoves, removedBy } from './carry.ts';
 import { fieldsAt, storedFields } from './contents.ts';
-import { decode, pathKey, type Register, type Registers } from '../../base/formats/registers.ts';
-import { carriedSchemaOf, hasKind, schemaOf } from './schema-draft.ts';
+import { parseRegisters, pathKey, type Register, type Registers } from '../../base/formats/registers.ts';
+import { carriedSchemaOf, hasKind, tableSchemaOf } from './schema-draft.ts';
 import { changeSchema, listSchemas, updateSchema } from './schemas.ts';
 import { CARRIED_COLUMN, SCHEMAS } from './schema-registers.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
@@ -26,7 +26,7 @@ const QUORUM = { withQuorum: true };
 export async function forwardColumns(engine: KeyEngine, from: string, to: string, move: BucketMove): Promise<void> {
   const { registers: source } = await SCHEMAS.read(engine, from, QUORUM);
   const late = valuesIn(source);
-  const covered = await storedFields(engine, to, move.isRename ? [] : coveringFields(schemaOf(source)));
+  const covered = await storedFields(engine, to, move.isRename ? [] : coveringFields(tableSchemaOf(source)));
   const isWanted = ({ path, stamp }: Register, target: Registers): boolean => {
     const [list, id = '', part] = path;
     if (list === 'column' && covered.has(id)) return false;
@@ -43,7 +43,7 @@ export async function forwardColumns(engine: KeyEngine, from: string, to: string
       (draft) => draft.adopt(late.filter((one) => isWanted(one, draft.registers)).flatMap(withRemoval)),
       QUORUM,
     );
-    const fields = schemaOf(source).columns.map(({ field }) => field);
+    const fields = tableSchemaOf(source).columns.map(({ field }) => field);
     await updateSchema(engine, from, (draft) => draft.clear(late, fields), QUORUM);
   }
   for (const { bucket, schema } of move.isVacated ? await listSchemas(engine) : []) {
@@ -103,7 +103,7 @@ function valuesIn(registers: Registers): readonly Register[] {
 
 /** Whether a stored schema has a column or a view. */
 export function declaresAnything(value: Uint8Array | undefined): boolean {
-  const registers = decode(new TextDecoder().decode(value));
+  const registers = parseRegisters(new TextDecoder().decode(value));
   return typeof registers === 'object' && [...registers.values()].some(({ path }) => isDeclared(registers, path));
 }
 

@@ -37,7 +37,7 @@ export class SchemaDraft {
   constructor(registers: Registers, wallMs: number) {
     this.#registers = new Map(registers);
     this.#wallMs = wallMs;
-    this.#schema = schemaOf(registers);
+    this.#schema = tableSchemaOf(registers);
   }
 
   get registers(): Registers {
@@ -89,7 +89,7 @@ export class SchemaDraft {
     this.#writeChoices(column, renamedColumn(column, renames));
     this.#schema = withRenamedReferences(this.#schema, column, renames);
     this.#writeReferences();
-    this.#schema = schemaOf(this.#registers);
+    this.#schema = tableSchemaOf(this.#registers);
   }
 
   /** Whether a rename is in effect. */
@@ -103,7 +103,7 @@ export class SchemaDraft {
     for (const { path, stamp, value } of registers)
       if (JSON.stringify(this.#registers.get(pathKey(path))?.value) !== JSON.stringify(value))
         this.#write(path, value, stamp === 0);
-    this.#schema = schemaOf(this.#registers);
+    this.#schema = tableSchemaOf(this.#registers);
   }
 
   /**
@@ -126,7 +126,7 @@ export class SchemaDraft {
       if (removal?.value === null && problemIn(value) === undefined)
         this.#registers.set(pathKey(path), { path, stamp: removal.stamp, value });
     }
-    this.#schema = schemaOf(this.#registers);
+    this.#schema = tableSchemaOf(this.#registers);
   }
 
   #become(target: TableSchema, moved: string | undefined): void {
@@ -262,7 +262,7 @@ function propertiesOf(list: List, item: Item | undefined): ReadonlyMap<string, u
 }
 
 /** Omits a known property whose value this release cannot use, such as a later kind. Its register stays. */
-export function schemaOf(registers: Registers): TableSchema {
+export function tableSchemaOf(registers: Registers): TableSchema {
   return withCurrentReferences({
     columns: itemsOf(registers, 'column').map(([field, properties]): ColumnSpec => {
       return Object.assign({ field, label: field, kind: 'text' as const }, properties, { field });
@@ -283,7 +283,7 @@ export function carriedSchemaOf(registers: Registers): TableSchema {
         ]
       : [],
   );
-  return schemaOf(new Map(entries));
+  return tableSchemaOf(new Map(entries));
 }
 
 /** A late change of a cleared column declares it without a kind. */

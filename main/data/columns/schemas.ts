@@ -12,7 +12,7 @@ import type { Access } from '../../base/engine/register-bucket.ts';
 import { isSetUp } from '../../base/engine/internal-buckets.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
 import { encode, type Registers } from '../../base/formats/registers.ts';
-import { SchemaDraft, schemaOf } from './schema-draft.ts';
+import { SchemaDraft, tableSchemaOf } from './schema-draft.ts';
 import { COLUMNS_MAX, VIEWS_MAX } from './validation.ts';
 import { SCHEMAS, withoutRemoved } from './schema-registers.ts';
 
@@ -36,7 +36,7 @@ const BYTES_MAX = 512 * 1_024;
 const DECODED = new WeakMap<object, Map<string, DecodedSchema>>();
 
 export async function readSchema(engine: KeyEngine, bucket: string, access: Access = {}): Promise<TableSchema> {
-  return schemaOf((await SCHEMAS.read(engine, bucket, access)).registers);
+  return tableSchemaOf((await SCHEMAS.read(engine, bucket, access)).registers);
 }
 
 /**
@@ -107,7 +107,7 @@ export async function updateSchema(
       await level?.require('keyFormulas');
     return changed;
   };
-  return schemaOf(await SCHEMAS.update(engine, bucket, change, access));
+  return tableSchemaOf(await SCHEMAS.update(engine, bucket, change, access));
 }
 
 function hasReminderRules(columns: readonly ColumnSpec[]): boolean {
@@ -129,7 +129,7 @@ function callsKey(formula: string): boolean {
 
 /** A merge can exceed a bound, so only a change that grows the schema is refused. */
 function withinBounds({ schema, registers }: SchemaDraft, before: Registers): Registers {
-  const old = schemaOf(before);
+  const old = tableSchemaOf(before);
   if (schema.columns.length > Math.max(COLUMNS_MAX, old.columns.length))
     throw new ApiError('BAD_REQUEST', `A folder has at most ${COLUMNS_MAX} declared columns.`);
   if (schema.views.length > Math.max(VIEWS_MAX, old.views.length))

@@ -1,7 +1,16 @@
 import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
 import { defineCalls, type EngineHost, engineOf, type Phone } from '../../base/engine/call.ts';
-import { dataBucket, hexId, key, list, optional, parsed, title, writeId } from '../../base/formats/schemas.ts';
+import {
+  dataBucket,
+  hexId,
+  key,
+  list,
+  optional,
+  parsedString,
+  displayNameSchema,
+  writeId,
+} from '../../base/formats/schemas.ts';
 import { COMMENT_CHARS_MAX, MENTIONS_MAX, QUOTE_CHARS_MAX } from '../../shared/comment-limits.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { parseRecordId } from '../../shared/record-id.ts';
@@ -24,14 +33,14 @@ const THREAD = '/v1/buckets/:bucket/keys/:key/comments';
 const COMMENT = '/v1/comments/:record/:id';
 
 const limited = (max: number, message: 'commentTooLong' | 'quoteTooLong') =>
-  parsed((given) => {
+  parsedString((given) => {
     if (given.length <= max) return given;
     throw new ApiError('VALUE_TOO_LARGE', t.phrase(message, { max: String(max), length: String(given.length) }));
   });
 const text = v.pipe(limited(COMMENT_CHARS_MAX, 'commentTooLong'), v.regex(/\S/, 'must not be empty'));
 const texts = optional(list(text, VERSIONS_MAX));
 const quote = optional(limited(QUOTE_CHARS_MAX, 'quoteTooLong'));
-const by = title();
+const by = displayNameSchema();
 const mentions = optional(
   v.pipe(
     list(by, MENTIONS_MAX),
@@ -40,7 +49,7 @@ const mentions = optional(
 );
 const keyName = { bucket: dataBucket, key };
 const record = v.pipe(
-  parsed((given) => parseRecordId(given) ?? ''),
+  parsedString((given) => parseRecordId(given) ?? ''),
   v.check((id) => id !== '', 'not a permanent id'),
 );
 const commentName = { record, id: hexId(32) };

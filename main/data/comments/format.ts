@@ -58,10 +58,10 @@ function joinComments(versions: readonly CommentContent[]): CommentContent | und
   const sorted = versions.toSorted((a, b) => (rank(a) < rank(b) ? 1 : -1));
   const [latest] = sorted;
   const mentions = [...new Set(sorted.flatMap((one) => one.mentions))];
-  return latest && withOtherTexts({ ...latest, mentions }, sorted.flatMap(textsOf));
+  return latest && withOtherTexts({ ...latest, mentions }, sorted.flatMap(commentTextsOf));
 }
 
-export function textsOf({ text, otherTexts = [] }: CommentContent): readonly string[] {
+export function commentTextsOf({ text, otherTexts = [] }: CommentContent): readonly string[] {
   return [text, ...otherTexts];
 }
 

@@ -3,7 +3,7 @@ import type { ReadOutcome } from '../../../p2p/index.ts';
 import type { CommentName, CommentThread, RecordComment } from '../../contract/comments.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { inBatches } from '../../base/engine/batches.ts';
-import { listPages, readKeys } from '../../base/engine/every-key.ts';
+import { listPages, readKeysInGroups } from '../../base/engine/every-key.ts';
 import { readLocal } from '../../base/engine/keys.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
@@ -24,7 +24,7 @@ export async function commentsUnder(engine: KeyEngine, records: readonly string[
       keys.push(...entries.map(({ key }) => key));
   const batched = inBatches(engine);
   const byId = new Map<string, StoredComment[]>();
-  for await (const { key, found } of readKeys(keys, (one) => readKey(batched, one))) {
+  for await (const { key, found } of readKeysInGroups(keys, (one) => readKey(batched, one))) {
     const name = parseCommentKey(key);
     if (name !== undefined) byId.set(name.id, [...(byId.get(name.id) ?? []), { name, read: found }]);
   }

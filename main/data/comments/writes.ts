@@ -9,7 +9,7 @@ import type { KeyEngine } from '../../base/engine/steps.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { Ids } from '../ids/ids.ts';
-import { commentKey, encodeComment, textsOf, withOtherTexts } from './format.ts';
+import { commentKey, encodeComment, commentTextsOf, withOtherTexts } from './format.ts';
 import { commentOf, commentsUnder, readCommentCopies, type StoredComment } from './threads.ts';
 
 export function addComment(engine: KeyEngine, params: NewComment, by: string): Promise<RecordComment> {
@@ -40,8 +40,8 @@ export function addComment(engine: KeyEngine, params: NewComment, by: string): P
 export function editComment(engine: KeyEngine, edit: CommentEdit, by: string): Promise<RecordComment> {
   return withCopies(engine, edit, async (copies) => {
     const current = commentOf(copies) ?? notFound('noSuchComment');
-    const { record, id, text, mentions = current.mentions, replaces = textsOf(current) } = edit;
-    const unseen = textsOf(current).filter((one) => !replaces.includes(one));
+    const { record, id, text, mentions = current.mentions, replaces = commentTextsOf(current) } = edit;
+    const unseen = commentTextsOf(current).filter((one) => !replaces.includes(one));
     const edited = { by, at: timeAfter(engine, (current.edited ?? current).at) };
     const mentioned = [...new Set([...mentions, ...(unseen.length > 0 ? current.mentions : [])])];
     const content = withOtherTexts({ ...current, text, mentions: mentioned, edited }, unseen);

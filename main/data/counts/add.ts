@@ -19,24 +19,24 @@ import { createWriteId, WRITE_ID_REUSED } from '../../../p2p/write-id.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { type Decimal, decimalText, isBlank, parseDecimal, withMovements } from '../../base/formats/movements.ts';
+import { type Decimal, decimalText, isBlankField, parseDecimal, withMovements } from '../../base/formats/movements.ts';
 import {
   alignedRead,
   counted,
   type Counted,
   locateCountedRecord,
   isSameRecord,
-  marksIn,
+  countedRecordMarks,
   stayAt,
-  textOf,
+  utf8TextOf,
 } from '../moves/counted.ts';
 import { type Followed, followMoves, needsFollowing } from '../moves/follow.ts';
-import { covering, hashOf, isLive } from '../../base/formats/versions.ts';
+import { covering, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import { isFollowedIn, type MovePorts, stillArriving } from '../moves/ports.ts';
 import { movedTo } from '../moves/identity.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { type Attempt, attemptsIn, type Change, netMovements, writeEntry } from './ledger.ts';
-import { type LinePorts, reserve } from './lines.ts';
+import { type LinePorts, reserveMovement } from './lines.ts';
 import { fieldsOfText } from '../../shared/fields/resolved-record.ts';
 
 export interface CountPorts extends MovePorts, LinePorts {
@@ -90,7 +90,7 @@ export async function prepareAddition(
   }
   const changes: Change[] = [];
   for (const addition of wanted) {
-    const movement = await reserve(ports, name, addition, target.movements);
+    const movement = await reserveMovement(ports, name, addition, target.movements);
     changes.push({ field: addition.field, amount: decimalText(addition.amount), ...movement });
   }
   const attempt = { name, stay: target.stay, changes, by: ports.self, at: ports.clock.wallMs() };
@@ -114,7 +114,7 @@ export async function hasAddition(
 }
 
 function entryKeyOf({ origins }: Counted, writeId: string): string {
-  return `${origins[0] ?? ''}/${hashOf(writeId)}`;
+  return `${origins[0] ?? ''}/${hashOfParts(writeId)}`;
 }
 
 /** Resolves a conflict in the ledger: cancels the later attempts in the record, and then joins the entries. */
@@ -155,7 +155,7 @@ async function findMovementTarget(
     ({ version, origins }) => isLive(version) && (origin === undefined || origins.includes(origin)),
   );
   const record = sum ?? records.toSorted((a, b) => b.version.writtenAt - a.version.writtenAt)[0];
-  const text = record && textOf(record.version);
+  const text = record && utf8TextOf(record.version);
   if (record === undefined || record.origins.length === 0 || text === undefined || fieldsOfText(text) === undefined)
     throw new ApiError('BAD_REQUEST', t.phrase('notARecord'));
   if (!records.every((other) => isSameRecord(record, other)))
@@ -193,9 +193,9 @@ function putOf({ bucket, key }: KeyName, target: Target, attempts: readonly Atte
   const net = netMovements(attempts);
   const names = attempts.flatMap(({ changes }) => changes.map(({ field }) => field));
   const value = withMovements(text, difference(net, movements), names);
-  const marks = marksIn(stay, { ...target, movements: union(movements, net) });
+  const marks = countedRecordMarks(stay, { ...target, movements: union(movements, net) });
   // The client's write id would hide one of two attempts, and with it the marks that its number includes.
-  const id = hashOf(value, JSON.stringify([[...past.upper], [...marks.upper], marks.except]));
+  const id = hashOfParts(value, JSON.stringify([[...past.upper], [...marks.upper], marks.except]));
   return {
     bucket,
     key,
@@ -211,7 +211,7 @@ function checkNumbers(text: string, additions: readonly Addition[]): void {
   const fields = fieldsOfText(text) ?? [];
   for (const { field } of additions) {
     const found = fields.find(({ name }) => name === field);
-    if (!isBlank(found) && parseDecimal(found?.written ?? '') === undefined)
+    if (!isBlankField(found) && parseDecimal(found?.written ?? '') === undefined)
       throw new ApiError('BAD_REQUEST', t.phrase('notACount', { field }));
   }
 }

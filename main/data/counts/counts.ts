@@ -16,7 +16,7 @@ import { withFallback } from '../../base/engine/offline-fallback.ts';
 import { execute, toIso, toWriteResult } from '../../base/engine/outcomes.ts';
 import { withTimeLimit } from '../../base/engine/time-limit.ts';
 import { setUp } from '../../base/engine/internal-buckets.ts';
-import { turnOf } from '../../base/engine/turns.ts';
+import { workerRankOf } from '../../base/engine/turns.ts';
 import { isReader } from '../../base/engine/access.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import { movementsOf, parseDecimal, SCALE_MAX } from '../../base/formats/movements.ts';
@@ -54,7 +54,7 @@ export class Counts {
     const failure = 'Old movements of counts could not be deleted.';
     repeat(scope, { firstMs: FIRST_EXPIRY_MS, restMs: DAY_MS, failure }, async () => {
       // Only the first of the members that are online does the work.
-      if (turnOf(init, { bucket: COUNTS_BUCKET, key: '-' }) === 0 && !isReader(init.engine)) await this.expire();
+      if (workerRankOf(init, { bucket: COUNTS_BUCKET, key: '-' }) === 0 && !isReader(init.engine)) await this.expire();
     });
   }
 

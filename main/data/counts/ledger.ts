@@ -13,7 +13,7 @@ import type { ReadOutcome } from '../../../p2p/index.ts';
 import { createWriteId } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { inverseOf, isLine, type Movement, type Movements, movementsOf } from '../../base/formats/movements.ts';
-import { hashOf } from '../../base/formats/versions.ts';
+import { hashOfParts } from '../../base/formats/versions.ts';
 import type { MovePorts } from '../moves/ports.ts';
 
 export interface Change extends Movement {
@@ -104,7 +104,7 @@ export async function writeEntry(
     value: Buffer.from(text),
     contentType: 'application/json',
     context: token,
-    writeId: createWriteId('ledger', hashOf(text, token)),
+    writeId: createWriteId('ledger', hashOfParts(text, token)),
   });
 }
 

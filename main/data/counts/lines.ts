@@ -7,7 +7,7 @@ import type { Store } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { type Decimal, kindOfLine, lineOf, type Movement, type Movements } from '../../base/formats/movements.ts';
 import { hashOfKey } from '../../base/formats/versions.ts';
-import { savedRows, valueOf } from '../../base/runtime/saved.ts';
+import { savedRows, savedValueOrUndefined } from '../../base/runtime/saved.ts';
 
 export interface LinePorts {
   readonly store: Pick<Store, 'meta' | 'commit'> & { readonly identity: Pick<Store['identity'], 'restoredAt'> };
@@ -22,7 +22,7 @@ const schema = v.object({ line: v.string(), end: v.number(), restoredAt: v.numbe
  * @param seen The record's movements, which may be ahead of a row that the disk has lost.
  * @throws StoreReadOnlyError.
  */
-export async function reserve(
+export async function reserveMovement(
   { store, random }: LinePorts,
   name: KeyName,
   { field, amount }: { readonly field: string; readonly amount: Decimal },
@@ -32,7 +32,7 @@ export async function reserve(
   const rows = savedRows(store, `count-line/${hashOfKey(name)}/`, { schema });
   const size = Math.abs(Number(amount.units));
   const { restoredAt } = store.identity;
-  const row = valueOf(await rows.read(kind));
+  const row = savedValueOrUndefined(await rows.read(kind));
   // A store that was restored from a copy may have used more of the line than it remembers.
   const known = row?.restoredAt === restoredAt ? row : undefined;
   const end = known && Math.max(known.end, seen.upper.get(known.line) ?? 0);

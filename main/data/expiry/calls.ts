@@ -3,13 +3,13 @@ import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
 import type { ExpiryRule } from '../../contract/index.ts';
 import { defineCalls } from '../../base/engine/call.ts';
-import { flag, optional, userBucket as bucket } from '../../base/formats/schemas.ts';
+import { optionalFlag, optional, userBucket as bucket } from '../../base/formats/schemas.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { readSchema } from '../columns/schemas.ts';
 import { scanTeam } from './passes.ts';
 import { afterS, field, readRule, type Rule, writeRule } from './rules.ts';
 import type { ExpiryPorts } from './scan.ts';
-import { describe, describeLocal, describeSampled } from './warnings.ts';
+import { describeExpiryRule, describeLocal, describeSampled } from './warnings.ts';
 
 export interface ExpiryHost {
   readonly session: { readonly expiry: ExpiryPorts; readonly level: { require(feature: 'expiry'): Promise<void> } };
@@ -34,7 +34,7 @@ export const EXPIRY_CALLS = defineCalls<ExpiryHost>()({
   },
   setExpiry: {
     needs: 'admin',
-    params: v.strictObject({ bucket, field: optional(field), afterS: optional(afterS), dryRun: flag }),
+    params: v.strictObject({ bucket, field: optional(field), afterS: optional(afterS), dryRun: optionalFlag }),
     http: {
       method: 'PUT',
       path: PATH,
@@ -50,7 +50,7 @@ export const EXPIRY_CALLS = defineCalls<ExpiryHost>()({
         throw new ApiError('BAD_REQUEST', t.phrase('expiryWithLww'));
       if (dryRun) {
         const { counts, findings } = await scanTeam(expiry, name, rule, { dryRun });
-        return { ...(await describe(expiry, name, rule, findings)), dryRun, preview: counts };
+        return { ...(await describeExpiryRule(expiry, name, rule, findings)), dryRun, preview: counts };
       }
       await level.require('expiry');
       await writeRule(expiry.engine, name, rule);
@@ -59,7 +59,7 @@ export const EXPIRY_CALLS = defineCalls<ExpiryHost>()({
   },
   removeExpiry: {
     needs: 'admin',
-    params: v.strictObject({ bucket, dryRun: flag }),
+    params: v.strictObject({ bucket, dryRun: optionalFlag }),
     http: { method: 'DELETE', path: PATH, summary: 'Stop the expiry of keys', query: { dryRun: 'boolean' } },
     async handle({ session: { expiry } }, { bucket: name, dryRun = false }) {
       if (!dryRun && (await readRule(expiry.engine, name, QUORUM)) !== null) await writeRule(expiry.engine, name, null);
@@ -68,7 +68,7 @@ export const EXPIRY_CALLS = defineCalls<ExpiryHost>()({
   },
   runExpiry: {
     needs: 'admin',
-    params: v.strictObject({ bucket, dryRun: flag, trustWriteTimes: flag }),
+    params: v.strictObject({ bucket, dryRun: optionalFlag, trustWriteTimes: optionalFlag }),
     http: {
       method: 'POST',
       path: `${PATH}/run`,
@@ -81,7 +81,7 @@ export const EXPIRY_CALLS = defineCalls<ExpiryHost>()({
       const rule = await readRule(expiry.engine, name, QUORUM);
       if (rule === null) throw new ApiError('NOT_FOUND', 'This bucket has no rule of expiry.');
       const { counts, findings } = await scanTeam(expiry, name, rule, { dryRun, trustWriteTimes });
-      const { paused, warnings } = await describe(expiry, name, rule, findings);
+      const { paused, warnings } = await describeExpiryRule(expiry, name, rule, findings);
       return { dryRun, ...counts, ...(paused && { paused }), ...(warnings && { warnings }) };
     },
   },

@@ -3,7 +3,7 @@ import type { ReadSibling } from '../../../p2p/index.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
 import { parseJson } from '../../base/formats/parse.ts';
 import { parseTimestamp } from '../../base/formats/timestamp.ts';
-import { textOf } from '../moves/counted.ts';
+import { utf8TextOf } from '../moves/counted.ts';
 import { isBroughtBack } from '../moves/expired.ts';
 import type { Content } from '../moves/writes.ts';
 
@@ -19,7 +19,7 @@ const WITH_ZONE = /^\d{4}-\d\d-\d\d[T ]\d/i;
 const LAST_ZONE = '-12:00';
 
 /** Returns Unix time in ms, or `undefined` if the value is no time. A day or a local time must have passed everywhere. */
-export function timeOf(value: unknown): number | undefined {
+export function parseFieldTime(value: unknown): number | undefined {
   const ms = typeof value === 'number' ? value * 1_000 : typeof value === 'string' ? parseTime(value) : NaN;
   return Number.isFinite(ms) && ms >= TIME_MS_MIN ? ms : undefined;
 }
@@ -30,7 +30,7 @@ function parseTime(text: string): number {
 }
 
 export function timeIn(content: Content, field: string): number | undefined {
-  return timeOf(valueIn(content, field));
+  return parseFieldTime(valueIn(content, field));
 }
 
 /** An empty value, a small number and an early date mean "never", and are no flaws. */
@@ -43,14 +43,14 @@ export function flawIn(content: Content, field: string): Flaw | undefined {
 }
 
 function valueIn(content: Content, field: string): unknown {
-  const record = isJsonType(content.contentType) ? parseJson(textOf(content) ?? '') : undefined;
+  const record = isJsonType(content.contentType) ? parseJson(utf8TextOf(content) ?? '') : undefined;
   return typeof record !== 'object' || record === null || Array.isArray(record)
     ? undefined
     : Reflect.get(record, field);
 }
 
 /** Returns `undefined` if the version has no time, or if somebody has brought it back after that time. */
-export function expiryOf(version: ReadSibling, field: string): number | undefined {
+export function versionExpiryMs(version: ReadSibling, field: string): number | undefined {
   const ms = timeIn(version, field);
   return ms === undefined || isBroughtBack(version, ms) ? undefined : ms;
 }

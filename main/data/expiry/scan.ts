@@ -11,18 +11,18 @@ import type { DeclaredKind, ExpiryCounts, ExpiryPause } from '../../contract/ind
 import type { Engine } from '../../base/engine/engine.ts';
 import { groupsOf } from '../../base/engine/groups.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
-import { turnOf } from '../../base/engine/turns.ts';
+import { workerRankOf } from '../../base/engine/turns.ts';
 import { type Keys, openKeys } from '../../base/engine/keys.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
-import { type Read, savedRows, type SavedRows, valueOf } from '../../base/runtime/saved.ts';
+import { type Read, savedRows, type SavedRows, savedValueOrUndefined } from '../../base/runtime/saved.ts';
 import { isFile } from '../../shared/content-type.ts';
 import { readSchema } from '../columns/schemas.ts';
 import type { Links } from '../links/links.ts';
 import { expiredMarks, mergeExpired } from '../moves/expired.ts';
-import { hashOf, isLive } from '../../base/formats/versions.ts';
+import { hashOfParts, isLive } from '../../base/formats/versions.ts';
 import { movePortsOf } from '../moves/ports.ts';
 import { confirmedTime, type Interval } from './confirmed-time.ts';
-import { expiryOf, type Flaw, flawIn, FLAWS } from './field-time.ts';
+import { versionExpiryMs, type Flaw, flawIn, FLAWS } from './field-time.ts';
 import { readRule, type Rule } from './rules.ts';
 
 export interface ExpiryPorts {
@@ -57,7 +57,7 @@ const TIME_KINDS: readonly DeclaredKind[] = ['date', 'text', 'number'];
 
 /** A lost note only delays expiry. */
 export function notesOf({ store }: ExpiryPorts, bucket: string): SavedRows<Note> {
-  return savedRows(store, `expiry/1/${hashOf(bucket)}/`, { schema });
+  return savedRows(store, `expiry/1/${hashOfParts(bucket)}/`, { schema });
 }
 
 /** The present, or the reason why this device must not apply the rule. */
@@ -172,8 +172,8 @@ export class Scan {
     const found = await Promise.all(
       rows.map(async (row) => {
         // The suffix outdates the notes of release 0.4, which lack `flaw`.
-        const [id, of] = [hashOf(row.key), hashOf(row.hash, field && `${field}\0`)];
-        const saved = valueOf(this.unlisted.get(id) ?? { problem: 'missing' });
+        const [id, of] = [hashOfParts(row.key), hashOfParts(row.hash, field && `${field}\0`)];
+        const saved = savedValueOrUndefined(this.unlisted.get(id) ?? { problem: 'missing' });
         this.unlisted.delete(id);
         if (saved?.of === of) return [{ row, id, note: saved, isNew: false }];
         const read = field === undefined ? { ms: now.latestMs } : await this.#readField(row, field);
@@ -192,14 +192,14 @@ export class Scan {
   async #readField(row: IndexEntry, field: string): Promise<Omit<Note, 'of'> | undefined> {
     if (!isJsonType(row.contentType)) return { ms: null, flaw: 'missing' };
     const found = await this.#reread(row, this.#options.turnMs !== undefined);
-    return found && { ms: expiryOf(found.version, field) ?? null, flaw: flawIn(found.version, field) };
+    return found && { ms: versionExpiryMs(found.version, field) ?? null, flaw: flawIn(found.version, field) };
   }
 
   #isDue(row: IndexEntry, ms: number, { earliestMs }: Interval): boolean {
     const { turnMs = 0, trustWriteTimes = false } = this.#options;
     const limitMs = earliestMs - this.#periodMs;
     if (ms <= limitMs)
-      return turnMs === 0 || ms <= limitMs - turnMs * turnOf(this.#ports, { bucket: this.#bucket, key: row.key });
+      return turnMs === 0 || ms <= limitMs - turnMs * workerRankOf(this.#ports, { bucket: this.#bucket, key: row.key });
     const looksOld = 'afterS' in this.#rule && row.writtenAt <= limitMs;
     if (looksOld && !trustWriteTimes) this.counts.waiting += 1;
     return looksOld && trustWriteTimes;
@@ -218,7 +218,7 @@ export class Scan {
     // The row of a moved key or of an imported file shows an earlier time than that of its write.
     const isDue =
       'field' in rule
-        ? expiryOf(version, rule.field) === ms
+        ? versionExpiryMs(version, rule.field) === ms
         : Math.min(ms, version.writtenAt) <= earliestMs - this.#periodMs;
     if (!isDue) return;
     await this.#access.write({
@@ -227,7 +227,7 @@ export class Scan {
       value: undefined,
       contentType: EXPIRED_TYPE,
       context,
-      writeId: createWriteId('expire', hashOf(version.dot)),
+      writeId: createWriteId('expire', hashOfParts(version.dot)),
       ...('field' in rule && { past: expiredMarks(version.past, ms) }),
     });
     this.#count(row);

@@ -9,7 +9,7 @@ import { mayHaveRules, readRule, type Rule } from './rules.ts';
 import { type ExpiryPorts, type Findings, timeFor } from './scan.ts';
 
 /** @param findings What a scan has found in the rule's field. */
-export async function describe(
+export async function describeExpiryRule(
   ports: ExpiryPorts,
   bucket: string,
   rule: Rule | null,
@@ -27,13 +27,13 @@ export async function describe(
 }
 
 export async function describeSampled(ports: ExpiryPorts, bucket: string, rule: Rule | null): Promise<Expiry> {
-  return describe(ports, bucket, rule, await unlessRefused(sampleField(ports, bucket, rule)));
+  return describeExpiryRule(ports, bucket, rule, await unlessRefused(sampleField(ports, bucket, rule)));
 }
 
 /** Describes this device's copy of the rule. */
 export async function describeLocal(ports: ExpiryPorts, bucket: string): Promise<Expiry> {
   const rule = mayHaveRules(ports.engine) ? await readRule(ports.engine, bucket) : null;
-  const described = await describe(ports, bucket, rule);
+  const described = await describeExpiryRule(ports, bucket, rule);
   // Records may have an undeclared field that is named like another column's label.
   return described.warnings === undefined ? described : describeSampled(ports, bucket, rule);
 }

@@ -5,7 +5,7 @@
 import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName, Sibling, WriteResult } from '../../contract/index.ts';
-import { expect, readKey, toReadResult, toWriteResult, whoIn } from '../../base/engine/outcomes.ts';
+import { expect, readKeyOutcome, toReadResult, toWriteResult, whoIn } from '../../base/engine/outcomes.ts';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { readBeginning, readText } from '../../base/formats/charset.ts';
@@ -16,7 +16,7 @@ import {
   contentType,
   context,
   dot,
-  flag,
+  optionalFlag,
   integer,
   keyName,
   list,
@@ -26,7 +26,7 @@ import {
   type writeParams,
 } from '../../base/formats/schemas.ts';
 import { setNewest } from '../../../p2p/maps.ts';
-import { readHistory } from '../moves/reads.ts';
+import { readHistoryAcrossMoves } from '../moves/reads.ts';
 import type { FileLinks } from './file-links.ts';
 import type { Files } from './files.ts';
 import { checkFileSize } from './uploads.ts';
@@ -75,7 +75,7 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
   },
   beginFile: {
     needs: 'editor',
-    params: v.strictObject({ ...keyName, uploadId: writeId, size: byteCount, cutsByContent: flag }),
+    params: v.strictObject({ ...keyName, uploadId: writeId, size: byteCount, cutsByContent: optionalFlag }),
     phone: true,
     async handle(host, { uploadId, size, cutsByContent, ...name }) {
       const { id, generation, stored } = await host.session.files.uploads.begin(name, uploadId, size, cutsByContent);
@@ -98,7 +98,7 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
       index: integer(0, FILE_BYTES_MAX - 1),
       bytes: base64Bytes,
       w: optional(v.literal('any')),
-      fallback: flag,
+      fallback: optionalFlag,
     }),
     phone: true,
     async handle(host, { bucket, key, index, ...part }) {
@@ -134,7 +134,7 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
   },
   readFile: {
     needs: 'reader',
-    params: v.strictObject({ ...keyName, dot, offset: byteCount, length: optional(byteCount), asText: flag }),
+    params: v.strictObject({ ...keyName, dot, offset: byteCount, length: optional(byteCount), asText: optionalFlag }),
     phone: true,
     async handle(host, { dot, offset, length = Infinity, asText = false, ...name }) {
       const manifest = host.manifests.get(dot) ?? (await loadManifest(host, name, dot));
@@ -173,8 +173,8 @@ export function writeKey(
 export function readVersion(engine: Engine, name: KeyName, dot: string): Promise<Sibling | undefined> {
   return findVersion(
     {
-      get: async (params) => toReadResult(await readKey(engine, params), whoIn(engine)),
-      history: (params) => readHistory(engine, params),
+      get: async (params) => toReadResult(await readKeyOutcome(engine, params), whoIn(engine)),
+      history: (params) => readHistoryAcrossMoves(engine, params),
     },
     name,
     dot,

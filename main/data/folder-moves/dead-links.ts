@@ -34,7 +34,7 @@ const INDEX_WAIT_MS = 60_000;
  * @param vacated Keys that a link may name by the end of their path.
  * @param editedAt The key at which the only note received a late edit.
  */
-export async function repairLinks(
+export async function repairDeadLinks(
   init: LinkPorts,
   notes: readonly KeyName[],
   vacated: readonly KeyName[],

@@ -21,7 +21,7 @@ import { openKeys } from '../../base/engine/keys.ts';
 const FORMAT = 1;
 
 const place = v.object({ bucket: v.string(), key: v.string() });
-export const FOLDER_MOVE = v.object({
+export const FOLDER_MOVE_SCHEMA = v.object({
   from: place,
   to: place,
   /** The latest jobs that the mover knew. Each stands for those that it had seen. */
@@ -45,11 +45,11 @@ const DONE = v.object({
 });
 const RECORD = v.object({
   version: v.literal(FORMAT),
-  move: v.exactOptional(FOLDER_MOVE),
+  move: v.exactOptional(FOLDER_MOVE_SCHEMA),
   done: v.exactOptional(DONE),
 });
 
-export type FolderMove = v.InferOutput<typeof FOLDER_MOVE>;
+export type FolderMove = v.InferOutput<typeof FOLDER_MOVE_SCHEMA>;
 export type Done = v.InferOutput<typeof DONE>;
 type Stored = Omit<v.InferOutput<typeof RECORD>, 'version'>;
 

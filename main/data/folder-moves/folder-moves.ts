@@ -1,6 +1,6 @@
 /** The moves of prefixes that this device knows, and the records that a job writes about its own. */
 import { type CausalContext, EMPTY_CONTEXT, union } from '../../../p2p/index.ts';
-import { readKeys } from '../../base/engine/every-key.ts';
+import { readKeysInGroups } from '../../base/engine/every-key.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
@@ -10,13 +10,13 @@ import { FOLDER_MOVES_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { folderOf } from '../../shared/links/resolve.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import type { TeamLevel } from '../../team/level.ts';
-import { isEmpty } from '../columns/contents.ts';
-import { covering, hashOf, isLive } from '../../base/formats/versions.ts';
+import { hasNoLiveKeys } from '../columns/contents.ts';
+import { covering, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import { numberedMark } from '../moves/marks.ts';
 import { isFollowedIn } from '../moves/ports.ts';
 import { Entries, type EntriesInit, type FolderMove } from './entries.ts';
-import { asContext, CARRIED, marksIn } from './marks.ts';
-import { contains, Routes } from './routes.ts';
+import { asContext, CARRIED, decodeFolderMoveMarks } from './marks.ts';
+import { folderContainsKey, Routes } from './routes.ts';
 
 export interface FolderMovesInit extends EntriesInit {
   readonly level: Pick<TeamLevel, 'reach'>;
@@ -81,7 +81,7 @@ export class FolderMoves {
         from,
         to,
         seen,
-        isRename: await isEmpty(engine, to.bucket, to.key),
+        isRename: await hasNoLiveKeys(engine, to.bucket, to.key),
         forwards,
         settings: this.#settingsHash(from.bucket),
         ...(undoes !== undefined && { undoes }),
@@ -109,23 +109,26 @@ export class FolderMoves {
   /** Whether the steps take a live key from the place that does not name the job. */
   async #hasKeyFor(job: string, place: KeyName, steps: Steps): Promise<boolean> {
     const access = openKeys(this.#init.engine);
-    const keys = steps.filter(({ from }) => contains(place, from)).map(({ from }) => from.key);
+    const keys = steps.filter(({ from }) => folderContainsKey(place, from)).map(({ from }) => from.key);
     // The new job reports the keys that cannot be read.
-    for await (const { found } of readKeys(keys, (key) => unlessRefused(access.read({ ...place, key }))))
-      if (found?.siblings.some(isLive) === true && !this.routes.names(marksIn(covering(found.siblings)), job))
+    for await (const { found } of readKeysInGroups(keys, (key) => unlessRefused(access.read({ ...place, key }))))
+      if (
+        found?.siblings.some(isLive) === true &&
+        !this.routes.names(decodeFolderMoveMarks(covering(found.siblings)), job)
+      )
         return true;
     return false;
   }
 
   /** The marks that a key keeps when a job carries it with its folder. */
   joinMarks(from: KeyName, source: CausalContext): CausalContext {
-    return asContext(this.routes.joinsOf(from, marksIn(source)));
+    return asContext(this.routes.joinsOf(from, decodeFolderMoveMarks(source)));
   }
 
   /** A rename chooses no folder, so the record keeps the marks by which it follows its neighbours. */
   renameMarks(from: KeyName, to: KeyName, source: CausalContext): CausalContext {
     if (from.bucket !== to.bucket || folderOf(from.key) !== folderOf(to.key)) return EMPTY_CONTEXT;
-    const marks = marksIn(source);
+    const marks = decodeFolderMoveMarks(source);
     const route = this.routes.ofKey(from, marks);
     if (isSameKey(route.to, from) && route.next === undefined)
       return asContext({ ...this.routes.marksAt(to), ...marks });
@@ -141,7 +144,7 @@ export class FolderMoves {
   /** @param failed The keys that stay under their old prefix. */
   async finish(job: string, failed: readonly KeyName[]): Promise<void> {
     for (const { id, from, undoes } of this.routes.entries.filter((entry) => entry.job === job)) {
-      const stayed = failed.filter((name) => contains(from, name)).map(({ key }) => key);
+      const stayed = failed.filter((name) => folderContainsKey(from, name)).map(({ key }) => key);
       if (undoes !== undefined) await this.end(undoes);
       if (stayed.length > STAYED_MAX) await this.#entries.end(id);
       else await this.#entries.finish(id, { stayed, at: this.#init.engine.clock.wallMs() });
@@ -157,7 +160,7 @@ export class FolderMoves {
     const { routes } = this;
     for (const { id, job, to, isEnded } of folders.length === 0 ? [] : routes.entries) {
       const now = routes.ofPlace(to, { [job]: CARRIED }).to;
-      if (!isEnded && folders.some((folder) => contains(folder, now))) await this.#entries.end(id);
+      if (!isEnded && folders.some((folder) => folderContainsKey(folder, now))) await this.#entries.end(id);
     }
   }
 
@@ -171,7 +174,7 @@ export class FolderMoves {
   async formerBuckets(bucket: string): Promise<readonly string[]> {
     const former: string[] = [];
     for (const one of this.sourcesOf(bucket))
-      if (one.key === '' && one.bucket !== bucket && (await isEmpty(this.#init.engine, one.bucket)))
+      if (one.key === '' && one.bucket !== bucket && (await hasNoLiveKeys(this.#init.engine, one.bucket)))
         former.push(one.bucket);
     return former;
   }
@@ -181,13 +184,13 @@ export class FolderMoves {
     const { routes } = this;
     const sources: KeyName[] = [];
     for (const { from, to, job, forwards } of routes.rules.toSorted((a, b) => a.from.key.length - b.from.key.length)) {
-      if (!forwards || sources.some((one) => contains(one, from))) continue;
+      if (!forwards || sources.some((one) => folderContainsKey(one, from))) continue;
       if (routes.ofKey(to, { [job]: CARRIED }).to.bucket === bucket) sources.push(from);
     }
     return sources;
   }
 
   #settingsHash(bucket: string): string {
-    return hashOf(...Object.entries(this.#init.engine.bucketSettings(bucket)).map(String).toSorted());
+    return hashOfParts(...Object.entries(this.#init.engine.bucketSettings(bucket)).map(String).toSorted());
   }
 }

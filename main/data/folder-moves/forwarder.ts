@@ -11,9 +11,9 @@ import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listPages } from '../../base/engine/every-key.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
-import { turnOf } from '../../base/engine/turns.ts';
+import { workerRankOf } from '../../base/engine/turns.ts';
 import { MOVED_TYPE } from '../../base/formats/values.ts';
-import { savedRows, type SavedRows, valueOf } from '../../base/runtime/saved.ts';
+import { savedRows, type SavedRows, savedValueOrUndefined } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { type Progress, WorkQueue } from '../../base/runtime/work-queue.ts';
 import { ApiError } from '../../contract/api-error.ts';
@@ -26,13 +26,13 @@ import { hasCode } from '../../shared/reads.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import type { TeamLevel } from '../../team/level.ts';
-import { carry, planCarry, unlessSchemaRefused } from '../columns/carry.ts';
-import { isEmpty } from '../columns/contents.ts';
+import { applySchemaSteps, planCarry, unlessSchemaRefused } from '../columns/carry.ts';
+import { hasNoLiveKeys } from '../columns/contents.ts';
 import { forwardColumns, reclaimColumns } from '../columns/late-columns.ts';
 import { updateIdsAt } from '../ids/ids.ts';
 import { ownFolderMarks } from '../moves/folder-marks.ts';
 import { followMoves } from '../moves/follow.ts';
-import { contextOf, covering, hashOf, hashOfKey, isLive } from '../../base/formats/versions.ts';
+import { contextOf, covering, hashOfParts, hashOfKey, isLive } from '../../base/formats/versions.ts';
 import { wasFiled } from '../moves/identity.ts';
 import { moveKey } from '../moves/move-key.ts';
 import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
@@ -40,9 +40,9 @@ import { resolveRecordOrigin } from '../moves/origin.ts';
 import { unusedKey } from '../moves/unused-key.ts';
 import { isDeparture, writeStep } from '../moves/writes.ts';
 import { notesLinkingTo, relinkMoved } from '../links/relink-moved.ts';
-import { type LinkPorts, repairLinks } from './dead-links.ts';
+import { type LinkPorts, repairDeadLinks } from './dead-links.ts';
 import type { KnownMoves } from './folder-moves.ts';
-import { asContext, CARRIED, KNOWN, marksIn } from './marks.ts';
+import { asContext, CARRIED, KNOWN, decodeFolderMoveMarks } from './marks.ts';
 import { moved, type Route, type Rule } from './routes.ts';
 
 export interface ForwarderInit extends Pick<LinkPorts, 'links' | 'search'> {
@@ -89,12 +89,12 @@ export class Forwarder {
   static async open(scope: Scope, init: ForwarderInit): Promise<Forwarder> {
     const { engine, moves } = init;
     const forwarder = new Forwarder(scope, init);
-    for (const [id, row] of await forwarder.#rows.all()) forwarder.#swept.set(id, valueOf(row) ?? '');
+    for (const [id, row] of await forwarder.#rows.all()) forwarder.#swept.set(id, savedValueOrUndefined(row) ?? '');
     scope.onStop(moves.onChange(() => forwarder.#rulesChanged()));
     scope.onStop(
       engine.onNotice((notice) => {
         if (!('writtenAt' in notice) || !moves.routes.rulesAt(notice).some(isForwarding)) return;
-        const marks = marksIn(contextOfToken(notice.bucket, notice.key, notice.context()));
+        const marks = decodeFolderMoveMarks(contextOfToken(notice.bucket, notice.key, notice.context()));
         const { to, rules } = moves.routes.ofKey(notice, marks);
         if (rules[0] !== undefined && !isSameKey(to, notice)) forwarder.#schedule(rules[0].from);
       }),
@@ -118,7 +118,7 @@ export class Forwarder {
     const now = new Map(moves.map(({ from, to }) => [keyId(from), to]));
     const keys = names.map((name) => now.get(keyId(name)) ?? name);
     await this.#reclaimColumns(names, moves);
-    await repairLinks(this.#linkPorts(), keys, []);
+    await repairDeadLinks(this.#linkPorts(), keys, []);
     return keys;
   }
 
@@ -129,7 +129,7 @@ export class Forwarder {
   #places(): ReadonlyMap<string, { readonly place: KeyName; readonly hash: string }> {
     const places = new Map<string, { place: KeyName; hash: string }>();
     for (const { from, id } of this.#init.moves.routes.rules.filter(isForwarding))
-      places.set(hashOfKey(from), { place: from, hash: hashOf(places.get(hashOfKey(from))?.hash, id) });
+      places.set(hashOfKey(from), { place: from, hash: hashOfParts(places.get(hashOfKey(from))?.hash, id) });
     return places;
   }
 
@@ -139,7 +139,7 @@ export class Forwarder {
     this.#written.add(id);
     // If the row stays, only a restart before the sweep leaves the work to the other owners.
     if (this.#swept.delete(id)) this.#rows.remove(id).catch(() => undefined);
-    this.#sweeps.add(place, FIRST_MS + TURN_MS * turnOf(this.#init, { bucket: place.bucket, key: id }));
+    this.#sweeps.add(place, FIRST_MS + TURN_MS * workerRankOf(this.#init, { bucket: place.bucket, key: id }));
   }
 
   async #sweep(place: KeyName): Promise<Progress> {
@@ -167,7 +167,7 @@ export class Forwarder {
       rule === undefined ? [] : { from, to: moves.routes.ofKey(moved(from, rule), { [rule.job]: CARRIED }).to },
     );
     const notes = [...forwarded.moves.map(({ to }) => to), ...(await notesLinkingTo(this.#linkPorts(), presumed))];
-    await repairLinks(this.#linkPorts(), notes, vacated);
+    await repairDeadLinks(this.#linkPorts(), notes, vacated);
     if (!isWhole || forwarded.isWaiting) return 'retry';
     if (this.#written.has(id)) return 'done';
     this.#swept.set(id, hash);
@@ -195,7 +195,7 @@ export class Forwarder {
       // A numbered key may be the destination of another key, so these come last, one at a time.
       for (const name of taken) await attempt(name, true);
       const { steps } = await planCarry(engine, { items: [], keys: moves, emptyTargets: [] });
-      await unlessSchemaRefused(this.#scope.log, carry(engine, steps));
+      await unlessSchemaRefused(this.#scope.log, applySchemaSteps(engine, steps));
       await relinkMoved(this.#linkPorts(), moves);
       return { moves, isWaiting };
     });
@@ -230,7 +230,9 @@ export class Forwarder {
     const { routes } = this.#init.moves;
     // `#pin` cannot give a record a mark that its key already has.
     const mayPin = this.#init.level.behind('folderMoves').length > 0;
-    const marks = marksIn(mayPin ? covering(siblings) : await ownFolderMarks(this.#ports, name, siblings));
+    const marks = decodeFolderMoveMarks(
+      mayPin ? covering(siblings) : await ownFolderMarks(this.#ports, name, siblings),
+    );
     const route = routes.ofKey(name, marks);
     const undone = route.rules[0]?.undoes;
     if (undone === undefined || marks[undone] !== CARRIED) return route;
@@ -263,8 +265,10 @@ export class Forwarder {
 
   async #forwardColumns(place: KeyName): Promise<void> {
     const { engine, moves } = this.#init;
-    const isVacated = await isEmpty(engine, place.bucket);
-    const marks = { ...marksIn(contextOf(await this.#ports.keys.read({ bucket: COLUMNS_BUCKET, key: place.bucket }))) };
+    const isVacated = await hasNoLiveKeys(engine, place.bucket);
+    const marks = {
+      ...decodeFolderMoveMarks(contextOf(await this.#ports.keys.read({ bucket: COLUMNS_BUCKET, key: place.bucket }))),
+    };
     // The columns of a bucket that a losing rename has made came with that rename.
     for (const { loser } of moves.routes.rulesAt(place))
       if (isVacated && loser?.isRename === true) marks[loser.job] = CARRIED;

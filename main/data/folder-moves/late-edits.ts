@@ -7,14 +7,14 @@ import { WorkQueue } from '../../base/runtime/work-queue.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { folderOf } from '../../shared/links/resolve.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
-import { carry, missingColumns, unlessSchemaRefused } from '../columns/carry.ts';
+import { applySchemaSteps, planMissingColumns, unlessSchemaRefused } from '../columns/carry.ts';
 import { homeAfter, loadLineage } from '../moves/lineage.ts';
 import { contextOf, dotOf, isLive } from '../../base/formats/versions.ts';
 import { carriedMark, departuresIn, hasMark, logOf } from '../moves/marks.ts';
 import { readMoves } from '../moves/move-log.ts';
 import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
 import { movedTo } from '../moves/trail.ts';
-import { type LinkPorts, repairLinks } from './dead-links.ts';
+import { type LinkPorts, repairDeadLinks } from './dead-links.ts';
 import type { KnownMoves } from './folder-moves.ts';
 
 interface LateEditsInit extends Omit<LinkPorts, 'routes'> {
@@ -41,8 +41,11 @@ export function completeLateEdits(scope: Scope, init: LateEditsInit): void {
       if (homes === 'waiting') return 'retry';
       for (const to of homes) {
         if (to.bucket === from.bucket && folderOf(to.key) === folderOf(from.key)) continue;
-        await unlessSchemaRefused(scope.log, carry(engine, await missingColumns(engine, [{ from, to }])));
-        await repairLinks({ ...init, routes: moves.routes }, [to], [], from);
+        await unlessSchemaRefused(
+          scope.log,
+          applySchemaSteps(engine, await planMissingColumns(engine, [{ from, to }])),
+        );
+        await repairDeadLinks({ ...init, routes: moves.routes }, [to], [], from);
       }
       return 'done';
     },

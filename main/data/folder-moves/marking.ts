@@ -5,7 +5,7 @@ import { writeTraits } from '../../../p2p/write-id.ts';
 import { declaresAnything } from '../columns/late-columns.ts';
 import { dotOf, isLive } from '../../base/formats/versions.ts';
 import { arrivalsIn, hasMark, hasOpenDeletion, numberedMark } from '../moves/marks.ts';
-import { asContext, CARRIED, marksIn } from './marks.ts';
+import { asContext, CARRIED, decodeFolderMoveMarks } from './marks.ts';
 import type { Routes } from './routes.ts';
 import type { EngineStep, KeyEngine } from '../../base/engine/steps.ts';
 
@@ -28,7 +28,7 @@ async function write(engine: KeyEngine, put: Put, marks: CausalContext): Promise
   const seen = union(past, contextOfToken(bucket, key, context));
   const isMarked =
     !hasMark(seen, marks) &&
-    (bucket === COLUMNS_BUCKET ? declaresAnything(put.value) : await isCreation(engine, put, seen));
+    (bucket === COLUMNS_BUCKET ? declaresAnything(put.value) : await putCreatesRecord(engine, put, seen));
   return engine.execute(isMarked ? { ...put, past: union(past, marks) } : put);
 }
 
@@ -42,7 +42,7 @@ async function restore(engine: KeyEngine, command: Import, marks: CausalContext)
 }
 
 /** An undelete and a late edit continue a record, and the move of a prefix marks its own copies. */
-export async function isCreation(
+export async function putCreatesRecord(
   engine: KeyEngine,
   put: Pick<Put, 'bucket' | 'key' | 'batch' | 'writeId' | 'past'>,
   seen: CausalContext,
@@ -50,7 +50,7 @@ export async function isCreation(
   const { bucket, key, batch, past = EMPTY_CONTEXT } = put;
   if (!writeTraits(put).mayCreate || hasMark(past, numberedMark())) return false;
   const isArrival = withoutMarks(past).upper.size === 0 && arrivalsIn(past).length > 0;
-  if (isArrival) return !Object.values(marksIn(past)).includes(CARRIED);
+  if (isArrival) return !Object.values(decodeFolderMoveMarks(past)).includes(CARRIED);
   if (withoutMarks(seen).upper.size === 0) return true;
   const read = await engine.execute({ kind: 'get', bucket, key, r: 'one', acceptsMiss: true, ...(batch && { batch }) });
   if (read.kind !== 'read') return true;

@@ -1,6 +1,6 @@
 /** `@~ job`: with counter 1, the key was created after this job. With counter 2, the job carried the key here. */
 import { type CausalContext, markEntries } from '../../../p2p/index.ts';
-import { FOLDER_MOVE as MARK } from '../moves/marks.ts';
+import { FOLDER_MOVE_MARK_PREFIX as MARK } from '../moves/marks.ts';
 
 /** Counters by job. */
 export type Marks = Readonly<Record<string, number>>;
@@ -8,7 +8,7 @@ export type Marks = Readonly<Record<string, number>>;
 export const KNOWN = 1;
 export const CARRIED = 2;
 
-export function marksIn(context: CausalContext): Marks {
+export function decodeFolderMoveMarks(context: CausalContext): Marks {
   return Object.fromEntries(
     markEntries(context).flatMap(([actor, counter]) =>
       actor.startsWith(MARK) ? [[actor.slice(MARK.length), counter]] : [],

@@ -67,7 +67,7 @@ export class Ranking {
     return this.concurrentWith(entry).filter(
       (one) =>
         this.competes(one) &&
-        contains(entry.from, one.from) &&
+        folderContainsKey(entry.from, one.from) &&
         this.#beats(one, entry) &&
         (undoes === undefined || this.knows(one.job, undoes)),
     );
@@ -77,14 +77,14 @@ export class Ranking {
   cycleBreakersOf(entry: Entry): readonly Entry[] {
     const others = mayBeVoid(entry) ? this.concurrentWith(entry) : [];
     return others
-      .filter(({ from, to }) => contains(from, entry.to) && contains(entry.from, to))
+      .filter(({ from, to }) => folderContainsKey(from, entry.to) && folderContainsKey(entry.from, to))
       .flatMap((other) =>
         [...new Set([...others, ...this.concurrentWith(other)])].filter(
           (one) =>
             one !== other &&
             !this.knows(entry.job, one.job) &&
             this.competes(one) &&
-            [entry, other].some(({ to }) => contains(one.from, to)),
+            [entry, other].some(({ to }) => folderContainsKey(one.from, to)),
         ),
       );
   }
@@ -112,7 +112,8 @@ export class Ranking {
     const chain = [first];
     let { job, to } = first;
     for (const one of this.concurrentWith(rival)) {
-      if (!this.competes(one) || one.job === job || !this.knows(one.job, job) || !contains(one.from, to)) continue;
+      if (!this.competes(one) || one.job === job || !this.knows(one.job, job) || !folderContainsKey(one.from, to))
+        continue;
       chain.push(one);
       job = one.job;
       to = moved(to, one);
@@ -135,7 +136,7 @@ export class Ranking {
       !isWithdrawn(one) &&
       ![one, ...this.rivalsOf(one)].some(isPast);
     for (let at = entry.to; ;) {
-      const here = this.entries.filter((one) => contains(one.from, at) && (one === entry || isOpen(one)));
+      const here = this.entries.filter((one) => folderContainsKey(one.from, at) && (one === entry || isOpen(one)));
       const next = this.first(here);
       if (next === undefined) return [];
       if (next === entry)
@@ -175,7 +176,7 @@ function mayBeVoid({ yields, undoes }: Entry): boolean {
   return yields === true && undoes === undefined;
 }
 
-export function contains(place: KeyName, { bucket, key }: KeyName): boolean {
+export function folderContainsKey(place: KeyName, { bucket, key }: KeyName): boolean {
   return place.bucket === bucket && key.startsWith(place.key);
 }
 

@@ -9,11 +9,11 @@ import type { CausalContext } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { groupBy } from '../../shared/group-by.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { asContext, CARRIED, KNOWN, type Marks, marksIn } from './marks.ts';
+import { asContext, CARRIED, KNOWN, type Marks, decodeFolderMoveMarks } from './marks.ts';
 import type { Entry } from './entries.ts';
-import { contains, moved, Ranking } from './ranking.ts';
+import { folderContainsKey, moved, Ranking } from './ranking.ts';
 
-export { contains, type Marks, moved };
+export { folderContainsKey, type Marks, moved };
 
 export const storedMarks = v.record(v.string(), v.number());
 
@@ -63,7 +63,7 @@ export class Routes {
   placesOf(entry: Entry): readonly KeyName[] {
     const places = [entry.from];
     for (const one of this.#ranking.concurrentWith(entry)) {
-      const at = places.findLast((place) => contains(one.from, place));
+      const at = places.findLast((place) => folderContainsKey(one.from, place));
       if (at !== undefined) places.push(moved(at, one));
     }
     return places;
@@ -88,7 +88,7 @@ export class Routes {
   #carriersOf(name: KeyName, marks: Marks): readonly Entry[] {
     return Object.keys(marks)
       .flatMap((job) => (marks[job] === CARRIED && this.#byJob.get(job)) || [])
-      .filter(({ to }) => contains(to, name));
+      .filter(({ to }) => folderContainsKey(to, name));
   }
 
   ofKey(name: KeyName, marks: Marks): Route {
@@ -97,7 +97,7 @@ export class Routes {
 
   /** Where the version with this context belongs. */
   destinationOf(name: KeyName, context: CausalContext): KeyName {
-    return this.ofKey(name, marksIn(context)).to;
+    return this.ofKey(name, decodeFolderMoveMarks(context)).to;
   }
 
   /** A place stays where it is if one of its keys has stayed. */
@@ -140,7 +140,9 @@ export class Routes {
             ? !rivals.some(({ job }) => ranking.knows(job, one.job))
             : marks[one.undoes] === CARRIED &&
               // A new record inherits that mark if it reuses a key that a winner has vacated.
-              !ranking.winnersOver(one).some(({ from, job }) => contains(from, at) && this.names(marks, job))) &&
+              !ranking
+                .winnersOver(one)
+                .some(({ from, job }) => folderContainsKey(from, at) && this.names(marks, job))) &&
           // A key that names a rival is here on purpose.
           ![one, ...ranking.rivalsOf(one)].some(({ job }) => this.names(marks, job)) &&
           applies(one, at),
@@ -165,14 +167,14 @@ export class Routes {
       // A void move counts as the carrier of the keys that have returned.
       const path = named.#ranking.cycleOf(entry).length > 0 ? [entry, ...rules] : rules;
       const carrier = path.findLastIndex(({ job }) => marks[job] === CARRIED);
-      if (path[0] !== entry || carrier < 0 || !contains(to, at)) return [];
+      if (path[0] !== entry || carrier < 0 || !folderContainsKey(to, at)) return [];
       // The move after a join also carried the keys that the destination had before.
       if (!path.slice(0, carrier).every(({ job, isRename }) => isRename || job in marks)) return [];
       const from = moved(at, { from: to, to: folder });
       // A key that names the move of a subfolder, and has not followed it, was created there afterwards.
       const inner = named.#ranking
         .concurrentWith(entry)
-        .filter((one) => contains(one.from, from) && !contains(one.from, entry.from));
+        .filter((one) => folderContainsKey(one.from, from) && !folderContainsKey(one.from, entry.from));
       const before = this.rulesAt(from).filter(({ job }) => job !== entry.job && this.#ranking.knows(entry.job, job));
       const route = {
         to: from,
@@ -227,7 +229,7 @@ export class Routes {
     // The keys may have followed a move of their destination that came before a rival.
     for (const rival of ranking.rivalsOf(loser))
       for (const one of ranking.concurrentWith(loser))
-        if (one.job !== rival.job && ranking.knows(rival.job, one.job) && contains(one.from, loser.to))
+        if (one.job !== rival.job && ranking.knows(rival.job, one.job) && folderContainsKey(one.from, loser.to))
           rules.push({ ...rival, from: moved(loser.to, one), to: loser.to });
     // The keys have returned if this move looked void before a third one arrived.
     for (const third of ranking.cycleBreakersOf(loser)) rules.push({ ...third, from: loser.from, to: loser.to });
@@ -237,7 +239,7 @@ export class Routes {
       for (const [last, at] of places)
         for (const one of this.entries)
           if (
-            contains(one.from, at) &&
+            folderContainsKey(one.from, at) &&
             !places.has(one) &&
             ranking.competes(one) &&
             !ranking.knows(last.job, one.job) &&

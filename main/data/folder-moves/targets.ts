@@ -8,7 +8,7 @@ import { isSameKey } from '../../shared/same-key.ts';
 import { homeAfter, loadLineage } from '../moves/lineage.ts';
 import { departureMark, hasMark } from '../moves/marks.ts';
 import { isFollowedIn, movePortsOf } from '../moves/ports.ts';
-import { isCreation } from './marking.ts';
+import { putCreatesRecord } from './marking.ts';
 import type { Routes } from './routes.ts';
 
 interface Write extends KeyName {
@@ -25,7 +25,7 @@ export async function forwardingTargets(
   const ports = movePortsOf(openKeys(engine, { reads: 'first-reply' }));
   const seen = contextOfToken(name.bucket, name.key, context);
   const to = routes.destinationOf(name, seen);
-  const targets = isSameKey(to, name) || (await isCreation(engine, { ...name, writeId }, seen)) ? [] : [to];
+  const targets = isSameKey(to, name) || (await putCreatesRecord(engine, { ...name, writeId }, seen)) ? [] : [to];
   if (context === '' || !isFollowedIn(ports, name.bucket)) return targets;
   // If the read is refused, the write's own outcome tells the caller why.
   const read = await unlessRefused(ports.keys.read(name));

@@ -5,7 +5,7 @@ import { noParams, userBucket as bucket } from '../../base/formats/schemas.ts';
 import { declaredTables } from './declared-tables.ts';
 import { findFolder, type FindPorts } from './find-folder.ts';
 import { initializeTitle, listTitles, readTitle, setTitle } from './titles.ts';
-import { folderTitle as title } from './validation.ts';
+import { folderTitleSchema as title } from './validation.ts';
 
 export interface FoldersHost extends EngineHost {
   readonly session: FindPorts & { readonly level: { require(feature: 'titles'): Promise<void> } };

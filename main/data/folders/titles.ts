@@ -4,12 +4,12 @@
  * concurrent renames have one winner, and the loser remains as a former title.
  */
 import type { FolderTitle, TitledFolder } from '../../contract/index.ts';
-import { listPages, readKeys } from '../../base/engine/every-key.ts';
+import { listPages, readKeysInGroups } from '../../base/engine/every-key.ts';
 import type { FolderTitles } from '../../shared/folder-titles.ts';
 import { type Access, type Change, RegisterBucket } from '../../base/engine/register-bucket.ts';
 import { isSetUp } from '../../base/engine/internal-buckets.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
-import { join, pathKey, type Registers } from '../../base/formats/registers.ts';
+import { joinRegisters, pathKey, type Registers } from '../../base/formats/registers.ts';
 import { TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
 
 export const TITLES = new RegisterBucket(TITLES_BUCKET);
@@ -33,7 +33,7 @@ export async function listTitles(engine: KeyEngine): Promise<FolderTitles> {
   const folders: TitledFolder[] = [];
   for await (const { entries } of listPages(engine, { bucket: TITLES_BUCKET, prefix: '', isHere: true })) {
     const buckets = entries.map(({ key }) => key);
-    for await (const { found } of readKeys(buckets, (bucket) => readTitle(engine, bucket))) folders.push(found);
+    for await (const { found } of readKeysInGroups(buckets, (bucket) => readTitle(engine, bucket))) folders.push(found);
   }
   return folders;
 }
@@ -57,7 +57,7 @@ export async function initializeTitle(engine: KeyEngine, folder: TitledFolder): 
 
 function withTitles(registers: Registers, titles: readonly Stamped[]): Registers {
   const added = titles.map(({ title, stamp }) => ({ path: ['title', title], stamp, value: true }));
-  const joined = new Map(join([registers, new Map(added.map((one) => [pathKey(one.path), one]))]));
+  const joined = new Map(joinRegisters([registers, new Map(added.map((one) => [pathKey(one.path), one]))]));
   for (const { title } of titlesIn(joined).slice(TITLES_MAX)) joined.delete(pathKey(['title', title]));
   return joined;
 }

@@ -4,7 +4,7 @@ import { isInternalBucket } from '../../../p2p/index.ts';
 import { isTitle, titleError } from '../../base/formats/names.ts';
 
 /** A title is also a valid bucket name, because a new folder is named after it. */
-export const folderTitle = v.pipe(
+export const folderTitleSchema = v.pipe(
   v.string(),
   v.normalize('NFC'),
   v.check((title) => title.trim() !== '' && isTitle(title, BUCKET_BYTES_MAX), titleError(BUCKET_BYTES_MAX)),

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { writeKind } from '../../../p2p/write-id.ts';
 import { historyWithin } from '../moves/hidden.ts';
-import { readHistory } from '../moves/reads.ts';
+import { readHistoryAcrossMoves } from '../moves/reads.ts';
 import type { MovePorts } from '../moves/ports.ts';
 import type { UndeletedKey } from '../../contract/index.ts';
 import type { Forwarder } from '../folder-moves/forwarder.ts';
@@ -13,12 +13,12 @@ import {
   checkParams,
   context,
   dot,
-  flag,
+  optionalFlag,
   key,
   jobParams,
   keyName,
   optional,
-  parsed,
+  parsedString,
   prefix,
   quorum,
   timeoutMs,
@@ -40,7 +40,7 @@ export interface RestoresHost {
   };
 }
 
-const timestamp = parsed(parseTimestamp);
+const timestamp = parsedString(parseTimestamp);
 
 /** @throws ApiError `BAD_REQUEST` unless `at` is in the past. */
 function requestOf(host: WriteHost, request: Omit<RestoreRequest, 'prefix'>): RestoreRequest {
@@ -77,13 +77,15 @@ export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost & RestoresHost>()
       ...keyName,
       r: optional(quorum),
       timeoutMs: optional(timeoutMs),
-      withOlder: flag,
+      withOlder: optionalFlag,
       version: optional(dot),
     }),
     phone: true,
     scoped: historyWithin,
     handle: (host, { version, ...params }) =>
-      version === undefined ? readHistory(engineOf(host), params) : replacedHistory(engineOf(host), params, version),
+      version === undefined
+        ? readHistoryAcrossMoves(engineOf(host), params)
+        : replacedHistory(engineOf(host), params, version),
   },
   deleteRecord: {
     needs: 'editor',
@@ -129,7 +131,7 @@ export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost & RestoresHost>()
   },
   restoreBucket: {
     needs: 'editor',
-    params: v.strictObject({ bucket, at: timestamp, prefix: optional(prefix), dryRun: flag }),
+    params: v.strictObject({ bucket, at: timestamp, prefix: optional(prefix), dryRun: optionalFlag }),
     http: {
       method: 'POST',
       path: '/v1/buckets/:bucket/restore',

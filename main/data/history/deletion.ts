@@ -8,7 +8,7 @@ import type { Links } from '../links/links.ts';
 import { locateVersionRecord } from '../moves/identity.ts';
 import { alignedDeleted } from '../moves/counted.ts';
 import { type Remains, replacedAt } from '../moves/deleted-records.ts';
-import { hashOf } from '../../base/formats/versions.ts';
+import { hashOfParts } from '../../base/formats/versions.ts';
 import { type MovePorts, movePortsOf } from '../moves/ports.ts';
 import { revive } from '../moves/revive.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -115,7 +115,7 @@ export async function restoreVersion(
   api: RecordsAndLinks,
   { text, ...put }: Params<'restoreVersion'>,
 ): Promise<Result<'restoreVersion'>> {
-  const write = await api.put({ ...put, writeId: createWriteId('revive', hashOf(put.writeId ?? randomUUID())) });
+  const write = await api.put({ ...put, writeId: createWriteId('revive', hashOfParts(put.writeId ?? randomUUID())) });
   const version = text === undefined ? put : ({ ...put, value: text, encoding: 'utf8' } as const);
   return { write, undeleted: await undeleteAttachments(api, { bucket: put.bucket, key: put.key }, version) };
 }

@@ -1,6 +1,6 @@
 /** Returns the columns that were deleted after a time. A deleted column keeps its properties, so no history is needed. */
 import { pathKey } from '../../base/formats/registers.ts';
-import { schemaOf } from '../columns/schema-draft.ts';
+import { tableSchemaOf } from '../columns/schema-draft.ts';
 import { SCHEMAS } from '../columns/schema-registers.ts';
 import { stateField } from '../reminders/state-field.ts';
 import type { UndoJournal } from '../undo/journal.ts';
@@ -10,7 +10,7 @@ import type { KeyEngine } from '../../base/engine/steps.ts';
 /** Lists their fields. The column for a reminder's state is deleted from the start, and is left out. */
 export async function columnsDeletedSince(engine: KeyEngine, bucket: string, at: number): Promise<string[]> {
   const { registers } = await SCHEMAS.read(engine, bucket);
-  const fields = schemaOf(registers).columns.map(({ field }) => field);
+  const fields = tableSchemaOf(registers).columns.map(({ field }) => field);
   const states = new Set(fields.map(stateField));
   return fields.filter((field) => {
     const deletion = registers.get(pathKey(['column', field, 'property', 'deleted']));

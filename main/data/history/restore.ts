@@ -20,11 +20,11 @@ import { MOVED_TYPE } from '../../base/formats/values.ts';
 import { NO_PROGRESS, PROGRESS } from '../../base/runtime/job-progress.ts';
 import type { Job } from '../../base/runtime/job.ts';
 import type { JobRunner, Jobs } from '../../base/runtime/jobs.ts';
-import { savedFile, type SavedFile, valueOf } from '../../base/runtime/saved.ts';
+import { savedFile, type SavedFile, savedValueOrUndefined } from '../../base/runtime/saved.ts';
 import { t } from '../../shared/messages/errors.ts';
 import type { FolderMoves } from '../folder-moves/folder-moves.ts';
 import type { Forwarder } from '../folder-moves/forwarder.ts';
-import { contains } from '../folder-moves/routes.ts';
+import { folderContainsKey } from '../folder-moves/routes.ts';
 import { contextOf } from '../../base/formats/versions.ts';
 import { movesFrom } from '../moves/identity.ts';
 import { movePortsOf } from '../moves/ports.ts';
@@ -261,7 +261,7 @@ export class Restores {
     const keys = openKeys(engine, { batched: true });
     const range = { bucket, key: prefix };
     const steps: Step[] = [];
-    for (const source of folderMoves.sourcesOf(bucket).filter((one) => !contains(range, one))) {
+    for (const source of folderMoves.sourcesOf(bucket).filter((one) => !folderContainsKey(range, one))) {
       const deleted = everyKey(engine, {
         bucket: source.bucket,
         prefix: source.key,
@@ -274,7 +274,8 @@ export class Restores {
       for await (const { key: old, found } of deleted) {
         const former = { ...source, key: old };
         const to = folderMoves.routes.destinationOf(former, contextOf(found));
-        if (contains(range, former) || !contains(range, to) || found.siblings.some(isDeparture)) continue;
+        if (folderContainsKey(range, former) || !folderContainsKey(range, to) || found.siblings.some(isDeparture))
+          continue;
         // Previews and reports name each record once.
         const key = taken.has(to.key) ? `/${former.bucket}/${old}` : to.key;
         taken.add(key);
@@ -371,7 +372,7 @@ async function savePlan(job: Job<State>, steps: readonly Step[]): Promise<void> 
 }
 
 async function readRestorePlan(job: Job<State>): Promise<readonly Step[]> {
-  const steps = valueOf(await planFile(job).read());
+  const steps = savedValueOrUndefined(await planFile(job).read());
   if (steps === undefined) throw new ApiError('NOT_FOUND', t.phrase('jobInputLost'));
   return steps;
 }

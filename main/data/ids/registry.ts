@@ -12,7 +12,7 @@ import { listPages } from '../../base/engine/every-key.ts';
 import { isSetUp, setUp } from '../../base/engine/internal-buckets.ts';
 import { type Keys, openKeys } from '../../base/engine/keys.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
-import { hashOfKey, storedContext, withContexts } from '../../base/formats/versions.ts';
+import { hashOfKey, storedContext, contextJsonReplacer } from '../../base/formats/versions.ts';
 import { type MovePorts, movePortsOf, withHiddenContexts } from '../moves/ports.ts';
 import type { Sighting } from '../moves/identity.ts';
 import { isRecordId } from '../../shared/record-id.ts';
@@ -77,7 +77,11 @@ export class Registry {
   /** The key's list is written first, so that a move does not overlook the entry. */
   async write(id: string, sighting: Sighting): Promise<void> {
     await this.list(id, sighting);
-    await this.#put(ENTRY + id, JSON.stringify({ version: FORMAT, ...sighting }, withContexts), 'application/json');
+    await this.#put(
+      ENTRY + id,
+      JSON.stringify({ version: FORMAT, ...sighting }, contextJsonReplacer),
+      'application/json',
+    );
   }
 
   /** The ids whose entries may name this key, in order. */

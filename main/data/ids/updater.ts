@@ -11,7 +11,7 @@ import { keyId } from '../../shared/same-key.ts';
 import { updateId } from './ids.ts';
 import { idOfEntry, Registry } from './registry.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
-import { turnOf } from '../../base/engine/turns.ts';
+import { workerRankOf } from '../../base/engine/turns.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 
@@ -78,7 +78,7 @@ class IdUpdater {
 
   #add(change: string, lookup: Lookup): void {
     if (this.#waiting.size === 0) {
-      const turn = Math.min(TURNS_MAX, turnOf(this.#init, { bucket: IDS_BUCKET, key: '-' }));
+      const turn = Math.min(TURNS_MAX, workerRankOf(this.#init, { bucket: IDS_BUCKET, key: '-' }));
       this.#rounds.add(undefined, FIRST_MS + turn * TURN_MS);
     }
     if (this.#waiting.size < WAITING_MAX) this.#waiting.set(change, lookup);

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import type { ReadSibling } from '../../../p2p/index.ts';
 import type { ColumnSpec, Person } from '../../contract/index.ts';
 import { parseJsonOrNull } from '../../base/formats/parse.ts';
-import { hashOf } from '../../base/formats/versions.ts';
+import { hashOfParts } from '../../base/formats/versions.ts';
 import { languageOf } from '../../shared/content-type.ts';
 import { isProse } from '../../shared/merge/auto-merge.ts';
 import { bodyFieldOf } from '../../shared/merge/body-field.ts';
@@ -25,14 +25,14 @@ const FENCED_CODE = /^ {0,3}(```|~~~)[^]*?(?:^ {0,3}\1|(?![^]))/gm;
 const INLINE_CODE = /`[^`]+`/g;
 const DECODER = new TextDecoder();
 
-export function rowOf({ value, contentType }: Content): Readonly<Record<string, unknown>> | null {
+export function parseJsonRow({ value, contentType }: Content): Readonly<Record<string, unknown>> | null {
   return languageOf(contentType) === 'json' ? parseJsonOrNull(ROW, DECODER.decode(value)) : null;
 }
 
 /** Whether any field of a row holds a person's name. */
 export function namesPerson(content: Content, people: readonly Pick<Person, 'name' | 'aliases'>[]): boolean {
   const resolve = nameResolver(people);
-  const texts = Object.values(rowOf(content) ?? {})
+  const texts = Object.values(parseJsonRow(content) ?? {})
     .flat()
     .filter((cell) => typeof cell === 'string');
   return texts.map((text) => resolve(text)).some((text) => people.some(({ name }) => name === text));
@@ -44,7 +44,7 @@ export function addresseesOf(
   people: readonly Pick<Person, 'name' | 'aliases'>[],
 ): Addressees {
   const resolve = nameResolver(people);
-  const row = rowOf(content);
+  const row = parseJsonRow(content);
   const cells = columns
     .filter(({ kind }) => kind === 'person')
     .flatMap(({ field }) =>
@@ -76,7 +76,7 @@ export function addedCauses(now: Addressees, siblings: readonly Addressees[]): r
     if (lines.length <= old.length) return [];
     const known = new Set(old);
     const position = lines.findLastIndex((line) => !known.has(line));
-    return [{ reason: 'mentioned', to, line: hashOf(lines.at(position)), position, count: lines.length }];
+    return [{ reason: 'mentioned', to, line: hashOfParts(lines.at(position)), position, count: lines.length }];
   });
   return [...assigned, ...mentioned];
 }
@@ -92,5 +92,5 @@ export function isPutBack(cause: NoticeCause, earlier: readonly Addressees[]): b
   }
   if (cause.reason !== 'mentioned') return false;
   const lines = earlier.map(({ mentions }) => mentions.get(cause.to) ?? []).find(({ length }) => length >= cause.count);
-  return [...new Set(lines)].some((line) => hashOf(line) === cause.line);
+  return [...new Set(lines)].some((line) => hashOfParts(line) === cause.line);
 }

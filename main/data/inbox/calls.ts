@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { defineCalls } from '../../base/engine/call.ts';
-import { flag, hexId, integer, list, optional } from '../../base/formats/schemas.ts';
+import { optionalFlag, hexId, integer, list, optional } from '../../base/formats/schemas.ts';
 import { type Inbox, INBOX_ITEMS_MAX } from './inbox.ts';
 
 export interface InboxHost {
@@ -10,7 +10,11 @@ export interface InboxHost {
 export const INBOX_CALLS = defineCalls<InboxHost>()({
   inbox: {
     needs: 'reader',
-    params: v.strictObject({ unread: flag, notices: flag, limit: optional(integer(1, INBOX_ITEMS_MAX)) }),
+    params: v.strictObject({
+      unread: optionalFlag,
+      notices: optionalFlag,
+      limit: optional(integer(1, INBOX_ITEMS_MAX)),
+    }),
     http: {
       method: 'GET',
       path: '/v1/inbox',
@@ -30,7 +34,7 @@ export const INBOX_CALLS = defineCalls<InboxHost>()({
   // A phone must not use up the notifications of its computer.
   takeComments: {
     needs: 'reader',
-    params: v.strictObject({ notices: flag }),
+    params: v.strictObject({ notices: optionalFlag }),
     handle: (host, params) => host.session.inbox.take(params),
   },
 });

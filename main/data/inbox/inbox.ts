@@ -24,10 +24,10 @@ import { commentOf, readCommentCopies } from '../comments/threads.ts';
 import { findRecord } from '../ids/ids.ts';
 import { Registry } from '../ids/registry.ts';
 import type { People } from '../people/people.ts';
-import { NotificationTimer, TICK_MS } from '../reminders/notification-timer.ts';
+import { NotificationTimer, NOTIFICATION_TICK_MS } from '../reminders/notification-timer.ts';
 import type { InboxRow, NoticeRow } from '../search/protocol.ts';
 import type { Search } from '../search/search.ts';
-import { rowOf } from './addressees.ts';
+import { parseJsonRow } from './addressees.ts';
 import { NoticeReader } from './notice-reader.ts';
 
 export interface InboxInit {
@@ -73,7 +73,7 @@ export class Inbox {
     this.#notified = savedRows(store, 'inbox/notified/', FLAG);
     this.#events = reportComments(scope, engine, 'inbox');
     this.#timer = new NotificationTimer(scope, engine, QUIET_MS);
-    scope.every(TICK_MS, () => {
+    scope.every(NOTIFICATION_TICK_MS, () => {
       if (this.#timer.takePrompt() && hasComments(engine)) this.#events.add(undefined, 0);
     });
     const cleanup = new WorkQueue(scope, {
@@ -143,7 +143,7 @@ export class Inbox {
   async #withTitle(item: Notified): Promise<Notified> {
     const { engine, search } = this.#init;
     const [first] = (await search.linkIndex().read(item)).stored;
-    const values = first === undefined ? null : rowOf(first);
+    const values = first === undefined ? null : parseJsonRow(first);
     const title = values === null ? undefined : titleCell((await readSchema(engine, item.bucket)).columns, values);
     return { ...item, ...(title !== undefined && { title }) };
   }

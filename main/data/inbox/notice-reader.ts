@@ -3,7 +3,7 @@ import { covers, type ReadSibling } from '../../../p2p/index.ts';
 import type { ColumnSpec, InboxNotice, KeyName } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
-import { dotOf, hashOf, isLive } from '../../base/formats/versions.ts';
+import { dotOf, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import { readSchema } from '../columns/schemas.ts';
 import { decodeNotice, type NoticeCause } from '../comments/notice-format.ts';
 import { Registry } from '../ids/registry.ts';
@@ -86,7 +86,7 @@ export class NoticeReader {
     }
     const lines = all.flatMap(({ mentions }) => mentions.get(person) ?? []);
     const line =
-      [...new Set(lines)].find((one) => hashOf(one) === cause.line) ?? lines.at(cause.position) ?? lines.at(-1);
+      [...new Set(lines)].find((one) => hashOfParts(one) === cause.line) ?? lines.at(cause.position) ?? lines.at(-1);
     return line?.slice(0, LINE_CHARS_MAX).replace(LINE_MARKS, '');
   }
 }

@@ -15,7 +15,7 @@ import { setUp } from '../../base/engine/internal-buckets.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 import type { EngineStep, KeyEngine } from '../../base/engine/steps.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
-import { dotOf, hashOfKey, isLive, storedContext, withContexts } from '../../base/formats/versions.ts';
+import { dotOf, hashOfKey, isLive, storedContext, contextJsonReplacer } from '../../base/formats/versions.ts';
 import { setNewest } from '../../../p2p/maps.ts';
 import { savedRows, type SavedRows } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
@@ -75,7 +75,7 @@ export class NoticeSender {
   constructor(scope: Scope, init: SenderInit) {
     this.#scope = scope;
     this.#init = init;
-    this.#saved = savedRows(init.store, 'inbox/unsent/', { schema: UNSENT, replacer: withContexts });
+    this.#saved = savedRows(init.store, 'inbox/unsent/', { schema: UNSENT, replacer: contextJsonReplacer });
     this.#savedConflicts = savedRows(init.store, 'inbox/conflicts/', { schema: NAME });
     this.#queue = new WorkQueue<Unsent>(scope, {
       idOf: ({ id }) => id,
@@ -184,7 +184,7 @@ export class NoticeSender {
     if (read === undefined && context !== '') return [];
     const seen = union(put.past ?? EMPTY_CONTEXT, contextOfToken(bucket, key, context));
     const unsent = (cause: NoticeCause, past = seen): Unsent => {
-      const facts = JSON.stringify([name, cause, past], withContexts);
+      const facts = JSON.stringify([name, cause, past], contextJsonReplacer);
       const id = createHash('sha256').update(facts).digest('hex').slice(0, 32);
       return { id, name, past, by, at: toIso(engine.clock.wallMs()), cause };
     };

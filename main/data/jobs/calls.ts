@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { ApiError, DISK_REFUSES_WRITES } from '../../contract/api-error.ts';
 import type { Job } from '../../contract/index.ts';
 import { defineCalls } from '../../base/engine/call.ts';
-import { flag } from '../../base/formats/schemas.ts';
+import { optionalFlag } from '../../base/formats/schemas.ts';
 import type { Jobs } from '../../base/runtime/jobs.ts';
 import { isMoveOrDeletion } from '../../shared/jobs.ts';
 import { t } from '../../shared/messages/errors.ts';
@@ -23,7 +23,7 @@ const job = v.strictObject({ id: v.pipe(v.string(), v.regex(/^(?:[0-9a-f]{16}){1
 export const JOB_CALLS = defineCalls<JobsHost>()({
   jobs: {
     needs: 'reader',
-    params: v.strictObject({ all: flag }),
+    params: v.strictObject({ all: optionalFlag }),
     http: {
       method: 'GET',
       path: '/v1/jobs',
@@ -36,7 +36,7 @@ export const JOB_CALLS = defineCalls<JobsHost>()({
   },
   job: {
     needs: 'reader',
-    params: v.strictObject({ ...job.entries, wait: flag }),
+    params: v.strictObject({ ...job.entries, wait: optionalFlag }),
     http: {
       method: 'GET',
       path: '/v1/jobs/:id',

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { markedIfRemoved } from '../../base/engine/access.ts';
 import { defineCalls, type EngineHost, engineOf } from '../../base/engine/call.ts';
-import { bucket, flag, keyName, list, optional, pageLimit, prefix, text } from '../../base/formats/schemas.ts';
+import { bucket, optionalFlag, keyName, list, optional, pageLimit, prefix, text } from '../../base/formats/schemas.ts';
 import type { Links } from './links.ts';
 
 export interface LinksHost extends EngineHost {
@@ -50,7 +50,7 @@ export const LINK_CALLS = defineCalls<LinksHost>()({
   },
   linkingRows: {
     needs: 'reader',
-    params: v.strictObject({ items: list(v.strictObject({ bucket, key: prefix, folder: flag }), ITEMS_MAX) }),
+    params: v.strictObject({ items: list(v.strictObject({ bucket, key: prefix, folder: optionalFlag }), ITEMS_MAX) }),
     phone: true,
     handle: async (host, params) => markedIfRemoved(engineOf(host), await host.session.links.linkingRows(params)),
   },
@@ -62,7 +62,7 @@ export const LINK_CALLS = defineCalls<LinksHost>()({
         v.strictObject({ kind: v.picklist(['name', 'address']), target: text(TARGET_CHARS_MAX) }),
         TARGETS_MAX,
       ),
-      deleted: flag,
+      deleted: optionalFlag,
     }),
     phone: true,
     handle: (host, params) => host.session.links.resolve(params),

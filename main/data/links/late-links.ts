@@ -11,7 +11,7 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import type { EngineStep } from '../../base/engine/steps.ts';
-import { savedRows, type SavedRows, valueOf } from '../../base/runtime/saved.ts';
+import { savedRows, type SavedRows, savedValueOrUndefined } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { type Progress, repeat, WorkQueue } from '../../base/runtime/work-queue.ts';
 import type { KeyName, WrittenTarget } from '../../contract/index.ts';
@@ -20,7 +20,7 @@ import { distinctNames } from '../../shared/links/graph.ts';
 import { scanNote } from '../../shared/links/scan.ts';
 import { isSameKey, keyId, keyNameOf } from '../../shared/same-key.ts';
 import { locate, movesFrom, resolveRecordOrigin, loadHistoryTrail, type TrailVersion } from '../moves/identity.ts';
-import { dotOf, hashOf, hashOfKey, isLive } from '../../base/formats/versions.ts';
+import { dotOf, hashOfParts, hashOfKey, isLive } from '../../base/formats/versions.ts';
 import { isFollowedIn, type MovePorts, movePortsOf } from '../moves/ports.ts';
 import { hasSeen, latestOf } from './link-author.ts';
 import type { Links } from './links.ts';
@@ -70,7 +70,7 @@ export function reportLinkWrites(listeners: WriteListeners): EngineStep {
     const bytes = Buffer.from(value.buffer, value.byteOffset, value.length);
     if (!writeTraits(command).watchesLinks || !LINK_SIGNS.some((sign) => bytes.includes(sign))) return result;
     // A write that misses its quorum may be stored too.
-    return result.finally(() => listeners.forEach((listener) => listener({ bucket, key, hash: hashOf(value) })));
+    return result.finally(() => listeners.forEach((listener) => listener({ bucket, key, hash: hashOfParts(value) })));
   };
 }
 
@@ -129,7 +129,7 @@ class LateLinks {
     const find = async (isHere: boolean) => {
       const { siblings, versions } = await ports.keys.history({ ...name, isHere });
       const all = [...siblings, ...versions];
-      const own = all.find(({ writtenBy, value }) => writtenBy === self && hashOf(value) === hash);
+      const own = all.find(({ writtenBy, value }) => writtenBy === self && hashOfParts(value) === hash);
       return own && { own, parents: parentsOf(own, all) };
     };
     const { own, parents = [] } = (await find(true)) ?? (await find(false)) ?? {};
@@ -148,7 +148,7 @@ class LateLinks {
       const to = resolved[at];
       const [target, other] = to && isFollowedIn(ports, to.bucket) ? await this.#recordsAt(to) : [];
       if (target === undefined || other !== undefined) continue;
-      const id = hashOf(origin, kind, written, target.origin, String(isRewrite));
+      const id = hashOfParts(origin, kind, written, target.origin, String(isRewrite));
       const one = {
         note: { ...name, origin },
         dot: own.dot,
@@ -175,7 +175,7 @@ class LateLinks {
   async #checkAll(): Promise<void> {
     const { engine, store } = this.#init;
     for (const [id, row] of await this.#saved.all()) {
-      const link = this.#links.get(id) ?? valueOf(row);
+      const link = this.#links.get(id) ?? savedValueOrUndefined(row);
       if (link !== undefined) this.#links.set(id, link);
     }
     const oldestMs = engine.earliestMs() - KEPT_MS;

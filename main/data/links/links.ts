@@ -26,7 +26,7 @@ import type { ChangedQuery, Known } from '../search/protocol.ts';
 import type { LinkIndex, Search } from '../search/search.ts';
 import type { Value } from '../search/texts.ts';
 import { isFile } from '../../shared/content-type.ts';
-import { rowOf } from '../../shared/table/rows.ts';
+import { toTableRow } from '../../shared/table/rows.ts';
 import { type RowTitles, titleOfRow } from '../../shared/meaning/rows.ts';
 import { eachLimit, mapLimit } from '../../shared/each-limit.ts';
 import { distinctNames, sortedNames, type KnownKey } from '../../shared/links/graph.ts';
@@ -303,7 +303,7 @@ export class Links {
     const byKey = await index.backlinks(name, known);
     if (titleColumn(columns) === undefined) return byKey;
     for (const { bytes, contentType } of values) {
-      const row = rowOf({
+      const row = toTableRow({
         key: name.key,
         text: jsonOf({ value: bytes, contentType }) ?? '{}',
         context: '',

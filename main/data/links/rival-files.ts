@@ -11,7 +11,7 @@ import { isReader } from '../../base/engine/access.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listPages, storedRows } from '../../base/engine/every-key.ts';
 import { execute } from '../../base/engine/outcomes.ts';
-import { turnOf } from '../../base/engine/turns.ts';
+import { workerRankOf } from '../../base/engine/turns.ts';
 import { splitExtension } from '../../base/formats/name-type.ts';
 import { savedRows } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
@@ -75,7 +75,7 @@ export function separateRivalFiles(scope: Scope, init: RivalFilesInit): void {
   });
   const add = (bucket: string, key: string): void => {
     if (isWanted(bucket))
-      queue.add({ name: { bucket, key }, attempts: 0 }, DELAYS_MS[0] + TURN_MS * turnOf(init, { bucket, key }));
+      queue.add({ name: { bucket, key }, attempts: 0 }, DELAYS_MS[0] + TURN_MS * workerRankOf(init, { bucket, key }));
   };
   scope.onStop(
     engine.onNotice((notice) => {

@@ -16,10 +16,10 @@ import { isByMember, writeKind } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { type Act, type Fate, fateOf } from './fate.ts';
-import { HOPS_MAX, type Lineage, loadLineage, partsOf } from './lineage.ts';
+import { HOPS_MAX, type Lineage, loadLineage, moveContextParts } from './lineage.ts';
 import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
 import { arrivalMark, arrivalsIn, carriedMark, departuresIn, hasCarried, hasDeletion } from './marks.ts';
-import { hasMark, isBirth, isImported } from './marks.ts';
+import { hasMark, isBirth, hasBackupImportMark } from './marks.ts';
 import { ABANDONED_MS, type Move, readMoves } from './move-log.ts';
 import type { MovePorts } from './ports.ts';
 import type { Relink } from './rewritten-base.ts';
@@ -87,7 +87,7 @@ export class Acts {
       for (const move of moves) {
         if (acts.#moves.has(move.id) || acts.#moves.size >= HOPS_MAX) continue;
         acts.#moves.set(move.id, move);
-        queue.push(arrivalOf(move), ...partsOf(move).map((part) => ({ name: move.from, context: part })));
+        queue.push(arrivalOf(move), ...moveContextParts(move).map((part) => ({ name: move.from, context: part })));
       }
     }
     if (await acts.#awaitsRival(ports)) return undefined;
@@ -314,7 +314,7 @@ export class Acts {
 
   /** Whether the move took an unedited copy from a previously unused key. An edit would have added a second dot. */
   #tookFirstCopy({ from, context, versions: [dot, ...others] }: Move): boolean {
-    if (dot === undefined || others.length > 0 || hasCarried(context) || isImported(context)) return false;
+    if (dot === undefined || others.length > 0 || hasCarried(context) || hasBackupImportMark(context)) return false;
     const arrival = this.#sites.get(keyId(from))?.lineage.lastArrivalOf(context);
     const isCopied = arrival !== undefined && this.#moves.get(arrival.id)?.versions.length === 1;
     return isCopied && difference(withoutMarks(context), only(dotOf(dot))).upper.size === 0;
@@ -336,7 +336,7 @@ export class Acts {
       return lineage.arrivalsOf(past).some(({ id }) => this.#moves.has(id)) ? EMPTY_CONTEXT : itself;
     const isRepeated = ancestors.some((one) => isSameChange(one, version));
     const missing = isRepeated ? EMPTY_CONTEXT : withoutMarks(added);
-    if (ancestors.length > 0 && writeKind(version) !== 'follow' && isImported(added)) return itself;
+    if (ancestors.length > 0 && writeKind(version) !== 'follow' && hasBackupImportMark(added)) return itself;
     if (writeKind(version) !== 'follow') return withoutMarks(past).upper.size === 0 ? itself : missing;
     // A sibling that is rewritten to replace deletions inherits their carried marks, but is not a carried edit.
     if (hasCarried(added) && !(isRepeated && withoutMarks(added).upper.size > 0)) {

@@ -11,7 +11,7 @@ import {
   unionOf,
 } from '../../../p2p/index.ts';
 import type { CausalContext, Command, Dot, ReadOutcome } from '../../../p2p/index.ts';
-import { marksOf, type Movements, movementsIn } from '../../base/formats/movements.ts';
+import { movementMarksOf, type Movements, movementsIn } from '../../base/formats/movements.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { isSetUp } from '../../base/engine/internal-buckets.ts';
 import { hasAnyLeft, hasDeparted } from './identity.ts';
@@ -248,14 +248,14 @@ export async function originMarks(
 }
 
 /** Adds the version's movements to `past`. Without these marks, siblings could not add up each other's counts. */
-export async function withMovements(
+export async function addBackedUpMovementMarks(
   ports: MovePorts,
   name: KeyName,
   { movements }: BackedUp,
   past: CausalContext,
 ): Promise<CausalContext> {
   if (movements.upper.size === 0) return past;
-  return union(past, marksOf(movements, staysOf(await knownLineage(ports, name, past), past)[0]));
+  return union(past, movementMarksOf(movements, staysOf(await knownLineage(ports, name, past), past)[0]));
 }
 
 export async function deletionMarks(

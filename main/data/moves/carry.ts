@@ -4,7 +4,7 @@ import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
 import { isByMember } from '../../../p2p/write-id.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { Acts, type VersionAt, writesOf } from './acts.ts';
-import { aligned, counted, type Counted, deletedMovements, isSameRecord, marksIn } from './counted.ts';
+import { aligned, counted, type Counted, deletedMovements, isSameRecord, countedRecordMarks } from './counted.ts';
 import { outlives } from './displaced.ts';
 import { expiredBy, unexpire } from './expired.ts';
 import { homeAfter, type Home } from './lineage.ts';
@@ -14,7 +14,7 @@ import { traceAncestry, findLateEditBase, mergedOf, tracedBase } from './merge-b
 import type { Move } from './move-log.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
 import { stayOf } from './origin.ts';
-import { DELETED, isSame, writeStep } from './writes.ts';
+import { DELETED_CONTENT, isSame, writeStep } from './writes.ts';
 
 interface OldKey {
   /** The key's history, newest first. */
@@ -24,7 +24,7 @@ interface OldKey {
 }
 
 /** @returns `there` if the edit needs no write, usually because it was carried before. `waiting`: retry later. */
-export async function carry(
+export async function carryLateEdit(
   ports: MovePorts,
   move: Move,
   edit: ReadSibling,
@@ -47,7 +47,7 @@ export async function carry(
     const shared = ancestry && (await findLateEditBase(ports, move, edit, { earlier, beside, home }, ancestry));
     return shared && counted(ports, earlier.includes(shared) ? move.from : (move.fork?.at ?? move.from), shared);
   };
-  const record = union(arrivalMark(home.arrival), marksIn(stayOf(home.arrival), late));
+  const record = union(arrivalMark(home.arrival), countedRecordMarks(stayOf(home.arrival), late));
   const marks = unionOf([
     record,
     carried,
@@ -60,7 +60,7 @@ export async function carry(
     if (!mayLive) {
       const context = await addToDeleted(ports, home, { late, sharedWith, id, marks: record });
       const past = union(covering([deletion]), carried);
-      await writeStep(ports, home.name, DELETED, { id: [...id, context], context, past });
+      await writeStep(ports, home.name, DELETED_CONTENT, { id: [...id, context], context, past });
       return 'written';
     }
     if (isByMember(edit)) {
@@ -88,7 +88,7 @@ export async function carry(
   const stay = stayOf(home.arrival);
   const deleted = holder === undefined ? [{ ...late, movements: deletedMovements(contextOf(home.read), [stay]) }] : [];
   const sum = aligned(late, deleted);
-  await writeStep(ports, home.name, sum.version, { id, context, past: union(marks, marksIn(stay, sum)) });
+  await writeStep(ports, home.name, sum.version, { id, context, past: union(marks, countedRecordMarks(stay, sum)) });
   return 'written';
 }
 
@@ -108,13 +108,13 @@ export async function carryExpired(
   move: Move,
   expiry: ReadSibling,
   old: OldKey,
-): ReturnType<typeof carry> {
+): ReturnType<typeof carryLateEdit> {
   const expired = expiredBy(expiry, old.earlier);
   if (expired === undefined || covers(move.context, dotOf(expired.dot))) return 'there';
   const home = await homeAfter(ports, move);
   if (home === undefined) return 'waiting';
   const hasSurvived = home.read.siblings.some((one) => isLive(one) && home.lineage.hasArrival(one.past, home.arrival));
-  return hasSurvived ? carry(ports, move, expired, old) : 'there';
+  return hasSurvived ? carryLateEdit(ports, move, expired, old) : 'there';
 }
 
 interface Carried {
@@ -182,7 +182,7 @@ async function graft(
   { version: { value, contentType }, ...base }: Counted,
   id: readonly string[],
 ): Promise<string> {
-  const step = { id: [...id, 'base'], past: union(arrivalMark(arrival), marksIn(stayOf(arrival), base)) };
+  const step = { id: [...id, 'base'], past: union(arrivalMark(arrival), countedRecordMarks(stayOf(arrival), base)) };
   const context = await writeStep(ports, name, { value, contentType }, step);
   await writeStep(ports, name, holder, {
     id: [...id, 'over base', holder.dot],

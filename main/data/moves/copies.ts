@@ -7,7 +7,7 @@
 import { difference } from '../../../p2p/index.ts';
 import type { CausalContext, Dot, KeyState, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { contextOf, dotOf, hashOf } from '../../base/formats/versions.ts';
+import { contextOf, dotOf, hashOfParts } from '../../base/formats/versions.ts';
 import { IMPORTED } from './marks.ts';
 
 const TAG_CHARS = 8;
@@ -34,5 +34,5 @@ export function holdsUnmarkedCopy(state: KeyState, foreign: CausalContext): bool
 }
 
 function prefixOf({ bucket, key }: KeyName, writeId: string): string {
-  return `${IMPORTED}${hashOf(bucket, key, writeId).slice(0, TAG_CHARS)}`;
+  return `${IMPORTED}${hashOfParts(bucket, key, writeId).slice(0, TAG_CHARS)}`;
 }

@@ -9,14 +9,20 @@ import { covers, difference, EMPTY_CONTEXT, unionOf } from '../../../p2p/index.t
 import type { CausalContext, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import { isByMember } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { hasMovements, marksOf, type Movements, movementsIn, withMovements } from '../../base/formats/movements.ts';
+import {
+  hasMovements,
+  movementMarksOf,
+  type Movements,
+  movementsIn,
+  withMovements,
+} from '../../base/formats/movements.ts';
 import { fieldsOfText } from '../../shared/fields/resolved-record.ts';
 import { encodeValue, mergeVersionOf } from '../../base/formats/values.ts';
 import { areRivalStocktakings } from '../../shared/merge/stocktakings.ts';
-import { groupEqual, kindOf } from '../../shared/merge/versions.ts';
+import { groupEqual, mergeKindOf } from '../../shared/merge/versions.ts';
 import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
 import { isCreation } from './identity.ts';
-import { homeAfter, loadLineage, partsOf } from './lineage.ts';
+import { homeAfter, loadLineage, moveContextParts } from './lineage.ts';
 import { deletionsOf, expiryMarksIn, originMark } from './marks.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
 import { lineageSeenBy, originsOf, staysOf } from './origin.ts';
@@ -65,14 +71,18 @@ export function deletedMovements(context: CausalContext, stays: readonly string[
 }
 
 /** The marks that give a write during `stay` a record's movements, primary origin and expiry marks. */
-export function marksIn(
+export function countedRecordMarks(
   stay: string,
   { movements, origins, kept = EMPTY_CONTEXT }: Omit<Counted, 'version'>,
 ): CausalContext {
-  return unionOf([kept, marksOf(movements, stay), ...origins.slice(0, 1).map((origin) => originMark(origin, stay))]);
+  return unionOf([
+    kept,
+    movementMarksOf(movements, stay),
+    ...origins.slice(0, 1).map((origin) => originMark(origin, stay)),
+  ]);
 }
 
-/** Like `marksIn`, for the stay of a write with context `past`. */
+/** Like `countedRecordMarks`, for the stay of a write with context `past`. */
 export async function marksFor(
   ports: MovePorts,
   name: KeyName,
@@ -80,7 +90,7 @@ export async function marksFor(
   record: Omit<Counted, 'version'>,
 ): Promise<CausalContext> {
   if (record.origins.length === 0) return EMPTY_CONTEXT;
-  return marksIn(await stayAt(ports, name, past), record);
+  return countedRecordMarks(await stayAt(ports, name, past), record);
 }
 
 export function isSameRecord(a: Pick<Counted, 'origins'>, b: Pick<Counted, 'origins'>): boolean {
@@ -91,9 +101,9 @@ export function isSameRecord(a: Pick<Counted, 'origins'>, b: Pick<Counted, 'orig
 export function aligned<V extends Content>(one: Counted<V>, others: readonly Counted<Content>[]): Counted<V> {
   const same = others.filter((other) => isSameRecord(one, other));
   const missing = difference(unionOf(same.map(({ movements }) => movements)), one.movements);
-  const text = missing.upper.size === 0 ? undefined : textOf(one.version);
+  const text = missing.upper.size === 0 ? undefined : utf8TextOf(one.version);
   if (text === undefined) return one;
-  const names = same.flatMap(({ version }) => fieldsOfText(textOf(version) ?? '') ?? []).map(({ name }) => name);
+  const names = same.flatMap(({ version }) => fieldsOfText(utf8TextOf(version) ?? '') ?? []).map(({ name }) => name);
   const value = Buffer.from(withMovements(text, missing, names, one.movements));
   return { ...one, version: { ...one.version, value }, movements: unionOf([one.movements, missing]) };
 }
@@ -158,11 +168,11 @@ function sumOf(siblings: readonly Counted[], bases: readonly Counted[]): Counted
   if (bases.some(isSetSince)) return undefined;
   const mayJoin = (one: Counted): boolean =>
     isSameRecord(one, newest) && isLive(one.version) && one.version.origin !== 'apart';
-  return siblings.every(mayJoin) && groupEqual(versions, kindOf(versions)).length === 1 ? newest : undefined;
+  return siblings.every(mayJoin) && groupEqual(versions, mergeKindOf(versions)).length === 1 ? newest : undefined;
 }
 
 /** Returns `undefined` for a deletion, and for bytes that are not UTF-8. */
-export function textOf({ value }: Content): string | undefined {
+export function utf8TextOf({ value }: Content): string | undefined {
   const encoded = value && encodeValue(value);
   return encoded?.encoding === 'utf8' ? encoded.value : undefined;
 }
@@ -175,7 +185,7 @@ export async function locateCountedRecord(
 ): Promise<{ readonly name: KeyName; readonly read: ReadOutcome } | 'waiting' | 'deleted'> {
   const read = await ports.keys.read(name);
   const lineage = await loadLineage(ports, name, read);
-  const move = lineage.moves.find((one) => partsOf(one).some((part) => staysOf(lineage, part).includes(stay)));
+  const move = lineage.moves.find((one) => moveContextParts(one).some((part) => staysOf(lineage, part).includes(stay)));
   const home = move === undefined ? { name, read } : await homeAfter(ports, move);
   if (home === undefined || !lineage.isComplete) return 'waiting';
   const siblings = await Promise.all(home.read.siblings.map((one) => counted(ports, home.name, one)));

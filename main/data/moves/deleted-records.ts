@@ -5,7 +5,7 @@ import { isByMember, writeKind } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { groupBy } from '../../shared/group-by.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
-import { HOPS_MAX, loadLineage, partsOf, type Lineage } from './lineage.ts';
+import { HOPS_MAX, loadLineage, moveContextParts, type Lineage } from './lineage.ts';
 import { endedStays, locate } from './locate.ts';
 import { contextOf, covering, dotOf, isLive } from '../../base/formats/versions.ts';
 import { type Arrival, arrivalMark, arrivalsIn, deletionsOf, departureMark, departuresIn, hasMark } from './marks.ts';
@@ -199,7 +199,9 @@ async function allStays(ports: MovePorts, first: readonly Stay[]): Promise<reado
     if (move === undefined) continue;
     const from = await read(move.from);
     if (hasMark(contextOf(from.history), departureMark(move)))
-      add(partsOf(move).flatMap((part) => staysAt(from, part).filter((one) => hasBegun(one) && !isShared(one))));
+      add(
+        moveContextParts(move).flatMap((part) => staysAt(from, part).filter((one) => hasBegun(one) && !isShared(one))),
+      );
   }
   return stays;
 }

@@ -16,9 +16,9 @@ import { hasSameValue } from '../../base/formats/values.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { Acts, arrivalOf, isOwnMove, writesOf } from './acts.ts';
-import { aligned, counted, type Counted, deletedMovements, marksIn } from './counted.ts';
-import { homeAfter, type Lineage, loadLineage, partsOf } from './lineage.ts';
-import { contextOf, covering, dotOf, hashOf, isLive } from '../../base/formats/versions.ts';
+import { aligned, counted, type Counted, deletedMovements, countedRecordMarks } from './counted.ts';
+import { homeAfter, type Lineage, loadLineage, moveContextParts } from './lineage.ts';
+import { contextOf, covering, dotOf, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import {
   arrivalMark,
   carriedMark,
@@ -46,7 +46,7 @@ import {
   staysOf,
 } from './origin.ts';
 import { unusedKey } from './unused-key.ts';
-import { DELETED, DEPARTED, isDeletion, isDeparture, writeStep } from './writes.ts';
+import { DELETED_CONTENT, DEPARTED, isDeletion, isDeparture, writeStep } from './writes.ts';
 
 /**
  * Moves a deleted record to a free key, where the Trash lists it. Its late edits follow it there.
@@ -61,7 +61,7 @@ export async function moveDeleted(
   context: CausalContext,
 ): Promise<KeyName> {
   const log = logOf(from);
-  const arrivalAt = (to: KeyName) => ({ log, id: hashOf(log, logOf(to), record.origins[0]), depth: 1 });
+  const arrivalAt = (to: KeyName) => ({ log, id: hashOfParts(log, logOf(to), record.origins[0]), depth: 1 });
   const isBegun = (siblings: readonly ReadSibling[], name: KeyName): boolean =>
     hasMark(covering(siblings), arrivalMark(arrivalAt(name))) && !hasMark(source, departureMark(arrivalAt(name)));
   const to = await unusedKey(ports, from, (siblings, name) => siblings.length === 0 || isBegun(siblings, name));
@@ -80,9 +80,9 @@ export async function moveDeleted(
     at: ports.clock.wallMs(),
     isDeleted: true,
   });
-  await writeStep(ports, to, DELETED, {
+  await writeStep(ports, to, DELETED_CONTENT, {
     id: [id],
-    past: unionOf([arrivalMark(arrival), marksIn(stayOf(arrival), record), folderMarksIn(context)]),
+    past: unionOf([arrivalMark(arrival), countedRecordMarks(stayOf(arrival), record), folderMarksIn(context)]),
   });
   await writeStep(ports, from, DEPARTED, { id: [id], past: union(context, departureMark(arrival)) });
   return to;
@@ -113,7 +113,7 @@ async function carryDeletion(
 ): Promise<boolean> {
   const { past } = sibling;
   if (hasMark(past, departureMark(move)) || !isFollowedIn(ports, move.to.bucket)) return true;
-  const unmoved = partsOf(move).filter(
+  const unmoved = moveContextParts(move).filter(
     (part) => !lineage.seenBy(past).some((one) => !one.isDeleted && lineage.hasTaken(one, part)),
   );
   // Concurrent deletions have the same mark, so a moved version may have the mark without having seen this deletion.
@@ -173,7 +173,7 @@ async function carryMovements(
     const held = await counted(ports, home.name, holder);
     const sum = aligned(held, [deleted]);
     if (sum === held) continue;
-    const past = union(covering([holder]), marksIn(stayOf(home.arrival), sum));
+    const past = union(covering([holder]), countedRecordMarks(stayOf(home.arrival), sum));
     await writeStep(ports, home.name, sum.version, { id: [move.id, holder.dot, deletion.dot], past });
   }
   return true;
@@ -236,11 +236,11 @@ async function deleteCopy(
   const context = isNewer
     ? await writeStep(ports, move.to, last, {
         id,
-        past: unionOf([past, carriedMark(move, last), marksIn(stay, await counted(ports, move.from, last))]),
+        past: unionOf([past, carriedMark(move, last), countedRecordMarks(stay, await counted(ports, move.from, last))]),
       })
     : '';
   const marks = unionOf([past, carried, hasLeft ? otherTeamMark(past, stay) : EMPTY_CONTEXT]);
-  await writeStep(ports, move.to, isExpiry(sibling) ? sibling : DELETED, { id, context, past: marks });
+  await writeStep(ports, move.to, isExpiry(sibling) ? sibling : DELETED_CONTENT, { id, context, past: marks });
   return 'deleted';
 }
 
@@ -267,7 +267,7 @@ export async function settleUnedited(
     if (survives && (replaced.length < siblings.length || acts.hasUnseenEdit({ name, version: value }, ends))) continue;
     const over = covering(replaced);
     const past = survives ? union(over, marksToKeep(lineage, over, lineage.arrivalsOf(value.past))) : over;
-    const content = survives ? (await counted(ports, name, value, deletions)).version : DELETED;
+    const content = survives ? (await counted(ports, name, value, deletions)).version : DELETED_CONTENT;
     const context = survives ? '' : await repeatDeleted(ports, name, lineage, value, covering(deletions));
     await writeStep(ports, name, content, { id: replaced.map(({ dot }) => dot), context, past, isCopy: true });
     return 'changed';

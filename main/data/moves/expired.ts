@@ -11,7 +11,7 @@ import { EXPIRED, expiryMarksIn, hasMark } from './marks.ts';
 import { latestIn, mergedOf } from './merge-base.ts';
 import { hasDeleted, isDisplaced, marksToKeep, originsOf, staysOf } from './origin.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
-import { type Content, DELETED, writeStep } from './writes.ts';
+import { type Content, DELETED_CONTENT, writeStep } from './writes.ts';
 
 /** The newest of these versions that the expiry had seen. */
 export function expiredBy({ past }: ReadSibling, versions: readonly ReadSibling[]): ReadSibling | undefined {
@@ -46,7 +46,7 @@ export async function mergeExpired(ports: MovePorts, name: KeyName): Promise<boo
   const isReplaced = expired !== undefined && values.every((one) => hasDeleted(lineage, one, expired.past));
   if (!isReplaced && isFollowedIn(ports, name.bucket) && isOtherExpiry(name, lineage, expiry, values)) {
     // Turn the expiry into an ordinary deletion. Reads do not hide that, so each record is then resolved separately.
-    await writeStep(ports, name, DELETED, { id: [expiry.dot], past: covering([expiry]) });
+    await writeStep(ports, name, DELETED_CONTENT, { id: [expiry.dot], past: covering([expiry]) });
     return others.length === 0;
   }
   if (expired === undefined || covers(covering(siblings), dotOf(expired.dot))) {

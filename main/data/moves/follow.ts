@@ -17,7 +17,7 @@ import {
 import { isByMember } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { carry, carryExpired } from './carry.ts';
+import { carryLateEdit, carryExpired } from './carry.ts';
 import { aligned, counted, marksFor } from './counted.ts';
 import { carryDeletions, settleUnedited, isOtherDeletion, moveDeleted } from './deleted.ts';
 import { keepDisplaced } from './displaced.ts';
@@ -121,7 +121,7 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
   const results = new Set<string>();
   const old = { earlier: versions, beside: siblings };
   for (const [edit, move] of late) {
-    if (isLive(edit)) results.add(await carry(ports, move, edit, old));
+    if (isLive(edit)) results.add(await carryLateEdit(ports, move, edit, old));
     else if (isExpiry(edit)) results.add(await carryExpired(ports, move, edit, old));
   }
   if (results.has('waiting')) return 'waiting';

@@ -6,7 +6,7 @@ import * as v from 'valibot';
 import { contextOfToken, type Store } from '../../../p2p/index.ts';
 import { isReader } from '../../base/engine/access.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { turnOf } from '../../base/engine/turns.ts';
+import { workerRankOf } from '../../base/engine/turns.ts';
 import { savedRows } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { WorkQueue } from '../../base/runtime/work-queue.ts';
@@ -57,7 +57,7 @@ export async function followLateDeletions(
         departuresIn(contextOfToken(bucket, key, notice.context())).length > 0;
       if (!hasMetMove && !hasExpiredChanges && !(hidesExpiry && isFollowedIn(moves, bucket))) return;
       rows.put(logOf(notice), { bucket, key }).catch((error: unknown) => scope.log('debug', FAILURE, { err: error }));
-      queue.add({ bucket, key }, TURN_MS * (1 + turnOf({ engine, self }, notice)));
+      queue.add({ bucket, key }, TURN_MS * (1 + workerRankOf({ engine, self }, notice)));
     }),
   );
   for (const row of (await rows.all()).values()) if ('value' in row) queue.add(row.value, TURN_MS);

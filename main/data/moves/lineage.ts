@@ -75,7 +75,7 @@ export class Lineage {
     if (known !== undefined) return known;
     const gone = new Set(
       this.seenBy(context).flatMap((move) =>
-        partsOf(move)
+        moveContextParts(move)
           .flatMap(openArrivals)
           .map(({ id }) => id),
       ),
@@ -103,7 +103,7 @@ export class Lineage {
 
   /** Whether the move took away the record that has this context, and the context has not seen the move. */
   hasTaken(move: Move, context: CausalContext): boolean {
-    return partsOf(move).some((part) => this.isSameNote(context, part));
+    return moveContextParts(move).some((part) => this.isSameNote(context, part));
   }
 
   isSameNote(a: CausalContext, b: CausalContext): boolean {
@@ -143,7 +143,7 @@ function losesToDeletion({ fork, folder }: Move): boolean {
   return fork === undefined ? folder !== undefined : fork.withFolder?.to === true;
 }
 
-export function partsOf({ parts, context }: Move): readonly CausalContext[] {
+export function moveContextParts({ parts, context }: Move): readonly CausalContext[] {
   return parts ?? [context];
 }
 
@@ -193,7 +193,9 @@ export async function homeAfter(ports: MovePorts, first: Move): Promise<Home | u
     contexts.push(context);
     isDirect &&= move.versions.length === 1;
     isWithFolder &&= losesToDeletion(move);
-    const next = lineage.moves.find((later) => partsOf(later).some((part) => lineage.hasArrival(part, arrival)));
+    const next = lineage.moves.find((later) =>
+      moveContextParts(later).some((part) => lineage.hasArrival(part, arrival)),
+    );
     if (next === undefined)
       return {
         name,

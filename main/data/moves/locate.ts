@@ -3,8 +3,8 @@ import { contextOfToken, union, type CausalContext, type ReadOutcome } from '../
 import type { KeyName } from '../../contract/index.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { movesTo } from './earlier.ts';
-import { HOPS_MAX, Lineage, partsOf } from './lineage.ts';
-import { contextOf, hashOf, isLive } from '../../base/formats/versions.ts';
+import { HOPS_MAX, Lineage, moveContextParts } from './lineage.ts';
+import { contextOf, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import {
   arrivalMark,
   arrivalsIn,
@@ -15,7 +15,7 @@ import {
   hasLeftTeam,
   hasMark,
   isEnded,
-  isImported,
+  hasBackupImportMark,
   logOf,
 } from './marks.ts';
 import { ABANDONED_MS, EMPTY_LOG, type Move, type MoveLog, readLog } from './move-log.ts';
@@ -43,7 +43,7 @@ export async function locate(ports: MovePorts, ref: RecordRef): Promise<Located>
   // Below level 2, after an import into another team, a record that replaced it has the same origin.
   const mayBeSuccessor = ref.isReplaced === true && sighted !== NO_TRACE && isSameKey(found.name, name);
   const restored = found.siblings.find(
-    (one) => isLive(one) && (arrivalsIn(one.past).length > 0 || (isImported(one.past) && !mayBeSuccessor)),
+    (one) => isLive(one) && (arrivalsIn(one.past).length > 0 || (hasBackupImportMark(one.past) && !mayBeSuccessor)),
   );
   if (restored !== undefined && isFollowedIn(ports, found.name.bucket))
     return { ...found, update: sightingOf(found.name, found.read, restored) };
@@ -74,7 +74,7 @@ async function followOrigin(ports: MovePorts, names: readonly KeyName[], origin:
       if (followed.has(move.id) || followed.size >= HOPS_MAX) continue;
       followed.add(move.id);
       // Releases up to 0.3 did not mark the origin of a note or file that they moved.
-      origins.add(hashOf(logOf(move.to), stayOf(move.arrival)));
+      origins.add(hashOfParts(logOf(move.to), stayOf(move.arrival)));
       const isDue = hasMark(now.context, departureMark(move)) && ports.clock.wallMs() - move.at < ABANDONED_MS;
       queue.push({ name: move.to, ...(isDue && { awaited: move }) });
     }
@@ -123,7 +123,7 @@ function search(
   const moves: Move[] = [];
   const left = new Set<string>();
   for (const move of log.moves.toSorted((a, b) => byRank(a.arrival, b.arrival)))
-    for (const part of partsOf(move)) {
+    for (const part of moveContextParts(move)) {
       const stays = staysOf(new Lineage(part, log), part);
       const marks = move.versions.length === 0 ? union(part, context) : part;
       if (!isOwn(marks, stays)) continue;

@@ -20,7 +20,7 @@
 import { EMPTY_CONTEXT, markEntries, union, unionOf } from '../../../p2p/index.ts';
 import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
 import { MARKS } from '../../base/formats/marks.ts';
-import { HASH_CHARS, hashOf, hashOfKey } from '../../base/formats/versions.ts';
+import { HASH_CHARS, hashOfParts, hashOfKey } from '../../base/formats/versions.ts';
 
 /** Identifies a move. `log` is the key of its move log, a hash of the old key. */
 export interface MoveRef {
@@ -45,7 +45,7 @@ const ORIGIN = MARKS.origin.prefix;
 /** The prefix of the marks that the import of a backup leaves. */
 export const IMPORTED = MARKS.imported.prefix;
 /** The prefix of the marks that name moves of prefixes. */
-export const FOLDER_MOVE = MARKS.folderMove.prefix;
+export const FOLDER_MOVE_MARK_PREFIX = MARKS.folderMove.prefix;
 /** The prefix of the marks of expiry. */
 export const EXPIRED = MARKS.expired.prefix;
 const BIRTH_LOG = '.'.repeat(HASH_CHARS);
@@ -126,7 +126,7 @@ export function carriedMark(
   { id }: Pick<MoveRef, 'id'>,
   { writeId, dot, value }: Pick<ReadSibling, 'writeId' | 'dot' | 'value'>,
 ): CausalContext {
-  return mark(CARRIED + hashOf(id, writeId === '' ? dot : writeId, value));
+  return mark(CARRIED + hashOfParts(id, writeId === '' ? dot : writeId, value));
 }
 
 export function numberedMark(): CausalContext {
@@ -184,12 +184,12 @@ export function departuresIn(context: CausalContext): readonly string[] {
   return marksIn(context, DEPARTURE).map(([id]) => id);
 }
 
-export function isImported(context: CausalContext): boolean {
+export function hasBackupImportMark(context: CausalContext): boolean {
   return marksIn(context, IMPORTED).length > 0;
 }
 
 export function folderMarksIn(context: CausalContext): CausalContext {
-  return withPrefix(context, FOLDER_MOVE);
+  return withPrefix(context, FOLDER_MOVE_MARK_PREFIX);
 }
 
 export function expiryMarksIn(context: CausalContext): CausalContext {

@@ -8,11 +8,11 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { Acts, writesOf } from './acts.ts';
-import { aligned, counted, type Counted, isSameRecord, marksIn } from './counted.ts';
+import { aligned, counted, type Counted, isSameRecord, countedRecordMarks } from './counted.ts';
 import { depthAfter } from './fate.ts';
 import { type Followed, followMoves, needsFollowing } from './follow.ts';
 import { type Lineage, loadLineage } from './lineage.ts';
-import { contextOf, covering, dotOf, hashOf, isLive } from '../../base/formats/versions.ts';
+import { contextOf, covering, dotOf, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import {
   type Arrival,
   arrivalMark,
@@ -21,12 +21,12 @@ import {
   carriedMark,
   departureMark,
   endedMark,
-  FOLDER_MOVE,
+  FOLDER_MOVE_MARK_PREFIX,
   folderMarksIn,
   hasMark,
   isBirth,
   isEnded,
-  isImported,
+  hasBackupImportMark,
   logOf,
   numberedMark,
   originsIn,
@@ -69,11 +69,11 @@ async function moveSiblings(
   const outranks = folder === undefined && isFollowedIn(ports, from.bucket) && (await ports.level?.reach('acts'));
   const context = covering(source.siblings);
   const log = logOf(from);
-  const id = hashOf(
+  const id = hashOfParts(
     log,
     logOf(to),
     ...source.siblings.map(({ dot }) => dot),
-    ...(folder === undefined ? [] : [FOLDER_MOVE]),
+    ...(folder === undefined ? [] : [FOLDER_MOVE_MARK_PREFIX]),
     // Own moves get distinct ids: their depth differs, and a deletion may have seen only one of two equal moves.
     ...(outranks === true ? ['move', ports.self] : []),
   );
@@ -260,7 +260,9 @@ async function moveApart(
 /** Whether a birth restores an earlier record. False for imports, so that a backup's siblings stay siblings. */
 function isReturn(name: KeyName, birth: Arrival, past: CausalContext): boolean {
   const origins = originsOf(name, past, [stayOf(birth)]);
-  return !isImported(past) && !originsOf(name, EMPTY_CONTEXT, [stayOf(birth)]).some((own) => origins.includes(own));
+  return (
+    !hasBackupImportMark(past) && !originsOf(name, EMPTY_CONTEXT, [stayOf(birth)]).some((own) => origins.includes(own))
+  );
 }
 
 /** In a last-writer-wins bucket, the move's deletion can overwrite a concurrent write. Copies that to the new key. */
@@ -285,7 +287,7 @@ function descendsFrom(source: Source, { versions }: Move): boolean {
 }
 
 /** Whether the record at `to` came from `from`. Jobs check this when they are resumed or undone. */
-export async function hasArrived(ports: MovePorts, from: KeyName, to: KeyName): Promise<boolean> {
+export async function hasArrivedFrom(ports: MovePorts, from: KeyName, to: KeyName): Promise<boolean> {
   const read = await ports.keys.read(to);
   const lineage = await loadLineage(ports, to, read);
   return lineage.arrivalsOf(covering(read.siblings.filter(isLive))).some(({ log }) => log === logOf(from));
@@ -389,7 +391,7 @@ async function copy(
   },
 ): Promise<string> {
   const record = aligned(await counted(ports, move.from, version, beside), others);
-  const arrival = unionOf([over, arrivalMark(move.arrival), marksIn(stayOf(move), record)]);
+  const arrival = unionOf([over, arrivalMark(move.arrival), countedRecordMarks(stayOf(move), record)]);
   const past = move.versions.length > 1 ? union(arrival, carriedMark(move, version)) : arrival;
   return writeStep(ports, move.to, record.version, { id: [move.id, version.dot], context, past, kind: 'move' });
 }

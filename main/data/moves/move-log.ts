@@ -9,7 +9,7 @@ import { createWriteId } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { isSetUp } from '../../base/engine/internal-buckets.ts';
-import { hashOf, storedContext, withContexts } from '../../base/formats/versions.ts';
+import { hashOfParts, storedContext, contextJsonReplacer } from '../../base/formats/versions.ts';
 import { type Arrival, logOf } from './marks.ts';
 import type { MovePorts } from './ports.ts';
 
@@ -175,13 +175,13 @@ export async function writeLog(
   token: string,
 ): Promise<void> {
   const record = { version: FORMAT, moves: keptOf(moves), ...(lost.length > 0 && { lost }) };
-  const text = JSON.stringify(record, withContexts);
+  const text = JSON.stringify(record, contextJsonReplacer);
   await keys.write({
     bucket: MOVES_BUCKET,
     key: log,
     value: Buffer.from(text),
     contentType: 'application/json',
     context: token,
-    writeId: createWriteId('moveLog', hashOf(text, token)),
+    writeId: createWriteId('moveLog', hashOfParts(text, token)),
   });
 }

@@ -5,7 +5,7 @@
 import { EMPTY_CONTEXT, union, unionOf, type CausalContext, type ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { Lineage } from './lineage.ts';
-import { hashOf, isLive } from '../../base/formats/versions.ts';
+import { hashOfParts, isLive } from '../../base/formats/versions.ts';
 import {
   arrivalMark,
   arrivalsIn,
@@ -56,7 +56,7 @@ export function originsOf(name: KeyName, context: CausalContext, stays: readonly
     .toSorted()
     .sort((a, b) => rankOf(a) - rankOf(b));
   const unmarked = stays.filter((stay) => originsIn(context, stay).length === 0);
-  return [...marked, ...unmarked.map((stay) => hashOf(logOf(name), stay))];
+  return [...marked, ...unmarked.map((stay) => hashOfParts(logOf(name), stay))];
 }
 
 /** Returns `undefined` while the log entry of a move that the version has seen is still arriving. */
@@ -83,7 +83,7 @@ export async function lineageSeenBy(ports: MovePorts, name: KeyName, context: Ca
 
 /** The marks of a birth. Equal seeds give the same stay. With `origin`, the birth continues that record. */
 export function birthMarks(name: KeyName, seed: string, origin?: string): CausalContext {
-  const birth = birthOf(hashOf(logOf(name), seed, origin));
+  const birth = birthOf(hashOfParts(logOf(name), seed, origin));
   return union(arrivalMark(birth), origin === undefined ? EMPTY_CONTEXT : originMark(origin, stayOf(birth)));
 }
 
@@ -137,7 +137,7 @@ export async function marksToRestore(
   const reborn = union(marksToKeep(lineage, ended, []), rebirth);
   const isUsable = !hasMark(over, rebirth) && lineage.arrivalsOf(union(over, reborn)).length > 0;
   if (isUsable && ['', ...lineage.moves.map(stayOf)].some(isResumable)) return reborn;
-  const unused = hashOf(
+  const unused = hashOfParts(
     seed,
     ...arrivalsIn(over)
       .map(({ id }) => id)

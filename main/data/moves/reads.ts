@@ -2,7 +2,14 @@
 import type { HistoryOutcome, ReadOutcome } from '../../../p2p/index.ts';
 import type { HistoryResult, KeyName, Params, ReadResult } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { execute, readKey, toHistoryResult, toReadResult, unlessRefused, whoIn } from '../../base/engine/outcomes.ts';
+import {
+  execute,
+  readKeyOutcome,
+  toHistoryResult,
+  toReadResult,
+  unlessRefused,
+  whoIn,
+} from '../../base/engine/outcomes.ts';
 import { withTimeLimit } from '../../base/engine/time-limit.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
@@ -20,12 +27,12 @@ type Merge = NonNullable<HistoryOutcome['merge']>;
 
 /** Reads a key. Concurrent changes of counts are added up, before any member has merged them. */
 export async function readCounted(engine: Engine, params: Params<'get'>): Promise<CountedRead> {
-  let read = await readKey(engine, params);
+  let read = await readKeyOutcome(engine, params);
   if (read.expiries !== undefined && params.here !== true && params.ownCopy !== true) {
     // No notice announces an expiry that release 0.4 has left unmerged.
     const name = { bucket: params.bucket, key: params.key };
     await unlessRefused(mergeExpired(movePortsOf(openKeys(engine, { timeoutMs: params.timeoutMs })), name));
-    read = await readKey(engine, params);
+    read = await readKeyOutcome(engine, params);
   }
   return needsAligning(read) ? withCounts(withTimeLimit(engine, params), params, read) : read;
 }
@@ -54,7 +61,7 @@ export async function withMoves(engine: Engine, params: Params<'get'>, read: Cou
   return { ...toReadResult(read, whoIn(engine)), ...(to && { movedTo: to }), ...(otherTitle && { otherTitle }) };
 }
 
-export async function readHistory(engine: Engine, params: Params<'history'>): Promise<HistoryResult> {
+export async function readHistoryAcrossMoves(engine: Engine, params: Params<'history'>): Promise<HistoryResult> {
   const history = await execute(engine, { kind: 'history', ...params }, 'history');
   const ports = movePortsOf(openKeys(engine, { timeoutMs: params.timeoutMs }));
   const name = { bucket: params.bucket, key: params.key };

@@ -4,12 +4,12 @@ import { type CausalContext, EMPTY_CONTEXT, intersection, union, unionOf } from 
 import type { KeyName } from '../../contract/index.ts';
 import { addMove, type Move } from './move-log.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { counted, type Counted, marksIn } from './counted.ts';
+import { counted, type Counted, countedRecordMarks } from './counted.ts';
 import { moveDeleted } from './deleted.ts';
 import { historyWithStays } from './deleted-records.ts';
 import { depthAfter } from './fate.ts';
 import { followMoves } from './follow.ts';
-import { contextOf, covering, hashOf, isLive } from '../../base/formats/versions.ts';
+import { contextOf, covering, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import { arrivalMark, arrivalsIn, departureMark, folderMarksIn, hasDeletion, logOf, originMark } from './marks.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
 import { birthMarks, lineageSeenBy, marksToKeep, marksToRestore, originsOf, stayOf } from './origin.ts';
@@ -101,11 +101,11 @@ export async function planRevival(
   if (deleted === undefined || !hasDeletion(deleted.source)) return undefined;
   const { record, context } = deleted;
   const seen = arrivalsIn(context);
-  const id = hashOf(logOf(from), logOf(to), origin, ...seen.map((one) => one.id).toSorted());
+  const id = hashOfParts(logOf(from), logOf(to), origin, ...seen.map((one) => one.id).toSorted());
   const arrival = { log: logOf(from), id, depth: depthAfter(seen, 'forward') };
   const ended = marksToKeep(await lineageSeenBy(ports, to, over), over, []);
   return {
-    marks: unionOf([ended, arrivalMark(arrival), marksIn(stayOf(arrival), record)]),
+    marks: unionOf([ended, arrivalMark(arrival), countedRecordMarks(stayOf(arrival), record)]),
     async begin() {
       await addMove(ports, { id, from, to, arrival, context, versions: [], at: ports.clock.wallMs(), isDeleted: true });
     },
@@ -135,7 +135,7 @@ export async function logReturn(
   to: KeyName,
 ): Promise<void> {
   if (isSameKey(from, to) || !isFollowedIn(ports, to.bucket) || !(await hasOrigins())) return;
-  const arrival = { log: logOf(from), id: hashOf(logOf(from), logOf(to), origin, 'undo'), depth: 1 };
+  const arrival = { log: logOf(from), id: hashOfParts(logOf(from), logOf(to), origin, 'undo'), depth: 1 };
   const context = birthMarks(from, '', origin);
   await addMove(ports, { id: arrival.id, from, to, arrival, context, versions: [], at: 0 });
 }

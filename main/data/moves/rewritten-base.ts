@@ -1,6 +1,6 @@
 /** Avoids merge conflicts on a line where one side has only an automatic link rewrite: the other side's line wins. */
 import type { ReadSibling } from '../../../p2p/index.ts';
-import { textOf } from './counted.ts';
+import { utf8TextOf } from './counted.ts';
 
 /** A write that changed only links, and the version that it replaced. */
 export interface Relink {
@@ -46,5 +46,5 @@ function stepsOf(relinks: readonly Relink[]): ReadonlyMap<string, readonly strin
 }
 
 function linesOf(version: ReadSibling): readonly string[] {
-  return textOf(version)?.split('\n') ?? [];
+  return utf8TextOf(version)?.split('\n') ?? [];
 }

@@ -5,8 +5,8 @@
 import { EMPTY_CONTEXT, intersection, MOVES_BUCKET, union, type ReadOutcome } from '../../../p2p/index.ts';
 import { Acts, arrivalOf } from './acts.ts';
 import { carryDeletions } from './deleted.ts';
-import { homeAfter, Lineage, partsOf } from './lineage.ts';
-import { contextOf, hashOf, isLive } from '../../base/formats/versions.ts';
+import { homeAfter, Lineage, moveContextParts } from './lineage.ts';
+import { contextOf, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import { arrivalMark, departureMark } from './marks.ts';
 import { finishIfArrived } from './move-key.ts';
 import { ABANDONED_MS, addMove, logIn, type Move, NO_JOB, writeLog } from './move-log.ts';
@@ -30,7 +30,7 @@ export async function resolveLog(ports: MovePorts, log: string, read: ReadOutcom
     isDone = false;
   for (const [index, a] of lineage.moves.entries())
     for (const b of lineage.moves.slice(index + 1))
-      if (partsOf(b).some((part) => lineage.hasTaken(a, part)) && !(await join(ports, a, b))) isDone = false;
+      if (moveContextParts(b).some((part) => lineage.hasTaken(a, part)) && !(await join(ports, a, b))) isDone = false;
   if (!isDone || !isWhole) return false;
   // Another owner may have resolved the log meanwhile. A second resolution would conflict, and restart the checks.
   const { siblings } = await ports.keys.read({ bucket: MOVES_BUCKET, key: log });
@@ -56,7 +56,7 @@ async function join(ports: MovePorts, a: Move, b: Move): Promise<boolean> {
   const [winner, loser] = fate?.place?.id === one.arrival.id ? [one, other] : [other, one];
   if (fate?.place?.id !== winner.arrival.id) return false;
   const move: Move = {
-    id: hashOf(loser.arrival.id, winner.arrival.id),
+    id: hashOfParts(loser.arrival.id, winner.arrival.id),
     from: loser.name,
     to: winner.name,
     arrival: winner.arrival,

@@ -3,7 +3,7 @@ import { covers, unionOf } from '../../../p2p/index.ts';
 import type { CausalContext, EarlierVersion, HistoryOutcome, KeyState, ReadSibling } from '../../../p2p/index.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { homeAfter, HOPS_MAX, loadLineage, partsOf, type Lineage } from './lineage.ts';
+import { homeAfter, HOPS_MAX, loadLineage, moveContextParts, type Lineage } from './lineage.ts';
 import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
 import { answerMark, arrivalsIn, deletionsOf, departuresIn, isBirth, logOf, openQuestionsIn } from './marks.ts';
 import type { Arrival, MoveRef } from './marks.ts';
@@ -143,14 +143,14 @@ async function lateVersions(
   const late = old.history.versions
     .filter((one) => !covers(move.context, dotOf(one.dot)) && isTaken(one.past))
     .map((one) => ({ ...one, at: move.from }));
-  const rivals = old.lineage.moves.filter((one) => !visited.has(one.arrival.id) && partsOf(one).some(isTaken));
+  const rivals = old.lineage.moves.filter((one) => !visited.has(one.arrival.id) && moveContextParts(one).some(isTaken));
   for (const { to, arrival } of rivals) {
     if (visited.has(arrival.id) || visited.size >= HOPS_MAX) continue;
     visited.add(arrival.id);
     const { history, lineage } = await read(to);
     const isOwn = (context: CausalContext): boolean => lineage.hasArrival(context, arrival);
     late.unshift(...history.versions.filter(({ past }) => isOwn(past)).map((one) => ({ ...one, at: to })));
-    rivals.push(...lineage.moves.filter((one) => partsOf(one).some(isOwn)));
+    rivals.push(...lineage.moves.filter((one) => moveContextParts(one).some(isOwn)));
   }
   return late.filter(isLive);
 }

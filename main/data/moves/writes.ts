@@ -3,14 +3,14 @@ import { contextOfToken, union, withLastChange, type CausalContext, type ReadSib
 import { createWriteId } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { MOVED_TYPE } from '../../base/formats/values.ts';
-import { hashOf, isLive } from '../../base/formats/versions.ts';
+import { hashOfParts, isLive } from '../../base/formats/versions.ts';
 import { closingMarks } from './marks.ts';
 import type { MovePorts } from './ports.ts';
 
 export type Content = Pick<ReadSibling, 'value' | 'contentType' | 'origin'>;
 
 export const DEPARTED: Content = { value: undefined, contentType: MOVED_TYPE };
-export const DELETED: Content = { value: undefined, contentType: '' };
+export const DELETED_CONTENT: Content = { value: undefined, contentType: '' };
 
 export interface Step {
   /** Names the step and its inputs. */
@@ -34,7 +34,7 @@ export function writeStep(
   const { value, contentType, origin } = content;
   const usual = kind ?? (contentType === MOVED_TYPE ? 'move' : 'follow');
   // A version that a user took out of a merge must not be merged automatically at another key either.
-  const own = createWriteId(origin === 'apart' ? 'apart' : usual, hashOf(...id, contentType, value));
+  const own = createWriteId(origin === 'apart' ? 'apart' : usual, hashOfParts(...id, contentType, value));
   const writeId = isCopy && isLive(content) && 'writeId' in content ? withLastChange(own, content) : own;
   // Close open deletions here, or `births.ts` would treat this write as the creation of a new record.
   const seen = context === '' ? past : union(past, contextOfToken(bucket, key, context));
@@ -46,7 +46,7 @@ export function writeStep(
 export function isMovedBy({ writeId, contentType, value, origin }: ReadSibling, id: Step['id']): boolean {
   const [own = ''] = writeId.split(' ');
   if (origin === undefined) return false;
-  return createWriteId(origin === 'apart' ? 'apart' : 'move', hashOf(...id, contentType, value)).startsWith(own);
+  return createWriteId(origin === 'apart' ? 'apart' : 'move', hashOfParts(...id, contentType, value)).startsWith(own);
 }
 
 export function isDeletion(content: Content): boolean {

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import * as v from 'valibot';
 import { defineCalls, engineOf } from '../../base/engine/call.ts';
 import { openKeys } from '../../base/engine/keys.ts';
-import { bucket, context, flag, keyName, list, optional, writeOptions } from '../../base/formats/schemas.ts';
+import { bucket, context, optionalFlag, keyName, list, optional, writeOptions } from '../../base/formats/schemas.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Params, PatchResult } from '../../contract/index.ts';
 import { titleOfRow } from '../../shared/meaning/rows.ts';
@@ -17,10 +17,17 @@ import type { WriteHost } from '../files/calls.ts';
 import { movePortsOf } from '../moves/ports.ts';
 import { readRowTitles } from '../queries/row-titles.ts';
 import { namedKeys, recordApi } from '../records/calls.ts';
-import { compare, type Comparison, conditions, hasWrite, isConditional, withTag } from '../records/conditions.ts';
-import { fieldPatches, parseRecord, patch, patchWriteId } from '../records/patch.ts';
+import {
+  compareWithStored,
+  type Comparison,
+  conditions,
+  hasWrite,
+  isConditional,
+  withTag,
+} from '../records/conditions.ts';
+import { fieldPatches, parseRecord, applyRecordPatch, patchWriteId } from '../records/patch.ts';
 import { readRows } from '../records/record-rows.ts';
-import { rowOf } from '../../shared/table/rows.ts';
+import { toTableRow } from '../../shared/table/rows.ts';
 import { type LabelsHost, openReader, readChanges } from './labels.ts';
 
 type PatchHost = WriteHost & CountsHost & LabelsHost & ActorHost;
@@ -41,7 +48,7 @@ export const PATCH_CALLS = defineCalls<PatchHost>()({
       ...writeOptions,
       ...conditions,
       ...changes,
-      labels: flag,
+      labels: optionalFlag,
       seen: optional(v.strictObject({ text: v.string(), context: v.union([v.literal(''), context]) })),
     }),
     phone: true,
@@ -103,7 +110,7 @@ export const PATCH_CALLS = defineCalls<PatchHost>()({
         };
       }
       const { columns } = await readSchema(engine, bucket);
-      const rows = (await readRows(engine, bucket, keys)).flatMap((row) => rowOf(row) ?? []);
+      const rows = (await readRows(engine, bucket, keys)).flatMap((row) => toTableRow(row) ?? []);
       return {
         rows: rows.map(({ key, values }) => ({ key, title: titleOfRow(key, columns, values) })),
         complete: true,
@@ -117,7 +124,7 @@ async function patchIf(host: PatchHost, params: Params<'patch'>): Promise<PatchR
   const { ifMatch: _, ifNoneMatch: __, ifAbsent: ___, writeId = randomUUID(), ...rest } = params;
   const { bucket, key, fields, add = [] } = params;
   const engine = engineOf(host);
-  const comparison = await compare(engine, params);
+  const comparison = await compareWithStored(engine, params);
   const { stored, quorum, staleness, failure } = comparison;
   const own = { bucket, key, writeId: patchWriteId(writeId, fields) };
   const isRetry = async (): Promise<boolean> =>
@@ -137,11 +144,11 @@ async function patchAndAdd(
   base?: Comparison,
 ): Promise<PatchResult> {
   const api = { ...recordApi(host), ...(base && { get: () => Promise.resolve(base.shown) }) };
-  if (add.length === 0) return patch(api, params);
+  if (add.length === 0) return applyRecordPatch(api, params);
   const { fields, seen: _, ...write } = params;
   const names = [...fields, ...add.map(toAddition)].map(({ field }) => field);
   if (new Set(names).size < names.length) throw new ApiError('BAD_REQUEST', 'add: each field only once');
-  const set = fields.length === 0 ? [] : (await patch(api, params)).applied;
+  const set = fields.length === 0 ? [] : (await applyRecordPatch(api, params)).applied;
   const added = await host.session.counts.add(write, add, fields.length === 0 ? base?.stored : undefined);
   return { ...added, applied: [...set, ...added.applied] };
 }

@@ -7,7 +7,7 @@ import { key as keySchema } from '../../base/formats/schemas.ts';
 import { localDay } from '../../base/formats/timestamp.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { ColumnSpec, FieldChanges, FieldPatch, FieldWarning, FieldWarnings } from '../../contract/index.ts';
-import { isEmptyValue, typeOf } from '../../shared/fields/column-types.ts';
+import { isEmptyValue, columnTypeOf } from '../../shared/fields/column-types.ts';
 import { columnsNamed } from '../../shared/meaning/columns.ts';
 import { readValue, valueJson } from '../../shared/meaning/values.ts';
 import { english, nameList } from '../../shared/phrases.ts';
@@ -196,7 +196,7 @@ function misfitOf(column: ColumnSpec, value: unknown): string | undefined {
   if (column.kind === 'formula') return 'A formula computes this column';
   if (column.kind === 'link' && typeof value === 'string' && !isRecordId(value))
     return 'A link is the id of a row; the option "labels" accepts a title or key';
-  return typeOf(column).fits(value) ? undefined : typeOf(column).misfit();
+  return columnTypeOf(column).fits(value) ? undefined : columnTypeOf(column).misfit();
 }
 
 function fieldList(columns: readonly ColumnSpec[]): string {

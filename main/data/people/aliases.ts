@@ -11,7 +11,7 @@ import { personKey } from '../../shared/people/names.ts';
 import { RegisterBucket } from '../../base/engine/register-bucket.ts';
 import { isSetUp } from '../../base/engine/internal-buckets.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
-import { join, pathKey, type Registers } from '../../base/formats/registers.ts';
+import { joinRegisters, pathKey, type Registers } from '../../base/formats/registers.ts';
 import { PEOPLE_BUCKET } from '../../base/formats/internal-buckets.ts';
 
 export interface Alias {
@@ -44,7 +44,7 @@ export async function readAliases(engine: KeyEngine): Promise<Aliases> {
 /** The team must have reached the level of people. @throws ApiError `NEEDS_UPDATE`, `BAD_REQUEST` at the limit. */
 export async function writeAliases(engine: KeyEngine, added: readonly Alias[]): Promise<Aliases> {
   const changed = await ALIASES.update(engine, ALIASES_KEY.key, (registers) => {
-    const joined = join([registers, ...added.map(toRegisters)]);
+    const joined = joinRegisters([registers, ...added.map(toRegisters)]);
     if (joined.size > Math.max(ALIASES_MAX, registers.size))
       throw new ApiError('BAD_REQUEST', t.phrase('tooManyAliases', { max: ALIASES_MAX }));
     return joined;
@@ -54,7 +54,7 @@ export async function writeAliases(engine: KeyEngine, added: readonly Alias[]): 
 
 /** Keeps the latest alias of each name. */
 export function joinAliases(aliases: readonly Alias[]): Aliases {
-  return fromRegisters(join(aliases.map(toRegisters)));
+  return fromRegisters(joinRegisters(aliases.map(toRegisters)));
 }
 
 function toRegisters({ name, to, stamp, members }: Alias): Registers {

@@ -7,7 +7,7 @@ import { isActive, type MemberId } from '../../../p2p/index.ts';
 import { isReader } from '../../base/engine/access.ts';
 import type { Phone } from '../../base/engine/call.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { turnOf } from '../../base/engine/turns.ts';
+import { workerRankOf } from '../../base/engine/turns.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { type Progress, WorkQueue } from '../../base/runtime/work-queue.ts';
 import { ApiError } from '../../contract/api-error.ts';
@@ -187,7 +187,7 @@ export class People {
     const missing = this.#unstored();
     if (missing.length === 0 || isReader(engine) || engine.standing().status !== 'up') return 'done';
     const isOwn = missing.some((alias) => this.#own.some((own) => isDeepStrictEqual(own, alias)));
-    if (!isOwn && turnOf({ engine, self }, ALIASES_KEY) > 0) return 'done';
+    if (!isOwn && workerRankOf({ engine, self }, ALIASES_KEY) > 0) return 'done';
     if (!(await level.reach('people'))) return 'retry';
     this.#addStored(await writeAliases(engine, missing));
     return 'done';

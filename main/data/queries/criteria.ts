@@ -8,7 +8,7 @@ import { isTitleName } from '../../shared/formula/references.ts';
 import { ambiguityOf, reviewFormula, type Review } from '../../shared/formula/review.ts';
 import { columnsNamed } from '../../shared/meaning/columns.ts';
 import { t } from '../../shared/messages/queries.ts';
-import { orderOf } from '../../shared/table/arrangement.ts';
+import { sortOrderOf } from '../../shared/table/arrangement.ts';
 import { viewsWithTabs } from '../../shared/table/colour-rules.ts';
 import { NAME_COLUMN, type Order } from '../../shared/table/rows.ts';
 
@@ -123,7 +123,7 @@ function findView(views: readonly SavedView[], name: string): SavedView {
 
 /** Like the window, this ignores a deleted column, which cannot change the set of rows. */
 function ordersOf({ sort, groupBy }: SavedView, isKept: (field: string) => boolean): readonly Order[] {
-  const order = orderOf(sort !== undefined && isKept(sort.field) ? sort : null);
+  const order = sortOrderOf(sort !== undefined && isKept(sort.field) ? sort : null);
   const isGrouped = groupBy !== undefined && groupBy !== order.column && isKept(groupBy);
   return isGrouped ? [{ column: groupBy, isDown: false }, order] : [order];
 }

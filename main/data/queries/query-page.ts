@@ -5,12 +5,12 @@ import { withCurrentChoices } from '../../shared/columns/choices.ts';
 import { FormulaError } from '../../shared/formula/formula-error.ts';
 import { t } from '../../shared/messages/queries.ts';
 import { inserted } from '../../shared/table/row-order.ts';
-import { valueIn, type TableRow } from '../../shared/table/rows.ts';
+import { rowFieldValue, type TableRow } from '../../shared/table/rows.ts';
 import { readSchema } from '../columns/schemas.ts';
 import { readPersonResolver } from '../people/people.ts';
 import type { RowCache } from '../records/row-cache.ts';
 import { criteriaOf, type Criteria } from './criteria.ts';
-import { comparatorOf, fromCursor, toCursor } from './ranking.ts';
+import { comparatorOf, decodeRankingCursor, encodeRankingCursor } from './ranking.ts';
 import { RowReader } from './row-reader.ts';
 import { Selection, type Caller, type Match } from './selection.ts';
 import type { TableSources } from './table-sources.ts';
@@ -31,7 +31,7 @@ export async function queryRecords(
   const { bucket, limit = LIMIT_DEFAULT } = params;
   const criteria = criteriaOf(await readSchema(engine, bucket, { withQuorum: true }), params);
   const { orders } = criteria;
-  const after = params.after === undefined ? undefined : fromCursor(orders, params.after);
+  const after = params.after === undefined ? undefined : decodeRankingCursor(orders, params.after);
   const reader = new RowReader(engine, rows, await readPersonResolver(engine), signal);
   const selection = new Selection(engine, bucket, criteria, reader, caller);
   // Without an order, the rows arrive sorted, so the scan starts at the cursor and ends with the page.
@@ -48,7 +48,7 @@ export async function queryRecords(
   const last = page.isFull || records.length < page.matches.length ? page.matches[records.length - 1] : undefined;
   return {
     records,
-    ...(last && { next: toCursor(orders, last) }),
+    ...(last && { next: encodeRankingCursor(orders, last) }),
     ...(reader.partial.size > 0 && { partial: [...reader.partial].sort((a, b) => a - b) }),
     warnings: warningsOf(selection, reader),
   };
@@ -120,7 +120,7 @@ async function readPageRecords(
 function cellReader({ specs, fields }: Criteria, sources: TableSources): (row: TableRow) => [string, unknown][] {
   const declared = new Map(specs.map((spec) => [spec.field, spec]));
   const cellOf = (row: TableRow, field: string): unknown => {
-    const [spec, value] = [declared.get(field), valueIn(row, field)];
+    const [spec, value] = [declared.get(field), rowFieldValue(row, field)];
     if (spec === undefined) return value;
     if (spec.deleted === true) return undefined;
     if (spec.kind === 'formula') return sources.unlessForbidden(() => sources.result(field, row));

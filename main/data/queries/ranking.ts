@@ -58,13 +58,13 @@ export async function sorted(
   return merged.concat(right.slice(at));
 }
 
-export function toCursor(orders: readonly Order[], last: Ranked): string {
+export function encodeRankingCursor(orders: readonly Order[], last: Ranked): string {
   const positions = last.positions.map((one) => [one.rank, typeof one.key === 'number', String(one.key)]);
   return Buffer.from(JSON.stringify([fingerprintOf(orders), last.key, positions])).toString('base64url');
 }
 
 /** @throws ApiError `BAD_REQUEST` unless the text is a cursor for these orders. */
-export function fromCursor(orders: readonly Order[], text: string): Ranked {
+export function decodeRankingCursor(orders: readonly Order[], text: string): Ranked {
   const json = Buffer.from(text, 'base64url').toString();
   const { success, output } = v.safeParse(v.pipe(v.string(), v.parseJson(), cursor), json);
   if (!success || output[0] !== fingerprintOf(orders) || output[2].length !== orders.length)

@@ -12,7 +12,7 @@ import { isJsonType } from '../../base/formats/charset.ts';
 import { fileFactsOf } from '../../base/formats/manifest.ts';
 import { KEYS_LIMIT_MAX } from '../../base/formats/schemas.ts';
 import type { KeyName, RecordRow } from '../../contract/index.ts';
-import { rowOf } from '../../shared/table/rows.ts';
+import { toTableRow } from '../../shared/table/rows.ts';
 import { toListedKey } from '../records/key-index.ts';
 import type { CachedListing, ListedPage, ParsedRecord, RowCache } from '../records/row-cache.ts';
 import { readReachable, toRow } from '../records/record-rows.ts';
@@ -61,7 +61,7 @@ export class RowReader implements RecordReader {
 
   async one(name: KeyName): Promise<string | undefined> {
     const row = await this.#read(name);
-    return row && rowOf(row)?.text;
+    return row && toTableRow(row)?.text;
   }
 
   async *all(bucket: string): ReturnType<RecordReader['all']> {
@@ -116,7 +116,7 @@ async function readUncached(
   read: (key: string) => Promise<RecordRow | undefined>,
 ): Promise<readonly ParsedRecord[]> {
   const records = await Promise.all(entries.map(({ key }) => read(key)));
-  return records.filter((record) => record !== undefined).map((record) => ({ ...record, row: rowOf(record) }));
+  return records.filter((record) => record !== undefined).map((record) => ({ ...record, row: toTableRow(record) }));
 }
 
 /** Whether a value is JSON of more than 1 MiB. */

@@ -16,7 +16,7 @@ import { columnFilters, suspendedFilters } from '../../shared/table/arrangement.
 import { filterFor, isReversed, ME, passes } from '../../shared/table/column-filter.ts';
 import {
   observeField,
-  SAMPLE_ROWS,
+  KIND_SAMPLE_ROWS,
   titledColumn,
   undeclaredColumn,
   type ObservedField,
@@ -184,7 +184,7 @@ export class Selection {
       ({ parameter, name }) => !(parameter === 'where' ? occursInAnyCase : occurs)(name),
     );
     const added = [...this.#observed].filter(([name, observed]) => observed === undefined && occurs(name));
-    for (const [name] of added) this.#observed.set(name, observeField(name, rows.slice(0, SAMPLE_ROWS)));
+    for (const [name] of added) this.#observed.set(name, observeField(name, rows.slice(0, KIND_SAMPLE_ROWS)));
     return added.length > 0;
   }
 
@@ -234,7 +234,7 @@ async function* tableRows(groups: ReturnType<Scan>): AsyncGenerator<readonly Sca
   const rows: ScannedRow[] = [];
   for await (const records of groups) {
     for (const record of records) if (record.row !== undefined) rows.push({ record, row: record.row });
-    if (rows.length >= SAMPLE_ROWS) yield rows.splice(0);
+    if (rows.length >= KIND_SAMPLE_ROWS) yield rows.splice(0);
   }
   yield rows;
 }

@@ -1,6 +1,6 @@
 /** Selects the records of a view for an export. */
 import type { Engine } from '../../base/engine/engine.ts';
-import { parsed, type ParsedRecord } from '../records/row-cache.ts';
+import { toParsedRecord, type ParsedRecord } from '../records/row-cache.ts';
 import type { Criteria } from './criteria.ts';
 import { comparatorOf, sorted, type Ranked } from './ranking.ts';
 import { Selection, type Caller } from './selection.ts';
@@ -19,7 +19,7 @@ export async function viewKeys(
   async function* scan(): AsyncGenerator<readonly ParsedRecord[], void> {
     for await (const record of reader.all(bucket))
       if (record === 'incomplete') isWhole = false;
-      else yield [parsed({ key: record.key, text: record.json, context: '', siblings: 1 })];
+      else yield [toParsedRecord({ key: record.key, text: record.json, context: '', siblings: 1 })];
   }
   const rows: Ranked[] = [];
   for await (const matches of selection.matches(scan))

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { BATCH_KEYS_MAX } from '../../../p2p/bounds.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import { bucket, flag, optional, quorum, writeOptions } from '../../base/formats/schemas.ts';
+import { bucket, optionalFlag, optional, quorum, writeOptions } from '../../base/formats/schemas.ts';
 import { tooLarge } from '../../base/formats/values.ts';
 import { propertyOf } from '../../shared/objects.ts';
 
@@ -16,7 +16,7 @@ const identified = {
   writeId: optional(anyText),
   ifMatch: optional(anyText),
   ifNoneMatch: optional(anyText),
-  ifAbsent: flag,
+  ifAbsent: optionalFlag,
 };
 const put = v.strictObject(
   { ...identified, value: anyText, encoding: optional(v.picklist(['utf8', 'base64'])), contentType: optional(anyText) },

@@ -11,7 +11,7 @@ import { fromCursor } from '../../base/formats/cursor.ts';
 import {
   bucket,
   context,
-  flag,
+  optionalFlag,
   key,
   keyName,
   KEYS_LIMIT_MAX,
@@ -19,7 +19,7 @@ import {
   noParams,
   optional,
   pageLimit,
-  parsed,
+  parsedString,
   prefix,
   quorum,
   SETTINGS,
@@ -32,7 +32,7 @@ import { followRecord } from '../moves/follow-record.ts';
 import { batchWithin, readWithin } from '../moves/hidden.ts';
 import { withoutLateEdits } from '../moves/late-edits.ts';
 import { movePortsOf } from '../moves/ports.ts';
-import { readCounted, readHistory, withMoves } from '../moves/reads.ts';
+import { readCounted, readHistoryAcrossMoves, withMoves } from '../moves/reads.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
 import type { AutoMerge } from './auto-merge.ts';
 import { batchParams, checkBatchSize } from './batch-params.ts';
@@ -84,7 +84,7 @@ export function recordApi(host: WriteHost): Pick<Api, 'get' | 'put' | 'delete' |
     get: async (params) => withMoves(engine, params, await readCounted(engine, params)),
     put: ({ value, encoding, ...params }) => putKey(host, params, decodeValue(value, encoding)),
     delete: (params) => deleteKey(host, params),
-    history: (params) => readHistory(engine, params),
+    history: (params) => readHistoryAcrossMoves(engine, params),
   };
 }
 
@@ -95,10 +95,10 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     params: v.strictObject({
       ...keyName,
       r: optional(quorum),
-      sloppy: flag,
+      sloppy: optionalFlag,
       timeoutMs: optional(timeoutMs),
-      here: flag,
-      ownCopy: flag,
+      here: optionalFlag,
+      ownCopy: optionalFlag,
     }),
     phone: true,
     scoped: readWithin,
@@ -126,11 +126,11 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     needs: 'reader',
     params: v.strictObject({
       ...listing,
-      deleted: flag,
-      here: flag,
-      ownCopy: flag,
-      storedAt: flag,
-      storedAtIfCheap: flag,
+      deleted: optionalFlag,
+      here: optionalFlag,
+      ownCopy: optionalFlag,
+      storedAt: optionalFlag,
+      storedAtIfCheap: optionalFlag,
     }),
     http: {
       method: 'GET',
@@ -196,7 +196,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
   },
   placement: {
     needs: 'reader',
-    params: v.strictObject({ ...keyName, vectors: optional(flag) }),
+    params: v.strictObject({ ...keyName, vectors: optional(optionalFlag) }),
     http: {
       method: 'GET',
       path: '/v1/buckets/:bucket/keys/:key/placement',
@@ -211,7 +211,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     needs: 'reader',
     params: v.strictObject({
       bucket: optional(bucket),
-      after: optional(parsed(fromCursor)),
+      after: optional(parsedString(fromCursor)),
       limit: optional(pageLimit),
     }),
     http: {

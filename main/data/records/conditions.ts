@@ -13,12 +13,12 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { execute, expect } from '../../base/engine/outcomes.ts';
 import { withTimeLimit } from '../../base/engine/time-limit.ts';
 import { listsTag, mismatchOf, tagList, tagOfDot } from '../../base/formats/entity-tags.ts';
-import { flag, optional, writeParams } from '../../base/formats/schemas.ts';
+import { optionalFlag, optional, writeParams } from '../../base/formats/schemas.ts';
 import { readOptionsOf } from '../../shared/reads.ts';
 import { writeKey, type WriteHost } from '../files/calls.ts';
 import { withCounts, withMoves } from '../moves/reads.ts';
 
-export const conditions = { ifMatch: optional(tagList), ifNoneMatch: optional(tagList), ifAbsent: flag };
+export const conditions = { ifMatch: optional(tagList), ifNoneMatch: optional(tagList), ifAbsent: optionalFlag };
 export const conditionalParams = v.strictObject({ ...writeParams.entries, ...conditions });
 
 type Write = KeyName & WriteOptions & Conditions;
@@ -82,13 +82,13 @@ export function writeIf<Params extends Write & { readonly context?: string }>(
 
 /** A retry of a stored write passes, because that write has made the conditions false. */
 export async function requireConditions(engine: Engine, params: Write): Promise<Comparison> {
-  const comparison = await compare(engine, params);
+  const comparison = await compareWithStored(engine, params);
   if (comparison.failure !== undefined && !hasWrite(params, comparison.stored)) throw comparison.failure;
   return comparison;
 }
 
 /** @throws ApiError `QUORUM_UNREACHABLE`. */
-export async function compare(engine: Engine, params: Write): Promise<Comparison> {
+export async function compareWithStored(engine: Engine, params: Write): Promise<Comparison> {
   const fallback = params.w === 'any' || params.fallback === true;
   const { bucket, key, w = engine.bucketSettings(bucket).w } = params;
   const get = { bucket, key, ...readOptionsOf(params) };

@@ -1,5 +1,5 @@
 /** A row of the cache. It keeps what it derives from its text only if the cache has space for that. */
-import { rowOf, type TableRow } from '../../shared/table/rows.ts';
+import { toTableRow, type TableRow } from '../../shared/table/rows.ts';
 import { wideStringBytes } from './heap-bytes.ts';
 import type { CachedRow } from './key-index.ts';
 
@@ -40,14 +40,14 @@ export class CountedRow implements TableRow {
   get fields(): TableRow['fields'] {
     const known = this.#fields?.deref();
     if (known !== undefined) return known;
-    const fields: TableRow['fields'] = rowOf(this.#record)?.fields ?? new Map();
+    const fields: TableRow['fields'] = toTableRow(this.#record)?.fields ?? new Map();
     if (this.#fields !== undefined || this.#grow(this.#record, WEAK_REF_BYTES)) this.#fields = new WeakRef(fields);
     return fields;
   }
 
   get sought(): string {
     if (this.#sought !== undefined) return this.#sought;
-    const sought = rowOf(this.#record)?.sought ?? '';
+    const sought = toTableRow(this.#record)?.sought ?? '';
     if (this.#grow(this.#record, wideStringBytes(sought.length))) this.#sought = sought;
     return sought;
   }

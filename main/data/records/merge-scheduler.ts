@@ -30,7 +30,7 @@ import type { ColumnSpec, KeyName } from '../../contract/index.ts';
 import { createWriteId } from '../../../p2p/write-id.ts';
 import { keyId } from '../../shared/same-key.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
-import { turnOf } from '../../base/engine/turns.ts';
+import { workerRankOf } from '../../base/engine/turns.ts';
 import { MINUTE_MS } from '../../shared/time-of-day.ts';
 
 export interface MergePorts {
@@ -101,7 +101,7 @@ export class MergeScheduler {
   /** Schedules a merge for a key that has siblings. */
   found({ bucket, key }: KeyName): void {
     if (!this.#isWanted(bucket)) return;
-    const turn = turnOf({ engine: this.#ports, self: this.#ports.self }, { bucket, key });
+    const turn = workerRankOf({ engine: this.#ports, self: this.#ports.self }, { bucket, key });
     if (turn < TURNS_MAX) this.#after(FIRST_MS + turn * TURN_MS, { bucket, key });
   }
 

@@ -40,7 +40,7 @@ export const fieldPatches = v.pipe(
  *
  * @throws ApiError if a change is unconditional and the key does not hold exactly one record.
  */
-export async function patch(api: Pick<Api, 'get' | 'put'>, params: Params<'patch'>): Promise<PatchResult> {
+export async function applyRecordPatch(api: Pick<Api, 'get' | 'put'>, params: Params<'patch'>): Promise<PatchResult> {
   const { bucket, key, fields, seen, ...options } = params;
   const read = await readForWrite(options, (choice) => api.get({ bucket, key, ...readOptionsOf(options), ...choice }));
   const current = recordIn(read);
@@ -104,7 +104,7 @@ function recordIn({ siblings: [only, ...others], context }: ReadResult): RecordV
 }
 
 /** The record that these versions hold, unless they are several or something else. */
-export function recordOf([only, ...others]: readonly Pick<ReadSibling, 'value' | 'contentType'>[]) {
+export function parseSoleRecord([only, ...others]: readonly Pick<ReadSibling, 'value' | 'contentType'>[]) {
   const text = only?.value === undefined || others.length > 0 ? undefined : encodeValue(only.value);
   const record = text?.encoding === 'utf8' ? parseRecord(text.value) : undefined;
   return record && { text: record.text, fields: record.fields, contentType: only?.contentType ?? '' };

@@ -9,7 +9,7 @@ import { jsonOf } from '../../base/formats/values.ts';
 import { within } from '../../base/runtime/clock.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import type { RecordRow } from '../../contract/index.ts';
-import { rowOf, type TableRow } from '../../shared/table/rows.ts';
+import { toTableRow, type TableRow } from '../../shared/table/rows.ts';
 import { COUNTED_ROW_BYTES, CountedRow, type Grow } from './counted-row.ts';
 import { Shapes, stringBytes } from './heap-bytes.ts';
 import { type CachedRow, entryBytes, KeyIndex, type ListedKey, toScanEntry } from './key-index.ts';
@@ -145,9 +145,9 @@ export class RowCache {
     const records = await this.read(bucket, ...rest);
     const table = this.#use(bucket);
     return records.map((record) => {
-      if (!('isParsed' in record)) return parsed(record);
+      if (!('isParsed' in record)) return toParsedRecord(record);
       if (record.isParsed) return record;
-      const row = rowOf(record);
+      const row = toTableRow(record);
       if (row !== undefined) {
         if (table.rows.get(record.key) !== record) return { ...record, row };
         const { values, bytes } = table.shapes.share(row.values);
@@ -298,8 +298,8 @@ export class RowCache {
   }
 }
 
-export function parsed(record: RecordRow): ParsedRecord {
-  return { ...record, row: rowOf(record) };
+export function toParsedRecord(record: RecordRow): ParsedRecord {
+  return { ...record, row: toTableRow(record) };
 }
 
 function cachedRow({ rows }: Table, entry: ListedKey): CachedRow | undefined {

@@ -38,11 +38,11 @@ export async function readSummaries(
 async function readSummary(engine: Engine, bucket: string, key: string): Promise<Summary | undefined> {
   const { siblings } = await expectWithRetry(engine, { kind: 'get', bucket, key, r: 'one' }, 'read');
   const [newest] = siblings.filter(({ value }) => value !== undefined).toSorted((a, b) => b.writtenAt - a.writtenAt);
-  return newest?.value === undefined ? undefined : { key, ...summaryOf(key, newest.value, newest.contentType) };
+  return newest?.value === undefined ? undefined : { key, ...summarizeValue(key, newest.value, newest.contentType) };
 }
 
 /** @param key Text that merely repeats the key's title is skipped. */
-export function summaryOf(key: string, bytes: Uint8Array, contentType: string): Omit<Summary, 'key'> {
+export function summarizeValue(key: string, bytes: Uint8Array, contentType: string): Omit<Summary, 'key'> {
   const text = readText(bytes, contentType)?.value;
   if (text === undefined) return { line: '' };
   const pictures = picturesIn(text);
@@ -52,7 +52,7 @@ export function summaryOf(key: string, bytes: Uint8Array, contentType: string): 
 function lineOf(text: string, contentType: string, title: string): Omit<Summary, 'key'> {
   const value = /[/+]json$/.test(essenceOf(contentType)) ? parseJson(text) : undefined;
   if (typeof value !== 'object' || value === null) return { line: firstWords(text, title) };
-  const items = itemsIn(value);
+  const items = checklistItemsIn(value);
   const parts = items === undefined ? recordParts(value, title) : checklistParts(items);
   return {
     line: cut(parts.map((part) => (typeof part === 'string' ? part : part.text)).join(' · '), LINE_CHARS),
@@ -78,7 +78,7 @@ export interface ChecklistItem {
  * Returns the items of a checklist, written as `{"items": [{"text", "done"}]}` or as the bare array; otherwise
  * `undefined`.
  */
-export function itemsIn(value: object): readonly ChecklistItem[] | undefined {
+export function checklistItemsIn(value: object): readonly ChecklistItem[] | undefined {
   const list: unknown = Array.isArray(value) ? value : (value as { readonly items?: unknown }).items;
   const isItem = (one: unknown): one is ChecklistItem =>
     typeof one === 'object' &&

@@ -9,11 +9,11 @@ import { parseRecord } from '../records/patch.ts';
 /** The JSON of each field. `null` removes a field. */
 export type Fields = ReadonlyMap<string, string | null>;
 
-export function valueOf(written: string | null | undefined): unknown {
+export function parseWrittenValue(written: string | null | undefined): unknown {
   return parseJsonOrNull(v.unknown(), written ?? 'null');
 }
 
-export function changesBetween(before: Fields, after: Fields, names: Iterable<string>): DoneChange[] {
+export function doneChangesBetween(before: Fields, after: Fields, names: Iterable<string>): DoneChange[] {
   return [...new Set(names)]
     .map((field) => ({ field, from: before.get(field) ?? null, to: after.get(field) ?? null }))
     .filter(({ from, to }) => from !== to);
@@ -23,7 +23,7 @@ export function changesBetween(before: Fields, after: Fields, names: Iterable<st
 export function reverted(record: Fields, changes: readonly DoneChange[], columns: readonly ColumnSpec[]): Fields {
   const current = (field: string, written: string | null): string | null => {
     const column = columns.find((one) => one.field === field);
-    const value = valueOf(written);
+    const value = parseWrittenValue(written);
     const renamed = column === undefined ? value : withCurrentChoices(column, value);
     return renamed === value ? written : JSON.stringify(renamed);
   };
@@ -46,7 +46,7 @@ export async function changesInHistory(
   for (const { value, otherRecord } of (await readHistory(api, name)).versions) {
     const before = otherRecord === true ? undefined : parseRecord(value ?? '')?.fields;
     if (before === undefined) continue;
-    if (occurrence.isOpen(before)) return changesBetween(before, after, occurrence.fields);
+    if (occurrence.isOpen(before)) return doneChangesBetween(before, after, occurrence.fields);
     after = before;
   }
   return undefined;

@@ -4,13 +4,13 @@ import type { Api, ColumnSpec, DoneResult, KeyName, Occurrence, Params, ReadResu
 import type { Engine } from '../../base/engine/engine.ts';
 import { fieldMeant } from '../columns/field-meant.ts';
 import { changeSchema, readSchema } from '../columns/schemas.ts';
-import { parseRecord, patch } from '../records/patch.ts';
+import { parseRecord, applyRecordPatch } from '../records/patch.ts';
 import { type AutoContext, doneFields, doneValue } from '../../shared/columns/auto-values.ts';
 import { meetsCondition, repeatOfRow } from '../../shared/columns/reminder-rules.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { readKey } from '../../shared/reads.ts';
 import { clamped, isDay, step, type Repeat } from './days.ts';
-import { changesBetween, changesInHistory, type Fields, reverted, valueOf } from './done-fields.ts';
+import { doneChangesBetween, changesInHistory, type Fields, reverted, parseWrittenValue } from './done-fields.ts';
 import { type ReminderColumn, remindersIn } from './due-items.ts';
 import { doneState, nominalOf, nominalState, stateField } from './state-field.ts';
 import { dayPart, ISO_DATE, timePart } from '../../shared/time-of-day.ts';
@@ -128,11 +128,11 @@ async function write(engine: Engine, api: DoneApi, target: Target, wanted: Field
   if (typeof wanted.get(state) === 'string' && !columns.some(({ field }) => field === state))
     await changeSchema(engine, name.bucket, [{ column: state, set: { label: state, kind: 'text', deleted: true } }]);
 
-  const changes = changesBetween(record, wanted, wanted.keys());
+  const changes = doneChangesBetween(record, wanted, wanted.keys());
   const fields = changes.map(({ field, from, to }) => ({ field, to, ifOneOf: [from] }));
   // Patching the version that was read keeps the fields consistent.
   const asRead = { get: () => Promise.resolve(read), put: api.put };
-  await patch(asRead, { ...name, fields, fallback: true, writeId: 'reminder' });
+  await applyRecordPatch(asRead, { ...name, fields, fallback: true, writeId: 'reminder' });
   const date = datedIn(new Map([...record, ...wanted]), column.field)?.date ?? null;
   return { changed: changes.length > 0, date, changes };
 }
@@ -155,7 +155,7 @@ function isOpen(target: Target, record: Fields, occurrence: string): boolean {
 /** Whether a field that Done sets keeps a single reminder from being due. */
 function endsByCondition({ reminder: { when, reads }, repeat, others }: Target, record: Fields): boolean {
   if (repeat !== undefined || !when || !reads.condition || !others.includes(when.field)) return false;
-  return !meetsCondition(when, reads.condition, valueOf(record.get(when.field)));
+  return !meetsCondition(when, reads.condition, parseWrittenValue(record.get(when.field)));
 }
 
 function datedIn(record: Fields, field: string): Dated | undefined {
@@ -174,6 +174,6 @@ function fieldsOf({ record, column: { field } }: Target, next: Dated | undefined
 }
 
 function textOf(written: string | null | undefined): string | undefined {
-  const value = valueOf(written);
+  const value = parseWrittenValue(written);
   return typeof value === 'string' ? value : undefined;
 }

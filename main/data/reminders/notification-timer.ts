@@ -4,7 +4,7 @@ import type { Engine } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 
 /** The interval at which the owner calls `takePrompt`. */
-export const TICK_MS = 1_000;
+export const NOTIFICATION_TICK_MS = 1_000;
 /** A longer gap between two ticks means that the device slept, or that its clock was set. */
 const GAP_MS = 60_000;
 /** After a start or a gap, teammates get this long to deliver what was marked as done or read. */

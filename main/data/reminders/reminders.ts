@@ -14,7 +14,7 @@ import type { People } from '../people/people.ts';
 import type { LinkIndex } from '../search/search.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { dueItems, remindersIn, type Derived, type ReminderColumn } from './due-items.ts';
-import { NotificationTimer, TICK_MS } from './notification-timer.ts';
+import { NotificationTimer, NOTIFICATION_TICK_MS } from './notification-timer.ts';
 import { Shown, type ShownPorts } from './shown.ts';
 
 export interface RemindersInit extends ShownPorts {
@@ -54,7 +54,7 @@ export class Reminders {
     this.#shown = new Shown(init);
     this.#timer = new NotificationTimer(scope, init.engine, QUIET_MS);
     this.#today = localDay(scope.clock.wallMs());
-    scope.every(TICK_MS, () => this.#tick());
+    scope.every(NOTIFICATION_TICK_MS, () => this.#tick());
     scope.onStop(init.people.onChange(() => this.#notePeople()));
     scope.onStop(
       init.onSchemaChange(() => {

@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import type { Store } from '../../../p2p/index.ts';
 import type { KeyName, Occurrence } from '../../contract/index.ts';
 import { mapLimit } from '../../shared/each-limit.ts';
-import { savedRows, type SavedRows, valueOf } from '../../base/runtime/saved.ts';
+import { savedRows, type SavedRows, savedValueOrUndefined } from '../../base/runtime/saved.ts';
 import { daysBetween } from './days.ts';
 
 export interface ShownPorts {
@@ -75,7 +75,7 @@ export class Shown {
   }
 
   async #load(): Promise<Map<string, Entry>> {
-    const entries = [...(await this.#rows.all()).values()].flatMap((read) => valueOf(read) ?? []);
+    const entries = [...(await this.#rows.all()).values()].flatMap((read) => savedValueOrUndefined(read) ?? []);
     return new Map(entries.map((entry) => [idOf(entry), entry]));
   }
 

@@ -7,10 +7,10 @@ import { fstatSync, ftruncateSync, readSync, writeSync } from 'node:fs';
 import { type Cipher, OVERHEAD_BYTES } from '../../../storage/cipher/data-key.ts';
 
 /** SQLite's page size. */
-export const BLOCK_BYTES = 4_096;
-const STORED_BYTES = BLOCK_BYTES + OVERHEAD_BYTES;
+export const SQLITE_PAGE_BYTES = 4_096;
+const STORED_BYTES = SQLITE_PAGE_BYTES + OVERHEAD_BYTES;
 const NUMBER_BYTES = 6;
-const ZEROS = new Uint8Array(BLOCK_BYTES);
+const ZEROS = new Uint8Array(SQLITE_PAGE_BYTES);
 
 export class BlockFile {
   /** True once a block has failed authentication. */
@@ -57,7 +57,7 @@ export class BlockFile {
   truncate(size: number): void {
     this.#extend(size);
     if (size === this.#size) return;
-    const [number, length] = [Math.floor(size / BLOCK_BYTES), size % BLOCK_BYTES];
+    const [number, length] = [Math.floor(size / SQLITE_PAGE_BYTES), size % SQLITE_PAGE_BYTES];
     if (length > 0) this.#writeBlock(number, this.#readBlock(number).subarray(0, length));
     this.#cached = undefined;
     ftruncateSync(this.#fd, number * STORED_BYTES + (length > 0 ? length + OVERHEAD_BYTES : 0));
@@ -70,7 +70,7 @@ export class BlockFile {
   }
 
   #lengthOf(number: number): number {
-    return Math.min(BLOCK_BYTES, this.#size - number * BLOCK_BYTES);
+    return Math.min(SQLITE_PAGE_BYTES, this.#size - number * SQLITE_PAGE_BYTES);
   }
 
   #associatedWith(number: number): Buffer {
@@ -100,7 +100,7 @@ export class BlockFile {
       throw new Error(`Block ${number} was written only in part.`);
     }
     this.#cached = { number, bytes };
-    this.#size = Math.max(this.#size, number * BLOCK_BYTES + bytes.length);
+    this.#size = Math.max(this.#size, number * SQLITE_PAGE_BYTES + bytes.length);
   }
 }
 
@@ -108,15 +108,15 @@ export class BlockFile {
 function plainSizeOf(fd: number): number {
   const { size } = fstatSync(fd);
   const rest = size % STORED_BYTES;
-  return Math.floor(size / STORED_BYTES) * BLOCK_BYTES + (rest === 0 ? 0 : Math.max(1, rest - OVERHEAD_BYTES));
+  return Math.floor(size / STORED_BYTES) * SQLITE_PAGE_BYTES + (rest === 0 ? 0 : Math.max(1, rest - OVERHEAD_BYTES));
 }
 
 /** Splits a range by block. `from` and `to` are offsets in the block, and `done` is the offset in the range. */
 function* spansOf(position: number, length: number): Generator<Record<'number' | 'from' | 'to' | 'done', number>> {
   for (let done = 0; done < length;) {
-    const from = (position + done) % BLOCK_BYTES;
-    const to = Math.min(BLOCK_BYTES, from + length - done);
-    yield { number: Math.floor((position + done) / BLOCK_BYTES), from, to, done };
+    const from = (position + done) % SQLITE_PAGE_BYTES;
+    const to = Math.min(SQLITE_PAGE_BYTES, from + length - done);
+    yield { number: Math.floor((position + done) / SQLITE_PAGE_BYTES), from, to, done };
     done += to - from;
   }
 }

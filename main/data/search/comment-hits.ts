@@ -3,7 +3,7 @@ import type { SearchHit } from '../../contract/index.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { keyId } from '../../shared/same-key.ts';
-import { hasComments, textsOf } from '../comments/format.ts';
+import { hasComments, commentTextsOf } from '../comments/format.ts';
 import { commentOf, readCommentCopies } from '../comments/threads.ts';
 import { hitOfId } from './id-hit.ts';
 import type { Index } from './index-thread.ts';
@@ -39,7 +39,7 @@ export async function commentHits(engine: KeyEngine, index: Index, query: Query)
     if (listed.size > end) return { hits, hasNext: true, isCut: false };
     const comment = listed.size > query.from ? commentOf(await readCommentCopies(engine, [record], id)) : undefined;
     if (comment === undefined) continue;
-    const values = textsOf(comment).map((text) => ({
+    const values = commentTextsOf(comment).map((text) => ({
       bytes: new TextEncoder().encode(text),
       contentType: 'text/plain',
     }));

@@ -11,7 +11,7 @@ import { IDS_BUCKET } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { personKey } from '../../shared/people/names.ts';
-import { decodeComment, parseCommentKey, textsOf } from '../comments/format.ts';
+import { decodeComment, parseCommentKey, commentTextsOf } from '../comments/format.ts';
 import { decodeNotice, parseNoticeKey, topicOf } from '../comments/notice-format.ts';
 import { parseReadMark } from '../comments/read-marks.ts';
 import type { Sql } from './link-tables.ts';
@@ -82,7 +82,7 @@ export class CommentTables {
     if (comment === undefined) return undefined;
     run('INSERT INTO comments VALUES (?, ?, ?, ?, ?)', id, name.record, name.id, personKey(comment.by), comment.at);
     for (const person of comment.mentions) run('INSERT OR IGNORE INTO mentioned VALUES (?, ?)', id, personKey(person));
-    return textsOf(comment).join('\n');
+    return commentTextsOf(comment).join('\n');
   }
 
   forget(id: number): void {

@@ -28,7 +28,7 @@ import { LeafSums } from './leaf-sums.ts';
 import { type Bound, LINK_TABLES, LinkTables } from './link-tables.ts';
 import { looseMatchesOf, mayMatchExactly } from './loose-matches.ts';
 import type { Document, IndexCalls, Query } from './protocol.ts';
-import { decode, findIn, findLooselyIn, textOf } from './texts.ts';
+import { decodeValueText, findIn, findLooselyIn, searchableTextOf } from './texts.ts';
 import { TEXT_TABLE, TextTable } from './text-table.ts';
 import { Vocabulary, VOCABULARY_TABLES } from './vocabulary.ts';
 
@@ -145,7 +145,7 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
     );
   const replace = (document: Document): void => {
     const { partition, leaf, bucket, key, hash } = document;
-    const values = isAboutComments(document) ? [] : document.values.map(decode);
+    const values = isAboutComments(document) ? [] : document.values.map(decodeValueText);
     const old = all<Pick<KeyRow, 'id' | 'hash'>>(
       'SELECT id, hash FROM keys WHERE partition = ? AND leaf = ? AND key = ? AND bucket = ?',
       partition,
@@ -157,7 +157,7 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
     for (const row of old) forget(partition, { ...row, leaf, bucket, key });
     // The key is no longer in the store.
     if (hash === undefined) return;
-    const text = textOf(values);
+    const text = searchableTextOf(values);
     const scopes = placesOf(bucket, key);
     const name = termsOf(key);
     const words = [...new Set(name.concat(termsOf(text)))];

@@ -25,10 +25,10 @@ import {
   type KnownKey,
 } from '../../shared/links/graph.ts';
 import { planRelinkAfter } from '../../shared/links/plan.ts';
-import { folded, LinkableRows, resolve, type Title, titleKey } from '../../shared/links/resolve.ts';
+import { foldLinkPath, LinkableRows, resolveWrittenTarget, type Title, titleKey } from '../../shared/links/resolve.ts';
 import { linksWithBody, mayHaveLinks, scanFields, tagKey, type ScannedFields } from '../../shared/links/scan.ts';
 import type { Changed, ChangedQuery, Document, Known, LinkIndexCalls } from './protocol.ts';
-import { decode, type Decoded, type Value } from './texts.ts';
+import { decodeValueText, type Decoded, type Value } from './texts.ts';
 
 export const LINK_TABLES = `
   CREATE INDEX by_title ON keys(title) WHERE title IS NOT NULL;
@@ -80,7 +80,7 @@ export class LinkTables {
     for (const mention of mentionsOf({ bucket, key, links }))
       run('INSERT OR IGNORE INTO mentions VALUES (?, ?)', id, hashOf(mention.bucket, mention.key));
     for (const alias of aliases)
-      run('INSERT OR IGNORE INTO aliases VALUES (?, ?, ?)', id, folded(alias), hashOf(bucket, titleKey(alias)));
+      run('INSERT OR IGNORE INTO aliases VALUES (?, ?, ?)', id, foldLinkPath(alias), hashOf(bucket, titleKey(alias)));
     for (const tag of tags) run('INSERT OR IGNORE INTO tags VALUES (?, ?, ?)', id, tagKey(tag), tag);
   }
 
@@ -95,20 +95,20 @@ export class LinkTables {
       withKnown({ ...this.#graph(withDeleted, bodies, buckets), folders, rows: rows && new LinkableRows(rows) }, keys);
     return {
       scan: (values, body) => {
-        const { fields, ...rest } = scanValues(values.map(decode));
+        const { fields, ...rest } = scanValues(values.map(decodeValueText));
         return { links: linksWithBody(fields, body), ...rest, isFile: holdsFile(values) };
       },
       resolve: (note, targets, known, withDeleted = false) => {
         const graph = graphWith(known, withDeleted);
         return targets.map((target) => {
-          const found = resolve(target, note, graph);
+          const found = resolveWrittenTarget(target, note, graph);
           return found === undefined ? null : { bucket: found.bucket, key: found.key, fragment: found.fragment };
         });
       },
       deletedTargets: (note, targets, folders) => {
         const live = this.#graph();
         const all = graphWith({ keys: [], folders }, true);
-        const names = distinctNames(targets.flatMap((target) => resolve(target, note, all) ?? []));
+        const names = distinctNames(targets.flatMap((target) => resolveWrittenTarget(target, note, all) ?? []));
         return names.filter((name) => live.entryOf(name) === undefined);
       },
       backlinks: (name, known) => backlinksOf(graphWith(known), name),
@@ -147,7 +147,7 @@ export class LinkTables {
         buckets?.includes(bucket) === false
           ? []
           : [
-              ...Array.from(rowsOf(bucket, title).keys(), (key) => ({ key, path: folded(key), isAlias: false })),
+              ...Array.from(rowsOf(bucket, title).keys(), (key) => ({ key, path: foldLinkPath(key), isAlias: false })),
               ...all<Omit<Title, 'isAlias'>>(
                 'SELECT key, path FROM aliases CROSS JOIN keys USING (id) WHERE aliases.title = ? AND bucket = ?',
                 hashOf(bucket, title),

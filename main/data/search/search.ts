@@ -10,7 +10,7 @@ import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { looseQueryOf } from '../../shared/search/loose.ts';
-import { wordsOf } from '../../shared/search/words.ts';
+import { splitQueryWords } from '../../shared/search/words.ts';
 import { commentHits, NO_COMMENT_HITS } from './comment-hits.ts';
 import { isAboutComments } from './comment-tables.ts';
 import { Follower, type FollowerInit } from './follower.ts';
@@ -58,7 +58,7 @@ export interface SearchInit {
 }
 
 /** The index is outside the store's folder, so that archiving or copying the store leaves the index out. */
-export const INDEX_DIR = 'search';
+export const SEARCH_INDEX_DIR = 'search';
 /** The index opens after this delay or at the first query, to keep startup fast. */
 const OPENS_AFTER_MS = 10_000;
 /** Indexing is deferred while event loop utilization exceeds this. */
@@ -74,7 +74,7 @@ export function openSearch(parent: Scope, init: SearchInit): Search {
   scope.after(OPENS_AFTER_MS, open);
   return {
     async find({ q, loose, ...page }) {
-      const words = [...new Map(wordsOf(q).map((word) => [word.join(' '), word])).values()];
+      const words = [...new Map(splitQueryWords(q).map((word) => [word.join(' '), word])).values()];
       if (words.length === 0) throw new ApiError('BAD_REQUEST', 'q: no word to look for');
       if (page.folder !== undefined && page.bucket === undefined)
         throw new ApiError('BAD_REQUEST', 'folder: of which bucket?');
@@ -94,7 +94,7 @@ function openIndexOf(
   { dataDir, store, team, partitions, engine, comments, documents }: SearchInit,
 ): Opened {
   const showsLatest = (bucket: string): boolean => engine.bucketSettings(bucket).resolution === 'lww';
-  const file = join(dataDir, INDEX_DIR, `${team}.sqlite`);
+  const file = join(dataDir, SEARCH_INDEX_DIR, `${team}.sqlite`);
   const index = startIndex({ file, secret: scope.files.key?.secret }, () => follower.compareAgain());
   scope.onStop(() => index.close().catch(() => undefined));
   const follower: Follower = new Follower(scope, {

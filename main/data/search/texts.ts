@@ -1,7 +1,7 @@
 /** Extracts the searchable text of a value: the lines of a text, or the fields of a record. */
 import { parseSource, type SourceNode } from '../../shared/merge/json-source.ts';
 import { isJsonType, readText } from '../../base/formats/charset.ts';
-import { looseMatchesIn, writtenIn, type LooseQuery } from '../../shared/search/loose.ts';
+import { looseMatchesIn, spellingInLine, type LooseQuery } from '../../shared/search/loose.ts';
 import { begunWords, foldingsOf, placeIn, type QueryWord } from '../../shared/search/words.ts';
 
 export interface Value {
@@ -37,7 +37,7 @@ const SNIPPET_CHARS = 160;
 /** Characters of context before the match. */
 const SNIPPET_LEAD = 40;
 
-export function decode({ bytes, contentType, text }: Value): Decoded {
+export function decodeValueText({ bytes, contentType, text }: Value): Decoded {
   return { text: text ?? readText(bytes, contentType)?.value, contentType };
 }
 
@@ -64,7 +64,7 @@ function fieldsOf(text: string): readonly Passage[] | undefined {
 }
 
 /** The searchable text of a key's values, with a line for each field. */
-export function textOf(values: readonly Decoded[]): string {
+export function searchableTextOf(values: readonly Decoded[]): string {
   let all = '';
   for (const value of values) for (const { text } of passagesOf(value)) all += `${text}\n`;
   return all;
@@ -77,7 +77,8 @@ export function findIn(name: string, values: readonly Value[], sought: readonly 
 
 /** Finds the words that match the query loosely, and locates those. */
 export function findLooselyIn(name: string, values: readonly Value[], query: LooseQuery): Found | undefined {
-  const words = looseMatchesIn(name, query) ?? looseMatchesIn(`${name}\n${textOf(values.map(decode))}`, query);
+  const words =
+    looseMatchesIn(name, query) ?? looseMatchesIn(`${name}\n${searchableTextOf(values.map(decodeValueText))}`, query);
   if (words === undefined) return undefined;
   const sought = words.map((word): QueryWord => [word]);
   const found = locate(name, values, sought, (line) => {
@@ -86,7 +87,7 @@ export function findLooselyIn(name: string, values: readonly Value[], query: Loo
   });
   if (found === undefined) return undefined;
   const shown = found.where === 'name' ? name : found.snippet;
-  return { ...found, matched: words.flatMap((word) => writtenIn(shown, word) ?? []) };
+  return { ...found, matched: words.flatMap((word) => spellingInLine(shown, word) ?? []) };
 }
 
 function locate(
@@ -105,7 +106,7 @@ function locate(
   if (begunIn(name) === sought.length) return { where: 'name', snippet: firstLine(values) };
   let best: Passage | undefined;
   let most = 0;
-  for (const { text, ...place } of values.map(decode).flatMap(passagesOf)) {
+  for (const { text, ...place } of values.map(decodeValueText).flatMap(passagesOf)) {
     for (const line of text.split('\n')) {
       const count = begunIn(line);
       if (count > most) {
@@ -135,7 +136,7 @@ function around(line: string, sought: readonly QueryWord[]): string {
 
 function firstLine(values: readonly Value[]): string {
   for (const value of values) {
-    const passages = passagesOf(decode(value));
+    const passages = passagesOf(decodeValueText(value));
     const line = passages.flatMap(({ text }) => text.split('\n')).find((one) => /[\p{L}\p{N}]/u.test(one));
     if (line !== undefined) return around(line, []);
   }

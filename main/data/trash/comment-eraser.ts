@@ -5,7 +5,7 @@ import { createWriteId } from '../../../p2p/write-id.ts';
 import { isReader } from '../../base/engine/access.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { storedRows } from '../../base/engine/every-key.ts';
-import { turnOf } from '../../base/engine/turns.ts';
+import { workerRankOf } from '../../base/engine/turns.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { type Progress, WorkQueue } from '../../base/runtime/work-queue.ts';
@@ -19,7 +19,7 @@ import { locate, resolveRecordOrigin } from '../moves/identity.ts';
 import { contextOf, dotOf, isLive } from '../../base/formats/versions.ts';
 import { isFollowedIn } from '../moves/ports.ts';
 import { DELETION } from '../undo/journal.ts';
-import { decodeEmptied, EMPTIED, HEARD, MARKER, TrashRecords } from './trash-records.ts';
+import { decodeEmptied, EMPTIED, HEARD, TRASH_MARKER_PREFIX, TrashRecords } from './trash-records.ts';
 
 interface EraserInit {
   readonly engine: Engine;
@@ -43,7 +43,7 @@ const QUEUE = {
 
 export function eraseEmptiedComments(scope: Scope, init: EraserInit): void {
   const { engine, store, self } = init;
-  const turnMs = (): number => (turnOf({ engine, self }, { bucket: COMMENTS_BUCKET, key: '-' }) + 1) * TURN_MS;
+  const turnMs = (): number => (workerRankOf({ engine, self }, { bucket: COMMENTS_BUCKET, key: '-' }) + 1) * TURN_MS;
   let cached: Promise<Deletions> | undefined;
   const emptied = (): Promise<Deletions> =>
     (cached ??= finishedDeletions(new TrashRecords(engine, store)).catch((error: unknown) => {
@@ -83,11 +83,13 @@ export function eraseEmptiedComments(scope: Scope, init: EraserInit): void {
 /** Omits the keys of unfinished emptyings, because a device that has not confirmed may have restored them. */
 async function finishedDeletions(records: TrashRecords): Promise<Deletions> {
   const deletions = new Map<string, readonly number[]>();
-  for (const prefix of [EMPTIED, MARKER])
+  for (const prefix of [EMPTIED, TRASH_MARKER_PREFIX])
     for (const { key } of await records.listLive(prefix)) {
       const { items = [], versions = [] } = decodeEmptied(await records.read(key)) ?? {};
       const note = (id: string, ...times: number[]): unknown =>
-        prefix === MARKER ? deletions.delete(id) : deletions.set(id, [...(deletions.get(id) ?? []), ...times]);
+        prefix === TRASH_MARKER_PREFIX
+          ? deletions.delete(id)
+          : deletions.set(id, [...(deletions.get(id) ?? []), ...times]);
       for (const item of items) note(keyId(item), item.deletedAt);
       for (const name of versions) note(keyId(name));
     }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { StoreCounts } from '../../../p2p/index.ts';
 import type { DeviceSpace } from '../../contract/index.ts';
 import { STORE_DIR } from '../../base/device/data-dir.ts';
-import { INDEX_DIR } from '../search/search.ts';
+import { SEARCH_INDEX_DIR } from '../search/search.ts';
 import { mapLimit } from '../../shared/each-limit.ts';
 import { EDITING_DIR } from '../../shared/editing.ts';
 import { sum } from '../../shared/sum.ts';
@@ -25,7 +25,7 @@ export async function deviceSpace(
     records: await databaseBytes(dataDir),
     fileParts: fileBytes,
     localCopies: copiedBytes + (await bytesInAll([EDITING_DIR])),
-    searchIndex: await bytesInAll([INDEX_DIR]),
+    searchIndex: await bytesInAll([SEARCH_INDEX_DIR]),
     archives: await bytesInAll(archived),
     free: disk === undefined ? null : disk.bavail * disk.bsize,
   };

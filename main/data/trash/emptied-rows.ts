@@ -6,7 +6,14 @@ import type { IndexEntry } from '../../../p2p/index.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { keyId } from '../../shared/same-key.ts';
-import { decodeEmptied, EMPTIED, type Emptied, FORMAT, type Marker, type TrashRecords } from './trash-records.ts';
+import {
+  decodeEmptied,
+  EMPTIED,
+  type Emptied,
+  TRASH_RECORD_FORMAT,
+  type Marker,
+  type TrashRecords,
+} from './trash-records.ts';
 
 export type IsEmptied = (bucket: string, row: Pick<IndexEntry, 'key' | 'live' | 'writtenAt'>) => boolean;
 
@@ -47,7 +54,7 @@ export class EmptiedRows {
     const versions = marker.versions
       .filter((one) => !listed.has(keyId(one)))
       .map(({ bucket, key }) => ({ bucket, key }));
-    const list: Emptied = hasReaders ? marker : { version: FORMAT, items: marker.items, versions };
+    const list: Emptied = hasReaders ? marker : { version: TRASH_RECORD_FORMAT, items: marker.items, versions };
     await this.#records.write(EMPTIED + id, list);
   }
 

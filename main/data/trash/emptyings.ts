@@ -18,7 +18,7 @@ import { WorkQueue } from '../../base/runtime/work-queue.ts';
 import { EmptiedRows, type IsEmptied } from './emptied-rows.ts';
 import { lateCopyEraser } from './late-copies.ts';
 import type { ReceivedMarkers } from './received-markers.ts';
-import { decodeMarker, EMPTIED, HEARD, MARKER, TrashRecords, type Marker } from './trash-records.ts';
+import { decodeMarker, EMPTIED, HEARD, TRASH_MARKER_PREFIX, TrashRecords, type Marker } from './trash-records.ts';
 
 export interface EmptyingsInit {
   readonly engine: Engine;
@@ -82,7 +82,7 @@ export class Emptyings {
   /** Resolves once the markers are on this device's disk and have taken effect here. */
   async start(markers: ReadonlyMap<string, Marker>): Promise<void> {
     await this.#records.setUp();
-    for (const [id, marker] of markers) await this.#records.write(MARKER + id, marker);
+    for (const [id, marker] of markers) await this.#records.write(TRASH_MARKER_PREFIX + id, marker);
     this.#passes.add();
     await this.#passes.idle();
   }
@@ -109,9 +109,11 @@ export class Emptyings {
   /** @returns false if the pass has to be retried. */
   async #advance(): Promise<boolean> {
     const { received, self, engine } = this.#init;
-    const markers = await this.#records.list(MARKER);
+    const markers = await this.#records.list(TRASH_MARKER_PREFIX);
     const ended = new Map(
-      markers.filter(({ live }) => live === 0).map(({ key, writtenAt }) => [key.slice(MARKER.length), writtenAt]),
+      markers
+        .filter(({ live }) => live === 0)
+        .map(({ key, writtenAt }) => [key.slice(TRASH_MARKER_PREFIX.length), writtenAt]),
     );
     // A team that has never emptied its Trash needs no index of live keys at its start.
     const rows = markers.length === 0 ? [] : await this.#records.listLive(HEARD);
@@ -121,8 +123,8 @@ export class Emptyings {
     });
     const open: Open[] = [];
     for (const { key } of markers.filter(({ live }) => live > 0)) {
-      const id = key.slice(MARKER.length);
-      const marker = received.all.get(id) ?? (await this.#receive(MARKER, id));
+      const id = key.slice(TRASH_MARKER_PREFIX.length);
+      const marker = received.all.get(id) ?? (await this.#receive(TRASH_MARKER_PREFIX, id));
       const heard = new Set(confirmations.filter((one) => one.id === id).map(({ member }) => member));
       if (marker !== undefined) open.push({ id, marker, heard });
     }
@@ -227,7 +229,7 @@ export class Emptyings {
     const hasReaders = this.#init.engine.members().some(({ access }) => access === 'reader');
     for (const { id, marker } of finished) {
       await this.#emptied.add(id, marker, hasReaders);
-      await this.#records.write(MARKER + id, undefined);
+      await this.#records.write(TRASH_MARKER_PREFIX + id, undefined);
     }
     await this.#emptied.prune();
   }

@@ -6,7 +6,7 @@ import { keyId } from '../../shared/same-key.ts';
 import type { LateCopies } from '../moves/deleted-records.ts';
 import { footprintOf, SizeCount } from './size-count.ts';
 import type { TrashItem } from './trash-items.ts';
-import { encodeRecord, FORMAT, type Marker } from './trash-records.ts';
+import { encodeTrashRecord, TRASH_RECORD_FORMAT, type Marker } from './trash-records.ts';
 
 /** A marker ends with the first item that crosses this size. */
 const MARKER_BYTES = 128 * 1024;
@@ -31,11 +31,11 @@ export function markersOf(items: readonly TrashItem[]): ReadonlyMap<string, Mark
       bytes = 0;
     }
     groups.at(-1)?.push(item);
-    bytes += encodeRecord([item.bucket, item.key, item.versions, [...item.footprint.files]]).length;
+    bytes += encodeTrashRecord([item.bucket, item.key, item.versions, [...item.footprint.files]]).length;
   }
   const count = new SizeCount();
   const markerOf = (group: readonly TrashItem[]): Marker => ({
-    version: FORMAT,
+    version: TRASH_RECORD_FORMAT,
     items: group.map(({ bucket, key, deletedAt }) => ({ bucket, key, deletedAt })),
     versions: onePerKey(group.flatMap(({ versions }) => versions)),
     files: [...new Set(group.flatMap(({ footprint }) => [...footprint.files]))],
@@ -48,7 +48,7 @@ export function markersOf(items: readonly TrashItem[]): ReadonlyMap<string, Mark
 export function markersOfCopies({ deletions, remains }: LateCopies): ReadonlyMap<string, Marker> {
   const files = [...footprintOf(remains.flatMap(({ versions }) => versions)).files];
   const versions = onePerKey(remains.map(({ bucket, key, context }) => ({ bucket, key, context })));
-  return new Map([[newId(), { version: FORMAT, items: [...deletions], versions, files, bytes: 0 }]]);
+  return new Map([[newId(), { version: TRASH_RECORD_FORMAT, items: [...deletions], versions, files, bytes: 0 }]]);
 }
 
 function newId(): string {

@@ -13,16 +13,16 @@ import { storedRows } from '../../base/engine/every-key.ts';
 import { setUp } from '../../base/engine/internal-buckets.ts';
 import { readLocal } from '../../base/engine/keys.ts';
 import { parseJsonOrNull } from '../../base/formats/parse.ts';
-import { storedContext, withContexts } from '../../base/formats/versions.ts';
+import { storedContext, contextJsonReplacer } from '../../base/formats/versions.ts';
 
-export const MARKER = 'marker/';
+export const TRASH_MARKER_PREFIX = 'marker/';
 export const HEARD = 'heard/';
 export const EMPTIED = 'emptied/';
-export const FORMAT = 1;
+export const TRASH_RECORD_FORMAT = 1;
 
 const name = { bucket: v.string(), key: v.string() };
 const emptied = v.object({
-  version: v.literal(FORMAT),
+  version: v.literal(TRASH_RECORD_FORMAT),
   /** `deletedAt` tells this deletion from a later one of the same key. It is 0 if another record had taken the key. */
   items: v.array(v.object({ ...name, deletedAt: v.number() })),
   /** The keys whose versions were forgotten. It may omit those of `items`. */
@@ -40,14 +40,14 @@ const marker = v.object({
 export type Emptied = v.InferOutput<typeof emptied>;
 export type Marker = v.InferOutput<typeof marker>;
 
-export const MARKER_FORMAT = { schema: marker, replacer: withContexts };
+export const MARKER_FORMAT = { schema: marker, replacer: contextJsonReplacer };
 
 /** Both return `undefined` for a record of a later format. */
 export const decodeMarker = (bytes: Uint8Array | undefined): Marker | undefined => decode(marker, bytes);
 export const decodeEmptied = (bytes: Uint8Array | undefined): Emptied | undefined => decode(emptied, bytes);
 
-export function encodeRecord(record: object): Buffer {
-  return Buffer.from(JSON.stringify(record, withContexts));
+export function encodeTrashRecord(record: object): Buffer {
+  return Buffer.from(JSON.stringify(record, contextJsonReplacer));
 }
 
 function decode<Schema extends v.GenericSchema>(
@@ -87,7 +87,7 @@ export class TrashRecords {
 
   /** @param record `undefined` deletes the key. */
   async write(key: string, record: object | undefined): Promise<void> {
-    const content = { value: record && encodeRecord(record), contentType: record ? 'application/json' : '' };
+    const content = { value: record && encodeTrashRecord(record), contentType: record ? 'application/json' : '' };
     const command = { kind: 'put', bucket: TRASH_BUCKET, key, ...content, w: 'any' } as const;
     await expectWithRetry(this.#engine, command, 'written');
   }

@@ -101,7 +101,7 @@ export function entryOf({ bucket, key }: KeyName, siblings: readonly ReadSibling
 }
 
 export function versionsBefore({ before }: WriteEntry): readonly Version[] {
-  return before.map(versionOf);
+  return before.map(decodeJournalVersion);
 }
 
 /** Omits deletions. */
@@ -111,7 +111,7 @@ export function storedOf(versions: readonly Version[]): WriteEntry['before'] {
   );
 }
 
-export function versionOf({ value, contentType }: WriteEntry['before'][number]): Version {
+export function decodeJournalVersion({ value, contentType }: WriteEntry['before'][number]): Version {
   return { value: Buffer.from(value, 'base64'), contentType };
 }
 

@@ -9,7 +9,7 @@
 import { contextOfToken, type ReadSibling, union, unionOf } from '../../../p2p/index.ts';
 import { createWriteId, isByUndo } from '../../../p2p/write-id.ts';
 import { covering } from '../../base/formats/versions.ts';
-import { DELETION, dotsOf, hashOfVersion, versionOf, versionsBefore, type WriteEntry } from './journal.ts';
+import { DELETION, dotsOf, hashOfVersion, decodeJournalVersion, versionsBefore, type WriteEntry } from './journal.ts';
 import type { Keys } from '../../base/engine/keys.ts';
 
 /** Versions that others have written beside the merge stay. If one has replaced it, the key is `kept`. */
@@ -32,7 +32,7 @@ export async function revertMerge(
   const pastOf = (one: ReadSibling) => (one.writeId === idOf('base') ? covering([one]) : one.past);
   let past = unionOf([...merged, ...own].map(pastOf));
   if (merge.base !== undefined && versions.length > 1 && own.length === 0) {
-    const context = await keys.write({ ...name, ...versionOf(merge.base), past, writeId: idOf('base') });
+    const context = await keys.write({ ...name, ...decodeJournalVersion(merge.base), past, writeId: idOf('base') });
     past = contextOfToken(name.bucket, name.key, context);
   }
   for (const [at, version] of versions.entries()) {

@@ -29,7 +29,7 @@ import { type MovePorts, movePortsOf } from '../moves/ports.ts';
 import { withCounts } from '../moves/reads.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { DEPARTED, isDeparture } from '../moves/writes.ts';
-import { recordOf } from '../records/patch.ts';
+import { parseSoleRecord } from '../records/patch.ts';
 import {
   DELETION,
   dotsOf,
@@ -41,7 +41,7 @@ import {
   type WriteEntry,
 } from './journal.ts';
 import { logReturn } from '../moves/revive.ts';
-import { findTarget, type Target, writeBack } from './target.ts';
+import { findUndoTarget, type Target, writeBack } from './target.ts';
 import { relinkRestored } from './relink.ts';
 import { revertMerge } from './revert-merge.ts';
 
@@ -120,7 +120,7 @@ export async function revertJournal(ports: UndoPorts, job: Reverted, options: Un
       return 'reverted';
     }
     const change = changes.get(keyId(entry)) ?? { before: [], written: [] };
-    const target = await findTarget(undo, entry, change.written, read);
+    const target = await findUndoTarget(undo, entry, change.written, read);
     if (target === undefined) return 'kept';
     const { name } = target;
     if (!isSameKey(held, name)) return { movedTo: name };
@@ -203,8 +203,8 @@ async function revertFields(engine: Engine, keys: Keys, entry: WriteEntry): Prom
   const { bucket, key, fields } = entry;
   if (fields === undefined) return 'kept';
   const { siblings, context } = await withCounts(engine, entry, await keys.read({ bucket, key }));
-  const before = recordOf(versionsBefore(entry));
-  const now = recordOf(siblings);
+  const before = parseSoleRecord(versionsBefore(entry));
+  const now = parseSoleRecord(siblings);
   if (before === undefined || now === undefined) return 'kept';
   const differing = fields.filter(({ field }) => now.fields.get(field) !== before.fields.get(field));
   const own = differing.filter(({ field, to }) => (now.fields.get(field) ?? null) === to);

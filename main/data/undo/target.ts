@@ -50,7 +50,7 @@ export interface Target {
  * @returns `undefined` if the record must be left alone, for example after a move to another team.
  * @throws ApiError `QUORUM_UNREACHABLE` while a move of the record is arriving.
  */
-export async function findTarget(
+export async function findUndoTarget(
   { ports, writeId }: Undo,
   entry: WriteEntry,
   written: readonly string[],

@@ -157,11 +157,11 @@ export function schemaField(settings: BucketSettings, { context, siblings }: Exp
 /** Adds related keys to a line that has none. */
 export function withRelated(line: string, related: readonly RelatedKey[] = []): string {
   const lines = related.map((one) => keyLine(one.bucket, one.key, one).trimEnd());
-  return lines.length === 0 ? line : withField(line, `"related":[${lines.join()}]`);
+  return lines.length === 0 ? line : appendLineField(line, `"related":[${lines.join()}]`);
 }
 
 /** Appends a field to a line. */
-export function withField(line: string, field: string): string {
+export function appendLineField(line: string, field: string): string {
   return `${line.slice(0, -'}\n'.length)},${field}}\n`;
 }
 

@@ -13,7 +13,7 @@ import { keyId } from '../../shared/same-key.ts';
 import type { KeyLine } from './backup-line.ts';
 import type { BackedUp } from '../../data/moves/backed-up.ts';
 import type { KeyImportInit } from './key-import.ts';
-import { isSameContent, overwriteFromBackup } from './overwrite.ts';
+import { isSameHeldValue, overwriteFromBackup } from './overwrite.ts';
 import type { Keys } from '../../base/engine/keys.ts';
 
 export interface BringBackInit extends KeyImportInit {
@@ -59,7 +59,7 @@ async function overwrite(init: BringBackInit, first: Wanted, group: readonly Wan
   const name = nameOf(first);
   const values = group.map(({ version }) => version.sibling);
   const own = group.flatMap(({ found }) => (found.state === 'unknown' ? [] : found.siblings));
-  const isSame = (one: (typeof own)[number]): boolean => isSameContent(one, first.version.sibling);
+  const isSame = (one: (typeof own)[number]): boolean => isSameHeldValue(one, first.version.sibling);
   if (own.length === 1 && (own.some(isSame) || (await beforeRelinking(ports, name, own)).some(isSame))) return 0;
   const all = first.found.state === 'unknown' ? [] : first.found.read.siblings;
   const isShared =
@@ -91,7 +91,7 @@ async function undelete(init: BringBackInit, first: Wanted, group: readonly Want
     if (isTaken && found.state === 'unknown') return overwrite(init, first, group);
     if (isTaken)
       name = await unusedKey(ports, name, (held) =>
-        held.every((one) => values.some((value) => isSameContent(one, value))),
+        held.every((one) => values.some((value) => isSameHeldValue(one, value))),
       );
     if ((await overwriteFromBackup(reach, name, values, { dryRun, keepsAfter })) === 0) return 0;
   }

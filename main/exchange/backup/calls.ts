@@ -13,7 +13,7 @@ import type { Engine } from '../../base/engine/engine.ts';
 import type { Export, WindowTransfers } from '../../base/engine/open-transfers.ts';
 import {
   bucket,
-  flag,
+  optionalFlag,
   jobParams,
   key,
   optional,
@@ -59,7 +59,7 @@ export const absolutePath = v.pipe(
 export const backupSource = v.strictObject({
   file: absolutePath,
   passphrase: optional(text(PASSPHRASE_CHARS_MAX)),
-  salvage: flag,
+  salvage: optionalFlag,
 });
 
 export const BACKUP_CALLS = defineCalls<BackupHost>()({
@@ -69,8 +69,8 @@ export const BACKUP_CALLS = defineCalls<BackupHost>()({
       bucket: optional(bucket),
       format: optional(v.picklist(['csv', 'xlsx', 'zip'])),
       keys: optional(v.array(key)),
-      reachable: flag,
-      kept: flag,
+      reachable: optionalFlag,
+      kept: optionalFlag,
     }),
     handle(host, { kept: isKeptOnly, ...selection }) {
       const { bucket, format, keys } = selection;

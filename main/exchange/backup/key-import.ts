@@ -19,7 +19,7 @@ import {
   resolveRecordOrigin,
   loadHistoryTrail,
 } from '../../data/moves/identity.ts';
-import { contextOf, covering, dotOf, hashOf, isLive } from '../../base/formats/versions.ts';
+import { contextOf, covering, dotOf, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import { moveKey } from '../../data/moves/move-key.ts';
 import { isFollowedIn, type MovePorts } from '../../data/moves/ports.ts';
 import { DEPARTED, isDeparture } from '../../data/moves/writes.ts';
@@ -27,10 +27,10 @@ import { identityMarks } from '../../data/moves/write-marks.ts';
 import { entryOf, type UndoJournal, type WriteEntry } from '../../data/undo/journal.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import type { KeyLine } from './backup-line.ts';
-import { deletionMarks, originMarks, withMovements } from '../../data/moves/backed-up.ts';
+import { deletionMarks, originMarks, addBackedUpMovementMarks } from '../../data/moves/backed-up.ts';
 import type { BackedUp, BackupRecords } from '../../data/moves/backed-up.ts';
 import { copyMark, holdsUnmarkedCopy, originalOf } from '../../data/moves/copies.ts';
-import { isSameContent } from './overwrite.ts';
+import { isSameHeldValue } from './overwrite.ts';
 
 export interface KeyImportInit {
   /** Their writes are not journaled. */
@@ -116,7 +116,7 @@ async function planVersionImport(init: KeyImportInit, line: Line, version: Backe
   if (covers(contextOf(now), version.dot)) {
     // The engine writes such a version only if its value was edited in the file.
     const same = now.siblings.find(({ dot, writeId }) => dot === sibling.dot || writeId === sibling.writeId);
-    if (same === undefined || isSameContent(same, sibling) || isInternalBucket(name.bucket)) return { sibling };
+    if (same === undefined || isSameHeldValue(same, sibling) || isInternalBucket(name.bucket)) return { sibling };
     init.onChange({ ...name, becomes: 'changed' });
     return { sibling, entry: () => entryFor(init, name, now, version) };
   }
@@ -211,17 +211,17 @@ async function joinEdits(init: KeyImportInit, line: Line, version: BackedUp, fou
   const own: typeof versions = [...found.siblings, ...versions.filter((one) => one.otherRecord === undefined)];
   const bases = own.filter((one) => isAncestor(one, version));
   const base = bases.find((one) => !bases.some(({ past }) => covers(past, dotOf(one.dot))));
-  const isKnown = [...found.siblings, ...(base ? [base] : [])].some((one) => isSameContent(one, sibling));
+  const isKnown = [...found.siblings, ...(base ? [base] : [])].some((one) => isSameHeldValue(one, sibling));
   const shallMove = version.moves.some(({ from }) => isSameKey(from, found.name)) && !line.now.siblings.some(isLive);
   if (!shallMove) await init.onMoved(name, found.name);
   if (isKnown && !shallMove) return 'superseded';
   init.onChange(shallMove ? { ...name, becomes: 'renamed', from: found.name } : { ...found.name, becomes: 'changed' });
   if (line.command.dryRun) return 'written';
   if (!isKnown) {
-    const writeId = hashOf(name.bucket, name.key, sibling.dot, sibling.value);
+    const writeId = hashOfParts(name.bucket, name.key, sibling.dot, sibling.value);
     const over = base === undefined ? identityMarks(covering(found.siblings)) : covering([base]);
     const past = union(
-      base ? await withMovements(ports, base.at ?? found.name, version, over) : over,
+      base ? await addBackedUpMovementMarks(ports, base.at ?? found.name, version, over) : over,
       copyMark(name, writeId, version.dot),
     );
     await init.journal?.append([await entryFor(init, found.name, found.read, version)]);
@@ -259,7 +259,7 @@ async function vacate({ ports, journal }: KeyImportInit, { name, siblings: copie
   const { siblings } = await ports.keys.read(name);
   if (!copies.every(({ dot }) => siblings.some((one) => one.dot === dot))) return;
   await journal?.append([entryOf(name, siblings, DEPARTED)]);
-  const writeId = createWriteId('vacate', hashOf(...copies.map(({ dot }) => dot)));
+  const writeId = createWriteId('vacate', hashOfParts(...copies.map(({ dot }) => dot)));
   await ports.keys.write({ ...name, ...DEPARTED, writeId, past: covering(copies) });
 }
 
@@ -296,10 +296,15 @@ async function adaptSiblingToTeam(
     // Without a common ancestor, nothing says which of the backup's movements the team's version includes.
     if (over.upper.size === 0 && live.length > 0) over = identityMarks(covering(live));
     else
-      over = await withMovements(ports, name, version, union(over, await originMarks(ports, command, version, over)));
+      over = await addBackedUpMovementMarks(
+        ports,
+        name,
+        version,
+        union(over, await originMarks(ports, command, version, over)),
+      );
     over = union(over, await deletionMarks(ports, version, over));
   }
-  const writeId = sibling.writeId || hashOf(sibling.dot, sibling.value);
+  const writeId = sibling.writeId || hashOfParts(sibling.dot, sibling.value);
   return { ...sibling, writeId, past: union(over, copyMark(name, writeId, version.dot)) };
 }
 

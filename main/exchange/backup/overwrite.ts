@@ -42,9 +42,9 @@ export async function overwriteFromBackup(
   const { context, siblings: all } = await reach.export(name);
   const siblings = only === undefined ? all : all.filter(({ dot }) => covers(only, dotOf(dot)));
   const isThere =
-    siblings.length === values.length && values.every((one) => siblings.some((other) => isSameContent(one, other)));
+    siblings.length === values.length && values.every((one) => siblings.some((other) => isSameHeldValue(one, other)));
   const isNewer = siblings.some(
-    (other) => other.writtenAt > keepsAfter && !values.some((one) => isSameContent(one, other)),
+    (other) => other.writtenAt > keepsAfter && !values.some((one) => isSameHeldValue(one, other)),
   );
   if (isThere || isNewer || values.length === 0) return 0;
   if (dryRun) return values.length;
@@ -62,7 +62,7 @@ export async function overwriteFromBackup(
 }
 
 /** An import may store the parts of a file under other keys. */
-export function isSameContent(one: HeldValue, other: HeldValue): boolean {
+export function isSameHeldValue(one: HeldValue, other: HeldValue): boolean {
   const [a, b] = manifestsIn([one, other]);
   return a && b ? isSameFile(a, b) : one.contentType === other.contentType && hasSameValue(one, other);
 }

@@ -19,7 +19,7 @@ export async function noteMove(journal: UndoJournal | undefined, from: KeyName, 
 }
 
 /** Can be repeated. */
-export async function repairLinks({ engine, files, links }: UndoPorts, journal: UndoJournal): Promise<void> {
+export async function repairRestoredLinks({ engine, files, links }: UndoPorts, journal: UndoJournal): Promise<void> {
   const moves = new Map<string, Move>();
   for await (const entry of journal.entries())
     if (entry.kind === 'progress' && v.is(MOVE, entry.tally)) moves.set(keyId(entry.tally.from), entry.tally);

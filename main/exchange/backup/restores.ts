@@ -12,7 +12,7 @@ import { toUtf8 } from '../../base/formats/utf8-body.ts';
 import { NO_PROGRESS, PROGRESS, reported } from '../../base/runtime/job-progress.ts';
 import type { Job } from '../../base/runtime/job.ts';
 import type { JobRunner, Jobs } from '../../base/runtime/jobs.ts';
-import { savedFile, type SavedFile, valueOf } from '../../base/runtime/saved.ts';
+import { savedFile, type SavedFile, savedValueOrUndefined } from '../../base/runtime/saved.ts';
 import type { ExpiryPorts } from '../../data/expiry/scan.ts';
 import type { Files } from '../../data/files/files.ts';
 import type { ImportLevel } from '../../data/files/returning-files.ts';
@@ -23,7 +23,7 @@ import { Scratch } from '../imports/scratch.ts';
 import type { ArchivedStores } from './archive.ts';
 import { LINE_BYTES_MAX } from './backup-line.ts';
 import type { DailyBackups } from './daily/daily-backups.ts';
-import { repairLinks } from './restored-links.ts';
+import { repairRestoredLinks } from './restored-links.ts';
 import { revertTitles } from './restored-titles.ts';
 import type { StoredRecords } from './stored-records.ts';
 import { type ImportChoice, importLines, noLines } from './transfer-import.ts';
@@ -252,7 +252,7 @@ async function importSource(ports: BackupRestorePorts, job: Job<State>, dryRun: 
   }).finally(() => records.close());
   const whole = withLosses(report, records);
   job.report({ report: whole, done: whole.lines, total: whole.lines, isComplete: !job.isResumed });
-  if (!dryRun) await repairLinks(ports, journal);
+  if (!dryRun) await repairRestoredLinks(ports, journal);
   // A damaged disk may yield other lines each time, so only an uninterrupted job shows that the team has every record.
   if (source.kind === 'archive' && !job.isResumed && whole.failures === 0 && (!dryRun || whole.written === 0))
     await ports.archives.settle(source.folder).catch(() => undefined);
@@ -266,7 +266,7 @@ async function openRestoreSource({ archives, daily }: BackupSources, job: Job<St
   }
   const records = await (source.kind === 'archive'
     ? archives.open(source.folder)
-    : daily.open({ ...source, identity: valueOf(await identityFile(job).read()) }));
+    : daily.open({ ...source, identity: savedValueOrUndefined(await identityFile(job).read()) }));
   const bytes = async function* (): AsyncGenerator<Buffer, void> {
     for await (const line of records.lines) yield Buffer.from(line);
   };

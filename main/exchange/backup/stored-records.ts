@@ -30,7 +30,14 @@ import { PARTITIONS_MAX } from '../../../p2p/bounds.ts';
 import { codeOf } from '../../base/disk/local-file.ts';
 import { manifestsIn } from '../../base/formats/manifest.ts';
 import { internalBucket } from '../../base/formats/internal-buckets.ts';
-import { keyCheckOf, openStore, PARTS_DIR, readAt, readTable, type ReadAt } from '../../../storage/index.ts';
+import {
+  keyCheckOf,
+  openStore,
+  PARTS_DIR,
+  readIntoBuffer,
+  readTableFile,
+  type ReadAt,
+} from '../../../storage/index.ts';
 import type { DataKey } from '../../../storage/cipher/data-key.ts';
 import { DataFiles } from '../../base/runtime/data-files.ts';
 import { isBackedUp, keyLine, settingsLine } from './backup-line.ts';
@@ -67,7 +74,7 @@ export async function openStoredRecords(
 ): Promise<StoredRecords | undefined> {
   const dir = [join(folder, STORE_DIR), folder].find(isStore);
   if (dir === undefined) return undefined;
-  const disk = { isReadOnly, readAt, ...sources };
+  const disk = { isReadOnly, readAt: readIntoBuffer, ...sources };
   const check = keyCheckOf(dir);
   const key = check === undefined ? undefined : await sources.keyOf?.(check, dirname(resolve(dir)));
   const { store, hasGaps, close } = (await disk.isReadOnly(dir))
@@ -125,7 +132,7 @@ async function openCopy(dir: string, key: DataKey | undefined, disk: Disk): Prom
     let lacksLog = false;
     for (const name of await readdir(dir)) {
       if (name === PARTS_DIR) continue;
-      const file = await readTable(join(dir, name), disk.readAt);
+      const file = await readTableFile(join(dir, name), disk.readAt);
       if (file === undefined) throw new Error(`${name} cannot be read`);
       // Checksums reveal gaps in tables, but zeros in a log look like unwritten space.
       lacksLog ||= file.hasGaps && name.endsWith('.log');

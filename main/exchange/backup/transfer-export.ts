@@ -33,7 +33,7 @@ import {
   keyLine,
   schemaField,
   settingsLine,
-  withField,
+  appendLineField,
   withRelated,
 } from './backup-line.ts';
 import { fetchMissed } from '../../base/engine/fetch-missed.ts';
@@ -190,11 +190,12 @@ async function* withSchema(
   const start = `{"bucket":${JSON.stringify(bucket)},`;
   for await (const line of lines) {
     if (field !== undefined && line.text.startsWith(start)) {
-      yield { ...line, text: withField(line.text, field) };
+      yield { ...line, text: appendLineField(line.text, field) };
       field = undefined;
     } else yield line;
   }
-  if (field !== undefined) yield { text: withField(settingsLine(bucket, DEFAULT_SETTINGS), field), kind: 'settings' };
+  if (field !== undefined)
+    yield { text: appendLineField(settingsLine(bucket, DEFAULT_SETTINGS), field), kind: 'settings' };
 }
 
 interface Reading extends Pick<ExportChoice, 'partLine' | 'keyLine' | 'onPage'> {

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
 import { exportsReachable } from '../../base/engine/access.ts';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
-import { bucket, flag, hexId, noParams, optional, text } from '../../base/formats/schemas.ts';
+import { bucket, optionalFlag, hexId, noParams, optional, text } from '../../base/formats/schemas.ts';
 import { withoutPhrases } from '../../data/jobs/calls.ts';
 import { t } from '../../shared/messages/exports.ts';
 import type { FolderExports } from './folder-exports.ts';
@@ -32,8 +32,8 @@ export const EXPORT_CALLS = defineCalls<ExportsHost>()({
       bucket: optional(bucket),
       dir: text(PATH_CHARS_MAX),
       subfolder: optional(subfolder),
-      reachable: flag,
-      titles: flag,
+      reachable: optionalFlag,
+      titles: optionalFlag,
     }),
     http: { method: 'POST', path: '/v1/exports', summary: 'Export one bucket or all into a directory' },
     handle: (host, params) =>

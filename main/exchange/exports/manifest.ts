@@ -11,8 +11,8 @@ import { DEFAULT_CONTENT_TYPE } from '../../base/formats/values.ts';
 import { parseRecordId } from '../../shared/record-id.ts';
 import { t } from '../../shared/messages/exports.ts';
 import { messageOf } from '../../shared/message-of.ts';
-import { folderTitle } from '../../data/folders/validation.ts';
-import { hashOf } from '../../base/formats/versions.ts';
+import { folderTitleSchema } from '../../data/folders/validation.ts';
+import { hashOfParts } from '../../base/formats/versions.ts';
 
 export const MANIFEST_NAME = '.ringleaf-export.json';
 export const MANIFEST_BYTES_MAX = 128 * 1024 * 1024;
@@ -65,8 +65,8 @@ const fileSchema = v.object({
 
 const folderSchema = v.object({
   bucket: userBucket,
-  title: optional(folderTitle),
-  formerTitles: optional(v.array(folderTitle)),
+  title: optional(folderTitleSchema),
+  formerTitles: optional(v.array(folderTitleSchema)),
   /** The bucket's directory in the export of a team. */
   path: optional(v.string()),
   columns: optional(valid.columns),
@@ -108,7 +108,7 @@ export function* manifestLines(
   teamId: string | undefined,
 ): Generator<string, void> {
   const hasRecords = files.some(({ exported }) => exported?.record !== undefined);
-  const team = hasRecords && teamId !== undefined ? `"team":"${hashOf(teamId)}",` : '';
+  const team = hasRecords && teamId !== undefined ? `"team":"${hashOfParts(teamId)}",` : '';
   yield `{"version":${VERSION},"scope":"${scope}",${team}"buckets":[`;
   for (const [at, one] of buckets.entries()) yield `${at === 0 ? '' : ','}\n${JSON.stringify(one)}`;
   yield '\n],"files":[';

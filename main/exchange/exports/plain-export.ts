@@ -14,7 +14,7 @@ import { hashed, hashOfBytes } from '../../base/formats/content-hash.ts';
 import { extensionOfType, splitExtension } from '../../base/formats/name-type.ts';
 import { parseJson } from '../../base/formats/parse.ts';
 import type { ZipFile } from '../../base/formats/zip-writer.ts';
-import { itemsIn, type ChecklistItem } from '../../data/records/summaries.ts';
+import { checklistItemsIn, type ChecklistItem } from '../../data/records/summaries.ts';
 import { essenceOf, languageOf } from '../../shared/content-type.ts';
 import { beginFileHash, endFileHash } from '../import-bases/field-hashes.ts';
 import { inChunks } from '../sheets/chunks.ts';
@@ -210,7 +210,7 @@ export class PlainExport {
     const json = newest && !isNote(key) ? await readJsonValues(newest) : undefined;
     if (newest === undefined || json === undefined) return;
     if (this.#usesTitles) yield* this.#body(layout, placed, key, json, newest.writtenAt);
-    const items = itemsIn(json);
+    const items = checklistItemsIn(json);
     if (items !== undefined && items.length > 0) {
       const path = layout.claim(`${splitExtension(key.path)[0]}.md`);
       layout.link(name, path);

@@ -1,7 +1,7 @@
 /** Rewrites the links of an exported note that would lead elsewhere, or nowhere, in Obsidian. */
 import { posix } from 'node:path';
 import type { KeyName } from '../../contract/index.ts';
-import { folderOf, resolve, type Catalogue, type Resolved } from '../../shared/links/resolve.ts';
+import { folderOf, resolveWrittenTarget, type Catalogue, type Resolved } from '../../shared/links/resolve.ts';
 import { spliceOf, type Rewrite } from '../../shared/links/rewrites.ts';
 import { scanNote, type PlacedLink } from '../../shared/links/scan.ts';
 import { isExternal, titleOf } from '../../shared/links/targets.ts';
@@ -34,7 +34,7 @@ export function withVaultLinks(
   targets: LinkTargets,
 ): { readonly text: string; readonly links: Splice[] } {
   return replaceLinks(text, (link) => {
-    const was = resolve(link, note, targets.catalogue);
+    const was = resolveWrittenTarget(link, note, targets.catalogue);
     const rewrite = was === undefined || was.written === '' ? undefined : rewriteOf(link, was, note, targets);
     return rewrite && spliceOf(text, link, rewrite);
   });

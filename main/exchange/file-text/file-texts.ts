@@ -6,7 +6,7 @@ import type { StoredValue } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { isReader } from '../../base/engine/access.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { turnOf } from '../../base/engine/turns.ts';
+import { workerRankOf } from '../../base/engine/turns.ts';
 import type { Log, Scope } from '../../base/runtime/scope.ts';
 import type { Files } from '../../data/files/files.ts';
 import { Semaphore } from '../../data/files/semaphore.ts';
@@ -14,7 +14,7 @@ import { readStoredText, storeText } from '../../data/files/stored-texts.ts';
 import { decodeManifest, fileFactsOf, type Manifest } from '../../base/formats/manifest.ts';
 import type { TextSource } from '../../data/search/text-queue.ts';
 import { type Job, openExtractor } from './extractor.ts';
-import { kindOf, TEXT_BYTES_MAX, type DocumentKind } from './kinds.ts';
+import { documentKindOf, TEXT_BYTES_MAX, type DocumentKind } from './kinds.ts';
 import { withWholeWords } from './whole-words.ts';
 
 export interface FileTextsInit {
@@ -74,7 +74,7 @@ export class FileTexts implements TextSource {
     const { parts } = this.#init.files;
     const stored = await readStoredText(parts, manifest);
     // The writer has the parts, so it goes first. The key's other owners follow, in case it is an older release.
-    if (stored !== undefined || waitedMs < turnOf(this.#init, name, value.writtenBy) * TURN_MS) return stored;
+    if (stored !== undefined || waitedMs < workerRankOf(this.#init, name, value.writtenBy) * TURN_MS) return stored;
     const text = await this.#extract(
       name,
       { kind, bytes: await this.#readDocumentBytes(manifest, kind, signal) },
@@ -91,7 +91,8 @@ export class FileTexts implements TextSource {
    */
   async read(name: KeyName, version: Pick<StoredValue, 'value' | 'contentType'>): Promise<string | undefined> {
     const manifest = decodeManifest(version.value, version.contentType);
-    const kind = manifest === undefined ? kindOf(name.key, version.contentType) : documentKind(name.key, version);
+    const kind =
+      manifest === undefined ? documentKindOf(name.key, version.contentType) : documentKind(name.key, version);
     if (kind === undefined) return undefined;
     const stored = manifest && (await readStoredText(this.#init.files.parts, manifest));
     if (stored !== undefined) return stored;
@@ -132,7 +133,7 @@ export class FileTexts implements TextSource {
 
 function documentKind(key: string, { contentType }: Pick<StoredValue, 'contentType'>): DocumentKind | undefined {
   const facts = fileFactsOf(contentType);
-  const kind = kindOf(key, facts?.contentType ?? contentType);
+  const kind = documentKindOf(key, facts?.contentType ?? contentType);
   // The index reads a small text file by itself.
   if (kind === 'text') return facts && kind;
   return (facts?.size ?? 0) > FILE_BYTES_MAX ? undefined : kind;

@@ -18,6 +18,6 @@ const KINDS: ReadonlyMap<string, DocumentKind> = new Map([
 export const TEXT_BYTES_MAX = 500_000;
 
 /** The type decides. If it is unknown, as for `application/octet-stream`, the name does. */
-export function kindOf(key: string, contentType: string): DocumentKind | undefined {
+export function documentKindOf(key: string, contentType: string): DocumentKind | undefined {
   return KINDS.get(extensionOfType(contentType) || splitExtension(key)[1].toLowerCase());
 }

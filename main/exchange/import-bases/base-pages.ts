@@ -14,7 +14,7 @@ import { isSetUp, setUp } from '../../base/engine/internal-buckets.ts';
 import { type Keys, openKeys } from '../../base/engine/keys.ts';
 import { parseJsonOrNull } from '../../base/formats/parse.ts';
 import { IMPORTS_BUCKET } from '../../base/formats/internal-buckets.ts';
-import { hashOf } from '../../base/formats/versions.ts';
+import { hashOfParts } from '../../base/formats/versions.ts';
 
 /** Each source has its own bases, so that importing an export does not make the original files look changed. */
 export type Source = 'files' | 'exported-files' | 'sheet' | 'exported-sheet';
@@ -100,7 +100,7 @@ export class BasePages {
       bases.push(base);
       bytes += Buffer.byteLength(JSON.stringify(base));
       if (bytes < PAGE_BYTES && base !== all.at(-1)) continue;
-      const key = `${prefixOf(bucket, source)}${job}/${hashOf(String(rank), base.key)}`;
+      const key = `${prefixOf(bucket, source)}${job}/${hashOfParts(String(rank), base.key)}`;
       await this.write({ key, context: '', value: { ...facts, bases: bases.splice(0) } });
       bytes = 0;
     }
@@ -115,7 +115,7 @@ export class BasePages {
 }
 
 function prefixOf(bucket: string, source: Source): string {
-  return `${hashOf(bucket)}/${source}/`;
+  return `${hashOfParts(bucket)}/${source}/`;
 }
 
 /** Reads the keys that begin with `prefix` and pass `only` from the reachable devices. Skips other formats. */

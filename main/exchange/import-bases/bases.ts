@@ -12,15 +12,15 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import { UNDO_MS } from '../../base/runtime/jobs.ts';
 import { FOLDER_MOVES_BUCKET, IMPORTS_BUCKET } from '../../base/formats/internal-buckets.ts';
-import { isEmpty } from '../../data/columns/contents.ts';
-import { FOLDER_MOVE, type FolderMove } from '../../data/folder-moves/entries.ts';
-import { contains, moved } from '../../data/folder-moves/routes.ts';
+import { hasNoLiveKeys } from '../../data/columns/contents.ts';
+import { FOLDER_MOVE_SCHEMA, type FolderMove } from '../../data/folder-moves/entries.ts';
+import { folderContainsKey, moved } from '../../data/folder-moves/routes.ts';
 import { Ids } from '../../data/ids/ids.ts';
 import { locate, type Located, resolveRecordOrigin } from '../../data/moves/identity.ts';
 import { isFollowedIn, type MovePorts, movePortsOf, stillArriving } from '../../data/moves/ports.ts';
 import { withCounts } from '../../data/moves/reads.ts';
 import { planRevival, type Revival } from '../../data/moves/revive.ts';
-import { contextOf, hashOf, isLive } from '../../base/formats/versions.ts';
+import { contextOf, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import { hashOfVersion, type WriteEntry } from '../../data/undo/journal.ts';
 import { revertJournal, type UndoOptions, type UndoPorts } from '../../data/undo/revert.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
@@ -119,7 +119,7 @@ export class ImportBases {
 
   /** Whether a bucket was imported into, and all its records have moved away or were deleted since. */
   async isVacated(bucket: string): Promise<boolean> {
-    return (await this.#loadCachedBases(bucket)).bases.size > 0 && isEmpty(this.#engine, bucket);
+    return (await this.#loadCachedBases(bucket)).bases.size > 0 && hasNoLiveKeys(this.#engine, bucket);
   }
 
   /** The bucket to which the first of these imported records has moved, if its own is vacated. */
@@ -146,7 +146,7 @@ export class ImportBases {
 
   /** A collected deletion leaves no trace, so only the export's team shows that the record once had the key. */
   async #replaced(name: KeyName, incoming: Incoming, exported: Exported): Promise<Earlier | undefined> {
-    if (exported.team !== hashOf(this.#engine.teamId) || !(await exported.isUnchanged())) return undefined;
+    if (exported.team !== hashOfParts(this.#engine.teamId) || !(await exported.isUnchanged())) return undefined;
     const values = await this.#valuesAt(name);
     return values.length === 0 || (await incoming.matchesValue(values)) ? undefined : { state: 'gone' };
   }
@@ -202,7 +202,7 @@ export class ImportBases {
   async #collected({ bucket, key }: KeyName, origin: string, { team }: Exported): Promise<Earlier | undefined> {
     const name = { bucket, key };
     const isKnown =
-      team === hashOf(this.#engine.teamId) ||
+      team === hashOfParts(this.#engine.teamId) ||
       (await this.#ids.listedAt(name)).length > 0 ||
       (await knownMoves(this.#ports, name)).length > 0;
     if (!isKnown || !(await this.areKeptIn(bucket))) return undefined;
@@ -327,12 +327,12 @@ export class ImportBases {
     const moves = await (this.#folderMoves ??= readFolderMoves(this.#engine));
     const names = new Map<string, KeyName & { readonly folder?: KeyName }>([[keyId(name), name]]);
     for (const later of names.values())
-      for (const { from, to } of moves.filter((move) => contains(move.to, later))) {
+      for (const { from, to } of moves.filter((move) => folderContainsKey(move.to, later))) {
         const former = { ...moved(later, { from: to, to: from }), folder: later.folder ?? to };
         if (names.has(keyId(former)) || names.size === FORMER_NAMES_MAX) continue;
         names.set(keyId(former), former);
         const earlier = await this.#locate(former);
-        if (earlier?.found.state === 'live' && contains(former.folder, earlier.found.name)) return earlier;
+        if (earlier?.found.state === 'live' && folderContainsKey(former.folder, earlier.found.name)) return earlier;
       }
     return undefined;
   }
@@ -395,7 +395,7 @@ function locateBase(ports: MovePorts, bucket: string, { key, movedTo, origin }: 
 
 /** Includes the moves in a team that was restored into this one. */
 async function readFolderMoves(engine: Engine): Promise<readonly FolderMove[]> {
-  const schema = v.object({ move: FOLDER_MOVE });
+  const schema = v.object({ move: FOLDER_MOVE_SCHEMA });
   const own = await readAll(engine, FOLDER_MOVES_BUCKET, schema);
   const backedUp = await readAll(engine, IMPORTS_BUCKET, schema, { prefix: 'moves/' });
   return [...own, ...backedUp].map(({ value }) => value.move);

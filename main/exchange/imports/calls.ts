@@ -3,7 +3,17 @@ import { isAbsolute } from 'node:path';
 import * as v from 'valibot';
 import type { FileImport } from '../../contract/index.ts';
 import { defineCalls } from '../../base/engine/call.ts';
-import { bucket, flag, jobParams, list, noParams, optional, parsed, prefix, text } from '../../base/formats/schemas.ts';
+import {
+  bucket,
+  optionalFlag,
+  jobParams,
+  list,
+  noParams,
+  optional,
+  parsedString,
+  prefix,
+  text,
+} from '../../base/formats/schemas.ts';
 import { decodeValue } from '../../base/formats/values.ts';
 import type { ExpiryPorts } from '../../data/expiry/scan.ts';
 import { expiryWarnings } from '../../data/expiry/warnings.ts';
@@ -34,7 +44,7 @@ export const codePage = v.pipe(
 );
 const uploadedFile = v.strictObject({
   path: text(PATH_CHARS_MAX),
-  bytes: parsed((encoded) => decodeValue(encoded, 'base64', UPLOAD_BYTES_MAX)),
+  bytes: parsedString((encoded) => decodeValue(encoded, 'base64', UPLOAD_BYTES_MAX)),
   modifiedMs: optional(v.number()),
 });
 
@@ -61,10 +71,10 @@ export const IMPORT_CALLS = defineCalls<ImportsHost>()({
     params: v.strictObject({
       ...target,
       paths,
-      dryRun: flag,
-      fallback: flag,
-      bringBack: flag,
-      titles: flag,
+      dryRun: optionalFlag,
+      fallback: optionalFlag,
+      bringBack: optionalFlag,
+      titles: optionalFlag,
       codePage: optional(codePage),
     }),
     http: {
@@ -101,7 +111,7 @@ export const IMPORT_CALLS = defineCalls<ImportsHost>()({
       bucket: optional(bucket),
       prefix: optional(prefix),
       codePage: optional(codePage),
-      bringBack: flag,
+      bringBack: optionalFlag,
     }),
     handle: (host, { id, ...chosen }) => start(host, id, (job) => job.preview(chosen)),
   },

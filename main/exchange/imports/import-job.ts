@@ -20,7 +20,7 @@ import type { ImportState } from './record.ts';
 import { runPlan } from './run.ts';
 import { Scratch } from './scratch.ts';
 import type { Upload } from './sources/source.ts';
-import { NO_TALLY } from './tally.ts';
+import { NO_IMPORT_TALLY } from './tally.ts';
 import type { Chunks } from '../../base/runtime/block-file.ts';
 
 /** Without `paths` and `items`, the files are uploaded. */
@@ -64,7 +64,7 @@ export class ImportJob {
     const state = status === 'running' || status === 'previewing' ? running : status;
     // A discarded preview has written nothing.
     const isDiscarded = status === 'stopped' && !this.job.isSaved;
-    return { id, state, ...info, ...(isDiscarded && NO_TALLY), ...(error && { error }) };
+    return { id, state, ...info, ...(isDiscarded && NO_IMPORT_TALLY), ...(error && { error }) };
   }
 
   /** Appends to the uploaded file `path`. */
@@ -111,7 +111,7 @@ export class ImportJob {
       bucket,
       prefix: asFolder(prefix),
       total: 0,
-      ...NO_TALLY,
+      ...NO_IMPORT_TALLY,
       ...(bringBack !== undefined && { bringBack }),
     });
   }
@@ -121,7 +121,7 @@ export class ImportJob {
     const hasPlan = this.#isRead && this.job.hasScratch;
     this.#expect(hasPlan ? ['preview', 'stopped', 'failed'] : ['open']);
     this.job.run(hasPlan ? undefined : () => this.#read());
-    if (!this.job.isSaved) this.job.report(NO_TALLY);
+    if (!this.job.isSaved) this.job.report(NO_IMPORT_TALLY);
   }
 
   /** @param keeps Keys that are not reverted. */

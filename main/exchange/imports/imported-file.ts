@@ -1,7 +1,7 @@
 /** Compares an imported file with stored versions and with its base. */
 import { isJsonType } from '../../base/formats/charset.ts';
 import { hashOfBytes } from '../../base/formats/content-hash.ts';
-import { recordOf } from '../../data/records/patch.ts';
+import { parseSoleRecord } from '../../data/records/patch.ts';
 import type { Version } from '../../data/undo/journal.ts';
 import { withField } from '../../shared/fields/record.ts';
 import type { Hashes } from '../import-bases/bases.ts';
@@ -14,7 +14,7 @@ import {
   type FieldHashes,
 } from '../import-bases/field-hashes.ts';
 import type { ValueStep } from './plan.ts';
-import { isSameContent } from './same-content.ts';
+import { matchesStoredContent } from './same-content.ts';
 
 /** Bounds the base of a key whose exports have ever new siblings. */
 const SIBLINGS_MAX = 1_000;
@@ -35,7 +35,7 @@ export class ImportedFile {
   async matchesValue(versions: readonly Version[]): Promise<boolean> {
     const imported = { ...this.step, bytes: this.bytes, chunks: this.#chunks };
     for (const { value, contentType } of versions)
-      if (value !== undefined && (await isSameContent(imported, { value, contentType }))) return true;
+      if (value !== undefined && (await matchesStoredContent(imported, { value, contentType }))) return true;
     return false;
   }
 
@@ -62,7 +62,7 @@ export class ImportedFile {
   appliedTo(stored: readonly Version[], base: Hashes | undefined): Buffer | undefined {
     if (base?.fields === undefined || this.step.isSibling) return this.bytes;
     const record = this.#record();
-    const now = recordOf(stored);
+    const now = parseSoleRecord(stored);
     if (record === undefined || now === undefined || encodeFields(hashesOf(now.fields)) === base.fields)
       return this.bytes;
     const before = decodeFields(base.fields);
@@ -83,9 +83,9 @@ export class ImportedFile {
     return endFileHash(hash);
   }
 
-  #record(): ReturnType<typeof recordOf> {
+  #record(): ReturnType<typeof parseSoleRecord> {
     const { contentType } = this.step;
-    return isJsonType(contentType) ? recordOf([{ value: this.bytes, contentType }]) : undefined;
+    return isJsonType(contentType) ? parseSoleRecord([{ value: this.bytes, contentType }]) : undefined;
   }
 }
 

@@ -8,8 +8,8 @@ import { t } from '../../shared/messages/imports.ts';
 import { undoImport } from '../import-bases/bases.ts';
 import { asFolder, ImportJob, type ImportSource } from './import-job.ts';
 import type { ImportTeam } from './ports.ts';
-import { EARLIER_RECORD, IMPORT_STATE, type ImportState } from './record.ts';
-import { NO_TALLY } from './tally.ts';
+import { LEGACY_IMPORT_RECORD, IMPORT_STATE, type ImportState } from './record.ts';
+import { NO_IMPORT_TALLY } from './tally.ts';
 
 export interface NewImport extends ImportSource {
   readonly bucket: string;
@@ -45,7 +45,7 @@ export async function startImports(jobs: Jobs, team: ImportTeam): Promise<Import
     name: 'import',
     version: 2,
     schema: IMPORT_STATE,
-    earlier: { folder: IMPORTS_DIR, file: 'import.json', schema: EARLIER_RECORD },
+    earlier: { folder: IMPORTS_DIR, file: 'import.json', schema: LEGACY_IMPORT_RECORD },
     limits: { running: RUNNING_MAX, refusal: () => t.phrase('tooMany', { max: RUNNING_MAX }) },
     unknown: () => t.phrase('unknown'),
     describe(job) {
@@ -65,7 +65,7 @@ export async function startImports(jobs: Jobs, team: ImportTeam): Promise<Import
     create({ bucket, prefix = '', paths, items, codePage, titles, fallback = false, makesFolders = false, bringBack }) {
       const counts = { notes: 0, records: 0, pictures: 0, files: 0, bytes: 0 };
       const found = { total: 0, counts, tables: [], leftOut: [], leftOutCounts: {} };
-      const state = { bucket, prefix: asFolder(prefix), ...found, ...NO_TALLY, fallback, makesFolders };
+      const state = { bucket, prefix: asFolder(prefix), ...found, ...NO_IMPORT_TALLY, fallback, makesFolders };
       return importOf(runner.create({ ...state, ...(bringBack && { bringBack }), ...(items && { isCopy: true }) }), {
         paths,
         items,

@@ -28,7 +28,7 @@ export const IMPORT_STATE = reported<ImportState>({
 });
 
 /** Converts the record of release 0.3.0. */
-export const EARLIER_RECORD = v.pipe(
+export const LEGACY_IMPORT_RECORD = v.pipe(
   v.object({
     format: v.literal(1),
     team: v.string(),

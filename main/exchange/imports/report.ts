@@ -2,7 +2,7 @@
 import type { FileImport, FileImportReport, Phrase } from '../../contract/index.ts';
 
 /** The answer to a request that imports a file and waits for the end. */
-export function reportOf(ended: FileImport, dryRun: boolean): FileImportReport {
+export function fileImportReportOf(ended: FileImport, dryRun: boolean): FileImportReport {
   const { id, app = 'files', state, counts, tables, written, changed, unchanged, superseded = 0, failed } = ended;
   return {
     ...(!dryRun && { id }),

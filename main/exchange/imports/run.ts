@@ -43,7 +43,7 @@ import { returningMarks } from '../import-bases/exported-records.ts';
 import { ImportedFile } from './imported-file.ts';
 import type { Plan, TableStep, ValueStep } from './plan.ts';
 import type { ImportTeam } from './ports.ts';
-import { NO_TALLY, SAVED_TALLY, tallied, type Result, type Tally } from './tally.ts';
+import { NO_IMPORT_TALLY, SAVED_TALLY, tallied, type Result, type Tally } from './tally.ts';
 
 interface RunOptions {
   readonly job: Pick<Job, 'id' | 'startedAt' | 'isResumed'>;
@@ -97,13 +97,13 @@ function writeIdOf(importId: string, hash: string): string {
 }
 
 /** Whether an import or its undo wrote the version. */
-export function isImported(version: ReadSibling): boolean {
+export function isWrittenByImport(version: ReadSibling): boolean {
   return writeKind(version) === 'import';
 }
 
 /** The undo of an import restores the edit that the import had replaced. */
 function isEdit(version: ReadSibling): boolean {
-  return !isImported(version) || isImportUndo(version);
+  return !isWrittenByImport(version) || isImportUndo(version);
 }
 
 /** Continues where the journal ends. @throws the signal's reason, or an ApiError that concerns all keys. */
@@ -126,7 +126,7 @@ class Run {
   /** Journalled writes that an interrupted run may or may not have made, by position. */
   readonly #pending = new Map<number, WriteEntry>();
   #names: Promise<ReadonlySet<string>> | undefined;
-  #tally: Tally = NO_TALLY;
+  #tally: Tally = NO_IMPORT_TALLY;
 
   constructor(options: RunOptions) {
     this.#options = options;
@@ -256,7 +256,7 @@ class Run {
           for (const id of step.ids) {
             const mayReturn = this.#options.keepsExisting || this.#revived.has(step);
             const from = mayReturn ? await registry.departedFrom(id) : undefined;
-            if (from === undefined) await registry.adopt(id, keyNameOf(step), isImported);
+            if (from === undefined) await registry.adopt(id, keyNameOf(step), isWrittenByImport);
             else returns.push({ id, from, to: keyNameOf(step) });
           }
           return result;
@@ -364,7 +364,7 @@ class Run {
     )
       return 'superseded';
     // For other files, only the history shows that they are older than an edit.
-    if (live.every(isImported)) return undefined;
+    if (live.every(isWrittenByImport)) return undefined;
     const { versions } = await historyAcrossMoves(this.#ports, name);
     return (file.matchesFormer(versions) && !file.matchesFormer(live)) || (await file.matchesValue(versions))
       ? 'superseded'

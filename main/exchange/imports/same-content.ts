@@ -11,7 +11,7 @@ interface Imported {
   readonly chunks: () => AsyncIterable<Uint8Array>;
 }
 
-export async function isSameContent(
+export async function matchesStoredContent(
   { contentType, size, bytes, chunks }: Imported,
   stored: { readonly value: Uint8Array; readonly contentType: string },
 ): Promise<boolean> {

@@ -11,7 +11,7 @@ export type Tally = Pick<
 
 export type Result = 'added' | 'changed' | 'unchanged' | 'superseded' | 'declared' | KeyFailure;
 
-export const NO_TALLY: Tally = {
+export const NO_IMPORT_TALLY: Tally = {
   done: 0,
   written: 0,
   changed: 0,

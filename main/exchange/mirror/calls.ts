@@ -1,7 +1,7 @@
 /** Calls for mirrors. Phones have none of them, because they concern this computer's disk. */
 import * as v from 'valibot';
 import { defineCalls } from '../../base/engine/call.ts';
-import { bucket, dataBucket, flag, noParams, optional, timeoutMs } from '../../base/formats/schemas.ts';
+import { bucket, dataBucket, optionalFlag, noParams, optional, timeoutMs } from '../../base/formats/schemas.ts';
 import type { ExpiryPorts } from '../../data/expiry/scan.ts';
 import { expiryWarnings } from '../../data/expiry/warnings.ts';
 import { withoutPhrases } from '../../data/jobs/calls.ts';
@@ -23,7 +23,7 @@ export const MIRROR_CALLS = defineCalls<MirrorHost>()({
       bucket: dataBucket,
       dir: v.pipe(v.string(), v.maxLength(PATH_LENGTH_MAX)),
       waitMs: optional(timeoutMs),
-      dryRun: flag,
+      dryRun: optionalFlag,
     }),
     http: {
       method: 'PUT',

@@ -8,7 +8,7 @@ import { isSameKey } from '../../shared/same-key.ts';
 import type { Change, Entry } from './ledger.ts';
 import { push } from './push.ts';
 import type { MirrorSettings } from './settings.ts';
-import { encodePast, seenBy } from './versions.ts';
+import { encodePast, contextReplacedBySave } from './versions.ts';
 import type { Workspace } from './workspace.ts';
 
 /** Deletions within this time count together, so that a slow `rm -r` is noticed. */
@@ -69,7 +69,7 @@ export async function deleteMissing(
     const heir = survivor ?? entries[0];
     if (heir === undefined) continue;
     const others = entries.filter((entry) => gone.has(entry) && entry !== heir);
-    const past = encodePast(unionOf([heir, ...others].map((entry) => seenBy(bucket, entry))));
+    const past = encodePast(unionOf([heir, ...others].map((entry) => contextReplacedBySave(bucket, entry))));
     const next = others.length === 0 ? heir : { ...heir, past, ...(survivor && { hash: '', stamp: '' }) };
     if (next !== heir) changes.push({ drop: others.map(({ path }) => path), set: [next] });
     if (survivor === undefined && !unstored.isWaiting(next.path)) deleted.push(next);

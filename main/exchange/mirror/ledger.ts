@@ -1,8 +1,8 @@
 /** The durable state of a mirror: for each file, the version that it continues. Memory changes only after a commit. */
 import * as v from 'valibot';
 import type { Mutation, Store } from '../../../p2p/index.ts';
-import { hashOf } from '../../base/formats/versions.ts';
-import { folded } from '../../base/disk/paths.ts';
+import { hashOfParts } from '../../base/formats/versions.ts';
+import { foldFileName } from '../../base/disk/paths.ts';
 import { savedRows, type SavedRows } from '../../base/runtime/saved.ts';
 import { savedSettings, type MirrorSettings } from './settings.ts';
 
@@ -149,13 +149,13 @@ export class Ledger {
     const put = (row: ReturnType<SavedRows<unknown>['mutation']>): void => void rows.set(row.name, row);
     const paths = this.#goneAfter(changes);
     for (const { drop = [], set = [], begun = [], ended = [], settings } of changes) {
-      for (const path of drop) put(this.#entryRows.mutation(hashOf(path), undefined));
-      for (const entry of set) put(this.#entryRows.mutation(hashOf(entry.path), entry));
+      for (const path of drop) put(this.#entryRows.mutation(hashOfParts(path), undefined));
+      for (const entry of set) put(this.#entryRows.mutation(hashOfParts(entry.path), entry));
       for (const swap of begun) put(this.#swapRows.mutation(swap.name, swap));
       for (const swap of ended) put(this.#swapRows.mutation(swap.name, undefined));
       if (settings !== undefined) put(savedSettings(this.#store).mutation(settings.id, settings));
     }
-    for (const [path, gone] of paths) put(this.#goneRows.mutation(hashOf(path), gone));
+    for (const [path, gone] of paths) put(this.#goneRows.mutation(hashOfParts(path), gone));
     if (rows.size > 0) await this.#store.commit([...rows.values()]);
     for (const change of changes) this.#apply(change);
     for (const [path, gone] of paths) this.#setGone(path, gone);
@@ -181,14 +181,14 @@ export class Ledger {
   }
 
   #goneLike(path: string): readonly Gone[] {
-    return this.#gone.get(folded(path)) ?? [];
+    return this.#gone.get(foldFileName(path)) ?? [];
   }
 
   #setGone(path: string, gone: Gone | undefined): void {
     const all = this.#goneLike(path).filter((other) => other.path !== path);
     if (gone !== undefined) all.push(gone);
-    if (all.length > 0) this.#gone.set(folded(path), all);
-    else this.#gone.delete(folded(path));
+    if (all.length > 0) this.#gone.set(foldFileName(path), all);
+    else this.#gone.delete(foldFileName(path));
   }
 
   #apply({ drop = [], set = [], begun = [], ended = [], settings }: Change): void {

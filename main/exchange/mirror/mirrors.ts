@@ -8,10 +8,10 @@ import { beginBucket } from '../../data/folders/everywhere.ts';
 import { t } from '../../shared/messages/mirror.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import { within } from '../../base/runtime/clock.ts';
-import { valueOf } from '../../base/runtime/saved.ts';
+import { savedValueOrUndefined } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { WorkQueue } from '../../base/runtime/work-queue.ts';
-import { describe, PROBLEMS_MAX, repositoryWarning } from './problems.ts';
+import { toMirrorError, PROBLEMS_MAX, repositoryWarning } from './problems.ts';
 import { requireApart, resolveRoot } from './roots.ts';
 import type { Runner } from './runner.ts';
 import { savedSettings, type MirrorSettings } from './settings.ts';
@@ -65,7 +65,7 @@ export class Mirrors {
   async list(): Promise<readonly Mirror[]> {
     await this.#resumed;
     const halted = [...this.#halted.values()].map(({ settings: { bucket, dir }, to }): Mirror => {
-      const error = describe(
+      const error = toMirrorError(
         new ApiError('CHANGED_MEANWHILE', t.phrase('bucketMoved', { to: `${to.bucket}/${to.key}` })),
       );
       return { bucket, dir, state: 'failed', files: 0, conflicts: 0, problems: [], problemCount: 0, error };
@@ -124,7 +124,7 @@ export class Mirrors {
     for (const runner of this.#runners.values()) if (this.#haltIfMoved(runner.settings)) await this.#stop(runner);
     for (const [bucket, halted] of this.#halted) {
       // A runner saves changes to its settings.
-      const settings = valueOf(await savedSettings(store).read(halted.settings.id)) ?? halted.settings;
+      const settings = savedValueOrUndefined(await savedSettings(store).read(halted.settings.id)) ?? halted.settings;
       const { to, marks, rules, next } = this.#routeOf(settings);
       this.#halted.set(bucket, { settings, to: next ?? to });
       const isTaken = this.#runners.has(to.bucket) || this.#halted.has(to.bucket);
@@ -161,7 +161,7 @@ export class Mirrors {
     const other = this.#bucketSettings(bucket);
     if (other?.dir === dir) return this.#begin(other);
     await this.#requireUsable(bucket, dir);
-    const settings = await (await import('./runner.ts')).prepare(this.#scope.clock, { bucket, dir, team });
+    const settings = await (await import('./runner.ts')).prepareMirrorFolder(this.#scope.clock, { bucket, dir, team });
     if (!isReader(engine)) await beginBucket(engine, bucket);
     return this.#begin(settings);
   }

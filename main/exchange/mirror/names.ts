@@ -1,6 +1,6 @@
 /** The names of a mirror's files: which are ignored, which key a new file gets, and which path a new key gets. */
 import { isLitter } from '../../shared/litter.ts';
-import { keyOfPath, pathOfKey, shortened, startOf, UniquePaths } from '../../base/disk/paths.ts';
+import { keyOfPath, pathOfKey, shortenFileName, startOf, UniquePaths } from '../../base/disk/paths.ts';
 import { splitExtension } from '../../base/formats/name-type.ts';
 import { folderOf } from '../../shared/links/resolve.ts';
 import type { Entry } from './ledger.ts';
@@ -24,17 +24,17 @@ export function isCopyName(path: string): boolean {
 
 /** Returns a path such as `Plan (conflict Ben 3fa9c1).md`. A name from the disk may leave no room for the suffix. */
 export function copyPathOf(main: string, writer: string, value: string): string {
-  const [stem, extension] = splitExtension(folderOf(main) + shortened(nameOf(main)));
+  const [stem, extension] = splitExtension(folderOf(main) + shortenFileName(baseNameOf(main)));
   const name = startOf(writer.replaceAll(/[^\p{L}\p{N}]+/gu, ' ').trim(), WRITER_BYTES_MAX).trim();
   const tag = Buffer.from(value, 'base64url').toString('hex', 0, 3);
   return `${stem} (conflict ${name === '' ? '' : `${name} `}${tag})${extension}`;
 }
 
-export function parentOf(path: string): string {
+export function parentPathOf(path: string): string {
   return folderOf(path).slice(0, -1);
 }
 
-export function nameOf(path: string): string {
+export function baseNameOf(path: string): string {
   return path.slice(folderOf(path).length);
 }
 
@@ -65,18 +65,18 @@ export class Names {
   }
 
   keyOf(path: string): string {
-    return this.#keyPrefix(folderOf(path)) + keyOfPath(nameOf(path));
+    return this.#keyPrefix(folderOf(path)) + keyOfPath(baseNameOf(path));
   }
 
   /** The key for a renamed file. A file that keeps its name keeps the last segment of its key. */
   keyAfterRename({ path: from, key }: Entry, to: string): string {
-    const isSameName = nameOf(from).normalize() === nameOf(to).normalize();
-    return isSameName ? this.#keyPrefix(folderOf(to)) + nameOf(key) : this.keyOf(to);
+    const isSameName = baseNameOf(from).normalize() === baseNameOf(to).normalize();
+    return isSameName ? this.#keyPrefix(folderOf(to)) + baseNameOf(key) : this.keyOf(to);
   }
 
   /** Reserves an unused path for a key. */
   claim(key: string, contentType: string): string {
-    return this.claimPath(this.#pathPrefix(folderOf(key)) + nameOf(pathOfKey(key, contentType)));
+    return this.claimPath(this.#pathPrefix(folderOf(key)) + baseNameOf(pathOfKey(key, contentType)));
   }
 
   /** Reserves a path in its folder. It gets a number if the name is taken, in any letter case. */
@@ -87,12 +87,12 @@ export class Names {
       this.#taken.set(prefix, (taken = new UniquePaths()));
       for (const name of this.#names.get(prefix) ?? []) taken.claim(name);
     }
-    return prefix + taken.claim(nameOf(path));
+    return prefix + taken.claim(baseNameOf(path));
   }
 
   #add(path: string): void {
     const names = this.#names.get(folderOf(path)) ?? [];
-    names.push(nameOf(path));
+    names.push(baseNameOf(path));
     this.#names.set(folderOf(path), names);
   }
 
@@ -111,7 +111,7 @@ export class Names {
     const known = this.#paths.get(prefix);
     if (known !== undefined) return known;
     const folder = prefix.slice(0, -1);
-    const path = `${this.claimPath(this.#pathPrefix(folderOf(folder)) + nameOf(pathOfKey(folder, '')))}/`;
+    const path = `${this.claimPath(this.#pathPrefix(folderOf(folder)) + baseNameOf(pathOfKey(folder, '')))}/`;
     this.#paths.set(prefix, path);
     return path;
   }

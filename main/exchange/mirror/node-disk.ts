@@ -3,7 +3,7 @@ import { constants, linkSync, lstatSync, unlinkSync } from 'node:fs';
 import { lstat, mkdir, open, readdir, rm, rmdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { syncFolder, unlessFolder } from '../../base/disk/durable.ts';
-import { isTruncatedZip, stampOf, unless } from '../../base/disk/local-file.ts';
+import { isTruncatedZip, fileStampOf, unless } from '../../base/disk/local-file.ts';
 import { isLocked } from '../../base/disk/program-files.ts';
 import { markAsDownloaded, needsMark } from '../../base/disk/quarantine.ts';
 import { renameWithRetry, renameWithRetrySync } from '../../base/disk/rename.ts';
@@ -29,7 +29,7 @@ export function nodeDisk(root: string, clock: Clock, signal?: AbortSignal): Disk
       return {
         kind: found.isFile() ? 'file' : found.isDirectory() ? 'folder' : 'other',
         size: Number(found.size),
-        stamp: stampOf(found),
+        stamp: fileStampOf(found),
         modified: String(found.mtimeNs),
         // File systems give the inode of a deleted file to the next new one.
         id: [found.ino, found.birthtimeNs].join(),

@@ -2,7 +2,7 @@
  * Removes the number from a name such as `Plan (2).md` once the plain name is free. The team's changes arrive in any
  * order, so `Jobs/` may need a path while `JOBS/` still has files.
  */
-import { folded, pathOfKey } from '../../base/disk/paths.ts';
+import { foldFileName, pathOfKey } from '../../base/disk/paths.ts';
 import { groupBy } from '../../shared/group-by.ts';
 import type { Entry } from './ledger.ts';
 import { RETURN_MS } from './records.ts';
@@ -26,19 +26,20 @@ export async function removeNumbers(space: Workspace, isDue: (key: string) => bo
     .filter(({ entry: { key } }) => isDue(key) && ledger.of(key).length === 1);
   if (numbered.length === 0) return false;
   const linked = ledger.entries.map(({ path }) => path);
-  const taken = groupBy([...new Set([...tree.found.keys(), ...tree.ignored.keys(), ...linked])], folded);
+  const taken = groupBy([...new Set([...tree.found.keys(), ...tree.ignored.keys(), ...linked])], foldFileName);
   const reserved = reservedPaths(space);
   const plans = new Map<string, readonly Staged[]>();
   for (const group of groupBy(numbered, ({ from }) => from).values()) {
     const [first] = group;
-    if (first === undefined || reserved.has(folded(first.to))) continue;
+    if (first === undefined || reserved.has(foldFileName(first.to))) continue;
     const { from, to } = first;
-    if (!(await vacate(space, first, taken.get(folded(to)) ?? []))) continue;
-    reserved.add(folded(to));
+    if (!(await vacate(space, first, taken.get(foldFileName(to)) ?? []))) continue;
+    reserved.add(foldFileName(to));
     for (const { entry: old } of group) {
       const rest = old.path.slice(from.length);
       const path = to + rest;
-      if (tree.isWithheld(path) || (rest !== '' && (taken.has(folded(path)) || reserved.has(folded(path))))) continue;
+      if (tree.isWithheld(path) || (rest !== '' && (taken.has(foldFileName(path)) || reserved.has(foldFileName(path)))))
+        continue;
       const { modified = '' } = tree.found.get(old.path) ?? {};
       const vacated = rest.split('/').length - 1;
       plans.set(old.key, [{ name: space.newId(), old, next: { ...old, path }, modified, vacated }]);
@@ -62,7 +63,7 @@ function numberedIn(entry: Entry): Numbered | undefined {
 function reservedPaths({ ledger, team }: Workspace): Set<string> {
   const recent = ledger.settings.deleted.filter(({ at }) => team.moves.clock.wallMs() - at <= RETURN_MS);
   const gone = ledger.gone.filter(({ key, hasDeparted }) => hasDeparted ?? recent.some((one) => one.key === key));
-  return new Set(gone.map(({ path }) => folded(path)));
+  return new Set(gone.map(({ path }) => foldFileName(path)));
 }
 
 /**

@@ -34,7 +34,7 @@ export class Failures {
   add(name: string, error: unknown): void {
     const count = (this.#byName.get(name)?.count ?? 0) + 1;
     const waitMs = backoff(isLocked(error) ? LOCKED_BACKOFF : BACKOFF, count);
-    this.#byName.set(name, { error: describe(error), count, waitMs, retryMs: this.#clock.nowMs() + waitMs });
+    this.#byName.set(name, { error: toMirrorError(error), count, waitMs, retryMs: this.#clock.nowMs() + waitMs });
   }
 
   delete(name: string): void {
@@ -62,7 +62,7 @@ export class Failures {
 }
 
 export function repositoryWarning(name: string): MirrorProblem {
-  return { name, ...describe(new ApiError('BAD_REQUEST', t.phrase('repository'))) };
+  return { name, ...toMirrorError(new ApiError('BAD_REQUEST', t.phrase('repository'))) };
 }
 
 export function departedError(): ApiError {
@@ -76,7 +76,7 @@ export function toApiError(thrown: unknown): ApiError {
   return new ApiError('INTERNAL', t.phrase('diskError', { reason: messageOf(error) }));
 }
 
-export function describe(thrown: unknown): MirrorError {
+export function toMirrorError(thrown: unknown): MirrorError {
   const { code, message, phrase } = toApiError(thrown);
   return { code, message, ...(phrase && { phrase }) };
 }

@@ -11,8 +11,8 @@ import type { Entry } from './ledger.ts';
 import { copyPathOf, type Names } from './names.ts';
 import { isElsewhere, movedEntry, locateEntryRecord } from './records.ts';
 import { computeNewNumbers } from './stale-counts.ts';
-import { perform, stage } from './swaps.ts';
-import { factsOf, isBehind, isVersion, originOf, seenBy } from './versions.ts';
+import { perform, stageMirrorFile } from './swaps.ts';
+import { contentSizeAndType, isBehind, isVersion, mirrorFileOriginOf, contextReplacedBySave } from './versions.ts';
 import { withAllAdditions, type Version } from './versions.ts';
 import type { Staged, Workspace } from './workspace.ts';
 
@@ -106,12 +106,12 @@ async function planFiles(
   for (const [at, { base, first, versions }] of mainFirst(space, shown).entries()) {
     const role = at === 0 ? 'main' : 'copy';
     const old = at === 0 ? main : entries.find((entry) => entry.role === role && entry.base === base);
-    const origin = { ...originOf(read, versions), listed };
-    mainPath ??= claim(space, names(), key, factsOf(first).contentType);
+    const origin = { ...mirrorFileOriginOf(read, versions), listed };
+    mainPath ??= claim(space, names(), key, contentSizeAndType(first).contentType);
     if (mainPath === undefined) return plan;
     if (old !== undefined) unused.delete(old);
     if (old?.base === base) {
-      const entry = { ...old, ...origin, contentType: factsOf(first).contentType };
+      const entry = { ...old, ...origin, contentType: contentSizeAndType(first).contentType };
       const isSame = old.context === entry.context && old.past === entry.past;
       if (!isSame || (listed !== undefined && listed !== old.listed)) plan.kept.push(entry);
       continue;
@@ -120,7 +120,7 @@ async function planFiles(
       at === 0 ? mainPath : names().claimPath(copyPathOf(mainPath, space.team.writerOf(first.writtenBy), base));
     if (space.tree.rules.ignores(path)) continue;
     const newNumbers = at === 0 ? await computeNewNumbers(space, entries, first) : undefined;
-    plan.swaps.push(await stage(space, first, { ...origin, key, path, role, newNumbers }, old));
+    plan.swaps.push(await stageMirrorFile(space, first, { ...origin, key, path, role, newNumbers }, old));
   }
   for (const old of unused) plan.swaps.push({ name: space.newId(), old });
   return plan;
@@ -128,7 +128,7 @@ async function planFiles(
   /** The main file keeps its version, or else shows the newest one that no copy shows. */
   function mainFirst({ bucket }: Workspace, all: readonly Shown[]): readonly Shown[] {
     if (all.length === 1) return all;
-    const seen = main && seenBy(bucket, main);
+    const seen = main && contextReplacedBySave(bucket, main);
     const rank = ({ base, versions }: Shown): number => {
       if (base === main?.base || (seen && versions.some(({ dot }) => covers(seen, dotOf(dot))))) return 0;
       return entries.some((entry) => entry.base === base) ? 2 : 1;

@@ -17,7 +17,7 @@ import { checkFileSize, type EncodedManifest } from '../../data/files/uploads.ts
 import { exactStat } from '../../base/disk/spelling.ts';
 import { typeOfName } from '../../base/formats/name-type.ts';
 import { toKey } from '../../base/formats/names.ts';
-import { covering, dotOf, hashOf, isLive } from '../../base/formats/versions.ts';
+import { covering, dotOf, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { HISTORY_KEYS } from '../../base/engine/groups.ts';
 import { hashed, hashOfBytes, hashOfChunks } from '../../base/formats/content-hash.ts';
@@ -28,8 +28,8 @@ import type { Stat } from './ports.ts';
 import { departedError } from './problems.ts';
 import { marksOfReturn, locateEntryRecord, unlinked } from './records.ts';
 import { withCurrentCounts } from './stale-counts.ts';
-import { encodePast, factsOf, holds, isBehind, isVersion } from './versions.ts';
-import { hasUnseenAddition, originOf, pastOf, seenBy, type Version } from './versions.ts';
+import { encodePast, contentSizeAndType, fileMatchesVersion, isBehind, isVersion } from './versions.ts';
+import { hasUnseenAddition, mirrorFileOriginOf, pastOf, contextReplacedBySave, type Version } from './versions.ts';
 import type { Workspace } from './workspace.ts';
 
 /** A file that has changed, or without `stat`, that is gone. */
@@ -115,7 +115,9 @@ export async function recoverWrites(space: Workspace): Promise<void> {
     else {
       const past = encodePast(union(pastOf(entry), covering(found)));
       const origin = { past, base: hashOfBytes(version.value), hash: pending?.hash ?? '' };
-      changes.push({ set: [{ ...entry, ...origin, ...factsOf(version), stamp: '', newNumbers: undefined }] });
+      changes.push({
+        set: [{ ...entry, ...origin, ...contentSizeAndType(version), stamp: '', newNumbers: undefined }],
+      });
     }
   });
   await ledger.commit(...changes);
@@ -157,7 +159,9 @@ async function prepare(space: Workspace, entry: Entry, stat: Stat): Promise<Writ
   const same = await siblingsHeldBy(space, file, read);
   const dropped = droppedBy(bucket, entry, same, read);
   if (read !== undefined && same[0] !== undefined && dropped.length === 0 && !isBehind(bucket, entry, read))
-    return (await hasChanged()) ? {} : { set: [{ ...file, ...originOf(read, same), ...factsOf(same[0]) }] };
+    return (await hasChanged())
+      ? {}
+      : { set: [{ ...file, ...mirrorFileOriginOf(read, same), ...contentSizeAndType(same[0]) }] };
 
   const stored = bytes === undefined ? await upload(space, file) : { value: bytes, contentType };
   if (stored === undefined) {
@@ -179,7 +183,7 @@ async function prepare(space: Workspace, entry: Entry, stat: Stat): Promise<Writ
 
 /** The siblings that a save replaces, except those with the file's content. */
 function droppedBy(bucket: string, entry: Entry, same: readonly Version[], read?: ReadOutcome): ReadSibling[] {
-  const seen = seenBy(bucket, entry);
+  const seen = contextReplacedBySave(bucket, entry);
   return read?.siblings.filter(({ dot }) => covers(seen, dotOf(dot)) && !same.some((one) => one.dot === dot)) ?? [];
 }
 
@@ -195,7 +199,8 @@ function withKind({ ledger }: Workspace, key: string, same: Version[], dropped: 
 async function siblingsHeldBy({ bucket, disk }: Workspace, file: Entry, read?: ReadOutcome): Promise<Version[]> {
   const same: Version[] = [];
   for (const version of read?.siblings.filter(isVersion) ?? [])
-    if (!hasUnseenAddition(bucket, file, version) && (await holds(disk, file, version))) same.push(version);
+    if (!hasUnseenAddition(bucket, file, version) && (await fileMatchesVersion(disk, file, version)))
+      same.push(version);
   return same;
 }
 
@@ -203,7 +208,7 @@ async function siblingsHeldBy({ bucket, disk }: Workspace, file: Entry, read?: R
 async function marksOfSave(space: Workspace, file: Entry, read?: ReadOutcome): Promise<CausalContext | 'departed'> {
   if (file.hasDeparted) return 'departed';
   if (file.base === '') return marksOfReturn(space, file);
-  const seen = seenBy(space.bucket, file);
+  const seen = contextReplacedBySave(space.bucket, file);
   const isCurrent = read?.siblings.some((one) => isLive(one) && covers(seen, dotOf(one.dot))) ?? true;
   return !isCurrent && hasDeparted(await locateEntryRecord(space, file)) ? 'departed' : EMPTY_CONTEXT;
 }
@@ -220,7 +225,7 @@ async function upload({ bucket, disk, team, ledger }: Workspace, file: Entry): P
   const { path, key, contentType, size, stamp, hash } = file;
   const uploaded = createHash('sha256');
   const chunks = hashed(disk.read(path), uploaded);
-  const uploadId = hashOf(ledger.settings.id, stamp, hash);
+  const uploadId = hashOfParts(ledger.settings.id, stamp, hash);
   const manifest = await team.files.uploads.store({ bucket, key, contentType, size, uploadId, w: 'any' }, chunks);
   return uploaded.digest('base64url') === hash ? manifest : undefined;
 }
@@ -247,7 +252,7 @@ function alsoReplaced({ base }: Entry, read: ReadOutcome | undefined): CausalCon
 
 /** A retry has the same id, also after a crash. */
 function writeIdOf({ ledger }: Workspace, entry: Entry, stamp: string, value: Uint8Array | undefined): string {
-  return createWriteId('mirror', hashOf(ledger.settings.id, entry.key, entry.context, entry.past, stamp, value));
+  return createWriteId('mirror', hashOfParts(ledger.settings.id, entry.key, entry.context, entry.past, stamp, value));
 }
 
 /** A write does not depend on the read, which only avoids needless conflicts. */

@@ -10,7 +10,7 @@ import { eachLimit } from '../../shared/each-limit.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import type { Change, Entry, Gone, Ledger, Swap } from './ledger.ts';
 import type { MirrorSettings } from './settings.ts';
-import { encodePast, isBehind, isVersion, pastOf, seenBy } from './versions.ts';
+import { encodePast, isBehind, isVersion, pastOf, contextReplacedBySave } from './versions.ts';
 import type { Workspace } from './workspace.ts';
 
 /** Any file that takes the path of a deleted one within this time continues its record. */
@@ -24,7 +24,7 @@ interface Place {
 }
 
 export function locateEntryRecord({ bucket, team }: Place, entry: Entry): Promise<Located> {
-  return locate(team.moves, { bucket, key: entry.key, context: seenBy(bucket, entry) });
+  return locate(team.moves, { bucket, key: entry.key, context: contextReplacedBySave(bucket, entry) });
 }
 
 /** The entry of a file under its record's new key. `undefined` unless the record has moved to a key of `toBucket`. */
@@ -36,7 +36,11 @@ export async function movedEntry(
 ): Promise<Entry | undefined> {
   if (found.state === 'unknown' || found.name.bucket !== toBucket) return undefined;
   const isBase = (one: ReadSibling): boolean => isVersion(one) && hashOfBytes(one.value) === entry.base;
-  const moved = await afterMove(team.moves, { bucket, key: entry.key, context: seenBy(bucket, entry), isBase }, found);
+  const moved = await afterMove(
+    team.moves,
+    { bucket, key: entry.key, context: contextReplacedBySave(bucket, entry), isBase },
+    found,
+  );
   return moved && { ...unrelatedEntry(entry, moved.name.key), past: encodePast(moved.past) };
 }
 
@@ -78,7 +82,7 @@ export function isElsewhere(entry: Entry): boolean {
 /** Unlinks a path, and remembers the record that it has shown. `movedTo` is the key of a renamed file. */
 export function unlinked({ bucket, team }: Place, entry: Entry, movedTo?: string): Change {
   const { path, key, hash, hasDeparted } = entry;
-  const past = encodePast(seenBy(bucket, entry));
+  const past = encodePast(contextReplacedBySave(bucket, entry));
   return { drop: [path], gone: [{ path, key, hash, past, hasDeparted, movedTo, at: team.moves.clock.wallMs() }] };
 }
 

@@ -2,7 +2,7 @@
  * An editor saves by path, and may still have the text of the record that had the path before. The first save at a
  * reused path therefore replaces no version.
  */
-import { folded } from '../../base/disk/paths.ts';
+import { foldFileName } from '../../base/disk/paths.ts';
 import type { Entry } from './ledger.ts';
 import type { Workspace } from './workspace.ts';
 
@@ -13,7 +13,7 @@ export async function hasReusedPath(
   next: Entry,
 ): Promise<boolean> {
   if (next.role !== 'main') return false;
-  if (old?.hasReusedPath && folded(old.key) === folded(next.key)) return true;
+  if (old?.hasReusedPath && foldFileName(old.key) === foldFileName(next.key)) return true;
   const last = old?.path === next.path ? undefined : ledger.lastGoneFrom(next.path);
   if (last === undefined || last.hash === next.hash) return false;
   if ([old?.key, next.key].includes(last.movedTo ?? last.key)) return false;

@@ -10,11 +10,11 @@ import type { Scope } from '../../base/runtime/scope.ts';
 import { WorkQueue } from '../../base/runtime/work-queue.ts';
 import { Ledger } from './ledger.ts';
 import { nodeDisk } from './node-disk.ts';
-import { describe, toApiError } from './problems.ts';
+import { toMirrorError, toApiError } from './problems.ts';
 import { changeBucket } from './records.ts';
 import type { MirrorSettings } from './settings.ts';
 import { Sync } from './sync.ts';
-import { teamOf, type MirrorServices } from './team.ts';
+import { createMirrorTeam, type MirrorServices } from './team.ts';
 import { Tree } from './tree.ts';
 import { Watcher } from './watcher.ts';
 import { makeMarker } from './workspace.ts';
@@ -32,7 +32,7 @@ const SETTLE_ROUNDS = 3;
 const FAILURE = 'A pass of a mirror failed.';
 
 /** Creates the folder and its marker. */
-export async function prepare(
+export async function prepareMirrorFolder(
   clock: Clock,
   place: Pick<MirrorSettings, 'bucket' | 'dir' | 'team'>,
 ): Promise<MirrorSettings> {
@@ -147,7 +147,7 @@ export class Runner {
     const { store } = this.#services;
     const { clock } = this.#scope;
     const disk = nodeDisk(settings.dir, clock, signal);
-    const ports = { disk, team: teamOf(this.#services, signal), store, signal, newId, clock };
+    const ports = { disk, team: createMirrorTeam(this.#services, signal), store, signal, newId, clock };
     return new Sync(ports, settings, (folder, id) => this.#watcher.add(folder, id));
   }
 
@@ -173,7 +173,7 @@ export class Runner {
     } catch (error) {
       if (error === signal.reason) return;
       if (this.#error === undefined) log('warn', FAILURE, { err: error });
-      this.#error = describe(error);
+      this.#error = toMirrorError(error);
       dueMs = clock.nowMs() + RETRY_MS;
     } finally {
       endProgress();

@@ -6,11 +6,11 @@ import { buffer } from 'node:stream/consumers';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
 import { hasMovementsOf, parseDecimal } from '../../base/formats/movements.ts';
-import { textOf } from '../../data/moves/counted.ts';
+import { utf8TextOf } from '../../data/moves/counted.ts';
 import { isFollowedIn } from '../../data/moves/ports.ts';
 import { withField } from '../../shared/fields/record.ts';
 import type { Entry } from './ledger.ts';
-import { seenBy, type Version } from './versions.ts';
+import { contextReplacedBySave, type Version } from './versions.ts';
 import type { Workspace } from './workspace.ts';
 import { fieldsOfText } from '../../shared/fields/resolved-record.ts';
 
@@ -26,7 +26,7 @@ export async function computeNewNumbers(
   const bytes = main && (await buffer(disk.read(main.path, { start: 0, end: main.size })).catch(() => undefined));
   const shown = writtenIn(bytes?.toString());
   for (const [field] of main?.newNumbers ?? []) shown.delete(field);
-  const numbers = [...writtenIn(textOf(version))].filter(
+  const numbers = [...writtenIn(utf8TextOf(version))].filter(
     ([field, written]) => parseDecimal(written) !== undefined && shown.get(field) !== written,
   );
   return numbers.length === 0 ? undefined : numbers;
@@ -38,12 +38,12 @@ export async function withCurrentCounts(
   entry: Entry,
   value: Uint8Array | undefined,
 ): Promise<Uint8Array | undefined> {
-  const text = entry.newNumbers && textOf({ value, contentType: entry.contentType });
+  const text = entry.newNumbers && utf8TextOf({ value, contentType: entry.contentType });
   if (text === undefined || fieldsOfText(text) === undefined) return undefined;
   const saved = writtenIn(text);
   const changed = entry.newNumbers?.filter(([field, written]) => Number(saved.get(field)) !== Number(written)) ?? [];
   if (changed.length === 0) return undefined;
-  const [declared, seen] = [await team.readCountFields(bucket), seenBy(bucket, entry)];
+  const [declared, seen] = [await team.readCountFields(bucket), contextReplacedBySave(bucket, entry)];
   const counts = changed.filter(([field]) => declared.includes(field) || hasMovementsOf(seen, field));
   if (counts.length === 0) return undefined;
   return Buffer.from(counts.reduce((source, [field, written]) => withField(source, field, written), text));

@@ -13,11 +13,11 @@ import { hashed, hashOfChunks } from '../../base/formats/content-hash.ts';
 import { decodeManifest } from '../../base/formats/manifest.ts';
 import { t } from '../../shared/messages/mirror.ts';
 import type { Change, Entry, Swap } from './ledger.ts';
-import { parentOf } from './names.ts';
+import { parentPathOf } from './names.ts';
 import type { Stat } from './ports.ts';
 import { unlinked } from './records.ts';
 import { hasReusedPath } from './reused-paths.ts';
-import { factsOf, type Version } from './versions.ts';
+import { contentSizeAndType, type Version } from './versions.ts';
 import { markerPath, type Staged, type Workspace } from './workspace.ts';
 
 interface Outcome {
@@ -31,7 +31,7 @@ const STAGED = 'new-';
 const ASIDE = 'old-';
 
 /** Writes a version into the marker folder, unless an earlier attempt has left it there. */
-export async function stage(
+export async function stageMirrorFile(
   space: Workspace,
   version: Version,
   next: Omit<Entry, 'hash' | 'stamp' | 'id' | 'size' | 'contentType'>,
@@ -41,7 +41,11 @@ export async function stage(
   const kept = space.staged.get(next.key)?.find((swap) => swap.next?.base === next.base);
   const stat = kept && (await disk.stat(pathIn(space, STAGED + kept.name)));
   if (kept?.next !== undefined && stat !== undefined && stat.modified === kept.modified)
-    return { ...kept, old, next: { ...next, ...factsOf(version), hash: kept.next.hash, stamp: '', id: stat.id } };
+    return {
+      ...kept,
+      old,
+      next: { ...next, ...contentSizeAndType(version), hash: kept.next.hash, stamp: '', id: stat.id },
+    };
   const name = space.newId();
   const path = pathIn(space, STAGED + name);
   const manifest = decodeManifest(version.value, version.contentType);
@@ -54,7 +58,12 @@ export async function stage(
       await disk.create(path, chunks, next.path);
     });
   const { id = '', modified = '' } = (await disk.stat(path)) ?? {};
-  return { name, old, modified, next: { ...next, ...factsOf(version), hash: hash.digest('base64url'), stamp: '', id } };
+  return {
+    name,
+    old,
+    modified,
+    next: { ...next, ...contentSizeAndType(version), hash: hash.digest('base64url'), stamp: '', id },
+  };
 }
 
 /** Performs the swaps of each key in order, and skips the rest of a key's swaps after one that did not succeed. */
@@ -181,21 +190,21 @@ async function finish(space: Workspace, swaps: readonly Staged[], changes: reado
   const folders = new Set([markerPath(ledger.settings.marker), '']);
   for (const { old, next } of swaps)
     for (const entry of [old, next])
-      for (let at = parentOf(entry?.path ?? ''); at !== ''; at = parentOf(at)) folders.add(at);
+      for (let at = parentPathOf(entry?.path ?? ''); at !== ''; at = parentPathOf(at)) folders.add(at);
   for (const folder of folders) await disk.syncFolder(folder);
   await ledger.commit(...changes);
   for (const { old, vacated = 0 } of swaps) {
-    let at = parentOf(old?.path ?? '');
+    let at = parentPathOf(old?.path ?? '');
     for (let left = vacated; left > 0 && at !== '' && (await disk.removeFolder(at)); left -= 1) {
       tree.note(at, undefined);
-      at = parentOf(at);
+      at = parentPathOf(at);
     }
   }
 }
 
 /** Refuses to pass through a link, or through a name that no listing has, such as Windows' `GIT~1` for `.git`. */
 async function makeParents(space: Workspace, path: string): Promise<void> {
-  const folder = parentOf(path);
+  const folder = parentPathOf(path);
   if (folder === '') return;
   await makeParents(space, folder);
   let stat = await space.disk.stat(folder);

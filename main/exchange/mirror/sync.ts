@@ -17,10 +17,10 @@ import { t } from '../../shared/messages/mirror.ts';
 import { areTooMany, deleteMissing, keysGone, undeleteRecent, unlinkAliases } from './deletions.ts';
 import { Ledger, type Change, type Entry } from './ledger.ts';
 import { compareListing, type Listing } from './listing.ts';
-import { isCopyName, nameOf, Names, parentOf } from './names.ts';
+import { isCopyName, baseNameOf, Names, parentPathOf } from './names.ts';
 import { removeNumbers } from './numbered.ts';
 import type { Stat, SyncPorts } from './ports.ts';
-import { departedError, describe, Failures, PROBLEMS_MAX, repositoryWarning } from './problems.ts';
+import { departedError, toMirrorError, Failures, PROBLEMS_MAX, repositoryWarning } from './problems.ts';
 import { pull } from './pull.ts';
 import { newEntry, push, recoverWrites, type Save } from './push.ts';
 import { forgetOldPaths } from './records.ts';
@@ -30,7 +30,14 @@ import type { MirrorSettings } from './settings.ts';
 import { recoverSwaps, removeStaged, removeUnlessLocked } from './swaps.ts';
 import { Tree, type Found } from './tree.ts';
 import { evictedFiles, findHidden, ignoredEntries, possibleData, trackPlaceholders, unlink } from './withheld.ts';
-import { advanceMarker, failureOf, hasMarker, makeMarker, removeMarker, type Workspace } from './workspace.ts';
+import {
+  advanceMarker,
+  summarizeMirrorFailures,
+  hasMarker,
+  makeMarker,
+  removeMarker,
+  type Workspace,
+} from './workspace.ts';
 
 /** Deletions wait until no further file has gone for this long. */
 const DELETION_SETTLE_MS = 2_000;
@@ -91,12 +98,13 @@ export class Sync {
     const { ledger, tree, unstored, unfetched } = this.#space;
     const problems = tree.unfilteredRepositories.map(repositoryWarning);
     for (const [name, { error }] of [...unstored.all, ...unfetched.all]) problems.push({ name, ...error });
-    for (const [name, error] of [...tree.unreadable, ...this.#skipped]) problems.push({ name, ...describe(error) });
+    for (const [name, error] of [...tree.unreadable, ...this.#skipped])
+      problems.push({ name, ...toMirrorError(error) });
     if (this.#listing?.isWhole === false)
-      problems.push({ name: '', ...describe(new ApiError('QUORUM_UNREACHABLE', t.phrase('listIncomplete'))) });
+      problems.push({ name: '', ...toMirrorError(new ApiError('QUORUM_UNREACHABLE', t.phrase('listIncomplete'))) });
     const files = ledger.entries.filter(({ role }) => role !== 'aside');
     const { reason, paths = [] } = this.#question ?? {};
-    const error = reason === undefined ? failureOf(this.#space) : undefined;
+    const error = reason === undefined ? summarizeMirrorFailures(this.#space) : undefined;
     return {
       files: files.length,
       conflicts: files.filter(({ role }) => role === 'copy').length,
@@ -116,7 +124,7 @@ export class Sync {
 
   /** Includes that folder itself, whose changes are as frequent as those in it. */
   isInIgnoredFolder(path: string): boolean {
-    for (let at = path; at !== ''; at = parentOf(at))
+    for (let at = path; at !== ''; at = parentPathOf(at))
       if (this.#space.tree.ignored.get(at)?.kind === 'folder') return true;
     return false;
   }
@@ -345,7 +353,7 @@ export class Sync {
     );
     // A file that was both moved and evicted between two scans is recognized by its content once it is back.
     const unlinked = [...evictedFiles(space.tree).keys()].filter((path) => space.ledger.at(path) === undefined);
-    const names = new Set(unlinked.map(nameOf));
+    const names = new Set(unlinked.map(baseNameOf));
     const moved = missing.filter(({ path }) => path.split('/').some((name) => names.has(name)));
     for (const { path } of moved) this.#skip(path, 'maybeEvicted');
     return [...hidden, ...moved];
@@ -492,13 +500,13 @@ export class Sync {
   /** A temporary name counts only if a missing file has it too, as when the folder of such a key is renamed. */
   #added(missing: readonly Entry[]): ReadonlyMap<string, Stat> {
     const { ledger, tree } = this.#space;
-    const names = new Set(missing.map(({ path }) => nameOf(path)));
+    const names = new Set(missing.map(({ path }) => baseNameOf(path)));
     const added = new Map([...evictedFiles(tree)].filter(([path]) => ledger.at(path) === undefined));
     for (const [path, stat] of tree.found)
       if (
         stat.kind === 'file' &&
         ledger.at(path) === undefined &&
-        (!tree.rules.isTemporary(path) || names.has(nameOf(path)))
+        (!tree.rules.isTemporary(path) || names.has(baseNameOf(path)))
       )
         added.set(path, stat);
     return added;

@@ -26,7 +26,7 @@ export interface MirrorServices {
 /** A job reports this many failures. */
 const MOVES_MAX = 1_000;
 
-export function teamOf(services: MirrorServices, signal: AbortSignal): Team {
+export function createMirrorTeam(services: MirrorServices, signal: AbortSignal): Team {
   const { engine, portsOf, files, jobs, merge, folderMoves } = services;
   return {
     moves: portsOf(inBatches(engine)),

@@ -8,7 +8,7 @@ import { ApiError } from '../../contract/api-error.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { t } from '../../shared/messages/mirror.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
-import { isIgnored, nameOf, parentOf } from './names.ts';
+import { isIgnored, baseNameOf, parentPathOf } from './names.ts';
 import type { Disk, Stat } from './ports.ts';
 
 export type Found = Observed<Stat>;
@@ -68,7 +68,7 @@ export class Tree {
 
   /** Whether a placeholder stands for the path, or for a package that contains it. */
   isEvicted(path: string): boolean {
-    for (let at = path; at !== '' && !this.#scan.found.has(at); at = parentOf(at))
+    for (let at = path; at !== '' && !this.#scan.found.has(at); at = parentPathOf(at))
       if (this.#scan.found.has(placeholderOf(at))) return true;
     return false;
   }
@@ -88,7 +88,7 @@ export class Tree {
   /** Whether the scan has proved that no file has this path. An unreadable folder or a link proves nothing. */
   isGone(path: string): boolean {
     if (this.#scan.found.get(path)?.kind === 'file' || this.isWithheld(path)) return false;
-    for (let at = path; at !== ''; at = parentOf(at))
+    for (let at = path; at !== ''; at = parentPathOf(at))
       if (this.#scan.unreadable.has(at) || this.#scan.found.get(at)?.kind === 'other') return false;
     return true;
   }
@@ -132,7 +132,7 @@ export class Tree {
   async #scanFiles(paths: ReadonlySet<string>): Promise<boolean> {
     const folders = new Set<string>();
     for (const path of paths) {
-      const parent = parentOf(path);
+      const parent = parentPathOf(path);
       if (path.includes(REPLACEMENT) || path.endsWith(BACKUP_MARKER)) return false;
       if (
         this.#scan.unreadable.has(path) ||
@@ -152,7 +152,7 @@ export class Tree {
   /** Whether a listing shows every known name of the folder. An event may have another spelling of a known name. */
   async #matchesListing(folder: string): Promise<boolean> {
     const names = new Set(await this.#disk.list(folder).catch(() => []));
-    return [...this.#scan.found.keys()].every((path) => parentOf(path) !== folder || names.has(nameOf(path)));
+    return [...this.#scan.found.keys()].every((path) => parentPathOf(path) !== folder || names.has(baseNameOf(path)));
   }
 
   async #walk(folder: string, id: string, scan: Scan): Promise<void> {
@@ -163,7 +163,7 @@ export class Tree {
     if (names.includes(BACKUP_MARKER)) throw new ApiError('BAD_REQUEST', t.phrase('hasBackups'));
     const paths = names.map((name) => (folder === '' ? name : `${folder}/${name}`));
     await eachLimit(paths, STATS_AT_ONCE, async (path) => {
-      if (nameOf(path) === '.git') scan.repositories.push(path);
+      if (baseNameOf(path) === '.git') scan.repositories.push(path);
       if (isIgnored(path)) return;
       const stat = await this.#disk.stat(path).catch((error: unknown) => void unreadable.set(path, error));
       if (stat !== undefined) this.#record(scan, path, stat);

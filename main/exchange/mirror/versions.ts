@@ -7,7 +7,7 @@ import { hashOfBytes, hashOfChunks } from '../../base/formats/content-hash.ts';
 import { decodeManifest } from '../../base/formats/manifest.ts';
 import { hasMovements } from '../../base/formats/movements.ts';
 import { alignedRead, marksFor, needsAligning } from '../../data/moves/counted.ts';
-import { contextOf, covering, isLive, storedContext, withContexts } from '../../base/formats/versions.ts';
+import { contextOf, covering, isLive, storedContext, contextJsonReplacer } from '../../base/formats/versions.ts';
 import { isFollowedIn, type MovePorts } from '../../data/moves/ports.ts';
 import { isDeparture } from '../../data/moves/writes.ts';
 import type { Entry, Origin } from './ledger.ts';
@@ -24,23 +24,23 @@ export function pastOf({ past }: Pick<Origin, 'past'>): CausalContext {
 }
 
 export function encodePast(past: CausalContext): string {
-  return JSON.stringify(past, withContexts);
+  return JSON.stringify(past, contextJsonReplacer);
 }
 
 /** The writes that a save of the file replaces. */
-export function seenBy(bucket: string, entry: Entry): CausalContext {
+export function contextReplacedBySave(bucket: string, entry: Entry): CausalContext {
   return union(contextOfToken(bucket, entry.key, entry.context), pastOf(entry));
 }
 
 /** Whether the read lacks a write that the file has seen. Such a read must not change the file. */
 export function isBehind(bucket: string, entry: Entry, read: ReadOutcome): boolean {
   const known = union(contextOfToken(bucket, entry.key, read.context), contextOf(read));
-  return difference(withoutMarks(seenBy(bucket, entry)), known).upper.size > 0;
+  return difference(withoutMarks(contextReplacedBySave(bucket, entry)), known).upper.size > 0;
 }
 
 /** Whether the version includes an addition to a count that the file has not shown. */
 export function hasUnseenAddition(bucket: string, entry: Entry, { past }: Version): boolean {
-  return entry.base !== '' && hasMovements(difference(past, seenBy(bucket, entry)));
+  return entry.base !== '' && hasMovements(difference(past, contextReplacedBySave(bucket, entry)));
 }
 
 /** Applies all additions to each sibling and marks them in its past, so that any sibling can resolve the conflict. */
@@ -58,7 +58,7 @@ export async function withAllAdditions(ports: MovePorts, name: KeyName, read: Re
  * The origin of a file that shows `shown`, which are siblings with equal content. A save of the file also replaces the
  * deletions beside them. It does not replace the deletion of a move, because the save must follow that move.
  */
-export function originOf(read: ReadOutcome, shown: readonly Version[]): Omit<Origin, 'hash'> {
+export function mirrorFileOriginOf(read: ReadOutcome, shown: readonly Version[]): Omit<Origin, 'hash'> {
   const base = hashOfBytes(shown[0]?.value ?? new Uint8Array());
   const replaced = [...shown, ...read.siblings.filter((one) => !isLive(one) && !isDeparture(one))];
   return replaced.length === read.siblings.length
@@ -67,13 +67,16 @@ export function originOf(read: ReadOutcome, shown: readonly Version[]): Omit<Ori
 }
 
 /** The size and type of a version's content. */
-export function factsOf({ value, contentType }: Version): { readonly size: number; readonly contentType: string } {
+export function contentSizeAndType({ value, contentType }: Version): {
+  readonly size: number;
+  readonly contentType: string;
+} {
   const facts = decodeManifest(value, contentType) ?? { size: value.length, contentType };
   return { size: facts.size, contentType: facts.contentType };
 }
 
 /** Whether the file has the version's content. A large file is compared by the hashes of its parts, without a fetch. */
-export async function holds(
+export async function fileMatchesVersion(
   disk: Disk,
   { path, size, hash }: Pick<Entry, 'path' | 'size' | 'hash'>,
   { value, contentType }: Version,

@@ -1,5 +1,5 @@
 /** Handles the files that a scan does not show although nobody has deleted them: ignored and evicted ones. */
-import { evictedPathOf, mayBeData } from '../../base/disk/program-files.ts';
+import { evictedPathOf, mayBeUserFile } from '../../base/disk/program-files.ts';
 import { splitExtension } from '../../base/formats/name-type.ts';
 import type { Entry } from './ledger.ts';
 import type { Stat } from './ports.ts';
@@ -40,7 +40,7 @@ export function evictedFiles({ found }: Workspace['tree']): ReadonlyMap<string, 
 /** The unlinked files that may be data despite their temporary names. The backup of a linked file is not among them. */
 export function possibleData({ ledger, tree }: Workspace): ReadonlySet<string> {
   const paths = [...tree.found.keys()].filter(
-    (path) => ledger.at(path) === undefined && mayBeData(path) && tree.rules.isTemporary(path),
+    (path) => ledger.at(path) === undefined && mayBeUserFile(path) && tree.rules.isTemporary(path),
   );
   if (paths.length === 0) return new Set();
   const originals = new Set(ledger.entries.flatMap(({ path }) => [path, splitExtension(path)[0]]));

@@ -8,7 +8,7 @@ import { t } from '../../shared/messages/mirror.ts';
 import type { Ledger, Swap } from './ledger.ts';
 import { OWN_FOLDER } from './names.ts';
 import type { SyncPorts } from './ports.ts';
-import { describe, type Failures } from './problems.ts';
+import { toMirrorError, type Failures } from './problems.ts';
 import type { Tree } from './tree.ts';
 
 export interface Staged extends Swap {
@@ -44,14 +44,14 @@ const GENERATION = 'at-';
  * Summarizes the changes that could not be stored or written. Files above the size limit, which stay out of the team,
  * and keys that wait for other devices are no failures.
  */
-export function failureOf({ ledger, tree, unstored, unfetched }: Workspace): MirrorError | undefined {
+export function summarizeMirrorFailures({ ledger, tree, unstored, unfetched }: Workspace): MirrorError | undefined {
   const isLeftOut = (path: string): boolean =>
     ledger.at(path) === undefined && (tree.found.get(path)?.size ?? 0) > FILE_BYTES_MAX;
   const codes = [
     ...[...unstored.all].filter(([path]) => !isLeftOut(path)),
     ...[...unfetched.all].filter(([, { error }]) => error.code !== 'QUORUM_UNREACHABLE'),
   ].map(([, { error }]) => error.code);
-  return codes[0] && describe(new ApiError(codes[0], t.phrase('changesFailed', { count: codes.length })));
+  return codes[0] && toMirrorError(new ApiError(codes[0], t.phrase('changesFailed', { count: codes.length })));
 }
 
 export function markerPath(marker: string): string {

@@ -6,7 +6,7 @@ import type { LocalTeam, Params, Result, TeamList } from '../../contract/index.t
 import { defineCalls, type EngineHost } from '../../base/engine/call.ts';
 import { WORDS_CHARS_MAX } from '../../base/formats/printed-words.ts';
 import {
-  flag,
+  optionalFlag,
   jobParams,
   key,
   list,
@@ -14,13 +14,13 @@ import {
   optional,
   prefix,
   text,
-  title,
+  displayNameSchema,
   userBucket,
 } from '../../base/formats/schemas.ts';
-import { folderTitle } from '../../data/folders/validation.ts';
+import { folderTitleSchema } from '../../data/folders/validation.ts';
 import { withoutPhrases } from '../../data/jobs/calls.ts';
 import { t } from '../../shared/messages/teams.ts';
-import { invite } from '../../team/calls.ts';
+import { inviteTextSchema } from '../../team/calls.ts';
 import type { Copies } from './copies.ts';
 
 /** The device's teams, as one of them sees them. */
@@ -85,7 +85,7 @@ export const TEAM_LIST_CALLS = defineCalls<TeamsHost>()({
   addTeam: {
     needs: 'reader',
     params: v.pipe(
-      v.strictObject({ name: optional(title(TEAM_NAME_BYTES_MAX)), invite: optional(invite) }),
+      v.strictObject({ name: optional(displayNameSchema(TEAM_NAME_BYTES_MAX)), invite: optional(inviteTextSchema) }),
       v.check((given) => given.name === undefined || given.invite === undefined, 'either name or invite'),
     ),
     http: {
@@ -145,9 +145,9 @@ export const TEAM_COPY_CALLS = defineCalls<TeamsHost>()({
         keys: optional(list(key, KEYS_MAX)),
         folders: optional(list(prefix, KEYS_MAX)),
         toBucket: optional(userBucket),
-        toTitle: optional(folderTitle),
-        move: flag,
-        dryRun: flag,
+        toTitle: optional(folderTitleSchema),
+        move: optionalFlag,
+        dryRun: optionalFlag,
       }),
       v.check(({ keys = [], folders = [] }) => keys.length + folders.length > 0, 'at least one of keys or folders'),
       v.check((given) => given.toBucket === undefined || given.toTitle === undefined, 'either toBucket or toTitle'),

@@ -16,11 +16,18 @@ import { initializeTitle } from '../../data/folders/titles.ts';
 import { COPIES_DIR } from '../../data/undo/journal.ts';
 import type { ImportJob } from '../imports/import-job.ts';
 import { t } from '../../shared/messages/teams.ts';
-import { COPY_STATE, type CopyState, EARLIER_RECORD, keysFile, readKeys, type SavedKeys } from './copy-record.ts';
+import {
+  COPY_STATE,
+  type CopyState,
+  LEGACY_COPY_RECORD,
+  keysFile,
+  readSavedKeys,
+  type SavedKeys,
+} from './copy-record.ts';
 import { MovedComments } from './moved-comments.ts';
 import type { CopyPorts, CopyTeam } from './ports.ts';
 import { onlyInTarget, removeCopied, restoreRemoved, type Removal } from './removal.ts';
-import { Selection, targetOf } from './selection.ts';
+import { Selection, copyDestinationOf } from './selection.ts';
 
 /** The copies out of one team. The calls with an id throw ApiError `NOT_FOUND`. */
 export interface Copies {
@@ -47,7 +54,7 @@ export async function startCopies(jobs: Jobs, ports: CopyPorts): Promise<Copies>
     name: 'copy',
     version: 2,
     schema: COPY_STATE,
-    earlier: { folder: COPIES_DIR, file: 'copy.json', schema: EARLIER_RECORD },
+    earlier: { folder: COPIES_DIR, file: 'copy.json', schema: LEGACY_COPY_RECORD },
     limits: { running: RUNNING_MAX, refusal: () => t.phrase('tooManyCopies', { max: RUNNING_MAX }) },
     unknown: () => t.phrase('unknownCopy'),
     describe: (job) => ({
@@ -168,7 +175,7 @@ async function write(ports: CopyPorts, job: CopyJob): Promise<void> {
   const result = await follow(job, imported);
   if (!job.state.move) return;
   const source = await ports.team(ports.id);
-  const { selected, copied } = await readKeys(job);
+  const { selected, copied } = await readSavedKeys(job);
   await job.checkpoint({ phase: 'removing', done: 0, total: copied.length, removed: 0, shared: 0 });
   const failed = new Set(result.failures.map(({ key }) => key));
   const keys = new Set(selected.keys);
@@ -176,7 +183,7 @@ async function write(ports: CopyPorts, job: CopyJob): Promise<void> {
     {
       source,
       target,
-      targetOf: (name) => targetOf(name, selected),
+      targetOf: (name) => copyDestinationOf(name, selected),
       // The import names only its first failures.
       hasFailed: ({ key }) => failed.has(key) || result.failed > result.failures.length,
       isSelected: ({ bucket, key }: KeyName) =>
@@ -198,11 +205,15 @@ async function revert(ports: CopyPorts, job: CopyJob): Promise<void> {
   job.report({ removed: 0 });
   const { target, imported } = await findTargetImport(ports, job);
   await imported.job.stop();
-  const { selected, copied } = await readKeys(job);
+  const { selected, copied } = await readSavedKeys(job);
   const comments = await MovedComments.open(source, target, job);
   await comments.restore();
   await imported.undo([
-    ...(await onlyInTarget({ source, target, targetOf: (name) => targetOf(name, selected), signal }, copied, places)),
+    ...(await onlyInTarget(
+      { source, target, targetOf: (name) => copyDestinationOf(name, selected), signal },
+      copied,
+      places,
+    )),
     ...(await comments.commentedInTarget(imported.job)),
   ]);
   const { failures, failed, kept = 0 } = await follow(job, imported);

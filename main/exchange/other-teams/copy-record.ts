@@ -38,7 +38,7 @@ export const COPY_STATE = reported<CopyState>({
 });
 
 /** Converts the record of release 0.3.0. */
-export const EARLIER_RECORD = v.pipe(
+export const LEGACY_COPY_RECORD = v.pipe(
   v.object({
     version: v.literal(1),
     startedAt: v.number(),
@@ -71,7 +71,7 @@ export function keysFile({ files, folder }: JobFolder): SavedFile<SavedKeys> {
   return savedFile<SavedKeys>(files, join(folder, 'keys.json'), { schema: savedKeys });
 }
 
-export async function readKeys(job: JobFolder): Promise<SavedKeys> {
+export async function readSavedKeys(job: JobFolder): Promise<SavedKeys> {
   const read = await keysFile(job).read();
   if ('value' in read) return read.value;
   throw new Error(`The list of keys in ${job.folder} is ${read.problem}.`);

@@ -17,14 +17,14 @@ import { openKeys } from '../../base/engine/keys.ts';
 import { parseJsonOrNull } from '../../base/formats/parse.ts';
 import { isOneOffline } from '../exports/source.ts';
 import { decodeManifest } from '../../base/formats/manifest.ts';
-import { isImported } from '../imports/run.ts';
-import { isSameContent } from '../imports/same-content.ts';
+import { isWrittenByImport } from '../imports/run.ts';
+import { matchesStoredContent } from '../imports/same-content.ts';
 import { streamed } from '../imports/sources/entry.ts';
 import type { KeyFailure } from '../../base/runtime/job-progress.ts';
-import { undelete } from '../../data/bulk/key-steps.ts';
+import { undeleteVersions } from '../../data/bulk/key-steps.ts';
 import { Ids } from '../../data/ids/ids.ts';
 import { locate, resolveRecordOrigin } from '../../data/moves/identity.ts';
-import { contextOf, covering, hashOf, isLive } from '../../base/formats/versions.ts';
+import { contextOf, covering, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import type { JobFolder } from '../../base/runtime/job.ts';
 import { isFollowedIn, type MovePorts, movePortsOf } from '../../data/moves/ports.ts';
 import { marksToDepart } from '../../data/moves/write-marks.ts';
@@ -96,7 +96,7 @@ export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]
     if (role !== 'note' && (await isNeeded(init, { ...name, role }))) return 'shared';
     // The id lets links find the record again if it returns under another key.
     const id = linked.has(keyId(name)) ? await sourceIds.findOrIssueId(name) : null;
-    if (id !== null) await targetIds.adopt(id, copy, isImported);
+    if (id !== null) await targetIds.adopt(id, copy, isWrittenByImport);
     await comments.copy(name, copy);
     const hasOrigins = isFollowedIn(ports, name.bucket) && (await source.level.reach('origins'));
     return {
@@ -107,7 +107,14 @@ export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]
     };
   };
   const remove = async ({ bucket, key, context, past }: Deletion): Promise<Removal> => {
-    await here.write({ bucket, key, context, past, writeId: createWriteId('depart', hashOf(context)), ...DELETION });
+    await here.write({
+      bucket,
+      key,
+      context,
+      past,
+      writeId: createWriteId('depart', hashOfParts(context)),
+      ...DELETION,
+    });
     await comments.erase({ bucket, key });
     return 'removed';
   };
@@ -149,7 +156,7 @@ export async function restoreRemoved(
       const place = await restoreKey(ports, journal, name, dots);
       if (place !== undefined) places.set(keyId(name), place);
       // The record's ids may have gone to a copy whose return from the other team was undone.
-      else for (const id of await ids.listedAt(name)) await ids.adopt(id, name, isImported);
+      else for (const id of await ids.listedAt(name)) await ids.adopt(id, name, isWrittenByImport);
     } catch (error) {
       const { code, message, phrase } = errorWithPhrase(error);
       throw new ApiError(code, t.phrase('notRestored', { key: name.key, reason: phrase ?? message }));
@@ -180,7 +187,7 @@ async function restoreKey(
     return isSameKey(revived, name) ? undefined : revived;
   }
   if (siblings.some(isLive)) return name;
-  await undelete({ ports, journal, isResumed: false }, name, dots);
+  await undeleteVersions({ ports, journal, isResumed: false }, name, dots);
   return undefined;
 }
 
@@ -225,7 +232,7 @@ async function isHeld({ files }: CopyTeam, source: ReadOutcome, target: ReadOutc
   const isSmall = size <= VALUE_BYTES_MAX;
   const bytes = file === undefined ? Buffer.from(version.value) : isSmall ? await buffer(chunks()) : undefined;
   for (const { value, ...stored } of target.siblings)
-    if (value !== undefined && (await isSameContent({ contentType, size, bytes, chunks }, { ...stored, value })))
+    if (value !== undefined && (await matchesStoredContent({ contentType, size, bytes, chunks }, { ...stored, value })))
       return true;
   return false;
 }

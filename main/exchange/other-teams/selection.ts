@@ -24,7 +24,7 @@ export interface CopiedKey extends KeyName {
 }
 
 /** Keys keep their names. Attachments in other buckets keep their bucket too. */
-export function targetOf({ bucket, key }: KeyName, selected: Pick<Selected, 'bucket' | 'toBucket'>): KeyName {
+export function copyDestinationOf({ bucket, key }: KeyName, selected: Pick<Selected, 'bucket' | 'toBucket'>): KeyName {
   return { bucket: bucket === selected.bucket ? selected.toBucket : bucket, key };
 }
 
@@ -113,7 +113,7 @@ export class Selection {
     const chunks = (): AsyncIterable<Uint8Array> => (content instanceof Uint8Array ? streamed([content]) : content);
     return {
       kind: 'value',
-      ...targetOf(name, this.#selected),
+      ...copyDestinationOf(name, this.#selected),
       contentType,
       content: { path: key, size, modifiedMs: undefined, chunks },
       ...(ids && { ids }),

@@ -4,12 +4,21 @@ import { type ActorHost, autoContext } from '../../data/columns/auto-context.ts'
 import { STORED_KINDS } from '../../data/columns/validation.ts';
 import type { RowCache } from '../../data/records/row-cache.ts';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
-import { bucket, contentType, flag, hexId, list, optional, parsed, text } from '../../base/formats/schemas.ts';
+import {
+  bucket,
+  contentType,
+  optionalFlag,
+  hexId,
+  list,
+  optional,
+  parsedString,
+  text,
+} from '../../base/formats/schemas.ts';
 import { decodeValue } from '../../base/formats/values.ts';
 import type { JobRunner, Jobs } from '../../base/runtime/jobs.ts';
 import { CONFLICT_OPTIONS } from './changes/conflict-options.ts';
 import { LAYOUT_OPTIONS } from './layout-options.ts';
-import { openImport, SHEET_BYTES_MAX, upload, type SheetState } from './sheet-job.ts';
+import { openImport, SHEET_BYTES_MAX, appendSheetUpload, type SheetState } from './sheet-job.ts';
 
 export interface SheetsHost extends EngineHost {
   readonly session: ActorHost['session'] & {
@@ -41,10 +50,10 @@ export const SHEET_CALLS = defineCalls<SheetsHost>()({
       dryRun: v.boolean(),
       contentType: optional(contentType),
       key: optional(cellText),
-      overwrites: flag,
-      respelled: flag,
-      headings: flag,
-      asNew: flag,
+      overwrites: optionalFlag,
+      respelled: optionalFlag,
+      headings: optionalFlag,
+      asNew: optionalFlag,
       ...LAYOUT_OPTIONS,
       ...CONFLICT_OPTIONS,
       sheet: optional(cellText),
@@ -74,11 +83,16 @@ export const SHEET_CALLS = defineCalls<SheetsHost>()({
     needs: 'editor',
     params: v.strictObject({
       id: hexId(16),
-      bytes: parsed((encoded) => decodeValue(encoded, 'base64', SHEET_BYTES_MAX)),
+      bytes: parsedString((encoded) => decodeValue(encoded, 'base64', SHEET_BYTES_MAX)),
       isLast: v.boolean(),
     }),
     async handle(host, { id, bytes, isLast }) {
-      await upload({ engine: engineOf(host), rows: host.session.rows }, host.session.sheets.get(id), bytes, isLast);
+      await appendSheetUpload(
+        { engine: engineOf(host), rows: host.session.rows },
+        host.session.sheets.get(id),
+        bytes,
+        isLast,
+      );
       return host.session.jobs.use(id);
     },
   },

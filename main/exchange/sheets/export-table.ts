@@ -7,7 +7,7 @@ import { deserialize, serialize } from 'node:v8';
 import { constants, deflateRawSync, inflateRawSync } from 'node:zlib';
 import { ApiError } from '../../contract/api-error.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
-import { everyKey, listIndexPages, readKeys, type Walk } from '../../base/engine/every-key.ts';
+import { everyKey, listIndexPages, readKeysInGroups, type Walk } from '../../base/engine/every-key.ts';
 import { createYielder, expectWithRetry } from '../../base/engine/backoff.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
 import { encodeValue } from '../../base/formats/values.ts';
@@ -29,7 +29,7 @@ import { BASE_HEADING, ExportBases } from './changes/export-base.ts';
 import { ExportColumns } from './columns/export-columns.ts';
 import { headingsOf } from '../../shared/meaning/columns.ts';
 import { KeyCells } from './key-cells.ts';
-import { cellOf, recordIn } from './record-row.ts';
+import { toExportedCell, recordIn } from './record-row.ts';
 import { idCell, idHeading, idHeadingOfKeys } from './row-ids.ts';
 import { KEY_COLUMN, keyFromText, numbered } from './row-keys.ts';
 import { cellToText, type Cell } from '../../shared/fields/cell.ts';
@@ -240,7 +240,7 @@ async function* everyNote(
   const selected = only && [...new Set(only)].filter((key) => !unlisted.has(key));
   for await (const { key, found } of selected === undefined
     ? everyKey(engine, { ...walk, listsFirst: true, read: readNote })
-    : readKeys(selected, readNote))
+    : readKeysInGroups(selected, readNote))
     if (found !== undefined) yield { key, name: { bucket, key }, found };
   for await (const { name, found, listedAs = name } of notes.catchUp())
     if (mayRead?.(name.bucket) !== false) yield { key: listedAs.key, name, found };
@@ -336,7 +336,7 @@ function newestRecord(siblings: ReadOutcome['siblings']): StoredRecord | undefin
     if (record === undefined) continue;
     return {
       json: text.value,
-      fields: new Map(record.parts.map((part) => [part.name, cellOf(part.value, text.value)])),
+      fields: new Map(record.parts.map((part) => [part.name, toExportedCell(part.value, text.value)])),
     };
   }
   return undefined;

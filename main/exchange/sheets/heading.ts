@@ -11,7 +11,7 @@ import { numberOf, readAmount } from '../../shared/merge/amounts.ts';
 import { isEmpty, cellToText, type Cell } from '../../shared/fields/cell.ts';
 import type { TableRow } from './sheet.ts';
 import { timestampsIn } from './text-readings.ts';
-import { dateOf } from '../../shared/fields/spellings.ts';
+import { parseDateToIso } from '../../shared/fields/spellings.ts';
 
 /** The heading row must be among this many first rows. */
 const HEAD_ROWS_MAX = 20;
@@ -98,7 +98,7 @@ export function laterHeading(
 }
 
 /** Whether the row has numbers and dates wherever the rows below have them. These can also be headings, as sizes are. */
-export function mayBeData(head: TableRow, below: readonly TableRow[], used: readonly number[]): boolean {
+export function mayBeDataRow(head: TableRow, below: readonly TableRow[], used: readonly number[]): boolean {
   return sharedShapes(head, below.slice(0, SAMPLE_ROWS), used).some((shape) => shape !== 'year');
 }
 
@@ -226,6 +226,6 @@ function isName(cell: Cell | undefined): boolean {
     !isEmpty(cell) &&
     numberOf(cell, '.') === undefined &&
     numberOf(cell, ',') === undefined &&
-    dateOf(cell) === undefined
+    parseDateToIso(cell) === undefined
   );
 }

@@ -38,7 +38,7 @@ import type { RowCache } from '../../data/records/row-cache.ts';
 import { titleColumn } from '../../shared/columns/roles.ts';
 import { type RowTitles, shownTitle, titleOfRow } from '../../shared/meaning/rows.ts';
 import { t as errorText } from '../../shared/messages/errors.ts';
-import { replacedCells, shortened } from './replaced-cells.ts';
+import { replacedCells, truncateCellText } from './replaced-cells.ts';
 import { columnOfField, type MatchOptions, withMatches } from './row-matches.ts';
 import { LinkCells } from './columns/link-cells.ts';
 import { withCounts } from '../../data/moves/reads.ts';
@@ -58,7 +58,7 @@ import { type Keys, openKeys } from '../../base/engine/keys.ts';
 import { readPersonResolver } from '../../data/people/people.ts';
 
 /** The number of rows whose existing records are sampled for field names and the order of day and month. */
-export const SAMPLE_ROWS = 20;
+export const EXISTING_SAMPLE_ROWS = 20;
 const JSON_TYPE = 'application/json';
 
 interface Imported {
@@ -203,8 +203,8 @@ export async function importTable(
 function withNewTitle(result: Imported, { number: row, match }: KeyedRow, { rowIds }: ImportOptions): Imported {
   const { key, newKey } = match ?? {};
   if (key === undefined || newKey === undefined) return result;
-  const title = shortened(shownTitle(key));
-  const cell = { column: rowIds?.titles?.name ?? '', before: title, after: shortened(shownTitle(newKey)) };
+  const title = truncateCellText(shownTitle(key));
+  const cell = { column: rowIds?.titles?.name ?? '', before: title, after: truncateCellText(shownTitle(newKey)) };
   const others = result.replaced?.cells.filter(({ column }) => column !== cell.column) ?? [];
   return { ...result, is: 'changed', replaced: { row, key, title, cells: [cell, ...others] } };
 }
@@ -356,7 +356,7 @@ async function adjustToExisting(
   bucket: string,
 ): Promise<readonly Column[]> {
   let adjusted = columns;
-  for (const row of rows.slice(0, SAMPLE_ROWS)) {
+  for (const row of rows.slice(0, EXISTING_SAMPLE_ROWS)) {
     const { key, plainKey } = keysOf(row);
     if (
       key instanceof ApiError ||
@@ -609,7 +609,7 @@ async function describeRowOutcome(
     return { is: 'added' };
   }
   const cells = await replacedCells({ ...change, before, written }, (stored) => links.resolveLinkTitle(stored));
-  const title = shortened(titleOfRow(key, declared, valuesOf(before)));
+  const title = truncateCellText(titleOfRow(key, declared, valuesOf(before)));
   return { is: 'changed', ...(cells.length > 0 && { replaced: { row: number, key, title, cells } }) };
 }
 

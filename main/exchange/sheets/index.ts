@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { ApiError } from '../../contract/api-error.ts';
 import type { SchemaChange, SheetReport, SheetSource } from '../../contract/index.ts';
-import { savedFile, valueOf } from '../../base/runtime/saved.ts';
+import { savedFile, savedValueOrUndefined } from '../../base/runtime/saved.ts';
 import { changeSchema } from '../../data/columns/schemas.ts';
 import type { RowCache } from '../../data/records/row-cache.ts';
 import { changeColumns } from '../../data/undo/journaling.ts';
@@ -15,7 +15,7 @@ import type { ConflictOptions } from './changes/decide-conflicts.ts';
 import { inChunks } from './chunks.ts';
 import { type Folder, planColumns } from './columns/column-plan.ts';
 import { ColumnDeclarations, readFolder } from './columns/import-columns.ts';
-import { importTable, SAMPLE_ROWS } from './import-table.ts';
+import { importTable, EXISTING_SAMPLE_ROWS } from './import-table.ts';
 import { withPlainKeys } from './padded-names.ts';
 import { withRowIds } from './row-ids.ts';
 import type { Rename, Renamed } from './row-renames.ts';
@@ -247,7 +247,7 @@ async function openImportBases(
     names: () => Promise.resolve(new Set(keys.map((key) => keyId({ bucket, key })))),
     writer,
   });
-  return { bases, bucket: await bases.resolveHomeBucket(bucket, keys.slice(0, SAMPLE_ROWS)) };
+  return { bases, bucket: await bases.resolveHomeBucket(bucket, keys.slice(0, EXISTING_SAMPLE_ROWS)) };
 }
 
 interface Basis {
@@ -260,7 +260,7 @@ interface Basis {
 async function loadFolderSnapshot(engine: Engine, { bucket, job }: SheetImport): Promise<Basis> {
   if (job === undefined) return { folder: await readFolder(engine, bucket) };
   const file = savedFile(job.files, join(job.scratch, 'basis.json'), { schema: sheetBasis });
-  const saved = valueOf(await file.read());
+  const saved = savedValueOrUndefined(await file.read());
   if (saved !== undefined) {
     const { respelled, ...before } = saved;
     return { folder: { ...before, fields: before.fields && new Set(before.fields) }, respelled };

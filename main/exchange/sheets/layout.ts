@@ -3,11 +3,11 @@ import type { Phrase } from '../../contract/phrase.ts';
 import type { QuotedRowsChoice, SheetWarning, TotalRowChoice } from '../../contract/sheet-report.ts';
 import { isEmpty } from '../../shared/fields/cell.ts';
 import { t } from '../../shared/messages/sheets.ts';
-import { laterHeading, mayBeData } from './heading.ts';
+import { laterHeading, mayBeDataRow } from './heading.ts';
 import { renamedKeyColumn } from './row-ids.ts';
 import { KEY_COLUMN } from './row-keys.ts';
 import type { Sheet } from './sheet.ts';
-import { readTable, type Table, type TableOptions } from './table.ts';
+import { readSheetTable, type Table, type TableOptions } from './table.ts';
 import { findTotalRow } from './total-row.ts';
 
 export interface LayoutOptions extends TableOptions {
@@ -32,7 +32,7 @@ const HINTS = {
 } as const;
 
 export async function readLayout(sheet: Sheet, options: LayoutOptions): Promise<Layout> {
-  const whole = await readTable(sheet, options);
+  const whole = await readSheetTable(sheet, options);
   const keyHeading = options.keyColumn ?? renamedKeyColumn(whole)?.name ?? KEY_COLUMN;
   const key = whole.columns.find(({ name }) => name === keyHeading);
   const isNamed = options.keyColumn !== undefined || key !== undefined;
@@ -43,7 +43,7 @@ export async function readLayout(sheet: Sheet, options: LayoutOptions): Promise<
   const total = found && { row: found.row, isSkipped: choice === 'skip' };
   const table =
     total?.isSkipped === true
-      ? await readTable({ ...sheet, rows: sheet.rows.filter(({ number }) => number !== total.row) }, options)
+      ? await readSheetTable({ ...sheet, rows: sheet.rows.filter(({ number }) => number !== total.row) }, options)
       : whole;
   const warnings = [
     ...textWarnings(sheet, options),
@@ -72,7 +72,7 @@ function headingWarnings(
   const used = columns.map(({ index }) => index);
   const later = laterHeading(head, rows, used);
   if (later !== undefined) return [warning(later.number, 'HEADING_ROW', t.phrase('mayBeHeadings'))];
-  return hasHeadings === undefined && mayBeData(head, rows, used)
+  return hasHeadings === undefined && mayBeDataRow(head, rows, used)
     ? [warning(head.number, 'HEADING_ROW', t.phrase('mayBeRecord'))]
     : [];
 }

@@ -4,7 +4,7 @@
  */
 import { createYielder } from '../../base/engine/backoff.ts';
 import { csvRows } from './csv-rows.ts';
-import { detectSeparator, SAMPLE_ROWS } from './separator.ts';
+import { detectSeparator, SEPARATOR_SAMPLE_ROWS } from './separator.ts';
 
 type Cells = readonly string[];
 
@@ -19,7 +19,7 @@ export async function findQuotedRows(
 ): Promise<ReadonlyMap<number, Cells>> {
   const widths = new Set(rows.map(({ length }) => length).filter((width) => width > 1));
   const inner =
-    isNamed || widths.size > 0 ? separator : detectSeparator(rows.slice(0, SAMPLE_ROWS).join('\n')).separator;
+    isNamed || widths.size > 0 ? separator : detectSeparator(rows.slice(0, SEPARATOR_SAMPLE_ROWS).join('\n')).separator;
   if (widths.size === 0) widths.add(innerCells(rows.find(([text]) => text !== '') ?? [], inner)?.length ?? 0);
   const firstPlain = rows.findIndex(({ length }) => length > 1);
   const found = new Map<number, Cells>();

@@ -30,7 +30,7 @@ import {
 import { isFormulaError, withDecimals } from './sheet.ts';
 import type { Column } from './table.ts';
 import { timestampsIn, matchesText } from './text-readings.ts';
-import { columnKindNamed, kindOf } from '../../shared/fields/kinds.ts';
+import { columnKindNamed, fieldKindOfValue } from '../../shared/fields/kinds.ts';
 import { valueOfNode } from '../../shared/fields/record.ts';
 import { t } from '../../shared/messages/sheets.ts';
 import { dateMs, ISO_DATE } from '../../shared/time-of-day.ts';
@@ -52,7 +52,7 @@ export function changedRecord(text: string, columns: readonly Column[], cells: r
   const replaced: Edit[] = [];
   const added: Member[] = [];
   for (const column of columns) {
-    const stored = valueIn(members, column);
+    const stored = valueForColumn(members, column);
     const cell = cells[column.index];
     if (isEquivalent(stored, text, cell, column)) continue;
     if (stored !== undefined && isFormulaError(cell))
@@ -70,7 +70,7 @@ function isDeclared({ isMatched, spec }: Column): boolean {
 }
 
 /** Tries the exact heading first, because a field name may have surrounding spaces. */
-export function valueIn<T>(members: { get(name: string): T | undefined }, column: Column): T | undefined {
+export function valueForColumn<T>(members: { get(name: string): T | undefined }, column: Column): T | undefined {
   const { heading, name, field = name, spec, isMatched } = column;
   // A declared field differs from the heading if the heading is its label, or another column's field.
   if (isMatched === true || spec?.field !== spec?.label) return members.get(field);
@@ -95,7 +95,7 @@ export function withFieldNamesOf(text: string, columns: readonly Column[]): read
 export function withDayOrderOf(text: string, columns: readonly Column[], cells: readonly Cell[]): readonly Column[] {
   const members = membersIn(text);
   return columns.map((column) => {
-    const stored = members && column.hasEitherDates === true ? valueIn(members, column) : undefined;
+    const stored = members && column.hasEitherDates === true ? valueForColumn(members, column) : undefined;
     if (stored?.kind !== 'string') return column;
     const [dayOrder, other] = DAY_ORDERS.filter((order) =>
       matchesText(cells[column.index], { ...column, dayOrder: order }, stored.text),
@@ -131,15 +131,16 @@ export function differingColumns(
 ): readonly Column[] | undefined {
   const members = membersIn(text);
   return (
-    members && columns.filter((column) => !isEquivalent(valueIn(members, column), text, cells[column.index], column))
+    members &&
+    columns.filter((column) => !isEquivalent(valueForColumn(members, column), text, cells[column.index], column))
   );
 }
 
 /** The cell of a record's field, or `undefined` if the record lacks the field. */
 export function storedCell(text: string, column: Column): Cell | undefined {
   const members = membersIn(text);
-  const node = members && valueIn(members, column);
-  return node && cellOf(node, text);
+  const node = members && valueForColumn(members, column);
+  return node && toExportedCell(node, text);
 }
 
 /** The text of a cell as a new record would store it. */
@@ -174,16 +175,16 @@ export function recordIn(text: string): SourceObject | undefined {
 }
 
 /** The exported cell for a value. Arrays and objects are exported as JSON. */
-export function cellOf(node: SourceNode, source: string): Cell {
+export function toExportedCell(node: SourceNode, source: string): Cell {
   const text = node.kind === 'string' ? node.text : source.slice(node.from, node.to);
-  const { toCell } = kindOf(valueOfNode(node));
+  const { toCell } = fieldKindOfValue(valueOfNode(node));
   return toCell === undefined ? text : toCell(text);
 }
 
 /** The exported cell for the JSON of one value. */
 export function cellOfJson(json: string | undefined): Cell {
   const node = nodeOf(json);
-  return node === undefined ? null : cellOf(node, json ?? '');
+  return node === undefined ? null : toExportedCell(node, json ?? '');
 }
 
 /** Whether the cell is a spelling of the JSON of one value, or is empty if there is none. */
@@ -197,7 +198,7 @@ function nodeOf(json: string | undefined): SourceNode | undefined {
 }
 
 function isEquivalent(node: SourceNode | undefined, text: string, cell: Cell | undefined, column: Column): boolean {
-  const stored = node === undefined ? null : cellOf(node, text);
+  const stored = node === undefined ? null : toExportedCell(node, text);
   if (isSameName(node, cellToText(stored), cell, column)) return true;
   if (node?.kind === 'boolean' && !node.flag && valueLike(node, cell, column) === false) return true;
   if (isEmpty(cell)) return cellToText(stored) === cellToText(cell) || isEmpty(stored);
@@ -232,7 +233,7 @@ function isTextShown(text: string, cell: Cell | undefined, column: Column): bool
 }
 
 function isDate(value: Value): value is string {
-  return kindOf(value).name === 'date';
+  return fieldKindOfValue(value).name === 'date';
 }
 
 /** Programs write a whole floating-point number as `1500.0`, so that zero is no sign of rounding. */

@@ -43,8 +43,8 @@ export async function describeCell(
 ): Promise<{ readonly before: string; readonly after: string }> {
   const text = storedText(before, column);
   return {
-    before: shortened(column.spec?.kind === 'link' ? await linkText(text) : text),
-    after: shortened(cellToText(written[column.index])),
+    before: truncateCellText(column.spec?.kind === 'link' ? await linkText(text) : text),
+    after: truncateCellText(cellToText(written[column.index])),
   };
 }
 
@@ -53,6 +53,6 @@ function storedText(record: string, column: Column): string {
   return column.spec?.kind === 'choices' ? (choicesCell(column.spec, stored) ?? stored) : stored;
 }
 
-export function shortened(text: string): string {
+export function truncateCellText(text: string): string {
   return text.length > CHARS_MAX ? `${text.slice(0, CHARS_MAX).replace(/[\uD800-\uDBFF]$/, '')}…` : text;
 }

@@ -19,7 +19,7 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { listIndexPages } from '../../base/engine/every-key.ts';
 import type { Keys } from '../../base/engine/keys.ts';
 import { isLive } from '../../base/formats/versions.ts';
-import { savedFile, valueOf } from '../../base/runtime/saved.ts';
+import { savedFile, savedValueOrUndefined } from '../../base/runtime/saved.ts';
 import type { DataFiles } from '../../base/runtime/data-files.ts';
 import { movePortsOf } from '../../data/moves/ports.ts';
 import { groupBy } from '../../shared/group-by.ts';
@@ -78,7 +78,7 @@ interface MatchContext extends MatchOptions {
 export async function withMatches(table: KeyedTable, context: MatchContext): Promise<KeyedTable> {
   const file =
     context.job && savedFile(context.job.files, join(context.job.scratch, 'matches.json'), { schema: rowMatches });
-  const saved = file && valueOf(await file.read())?.matches;
+  const saved = file && savedValueOrUndefined(await file.read())?.matches;
   const matches = saved ?? (context.hasWritten ? [] : await decide(table, context));
   if (saved === undefined && matches.length > 0) await file?.write({ matches });
   const byRow = new Map(matches.map((match) => [match.row, match]));

@@ -5,7 +5,7 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import type { Job } from '../../base/runtime/job.ts';
-import { savedFile, valueOf } from '../../base/runtime/saved.ts';
+import { savedFile, savedValueOrUndefined } from '../../base/runtime/saved.ts';
 import { moveWithIds } from '../../data/bulk/key-steps.ts';
 import type { FolderMoves } from '../../data/folder-moves/folder-moves.ts';
 import type { Links } from '../../data/links/links.ts';
@@ -41,14 +41,14 @@ const fileOf = ({ files, folder }: RenamingJob) => savedFile(files, join(folder,
 /** Can be repeated. */
 export async function renameRows(ports: RenamePorts, job: RenamingJob, renames: readonly Rename[]): Promise<Renamed> {
   const file = fileOf(job);
-  const saved = valueOf(await file.read())?.renames;
+  const saved = savedValueOrUndefined(await file.read())?.renames;
   if (saved === undefined) await file.write({ renames });
   return moveAll(ports, job, saved ?? renames);
 }
 
 /** A record keeps its key if it was renamed again, or if its former title is taken. Can be repeated. */
 export async function undoRenames(ports: RenamePorts, job: RenamingJob): Promise<Renamed & { readonly count: number }> {
-  const renames = valueOf(await fileOf(job).read())?.renames ?? [];
+  const renames = savedValueOrUndefined(await fileOf(job).read())?.renames ?? [];
   const reversed = renames.map((one) => ({ ...one, from: one.to, to: one.from }));
   return { count: renames.length, ...(await moveAll(ports, job, reversed)) };
 }

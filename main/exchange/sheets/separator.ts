@@ -5,7 +5,7 @@ import { csvRows } from './csv-rows.ts';
 export const TAB = '\t';
 /** The comma is last, because it also occurs in numbers and addresses. */
 const SEPARATORS = [TAB, ';', '|', ','] as const;
-export const SAMPLE_ROWS = 50;
+export const SEPARATOR_SAMPLE_ROWS = 50;
 export const SAMPLE_CHARS = 64 * 1024;
 const NUMBER = /^ *[-+]?[\d.,]+ *$/;
 const DECIMAL_COMMA = /^[-+]?\d+(?:,\d+)?$/;
@@ -43,7 +43,7 @@ export function detectSeparator(text: string): { readonly separator: string; rea
 
 export function sampleRows(sample: string, separator: string): Sample {
   const rows: (readonly string[])[] = [];
-  for (const { cells } of csvRows(sample, separator)) if (rows.push(cells) === SAMPLE_ROWS) break;
+  for (const { cells } of csvRows(sample, separator)) if (rows.push(cells) === SEPARATOR_SAMPLE_ROWS) break;
   return rows;
 }
 

@@ -7,7 +7,7 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { SheetDetails, SheetReport } from '../../contract/index.ts';
 import { isMissing } from '../../base/disk/local-file.ts';
 import { hasCode } from '../../shared/reads.ts';
-import { flag, optional } from '../../base/formats/schemas.ts';
+import { optionalFlag, optional } from '../../base/formats/schemas.ts';
 import { NO_PROGRESS, type JobProgress, PROGRESS, reported, withGroup } from '../../base/runtime/job-progress.ts';
 import { type Job, type JobKind, STOPPED } from '../../base/runtime/job.ts';
 import type { JobRunner } from '../../base/runtime/jobs.ts';
@@ -42,11 +42,11 @@ const request = v.object({
   dryRun: v.boolean(),
   sheet: optional(v.string()),
   headerRow: optional(v.number()),
-  hasHeadings: flag,
+  hasHeadings: optionalFlag,
   ...LAYOUT_OPTIONS,
   ...CONFLICT_OPTIONS,
-  titles: flag,
-  asNew: flag,
+  titles: optionalFlag,
+  asNew: optionalFlag,
   defaults: optional(v.object({ today: v.string(), me: v.nullable(v.string()) })),
   keyColumn: optional(v.string()),
   columns: optional(
@@ -64,14 +64,14 @@ const request = v.object({
     ),
   ),
   /** The saved name of `fallback`. */
-  isHereEnough: flag,
-  keepsLater: flag,
-  findsRespelled: flag,
-  readsAmounts: flag,
-  keepsText: flag,
-  withPhrases: flag,
+  isHereEnough: optionalFlag,
+  keepsLater: optionalFlag,
+  findsRespelled: optionalFlag,
+  readsAmounts: optionalFlag,
+  keepsText: optionalFlag,
+  withPhrases: optionalFlag,
   /** Gives a new bucket the settings of a folder that the window makes. */
-  makesFolder: flag,
+  makesFolder: optionalFlag,
 });
 const state = v.object({
   ...PROGRESS,
@@ -142,7 +142,7 @@ export function openImport(
 }
 
 /** Appends to the job's file. The last piece starts the import. @throws ApiError `VALUE_TOO_LARGE`. */
-export async function upload(
+export async function appendSheetUpload(
   ports: SheetPorts,
   job: Job<SheetState>,
   bytes: Uint8Array,
@@ -173,7 +173,7 @@ export async function importNow(
 ): Promise<SheetReport> {
   if (options.dryRun) return (await sheets()).importSheet(engine, bytes, { ...importOf(options), rows });
   const job = openImport(runner, name, options);
-  await upload({ engine }, job, bytes, true);
+  await appendSheetUpload({ engine }, job, bytes, true);
   const { state: ended, error, status } = await job.ended();
   const { report } = ended.details;
   if (report !== undefined) return { ...report, job: job.id };

@@ -8,7 +8,13 @@ import type { ColumnSpec, DeclaredKind } from '../../contract/index.ts';
 import { readingKind } from './columns/declared-cells.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
 import { columnName, detectHeadingRow, rowsAbove } from './heading.ts';
-import { dateOf, dateTimeOf, orderOf, withoutTime, type DayOrder } from '../../shared/fields/spellings.ts';
+import {
+  parseDateToIso,
+  dateTimeOf,
+  inferDayOrder,
+  withoutTime,
+  type DayOrder,
+} from '../../shared/fields/spellings.ts';
 import { isEmpty, cellToText } from '../../shared/fields/cell.ts';
 import { columnLetters, isFormulaError, type Sheet, type TableRow } from './sheet.ts';
 import type { CellNotation } from '../../shared/fields/kind.ts';
@@ -86,7 +92,7 @@ export interface TableOptions {
 }
 
 /** @throws ApiError `BAD_REQUEST` if the chosen heading row is empty. */
-export async function readTable(sheet: Sheet, options: TableOptions = {}): Promise<Table> {
+export async function readSheetTable(sheet: Sheet, options: TableOptions = {}): Promise<Table> {
   const filled = sheet.rows.filter(({ cells }) => !cells.every(isEmpty));
   const head = await headingRow(filled, sheet.columns, options);
   const headAt = head === undefined ? -1 : filled.indexOf(head);
@@ -180,7 +186,7 @@ function detectFormat(
   const texts = cells.map((cell) => cellToText(cell).trim());
   const spelled = texts.filter((_, at) => typeof cells[at] === 'string');
   const decimalMark = choice.decimalMark ?? decimalMarkIn(spelled);
-  const dayOrder = choice.dayOrder ?? orderOf(texts);
+  const dayOrder = choice.dayOrder ?? inferDayOrder(texts);
   const format = {
     isTyped,
     decimalMark,
@@ -195,7 +201,7 @@ function detectFormat(
     cells.every((cell, at) => matchesCell(cell, texts[at] ?? '', format)),
   );
   const kind = matching?.name ?? 'text';
-  const hasEitherDates = !isTyped && texts.some((text) => dateOf(withoutTime(text), dayOrder) === 'either');
+  const hasEitherDates = !isTyped && texts.some((text) => parseDateToIso(withoutTime(text), dayOrder) === 'either');
   if (!hasEitherDates) return { kind, ...format };
   const isEitherDate = texts.every((text) => dateTimeOf(text, dayOrder) !== undefined);
   return { kind, ...format, hasEitherDates, ...(isEitherDate && { isEitherDate }) };

@@ -17,7 +17,7 @@ import { numberOf, readingsOf } from '../../shared/merge/amounts.ts';
 import { CalendarDate, cellToText, type Cell } from '../../shared/fields/cell.ts';
 import {
   booleanOf,
-  dateOf,
+  parseDateToIso,
   dayAndMonth,
   splitTime,
   withFullYear,
@@ -100,7 +100,7 @@ const CENTURY = 2;
 export function timestampsIn(text: string, order?: DayOrder): readonly string[] {
   const [date, time] = splitTime(text);
   const orders = order === undefined ? (['day-first', 'month-first'] as const) : [order];
-  const days = distinct(orders.map((each) => dateOf(withFullYear(date), each)));
+  const days = distinct(orders.map((each) => parseDateToIso(withFullYear(date), each)));
   return time === '' ? days : days.map((day) => `${day} ${time.slice(1)}`);
 }
 

@@ -9,7 +9,7 @@ import { hashed } from '../../base/formats/content-hash.ts';
 import { decodeManifest } from '../../base/formats/manifest.ts';
 import { covering } from '../../base/formats/versions.ts';
 import { t } from '../../shared/messages/editing.ts';
-import { fileNameOf } from './file-names.ts';
+import { workingCopyFileName } from './file-names.ts';
 import { journalOf, writeJournal, type CopyRecord, type Journal } from './journal.ts';
 import { readFileState } from '../../base/disk/local-file.ts';
 import { markAsDownloaded } from '../../base/disk/quarantine.ts';
@@ -45,7 +45,7 @@ export async function checkOut(checkout: Checkout): Promise<{ readonly folder: s
   if (manifest !== undefined && size > checkout.roomBytes)
     throw new ApiError('VALUE_TOO_LARGE', t.phrase('noRoom', { size: String(Math.ceil(size / MEBIBYTE)) }));
   const folder = join(root, randomBytes(6).toString('hex'));
-  const file = fileNameOf(name.key, contentType);
+  const file = workingCopyFileName(name.key, contentType);
   const path = join(folder + INCOMPLETE, file);
   const hash = createHash('sha256');
   const chunks = hashed(manifest === undefined ? [version.value] : team.files.read(manifest), hash, checkout.onBytes);

@@ -13,7 +13,7 @@ import { ApiError, fromDiskError } from '../../contract/api-error.ts';
 import type { ErrorCode, WorkingCopy } from '../../contract/index.ts';
 import { checkFileSize } from '../../data/files/uploads.ts';
 import { unusedKey } from '../../data/moves/unused-key.ts';
-import { hashOf } from '../../base/formats/versions.ts';
+import { hashOfParts } from '../../base/formats/versions.ts';
 import { t } from '../../shared/messages/editing.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { isSameKey } from '../../shared/same-key.ts';
@@ -211,7 +211,7 @@ export class Copy {
     const { contentType } = this.#record;
     const hash = createHash('sha256');
     const chunks = streamHashedChunks(this.path, hash, this.#ports.signal);
-    const uploadId = hashOf(this.path, stamp);
+    const uploadId = hashOfParts(this.path, stamp);
     const stored =
       size <= VALUE_BYTES_MAX
         ? { value: await buffer(chunks), contentType }
@@ -233,7 +233,7 @@ export class Copy {
     const value = Buffer.from(pending.value, 'base64');
     const writeId = createWriteId(
       'workingCopy',
-      hashOf(basename(this.#ports.folder), file, String(saves), context, value),
+      hashOfParts(basename(this.#ports.folder), file, String(saves), context, value),
     );
     await this.#requireInTeam();
     await this.#ports.persist();

@@ -9,7 +9,7 @@ const FORBIDDEN = /[<>:"/\\|?*\p{Cc}\p{Bidi_Control}]/gu;
 const STEM_BYTES_MAX = 120;
 
 /** Maps a key to a file name that every system accepts and that stays inside its folder. */
-export function fileNameOf(key: string, contentType: string): string {
+export function workingCopyFileName(key: string, contentType: string): string {
   const title = plainFileName(key).replace(FORBIDDEN, '_');
   const [stem, extension] = splitExtension(title.replace(/[. ]+$/, ''));
   const name =

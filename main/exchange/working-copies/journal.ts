@@ -1,6 +1,6 @@
 /** The durable record of one folder of working copies. It is stored beside the folder, where programs do not see it. */
 import * as v from 'valibot';
-import { storedContext, withContexts } from '../../base/formats/versions.ts';
+import { storedContext, contextJsonReplacer } from '../../base/formats/versions.ts';
 import { savedFile, type SavedFile } from '../../base/runtime/saved.ts';
 import type { DataFiles } from '../../base/runtime/data-files.ts';
 
@@ -51,7 +51,7 @@ export function writeJournal(files: DataFiles, folder: string, { team, copies }:
 }
 
 function fileOf(files: DataFiles, folder: string): SavedFile<v.InferOutput<typeof journal>> {
-  const format = { schema: journal, version: ['version', FORMAT], replacer: withContexts } as const;
+  const format = { schema: journal, version: ['version', FORMAT], replacer: contextJsonReplacer } as const;
   return savedFile(files, journalOf(folder), format, { mode: 0o600 });
 }
 

@@ -19,7 +19,7 @@ import { renameWithRetry } from '../../base/disk/rename.ts';
 import type { DeviceKey } from '../../base/engine/engine.ts';
 import { commitFiles } from '../../base/runtime/convert-files.ts';
 import type { Conversion } from '../../contract/index.ts';
-import { INDEX_DIR } from '../../data/search/search.ts';
+import { SEARCH_INDEX_DIR } from '../../data/search/search.ts';
 
 export type Direction = Conversion['to'];
 type KeyHolder = Pick<DeviceKey, 'dataKey' | 'setDataKey'>;
@@ -103,7 +103,7 @@ export async function replaceOriginals(dataDir: string, { dataKey }: KeyHolder):
       for (const folder of [dataDir, folders]) await syncFolder(folder);
     }
     await commitFiles(dataDir, files);
-    await rm(join(dataDir, INDEX_DIR), WHOLE);
+    await rm(join(dataDir, SEARCH_INDEX_DIR), WHOLE);
     await syncFolder(dataDir);
   }
   return state !== undefined && isPlain(state) ? undefined : dataKey;

@@ -1,6 +1,6 @@
 /** Encrypts or decrypts the data folder of a running member. settle.ts describes the state on disk. */
 import type { DataKey } from '../../../storage/cipher/data-key.ts';
-import { keyOfWords, newDataKey, wordsOf } from '../../base/formats/printed-words.ts';
+import { keyOfWords, newDataKey, unlockWordsOf } from '../../base/formats/printed-words.ts';
 import type { DeviceKey, Parts } from '../../base/engine/engine.ts';
 import { within } from '../../base/runtime/clock.ts';
 import { convertFiles } from '../../base/runtime/convert-files.ts';
@@ -109,7 +109,7 @@ export class EncryptionSwitch {
       if (obstacle !== undefined) throw obstacle.error;
       await this.#findPlain();
       if (enabled && words === undefined)
-        return { ...this.#describe(), words: wordsOf((this.#offered ??= await newDataKey())) };
+        return { ...this.#describe(), words: unlockWordsOf((this.#offered ??= await newDataKey())) };
       if (this.#scope.signal.aborted) throw new ApiError('OVERLOADED', 'The member is stopping.');
       this.#work = this.#run(to);
       return this.#describe();

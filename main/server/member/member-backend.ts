@@ -39,7 +39,7 @@ import { Entering } from './entering.ts';
 import { type Keychain, createKeyProtection } from '../../base/device/key-secrets.ts';
 import { createMetrics, type Metrics } from '../status/metrics.ts';
 import type { NewTeam } from '../../team/calls.ts';
-import { KEY_FILE } from '../../base/device/new-identity.ts';
+import { IDENTITY_KEY_FILE } from '../../base/device/new-identity.ts';
 import { PairingGuest } from '../../team/pairing-guest.ts';
 import type { NameChange } from '../../base/device/own-names.ts';
 import { WindowKeyring } from '../../base/device/window-keys.ts';
@@ -253,7 +253,7 @@ class LocalBackend implements MemberBackend {
   }
 
   access(): AccessInfo {
-    const keyFile = join(this.dataDir, KEY_FILE);
+    const keyFile = join(this.dataDir, IDENTITY_KEY_FILE);
     const { protectedBy } = this.#init.localState.key;
     return {
       http: this.#http === undefined ? null : { address: this.#http, tokenFile: httpTokenFile(this.dataDir) },

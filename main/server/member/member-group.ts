@@ -16,7 +16,7 @@ import { furtherOptions, type StartOptions } from '../../base/device/options.ts'
 import {
   encodeTeamList,
   FIRST_TEAM,
-  placeOf,
+  parseTeamDir,
   readTeamList,
   teamDirOf,
   teamListPath,
@@ -61,7 +61,7 @@ export class MemberGroup implements TeamDispatches {
 
   constructor(init: GroupInit) {
     this.#init = init;
-    const { firstDir, id } = placeOf(init.options.dataDir);
+    const { firstDir, id } = parseTeamDir(init.options.dataDir);
     this.#firstDir = firstDir;
     let listed: readonly ListedTeam[] = [];
     try {

@@ -5,12 +5,12 @@
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { archivePath } from '../../base/device/data-dir.ts';
-import { access } from '../../base/formats/schemas.ts';
+import { accessRoleSchema } from '../../base/formats/schemas.ts';
 import type { ActivityEntry, ActivityFact } from '../../contract/index.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import type { ActivityLog } from './activity.ts';
 import type { Cancel } from '../../base/runtime/clock.ts';
-import { type SavedFile, savedFile, valueOf } from '../../base/runtime/saved.ts';
+import { type SavedFile, savedFile, savedValueOrUndefined } from '../../base/runtime/saved.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 
 const ACTIVITY_FILE = 'activity.json';
@@ -53,7 +53,7 @@ const FIELDS: Readonly<Record<ActivityFact['kind'], v.ObjectEntries>> = {
   back: member,
   status: { ...member, status: v.picklist(['joining', 'up', 'leaving', 'left', 'removed']) },
   columns: { ...member, folder: v.string(), writtenAt: time },
-  access: { ...member, access },
+  access: { ...member, access: accessRoleSchema },
   hints: { ...member, ...keys },
   repair: { ...member, ...keys },
   transfer: { ...member, ...keys },
@@ -99,7 +99,7 @@ export class ActivityFile {
       const archived = await archivePath(this.#path, 'unreadable').catch(() => undefined);
       this.#scope.log('warn', 'The list of changes cannot be read.', { archived, err: read.cause });
     }
-    const saved = valueOf(read);
+    const saved = savedValueOrUndefined(read);
     this.#activity.reset(saved?.team === team ? saved.entries.filter(isEntry) : []);
     this.#savedRevision = this.#activity.revision;
     this.#team = team;

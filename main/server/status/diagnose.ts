@@ -4,7 +4,7 @@ import { bySeverity, isFine, type Finding } from '../../contract/doctor-report.t
 import { t } from '../../shared/messages/findings.ts';
 import { plainCount } from '../../shared/phrases.ts';
 import { deviceFindings } from './device-findings.ts';
-import { finding, isInTeam, otherMembers, textsOf } from './finding.ts';
+import { finding, isInTeam, otherMembers, findingPhrasesOf } from './finding.ts';
 import { levelFindings } from './level-findings.ts';
 import { networkFindings } from './network-findings.ts';
 import { permissionFindings } from './permission-findings.ts';
@@ -49,7 +49,7 @@ function teamFindings(facts: DoctorFacts): readonly Finding[] {
     ];
   }
   if (team.standing === 'left' || otherMembers(facts).length > 0) return [];
-  return [finding('alone', 'note', 'team', textsOf('alone'))];
+  return [finding('alone', 'note', 'team', findingPhrasesOf('alone'))];
 }
 
 function quarantineFindings({ quarantine }: DoctorFacts): readonly Finding[] {

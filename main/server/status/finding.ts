@@ -20,7 +20,7 @@ type TextIds<Id extends string> = Id | `${Id}Seen` | `${Id}Todo`;
 type TitleId = { [Id in keyof English]: TextIds<Id> extends keyof English ? Id : never }[keyof English];
 
 /** The three messages of a title. They share the values. */
-export function textsOf<Id extends TitleId>(
+export function findingPhrasesOf<Id extends TitleId>(
   id: Id,
   ...[values]: Arguments<English[TextIds<Id> & keyof English]>
 ): FindingTexts<Phrase> {

@@ -3,7 +3,7 @@ import type { DoctorFacts } from '../../contract/doctor-facts.ts';
 import type { Finding } from '../../contract/doctor-report.ts';
 import { t } from '../../shared/messages/findings.ts';
 import { outdatedDevices } from '../../shared/outdated-devices.ts';
-import { finding, subjectOf, textsOf } from './finding.ts';
+import { finding, subjectOf, findingPhrasesOf } from './finding.ts';
 
 const TOO_OLD = {
   files: 'tooOldSeen',
@@ -30,6 +30,6 @@ export function levelFindings({ level, release }: DoctorFacts): readonly Finding
     });
   });
   if (level.refusedAt !== null)
-    found.push(finding('joiner-too-old', 'note', 'release', textsOf('joinerTooOld', { release })));
+    found.push(finding('joiner-too-old', 'note', 'release', findingPhrasesOf('joinerTooOld', { release })));
   return found;
 }

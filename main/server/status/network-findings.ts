@@ -8,7 +8,7 @@ import type { Finding, Severity } from '../../contract/doctor-report.ts';
 import type { Phrase } from '../../contract/phrase.ts';
 import { t } from '../../shared/messages/findings.ts';
 import { duration, nameList, permissionAdvice } from '../../shared/phrases.ts';
-import { finding, isInTeam, otherMembers, SHOWN_MAX, subjectOf, textsOf } from './finding.ts';
+import { finding, isInTeam, otherMembers, SHOWN_MAX, subjectOf, findingPhrasesOf } from './finding.ts';
 import { hasRelay, needsRelay, relayFindings, type RelaySituation } from './relay-findings.ts';
 import { t as relayText } from '../../shared/messages/relay.ts';
 import { isOutsideSubnets, routableIps, tunnels } from './subnets.ts';
@@ -55,7 +55,7 @@ export function networkFindings(facts: DoctorFacts): readonly Finding[] {
   const absent = others.filter(({ liveness }) => liveness !== 'alive');
   const isIsolated = others.length > 0 && absent.length === others.length;
   if (isIsolated && network.sinceMs < SETTLING_MS && refusing.size === 0)
-    return [finding('looking', 'note', 'network', textsOf('looking', { span: duration(network.sinceMs) }))];
+    return [finding('looking', 'note', 'network', findingPhrasesOf('looking', { span: duration(network.sinceMs) }))];
   const missing = absent.filter(({ memberId }) => !refusing.has(memberId));
   const severity = isIsolated ? 'warning' : 'note';
   return CHECKS.flatMap((check) => check({ facts, network, others, missing, isIsolated, severity }));
@@ -63,25 +63,30 @@ export function networkFindings(facts: DoctorFacts): readonly Finding[] {
 
 function noNetwork({ facts, isIsolated }: Situation): Finding | [] {
   if (hasNetwork(facts) || !isIsolated) return [];
-  return finding('no-network', 'problem', 'network', textsOf('noNetwork'));
+  return finding('no-network', 'problem', 'network', findingPhrasesOf('noNetwork'));
 }
 
 function portTaken({ facts, network, severity }: Situation): Finding | [] {
   if (network.portsLost.length === 0) return [];
   const ports = nameList(network.portsLost.map(String));
   const addresses = nameList(facts.listen.map(withoutPeer).slice(0, SHOWN_MAX));
-  return finding('port-taken', severity, 'address', textsOf('portTaken', { ports, addresses }));
+  return finding('port-taken', severity, 'address', findingPhrasesOf('portTaken', { ports, addresses }));
 }
 
 function listening({ facts, missing }: Situation): Finding | [] {
   const { listen } = facts;
   const isUrgent = missing.length > 0;
   if (listen.length === 0) {
-    return finding('not-listening', isUrgent ? 'problem' : 'note', 'address', textsOf('notListening'));
+    return finding('not-listening', isUrgent ? 'problem' : 'note', 'address', findingPhrasesOf('notListening'));
   }
   if (!hasNetwork(facts) || !listen.every(isLoopback)) return [];
   const addresses = nameList(listen.map(withoutPeer));
-  return finding('loopback-only', isUrgent ? 'warning' : 'note', 'address', textsOf('loopbackOnly', { addresses }));
+  return finding(
+    'loopback-only',
+    isUrgent ? 'warning' : 'note',
+    'address',
+    findingPhrasesOf('loopbackOnly', { addresses }),
+  );
 }
 
 function nobodyReached({ network, others, isIsolated }: Situation): Finding | [] {
@@ -101,7 +106,7 @@ function refusals({ network, facts }: Situation): readonly Finding[] {
       .map(({ member }) => ({ name: names.get(member) ?? `…${member.slice(-8)}` }));
     if (members.length === 0) return [];
     const id = reason === 'removed' ? 'refusedAsRemoved' : 'refusedAsCopy';
-    return finding(`refused-as-${reason}`, 'problem', 'admission', textsOf(id, subjectOf(members)));
+    return finding(`refused-as-${reason}`, 'problem', 'admission', findingPhrasesOf(id, subjectOf(members)));
   });
 }
 
@@ -149,9 +154,9 @@ function failedDials(situation: Situation): readonly Finding[] {
 
 function discovery({ network: { mdns, sinceMs }, isIsolated, others, severity }: Situation): Finding | [] {
   if (others.length === 0) return [];
-  if (!mdns.on) return finding('mdns-off', severity, 'mdns', textsOf('mdnsOff'));
+  if (!mdns.on) return finding('mdns-off', severity, 'mdns', findingPhrasesOf('mdnsOff'));
   if (isIsolated && mdns.deafOn.length > 0)
-    return finding('mdns-deaf', severity, 'mdns', textsOf('mdnsDeaf', { addresses: nameList(mdns.deafOn) }));
+    return finding('mdns-deaf', severity, 'mdns', findingPhrasesOf('mdnsDeaf', { addresses: nameList(mdns.deafOn) }));
   const isSilent = mdns.lastAgoMs === null || mdns.lastAgoMs > MDNS_SILENT_MS;
   if (isSilent && sinceMs > MDNS_SILENT_MS) {
     const span = duration(mdns.lastAgoMs ?? sinceMs);
@@ -165,7 +170,12 @@ function discovery({ network: { mdns, sinceMs }, isIsolated, others, severity }:
   // Answers from before the last contact may come from a network that this device has left.
   const isOutdated = others.some(({ lastHeardMs }) => lastHeardMs !== null && lastHeardMs < (mdns.lastAgoMs ?? 0));
   if (isSilent || isOutdated || !isIsolated) return [];
-  return finding('heard-not-connected', 'warning', 'firewall', textsOf('discoveredOnly', { count: mdns.heard }));
+  return finding(
+    'heard-not-connected',
+    'warning',
+    'firewall',
+    findingPhrasesOf('discoveredOnly', { count: mdns.heard }),
+  );
 }
 
 function otherNetworks({ facts, network, missing, isIsolated, severity }: Situation): Finding | [] {
@@ -239,7 +249,7 @@ function otherTeams({ network, severity }: Situation): Finding | [] {
   const { devices, lastAgoMs } = network.otherTeams;
   if (devices === 0 || lastAgoMs === null || lastAgoMs > RECENT_STRANGER_MS) return [];
   const span = duration(lastAgoMs);
-  return finding('other-team', severity, 'admission', textsOf('otherTeam', { count: devices, span }));
+  return finding('other-team', severity, 'admission', findingPhrasesOf('otherTeam', { count: devices, span }));
 }
 
 function describeAbsent(network: NetworkFacts, members: readonly MemberFact[]): readonly Phrase[] {

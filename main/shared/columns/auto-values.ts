@@ -3,7 +3,7 @@
  * value under these properties, so their shape is checked here. A value that does not fit its column has no effect.
  */
 import type { AutoValue, ColumnSpec } from '../../contract/tables.ts';
-import { isEmptyValue, typeOf } from '../fields/column-types.ts';
+import { isEmptyValue, columnTypeOf } from '../fields/column-types.ts';
 import { withField } from '../fields/record.ts';
 import { withCurrentChoices } from './choices.ts';
 
@@ -29,7 +29,7 @@ export function fittingValue(column: ColumnSpec, given: unknown): AutoValue | un
       : undefined;
   }
   const value = withCurrentChoices(column, Reflect.get(given, 'value'));
-  return isFixed(value) && !isEmptyValue(value) && typeOf(column).fits(value) ? { value } : undefined;
+  return isFixed(value) && !isEmptyValue(value) && columnTypeOf(column).fits(value) ? { value } : undefined;
 }
 
 export function defaultsOf(columns: readonly ColumnSpec[], context: AutoContext): FieldValues {

@@ -4,7 +4,7 @@
  */
 import type { ColumnSpec } from '../../contract/tables.ts';
 
-export const COLOURS = 8;
+export const CHOICE_COLOUR_COUNT = 8;
 
 /** New names by old name. */
 export type Renames = ReadonlyMap<string, string>;
@@ -44,7 +44,7 @@ export function formerNames(spec: Pick<ColumnSpec, 'formerChoices'>): Renames {
   );
 }
 
-/** A number from 1 to `COLOURS`, or `undefined` if the column does not offer the choice. */
+/** A number from 1 to `CHOICE_COLOUR_COUNT`, or `undefined` if the column does not offer the choice. */
 export function choiceColour(
   spec: Pick<ColumnSpec, 'choices' | 'choiceColours' | 'formerChoices'>,
   stored: string,
@@ -57,11 +57,11 @@ export function choiceColour(
 }
 
 export function colourAt(place: number): number {
-  return (place % COLOURS) + 1;
+  return (place % CHOICE_COLOUR_COUNT) + 1;
 }
 
 export function isColour(value: unknown): value is number {
-  return typeof value === 'number' && Number.isInteger(value) && value >= 1 && value <= COLOURS;
+  return typeof value === 'number' && Number.isInteger(value) && value >= 1 && value <= CHOICE_COLOUR_COUNT;
 }
 
 function entriesOf<Entry>(list: readonly Entry[] | undefined): readonly (Record<keyof Entry, unknown> | null)[] {

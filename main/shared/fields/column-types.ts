@@ -3,7 +3,7 @@ import type { ColumnSpec } from '../../contract/tables.ts';
 import type { DeclaredField } from '../merge/decision.ts';
 import type { Cell } from './cell.ts';
 import type { Declared, Notation, ValueType } from './kind.ts';
-import { kindOf } from './kinds.ts';
+import { fieldKindOfValue } from './kinds.ts';
 import { declaredBoolean } from './kinds/boolean.ts';
 import { declaredChoice, declaredChoices } from './kinds/choice.ts';
 import { declaredDate } from './kinds/date.ts';
@@ -54,7 +54,7 @@ export interface ColumnType extends Pick<ValueType<unknown>, 'filter' | 'control
 const types = new WeakMap<ColumnSpec, ColumnType>();
 
 /** A kind that this release does not know is text. */
-export function typeOf(spec: ColumnSpec): ColumnType {
+export function columnTypeOf(spec: ColumnSpec): ColumnType {
   let type = types.get(spec);
   if (type === undefined) {
     type = forAnyValue((DECLARED_KINDS.find(({ name }) => name === spec.kind) ?? declaredText).type(spec));
@@ -95,7 +95,7 @@ function forAnyValue(type: ValueType<unknown>): ColumnType {
     toCell(value) {
       if (isEmptyValue(value)) return null;
       if (type.fits(value)) return type.toCell?.(value) ?? type.format(value);
-      return kindOf(value).toCell?.(storedText(value)) ?? storedText(value);
+      return fieldKindOfValue(value).toCell?.(storedText(value)) ?? storedText(value);
     },
   };
 }

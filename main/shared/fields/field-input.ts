@@ -1,7 +1,7 @@
 /** Validates and converts what people enter into the fields of a record. */
 import { kindNamed, type FieldKind } from './kinds.ts';
 import { t } from './messages.ts';
-import { type RecordField, textOf } from './record.ts';
+import { type RecordField, fieldPlainText } from './record.ts';
 
 export type ParsedInput = { readonly written: string } | { readonly fault: string };
 
@@ -24,7 +24,7 @@ export function convert(field: RecordField, kind: FieldKind, today: string): str
   if (kind === 'json' || kind === field.kind) return field.written;
   if (isBlank(field)) return initialValue(kind, today);
   const { parse, convert: fromText = parse } = kindNamed(kind);
-  return fromText(textOf(field));
+  return fromText(fieldPlainText(field));
 }
 
 /** The JSON that a new field of this kind starts with. */

@@ -25,13 +25,13 @@ export function columnKindNamed(name: string): ColumnKind<ColumnKindName> {
 }
 
 /** The kind of a parsed JSON value. A missing value is empty. */
-export function kindOf(value: unknown): Kind<FieldKind> {
+export function fieldKindOfValue(value: unknown): Kind<FieldKind> {
   return KINDS.findLast((kind) => kind.recognizes(value)) ?? jsonKind;
 }
 
 /** The text that a table shows for a parsed value of an undeclared field. */
 export function formatValue(value: unknown): string {
-  return kindOf(value).format(plainText(value));
+  return fieldKindOfValue(value).format(plainText(value));
 }
 
 /** The content of a string, or the JSON of any other value. */

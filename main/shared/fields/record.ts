@@ -11,7 +11,7 @@ import {
   type SourceObject,
 } from '../merge/json-source.ts';
 import { fitsField } from './text-field.ts';
-import { kindNamed, kindOf, type FieldKind } from './kinds.ts';
+import { kindNamed, fieldKindOfValue, type FieldKind } from './kinds.ts';
 
 export type { FieldKind };
 
@@ -58,7 +58,7 @@ export function withField(source: string, name: string, written: string | undefi
 }
 
 /** The value as plain text: the content of a string, else its JSON. */
-export function textOf({ kind, text, written }: RecordField): string {
+export function fieldPlainText({ kind, text, written }: RecordField): string {
   return kindNamed(kind).isString ? text : written;
 }
 
@@ -74,7 +74,7 @@ export function canShowAs(kind: FieldKind, field: RecordField): boolean {
   return kindNamed(kind).isString && field.kind === 'text' && field.text === '';
 }
 
-/** A node as `kindOf` expects it. An object or an array is represented by its node. */
+/** A node as `fieldKindOfValue` expects it. An object or an array is represented by its node. */
 export function valueOfNode(node: SourceNode): unknown {
   if (node.kind === 'string') return node.text;
   if (node.kind === 'number') return node.value;
@@ -85,7 +85,7 @@ export function valueOfNode(node: SourceNode): unknown {
 function fieldOf(name: string, node: SourceNode, written: string): RecordField {
   const text = node.kind === 'string' ? node.text : '';
   if (!fitsField(text)) return { name, written, text: '', kind: 'json' };
-  return { name, written, text, kind: kindOf(valueOfNode(node)).name };
+  return { name, written, text, kind: fieldKindOfValue(valueOfNode(node)).name };
 }
 
 function objectIn(source: string): SourceObject | undefined {

@@ -1,7 +1,7 @@
 /** Parses the dates that depend on today. */
 import { DAY_MS } from '../time-of-day.ts';
 import { addDays, dayAt } from '../days.ts';
-import { dateOf } from './spellings.ts';
+import { parseDateToIso } from './spellings.ts';
 
 /** The words of every language are understood, because a team may use several. */
 const NEAR_DAYS = new Map([
@@ -69,7 +69,7 @@ function nearestDay(text: string, today: string): string | undefined {
   const start = /^\d+\. ?\d+\.$/.test(text) ? text.replace(' ', '') : `${text} `;
   const distance = (day: string): number => Math.abs(Date.parse(day) - Date.parse(today));
   return [1, 0, -1]
-    .flatMap((offset) => dateOf(`${start}${Number(today.slice(0, 4)) + offset}`, 'day-first') ?? [])
+    .flatMap((offset) => parseDateToIso(`${start}${Number(today.slice(0, 4)) + offset}`, 'day-first') ?? [])
     .toSorted((a, b) => distance(a) - distance(b))[0];
 }
 

@@ -34,7 +34,7 @@ export function booleanOf(text: string): boolean | undefined {
 }
 
 /** Parses a date into ISO 8601. Returns `either` if day and month could be swapped and `order` is not given. */
-export function dateOf(text: string, order?: DayOrder): string | 'either' | undefined {
+export function parseDateToIso(text: string, order?: DayOrder): string | 'either' | undefined {
   if (!HAS_YEAR.test(text)) return undefined;
   const [, year, , month, day] = YEAR_FIRST.exec(text) ?? [];
   if (year !== undefined) return isoOf(year, Number(month), Number(day));
@@ -45,10 +45,10 @@ export function dateOf(text: string, order?: DayOrder): string | 'either' | unde
     : dateInNumbers(last, Number(first), Number(second), mark === '.' ? 'day-first' : order);
 }
 
-/** Like `dateOf`, but a time of day may follow. A text in ISO 8601 keeps its spelling. */
+/** Like `parseDateToIso`, but a time of day may follow. A text in ISO 8601 keeps its spelling. */
 export function dateTimeOf(text: string, order?: DayOrder): string | 'either' | undefined {
   const [rest, time] = splitTime(text);
-  const day = dateOf(rest, order);
+  const day = parseDateToIso(rest, order);
   if (day === undefined || day === 'either') return day;
   return ISO_DATE.test(text) ? text : day + time;
 }
@@ -105,7 +105,7 @@ export function withoutTime(text: string): string {
 }
 
 /** Infers the order of day and month from the first unambiguous date, such as `31/12/2026`. */
-export function orderOf(texts: Iterable<string>): DayOrder | undefined {
+export function inferDayOrder(texts: Iterable<string>): DayOrder | undefined {
   for (const text of texts) {
     const [, first, , second] = YEAR_LAST.exec(withoutTime(text)) ?? [];
     if (Number(first) > 12) return 'day-first';

@@ -26,7 +26,7 @@ import {
 import { errorInRow, type Rollup } from './rollups.ts';
 import { tablesIn } from './table-names.ts';
 import { tokenize, type Token } from './tokens.ts';
-import { inRange, isBlank, NO_DATE, toNumber, toText, type Value } from './values.ts';
+import { inRange, isBlankValue, NO_DATE, toNumber, toText, type Value } from './values.ts';
 
 type Compiled = Evaluate<Evaluation>;
 type Reader = (record: FormulaRecord, evaluation: Evaluation) => ReturnType<Compiled>;
@@ -367,12 +367,12 @@ export class FolderFormulas implements Folder {
       steps: TABLE_STEPS_MAX / this.#rollupCount,
       read(row, budget) {
         const read = evaluation.attempt(formula, row, budget);
-        const value = (name === 'SUM' || name === 'AVERAGE') && !isBlank(read) ? toNumber(read) : read;
+        const value = (name === 'SUM' || name === 'AVERAGE') && !isBlankValue(read) ? toNumber(read) : read;
         return value instanceof FormulaError ? errorInRow(value, folder.titleOf(row)) : value;
       },
       // The lowest price of no rows is empty, not 0.
       combine: (values) =>
-        name !== 'SUM' && name !== 'COUNT' && values.every(isBlank) ? NO_DATE : inRange(AGGREGATES[name](values)),
+        name !== 'SUM' && name !== 'COUNT' && values.every(isBlankValue) ? NO_DATE : inRange(AGGREGATES[name](values)),
     };
   }
 }

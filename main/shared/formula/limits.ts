@@ -7,7 +7,7 @@ export const DEPTH_MAX = 32;
 /** Formula columns that are being evaluated at once, each waiting for the next. */
 export const CHAIN_MAX = 20;
 /** The steps for one cell. Each value, operator and call in each formula that the cell uses is a step. */
-export const STEPS_MAX = 3_000;
+export const FORMULA_STEPS_MAX = 3_000;
 /** Reading or building this many characters of text is one step. */
 export const CHARACTERS_PER_STEP = 100;
 /** The characters of a text that a formula builds. */

@@ -7,7 +7,7 @@ import { isNumeric } from './expression-kinds.ts';
 import { t } from './messages.ts';
 import { OPERATORS } from './operators.ts';
 import { quoteText } from './tokens.ts';
-import { parseNumber, toNumber } from './values.ts';
+import { parseFormulaNumber, toNumber } from './values.ts';
 
 type Constant = number | string | boolean;
 
@@ -44,7 +44,7 @@ function fits(value: Constant, column: ColumnSpec): boolean {
   if (value === '') return true;
   if (kind === 'date') return typeof value === 'string' && Day.parse(value) !== undefined;
   if (kind === 'boolean') return toNumber(value) === 0 || toNumber(value) === 1;
-  if (isNumeric(kind)) return typeof value !== 'string' || parseNumber(value) !== undefined;
+  if (isNumeric(kind)) return typeof value !== 'string' || parseFormulaNumber(value) !== undefined;
   if (!hasChoices(column) || choices.length === 0) return true;
   const names = [...choices, ...formerNames(column).keys()];
   const partsOf = (one: Constant): readonly Constant[] => (kind === 'choices' ? String(one).split(', ') : [one]);

@@ -8,9 +8,9 @@ import {
   DIVISION_BY_ZERO,
   excerpt,
   isAbort,
-  isBlank,
+  isBlankValue,
   NO_DATE,
-  parseNumber,
+  parseFormulaNumber,
   TEXT_TOO_LONG,
   toDay,
   toNumber,
@@ -94,7 +94,7 @@ function shift(day: Day, by: Value, sign: 1 | -1): Value {
 }
 
 function isEqual(left: Value, right: Value): boolean {
-  if (left === NO_DATE || right === NO_DATE) return isBlank(left) && isBlank(right);
+  if (left === NO_DATE || right === NO_DATE) return isBlankValue(left) && isBlankValue(right);
   return left === right || compare(left, right) === 0;
 }
 
@@ -102,7 +102,7 @@ function isEqual(left: Value, right: Value): boolean {
 function ordering(holds: (order: number) => boolean): Binary {
   return (left, right) => {
     if (left === NO_DATE || right === NO_DATE) return false;
-    if ((left instanceof Day && isBlank(right)) || (right instanceof Day && isBlank(left))) return false;
+    if ((left instanceof Day && isBlankValue(right)) || (right instanceof Day && isBlankValue(left))) return false;
     const order = orderBesideDayText(left, right) ?? compare(left, right);
     if (!Number.isNaN(order)) return holds(order);
     return new FormulaError('type', () => t('notComparable', { left: excerpt(left), right: excerpt(right) }));
@@ -137,6 +137,6 @@ function compareDates(a: Value, b: Value): number {
 }
 
 function numberOf(value: Value): number {
-  if (typeof value === 'string') return parseNumber(value) ?? NaN;
+  if (typeof value === 'string') return parseFormulaNumber(value) ?? NaN;
   return typeof value === 'number' ? significant(value) : Number(value === true);
 }

@@ -11,7 +11,7 @@ import type { KeyName } from '../../contract/records.ts';
 import { keyId } from '../same-key.ts';
 import { shownTitle } from '../meaning/rows.ts';
 import { FormulaError, type FormulaErrorCode } from './formula-error.ts';
-import { LINKING_CHARS_MAX, LINKING_ROWS_MAX, STEPS_MAX, TABLE_STEPS_MAX } from './limits.ts';
+import { LINKING_CHARS_MAX, LINKING_ROWS_MAX, FORMULA_STEPS_MAX, TABLE_STEPS_MAX } from './limits.ts';
 import { t } from './messages.ts';
 import { storedValue, type FormulaRecord } from './references.ts';
 import type { Value } from './values.ts';
@@ -61,8 +61,8 @@ interface Groups {
 }
 
 export const CELL_BUDGET: Budget = {
-  steps: STEPS_MAX,
-  exceeded: new FormulaError('limit', () => t('tooManySteps', { max: STEPS_MAX })),
+  steps: FORMULA_STEPS_MAX,
+  exceeded: new FormulaError('limit', () => t('tooManySteps', { max: FORMULA_STEPS_MAX })),
 };
 export const LOADING = new FormulaError('loading', () => t('rowsLoading'));
 const TABLE_EXCEEDED = new FormulaError('limit', () => t('tooManyTableSteps', { max: TABLE_STEPS_MAX }));
@@ -104,7 +104,7 @@ export class Rollups {
     const rows = groups.byTarget.get(target)?.toSorted((a, b) => (a.key < b.key ? -1 : 1));
     if (rows === undefined) return rollup.combine([]);
     const steps = rollup.steps / groups.size;
-    const budget = steps < STEPS_MAX ? { steps, exceeded: TABLE_EXCEEDED } : CELL_BUDGET;
+    const budget = steps < FORMULA_STEPS_MAX ? { steps, exceeded: TABLE_EXCEEDED } : CELL_BUDGET;
     const task = { rollup, target, rows, budget, values: [] };
     this.#tasks.set(rollup, tasks.set(target, task));
     this.#stack.push(task);

@@ -1,5 +1,5 @@
 /** The values inside the interpreter, and the conversions between their types. */
-import { amountOf } from '../merge/amounts.ts';
+import { parseExactAmount } from '../merge/amounts.ts';
 import { Day } from './day.ts';
 import { significant } from './decimal.ts';
 import { FormulaError } from './formula-error.ts';
@@ -25,7 +25,7 @@ export function isAbort(value: unknown): value is Abort {
   return value === NO_DATE || value instanceof FormulaError;
 }
 
-export function isBlank(value: Value): value is null | '' | typeof NO_DATE {
+export function isBlankValue(value: Value): value is null | '' | typeof NO_DATE {
   return value === null || value === '' || value === NO_DATE;
 }
 
@@ -34,11 +34,11 @@ export function toNumber(value: Value): number | Abort {
   if (typeof value === 'number' || isAbort(value)) return value;
   if (value === null || value === '') return 0;
   if (typeof value === 'boolean') return Number(value);
-  return (typeof value === 'string' ? parseNumber(value) : undefined) ?? notNumber(value);
+  return (typeof value === 'string' ? parseFormulaNumber(value) : undefined) ?? notNumber(value);
 }
 
-export function parseNumber(text: string, decimalMark?: '.' | ','): number | undefined {
-  return text.length > SHORT_TEXT_MAX ? undefined : amountOf(text.trim(), decimalMark);
+export function parseFormulaNumber(text: string, decimalMark?: '.' | ','): number | undefined {
+  return text.length > SHORT_TEXT_MAX ? undefined : parseExactAmount(text.trim(), decimalMark);
 }
 
 export function toText(value: Value): string | FormulaError {
@@ -50,7 +50,7 @@ export function toText(value: Value): string | FormulaError {
 
 export function toDay(value: Value): Day | Abort {
   if (value instanceof Day || value instanceof FormulaError) return value;
-  if (isBlank(value)) return NO_DATE;
+  if (isBlankValue(value)) return NO_DATE;
   const day = typeof value === 'string' ? Day.parse(value) : undefined;
   return day ?? new FormulaError('type', () => t('notDate', { text: excerpt(value) }));
 }
@@ -58,7 +58,7 @@ export function toDay(value: Value): Day | Abort {
 export function toBoolean(value: Value): boolean | FormulaError {
   if (typeof value === 'boolean' || value instanceof FormulaError) return value;
   if (typeof value === 'number') return value !== 0;
-  return isBlank(value) ? false : new FormulaError('type', () => t('notBoolean', { text: excerpt(value) }));
+  return isBlankValue(value) ? false : new FormulaError('type', () => t('notBoolean', { text: excerpt(value) }));
 }
 
 /** Replaces a result that is out of range with an error. */

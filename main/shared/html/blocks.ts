@@ -1,9 +1,9 @@
 /** Converts paragraphs, headings, lists, quotes and code to Markdown. */
 import { escapeLineStarts, longestBackticks, tidy } from './escape.ts';
-import { MARKS, words } from './inline.ts';
+import { MARKDOWN_DELIMITERS, words } from './inline.ts';
 import { withLists } from './styles.ts';
-import { IN_TABLES, table } from './tables.ts';
-import { BLOCKS, plain, TICKED, type HtmlChild, type HtmlNode } from './tree.ts';
+import { IN_TABLES, htmlTableToMarkdown } from './tables.ts';
+import { BLOCKS, unformattedText, TICKED, type HtmlChild, type HtmlNode } from './tree.ts';
 
 /** Converts a sequence of nodes. Inline content between blocks becomes a paragraph. */
 export function blocks(children: readonly HtmlChild[], apart = '\n\n'): string {
@@ -49,13 +49,13 @@ function block(node: HtmlNode): string {
     case 'blockquote':
       return blocks(children).replaceAll(/^/gm, '> ').replaceAll(/^> $/gm, '>');
     case 'pre':
-      return code(plain(children).replace(/\n$/, ''), node.attributes['fence-language']);
+      return code(unformattedText(children).replace(/\n$/, ''), node.attributes['fence-language']);
     case 'hr':
       return '---';
     case 'table':
-      return table(node, blocks);
+      return htmlTableToMarkdown(node, blocks);
     default:
-      return blocks(name === 'a' || name in MARKS ? within(node, children) : children);
+      return blocks(name === 'a' || name in MARKDOWN_DELIMITERS ? within(node, children) : children);
   }
 }
 

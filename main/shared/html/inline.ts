@@ -1,13 +1,13 @@
 /** Converts inline content to Markdown. */
 import { destinationOf, escaped, longestBackticks, tidy } from './escape.ts';
 import { formulaText, lowered, raised } from './formulas.ts';
-import { BLOCKS, plain, type HtmlAttributes, type HtmlChild, type HtmlNode } from './tree.ts';
+import { BLOCKS, unformattedText, type HtmlAttributes, type HtmlChild, type HtmlNode } from './tree.ts';
 
 /** The name of an `img` element that is written as more than its alt text. */
 export const PICTURE = 'written-picture';
 /** Input types whose value is not displayed as text. */
 const WORDLESS = new Set(['hidden', 'password', 'checkbox', 'radio', 'file', 'color', 'range', 'image']);
-export const MARKS: Readonly<Record<string, string>> = { strong: '**', em: '*', del: '~~' };
+export const MARKDOWN_DELIMITERS: Readonly<Record<string, string>> = { strong: '**', em: '*', del: '~~' };
 
 export function words(children: readonly HtmlChild[]): string {
   return (
@@ -23,13 +23,13 @@ export function words(children: readonly HtmlChild[]): string {
 function span(node: HtmlNode): string {
   const { name, attributes, children, markdown } = node;
   if (markdown !== undefined) return markdown;
-  const mark = MARKS[name];
+  const mark = MARKDOWN_DELIMITERS[name];
   if (mark !== undefined) return marked(words(children), mark);
   switch (name) {
     case 'br':
       return '\n';
     case 'code': {
-      const text = plain(children);
+      const text = unformattedText(children);
       const fence = '`'.repeat(1 + longestBackticks(text));
       return text === '' ? '' : `${fence}${fence.length > 1 ? ` ${text} ` : text}${fence}`;
     }
@@ -41,7 +41,7 @@ function span(node: HtmlNode): string {
       return words(chosenIn(children));
     case 'sup':
     case 'sub':
-      return shifted(name, children);
+      return convertSupOrSub(name, children);
     case 'math':
       return escaped(formulaText({ name, children }));
     case 'q':
@@ -61,13 +61,15 @@ function anchor({ attributes, children, link }: HtmlNode): string {
   const written = link?.(label);
   if (written !== undefined) return pictures + (label === '' ? written : text.replace(/\S(?:.*\S)?/s, () => written));
   if (address === '' || text.trim() === '') return pictures + text;
-  return pictures + (plain(children) === address ? address : `[${label}](${address})`);
+  return pictures + (unformattedText(children) === address ? address : `[${label}](${address})`);
 }
 
 /** Converts superscript or subscript. Formatted content, such as a footnote link, is kept as it is. */
-export function shifted(name: 'sup' | 'sub', children: readonly HtmlChild[]): string {
+export function convertSupOrSub(name: 'sup' | 'sub', children: readonly HtmlChild[]): string {
   const text = words(children);
-  return text === escaped(plain(children)) ? escaped((name === 'sup' ? raised : lowered)(plain(children))) : text;
+  return text === escaped(unformattedText(children))
+    ? escaped((name === 'sup' ? raised : lowered)(unformattedText(children)))
+    : text;
 }
 
 function fieldWords({ type = '', value = '', ...more }: HtmlAttributes): string {

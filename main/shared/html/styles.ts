@@ -1,5 +1,5 @@
 /** Converts the styles and list paragraphs of word processors to semantic elements. */
-import { plain, type HtmlChild, type HtmlNode } from './tree.ts';
+import { unformattedText, type HtmlChild, type HtmlNode } from './tree.ts';
 
 const SPANS: Readonly<Record<string, string>> = {
   b: 'strong',
@@ -63,7 +63,7 @@ function wordItem(style: string, children: readonly HtmlChild[]): HtmlNode {
   const isMark = (child: HtmlChild): boolean =>
     typeof child !== 'string' &&
     (/mso-list:\s*ignore/i.test(child.attributes['style'] ?? '') || child.children.some(isMark));
-  const mark = plain(children.filter(isMark)).trim();
+  const mark = unformattedText(children.filter(isMark)).trim();
   const [, number] = /^(\d{1,9})[.)]?$/.exec(mark) ?? [];
   // Markdown has only numeric markers, so `b)` and `2.1.` stay in the text. A lone letter is a bullet in a symbol font.
   const label = number === undefined && (/\d/.test(mark) || /^\(?\p{L}+[.)]$/u.test(mark)) ? [`${mark} `] : [];

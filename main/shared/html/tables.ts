@@ -8,7 +8,7 @@ type Blocks = (children: readonly HtmlChild[], apart?: string) => string;
 /** Row spans are ignored beyond this column, so that a small document cannot expand into a huge table. */
 const SPANNED_COLUMNS_MAX = 1_000;
 
-export function table(node: HtmlNode, blocks: Blocks): string {
+export function htmlTableToMarkdown(node: HtmlNode, blocks: Blocks): string {
   const lines = partsOf(node, ROWS);
   const rows = cellsOf(lines.filter(isRow), blocks).filter((row) => row.length > 0);
   // The caption and any content outside cells go above the table, as in browsers.

@@ -113,7 +113,11 @@ function isDrawnBox(name: string, parent: HtmlNode | undefined): boolean {
   return name === 'img' && parent?.name === 'li' && TICKED in parent.attributes;
 }
 
-export function element(name: string, children: readonly HtmlChild[], attributes: HtmlAttributes = {}): HtmlNode {
+export function createHtmlNode(
+  name: string,
+  children: readonly HtmlChild[],
+  attributes: HtmlAttributes = {},
+): HtmlNode {
   return { name, attributes, children: [...children] };
 }
 
@@ -123,8 +127,8 @@ export function written(markdown: string): HtmlNode {
 }
 
 /** The text without formatting. */
-export function plain(children: readonly HtmlChild[]): string {
+export function unformattedText(children: readonly HtmlChild[]): string {
   return children
-    .map((child) => (typeof child === 'string' ? child : child.name === 'br' ? '\n' : plain(child.children)))
+    .map((child) => (typeof child === 'string' ? child : child.name === 'br' ? '\n' : unformattedText(child.children)))
     .join('');
 }

@@ -5,6 +5,6 @@ import { decodeHTMLStrict } from 'entities/decode';
 const ENTITY_OR_ESCAPE = /\\([!-/:-@[-`{-~])|&(?:#\d{1,7}|#x[\da-f]{1,6}|[a-z\d]{2,31});/gi;
 
 /** Unknown entities stay as they are. */
-export function decoded(text: string): string {
+export function decodeEntitiesAndEscapes(text: string): string {
   return text.replaceAll(ENTITY_OR_ESCAPE, (found, escaped?: string) => escaped ?? decodeHTMLStrict(found));
 }

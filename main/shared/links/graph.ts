@@ -1,6 +1,6 @@
 /** Answers questions about the links between keys. The search index implements `Graph`. */
 import type { KeyName } from '../../contract/index.ts';
-import { attemptsOf, catalogueOf, folderOf, resolve, titleKey, type Catalogue } from './resolve.ts';
+import { attemptsOf, catalogueOf, folderOf, resolveWrittenTarget, titleKey, type Catalogue } from './resolve.ts';
 import type { Scanned } from './scan.ts';
 import { keyId } from '../same-key.ts';
 import { namesOfBucket } from '../folder-titles.ts';
@@ -119,7 +119,7 @@ export function linkedFiles(graph: Graph, files: readonly KeyName[], without: re
 }
 
 function destinationsOf(graph: Graph, source: KeyName): readonly KeyName[] {
-  return (graph.entryOf(source)?.links ?? []).flatMap((link) => resolve(link, source, graph) ?? []);
+  return (graph.entryOf(source)?.links ?? []).flatMap((link) => resolveWrittenTarget(link, source, graph) ?? []);
 }
 
 /** Like `distinctNames`, sorted by bucket and key. */

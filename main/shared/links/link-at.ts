@@ -1,6 +1,6 @@
 /** Extracts links and pictures from the syntax tree of a note: their targets and the range of their visible text. */
 import type { SyntaxNode } from '@lezer/common';
-import { decoded } from './entities.ts';
+import { decodeEntitiesAndEscapes } from './entities.ts';
 import { definedAddress } from './markdown-definitions.ts';
 import type { WrittenTarget } from './targets.ts';
 
@@ -18,7 +18,7 @@ export interface FoundLink extends WrittenTarget {
 }
 
 /** Returns `null` if the node is not a link. */
-export function linkOf({ doc }: Source, node: SyntaxNode): FoundLink | null {
+export function linkOfSyntaxNode({ doc }: Source, node: SyntaxNode): FoundLink | null {
   const { name, from, to } = node;
   const text = (part: { readonly from: number; readonly to: number }): string => doc.sliceString(part.from, part.to);
   if (name === 'NoteLink') {
@@ -87,5 +87,5 @@ export function pictureOf({ doc }: Source, node: SyntaxNode): FoundPicture | nul
 
 /** Removes angle brackets from a link destination, and decodes its escapes and entities. */
 export function bare(url: string): string {
-  return decoded(url.startsWith('<') && url.endsWith('>') ? url.slice(1, -1) : url);
+  return decodeEntitiesAndEscapes(url.startsWith('<') && url.endsWith('>') ? url.slice(1, -1) : url);
 }

@@ -2,7 +2,7 @@
 import type { KeyName, WrittenTarget } from '../../contract/index.ts';
 import { isSameKey, keyId } from '../same-key.ts';
 import { changedCatalogue, distinctNames, mentioningAny, withKnown, type Graph, type KnownKey } from './graph.ts';
-import { type Catalogue, catalogueOf, LinkableRows, resolve, type Resolved, splitsOf } from './resolve.ts';
+import { type Catalogue, catalogueOf, LinkableRows, resolveWrittenTarget, type Resolved, splitsOf } from './resolve.ts';
 import type { Rewrite } from './rewrites.ts';
 import { addressTo, encodedPart, fromHere, titleOf } from './targets.ts';
 import { type FolderTitles, titleOfBucket } from '../folder-titles.ts';
@@ -87,7 +87,7 @@ export function redirectsOf(
   { note, target }: LinkMoves,
   folders: FolderTitles,
 ): readonly Rewrite[] {
-  const was = resolve(link, note.from, { ...catalogueOf([target.from]), folders });
+  const was = resolveWrittenTarget(link, note.from, { ...catalogueOf([target.from]), folders });
   if (was === undefined || was.written === '') return [];
   const { bucket, key } = target.to;
   const old = { kind: link.kind, from: was.written };
@@ -101,11 +101,11 @@ function rewritesOf(source: KeyName, links: readonly WrittenTarget[], change: Ch
   const { before, after, nameAfter } = change;
   const note = nameAfter(source);
   const followed = links.flatMap((link): readonly Followed[] => {
-    const was = resolve(link, source, before);
+    const was = resolveWrittenTarget(link, source, before);
     return was === undefined || was.written === '' ? [] : [{ link, was }];
   });
   const holds = ({ link, was }: Followed): boolean => {
-    const now = resolve(link, note, after);
+    const now = resolveWrittenTarget(link, note, after);
     if (now?.written !== was.written || !isSameKey(now, nameAfter(was)) || (was.isUnique && !now.isUnique))
       return false;
     // Other programs read an address only as a path from the note's folder.
@@ -142,7 +142,7 @@ function rewritesOf(source: KeyName, links: readonly WrittenTarget[], change: Ch
         // No new path equals an old one, so that a second application changes nothing, even after a swap of titles.
         if (splitsOf(next).some(({ written }) => written.length >= path.length && broken.has(pathId(next, written))))
           return false;
-        const now = resolve(next, note, after);
+        const now = resolveWrittenTarget(next, note, after);
         return now?.written === path && now.isUnique && isSameKey(now, name);
       });
     const folders = [...new Set([titleOfBucket(after.folders ?? [], name.bucket), name.bucket])];

@@ -6,7 +6,7 @@
  * key ends that way.
  */
 import type { KeyName, ResolvedLink, WrittenTarget } from '../../contract/index.ts';
-import { decoded, isExternal, joined } from './targets.ts';
+import { percentDecode, isExternal, joined } from './targets.ts';
 import { keyId } from '../same-key.ts';
 import { bucketsCalled, type FolderTitles } from '../folder-titles.ts';
 import { RowTitles, shownTitle, TITLE_SLASH, withSlashes } from '../meaning/rows.ts';
@@ -56,7 +56,7 @@ export interface Resolved extends ResolvedLink {
 /** The most `#` characters of a target that are tried as the start of its fragment. */
 const SPLITS_MAX = 8;
 
-export function resolve(link: WrittenTarget, note: KeyName, catalogue: Catalogue): Resolved | undefined {
+export function resolveWrittenTarget(link: WrittenTarget, note: KeyName, catalogue: Catalogue): Resolved | undefined {
   for (const attempt of attemptsOf(link, note, catalogue.folders)) {
     const { step, bucket, path, written } = attempt;
     const fragment = fragmentOf(link, attempt);
@@ -129,7 +129,7 @@ export function attemptsOf(link: WrittenTarget, note: KeyName, folders: FolderTi
   return splitsOf(link).flatMap((split): readonly Attempt[] => {
     const at = (step: Step, path: string, bucket = note.bucket): Attempt => ({ ...split, step, bucket, path });
     if (split.written === '') return [at('exact', note.key)];
-    const path = (link.kind === 'address' ? decoded(split.written) : split.written).normalize('NFC');
+    const path = (link.kind === 'address' ? percentDecode(split.written) : split.written).normalize('NFC');
     if (path.startsWith('/')) {
       const [, name, key = path] = /^\/([^/]+)\/(.+)$/s.exec(path) ?? [];
       const buckets = name === undefined ? [note.bucket] : bucketsCalled(folders, name);
@@ -184,14 +184,14 @@ export function catalogueOf(keys: readonly (KeyName & { readonly aliases?: reado
     for (const [at, name] of [key, ...aliases].entries()) {
       const id = keyId({ bucket, key: titleKey(name) });
       const same = titles.get(id) ?? [];
-      same.push({ key, path: folded(name), isAlias: at > 0 });
+      same.push({ key, path: foldLinkPath(name), isAlias: at > 0 });
       titles.set(id, same);
     }
   return { titled: (bucket, title) => titles.get(keyId({ bucket, key: title })) ?? [] };
 }
 
 /** Normalizes a path for comparison. */
-export function folded(path: string): string {
+export function foldLinkPath(path: string): string {
   return withSlashes(path)
     .normalize('NFC')
     .toLowerCase()
@@ -200,7 +200,7 @@ export function folded(path: string): string {
 
 /** The folded text after the last slash, which a link has in common with every key that it can lead to. */
 export function titleKey(path: string): string {
-  return folded(path.slice(withSlashes(path).lastIndexOf('/') + 1));
+  return foldLinkPath(path.slice(withSlashes(path).lastIndexOf('/') + 1));
 }
 
 /** Includes the trailing slash; empty at the top of a bucket. */
@@ -214,11 +214,11 @@ export function parentOf(folder: string): string {
 }
 
 function fragmentOf({ kind }: WrittenTarget, { fragment }: Split): string {
-  return kind === 'address' ? decoded(fragment) : fragment.trim();
+  return kind === 'address' ? percentDecode(fragment) : fragment.trim();
 }
 
 function matching({ step, bucket, path }: Attempt, catalogue: Catalogue): readonly string[] {
-  const wanted = step === 'ending' ? `/${folded(path)}` : folded(path);
+  const wanted = step === 'ending' ? `/${foldLinkPath(path)}` : foldLinkPath(path);
   const titles = catalogue
     .titled(bucket, titleKey(path))
     .filter((one) => one.isAlias === (step === 'alias'))

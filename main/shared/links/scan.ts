@@ -64,7 +64,7 @@ interface FieldScan {
  * @param versions The siblings of one key.
  * @param body The field that a record's table declares as its body.
  */
-export function scan(versions: readonly Text[], body?: string): Scanned {
+export function scanLinks(versions: readonly Text[], body?: string): Scanned {
   const { fields, ...rest } = scanFields(versions);
   return { links: linksWithBody(fields, body), ...rest };
 }

@@ -26,7 +26,7 @@ export function sectionOf(text: string, fragment: string): Place | undefined {
 }
 
 /** The Markdown of a section without its block ids, followed by the note's link definitions. */
-export function excerptOf(text: string, fragment: string): string | undefined {
+export function sectionMarkdown(text: string, fragment: string): string | undefined {
   const { body, tree } = parsed(text);
   const found = placeIn(body, tree, fragment);
   if (found === undefined) return undefined;

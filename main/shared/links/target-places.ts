@@ -1,5 +1,5 @@
 import { parser } from '@lezer/markdown';
-import { addressIn, linkOf, pictureOf, type Source } from './link-at.ts';
+import { addressIn, linkOfSyntaxNode, pictureOf, type Source } from './link-at.ts';
 import { MARKDOWN_EXTENSIONS } from './markdown.ts';
 import type { Place } from './scan.ts';
 
@@ -11,7 +11,7 @@ export function targetsIn(text: string): readonly Place[] {
   const found: Place[] = [];
   markdown.parse(text).iterate({
     enter({ node }) {
-      if ((linkOf(state, node) ?? pictureOf(state, node)) === null) return;
+      if ((linkOfSyntaxNode(state, node) ?? pictureOf(state, node)) === null) return;
       const target = node.getChild('NoteLinkTarget') ?? (node.name === 'Autolink' ? null : addressIn(node));
       if (target !== null) found.push({ from: target.from, to: target.to });
     },

@@ -35,7 +35,7 @@ export function joined(key: string, path: string): string {
   return folders.join('/');
 }
 
-export function decoded(text: string): string {
+export function percentDecode(text: string): string {
   try {
     return decodeURIComponent(text);
   } catch {
@@ -46,7 +46,7 @@ export function decoded(text: string): string {
 /** A target for display: the path of a key is decoded, and loses its hidden suffix. */
 export function shownTarget(link: WrittenTarget): string {
   if (isExternal(link)) return link.target;
-  return withoutKeyMarks(link.kind === 'address' ? decoded(link.target) : link.target);
+  return withoutKeyMarks(link.kind === 'address' ? percentDecode(link.target) : link.target);
 }
 
 /** Formats a link from `note` to `name`, with an optional label. */

@@ -1,12 +1,12 @@
 /** Converts between the text of a cell and its value in a column. Each kind's syntax is in `fields/kinds/`. */
 import type { ColumnSpec } from '../../contract/tables.ts';
 import { hasChoices } from '../columns/choices.ts';
-import { isEmptyValue, typeOf } from '../fields/column-types.ts';
+import { isEmptyValue, columnTypeOf } from '../fields/column-types.ts';
 import type { Notation } from '../fields/kind.ts';
 import { plainText } from '../fields/kinds.ts';
 import { choicesNamed } from '../fields/kinds/choice.ts';
 import { datesIn } from '../fields/kinds/date.ts';
-import { parseNumber } from '../fields/kinds/number.ts';
+import { parseNumberAsJson } from '../fields/kinds/number.ts';
 import { t } from '../fields/messages.ts';
 import { splitTime } from '../fields/spellings.ts';
 import { relativeDay } from '../fields/relative-day.ts';
@@ -41,7 +41,9 @@ export function readValue(text: string, spec: ColumnSpec | undefined, context: V
   const readings = [...new Set(readingsIn(text.trim(), spec, context))];
   const [json, other] = readings;
   if (json !== undefined) return other === undefined ? { json } : { problem: 'ambiguous', readings };
-  return spec === undefined ? { json: JSON.stringify(text) } : { problem: 'misfit', reason: typeOf(spec).misfit() };
+  return spec === undefined
+    ? { json: JSON.stringify(text) }
+    : { problem: 'misfit', reason: columnTypeOf(spec).misfit() };
 }
 
 /** The JSON that `readValue` finds, or `undefined` if it has a problem. */
@@ -52,7 +54,7 @@ export function valueJson(text: string, spec: ColumnSpec | undefined, context: V
 
 /** Text that `readValue` reads as this value, if the value fits the column. */
 export function valueText(value: unknown, spec: ColumnSpec | undefined, notation: Notation): string {
-  if (spec !== undefined) return typeOf(spec).toInput(value, notation);
+  if (spec !== undefined) return columnTypeOf(spec).toInput(value, notation);
   if (typeof value === 'number') return String(value).replace('.', notation.decimalMark);
   return isEmptyValue(value) ? '' : plainText(value);
 }
@@ -103,7 +105,7 @@ function readingsIn(text: string, spec: ColumnSpec | undefined, context: ValueCo
   const { notation } = context;
   if (text !== '' && spec?.kind === 'date') return datesMeant(text, context).map(toJson);
   if (spec === undefined && !PLAIN_NUMBER.test(text)) return [];
-  const parse = spec === undefined ? parseNumber : typeOf(spec).parse;
+  const parse = spec === undefined ? parseNumberAsJson : columnTypeOf(spec).parse;
   const marks = notation.decimalMark === undefined ? (['.', ','] as const) : [notation.decimalMark];
   const found = marks.flatMap((decimalMark) => parse(text, { decimalMark, isMonthFirst: false }) ?? []);
   if (found.length === 0 && spec !== undefined && hasChoices(spec))

@@ -113,7 +113,7 @@ export function readingsOf(text: string, mark: DecimalMark | undefined): readonl
 }
 
 /** Returns `undefined` if the text is not an amount, is ambiguous, or has more digits than a double preserves. */
-export function amountOf(text: string, mark: DecimalMark | undefined): number | undefined {
+export function parseExactAmount(text: string, mark: DecimalMark | undefined): number | undefined {
   const [amount, other] = readingsOf(text, mark);
   return amount?.isExact === true && other === undefined ? amount.value : undefined;
 }

@@ -10,9 +10,9 @@ import type { ColumnSpec } from '../../contract/tables.ts';
 import { withCurrentNames } from '../columns/renamed-record.ts';
 import { bodyFieldOf } from './body-field.ts';
 import { ABSENT, type Cell, type Decision } from './decision.ts';
-import { modelOf, textOf, UNDECLARED, type MergeModel } from './merge-model.ts';
+import { modelOf, buildMergedText, UNDECLARED, type MergeModel } from './merge-model.ts';
 import { groupAgreeing } from './stocktakings.ts';
-import { columnOf, kindOf, representativeOf, type Version } from './versions.ts';
+import { columnOf, mergeKindOf, representativeOf, type Version } from './versions.ts';
 
 /** Content types whose lines are independent. In other texts, such as code, adjacent lines may depend on each other. */
 const PROSE = /^text\/(plain|markdown)\b/i;
@@ -36,7 +36,7 @@ export function autoMerge(
   specs: readonly ColumnSpec[] = [],
 ): Merged | undefined {
   if (versions.length < 2 || base === undefined || [base, ...versions].some(({ deleted }) => deleted)) return undefined;
-  const kind = kindOf([base, ...versions]);
+  const kind = mergeKindOf([base, ...versions]);
   const current = (version: Version): Version => (kind === 'json' ? withCurrentNames(version, specs) : version);
   const before = current(base);
   const columns = groupAgreeing(versions.map(current), kind, before, specs).map((group) =>
@@ -57,7 +57,7 @@ function textIn(model: MergeModel, isNote: boolean): string | undefined {
     return (isNote || isRecordBody) && verdict.why === 'changed-differently' ? verdict.joined : undefined;
   };
   if (body.kind === 'binary' || decisions.some((decision) => taken(decision) === undefined)) return undefined;
-  return textOf({ ...model, body }, (decision) => taken(decision) ?? ABSENT);
+  return buildMergedText({ ...model, body }, (decision) => taken(decision) ?? ABSENT);
 }
 
 /** The merged content type; `undefined` if versions changed it differently. */

@@ -29,7 +29,7 @@ export interface Splice {
 }
 
 /** @param splices Sorted and non-overlapping, with offsets into `text`. */
-export function changesOf(text: string, splices: readonly Splice[]): Changes {
+export function changesFromSplices(text: string, splices: readonly Splice[]): Changes {
   const parts = new Parts();
   let done = 0;
   for (const { from, to, insert } of splices) {
@@ -44,7 +44,7 @@ export function changesOf(text: string, splices: readonly Splice[]): Changes {
 
 /** Describes the difference between two texts as one replacement, from the first to the last differing character. */
 export function replacement(before: string, after: string): Changes {
-  return changesOf(before, [trimmed(before, { from: 0, to: before.length, insert: after })]);
+  return changesFromSplices(before, [trimmed(before, { from: 0, to: before.length, insert: after })]);
 }
 
 /** Removes the unchanged prefix and suffix from a splice, without splitting a surrogate pair. */
@@ -86,7 +86,7 @@ export function isNoChange(changes: Changes): boolean {
 }
 
 /** The offset after the last change, in the resulting text. */
-export function endOf(changes: Changes): number {
+export function endOfLastChange(changes: Changes): number {
   let at = 0;
   let end = 0;
   for (const part of changes) {

@@ -65,7 +65,7 @@ export interface Decision {
 }
 
 export const ABSENT: Cell = { is: 'absent' };
-export const DELETED: Cell = { is: 'deleted' };
+export const DELETED_CELL: Cell = { is: 'deleted' };
 
 export function cellOf(value: Json | undefined): Cell {
   return value === undefined ? ABSENT : { is: 'value', value };
@@ -115,7 +115,7 @@ export function interdependent(verdict: Verdict): Verdict {
  * Returns base + Σ (sibling − base) if at least two siblings changed a number. A negative sum is offered only if some
  * version is negative: two people who correct 15 lamps to 5 and to 7 have not removed 18.
  */
-export function sumOf(base: Cell | undefined, cells: readonly Cell[]): number | undefined {
+export function sumConcurrentChanges(base: Cell | undefined, cells: readonly Cell[]): number | undefined {
   const from = numberIn(base);
   if (from === undefined) return undefined;
   const living = cells.filter((cell) => cell.is !== 'deleted').map(numberIn);

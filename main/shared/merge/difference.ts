@@ -1,10 +1,10 @@
 /** Computes the changes between two texts: a line diff, with each hunk trimmed to the characters that differ. */
-import { changesOf, trimmed, type Changes, type Splice } from './changes.ts';
-import { hunks, linesOf } from './text-diff.ts';
+import { changesFromSplices, trimmed, type Changes, type Splice } from './changes.ts';
+import { hunks, splitLinesWithEndings } from './text-diff.ts';
 
 export function splicesBetween(before: string, after: string): readonly Splice[] {
-  const old = linesOf(before);
-  const next = linesOf(after);
+  const old = splitLinesWithEndings(before);
+  const next = splitLinesWithEndings(after);
   let line = 0;
   let from = 0;
   return hunks(old, next).map(({ at, removed, to, added }) => {
@@ -20,7 +20,7 @@ export function splicesBetween(before: string, after: string): readonly Splice[]
 }
 
 export function changesBetween(before: string, after: string): Changes {
-  return changesOf(before, splicesBetween(before, after));
+  return changesFromSplices(before, splicesBetween(before, after));
 }
 
 function lengthOf(lines: readonly string[]): number {

@@ -8,7 +8,7 @@
  *               # Tue       - milk      - milk
  *                                       # Tue
  */
-import { isBlank, isHeading, isItem, isTicked, outlineOf, Places } from './outline.ts';
+import { isBlankLine, isHeading, isItem, isTicked, outlineOf, Places } from './outline.ts';
 
 type Lines = readonly string[];
 
@@ -39,7 +39,7 @@ function entriesOf(lines: Lines, block: number, places: Places): readonly Entry[
     seen.set(place, (seen.get(place) ?? 0) + 1);
     return {
       line,
-      id: isBlank(line) ? undefined : `${place} ${seen.get(place) ?? 0} ${isTicked(line)}`,
+      id: isBlankLine(line) ? undefined : `${place} ${seen.get(place) ?? 0} ${isTicked(line)}`,
       depth: outline[index]?.depth ?? 0,
       block,
     };
@@ -67,7 +67,7 @@ function unite(earlier: readonly Entry[], entries: readonly Entry[], above: stri
   for (const entry of entries) {
     const shared = entry.id === undefined ? undefined : positions.get(entry.id);
     if (shared === undefined) {
-      const isAttached = entry.id !== undefined && !isBlank(previous);
+      const isAttached = entry.id !== undefined && !isBlankLine(previous);
       takeWhile(({ id, depth }) => depth >= entry.depth && (id === undefined ? !isAttached : !own.has(id)));
       const last = united.at(-1);
       const hasBlank = last !== undefined && last.id === undefined && last.block !== entry.block;

@@ -16,20 +16,28 @@ import {
   ABSENT,
   cellOf,
   decide,
-  DELETED,
+  DELETED_CELL,
   interdependent,
   joinedOf,
   sameCell,
-  sumOf,
+  sumConcurrentChanges,
   type Cell,
   type Decision,
   type DecisionKind,
   type DeclaredField,
 } from './decision.ts';
-import { canonical, isArray, isObject, member, objectOf, type Json, type JsonObject } from './json-value.ts';
-import { entriesIn, joinedList, joinedOrder } from './list-merge.ts';
+import {
+  canonical,
+  isArray,
+  isObject,
+  member,
+  jsonObjectFromEntries,
+  type Json,
+  type JsonObject,
+} from './json-value.ts';
+import { collectArrayEntries, joinedList, joinedOrder } from './list-merge.ts';
 import { movedApart, withOtherNumbers } from './merge-law.ts';
-import { linesOf } from './text-diff.ts';
+import { splitLinesWithEndings } from './text-diff.ts';
 import { buildText, decisionsAmong, joinedTexts, mergeText, textIn, type Passage } from './text-merge.ts';
 import type { Column, MergeInput } from './versions.ts';
 import { t } from '../messages.ts';
@@ -73,7 +81,7 @@ interface Versions {
 }
 
 export function mergeJson(input: MergeInput, fields: Fields): Tree {
-  const cells = input.columns.map((column) => (column.deleted ? DELETED : cellOf(column.json)));
+  const cells = input.columns.map((column) => (column.deleted ? DELETED_CELL : cellOf(column.json)));
   const base = input.base === undefined ? undefined : input.base.deleted ? ABSENT : cellOf(input.base.json);
   const root = { ...fields, body: fields.body ?? bodyFieldOf(specsOf(fields.declared)), names: [] };
   const tree = walk(root, { base, cells });
@@ -121,7 +129,7 @@ export function buildJson(tree: Tree, cellFor: (decision: Decision) => Cell): Ce
     case 'object': {
       const built = tree.members.map(([key, child]) => [key, buildJson(child, cellFor)] as const);
       const kept = built.flatMap(([key, cell]) => (cell.is === 'value' ? [[key, cell.value] as const] : []));
-      return kept.length === 0 && !tree.held ? ABSENT : cellOf(objectOf(kept));
+      return kept.length === 0 && !tree.held ? ABSENT : cellOf(jsonObjectFromEntries(kept));
     }
     case 'rows': {
       const chosen = tree.order === undefined ? tree.seed : idsIn(cellFor(tree.order));
@@ -149,7 +157,7 @@ function walk(path: Path, versions: Versions): Tree {
 }
 
 function entriesOf(cell: Cell): readonly string[] {
-  return cell.is === 'value' ? entriesIn(cell.value) : [];
+  return cell.is === 'value' ? collectArrayEntries(cell.value) : [];
 }
 
 function declaredAt({ names: [field, inner], declared }: Path): DeclaredField | undefined {
@@ -201,7 +209,7 @@ function changesNumber(before: Cell | undefined, after: Cell): boolean {
 
 function partsOf(cell: Cell | undefined): readonly string[] {
   if (cell?.is !== 'value') return [];
-  if (typeof cell.value === 'string') return linesOf(cell.value);
+  if (typeof cell.value === 'string') return splitLinesWithEndings(cell.value);
   return isArray(cell.value) ? cell.value.map(canonical) : [];
 }
 
@@ -342,7 +350,7 @@ function isView<T extends object>(view: View<T> | undefined): view is T {
 
 function descend<T extends object>(versions: Versions, views: Views<T>, pick: (view: T) => Json | undefined): Versions {
   const at = (view: View<T> | undefined): Cell =>
-    isView(view) ? cellOf(pick(view)) : view === 'deleted' ? DELETED : ABSENT;
+    isView(view) ? cellOf(pick(view)) : view === 'deleted' ? DELETED_CELL : ABSENT;
   return { base: versions.base === undefined ? undefined : at(views.base), cells: views.cells.map(at) };
 }
 
@@ -357,7 +365,7 @@ function isHeld(versions: Versions): boolean {
 
 function decisionAt(path: Path, kind: DecisionKind, { base, cells }: Versions, verdict: Decision['verdict']): Decision {
   const declared = kind === 'field' ? declaredAt(path) : undefined;
-  const sum = declared?.combination === 'sum' ? sumOf(base, cells) : undefined;
+  const sum = declared?.combination === 'sum' ? sumConcurrentChanges(base, cells) : undefined;
   return {
     id: `${kind}${JSON.stringify(path.names)}`,
     kind,

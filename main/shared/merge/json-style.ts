@@ -4,7 +4,7 @@
  */
 import { rowsById } from './array-rows.ts';
 import { parseSource, type SourceArray, type SourceNode, type SourceObject } from './json-source.ts';
-import { canonical, isArray, isObject, member, valueIn, type Json, type JsonObject } from './json-value.ts';
+import { canonical, isArray, isObject, member, jsonValueOfNode, type Json, type JsonObject } from './json-value.ts';
 
 /** A node with its source text. */
 interface Written {
@@ -26,7 +26,7 @@ export function serializeLike(value: Json, texts: readonly string[]): string {
 function spellOne(value: Json, known: readonly Written[]): string {
   const wanted = canonical(value);
   const same = known.find(({ text, node }) => {
-    const is = valueIn(node, text);
+    const is = jsonValueOfNode(node, text);
     return is !== undefined && canonical(is) === wanted;
   });
   if (same !== undefined) return same.text.slice(same.node.from, same.node.to);
@@ -70,7 +70,7 @@ function spellArray(value: readonly Json[], known: readonly Written[]): string {
   if (frame === undefined) return JSON.stringify(value);
   const lists = arrays.map(({ text, node }) => {
     const parts = node.parts.map((part) => ({ text, node: part }));
-    const names = namesIn(valueIn(node, text) ?? null);
+    const names = namesIn(jsonValueOfNode(node, text) ?? null);
     return { parts, named: new Map(parts.map((part, index) => [names[index], part])) };
   });
   const names = namesIn(value);

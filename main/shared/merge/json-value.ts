@@ -20,11 +20,11 @@ const DEPTH_MAX = 100;
  */
 export function parseLossless(text: string): Json | undefined {
   const parsed = parseSource(text);
-  return 'root' in parsed ? valueIn(parsed.root, text) : undefined;
+  return 'root' in parsed ? jsonValueOfNode(parsed.root, text) : undefined;
 }
 
 /** The value of a node; `undefined` if any part of it would not survive a round trip. */
-export function valueIn(node: SourceNode, text: string): Json | undefined {
+export function jsonValueOfNode(node: SourceNode, text: string): Json | undefined {
   return valueOf(node, text, DEPTH_MAX);
 }
 
@@ -54,7 +54,7 @@ function wholeObject({ parts }: SourceObject, text: string, depthLeft: number): 
     if (read === undefined) return undefined;
     entries.push([name, read]);
   }
-  return objectOf(entries);
+  return jsonObjectFromEntries(entries);
 }
 
 /** Serializes with sorted keys and no whitespace, so that equal values give equal strings. */
@@ -81,7 +81,7 @@ export function member(value: JsonObject, key: string): Json | undefined {
 }
 
 /** `Object.fromEntries` defines own properties, so no key reaches a prototype. */
-export function objectOf(entries: readonly (readonly [string, Json])[]): JsonObject {
+export function jsonObjectFromEntries(entries: readonly (readonly [string, Json])[]): JsonObject {
   return Object.fromEntries(entries);
 }
 

@@ -11,7 +11,7 @@
  */
 import { unitedInsertions } from './insertions.ts';
 import { bareLine } from './line-ends.ts';
-import { isBlank, isItem, unticked } from './outline.ts';
+import { isBlankLine, isItem, unticked } from './outline.ts';
 import { lineHunks } from './text-diff.ts';
 
 type Lines = readonly string[];
@@ -72,7 +72,8 @@ function editsOf(base: Lines, side: Lines): readonly Edit[] {
     done = at + removed;
     const lines = side.slice(to, to + added);
     // Typing on a blank line replaces no text, so several people may do it at once.
-    if (base.slice(at, done).every(isBlank)) edits.push({ at, end: done, lines: [] }, { at: done, end: done, lines });
+    if (base.slice(at, done).every(isBlankLine))
+      edits.push({ at, end: done, lines: [] }, { at: done, end: done, lines });
     else edits.push({ at, end: done, lines });
   }
   return edits.filter(({ at, end, lines }) => at < end || lines.length > 0);
@@ -89,9 +90,9 @@ function isCutOff(base: Lines, { at, lines }: Edit, other: Edit): boolean {
   const isInside = other.at < at && at < other.end;
   if (other.lines.length > 0) return isInside;
   const deleted = base.slice(other.at, other.end);
-  if (deleted.every((line) => isItem(line) || isBlank(line))) return false;
+  if (deleted.every((line) => isItem(line) || isBlankLine(line))) return false;
   const neighbours = at === other.end ? [deleted.at(-1), lines[0]] : [lines.at(-1), deleted[0]];
-  return isInside || (deleted.some(isBlank) && neighbours.every((line = '') => !isBlank(line)));
+  return isInside || (deleted.some(isBlankLine) && neighbours.every((line = '') => !isBlankLine(line)));
 }
 
 function applied(base: Lines, edits: readonly Edit[], above: string): Lines | undefined {

@@ -28,15 +28,17 @@ export function joinedOrder(
 }
 
 /** The entries of all arrays in a value. A row with an id is represented by its id. */
-export function entriesIn(value: Json): readonly string[] {
+export function collectArrayEntries(value: Json): readonly string[] {
   if (isArray(value)) {
     const isOwnName = (entry: Json): boolean =>
       typeof entry === 'string' || (isObject(entry) && member(entry, 'id') === undefined);
-    return value.flatMap((entry) => (isOwnName(entry) ? [canonical(entry), ...entriesIn(entry)] : entriesIn(entry)));
+    return value.flatMap((entry) =>
+      isOwnName(entry) ? [canonical(entry), ...collectArrayEntries(entry)] : collectArrayEntries(entry),
+    );
   }
   if (!isObject(value)) return [];
   const id = member(value, 'id');
-  return [...(id === undefined ? [] : [`#${canonical(id)}`]), ...Object.values(value).flatMap(entriesIn)];
+  return [...(id === undefined ? [] : [`#${canonical(id)}`]), ...Object.values(value).flatMap(collectArrayEntries)];
 }
 
 /**

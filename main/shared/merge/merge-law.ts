@@ -12,7 +12,7 @@
  * The check is independent of the merge algorithm, so a poor diff leads to a manual decision, never to a wrong text.
  */
 import { BYTE_ORDER_MARK } from './json-source.ts';
-import { contentOf, isTicked, Places } from './outline.ts';
+import { normalizeLineContent, isTicked, Places } from './outline.ts';
 
 type Lines = readonly string[];
 
@@ -26,7 +26,7 @@ export interface Merge<T> {
 const NUMBER = /-?\d+(?:[.,]\d+)*/g;
 const MEANINGFUL = /[\p{L}\p{N}\p{So}]/u;
 
-/** Returns the lines, normalized by `contentOf`, for which `result` breaks a rule listed at the top of this file. */
+/** Returns the lines, normalized by `normalizeLineContent`, for which `result` breaks a rule listed at the top of this file. */
 export function unlawfulLines(base: Lines, versions: readonly Lines[], result: Lines): ReadonlySet<string> {
   const distinct = new Map(
     versions.map((lines) => [
@@ -38,7 +38,7 @@ export function unlawfulLines(base: Lines, versions: readonly Lines[], result: L
     ]),
   );
   const texts = mapped({ base, versions: [...distinct.values()], result }, withoutMark);
-  const contents = mapped(texts, (lines) => lines.map(contentOf));
+  const contents = mapped(texts, (lines) => lines.map(normalizeLineContent));
   const unlawful = [...misplaced(texts), ...movedApart(contents), ...numbersChangedAlike(contents)];
   return new Set(unlawful.filter((content) => MEANINGFUL.test(content)));
 }
@@ -56,7 +56,7 @@ function misplaced(texts: Merge<Lines>): Lines {
     });
   return changesOf(mapped(texts, keysOf))
     .filter(({ versions, result }) => result !== Math.max(0, ...versions) + Math.min(0, ...versions))
-    .map(({ key }) => contentOf(contents.get(key) ?? ''));
+    .map(({ key }) => normalizeLineContent(contents.get(key) ?? ''));
 }
 
 /** The entries that one version moved while another removed them or moved them elsewhere. */

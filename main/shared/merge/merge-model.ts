@@ -2,7 +2,7 @@
  * The model of a merge: its columns, its body, and all decisions in document order. Deletions and differing content
  * types get their own decisions, so that neither is silently dropped.
  */
-import { cellOf, decide, DELETED, type Cell, type Decision } from './decision.ts';
+import { cellOf, decide, DELETED_CELL, type Cell, type Decision } from './decision.ts';
 import { buildJson, decisionsIn, mergeJson, type Fields, type Tree } from './json-merge.ts';
 import { withNumbersOf } from './number-notation.ts';
 import { serializeLike } from './json-style.ts';
@@ -47,7 +47,7 @@ export function isFullyAutomatic({ decisions }: Pick<MergeModel, 'decisions'>): 
 }
 
 /** Builds the merged text from the results of the decisions; `undefined` if the whole value was removed. */
-export function textOf(
+export function buildMergedText(
   { columns, base, body }: MergeModel & { readonly body: Exclude<Body, { kind: 'binary' }> },
   cellFor: (decision: Decision) => Cell,
 ): string | undefined {
@@ -96,11 +96,11 @@ function inBody(body: Body): readonly (Decision | undefined)[] {
 /** A deletion that is concurrent with an edit is always left to the user. */
 function existenceOf({ columns, base }: MergeInput): Decision | undefined {
   if (!columns.some((column) => column.deleted)) return undefined;
-  const cells = columns.map((column) => (column.deleted ? DELETED : cellOf('kept')));
+  const cells = columns.map((column) => (column.deleted ? DELETED_CELL : cellOf('kept')));
   const verdict: Decision['verdict'] = columns.every((column) => column.deleted)
-    ? { state: 'auto', rule: 'changed-alike', by: columns.map((_, index) => index), take: DELETED }
+    ? { state: 'auto', rule: 'changed-alike', by: columns.map((_, index) => index), take: DELETED_CELL }
     : { state: 'choose', why: 'edited-deleted' };
-  const before = base === undefined ? {} : { base: base.deleted ? DELETED : cellOf('kept') };
+  const before = base === undefined ? {} : { base: base.deleted ? DELETED_CELL : cellOf('kept') };
   return { id: 'existence', kind: 'existence', label: t('keepOrDelete'), cells, verdict, ...before };
 }
 
@@ -119,7 +119,7 @@ function whole(
   label: string,
   valueOf: (column: Column) => string,
 ): Decision | undefined {
-  const at = (column: Column): Cell => (column.deleted ? DELETED : cellOf(valueOf(column)));
+  const at = (column: Column): Cell => (column.deleted ? DELETED_CELL : cellOf(valueOf(column)));
   const cells = columns.map(at);
   const before = base === undefined || base.deleted ? undefined : at(base);
   const verdict = decide(before, cells);

@@ -4,7 +4,7 @@
  */
 import { rowsById } from './array-rows.ts';
 import { parseSource, type SourceNode } from './json-source.ts';
-import { valueIn } from './json-value.ts';
+import { jsonValueOfNode } from './json-value.ts';
 
 interface Place {
   readonly from: number;
@@ -52,6 +52,6 @@ function placesIn(node: SourceNode, text: string, path: string): readonly (reado
   if (node.kind === 'object')
     return node.parts.flatMap(({ name, value }) => placesIn(value, text, `${path}.${JSON.stringify(name)}`));
   if (node.kind !== 'array') return [];
-  const ids = [...(rowsById(valueIn(node, text) ?? null)?.keys() ?? node.parts.keys())];
+  const ids = [...(rowsById(jsonValueOfNode(node, text) ?? null)?.keys() ?? node.parts.keys())];
   return node.parts.flatMap((item, index) => placesIn(item, text, `${path}[${ids[index]}]`));
 }

@@ -27,7 +27,7 @@ export function outlineOf(lines: readonly string[], isFragment = false): readonl
   /** The code block or table that the current line may continue. */
   let block: { readonly start: number; readonly end: number } | undefined;
   return lines.map((line, index) => {
-    if (isBlank(line)) return { parent: -1, depth: Infinity };
+    if (isBlankLine(line)) return { parent: -1, depth: Infinity };
     if (block !== undefined && index < block.end) return { parent: block.start, depth: Infinity };
     const end = blockEnd(lines, index, isFragment);
     block = end === undefined ? undefined : { start: index, end };
@@ -46,7 +46,7 @@ export class Places {
   of(lines: readonly string[], outline = outlineOf(lines)): readonly number[] {
     const places: number[] = [];
     for (const [index, line] of lines.entries()) {
-      const key = `${places[outline[index]?.parent ?? -1] ?? ''} ${contentOf(line)}`;
+      const key = `${places[outline[index]?.parent ?? -1] ?? ''} ${normalizeLineContent(line)}`;
       const place = this.#numbers.get(key) ?? this.#numbers.size;
       this.#numbers.set(key, place);
       places.push(place);
@@ -56,7 +56,7 @@ export class Places {
 }
 
 /** A line without its tick, its trailing whitespace and the padding of its table cells. */
-export function contentOf(line: string): string {
+export function normalizeLineContent(line: string): string {
   return line.includes('|')
     ? unticked(line)
         .split('|')
@@ -73,7 +73,7 @@ export function isTicked(line: string): boolean {
   return TICK.test(line);
 }
 
-export function isBlank(line: string): boolean {
+export function isBlankLine(line: string): boolean {
   return line.trim() === '';
 }
 

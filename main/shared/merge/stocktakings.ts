@@ -1,12 +1,12 @@
 /** Two people who each set a stock from 10 to 9 write equal versions, but may have taken two. A user has to decide. */
 import type { ColumnSpec } from '../../contract/tables.ts';
 import { isObject, member } from './json-value.ts';
-import { columnOf, type EqualVersions, groupEqual, kindOf, type MergeKind, type Version } from './versions.ts';
+import { columnOf, type EqualVersions, groupEqual, mergeKindOf, type MergeKind, type Version } from './versions.ts';
 
 /** Whether a record has another number than its base in a field that may be a count. An import takes nothing. */
 export function isStocktaking(version: Version, base: Version, specs: readonly ColumnSpec[] = []): boolean {
   if (version.isImported === true) return false;
-  const kind = kindOf([base, version]);
+  const kind = mergeKindOf([base, version]);
   const [before, after] = [base, version].map((one) => columnOf(one, kind).json);
   if (before === undefined || after === undefined || !isObject(before) || !isObject(after)) return false;
   return Object.entries(after).some(([field, value]) => {

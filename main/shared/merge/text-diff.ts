@@ -143,7 +143,7 @@ function writtenIn(lines: readonly string[]): readonly number[] {
 }
 
 /** Splits a text into lines that keep their endings. */
-export function linesOf(text: string): string[] {
+export function splitLinesWithEndings(text: string): string[] {
   return text.match(/[^\n]*\n|[^\n]+$/g) ?? [];
 }
 

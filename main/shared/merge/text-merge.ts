@@ -18,13 +18,13 @@
  *
  * Source: Khanna, Kunal, Pierce, "A Formal Investigation of Diff3", 2007.
  */
-import { cellOf, decide, DELETED, interdependent, joinedOf, type Cell, type Decision } from './decision.ts';
+import { cellOf, decide, DELETED_CELL, interdependent, joinedOf, type Cell, type Decision } from './decision.ts';
 import { BYTE_ORDER_MARK } from './json-source.ts';
 import { linesLike, withLineEnds } from './line-ends.ts';
 import { mergeLines } from './line-merge.ts';
 import { unlawfulLines } from './merge-law.ts';
-import { contentOf, isBlank } from './outline.ts';
-import { lineHunks, linesOf, type Hunk } from './text-diff.ts';
+import { normalizeLineContent, isBlankLine } from './outline.ts';
+import { lineHunks, splitLinesWithEndings, type Hunk } from './text-diff.ts';
 import type { MergeInput } from './versions.ts';
 import { t } from '../messages.ts';
 
@@ -45,17 +45,17 @@ interface Region {
 export function mergeText(input: MergeInput): readonly Passage[] {
   const known = input.base !== undefined;
   const pivot = input.base ?? input.columns.find((column) => !column.deleted);
-  const lines = linesOf(pivot?.value ?? '');
+  const lines = splitLinesWithEndings(pivot?.value ?? '');
   const sides = input.columns.map((column) => (column.deleted ? undefined : sideOf(lines, column.value)));
   const living = sides.filter((side) => side !== undefined);
   // Emptying a text conflicts with every concurrent edit, including insertions.
-  const isEmptied = !lines.every(isBlank) && living.some((side) => side.lines.every(isBlank));
+  const isEmptied = !lines.every(isBlankLine) && living.some((side) => side.lines.every(isBlankLine));
   const passages: Passage[] = [];
   let done = 0;
   for (const region of regionsOf(living.flatMap(({ hunks }) => hunks))) {
     settle(passages, lines.slice(done, region.start));
     done = region.end;
-    const cells = sides.map((side) => (side === undefined ? DELETED : cellOf(sliceOf(side, region))));
+    const cells = sides.map((side) => (side === undefined ? DELETED_CELL : cellOf(sliceOf(side, region))));
     const before = cellOf(lines.slice(region.start, region.end).join(''));
     const decision = decisionAt(region, lines, cells, known ? before : undefined);
     if (decision === undefined) settle(passages, lines.slice(region.start, region.end));
@@ -85,8 +85,8 @@ export function textIn(cell: Cell): string {
  * Merges versions of a text line by line. Returns `undefined` if edits overlap or `unlawfulLines` rejects the result.
  */
 export function joinedTexts(base: string, texts: readonly string[]): string | undefined {
-  const before = linesOf(base);
-  const sides = texts.map((text) => linesLike(before, linesOf(text)));
+  const before = splitLinesWithEndings(base);
+  const sides = texts.map((text) => linesLike(before, splitLinesWithEndings(text)));
   const merged = mergeLines(before, sides);
   return merged === undefined || unlawfulLines(before, sides, merged).size > 0
     ? undefined
@@ -94,7 +94,7 @@ export function joinedTexts(base: string, texts: readonly string[]): string | un
 }
 
 function sideOf(base: readonly string[], text: string): Side {
-  const lines = linesLike(base, linesOf(text));
+  const lines = linesLike(base, splitLinesWithEndings(text));
   return { lines, hunks: lineHunks(base, lines) };
 }
 
@@ -102,8 +102,8 @@ function sideOf(base: readonly string[], text: string): Side {
 function withJoined(decision: Decision, above: string | undefined): Decision {
   const { base, cells, verdict } = decision;
   if (base === undefined || verdict.state === 'auto') return decision;
-  const before = linesOf(textIn(base));
-  const sides = cells.filter(({ is }) => is !== 'deleted').map((cell) => linesOf(textIn(cell)));
+  const before = splitLinesWithEndings(textIn(base));
+  const sides = cells.filter(({ is }) => is !== 'deleted').map((cell) => splitLinesWithEndings(textIn(cell)));
   const merged = mergeLines(before, sides, above);
   return merged === undefined
     ? decision
@@ -116,11 +116,13 @@ function checked(
   base: readonly string[],
   sides: readonly (readonly string[])[],
 ): readonly Passage[] {
-  const result = buildText(passages, (decision) => joinedOf(decision.verdict) ?? decision.base ?? DELETED);
-  const unlawful = unlawfulLines(base, sides, linesOf(result));
+  const result = buildText(passages, (decision) => joinedOf(decision.verdict) ?? decision.base ?? DELETED_CELL);
+  const unlawful = unlawfulLines(base, sides, splitLinesWithEndings(result));
   if (unlawful.size === 0) return passages;
   const hasUnlawful = (cell: Cell): boolean =>
-    linesOf(textIn(cell).replace(BYTE_ORDER_MARK, '')).some((line) => unlawful.has(contentOf(line)));
+    splitLinesWithEndings(textIn(cell).replace(BYTE_ORDER_MARK, '')).some((line) =>
+      unlawful.has(normalizeLineContent(line)),
+    );
   const decisions = decisionsAmong(passages);
   const suspects = decisions.filter(({ cells }) => cells.some(hasUnlawful));
   // `unlawfulLines` rejects an unedited line only if several versions changed its ancestors. Any passage could be the

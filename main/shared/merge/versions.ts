@@ -44,14 +44,14 @@ export type EqualVersions<V extends Version> = readonly [V, ...V[]];
 const DOCUMENT = /^(?:application\/(?:pdf|postscript|rtf|msword|vnd\.oasis\.opendocument\.)|text\/rtf)/i;
 
 /** Orders by actor, then numerically by counter: `a:9` before `a:10`. */
-export function compareDots(a: string, b: string): number {
+export function compareDotStrings(a: string, b: string): number {
   const [actorA, counterA] = splitDot(a);
   const [actorB, counterB] = splitDot(b);
   if (actorA !== actorB) return actorA < actorB ? -1 : 1;
   return counterA - counterB || (a < b ? -1 : a > b ? 1 : 0);
 }
 
-export function kindOf(versions: readonly Version[]): MergeKind {
+export function mergeKindOf(versions: readonly Version[]): MergeKind {
   const living = versions.filter((version) => !version.deleted);
   if (living.some((version) => version.encoding !== 'utf8' || DOCUMENT.test(version.contentType))) return 'binary';
   const isJson = living.every(
@@ -62,7 +62,7 @@ export function kindOf(versions: readonly Version[]): MergeKind {
 
 export function groupEqual<V extends Version>(versions: readonly V[], kind: MergeKind): readonly EqualVersions<V>[] {
   const groups = new Map<string, [V, ...V[]]>();
-  for (const version of versions.toSorted((a, b) => compareDots(a.dot, b.dot))) {
+  for (const version of versions.toSorted((a, b) => compareDotStrings(a.dot, b.dot))) {
     const identity = identityOf(version, kind);
     const group = groups.get(identity);
     if (group === undefined) groups.set(identity, [version]);

@@ -5,4 +5,4 @@ export const ALIAS_MEMBERS_MAX = 16;
 /** An administrator's report holds this many orders for phones, which take a fifth of its bytes. */
 export const PHONE_ORDERS_MAX = 100;
 /** The highest stamp in a report. It is far below a register's, so that a later change of an alias can always win. */
-export const STAMP_MAX = 2 ** 50;
+export const REPORT_STAMP_MAX = 2 ** 50;

@@ -2,7 +2,15 @@
  * The rules of loose search: a query word also matches inside a word, in another spelling, or with one slip. The index,
  * its snippets and the window's tables share these rules.
  */
-import { foldingsOf, isUnspaced, shortened, termsOf, withoutUnspaced, wordsOf, type QueryWord } from './words.ts';
+import {
+  foldingsOf,
+  isUnspaced,
+  truncateSearchWord,
+  termsOf,
+  withoutUnspaced,
+  splitQueryWords,
+  type QueryWord,
+} from './words.ts';
 
 /** Starts a term that joins several words. It is a private-use character, so an exact query cannot match the term. */
 export const JOINED = '\u{e001}';
@@ -49,9 +57,9 @@ export function looseQueryOf(text: string): LooseQuery {
 }
 
 function spellingsOf(run: string): Spellings {
-  const words = wordsOf(run);
+  const words = splitQueryWords(run);
   const typed = words.map((word) => ({ word }));
-  const [joined, ...rest] = wordsOf((run.match(WORD) ?? []).join(''));
+  const [joined, ...rest] = splitQueryWords((run.match(WORD) ?? []).join(''));
   if (joined === undefined || rest.length > 0 || isUnspaced(joined[0]) || DECIMAL.test(run)) return [typed];
   const spellings: (readonly Part[])[] = words.length > 1 ? [[{ word: joined }], typed] : [typed];
   const [letters] = joined;
@@ -69,7 +77,7 @@ export function joinedTermsOf(text: string): ReadonlyMap<string, string> {
   for (const letters of foldingsOf(text)) {
     const lines = letters.split('\n').filter((line) => MAY_JOIN.test(line));
     for (const run of withoutUnspaced(lines.join('\n')).match(JOINED_RUN) ?? [])
-      if (!DECIMAL.test(run)) terms.set(JOINED + shortened((run.match(WORD) ?? []).join('')), run);
+      if (!DECIMAL.test(run)) terms.set(JOINED + truncateSearchWord((run.match(WORD) ?? []).join('')), run);
   }
   return terms;
 }
@@ -159,7 +167,7 @@ interface Match {
 }
 
 /** Returns a result of `looseMatchesIn` as the line spells it, or `undefined` if the line lacks it. */
-export function writtenIn(line: string, letters: string): string | undefined {
+export function spellingInLine(line: string, letters: string): string | undefined {
   if (isUnspaced(letters)) return line.includes(letters) ? letters : undefined;
   const written = [...(line.match(WORD) ?? []), ...(line.match(JOINED_RUN) ?? [])];
   return (

@@ -47,7 +47,7 @@ let segmenter: Intl.Segmenter | undefined;
 export type QueryWord = readonly [string, ...string[]];
 
 /** Splits a query into words, keeping order and duplicates. */
-export function wordsOf(text: string): readonly QueryWord[] {
+export function splitQueryWords(text: string): readonly QueryWord[] {
   const others = askedWords(plain(spelt(composed(text))));
   return askedWords(plain(text)).map((word, at) => {
     const other = others[at] ?? word;
@@ -57,7 +57,7 @@ export function wordsOf(text: string): readonly QueryWord[] {
 
 /** Returns the terms to index for a text. For any word in the text, each of its terms is a prefix of one of these. */
 export function termsOf(text: string): readonly string[] {
-  if (ASCII.test(text)) return text.toLowerCase().match(ASCII_WORD)?.map(shortened) ?? [];
+  if (ASCII.test(text)) return text.toLowerCase().match(ASCII_WORD)?.map(truncateSearchWord) ?? [];
   const letters = withUmlautsSpelt(text);
   return [...spacedWords(letters), ...(letters.match(UNSPACED_RUNS) ?? []).flatMap(piecesOf)];
 }
@@ -131,10 +131,10 @@ function askedWords(letters: string): readonly string[] {
 }
 
 function cut(letters: string): readonly string[] {
-  return (letters.match(WORD) ?? []).map(shortened);
+  return (letters.match(WORD) ?? []).map(truncateSearchWord);
 }
 
-export function shortened(word: string): string {
+export function truncateSearchWord(word: string): string {
   return word.slice(0, WORD_CHARS_MAX);
 }
 

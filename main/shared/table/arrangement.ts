@@ -14,7 +14,7 @@ export type Arrangement = { readonly layout: Layout } & {
 };
 export type Property = keyof Arrangement;
 
-export const PLAIN: Arrangement = {
+export const DEFAULT_ARRANGEMENT: Arrangement = {
   layout: 'table',
   by: null,
   until: null,
@@ -26,7 +26,7 @@ export const PLAIN: Arrangement = {
   groupBy: null,
   fields: null,
 };
-export const PROPERTIES = Object.keys(PLAIN) as readonly Property[];
+export const PROPERTIES = Object.keys(DEFAULT_ARRANGEMENT) as readonly Property[];
 
 type KnownColumn = Pick<TableColumn, 'name' | 'spec' | 'type' | 'isNumeric'>;
 
@@ -34,7 +34,7 @@ export function differences(a: Arrangement, b: Arrangement): readonly Property[]
   return PROPERTIES.filter((name) => JSON.stringify(a[name]) !== JSON.stringify(b[name]));
 }
 
-export function pick(arrangement: Arrangement, properties: readonly Property[]): Partial<Arrangement> {
+export function pickArrangement(arrangement: Arrangement, properties: readonly Property[]): Partial<Arrangement> {
   return Object.fromEntries(properties.map((name) => [name, arrangement[name]]));
 }
 
@@ -48,7 +48,7 @@ export function arrangementOf(view: SavedView, columns: readonly KnownColumn[]):
     ...calendarSettings(view),
     search: search.trim() || null,
     filters: viewFilters(columnFilters(filters.filter((filter) => isApplicable(filter, columns)))),
-    sort: sort !== undefined && has(sort.field) ? sortOf(orderOf(sort)) : null,
+    sort: sort !== undefined && has(sort.field) ? sortOf(sortOrderOf(sort)) : null,
     groupBy: groupBy !== undefined && has(groupBy) ? groupBy : null,
     fields: fields?.filter(has) ?? null,
   };
@@ -100,6 +100,6 @@ export function sortOf({ column, isDown }: Order): Arrangement['sort'] {
   return column === NAME_COLUMN && !isDown ? null : { field: column, descending: isDown };
 }
 
-export function orderOf(sort: Arrangement['sort']): Order {
+export function sortOrderOf(sort: Arrangement['sort']): Order {
   return sort === null ? BY_NAME : { column: sort.field, isDown: sort.descending };
 }

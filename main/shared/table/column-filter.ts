@@ -1,7 +1,7 @@
 /** Column filters: a set of values, or a range of days or numbers. */
 import { naturalOrder } from './natural-order.ts';
 import { amountOf } from '../fields/amounts.ts';
-import { columnKind, SAMPLE_ROWS, type TableColumn } from './columns.ts';
+import { columnKind, KIND_SAMPLE_ROWS, type TableColumn } from './columns.ts';
 import { plainText, kindNamed } from '../fields/kinds.ts';
 import { isEmptyValue } from '../fields/column-types.ts';
 import type { TableRow } from './rows.ts';
@@ -40,7 +40,7 @@ export function filterKindOf(column: TableColumn, rows: readonly TableRow[]): Co
   const { name, spec, type, isNumeric, valueOf } = column;
   if (isNumeric) return 'numbers';
   if (spec?.kind === 'formula')
-    return rows.slice(0, SAMPLE_ROWS).some((row) => dateKind.recognizes(valueOf(row))) ? 'days' : 'values';
+    return rows.slice(0, KIND_SAMPLE_ROWS).some((row) => dateKind.recognizes(valueOf(row))) ? 'days' : 'values';
   return (type ?? kindNamed(columnKind(rows, name))).filter === 'days' ? 'days' : 'values';
 }
 

@@ -5,7 +5,7 @@ import type { ColumnType } from '../fields/column-types.ts';
 import { formatValue, kindNamed, type FieldKind } from '../fields/kinds.ts';
 import { FormulaError } from '../formula/formula-error.ts';
 import type { DecimalMark } from '../merge/amounts.ts';
-import { NAME_COLUMN, valueIn, type TableRow } from './rows.ts';
+import { NAME_COLUMN, rowFieldValue, type TableRow } from './rows.ts';
 import { shownTitle, titleOfRow } from '../meaning/rows.ts';
 
 /** A field that occurs in the records, or the records' names. */
@@ -33,7 +33,7 @@ export interface TableColumn extends ObservedField {
 /** The significant digits of a sum. */
 const SUM_DIGITS = 14;
 /** The number of rows sampled for a column's kind. */
-export const SAMPLE_ROWS = 100;
+export const KIND_SAMPLE_ROWS = 100;
 
 /** A column whose values are read as they are stored. */
 export function undeclaredColumn<F extends ObservedField>(observed: F, label = observed.name): F & TableColumn {
@@ -43,8 +43,8 @@ export function undeclaredColumn<F extends ObservedField>(observed: F, label = o
   return {
     ...observed,
     label,
-    valueOf: (row: TableRow) => valueIn(row, name),
-    textOf: (row: TableRow) => formatValue(valueIn(row, name)),
+    valueOf: (row: TableRow) => rowFieldValue(row, name),
+    textOf: (row: TableRow) => formatValue(rowFieldValue(row, name)),
   };
 }
 
@@ -58,7 +58,7 @@ export function titledColumn(title: ColumnSpec): TableColumn {
 /** The most common kind among a column's filled cells. */
 export function columnKind(rows: readonly TableRow[], name: string): FieldKind {
   const counts = new Map<FieldKind, number>();
-  for (const { fields } of rows.slice(0, SAMPLE_ROWS)) {
+  for (const { fields } of rows.slice(0, KIND_SAMPLE_ROWS)) {
     const field = fields.get(name);
     if (field !== undefined && field.kind !== 'empty' && (field.kind !== 'text' || field.text !== ''))
       counts.set(field.kind, (counts.get(field.kind) ?? 0) + 1);
@@ -68,7 +68,7 @@ export function columnKind(rows: readonly TableRow[], name: string): FieldKind {
 }
 
 /** The sum of the numeric cells, or `null` if there are none or a cell has a formula's error. */
-export function sumOf(rows: readonly TableRow[], columns: readonly TableColumn[]): number | null {
+export function sumNumericCells(rows: readonly TableRow[], columns: readonly TableColumn[]): number | null {
   if (columns.some(({ valueOf }) => rows.some((row) => valueOf(row) instanceof FormulaError))) return null;
   const amounts = columns
     .filter(({ isNumeric }) => isNumeric)

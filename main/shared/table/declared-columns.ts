@@ -1,10 +1,10 @@
 /** Declared columns, whose cells may differ from the stored values: results of formulas, titles of links, and people. */
 import type { ColumnSpec } from '../../contract/index.ts';
-import { typeOf } from '../fields/column-types.ts';
+import { columnTypeOf } from '../fields/column-types.ts';
 import type { DecimalMark } from '../merge/amounts.ts';
 import { isRecordId } from '../record-id.ts';
 import type { TableColumn } from './columns.ts';
-import { folded, valueIn, type TableRow } from './rows.ts';
+import { foldCaseAndAccents, rowFieldValue, type TableRow } from './rows.ts';
 
 export interface CellSources {
   /** The result of a formula column. */
@@ -32,7 +32,7 @@ export function declaredColumn(
 ): TableColumn {
   const shown = spec.kind === 'formula' ? cells.shown(spec) : spec;
   // Saved filters name a formula's results without the derived currency.
-  const type = shown === spec ? typeOf(spec) : { ...typeOf(spec), format: typeOf(shown).format };
+  const type = shown === spec ? columnTypeOf(spec) : { ...columnTypeOf(spec), format: columnTypeOf(shown).format };
   const valueOf = readerOf(spec, cells);
   // Amounts that are stored as text keep sorting by value.
   const decimalMark = spec.kind === 'text' ? observedMark : undefined;
@@ -59,14 +59,16 @@ export function computedTextOf(
   const columns = specs
     .filter(({ kind, deleted }) => REWORDED.has(kind) && deleted !== true)
     .map((spec) => declaredColumn(spec, cells));
-  return columns.length === 0 ? undefined : (row) => folded(columns.map(({ textOf }) => textOf(row)).join('\n'));
+  return columns.length === 0
+    ? undefined
+    : (row) => foldCaseAndAccents(columns.map(({ textOf }) => textOf(row)).join('\n'));
 }
 
 function readerOf({ field, kind }: ColumnSpec, cells: CellSources): (row: TableRow) => unknown {
   if (kind === 'formula') return (row) => cells.result(field, row);
-  if (kind !== 'link' && kind !== 'person') return (row) => valueIn(row, field);
+  if (kind !== 'link' && kind !== 'person') return (row) => rowFieldValue(row, field);
   return (row) => {
-    const value = valueIn(row, field);
+    const value = rowFieldValue(row, field);
     if (typeof value !== 'string') return value;
     if (kind === 'person') return cells.person(value);
     // A link shows its id if the record is gone.

@@ -1,7 +1,7 @@
 /** Sorts and groups the rows of a table. */
 import { amountOf } from '../fields/amounts.ts';
 import { isEmptyValue } from '../fields/column-types.ts';
-import { plainText, kindOf } from '../fields/kinds.ts';
+import { plainText, fieldKindOfValue } from '../fields/kinds.ts';
 import { emptyKind } from '../fields/kinds/empty.ts';
 import { numberKind } from '../fields/kinds/number.ts';
 import { naturalOrder } from './natural-order.ts';
@@ -115,7 +115,7 @@ function valuePosition({ valueOf, textOf, type, spec, decimalMark }: TableColumn
   }
   const amount = amountOf(value, decimalMark);
   if (amount !== undefined) return { rank: numberKind.sortRank, key: amount };
-  const { sortRank, sortKey } = kindOf(value);
+  const { sortRank, sortKey } = fieldKindOfValue(value);
   if (typeof value === 'object') return { rank: sortRank, key: textOf(row) };
   const text = plainText(value);
   return { rank: sortRank, key: sortKey?.(text) ?? text };

@@ -1,7 +1,7 @@
 /** Records as table rows: their cell texts and text search. */
 import type { RecordRow } from '../../contract/index.ts';
 import { BYTE_ORDER_MARK, parseSource } from '../merge/json-source.ts';
-import { readRecord, textOf, type RecordField } from '../fields/record.ts';
+import { readRecord, fieldPlainText, type RecordField } from '../fields/record.ts';
 import { looseMatcherOf, looseQueryOf } from '../search/loose.ts';
 import { formatValue, kindNamed } from '../fields/kinds.ts';
 import { withoutSuffix, withSlashes } from '../meaning/rows.ts';
@@ -36,10 +36,11 @@ export interface Order {
 export const BY_NAME: Order = { column: NAME_COLUMN, isDown: false };
 
 /** Returns `undefined` if the JSON is not a record, such as an array or an object with duplicate names. */
-export function rowOf(record: RecordRow): TableRow | undefined {
+export function toTableRow(record: RecordRow): TableRow | undefined {
   const { key, text, context, siblings } = record;
   const plain = { key, text, context, inConflict: siblings > 1 };
-  if (text === undefined) return { ...plain, values: {}, fields: new Map(), sought: folded(withSlashes(key)) };
+  if (text === undefined)
+    return { ...plain, values: {}, fields: new Map(), sought: foldCaseAndAccents(withSlashes(key)) };
   const flat = readFlat(text);
   if (flat !== undefined) return new FlatRow(record, text, flat);
   const fields = fieldsIn(text);
@@ -49,7 +50,7 @@ export function rowOf(record: RecordRow): TableRow | undefined {
     ...plain,
     fields,
     values: JSON.parse(text.replace(BYTE_ORDER_MARK, '')) as Values,
-    sought: folded([withSlashes(key), ...words].join('\n')),
+    sought: foldCaseAndAccents([withSlashes(key), ...words].join('\n')),
   };
 }
 
@@ -79,7 +80,9 @@ class FlatRow implements TableRow {
   }
 
   get sought(): string {
-    return (this.#sought ??= folded([withSlashes(this.key), ...flatWords(this.text, this.values)].join('\n')));
+    return (this.#sought ??= foldCaseAndAccents(
+      [withSlashes(this.key), ...flatWords(this.text, this.values)].join('\n'),
+    ));
   }
 }
 
@@ -133,7 +136,7 @@ function fieldsIn(text: string): ReadonlyMap<string, RecordField> | undefined {
 }
 
 export function formatField(field: RecordField | undefined): string {
-  return field === undefined ? '' : kindNamed(field.kind).format(textOf(field));
+  return field === undefined ? '' : kindNamed(field.kind).format(fieldPlainText(field));
 }
 
 /** A string can be found both as it is stored and as it is displayed. */
@@ -152,19 +155,19 @@ export function matcherOf(words: string, computed?: (row: TableRow) => string): 
 
 /** Matches rows as loose search does: also in another spelling, or with one slip. */
 export function looseRowMatcherOf(words: string, computed?: (row: TableRow) => string): (row: TableRow) => boolean {
-  const query = looseQueryOf(folded(words));
+  const query = looseQueryOf(foldCaseAndAccents(words));
   const matches = looseMatcherOf(query);
   return (row) => query.length > 0 && matches(`${row.sought}\n${computed?.(row) ?? ''}`);
 }
 
 /** Whether the text contains every word, ignoring case and accents. */
 export function hasWords(text: string, words: string): boolean {
-  const sought = folded(text);
+  const sought = foldCaseAndAccents(text);
   return wordsOf(words).every((word) => sought.includes(word));
 }
 
 function wordsOf(words: string): readonly string[] {
-  return folded(words)
+  return foldCaseAndAccents(words)
     .split(/\s+/)
     .filter((word) => word !== '');
 }
@@ -172,18 +175,18 @@ function wordsOf(words: string): readonly string[] {
 /** Whether the field equals the key, with or without its hidden suffix, in every record that has it. */
 export function repeatsNames(rows: readonly TableRow[], column: string): boolean {
   return rows.every((row) => {
-    const value = valueIn(row, column);
+    const value = rowFieldValue(row, column);
     const text = typeof value === 'number' ? String(value) : value;
     return text === undefined || text === row.key || text === withoutSuffix(row.key);
   });
 }
 
 /** Returns `undefined` if the record has no such field. */
-export function valueIn({ values }: Pick<TableRow, 'values'>, column: string): unknown {
+export function rowFieldValue({ values }: Pick<TableRow, 'values'>, column: string): unknown {
   return Object.hasOwn(values, column) ? values[column] : undefined;
 }
 
-export function folded(text: string): string {
+export function foldCaseAndAccents(text: string): string {
   // Skips normalization for ASCII text. It is the most expensive step, and most text is ASCII.
   return /^[\0-\x7f]*$/.test(text) ? text.toLowerCase() : text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase();
 }

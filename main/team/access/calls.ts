@@ -5,7 +5,7 @@ import { defineCalls, engineOf } from '../../base/engine/call.ts';
 import type { Engine, TeamCredentials } from '../../base/engine/engine.ts';
 import { findMember, type MembersHost } from '../../base/engine/members.ts';
 import { execute, expect } from '../../base/engine/outcomes.ts';
-import { access, flag, memberId, noParams } from '../../base/formats/schemas.ts';
+import { accessRoleSchema, optionalFlag, memberId, noParams } from '../../base/formats/schemas.ts';
 import { t } from '../../shared/messages/access.ts';
 import type { KeptWrites } from './kept-writes.ts';
 import { WORDS_CHARS_MAX } from '../../base/formats/printed-words.ts';
@@ -46,7 +46,7 @@ export const ACCESS_CALLS = defineCalls<AccessHost>()({
   },
   setAccess: {
     needs: 'admin',
-    params: v.strictObject({ memberId, access, force: flag }),
+    params: v.strictObject({ memberId, access: accessRoleSchema, force: optionalFlag }),
     http: {
       method: 'PUT',
       path: '/v1/members/:memberId/access',

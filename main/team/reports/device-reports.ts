@@ -6,7 +6,12 @@ import type { Membership } from '../../base/engine/engine.ts';
 import { parseJsonOrNull } from '../../base/formats/parse.ts';
 import { hexId, memberId } from '../../base/formats/schemas.ts';
 import type { DiskEncryption } from '../../contract/index.ts';
-import { ALIAS_MEMBERS_MAX, PHONE_ORDERS_MAX, REPORTED_ALIASES_MAX, STAMP_MAX } from '../../shared/people/limits.ts';
+import {
+  ALIAS_MEMBERS_MAX,
+  PHONE_ORDERS_MAX,
+  REPORTED_ALIASES_MAX,
+  REPORT_STAMP_MAX,
+} from '../../shared/people/limits.ts';
 
 const ENCRYPTION = v.object({
   state: v.picklist(['on', 'off', 'unknown']),
@@ -19,7 +24,7 @@ const ENCRYPTION = v.object({
     v.check((at) => !Number.isNaN(Date.parse(at))),
   ),
 });
-const STAMP = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(STAMP_MAX));
+const STAMP = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(REPORT_STAMP_MAX));
 const PHONE = v.object({
   id: hexId(16),
   name: v.string(),

@@ -11,7 +11,7 @@ import { type Progress, WorkQueue } from '../../base/runtime/work-queue.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { ApiEvent, PhoneAccess, PhoneOrder, PhoneRef, PhoneRegistry } from '../../contract/index.ts';
 import { t } from '../../shared/messages/people.ts';
-import { PHONE_ORDERS_MAX, STAMP_MAX } from '../../shared/people/limits.ts';
+import { PHONE_ORDERS_MAX, REPORT_STAMP_MAX } from '../../shared/people/limits.ts';
 import type { DeviceReports } from './device-reports.ts';
 
 export interface PhoneSource {
@@ -81,7 +81,7 @@ export class PhoneOrders {
       const applied = listed?.find(({ id }) => id === target.phoneId)?.stamp ?? 0;
       const waiting = pending.find((order) => keyOf(order) === keyOf(target))?.stamp ?? 0;
       const stamp = Math.max(Math.floor(this.#scope.clock.wallMs()), applied + 1, waiting + 1);
-      return { ...target, access, stamp: Math.min(stamp, STAMP_MAX) };
+      return { ...target, access, stamp: Math.min(stamp, REPORT_STAMP_MAX) };
     });
     const remote = orders.filter(({ memberId }) => memberId !== self);
     if (remote.length > 0 && new Set([...this.#own, ...remote].map(keyOf)).size > PHONE_ORDERS_MAX)

@@ -10,7 +10,7 @@ import type { MemberId } from '../../types.ts';
 import { networkOf } from '../dialling/addresses.ts';
 import { BootNonces } from './boot-nonces.ts';
 import type { DialOutcome } from '../dialling/facts.ts';
-import { outcomeOf } from '../dialling/dial-failure.ts';
+import { classifyDialFailure } from '../dialling/dial-failure.ts';
 import { encodeHello, HELLO_VERSION, REFUSAL_VERSION } from './hello.ts';
 import type { Hello } from './hello.ts';
 import type { Verdict } from './lane-stream.ts';
@@ -224,7 +224,7 @@ export class Links {
       if (link.closed) stream.abort(new Error('the connection is over'));
       else this.#attach(link, lane, stream, true);
     } catch (error) {
-      const outcome = outcomeOf(error);
+      const outcome = classifyDialFailure(error);
       this.#close(
         link,
         reasonOf(error),

@@ -68,7 +68,7 @@ export class SelfError extends Error {
  * reaches this machine and says nothing about the peer, so they count only if the peer has no other address. A failed
  * circuit says nothing about the peer's address either.
  */
-export function outcomeOf(error: unknown): DialOutcome {
+export function classifyDialFailure(error: unknown): DialOutcome {
   const all = flatten([error]);
   const direct = all.filter((one) => one instanceof AddressError).filter(({ address }) => !relayOf(address));
   const remote = direct.filter(({ address }) => !isOwnAddress(address));

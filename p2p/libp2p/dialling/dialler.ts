@@ -9,7 +9,7 @@
 import type { Multiaddr } from '@multiformats/multiaddr';
 import type { MemberId } from '../../types.ts';
 import { hostOf, memberMultiaddrs, memberOf, parseAddress } from './addresses.ts';
-import { NoAddressError, outcomeOf, SelfError } from './dial-failure.ts';
+import { NoAddressError, classifyDialFailure, SelfError } from './dial-failure.ts';
 import type { DialOutcome } from './facts.ts';
 import {
   DIAL_BACKOFF_MAX_MS,
@@ -249,7 +249,7 @@ export class Dialler {
       this.#init.onDialled(targetOf(entry, addresses), this.#init.isConnected(member) ? 'reached' : 'knocking');
       return member;
     } catch (error) {
-      this.#init.onDialled(targetOf(entry, addresses), outcomeOf(error));
+      this.#init.onDialled(targetOf(entry, addresses), classifyDialFailure(error));
       if (entry.member !== undefined && !this.#init.isRelayed(entry.member))
         this.#init.onFailed(entry.member, reasonOf(error));
       throw error;

@@ -40,7 +40,7 @@ export function encodeQuery(service: string, by: string): Uint8Array {
  * Encodes a response with as many of the addresses as fit.
  * @param texts Extra TXT strings, which take priority over the addresses.
  */
-export function encodeAnswer(
+export function encodeMdnsAnswer(
   service: string,
   by: string,
   addresses: readonly string[],

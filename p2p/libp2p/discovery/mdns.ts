@@ -18,7 +18,7 @@ import { reasonOf } from '../log.ts';
 import type { NetLog } from '../log.ts';
 import { currentEndpoints } from './mdns-endpoints.ts';
 import type { Endpoint } from './mdns-endpoints.ts';
-import { decodeMdnsMessage, encodeAnswer, encodeQuery } from './mdns-message.ts';
+import { decodeMdnsMessage, encodeMdnsAnswer, encodeQuery } from './mdns-message.ts';
 
 export interface MdnsInit {
   readonly service: string;
@@ -134,7 +134,8 @@ export class Mdns {
       this.#responseTimer = undefined;
       this.#respondedMs = performance.now();
       const addresses = addressesToAdvertise(this.#init.addresses());
-      if (addresses.length > 0) this.#send(encodeAnswer(this.#init.service, this.#name, addresses, this.#init.texts));
+      if (addresses.length > 0)
+        this.#send(encodeMdnsAnswer(this.#init.service, this.#name, addresses, this.#init.texts));
     }, waitMs).unref();
   }
 

@@ -30,7 +30,11 @@ export interface Neighbour extends Offer {
 }
 
 /** Advertises that this member accepts pairing, until stopped. */
-export function announce({ team, person }: Offer, addresses: () => readonly string[], log: NetLog): Pick<Mdns, 'stop'> {
+export function advertisePairing(
+  { team, person }: Offer,
+  addresses: () => readonly string[],
+  log: NetLog,
+): Pick<Mdns, 'stop'> {
   const texts = [TEAM + team, ...(person === '' ? [] : [PERSON + person])];
   return new Mdns({ service: SERVICE, log, addresses, texts, onFound: () => undefined });
 }

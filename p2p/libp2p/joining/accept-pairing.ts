@@ -3,7 +3,7 @@ import type { MemberId } from '../../types.ts';
 import type { RingleafNode } from '../libp2p-node.ts';
 import type { Links } from '../connections/links.ts';
 import type { NetLog } from '../log.ts';
-import { announce } from '../discovery/pairing-discovery.ts';
+import { advertisePairing } from '../discovery/pairing-discovery.ts';
 import type { Offer } from '../discovery/pairing-discovery.ts';
 import { PAIRING_PROTOCOL, servePairing } from './pairing.ts';
 import type { PairingApprover } from './pairing.ts';
@@ -30,7 +30,7 @@ export async function acceptPairing(
   await node.handle(PAIRING_PROTOCOL, (stream, connection) => servePairing(stream, connection, side), {
     maxInboundStreams: 1,
   });
-  const announcement = mdns ? announce(offer, () => node.getMultiaddrs().map(String), log) : undefined;
+  const announcement = mdns ? advertisePairing(offer, () => node.getMultiaddrs().map(String), log) : undefined;
   return async () => {
     announcement?.stop();
     await node.unhandle(PAIRING_PROTOCOL);

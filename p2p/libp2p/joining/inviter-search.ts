@@ -12,7 +12,7 @@ import type { Connection } from '@libp2p/interface';
 import type { Multiaddr } from '@multiformats/multiaddr';
 import type { MemberId } from '../../types.ts';
 import { memberMultiaddrs, memberOf, parseAddress } from '../dialling/addresses.ts';
-import { outcomeOf } from '../dialling/dial-failure.ts';
+import { classifyDialFailure } from '../dialling/dial-failure.ts';
 import type { DialOutcome } from '../dialling/facts.ts';
 import { dialFirst } from '../dialling/dial-first.ts';
 import type { DialAddress } from '../dialling/dial-first.ts';
@@ -89,7 +89,7 @@ async function untilAnswered(dial: () => Promise<Connection>, signal: AbortSigna
     try {
       return await dial();
     } catch (error) {
-      if (tries === TRIES_MAX || !MAY_BE_BUSY.includes(outcomeOf(error))) throw error;
+      if (tries === TRIES_MAX || !MAY_BE_BUSY.includes(classifyDialFailure(error))) throw error;
     }
     await delay(AGAIN_AFTER_MS, undefined, { signal, ref: false });
   }

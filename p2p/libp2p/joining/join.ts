@@ -13,7 +13,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Connection, Stream } from '@libp2p/interface';
 import type { MemberId } from '../../types.ts';
 import { memberMultiaddrs } from '../dialling/addresses.ts';
-import { outcomeOf } from '../dialling/dial-failure.ts';
+import { classifyDialFailure } from '../dialling/dial-failure.ts';
 import type { DialOutcome } from '../dialling/facts.ts';
 import { FrameStream } from '../framing/frame-stream.ts';
 import type { Identity } from '../keys/identity.ts';
@@ -94,7 +94,7 @@ export async function joinTeam(request: JoinRequest): Promise<Uint8Array> {
     throw new JoinError(
       'INVITER_UNREACHABLE',
       'The device that made the invite cannot be reached.',
-      connection === undefined ? outcomeOf(error) : 'reached',
+      connection === undefined ? classifyDialFailure(error) : 'reached',
     );
   } finally {
     await node.stop();

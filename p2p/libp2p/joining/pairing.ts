@@ -1,13 +1,13 @@
 /** Runs pairing (`pairing/pairing.ts`) over its own stream, which a member serves only while it accepts pairing. */
 import { randomBytes } from 'node:crypto';
 import type { Connection, Stream } from '@libp2p/interface';
-import { encodeAnswer, NONCE_BYTES, PAIRING_FRAME_BYTES_MAX } from '../../pairing/messages.ts';
+import { encodePairingAnswer, PAIRING_NONCE_BYTES, PAIRING_FRAME_BYTES_MAX } from '../../pairing/messages.ts';
 import type { JoinerNames, Refusal } from '../../pairing/messages.ts';
 import { PairingJoiner, PairingMember } from '../../pairing/pairing.ts';
 import type { JoinerStep } from '../../pairing/pairing.ts';
 import type { MemberId } from '../../types.ts';
 import { memberMultiaddrs } from '../dialling/addresses.ts';
-import { outcomeOf } from '../dialling/dial-failure.ts';
+import { classifyDialFailure } from '../dialling/dial-failure.ts';
 import type { DialOutcome } from '../dialling/facts.ts';
 import { dialFirst } from '../dialling/dial-first.ts';
 import { FrameStream } from '../framing/frame-stream.ts';
@@ -56,11 +56,11 @@ export async function servePairing(
 ): Promise<void> {
   const joiner = connection.remotePeer.toString();
   const frames = new FrameStream(stream, PAIRING_FRAME_BYTES_MAX);
-  const side = new PairingMember({ joiner, member: self, nonce: randomBytes(NONCE_BYTES) });
+  const side = new PairingMember({ joiner, member: self, nonce: randomBytes(PAIRING_NONCE_BYTES) });
   const request = side.take((await frames.read(AbortSignal.timeout(EXCHANGE_MS))) ?? new Uint8Array());
   if (request.kind !== 'asked') return stream.abort(new Error('no request'));
   const refusal = desk.begin(joiner);
-  if (refusal !== undefined) return frames.send(encodeAnswer({ kind: 'refused', why: refusal }));
+  if (refusal !== undefined) return frames.send(encodePairingAnswer({ kind: 'refused', why: refusal }));
   hold(connection, EXCHANGE_MS + COMPARING_MS);
   let outcome: 'let-in' | 'refused' | 'gone' = 'gone';
   try {
@@ -68,7 +68,9 @@ export async function servePairing(
     const words = side.take((await frames.read(AbortSignal.timeout(EXCHANGE_MS))) ?? new Uint8Array());
     if (words.kind !== 'compare') throw new Error('it did not keep to its nonce');
     const invite = await desk.decide({ member: joiner, ...words.asker, digest: words.digest }, whileWaiting(frames));
-    frames.send(encodeAnswer(invite === undefined ? { kind: 'refused', why: 'no' } : { kind: 'invite', invite }));
+    frames.send(
+      encodePairingAnswer(invite === undefined ? { kind: 'refused', why: 'no' } : { kind: 'invite', invite }),
+    );
     outcome = invite === undefined ? 'refused' : 'let-in';
   } catch (error) {
     log.info({ joiner, reason: reasonOf(error) }, 'A device that asked to be let in is gone.');
@@ -121,7 +123,7 @@ export async function requestPairing(request: PairingRequest): Promise<PairingEn
     return await converse(new FrameStream(stream, PAIRING_FRAME_BYTES_MAX), request);
   } catch (error) {
     log.info({ member: neighbour.member, reason: reasonOf(error) }, 'A neighbour could not be asked.');
-    return connection === undefined ? { kind: 'unreachable', outcome: outcomeOf(error) } : { kind: 'closed' };
+    return connection === undefined ? { kind: 'unreachable', outcome: classifyDialFailure(error) } : { kind: 'closed' };
   } finally {
     await node.stop();
   }
@@ -132,7 +134,7 @@ async function converse(
   { identity, neighbour, asker, signal, onCompare }: PairingRequest,
 ): Promise<PairingEnd> {
   const side = new PairingJoiner(
-    { joiner: identity.peerId, member: neighbour.member, nonce: randomBytes(NONCE_BYTES) },
+    { joiner: identity.peerId, member: neighbour.member, nonce: randomBytes(PAIRING_NONCE_BYTES) },
     asker,
   );
   const next = async (withinMs: number): Promise<JoinerStep> => {

@@ -11,7 +11,7 @@ import { dirname, join } from 'node:path';
 import { existsSync } from 'node:fs';
 import { privateKeyFromProtobuf, privateKeyToProtobuf } from '@libp2p/crypto/keys';
 import type { Ed25519PrivateKey } from '@libp2p/interface';
-import { writeDurably } from './durable-file.ts';
+import { writeKeyFileDurably } from './durable-file.ts';
 import { identityOf, newIdentity } from './identity.ts';
 import type { Identity } from './identity.ts';
 import {
@@ -20,7 +20,7 @@ import {
   passphraseLock,
   readWrapped,
   type ScryptCost,
-  versionOf,
+  wrappedKeyVersion,
   WRAPPED_BYTES_MAX,
 } from './wrapped-key.ts';
 import type { KeyLock, Unwrapped, WrappedKey } from './wrapped-key.ts';
@@ -44,7 +44,7 @@ export type KeyProtection =
 
 const KEY_FILE = 'identity.key';
 const NO_DATA_KEYS = new Uint8Array();
-/** Matches temporary files that `writeDurably` left behind in a crash. */
+/** Matches temporary files that `writeKeyFileDurably` left behind in a crash. */
 const TEMP_FILE = /^identity\.key\.[0-9a-f]{12}$/;
 
 interface Opened {
@@ -123,7 +123,7 @@ export class DeviceKey {
       const archived = this.#archivePath(why);
       const former =
         this.dataKeys.length > 0 ? bytesOf({ ...this.#opened, dataKeys: NO_DATA_KEYS }) : await readIfThere(this.#path);
-      if (former !== undefined) await writeDurably(archived, former);
+      if (former !== undefined) await writeKeyFileDurably(archived, former);
       await this.#save({ identity });
       return archived;
     });
@@ -133,7 +133,7 @@ export class DeviceKey {
   install(why?: string): Promise<void> {
     return this.#inTurn(async () => {
       if (why !== undefined && existsSync(this.#path))
-        await writeDurably(this.#archivePath(why), await readFile(this.#path));
+        await writeKeyFileDurably(this.#archivePath(why), await readFile(this.#path));
       await this.#save({});
     });
   }
@@ -157,7 +157,7 @@ export class DeviceKey {
     const bytes = bytesOf(next);
     if (bytes.length > WRAPPED_BYTES_MAX) throw new RangeError('The key file cannot hold so many data keys.');
     try {
-      await writeDurably(this.#path, bytes);
+      await writeKeyFileDurably(this.#path, bytes);
       this.#opened = next;
     } catch (error) {
       // The rename may have succeeded before the failure.
@@ -176,7 +176,7 @@ export class DeviceKey {
 /** Whether the folder has an intact key file of version 2. */
 export async function holdsDataKeys(dataDir: string): Promise<boolean> {
   const stored = await readIfThere(join(dataDir, KEY_FILE)).catch(() => undefined);
-  return stored !== undefined && readWrapped(stored) !== undefined && versionOf(stored) === 2;
+  return stored !== undefined && readWrapped(stored) !== undefined && wrappedKeyVersion(stored) === 2;
 }
 
 export function encodeContents({ privateKey }: Identity, dataKeys: Uint8Array): Uint8Array {
@@ -193,7 +193,7 @@ async function createDeviceKeyFile(dataDir: string, path: string): Promise<Opene
   const made = { identity: await newIdentity(), dataKeys: NO_DATA_KEYS, lock: undefined };
   // Windows refuses `mkdir` for the root of a drive.
   if (!existsSync(dataDir)) await mkdir(dataDir, { recursive: true });
-  await writeDurably(path, bytesOf(made));
+  await writeKeyFileDurably(path, bytesOf(made));
   return made;
 }
 
@@ -206,7 +206,7 @@ async function openStored(stored: Uint8Array, path: string, openers: KeyOpeners)
     const unwrapped = await attempt(wrapped, openers, wasWrong);
     if (unwrapped.outcome === 'wrong') continue;
     const { plain, lock } = unwrapped;
-    if (versionOf(stored) === 2) return { ...decodeContents(plain, path), lock };
+    if (wrappedKeyVersion(stored) === 2) return { ...decodeContents(plain, path), lock };
     return { identity: identityOf(decodeKey(plain, path)), dataKeys: NO_DATA_KEYS, lock };
   }
 }

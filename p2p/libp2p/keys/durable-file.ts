@@ -11,7 +11,7 @@ const MODE = 0o600;
  * Writes a temporary file, syncs it, renames it and syncs the folder. A crash or power loss leaves either the old or
  * the new file, and the new one is durable once this resolves.
  */
-export async function writeDurably(path: string, bytes: Uint8Array): Promise<void> {
+export async function writeKeyFileDurably(path: string, bytes: Uint8Array): Promise<void> {
   const temporary = `${path}.${randomBytes(6).toString('hex')}`;
   try {
     const file = await open(temporary, 'wx', MODE);

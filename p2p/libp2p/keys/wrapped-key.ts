@@ -70,14 +70,18 @@ export function isWrapped(bytes: Uint8Array): boolean {
   return MAGIC.equals(bytes.subarray(0, MAGIC.length));
 }
 
-export function versionOf(wrapped: Uint8Array): number {
+export function wrappedKeyVersion(wrapped: Uint8Array): number {
   return wrapped[MAGIC.length] ?? 0;
 }
 
 /** Returns `undefined` if the file is damaged or has a newer format. */
 export function readWrapped(bytes: Uint8Array): WrappedKey | undefined {
   const { byteLength } = bytes;
-  if (!isWrapped(bytes) || byteLength < PARAMS_AT + CHECK_BYTES || byteLength > (BYTES_MAX[versionOf(bytes)] ?? 0))
+  if (
+    !isWrapped(bytes) ||
+    byteLength < PARAMS_AT + CHECK_BYTES ||
+    byteLength > (BYTES_MAX[wrappedKeyVersion(bytes)] ?? 0)
+  )
     return undefined;
   const body = bytes.subarray(0, byteLength - CHECK_BYTES);
   if (!checkOf(body).equals(bytes.subarray(byteLength - CHECK_BYTES))) return undefined;

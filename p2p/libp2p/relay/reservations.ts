@@ -71,7 +71,7 @@ export class Reservations {
     const before = reservation.state;
     reservation.dueMs = Number.POSITIVE_INFINITY;
     try {
-      await reserve(reservation.connection);
+      await requestRelayReservation(reservation.connection);
       reservation.state = 'held';
       reservation.dueMs = nowMs() + lifetimeMs / RENEWALS_PER_LIFETIME;
       log.debug({ relay }, 'A relay granted a reservation.');
@@ -85,7 +85,7 @@ export class Reservations {
 }
 
 /** @throws unless the relay grants a reservation. */
-export async function reserve(connection: Connection): Promise<void> {
+export async function requestRelayReservation(connection: Connection): Promise<void> {
   const signal = AbortSignal.timeout(DIAL_TIMEOUT_MS);
   const stream = await connection.newStream(HOP_PROTOCOL, { signal });
   const abort = (): void => stream.abort(new Error('The relay did not answer.'));

@@ -6,7 +6,7 @@
   import { draw, type DrawParts } from '../../content/notes/draw.ts';
   import { piecesOf } from '../../content/notes/pieces.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { CONTENTS, pageOf, pagesByName, splitTitle } from './guide-pages.ts';
+  import { CONTENTS, guidePageNameOf, pagesByName, splitTitle } from './guide-pages.ts';
   import { languageTag } from '../../../main/shared/i18n/translator.ts';
   import { t } from './messages.ts';
 
@@ -21,7 +21,7 @@
   $effect(() => app.overlays.allowFileDrop());
 
   const link: DrawParts['link'] = (element, { target }) => {
-    const to = pageOf(target);
+    const to = guidePageNameOf(target);
     if (to === null || !pages.has(to)) return;
     element.href = window.location.hash || '#';
     element.addEventListener('click', (event) => {

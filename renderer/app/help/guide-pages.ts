@@ -4,7 +4,7 @@
 export const CONTENTS = 'README';
 
 /** The page name in a link target such as `joining.md#invite-somebody`, or `null` for a link out of the guide. */
-export function pageOf(target: string): string | null {
+export function guidePageNameOf(target: string): string | null {
   return /^([\w-]+)\.md(?:#.*)?$/.exec(target)?.[1] ?? null;
 }
 

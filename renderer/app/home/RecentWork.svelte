@@ -7,10 +7,10 @@
   import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { isChange } from '../../client/client.ts';
   import { visibleFolder } from '../../client/folder-names.ts';
-  import { placeOf } from '../../client/key-place.ts';
+  import { keyLocationText } from '../../client/key-place.ts';
   import { liveQuery } from '../../client/live-query.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { titleOf } from '../../context/movable.ts';
+  import { movableTitleOf } from '../../context/movable.ts';
   import { existingPages } from '../../context/recent-pages.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import EmptySection from '../../ui/EmptySection.svelte';
@@ -65,8 +65,10 @@
         <li>
           <a class="outlined" href={hrefOf({ screen: 'keys', bucket, key })} data-testid="recent">
             <KindIcon thing={kind} />
-            <strong class="truncate">{rowTitles({ bucket, key }) ?? visibleTitle(titleOf({ bucket, key }))}</strong>
-            <span class="fine-print truncate">{placeOf({ bucket, key })}</span>
+            <strong class="truncate">
+              {rowTitles({ bucket, key }) ?? visibleTitle(movableTitleOf({ bucket, key }))}
+            </strong>
+            <span class="fine-print truncate">{keyLocationText({ bucket, key })}</span>
           </a>
         </li>
       {/each}

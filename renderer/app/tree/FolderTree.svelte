@@ -3,7 +3,7 @@
   import type { KeyName } from '../../../main/contract/index.ts';
   import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { titleOf } from '../../context/movable.ts';
+  import { movableTitleOf } from '../../context/movable.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import { SCREENS } from '../../context/screens.ts';
   import Drawer from '../../ui/Drawer.svelte';
@@ -26,7 +26,7 @@
   const tables = getFolderTables();
   tables.watch();
   const rowTitles = liveRowTitles(app, tables, () => favourites.all);
-  const favouriteTitle = (name: KeyName): string => rowTitles(name) ?? visibleTitle(titleOf(name));
+  const favouriteTitle = (name: KeyName): string => rowTitles(name) ?? visibleTitle(movableTitleOf(name));
   const tree = new Tree(app, tables, favourites, favouriteTitle);
 
   // This component loads late, so the drawer may be open before the effect first runs.

@@ -4,7 +4,7 @@
   import { withSlashes } from '../../../main/shared/meaning/rows.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { titleOf } from '../../context/movable.ts';
+  import { movableTitleOf } from '../../context/movable.ts';
   import { hrefOf, hrefOfPlace } from '../../context/router.svelte.ts';
   import { dropInto, startDrag } from '../../workspace/folders/dragging.ts';
   import { LAYOUT_ICONS } from '../../workspace/table/views/layouts.ts';
@@ -35,7 +35,7 @@
   const label = $derived.by(() => {
     if (kind === 'more') return t('moreSubfolders');
     if (kind === 'favourite') return tree.favouriteTitle(row);
-    return visible(view?.name ?? withSlashes(titleOf(row)));
+    return visible(view?.name ?? withSlashes(movableTitleOf(row)));
   });
   const refusal = $derived(
     key === '' ? t(kind === 'table' ? 'tableStays' : 'folderStays', { title: label }) : undefined,

@@ -10,7 +10,7 @@ import type { Unsubscribe } from '../../client/client.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { LinkingTable } from './linking-table.ts';
 import { t } from './messages.ts';
-import { chunks, readRows, valuesIn } from './row-values.ts';
+import { chunks, fetchRecordRows, valuesIn } from './row-values.ts';
 import { personResolver } from '../../client/people.ts';
 
 export type LinkPorts = Pick<App, 'onEvent' | 'onReconnect'> & {
@@ -264,7 +264,7 @@ export class LinkedRecords {
     for (const { bucket, key } of names)
       keysByBucket.set(bucket, (keysByBucket.get(bucket) ?? new Set<string>()).add(key));
     for (const [bucket, keys] of keysByBucket)
-      for (const { key, text } of await readRows(this.#client, bucket, [...keys]))
+      for (const { key, text } of await fetchRecordRows(this.#client, bucket, [...keys]))
         texts.set(keyId({ bucket, key }), text);
     return {
       records: records.map((name) => name && { ...name, values: valuesIn(texts.get(keyId(name))) }),

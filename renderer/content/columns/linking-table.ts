@@ -5,7 +5,7 @@ import type { FormulaRecord } from '../../../main/shared/formula/references.ts';
 import type { TableRows } from '../../../main/shared/formula/rollups.ts';
 import { isChange } from '../../client/client.ts';
 import { LiveQuery, type QueryEvents } from '../../client/live-query.svelte.ts';
-import { readRows, valuesIn } from './row-values.ts';
+import { fetchRecordRows, valuesIn } from './row-values.ts';
 
 type Ports = QueryEvents & { readonly client: Pick<Api, 'rows'> };
 type Problem = 'incomplete' | 'too-large' | undefined;
@@ -87,7 +87,7 @@ export class LinkingTable {
   async #readChanged(): Promise<Problem> {
     const keys = [...this.#changed];
     this.#changed.clear();
-    const rows = await readRows(this.#client, this.#bucket, keys);
+    const rows = await fetchRecordRows(this.#client, this.#bucket, keys);
     for (const key of keys) {
       this.#chars -= this.#byKey.get(key)?.chars ?? 0;
       this.#byKey.delete(key);

@@ -1,7 +1,7 @@
 /** Tells rows with the same title apart without their keys, which may differ only in a random suffix. */
 import type { ColumnSpec } from '../../../main/contract/index.ts';
 import { titleColumn } from '../../../main/shared/columns/roles.ts';
-import { typeOf } from '../../../main/shared/fields/column-types.ts';
+import { columnTypeOf } from '../../../main/shared/fields/column-types.ts';
 import { bodyFieldOf } from '../../../main/shared/merge/body-field.ts';
 import { isRecordId } from '../../../main/shared/record-id.ts';
 import { shownTitle } from '../../../main/shared/meaning/rows.ts';
@@ -40,7 +40,7 @@ function comparableColumns(columns: readonly ColumnSpec[]): readonly ColumnSpec[
 }
 
 function textOf({ values }: Row, spec: ColumnSpec): string {
-  return typeOf(spec).format(Object.hasOwn(values, spec.field) ? values[spec.field] : undefined);
+  return columnTypeOf(spec).format(Object.hasOwn(values, spec.field) ? values[spec.field] : undefined);
 }
 
 function nameOrNumber(row: Row, others: readonly Row[]): string {

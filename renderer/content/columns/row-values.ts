@@ -4,7 +4,7 @@ import type { Api, RecordRow } from '../../../main/contract/index.ts';
 const ROWS_PER_CALL = 64;
 
 /** Omits keys that hold no JSON. */
-export async function readRows(
+export async function fetchRecordRows(
   client: Pick<Api, 'rows'>,
   bucket: string,
   keys: readonly string[],

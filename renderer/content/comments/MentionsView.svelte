@@ -5,7 +5,7 @@
   import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { action } from '../../client/action.svelte.ts';
-  import { placeOf } from '../../client/key-place.ts';
+  import { keyLocationText } from '../../client/key-place.ts';
   import type { LiveQuery } from '../../client/live-query.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import RelativeTime from '../../context/RelativeTime.svelte';
@@ -83,7 +83,7 @@
           >
             {#if !item.isRead}<span class="dot" role="img" aria-label={t('unread')}></span>{/if}
             <strong>{titleOf(item) ?? visibleTitle(item.key)}</strong>
-            <span class="small-print">{placeOf(item)} · {visible(author)} · <RelativeTime at={item.at} /></span>
+            <span class="small-print">{keyLocationText(item)} · {visible(author)} · <RelativeTime at={item.at} /></span>
             <p class="line-clamp" dir="auto">
               {#if item.reason === 'assigned'}
                 {t('assigned', { column: visible(item.text) })}

@@ -3,7 +3,7 @@
   import { titleOf } from '../../../main/shared/links/targets.ts';
   import { whenText } from '../../../main/shared/due-text.ts';
   import { visible } from '../../../main/shared/visible.ts';
-  import { placeOf } from '../../client/key-place.ts';
+  import { keyLocationText } from '../../client/key-place.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import Button from '../../ui/Button.svelte';
@@ -31,7 +31,7 @@
   <a href={hrefOf({ screen: 'keys', bucket: item.bucket, key: item.key })}>
     <strong>{title}</strong>
     <p>
-      {[names.column, placeOf(item), ...(item.person === null ? [] : [visible(item.person)])].join(' · ')}
+      {[names.column, keyLocationText(item), ...(item.person === null ? [] : [visible(item.person)])].join(' · ')}
       {#if item.repeat !== undefined}
         <span class="repeat"><Repeat aria-hidden="true" />{t(item.repeat.unit, { count: item.repeat.every })}</span>
       {/if}

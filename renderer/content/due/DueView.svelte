@@ -7,7 +7,7 @@
   import Banner from '../../ui/Banner.svelte';
   import Button from '../../ui/Button.svelte';
   import EmptySection from '../../ui/EmptySection.svelte';
-  import { DAYS_AHEAD, ROWS_MAX, type DueScreen } from './due-screen.svelte.ts';
+  import { DAYS_AHEAD, DUE_ROWS_MAX, type DueScreen } from './due-screen.svelte.ts';
   import DueRow from './DueRow.svelte';
   import { t } from './messages.ts';
   import { visibleFolder } from '../../client/folder-names.ts';
@@ -88,8 +88,8 @@
     {/if}
     {#if total > items.length}
       <p>{t('shownOf', { shown: items.length, total })}</p>
-      {#if screen.limit < ROWS_MAX}
-        <div><Button onclick={() => screen.show({ limit: ROWS_MAX })}>{t('showMore')}</Button></div>
+      {#if screen.limit < DUE_ROWS_MAX}
+        <div><Button onclick={() => screen.show({ limit: DUE_ROWS_MAX })}>{t('showMore')}</Button></div>
       {/if}
     {/if}
   {/if}

@@ -2,7 +2,7 @@
 import type { DoneResult, DueItem, DueList, Occurrence } from '../../../main/contract/index.ts';
 import { titleOf } from '../../../main/shared/links/targets.ts';
 import { visible } from '../../../main/shared/visible.ts';
-import { messageOf } from '../../client/client.ts';
+import { displayMessageOf } from '../../client/client.ts';
 import { liveQuery, type LiveQuery } from '../../client/live-query.svelte.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { notify, type Notice } from '../../ui/notices.ts';
@@ -17,7 +17,7 @@ export interface Row {
 
 export const DAYS_AHEAD = [30, 365] as const;
 /** The most rows that the member lists. */
-export const ROWS_MAX = 1_000;
+export const DUE_ROWS_MAX = 1_000;
 const ROWS_FIRST = 200;
 
 export class DueScreen {
@@ -31,7 +31,7 @@ export class DueScreen {
   #done = $state.raw<readonly Row[]>([]);
 
   readonly rows = $derived.by((): readonly Row[] => {
-    const open = (this.query.value?.items ?? []).map((item): Row => ({ id: idOf(item), item }));
+    const open = (this.query.value?.items ?? []).map((item): Row => ({ id: occurrenceId(item), item }));
     const byId = new Map([...open, ...this.#done].map((row) => [row.id, row]));
     return [...byId.values()].sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1));
   });
@@ -56,7 +56,7 @@ export class DueScreen {
     try {
       await (row.done === undefined ? this.#app.undo.expect(this.#markDone(row)) : row.done.undo());
     } catch (error) {
-      notify('error', t('notSaved', { reason: messageOf(error) }));
+      notify('error', t('notSaved', { reason: displayMessageOf(error) }));
     } finally {
       this.#busy.delete(row.id);
     }
@@ -89,6 +89,6 @@ function sortKey({ id, item: { date, time = '' } }: Row): string {
   return [date, time, id].join('\0');
 }
 
-export function idOf({ bucket, key, field, date }: Occurrence): string {
+export function occurrenceId({ bucket, key, field, date }: Occurrence): string {
   return [date, bucket, key, field].join('\0');
 }

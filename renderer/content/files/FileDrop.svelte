@@ -4,8 +4,8 @@
    * copied from one open an import dialog instead. Events that an editor has handled are ignored.
    */
   import { FilePlus2 } from '@lucide/svelte';
-  import { intentOf, itemsIn } from './dropped-files.ts';
-  import { titleOf } from './file-title.ts';
+  import { intentOf, collectDroppedItems } from './dropped-files.ts';
+  import { titleForAddedFile } from './file-title.ts';
   import { isSpreadsheet } from './kinds.ts';
   import { pastedSheet } from './pasted-sheet.ts';
   import { getApp } from '../../context/app.svelte.ts';
@@ -55,12 +55,12 @@
     event.preventDefault();
     if (app.isReader) return;
     if (isBlockedByDialog()) notify('info', t('closeDialogFirst'));
-    else take(itemsIn(event.dataTransfer), placeAt(event));
+    else take(collectDroppedItems(event.dataTransfer), placeAt(event));
   }
 
   /** Notes and fields attach what is dropped on them, which makes no sense for a folder or an app's export. */
   function ondropcapture(event: DragEvent): void {
-    if (!hasFiles(event.dataTransfer) || intentOf(itemsIn(event.dataTransfer)) !== 'import') return;
+    if (!hasFiles(event.dataTransfer) || intentOf(collectDroppedItems(event.dataTransfer)) !== 'import') return;
     event.stopPropagation();
     ondrop(event);
   }
@@ -78,7 +78,7 @@
     if (sheet === null && (asked !== null || place === null || !hasFiles(event.clipboardData))) return;
     event.preventDefault();
     if (sheet !== null) return app.overlays.showSheet(asked?.folder ?? '', sheet);
-    take(itemsIn(event.clipboardData), place);
+    take(collectDroppedItems(event.clipboardData), place);
   }
 
   function choose(): void {
@@ -89,7 +89,9 @@
 
   function take(items: readonly Picked[], to: Place | null, intent = intentOf(items)): void {
     if (items.length === 0) return;
-    const files = items.flatMap(({ file, folder }) => (folder === undefined ? [{ file, path: titleOf(file) }] : []));
+    const files = items.flatMap(({ file, folder }) =>
+      folder === undefined ? [{ file, path: titleForAddedFile(file) }] : [],
+    );
     const only = items.length === 1 ? files[0] : undefined;
     const chosen = app.overlays.importing?.place;
     const isImport = app.overlays.open === 'import';

@@ -4,10 +4,10 @@
  */
 import type { KeyName } from '../../../main/contract/index.ts';
 import { plainFileName, suffixedFile, visibleTitle } from '../../../main/shared/meaning/rows.ts';
-import { titleOf } from './file-title.ts';
+import { titleForAddedFile } from './file-title.ts';
 import { visible } from '../../../main/shared/visible.ts';
 import type { App } from '../../context/app.svelte.ts';
-import { messageOf, type Client } from '../../client/client.ts';
+import { displayMessageOf, type Client } from '../../client/client.ts';
 import type { Uploads } from './uploads.svelte.ts';
 import { t } from './messages.ts';
 import { encodedPart, fromHere } from '../../../main/shared/links/targets.ts';
@@ -30,12 +30,15 @@ export async function attachOrQueue(
   { bucket, key }: KeyName,
   file: File,
 ): Promise<string | null> {
-  const arrived = uploads.attaching({ title: titleOf(file), size: file.size, bucket });
+  const arrived = uploads.attaching({ title: titleForAddedFile(file), size: file.size, bucket });
   try {
     return await attachFile(client, { bucket, key }, file);
   } catch (error) {
-    uploads.add({ bucket, folder: key.slice(0, key.lastIndexOf('/') + 1) }, [{ file, path: titleOf(file) }]);
-    notify('error', t('attachFailed', { file: visible(file.name), note: visibleTitle(key), reason: messageOf(error) }));
+    uploads.add({ bucket, folder: key.slice(0, key.lastIndexOf('/') + 1) }, [{ file, path: titleForAddedFile(file) }]);
+    notify(
+      'error',
+      t('attachFailed', { file: visible(file.name), note: visibleTitle(key), reason: displayMessageOf(error) }),
+    );
     return null;
   } finally {
     arrived();
@@ -66,7 +69,7 @@ export async function attachAll(
  */
 export async function attachFile(client: Client, note: KeyName, file: File): Promise<string> {
   const folder = note.key.slice(0, note.key.lastIndexOf('/') + 1);
-  const key = suffixedFile(fittingParts(folder + titleOf(file)).join(''), newWriteId());
+  const key = suffixedFile(fittingParts(folder + titleForAddedFile(file)).join(''), newWriteId());
   const contentType = contentTypeOf(file);
   const sending = { name: { bucket: note.bucket, key }, file, contentType, writeId: newWriteId() };
   await retryUntilReachable(() => sendFile(client, sending));

@@ -8,7 +8,7 @@ export interface DroppedFile {
 }
 
 /** Must be called synchronously in the event handler, because the browser clears `data` afterwards. */
-export function itemsIn(data: DataTransfer): readonly Picked[] {
+export function collectDroppedItems(data: DataTransfer): readonly Picked[] {
   return [...data.items].flatMap((item): Picked[] => {
     const entry = item.webkitGetAsEntry();
     const file = item.getAsFile();

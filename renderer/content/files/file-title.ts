@@ -10,8 +10,8 @@ const LETTERS_COUNT = 4;
 /**
  * An unnamed picture gets a timestamp and a random suffix, because disconnected devices cannot check for collisions.
  */
-export function titleOf(file: Pick<File, 'name'>): string {
-  const name = nameOf(file.name);
+export function titleForAddedFile(file: Pick<File, 'name'>): string {
+  const name = sanitizeFileName(file.name);
   if (!UNNAMED.test(name)) return name;
   const time = new Date().toLocaleString('sv').replaceAll(':', '.');
   const letters = [...crypto.getRandomValues(new Uint8Array(LETTERS_COUNT))]
@@ -21,7 +21,7 @@ export function titleOf(file: Pick<File, 'name'>): string {
 }
 
 /** Sanitizes a file name for use in a key. */
-export function nameOf(name: string): string {
+export function sanitizeFileName(name: string): string {
   return (
     name
       .normalize('NFC')

@@ -6,9 +6,9 @@ import { fromBase64 } from '../../client/base64.ts';
 import { previewUrl } from '../../ui/blob-url.ts';
 import { fetchFile } from './fetch-file.ts';
 import { readRange, type ByteSource } from './file-ranges.ts';
-import { previewOf, type Preview } from './kinds.ts';
-import { typeOf } from './pictures.ts';
-import { messageOf, type Client } from '../../client/client.ts';
+import { previewKindOf, type Preview } from './kinds.ts';
+import { siblingContentType } from './pictures.ts';
+import { displayMessageOf, type Client } from '../../client/client.ts';
 import { t } from './messages.ts';
 
 /** `file` is either the bytes or a URL. */
@@ -85,9 +85,9 @@ export class FileView {
     this.#name = name;
     this.#version = version;
     this.title = plainFileName(name.key);
-    this.contentType = typeOf(version);
-    this.size = sizeOf(version);
-    this.preview = previewOf(this.contentType, ports.showsPdf && this.size <= WHOLE_BYTES_MAX);
+    this.contentType = siblingContentType(version);
+    this.size = siblingSizeOf(version);
+    this.preview = previewKindOf(this.contentType, ports.showsPdf && this.size <= WHOLE_BYTES_MAX);
     if (this.preview !== null) void this.show(false);
   }
 
@@ -109,7 +109,7 @@ export class FileView {
     try {
       await this.#draw(isAsked);
     } catch (error) {
-      if (!this.#reading.signal.aborted) this.previewError = messageOf(error);
+      if (!this.#reading.signal.aborted) this.previewError = displayMessageOf(error);
     }
     this.isMissing = this.previewError !== '';
   }
@@ -264,12 +264,12 @@ export class FileView {
     try {
       await work();
     } catch (error) {
-      if (!this.#reading.signal.aborted) this.transferError = messageOf(error);
+      if (!this.#reading.signal.aborted) this.transferError = displayMessageOf(error);
     }
   }
 }
 
-export function sizeOf({ value, encoding, file }: Sibling): number {
+export function siblingSizeOf({ value, encoding, file }: Sibling): number {
   if (file !== undefined) return file.size;
   return encoding === 'utf8'
     ? new Blob([value ?? '']).size

@@ -8,7 +8,7 @@ import { folderTitles } from '../../client/folder-names.ts';
 type FindClient = Pick<Client, 'resolveLinks' | 'get'>;
 
 /** Returns `indexing` if the key may exist, but the member's index is still being built after a few seconds. */
-export async function findTarget(
+export async function findLinkTarget(
   client: FindClient,
   { kind, target }: WrittenTarget,
   { bucket, key }: KeyName,

@@ -32,7 +32,7 @@ export type Preview = 'picture' | 'pdf' | 'pages' | 'film' | 'sound' | 'text';
 /**
  * Chooses the preview for a content type. HTML and SVG are never loaded as documents, which could run their scripts.
  */
-export function previewOf(contentType: string, showsPdf: boolean): Preview | null {
+export function previewKindOf(contentType: string, showsPdf: boolean): Preview | null {
   const essence = essenceOf(contentType);
   if (PICTURES.has(essence)) return 'picture';
   if (essence === 'application/pdf') return showsPdf ? 'pdf' : 'pages';

@@ -4,8 +4,8 @@ import { fetchPictures } from './pictures.ts';
 import { visible } from '../../../main/shared/visible.ts';
 import type { KeyName, ResolvedLink } from '../../../main/contract/index.ts';
 import { isExternal, shownTarget, webUrlOf, type WrittenTarget } from '../../../main/shared/links/targets.ts';
-import { messageOf, type Client } from '../../client/client.ts';
-import { findTarget } from './find-target.ts';
+import { displayMessageOf, type Client } from '../../client/client.ts';
+import { findLinkTarget } from './find-target.ts';
 import { t } from './messages.ts';
 import { sizedWords, type SizedWords } from './picture-size.ts';
 
@@ -103,9 +103,9 @@ export class Pictures {
   }
 
   async #fetch(target: WrittenTarget): Promise<Embed | string> {
-    let found = await findTarget(this.#client, target, this.#note);
+    let found = await findLinkTarget(this.#client, target, this.#note);
     for (let tries = 1; found === 'indexing' && tries < INDEXING_TRIES && !this.#isClosed; tries += 1)
-      found = await findTarget(this.#client, target, this.#note);
+      found = await findLinkTarget(this.#client, target, this.#note);
     if (found === 'indexing') return t('stillIndexing', { name: visible(shownTarget(target)) });
     if (found === 'ambiguous') return t('severalRows', { name: visible(shownTarget(target)) });
     const blobs =
@@ -166,5 +166,5 @@ function sized(src: string, { words, width, height }: SizedWords): HTMLImageElem
 }
 
 function failure(target: WrittenTarget, error: unknown): string {
-  return t('pictureFailed', { name: visible(shownTarget(target)), reason: messageOf(error) });
+  return t('pictureFailed', { name: visible(shownTarget(target)), reason: displayMessageOf(error) });
 }

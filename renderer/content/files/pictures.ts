@@ -11,7 +11,7 @@ import { t } from './messages.ts';
 export const PICTURE_BYTES_MAX = 64 * 1024 * 1024;
 
 /** The content type of a version or, for a file manifest, of its file. */
-export function typeOf({ file, contentType }: Pick<Sibling, 'file' | 'contentType'>): string {
+export function siblingContentType({ file, contentType }: Pick<Sibling, 'file' | 'contentType'>): string {
   return essenceOf(file?.contentType ?? contentType);
 }
 
@@ -24,7 +24,7 @@ export function typeOf({ file, contentType }: Pick<Sibling, 'file' | 'contentTyp
 export async function fetchPictures(client: Client, name: KeyName): Promise<readonly (Blob | Error)[]> {
   const { siblings } = await readKey(client, name);
   const versions = siblings
-    .filter((version) => !version.deleted && isPicture(typeOf(version)))
+    .filter((version) => !version.deleted && isPicture(siblingContentType(version)))
     .toSorted((a, b) => b.writtenAt.localeCompare(a.writtenAt));
   const found = await Promise.all(
     versions.map((version) =>
@@ -40,7 +40,7 @@ export async function fetchPictures(client: Client, name: KeyName): Promise<read
 
 async function fetchVersion(client: Client, name: KeyName, version: Sibling): Promise<Blob> {
   if ((version.file?.size ?? 0) > PICTURE_BYTES_MAX) throw new Error(t('pictureTooLarge'));
-  return fetchFile(client, name, version, typeOf(version));
+  return fetchFile(client, name, version, siblingContentType(version));
 }
 
 /** Compares bytes, because the same picture may have been added on two devices. */

@@ -12,7 +12,7 @@ import {
 import { retryUntilReachable } from './retry-until-reachable.ts';
 import { sendFile } from './send-file.ts';
 import { newWriteId } from '../../../main/shared/write-id.ts';
-import { messageOf, type Client } from '../../client/client.ts';
+import { displayMessageOf, type Client } from '../../client/client.ts';
 import { FIRST_FOLDER } from '../../client/key-name.ts';
 import { createContext } from 'svelte';
 import { t } from './messages.ts';
@@ -285,7 +285,7 @@ export class Uploads {
       change({ stage: 'done', sent: file.size });
       this.#persist();
     } catch (error) {
-      change({ stage: 'failed', error: messageOf(error) });
+      change({ stage: 'failed', error: displayMessageOf(error) });
     }
   }
 

@@ -72,7 +72,7 @@ export function paste(
 }
 
 /** Removes an item and focuses its neighbour among the visible items, `shown`. */
-export function remove(
+export function removeItemAndRefocus(
   source: string,
   shown: readonly ChecklistItem[],
   key: string,

@@ -38,7 +38,7 @@ export function kindOfName(key: string): KeyKind {
 }
 
 /** The content type of a new key. A note keeps the type guessed from its name, unless that is JSON. */
-export function typeOf(kind: KeyKind, guessed: string): string {
+export function newKeyContentType(kind: KeyKind, guessed: string): string {
   if (kind !== 'note') return 'application/json';
   return guessed === 'application/json' ? 'text/markdown' : guessed;
 }

@@ -1,8 +1,8 @@
 /** The contents of the labels of some records. Loading issues the ids that are missing. */
 import type { Api, ColumnSpec } from '../../../main/contract/index.ts';
-import { typeOf } from '../../../main/shared/fields/column-types.ts';
+import { columnTypeOf } from '../../../main/shared/fields/column-types.ts';
 import { compileFormulas } from '../../../main/shared/formula/formulas.ts';
-import { messageOf } from '../../client/client.ts';
+import { displayMessageOf } from '../../client/client.ts';
 import { LinkedRecords, type LinkPorts } from '../columns/linked-records.svelte.ts';
 import { today } from '../forms/today.ts';
 
@@ -48,7 +48,7 @@ export class LabelSource {
   constructor(ports: LinkPorts, bucket: string, keys: readonly string[]) {
     this.#bucket = bucket;
     this.#links = new LinkedRecords(ports);
-    this.#issue(ports.client, keys).catch((error: unknown) => (this.error = messageOf(error)));
+    this.#issue(ports.client, keys).catch((error: unknown) => (this.error = displayMessageOf(error)));
   }
 
   /** @param field The column to print below the title. */
@@ -62,7 +62,7 @@ export class LabelSource {
       const stored = Object.hasOwn(record.values, spec.field) ? record.values[spec.field] : undefined;
       const linked = spec.kind === 'link' && typeof stored === 'string' ? this.#titleOf(stored) : stored;
       const value = spec.kind === 'formula' ? formulas.valueOf(spec.field, record) : linked;
-      return { id, title: links.titleOf(record), detail: typeOf(formulas.shown(spec)).format(value) };
+      return { id, title: links.titleOf(record), detail: columnTypeOf(formulas.shown(spec)).format(value) };
     });
   }
 

@@ -1,5 +1,5 @@
 import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
-import { messageOf } from '../../client/client.ts';
+import { displayMessageOf } from '../../client/client.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { notify } from '../../ui/notices.ts';
 import { t } from './messages.ts';
@@ -24,6 +24,6 @@ export async function openById({ client, router, isPhone }: App, id: string): Pr
       );
     } else if (scan === scans) router.go({ screen: 'keys', bucket, key });
   } catch (error) {
-    notify('error', t('lookupFailed', { reason: messageOf(error) }));
+    notify('error', t('lookupFailed', { reason: displayMessageOf(error) }));
   }
 }

@@ -37,7 +37,7 @@ export function formatsAt(state: EditorState): Formats {
   const kinds = Object.keys(SPANS) as SpanKind[];
   return {
     spans: new Set(kinds.filter((kind) => spanAround(state, main, kind) !== null)),
-    line: kindOf(lineSyntaxOf(state, state.doc.lineAt(main.head))),
+    line: lineKindOf(lineSyntaxOf(state, state.doc.lineAt(main.head))),
     isInCell: isInCell(state, main),
   };
 }
@@ -145,7 +145,7 @@ export function setLines(kind: LineKind): StateCommand {
         look.block !== 'table' && (lines.length === 1 || line.text.slice(look.textFrom - line.from).trim() !== ''),
     );
     if (written.length === 0 && isInTable(state, from)) return false;
-    const next = written.every(({ look }) => kindOf(look) === kind) ? 'text' : kind;
+    const next = written.every(({ look }) => lineKindOf(look) === kind) ? 'text' : kind;
     const changes = written.map(({ line, look }, index) => ({
       from: markFrom(state, line, look),
       to: look.textFrom,
@@ -195,7 +195,7 @@ function markFrom(state: EditorState, line: Line, { lead, textFrom }: LineSyntax
   return Math.max(line.from, part.from + blanks);
 }
 
-export function kindOf({ lead, block, level }: LineSyntax): LineKind {
+export function lineKindOf({ lead, block, level }: LineSyntax): LineKind {
   if (block === 'heading') return level === 1 ? 'h1' : level === 2 ? 'h2' : 'h3';
   const kinds = new Set(lead.map(({ kind }) => kind));
   return kinds.has('tick')

@@ -4,7 +4,7 @@ import { Language, syntaxTree, type LanguageSupport } from '@codemirror/language
 import type { EditorState } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
 import type { MarkdownParser } from '@lezer/markdown';
-import { linkOf, pictureOf, type FoundLink, type FoundPicture } from '../../../main/shared/links/link-at.ts';
+import { linkOfSyntaxNode, pictureOf, type FoundLink, type FoundPicture } from '../../../main/shared/links/link-at.ts';
 import { MARKDOWN_EXTENSIONS } from '../../../main/shared/links/markdown.ts';
 
 /** Markdown support without its keymap, because the formatted view and the source view bind different keys. */
@@ -27,7 +27,7 @@ export function pictureBeside(state: EditorState, at: number, side: -1 | 1): Fou
 export function linkAt(state: EditorState, at: number): FoundLink | null {
   for (const side of [1, -1] as const) {
     for (let node: SyntaxNode | null = syntaxTree(state).resolveInner(at, side); node !== null; node = node.parent) {
-      const link = linkOf(state, node);
+      const link = linkOfSyntaxNode(state, node);
       if (link !== null) return link;
     }
   }

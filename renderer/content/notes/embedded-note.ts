@@ -2,7 +2,7 @@
 import type { ResolvedLink, WrittenTarget } from '../../../main/contract/index.ts';
 import { languageOf } from '../../../main/shared/content-type.ts';
 import { withoutKeyMarks } from '../../../main/shared/meaning/rows.ts';
-import { excerptOf } from '../../../main/shared/links/sections.ts';
+import { sectionMarkdown } from '../../../main/shared/links/sections.ts';
 import { titleOf } from '../../../main/shared/links/targets.ts';
 import { readKey } from '../../../main/shared/reads.ts';
 import { isSameKey, keyId } from '../../../main/shared/same-key.ts';
@@ -12,11 +12,11 @@ import { asText, newest } from '../../client/sibling.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
 import type { SizedWords } from '../files/picture-size.ts';
 import { Pictures, type Embed } from '../files/picture-store.ts';
-import { toShown } from '../text/line-endings.ts';
+import { toEditorLineEndings } from '../text/line-endings.ts';
 import { draw } from './draw.ts';
 import { t } from './messages.ts';
 import { piecesOf, type Piece } from './pieces.ts';
-import { picturesIn } from './print.ts';
+import { pictureTargetsIn } from './print.ts';
 import { viewLoader } from './view-links.ts';
 import './embedded-note.css';
 
@@ -127,10 +127,10 @@ class EmbeddedNote implements Embed {
     if (version === null) return t('embedGone');
     const { value, encoding, contentType } = asText(version);
     if (value === null || encoding !== 'utf8' || languageOf(contentType) !== 'markdown') return undefined;
-    const text = excerptOf(toShown(value.replace(/^\uFEFF/, '')), fragment);
+    const text = sectionMarkdown(toEditorLineEndings(value.replace(/^\uFEFF/, '')), fragment);
     if (text === undefined) return t('sectionMissing', { name: visible(fragment) });
     if (text.length > chars) return undefined;
-    const targets = picturesIn(text);
+    const targets = pictureTargetsIn(text);
     const nesting = { within: [...within, id], chars: (chars - text.length) / Math.max(1, targets.length) };
     const pictures = new Pictures(parts.client, found, {
       follow: (target) => parts.follow(target, found),

@@ -1,8 +1,8 @@
 /** Converts pasted HTML to Markdown, and collects its pictures. */
-import { addressOf, PICTURE, shifted, words } from '../../../main/shared/html/inline.ts';
+import { addressOf, PICTURE, convertSupOrSub, words } from '../../../main/shared/html/inline.ts';
 import { markdownOf, prepared } from '../../../main/shared/html/to-markdown.ts';
 import { parseHtml, type HtmlNode, HEADINGS } from '../../../main/shared/html/tree.ts';
-import { PictureCollector, withoutMarks, type PastedPicture } from './pasted-pictures.ts';
+import { PictureCollector, stripPlaceholderDelimiters, type PastedPicture } from './pasted-pictures.ts';
 
 /** Elements that carry formatting. HTML without any of them is pasted as plain text. */
 const FORMATTED = new Set([
@@ -34,9 +34,11 @@ export interface Pasted {
  * @param rtf The clipboard's RTF, in which word processors embed the pictures.
  * @returns `null` if the HTML has no formatting, so the plain text should be used.
  */
-export function fromHtml(html: string, rtf = ''): Pasted | null {
+export function convertPastedHtml(html: string, rtf = ''): Pasted | null {
   const shelf = new PictureCollector(rtf);
-  const root = prepared(parseHtml(withoutMarks(html)), { picture: (attributes, alt) => shelf.take(attributes, alt) });
+  const root = prepared(parseHtml(stripPlaceholderDelimiters(html)), {
+    picture: (attributes, alt) => shelf.take(attributes, alt),
+  });
   if (!hasFormat(root)) return null;
   const { markdown, pictures } = shelf.place(markdownOf(root));
   const { linked, missing } = shelf;
@@ -52,7 +54,7 @@ function hasFormat({ name, attributes, children }: HtmlNode): boolean {
     (name === 'input' && attributes['type'] === 'checkbox')
   )
     return true;
-  if (name === 'math' || ((name === 'sup' || name === 'sub') && shifted(name, children) !== words(children)))
+  if (name === 'math' || ((name === 'sup' || name === 'sub') && convertSupOrSub(name, children) !== words(children)))
     return true;
   return children.some((child) => typeof child !== 'string' && hasFormat(child));
 }

@@ -1,11 +1,11 @@
 /** Inserts the link for an upload that finished after its note was closed, rebased onto the note's current text. */
 import type { KeyName } from '../../../main/contract/index.ts';
-import { apply, changesOf, transform } from '../../../main/shared/merge/changes.ts';
+import { apply, changesFromSplices, transform } from '../../../main/shared/merge/changes.ts';
 import { changesBetween, splicesBetween } from '../../../main/shared/merge/difference.ts';
 import { BYTE_ORDER_MARK } from '../../../main/shared/merge/json-source.ts';
 import { SerialQueue } from '../../../main/shared/serial-queue.ts';
 import type { ClosedNote } from './attaching.ts';
-import { toStored, toShown } from '../text/line-endings.ts';
+import { toStoredTextChanges, toEditorLineEndings } from '../text/line-endings.ts';
 import type { Client } from '../../client/client.ts';
 import { readKey } from '../../../main/shared/reads.ts';
 import { keyId } from '../../../main/shared/same-key.ts';
@@ -57,9 +57,12 @@ async function putNow(
   if (value === null || encoding !== 'utf8') return false;
   const mark = value.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK : '';
   const kept = value.slice(mark.length);
-  const now = toShown(kept);
-  const [, put] = transform(changesBetween(text, now), changesOf(text, [{ from: at, to: at, insert: markdown }]));
-  const next = apply(kept, toStored(kept, splicesBetween(now, apply(now, put))));
+  const now = toEditorLineEndings(kept);
+  const [, put] = transform(
+    changesBetween(text, now),
+    changesFromSplices(text, [{ from: at, to: at, insert: markdown }]),
+  );
+  const next = apply(kept, toStoredTextChanges(kept, splicesBetween(now, apply(now, put))));
   await putWithFallback(client, { bucket, key, value: mark + next, encoding, contentType, context });
   return true;
 }

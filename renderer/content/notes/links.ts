@@ -10,7 +10,7 @@ import { inExistingFolder } from '../../client/typed-keys.ts';
 import { notify } from '../../ui/notices.ts';
 import { toSearchQuery } from '../../../main/shared/search-query.ts';
 import { keyId } from '../../../main/shared/same-key.ts';
-import { findTarget } from '../files/find-target.ts';
+import { findLinkTarget } from '../files/find-target.ts';
 import { Pictures } from '../files/picture-store.ts';
 import type { EmbedParts } from './embedded-note.ts';
 import { viewLoader, viewOf, viewSource } from './view-links.ts';
@@ -31,7 +31,7 @@ export async function followLink(app: LinkApp, link: WrittenTarget, note: KeyNam
   if (view !== undefined) return (await viewSource()).open(view);
   const url = webUrlOf(link);
   if (url !== undefined) return void window.open(url, '_blank', 'noopener,noreferrer');
-  const found = isExternal(link) ? 'missing' : await findTarget(app.client, link, note);
+  const found = isExternal(link) ? 'missing' : await findLinkTarget(app.client, link, note);
   if (found === 'indexing') return notify('info', t('stillIndexing', { name: visible(shownTarget(link)) }));
   if (found === 'ambiguous') return notify('info', t('severalRows', { name: visible(shownTarget(link)) }));
   if (found !== 'missing') return openTarget(app, found);

@@ -8,11 +8,11 @@ import type { EditorSelection, EditorState, Line, Range } from '@codemirror/stat
 import { Decoration, WidgetType, type DecorationSet, type EditorView } from '@codemirror/view';
 import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common';
 import { visible, visibleText } from '../../../main/shared/visible.ts';
-import { decoded } from '../../../main/shared/links/entities.ts';
+import { decodeEntitiesAndEscapes } from '../../../main/shared/links/entities.ts';
 import { calloutOf, type Callout } from './callouts.ts';
 import { lineSyntaxOf, type LeadPart, type LineSyntax } from './line-syntax.ts';
 import type { DrawParts } from './draw.ts';
-import { linkOf, pictureOf } from '../../../main/shared/links/link-at.ts';
+import { linkOfSyntaxNode, pictureOf } from '../../../main/shared/links/link-at.ts';
 import { FRONT_MATTER_CHARS_MAX, frontMatterEnd } from '../../../main/shared/links/front-matter.ts';
 import { shownTarget, type WrittenTarget } from '../../../main/shared/links/targets.ts';
 import { KEY_MARKS, TITLE_SLASH } from '../../../main/shared/meaning/rows.ts';
@@ -138,7 +138,7 @@ class Page {
   /** Shows an entity or a `<br>` as its character. All other HTML stays text. */
   #drawHtml({ name, from, to }: SyntaxNodeRef): void {
     const text = this.#shown.state.sliceDoc(from, to);
-    const shown = name === 'Entity' ? decoded(text) : isLineBreak(text) ? '\n' : text;
+    const shown = name === 'Entity' ? decodeEntitiesAndEscapes(text) : isLineBreak(text) ? '\n' : text;
     if (shown !== text && !this.#isIn(from, to)) this.#replace(from, to, new TextWidget(shown));
     else if (shown !== text || name !== 'Entity') this.drawn.push(MARK.range(from, to));
   }
@@ -169,7 +169,7 @@ class Page {
       else this.drawn.push(Decoration.replace({ widget }).range(found.from, found.to));
       return false;
     }
-    const link = linkOf(state, node);
+    const link = linkOfSyntaxNode(state, node);
     if (link === null) return true;
     const { from, to, textFrom, textTo } = link;
     const isOpen = this.#isIn(from, to);

@@ -19,7 +19,7 @@ const CLOSE = '\uFDD1';
 const PLACE = new RegExp(`${OPEN}(\\d+)${CLOSE}`);
 const MARKS = new RegExp(`[${OPEN}${CLOSE}]`, 'g');
 
-export function withoutMarks(text: string): string {
+export function stripPlaceholderDelimiters(text: string): string {
   return text.replaceAll(MARKS, '');
 }
 

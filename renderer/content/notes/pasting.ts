@@ -7,7 +7,7 @@ import { EditorView } from '@codemirror/view';
 import { putFile, type Attach } from './attaching.ts';
 import { toWritten } from '../../../main/shared/markdown-table.ts';
 import { isInCell } from './commands.ts';
-import { fromHtml, type Pasted } from './from-html.ts';
+import { convertPastedHtml, type Pasted } from './from-html.ts';
 import { renderForPrint } from './print.ts';
 import { copiedText } from './typed-text.ts';
 import { lineSyntaxOf } from './line-syntax.ts';
@@ -52,7 +52,7 @@ export const pasting = (attach: Attach, tell: (words: string) => void): Extensio
       const isHtml = !isCode && isConvertible(data, html);
       const isCell = isInCell(state, state.selection.main);
       if (state.readOnly || !(isHtml || isCell)) return false;
-      const converted = isHtml ? fromHtml(html, data?.getData('text/rtf')) : null;
+      const converted = isHtml ? convertPastedHtml(html, data?.getData('text/rtf')) : null;
       // A spreadsheet copies even one cell as a table, which a cell cannot hold.
       const pasted = isCell && converted?.markdown.startsWith('|') !== false ? plain(data) : converted;
       if (pasted === null) return false;

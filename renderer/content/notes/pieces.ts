@@ -6,14 +6,14 @@
 import { Text } from '@codemirror/state';
 import type { SyntaxNode, Tree } from '@lezer/common';
 import { parser } from '@lezer/markdown';
-import { decoded } from '../../../main/shared/links/entities.ts';
-import { linkOf, pictureOf } from '../../../main/shared/links/link-at.ts';
+import { decodeEntitiesAndEscapes } from '../../../main/shared/links/entities.ts';
+import { linkOfSyntaxNode, pictureOf } from '../../../main/shared/links/link-at.ts';
 import { frontMatterEnd } from '../../../main/shared/links/front-matter.ts';
 import { MARKDOWN_EXTENSIONS } from '../../../main/shared/links/markdown.ts';
 import { definitionsOf, parsePart, type Definitions } from '../../../main/shared/links/markdown-definitions.ts';
 import { withoutKeyMarks } from '../../../main/shared/meaning/rows.ts';
 import { calloutOf, type Callout, type Tone } from './callouts.ts';
-import { cellAt, readTable, type Align } from '../text/table-text.ts';
+import { cellAt, parseMarkdownTable, type Align } from '../text/table-text.ts';
 import type { WrittenTarget } from '../../../main/shared/links/targets.ts';
 
 export type Tag =
@@ -245,7 +245,7 @@ class Reader {
 
   #table(node: SyntaxNode): Piece {
     const text = this.#text.slice(node.from, node.to);
-    const table = readTable(text);
+    const table = parseMarkdownTable(text);
     if (table === null) return { tag: 'pre', in: [text] };
     const row = (at: number): Piece => ({
       tag: 'tr',
@@ -282,12 +282,12 @@ class Reader {
     if (tag !== undefined) return [{ tag, in: this.inside(node, from, to) }];
     if (MARKS.has(name)) return [];
     const text = this.#text.slice(from, to);
-    if (name === 'Escape' || name === 'Entity') return [decoded(text)];
+    if (name === 'Escape' || name === 'Entity') return [decodeEntitiesAndEscapes(text)];
     if (name === 'FootnoteReference') return [{ tag: 'sup', in: [text.slice(2, -1)] }];
     if (name === 'Tag' && !node.matchContext(['Link'])) return [{ tag: 'span', hashtag: text.slice(1), in: [text] }];
     const target = pictureOf(this.#doc, node);
     if (target !== null) return [{ tag: 'img', target, in: [altOf(target.words)] }];
-    const link = linkOf(this.#doc, node);
+    const link = linkOfSyntaxNode(this.#doc, node);
     if (link === null) return [name === 'HardBreak' || isLineBreak(text) ? '\n' : text];
     const label = this.inside(node, link.textFrom, link.textTo);
     return [{ tag: 'a', target: link, in: label.map((one) => (typeof one === 'string' ? withoutKeyMarks(one) : one)) }];

@@ -13,7 +13,7 @@ export function renderForPrint(text: string, picture: DrawParts['picture']): rea
   });
 }
 
-export function picturesIn(text: string): readonly WrittenTarget[] {
+export function pictureTargetsIn(text: string): readonly WrittenTarget[] {
   const inside = (pieces: readonly (Piece | string)[]): readonly WrittenTarget[] =>
     pieces.flatMap((piece) =>
       typeof piece === 'string'

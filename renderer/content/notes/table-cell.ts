@@ -18,12 +18,12 @@ export function runShortcut(view: EditorView, event: KeyboardEvent): boolean {
 }
 
 export function newCell(isHeader: boolean): HTMLElement {
-  const cell = element(isHeader ? 'th' : 'td', '');
-  const field = element('textarea', '');
+  const cell = createElementWithClass(isHeader ? 'th' : 'td', '');
+  const field = createElementWithClass('textarea', '');
   field.rows = 1;
   markTracked(field);
-  const frame = element('div', 'note-cell');
-  frame.append(element('div', 'note-words'), field);
+  const frame = createElementWithClass('div', 'note-cell');
+  frame.append(createElementWithClass('div', 'note-words'), field);
   cell.append(frame);
   return cell;
 }
@@ -68,7 +68,7 @@ export function fieldIn(cell: Element | null | undefined): HTMLTextAreaElement |
   return cell?.querySelector('textarea') ?? null;
 }
 
-export function placeOf(target: EventTarget | null): Place | undefined {
+export function cellPositionOf(target: EventTarget | null): Place | undefined {
   const cell = target instanceof Element ? target.closest('td, th') : null;
   const row = cell?.parentElement;
   return cell instanceof HTMLTableCellElement && row instanceof HTMLTableRowElement
@@ -83,7 +83,7 @@ export function rebuildAround(kept: Element, all: readonly Element[], index: num
   kept.after(...all.slice(index + 1));
 }
 
-export function element<Name extends keyof HTMLElementTagNameMap>(
+export function createElementWithClass<Name extends keyof HTMLElementTagNameMap>(
   name: Name,
   className: string,
 ): HTMLElementTagNameMap[Name] {

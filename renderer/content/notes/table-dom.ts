@@ -6,18 +6,18 @@ import { completionKeymap, completionStatus } from '@codemirror/autocomplete';
 import { Annotation, EditorSelection, type SelectionRange } from '@codemirror/state';
 import { syntaxTree } from '@codemirror/language';
 import type { EditorView } from '@codemirror/view';
-import { apply, changesOf, trimmed, type Splice } from '../../../main/shared/merge/changes.ts';
+import { apply, changesFromSplices, trimmed, type Splice } from '../../../main/shared/merge/changes.ts';
 import { readBlock } from '../../ui/clipboard-cells.ts';
 import { definitionsOf, type Definitions } from '../../../main/shared/links/markdown-definitions.ts';
 import { draw, type DrawParts } from './draw.ts';
 import { LineBeside } from './line-beside.ts';
 import {
-  element,
+  createElementWithClass,
   runShortcut,
   fieldIn,
   markCell,
   newCell,
-  placeOf,
+  cellPositionOf,
   rebuildAround,
   selectionIn,
   showText,
@@ -25,7 +25,7 @@ import {
 import { placeAfter, type Place } from '../text/table-match.ts';
 import { inlinePiecesOf } from './pieces.ts';
 import { remoteTextWithin, type DrawnMark } from './remote-marks.ts';
-import { cellAt, readTable, toRead, type Table } from '../text/table-text.ts';
+import { cellAt, parseMarkdownTable, toRead, type Table } from '../text/table-text.ts';
 import {
   addColumn,
   addRow,
@@ -54,10 +54,10 @@ const ACTIONS = [
 ] as const;
 
 export class TableDom {
-  readonly root = element('div', 'note-frame');
+  readonly root = createElementWithClass('div', 'note-frame');
   readonly #view: EditorView;
   readonly #parts: DrawParts;
-  readonly #grid = element('table', '');
+  readonly #grid = createElementWithClass('table', '');
   #table: Table;
   #isReadOnly = false;
   #theirs: readonly DrawnMark[] = [];
@@ -74,7 +74,7 @@ export class TableDom {
     this.#view = view;
     this.#parts = parts;
     this.#table = table;
-    const scroller = element('div', 'note-scroll');
+    const scroller = createElementWithClass('div', 'note-scroll');
     scroller.append(this.#grid);
     this.#above = new LineBeside(
       view,
@@ -98,7 +98,7 @@ export class TableDom {
     });
     this.#grid.addEventListener('drop', (event) => this.#onDrop(event));
     this.#grid.addEventListener('focusin', (event) => {
-      this.#at = placeOf(event.target) ?? this.#at;
+      this.#at = cellPositionOf(event.target) ?? this.#at;
       this.#syncSoon();
     });
     this.#grid.addEventListener('selectionchange', () => this.#syncSoon());
@@ -250,7 +250,7 @@ export class TableDom {
 
   #rows(): readonly HTMLElement[] {
     return this.#table.rows.map((_, row) => {
-      const line = element('tr', '');
+      const line = createElementWithClass('tr', '');
       line.append(...this.#table.aligns.map(() => newCell(row === 0)));
       return line;
     });
@@ -279,9 +279,9 @@ export class TableDom {
   }
 
   #bar(): HTMLElement {
-    const bar = element('div', 'note-table-bar');
+    const bar = createElementWithClass('div', 'note-table-bar');
     for (const [label, edit, step] of ACTIONS) {
-      const button = element('button', '');
+      const button = createElementWithClass('button', '');
       button.type = 'button';
       button.textContent = t(label);
       button.addEventListener('mousedown', (event) => event.preventDefault());
@@ -302,7 +302,8 @@ export class TableDom {
     if (splices.length === 0 || !this.#isCurrent) return false;
     const changes = splices.map((splice) => trimmed(text, splice));
     // The selection is part of the same transaction, because a later one would close the completion list.
-    const typed = userEvent === 'input.type' ? readTable(apply(text, changesOf(text, changes))) : null;
+    const typed =
+      userEvent === 'input.type' ? parseMarkdownTable(apply(text, changesFromSplices(text, changes))) : null;
     this.#isEditing = true;
     this.#view.dispatch({
       changes: changes.map(({ from, to, insert }) => ({ from: start + from, to: start + to, insert })),
@@ -468,7 +469,7 @@ export class TableDom {
 
   /** Moves the cursor to the end of the target cell. The editor then inserts the dropped files or text there. */
   #onDrop(event: DragEvent): void {
-    const place = placeOf(event.target);
+    const place = cellPositionOf(event.target);
     if (place === undefined || this.#isReadOnly) return;
     const isText = event.dataTransfer?.types.includes('Files') !== true;
     // The browser drops text into a focused field itself.

@@ -25,7 +25,7 @@ import type { DrawParts } from './draw.ts';
 import { cellFocus, shown, tablesOf } from './table-focus.ts';
 import { TableDom } from './table-dom.ts';
 import { setRemoteMarks } from './remote-marks.ts';
-import { readTable, type Table } from '../text/table-text.ts';
+import { parseMarkdownTable, type Table } from '../text/table-text.ts';
 
 /** Larger tables stay as Markdown, because each cell needs a textarea. */
 const CELLS_MAX = 3_000;
@@ -145,7 +145,7 @@ function tablesIn(state: EditorState, tree: Tree, parts: DrawParts): DecorationS
     enter({ name, from, to }) {
       if (name === 'Document') return true;
       const table =
-        name === 'Table' && state.doc.lineAt(from).from === from ? readTable(state.sliceDoc(from, to)) : null;
+        name === 'Table' && state.doc.lineAt(from).from === from ? parseMarkdownTable(state.sliceDoc(from, to)) : null;
       if (table !== null && table.rows.length * table.aligns.length <= CELLS_MAX && state.doc.lineAt(to).to === to) {
         found.push(
           Decoration.replace({

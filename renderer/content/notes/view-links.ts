@@ -2,7 +2,7 @@
  * A note embeds a table's view as `![label](view:BUCKET/VIEW-ID)`. Both names outlive a rename, and earlier releases
  * show the label. An empty id means all rows.
  */
-import { decoded, encodedPart, type WrittenTarget } from '../../../main/shared/links/targets.ts';
+import { percentDecode, encodedPart, type WrittenTarget } from '../../../main/shared/links/targets.ts';
 import type { Embed } from '../files/picture-store.ts';
 
 export interface ViewName {
@@ -38,7 +38,9 @@ export function viewLink({ bucket, view, label }: LabelledView): string {
 
 export function viewOf({ kind, target }: WrittenTarget): ViewName | undefined {
   const [, bucket, view = ''] = /^view:([^/]+)\/(.*)$/.exec(target) ?? [];
-  return kind === 'address' && bucket !== undefined ? { bucket: decoded(bucket), view: decoded(view) } : undefined;
+  return kind === 'address' && bucket !== undefined
+    ? { bucket: percentDecode(bucket), view: percentDecode(view) }
+    : undefined;
 }
 
 export function viewLoader(target: WrittenTarget): (() => Promise<Embed>) | undefined {

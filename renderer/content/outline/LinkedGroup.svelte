@@ -1,6 +1,6 @@
 <script lang="ts">
   /** One folder's part of "Linked from". Rows show the first formula that yields money, or else the first amount. */
-  import { isEmptyValue, typeOf } from '../../../main/shared/fields/column-types.ts';
+  import { isEmptyValue, columnTypeOf } from '../../../main/shared/fields/column-types.ts';
   import { add } from '../../../main/shared/formula/decimal.ts';
   import { compileFormulas } from '../../../main/shared/formula/formulas.ts';
   import { storedValue } from '../../../main/shared/formula/references.ts';
@@ -50,7 +50,7 @@
     {#if column !== undefined && sum !== null}
       <span class="amount" data-testid="linked-sum">
         <span class="muted">{t('sumOf', { column: visible(column.label) })}</span>
-        {typeOf(column).format(sum)}
+        {columnTypeOf(column).format(sum)}
       </span>
     {/if}
   </h4>
@@ -60,7 +60,7 @@
         <a class="line" href={hrefOf({ screen: 'keys', bucket, key })}>
           <bdi>{visible(title)}</bdi>
           {#if column !== undefined}<span class="amount muted">
-              {visibleText(typeOf(column).format(amounts[at]))}
+              {visibleText(columnTypeOf(column).format(amounts[at]))}
             </span>{/if}
         </a>
       </li>

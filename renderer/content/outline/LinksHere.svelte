@@ -2,7 +2,7 @@
   /** The notes and records that link to a key, or show it as a picture. */
   import type { KeyName } from '../../../main/contract/index.ts';
   import { visible } from '../../../main/shared/visible.ts';
-  import { placeOf } from '../../client/key-place.ts';
+  import { keyLocationText } from '../../client/key-place.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import { backlinksQuery } from './backlinks.ts';
@@ -26,14 +26,14 @@
         {#each sources as { key, title } (key)}
           <li>
             <a href={hrefOf({ screen: 'keys', bucket, key })}>
-              {visible(title)}<span class="fine-print">{placeOf({ bucket, key })}</span>
+              {visible(title)}<span class="fine-print">{keyLocationText({ bucket, key })}</span>
             </a>
           </li>
         {/each}
         {#if sources.length < count}
           <li>
             <a href={hrefOf({ screen: 'keys', bucket })}>
-              {t('moreIn', { count: count - sources.length, table: placeOf({ bucket, key: '' }) })}
+              {t('moreIn', { count: count - sources.length, table: keyLocationText({ bucket, key: '' }) })}
             </a>
           </li>
         {/if}

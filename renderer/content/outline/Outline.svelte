@@ -3,7 +3,7 @@
   import { EditorView, type Command } from '@codemirror/view';
   import { untrack } from 'svelte';
   import { visible } from '../../../main/shared/visible.ts';
-  import { toShown } from '../text/line-endings.ts';
+  import { toEditorLineEndings } from '../text/line-endings.ts';
   import { headingsIn } from './headings.ts';
   import { t } from './messages.ts';
 
@@ -16,7 +16,7 @@
   /** Parsing a long note is too slow for every keystroke. */
   const PAUSE_MS = 300;
   let parsed = $state(untrack(() => text));
-  const headings = $derived(headingsIn(toShown(parsed)));
+  const headings = $derived(headingsIn(toEditorLineEndings(parsed)));
 
   $effect(() => {
     const latest = text;

@@ -10,7 +10,7 @@ import { isChange } from '../../client/client.ts';
 import { folderName } from '../../client/folder-names.ts';
 import { liveQuery, type LiveQuery, type QueryEvents } from '../../client/live-query.svelte.ts';
 import { compareNames } from '../../ui/name-order.ts';
-import { readRows, valuesIn } from '../columns/row-values.ts';
+import { fetchRecordRows, valuesIn } from '../columns/row-values.ts';
 
 type Client = Pick<Api, 'links' | 'linkingRows' | 'rows' | 'schema'>;
 
@@ -69,7 +69,7 @@ async function readBacklinks(client: Client, name: KeyName): Promise<Backlinks> 
   for (const [bucket, names] of groupBy<KeyName, string>(backlinks, (source) => source.bucket)) {
     const keys = names.slice(0, LISTED_MAX).map(({ key }) => key);
     const { columns } = await client.schema({ bucket });
-    const rows = columns.length === 0 ? [] : await readRows(client, bucket, keys);
+    const rows = columns.length === 0 ? [] : await fetchRecordRows(client, bucket, keys);
     const texts = new Map(rows.map(({ key, text }) => [key, text]));
     const sources = keys.map((key) => {
       const values = valuesIn(texts.get(key));

@@ -3,7 +3,7 @@
   import type { TitlePage } from '../../../main/contract/index.ts';
   import { titleOf } from '../../../main/shared/links/targets.ts';
   import { visible } from '../../../main/shared/visible.ts';
-  import { placeOf } from '../../client/key-place.ts';
+  import { keyLocationText } from '../../client/key-place.ts';
   import { indexQuery } from '../../client/live-query.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import RelativeTime from '../../context/RelativeTime.svelte';
@@ -40,7 +40,7 @@
       <li>
         <a href={hrefOf({ screen: 'keys', bucket, key })}>
           <strong>{visible(titleOf(key))}</strong>
-          <span class="place">{placeOf({ bucket, key })}</span>
+          <span class="place">{keyLocationText({ bucket, key })}</span>
           <span><RelativeTime at={writtenAt} /></span>
         </a>
       </li>

@@ -1,8 +1,8 @@
 /** Makes the text of a new note from a template. */
 import type { Api, KeyName, ResolvedLink, WrittenTarget } from '../../../main/contract/index.ts';
-import { catalogueOf, resolve } from '../../../main/shared/links/resolve.ts';
+import { catalogueOf, resolveWrittenTarget } from '../../../main/shared/links/resolve.ts';
 import { relinked, type Rewrite } from '../../../main/shared/links/rewrites.ts';
-import { scan } from '../../../main/shared/links/scan.ts';
+import { scanLinks } from '../../../main/shared/links/scan.ts';
 import { addressTo, targetTo, titleOf } from '../../../main/shared/links/targets.ts';
 import { readKey } from '../../../main/shared/reads.ts';
 import { isSameKey } from '../../../main/shared/same-key.ts';
@@ -28,7 +28,7 @@ export async function fillTemplate(
   const version = newest(siblings.filter(({ deleted }) => !deleted).map(asText));
   if (version?.encoding !== 'utf8') return null;
   const text = version.value ?? '';
-  const { links } = scan([{ text, contentType: MARKDOWN }]);
+  const { links } = scanLinks([{ text, contentType: MARKDOWN }]);
   const rewrites: Rewrite[] = [];
   for (let at = 0; at < links.length; at += TARGETS_MAX) {
     const targets = links.slice(at, at + TARGETS_MAX).map(({ kind, target }) => ({ kind, target }));
@@ -48,7 +48,8 @@ function rewriteOf(link: WrittenTarget, was: ResolvedLink, template: KeyName, no
   // Resolving the link again tells its path from its fragment. The path may be an alias.
   const aliases = [link.target.replace(/#.*/s, '').trim()];
   const from =
-    resolve(link, template, { ...catalogueOf([{ ...was, aliases }]), folders: folderTitles() })?.written ?? '';
+    resolveWrittenTarget(link, template, { ...catalogueOf([{ ...was, aliases }]), folders: folderTitles() })?.written ??
+    '';
   // A link to one of the template's own headings leads to that heading in the new note.
   if (from === '') return [];
   const { kind } = link;

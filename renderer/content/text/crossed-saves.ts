@@ -5,7 +5,7 @@
 import type { ReadResult, Sibling, TypedSplice } from '../../../main/contract/index.ts';
 import { fingerprint } from '../../client/fingerprint.ts';
 import { interleave, remoteSplices } from './interleave.ts';
-import { mergeText, type Sides } from './merge-text.ts';
+import { mergeEditorText, type Sides } from './merge-text.ts';
 import type { PublishedSave } from './published.ts';
 import { applySplices, goesFirst, typedSplices } from './unsaved.ts';
 
@@ -47,7 +47,7 @@ export function joinSaves(
   for (const save of saves.filter((one) => one !== first)) {
     const sides = { common, mine: text, theirs: save.text, contentType, declared };
     const typed = { own, others: save.edits, isFirst: goesFirst(save, first, author) };
-    const next = mergeText(sides) ?? interleave(sides, typed);
+    const next = mergeEditorText(sides) ?? interleave(sides, typed);
     if (next === undefined) return undefined;
     [text, own, splices] = [next, typedSplices(common, next), remoteSplices(typed)];
   }

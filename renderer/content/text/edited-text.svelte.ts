@@ -10,7 +10,7 @@ import {
   opened,
   received,
   redone,
-  undone,
+  undoEditStep,
   type RemoteChange,
   type UndoResult,
 } from './undo-history.ts';
@@ -72,7 +72,7 @@ export class EditedText {
 
   /** @returns the offset of the change, or `undefined` if the step cannot be undone. */
   undo(id?: number): number | undefined {
-    return this.#apply(undone(this.#edits, id));
+    return this.#apply(undoEditStep(this.#edits, id));
   }
 
   redo(id?: number): number | undefined {

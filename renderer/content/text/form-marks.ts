@@ -11,7 +11,7 @@
  */
 import type { ChecklistItem } from '../forms/checklist.ts';
 import { placeAt, type FormPlace } from '../forms/places.ts';
-import { textOf, type RecordField } from '../../../main/shared/fields/record.ts';
+import { fieldPlainText, type RecordField } from '../../../main/shared/fields/record.ts';
 import { shapeOf } from '../forms/shape.ts';
 
 /** The text in another window. */
@@ -131,7 +131,7 @@ function markFields(
     if (their === undefined) {
       if (change.is === 'theirs') marks.set(name, { ...mark, isRemoved: true });
     } else if (change.is === 'theirs') marks.set(name, { ...mark, field: their, by: member });
-    else marks.set(name, { ...mark, beside: [...mark.beside, { member, text: textOf(their) }] });
+    else marks.set(name, { ...mark, beside: [...mark.beside, { member, text: fieldPlainText(their) }] });
   }
 }
 

@@ -10,9 +10,9 @@ import type { TypedSplice } from '../../../main/contract/index.ts';
 import { languageOf } from '../../../main/shared/content-type.ts';
 import { isProse } from '../../../main/shared/merge/auto-merge.ts';
 import { ABSENT, cellOf, joinedOf, type Cell, type Decision } from '../../../main/shared/merge/decision.ts';
-import { modelOf, textOf } from '../../../main/shared/merge/merge-model.ts';
+import { modelOf, buildMergedText } from '../../../main/shared/merge/merge-model.ts';
 import { columnOf } from '../../../main/shared/merge/versions.ts';
-import { mergeAsMember, mergeText, withBodyMerged, type Sides } from './merge-text.ts';
+import { mergeAsMember, mergeEditorText, withBodyMerged, type Sides } from './merge-text.ts';
 import { rebase } from './rebase.ts';
 import { bodySplices } from './record-body.ts';
 import { withTablesMerged, type Texts } from './table-merge.ts';
@@ -66,7 +66,7 @@ function withBodyInterleaved(sides: Sides, { own, others, isFirst }: Typed): Sid
     const inBody = (splices: Typed['own'], after: string): Typed['own'] =>
       bodySplices(sides.common, field, splices) ?? typedSplices(bodies.common, after);
     return (
-      mergeText(bodies) ??
+      mergeEditorText(bodies) ??
       interleave(bodies, { own: inBody(own, bodies.mine), others: inBody(others, bodies.theirs), isFirst })
     );
   });
@@ -82,7 +82,7 @@ function interleaveJson({ common, mine, theirs, declared = new Map() }: Sides): 
     model.decisions.map((decision) => [decision, joinedOf(decision.verdict) ?? interleaveCell(decision)]),
   );
   if (model.body.kind !== 'json' || [...cells.values()].includes(undefined)) return undefined;
-  return textOf({ ...model, body: model.body }, (decision) => cells.get(decision) ?? ABSENT);
+  return buildMergedText({ ...model, body: model.body }, (decision) => cells.get(decision) ?? ABSENT);
 }
 
 function interleaveCell({ base, cells: [mine, theirs], declared }: Decision): Cell | undefined {

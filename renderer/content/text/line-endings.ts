@@ -2,7 +2,7 @@
  * Converts between the stored text, which may mix line endings, and the editor's text, which has only LF.
  * Edits are mapped onto the stored text, so untouched line endings are preserved.
  */
-import { changesOf, type Changes, type Splice } from '../../../main/shared/merge/changes.ts';
+import { changesFromSplices, type Changes, type Splice } from '../../../main/shared/merge/changes.ts';
 import { applySplices } from './unsaved.ts';
 import { wordSplices } from './word-splices.ts';
 
@@ -14,13 +14,13 @@ export interface KnownEdit {
   readonly splices: readonly Splice[];
 }
 
-export function toShown(kept: string): string {
+export function toEditorLineEndings(kept: string): string {
   return kept.includes('\r') ? kept.replaceAll(BREAK, '\n') : kept;
 }
 
 /** @param splices Sorted edits of the editor's text. A new line gets the same ending as the line before it. */
-export function toStored(kept: string, splices: readonly Splice[]): Changes {
-  if (!kept.includes('\r')) return changesOf(kept, splices);
+export function toStoredTextChanges(kept: string, splices: readonly Splice[]): Changes {
+  if (!kept.includes('\r')) return changesFromSplices(kept, splices);
   const at = offsetsIn(kept);
   const moved = splices.map(({ from, to, insert }) => {
     const [start, end] = [at(from), at(to)];
@@ -31,7 +31,7 @@ export function toStored(kept: string, splices: readonly Splice[]): Changes {
       insert: typed + separator(typed === '' ? kept.slice(0, start) : typed, kept.slice(end, end + 1)),
     };
   });
-  return changesOf(kept, moved);
+  return changesFromSplices(kept, moved);
 }
 
 /**

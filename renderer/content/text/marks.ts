@@ -9,7 +9,7 @@ export interface Mark extends Piece {
 }
 
 /** @param cursor The local cursor's offset in `text`. */
-export function marksOf(
+export function computeTypingMarks(
   text: string,
   saved: readonly SavedText[],
   others: readonly TypingWindow[],

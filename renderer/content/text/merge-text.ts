@@ -19,11 +19,11 @@ export interface Sides extends Texts {
  * Returns `undefined` if both sides changed the same line or field differently. Unlike a member, it also merges cells of
  * a note's table into columns that the other side has changed.
  */
-export function mergeText(sides: Sides): string | undefined {
+export function mergeEditorText(sides: Sides): string | undefined {
   const merged = mergeAsMember(sides);
   const language = languageOf(sides.contentType);
   if (merged !== undefined || language === 'text') return merged;
-  const texts = language === 'json' ? withBodyMerged(sides, mergeText) : withTablesMerged(sides);
+  const texts = language === 'json' ? withBodyMerged(sides, mergeEditorText) : withTablesMerged(sides);
   // If both changed a field alike, the rest of the records is equal, but each of them may have taken one from a stock.
   if (texts === undefined || (language === 'json' && texts.mine === texts.theirs && texts.mine !== texts.common))
     return undefined;

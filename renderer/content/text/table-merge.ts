@@ -2,9 +2,9 @@
  * Merges two edits of a note's table cell by cell. A new column changes every line, so a merge by lines would report a
  * conflict, and one by characters could put letters under the wrong heading.
  */
-import { toShown } from './line-endings.ts';
+import { toEditorLineEndings } from './line-endings.ts';
 import { matchTables, type Indexes } from './table-match.ts';
-import { isRuler, readTable, type Table } from './table-text.ts';
+import { isRuler, parseMarkdownTable, type Table } from './table-text.ts';
 
 export interface Texts {
   /** The common base. */
@@ -66,7 +66,7 @@ function tablesIn(text: string): readonly Found[] {
     const from = lines[at - 1]?.index ?? 0;
     while (lines[at + 1]?.[0].includes('|') === true) at += 1;
     const to = (lines[at]?.index ?? 0) + (lines[at]?.[0].length ?? 0);
-    const table = readTable(toShown(text.slice(from, to)));
+    const table = parseMarkdownTable(toEditorLineEndings(text.slice(from, to)));
     if (table !== null) found.push({ from, to, table });
   }
   return found;

@@ -1,7 +1,7 @@
 /** Computes edits of a Markdown table as splices of its text. Unaffected cells keep their formatting. */
 import { toWritten } from '../../../main/shared/markdown-table.ts';
-import { apply, changesOf, type Splice } from '../../../main/shared/merge/changes.ts';
-import { type Part, type Row, type Table, readTable, toRead } from './table-text.ts';
+import { apply, changesFromSplices, type Splice } from '../../../main/shared/merge/changes.ts';
+import { type Part, type Row, type Table, parseMarkdownTable, toRead } from './table-text.ts';
 
 /** One character of a cell's text as it is edited, or a run of backslashes and their pipe. */
 const WRITTEN = /<br\s*\/?>|(?:\\\\)*\\\||[^]/gi;
@@ -117,7 +117,7 @@ export function withCells(table: Table, row: number, column: number, cells: read
   const width = column + Math.max(...cells.map(({ length }) => length));
   let now = table;
   const edit = (splices: readonly Splice[]): void =>
-    void (now = readTable(apply(now.text, changesOf(now.text, splices))) ?? now);
+    void (now = parseMarkdownTable(apply(now.text, changesFromSplices(now.text, splices))) ?? now);
   if (now.aligns.length < width) edit(addColumn(now, now.aligns.length - 1, width - now.aligns.length));
   for (const [down, line] of cells.entries()) {
     if (row + down >= now.rows.length) edit(addRow(now, now.rows.length - 1));

@@ -32,7 +32,7 @@ export interface Table {
 const RULE = /^\s*:?-+:?\s*$/;
 
 /** Returns `null` if the text is not a table, or has extra cells that a table would hide. */
-export function readTable(text: string): Table | null {
+export function parseMarkdownTable(text: string): Table | null {
   let from = 0;
   const lines = text.split('\n').map((line) => {
     const row = rowOf(line, from);

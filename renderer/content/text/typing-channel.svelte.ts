@@ -10,7 +10,7 @@ import { accessOf } from '../../context/access.ts';
 import type { App } from '../../context/app.svelte.ts';
 
 /** The key under which a table subscribes to its whole folder. */
-export const ALL_KEYS = '';
+export const TYPING_ALL_KEYS = '';
 /** Keystrokes within this interval are published together. */
 const THROTTLE_MS = 40;
 /** The member expires a window that publishes nothing for 25 s. */

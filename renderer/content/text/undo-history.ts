@@ -14,15 +14,15 @@
  */
 import {
   apply,
-  changesOf,
-  endOf,
+  changesFromSplices,
+  endOfLastChange,
   invert,
   isNoChange,
   compose,
   replacement,
   type Changes,
 } from '../../../main/shared/merge/changes.ts';
-import { mergeText, type Sides } from './merge-text.ts';
+import { mergeEditorText, type Sides } from './merge-text.ts';
 
 /** An undo step in `past`, or a redo step in `future`. */
 interface Step {
@@ -81,7 +81,7 @@ export function edited(edits: UndoHistory, changes: Changes, what: string, goesO
   const step = isSame
     ? {
         ...last,
-        apart: changesOf(text, []),
+        apart: changesFromSplices(text, []),
         changes: compose(back, last.changes),
         ...(last.saved && { saved: compose(back, last.saved) }),
       }
@@ -98,7 +98,7 @@ export function withSavePoint(edits: UndoHistory): UndoHistory {
 }
 
 /** Undoes a step and drops the later ones. Returns `undefined` if the step is gone, conflicts or changes nothing. */
-export function undone(edits: UndoHistory, id = edits.past.at(-1)?.id): UndoResult | undefined {
+export function undoEditStep(edits: UndoHistory, id = edits.past.at(-1)?.id): UndoResult | undefined {
   const turned = popStep(edits, upTo(edits.past, id), edits.future);
   return turned && { edits: { ...edits, text: turned.text, past: turned.ahead, future: turned.behind }, at: turned.at };
 }
@@ -130,13 +130,18 @@ function popStep({ text, format }: UndoHistory, ahead: readonly Step[], behind: 
   const rest = isExact
     ? ahead.slice(0, -1)
     : withGap(ahead.slice(0, -1), compose(invert(changes), compose(step.apart, step.changes)));
-  return { text: after, ahead: rest, behind: [...behind, stepFrom(after, step, invert(changes))], at: endOf(changes) };
+  return {
+    text: after,
+    ahead: rest,
+    behind: [...behind, stepFrom(after, step, invert(changes))],
+    at: endOfLastChange(changes),
+  };
 }
 
 /** The text after applying a step, or `undefined` if the step conflicts with remote edits. */
 function applyStep(text: string, { apart, changes }: Step, format: Format): string | undefined {
   const common = apply(text, apart);
-  return mergeText({ common, mine: apply(common, changes), theirs: text, ...format });
+  return mergeEditorText({ common, mine: apply(common, changes), theirs: text, ...format });
 }
 
 /** Drops the steps above the one with this id, whose changes then count as remote edits. */
@@ -161,7 +166,7 @@ function rebaseSteps(news: RemoteChange, text: string, steps: readonly Step[], j
   for (const [index, { step, from }] of found.unsaved.entries()) {
     const later = found.unsaved.length - 1 - index;
     if (later > MERGES_MAX) continue;
-    const start = later === 0 ? joined : mergeText({ ...news, mine: from });
+    const start = later === 0 ? joined : mergeEditorText({ ...news, mine: from });
     if (start === undefined || start === end) continue;
     over.push(stepFrom(start, step, replacement(start, end)));
     end = start;
@@ -197,7 +202,7 @@ function splitAt(common: string, text: string, steps: readonly Step[]): SplitSte
 }
 
 function stepFrom(text: string, { id, what }: Pick<Step, 'id' | 'what'>, changes: Changes): Step {
-  return { id, what, apart: changesOf(text, []), changes };
+  return { id, what, apart: changesFromSplices(text, []), changes };
 }
 
 /** Enforces the limits by joining the two oldest steps, or by dropping the oldest if a remote edit separates them. */

@@ -102,7 +102,7 @@ export function rebaseTyping(saved: readonly SavedText[], { over, cursor }: Unsa
 }
 
 /** The current text of each other window. Windows without edits or a cursor are omitted. */
-export function textsOf(saved: readonly SavedText[], windows: readonly TypingWindow[]): readonly OtherText[] {
+export function otherWindowTexts(saved: readonly SavedText[], windows: readonly TypingWindow[]): readonly OtherText[] {
   const text = saved[0]?.text ?? '';
   return windows.flatMap(({ member, unsaved }) => {
     const pieces = rebaseTyping(saved, unsaved, member);

@@ -3,7 +3,7 @@
  * all undo through it, so each step is undone once.
  */
 import { SvelteMap } from 'svelte/reactivity';
-import { messageOf } from '../../client/client.ts';
+import { displayMessageOf } from '../../client/client.ts';
 import type { Notice, notify } from '../../ui/notices.ts';
 import type { Direction } from '../../ui/undo-command.ts';
 import type { FinalKind } from './final-calls.ts';
@@ -31,7 +31,7 @@ export interface UndoStep {
 
 /** A toast of a successful undo or redo replaces the previous one. */
 const TOPIC = 'undo';
-export const STEPS_MAX = 500;
+export const UNDO_STEPS_MAX = 500;
 /** A table's editor holds all its rows. */
 const EDITORS_MAX = 8;
 
@@ -68,7 +68,7 @@ export class UndoStack {
   /** Adds a step without a toast. Returns a function that undoes this step. */
   push(step: UndoStep): () => Promise<void> {
     if (!this.#redoing.has(step)) this.#undone = [];
-    const steps = [...this.#steps.filter((one) => !isSame(one, step)), step].slice(-STEPS_MAX);
+    const steps = [...this.#steps.filter((one) => !isSame(one, step)), step].slice(-UNDO_STEPS_MAX);
     const editors = new Set<object>();
     // All older steps are dropped too, because an undo must not skip a step.
     const cut = steps.findLastIndex(({ editor }) => editor !== undefined && editors.add(editor).size > EDITORS_MAX);
@@ -179,7 +179,7 @@ export class UndoStack {
       if (notice && notice.tone !== 'success') this.#notify(notice.tone, notice.text);
       else this.#notify('success', t('redone', { label: step.label }), undefined, TOPIC);
     } catch (error) {
-      this.#notify('error', t('redoFailed', { reason: messageOf(error) }));
+      this.#notify('error', t('redoFailed', { reason: displayMessageOf(error) }));
     } finally {
       this.#redoing.delete(step);
       onEnd();
@@ -202,7 +202,7 @@ export class UndoStack {
     } catch (error) {
       // The step stays off the stack, where a lasting failure would block all earlier steps.
       const retry = { label: t('tryAgain'), onClick: () => void this.run(step) };
-      this.#notify('error', t('undoFailed', { reason: messageOf(error) }), isLive(step) ? retry : undefined);
+      this.#notify('error', t('undoFailed', { reason: displayMessageOf(error) }), isLive(step) ? retry : undefined);
     }
   }
 }

@@ -2,7 +2,7 @@
   /** Chooses a daily backup and checks its passphrase. The import dialog then shows the preview. */
   import type { ListedBackup } from '../../../main/contract/index.ts';
   import { action } from '../../client/action.svelte.ts';
-  import { messageOf } from '../../client/client.ts';
+  import { displayMessageOf } from '../../client/client.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import DiskFolderField from '../../context/DiskFolderField.svelte';
   import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
@@ -57,7 +57,7 @@
   async function list(path: string): Promise<void> {
     const { backups, problem } = await app.client.listBackups({ dir: path }).then(
       (result) => ({ ...result, problem: t('noneFound') }),
-      (thrown: unknown) => ({ backups: [], problem: messageOf(thrown) }),
+      (thrown: unknown) => ({ backups: [], problem: displayMessageOf(thrown) }),
     );
     if (path !== dir.trim()) return;
     [found, file, folderError] = [backups, backups[0]?.file ?? '', backups.length === 0 ? problem : null];

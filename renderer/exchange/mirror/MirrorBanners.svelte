@@ -5,7 +5,7 @@
   import Banner from '../../ui/Banner.svelte';
   import Button from '../../ui/Button.svelte';
   import { t } from './messages.ts';
-  import { errorText, questionText } from './mirror-text.ts';
+  import { mirrorErrorText, questionText } from './mirror-text.ts';
   import { liveMirrors } from './mirrors.ts';
 
   const app = getApp();
@@ -22,7 +22,7 @@
         {hint}
       {:else if error !== undefined}
         <strong>{t('failedBanner', { folder: visibleFolder(bucket), dir })}</strong>
-        {errorText(error)}
+        {mirrorErrorText(error)}
       {/if}
       {#snippet actions()}
         <Button onclick={() => app.overlays.showMirror(bucket)}>{t(question === undefined ? 'show' : 'decide')}</Button>

@@ -14,7 +14,7 @@
   import ErrorText from '../../ui/ErrorText.svelte';
   import { notify } from '../../ui/notices.ts';
   import { t } from './messages.ts';
-  import { errorText, examplesText, questionText } from './mirror-text.ts';
+  import { mirrorErrorText, examplesText, questionText } from './mirror-text.ts';
   import MirrorLine from './MirrorLine.svelte';
   import { liveMirrors } from './mirrors.ts';
 
@@ -97,12 +97,12 @@
             {/if}
           </div>
         {/if}
-        {#if mirror.error !== undefined}<p class="error">{errorText(mirror.error)}</p>{/if}
+        {#if mirror.error !== undefined}<p class="error">{mirrorErrorText(mirror.error)}</p>{/if}
         {#if conflicts > 0}<p>{t('conflicts', { count: conflicts })}</p>{/if}
         {#if problemCount > 0}
           <ul aria-label={t('problems')}>
             {#each problems.slice(0, PROBLEMS_SHOWN) as problem, index (index)}
-              <li><strong>{visible(problem.name) || folder}</strong><br />{errorText(problem)}</li>
+              <li><strong>{visible(problem.name) || folder}</strong><br />{mirrorErrorText(problem)}</li>
             {/each}
             {#if problemCount > PROBLEMS_SHOWN}<li>{t('more', { count: problemCount - PROBLEMS_SHOWN })}</li>{/if}
           </ul>
@@ -134,7 +134,7 @@
   >
     <ul>
       {#each problems.slice(0, PROBLEMS_SHOWN) as problem (problem.name)}
-        <li><strong>{visible(problem.name)}</strong><br />{errorText(problem)}</li>
+        <li><strong>{visible(problem.name)}</strong><br />{mirrorErrorText(problem)}</li>
       {/each}
     </ul>
   </ConfirmDialog>

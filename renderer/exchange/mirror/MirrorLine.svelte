@@ -3,7 +3,7 @@
   import { CircleCheck, RefreshCw, TriangleAlert } from '@lucide/svelte';
   import type { Mirror } from '../../../main/contract/index.ts';
   import { t } from './messages.ts';
-  import { stateText } from './mirror-text.ts';
+  import { mirrorStateText } from './mirror-text.ts';
 
   let { mirror }: { mirror: Mirror } = $props();
   const isFine = $derived(mirror.state === 'synced' && mirror.problemCount === 0);
@@ -13,7 +13,7 @@
 <div class="line" data-testid="mirror-state">
   <Icon size={18} aria-hidden="true" />
   <div>
-    <p role="status"><strong>{stateText(mirror)}</strong></p>
+    <p role="status"><strong>{mirrorStateText(mirror)}</strong></p>
     <p class="small-print">{mirror.dir}</p>
     <p class="small-print">{t('files', { count: mirror.files })}</p>
   </div>

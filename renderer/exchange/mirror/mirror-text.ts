@@ -4,11 +4,11 @@ import { visible } from '../../../main/shared/visible.ts';
 import { visibleFolder } from '../../client/folder-names.ts';
 import { t } from './messages.ts';
 
-export function stateText({ state, problemCount }: Mirror): string {
+export function mirrorStateText({ state, problemCount }: Mirror): string {
   return state === 'synced' && problemCount > 0 ? t('partly', { count: problemCount }) : t(state);
 }
 
-export function errorText({ phrase, message }: MirrorError): string {
+export function mirrorErrorText({ phrase, message }: MirrorError): string {
   return translated(phrase ?? message);
 }
 

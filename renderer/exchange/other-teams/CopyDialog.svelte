@@ -4,11 +4,11 @@
   import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import type { Expiry, StartedTeamCopy, TeamCopy } from '../../../main/contract/index.ts';
-  import { messageOf } from '../../client/client.ts';
+  import { displayMessageOf } from '../../client/client.ts';
   import { folderTitle } from '../../client/folder-names.ts';
   import { validateName } from '../../client/key-name.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { titleOf, type Movable } from '../../context/movable.ts';
+  import { movableTitleOf, type Movable } from '../../context/movable.ts';
   import RuleBanner from '../../status/expiry/RuleBanner.svelte';
   import Banner from '../../ui/Banner.svelte';
   import Button from '../../ui/Button.svelte';
@@ -19,9 +19,9 @@
   import { followJob } from '../../client/follow-job.ts';
   import ErrorText from '../../ui/ErrorText.svelte';
   import SelectField from '../../ui/SelectField.svelte';
-  import { announce, isRunning } from './copies.ts';
+  import { notifyWhenCopyEnds, isRunning } from './copies.ts';
   import { t } from './messages.ts';
-  import { nameOf } from './teams.svelte.ts';
+  import { teamDisplayName } from './teams.svelte.ts';
 
   let { items: given }: { items: readonly Movable[] } = $props();
   const app = getApp();
@@ -50,7 +50,7 @@
   function leave(last: TeamCopy | null): void {
     if (last?.state === 'reading' || last?.state === 'preview')
       client.stopTeamCopy({ id: last.id }).catch(() => undefined);
-    else if (last !== null && isRunning(last)) announce(app, last);
+    else if (last !== null && isRunning(last)) notifyWhenCopyEnds(app, last);
   }
   let latest: TeamCopy | null = null;
   onDestroy(() => {
@@ -71,7 +71,7 @@
         if (isOpen && latest?.id === details.id) copy = latest = details;
       });
     } catch (thrown) {
-      if (copy !== null || latest === null) error = messageOf(thrown);
+      if (copy !== null || latest === null) error = displayMessageOf(thrown);
     }
   }
 
@@ -94,7 +94,7 @@
   open
   title={items.length > 1
     ? t('copyManyTitle', { count: items.length })
-    : t('copyTitle', { name: visibleTitle(titleOf(first)) })}
+    : t('copyTitle', { name: visibleTitle(movableTitleOf(first)) })}
   testid="team-copy-dialog"
   {step}
   onClose={() => app.moves.cancel()}
@@ -102,7 +102,7 @@
   {#if copy === null}
     <form class="stack" id="team-copy" onsubmit={preview}>
       <SelectField label={t('toTeam')} bind:value={team} data-testid="team-copy-team">
-        {#each targets as target (target.id)}<option value={target.id}>{nameOf(target)}</option>{/each}
+        {#each targets as target (target.id)}<option value={target.id}>{teamDisplayName(target)}</option>{/each}
       </SelectField>
       <Field label={t('toFolder')} bind:value={toTitle} error={bucketError} data-testid="team-copy-folder" />
       <fieldset class="stack">

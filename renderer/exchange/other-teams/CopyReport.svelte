@@ -8,7 +8,7 @@
   import Progress from '../../ui/Progress.svelte';
   import { formatSize } from '../../ui/size.ts';
   import { isRunning } from './copies.ts';
-  import { outcomeOf } from './copy-text.ts';
+  import { copyOutcomeText } from './copy-text.ts';
   import { t } from './messages.ts';
 
   const FAILURES_SHOWN = 5;
@@ -36,7 +36,7 @@
       </ul>
       {#if copy.unchanged > 0}<p>{t('alreadyThere', { count: copy.unchanged })}</p>{/if}
     {:else}
-      <p role="status" class={{ failed: copy.error !== undefined || copy.failed > 0 }}>{outcomeOf(copy)}</p>
+      <p role="status" class={{ failed: copy.error !== undefined || copy.failed > 0 }}>{copyOutcomeText(copy)}</p>
       {#if copy.shared > 0 && copy.state !== 'undone'}<p>{t('sharedFiles', { count: copy.shared })}</p>{/if}
     {/if}
     {#if copy.failed > 0}

@@ -4,7 +4,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
   import { t } from './messages.ts';
-  import { nameOf } from './teams.svelte.ts';
+  import { teamDisplayName } from './teams.svelte.ts';
 
   let { team, onClose }: { team: LocalTeam; onClose: () => void } = $props();
   const app = getApp();
@@ -17,7 +17,7 @@
 </script>
 
 <ConfirmDialog
-  title={t('removeTitle', { team: nameOf(team) })}
+  title={t('removeTitle', { team: teamDisplayName(team) })}
   description={team.name === null ? t('removeEmptyText') : t('removeText')}
   testid="remove-team-dialog"
   label={t('confirmRemove')}

@@ -9,7 +9,7 @@
   import TeamSwitcher from './TeamSwitcher.svelte';
   import UnlockWordsDialog from './UnlockWordsDialog.svelte';
   import { t } from './messages.ts';
-  import { isRemovable, nameOf, teamsOf } from './teams.svelte.ts';
+  import { isRemovable, teamDisplayName, teamsOf } from './teams.svelte.ts';
 
   const app = getApp();
   const teams = teamsOf(app);
@@ -31,7 +31,7 @@
   <TeamSwitcher onPage />
   <main class="stack" data-testid="team-down">
     {#if team !== undefined}
-      <h1>{team.name === null && team.isEncrypted === true ? t('unlockHeading') : nameOf(team)}</h1>
+      <h1>{team.name === null && team.isEncrypted === true ? t('unlockHeading') : teamDisplayName(team)}</h1>
       <p>
         {isLocked ? t('lockedText') : t('failedText')}
         {#if app.otherTeams.some(({ state }) => state === 'running')}{t('othersWork')}{/if}

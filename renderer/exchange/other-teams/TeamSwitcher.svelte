@@ -4,7 +4,7 @@
   import { DropdownMenu } from 'bits-ui';
   import type { Snippet } from 'svelte';
   import type { Params } from '../../../main/contract/index.ts';
-  import { messageOf } from '../../client/client.ts';
+  import { displayMessageOf } from '../../client/client.ts';
   import { errorText } from '../../client/error-text.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Badge from '../../ui/Badge.svelte';
@@ -13,7 +13,7 @@
   import MenuContent from '../../ui/MenuContent.svelte';
   import RemoveTeamDialog from './RemoveTeamDialog.svelte';
   import { t } from './messages.ts';
-  import { isRemovable, nameOf, noteOf, teamsOf } from './teams.svelte.ts';
+  import { isRemovable, teamDisplayName, noteOf, teamsOf } from './teams.svelte.ts';
 
   interface Props {
     /** On a page without the sidebar, the switcher appears only if there is another team. */
@@ -27,7 +27,7 @@
   const app = getApp();
   const teams = teamsOf(app);
   const { current } = $derived(teams);
-  const name = $derived(app.status?.team?.name ?? (current === undefined ? '' : nameOf(current)));
+  const name = $derived(app.status?.team?.name ?? (current === undefined ? '' : teamDisplayName(current)));
   const elsewhere = $derived(app.otherTeams.reduce((sum, { conflicts }) => sum + conflicts, 0));
   const isOneDown = $derived(app.otherTeams.some(({ state }) => state === 'locked' || state === 'failed'));
   const hasOnlyMe = $derived(teams.all.some((team) => team.name === t('onlyMe') && !isRemovable(team)));
@@ -36,14 +36,14 @@
   const addOnlyMe = (): void => add({ name: t('onlyMe') });
 
   function add(params: Params<'addTeam'>): void {
-    teams.add(params).catch((error: unknown) => notify('error', messageOf(error)));
+    teams.add(params).catch((error: unknown) => notify('error', displayMessageOf(error)));
   }
 
   $effect(() =>
     app.actions.offer(
       app.otherTeams.map((team) => ({
         id: `team:${team.id}`,
-        label: t('switchTo', { team: nameOf(team) }),
+        label: t('switchTo', { team: teamDisplayName(team) }),
         detail: t('teams'),
         run: () => void teams.switchTo(team.id),
       })),
@@ -92,7 +92,7 @@
               {#if team.current}<Check size={16} aria-hidden="true" />{/if}
             </span>
             <span class="words">
-              {nameOf(team)}
+              {teamDisplayName(team)}
               {#if team.current}<span class="visually-hidden">{t('shown')}</span>{/if}
               {#if note !== ''}<span class="note fine-print">{note}</span>{/if}
             </span>

@@ -4,7 +4,7 @@ import { errorText } from '../../client/error-text.ts';
 import { t } from './messages.ts';
 
 /** Describes a copy that has ended. */
-export function outcomeOf(copy: TeamCopy): string {
+export function copyOutcomeText(copy: TeamCopy): string {
   const { state, move, written, unchanged, removed, kept, failed, error } = copy;
   const [team, copied] = [visible(copy.teamName), written + unchanged];
   if (error !== undefined) return errorText(error);

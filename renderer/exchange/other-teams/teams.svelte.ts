@@ -7,7 +7,7 @@ import { visible } from '../../../main/shared/visible.ts';
 import { LiveQuery } from '../../client/live-query.svelte.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { notify } from '../../ui/notices.ts';
-import { announce, isRunning } from './copies.ts';
+import { notifyWhenCopyEnds, isRunning } from './copies.ts';
 import { t } from './messages.ts';
 
 const FIRST = 'first';
@@ -25,7 +25,7 @@ export function teamsOf(app: App): Teams {
   return teams;
 }
 
-export function nameOf({ name }: LocalTeam): string {
+export function teamDisplayName({ name }: LocalTeam): string {
   return name === null ? t('noTeam') : visible(name);
 }
 
@@ -87,7 +87,7 @@ class Teams {
   async #announceCopies(): Promise<void> {
     if (this.all.length <= 1) return;
     const { copies } = await this.#app.client.teamCopies({}).catch(() => ({ copies: [] }));
-    for (const copy of copies) if (isRunning(copy) && copy.state !== 'reading') announce(this.#app, copy);
+    for (const copy of copies) if (isRunning(copy) && copy.state !== 'reading') notifyWhenCopyEnds(this.#app, copy);
   }
 
   /** The desktop app notifies for every team by itself. */
@@ -98,7 +98,7 @@ class Teams {
       const fresh = await this.#app.client.takeTeamReminders({ team: team.id }).catch(() => undefined);
       if (fresh === undefined || fresh.count === 0) continue;
       const { title, body, route } = reminderText(fresh, true);
-      toast.info(t('inTeam', { team: nameOf(team), text: title }), {
+      toast.info(t('inTeam', { team: teamDisplayName(team), text: title }), {
         description: body.replaceAll('\n', '; '),
         duration: Number.POSITIVE_INFINITY,
         action: { label: t('open'), onClick: () => void this.switchTo(team.id, route) },

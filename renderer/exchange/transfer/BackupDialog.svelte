@@ -9,7 +9,7 @@
   import { formatSize } from '../../ui/size.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { BackupImport } from './backup-import.svelte.ts';
-  import { changesOf, formatLineCount } from '../../client/transfer-text.ts';
+  import { countImportChanges, formatLineCount } from '../../client/transfer-text.ts';
   import { followJob } from '../../client/follow-job.ts';
   import ReportFigures from './ReportFigures.svelte';
   import ErrorCard from './ErrorCard.svelte';
@@ -23,7 +23,7 @@
   const setAside = source instanceof File ? null : source;
   if (source !== null) void file.check(source);
   let input = $state<HTMLInputElement>();
-  const changes = $derived(file.report === null ? 0 : changesOf(file.report));
+  const changes = $derived(file.report === null ? 0 : countImportChanges(file.report));
 
   const TITLES = {
     idle: 'checkingFile',

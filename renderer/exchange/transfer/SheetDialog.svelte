@@ -7,7 +7,7 @@
   import Dialog from '../../ui/Dialog.svelte';
   import Field from '../../ui/Field.svelte';
   import Progress from '../../ui/Progress.svelte';
-  import { nameOf } from '../../content/files/file-title.ts';
+  import { sanitizeFileName } from '../../content/files/file-title.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { notify } from '../../ui/notices.ts';
@@ -90,7 +90,7 @@
   function keepFile(): void {
     if (sheet.file === null || place === null) return;
     app.overlays.close();
-    uploads.add(place, [{ file: sheet.file, path: nameOf(sheet.file.name) }]);
+    uploads.add(place, [{ file: sheet.file, path: sanitizeFileName(sheet.file.name) }]);
   }
 
   /** Imports the file and opens its table. The dialog stays open only to report failures, warnings or skipped parts. */

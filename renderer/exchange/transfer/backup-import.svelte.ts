@@ -5,7 +5,7 @@
 import type { Api, ImportReport, Job } from '../../../main/contract/index.ts';
 import { toBase64 } from '../../client/base64.ts';
 import { fatalImportError, transferErrorOf, type TransferError } from '../../client/transfer-text.ts';
-import { CallError, messageOf } from '../../client/client.ts';
+import { CallError, displayMessageOf } from '../../client/client.ts';
 import { errorText } from '../../client/error-text.ts';
 import type { FollowJob } from '../../client/follow-job.ts';
 import type { BackupSource } from '../../context/overlays.svelte.ts';
@@ -154,5 +154,5 @@ export class BackupImport {
 
 function troubleOf(error: unknown): TransferError {
   const known = error instanceof CallError ? transferErrorOf(error.code) : null;
-  return known ?? { title: t('failed'), text: messageOf(error) };
+  return known ?? { title: t('failed'), text: displayMessageOf(error) };
 }

@@ -5,7 +5,7 @@
 import type { Api, ExportPart, Params } from '../../../main/contract/index.ts';
 import type { SaveOutcome } from '../../ui/save-file.ts';
 import { transferErrorOf, exportName, fileWriteError, type TransferError } from '../../client/transfer-text.ts';
-import { CallError, messageOf } from '../../client/client.ts';
+import { CallError, displayMessageOf } from '../../client/client.ts';
 import { t } from './messages.ts';
 
 /** In `saving`, the export is complete and the save dialog is open. In `unsaved`, it is complete but was not saved. */
@@ -130,7 +130,7 @@ export class FileExport {
 }
 
 function troubleOf(error: unknown): TransferError {
-  if (!(error instanceof CallError)) return { title: t('failed'), text: messageOf(error) };
+  if (!(error instanceof CallError)) return { title: t('failed'), text: displayMessageOf(error) };
   switch (error.code) {
     case 'QUORUM_UNREACHABLE':
       return { title: t('unreachableTitle'), text: t('unreachableText') };
@@ -140,6 +140,6 @@ function troubleOf(error: unknown): TransferError {
     case 'NOT_FOUND':
       return { title: t('expiredTitle'), text: t('expiredText') };
     default:
-      return transferErrorOf(error.code) ?? { title: t('failed'), text: messageOf(error) };
+      return transferErrorOf(error.code) ?? { title: t('failed'), text: displayMessageOf(error) };
   }
 }

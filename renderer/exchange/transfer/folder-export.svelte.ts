@@ -1,6 +1,6 @@
 /** Follows an export into a folder on this computer. The member runs it, so it outlives the dialog and the window. */
 import type { Api, FolderExport, Params } from '../../../main/contract/index.ts';
-import { messageOf } from '../../client/client.ts';
+import { displayMessageOf } from '../../client/client.ts';
 import { followJob, type JobEvents } from '../../client/follow-job.ts';
 
 type Calls = Pick<Api, 'startFolderExport' | 'folderExports' | 'stopFolderExport'>;
@@ -53,7 +53,7 @@ export class FolderExporting {
       this.run = await first;
       await followJob<'export'>(this.#app, this.run.id, ({ details }) => (this.run = details));
     } catch (error) {
-      this.error = messageOf(error);
+      this.error = displayMessageOf(error);
     }
   }
 }

@@ -14,7 +14,7 @@ import type {
 import { charsetChoices, type CharsetChoice } from '../../client/charsets.ts';
 import { errorText } from '../../client/error-text.ts';
 import { transferErrorOf, type TransferError } from '../../client/transfer-text.ts';
-import { CallError, messageOf } from '../../client/client.ts';
+import { CallError, displayMessageOf } from '../../client/client.ts';
 import type { FollowJob } from '../../client/follow-job.ts';
 import { validateName } from '../../client/key-name.ts';
 import { DECLARED_KINDS } from '../../../main/shared/fields/column-types.ts';
@@ -338,5 +338,5 @@ function choiceOf(name: string, option: string): SheetColumnChoice {
 
 function troubleOf(error: unknown): TransferError {
   const known = error instanceof CallError ? transferErrorOf(error.code) : null;
-  return known ?? { title: t('unusable'), text: messageOf(error) };
+  return known ?? { title: t('unusable'), text: displayMessageOf(error) };
 }

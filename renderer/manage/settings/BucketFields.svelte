@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { BucketSettingsForm } from './bucket-settings.svelte.ts';
-  import { HISTORY_DAYS_MAX, HISTORY_VERSIONS_MAX, type BucketSettings } from './bucket-text.ts';
+  import { HISTORY_DAYS_INPUT_MAX, HISTORY_VERSIONS_INPUT_MAX, type BucketSettings } from './bucket-text.ts';
   import SettingRow from './SettingRow.svelte';
   import { t } from './messages.ts';
 
@@ -121,7 +121,7 @@
         class="text-box"
         type="number"
         min="0"
-        max={HISTORY_VERSIONS_MAX}
+        max={HISTORY_VERSIONS_INPUT_MAX}
         bind:value={() => draft.historyVersions, (count) => form.change({ historyVersions: count ?? NaN })}
         data-testid="setting-history-versions"
       />
@@ -134,7 +134,7 @@
         class="text-box"
         type="number"
         min="1"
-        max={HISTORY_DAYS_MAX}
+        max={HISTORY_DAYS_INPUT_MAX}
         bind:value={() => draft.historyDays, (days) => form.change({ historyDays: days ?? NaN })}
         data-testid="setting-history-days"
       />

@@ -1,7 +1,7 @@
 /** The form for a bucket's settings: the team's saved values and the user's draft. */
 import type { Api } from '../../../main/contract/index.ts';
 import { validateSettings, type BucketSettings } from './bucket-text.ts';
-import { messageOf } from '../../client/client.ts';
+import { displayMessageOf } from '../../client/client.ts';
 
 export interface SettingsPorts {
   readonly api: Pick<Api, 'getBucket' | 'setBucket'>;
@@ -61,7 +61,7 @@ export class BucketSettingsForm {
       this.known = known;
       this.draft = { ...known, ...changed };
     } catch (error) {
-      if (bucket === this.bucket) this.error = messageOf(error);
+      if (bucket === this.bucket) this.error = displayMessageOf(error);
     }
   }
 
@@ -89,7 +89,7 @@ export class BucketSettingsForm {
       this.known = saved;
       this.draft = saved;
     } catch (error) {
-      this.error = messageOf(error);
+      this.error = displayMessageOf(error);
     } finally {
       this.saving = false;
     }

@@ -13,11 +13,11 @@ export interface SettingsText {
 
 export type Problems = Partial<Record<keyof BucketSettings, string>>;
 
-export const HISTORY_VERSIONS_MAX = 100;
-export const HISTORY_DAYS_MAX = 3_650;
+export const HISTORY_VERSIONS_INPUT_MAX = 100;
+export const HISTORY_DAYS_INPUT_MAX = 3_650;
 
 /** The effective N. A small team may have fewer machines than the setting asks for. */
-export function copiesOf(n: number | 'all', machines: number): number {
+export function effectiveCopies(n: number | 'all', machines: number): number {
   return Math.max(1, n === 'all' ? machines : Math.min(n, machines));
 }
 
@@ -31,7 +31,7 @@ export function quorumSizeOf(spec: number | QuorumWord | 'any', copies: number):
 /** @param machines The number of machines that store records. */
 export function explainSettings(settings: BucketSettings, machines: number): SettingsText {
   const { n, r, w, sloppy } = settings;
-  const copies = copiesOf(n, machines);
+  const copies = effectiveCopies(n, machines);
   const writeQuorum = quorumSizeOf(w, copies);
   const readQuorum = quorumSizeOf(r, copies);
   // A read with R above 1 waits for enough replies to overlap every write quorum.
@@ -101,11 +101,11 @@ export function validateSettings({ n, r, w, historyVersions, historyDays }: Buck
   return {
     ...(tooMany(r) && { r: t('readQuorumTooLarge', { copies: n }) }),
     ...(tooMany(w) && { w: t('writeQuorumTooLarge', { copies: n }) }),
-    ...(isOutOfRange(historyVersions, 0, HISTORY_VERSIONS_MAX) && {
-      historyVersions: t('outOfRange', { min: 0, max: HISTORY_VERSIONS_MAX }),
+    ...(isOutOfRange(historyVersions, 0, HISTORY_VERSIONS_INPUT_MAX) && {
+      historyVersions: t('outOfRange', { min: 0, max: HISTORY_VERSIONS_INPUT_MAX }),
     }),
-    ...(isOutOfRange(historyDays, 1, HISTORY_DAYS_MAX) && {
-      historyDays: t('outOfRange', { min: 1, max: HISTORY_DAYS_MAX }),
+    ...(isOutOfRange(historyDays, 1, HISTORY_DAYS_INPUT_MAX) && {
+      historyDays: t('outOfRange', { min: 1, max: HISTORY_DAYS_INPUT_MAX }),
     }),
   };
 }

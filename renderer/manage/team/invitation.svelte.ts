@@ -1,7 +1,7 @@
 /** Creates an invitation, and learns who used it. */
 import type { Access, InviteInfo, NewInvite } from '../../../main/contract/index.ts';
 import { SerialQueue } from '../../../main/shared/serial-queue.ts';
-import { isCode, messageOf, type Client } from '../../client/client.ts';
+import { isCode, displayMessageOf, type Client } from '../../client/client.ts';
 import { t } from './messages.ts';
 
 const INVITE_EXPIRES_IN_S = 24 * 3_600;
@@ -30,7 +30,7 @@ export class Invitation {
         if (made !== null && used === null) await this.#client.withdrawInvite({ inviteId: made.inviteId });
       } catch (error) {
         // An invitation that was used or has expired is gone already.
-        if (!isCode(error, 'NOT_FOUND')) return void (this.error = messageOf(error));
+        if (!isCode(error, 'NOT_FOUND')) return void (this.error = displayMessageOf(error));
       }
       if (access !== null) await this.create(access);
     });
@@ -47,7 +47,7 @@ export class Invitation {
         ...(access !== undefined && { access }),
       });
     } catch (error) {
-      this.error = messageOf(error);
+      this.error = displayMessageOf(error);
     }
   }
 

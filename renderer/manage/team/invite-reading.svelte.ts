@@ -1,6 +1,6 @@
 /** Parses an invitation as it is typed, pasted or scanned. */
 import type { InviteFacts } from '../../../main/contract/index.ts';
-import { CallError, messageOf, type Client } from '../../client/client.ts';
+import { CallError, displayMessageOf, type Client } from '../../client/client.ts';
 import { t } from './messages.ts';
 
 /** Debounces parsing, so that a half-typed code shows no error. */
@@ -34,7 +34,7 @@ export class InviteReading {
     } catch (error) {
       if (turn !== this.#turn) return;
       const isTooLong = error instanceof CallError && error.code === 'BAD_REQUEST';
-      this.error = isTooLong ? t('inviteTooLong') : messageOf(error);
+      this.error = isTooLong ? t('inviteTooLong') : displayMessageOf(error);
     }
   }
 }

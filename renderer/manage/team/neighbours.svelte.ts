@@ -1,6 +1,6 @@
 /** Polls for nearby teams while this device has none, and asks one of them to admit it. */
 import type { NeighbourInfo, NeighboursInfo } from '../../../main/contract/index.ts';
-import { messageOf, type Client } from '../../client/client.ts';
+import { displayMessageOf, type Client } from '../../client/client.ts';
 import { LiveQuery, type QueryEvents } from '../../client/live-query.svelte.ts';
 
 type NeighbourClient = Pick<Client, 'neighbours' | 'askNeighbour' | 'confirmWords' | 'stopAsking'>;
@@ -40,7 +40,7 @@ export class Neighbours {
       this.query.set(await this.#client.askNeighbour({ id, confirms: true, ...who }));
     } catch (error) {
       await this.query.refresh();
-      if (this.info.asked === null) this.error = messageOf(error);
+      if (this.info.asked === null) this.error = displayMessageOf(error);
     }
   }
 

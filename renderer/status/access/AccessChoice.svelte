@@ -3,7 +3,7 @@
   import type { Access } from '../../../main/contract/index.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Button from '../../ui/Button.svelte';
-  import { ACCESS_LEVELS } from './access-text.ts';
+  import { ACCESS_OPTIONS } from './access-text.ts';
   import EnableAccess from './EnableAccess.svelte';
   import { t } from './messages.ts';
   import NewWordsDialog from './NewWordsDialog.svelte';
@@ -29,7 +29,7 @@
   <label>
     {t('newDevice')}
     <select bind:this={select} bind:value data-testid="access-choice">
-      {#each ACCESS_LEVELS as level (level)}
+      {#each ACCESS_OPTIONS as level (level)}
         <option value={level}>{t(level === 'admin' && !isOn ? 'likeEverybody' : `${level}May`)}</option>
       {/each}
     </select>

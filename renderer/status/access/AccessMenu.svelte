@@ -4,7 +4,7 @@
   import { DropdownMenu } from 'bits-ui';
   import type { Access } from '../../../main/contract/index.ts';
   import MenuContent from '../../ui/MenuContent.svelte';
-  import { ACCESS_LEVELS } from './access-text.ts';
+  import { ACCESS_OPTIONS } from './access-text.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -17,7 +17,7 @@
     testid: string;
     onChoose: (access: Access) => void;
   }
-  let { name, value, text, levels = ACCESS_LEVELS, mustStayAdmin = false, testid, onChoose }: Props = $props();
+  let { name, value, text, levels = ACCESS_OPTIONS, mustStayAdmin = false, testid, onChoose }: Props = $props();
 </script>
 
 <DropdownMenu.Root>

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A device's access. For an administrator it is a menu. */
   import type { Access, MemberInfo } from '../../../main/contract/index.ts';
-  import { messageOf } from '../../client/client.ts';
+  import { displayMessageOf } from '../../client/client.ts';
   import { writerAt, writerText } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Badge from '../../ui/Badge.svelte';
@@ -32,7 +32,7 @@
       notify('success', granted);
       await app.refreshTeam();
     } catch (error) {
-      notify('error', messageOf(error));
+      notify('error', displayMessageOf(error));
     }
   }
 </script>

@@ -5,7 +5,7 @@ import { writersShort } from '../../client/writer-lists.ts';
 import { t } from './messages.ts';
 
 /** Lowest first. */
-export const ACCESS_LEVELS: readonly Access[] = ['reader', 'editor', 'admin'];
+export const ACCESS_OPTIONS: readonly Access[] = ['reader', 'editor', 'admin'];
 
 export function adminsAmong(members: readonly MemberInfo[]): readonly MemberInfo[] {
   return members.filter(({ access, status }) => access === 'admin' && status !== 'left' && status !== 'removed');

@@ -8,7 +8,7 @@
   import Spinner from '../../ui/Spinner.svelte';
   import { formatDuration } from '../../ui/durations.ts';
   import { summaryText } from './copy-summary.ts';
-  import { copyRows, copySummary, stateText, type CopyRow } from './copy-rows.ts';
+  import { copyRows, copySummary, copyStateText, type CopyRow } from './copy-rows.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { lookUpCopies } from './copies-lookup.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
@@ -86,7 +86,7 @@
             {app.nameOf(row.member)}{#if about(row) !== ''}<span class="about fine-print">{about(row)}</span>{/if}
           </p>
           <p class={['state', row.state]}>
-            <Icon size={14} aria-hidden="true" /><span>{stateText(row, nameOf)}</span>
+            <Icon size={14} aria-hidden="true" /><span>{copyStateText(row, nameOf)}</span>
           </p>
         </div>
       </li>

@@ -67,7 +67,7 @@ export function copySummary(rows: readonly CopyRow[]): CopySummary {
 }
 
 /** The status text under a device's name. */
-export function stateText(row: CopyRow, nameOf: (member: string) => string): string {
+export function copyStateText(row: CopyRow, nameOf: (member: string) => string): string {
   const role = row.rank === null ? 'fallback' : 'primary';
   switch (row.state) {
     case 'held':

@@ -2,7 +2,7 @@
   /** Home's section "Changes", which lists recent events seen by this device. */
   import { Download, History, SearchX } from '@lucide/svelte';
   import type { ComponentProps } from 'svelte';
-  import { daysOf, linesOf, TOPICS, toJsonLines, type Names } from './activity-lines.ts';
+  import { daysOf, buildActivityLines, TOPICS, toJsonLines, type Names } from './activity-lines.ts';
   import Banner from '../../ui/Banner.svelte';
   import Button from '../../ui/Button.svelte';
   import EmptySection from '../../ui/EmptySection.svelte';
@@ -33,7 +33,7 @@
     titleOf,
     self: app.status?.memberId ?? '',
   });
-  const lines = $derived(linesOf(screen.shown, names, screen.topics, screen.query));
+  const lines = $derived(buildActivityLines(screen.shown, names, screen.topics, screen.query));
   const days = $derived(daysOf(lines, app.clock.nowMs));
   let field = $state<HTMLInputElement>();
 

@@ -3,7 +3,7 @@
   import { onDestroy } from 'svelte';
   import Drawer from '../../ui/Drawer.svelte';
   import { getApp } from '../../context/app.svelte.ts';
-  import { Doctor, summaryOf } from './doctor.svelte.ts';
+  import { Doctor, doctorSummaryText } from './doctor.svelte.ts';
   import AddressForm from './AddressForm.svelte';
   import FindingList from './FindingList.svelte';
   import { t } from './messages.ts';
@@ -11,7 +11,7 @@
   const app = getApp();
   const doctor = new Doctor(app);
   onDestroy(() => doctor.query.close());
-  const description = $derived(doctor.report === null ? t('doctorIntro') : summaryOf(doctor.report));
+  const description = $derived(doctor.report === null ? t('doctorIntro') : doctorSummaryText(doctor.report));
 </script>
 
 <Drawer title={t('connectionHelp')} {description} width="narrow" testid="doctor" onClose={() => app.overlays.close()}>

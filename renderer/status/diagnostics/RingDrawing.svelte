@@ -6,7 +6,16 @@
   import type { MemberInfo, RingInfo } from '../../../main/contract/index.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import type { RingScreen } from './ring.svelte.ts';
-  import { CENTRE, outlinePath, pointAt, memberPosition, trackPaths, TRACKS, turnAt, turnOf } from './drawing.ts';
+  import {
+    CENTRE,
+    outlinePath,
+    pointAt,
+    memberPosition,
+    trackPaths,
+    TRACKS,
+    turnAt,
+    ringFractionOf,
+  } from './drawing.ts';
   import { colourOf, ownersText } from './member-labels.ts';
   import RingLines from './RingLines.svelte';
   import RingSeat from './RingMember.svelte';
@@ -36,7 +45,7 @@
         owners: ring.owners[screen.probed] ?? [],
       };
     if (placement === null) return null;
-    return { partition: placement.partition, turn: turnOf(placement.position), owners: placement.primaries };
+    return { partition: placement.partition, turn: ringFractionOf(placement.position), owners: placement.primaries };
   });
   const words = $derived(
     spot === null

@@ -5,7 +5,7 @@
   import Banner from '../../ui/Banner.svelte';
   import Button from '../../ui/Button.svelte';
   import Kbd from '../../ui/Kbd.svelte';
-  import { coverageOf, coverageText, groupsOf, ringMembers } from './ownership.ts';
+  import { coverageOf, coverageText, groupPartitionsByOwners, ringMembers } from './ownership.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { RingScreen } from './ring.svelte.ts';
   import { isForScreen } from '../../context/shortcuts.ts';
@@ -39,7 +39,7 @@
   const here = $derived(
     new Set(members.filter(({ liveness }) => liveness === 'alive').map(({ memberId }) => memberId)),
   );
-  const groups = $derived(groupsOf(ring?.owners ?? [], (member) => here.has(member)));
+  const groups = $derived(groupPartitionsByOwners(ring?.owners ?? [], (member) => here.has(member)));
   const coverage = $derived(coverageOf(groups));
   const isWhole = $derived(coverage.lacking.every((count) => count === 0));
 

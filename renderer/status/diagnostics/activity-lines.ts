@@ -5,7 +5,7 @@
 import type { ActivityEntry, KeyName } from '../../../main/contract/index.ts';
 import { dateFormat } from '../../ui/date-format.ts';
 import { t } from './messages.ts';
-import { isDeparture, isSameBatch, movesOnce, moveText } from './move-lines.ts';
+import { isDepartureEntry, isSameBatch, movesOnce, moveText } from './move-lines.ts';
 import { folderName, visibleFolder, visiblePlace } from '../../client/folder-names.ts';
 import { keyId } from '../../../main/shared/same-key.ts';
 
@@ -95,7 +95,7 @@ export function joinEntries(
  * @param entries Newest first.
  * @param sought Search terms, all of which must match.
  */
-export function linesOf(
+export function buildActivityLines(
   entries: readonly ActivityEntry[],
   names: Names,
   topics: ReadonlySet<Topic>,
@@ -135,7 +135,7 @@ function isMerged(entry: ActivityEntry): entry is Write & { readonly byItself: t
 }
 
 function topicOf(entry: ActivityEntry): Topic {
-  if (isDeparture(entry)) return entry.move?.joins === true ? 'conflicts' : 'writes';
+  if (isDepartureEntry(entry)) return entry.move?.joins === true ? 'conflicts' : 'writes';
   return isMerged(entry) ? 'conflicts' : TOPIC_OF[entry.kind];
 }
 
@@ -149,7 +149,7 @@ function bundles(entries: readonly ActivityEntry[]): readonly Bundle[] {
     const last = isMerged(entry)
       ? found.findLast(([first]) => isMerged(first))
       : (batchOf(entry, found) ?? found.at(-1));
-    const before = isDeparture(entry) ? last?.[0] : last?.at(-1);
+    const before = isDepartureEntry(entry) ? last?.[0] : last?.at(-1);
     if (last !== undefined && before !== undefined && belong(before, entry)) last.push(entry);
     else found.push([entry]);
   }
@@ -158,13 +158,13 @@ function bundles(entries: readonly ActivityEntry[]): readonly Bundle[] {
 
 /** The moves of a folder are interleaved with the rewriting of links. */
 function batchOf<One extends Bundle>(entry: ActivityEntry, found: readonly One[]): One | undefined {
-  return isDeparture(entry) ? found.findLast(([first]) => belong(first, entry)) : undefined;
+  return isDepartureEntry(entry) ? found.findLast(([first]) => belong(first, entry)) : undefined;
 }
 
 function belong(later: ActivityEntry, earlier: ActivityEntry): boolean {
-  if (isDeparture(later) || isDeparture(earlier)) {
+  if (isDepartureEntry(later) || isDepartureEntry(earlier)) {
     const pauseMs = Date.parse(later.since) - Date.parse(earlier.at);
-    return isDeparture(later) && isDeparture(earlier) && pauseMs <= BATCH_MS && isSameBatch(later, earlier);
+    return isDepartureEntry(later) && isDepartureEntry(earlier) && pauseMs <= BATCH_MS && isSameBatch(later, earlier);
   }
   if (isMerged(later) || isMerged(earlier))
     return isMerged(later) && isMerged(earlier) && Date.parse(later.at) - Date.parse(earlier.at) <= TOGETHER_MS;
@@ -210,7 +210,7 @@ function lineOf(bundle: Bundle, names: Names): Line {
   ];
   return {
     id: oldest.id,
-    kind: isDeparture(latest) ? 'moved' : isMerged(latest) ? 'resolved' : kind,
+    kind: isDepartureEntry(latest) ? 'moved' : isMerged(latest) ? 'resolved' : kind,
     topic: topicOf(latest),
     at,
     keys,
@@ -232,8 +232,10 @@ type LineText = Pick<Line, 'words' | 'detail'>;
 
 function textOf(bundle: Bundle, names: Names): LineText {
   const [entry, ...others] = bundle;
-  if (isDeparture(entry))
-    return moveText([entry, ...others.filter(isDeparture)], (by) => (by === names.self ? null : names.writerOf(by)));
+  if (isDepartureEntry(entry))
+    return moveText([entry, ...others.filter(isDepartureEntry)], (by) =>
+      by === names.self ? null : names.writerOf(by),
+    );
   return 'by' in entry ? writeText(entry, bundle, names) : eventText(entry, names);
 }
 

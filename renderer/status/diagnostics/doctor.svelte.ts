@@ -1,7 +1,7 @@
 /** Polls the network doctor's report, and dials addresses that the user enters. */
 import type { DialResult, DoctorReport } from '../../../main/contract/index.ts';
 import type { App } from '../../context/app.svelte.ts';
-import { messageOf } from '../../client/client.ts';
+import { displayMessageOf } from '../../client/client.ts';
 import type { Finding, FindingTexts } from '../../../main/contract/doctor-report.ts';
 import { type Text, translated } from '../../../main/shared/phrases.ts';
 import { visible } from '../../../main/shared/visible.ts';
@@ -62,7 +62,7 @@ export class Doctor {
       if (this.result.outcome === 'reached') this.address = '';
       await Promise.all([this.query.refresh(), this.#ports.refreshTeam()]);
     } catch (error) {
-      this.refusal = messageOf(error);
+      this.refusal = displayMessageOf(error);
     } finally {
       this.dialling = false;
     }
@@ -73,7 +73,7 @@ export class Doctor {
       await this.#ports.client.forgetAddress({ address });
       this.refusal = null;
     } catch (error) {
-      this.refusal = messageOf(error);
+      this.refusal = displayMessageOf(error);
     }
     await this.query.refresh();
   }
@@ -88,7 +88,7 @@ export function findingTexts(finding: Finding): FindingTexts<string> {
 }
 
 /** Names the most severe finding, and counts the others of its severity if they need action. */
-export function summaryOf({ findings, verdict }: DoctorReport): string {
+export function doctorSummaryText({ findings, verdict }: DoctorReport): string {
   const [first, ...others] = findings.filter(({ severity }) => severity === verdict);
   const more = verdict === 'ok' || verdict === 'note' ? 0 : others.length;
   return t('doctorSummary', { title: first === undefined ? '' : findingTexts(first).title, more });

@@ -117,7 +117,7 @@ export function bentMiddle(from: Point, to: Point): Point {
 }
 
 /** Converts a ring position of 32 hex digits to a fraction of a full circle. */
-export function turnOf(position: string): number {
+export function ringFractionOf(position: string): number {
   return Number.parseInt(position.slice(0, 12), 16) / 2 ** 48;
 }
 

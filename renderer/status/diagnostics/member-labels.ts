@@ -1,11 +1,11 @@
 /** Colours and labels of members on the ring. */
 import type { MemberInfo } from '../../../main/contract/index.ts';
-import { COLOURS } from './ownership.ts';
+import { MEMBER_COLOUR_COUNT } from './ownership.ts';
 import { t } from './messages.ts';
 
 export function colourOf(members: readonly MemberInfo[], memberId: string): string {
   const index = members.findIndex((member) => member.memberId === memberId);
-  return index < 0 ? 'var(--line-strong)' : `var(--member-${(index % COLOURS) + 1})`;
+  return index < 0 ? 'var(--line-strong)' : `var(--member-${(index % MEMBER_COLOUR_COUNT) + 1})`;
 }
 
 export function initialsOf(name: string): string {

@@ -8,7 +8,7 @@ import { folderName, visibleFolder, visiblePlace } from '../../client/folder-nam
 /** The deletion that a move left at the old key. */
 export type Departure = Extract<ActivityEntry, { readonly by: string }> & { readonly moved: true };
 
-export function isDeparture(entry: ActivityEntry): entry is Departure {
+export function isDepartureEntry(entry: ActivityEntry): entry is Departure {
   return 'moved' in entry && entry.kind !== 'put';
 }
 
@@ -18,7 +18,7 @@ export function isDeparture(entry: ActivityEntry): entry is Departure {
  */
 export function movesOnce(entries: readonly ActivityEntry[]): readonly ActivityEntry[] {
   const kept = new Map<string, Departure>();
-  for (const entry of entries.filter(isDeparture)) {
+  for (const entry of entries.filter(isDepartureEntry)) {
     const other = kept.get(moveIdOf(entry));
     if (other === undefined || entry.id < other.id) kept.set(moveIdOf(entry), entry);
   }
@@ -26,7 +26,7 @@ export function movesOnce(entries: readonly ActivityEntry[]): readonly ActivityE
   return entries.filter((entry) => {
     if (!('key' in entry)) return true;
     const name = JSON.stringify([entry.bucket, entry.key]);
-    if (isDeparture(entry)) left.add(name);
+    if (isDepartureEntry(entry)) left.add(name);
     if (entry.moved === true) return kept.get(moveIdOf(entry)) === entry;
     return entry.kind !== 'conflict' || !left.has(name);
   });

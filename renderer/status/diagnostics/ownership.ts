@@ -3,7 +3,7 @@ import type { MemberInfo, Placement } from '../../../main/contract/index.ts';
 import { t } from './messages.ts';
 
 /** The number of member colours in tokens.css. Larger teams reuse them. */
-export const COLOURS = 8;
+export const MEMBER_COLOUR_COUNT = 8;
 
 export type Liveness = MemberInfo['liveness'];
 
@@ -51,7 +51,7 @@ export function sharesOf(owners: readonly (readonly string[])[]): ReadonlyMap<st
 }
 
 /** Sorted by fewest online owners, then by most partitions. */
-export function groupsOf(
+export function groupPartitionsByOwners(
   owners: readonly (readonly string[])[],
   isHere: (member: string) => boolean,
 ): readonly OwnerGroup[] {

@@ -1,6 +1,6 @@
 /** State of the Ring screen: current partition ownership and the placement of one key. */
 import type { Api, ApiEvent, KeyName, Placement, RingInfo } from '../../../main/contract/index.ts';
-import { messageOf } from '../../client/client.ts';
+import { displayMessageOf } from '../../client/client.ts';
 import { LiveQuery, type QueryEvents } from '../../client/live-query.svelte.ts';
 
 export interface RingPorts extends QueryEvents {
@@ -70,7 +70,7 @@ export class RingScreen {
     if (asked === undefined) return;
     const answer = await api.placement({ ...asked, vectors: true }).then(
       (placement): Lookup => ({ state: 'found', name: asked, placement }),
-      (error: unknown): Lookup => ({ state: 'failed', name: asked, placement: null, message: messageOf(error) }),
+      (error: unknown): Lookup => ({ state: 'failed', name: asked, placement: null, message: displayMessageOf(error) }),
     );
     // Ignore the response if another key was requested in the meantime.
     if (this.lookup?.name === asked) this.lookup = answer;

@@ -5,7 +5,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { localFilesOf } from './local-files.svelte.ts';
-  import { blockedText, ICONS, markOf, stateText } from './state-text.ts';
+  import { blockedText, ICONS, markOf, localFileStateText } from './state-text.ts';
 
   interface Props {
     name: KeyName;
@@ -27,7 +27,7 @@
   {#if file !== undefined}
     {const Icon = $derived(ICONS[markOf(file)])}
     <Icon size={16} aria-hidden="true" />
-    <p>{stateText(file)} {file.state === 'fetching' ? blockedText(local.report) : ''}</p>
+    <p>{localFileStateText(file)} {file.state === 'fetching' ? blockedText(local.report) : ''}</p>
     {#if file.kept !== 'folder'}
       <Button variant="ghost" data-testid="keep-file" onclick={action.run}>{action.label}</Button>
     {/if}

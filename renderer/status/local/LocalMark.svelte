@@ -6,7 +6,7 @@
   import { isFolder, type ListEntry } from '../../client/key-tree.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { localFilesOf } from './local-files.svelte.ts';
-  import { ICONS, markOf, stateText } from './state-text.ts';
+  import { ICONS, markOf, localFileStateText } from './state-text.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -30,7 +30,12 @@
 
 {#if mark !== undefined}
   {const Icon = $derived(ICONS[mark])}
-  <span class={['mark fine-print', mark]} title={file && stateText(file)} data-testid="local-mark" data-state={mark}>
+  <span
+    class={['mark fine-print', mark]}
+    title={file && localFileStateText(file)}
+    data-testid="local-mark"
+    data-state={mark}
+  >
     <Icon size={12} aria-hidden="true" />{t(isKeptFolder ? 'keptFolder' : mark)}
   </span>
 {/if}

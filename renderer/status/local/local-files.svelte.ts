@@ -2,10 +2,10 @@
 import { SvelteMap } from 'svelte/reactivity';
 import type { ApiEvent, KeptPlace, KeyName, LocalCopies, LocalFile } from '../../../main/contract/index.ts';
 import { keyId } from '../../../main/shared/same-key.ts';
-import { isChange, messageOf } from '../../client/client.ts';
+import { isChange, displayMessageOf } from '../../client/client.ts';
 import { LiveQuery } from '../../client/live-query.svelte.ts';
 import type { App } from '../../context/app.svelte.ts';
-import { contains, type Movable } from '../../context/movable.ts';
+import { movableContains, type Movable } from '../../context/movable.ts';
 import { notify } from '../../ui/notices.ts';
 import { t } from './messages.ts';
 
@@ -77,7 +77,7 @@ export class LocalFiles {
 
   isKept(item: Movable): boolean {
     if (this.report?.keepsEverything === true) return true;
-    return this.#isChosen(item) || this.#kept.some((kept) => kept.isFolder && contains(kept, item));
+    return this.#isChosen(item) || this.#kept.some((kept) => kept.isFolder && movableContains(kept, item));
   }
 
   /** The menu item that keeps the items, or stops keeping them. */
@@ -97,7 +97,7 @@ export class LocalFiles {
         this.report = await this.#app.client.keepLocal({ bucket, ...(isFolder ? { prefix: key } : { key }), isKept });
       notify('success', t(isKept ? 'nowKept' : 'noLongerKept'));
     } catch (error) {
-      notify('error', messageOf(error));
+      notify('error', displayMessageOf(error));
     }
   }
 
@@ -105,7 +105,7 @@ export class LocalFiles {
     try {
       this.report = await this.#app.client.keepEverything({ enabled });
     } catch (error) {
-      notify('error', messageOf(error));
+      notify('error', displayMessageOf(error));
     }
   }
 
@@ -113,7 +113,7 @@ export class LocalFiles {
     try {
       this.report = await this.#app.client.limitLocalCopies({ bytesMax });
     } catch (error) {
-      notify('error', messageOf(error));
+      notify('error', displayMessageOf(error));
     }
   }
 

@@ -10,7 +10,7 @@ export function markOf({ state, kept }: LocalFile): keyof typeof ICONS {
   return state === 'here' && kept !== null ? 'kept' : state;
 }
 
-export function stateText(file: LocalFile): string {
+export function localFileStateText(file: LocalFile): string {
   const mark = markOf(file);
   const sizes = { done: formatSize(file.bytesHere), total: formatSize(file.size) };
   if (mark === 'partly') return t('partlyText', sizes);

@@ -3,7 +3,7 @@ import { t } from '../messages.ts';
 /**
  * Checks an image's dimensions from its header before it is decoded: a file of a few kilobytes can expand to gigabytes.
  */
-export const PICTURE_BYTES_MAX = 20 * 1024 * 1024;
+export const QR_PICTURE_BYTES_MAX = 20 * 1024 * 1024;
 /** Phone cameras produce up to 50 megapixels. */
 const PIXELS_MAX = 50_000_000;
 /** Large enough for the metadata that cameras put before a JPEG's dimensions. */
@@ -21,7 +21,7 @@ export interface PictureSize {
 
 /** The reason to reject an image, or `undefined` if it is acceptable. `head` is the start of the file. */
 export function pictureProblem(bytes: number, head: Uint8Array): string | undefined {
-  if (bytes > PICTURE_BYTES_MAX) return t('qrFileTooLarge');
+  if (bytes > QR_PICTURE_BYTES_MAX) return t('qrFileTooLarge');
   const size = pictureSize(head);
   if (size === undefined) return t('qrWrongFormat');
   if (size.width * size.height === 0 || size.width * size.height > PIXELS_MAX) return t('qrTooManyPixels');

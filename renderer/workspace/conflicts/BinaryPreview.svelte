@@ -2,7 +2,7 @@
   /** A binary version: its kind and size, and its picture if it is one. */
   import { formatSize } from '../../ui/size.ts';
   import { fileKindLabel } from '../../content/files/kinds.ts';
-  import { bytesOf } from './documents/versions.ts';
+  import { columnBytes } from './documents/versions.ts';
   import type { Column } from './model/siblings.ts';
   import { getMerge } from './merge.svelte.ts';
   import Thumbnail from '../../content/files/Thumbnail.svelte';
@@ -38,7 +38,7 @@
     />
   {/if}
   {#if column.file === undefined}<span class="fine-print">
-      {fileKindLabel(column.contentType) ?? column.contentType} · {formatSize(bytesOf(column).length)}{size === null
+      {fileKindLabel(column.contentType) ?? column.contentType} · {formatSize(columnBytes(column).length)}{size === null
         ? ''
         : ` · ${size}`}
     </span>{/if}

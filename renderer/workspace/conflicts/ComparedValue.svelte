@@ -2,7 +2,7 @@
   /** A value whose differences from another one are highlighted. */
   import { wordDiff } from '../../../main/shared/merge/text-diff.ts';
   import { visibleText } from '../../../main/shared/visible.ts';
-  import { shortened, type ValueView } from '../../content/columns/values/value-view.ts';
+  import { truncateValueView, type ValueView } from '../../content/columns/values/value-view.ts';
   import Value from '../../content/columns/values/Value.svelte';
   import { t } from './messages.ts';
 
@@ -16,7 +16,7 @@
   }
   let { view, against, isWords = false, charsMax = 20_000 }: Props = $props();
 
-  const short = $derived(shortened(view, charsMax));
+  const short = $derived(truncateValueView(view, charsMax));
   const text = $derived(short.text);
   const isChanged = $derived(against !== undefined && against !== view.text);
 </script>

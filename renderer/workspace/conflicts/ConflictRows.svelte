@@ -6,7 +6,7 @@
   import { rowId } from './model/conflict-summary.ts';
   import type { Inbox } from './inbox.svelte.ts';
   import { notify } from '../../ui/notices.ts';
-  import { messageOf } from '../../client/client.ts';
+  import { displayMessageOf } from '../../client/client.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { isForScreen } from '../../context/shortcuts.ts';
   import ConflictItem from './ConflictItem.svelte';
@@ -49,7 +49,7 @@
   async function loadNearEnd(): Promise<void> {
     if (list === undefined || inbox.next === undefined) return;
     if (list.getScrollSize() - list.getScrollOffset() - list.getViewportSize() > NEAR_END_PX) return;
-    await inbox.loadMore().catch((error: unknown) => notify('error', messageOf(error)));
+    await inbox.loadMore().catch((error: unknown) => notify('error', displayMessageOf(error)));
   }
 
   /** Load the next page if the rows do not fill the window. */

@@ -4,7 +4,7 @@
   import type { Decision } from '../../../main/shared/merge/decision.ts';
   import { bothOf } from './model/keep-both.ts';
   import { getMerge } from './merge.svelte.ts';
-  import { choiceText, sumText, verdictText } from './labels.ts';
+  import { choiceText, sumEquationText, verdictText } from './labels.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -45,7 +45,7 @@
 </p>
 {#if merge.phase === 'merging'}
   <div class="tools button-row">
-    {#if decision.sum !== undefined}{@render tool('sum', Sigma, sumText(decision))}{/if}
+    {#if decision.sum !== undefined}{@render tool('sum', Sigma, sumEquationText(decision))}{/if}
     {#if both}{@render tool('both', Combine, t(columns.length > 2 ? 'keepAll' : 'keepBoth'))}{/if}
     {#if decision.kind === 'whole'}{@render tool('all', Combine, t('keepAllSplit'))}{/if}
     {#if removable}{@render tool('absent', Minus, t('leaveOut'))}{/if}

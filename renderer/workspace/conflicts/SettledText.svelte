@@ -1,6 +1,6 @@
 <script lang="ts">
   /** A passage that is the same in all versions. A long passage collapses to its first and last lines. */
-  import { linesOf } from '../../../main/shared/merge/text-diff.ts';
+  import { splitLinesWithEndings } from '../../../main/shared/merge/text-diff.ts';
   import { normalized, type Enclosure } from './passages/note-structure.ts';
   import NoteText from './passages/NoteText.svelte';
   import { t } from './messages.ts';
@@ -13,7 +13,7 @@
   let { text, enclosureAt }: Props = $props();
 
   const LINES_MAX = 9;
-  const lines = $derived(linesOf(normalized(text)));
+  const lines = $derived(splitLinesWithEndings(normalized(text)));
   const folds = $derived(lines.length > LINES_MAX);
   let unfolded = $state(false);
 </script>

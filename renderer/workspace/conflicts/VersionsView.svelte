@@ -2,7 +2,7 @@
   /** Shows a reader all versions of a key, side by side. */
   import { untrack, type Snippet } from 'svelte';
   import { languageOf } from '../../../main/shared/content-type.ts';
-  import { kindOf } from '../../../main/shared/merge/versions.ts';
+  import { mergeKindOf } from '../../../main/shared/merge/versions.ts';
   import { readKey } from '../../../main/shared/reads.ts';
   import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { isSameKey } from '../../../main/shared/same-key.ts';
@@ -64,7 +64,7 @@
           <p>{formatTimestamp(version.writtenAt, app.clock.nowMs)}</p>
           {#if version.deleted}
             <p>{t('deleted')}</p>
-          {:else if kindOf([asText(version)]) !== 'binary' && (value ?? '').length <= CHARS_MAX}
+          {:else if mergeKindOf([asText(version)]) !== 'binary' && (value ?? '').length <= CHARS_MAX}
             {const text = $derived(value ?? '')}
             {#if languageOf(version.contentType) === 'json'}
               <RecordFields json={text} />

@@ -1,6 +1,6 @@
 /** Decides how the variants of a decision are shown. */
-import { typeOf } from '../../../main/shared/fields/column-types.ts';
-import { kindOf } from '../../../main/shared/fields/kinds.ts';
+import { columnTypeOf } from '../../../main/shared/fields/column-types.ts';
+import { fieldKindOfValue } from '../../../main/shared/fields/kinds.ts';
 import { systemNotation } from '../../../main/shared/fields/notation.ts';
 import { canonical, isArray, type Json } from '../../../main/shared/merge/json-value.ts';
 import type { LinkedRecord, LinkedRecords } from '../../content/columns/linked-records.svelte.ts';
@@ -46,11 +46,11 @@ function detailOf(value: Json, view: ValueView, { declared }: NamedDecision): st
   if (view.shape === 'files') return view.files.map(({ target }) => target).join(', ');
   if (declared === undefined) return canonical(value);
   return view.shape === 'text' || view.shape === 'count'
-    ? typeOf(declared.spec).toInput(value, systemNotation())
+    ? columnTypeOf(declared.spec).toInput(value, systemNotation())
     : view.text;
 }
 
 /** Whether two such values are compared word by word. */
 export function isWords(value: Json | undefined): boolean {
-  return typeof value === 'object' || kindOf(value).name === 'text';
+  return typeof value === 'object' || fieldKindOfValue(value).name === 'text';
 }

@@ -64,7 +64,7 @@ export function choiceText(choice: Choice, columns: readonly Column[], names: re
 }
 
 /** Spells out a sum, as in `10 + 2 + 5 = 17`. */
-export function sumText({ base, cells, sum }: Decision): string {
+export function sumEquationText({ base, cells, sum }: Decision): string {
   const from = base?.is === 'value' && typeof base.value === 'number' ? base.value : 0;
   const changes = cells.flatMap((cell) =>
     cell.is === 'value' && typeof cell.value === 'number' ? [cell.value - from] : [],

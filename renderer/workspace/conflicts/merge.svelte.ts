@@ -10,7 +10,7 @@
 import { createContext } from 'svelte';
 import type { Api, ApiEvent, KeyName, ReadResult } from '../../../main/contract/index.ts';
 import type { Cell, Decision } from '../../../main/shared/merge/decision.ts';
-import { MergeDraft, restore, type DraftStorage } from './model/draft.ts';
+import { MergeDraft, restoreMergeDraft, type DraftStorage } from './model/draft.ts';
 import { columnNames, isOwn } from './model/column-names.ts';
 import {
   mergeModel,
@@ -20,7 +20,7 @@ import {
   type MergeModel,
   type MergeRead,
 } from './model/merge-model.ts';
-import { outcomeOf } from './model/outcome.ts';
+import { computeMergeOutcome } from './model/outcome.ts';
 import { inDisplayOrder } from './model/display-order.ts';
 import {
   choicesForColumn,
@@ -33,7 +33,7 @@ import {
 } from './model/resolution.ts';
 import { isUndone, undoOf, undoStep, type Saved, type Undo, type WriteApi } from './model/saving.ts';
 import { savePlan } from './model/save-plan.ts';
-import { isChange, messageOf } from '../../client/client.ts';
+import { isChange, displayMessageOf } from '../../client/client.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
 import { t } from './messages.ts';
 import { hasCode, readKey } from '../../../main/shared/reads.ts';
@@ -115,7 +115,9 @@ export class Merge {
   readonly ownColumn = $derived.by(
     () => this.model?.columns.findIndex((column) => isOwn(column, this.#ports.self)) ?? -1,
   );
-  readonly outcome = $derived(this.#dotOrdered === null ? null : outcomeOf(this.#dotOrdered, this.resolution.choices));
+  readonly outcome = $derived(
+    this.#dotOrdered === null ? null : computeMergeOutcome(this.#dotOrdered, this.resolution.choices),
+  );
   readonly layout = $derived(
     this.#layout ??
       ((this.model?.columns.length ?? 0) > Math.min(this.fittingColumns, COLUMNS_MAX) ? 'variants' : 'columns'),
@@ -144,7 +146,7 @@ export class Merge {
       if (!this.#isClosed) this.#show(read);
     } catch (error) {
       this.phase = 'failed';
-      this.error = messageOf(error);
+      this.error = displayMessageOf(error);
     }
   }
 
@@ -236,7 +238,7 @@ export class Merge {
       this.#draft.drop();
       this.phase = 'saved';
     } catch (error) {
-      this.error = messageOf(error);
+      this.error = displayMessageOf(error);
       this.phase = 'merging';
     }
   }
@@ -272,7 +274,7 @@ export class Merge {
       this.#undo = null;
       this.saved = null;
     } catch (error) {
-      this.error = messageOf(error);
+      this.error = displayMessageOf(error);
       this.phase = 'saved';
       return;
     }
@@ -352,7 +354,7 @@ export class Merge {
   #restoreDraft(read: ReadResult): void {
     const { model } = this;
     const draft = model === null || this.phase === 'calm' ? undefined : this.#draft.read();
-    const restored = draft === undefined || model === null ? undefined : restore(draft, read.context, model);
+    const restored = draft === undefined || model === null ? undefined : restoreMergeDraft(draft, read.context, model);
     this.resolution = restored?.resolution ?? UNTOUCHED;
     this.draftRestored = this.touched || restored !== undefined;
     this.draftLost = restored?.lost ?? 0;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { CONTENT_KINDS, essenceOf, labelOf } from '../../../main/shared/content-type.ts';
+  import { CONTENT_KINDS, essenceOf, contentTypeLabel } from '../../../main/shared/content-type.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import type { Entry } from './entry.svelte.ts';
   import { t } from './messages.ts';
@@ -25,7 +25,7 @@
     {#each CONTENT_KINDS as kind (kind.contentType)}
       <option value={kind.contentType}>{kind.label}</option>
     {/each}
-    {#if foreign}<option value={essence}>{labelOf(essence)}</option>{/if}
+    {#if foreign}<option value={essence}>{contentTypeLabel(essence)}</option>{/if}
   </select>
 {/if}
 

@@ -9,7 +9,7 @@
   import CharsetSelect from '../../client/CharsetSelect.svelte';
   import { fromBase64 } from '../../client/base64.ts';
   import { writerOf, writerText } from '../../client/writer.ts';
-  import { messageOf } from '../../client/client.ts';
+  import { displayMessageOf } from '../../client/client.ts';
   import type { Entry } from './entry.svelte.ts';
   import { offerUndo } from './undo-discard.ts';
   import { notify } from '../../ui/notices.ts';
@@ -46,7 +46,7 @@
   }
 
   function choose(charset: string): void {
-    entry.chooseCharset(charset).catch((error: unknown) => notify('error', messageOf(error)));
+    entry.chooseCharset(charset).catch((error: unknown) => notify('error', displayMessageOf(error)));
   }
 </script>
 

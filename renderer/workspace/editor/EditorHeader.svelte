@@ -4,7 +4,7 @@
   import Avatar from '../../ui/Avatar.svelte';
   import IconButton from '../../ui/IconButton.svelte';
   import RelativeTime from '../../context/RelativeTime.svelte';
-  import { placeOf } from '../../client/key-place.ts';
+  import { keyLocationText } from '../../client/key-place.ts';
   import { writerOf, writerShort, writerText } from '../../client/writer.ts';
   import type { Deletion } from '../history/deletion/deletion.svelte.ts';
   import type { Entry } from './entry.svelte.ts';
@@ -60,7 +60,7 @@
       class="place truncate small-print"
       data-testid="editor-place"
     >
-      {placeOf(entry)}
+      {keyLocationText(entry)}
     </p>{/if}
   <p class="by inline-s small-print" data-testid="last-editor">
     {#if version !== null && writer !== null}

@@ -109,7 +109,7 @@
 
   /** Fetches the pictures that were never scrolled into view, then prints. */
   export async function print(): Promise<void> {
-    if (isNote) await pictures.ready((await loadPaper()).picturesIn(entry.text));
+    if (isNote) await pictures.ready((await loadPaper()).pictureTargetsIn(entry.text));
     await form.printable?.load();
     window.print();
   }

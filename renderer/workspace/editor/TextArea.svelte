@@ -7,7 +7,7 @@
   import { languageOf } from '../../../main/shared/content-type.ts';
   import type { Attach } from '../../content/notes/attaching.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { messageOf } from '../../client/client.ts';
+  import { displayMessageOf } from '../../client/client.ts';
   import { attachOrQueue } from '../../content/files/attach.ts';
   import { followLink, notesFor } from '../../content/notes/links.ts';
   import { notify } from '../../ui/notices.ts';
@@ -117,7 +117,7 @@
     putLate: (left, markdown) =>
       void putLate(client, home(), left, markdown).then(
         (isThere) => (isThere ? app.undo.pushFinal('attachment') : notify('info', notLinked())),
-        (error: unknown) => notify('error', `${notLinked()} ${messageOf(error)}`),
+        (error: unknown) => notify('error', `${notLinked()} ${displayMessageOf(error)}`),
       ),
   };
 

@@ -3,7 +3,7 @@
   import type { KeyName } from '../../../main/contract/index.ts';
   import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { action } from '../../client/action.svelte.ts';
-  import { messageOf } from '../../client/client.ts';
+  import { displayMessageOf } from '../../client/client.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Banner from '../../ui/Banner.svelte';
   import Button from '../../ui/Button.svelte';
@@ -24,7 +24,7 @@
   }
 
   const answer = action((choose: () => Promise<void>) =>
-    choose().catch((error: unknown) => notify('error', messageOf(error))),
+    choose().catch((error: unknown) => notify('error', displayMessageOf(error))),
   );
 
   async function useOther(): Promise<void> {

@@ -35,7 +35,13 @@ import { tags } from '@lezer/highlight';
 import { mount, unmount } from 'svelte';
 import type { EditorLanguage } from '../../../main/shared/content-type.ts';
 import { apply, type Changes, type Splice } from '../../../main/shared/merge/changes.ts';
-import { shownOffset, shownSplices, toStored, toShown, type KnownEdit } from '../../content/text/line-endings.ts';
+import {
+  shownOffset,
+  shownSplices,
+  toStoredTextChanges,
+  toEditorLineEndings,
+  type KnownEdit,
+} from '../../content/text/line-endings.ts';
 import { frontMatterEnd } from '../../../main/shared/links/front-matter.ts';
 import FindBar from './FindBar.svelte';
 import { firstMatchOf, TextFind } from './text-find.svelte.ts';
@@ -145,7 +151,7 @@ export class TextEditor {
 
   #setText(text: string, edit: KnownEdit | undefined): void {
     const { state } = this.#view;
-    const changes = state.changes([...shownSplices(this.#text(), toShown(text), edit)]);
+    const changes = state.changes([...shownSplices(this.#text(), toEditorLineEndings(text), edit)]);
     this.#reportsEdits = false;
     this.#view.dispatch({ changes, selection: mapSelection(state, changes) });
     this.#reportsEdits = true;
@@ -216,7 +222,7 @@ export class TextEditor {
     update.changes.iterChanges(
       (from, to, _from, _to, inserted) => void splices.push({ from, to, insert: inserted.toString() }),
     );
-    const changes = toStored(this.#shown.text, splices);
+    const changes = toStoredTextChanges(this.#shown.text, splices);
     const typing = this.#continuesTyping(update, splices);
     this.#shown = { ...this.#shown, text: apply(this.#shown.text, changes) };
     onEdit(changes, typing);

@@ -4,7 +4,7 @@
  * after that window has stored, saved or discarded its content.
  */
 import type { WindowPresence } from '../../client/window-presence.ts';
-import { itemsIn, parseDraft, removeIfUnchanged } from './drafts.ts';
+import { readStoredItems, parseDraft, removeIfUnchanged } from './drafts.ts';
 import type { DraftFormat, DraftStorage, StoredItem } from './drafts.ts';
 
 const DEBOUNCE_MS = 250;
@@ -48,7 +48,7 @@ export class DraftSlot<T> {
   async adopt(max = Infinity): Promise<readonly T[]> {
     const { storage, life, format, prefix } = this.#options;
     const living = [...(await life.openWindowIds())];
-    const found = itemsIn(storage, prefix)
+    const found = readStoredItems(storage, prefix)
       .filter(({ item }) => !living.some((id) => item.startsWith(prefix + id)))
       .flatMap((item) => {
         const draft = parseDraft(format, item.stored);

@@ -78,7 +78,7 @@ export function parseDraft<T>(format: DraftFormat<T>, stored: string | null): T 
 /** All drafts of a team, of texts and of tables. */
 export function draftsIn(storage: DraftStorage, team: string): readonly StoredDraft[] {
   return [TEXT_PREFIX, CELLS_PREFIX].flatMap((prefix) =>
-    itemsIn(storage, prefix).flatMap(({ item, stored }) => {
+    readStoredItems(storage, prefix).flatMap(({ item, stored }) => {
       const parts = JSON.parse(item.slice(prefix.length, item.lastIndexOf(']') + 1)) as readonly string[];
       const [itsTeam, bucket = '', key = ''] = parts;
       return itsTeam === team ? [{ item, stored, name: { bucket, key } }] : [];
@@ -86,7 +86,7 @@ export function draftsIn(storage: DraftStorage, team: string): readonly StoredDr
   );
 }
 
-export function itemsIn(storage: DraftStorage, prefix: string): readonly StoredItem[] {
+export function readStoredItems(storage: DraftStorage, prefix: string): readonly StoredItem[] {
   return namesIn(storage).flatMap((item) => {
     const stored = item.startsWith(prefix) ? storage.getItem(item) : null;
     return stored === null ? [] : [{ item, stored }];

@@ -7,7 +7,7 @@ import type { EntryContext } from './entry-context.ts';
 import type { EntrySaving } from './entry-saving.svelte.ts';
 import type { KeyText } from './key-text.svelte.ts';
 import { t } from './messages.ts';
-import { hasArrived, wasSaved } from './was-saved.ts';
+import { isSavedOrCurrent, wasSaved } from './was-saved.ts';
 import { windowStorage } from '../../client/window-storage.ts';
 
 interface DraftContext extends EntryContext {
@@ -116,7 +116,7 @@ export class EntryDraft {
     const draft = this.#previous?.draft.unsaved ?? stored;
     const isSentSaved =
       draft?.sent !== undefined &&
-      (await hasArrived(app.client, name(), { ...draft, text: draft.sent }, read).catch(() => false));
+      (await isSavedOrCurrent(app.client, name(), { ...draft, text: draft.sent }, read).catch(() => false));
     return {
       draft: isSentSaved ? { ...draft, saved: draft.sent, savedType: draft.contentType } : draft,
       inputs: draft?.held ?? [],

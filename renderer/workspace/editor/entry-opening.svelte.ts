@@ -1,12 +1,12 @@
 /** Opens a key: reads it, then restores its draft or applies the template of a new key. */
 import type { ReadResult } from '../../../main/contract/index.ts';
 import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
-import { CallError, messageOf } from '../../client/client.ts';
+import { CallError, displayMessageOf } from '../../client/client.ts';
 import { merged, readOrBegin } from '../../client/reading.ts';
 import type { KeyKind, NewKey } from '../../context/overlays.svelte.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
 import { unreadableText, type Unreadable } from '../../status/copies/unreadable.ts';
-import { templateOf, typeOf } from '../../content/forms/templates.ts';
+import { templateOf, newKeyContentType } from '../../content/forms/templates.ts';
 import type { ClosedEntry } from './closed-entries.ts';
 import type { EntryContext } from './entry-context.ts';
 import type { EntryCopies } from './entry-copies.svelte.ts';
@@ -69,7 +69,7 @@ export class EntryOpening {
     } catch (error) {
       this.offline =
         (error instanceof CallError ? unreadableText(error.body, (member) => app.nameOf(member)) : undefined) ?? null;
-      this.error = this.offline?.text ?? messageOf(error);
+      this.error = this.offline?.text ?? displayMessageOf(error);
     }
   }
 
@@ -88,7 +88,7 @@ export class EntryOpening {
     const { kind, savesAtOnce } = begun;
     this.startedAs = kind;
     text.showTemplate(
-      { text: begun.text ?? templateOf(kind).text, contentType: typeOf(kind, text.contentType) },
+      { text: begun.text ?? templateOf(kind).text, contentType: newKeyContentType(kind, text.contentType) },
       savesAtOnce,
     );
     saving.setMustExist(savesAtOnce);

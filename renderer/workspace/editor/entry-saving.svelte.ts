@@ -1,7 +1,7 @@
 /** Saves an open key, automatically or on request, and retries until the save succeeds. */
 import type { WriteResult } from '../../../main/contract/index.ts';
 import { jsonErrorOf, languageOf } from '../../../main/shared/content-type.ts';
-import { messageOf } from '../../client/client.ts';
+import { displayMessageOf } from '../../client/client.ts';
 import { readKey } from '../../../main/shared/reads.ts';
 import { declaredAs } from '../../client/sibling.ts';
 import { Autosave } from './autosave.ts';
@@ -246,7 +246,7 @@ export class EntrySaving {
     } catch (error) {
       // The edits may have been discarded meanwhile.
       if (!this.needsSave) return;
-      this.error = messageOf(error);
+      this.error = displayMessageOf(error);
       this.#autosave.retry();
     } finally {
       this.runningText = null;

@@ -4,7 +4,7 @@ import { essenceOf, guessContentType } from '../../../main/shared/content-type.t
 import { NOTHING_READ } from '../../../main/shared/reads.ts';
 import { asText, newest } from '../../client/sibling.ts';
 import { EditedText } from '../../content/text/edited-text.svelte.ts';
-import { mergeValue, mergeText, type Sides } from '../../content/text/merge-text.ts';
+import { mergeValue, mergeEditorText, type Sides } from '../../content/text/merge-text.ts';
 import type { Draft, InvalidInput } from './drafts.ts';
 import { splitBom } from './was-saved.ts';
 
@@ -173,7 +173,7 @@ export class KeyText {
     if (contentType === undefined) return false;
     const { savedText: common, text: mine, declared } = this;
     const sides = { common, mine, theirs, contentType, declared };
-    const merged = collaborators === null ? mergeText(sides) : collaborators.merge(only, sides);
+    const merged = collaborators === null ? mergeEditorText(sides) : collaborators.merge(only, sides);
     if (merged === undefined) return false;
     this.body.receive({ common, theirs, contentType, declared }, merged);
     this.#bom = bom;

@@ -10,15 +10,15 @@ import { fingerprint } from '../../client/fingerprint.ts';
 import { joinSaves, type JoinedSaves } from '../../content/text/crossed-saves.ts';
 import { formMarks, NO_MARKS, type FormMarks } from '../../content/text/form-marks.ts';
 import type { KnownEdit } from '../../content/text/line-endings.ts';
-import { marksOf, type Mark } from '../../content/text/marks.ts';
+import { computeTypingMarks, type Mark } from '../../content/text/marks.ts';
 import { needsTurns, interleave, remoteSplices, type Typed } from '../../content/text/interleave.ts';
-import { mergeText, type Sides } from '../../content/text/merge-text.ts';
+import { mergeEditorText, type Sides } from '../../content/text/merge-text.ts';
 import { Published, type PublishedSave } from '../../content/text/published.ts';
-import { ALL_KEYS, TypingChannel, type TypingPorts } from '../../content/text/typing-channel.svelte.ts';
+import { TYPING_ALL_KEYS, TypingChannel, type TypingPorts } from '../../content/text/typing-channel.svelte.ts';
 import {
   goesFirst,
   NOTHING_TYPED,
-  textsOf,
+  otherWindowTexts,
   rebaseTyping,
   typedSplices,
   unsavedOf,
@@ -66,20 +66,22 @@ export class LiveTyping implements Collaborators {
   remoteEdit: KnownEdit | undefined;
 
   readonly marks = $derived.by((): readonly Mark[] =>
-    this.#showsMarks ? marksOf(this.#entry.text, this.#saved, this.#channel.others, this.#self, this.cursor) : [],
+    this.#showsMarks
+      ? computeTypingMarks(this.#entry.text, this.#saved, this.#channel.others, this.#self, this.cursor)
+      : [],
   );
 
   readonly formMarks = $derived.by((): FormMarks => {
     const [newest] = this.#saved;
     if (newest === undefined || !this.#showsMarks) return NO_MARKS;
-    return formMarks(newest.text, this.#entry.text, textsOf(this.#saved, this.#channel.others));
+    return formMarks(newest.text, this.#entry.text, otherWindowTexts(this.#saved, this.#channel.others));
   });
 
   constructor(ports: TypingPorts, entry: Entry) {
     this.#entry = entry;
     this.#channel = new TypingChannel(ports, {
       bucket: () => entry.bucket,
-      isSubscribed: (key) => key === entry.key || key === ALL_KEYS,
+      isSubscribed: (key) => key === entry.key || key === TYPING_ALL_KEYS,
       keepAlive: () => this.#publish({ force: true }),
       onChange: (before) => this.#onOthersChanged(before),
       onReconnect: () => (this.#unseen = entry.text === entry.savedText ? null : { savingText: entry.savingText }),
@@ -140,10 +142,10 @@ export class LiveTyping implements Collaborators {
     const { common, mine, theirs } = sides;
     this.#stopWaiting();
     const remote = this.#isUnseen ? undefined : this.#seenEdits(version, sides);
-    if (remote === undefined) return mergeText(sides);
+    if (remote === undefined) return mergeEditorText(sides);
     const typed = { ...remote, own: typedSplices(common, mine, this.cursor) };
     if (theirs !== common) this.remoteEdit = { before: mine, splices: remoteSplices(typed) };
-    return mergeText(sides) ?? interleave(sides, typed);
+    return mergeEditorText(sides) ?? interleave(sides, typed);
   }
 
   join(read: ReadResult): Sibling | undefined {

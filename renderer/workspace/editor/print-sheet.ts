@@ -3,7 +3,7 @@
  * with the whole value.
  */
 import type { Shape } from '../../content/forms/shape.ts';
-import { textOf } from '../../../main/shared/fields/record.ts';
+import { fieldPlainText } from '../../../main/shared/fields/record.ts';
 import { visible } from '../../../main/shared/visible.ts';
 
 export interface Printable {
@@ -14,7 +14,7 @@ export interface Printable {
 
 /** The styles of `[data-print-sheet]` are in base.css. */
 export function printSheet(header: string, body: readonly (HTMLElement | string)[]): HTMLElement {
-  const sheet = element('article', '', element('header', visible(header)), ...body);
+  const sheet = createElementWithText('article', '', createElementWithText('header', visible(header)), ...body);
   sheet.dataset['printSheet'] = '';
   for (const cell of sheet.querySelectorAll<HTMLElement>('td, th'))
     cell.toggleAttribute('data-whole', hasShortWords(cell.textContent));
@@ -82,21 +82,30 @@ function withColumns(table: HTMLTableElement, from: number, to: number): HTMLTab
 
 export function bodyOf(text: string, shape: Shape | null): readonly HTMLElement[] {
   if (shape?.form !== 'checklist') {
-    const plain = element('pre', text);
+    const plain = createElementWithText('pre', text);
     plain.dataset['plain'] = '';
     return [plain];
   }
-  const fields = shape.fields.flatMap((field) => [element('dt', visible(field.name)), element('dd', textOf(field))]);
-  const record = element('dl', '', ...fields);
+  const fields = shape.fields.flatMap((field) => [
+    createElementWithText('dt', visible(field.name)),
+    createElementWithText('dd', fieldPlainText(field)),
+  ]);
+  const record = createElementWithText('dl', '', ...fields);
   const items = shape.items.map((item) => {
-    const line = element('li', `${item.done ? '☑' : '☐'} ${item.text}`);
+    const line = createElementWithText('li', `${item.done ? '☑' : '☐'} ${item.text}`);
     line.dataset['done'] = String(item.done);
     return line;
   });
-  return fields.length === 0 ? [element('ul', '', ...items)] : [element('ul', '', ...items), record];
+  return fields.length === 0
+    ? [createElementWithText('ul', '', ...items)]
+    : [createElementWithText('ul', '', ...items), record];
 }
 
-export function element(name: string, text: string, ...children: readonly (Node | string)[]): HTMLElement {
+export function createElementWithText(
+  name: string,
+  text: string,
+  ...children: readonly (Node | string)[]
+): HTMLElement {
   const made = document.createElement(name);
   made.append(text, ...children);
   return made;

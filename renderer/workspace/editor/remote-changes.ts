@@ -8,7 +8,7 @@ import type { EntryDraft } from './entry-draft.svelte.ts';
 import type { EntrySaving } from './entry-saving.svelte.ts';
 import type { Collaborators } from './key-text.svelte.ts';
 import type { MoveFollower } from './move-follower.ts';
-import { hasArrived } from './was-saved.ts';
+import { isSavedOrCurrent } from './was-saved.ts';
 
 interface RemoteContext extends EntryContext {
   readonly copies: Readonly<EntryCopies>;
@@ -41,7 +41,7 @@ export class RemoteChanges {
     const base = { context: before?.context ?? '', saved: text.savedText };
     const isSentSaved =
       sent !== null &&
-      (await hasArrived(app.client, name(), { ...base, text: sent.text }, read).catch(() => false)) &&
+      (await isSavedOrCurrent(app.client, name(), { ...base, text: sent.text }, read).catch(() => false)) &&
       // The edits may have been discarded meanwhile.
       saving.unconfirmed === sent;
     if (isClosed() && !isSentSaved) return;

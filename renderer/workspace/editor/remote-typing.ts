@@ -7,7 +7,7 @@ import { Decoration, EditorView, ViewPlugin, WidgetType, type DecorationSet } fr
 import { hueOf } from '../../ui/hue.ts';
 import { setRemoteMarks, type DrawnMark } from '../../content/notes/remote-marks.ts';
 import { isTableFocused } from '../../content/notes/table-focus.ts';
-import { toShown } from '../../content/text/line-endings.ts';
+import { toEditorLineEndings } from '../../content/text/line-endings.ts';
 
 export interface RemoteTyping {
   readonly extension: Extension;
@@ -54,9 +54,10 @@ const remoteMarks = StateField.define<DecorationSet>({
       return mark.insert === '' && mark.cursor === null
         ? []
         : [
-            Decoration.widget({ widget: new InsertionWidget({ ...mark, insert: toShown(mark.insert) }), side }).range(
-              start,
-            ),
+            Decoration.widget({
+              widget: new InsertionWidget({ ...mark, insert: toEditorLineEndings(mark.insert) }),
+              side,
+            }).range(start),
           ];
     });
     return Decoration.set(ranges, true);

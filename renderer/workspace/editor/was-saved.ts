@@ -24,7 +24,7 @@ export async function wasSaved(
 }
 
 /** Like `wasSaved`, but also checks the current versions. */
-export async function hasArrived(
+export async function isSavedOrCurrent(
   api: Pick<Api, 'history'>,
   name: KeyName,
   sent: DraftText,

@@ -5,7 +5,7 @@
   import { action } from '../../client/action.svelte.ts';
   import LinkingRowsNote from '../../content/outline/LinkingRowsNote.svelte';
   import { getApp } from '../../context/app.svelte.ts';
-  import { titleOf, type Movable } from '../../context/movable.ts';
+  import { movableTitleOf, type Movable } from '../../context/movable.ts';
   import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
   import { countKeys, type KeyCount } from './count-keys.ts';
   import { t } from './messages.ts';
@@ -20,7 +20,7 @@
   const items = untrack(() => given);
   const names = items
     .slice(0, NAMED_MAX)
-    .map((item) => visibleTitle(titleOf(item)))
+    .map((item) => visibleTitle(movableTitleOf(item)))
     .join(', ');
   const oneTitle =
     items[0]?.isFolder === true ? t('deleteFolderTitle', { folder: names }) : t('deleteOneTitle', { name: names });

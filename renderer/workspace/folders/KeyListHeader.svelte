@@ -4,7 +4,7 @@
   import IconButton from '../../ui/IconButton.svelte';
   import Kbd from '../../ui/Kbd.svelte';
   import SearchField from '../../ui/SearchField.svelte';
-  import { titleOf } from '../../content/files/file-title.ts';
+  import { titleForAddedFile } from '../../content/files/file-title.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { recoverFocus, LIST } from '../../ui/focus.ts';
   import type { BucketBrowser } from './bucket-browser.svelte.ts';
@@ -68,7 +68,7 @@
         onPhoto={(photos) =>
           uploads.add(
             { bucket: browser.bucket, folder: browser.folder },
-            photos.map((file) => ({ file, path: titleOf(file) })),
+            photos.map((file) => ({ file, path: titleForAddedFile(file) })),
           )}
       />{/if}
     {#if !app.isReader}

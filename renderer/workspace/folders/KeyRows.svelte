@@ -6,7 +6,7 @@
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import type { BucketBrowser } from './bucket-browser.svelte.ts';
-  import { idOf, isFolder, type ListEntry } from '../../client/key-tree.ts';
+  import { listEntryId, isFolder, type ListEntry } from '../../client/key-tree.ts';
   import type { ListCopies } from '../../status/copies/list-copies.svelte.ts';
   import type { RowSummaries } from './row-summaries.svelte.ts';
   import { startDrag } from './dragging.ts';
@@ -76,7 +76,13 @@
     aria-activedescendant={browser.selected === null ? undefined : `entry-${browser.selectedIndex}`}
     data-testid="key-rows"
   >
-    <Virtualizer bind:this={list} data={browser.entries} getKey={idOf} startMargin={MARGIN_PX} onscroll={loadNearEnd}>
+    <Virtualizer
+      bind:this={list}
+      data={browser.entries}
+      getKey={listEntryId}
+      startMargin={MARGIN_PX}
+      onscroll={loadNearEnd}
+    >
       {#snippet children(entry: ListEntry, index: number)}
         <KeyListItem
           {entry}

@@ -14,7 +14,7 @@
   import { findSameTitleKey, titledKey } from '../../client/typed-keys.ts';
   import { fieldsIn, isAmongRecords, recordTemplate } from '../../content/forms/record-template.ts';
   import { kindOfName, templateOf, TEMPLATES } from '../../content/forms/templates.ts';
-  import { messageOf } from '../../client/client.ts';
+  import { displayMessageOf } from '../../client/client.ts';
   import { isSameKey } from '../../../main/shared/same-key.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import type { ColumnSpec, KeyName } from '../../../main/contract/index.ts';
@@ -145,7 +145,7 @@
       const { withDefaults } = await import('../../content/columns/defaults/new-row.ts');
       return withDefaults(neighbours.record, columns);
     } catch (error) {
-      notify('error', messageOf(error));
+      notify('error', displayMessageOf(error));
       return null;
     }
   }
@@ -182,7 +182,7 @@
     try {
       return { bucket: await bucketOfTyped(folder, app.client.claimFolder), key };
     } catch (error) {
-      notify('error', messageOf(error));
+      notify('error', displayMessageOf(error));
       return null;
     }
   }
@@ -197,7 +197,7 @@
       if (text === null) notify('error', t('templateGone'));
       return text;
     } catch (error) {
-      notify('error', t('templateFailed', { reason: messageOf(error) }));
+      notify('error', t('templateFailed', { reason: displayMessageOf(error) }));
       return null;
     }
   }

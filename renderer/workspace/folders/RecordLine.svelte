@@ -3,7 +3,7 @@
   import { titleColumn } from '../../../main/shared/columns/roles.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import type { FieldLabels } from '../../content/columns/field-labels.ts';
-  import { shortened } from '../../content/columns/values/value-view.ts';
+  import { truncateValueView } from '../../content/columns/values/value-view.ts';
   import Value from '../../content/columns/values/Value.svelte';
 
   interface Props {
@@ -28,7 +28,7 @@
 
 {#each fields as field, at (field)}
   {at > 0 ? ' · ' : ''}{visible(labels.label(field))}: <Value
-    view={shortened(labels.view(field, values[field]), CHARS_MAX)}
+    view={truncateValueView(labels.view(field, values[field]), CHARS_MAX)}
   />
 {:else}
   {Object.keys(values).every((field) => labels.isBody(field)) ? line : ''}

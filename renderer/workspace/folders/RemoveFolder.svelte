@@ -2,7 +2,7 @@
   /** A button that removes an empty folder. It is shown only for folders that were created explicitly. */
   import Button from '../../ui/Button.svelte';
   import { getApp } from '../../context/app.svelte.ts';
-  import { messageOf } from '../../client/client.ts';
+  import { displayMessageOf } from '../../client/client.ts';
   import { notify } from '../../ui/notices.ts';
   import { t } from './messages.ts';
   import { visibleFolder } from '../../client/folder-names.ts';
@@ -20,7 +20,7 @@
       app.router.replace({ screen: 'keys' });
       app.undo.announce({ label: t('folderRemoved', { folder: visibleFolder(removed) }), undo: () => remake(removed) });
     } catch (error) {
-      notify('error', t('folderNotRemoved', { folder: visibleFolder(removed), reason: messageOf(error) }));
+      notify('error', t('folderNotRemoved', { folder: visibleFolder(removed), reason: displayMessageOf(error) }));
     }
   }
 

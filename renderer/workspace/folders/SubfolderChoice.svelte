@@ -3,11 +3,11 @@
   import { SvelteSet } from 'svelte/reactivity';
   import { withSlashes } from '../../../main/shared/meaning/rows.ts';
   import { visible } from '../../../main/shared/visible.ts';
-  import { messageOf } from '../../client/client.ts';
-  import { entriesIn, isFolder } from '../../client/key-tree.ts';
+  import { displayMessageOf } from '../../client/client.ts';
+  import { toFolderEntries, isFolder } from '../../client/key-tree.ts';
   import { parentOf } from '../../../main/shared/links/resolve.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { contains, type Movable } from '../../context/movable.ts';
+  import { movableContains, type Movable } from '../../context/movable.ts';
   import ErrorText from '../../ui/ErrorText.svelte';
   import { compareNames } from '../../ui/name-order.ts';
   import SelectField from '../../ui/SelectField.svelte';
@@ -32,14 +32,14 @@
   let error = $state<string | null>(null);
   const offered = $derived(
     [...new Set([path, ...found])]
-      .filter((key) => key !== '' && !without.some((item) => item.isFolder && contains(item, { bucket, key })))
+      .filter((key) => key !== '' && !without.some((item) => item.isFolder && movableContains(item, { bucket, key })))
       .sort(compareNames),
   );
 
   $effect(() => {
     for (let folder = path; !listed.has(folder); folder = parentOf(folder)) {
       listed.add(folder);
-      list(bucket, folder).catch((thrown: unknown) => (error = messageOf(thrown)));
+      list(bucket, folder).catch((thrown: unknown) => (error = displayMessageOf(thrown)));
     }
   });
 
@@ -53,7 +53,7 @@
         here: true,
         ...(after !== undefined && { after }),
       });
-      for (const entry of entriesIn(page.keys, prefix, false).filter(isFolder)) found.add(entry.path);
+      for (const entry of toFolderEntries(page.keys, prefix, false).filter(isFolder)) found.add(entry.path);
       after = withPage(NOTHING_LISTED, page, prefix).next;
       if (after === undefined) return;
     }

@@ -2,13 +2,13 @@
 import type { Api, ApiEvent, KeyPage, KeyRow } from '../../../main/contract/index.ts';
 import { shownTitle } from '../../../main/shared/meaning/rows.ts';
 import type { App } from '../../context/app.svelte.ts';
-import { isChange, messageOf, type Unsubscribe } from '../../client/client.ts';
+import { isChange, displayMessageOf, type Unsubscribe } from '../../client/client.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
 import { PAGE_ROWS } from '../../client/preconnect.ts';
 import {
-  entriesIn,
+  toFolderEntries,
   appendEntries,
-  idOf,
+  listEntryId,
   sortEntries,
   isFolder,
   withoutKey,
@@ -147,7 +147,7 @@ export class BucketBrowser {
     const bounded = Math.max(0, Math.min(index, this.entries.length - 1));
     const entry = this.entries[bounded];
     this.#selectedAt = bounded;
-    this.selectedId = entry === undefined ? null : idOf(entry);
+    this.selectedId = entry === undefined ? null : listEntryId(entry);
   }
 
   /** Loads all rows and selects the last. Gives up if the list reloads or the selection changes meanwhile. */
@@ -255,7 +255,9 @@ export class BucketBrowser {
         [this.#read, this.#recent] = [withPage(this.#read, page, this.#shown), recent];
         if (this.#order === 'changed') this.#show();
         else
-          this.#list(appendEntries(this.#all, entriesIn(page.keys, this.folder, this.#isSearching, this.#read.passed)));
+          this.#list(
+            appendEntries(this.#all, toFolderEntries(page.keys, this.folder, this.#isSearching, this.#read.passed)),
+          );
       },
     );
   }
@@ -282,7 +284,7 @@ export class BucketBrowser {
       take(answer);
       this.error = null;
     } catch (error) {
-      if (load === this.#load) this.error = messageOf(error);
+      if (load === this.#load) this.error = displayMessageOf(error);
     } finally {
       if (load === this.#load) [this.loading, this.#more] = [false, undefined];
     }
@@ -307,7 +309,7 @@ export class BucketBrowser {
   }
 
   #show(): void {
-    this.#list(entriesIn(this.#read.rows, this.folder, this.#isSearching, this.#read.passed));
+    this.#list(toFolderEntries(this.#read.rows, this.folder, this.#isSearching, this.#read.passed));
   }
 
   #list(entries: readonly ListEntry[]): void {
@@ -340,7 +342,7 @@ export class BucketBrowser {
   }
 
   #indexOf(id: string | null): number {
-    const isIt = (entry: ListEntry | undefined): boolean => entry !== undefined && idOf(entry) === id;
+    const isIt = (entry: ListEntry | undefined): boolean => entry !== undefined && listEntryId(entry) === id;
     if (id === null || isIt(this.entries[this.#selectedAt])) return id === null ? -1 : this.#selectedAt;
     return this.entries.findIndex(isIt);
   }

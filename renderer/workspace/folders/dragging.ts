@@ -3,7 +3,7 @@ import type { Attachment } from 'svelte/attachments';
 import type { KeyName } from '../../../main/contract/index.ts';
 import { isSameKey } from '../../../main/shared/same-key.ts';
 import { newWriteId } from '../../../main/shared/write-id.ts';
-import { canMoveInto, contains, type Movable } from '../../context/movable.ts';
+import { canMoveInto, movableContains, type Movable } from '../../context/movable.ts';
 import type { Moves } from '../../context/moves.svelte.ts';
 import { notify } from '../../ui/notices.ts';
 import { t as menuText } from '../menus/messages.ts';
@@ -43,7 +43,7 @@ export function dropInto(moves: Pick<Moves, 'drop'>, folder: KeyName): Attachmen
     if (dragged === undefined || dataTransfer?.types.includes(dragged.type) !== true) return undefined;
     const { items, refusal } = dragged;
     if (items.some((item) => isSameKey(item, folder))) return undefined;
-    if (items.some((item) => contains(item, folder))) return menuText('dropIntoItself');
+    if (items.some((item) => movableContains(item, folder))) return menuText('dropIntoItself');
     return refusal ?? (canMoveInto(items, folder) ? items : undefined);
   };
 

@@ -3,7 +3,7 @@ import { isFolder, type ListEntry } from '../../client/key-tree.ts';
 import type { App } from '../../context/app.svelte.ts';
 import type { Movable } from '../../context/movable.ts';
 import type { Deletion } from '../history/deletion/deletion.svelte.ts';
-import { duplicate } from '../menus/duplicate.ts';
+import { duplicateNotes } from '../menus/duplicate.ts';
 import type { ListSelection } from './list-selection.svelte.ts';
 
 interface ListPorts {
@@ -47,6 +47,6 @@ export class ListCommands {
     const { app, selection } = this.#ports;
     const { notes } = this;
     selection.clear();
-    await duplicate(app, notes);
+    await duplicateNotes(app, notes);
   }
 }

@@ -1,6 +1,6 @@
 /** The order of the list, which is stored per device, and sorting by last change. */
 import type { KeyRow, TitlePage } from '../../../main/contract/index.ts';
-import { entriesIn, isFolder, sortEntries, type ListEntry } from '../../client/key-tree.ts';
+import { toFolderEntries, isFolder, sortEntries, type ListEntry } from '../../client/key-tree.ts';
 
 export const LIST_ORDERS = ['title', 'changed'] as const;
 export type ListOrder = (typeof LIST_ORDERS)[number];
@@ -40,7 +40,7 @@ export function withRecentPage({ rows }: RecentRows, { keys, next }: TitlePage):
  */
 export function sortByChange(listed: readonly ListEntry[], recent: RecentRows, folder: string): readonly ListEntry[] {
   const entries = new Map<string, ListEntry>();
-  for (const entry of entriesIn(recent.rows, folder, false))
+  for (const entry of toFolderEntries(recent.rows, folder, false))
     if (isFolder(entry)) entries.set(entry.path, { ...entry, isSkipped: true });
     else entries.set(entry.key, entry);
   for (const entry of listed) entries.set(isFolder(entry) ? entry.path : entry.key, entry);

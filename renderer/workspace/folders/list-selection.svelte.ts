@@ -1,5 +1,5 @@
 /** The entries of a list that the user chose for one action. The list's cursor is separate: `BucketBrowser.selected`. */
-import { idOf, type ListEntry } from '../../client/key-tree.ts';
+import { listEntryId, type ListEntry } from '../../client/key-tree.ts';
 import type { BucketBrowser } from './bucket-browser.svelte.ts';
 
 type List = Pick<BucketBrowser, 'entries' | 'selected' | 'selectedIndex' | 'select' | 'readAll'>;
@@ -28,15 +28,15 @@ export class ListSelection {
   }
 
   has(entry: ListEntry): boolean {
-    return this.#ids.has(idOf(entry));
+    return this.#ids.has(listEntryId(entry));
   }
 
   toggle(index: number): void {
     const entry = this.#list.entries[index];
     if (entry === undefined) return;
-    const ids = new Set(this.entries.map(idOf));
-    if (!ids.delete(idOf(entry))) ids.add(idOf(entry));
-    [this.#ids, this.#anchor] = [ids, { id: idOf(entry), others: ids }];
+    const ids = new Set(this.entries.map(listEntryId));
+    if (!ids.delete(listEntryId(entry))) ids.add(listEntryId(entry));
+    [this.#ids, this.#anchor] = [ids, { id: listEntryId(entry), others: ids }];
     this.#list.select(index);
   }
 
@@ -50,20 +50,20 @@ export class ListSelection {
   extendTo(index: number): void {
     const { entries, selectedIndex } = this.#list;
     const to = Math.max(0, Math.min(index, entries.length - 1));
-    const anchored = this.isActive ? entries.findIndex((entry) => idOf(entry) === this.#anchor?.id) : -1;
+    const anchored = this.isActive ? entries.findIndex((entry) => listEntryId(entry) === this.#anchor?.id) : -1;
     const from = [anchored, selectedIndex].find((at) => at >= 0) ?? to;
     const first = entries[from];
     if (first === undefined) return;
-    const others = anchored >= 0 ? (this.#anchor?.others ?? new Set<string>()) : new Set(this.entries.map(idOf));
-    this.#anchor = { id: idOf(first), others };
-    this.#ids = new Set([...others, ...entries.slice(Math.min(from, to), Math.max(from, to) + 1).map(idOf)]);
+    const others = anchored >= 0 ? (this.#anchor?.others ?? new Set<string>()) : new Set(this.entries.map(listEntryId));
+    this.#anchor = { id: listEntryId(first), others };
+    this.#ids = new Set([...others, ...entries.slice(Math.min(from, to), Math.max(from, to) + 1).map(listEntryId)]);
     this.#list.select(to);
   }
 
   /** Loads the rest of the list and chooses every entry. Chooses nothing if the list cannot be loaded. */
   async chooseAll(): Promise<void> {
     if (!(await this.#list.readAll())) return;
-    [this.#ids, this.#anchor] = [new Set(this.#list.entries.map(idOf)), null];
+    [this.#ids, this.#anchor] = [new Set(this.#list.entries.map(listEntryId)), null];
   }
 
   clear(): void {

@@ -4,7 +4,7 @@
  */
 import type { Api, KeyRow, WrittenTarget } from '../../../main/contract/index.ts';
 import { isPicture } from '../../content/files/kinds.ts';
-import { catalogueOf, resolve } from '../../../main/shared/links/resolve.ts';
+import { catalogueOf, resolveWrittenTarget } from '../../../main/shared/links/resolve.ts';
 import { recordKindOf } from '../../../main/shared/content-type.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
 import { folderTitles } from '../../client/folder-names.ts';
@@ -110,7 +110,9 @@ export class NotePictures {
     const { bucket } = this.#init;
     const pictures = { ...catalogueOf([...this.#pictures].map((key) => ({ bucket, key }))), folders: folderTitles() };
     const embedded = this.#notes.flatMap(({ key }) =>
-      (this.#shown.get(key)?.targets ?? []).flatMap((target) => resolve(target, { bucket, key }, pictures) ?? []),
+      (this.#shown.get(key)?.targets ?? []).flatMap(
+        (target) => resolveWrittenTarget(target, { bucket, key }, pictures) ?? [],
+      ),
     );
     this.#inNotes = new Set(embedded.filter((name) => name.bucket === bucket).map(({ key }) => key));
   }

@@ -30,7 +30,7 @@ export interface Comparison {
 }
 
 /** @param current `null` if the key does not exist. */
-export function compare(older: Sibling, current: Sibling | null): Comparison {
+export function compareWithCurrent(older: Sibling, current: Sibling | null): Comparison {
   const [then, now] = [asText(older), current === null ? null : asText(current)];
   const nowDeleted = now === null || now.deleted;
   const isRetyped = !then.deleted && now !== null && !now.deleted && typeOf(then) !== typeOf(now);

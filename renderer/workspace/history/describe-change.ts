@@ -2,7 +2,7 @@
 import type { Sibling } from '../../../main/contract/index.ts';
 import { isArray, member, type Json } from '../../../main/shared/merge/json-value.ts';
 import type { FieldLabels } from '../../content/columns/field-labels.ts';
-import { compare } from './compare.ts';
+import { compareWithCurrent } from './compare.ts';
 import { t } from './messages.ts';
 
 const FIELDS_MAX = 3;
@@ -10,8 +10,8 @@ const CHARS_MAX = 40;
 
 export function describeChange(then: Sibling, now: Sibling | null, labels?: FieldLabels): string {
   const text = (path: string, value: Json | undefined): string =>
-    formatValue(labels && value !== undefined ? labels.view(path, value).text : value);
-  const { difference, type } = compare(then, now);
+    formatChangedValue(labels && value !== undefined ? labels.view(path, value).text : value);
+  const { difference, type } = compareWithCurrent(then, now);
   switch (difference.kind) {
     case 'fields': {
       const shown = difference.fields
@@ -37,7 +37,7 @@ export function describeChange(then: Sibling, now: Sibling | null, labels?: Fiel
 }
 
 /** Formats a JSON value for display, without quotes or brackets. */
-export function formatValue(value: Json | undefined, charsMax = CHARS_MAX): string {
+export function formatChangedValue(value: Json | undefined, charsMax = CHARS_MAX): string {
   const text = wordsOf(value);
   // Drop a lone surrogate, which would be displayed as a hidden character.
   return text.length > charsMax ? `${text.slice(0, charsMax).replace(/\p{Cs}$/u, '')}…` : text;

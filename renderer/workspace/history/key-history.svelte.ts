@@ -10,13 +10,13 @@ import type {
   UndeletedKey,
 } from '../../../main/contract/index.ts';
 import { LiveQuery, type QueryEvents } from '../../client/live-query.svelte.ts';
-import { compare } from './compare.ts';
+import { compareWithCurrent } from './compare.ts';
 import { moveLabels } from './earlier-names.ts';
 import { recordSaves } from './record-saves.ts';
 import { formatTimestampInline } from '../../client/timestamps.ts';
 import { runUndo, type UndoApi, deleteAgain, undoOfWrite } from './undo.ts';
 import { undoOf, type Undo } from '../conflicts/model/saving.ts';
-import { isChange, isCode, messageOf } from '../../client/client.ts';
+import { isChange, isCode, displayMessageOf } from '../../client/client.ts';
 import { newest } from '../../client/sibling.ts';
 import { titleOfRow } from '../../../main/shared/meaning/rows.ts';
 import { visible } from '../../../main/shared/visible.ts';
@@ -82,7 +82,7 @@ export class KeyHistory {
     ),
   );
   readonly chosen = $derived(this.versions[this.index] ?? null);
-  readonly comparison = $derived(this.chosen === null ? null : compare(this.chosen, this.current));
+  readonly comparison = $derived(this.chosen === null ? null : compareWithCurrent(this.chosen, this.current));
   /** The fields changed by each save. Empty unless the key holds a record. */
   readonly saves = $derived(
     recordSaves(
@@ -194,7 +194,7 @@ export class KeyHistory {
     } catch (error) {
       this.#ports.announce(
         'error',
-        t(this.unfinished === null ? 'nothingBack' : 'partlyBack', { reason: messageOf(error) }),
+        t(this.unfinished === null ? 'nothingBack' : 'partlyBack', { reason: displayMessageOf(error) }),
       );
     }
   }
@@ -258,7 +258,7 @@ export class KeyHistory {
       onWritten();
       return true;
     } catch (error) {
-      announce('error', t('notRestored', { reason: messageOf(error) }));
+      announce('error', t('notRestored', { reason: displayMessageOf(error) }));
       return false;
     } finally {
       this.restoring = false;

@@ -1,5 +1,5 @@
 /** Builds a unified line diff of two texts, folding long runs of equal lines. */
-import { hunks, linesOf, wordDiff, type Hunk, type Part } from '../../../main/shared/merge/text-diff.ts';
+import { hunks, splitLinesWithEndings, wordDiff, type Hunk, type Part } from '../../../main/shared/merge/text-diff.ts';
 
 export type LineRow =
   /** `line` is the 1-based number in the text that contains the line. */
@@ -10,16 +10,16 @@ export interface LineDiff {
   readonly rows: readonly LineRow[];
   readonly removed: number;
   readonly added: number;
-  /** The number of rows omitted beyond `ROWS_MAX`. */
+  /** The number of rows omitted beyond `DIFF_ROWS_MAX`. */
   readonly cut: number;
 }
 
 /** Unchanged lines shown on each side of a change. */
 const CONTEXT_LINES = 3;
-export const ROWS_MAX = 2_000;
+export const DIFF_ROWS_MAX = 2_000;
 
 export function lineDiff(before: string, after: string): LineDiff {
-  const [old, now] = [linesOf(before), linesOf(after)];
+  const [old, now] = [splitLinesWithEndings(before), splitLinesWithEndings(after)];
   const changes = hunks(old, now);
   const rows: LineRow[] = [];
   let done = 0;
@@ -31,10 +31,10 @@ export function lineDiff(before: string, after: string): LineDiff {
   if (changes.length > 0) pushSame(rows, now, { from: done, to: now.length, isFirst: false, isLast: true });
   const sum = (count: (hunk: Hunk) => number): number => changes.reduce((total, hunk) => total + count(hunk), 0);
   return {
-    rows: rows.slice(0, ROWS_MAX),
+    rows: rows.slice(0, DIFF_ROWS_MAX),
     removed: sum(({ removed }) => removed),
     added: sum(({ added }) => added),
-    cut: Math.max(0, rows.length - ROWS_MAX),
+    cut: Math.max(0, rows.length - DIFF_ROWS_MAX),
   };
 }
 

@@ -1,6 +1,6 @@
 /** Computes which fields each save of a record changed. */
 import type { Sibling } from '../../../main/contract/index.ts';
-import { compare } from './compare.ts';
+import { compareWithCurrent } from './compare.ts';
 import type { FieldDiff } from './field-diff.ts';
 
 export interface RecordSave extends FieldDiff {
@@ -34,7 +34,7 @@ export function recordSaves(versions: readonly Sibling[], keptEach: number): Rea
 /** Diffs `version` against the earlier version with the fewest differing fields, which is assumed to be its parent. */
 function leastChanged(version: Sibling, earlier: readonly Sibling[]): FieldDiff | undefined {
   const diffs = earlier.flatMap((before) => {
-    const { difference } = compare(before, version);
+    const { difference } = compareWithCurrent(before, version);
     return before.deleted || difference.kind !== 'fields' ? [] : [{ fields: difference.fields, cut: difference.cut }];
   });
   return diffs.toSorted((a, b) => a.fields.length + a.cut - b.fields.length - b.cut)[0];

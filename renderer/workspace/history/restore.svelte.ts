@@ -12,7 +12,7 @@ import { describeChange } from './describe-change.ts';
 import { findBulkEdits, timeBefore, writtenSince, type KeyWrite, type RestorePoint } from './bulk-edits.ts';
 import { formatTimestamp } from '../../client/timestamps.ts';
 import { parsePastTime } from './parse-time.ts';
-import { messageOf } from '../../client/client.ts';
+import { displayMessageOf } from '../../client/client.ts';
 import { errorText } from '../../client/error-text.ts';
 import type { FollowJob } from '../../client/follow-job.ts';
 import { readHistory, readKey } from '../../../main/shared/reads.ts';
@@ -217,7 +217,7 @@ export class FolderRestore {
     try {
       return await work();
     } catch (error) {
-      this.error = messageOf(error);
+      this.error = displayMessageOf(error);
       return null;
     }
   }

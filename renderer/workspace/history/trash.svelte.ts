@@ -6,7 +6,7 @@ import type { Api, ApiEvent, BucketInfo, KeyName, TrashRow } from '../../../main
 import { type UndoApi, deleteAgain } from './undo.ts';
 import { formatNames } from '../../client/format-names.ts';
 import { emptyHistoryText, historyNotes } from '../../client/history-text.ts';
-import { CallError, isChange, messageOf } from '../../client/client.ts';
+import { CallError, isChange, displayMessageOf } from '../../client/client.ts';
 import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
 import { t } from './messages.ts';
 import { hasCode, readHistory } from '../../../main/shared/reads.ts';
@@ -94,7 +94,9 @@ export class Trash {
     } catch (error) {
       const isMoved = error instanceof CallError && error.body?.movedTo !== undefined;
       const words =
-        hasCode(error, 'NOT_FOUND') && !isMoved ? await this.#whyNotKept(name).catch(messageOf) : messageOf(error);
+        hasCode(error, 'NOT_FOUND') && !isMoved
+          ? await this.#whyNotKept(name).catch(displayMessageOf)
+          : displayMessageOf(error);
       this.refusal = { ...row, words };
     } finally {
       this.busy = null;
@@ -129,7 +131,7 @@ export class Trash {
       }
       this.error = null;
     } catch (error) {
-      if (load === this.#load) this.error = messageOf(error);
+      if (load === this.#load) this.error = displayMessageOf(error);
     } finally {
       if (load === this.#load) this.loading = false;
     }

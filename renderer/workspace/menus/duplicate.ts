@@ -1,14 +1,14 @@
 import type { KeyName } from '../../../main/contract/index.ts';
 import { readKey } from '../../../main/shared/reads.ts';
 import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
-import { messageOf } from '../../client/client.ts';
+import { displayMessageOf } from '../../client/client.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { discardUnchanged, type Written } from '../../context/undo/own-writes.ts';
 import { notify } from '../../ui/notices.ts';
 import { t } from './messages.ts';
 
 /** Duplicates notes with their unsaved typing, and stops at the first failure. */
-export function duplicate(app: Pick<App, 'client' | 'moves' | 'undo'>, notes: readonly KeyName[]): Promise<void> {
+export function duplicateNotes(app: Pick<App, 'client' | 'moves' | 'undo'>, notes: readonly KeyName[]): Promise<void> {
   return app.undo.expect(duplicateEach(app, notes));
 }
 
@@ -21,7 +21,7 @@ async function duplicateEach(app: Pick<App, 'client' | 'moves' | 'undo'>, notes:
       const read = await readKey(app.client, { bucket, key }).catch(() => null);
       copies.push({ name: { bucket, key }, value: read?.siblings[0]?.value });
     } catch (error) {
-      notify('error', t('notDuplicated', { title: visibleTitle(name.key), reason: messageOf(error) }));
+      notify('error', t('notDuplicated', { title: visibleTitle(name.key), reason: displayMessageOf(error) }));
       break;
     }
   }

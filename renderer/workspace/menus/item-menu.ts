@@ -3,13 +3,13 @@ import { ArrowRight, Copy, FileUp, FolderOutput, Link, PencilLine, Plus, QrCode,
 import type { KeyName } from '../../../main/contract/index.ts';
 import { isFile, languageOf } from '../../../main/shared/content-type.ts';
 import { linkTo } from '../../../main/shared/links/targets.ts';
-import { messageOf } from '../../client/client.ts';
+import { displayMessageOf } from '../../client/client.ts';
 import { asLinked } from '../../client/folder-names.ts';
 import { getUploads } from '../../content/files/uploads.svelte.ts';
 import { getApp } from '../../context/app.svelte.ts';
 import type { Movable } from '../../context/movable.ts';
 import { copyAndNotify, notify } from '../../ui/notices.ts';
-import { duplicate } from './duplicate.ts';
+import { duplicateNotes } from './duplicate.ts';
 import { getFavourites } from './favourites.svelte.ts';
 import { folderActions, importAction, keepAction } from './folder-actions.ts';
 import { present, type MenuItem, type OptionalItems } from './menu-item.ts';
@@ -35,7 +35,7 @@ export function itemMenu(): (items: readonly Movable[], place?: MenuPlace) => re
   function replace(name: KeyName): void {
     import('./replace-file.ts')
       .then(({ replaceFile }) => replaceFile(app, uploads, name))
-      .catch((error: unknown) => notify('error', messageOf(error)));
+      .catch((error: unknown) => notify('error', displayMessageOf(error)));
   }
 
   function ofRecords(items: readonly Movable[], place: MenuPlace): OptionalItems {
@@ -47,7 +47,7 @@ export function itemMenu(): (items: readonly Movable[], place?: MenuPlace) => re
         needs: 'editor',
         icon: Copy,
         label: t('menuDuplicate'),
-        run: place.duplicate ?? (() => void duplicate(app, names)),
+        run: place.duplicate ?? (() => void duplicateNotes(app, names)),
       },
       {
         id: 'favourite',

@@ -4,7 +4,7 @@
   import { storedTitle } from '../../../main/shared/meaning/rows.ts';
   import { bucketOfTyped } from '../../client/folder-names.ts';
   import { validateName } from '../../client/key-name.ts';
-  import { placeOf } from '../../client/key-place.ts';
+  import { keyLocationText } from '../../client/key-place.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Field from '../../ui/Field.svelte';
   import SelectField from '../../ui/SelectField.svelte';
@@ -39,6 +39,6 @@
 {#if bucket !== ''}
   <SelectField label={t('where')} bind:value={where} data-testid="new-folder-place">
     <option value="top">{t('topLevel')}</option>
-    <option value="inside">{t('inside', { name: placeOf({ bucket, key: path }) })}</option>
+    <option value="inside">{t('inside', { name: keyLocationText({ bucket, key: path }) })}</option>
   </SelectField>
 {/if}

@@ -10,7 +10,7 @@
   import { kindIn } from './cell-edit.ts';
   import { planChanges, planTyped, sharedValue, type CellTarget, type Changes } from './bulk-edit.ts';
   import { formatField, NAME_COLUMN, type TableRow } from '../../../main/shared/table/rows.ts';
-  import { withFields } from './saving/save-field.ts';
+  import { withRowFields } from './saving/save-field.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -129,7 +129,7 @@
         <li>
           <span class="name truncate">{table.titleOf(seen)}</span><span class="value truncate">
             <del>{previewText(seen, changed)}</del> → {previewText(
-              withFields(seen, new Map([[changed, written]])),
+              withRowFields(seen, new Map([[changed, written]])),
               changed,
             )}
           </span>

@@ -10,7 +10,7 @@
   import LinkedText from '../../ui/LinkedText.svelte';
   import { mayHaveAddress } from '../../ui/web-addresses.ts';
   import { t } from './cells/messages.ts';
-  import { openFile } from './cells/open-file.ts';
+  import { openLinkedFile } from './cells/open-file.ts';
 
   interface Props {
     view: ValueView;
@@ -45,7 +45,7 @@
       tabindex="-1"
       data-opens
       data-testid="cell-file"
-      onclick={() => void openFile(app, file, record)}
+      onclick={() => void openLinkedFile(app, file, record)}
     >
       <FileValue {file} />
     </button>

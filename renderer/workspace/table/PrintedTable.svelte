@@ -8,8 +8,8 @@
   import { printSheet } from '../editor/print-sheet.ts';
   import { cellView } from './cells/cell-view.ts';
   import { NAME_COLUMN, type TableRow } from '../../../main/shared/table/rows.ts';
-  import { isGroup, linesOf } from './views/groups/grid-lines.ts';
-  import { sumText } from './views/groups/sums.ts';
+  import { isGroup, buildGridLines } from './views/groups/grid-lines.ts';
+  import { printedSummaryText } from './views/groups/sums.ts';
   import { t } from './messages.ts';
   import { visibleFolder } from '../../client/folder-names.ts';
 
@@ -96,9 +96,9 @@
     const addSums = (label: string, summed: readonly TableRow[]): void =>
       addLine(body, 'th', [
         `${visibleText(label)} (${summed.length})`,
-        ...columns.slice(1).map((column) => sumText(column, summed)),
+        ...columns.slice(1).map((column) => printedSummaryText(column, summed)),
       ]);
-    for (const line of linesOf(shown, groups)) {
+    for (const line of buildGridLines(shown, groups)) {
       if (isGroup(line)) addSums(line.label || t('emptyChoice'), shown.slice(line.from, line.from + line.count));
       else addLine(body, 'td', cellsOf(line));
     }

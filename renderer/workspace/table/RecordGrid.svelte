@@ -18,7 +18,7 @@
   import NewRow from './NewRow.svelte';
   import RecordRow from './RecordRow.svelte';
   import TableHead from './TableHead.svelte';
-  import { isGroup, keyOfLine, lineOfRow, linesOf, rowOfLine, type Line } from './views/groups/grid-lines.ts';
+  import { isGroup, keyOfLine, lineOfRow, buildGridLines, rowOfLine, type Line } from './views/groups/grid-lines.ts';
   import SumRow from './views/groups/SumRow.svelte';
   import { InputMethod } from './cells/input-method.ts';
   import { gridWidths } from './columns.ts';
@@ -47,7 +47,7 @@
   const { bucket } = table;
   /** The header stays visible without matches, because it holds the filter popover. */
   const hasNoMatches = $derived(table.shown.length === 0 && table.rows.length > 0);
-  const lines = $derived(linesOf(table.shown, table.groups));
+  const lines = $derived(buildGridLines(table.shown, table.groups));
   const rowCount = $derived(1 + lines.length + Number(!app.isReader) + Number(lines.length > 0));
   /** Container query units would do without measuring, but they double the cost of a scrolling frame's layout. */
   let visiblePx = $state(0);

@@ -4,7 +4,7 @@
   import Button from '../../ui/Button.svelte';
   import Spinner from '../../ui/Spinner.svelte';
   import { getApp } from '../../context/app.svelte.ts';
-  import { ROWS_MAX, type RecordTable } from './record-table.svelte.ts';
+  import { LOADED_ROWS_MAX, type RecordTable } from './record-table.svelte.ts';
   import type { SavedState } from '../../status/copies/saved-state.ts';
   import SavedBadge from '../../status/copies/SavedBadge.svelte';
   import { t } from './messages.ts';
@@ -51,7 +51,7 @@
     </p>{/if}
   {#if table.hiddenColumns > 0}<p class="inline-s">{t('hiddenFields', { count: table.hiddenColumns })}</p>{/if}
   {#if table.isTruncated}<p class="warn inline-s">
-      <TriangleAlert size={14} aria-hidden="true" />{t('truncated', { count: ROWS_MAX })}
+      <TriangleAlert size={14} aria-hidden="true" />{t('truncated', { count: LOADED_ROWS_MAX })}
     </p>{/if}
   {#if table.partial.length > 0}<p>{t('partial')}</p>{/if}
   {#if table.error !== null && table.rows.length > 0}

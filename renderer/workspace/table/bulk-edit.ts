@@ -3,8 +3,8 @@ import { expandTyped, fitsCell, isCount, parseCell, editorText, type CellKind, t
 import { t } from './cells/messages.ts';
 import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
 import { plus } from '../../../main/shared/fields/additions.ts';
-import { valueIn, type TableRow } from '../../../main/shared/table/rows.ts';
-import { writtenIn, type FieldChange } from './saving/save-field.ts';
+import { rowFieldValue, type TableRow } from '../../../main/shared/table/rows.ts';
+import { rowFieldJson, type FieldChange } from './saving/save-field.ts';
 
 export interface Changes {
   readonly changes: readonly FieldChange[];
@@ -42,7 +42,7 @@ export function planTyped(
     const { text, amount } = expand(aim);
     if (row?.text === undefined) values.push(aim);
     else if (amount !== undefined && amount !== 0 && isCount(kind))
-      additions.push({ seen: row, column, amount, written: String(plus(valueIn(row, column), amount)) });
+      additions.push({ seen: row, column, amount, written: String(plus(rowFieldValue(row, column), amount)) });
     // The input would add to an empty cell, but would replace the value of this one.
     else if (amount === undefined && holdsNoNumber(aim) && expand({ ...aim, row: undefined }).amount !== undefined)
       fault ??= t('noNumberToAddTo', { name: visibleTitle(row.key) });
@@ -82,8 +82,8 @@ export function filledDown([first, ...others]: readonly TableRow[], columns: rea
   if (first?.text === undefined) return { changes: [], leftOut: 0, fault: null };
   const open = others.filter((row) => row.text !== undefined && !row.inConflict);
   const changes = columns.flatMap((column) => {
-    const written = writtenIn(first, column);
-    return open.filter((row) => writtenIn(row, column) !== written).map((seen) => ({ seen, column, written }));
+    const written = rowFieldJson(first, column);
+    return open.filter((row) => rowFieldJson(row, column) !== written).map((seen) => ({ seen, column, written }));
   });
   return { changes, leftOut: (others.length - open.length) * columns.length, fault: null };
 }

@@ -1,10 +1,10 @@
 /** Converts between a field and the text in a cell editor. */
 import type { ColumnSpec } from '../../../main/contract/index.ts';
-import { typeOf } from '../../../main/shared/fields/column-types.ts';
+import { columnTypeOf } from '../../../main/shared/fields/column-types.ts';
 import type { Notation } from '../../../main/shared/fields/kind.ts';
 import { kindNamed } from '../../../main/shared/fields/kinds.ts';
 import { systemNotation } from '../../../main/shared/fields/notation.ts';
-import { textOf, type FieldKind, type RecordField } from '../../../main/shared/fields/record.ts';
+import { fieldPlainText, type FieldKind, type RecordField } from '../../../main/shared/fields/record.ts';
 import type { ParsedInput } from '../../../main/shared/fields/field-input.ts';
 import { plus, typedAmount, typedSum, withoutEquals } from '../../../main/shared/fields/additions.ts';
 import { cellJson, readDate, valueText } from '../../../main/shared/meaning/values.ts';
@@ -28,7 +28,7 @@ export function kindIn({ rows, columns }: TypedTable, name: string): CellKind {
 
 /** The control that edits a cell. */
 export function controlOf(field: RecordField | undefined, ofColumn: CellKind): string {
-  return typeof ofColumn === 'object' ? typeOf(ofColumn).control : kindNamed(cellKind(field, ofColumn)).control;
+  return typeof ofColumn === 'object' ? columnTypeOf(ofColumn).control : kindNamed(cellKind(field, ofColumn)).control;
 }
 
 export function valueOfField(field: RecordField | undefined): unknown {
@@ -38,15 +38,16 @@ export function valueOfField(field: RecordField | undefined): unknown {
 /** The text that the cell editor starts with. */
 export function editorText(field: RecordField | undefined, ofColumn?: CellKind, notation = systemNotation()): string {
   if (field === undefined) return '';
-  if (typeof ofColumn !== 'object') return kindNamed(field.kind).toInput?.(textOf(field)) ?? textOf(field);
+  if (typeof ofColumn !== 'object')
+    return kindNamed(field.kind).toInput?.(fieldPlainText(field)) ?? fieldPlainText(field);
   if (field.kind !== 'number') return valueText(valueOfField(field), ofColumn, notation);
   // The source keeps trailing zeros, and the digits of a long integer.
-  return typeOf(ofColumn).filter === 'numbers' ? field.written.replace('.', notation.decimalMark) : field.written;
+  return columnTypeOf(ofColumn).filter === 'numbers' ? field.written.replace('.', notation.decimalMark) : field.written;
 }
 
 /** Whether a cell can edit the field. Other arrays than choices, objects and multi-line text need the record's form. */
 export function fitsCell(field: RecordField | undefined, ofColumn?: CellKind): boolean {
-  if (typeof ofColumn === 'object' && typeOf(ofColumn).control === 'none') return false;
+  if (typeof ofColumn === 'object' && columnTypeOf(ofColumn).control === 'none') return false;
   if (typeof ofColumn === 'object' && ofColumn.kind === 'choices' && Array.isArray(valueOfField(field))) return true;
   return field === undefined || (field.kind !== 'json' && !/[\r\n]/.test(field.text));
 }

@@ -2,7 +2,7 @@
 import type { ColumnSpec } from '../../../main/contract/index.ts';
 import {
   observeField,
-  SAMPLE_ROWS,
+  KIND_SAMPLE_ROWS,
   undeclaredColumn,
   type ObservedField,
   type TableColumn,
@@ -25,7 +25,7 @@ export type Column = TableColumn &
 type Measured = Pick<Column, 'name' | 'label' | 'textOf' | 'spec'>;
 
 /** Rendering more columns is slow. A record's form still shows all its fields. */
-export const COLUMNS_MAX = 60;
+export const SHOWN_COLUMNS_MAX = 60;
 export const WIDTH_MIN_PX = 64;
 export const WIDTH_MAX_PX = 800;
 /** The widest that a column gets automatically. Longer text is cut off until the user resizes it. */
@@ -67,7 +67,7 @@ export function withNewColumns(
       for (const name of row.fields.keys()) if (!known.has(name)) names.add(name);
   }
   if (names.size === 0 && columns.length > 0) return columns;
-  const sample = rows.slice(0, SAMPLE_ROWS);
+  const sample = rows.slice(0, KIND_SAMPLE_ROWS);
   const first = columns.length > 0 ? columns : [{ name: NAME_COLUMN, isNumeric: false, widthPx: 0 }];
   return widenedColumns(
     [...first, ...[...names].map((name) => ({ ...observeField(name, sample), widthPx: 0 }))],

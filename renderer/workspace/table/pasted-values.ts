@@ -7,12 +7,12 @@
  *     02/03/2026    2026-03-02, or 2026-02-03 in a month-first locale
  */
 import type { ColumnSpec } from '../../../main/contract/index.ts';
-import { typeOf } from '../../../main/shared/fields/column-types.ts';
+import { columnTypeOf } from '../../../main/shared/fields/column-types.ts';
 import type { Notation, PastedNotation } from '../../../main/shared/fields/kind.ts';
 import { kindNamed } from '../../../main/shared/fields/kinds.ts';
 import { t } from '../../../main/shared/fields/messages.ts';
 import { PLAIN_NOTATION, systemNotation } from '../../../main/shared/fields/notation.ts';
-import { textOf, type RecordField } from '../../../main/shared/fields/record.ts';
+import { fieldPlainText, type RecordField } from '../../../main/shared/fields/record.ts';
 import { withoutTime, YEAR_LAST } from '../../../main/shared/fields/spellings.ts';
 import { readValue, valueJson, type ValueContext } from '../../../main/shared/meaning/values.ts';
 import { decimalMarkIn } from '../../../main/shared/merge/amounts.ts';
@@ -89,12 +89,12 @@ function assumedValue(
 ): string | undefined {
   if (!('readings' in readValue(cell, spec, { notation: known }))) return undefined;
   const json = valueJson(input, spec, { notation: local });
-  return json && typeOf(spec).format(JSON.parse(json));
+  return json && columnTypeOf(spec).format(JSON.parse(json));
 }
 
 /** Rewrites a number or a date of a declared column in another notation. */
 function translated(cell: string, spec: ColumnSpec, from: Notation, to: Notation): string {
-  const { filter } = typeOf(spec);
+  const { filter } = columnTypeOf(spec);
   const written = filter === 'values' || cell.trim() === '' ? undefined : valueJson(cell, spec, { notation: from });
   if (written === undefined) return cell;
   return filter === 'days' ? String(JSON.parse(written)) : written.replace('.', to.decimalMark);
@@ -108,7 +108,7 @@ export function asRecords(block: Block, convert: PasteConverter, table: TypedTab
 
 /** A field as a spreadsheet in the system's locale expects it on the clipboard. */
 export function clipboardText(field: RecordField | undefined, local = systemNotation()): string {
-  return (field && kindNamed(field.kind).toClipboard?.(textOf(field), local)) ?? editorText(field);
+  return (field && kindNamed(field.kind).toClipboard?.(fieldPlainText(field), local)) ?? editorText(field);
 }
 
 /** Infers the notation from the cells of a column. `local` fills in what they do not reveal. */

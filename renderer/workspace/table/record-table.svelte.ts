@@ -7,12 +7,12 @@ import type { ApiEvent, ColourRule, RecordPage, SchemaChange } from '../../../ma
 import { filterFor, passes, type ColumnFilter } from '../../../main/shared/table/column-filter.ts';
 import { clampWidth, fittingWidth, type Column } from './columns.ts';
 import type { ViewSettings } from './view-settings.ts';
-import { withFields } from './saving/save-field.ts';
+import { withRowFields } from './saving/save-field.ts';
 import {
   BY_NAME,
   looseRowMatcherOf,
   matcherOf,
-  rowOf,
+  toTableRow,
   type Order,
   type TableRow,
 } from '../../../main/shared/table/rows.ts';
@@ -32,7 +32,7 @@ import { FolderSchema, type SchemaPorts } from '../../content/columns/folder-sch
 import { LinkedRecords, type LinkPorts } from '../../content/columns/linked-records.svelte.ts';
 import { today } from '../../content/forms/today.ts';
 import type { App } from '../../context/app.svelte.ts';
-import { isChange, messageOf, type Unsubscribe } from '../../client/client.ts';
+import { isChange, displayMessageOf, type Unsubscribe } from '../../client/client.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
 import { t } from './messages.ts';
 import { visible } from '../../../main/shared/visible.ts';
@@ -41,7 +41,7 @@ import { visible } from '../../../main/shared/visible.ts';
 const FIRST_ROWS = 100;
 const LATER_ROWS = 1_000;
 /** The most rows that a table loads. */
-export const ROWS_MAX = 100_000;
+export const LOADED_ROWS_MAX = 100_000;
 /** The most keys that one request may name. */
 const KEYS_PER_REQUEST_MAX = 64;
 /** If more than this many records change, the whole table is reloaded. */
@@ -93,7 +93,7 @@ export class RecordTable {
     () => this.#unlisted.others - countAttached(this.bucket, this.#unlisted.files, this.rows),
   );
   partial = $state.raw<readonly number[]>([]);
-  /** The folder has more than `ROWS_MAX` records. */
+  /** The folder has more than `LOADED_ROWS_MAX` records. */
   isTruncated = $state(false);
 
   /** The field by which the rows are grouped. */
@@ -178,7 +178,7 @@ export class RecordTable {
         const page: RecordPage = await requested;
         // A closed table must not read its derived state, so every `await` is followed by this check.
         if (load !== this.#load) return;
-        this.isTruncated = page.next !== undefined && read.rows.length + page.rows.length >= ROWS_MAX;
+        this.isTruncated = page.next !== undefined && read.rows.length + page.rows.length >= LOADED_ROWS_MAX;
         // Requests the next page while this one is parsed, but in a later task, so that the first rows render first.
         requested =
           page.next === undefined || this.isTruncated
@@ -200,7 +200,7 @@ export class RecordTable {
       this.#unlisted = { others: read.others, files: read.files };
       [this.partial, this.error] = [[...read.partial], null];
     } catch (error) {
-      if (load === this.#load) this.error = messageOf(error);
+      if (load === this.#load) this.error = displayMessageOf(error);
     } finally {
       if (load === this.#load) this.loading = false;
     }
@@ -375,7 +375,7 @@ export class RecordTable {
       for (const key of fresh) this.#refreshedIn.set(key, refresh);
       this.#replace(
         [...fresh],
-        rows.filter(({ key }) => fresh.has(key)).flatMap((row) => rowOf(row) ?? []),
+        rows.filter(({ key }) => fresh.has(key)).flatMap((row) => toTableRow(row) ?? []),
       );
     }
   }
@@ -396,7 +396,7 @@ export class RecordTable {
   #withUnsaved(row: TableRow): TableRow {
     const unsaved = this.#unsaved.get(row.key);
     if (unsaved === undefined || row.inConflict) return row;
-    return withFields(row, new Map([...unsaved.values()].map(({ column, written }) => [column, written])));
+    return withRowFields(row, new Map([...unsaved.values()].map(({ column, written }) => [column, written])));
   }
 
   /** Resets the filter's exemptions when it changes. Only the record that is being edited stays exempt. */
@@ -473,7 +473,7 @@ export class RecordTable {
       queueMicrotask(() => (this.rows = this.rows.toSorted(this.#comparing())));
     });
     for (const part of [this.#computed, this.colours])
-      $effect(() => void part.prepare().catch((error: unknown) => (this.error = messageOf(error))));
+      $effect(() => void part.prepare().catch((error: unknown) => (this.error = displayMessageOf(error))));
   }
 
   #onEvent(event: ApiEvent): void {
@@ -515,7 +515,7 @@ async function parseInSlices(
   const rows: TableRow[] = [];
   let beganMs = performance.now();
   for (const record of records) {
-    const row = rowOf(record);
+    const row = toTableRow(record);
     if (row !== undefined) {
       rows.push(row);
       compute?.(row);

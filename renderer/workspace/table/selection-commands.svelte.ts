@@ -9,7 +9,7 @@ import { titleIn } from './cells/pasted-links.ts';
 import { t as pasteText } from './pasting/messages.ts';
 import { PasteOffer } from './pasting/paste-offer.svelte.ts';
 import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
-import { sumOf } from '../../../main/shared/table/columns.ts';
+import { sumNumericCells } from '../../../main/shared/table/columns.ts';
 import type { Column } from './columns.ts';
 import { planChanges, type CellTarget } from './bulk-edit.ts';
 import { warningConverter } from './paste-warnings.ts';
@@ -68,7 +68,7 @@ export class SelectionCommands {
   readonly sum = $derived.by(() => {
     const { table, selection } = this.#session;
     const columns = table.columns.slice(selection.area.left, selection.area.right + 1);
-    const sum = this.count > 1 ? sumOf(this.rows, columns) : null;
+    const sum = this.count > 1 ? sumNumericCells(this.rows, columns) : null;
     const [only, other] = columns.filter(({ isNumeric }) => isNumeric);
     return sum === null || other !== undefined ? sum : (only?.type?.format(sum) ?? sum);
   });

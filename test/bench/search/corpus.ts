@@ -1,6 +1,6 @@
 /** The records and queries of the search benchmark. Each record has a part number and a serial number of its own. */
 import { EMPTY_CONTEXT } from '../../../p2p/causality/causal-context.ts';
-import { EMPTY_OBJECT, write } from '../../../p2p/causality/key-object.ts';
+import { EMPTY_OBJECT, applyWrite } from '../../../p2p/causality/key-object.ts';
 import { clockHash, encodeObject } from '../../../p2p/causality/object-codec.ts';
 import { keyRef, type Mutation } from '../../../p2p/index.ts';
 import { summarize } from '../../../p2p/replica/object-summary.ts';
@@ -128,7 +128,7 @@ export function mutation(record: number, text: string): Mutation {
     writtenAt: record,
     writeId: `w${record}`,
   };
-  const { object } = write(EMPTY_OBJECT, EMPTY_CONTEXT, sibling);
+  const { object } = applyWrite(EMPTY_OBJECT, EMPTY_CONTEXT, sibling);
   const hash = clockHash(ref, object);
   return {
     kind: 'object',

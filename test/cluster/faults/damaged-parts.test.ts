@@ -6,7 +6,7 @@ import { readFileSync, rmSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { openStoredRecords } from '../../../main/exchange/backup/stored-records.ts';
-import { readAt } from '../../../storage/index.ts';
+import { readIntoBuffer } from '../../../storage/index.ts';
 import { partFilesOf } from '../../unit/storage/parts/part-samples.ts';
 import {
   removeDir,
@@ -50,7 +50,7 @@ test('ST-154 missing and short part files are fetched again without being asked 
   for (const isReadOnly of [false, true]) {
     const records = await openStoredRecords(two.dataDir, undefined, {
       isReadOnly: () => Promise.resolve(isReadOnly),
-      readAt,
+      readAt: readIntoBuffer,
     });
     let characters = 0;
     for await (const line of records?.lines ?? []) characters += line.length;

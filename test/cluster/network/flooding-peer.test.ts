@@ -16,7 +16,7 @@ import { multiaddr } from '@multiformats/multiaddr';
 import { createLibp2p } from 'libp2p';
 import { decodeCredentials } from '../../../main/base/device/team-credentials.ts';
 import { EMPTY_CONTEXT } from '../../../p2p/causality/causal-context.ts';
-import { EMPTY_OBJECT, write } from '../../../p2p/causality/key-object.ts';
+import { EMPTY_OBJECT, applyWrite } from '../../../p2p/causality/key-object.ts';
 import { encodeObject } from '../../../p2p/causality/object-codec.ts';
 import { frameHeader } from '../../../p2p/libp2p/framing/frame-reader.ts';
 import { encodeHello, HELLO_VERSION } from '../../../p2p/libp2p/connections/hello.ts';
@@ -173,7 +173,7 @@ function objectOf(id: number): Uint8Array {
     writtenAt: id,
     writeId: `w${id}`,
   };
-  return encodeObject(write(EMPTY_OBJECT, EMPTY_CONTEXT, sibling).object);
+  return encodeObject(applyWrite(EMPTY_OBJECT, EMPTY_CONTEXT, sibling).object);
 }
 
 /** Retries on 503, since a busy machine may miss a deadline. */

@@ -9,7 +9,7 @@ import { after, test } from 'node:test';
 import { parseStartOptions } from '../../../main/base/device/options.ts';
 import { teamDirOf } from '../../../main/base/device/team-list.ts';
 import type { Recovery } from '../../../main/base/engine/engine.ts';
-import { newDataKey, wordsOf } from '../../../main/base/formats/printed-words.ts';
+import { newDataKey, unlockWordsOf } from '../../../main/base/formats/printed-words.ts';
 import { begin, commit, stagingOf } from '../../../main/server/encryption/settle.ts';
 import { MemberGroup } from '../../../main/server/member/member-group.ts';
 import type { Member } from '../../../main/server/member/member.ts';
@@ -83,9 +83,9 @@ test('a wrong key changes no byte, and the words restore the same member', TIMEO
     assert.deepEqual(snapshotOf(dir), before);
   };
   await refused(/not the passphrase[^]*--recover/, [...start, '--new-identity'], 'wrong horse');
-  await refused(/do not open this data/, [...start, '--recover'], NEW, wordsOf(await newDataKey()));
+  await refused(/do not open this data/, [...start, '--recover'], NEW, unlockWordsOf(await newDataKey()));
   await refused(/recovery words of a team/, [...start, '--recover'], NEW, newRecoveryWords());
-  await refused(/Give a new passphrase/, [...start, '--recover'], '', wordsOf(key));
+  await refused(/Give a new passphrase/, [...start, '--recover'], '', unlockWordsOf(key));
   await refused(/encrypted.*unlock words on standard input/, ['export', '--from', dir]);
   assert.match((await command(['export', '--from', dir], PASSPHRASE)).output, /diagnosis/);
 
@@ -96,9 +96,9 @@ test('a wrong key changes no byte, and the words restore the same member', TIMEO
   renameSync(join(dir, 'identity.recovery'), join(root, 'copy'));
   await refused(/is missing[^]*--recover/, start);
   renameSync(join(root, 'copy'), join(dir, 'identity.recovery'));
-  assert.match((await command(['export', '--from', dir], '', wordsOf(key))).output, /diagnosis/);
+  assert.match((await command(['export', '--from', dir], '', unlockWordsOf(key))).output, /diagnosis/);
 
-  assert.match((await command([...start, '--recover'], NEW, wordsOf(key))).output, /"event":"ready"/);
+  assert.match((await command([...start, '--recover'], NEW, unlockWordsOf(key))).output, /"event":"ready"/);
   assert.deepEqual(await running(dir, { passphrase: NEW }, stateOf), [memberId, 'healthy']);
 });
 
@@ -163,9 +163,9 @@ test('a locked further team opens with its words while the first runs', TIMEOUT,
   await running(first, { passphrase: 'wrong horse' }, async ({ dispatch }) => {
     assert.partialDeepStrictEqual((await dispatch.call('teams', {})).teams[1], { state: 'locked', isEncrypted: true });
     const open = (words: string, passphrase = NEW) => dispatch.call('openTeam', { team, words, passphrase });
-    await assert.rejects(open(wordsOf(await newDataKey())), /do not open this data/);
-    await assert.rejects(open(wordsOf(key), 'short'), /at least/);
-    assert.equal((await open(wordsOf(key))).state, 'running');
+    await assert.rejects(open(unlockWordsOf(await newDataKey())), /do not open this data/);
+    await assert.rejects(open(unlockWordsOf(key), 'short'), /at least/);
+    assert.equal((await open(unlockWordsOf(key))).state, 'running');
   });
   assert.deepEqual(await running(dir, { passphrase: NEW }, stateOf), [memberId, 'healthy']);
 });

@@ -9,7 +9,7 @@ import type { ElectronApplication, Page } from 'playwright-core';
 import { build } from '../../../main/scripts/build.ts';
 import { removeDir, soon, temporaryDir, until } from '../../cluster/harness/member-harness.ts';
 import { DeviceKey } from '../../../p2p/libp2p/keys/device-key.ts';
-import { wordsOf } from '../../../main/base/formats/printed-words.ts';
+import { unlockWordsOf } from '../../../main/base/formats/printed-words.ts';
 import { encryptEmptyFolder } from '../../unit/main/base/device/encrypted-folder.ts';
 import { answering, KEYCHAIN, protectionOf } from '../../unit/p2p/libp2p/openers.ts';
 import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
@@ -107,7 +107,7 @@ for (const by of [PASSPHRASE, KEYCHAIN])
   test(`the unlock words replace a lost ${by === KEYCHAIN ? by : 'passphrase'}`, TIMEOUT, async () => {
     const dataDir = await temporaryDir();
     try {
-      const words = wordsOf(await encryptEmptyFolder(dataDir, by));
+      const words = unlockWordsOf(await encryptEmptyFolder(dataDir, by));
       await withDesktop({ env: ENV, dataDir }, async ({ page }) => {
         const name = 'Use the unlock words';
         if (by === PASSPHRASE) await page.getByRole('link', { name }).click({ ...WAIT, noWaitAfter: true });

@@ -10,14 +10,14 @@ import { signBoot } from '../../../p2p/fencing/signed-boots.ts';
 import { signEpoch } from '../../../p2p/fencing/signed-epochs.ts';
 import { admitMember, removeMember, signRecord } from '../../../p2p/membership/admission.ts';
 import { encodeBucketRecord } from '../../../p2p/membership/bucket-registry.ts';
-import { encodeRecord } from '../../../p2p/membership/member-record.ts';
+import { encodeMemberRecord } from '../../../p2p/membership/member-record.ts';
 import type { TeamState } from '../../../p2p/membership/team-state.ts';
-import { deltaOf, idOf, NO_SEGMENT } from '../../../p2p/packing/delta.ts';
-import { teamOf } from '../../../p2p/tombstones/collection-votes.ts';
+import { deltaOf, segmentIdOf, NO_SEGMENT } from '../../../p2p/packing/delta.ts';
+import { memberListHash } from '../../../p2p/tombstones/collection-votes.ts';
 import type { KeyRef } from '../../../p2p/types.ts';
 import { DEFAULT_SETTINGS } from '../../../p2p/buckets.ts';
 import { encodeMessage } from '../../../p2p/wire/codec.ts';
-import { FACT_RANGES, HASH_BYTES } from '../../../p2p/wire/limits.ts';
+import { FACT_RANGES, WIRE_HASH_BYTES } from '../../../p2p/wire/limits.ts';
 import type { MessageKind, MessageOf } from '../../../p2p/wire/message.ts';
 import { isBatchable } from '../../../p2p/wire/message.ts';
 import { fakeSigner } from '../world/fake-signer.ts';
@@ -42,7 +42,7 @@ export interface Attack {
 
 type Forgeries = { readonly [K in MessageKind]: (attack: Attack) => readonly Omit<MessageOf<K>, 'kind'>[] };
 
-const HASH = new Uint8Array(HASH_BYTES).fill(0xf0);
+const HASH = new Uint8Array(WIRE_HASH_BYTES).fill(0xf0);
 const VALUE = new TextEncoder().encode(FORGED);
 const DOT = { actor: FORGED, counter: 1 };
 const DELTA = deltaOf(NO_SEGMENT, only(DOT));
@@ -99,9 +99,9 @@ const FORGERIES: Forgeries = {
       deltas: [{ field: 1, offset: 0, bytes: DELTA }],
     })),
   'accepts-packed': () => [{ isReply: false }],
-  segments: ({ id }) => [{ id, segment: idOf(DELTA), count: 1 }],
+  segments: ({ id }) => [{ id, segment: segmentIdOf(DELTA), count: 1 }],
   'segments-reply': ({ id }) => [{ id, deltas: [DELTA] }],
-  'new-segment': () => [{ segment: idOf(DELTA) }],
+  'new-segment': () => [{ segment: segmentIdOf(DELTA) }],
   batch: (a) => [
     {
       messages: KINDS.filter((kind) => kind !== 'batch')
@@ -156,7 +156,7 @@ const FORGERIES: Forgeries = {
   report: ({ victim }) => [{ report: { member: victim.self, version: 1, body: HASH, signature: HASH } }],
   'gossip-beat': beatsOf,
   'gossip-beat-reply': beatsOf,
-  'gossip-ranges': () => [{ ranges: new Uint8Array(FACT_RANGES * HASH_BYTES).fill(0xf0) }],
+  'gossip-ranges': () => [{ ranges: new Uint8Array(FACT_RANGES * WIRE_HASH_BYTES).fill(0xf0) }],
   'gossip-briefs': () => [{ ranges: [], facts: [{ name: `b${FORGED}`, hash: HASH }] }],
   'gossip-delta': (a) => [{ root: a.victim.facts.root(), records: recordsOf(a), buckets: settingsOf(a), wanted: [] }],
   'gossip-access': (a) => (a.isSettled ? forgedLogs(a.victim, a.forger) : []).map((statements) => ({ statements })),
@@ -185,7 +185,7 @@ const FORGERIES: Forgeries = {
       epoch: FORGED_NUMBER,
       readEpoch: FORGED_NUMBER,
       minEpoch: FORGED_NUMBER,
-      team: teamOf(victim),
+      team: memberListHash(victim),
       keys: [{ bucket: ref.bucket, key: ref.key, hash: clockHash(ref, stored), stamp: 0 }],
     })),
   'local-copies': ({ id }) => [{ id, query: Uint8Array.of(1) }],
@@ -257,7 +257,7 @@ function recordsOf({ victim, forger, wallMs }: Attack): readonly Uint8Array[] {
     .filter(({ member }) => member !== forger && victim.roster.isMember(member))
     .map((record) => ({ ...record, removal: removeMember(victim, signer, record.member, wallMs) }));
   return [signRecord({ ...device, incarnation: 1, status: 'up', admission }, fakeSigner(FORGED)), ...removed].map(
-    encodeRecord,
+    encodeMemberRecord,
   );
 }
 

@@ -6,7 +6,7 @@
 import { covers } from '../../../p2p/causality/causal-context.ts';
 import { dotName } from '../../../p2p/causality/dot.ts';
 import type { KeyObject } from '../../../p2p/causality/sibling.ts';
-import { holds } from '../../../p2p/causality/key-object.ts';
+import { holdsDot } from '../../../p2p/causality/key-object.ts';
 import type { KeyRef } from '../../../p2p/types.ts';
 import type { History } from './history.ts';
 import { isRepeated, nameOf } from './history.ts';
@@ -29,7 +29,7 @@ export class Deletions {
     this.#before.set(process, disk.set(ref.id, object));
     if (before === undefined) return;
     for (const { dot, writeId } of object.siblings) {
-      const isBack = covers(before.context, dot) && !holds(before, dot);
+      const isBack = covers(before.context, dot) && !holdsDot(before, dot);
       demand(!isBack, 'I3', () => `${writeId} (${dotName(dot)}) of ${ref.key} is back on the disk of ${process}`);
     }
   }

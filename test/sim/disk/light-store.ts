@@ -3,7 +3,7 @@
  * on each read; only keys written later are stored in full.
  */
 import { clockHash, decodeObject, encodeObject } from '../../../p2p/causality/object-codec.ts';
-import { EMPTY_OBJECT, write } from '../../../p2p/causality/key-object.ts';
+import { EMPTY_OBJECT, applyWrite } from '../../../p2p/causality/key-object.ts';
 import { EMPTY_CONTEXT } from '../../../p2p/causality/causal-context.ts';
 import type { StoreAnswer, StoreQuery } from '../../../p2p/kernel/events.ts';
 import type { Mutation } from '../../../p2p/ports.ts';
@@ -143,10 +143,13 @@ function objectOf(number: number, version: 1 | 2): Uint8Array {
     writeId: 'w',
     value: new Uint8Array(VALUE_BYTES),
   };
-  const first = write(EMPTY_OBJECT, EMPTY_CONTEXT, { ...sibling, dot: { actor: 'AAAAAAAAAAA', counter: number + 1 } });
+  const first = applyWrite(EMPTY_OBJECT, EMPTY_CONTEXT, {
+    ...sibling,
+    dot: { actor: 'AAAAAAAAAAA', counter: number + 1 },
+  });
   if (version === 1) return encodeObject(first.object);
   return encodeObject(
-    write(first.object, first.context, { ...sibling, dot: { actor: 'BBBBBBBBBBB', counter: number + 1 } }).object,
+    applyWrite(first.object, first.context, { ...sibling, dot: { actor: 'BBBBBBBBBBB', counter: number + 1 } }).object,
   );
 }
 

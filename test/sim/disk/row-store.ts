@@ -1,7 +1,7 @@
 /** A store that answers listing queries in order and counts the rows it reads. Many stores may share the same rows. */
 import { compareText } from '../../../p2p/bytes/text-order.ts';
 import type { KeyObject } from '../../../p2p/causality/sibling.ts';
-import { EMPTY_OBJECT, write } from '../../../p2p/causality/key-object.ts';
+import { EMPTY_OBJECT, applyWrite } from '../../../p2p/causality/key-object.ts';
 import { clockHash, decodeObject, encodeObject } from '../../../p2p/causality/object-codec.ts';
 import type { StoreAnswer, StoreQuery } from '../../../p2p/kernel/events.ts';
 import type { IndexEntry, Mutation } from '../../../p2p/ports.ts';
@@ -178,7 +178,7 @@ function rowOf(ref: KeyRef, before: KeyObject, version: number, live: number): R
   let object = before;
   for (let value = 0; value < Math.max(1, live); value += 1) {
     const dot = { actor: `BBBBBBBBBB${String.fromCharCode(65 + value)}`, counter: version };
-    object = write(object, before.context, { ...sibling, dot }).object;
+    object = applyWrite(object, before.context, { ...sibling, dot }).object;
   }
   const bytes = encodeObject(object);
   return { ref, object: bytes, entry: { key: ref.key, ...summarize(object, clockHash(ref, object)) } };

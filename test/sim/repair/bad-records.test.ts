@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { encodeBucketRecord } from '../../../p2p/membership/bucket-registry.ts';
 import { BUCKET_ROW, MEMBER_ROW } from '../../../p2p/membership/local-member.ts';
-import { encodeRecord } from '../../../p2p/membership/member-record.ts';
+import { encodeMemberRecord } from '../../../p2p/membership/member-record.ts';
 import { DEFAULT_SETTINGS } from '../../../p2p/buckets.ts';
 import { Lab } from '../world/lab.ts';
 
@@ -51,7 +51,7 @@ test('MB-30 unreadable records in a delta do not harm others', () => {
         kind: 'gossip-delta',
         root: new Uint8Array(8),
         wanted: [],
-        records: [NONSENSE, encodeRecord(removed)],
+        records: [NONSENSE, encodeMemberRecord(removed)],
         buckets: [NONSENSE, encodeBucketRecord(settings)],
       },
     });

@@ -6,7 +6,7 @@
  */
 import { performance } from 'node:perf_hooks';
 import { EMPTY_CONTEXT } from '../../../p2p/causality/causal-context.ts';
-import { EMPTY_OBJECT, write } from '../../../p2p/causality/key-object.ts';
+import { EMPTY_OBJECT, applyWrite } from '../../../p2p/causality/key-object.ts';
 import { clockHash, encodeObject } from '../../../p2p/causality/object-codec.ts';
 import { summarize } from '../../../p2p/replica/object-summary.ts';
 import { keyRef } from '../../../p2p/ring/position.ts';
@@ -118,7 +118,7 @@ function changeOf(index: number): Mutation {
     writeId: '',
     stamp: index + 1,
   };
-  const { object } = write(EMPTY_OBJECT, EMPTY_CONTEXT, sibling);
+  const { object } = applyWrite(EMPTY_OBJECT, EMPTY_CONTEXT, sibling);
   const hash = clockHash(ref, object);
   return {
     kind: 'object',

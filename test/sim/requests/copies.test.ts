@@ -10,7 +10,7 @@ import { DEFAULT_CONFIG } from '../../../p2p/config.ts';
 import { admitMember, signRecord } from '../../../p2p/membership/admission.ts';
 import { foundTeam } from '../../../p2p/membership/team.ts';
 import type { Command, Outcome } from '../../../p2p/kernel/commands.ts';
-import { QUIET_MS } from '../../../p2p/fencing/clone-detector.ts';
+import { CLONE_SILENCE_MS } from '../../../p2p/fencing/clone-detector.ts';
 import { decodeObject } from '../../../p2p/causality/object-codec.ts';
 import type { Mutation } from '../../../p2p/ports.ts';
 import { keyRef } from '../../../p2p/ring/position.ts';
@@ -242,10 +242,10 @@ test('MB-28 both clones of a folder are quarantined and keep their writes', () =
     assert.equal(lab.members.get(id)?.node?.core.fencing.clones.isCloned, true, `${id} knows`);
     assert.equal(lab.put(id, 'again')?.kind, 'quarantined');
   }
-  lab.run(3 * QUIET_MS);
+  lab.run(3 * CLONE_SILENCE_MS);
   for (const id of ['ada#1', 'ada#2']) assert.equal(lab.put(id, 'still')?.kind, 'quarantined');
   lab.stop('ada#2');
-  lab.run(2 * QUIET_MS);
+  lab.run(2 * CLONE_SILENCE_MS);
   assert.equal(lab.put('ada#1', 'alone')?.kind, 'written');
 });
 

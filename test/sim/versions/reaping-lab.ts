@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { clockHash, decodeObject } from '../../../p2p/causality/object-codec.ts';
 import { keyRef } from '../../../p2p/ring/position.ts';
-import { teamOf } from '../../../p2p/tombstones/collection-votes.ts';
+import { memberListHash } from '../../../p2p/tombstones/collection-votes.ts';
 import type { KeyRef } from '../../../p2p/types.ts';
 import type { LabOptions } from '../world/lab.ts';
 import { Lab, PARTITIONS } from '../world/lab.ts';
@@ -65,7 +65,7 @@ export class ReapingLab extends Lab {
       const { readEpoch, minEpoch } = core.fencing.epoch;
       votes.answer(
         'ada',
-        { phase, epoch, keys, readEpoch, minEpoch, team: teamOf(core.team) },
+        { phase, epoch, keys, readEpoch, minEpoch, team: memberListHash(core.team) },
         (numbers) => (consent = numbers),
       );
       this.run(1_000);

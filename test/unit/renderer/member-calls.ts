@@ -2,15 +2,15 @@
 import type { Api } from '../../../main/contract/index.ts';
 import { withFallback } from '../../../main/base/engine/offline-fallback.ts';
 import { deleteRecord, restoreVersion, undelete } from '../../../main/data/history/deletion.ts';
-import { patch } from '../../../main/data/records/patch.ts';
+import { applyRecordPatch } from '../../../main/data/records/patch.ts';
 import type { Links } from '../../../main/data/links/links.ts';
 import { exactNamesOf } from '../../../main/shared/links/resolve.ts';
-import { scan } from '../../../main/shared/links/scan.ts';
+import { scanLinks } from '../../../main/shared/links/scan.ts';
 
 /** There is no index here, so only full paths are found. */
 const links: Pick<Links, 'deletedTargets'> = {
   deletedTargets: (note, { value, contentType }) =>
-    Promise.resolve(scan([{ text: value ?? '', contentType }]).links.flatMap((link) => exactNamesOf(link, note))),
+    Promise.resolve(scanLinks([{ text: value ?? '', contentType }]).links.flatMap((link) => exactNamesOf(link, note))),
 };
 
 type Basic = Pick<Api, 'get' | 'put' | 'delete' | 'history'>;
@@ -28,7 +28,7 @@ export function withMemberCalls<Fake extends object>(fake: Fake): Omit<Fake, key
   const operations: Operations = {
     put: api.put,
     delete: api.delete,
-    patch: (params) => patch(api, params),
+    patch: (params) => applyRecordPatch(api, params),
     deleteRecord: (params) => deleteRecord(api, params),
     undelete: (params) => undelete({ ...api, links }, params),
     restoreVersion: (params) => restoreVersion({ ...api, links }, params),

@@ -8,7 +8,7 @@ import { after, test } from 'node:test';
 import type { Store } from '../../../p2p/ports.ts';
 import { unseal } from '../../../storage/base/envelope.ts';
 import * as keyspace from '../../../storage/base/keyspace.ts';
-import { Cipher, DataKey, SECRET_BYTES } from '../../../storage/cipher/data-key.ts';
+import { Cipher, DataKey, DATA_KEY_SECRET_BYTES } from '../../../storage/cipher/data-key.ts';
 import { openStore } from '../../../storage/index.ts';
 import { keyCheckOf } from '../../../storage/key-check.ts';
 import { createLevel, type Level } from '../../../storage/level/level.ts';
@@ -20,7 +20,7 @@ import { bytesOf, hint, keyRef, objectMutation, version } from '../../contract/s
 const root = mkdtempSync(join(tmpdir(), 'ringleaf-encrypted-'));
 after(() => rmSync(root, { recursive: true, force: true }));
 
-const OTHER_KEY = await DataKey.from(Buffer.alloc(SECRET_BYTES, 8));
+const OTHER_KEY = await DataKey.from(Buffer.alloc(DATA_KEY_SECRET_BYTES, 8));
 const SECRET = 'marzipan';
 const REF = keyRef(SECRET, `${SECRET}0`);
 const CHECK_FILE = `ringleaf-key-${key.check}`;

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { flushDrive } from '../../../storage/level/flush-drive.ts';
 import { openStore } from '../../contract/tested-store.ts';
 import { createLevel } from '../../../storage/level/level.ts';
-import { type ReadAt, readAt } from '../../../storage/tables/read-table.ts';
+import { type ReadAt, readIntoBuffer } from '../../../storage/tables/read-table.ts';
 import { TableChecks } from '../../../storage/tables/table-checks.ts';
 import { KEYS, REFS, type Sample, layoutOf, makeSample, put, recordBlocks, valueOf } from './tables/table-samples.ts';
 
@@ -25,7 +25,7 @@ function badSector(path: string, at = 0): ReadAt {
   return async (file, into, offset) => {
     if ((await file.stat()).ino === ino && offset <= at && at < offset + into.length)
       throw Object.assign(new Error('Eingabe-/Ausgabefehler'), { code: 'EIO' });
-    return readAt(file, into, offset);
+    return readIntoBuffer(file, into, offset);
   };
 }
 

@@ -1,7 +1,7 @@
 /** Keys with unmerged siblings, as a replica passes them to its store. */
 import { EMPTY_CONTEXT } from '../../../p2p/causality/causal-context.ts';
-import { EMPTY_OBJECT, write } from '../../../p2p/causality/key-object.ts';
-import { clockHash, encodeObject, HASH_BYTES } from '../../../p2p/causality/object-codec.ts';
+import { EMPTY_OBJECT, applyWrite } from '../../../p2p/causality/key-object.ts';
+import { clockHash, encodeObject, CLOCK_HASH_BYTES } from '../../../p2p/causality/object-codec.ts';
 import type { KeyObject } from '../../../p2p/causality/sibling.ts';
 import type { Mutation } from '../../../p2p/ports.ts';
 import { summarize } from '../../../p2p/replica/object-summary.ts';
@@ -26,7 +26,7 @@ export function writeTo(
     writtenAt: counter,
     writeId: `write ${counter}`,
   };
-  return write(object, seen, sibling).object;
+  return applyWrite(object, seen, sibling).object;
 }
 
 /** @param was The object that the store currently has for the key. */
@@ -36,7 +36,7 @@ export function siblingsMutation(
   object: KeyObject,
 ): Extract<Mutation, { kind: 'object' }> {
   const hashOf = (one: KeyObject): Uint8Array =>
-    one === EMPTY_OBJECT ? new Uint8Array(HASH_BYTES) : clockHash(ref, one);
+    one === EMPTY_OBJECT ? new Uint8Array(CLOCK_HASH_BYTES) : clockHash(ref, one);
   const [before, hash] = [hashOf(was), hashOf(object)];
   const [wasSummary, summary] = [summarize(was, before), summarize(object, hash)];
   return {

@@ -23,7 +23,7 @@ import { type HomeLevel, newGeneration } from './home.ts';
 import {
   BROKE_NOTE,
   firstGoing,
-  fingerprint,
+  noteFingerprint,
   HOLD_NOTE,
   homeKey,
   type ListedNote,
@@ -72,9 +72,9 @@ export class ChunkedLayout implements Layout {
     ]);
     const there = new Set(known.map(({ key }) => key));
     const unused = await notedParts(this.#parts, notes, ['unused', 'going']);
-    const shared = partsOf(versions, id).filter(
+    const shared = distinctFileParts(versions, id).filter(
       ({ key }) =>
-        (there.has(key) || !(isWhole || deleted.has(key))) && (unused.size === 0 || !unused.has(fingerprint(key))),
+        (there.has(key) || !(isWhole || deleted.has(key))) && (unused.size === 0 || !unused.has(noteFingerprint(key))),
     );
     const own = [...(shares ? shared.filter(isOwn) : []), ...known.filter((part) => generationOf(part) === generation)];
     const { stored } = asUploaded(own);
@@ -101,7 +101,7 @@ export class ChunkedLayout implements Layout {
    */
   async pause({ id, generation }: UploadName, parts: readonly Part[], rest: string | undefined): Promise<void> {
     const shared = parts.flatMap((part) =>
-      generationOf(part) === generation ? [] : [[part.offset, fingerprint(part.key)]],
+      generationOf(part) === generation ? [] : [[part.offset, noteFingerprint(part.key)]],
     );
     await this.#parts.note(noteKey(id, 'broke', generation), { shared, rest });
     await this.#parts.note(homeKey(this.#parts, id, 'hold', generation), { isPaused: true });
@@ -121,7 +121,7 @@ export class ChunkedLayout implements Layout {
   async finish(name: KeyName, { id, generation }: UploadName, manifest: Manifest, tookMs: number): Promise<void> {
     await this.#parts.note(homeKey(this.#parts, id, 'hold', generation), { result: resultOf(manifest) });
     if (tookMs < RECHECK_AFTER_MS) return;
-    const named = new Set(partsOf(await this.#versions(name), id).map(({ key }) => key));
+    const named = new Set(distinctFileParts(await this.#versions(name), id).map(({ key }) => key));
     if (manifest.parts.some((part) => generationOf(part) !== generation && !named.has(part.key)))
       throw new ApiError('NOT_FOUND', t.phrase('uploadExpired'));
   }
@@ -170,7 +170,7 @@ export class ChunkedLayout implements Layout {
     const broke =
       newest === undefined ? null : parseOrNull(BROKE_NOTE, (await this.#parts.reachableNote(newest.key))?.facts);
     if (broke === null) return { shared: [] };
-    const parts = new Map(usable.map((part) => [fingerprint(part.key), part]));
+    const parts = new Map(usable.map((part) => [noteFingerprint(part.key), part]));
     const shared = broke.shared.flatMap(([offset, name]) => {
       const part = parts.get(name);
       return part === undefined ? [] : { ...part, offset };
@@ -233,7 +233,7 @@ export function generationOf({ key }: StoredPart): string {
 }
 
 /** The distinct parts of a file's versions, those of the newest version first. */
-export function partsOf(versions: readonly Manifest[], id: string): readonly StoredPart[] {
+export function distinctFileParts(versions: readonly Manifest[], id: string): readonly StoredPart[] {
   return [...new Map(versions.flatMap((version) => (version.id === id ? version.parts.map(byKey) : []))).values()];
 }
 
@@ -242,5 +242,5 @@ function byKey(part: StoredPart): readonly [string, StoredPart] {
 }
 
 function resultOf({ parts }: Manifest): string {
-  return fingerprint(parts.map(({ key }) => key).join());
+  return noteFingerprint(parts.map(({ key }) => key).join());
 }

@@ -16,10 +16,10 @@ import type { Scan, Sweeper, Verdict } from '../layout.ts';
 import { eachLimit } from '../../../shared/each-limit.ts';
 import { newId } from '../file-ids.ts';
 import type { Parts } from '../parts.ts';
-import { generationOf, partsOf } from './chunked-layout.ts';
-import { hasNotesAtHome, homeOf } from './home.ts';
+import { generationOf, distinctFileParts } from './chunked-layout.ts';
+import { hasNotesAtHome, homePartitionOf } from './home.ts';
 import {
-  fingerprint,
+  noteFingerprint,
   KEY_NOTE,
   type ListedNote,
   listNotes,
@@ -140,7 +140,7 @@ export class ChunkedSweeper implements Sweeper {
     const key = this.#unusedKey(id, group);
     // A device counts as seen only for the keys that were known then: their owners were online to take its writes.
     const known = notes.filter(({ kind, isAtHome }) => kind === 'key' && isAtHome).map(({ name }) => name);
-    const users = group === 'home' ? fingerprint(known.toSorted().join()) : undefined;
+    const users = group === 'home' ? noteFingerprint(known.toSorted().join()) : undefined;
     const note = await this.#parts.quorumNote(key);
     const noted = parseOrNull(PARTS_NOTE, note?.facts);
     const parts = stillUnused(noted?.parts ?? [], unused, usage);
@@ -148,7 +148,7 @@ export class ChunkedSweeper implements Sweeper {
       noted === null || noted.users !== users || (parts.length === 0 && unused.length + noted.parts.length > 0);
     if (note === undefined || isObsolete) {
       await this.#parts.note(key, {
-        parts: unused.slice(0, NOTED_PARTS_MAX).map(fingerprint),
+        parts: unused.slice(0, NOTED_PARTS_MAX).map(noteFingerprint),
         unheard: [...absent],
         users,
       });
@@ -163,7 +163,7 @@ export class ChunkedSweeper implements Sweeper {
     }
     if (unheard.length > 0 || ageMs < HOUR_MS) return 'waiting';
     const names = new Set(parts);
-    const due = unused.filter((part) => names.has(fingerprint(part)));
+    const due = unused.filter((part) => names.has(noteFingerprint(part)));
     return due.length === 0 && parts.length > 0 ? 'waiting' : due;
   }
 
@@ -209,7 +209,7 @@ export class ChunkedSweeper implements Sweeper {
   async #withNotesAtHome(id: string, reachable: readonly ListedNote[]): Promise<readonly ListedNote[] | undefined> {
     if (this.#init.hasOlderWriter()) return undefined;
     const { notes, isWhole } = await listNotes(this.#parts, `${id}/`, {
-      partition: homeOf(id, this.#parts.partitions),
+      partition: homePartitionOf(id, this.#parts.partitions),
     });
     return isWhole
       ? [...reachable.filter(({ isAtHome }) => !isAtHome), ...notes.filter(({ isAtHome }) => isAtHome)]
@@ -232,7 +232,7 @@ export class ChunkedSweeper implements Sweeper {
       const versions = await versionsUnder(this.#init.engine, user, 'quorum', { sloppy: false });
       if (!versions.isWhole) return undefined;
       for (const member of versions.silent) absent.add(member);
-      const parts = partsOf(versions.manifests, id);
+      const parts = distinctFileParts(versions.manifests, id);
       for (const part of parts) used.add(part.key);
       // A device that was downgraded to release 0.3 has written this note.
       const isScattered = !keyNotes.some((note) => note.name === name && note.isAtHome);
@@ -246,7 +246,7 @@ export class ChunkedSweeper implements Sweeper {
     const going = homeKey(this.#parts, id, 'going', newId());
     // Wall time, because the monotonic clock may stop while a laptop sleeps.
     const untilMs = this.#parts.clock.wallMs() + DELETING_MS_MAX;
-    await this.#parts.note(going, { parts: keys.map(fingerprint) }, 'quorum');
+    await this.#parts.note(going, { parts: keys.map(noteFingerprint) }, 'quorum');
     try {
       const unused = new Set((await this.#usage(id))?.unused[group]);
       const doomed = keys.filter((key) => unused.has(key));
@@ -265,6 +265,6 @@ export class ChunkedSweeper implements Sweeper {
 
 /** Filters the fingerprints of an `unused` note. A part that may be on offline devices stays. */
 function stillUnused(noted: readonly string[], unused: readonly string[], { settled, hasAllParts }: Usage): string[] {
-  const names = new Set([...(hasAllParts ? unused : settled)].map(fingerprint));
+  const names = new Set([...(hasAllParts ? unused : settled)].map(noteFingerprint));
   return noted.filter((name) => (hasAllParts ? names.has(name) : !names.has(name)));
 }

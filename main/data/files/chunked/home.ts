@@ -14,13 +14,13 @@ const HOME_MARK = 'homeA';
 /** Each try succeeds with a chance of one in the partition count, so all fail with a chance of e^-64. */
 const TRIES_PER_PARTITION = 64;
 
-export function homeOf(id: string, partitions: number): number {
+export function homePartitionOf(id: string, partitions: number): number {
   return partitionOfKey(PARTS_BUCKET, id, partitions);
 }
 
 /** Appends the smallest number that puts the key into the file's home. */
 export function keyAtHome(key: string, id: string, partitions: number): string {
-  const home = homeOf(id, partitions);
+  const home = homePartitionOf(id, partitions);
   for (let salt = 0; salt < TRIES_PER_PARTITION * partitions; salt += 1)
     if (partitionOfKey(PARTS_BUCKET, `${key}/${salt}`, partitions) === home) return `${key}/${salt}`;
   throw new RangeError(`No key below ${key} is in partition ${home}.`);

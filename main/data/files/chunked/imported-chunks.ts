@@ -21,8 +21,8 @@ import { parseOrNull } from '../../../base/formats/parse.ts';
 import { t } from '../../../shared/messages/errors.ts';
 import { versionsUnder } from '../key-versions.ts';
 import { partGone, type Parts, type PartsEngine, sha256 } from '../parts.ts';
-import { partsOf } from './chunked-layout.ts';
-import { firstGoing, fingerprint, homeKey, KEY_NOTE, listNotes, notedParts, noteKey, noteUser } from './notes.ts';
+import { distinctFileParts } from './chunked-layout.ts';
+import { firstGoing, noteFingerprint, homeKey, KEY_NOTE, listNotes, notedParts, noteKey, noteUser } from './notes.ts';
 
 export interface ChunksInit {
   readonly engine: PartsEngine;
@@ -132,11 +132,11 @@ export class ImportedChunks {
     const doomed = await notedParts(parts, notes, ['unused', 'going']);
     const named: StoredPart[] = [];
     for (const { key } of notes.filter(({ kind }) => kind === 'key'))
-      named.push(...partsOf(await this.#versionsOfUser(key), this.#id));
+      named.push(...distinctFileParts(await this.#versionsOfUser(key), this.#id));
     const usable = new Map<string, readonly string[]>();
     for (const { key, hash } of [...named, ...(isWhole && known.isWhole ? known.parts : [])]) {
       const keys = usable.get(nameOf(hash)) ?? [];
-      if (!doomed.has(fingerprint(key)) && !keys.includes(key)) usable.set(nameOf(hash), [...keys, key]);
+      if (!doomed.has(noteFingerprint(key)) && !keys.includes(key)) usable.set(nameOf(hash), [...keys, key]);
     }
     return usable;
   }

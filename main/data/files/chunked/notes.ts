@@ -106,9 +106,9 @@ export async function firstGoing(
   manifest: Manifest,
 ): Promise<number> {
   const going = await notedParts(parts, notes, ['going']);
-  return going.size === 0 ? -1 : manifest.parts.findIndex(({ key }) => going.has(fingerprint(key)));
+  return going.size === 0 ? -1 : manifest.parts.findIndex(({ key }) => going.has(noteFingerprint(key)));
 }
 
-export function fingerprint(text: string): string {
+export function noteFingerprint(text: string): string {
   return hashOfBytes(Buffer.from(text)).slice(0, FINGERPRINT_LENGTH);
 }

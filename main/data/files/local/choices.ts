@@ -4,9 +4,9 @@ import { StoreReadOnlyError, type Store } from '../../../../p2p/index.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { KeptPlace, KeyName, LocalFile, MoveItem } from '../../../contract/index.ts';
 import { t } from '../../../shared/messages/errors.ts';
-import { savedRows, type SavedRows, valueOf } from '../../../base/runtime/saved.ts';
+import { savedRows, type SavedRows, savedValueOrUndefined } from '../../../base/runtime/saved.ts';
 import type { KnownMoves } from '../../folder-moves/folder-moves.ts';
-import { contains, type Marks, moved, type Routes, storedMarks } from '../../folder-moves/routes.ts';
+import { folderContainsKey, type Marks, moved, type Routes, storedMarks } from '../../folder-moves/routes.ts';
 
 const ROWS = 'local-copies/';
 const LIMIT_ROW = 'limit';
@@ -48,7 +48,7 @@ export class Choices {
   static async open(store: Pick<Store, 'meta' | 'commit'>, moves: Pick<KnownMoves, 'routes'>): Promise<Choices> {
     const choices = new Choices(store, moves);
     for (const [id, read] of await choices.#rows.all()) {
-      const row = valueOf(read);
+      const row = savedValueOrUndefined(read);
       if (typeof row === 'number') choices.#bytesMax = row;
       else if (row === true) choices.#keepsEverything = true;
       else if (Array.isArray(row)) choices.#listedBuckets = row;
@@ -82,7 +82,7 @@ export class Choices {
   }
 
   isArriving(name: KeyName): boolean {
-    return this.#arriving.some((place) => contains(place, name));
+    return this.#arriving.some((place) => folderContainsKey(place, name));
   }
 
   /** Lets the kept folders follow the moves of prefixes. Returns true if the kept keys have changed. */
@@ -98,7 +98,7 @@ export class Choices {
 
   /** Like `followMoves`, for a move that has no entry. */
   follow(folder: MoveItem): Promise<boolean> {
-    const inside = this.#folders().filter((from) => contains(folder.from, from));
+    const inside = this.#folders().filter((from) => folderContainsKey(folder.from, from));
     return this.#move(inside.map((from) => ({ from, to: moved(from, folder), marks: {} })));
   }
 

@@ -36,7 +36,7 @@ export function isKeyItem(item: string): boolean {
 }
 
 /** Names are in hex, because some file systems ignore case. */
-export function fileItem(id: string): string {
+export function fileItemName(id: string): string {
   return Buffer.from(id, 'base64url').toString('hex');
 }
 

@@ -8,7 +8,7 @@
  *     rows        a page of the copied keys in some partitions, as JSON
  */
 import * as v from 'valibot';
-import { HASH_BYTES } from '../../../base/formats/manifest.ts';
+import { MANIFEST_HASH_BYTES } from '../../../base/formats/manifest.ts';
 import { integer, KEYS_LIMIT_MAX } from '../../../base/formats/schemas.ts';
 
 export const QUERY = v.variant('kind', [
@@ -47,14 +47,14 @@ export const ROWS = v.array(
 /** The sizes of parts, by their hash in hex. */
 export type Inventory = ReadonlyMap<string, number>;
 
-const ENTRY_BYTES = HASH_BYTES + 4;
+const ENTRY_BYTES = MANIFEST_HASH_BYTES + 4;
 
 export function encodeInventory(inventory: Inventory): Buffer {
   const bytes = Buffer.alloc(inventory.size * ENTRY_BYTES);
   let at = 0;
   for (const [hash, size] of inventory) {
     bytes.write(hash, at, 'hex');
-    at = bytes.writeUInt32BE(size, at + HASH_BYTES);
+    at = bytes.writeUInt32BE(size, at + MANIFEST_HASH_BYTES);
   }
   return bytes;
 }
@@ -62,6 +62,6 @@ export function encodeInventory(inventory: Inventory): Buffer {
 export function decodeInventory(bytes: Buffer): Inventory {
   const inventory = new Map<string, number>();
   for (let at = 0; at + ENTRY_BYTES <= bytes.length; at += ENTRY_BYTES)
-    inventory.set(bytes.toString('hex', at, at + HASH_BYTES), bytes.readUInt32BE(at + HASH_BYTES));
+    inventory.set(bytes.toString('hex', at, at + MANIFEST_HASH_BYTES), bytes.readUInt32BE(at + MANIFEST_HASH_BYTES));
   return inventory;
 }

@@ -1,7 +1,7 @@
 /** Answers the queries of copy-queries.ts from this device's local copies and its store. */
 import { compareText, type IndexEntry, keyRef, PARTS_BUCKET } from '../../../../p2p/index.ts';
 import type { OwnStore } from '../../../base/engine/own-store.ts';
-import { HASH_BYTES, partNameOf } from '../../../base/formats/manifest.ts';
+import { MANIFEST_HASH_BYTES, partNameOf } from '../../../base/formats/manifest.ts';
 import { parseJsonOrNull } from '../../../base/formats/parse.ts';
 import type { KeeperState } from '../../../contract/index.ts';
 import { sizeOfPart } from './copy-folder.ts';
@@ -52,7 +52,8 @@ export class CopyServer {
     if (id === undefined) return undefined;
     const [copied, stored] = await Promise.all([copies.listCopiedParts(id), own.partsBeside(key)]);
     const inventory = new Map(stored.map(({ hash, size }) => [hash.toString('hex'), size]));
-    for (const name of copied) if (sizeOfPart(name) > 0) inventory.set(name.slice(0, 2 * HASH_BYTES), sizeOfPart(name));
+    for (const name of copied)
+      if (sizeOfPart(name) > 0) inventory.set(name.slice(0, 2 * MANIFEST_HASH_BYTES), sizeOfPart(name));
     return encodeInventory(inventory);
   }
 

@@ -16,7 +16,7 @@ import type { Scope } from '../../../base/runtime/scope.ts';
 import { keyId } from '../../../shared/same-key.ts';
 import { KeyQueue, type Progress } from './key-queue.ts';
 import type { Choices } from './choices.ts';
-import { headOf, rowOf } from './key-copy.ts';
+import { keyHeadOf, indexEntryOfHead } from './key-copy.ts';
 import type { LocalCopies } from './local-copies.ts';
 import { type Folder, listFolderPages } from './pages.ts';
 
@@ -193,7 +193,7 @@ export class Follower {
     const { copies, choices, onKept } = this.#init;
     const copy = { bucket, key, context, siblings };
     const known = copies.ledger.recordOf(copy);
-    const own = rowOf(headOf(copy));
+    const own = indexEntryOfHead(keyHeadOf(copy));
     const listed = row?.writtenAt === own.writtenAt && row.siblings === own.siblings ? hashOf(row) : undefined;
     const isSame = known?.dots.join() === siblings.map(({ dot }) => dot).join() && isLost !== true;
     const isCurrent = isSame && (listed === undefined || listed === known.listed);

@@ -8,7 +8,7 @@ import * as v from 'valibot';
 import { asLastChanged } from '../../../../p2p/index.ts';
 import type { CausalContext, IndexEntry, ReadOutcome, ReadSibling } from '../../../../p2p/index.ts';
 import type { KeyName } from '../../../contract/index.ts';
-import { HASH_BYTES } from '../../../base/formats/manifest.ts';
+import { MANIFEST_HASH_BYTES } from '../../../base/formats/manifest.ts';
 import { parseJsonOrNull } from '../../../base/formats/parse.ts';
 
 export interface KeyCopy extends KeyName, Pick<ReadOutcome, 'context' | 'siblings'> {
@@ -52,13 +52,13 @@ const HEAD = v.object({
   ),
 });
 
-export function headOf({ siblings, ...facts }: KeyCopy): KeyHead {
+export function keyHeadOf({ siblings, ...facts }: KeyCopy): KeyHead {
   return { ...facts, siblings: siblings.map(({ value, ...sibling }) => ({ ...sibling, size: value?.length ?? null })) };
 }
 
 export function encodeKeyCopy(copy: KeyCopy): Buffer {
   const head = Buffer.from(
-    JSON.stringify({ format: FORMAT, ...headOf(copy) }, (_, value: unknown) =>
+    JSON.stringify({ format: FORMAT, ...keyHeadOf(copy) }, (_, value: unknown) =>
       value instanceof Map ? [...value] : value,
     ),
   );
@@ -72,8 +72,8 @@ export function encodeKeyCopy(copy: KeyCopy): Buffer {
 
 /** Returns `undefined` if the bytes are damaged. */
 export function decodeKeyCopy(bytes: Buffer): KeyCopy | undefined {
-  const checksum = createHash('sha256').update(bytes.subarray(0, -HASH_BYTES)).digest();
-  const head = checksum.equals(bytes.subarray(-HASH_BYTES)) ? decodeHead(bytes) : undefined;
+  const checksum = createHash('sha256').update(bytes.subarray(0, -MANIFEST_HASH_BYTES)).digest();
+  const head = checksum.equals(bytes.subarray(-MANIFEST_HASH_BYTES)) ? decodeHead(bytes) : undefined;
   if (head === undefined) return undefined;
   let at = headLength(bytes);
   const siblings = head.siblings.map(({ size, ...sibling }) => ({
@@ -94,7 +94,7 @@ export function decodeHead(bytes: Buffer): KeyHead | undefined {
 }
 
 /** Builds the row that a list shows. It has no clock hash. */
-export function rowOf({ key, siblings }: KeyHead): IndexEntry {
+export function indexEntryOfHead({ key, siblings }: KeyHead): IndexEntry {
   const live = siblings
     .filter(({ size }) => size !== null)
     .map(asLastChanged)

@@ -5,8 +5,8 @@
 import type { IndexEntry } from '../../../../p2p/index.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { fileFactsOf } from '../../../base/formats/manifest.ts';
-import { fileItem, keyItem } from './copy-folder.ts';
-import { rowOf, type KeyHead } from './key-copy.ts';
+import { fileItemName, keyItem } from './copy-folder.ts';
+import { indexEntryOfHead, type KeyHead } from './key-copy.ts';
 
 export interface KeyRecord extends KeyName {
   readonly item: string;
@@ -102,8 +102,18 @@ export class Ledger {
   setKey(head: KeyHead): readonly string[] {
     const { bucket, key, siblings, listed } = head;
     const item = keyItem(head);
-    const files = siblings.flatMap(({ contentType }) => fileFactsOf(contentType) ?? []).map(({ id }) => fileItem(id));
-    const record = { bucket, key, item, row: rowOf(head), dots: siblings.map(({ dot }) => dot), listed, files };
+    const files = siblings
+      .flatMap(({ contentType }) => fileFactsOf(contentType) ?? [])
+      .map(({ id }) => fileItemName(id));
+    const record = {
+      bucket,
+      key,
+      item,
+      row: indexEntryOfHead(head),
+      dots: siblings.map(({ dot }) => dot),
+      listed,
+      files,
+    };
     const before = this.#unlink(item);
     this.#records.set(item, record);
     this.#buckets.set(bucket, (this.#buckets.get(bucket) ?? new Map<string, KeyRecord>()).set(key, record));

@@ -11,8 +11,8 @@ import { eachLimit } from '../../../shared/each-limit.ts';
 import { dotOf } from '../../../base/formats/versions.ts';
 import { Semaphore } from '../semaphore.ts';
 import type { Clock } from '../../../base/runtime/clock.ts';
-import { type CopyFolder, fileItem, isKeyItem, keyItem, partName, sizeOfPart, UPLOAD_MARK } from './copy-folder.ts';
-import { encodeKeyCopy, headOf, type KeyCopy } from './key-copy.ts';
+import { type CopyFolder, fileItemName, isKeyItem, keyItem, partName, sizeOfPart, UPLOAD_MARK } from './copy-folder.ts';
+import { encodeKeyCopy, keyHeadOf, type KeyCopy } from './key-copy.ts';
 import { Ledger } from './ledger.ts';
 import type { OwnStore } from '../../../base/engine/own-store.ts';
 
@@ -70,7 +70,7 @@ export class LocalCopies {
   /** Returns `undefined` unless there is an intact copy. A damaged copy is deleted. */
   async readPart(id: string, part: StoredPart): Promise<Buffer | undefined> {
     const { folder, ownership } = this.#init;
-    const item = fileItem(id);
+    const item = fileItemName(id);
     const name = partName(part);
     if (this.ledger.sizeOf(item) === undefined && ownership.owns(PARTS_BUCKET, part.key)) return undefined;
     const bytes = await folder.read(item, name);
@@ -83,7 +83,7 @@ export class LocalCopies {
   async keepPart(id: string, part: StoredPart, bytes: Uint8Array, source: 'upload' | 'read'): Promise<void> {
     const { folder, ownership, clock } = this.#init;
     if (ownership.owns(PARTS_BUCKET, part.key)) return;
-    const item = fileItem(id);
+    const item = fileItemName(id);
     const name = partName(part);
     if (source === 'upload') this.#uploadingUntil.set(item, clock.wallMs() + UPLOAD_MS);
     this.#pruneIn(item, READ_MS);
@@ -101,7 +101,7 @@ export class LocalCopies {
 
   /** Marks a file as recently used. */
   touch(id: string): Promise<void> {
-    const item = fileItem(id);
+    const item = fileItemName(id);
     if (this.#pruneAt.has(item)) this.#pruneIn(item, READ_MS);
     return this.use(item);
   }
@@ -117,7 +117,7 @@ export class LocalCopies {
 
   /** The names of a file's copied parts, as `partName` builds them. */
   async listCopiedParts(id: string): Promise<ReadonlySet<string>> {
-    return new Set(await this.#init.folder.list(fileItem(id)));
+    return new Set(await this.#init.folder.list(fileItemName(id)));
   }
 
   /** Stores or replaces the copy of a key. Returns false if there is no room. */
@@ -132,11 +132,11 @@ export class LocalCopies {
         const added = copy.siblings.filter(
           ({ dot, writtenBy }) => writtenBy === this.#init.self && !known.includes(dot),
         );
-        for (const file of this.ledger.setKey(headOf(copy))) this.#pruneIn(file, RELEASED_MS);
+        for (const file of this.ledger.setKey(keyHeadOf(copy))) this.#pruneIn(file, RELEASED_MS);
         this.ledger.setSize(item, bytes.length);
         for (const { id } of manifestsIn(added)) {
-          if (this.#uploadingUntil.delete(fileItem(id))) this.#pruneIn(fileItem(id), RELEASED_MS);
-          await this.#init.folder.remove(fileItem(id), UPLOAD_MARK);
+          if (this.#uploadingUntil.delete(fileItemName(id))) this.#pruneIn(fileItemName(id), RELEASED_MS);
+          await this.#init.folder.remove(fileItemName(id), UPLOAD_MARK);
         }
       },
     });

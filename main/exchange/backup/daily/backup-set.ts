@@ -5,7 +5,7 @@ import * as v from 'valibot';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { ListedBackup } from '../../../contract/index.ts';
 import { codeOf, unless } from '../../../base/disk/local-file.ts';
-import { type Read, savedFile, type SavedFile, valueOf } from '../../../base/runtime/saved.ts';
+import { type Read, savedFile, type SavedFile, savedValueOrUndefined } from '../../../base/runtime/saved.ts';
 import { t } from '../../../shared/messages/backups.ts';
 import {
   AGE_EXTENSION,
@@ -125,12 +125,12 @@ export async function requireFolder(dir: string): Promise<void> {
 }
 
 /** Never creates the parents, because they may be the mount point of a missing drive. */
-export async function makeFolder(path: string): Promise<void> {
+export async function makeFolderWithoutParents(path: string): Promise<void> {
   await mkdir(path, { mode: 0o700 }).catch(unless('EEXIST')).catch(unlessFolder(path));
 }
 
 /** @throws the error of the file system, because a failing drive does not show that the file is missing. */
 function unlessDriveFailed<T>(read: Read<T>): T | undefined {
   if ('cause' in read && codeOf(read.cause) !== 'ENOTDIR') throw read.cause;
-  return valueOf(read);
+  return savedValueOrUndefined(read);
 }

@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import { PASSPHRASE_CHARS_MAX, PASSPHRASE_CHARS_MIN } from '../../../../p2p/bounds.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import { defineCalls } from '../../../base/engine/call.ts';
-import { flag, integer, noParams, optional, text, timeoutMs } from '../../../base/formats/schemas.ts';
+import { optionalFlag, integer, noParams, optional, text, timeoutMs } from '../../../base/formats/schemas.ts';
 import { withoutPhrases } from '../../../data/jobs/calls.ts';
 import { t } from '../../../shared/messages/backups.ts';
 import { absolutePath, backupSource, type BackupHost } from '../calls.ts';
@@ -71,7 +71,12 @@ export const DAILY_BACKUP_CALLS = defineCalls<BackupHost>()({
   },
   restoreBackup: {
     needs: 'editor',
-    params: v.strictObject({ ...backupSource.entries, dryRun: flag, bringBack: flag, fallback: flag }),
+    params: v.strictObject({
+      ...backupSource.entries,
+      dryRun: optionalFlag,
+      bringBack: optionalFlag,
+      fallback: optionalFlag,
+    }),
     http: {
       method: 'POST',
       path: '/v1/backups/restore',

@@ -7,7 +7,7 @@ import { hashOfFile, unlessMissing } from '../../../base/disk/local-file.ts';
 import { splitLines } from '../../../base/formats/json-lines.ts';
 import { listStoredBackups, type StoredBackup } from './backup-set.ts';
 import type { Cipher } from './cipher.ts';
-import { backupNameOf, CONTENTS_DIR, INDEX_DIR, PART_NAME, partListPath, TEMPORARY_NAME } from './layout.ts';
+import { backupNameOf, CONTENTS_DIR, BACKUP_INDEX_DIR, PART_NAME, partListPath, TEMPORARY_NAME } from './layout.ts';
 import { readBackupLines } from './stored-parts.ts';
 import { surplusOf } from './thinning.ts';
 
@@ -33,7 +33,7 @@ export async function removeUnused(set: string, cipher: Cipher, signal: AbortSig
   const backups = await listStoredBackups(set);
   const stems = new Set(backups.map(({ stem }) => stem));
   await removeFrom(set, () => false);
-  await removeFrom(join(set, INDEX_DIR), (name) => {
+  await removeFrom(join(set, BACKUP_INDEX_DIR), (name) => {
     const stem = backupNameOf(name.replace(/\.(?:json|contents|lines)$/, '.jsonl'))?.stem;
     return stem !== undefined && !stems.has(stem);
   });

@@ -7,13 +7,13 @@ import type { BackupState, BackupSummary, LastBackup, Params } from '../../../co
 import { noTeam } from '../../../base/engine/call.ts';
 import type { Engine } from '../../../base/engine/engine.ts';
 import { type Cancel, within } from '../../../base/runtime/clock.ts';
-import { type SavedFile, valueOf } from '../../../base/runtime/saved.ts';
+import { type SavedFile, savedValueOrUndefined } from '../../../base/runtime/saved.ts';
 import type { Scope } from '../../../base/runtime/scope.ts';
 import { t } from '../../../shared/messages/backups.ts';
 import { SerialQueue } from '../../../shared/serial-queue.ts';
 import type { OpenBackup, UnlockedBackup } from './restore.ts';
 import { coverageAfter, haveReturned, isDue, warningOf, type BackupWarning } from './schedule.ts';
-import { FORMAT, settingsFile, type BackupSettings } from './settings.ts';
+import { BACKUP_SETTINGS_FORMAT, settingsFile, type BackupSettings } from './settings.ts';
 import type { WrittenBackup } from './write-backup.ts';
 
 const KEEP_DEFAULT = 30;
@@ -65,7 +65,7 @@ export class DailyBackups {
 
   async resume(): Promise<void> {
     const read = await this.#file.read();
-    this.#use(valueOf(read));
+    this.#use(savedValueOrUndefined(read));
     if ('value' in read || read.problem === 'missing') return;
     this.#scope.log('warn', 'The backup settings cannot be read.', { problem: read.problem, err: read.cause });
     this.#error = new ApiError('INTERNAL', t.phrase('settingsUnreadable'));
@@ -123,7 +123,15 @@ export class DailyBackups {
       const isSame = present?.dir === dir && present.set === set && !isNew;
       const history = isSame ? present : { since: new Date(this.#scope.clock.wallMs()).toISOString() };
       if (!isSame) this.#forgetFailures();
-      return { format: FORMAT, ...history, owner, dir, set, key, keep: keep ?? present?.keep ?? KEEP_DEFAULT };
+      return {
+        format: BACKUP_SETTINGS_FORMAT,
+        ...history,
+        owner,
+        dir,
+        set,
+        key,
+        keep: keep ?? present?.keep ?? KEEP_DEFAULT,
+      };
     });
   }
 

@@ -16,8 +16,8 @@ import { localDay } from '../../../base/formats/timestamp.ts';
 export const SET_FORMAT = 1;
 export const SET_PREFIX = 'Ringleaf backups ';
 export const MARKER_FILE = 'ringleaf-backups.json';
-export const KEY_FILE = 'key.age';
-export const INDEX_DIR = 'index';
+export const BACKUP_KEY_FILE = 'key.age';
+export const BACKUP_INDEX_DIR = 'index';
 export const CONTENTS_DIR = 'contents';
 export const AGE_EXTENSION = '.age';
 export const PART_NAME = /^[0-9a-f]{64}(?:\.age)?$/;
@@ -44,15 +44,15 @@ export function stemOf(wallMs: number, sequence: number): string {
 }
 
 export function receiptPath(set: string, stem: string): string {
-  return join(set, INDEX_DIR, `${stem}.json`);
+  return join(set, BACKUP_INDEX_DIR, `${stem}.json`);
 }
 
 export function partListPath(set: string, stem: string): string {
-  return join(set, INDEX_DIR, `${stem}.contents`);
+  return join(set, BACKUP_INDEX_DIR, `${stem}.contents`);
 }
 
 export function lineIndexPath(set: string, stem: string): string {
-  return join(set, INDEX_DIR, `${stem}.lines`);
+  return join(set, BACKUP_INDEX_DIR, `${stem}.lines`);
 }
 
 export function partPath(set: string, name: string): string {

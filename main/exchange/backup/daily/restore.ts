@@ -9,7 +9,7 @@ import type { StoredRecords } from '../stored-records.ts';
 import { readSetMarker, readBackupReceipt, type Receipt } from './backup-set.ts';
 import type { Cipher } from './cipher.ts';
 import { loadSetCipher } from './set-cipher.ts';
-import { AGE_EXTENSION, backupNameOf, KEY_FILE, lineIndexPath } from './layout.ts';
+import { AGE_EXTENSION, backupNameOf, BACKUP_KEY_FILE, lineIndexPath } from './layout.ts';
 import { BackupReader, type Salvage } from './backup-reader.ts';
 import { expectedLines } from './line-index.ts';
 
@@ -83,7 +83,7 @@ function unreadable(file: string): (error: unknown) => never {
 
 async function unlockSetIdentity(set: string, passphrase: string | undefined): Promise<string> {
   if (passphrase === undefined) throw new ApiError('BAD_REQUEST', t.phrase('passphraseNeeded'));
-  const file = join(set, KEY_FILE);
+  const file = join(set, BACKUP_KEY_FILE);
   const { unlockIdentity } = await import('./age.ts');
   const identity = await readFile(file)
     .then((bytes) => unlockIdentity(bytes, passphrase))

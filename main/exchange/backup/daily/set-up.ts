@@ -4,10 +4,17 @@ import { readFile, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { ApiError } from '../../../contract/api-error.ts';
 import { syncFolder, writeDurably } from '../../../base/disk/durable.ts';
-import { contains } from '../../../base/disk/paths.ts';
+import { containsPath } from '../../../base/disk/paths.ts';
 import { t } from '../../../shared/messages/backups.ts';
-import { makeFolder, markerFile, readSetMarker, requireFolder, listBackupSets, type Marker } from './backup-set.ts';
-import { KEY_FILE, SET_FORMAT, SET_PREFIX } from './layout.ts';
+import {
+  makeFolderWithoutParents,
+  markerFile,
+  readSetMarker,
+  requireFolder,
+  listBackupSets,
+  type Marker,
+} from './backup-set.ts';
+import { BACKUP_KEY_FILE, SET_FORMAT, SET_PREFIX } from './layout.ts';
 import { explained } from './run.ts';
 import type { BackupSettings } from './settings.ts';
 
@@ -39,9 +46,9 @@ export async function prepareSet(
     const key = await keyFor(choice);
     const name = setName(owner, key?.identity);
     const set = join(dir, name);
-    await makeFolder(set);
+    await makeFolderWithoutParents(set);
     const isNew = (await readSetMarker(set)) === undefined;
-    if (key !== undefined) await writeDurably(join(set, KEY_FILE), Buffer.from(key.file, 'base64'));
+    if (key !== undefined) await writeDurably(join(set, BACKUP_KEY_FILE), Buffer.from(key.file, 'base64'));
     await markerFile(set).write({ format: SET_FORMAT, owner, ...(key === undefined && names) });
     await syncFolder(dir);
     return { set: name, key, isNew };
@@ -56,10 +63,10 @@ async function prepareFolder({ dir, dataDir, present }: SetChoice): Promise<void
   const isNew = dir !== present?.dir && (await stat(dir).catch(() => undefined)) === undefined;
   const existing = isNew ? dirname(dir) : dir;
   await requireFolder(existing);
-  if (contains(await realpath(dataDir), await realpath(existing)))
+  if (containsPath(await realpath(dataDir), await realpath(existing)))
     throw new ApiError('BAD_REQUEST', t.phrase('insideDataFolder'));
   if (!isNew) return;
-  await makeFolder(dir);
+  await makeFolderWithoutParents(dir);
   await syncFolder(existing);
 }
 
@@ -67,8 +74,9 @@ async function prepareFolder({ dir, dataDir, present }: SetChoice): Promise<void
 async function keyFor({ dir, owner, passphrase, present }: SetChoice): Promise<Key | undefined> {
   if (passphrase === null) return undefined;
   if (passphrase === undefined) return present?.key;
-  const { lockIdentity, newIdentity } = await import('./age.ts');
-  const identity = present?.key?.identity ?? (await earlierIdentity(dir, owner, passphrase)) ?? (await newIdentity());
+  const { lockIdentity, newAgeIdentity } = await import('./age.ts');
+  const identity =
+    present?.key?.identity ?? (await earlierIdentity(dir, owner, passphrase)) ?? (await newAgeIdentity());
   return { identity, file: Buffer.from(await lockIdentity(identity, passphrase)).toString('base64') };
 }
 
@@ -77,7 +85,7 @@ async function earlierIdentity(dir: string, owner: string, passphrase: string): 
   const { unlockIdentity } = await import('./age.ts');
   for (const set of await listBackupSets(dir)) {
     if (!basename(set).startsWith(`${setName(owner, undefined)}-`)) continue;
-    const identity = await readFile(join(set, KEY_FILE))
+    const identity = await readFile(join(set, BACKUP_KEY_FILE))
       .then((file) => unlockIdentity(file, passphrase))
       .catch(() => undefined);
     if (identity !== undefined) return identity;

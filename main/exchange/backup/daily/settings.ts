@@ -5,10 +5,10 @@ import { savedFile, type SavedFile } from '../../../base/runtime/saved.ts';
 import type { DataFiles } from '../../../base/runtime/data-files.ts';
 
 const FILE = 'backups.json';
-export const FORMAT = 1;
+export const BACKUP_SETTINGS_FORMAT = 1;
 
 const SETTINGS = v.object({
-  format: v.literal(FORMAT),
+  format: v.literal(BACKUP_SETTINGS_FORMAT),
   /** The `owner` in the set's marker. */
   owner: v.string(),
   dir: v.string(),
@@ -41,5 +41,10 @@ export type BackupSettings = Readonly<v.InferOutput<typeof SETTINGS>>;
 
 /** The file is missing while backups are off. It holds the age identity, so only its owner can read it. */
 export function settingsFile(files: DataFiles, dataDir: string): SavedFile<BackupSettings> {
-  return savedFile(files, join(dataDir, FILE), { schema: SETTINGS, version: ['format', FORMAT] }, { mode: 0o600 });
+  return savedFile(
+    files,
+    join(dataDir, FILE),
+    { schema: SETTINGS, version: ['format', BACKUP_SETTINGS_FORMAT] },
+    { mode: 0o600 },
+  );
 }

@@ -11,8 +11,16 @@ import type { Engine } from '../../../base/engine/engine.ts';
 import { sha256 } from '../../../data/files/parts.ts';
 import { partNameOf } from '../../../base/formats/manifest.ts';
 import { exportLines } from '../transfer-export.ts';
-import { listStoredBackups, makeFolder, receiptFile } from './backup-set.ts';
-import { CONTENTS_DIR, INDEX_DIR, KEY_FILE, partListPath, partPath, stemOf, lineIndexPath } from './layout.ts';
+import { listStoredBackups, makeFolderWithoutParents, receiptFile } from './backup-set.ts';
+import {
+  CONTENTS_DIR,
+  BACKUP_INDEX_DIR,
+  BACKUP_KEY_FILE,
+  partListPath,
+  partPath,
+  stemOf,
+  lineIndexPath,
+} from './layout.ts';
 import { readPart, storedKeyLine, storedPartLine } from './stored-parts.ts';
 import { writeVerified, type Writing } from './verified-file.ts';
 import { renameWithRetry } from '../../../base/disk/rename.ts';
@@ -36,12 +44,12 @@ export type WrittenBackup = LastBackup & { readonly hasHoles?: boolean };
 export async function writeBackup(order: BackupOrder): Promise<WrittenBackup> {
   const { set, cipher, wallMs, signal } = order;
   await restoreKeyFile(order);
-  await makeFolder(join(set, INDEX_DIR));
+  await makeFolderWithoutParents(join(set, BACKUP_INDEX_DIR));
   const [newest] = await listStoredBackups(set);
   const stem = stemOf(wallMs, (newest?.sequence ?? 0) + 1);
   const file = join(set, `${stem}.jsonl${cipher.extension}`);
   const at = new Date(wallMs).toISOString();
-  const listPath = temporaryIn(join(set, INDEX_DIR));
+  const listPath = temporaryIn(join(set, BACKUP_INDEX_DIR));
   const list = await open(listPath, 'wx', 0o600);
   const lines = new BackupLines(order, list);
   try {
@@ -70,7 +78,7 @@ export async function writeBackup(order: BackupOrder): Promise<WrittenBackup> {
 /** No backup of the set can be opened without the key file, so each run compares it with this device's copy. */
 async function restoreKeyFile({ set, keyFile }: BackupOrder): Promise<void> {
   if (keyFile === undefined) return;
-  const path = join(set, KEY_FILE);
+  const path = join(set, BACKUP_KEY_FILE);
   const found = await readFile(path).catch(() => undefined);
   if (found?.equals(keyFile) !== true) await writeDurably(path, keyFile);
 }
@@ -193,8 +201,8 @@ class BackupLines {
     const path = partPath(this.#order.set, this.#order.cipher.partName(hash));
     const folder = dirname(path);
     if (!this.#folders.has(folder)) {
-      await makeFolder(dirname(folder));
-      await makeFolder(folder);
+      await makeFolderWithoutParents(dirname(folder));
+      await makeFolderWithoutParents(folder);
       this.#folders.add(folder);
     }
     await writeVerified(path, [bytes], this.#order);

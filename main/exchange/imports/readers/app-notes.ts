@@ -14,7 +14,7 @@ export function leftOut(name: string, reason: LeftOutReason): LeftOutItem {
 }
 
 /** Reports a file that could not be read. Rethrows any other error. */
-export function unreadable(name: string, error: unknown): LeftOutItem {
+export function leftOutAsUnreadable(name: string, error: unknown): LeftOutItem {
   if (error instanceof ApiError) return leftOut(name, error.code === 'VALUE_TOO_LARGE' ? 'size' : 'damaged');
   throw error;
 }
@@ -41,7 +41,7 @@ export function noteItem(
 }
 
 /** @param declared The type that the export states. The key's extension takes precedence. */
-export function fileItem(key: string, file: SourceFile, declared = ''): ValueItem {
+export function toFileValueItem(key: string, file: SourceFile, declared = ''): ValueItem {
   const contentType =
     typeOfName(key, undefined) ?? (/^[\w.+-]{1,60}\/[\w.+-]{1,100}$/.test(declared) ? declared : undefined);
   return { kind: 'value', key, contentType: contentType ?? 'application/octet-stream', content: file };
@@ -52,7 +52,7 @@ export function claimFile(titles: Titles, folder: string, name: string): string 
 }
 
 /** Compares by code units, so that the order is the same on every device. */
-export function compare(a: string, b: string): number {
+export function compareCodeUnits(a: string, b: string): number {
   return a < b ? -1 : Number(a > b);
 }
 

@@ -6,8 +6,8 @@ import { destinationOf, escaped, escapeLineStarts } from '../../../shared/html/e
 import { htmlToMarkdown } from '../../../shared/html/to-markdown.ts';
 import { folderOf } from '../../../shared/links/resolve.ts';
 import type { Item, Reader, Source, SourceFile } from '../reader.ts';
-import { claimFile, compare, fileItem, leftOut, noteItem, unreadable } from './app-notes.ts';
-import { linkTo, safeTag, readSourceText, Titles } from './notes.ts';
+import { claimFile, compareCodeUnits, toFileValueItem, leftOut, noteItem, leftOutAsUnreadable } from './app-notes.ts';
+import { formatRelativeLink, safeTag, readSourceText, Titles } from './notes.ts';
 
 const NOTE_BYTES_MAX = 8 * 1024 ** 2;
 /** Recognition reads this many JSON files of each folder, so that a damaged note does not hide the export. */
@@ -54,11 +54,11 @@ export const keepReader: Reader = {
         if (note === undefined) yield leftOut(name, 'damaged');
         else notes.push({ note, name: name.slice(0, -'.json'.length) });
       } catch (error) {
-        yield unreadable(name, error);
+        yield leftOutAsUnreadable(name, error);
       }
     }
     // Older notes get their keys first, so a later export with new notes gives them the same keys.
-    notes.sort((a, b) => a.note.createdTimestampUsec - b.note.createdTimestampUsec || compare(a.name, b.name));
+    notes.sort((a, b) => a.note.createdTimestampUsec - b.note.createdTimestampUsec || compareCodeUnits(a.name, b.name));
     const conversion = new Conversion(files.filter((file) => !isJson(file)));
     for (const { note, name } of notes) if (!note.isTrashed) yield* conversion.note(note, name);
     for (const { note, name } of notes) if (note.isTrashed) yield* conversion.trashed(note, name);
@@ -128,14 +128,14 @@ class Conversion {
         yield leftOut(`${titleOf(note, name)}: ${filePath}`, 'missing');
         continue;
       }
-      const item = fileItem(
+      const item = toFileValueItem(
         this.#keys.get(file) ?? claimFile(this.#titles, folder, posix.basename(file.path)),
         file,
         mimetype,
       );
       if (!this.#keys.has(file)) yield item;
       this.#keys.set(file, item.key);
-      attached.push(linkTo(key, item.key, '', { embed: item.contentType.startsWith('image/') }));
+      attached.push(formatRelativeLink(key, item.key, '', { embed: item.contentType.startsWith('image/') }));
     }
     // A reminder is a task in Google Tasks, of which the note has only the id.
     if (note.tasks.length > 0) yield leftOut(`${titleOf(note, name)}: Google Tasks`, 'unsupported');
@@ -158,7 +158,7 @@ class Conversion {
     for (const [name, file] of this.#files) {
       if (this.#keys.has(file)) continue;
       if (copies.has(name) || name.endsWith('.txt')) yield leftOut(name, 'system');
-      else yield fileItem(claimFile(this.#titles, '', name), file);
+      else yield toFileValueItem(claimFile(this.#titles, '', name), file);
     }
   }
 

@@ -110,7 +110,7 @@ export class Titles {
  * Markdown programs follow it too.
  * @param words Plain text. A link without words shows the name of its target.
  */
-export function linkTo(
+export function formatRelativeLink(
   fromKey: string,
   toKey: string,
   words: string,

@@ -4,7 +4,7 @@ import type { Splice } from '../../exports/manifest.ts';
 import { replaceLinks, type ExportedNote, type Replacement } from '../../exports/relink.ts';
 import { Vault, writtenPathOf } from '../../exports/vault.ts';
 import type { FolderTitles } from '../../../shared/folder-titles.ts';
-import { catalogueOf, LinkableRows, resolve, type Catalogue } from '../../../shared/links/resolve.ts';
+import { catalogueOf, LinkableRows, resolveWrittenTarget, type Catalogue } from '../../../shared/links/resolve.ts';
 import { spliceOf, type Rewrite } from '../../../shared/links/rewrites.ts';
 import type { PlacedLink } from '../../../shared/links/scan.ts';
 import { addressTo, targetTo, titleOf } from '../../../shared/links/targets.ts';
@@ -54,12 +54,12 @@ export class ReturningLinks {
       folders: this.#folders,
       rows: this.#rows,
     });
-    const now = resolve(link, note, catalogue);
+    const now = resolveWrittenTarget(link, note, catalogue);
     if (now !== undefined && meant.some((one) => isSameKey(one, now))) return undefined;
     const from = writtenPathOf(link);
     if (link.kind === 'address') return { kind: 'address', from, to: addressTo(name) };
     const to = [targetTo(name, note), `/${name.bucket}/${name.key}`].find((target) => {
-      const found = resolve({ kind: 'name', target }, note, catalogue);
+      const found = resolveWrittenTarget({ kind: 'name', target }, note, catalogue);
       return !/[[\]|]|\\$/.test(target) && found !== undefined && isSameKey(found, name);
     });
     return to === undefined

@@ -4,7 +4,7 @@ import { createGunzip } from 'node:zlib';
 import { extract } from 'tar-stream';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { Phrase } from '../../../contract/index.ts';
-import { BOMB, isBomb, overlap, rangeOf, unpack, zipEntries, ZipError } from '../../../base/formats/zip.ts';
+import { BOMB, isBomb, overlap, readRangeInChunks, unpack, zipEntries, ZipError } from '../../../base/formats/zip.ts';
 import type { ZipEntry } from '../../../base/formats/zip.ts';
 import type { DataFiles } from '../../../base/runtime/data-files.ts';
 import { t } from '../../../shared/messages/imports.ts';
@@ -85,7 +85,7 @@ export async function listTar({ name, onDisk, files, onProgress }: Archive): Pro
       entry.resume();
       end = byteOffset + size;
       if (type === 'file' || type === 'contiguous-file') {
-        const chunks = () => streamed(rangeOf(source, byteOffset, size));
+        const chunks = () => streamed(readRangeInChunks(source, byteOffset, size));
         entries.push({ path, size, modifiedMs: mtime?.getTime(), chunks });
       } else if (type !== 'directory')
         entries.push({ path, leftOut: type === 'symlink' || type === 'link' ? 'link' : 'unsupported' });

@@ -1,7 +1,7 @@
 /** The entries of folders and archives, before their names are checked. */
 import { ApiError } from '../../../contract/api-error.ts';
 import type { LeftOutReason } from '../../../contract/index.ts';
-import { rangeOf } from '../../../base/formats/zip.ts';
+import { readRangeInChunks } from '../../../base/formats/zip.ts';
 import type { DataFiles } from '../../../base/runtime/data-files.ts';
 import { t } from '../../../shared/messages/imports.ts';
 import type { SourceFile } from '../reader.ts';
@@ -25,7 +25,7 @@ export function diskEntry(
   function* read(): Generator<Buffer, void> {
     const file = files.readerOf(onDisk).openBytes(onDisk);
     try {
-      yield* rangeOf(file, 0, file.size);
+      yield* readRangeInChunks(file, 0, file.size);
     } finally {
       file.close();
     }
@@ -34,7 +34,7 @@ export function diskEntry(
     try {
       yield* streamed(read());
     } catch (error) {
-      throw unreadable(path, error);
+      throw unreadableFileError(path, error);
     }
   }
   return { path, size, modifiedMs, onDisk, chunks };
@@ -44,7 +44,7 @@ export async function* streamed<T>(items: Iterable<T>): AsyncGenerator<T, void> 
   for (const item of items) yield await Promise.resolve(item);
 }
 
-export function unreadable(name: string, error: unknown): ApiError {
+export function unreadableFileError(name: string, error: unknown): ApiError {
   const reason = messageOf(error);
   return new ApiError('BAD_REQUEST', t.phrase('unreadable', { name, reason }));
 }

@@ -8,7 +8,7 @@ import type { DataFiles } from '../../../base/runtime/data-files.ts';
 /** `other` includes spreadsheets, and office documents that are not Word's. */
 export type Format = 'zip' | 'tar' | 'tgz' | 'docx' | 'enex' | 'other';
 
-export const HEAD_BYTES = 4_096;
+export const FORMAT_SNIFF_BYTES = 4_096;
 const TAR_MAGIC_AT = 257;
 /** An office document has far fewer parts. */
 const LISTED_MAX = 20_000;
@@ -19,9 +19,9 @@ const WORKBOOK_PART = /^\/?xl\//i;
 /** The start of the first entry of a package, whose name follows the local header. */
 const PACKAGE_START = /^PK.{28}(?:\[Content_Types\]|_rels\/|docProps\/|xl\/|mimetype)/s;
 
-/** Decides by the first `HEAD_BYTES`. A `zip` may still be a document: see `detectSourceFormat`. */
+/** Decides by the first `FORMAT_SNIFF_BYTES`. A `zip` may still be a document: see `detectSourceFormat`. */
 export function formatOfHead(head: Buffer): Format {
-  const text = head.toString('latin1', 0, HEAD_BYTES);
+  const text = head.toString('latin1', 0, FORMAT_SNIFF_BYTES);
   if (text.startsWith('PK\x03\x04') || text.startsWith('PK\x05\x06')) return 'zip';
   if (text.startsWith('\x1f\x8b\x08')) return isTar(gunzippedStart(head)) ? 'tgz' : 'other';
   if (isTar(text)) return 'tar';
@@ -34,8 +34,8 @@ function isTar(start: string): boolean {
 
 function gunzippedStart(head: Buffer): string {
   try {
-    const bytes = gunzipSync(head.subarray(0, HEAD_BYTES), { finishFlush: constants.Z_SYNC_FLUSH });
-    return bytes.toString('latin1', 0, HEAD_BYTES);
+    const bytes = gunzipSync(head.subarray(0, FORMAT_SNIFF_BYTES), { finishFlush: constants.Z_SYNC_FLUSH });
+    return bytes.toString('latin1', 0, FORMAT_SNIFF_BYTES);
   } catch {
     return '';
   }
@@ -56,7 +56,7 @@ export async function formatOfFile(path: string, files?: DataFiles): Promise<For
 }
 
 async function detectSourceFormat(source: ByteSource): Promise<Format> {
-  const head = source.read(0, HEAD_BYTES);
+  const head = source.read(0, FORMAT_SNIFF_BYTES);
   const format = formatOfHead(head);
   if (format !== 'zip') return format;
   const names: string[] = [];

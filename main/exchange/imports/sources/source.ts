@@ -10,14 +10,14 @@ import type { LeftOutFile } from '../../../contract/index.ts';
 import { isLitter } from '../../../shared/litter.ts';
 import { isMissing } from '../../../base/disk/local-file.ts';
 import { evictedPathOf, isDisposable } from '../../../base/disk/program-files.ts';
-import { walk } from '../../../base/disk/walk.ts';
+import { walkFolderTree } from '../../../base/disk/walk.ts';
 import { splitExtension } from '../../../base/formats/name-type.ts';
 import { type DataFiles, PLAIN_FILES } from '../../../base/runtime/data-files.ts';
 import { t } from '../../../shared/messages/imports.ts';
 import { MANIFEST_NAME } from '../../exports/manifest.ts';
 import type { ReadContext } from '../reader.ts';
 import { ArchiveError, gunzipped, listTar, listZip, refuseBomb, type Archive } from './archives.ts';
-import { diskEntry, unreadable, type Entry, type FileEntry } from './entry.ts';
+import { diskEntry, unreadableFileError, type Entry, type FileEntry } from './entry.ts';
 import { formatOfFile } from './recognize.ts';
 import type { ZipNames } from './zip-names.ts';
 
@@ -80,7 +80,7 @@ export async function listSource(given: Given, ports: Ports): Promise<Listing> {
       } else if (found.isFile()) entries.push(diskEntry(PLAIN_FILES, name, path, found.size, found.mtimeMs));
       else entries.push({ path: name, leftOut: 'unsupported' });
     } catch (error) {
-      if (given.paths.length === 1 || isMissing(error)) throw unreadable(path, error);
+      if (given.paths.length === 1 || isMissing(error)) throw unreadableFileError(path, error);
       entries.push({ path: basename(path), leftOut: 'damaged' });
     }
   return checked((await opened(entries, ports)) ?? entries);
@@ -88,7 +88,7 @@ export async function listSource(given: Given, ports: Ports): Promise<Listing> {
 
 async function* entriesBelow(root: string, isPrivate: (path: string) => boolean): AsyncGenerator<Entry, void> {
   const skips = (path: string): boolean => isLitter(path) || isPrivate(join(root, path));
-  for await (const { path, kind, size, modifiedMs } of walk(root, skips))
+  for await (const { path, kind, size, modifiedMs } of walkFolderTree(root, skips))
     if (kind === 'file') yield diskEntry(PLAIN_FILES, path, join(root, path), size, modifiedMs);
     else if (kind === 'unreadable') yield { path, leftOut: 'damaged' };
     else yield { path, leftOut: kind === 'link' ? 'link' : skips(path) ? 'system' : 'unsupported' };
@@ -104,7 +104,7 @@ async function opened(entries: readonly Entry[], ports: Ports): Promise<readonly
     if ('leftOut' in entry || entry.onDisk === undefined) return undefined;
     const { path: name, onDisk, size } = entry;
     const format = await formatOfFile(onDisk, ports.files).catch((error: unknown) => {
-      throw unreadable(name, error);
+      throw unreadableFileError(name, error);
     });
     if (isAlone && (format === 'docx' || format === 'enex'))
       return [{ ...entry, path: name.toLowerCase().endsWith(`.${format}`) ? name : `${name}.${format}` }];

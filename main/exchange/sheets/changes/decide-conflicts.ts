@@ -6,7 +6,7 @@ import { valuesOf } from '../../../data/queries/table-sources.ts';
 import { titleOfRow } from '../../../shared/meaning/rows.ts';
 import { t } from '../../../shared/messages/sheets.ts';
 import type { LinkCells } from '../columns/link-cells.ts';
-import { describeCell, shortened } from '../replaced-cells.ts';
+import { describeCell, truncateCellText } from '../replaced-cells.ts';
 import type { TableRow } from '../sheet.ts';
 import type { Column } from '../table.ts';
 
@@ -45,7 +45,7 @@ export async function decideConflicts(
   { onConflict, exceptCells = [], declared, links, onWarning }: Context,
 ): Promise<Decision> {
   if (columns.length === 0) return { kept: [] };
-  const title = shortened(titleOfRow(key, declared, valuesOf(before)));
+  const title = truncateCellText(titleOfRow(key, declared, valuesOf(before)));
   const conflicts = await Promise.all(
     columns.map(async (column) => ({
       row,

@@ -16,7 +16,7 @@ import type { ColumnSpec, KeyName } from '../../../contract/index.ts';
 import { type Cell, cellToText } from '../../../shared/fields/cell.ts';
 import { isRecordId } from '../../../shared/record-id.ts';
 import { fieldHash } from '../../import-bases/field-hashes.ts';
-import { cellOf, cellOfJson, isJsonShown, recordIn, storedCell, valueIn } from '../record-row.ts';
+import { toExportedCell, cellOfJson, isJsonShown, recordIn, storedCell, valueForColumn } from '../record-row.ts';
 import { withDecimals } from '../sheet.ts';
 import type { Column } from '../table.ts';
 import { matchesText } from '../text-readings.ts';
@@ -91,7 +91,7 @@ export class ExportBases {
     const fields = (recordIn(json)?.parts ?? []).filter(({ name }) => cells.has(name));
     const entries = new Map(
       fields.map(({ name, value }) => {
-        const [stored, exported] = [cellToText(cellOf(value, json)), cellToText(cells.get(name))];
+        const [stored, exported] = [cellToText(toExportedCell(value, json)), cellToText(cells.get(name))];
         const isKept = stored.length <= VERBATIM_CHARS_MAX || NUMERIC.test(stored) || isRecordId(stored);
         const shown = exported === stored ? '' : `~${textHash(exported)}`;
         return [nameHash(name), shown + (isKept ? json.slice(value.from, value.to) : `#${textHash(stored)}`)];
@@ -208,7 +208,7 @@ export class RowBase {
   }
 
   #entry(column: Column): Entry {
-    return valueIn({ get: (name) => this.#entries.get(nameHash(name)) }, column) ?? NO_VALUE;
+    return valueForColumn({ get: (name) => this.#entries.get(nameHash(name)) }, column) ?? NO_VALUE;
   }
 }
 

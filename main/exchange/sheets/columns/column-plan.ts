@@ -18,7 +18,7 @@ import { t } from '../../../shared/formula/messages.ts';
 import { columnsOfHeadings } from '../../../shared/meaning/columns.ts';
 import { kindOfTexts } from '../../../shared/meaning/values.ts';
 import { cellToText, isEmpty, type Cell } from '../../../shared/fields/cell.ts';
-import { dateOf, withoutTime } from '../../../shared/fields/spellings.ts';
+import { parseDateToIso, withoutTime } from '../../../shared/fields/spellings.ts';
 import type { KeyedTable } from '../row-keys.ts';
 import { isFormulaError, type AmountFormat, type TableRow } from '../sheet.ts';
 import type { Column, ColumnChoice } from '../table.ts';
@@ -44,7 +44,7 @@ import {
   textColumnWarning,
   textWarning,
 } from './column-warnings.ts';
-import { numberJson, MARKS, spelledNumbers } from './spelled-numbers.ts';
+import { numberJson, DECIMAL_MARKS, spelledNumbers } from './spelled-numbers.ts';
 import { numberOf } from '../../../shared/merge/amounts.ts';
 
 export interface Folder {
@@ -209,7 +209,9 @@ function withReading(column: Column, { cells, titles = false }: Source): Column 
 }
 
 function needsDayOrder(cells: readonly Cell[], { dayOrder }: Column): boolean {
-  return dayOrder === undefined && cells.some((cell) => dateOf(withoutTime(cellToText(cell).trim())) === 'either');
+  return (
+    dayOrder === undefined && cells.some((cell) => parseDateToIso(withoutTime(cellToText(cell).trim())) === 'either')
+  );
 }
 
 /** Whether each cell can be typed into a column of this kind. A number must not lose a unit or a leading zero. */
@@ -291,7 +293,7 @@ function withNumbers(
     return column;
   const textOf = (cell: Cell | undefined): string => cellToText(cell).trim();
   // Most columns end here, before their cells are collected.
-  if (MARKS.every((mark) => numberJson(textOf(cells[0]), mark, readsAmounts) === undefined)) return column;
+  if (DECIMAL_MARKS.every((mark) => numberJson(textOf(cells[0]), mark, readsAmounts) === undefined)) return column;
   if (cells.every((cell) => numberOf(textOf(cell), column.decimalMark) !== undefined)) return column;
   const found = spelledNumbers([...new Set(cells.map(textOf))], {
     readsGroups: readsAmounts,

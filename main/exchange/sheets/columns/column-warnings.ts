@@ -7,7 +7,7 @@ import { CalendarDate, cellToText, isEmpty, type Cell } from '../../../shared/fi
 import { columnKindNamed } from '../../../shared/fields/kinds.ts';
 import { choiceNamed, foldSpacing, listEntries } from '../../../shared/fields/kinds/choice.ts';
 import { dateKind } from '../../../shared/fields/kinds/date.ts';
-import { dateOf, withoutTime } from '../../../shared/fields/spellings.ts';
+import { parseDateToIso, withoutTime } from '../../../shared/fields/spellings.ts';
 import { firstReadings } from '../../../shared/meaning/values.ts';
 import { numberOf, readingsOf } from '../../../shared/merge/amounts.ts';
 import { t } from '../../../shared/messages/sheets.ts';
@@ -15,7 +15,7 @@ import { isFormulaError, type TableRow } from '../sheet.ts';
 import type { Column } from '../table.ts';
 import { declaredJson, readCell } from './declared-cells.ts';
 import { amountsIn } from './proposals.ts';
-import { MARKS, numberJson } from './spelled-numbers.ts';
+import { DECIMAL_MARKS, numberJson } from './spelled-numbers.ts';
 
 interface Filled {
   readonly row: number;
@@ -72,8 +72,8 @@ export function markWarning(column: Column, rows: readonly TableRow[]): SheetWar
 export function spellingWarning(column: Column, rows: readonly TableRow[]): SheetWarning | undefined {
   if (column.isTyped || column.kind !== 'text') return undefined;
   for (const { row, text } of filledIn(column, rows)) {
-    if (!/^-?\d/.test(text) || MARKS.some((mark) => numberOf(text, mark) !== undefined)) continue;
-    const [json] = MARKS.flatMap((mark) => numberJson(text, mark, false) ?? []);
+    if (!/^-?\d/.test(text) || DECIMAL_MARKS.some((mark) => numberOf(text, mark) !== undefined)) continue;
+    const [json] = DECIMAL_MARKS.flatMap((mark) => numberJson(text, mark, false) ?? []);
     if (json !== undefined) return readAsNumber(column, { row, text }, json);
   }
   return undefined;
@@ -157,7 +157,9 @@ function filledIn(column: Column, rows: readonly TableRow[]): readonly Filled[] 
 }
 
 function resemblesDate({ cell, text }: Filled): boolean {
-  return cell instanceof CalendarDate || dateOf(withoutTime(text.replace(/[T ]\d\d?:\d\d.*/, ''))) !== undefined;
+  return (
+    cell instanceof CalendarDate || parseDateToIso(withoutTime(text.replace(/[T ]\d\d?:\d\d.*/, ''))) !== undefined
+  );
 }
 
 function resemblesNumber({ text }: Filled): boolean {
@@ -182,7 +184,7 @@ function numberWarning(
     return stored && leftAsText(column, stored, 'textInWorkbook');
   }
   const found =
-    filled.find(({ text }) => MARKS.every((mark) => numberJson(text, mark, false) === undefined)) ??
+    filled.find(({ text }) => DECIMAL_MARKS.every((mark) => numberJson(text, mark, false) === undefined)) ??
     filled.find(({ text }) => !/^-?\d+$/.test(text));
   if (found === undefined) return undefined;
   const [first, second] = readingsOf(found.text, column.decimalMark).map(({ value }) => String(value));

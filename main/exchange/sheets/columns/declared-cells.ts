@@ -4,12 +4,12 @@ import type { Phrase } from '../../../contract/phrase.ts';
 import type { SheetWarning } from '../../../contract/sheet-report.ts';
 import { currentChoice } from '../../../shared/columns/choices.ts';
 import { cellToText, isEmpty, type Cell } from '../../../shared/fields/cell.ts';
-import { typeOf } from '../../../shared/fields/column-types.ts';
+import { columnTypeOf } from '../../../shared/fields/column-types.ts';
 import type { ColumnKindName } from '../../../shared/fields/kinds.ts';
 import { splitChoices, stringsIn } from '../../../shared/fields/kinds/choice.ts';
 import { t as fieldText } from '../../../shared/fields/messages.ts';
 import { PLAIN_NOTATION } from '../../../shared/fields/notation.ts';
-import { orderOf, splitTime } from '../../../shared/fields/spellings.ts';
+import { inferDayOrder, splitTime } from '../../../shared/fields/spellings.ts';
 import { firstReadings, readValue, valueText, type ValueReading } from '../../../shared/meaning/values.ts';
 import { t } from '../../../shared/messages/sheets.ts';
 import type { CellNotation } from '../../../shared/fields/kind.ts';
@@ -57,7 +57,7 @@ export function readCell(cell: Cell | undefined, column: ReadColumn): ValueReadi
   // A workbook's own numbers have no notation.
   if (readAs === undefined || isEmpty(cell) || (kind === 'number' && typeof cell !== 'string')) return undefined;
   const text = cellToText(cell);
-  const ownOrder = kind === 'date' && /[-/]/.test(text) ? orderOf([text.trim()]) : undefined;
+  const ownOrder = kind === 'date' && /[-/]/.test(text) ? inferDayOrder([text.trim()]) : undefined;
   // A date that contradicts the order of its column casts doubt on the others, so it needs a warning.
   if (dayOrder && ownOrder && ownOrder !== dayOrder) return undefined;
   return readValue(text, readAs, { notation: { decimalMark, isMonthFirst: dayOrder && dayOrder === 'month-first' } });
@@ -113,7 +113,7 @@ function textWarning(values: { readonly column: string; readonly cell: string },
 }
 
 /** The current names of the choices in a cell, including those that the column lacks. */
-export function choicesIn(spec: ColumnSpec, cell: Cell | undefined): readonly string[] {
+export function currentCellChoices(spec: ColumnSpec, cell: Cell | undefined): readonly string[] {
   if (isEmpty(cell)) return [];
   const text = cellToText(cell);
   return spec.kind === 'choices' ? splitChoices(spec, text.trim()) : [currentChoice(spec, text)];
@@ -123,11 +123,11 @@ export function choicesIn(spec: ColumnSpec, cell: Cell | undefined): readonly st
 export function importedChoices(cell: Cell | undefined, column: ReadColumn): readonly string[] {
   const json = declaredJson(cell, column);
   if (json !== undefined) return stringsIn(json) ?? [String(JSON.parse(json))];
-  return column.spec === undefined ? [] : choicesIn(column.spec, cell);
+  return column.spec === undefined ? [] : currentCellChoices(column.spec, cell);
 }
 
 /** The cell for an array of choices, or `undefined` if the JSON is anything else. */
 export function choicesCell(spec: ColumnSpec, json: string): string | undefined {
   const names = stringsIn(json)?.map((name) => currentChoice(spec, name));
-  return names && (typeOf(spec).fits(names) ? valueText(names, spec, PLAIN_NOTATION) : names.join(', '));
+  return names && (columnTypeOf(spec).fits(names) ? valueText(names, spec, PLAIN_NOTATION) : names.join(', '));
 }

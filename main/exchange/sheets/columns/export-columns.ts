@@ -3,7 +3,7 @@ import type { ColumnSpec } from '../../../contract/index.ts';
 import { valuesOf, type TableSources } from '../../../data/queries/table-sources.ts';
 import { currentChoice } from '../../../shared/columns/choices.ts';
 import { CalendarDate, type Cell } from '../../../shared/fields/cell.ts';
-import { typeOf } from '../../../shared/fields/column-types.ts';
+import { columnTypeOf } from '../../../shared/fields/column-types.ts';
 import { dateKind } from '../../../shared/fields/kinds/date.ts';
 import { isRecordId } from '../../../shared/record-id.ts';
 import { isStoredName } from '../key-cells.ts';
@@ -55,7 +55,7 @@ export class ExportColumns {
       this.shown.map((column) => {
         const { field, kind } = column;
         if (kind === 'formula')
-          return typeOf(column).toCell(sources.unlessForbidden(() => sources.result(field, record)));
+          return columnTypeOf(column).toCell(sources.unlessForbidden(() => sources.result(field, record)));
         const cell = stored.get(field) ?? null;
         if (typeof cell !== 'string') return cell;
         // A link that may not be followed keeps its id, because an import of an empty cell would remove it.

@@ -8,7 +8,7 @@ import { openKeys } from '../../../base/engine/keys.ts';
 import { isJsonType } from '../../../base/formats/charset.ts';
 import { hasChoices } from '../../../shared/columns/choices.ts';
 import { cellToText, isEmpty, type Cell } from '../../../shared/fields/cell.ts';
-import { cellOf, recordIn } from '../record-row.ts';
+import { toExportedCell, recordIn } from '../record-row.ts';
 import { isDerivedFrom } from '../row-keys.ts';
 import type { Column } from '../table.ts';
 import type { ColumnPlan, Folder } from './column-plan.ts';
@@ -28,8 +28,8 @@ export async function readFolder(engine: Engine, bucket: string): Promise<Folder
     return (read?.siblings ?? []).map(({ value = [] }) => {
       const text = Buffer.from(value).toString();
       const parts = recordIn(text)?.parts ?? [];
-      const naming = parts.filter((part) => isDerivedFrom(key, cellToText(cellOf(part.value, text))));
-      const others = parts.filter(({ value: node }) => node.kind !== 'number' && !isEmpty(cellOf(node, text)));
+      const naming = parts.filter((part) => isDerivedFrom(key, cellToText(toExportedCell(part.value, text))));
+      const others = parts.filter(({ value: node }) => node.kind !== 'number' && !isEmpty(toExportedCell(node, text)));
       return { fields: namesOf(parts), naming: namesOf(naming), nonNumeric: namesOf(others) };
     });
   };

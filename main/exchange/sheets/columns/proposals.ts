@@ -8,7 +8,7 @@ import { readAmount, type DecimalMark } from '../../../shared/merge/amounts.ts';
 import type { AmountFormat } from '../sheet.ts';
 import type { Column } from '../table.ts';
 import { currencyOf, signIn } from './currencies.ts';
-import { choicesIn } from './declared-cells.ts';
+import { currentCellChoices } from './declared-cells.ts';
 
 export type Proposal = Omit<ColumnSpec, 'field' | 'label'>;
 
@@ -106,7 +106,7 @@ export function withChoices(choices: readonly string[], values: Iterable<string>
 /** Like `withChoices`, but skips the values that name a declared choice. New ones such as `mW` and `MW` stay two. */
 export function withDistinctChoices(spec: ColumnSpec, cells: readonly Cell[]): readonly string[] {
   const added = [...new Set(cells)]
-    .flatMap((cell) => choicesIn(spec, cell))
+    .flatMap((cell) => currentCellChoices(spec, cell))
     .filter((name) => choicesNamed(spec, name).length === 0);
   return withChoices(
     spec.choices ?? [],

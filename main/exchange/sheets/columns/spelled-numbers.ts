@@ -25,7 +25,7 @@ interface Options {
   readonly isNumeric: boolean;
 }
 
-export const MARKS = ['.', ','] as const;
+export const DECIMAL_MARKS = ['.', ','] as const;
 const DECIMAL = /^-?(?:0|[1-9]\d*)\.\d+$/;
 const SCIENTIFIC = /^-?\d(?:\.\d+e[-+]\d{1,3}|e[-+]\d{2,3})$/i;
 const GROUPED = /^-?[1-9]\d{0,2}(?:[.,'’\s]\d{3})+(?:[.,]\d+)?$/;
@@ -42,7 +42,7 @@ const PRECISION_MAX = 100;
 export function spelledNumbers(texts: readonly string[], options: Options): SpelledNumbers | undefined {
   if (options.chosenMark !== undefined)
     return readAll(texts, options.chosenMark, { ...options, readsGroups: true, isNumeric: true });
-  const [first, second] = MARKS.flatMap((mark) => readAll(texts, mark, options) ?? []);
+  const [first, second] = DECIMAL_MARKS.flatMap((mark) => readAll(texts, mark, options) ?? []);
   const assumed = texts.find((text) => first?.numbers.has(text) === true && hasTwoReadings(text));
   if (assumed === undefined || texts.some((text) => /[.,]/.test(text) && !hasTwoReadings(text))) return first;
   const chosen = [first, second].find((one) => one?.decimalMark === options.fileMark);

@@ -12,7 +12,7 @@ const RANGE = /^bytes=[ \t]*(\d*)-(\d*)[ \t]*$/i;
  * Returns `whole` if the range is absent, invalid or multipart, which a server may ignore.
  * @param ifRange The `If-Range` header. Only a strong tag matches.
  */
-export function rangeOf(
+export function parseRangeHeader(
   { range, ifRange }: { readonly range: string | undefined; readonly ifRange: string | undefined },
   tag: string,
   size: number,

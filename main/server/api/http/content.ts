@@ -4,7 +4,7 @@ import { ApiError } from '../../../contract/api-error.ts';
 import { listsTag, mismatchOf, tagOfDot } from '../../../base/formats/entity-tags.ts';
 import { manifestOf } from '../../../base/formats/manifest.ts';
 import type { Files } from '../../../data/files/files.ts';
-import { rangeOf, type ByteRange } from './byte-range.ts';
+import { parseRangeHeader, type ByteRange } from './byte-range.ts';
 import type { Sibling } from '../../../contract/index.ts';
 import { sendJson, setSafeHeaders, type Exchange, type RawHeaders, writeChunks } from './exchange.ts';
 import { json, type Operation, type ResponseHeader } from './operation.ts';
@@ -91,7 +91,7 @@ export async function sendContent(
   }
   const asked =
     method === 'GET'
-      ? rangeOf({ range: headers.range, ifRange: headers['if-range']?.toString() }, tag, content.size)
+      ? parseRangeHeader({ range: headers.range, ifRange: headers['if-range']?.toString() }, tag, content.size)
       : 'whole';
   if (asked === 'unsatisfiable') {
     response.setHeader('Content-Range', `bytes */${content.size}`);

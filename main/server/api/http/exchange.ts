@@ -125,7 +125,7 @@ function brokenOff(): ApiError {
 }
 
 /** @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`. */
-export async function readJson(request: IncomingMessage, bytesMax: number): Promise<unknown> {
+export async function readJsonBody(request: IncomingMessage, bytesMax: number): Promise<unknown> {
   const body = await readBody(request, bytesMax);
   if (body.length === 0) return {};
   try {
@@ -137,7 +137,7 @@ export async function readJson(request: IncomingMessage, bytesMax: number): Prom
 
 /** @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`. */
 export async function readJsonObject(request: IncomingMessage, bytesMax: number): Promise<object> {
-  const body = await readJson(request, bytesMax);
+  const body = await readJsonBody(request, bytesMax);
   if (typeof body === 'object' && body !== null && !Array.isArray(body)) return body;
   throw new ApiError('BAD_REQUEST', 'The body is a JSON object.');
 }

@@ -16,7 +16,7 @@ import { type RoutesFor, routeTables } from './routes/index.ts';
 import type { MemberBackend } from './routes/member.ts';
 import { createSocketEndpoint } from '../socket/socket.ts';
 import { teamSession, type WindowTeams } from '../team-dispatch.ts';
-import { admit, refuseScopedSocket } from '../tokens/request-scope.ts';
+import { authenticateRequest, refuseScopedSocket } from '../tokens/request-scope.ts';
 import type { ServeFile } from './static-files.ts';
 import { createWatchers } from './watch.ts';
 
@@ -105,7 +105,7 @@ async function serve(
     if (first === LINKS_DIR) return route(routesFor(), exchange);
     return serveFile(exchange.segments, response);
   }
-  const grant = admit(exchange, guard, dispatch);
+  const grant = authenticateRequest(exchange, guard, dispatch);
   requireFitness(backend, request.headers['x-require']);
   return route(routesFor(grant), grant === undefined ? exchange : { ...exchange, grant });
 }

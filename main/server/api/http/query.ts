@@ -3,7 +3,7 @@ import { ApiError } from '../../../contract/api-error.ts';
 import type { QueryType } from '../../../base/engine/call.ts';
 
 /** Converts the listed parameters that are present. @throws ApiError `BAD_REQUEST`. */
-export function pick(
+export function parseQueryParameters(
   query: URLSearchParams,
   kinds: Readonly<Record<string, QueryType | undefined>>,
 ): Record<string, unknown> {

@@ -26,7 +26,7 @@ type Patterned = Route & { readonly pattern: readonly string[] };
 /** Routes by the number of segments in their paths. */
 export type RouteTable = ReadonlyMap<number, readonly Patterned[]>;
 
-export function tableOf(routes: readonly Route[]): RouteTable {
+export function buildRouteTable(routes: readonly Route[]): RouteTable {
   const table = new Map<number, Patterned[]>();
   for (const one of routes) {
     const pattern = one.path.slice(1).split('/');

@@ -7,7 +7,7 @@ import { json, type Answer, type Operation } from '../http/operation.ts';
 import type { Route } from '../http/router.ts';
 import type { Schema } from './contract.ts';
 import { REQUEST_HEADERS, RESPONSE_HEADERS } from './headers.ts';
-import { commonDescription, CONTRACT, fromValibot, objectOf, parametersOf, schemaOf } from './schemas.ts';
+import { commonDescription, CONTRACT, fromValibot, parametersSchemaOf, parametersOf, bodySchemaOf } from './schemas.ts';
 
 const STRING: Schema = { type: 'string' };
 const QUERY_SCHEMAS: Readonly<Record<QueryType, Schema>> = {
@@ -139,7 +139,9 @@ function requestOf(path: string, operation: Operation): object {
         ? undefined
         : {
             required: !isOptional,
-            content: mapValues(body, (one) => ({ schema: one === 'params' ? objectOf(inBody) : schemaOf(one) })),
+            content: mapValues(body, (one) => ({
+              schema: one === 'params' ? parametersSchemaOf(inBody) : bodySchemaOf(one),
+            })),
           },
   };
 }
@@ -166,7 +168,7 @@ function responseOf({ description, content, headers }: Answer, call?: string): o
   return {
     description,
     headers: headers && Object.fromEntries(headers.map((name) => [name, { $ref: `#/components/headers/${name}` }])),
-    content: content && mapValues(content, (body) => ({ schema: schemaOf(body, call) })),
+    content: content && mapValues(content, (body) => ({ schema: bodySchemaOf(body, call) })),
   };
 }
 

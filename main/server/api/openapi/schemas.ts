@@ -51,7 +51,7 @@ export function fromValibot(schema: v.GenericSchema): JsonSchema {
 }
 
 /** The schema of a JSON object that has the given parameters and no others. */
-export function objectOf(parameters: readonly (readonly [string, Parameter])[]): Schema {
+export function parametersSchemaOf(parameters: readonly (readonly [string, Parameter])[]): Schema {
   return {
     type: 'object',
     properties: Object.fromEntries(
@@ -63,7 +63,7 @@ export function objectOf(parameters: readonly (readonly [string, Parameter])[]):
 }
 
 /** @throws if `contract.json` lacks the type. */
-export function schemaOf(body: Body, call?: string): Schema {
+export function bodySchemaOf(body: Body, call?: string): Schema {
   if (body === 'any') return {};
   if (body === 'text') return { type: 'string' };
   if (body === 'bytes') return { type: 'string', format: 'binary' };

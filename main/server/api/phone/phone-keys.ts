@@ -4,7 +4,7 @@
  */
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 import * as v from 'valibot';
-import { person as personName, storedTitle } from '../../../base/formats/schemas.ts';
+import { person as personName, storedNameSchema } from '../../../base/formats/schemas.ts';
 import type { PhoneChange } from '../../../contract/index.ts';
 
 export const CODE_LIVES_MS = 10 * 60_000;
@@ -17,7 +17,7 @@ const ID_BYTES = 8;
 const wallMs = v.pipe(v.number(), v.integer(), v.minValue(0));
 const phone = v.object({
   phoneId: v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/)),
-  name: storedTitle,
+  name: storedNameSchema,
   madeAt: wallMs,
   seenAt: wallMs,
   readOnly: v.optional(v.boolean(), false),

@@ -5,7 +5,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import * as v from 'valibot';
 import { ApiError } from '../../../contract/api-error.ts';
-import { parseTarget, readJson, sendJson } from '../http/exchange.ts';
+import { parseTarget, readJsonBody, sendJson } from '../http/exchange.ts';
 import type { SessionDispatch } from '../socket/frames.ts';
 import { sourceCheck } from '../http/guard.ts';
 import { listenerUrl, openListener } from '../http/listener.ts';
@@ -95,7 +95,7 @@ export async function startPhoneServer(init: PhoneServerInit): Promise<PhoneServ
         onUnexpected,
       });
       const takeCode = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
-        const body = v.safeParse(codeBody, await readJson(request, CODE_BODY_BYTES_MAX));
+        const body = v.safeParse(codeBody, await readJsonBody(request, CODE_BODY_BYTES_MAX));
         if (!body.success) throw new ApiError('BAD_REQUEST', 'The body is {"code": "…"}.');
         const key = inTries(request, () => redeem(body.output.code));
         if (key === undefined) throw new ApiError('UNAUTHORIZED', 'This code was used already, or is too old.');

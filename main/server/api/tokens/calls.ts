@@ -1,7 +1,7 @@
 /** The calls that manage scoped tokens. */
 import * as v from 'valibot';
 import { defineCalls } from '../../../base/engine/call.ts';
-import { flag, hexId, noParams, title, userBucket } from '../../../base/formats/schemas.ts';
+import { optionalFlag, hexId, noParams, displayNameSchema, userBucket } from '../../../base/formats/schemas.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { Tokens } from './tokens.ts';
 
@@ -14,17 +14,17 @@ const BUCKETS_MAX = 100;
 
 export const scopeParams = v.strictObject({
   buckets: v.pipe(v.array(userBucket), v.minLength(1, 'at least one bucket'), v.maxLength(BUCKETS_MAX)),
-  write: flag,
+  write: optionalFlag,
 });
 
 export const TOKEN_CALLS = defineCalls<TokensHost>()({
   createToken: {
     needs: ({ write }) => (write === true ? 'editor' : 'reader'),
     params: v.strictObject({
-      name: title(),
+      name: displayNameSchema(),
       buckets: v.exactOptional(scopeParams.entries.buckets),
-      write: flag,
-      metrics: flag,
+      write: optionalFlag,
+      metrics: optionalFlag,
     }),
     http: { method: 'POST', path: '/v1/tokens', summary: 'Create a token for some buckets, or for the metrics' },
     handle(host, params) {

@@ -19,7 +19,7 @@ const scopeHeader = v.object({ 'X-Scope': scopeParams });
  * @returns `undefined` if the request is unrestricted.
  * @throws ApiError `UNAUTHORIZED`, `BAD_REQUEST`, `FORBIDDEN`.
  */
-export function admit(
+export function authenticateRequest(
   { request, response, segments }: Exchange,
   guard: Guard,
   { tokens }: Pick<Dispatch, 'tokens'>,

@@ -6,7 +6,7 @@ import { openSettings, type SettingsFile } from '../../../base/device/settings-f
 import { noTeam } from '../../../base/engine/call.ts';
 import { type Grant, grantOf } from '../../../base/engine/grant.ts';
 import { toIso } from '../../../base/engine/outcomes.ts';
-import { hexId, storedTitle } from '../../../base/formats/schemas.ts';
+import { hexId, storedNameSchema } from '../../../base/formats/schemas.ts';
 import type { Scope } from '../../../base/runtime/scope.ts';
 import type { DataFiles } from '../../../base/runtime/data-files.ts';
 import { ApiError } from '../../../contract/api-error.ts';
@@ -21,7 +21,7 @@ const TOKENS_MAX = 256;
 
 const savedToken = v.object({
   id: hexId(2 * ID_BYTES),
-  name: storedTitle,
+  name: storedNameSchema,
   /** Empty for a metrics token. */
   buckets: v.array(v.string()),
   write: v.boolean(),

@@ -2,7 +2,7 @@
 import { CalendarDate, type Cell } from '../cell.ts';
 import type { CellNotation, ColumnKind, Declared, Notation } from '../kind.ts';
 import { t } from '../messages.ts';
-import { dateOf, dateTimeOf, splitTime, YEAR_LAST } from '../spellings.ts';
+import { parseDateToIso, dateTimeOf, splitTime, YEAR_LAST } from '../spellings.ts';
 import { DAY_MS, dayPart, formatTime, ISO_DATE, timeMs, timePart } from '../../time-of-day.ts';
 
 const YEAR_FIRST = /^(\d{4})[./](\d{1,2})[./](\d{1,2})$/;
@@ -27,7 +27,7 @@ export const dateKind: ColumnKind<'date'> = {
     return pastedDay(rest, notation)?.concat(time);
   },
   // A date cell loses the spelling of a time, so a timestamp needs a declared column of dates.
-  toCell: (text) => (dateOf(text) === text ? new CalendarDate(text) : text),
+  toCell: (text) => (parseDateToIso(text) === text ? new CalendarDate(text) : text),
   matchesCell: (cell, text, column) =>
     (cell instanceof CalendarDate || !column.isTyped || ISO_DATE.test(String(cell))) &&
     fromCell(cell, text, column) !== undefined,
@@ -126,9 +126,9 @@ export function datesIn(input: string, isMonthFirst: boolean | undefined): reado
   const orders = isMonthFirst === undefined ? [false, true] : [isMonthFirst];
   return days
     .flatMap((text) => {
-      const found = dateOf(text) ?? [];
+      const found = parseDateToIso(text) ?? [];
       return found === 'either'
-        ? orders.flatMap((one) => dateOf(text, one ? 'month-first' : 'day-first') ?? [])
+        ? orders.flatMap((one) => parseDateToIso(text, one ? 'month-first' : 'day-first') ?? [])
         : found;
     })
     .map((found) => found + time);

@@ -1,7 +1,7 @@
 /** An amount is a JSON number. Its currency belongs to the column. */
 import type { Declared } from '../kind.ts';
 import { t } from '../messages.ts';
-import { CURRENCY_CODE, numberFormat, numberType, parseNumber } from './number.ts';
+import { CURRENCY_CODE, numberFormat, numberType, parseNumberAsJson } from './number.ts';
 
 const DEFAULT_DECIMALS = 2;
 
@@ -19,11 +19,11 @@ export const declaredMoney: Declared<number> = {
         currency,
         decimals: spec.decimals ?? (currency === undefined ? DEFAULT_DECIMALS : undefined),
       }),
-      // The sign of another currency stays in the input, so `parseNumber` refuses it.
+      // The sign of another currency stays in the input, so `parseNumberAsJson` refuses it.
       parse(input, notation) {
         signs ??= currency === undefined ? [] : signsOf(currency);
         const sign = signs.find((one) => input.includes(one)) ?? '';
-        return input.includes('%') ? undefined : parseNumber(input.replace(sign, '').trim(), notation);
+        return input.includes('%') ? undefined : parseNumberAsJson(input.replace(sign, '').trim(), notation);
       },
     };
   },

@@ -1,6 +1,6 @@
 /** A number keeps its JSON spelling, such as `1.50` or `2e3`. */
 import type { ColumnSpec } from '../../../contract/tables.ts';
-import { amountOf, numberOf, readAmount } from '../../merge/amounts.ts';
+import { parseExactAmount, numberOf, readAmount } from '../../merge/amounts.ts';
 import type { ColumnKind, Declared, Notation, ValueType } from '../kind.ts';
 import { t } from '../messages.ts';
 import { systemNotation } from '../notation.ts';
@@ -40,7 +40,7 @@ export const numberKind: ColumnKind<'number'> = {
   },
   matchesCell: (cell, text, { isTyped, decimalMark }) =>
     typeof cell === 'number' || (!isTyped && numberOf(text, decimalMark) !== undefined),
-  fromCell: (cell, text, { decimalMark }) => (typeof cell === 'number' ? cell : amountOf(text, decimalMark)),
+  fromCell: (cell, text, { decimalMark }) => (typeof cell === 'number' ? cell : parseExactAmount(text, decimalMark)),
 };
 
 export const declaredNumber: Declared<number> = {
@@ -63,7 +63,7 @@ export function numberType(spec: ColumnSpec): ValueType<number> {
     fits: (value): value is number => typeof value === 'number',
     misfit: () => t('notNumber'),
     format: numberFormat({ decimals: spec.decimals }),
-    parse: parseNumber,
+    parse: parseNumberAsJson,
     toInput: (value, { decimalMark }) => String(value).replace('.', decimalMark),
     sortKey: (value) => value,
     toCell: (value) => value,
@@ -105,7 +105,7 @@ export function numberFormat({
 const UNIT = /[€$£¥]|[A-Z]{3}/;
 
 /** The notation decides only if the text has two readings, as `1.500` has. Trailing zeros are kept. */
-export function parseNumber(input: string, { decimalMark }: Notation): string | undefined {
+export function parseNumberAsJson(input: string, { decimalMark }: Notation): string | undefined {
   if (UNIT.test(input)) return undefined;
   const local = readAmount(input, decimalMark);
   const json = local === undefined || decimalMark === '.' ? input : input.replace(',', '.');

@@ -4,7 +4,7 @@ import { isRecordId } from '../../record-id.ts';
 import { cellToText } from '../cell.ts';
 import type { ColumnKind, Declared } from '../kind.ts';
 import { t } from '../messages.ts';
-import { dateOf } from '../spellings.ts';
+import { parseDateToIso } from '../spellings.ts';
 import { fitsField } from '../text-field.ts';
 
 export const textKind: ColumnKind<'text'> = {
@@ -32,7 +32,7 @@ const TIME_AFTER_DAY = /[T ]\d\d?:\d\d\S*$/;
 function isSingleValue(text: string): boolean {
   return (
     readingsOf(text, undefined).length > 0 ||
-    dateOf(text.replace(TIME_AFTER_DAY, '')) !== undefined ||
+    parseDateToIso(text.replace(TIME_AFTER_DAY, '')) !== undefined ||
     isRecordId(text) ||
     (/^!?\[/.test(text) && text.endsWith(')') && linksIn(text).length > 0)
   );

@@ -1,6 +1,6 @@
 import { FormulaError } from '../formula-error.ts';
 import { t } from '../messages.ts';
-import { isBlank, toBoolean, type Value } from '../values.ts';
+import { isBlankValue, toBoolean, type Value } from '../values.ts';
 import { typed, variadic, type Context, type Evaluate, type FormulaFunction } from './definition.ts';
 
 const NO_CONDITION = new FormulaError('no-match', () => t('noCondition'));
@@ -27,7 +27,7 @@ export const LOGIC_FUNCTIONS = {
   AND: connective((conditions) => !conditions.includes(false)),
   OR: connective((conditions) => conditions.includes(true)),
   NOT: typed('condition', ['boolean'], (condition) => !condition),
-  ISBLANK: predicate(isBlank),
+  ISBLANK: predicate(isBlankValue),
   ISERROR: predicate((value) => value instanceof FormulaError),
 } satisfies Record<string, FormulaFunction>;
 

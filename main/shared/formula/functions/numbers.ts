@@ -11,13 +11,14 @@ import {
 } from '../decimal.ts';
 import { FormulaError } from '../formula-error.ts';
 import { power } from '../operators.ts';
-import { DIVISION_BY_ZERO, isAbort, isBlank, NO_DATE, toDay, toNumber, type Value } from '../values.ts';
+import { DIVISION_BY_ZERO, isAbort, isBlankValue, NO_DATE, toDay, toNumber, type Value } from '../values.ts';
 import { typed, variadic, type FormulaFunction } from './definition.ts';
 
 /** The functions that also take the values of linking rows. */
 export const AGGREGATES = {
   SUM: (values) => aggregate(values, sum),
-  COUNT: (values) => values.find((one) => one instanceof FormulaError) ?? values.filter((one) => !isBlank(one)).length,
+  COUNT: (values) =>
+    values.find((one) => one instanceof FormulaError) ?? values.filter((one) => !isBlankValue(one)).length,
   AVERAGE: (values) =>
     aggregate(values, (numbers) => (numbers.length === 0 ? DIVISION_BY_ZERO : divide(sum(numbers), numbers.length))),
   MIN: (values) => extreme(values, Math.min),
@@ -50,7 +51,7 @@ function sum(numbers: readonly number[]): number {
 
 /** Skips empty values. */
 function aggregate(values: readonly Value[], compute: (numbers: readonly number[]) => Value): Value {
-  const numbers = values.filter((value) => !isBlank(value)).map(toNumber);
+  const numbers = values.filter((value) => !isBlankValue(value)).map(toNumber);
   return numbers.find(isAbort) ?? compute(numbers as number[]);
 }
 
@@ -59,7 +60,7 @@ function extreme(values: readonly Value[], pick: (a: number, b: number) => numbe
   const none = values.includes(NO_DATE) ? NO_DATE : 0;
   if (!values.some((value) => value instanceof Day || isZoned(value)))
     return aggregate(values, (numbers) => (numbers.length === 0 ? none : numbers.reduce((a, b) => pick(a, b))));
-  const days = values.filter((value) => !isBlank(value)).map(toDay);
+  const days = values.filter((value) => !isBlankValue(value)).map(toDay);
   return days.find(isAbort) ?? (days as Day[]).reduce((a, b) => (pick(0, b.msSince(a)) === 0 ? a : b));
 }
 

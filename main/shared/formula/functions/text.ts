@@ -3,7 +3,7 @@ import { FormulaError } from '../formula-error.ts';
 import { TEXT_MAX } from '../limits.ts';
 import { t } from '../messages.ts';
 import { concatenate } from '../operators.ts';
-import { badArgument, excerpt, notNumber, parseNumber, TEXT_TOO_LONG, type Value } from '../values.ts';
+import { badArgument, excerpt, notNumber, parseFormulaNumber, TEXT_TOO_LONG, type Value } from '../values.ts';
 import { typed, variadic, type FormulaFunction } from './definition.ts';
 
 const SURROGATE = /[\ud800-\udfff]/;
@@ -72,5 +72,5 @@ function finder(fold: (text: string) => string): FormulaFunction {
 function readNumber(text: string, mark?: string): Value {
   if (mark !== undefined && mark !== '.' && mark !== ',') return badArgument(mark);
   if (text === '') return 0;
-  return parseNumber(text, mark) ?? parseNumber(text, mark ?? '.') ?? notNumber(text);
+  return parseFormulaNumber(text, mark) ?? parseFormulaNumber(text, mark ?? '.') ?? notNumber(text);
 }

@@ -11,7 +11,7 @@
   import type { ColumnSpec } from '../../../../main/contract/index.ts';
   import { currentChoice, withCurrentChoices } from '../../../../main/shared/columns/choices.ts';
   import { visible } from '../../../../main/shared/visible.ts';
-  import { messageOf } from '../../../client/client.ts';
+  import { displayMessageOf } from '../../../client/client.ts';
   import { visibleFolder } from '../../../client/folder-names.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import Button from '../../../ui/Button.svelte';
@@ -32,7 +32,7 @@
     optionsAmong,
     peopleAmong,
     titledRecordsAmong,
-    withTicks,
+    applyChoiceTicks,
     type Commit,
     type Option,
   } from './options.ts';
@@ -89,7 +89,7 @@
   );
   const isMultiple = $derived(spec.kind === 'choices');
   const ticks = new SvelteMap<string, boolean>();
-  const chosen = $derived(withTicks(value, ticks));
+  const chosen = $derived(applyChoiceTicks(value, ticks));
   const self = $derived(ownPerson());
   const options = $derived.by(() => {
     const stored = entriesOf(value).filter((entry) => typeof entry === 'string');
@@ -175,7 +175,7 @@
   }
 
   function report(error: unknown): void {
-    notify('error', messageOf(error));
+    notify('error', displayMessageOf(error));
   }
 </script>
 

@@ -1,7 +1,7 @@
 /** Builds the options that a picker offers for the typed text. */
 import type { Api } from '../../../../main/contract/index.ts';
 import { titleColumn } from '../../../../main/shared/columns/roles.ts';
-import { rowOf } from '../../../../main/shared/table/rows.ts';
+import { toTableRow } from '../../../../main/shared/table/rows.ts';
 import { RowTitles, shownTitle, titleCell } from '../../../../main/shared/meaning/rows.ts';
 import { languageOf } from '../../../../main/shared/content-type.ts';
 import { withoutControls } from '../../../../main/shared/fields/text-field.ts';
@@ -84,7 +84,7 @@ export async function titledRecordsAmong(
   const [found, { columns }] = await Promise.all([recordsAmong(client, bucket, typed), client.schema({ bucket })]);
   const only = found.map(({ value }) => value);
   const rows = only.length > 0 && titleColumn(columns) ? (await client.rows({ bucket, only })).rows : [];
-  const valuesByKey = new Map(rows.map((row) => [row.key, rowOf(row)?.values]));
+  const valuesByKey = new Map(rows.map((row) => [row.key, toTableRow(row)?.values]));
   const records = only.map((key) => {
     const values = valuesByKey.get(key) ?? {};
     return { key, values, title: titleCell(columns, values) };
@@ -121,7 +121,7 @@ export function entriesOf(value: unknown): readonly unknown[] {
 }
 
 /** Applies the user's ticks to the stored value, which a teammate may have changed since the picker opened. */
-export function withTicks(value: unknown, ticks: ReadonlyMap<string, boolean>): readonly unknown[] {
+export function applyChoiceTicks(value: unknown, ticks: ReadonlyMap<string, boolean>): readonly unknown[] {
   const kept = entriesOf(value).filter((entry) => typeof entry !== 'string' || ticks.get(entry) !== false);
   return [...kept, ...[...ticks].flatMap(([choice, isOn]) => (isOn && !kept.includes(choice) ? [choice] : []))];
 }

@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import type { AutoValue, ColumnSpec } from '../../../../main/contract/index.ts';
   import { fittingValue } from '../../../../main/shared/columns/auto-values.ts';
-  import { typeOf } from '../../../../main/shared/fields/column-types.ts';
+  import { columnTypeOf } from '../../../../main/shared/fields/column-types.ts';
   import { systemNotation } from '../../../../main/shared/fields/notation.ts';
   import { problemText, readValue, valueText } from '../../../../main/shared/meaning/values.ts';
   import { visible } from '../../../../main/shared/visible.ts';
@@ -41,7 +41,7 @@
   function nameOf(option: AutoValue): string {
     if ('dynamic' in option) return t(option.dynamic);
     if (typeof option.value === 'boolean') return t(option.value ? 'ticked' : 'notTicked');
-    return visible(typeOf(column).format(option.value));
+    return visible(columnTypeOf(column).format(option.value));
   }
 
   function read(input: HTMLInputElement): void {

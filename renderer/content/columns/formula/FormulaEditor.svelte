@@ -12,11 +12,11 @@
   import { getApp } from '../../../context/app.svelte.ts';
   import { today } from '../../forms/today.ts';
   import { LinkedRecords } from '../linked-records.svelte.ts';
-  import { toShown, toStored, type Reference } from './column-names.ts';
+  import { toShownFormula, toStoredFormula, type Reference } from './column-names.ts';
   import { captionOf, complete, enclosingFunction, type Suggestion } from './completion.ts';
   import FormulaResult from './FormulaResult.svelte';
   import { t } from './messages.ts';
-  import { previewOf } from './preview.ts';
+  import { computeFormulaPreview } from './preview.ts';
   import { rollupOffers } from './rollup-offers.ts';
 
   interface Props {
@@ -45,9 +45,9 @@
   let input = $state<HTMLTextAreaElement>();
   /** `undefined` until the user types. Labels of linked folders appear in the text as they load. */
   let typed = $state<string>();
-  const text = $derived(typed ?? toShown(formula, scope));
+  const text = $derived(typed ?? toShownFormula(formula, scope));
   $effect(() => {
-    if (typed !== undefined) formula = toStored(typed, scope);
+    if (typed !== undefined) formula = toStoredFormula(typed, scope);
   });
   const column: ColumnSpec = $derived({
     field,
@@ -67,7 +67,7 @@
   /** The words of a ready formula are no syntax error. */
   const isChoosing = $derived(completion.isUnfinished && highlighted?.rollup !== undefined);
   const preview = $derived(
-    isChoosing || toStored(text, scope) === '' ? undefined : previewOf(text, field, scope, sample),
+    isChoosing || toStoredFormula(text, scope) === '' ? undefined : computeFormulaPreview(text, field, scope, sample),
   );
   const described = $derived(highlighted ? highlighted.function : enclosingFunction(text, caret ?? 0));
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The result of the formula that is being typed, or its error and the error's place. */
   import type { ColumnSpec } from '../../../../main/contract/index.ts';
-  import { typeOf } from '../../../../main/shared/fields/column-types.ts';
+  import { columnTypeOf } from '../../../../main/shared/fields/column-types.ts';
   import { FormulaError } from '../../../../main/shared/formula/formula-error.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { t } from './messages.ts';
@@ -53,7 +53,7 @@
       {:else if value === null || value === ''}
         <em>{t('empty')}</em>
       {:else}
-        <strong><bdi>{cut(typeOf(column).format(value), RESULT_CHARS)}</bdi></strong>
+        <strong><bdi>{cut(columnTypeOf(column).format(value), RESULT_CHARS)}</bdi></strong>
       {/if}
     </p>
   {/if}

@@ -28,7 +28,7 @@ export interface Reference {
   readonly isIncoming: boolean;
 }
 
-export function toShown(formula: string, scope: Scope): string {
+export function toShownFormula(formula: string, scope: Scope): string {
   const text = renamed(formula, referencesIn(formula, scope, columnsNamed, String), nameOfColumn);
   return withTables(text, (bucket) => shownTable(bucket, scope));
 }
@@ -47,7 +47,7 @@ function storedTable(name: string, scope: Scope): string {
 }
 
 /** Drops the leading `=`, and keeps everything but the names as it was typed. */
-export function toStored(text: string, scope: Scope): string {
+export function toStoredFormula(text: string, scope: Scope): string {
   const formula = renamed(text, shownReferences(text, scope), ({ field }) => field);
   return withTables(formula, (name) => storedTable(name, scope))
     .replace(/^\s*=/, '')

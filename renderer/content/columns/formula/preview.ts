@@ -6,7 +6,7 @@ import type { Span } from '../../../../main/shared/span.ts';
 import { compileFormulas, type FormulaRecord, type FormulaSources } from '../../../../main/shared/formula/formulas.ts';
 import { MissingField, readUndeclared } from '../../../../main/shared/formula/references.ts';
 import { reviewFormula } from '../../../../main/shared/formula/review.ts';
-import { shownReferences, shownSpan, toStored, type Scope } from './column-names.ts';
+import { shownReferences, shownSpan, toStoredFormula, type Scope } from './column-names.ts';
 
 export interface Preview {
   readonly value: FormulaValue;
@@ -18,7 +18,12 @@ export interface Preview {
 
 const EMPTY_RECORD: FormulaRecord = { key: '', values: {} };
 
-export function previewOf(text: string, field: string, scope: Scope & FormulaSources, sample = EMPTY_RECORD): Preview {
+export function computeFormulaPreview(
+  text: string,
+  field: string,
+  scope: Scope & FormulaSources,
+  sample = EMPTY_RECORD,
+): Preview {
   const result = resultOf(text, field, scope, sample);
   const undeclared = (name: string) => {
     const value = readUndeclared(sample, name);
@@ -35,7 +40,7 @@ function resultOf(
   scope: Scope & FormulaSources,
   sample: FormulaRecord,
 ): Omit<Preview, 'hints'> {
-  const formula = toStored(text, scope);
+  const formula = toStoredFormula(text, scope);
   const label = scope.columns.find((column) => column.field === field)?.label ?? field;
   const others = scope.columns.filter((column) => column.field !== field);
   const draft: ColumnSpec = { field, label, kind: 'formula', formula };

@@ -1,13 +1,13 @@
 <script lang="ts">
   import { Paperclip } from '@lucide/svelte';
-  import { fileNameOf } from '../../../../main/shared/fields/kinds/file.ts';
+  import { linkedFileName } from '../../../../main/shared/fields/kinds/file.ts';
   import type { FieldLink } from '../../../../main/shared/links/field-links.ts';
   import { visible } from '../../../../main/shared/visible.ts';
 
   let { file }: { file: FieldLink } = $props();
 </script>
 
-<span><Paperclip size={13} aria-hidden="true" />{visible(fileNameOf(file))}</span>
+<span><Paperclip size={13} aria-hidden="true" />{visible(linkedFileName(file))}</span>
 
 <style>
   span:not(:last-child) {

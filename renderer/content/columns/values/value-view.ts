@@ -1,7 +1,7 @@
 /** Decides how a column's value is shown. It runs for every visible cell while a table scrolls. */
 import type { ColumnSpec, KeyName } from '../../../../main/contract/index.ts';
 import { choiceColour, withCurrentChoices } from '../../../../main/shared/columns/choices.ts';
-import { isEmptyValue, typeOf } from '../../../../main/shared/fields/column-types.ts';
+import { isEmptyValue, columnTypeOf } from '../../../../main/shared/fields/column-types.ts';
 import { formatValue } from '../../../../main/shared/fields/kinds.ts';
 import { FormulaError } from '../../../../main/shared/formula/formula-error.ts';
 import { linksIn, type FieldLink } from '../../../../main/shared/links/field-links.ts';
@@ -36,7 +36,7 @@ const DEPTH_MAX = 20;
 export function valueView(value: unknown, spec: ColumnSpec | undefined, links: Links): ValueView {
   if (value instanceof FormulaError) return errorView(value);
   if (spec === undefined) return undeclaredView(value, links);
-  const type = typeOf(spec);
+  const type = columnTypeOf(spec);
   const isEmpty = isEmptyValue(value);
   const fits = spec.kind === 'link' ? isEmpty || isId(value) : type.fits(value);
   if (!fits)
@@ -62,7 +62,7 @@ export function valueView(value: unknown, spec: ColumnSpec | undefined, links: L
 }
 
 /** Cuts a long text, but never within a surrogate pair. */
-export function shortened(view: ValueView, charsMax: number): ValueView {
+export function truncateValueView(view: ValueView, charsMax: number): ValueView {
   return view.text.length <= charsMax
     ? view
     : { ...view, text: `${view.text.slice(0, charsMax).replace(/\p{Cs}$/u, '')}…` };
@@ -78,7 +78,9 @@ function undeclaredView(value: unknown, links: Links): ValueView {
 }
 
 function misfitText(value: unknown, spec: ColumnSpec, links: Links): string {
-  return typeof value === 'object' || isId(value) ? undeclaredView(value, links).text : typeOf(spec).format(value);
+  return typeof value === 'object' || isId(value)
+    ? undeclaredView(value, links).text
+    : columnTypeOf(spec).format(value);
 }
 
 /** Spells out lists and objects, as in `name: Lamp, sizes: (1, 2)`. */

@@ -5,7 +5,7 @@
   import type { KeyName } from '../../../../main/contract/index.ts';
   import { translated } from '../../../../main/shared/phrases.ts';
   import { visible } from '../../../../main/shared/visible.ts';
-  import { messageOf } from '../../../client/client.ts';
+  import { displayMessageOf } from '../../../client/client.ts';
   import { writerAt } from '../../../client/writer.ts';
   import { writersShort } from '../../../client/writer-lists.ts';
   import { getApp } from '../../../context/app.svelte.ts';
@@ -27,7 +27,7 @@
   const own = $derived(copies.own);
 
   function done(): void {
-    app.client.endEdit(name).catch((error: unknown) => notify('error', messageOf(error)));
+    app.client.endEdit(name).catch((error: unknown) => notify('error', displayMessageOf(error)));
   }
 </script>
 

@@ -3,7 +3,7 @@
   import type { KeyName, ReadResult, Sibling } from '../../../../main/contract/index.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { action } from '../../../client/action.svelte.ts';
-  import { messageOf } from '../../../client/client.ts';
+  import { displayMessageOf } from '../../../client/client.ts';
   import { formatNames } from '../../../client/format-names.ts';
   import { formatTimestamp } from '../../../client/timestamps.ts';
   import { writerOf, writerText } from '../../../client/writer.ts';
@@ -11,7 +11,7 @@
   import Button from '../../../ui/Button.svelte';
   import { notify } from '../../../ui/notices.ts';
   import { formatSize } from '../../../ui/size.ts';
-  import { sizeOf } from '../file-view.svelte.ts';
+  import { siblingSizeOf } from '../file-view.svelte.ts';
   import OpenVersion from './OpenVersion.svelte';
   import { t } from './messages.ts';
 
@@ -29,7 +29,7 @@
     read.siblings.filter(({ deleted }) => !deleted).toSorted((a, b) => a.writtenAt.localeCompare(b.writtenAt)),
   );
   const resolve = action((write: () => Promise<void>) =>
-    write().catch((error: unknown) => notify('error', messageOf(error))),
+    write().catch((error: unknown) => notify('error', displayMessageOf(error))),
   );
 
   async function choose({ value, encoding, contentType }: Sibling): Promise<void> {
@@ -53,7 +53,7 @@
       <li class="inline-s" data-testid="file-version">
         <p id="{id}-{index}">
           <strong>{writerText(writerOf(version))}</strong>
-          <span>{formatTimestamp(version.writtenAt, app.clock.nowMs)} · {formatSize(sizeOf(version))}</span>
+          <span>{formatTimestamp(version.writtenAt, app.clock.nowMs)} · {formatSize(siblingSizeOf(version))}</span>
         </p>
         <OpenVersion {name} {version} describedBy="{id}-{index}" />
         {#if canResolve}<Button

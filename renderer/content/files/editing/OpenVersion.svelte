@@ -3,15 +3,15 @@
   import type { KeyName, Sibling } from '../../../../main/contract/index.ts';
   import { plainFileName } from '../../../../main/shared/meaning/rows.ts';
   import { action } from '../../../client/action.svelte.ts';
-  import { messageOf } from '../../../client/client.ts';
+  import { displayMessageOf } from '../../../client/client.ts';
   import { writerOf, writerShort } from '../../../client/writer.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import { notify } from '../../../ui/notices.ts';
-  import { openFile, saveFile } from '../../../ui/save-file.ts';
+  import { openInDefaultProgram, saveFile } from '../../../ui/save-file.ts';
   import { fetchFile } from '../fetch-file.ts';
   import { fileAddress } from '../file-ranges.ts';
-  import { typeOf } from '../pictures.ts';
+  import { siblingContentType } from '../pictures.ts';
   import { t as files } from '../messages.ts';
   import { t } from './messages.ts';
 
@@ -33,11 +33,12 @@
     );
     try {
       const file =
-        (await fileAddress(app.client, name, version)) ?? (await fetchFile(app.client, name, version, typeOf(version)));
-      const saved = await (app.desktop.isAvailable ? openFile : saveFile)(title, file);
+        (await fileAddress(app.client, name, version)) ??
+        (await fetchFile(app.client, name, version, siblingContentType(version)));
+      const saved = await (app.desktop.isAvailable ? openInDefaultProgram : saveFile)(title, file);
       if (saved.outcome === 'failed') notify('error', saved.trouble ?? files('writeFailed'));
     } catch (error) {
-      notify('error', messageOf(error));
+      notify('error', displayMessageOf(error));
     }
   });
 </script>

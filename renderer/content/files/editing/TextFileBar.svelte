@@ -2,7 +2,7 @@
   /** Editing in place for a file that the window shows as text, such as a small CSV. */
   import { ExternalLink } from '@lucide/svelte';
   import type { KeyName, Sibling } from '../../../../main/contract/index.ts';
-  import { messageOf } from '../../../client/client.ts';
+  import { displayMessageOf } from '../../../client/client.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import { notify } from '../../../ui/notices.ts';
@@ -21,7 +21,7 @@
   const app = getApp();
 
   function open(): void {
-    openWorkingCopy(app.client, name).catch((error: unknown) => notify('error', messageOf(error)));
+    openWorkingCopy(app.client, name).catch((error: unknown) => notify('error', displayMessageOf(error)));
   }
 </script>
 

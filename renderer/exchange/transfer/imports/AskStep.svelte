@@ -4,7 +4,7 @@
   import type { Picked } from '../../../context/overlays.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
-  import { titleOf } from '../../../content/files/file-title.ts';
+  import { titleForAddedFile } from '../../../content/files/file-title.ts';
   import { getUploads, type Place } from '../../../content/files/uploads.svelte.ts';
   import { t } from './messages.ts';
   import SourceLine from './SourceLine.svelte';
@@ -20,7 +20,7 @@
   function keep(): void {
     uploads.add(
       place,
-      items.flatMap(({ file }) => (file === undefined ? [] : [{ file, path: titleOf(file) }])),
+      items.flatMap(({ file }) => (file === undefined ? [] : [{ file, path: titleForAddedFile(file) }])),
     );
     overlays.close();
   }

@@ -6,7 +6,7 @@
   import { t } from '../../../status/panel/messages.ts';
   import { notify } from '../../../ui/notices.ts';
   import { runText } from './run-text.ts';
-  import { importRunsOf, isRunning } from './runs.svelte.ts';
+  import { importRunsOf, isImportRunning } from './runs.svelte.ts';
 
   const app = getApp();
   const runs = importRunsOf(app);
@@ -20,7 +20,7 @@
 
   $effect(() => {
     if (app.overlays.open === 'import') return;
-    for (const run of runs.inSight) if (!isRunning(run)) untrack(() => report(run));
+    for (const run of runs.inSight) if (!isImportRunning(run)) untrack(() => report(run));
   });
 
   function report(run: FileImport): void {

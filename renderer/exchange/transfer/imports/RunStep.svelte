@@ -13,7 +13,7 @@
   import LeftOut from './LeftOut.svelte';
   import { t } from './messages.ts';
   import { runText } from './run-text.ts';
-  import { importRunsOf, isRunning, isUndoable } from './runs.svelte.ts';
+  import { importRunsOf, isImportRunning, isUndoable } from './runs.svelte.ts';
   import { windowStorage } from '../../../client/window-storage.ts';
 
   let { run }: { run: FileImport } = $props();
@@ -31,7 +31,7 @@
   const close = (): void => app.overlays.close();
 
   $effect(() => {
-    if (!isRunning(run)) runs.markSeen(run.id);
+    if (!isImportRunning(run)) runs.markSeen(run.id);
   });
 
   /** An export that holds only tables writes nothing into the import's own folder. */
@@ -51,9 +51,9 @@
 <Dialog open {title} step={run.state} testid="import-dialog" onClose={close}>
   {#if error !== null}<ErrorCard trouble={{ title: t('failed'), text: error }} testid="import-trouble" />{/if}
   <div class="stack" id="import-figures" data-testid="import-run" data-state={run.state}>
-    {#if isRunning(run)}<Progress label={title} done={run.done} of={run.total} />{/if}
+    {#if isImportRunning(run)}<Progress label={title} done={run.done} of={run.total} />{/if}
     <p>{runText(run)}</p>
-    {#if isRunning(run)}
+    {#if isImportRunning(run)}
       <p class="small-print">{t('goesOn')}</p>
     {:else if run.state === 'done'}
       {#if !isPartial}<Contents of={run} />{/if}
@@ -63,7 +63,7 @@
       <p data-testid="import-kept">{t('kept', { count: run.kept ?? 0 })}</p>
     {/if}
   </div>
-  {#if !isRunning(run)}<LeftOut of={run} />{/if}
+  {#if !isImportRunning(run)}<LeftOut of={run} />{/if}
   {#snippet footer()}
     {#if run.state === 'importing'}
       <Button data-testid="import-stop" onclick={() => void call.run('stopFileImport')}>{t('stop')}</Button>

@@ -1,16 +1,16 @@
 /** An import before it runs: hands the files to the member, and previews them for the chosen folder. */
 import type { Api, FileImport } from '../../../../main/contract/index.ts';
 import { visible } from '../../../../main/shared/visible.ts';
-import { isCode, messageOf } from '../../../client/client.ts';
+import { isCode, displayMessageOf } from '../../../client/client.ts';
 import { errorText } from '../../../client/error-text.ts';
 import { FIRST_FOLDER, validateName } from '../../../client/key-name.ts';
 import type { Picked } from '../../../context/overlays.svelte.ts';
-import { nameOf } from '../../../content/files/file-title.ts';
+import { sanitizeFileName } from '../../../content/files/file-title.ts';
 import type { Place } from '../../../content/files/uploads.svelte.ts';
 import { hasExpiry } from '../has-expiry.ts';
 import { t } from './messages.ts';
-import { listPickedFiles, folderNameOf, isCollection, sizeOf, UnreadableError } from './source.ts';
-import { upload, type Sent } from './upload.ts';
+import { listPickedFiles, folderNameOf, isCollection, pickedItemsSize, UnreadableError } from './source.ts';
+import { uploadImportFiles, type Sent } from './upload.ts';
 import { bucketOfTyped } from '../../../client/folder-names.ts';
 
 export type DraftApi = Pick<
@@ -76,10 +76,10 @@ export class ImportDraft {
   constructor(api: DraftApi, items: readonly Picked[], place: Place | null, isChosen = false) {
     this.#api = api;
     this.items = items;
-    this.size = sizeOf(items);
+    this.size = pickedItemsSize(items);
     this.name = place === null && !isCollection(items) ? FIRST_FOLDER : folderNameOf(items);
     const [first] = items;
-    const subfolder = items.length === 1 && first?.folder !== undefined ? `${nameOf(first.name)}/` : '';
+    const subfolder = items.length === 1 && first?.folder !== undefined ? `${sanitizeFileName(first.name)}/` : '';
     this.inOpenFolder = place && { bucket: place.bucket, prefix: place.folder + subfolder };
     if (place !== null && (isChosen || !isCollection(items))) this.into = 'open';
   }
@@ -92,7 +92,10 @@ export class ImportDraft {
       this.#id = id;
       const { signal } = this.#discarded;
       if (known === null)
-        await upload(this.#api, id, listPickedFiles(this.items), { signal, onProgress: (sent) => (this.sent = sent) });
+        await uploadImportFiles(this.#api, id, listPickedFiles(this.items), {
+          signal,
+          onProgress: (sent) => (this.sent = sent),
+        });
       signal.throwIfAborted();
       this.sent = null;
       await this.#read(id);
@@ -180,5 +183,5 @@ export class ImportDraft {
 
 function causeOf(error: unknown): string {
   if (error instanceof UnreadableError) return t('unreadable', { name: visible(error.path) });
-  return isCode(error, 'NOT_FOUND') ? t('interrupted') : messageOf(error);
+  return isCode(error, 'NOT_FOUND') ? t('interrupted') : displayMessageOf(error);
 }

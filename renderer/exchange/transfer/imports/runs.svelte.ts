@@ -20,7 +20,7 @@ export class ImportRuns {
   #unseen = $state.raw<readonly string[]>([]);
 
   /** The running imports, and those that ended while their dialog was closed. */
-  readonly inSight = $derived(this.#all.filter((run) => isRunning(run) || this.#unseen.includes(run.id)));
+  readonly inSight = $derived(this.#all.filter((run) => isImportRunning(run) || this.#unseen.includes(run.id)));
 
   constructor(app: RunsApp, storage: Pick<Storage, 'getItem' | 'setItem'>, onEnded: () => void) {
     this.#app = app;
@@ -48,7 +48,7 @@ export class ImportRuns {
   update(run: FileImport): void {
     this.#all =
       this.get(run.id) === undefined ? [run, ...this.#all] : this.#all.map((one) => (one.id === run.id ? run : one));
-    if (!isRunning(run) || this.#followed.has(run.id)) return;
+    if (!isImportRunning(run) || this.#followed.has(run.id)) return;
     if (!this.#unseen.includes(run.id)) this.#setUnseen([...this.#unseen, run.id]);
     void this.#follow(run.id);
   }
@@ -75,7 +75,7 @@ export class ImportRuns {
   }
 }
 
-export function isRunning({ state }: FileImport): boolean {
+export function isImportRunning({ state }: FileImport): boolean {
   return state === 'importing' || state === 'undoing';
 }
 

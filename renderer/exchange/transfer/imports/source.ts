@@ -2,7 +2,7 @@
 import { isLitter } from '../../../../main/shared/litter.ts';
 import { validateName } from '../../../client/key-name.ts';
 import type { Picked } from '../../../context/overlays.svelte.ts';
-import { nameOf } from '../../../content/files/file-title.ts';
+import { sanitizeFileName } from '../../../content/files/file-title.ts';
 
 export interface SourceFile {
   /** Relative to the source, with `/` between segments. */
@@ -40,7 +40,7 @@ export function folderNameOf(items: readonly Picked[]): string {
   const names = new Set(
     items.map(({ name, folder }) => {
       const stem = folder === undefined ? name.replace(/(?:\.tar)?\.[^.]*$/, '') : name;
-      return GENERATED_NAMES.find(([pattern]) => pattern.test(stem))?.[1] ?? nameOf(stem);
+      return GENERATED_NAMES.find(([pattern]) => pattern.test(stem))?.[1] ?? sanitizeFileName(stem);
     }),
   );
   let [name = SEVERAL_NAME] = names.size === 1 ? names : [];
@@ -80,7 +80,7 @@ export function isBackupFolder({ name, folder }: Picked): Promise<boolean> {
 }
 
 /** The size of the source in bytes, or `null` if a dropped folder has to be walked to know it. */
-export function sizeOf(items: readonly Picked[]): number | null {
+export function pickedItemsSize(items: readonly Picked[]): number | null {
   let bytes = 0;
   for (const { name, file, folder } of items) {
     if (folder === undefined) bytes += file.size;

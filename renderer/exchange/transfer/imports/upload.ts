@@ -21,7 +21,7 @@ const CALL_FILES = 250;
  * Reports a file that was moved, changed or locked to the member, which leaves it out.
  * @throws UnreadableError if nothing could be read, and the signal's reason once it is aborted.
  */
-export async function upload(
+export async function uploadImportFiles(
   api: Pick<Api, 'uploadFileImport'>,
   id: string,
   source: AsyncIterable<SourceFile>,

@@ -2,7 +2,7 @@
   /** Changes the access of all of a person's devices. */
   import type { Access } from '../../../../main/contract/index.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import { ACCESS_LEVELS, adminsAmong } from '../../../status/access/access-text.ts';
+  import { ACCESS_OPTIONS, adminsAmong } from '../../../status/access/access-text.ts';
   import AccessMenu from '../../../status/access/AccessMenu.svelte';
   import GrantDialog from '../../../status/access/GrantDialog.svelte';
   import { t as accessText } from '../../../status/access/messages.ts';
@@ -35,7 +35,7 @@
   {name}
   value={current}
   text={current === undefined ? t('mixedAccess') : t('allAccess', { access: accessText(current) })}
-  levels={group.members.length > 0 ? ACCESS_LEVELS : ['editor', 'reader']}
+  levels={group.members.length > 0 ? ACCESS_OPTIONS : ['editor', 'reader']}
   mustStayAdmin={hasAllAdmins}
   testid="person-access"
   onChoose={(access) => (asked = { access, devices: group })}

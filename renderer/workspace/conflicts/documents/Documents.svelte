@@ -11,7 +11,7 @@
   import type { MergeModel } from '../model/merge-model.ts';
   import TextDifferences from './TextDifferences.svelte';
   import VersionName from './VersionName.svelte';
-  import { isPdf, sourceOf, withText, type VersionText } from './versions.ts';
+  import { isPdf, versionByteSource, withText, type VersionText } from './versions.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -66,7 +66,7 @@
           <VersionName {version} />
           {#if isPdf(name.key, column)}
             <div class="paper pdf outlined" data-scrolls>
-              <PdfPreview source={sourceOf(app.client, name, column)} title={label} />
+              <PdfPreview source={versionByteSource(app.client, name, column)} title={label} />
             </div>
           {:else}
             <!-- svelte-ignore a11y_no_noninteractive_tabindex (scrolls by keyboard) -->

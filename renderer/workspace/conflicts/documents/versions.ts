@@ -2,7 +2,7 @@
 import type { Api, KeyName } from '../../../../main/contract/index.ts';
 import { essenceOf } from '../../../../main/shared/content-type.ts';
 import { fromBase64 } from '../../../client/base64.ts';
-import { messageOf } from '../../../client/client.ts';
+import { displayMessageOf } from '../../../client/client.ts';
 import { readRange, type ByteSource } from '../../../content/files/file-ranges.ts';
 import type { Column } from '../model/siblings.ts';
 
@@ -29,7 +29,7 @@ export async function withText(
   try {
     return { ...version, ...(await api.fileText({ ...name, dot: version.column.authors[0].dot })) };
   } catch (error) {
-    return { ...version, text: null, error: messageOf(error) };
+    return { ...version, text: null, error: displayMessageOf(error) };
   }
 }
 
@@ -38,14 +38,14 @@ export function isPdf(key: string, column: Column): boolean {
   return type === 'application/pdf' || (type === 'application/octet-stream' && /\.pdf$/i.test(key));
 }
 
-export function bytesOf({ value, encoding }: Column): Uint8Array {
+export function columnBytes({ value, encoding }: Column): Uint8Array {
   return encoding === 'base64' ? fromBase64(value) : new TextEncoder().encode(value);
 }
 
-export function sourceOf(api: Pick<Api, 'readFile'>, name: KeyName, column: Column): ByteSource {
+export function versionByteSource(api: Pick<Api, 'readFile'>, name: KeyName, column: Column): ByteSource {
   const { file, authors } = column;
   if (file !== undefined)
     return { size: file.size, read: (start, end) => readRange(api, name, authors[0], { start, end }) };
-  const bytes = bytesOf(column);
+  const bytes = columnBytes(column);
   return { size: bytes.length, read: (start, end) => Promise.resolve(bytes.slice(start, end)) };
 }

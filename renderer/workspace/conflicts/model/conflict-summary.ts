@@ -5,7 +5,7 @@ import type { ColumnSpec, ConflictRow, ReadResult } from '../../../../main/contr
 import { writersShort, writersText } from '../../../client/writer-lists.ts';
 import { isFullyAutomatic } from '../../../../main/shared/merge/merge-model.ts';
 import { mergeModel, mergeTitle, type MergeModel } from './merge-model.ts';
-import { outcomeOf, type Plan } from './outcome.ts';
+import { computeMergeOutcome, type Plan } from './outcome.ts';
 import type { Decision } from '../../../../main/shared/merge/decision.ts';
 
 export interface ConflictSummary {
@@ -29,7 +29,7 @@ export interface ConflictSummary {
 
 export function summarizeConflict(row: ConflictRow, read: ReadResult, specs: readonly ColumnSpec[]): ConflictSummary {
   const model = mergeModel(read, specs);
-  const outcome = outcomeOf(model, {});
+  const outcome = computeMergeOutcome(model, {});
   const authors = model.columns.flatMap((column) => column.authors);
   return {
     row,

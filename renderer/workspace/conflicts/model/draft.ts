@@ -77,7 +77,7 @@ export function readDraft(text: string): Draft | undefined {
 }
 
 /** Restores the whole draft if the key's causal context is unchanged, or else only the choices that still apply. */
-export function restore(draft: Draft, context: string, model: MergeModel): Restored {
+export function restoreMergeDraft(draft: Draft, context: string, model: MergeModel): Restored {
   // An equal context is not enough: the decisions change when a base that was unreachable becomes available.
   const now = new Map(model.decisions.map((decision) => [decision.id, decisionFingerprint(decision)]));
   const isUnchanged =

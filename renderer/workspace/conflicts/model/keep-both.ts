@@ -1,6 +1,6 @@
 /** Computes the result of "keep both". */
 import { isEmptyValue } from '../../../../main/shared/fields/column-types.ts';
-import { kindOf } from '../../../../main/shared/fields/kinds.ts';
+import { fieldKindOfValue } from '../../../../main/shared/fields/kinds.ts';
 import {
   cellKey,
   cellOf,
@@ -10,8 +10,8 @@ import {
   type Decision,
 } from '../../../../main/shared/merge/decision.ts';
 import { canonical, isArray, type Json } from '../../../../main/shared/merge/json-value.ts';
-import { isBlank, isItem } from '../../../../main/shared/merge/outline.ts';
-import { linesOf } from '../../../../main/shared/merge/text-diff.ts';
+import { isBlankLine, isItem } from '../../../../main/shared/merge/outline.ts';
+import { splitLinesWithEndings } from '../../../../main/shared/merge/text-diff.ts';
 import { phrasingOf, withAllChanges } from '../passages/phrases.ts';
 
 /** Combines texts, or unites lists. Returns `undefined` if the field's kind allows neither, or a sentence would double. */
@@ -26,7 +26,7 @@ export function bothOf(decision: Decision): Cell | undefined {
   if (kind === 'text') return joined ?? (changed.every(isString) ? bothTexts(decision, changed) : undefined);
   const values = changed.filter((value) => !isEmptyValue(value));
   const allows = (combination: Combination): boolean =>
-    values.every((value) => (declared?.combination ?? kindOf(value).combination?.(value)) === combination);
+    values.every((value) => (declared?.combination ?? fieldKindOfValue(value).combination?.(value)) === combination);
   if (values.length < 2) return undefined;
   if (values.every(isString) && allows('join')) return joined ?? bothTexts(decision, values);
   if (values.every(isArray) && allows('union'))
@@ -39,7 +39,7 @@ function bothTexts(decision: Decision, texts: readonly string[]): Cell | undefin
   const phrasing = phrasingOf(decision);
   if (phrasing !== undefined && (phrasing.phrases.length > 1 || /[\p{L}\p{N}]/u.test(phrasing.shared.join('')))) {
     const combined = withAllChanges(phrasing);
-    const areItems = texts.flatMap(linesOf).every((line) => isItem(line) || isBlank(line));
+    const areItems = texts.flatMap(splitLinesWithEndings).every((line) => isItem(line) || isBlankLine(line));
     if (combined !== undefined || !areItems) return combined;
   }
   if (decision.kind === 'text') return cellOf(texts.reduce(withLines));

@@ -2,7 +2,7 @@
 import type { Encoding } from '../../../../main/contract/index.ts';
 import { cellOf, type Cell, type Decision } from '../../../../main/shared/merge/decision.ts';
 import type { Json } from '../../../../main/shared/merge/json-value.ts';
-import { textOf } from '../../../../main/shared/merge/merge-model.ts';
+import { buildMergedText } from '../../../../main/shared/merge/merge-model.ts';
 import type { MergeModel } from './merge-model.ts';
 import { chosenCell, type Choices } from './resolution.ts';
 import type { Column } from './siblings.ts';
@@ -27,7 +27,7 @@ export type Outcome =
 /** Marks an open decision in a preview. The view replaces it with a translated label. */
 export const UNDECIDED = '⟨to be chosen⟩'; // eslint-disable-line ringleaf/no-bare-text -- a sentinel
 
-export function outcomeOf(model: MergeModel, choices: Choices): Outcome {
+export function computeMergeOutcome(model: MergeModel, choices: Choices): Outcome {
   const chosen = (decision: Decision): Cell | undefined => chosenCell(model, decision, choices);
   if (model.existence !== undefined && chosen(model.existence)?.is === 'deleted') {
     return { ready: true, plan: { do: 'delete' }, preview: '' };
@@ -66,7 +66,7 @@ function valueOf(model: MergeModel, cellFor: (decision: Decision) => Cell): Valu
     );
     return { ...bytes, contentType: body.decision === undefined ? contentType : (chosen?.contentType ?? contentType) };
   }
-  const text = textOf({ ...model, body }, cellFor);
+  const text = buildMergedText({ ...model, body }, cellFor);
   return text === undefined ? undefined : { value: text, encoding: 'utf8', contentType };
 }
 

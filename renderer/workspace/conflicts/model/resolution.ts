@@ -1,8 +1,8 @@
 /** The user's choices in a merge: a pure reducer with undo. */
 import * as v from 'valibot';
 import type { ColumnSpec } from '../../../../main/contract/index.ts';
-import { typeOf, type ColumnType } from '../../../../main/shared/fields/column-types.ts';
-import { kindOf } from '../../../../main/shared/fields/kinds.ts';
+import { columnTypeOf, type ColumnType } from '../../../../main/shared/fields/column-types.ts';
+import { fieldKindOfValue } from '../../../../main/shared/fields/kinds.ts';
 import { systemNotation } from '../../../../main/shared/fields/notation.ts';
 import { valueJson, valueText } from '../../../../main/shared/meaning/values.ts';
 import { ABSENT, cellKey, cellOf, type Cell, type Decision } from '../../../../main/shared/merge/decision.ts';
@@ -116,14 +116,14 @@ export function isEditable({ kind }: Decision): boolean {
  */
 export function inputTypeOf(decision: Decision): ColumnType | undefined {
   const spec = inputSpecOf(decision);
-  return spec && typeOf(spec);
+  return spec && columnTypeOf(spec);
 }
 
 function inputSpecOf(decision: Decision): ColumnSpec | undefined {
   const { declared } = decision;
   if (decision.kind !== 'field' || declared?.combination === 'join') return undefined;
   if (declared !== undefined) return declared.spec.kind === 'formula' ? undefined : declared.spec;
-  const [kind, other] = new Set(valuesOf(decision).map((value) => kindOf(value).name));
+  const [kind, other] = new Set(valuesOf(decision).map((value) => fieldKindOfValue(value).name));
   const isShared = other === undefined && (kind === 'number' || kind === 'date' || kind === 'boolean');
   return isShared ? { field: '', label: '', kind } : undefined;
 }

@@ -9,7 +9,7 @@ import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
 import { hasCode } from '../../../../main/shared/reads.ts';
 import { newWriteId } from '../../../../main/shared/write-id.ts';
 import type { WRITE_KINDS } from '../../../../p2p/write-id.ts';
-import { type WriteApi, type Saved, type Content, type NewKey, write } from './saving.ts';
+import { type WriteApi, type Saved, type Content, type NewKey, writeMergedContent } from './saving.ts';
 
 /** `createWriteId` would put the table of kinds into the first bundle. */
 const KEEP_BOTH: typeof WRITE_KINDS.keepBoth.prefix = 'kept-';
@@ -21,11 +21,11 @@ export async function savePlan(api: WriteApi, name: KeyName, context: string, pl
   const newKeys: NewKey[] = [];
   for (const column of rest) {
     const key = await freeKey(api, name, column, taken);
-    const { context: written } = await write(api, { bucket: name.bucket, key }, '', column);
+    const { context: written } = await writeMergedContent(api, { bucket: name.bucket, key }, '', column);
     newKeys.push({ key, context: written });
   }
   const writeId = rest.length > 0 ? KEEP_BOTH + newWriteId() : undefined;
-  return savedOf(await write(api, name, context, value, writeId), newKeys, value);
+  return savedOf(await writeMergedContent(api, name, context, value, writeId), newKeys, value);
 }
 
 /** Adds the author to a key: `report.pdf` → `report (Bo 2).pdf`. */

@@ -104,7 +104,8 @@ export async function undoStep(api: WriteApi, undo: Undo): Promise<Undo> {
       ...undo,
       apart: {
         ...rest,
-        context: (await write(api, name, apart.context, valueOf(ground), createApartId(newWriteId()))).context,
+        context: (await writeMergedContent(api, name, apart.context, valueOf(ground), createApartId(newWriteId())))
+          .context,
       },
     };
   }
@@ -112,11 +113,11 @@ export async function undoStep(api: WriteApi, undo: Undo): Promise<Undo> {
     return { ...undo, context: await contextOfOwn(api, undo, apart.own), apart: { context: apart.context } };
   if (next !== undefined) {
     const context = pending.length > 0 && apart !== undefined ? apart.context : undo.context;
-    await write(api, name, context, valueOf(next), apart && createApartId(newWriteId()));
+    await writeMergedContent(api, name, context, valueOf(next), apart && createApartId(newWriteId()));
     return { ...undo, pending };
   }
   const [last, ...made] = undo.made;
-  if (last !== undefined) await write(api, { bucket: name.bucket, key: last.key }, last.context, null);
+  if (last !== undefined) await writeMergedContent(api, { bucket: name.bucket, key: last.key }, last.context, null);
   return { ...undo, made };
 }
 
@@ -137,7 +138,7 @@ function valueOf(version: Sibling | 'deletion'): Content {
 }
 
 /** @param context Empty for a new key. */
-export function write(
+export function writeMergedContent(
   api: WriteApi,
   name: KeyName,
   context: string,

@@ -3,7 +3,7 @@ import type { FileInfo, ReadResult, Sibling } from '../../../../main/contract/in
 import { groupAgreeing } from '../../../../main/shared/merge/stocktakings.ts';
 import {
   columnOf,
-  kindOf,
+  mergeKindOf,
   representativeOf,
   type EqualVersions,
   type Column as Value,
@@ -29,7 +29,7 @@ export interface Column extends Value {
 export function mergeInput(read: Pick<ReadResult, 'siblings' | 'base' | 'baseIsOld'>): MergeInput<Column> {
   const common = commonAncestorOf(read);
   const all = common === undefined ? read.siblings : [common, ...read.siblings];
-  const kind = kindOf(all.map(asText));
+  const kind = mergeKindOf(all.map(asText));
   // If any version is binary, text versions are compared as bytes too.
   const shown = kind === 'binary' ? (sibling: Sibling) => sibling : asText;
   const columns = groupAgreeing(read.siblings.map(shown), kind, common && shown(common)).map((group) =>

@@ -8,7 +8,7 @@
   import { getApp } from '../../../context/app.svelte.ts';
   import { t } from '../messages.ts';
   import { UNDECIDED } from '../model/outcome.ts';
-  import { excerptOf, type Part } from './excerpt.ts';
+  import { buildPassageExcerpt, type Part } from './excerpt.ts';
   import { getNoteName } from './note-context.ts';
   import type { Enclosure } from './note-structure.ts';
   import '../../../content/notes/static-page.css';
@@ -30,7 +30,9 @@
   // Derived strings keep an unchanged text from being drawn again after each choice.
   const shown = $derived(cut(text));
   const earlier = $derived(against && cut(against));
-  const parts = $derived(excerptOf(shown, isMarkdown ? enclosure : undefined, earlier).flatMap(withOpenMarks));
+  const parts = $derived(
+    buildPassageExcerpt(shown, isMarkdown ? enclosure : undefined, earlier).flatMap(withOpenMarks),
+  );
 
   function withOpenMarks(part: Part): readonly Part[] {
     if (typeof part !== 'string') return [{ ...part, in: part.in.flatMap(withOpenMarks) }];

@@ -1,5 +1,5 @@
 /** Parses some lines of a note for display, and marks how they differ from their earlier version. */
-import { isBlank } from '../../../../main/shared/merge/outline.ts';
+import { isBlankLine } from '../../../../main/shared/merge/outline.ts';
 import { visibleText } from '../../../../main/shared/visible.ts';
 import { pageDiff } from '../../../content/notes/page-diff.ts';
 import { inlinePiecesOf, piecesOf, type Piece } from '../../../content/notes/pieces.ts';
@@ -11,14 +11,14 @@ export type Part = Piece | string;
 const LINK_DEFINITION = /^ {0,3}\[[^^\]][^\]]*\]:.*/gm;
 
 /** @param enclosure `undefined` for plain text. */
-export function excerptOf(text: string, enclosure: Enclosure | undefined, against?: string): readonly Part[] {
+export function buildPassageExcerpt(text: string, enclosure: Enclosure | undefined, against?: string): readonly Part[] {
   const now = parsed(text, enclosure);
   if (against === undefined || against === text) return now;
   const compared = pageDiff(parsed(against, enclosure), now);
   const definitions = (source: string): string | undefined => source.match(LINK_DEFINITION)?.join('\n');
   // The source is shown if formatting would hide a change.
   if (enclosure !== undefined && (!compared.some(hasChange) || definitions(text) !== definitions(against)))
-    return excerptOf(text, undefined, against);
+    return buildPassageExcerpt(text, undefined, against);
   return withoutReplaced(compared);
 }
 
@@ -43,7 +43,7 @@ function symbolsFor(markers: string): string {
 
 function parsed(source: string, enclosure: Enclosure | undefined): readonly Piece[] {
   const text = visibleText(normalized(source));
-  if (isBlank(text)) return [];
+  if (isBlankLine(text)) return [];
   switch (enclosure?.is) {
     case undefined:
       return [{ tag: 'p', in: [text.replace(/\n$/, '')] }];

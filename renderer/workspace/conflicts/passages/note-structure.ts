@@ -3,8 +3,8 @@ import type { SyntaxNode, Tree } from '@lezer/common';
 import { parser } from '@lezer/markdown';
 import { frontMatterEnd } from '../../../../main/shared/links/front-matter.ts';
 import { MARKDOWN_EXTENSIONS } from '../../../../main/shared/links/markdown.ts';
-import { DELETED } from '../../../../main/shared/merge/decision.ts';
-import { linesOf } from '../../../../main/shared/merge/text-diff.ts';
+import { DELETED_CELL } from '../../../../main/shared/merge/decision.ts';
+import { splitLinesWithEndings } from '../../../../main/shared/merge/text-diff.ts';
 import { textIn, type Passage } from '../../../../main/shared/merge/text-merge.ts';
 import { headingsIn, type Heading } from '../../../content/outline/headings.ts';
 
@@ -51,7 +51,8 @@ export class NoteStructure {
     if (start === 0) return { is: 'page' };
     for (let node: SyntaxNode | null = this.#tree.resolveInner(start - 1, -1); node !== null; node = node.parent) {
       const { name, from, to } = node;
-      const head = (count: number): string => linesOf(this.#text.slice(from, start)).slice(0, count).join('');
+      const head = (count: number): string =>
+        splitLinesWithEndings(this.#text.slice(from, start)).slice(0, count).join('');
       if (name === 'FencedCode' && to >= start) return { is: 'code', head: head(1) };
       if (name === 'Table') return { is: 'table', head: head(2) };
       if (name === 'ListItem') return { is: 'list' };
@@ -63,5 +64,5 @@ export class NoteStructure {
 function originalOf(passage: Passage): string {
   if (passage.is === 'settled') return passage.text;
   const { base, cells } = passage.decision;
-  return textIn(base ?? cells.find(({ is }) => is === 'value') ?? DELETED);
+  return textIn(base ?? cells.find(({ is }) => is === 'value') ?? DELETED_CELL);
 }

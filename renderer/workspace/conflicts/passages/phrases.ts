@@ -3,10 +3,10 @@
  * is diff3 on words. Automatic merges never use it.
  */
 import { parser } from '@lezer/markdown';
-import { kindOf } from '../../../../main/shared/fields/kinds.ts';
+import { fieldKindOfValue } from '../../../../main/shared/fields/kinds.ts';
 import { MARKDOWN_EXTENSIONS } from '../../../../main/shared/links/markdown.ts';
 import { cellOf, type Cell, type Decision } from '../../../../main/shared/merge/decision.ts';
-import { isBlank } from '../../../../main/shared/merge/outline.ts';
+import { isBlankLine } from '../../../../main/shared/merge/outline.ts';
 import { joinedHunks, lineHunks } from '../../../../main/shared/merge/text-diff.ts';
 import { regionsOf, sliceOf, textIn } from '../../../../main/shared/merge/text-merge.ts';
 
@@ -85,7 +85,7 @@ function isFreeText({ kind, base, cells, verdict, declared }: Decision): boolean
     if (cell.is !== 'value') return cell.is === 'deleted';
     const { value } = cell;
     if (typeof value !== 'string' || value.length > CHARS_MAX) return false;
-    return kind === 'text' || (declared?.combination ?? kindOf(value).combination?.(value)) === 'join';
+    return kind === 'text' || (declared?.combination ?? fieldKindOfValue(value).combination?.(value)) === 'join';
   });
 }
 
@@ -95,7 +95,7 @@ function split({ base, cells }: Decision): Phrasing {
     if (cell.is === 'deleted') return undefined;
     const tokens = tokensOf(textIn(cell));
     // Adjacent words that one person changed, such as `5 ml` to `2 l`, are one change.
-    return { lines: tokens, hunks: joinedHunks(before, lineHunks(before, tokens), isBlank) };
+    return { lines: tokens, hunks: joinedHunks(before, lineHunks(before, tokens), isBlankLine) };
   });
   const shared: string[] = [];
   const phrases: Phrase[] = [];

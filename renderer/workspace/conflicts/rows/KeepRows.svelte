@@ -3,7 +3,7 @@
   import { Rows3 } from '@lucide/svelte';
   import { formatNames } from '../../../client/format-names.ts';
   import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
-  import { rowOf } from '../../../../main/shared/table/rows.ts';
+  import { toTableRow } from '../../../../main/shared/table/rows.ts';
   import { action } from '../../../client/action.svelte.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import Banner from '../../../ui/Banner.svelte';
@@ -26,7 +26,9 @@
       (merge.read.base === undefined || (merge.read.baseIsOld === true && count === 2)) &&
       merge.model?.body.kind === 'json' &&
       count > 1 &&
-      siblings.every(({ value }) => value !== null && rowOf({ key: name.key, text: value, context: '', siblings: 1 })),
+      siblings.every(
+        ({ value }) => value !== null && toTableRow({ key: name.key, text: value, context: '', siblings: 1 }),
+      ),
   );
 
   /** The oldest version keeps the name, so that all devices make the same choice. */

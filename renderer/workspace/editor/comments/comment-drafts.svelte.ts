@@ -4,7 +4,7 @@
  */
 import type { RecordComment } from '../../../../main/contract/index.ts';
 import { DraftSlot } from '../draft-slot.svelte.ts';
-import { hasStrings, itemsIn, type DraftFormat, type DraftStorage } from '../drafts.ts';
+import { hasStrings, readStoredItems, type DraftFormat, type DraftStorage } from '../drafts.ts';
 import type { WindowPresence } from '../../../client/window-presence.ts';
 
 interface Drafts {
@@ -54,7 +54,7 @@ export class CommentDrafts {
     const { storage, team } = this.#options;
     const prefixOf = (origin?: string): string => `ringleaf.comment:${JSON.stringify([team, origin])}`;
     if (this.origin !== undefined) this.value = {};
-    this.origin = origins.find((origin) => itemsIn(storage, prefixOf(origin)).length > 0) ?? origins[0];
+    this.origin = origins.find((origin) => readStoredItems(storage, prefixOf(origin)).length > 0) ?? origins[0];
     const slot = new DraftSlot({ ...this.#options, format: FORMAT, prefix: prefixOf(this.origin) });
     this.#slot = slot;
     this.#restore(slot.read() ?? {});

@@ -5,7 +5,14 @@
   import { colorOf } from '../../../ui/hue.ts';
   import type { ChecklistItem } from '../../../content/forms/checklist.ts';
   import { setItemText } from '../../../content/forms/checklist-edits.ts';
-  import { enter, positionText, remove, shift, type Caret, type Move } from '../../../content/forms/checklist-moves.ts';
+  import {
+    enter,
+    positionText,
+    removeItemAndRefocus,
+    shift,
+    type Caret,
+    type Move,
+  } from '../../../content/forms/checklist-moves.ts';
   import { remoteValuesOf } from '../../../content/text/form-marks.ts';
   import { fromField, toField } from '../../../../main/shared/fields/text-field.ts';
   import { getApp } from '../../../context/app.svelte.ts';
@@ -52,7 +59,7 @@
     if (readOnly || event.isComposing) return;
     if (event.altKey && by !== undefined) void move(event.target, by);
     else if (isCommand && event.shiftKey && event.key === 'Backspace')
-      void go(remove(form.entry.text, shown, item.key, 'behind'));
+      void go(removeItemAndRefocus(form.entry.text, shown, item.key, 'behind'));
     else if (isCommand && event.key === 'Enter') onToggle(event.target === field ? 'textarea' : 'input');
     else return;
     event.preventDefault();
@@ -86,8 +93,8 @@
     if (readOnly) return false;
     const isEmpty = area.value === '';
     if (key === 'Enter') void go(enter(form.entry.text, items, item.key, caretIn(area), form.newId()));
-    else if (key === 'Backspace' && isEmpty) void go(remove(form.entry.text, shown, item.key, 'before'));
-    else if (key === 'Delete' && isEmpty) void go(remove(form.entry.text, shown, item.key, 'behind'));
+    else if (key === 'Backspace' && isEmpty) void go(removeItemAndRefocus(form.entry.text, shown, item.key, 'before'));
+    else if (key === 'Delete' && isEmpty) void go(removeItemAndRefocus(form.entry.text, shown, item.key, 'behind'));
     else return false;
     return true;
   }
@@ -199,7 +206,7 @@
       aria-label={t('removeItem', { item: label })}
       title={t('removeItemTitle', { mod: modifierKey() })}
       data-testid="item-remove"
-      onclick={() => void go(remove(form.entry.text, shown, item.key, 'behind'))}
+      onclick={() => void go(removeItemAndRefocus(form.entry.text, shown, item.key, 'behind'))}
     >
       <X size={14} aria-hidden="true" />
     </button>

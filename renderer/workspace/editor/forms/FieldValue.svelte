@@ -3,7 +3,7 @@
   import type { ShownField } from '../../../content/forms/field-memory.ts';
   import { formatJsonError, parseSource } from '../../../../main/shared/merge/json-source.ts';
   import { kindNamed } from '../../../../main/shared/fields/kinds.ts';
-  import { textOf, withField, type RecordField } from '../../../../main/shared/fields/record.ts';
+  import { fieldPlainText, withField, type RecordField } from '../../../../main/shared/fields/record.ts';
   import { parseInput, type ParsedInput } from '../../../../main/shared/fields/field-input.ts';
   import { fromField, toField } from '../../../../main/shared/fields/text-field.ts';
   import { visible } from '../../../../main/shared/visible.ts';
@@ -56,7 +56,7 @@
   /** The field with teammates' unsaved input applied. */
   const now = $derived(mark?.field ?? field);
   const label = $derived(visible(column?.spec.label ?? field.name));
-  const inputOf = $derived(column?.toInput ?? textOf);
+  const inputOf = $derived(column?.toInput ?? fieldPlainText);
   const remoteText = $derived(hasFocus ? undefined : mark?.field && inputOf(mark.field));
   /** A column stores `3/4/2027` in another spelling. The input keeps the typed one until it loses the focus. */
   let spelling = $state.raw<{ readonly typed: string; readonly written: string }>();

@@ -2,7 +2,7 @@
   import { onMount, tick, type Snippet } from 'svelte';
   import PeopleHere from '../../../ui/PeopleHere.svelte';
   import { colorOf } from '../../../ui/hue.ts';
-  import { textOf, type RecordField } from '../../../../main/shared/fields/record.ts';
+  import { fieldPlainText, type RecordField } from '../../../../main/shared/fields/record.ts';
 
   import { visible, visibleText } from '../../../../main/shared/visible.ts';
   import { getApp } from '../../../context/app.svelte.ts';
@@ -117,7 +117,7 @@
     >
       <span class="field-people"><PeopleHere names={people} /></span>
       <span class="name">{visible(field.name)}</span>
-      <span class="theirs">{visibleText(textOf(field))}</span>
+      <span class="theirs">{visibleText(fieldPlainText(field))}</span>
     </p>
   {/each}
   {#if isBlank && !app.isReader}

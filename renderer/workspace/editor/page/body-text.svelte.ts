@@ -3,7 +3,7 @@
  * drafts, undo and live typing need no second state.
  */
 import { apply, type Changes } from '../../../../main/shared/merge/changes.ts';
-import { messageOf } from '../../../client/client.ts';
+import { displayMessageOf } from '../../../client/client.ts';
 import type { KnownEdit } from '../../../content/text/line-endings.ts';
 import type { Mark } from '../../../content/text/marks.ts';
 import { bodyIn, bodyOffset, bodySplices, sourceOffset, withBody } from '../../../content/text/record-body.ts';
@@ -84,7 +84,7 @@ export class BodyText {
     this.#hasTriedDeclaring = true;
     schema
       .change([{ column: this.#field, set: { label: t('bodyLabel'), kind: 'text', role: 'body', hidden: true } }])
-      .catch((error: unknown) => notify('error', t('bodyNotDeclared', { reason: messageOf(error) })));
+      .catch((error: unknown) => notify('error', t('bodyNotDeclared', { reason: displayMessageOf(error) })));
   }
 
   /** The cursor stays if the step changed a property. */

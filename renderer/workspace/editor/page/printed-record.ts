@@ -9,9 +9,9 @@ import { visibleFolder } from '../../../client/folder-names.ts';
 import { valueNode } from '../../../content/columns/values/value-node.ts';
 import { valueView, type ValueView } from '../../../content/columns/values/value-view.ts';
 import type { Pictures } from '../../../content/files/picture-store.ts';
-import { picturesIn, renderForPrint } from '../../../content/notes/print.ts';
+import { pictureTargetsIn, renderForPrint } from '../../../content/notes/print.ts';
 import type { DeclaredRecord } from '../forms/columns/declared-record.svelte.ts';
-import { element, printSheet, type Printable } from '../print-sheet.ts';
+import { createElementWithText, printSheet, type Printable } from '../print-sheet.ts';
 import './printed-record.css';
 
 interface Property {
@@ -30,17 +30,25 @@ export function printedRecord(
     async load() {
       await Promise.all([record.schema.loaded, record.loadFormulas()]);
       await record.links.settled(() => propertiesOf(record, fields()));
-      await pictures.ready([...propertiesOf(record, fields()).flatMap(({ images }) => images), ...picturesIn(body())]);
+      await pictures.ready([
+        ...propertiesOf(record, fields()).flatMap(({ images }) => images),
+        ...pictureTargetsIn(body()),
+      ]);
     },
     sheet() {
       const rows = propertiesOf(record, fields()).flatMap(({ label, view, images }) => [
-        element('dt', visible(label)),
-        element('dd', '', valueNode(view), ...images.map((image) => pictures.element(image, image.words))),
+        createElementWithText('dt', visible(label)),
+        createElementWithText(
+          'dd',
+          '',
+          valueNode(view),
+          ...images.map((image) => pictures.element(image, image.words)),
+        ),
       ]);
-      const list = element('dl', '', ...rows);
+      const list = createElementWithText('dl', '', ...rows);
       list.className = 'printed-properties';
       return printSheet(visibleFolder(record.entry.bucket), [
-        element('h1', visible(record.title ?? shownTitle(record.entry.key))),
+        createElementWithText('h1', visible(record.title ?? shownTitle(record.entry.key))),
         list,
         ...renderForPrint(body(), (target, words) => pictures.element(target, words)),
       ]);

@@ -1,10 +1,10 @@
 /** The undo step for a deleted record. A redo skips the record if it has changed in the meantime. */
 import type { KeyName, ReadResult, Sibling } from '../../../../main/contract/index.ts';
-import { groupEqual, kindOf } from '../../../../main/shared/merge/versions.ts';
+import { groupEqual, mergeKindOf } from '../../../../main/shared/merge/versions.ts';
 import { runUndo, undoOfWrite } from '../undo.ts';
 import type { Undo } from '../../conflicts/model/saving.ts';
 import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
-import { messageOf, type Client } from '../../../client/client.ts';
+import { displayMessageOf, type Client } from '../../../client/client.ts';
 import type { Moves } from '../../../context/moves.svelte.ts';
 import { t } from './messages.ts';
 import { lastWriteContext } from '../../../client/writing.ts';
@@ -49,7 +49,7 @@ export async function deleteSeen(
 }
 
 export function whyNotDeleted(error: unknown): string {
-  return hasCode(error, 'QUORUM_UNREACHABLE') ? t('deleteOffline') : messageOf(error);
+  return hasCode(error, 'QUORUM_UNREACHABLE') ? t('deleteOffline') : displayMessageOf(error);
 }
 
 export class DeletedRecord implements RecordStep {
@@ -108,7 +108,7 @@ function deletedMessage({ key }: KeyName): string {
 
 /** Compares contents only, ignoring authors and order. */
 function isSame(was: readonly Sibling[], now: readonly Sibling[]): boolean {
-  const kind = kindOf([...was, ...now]);
+  const kind = mergeKindOf([...was, ...now]);
   const count = (versions: readonly Sibling[]): number => groupEqual(versions, kind).length;
   return count(was) === count(now) && count([...was, ...now]) === count(now);
 }

@@ -2,19 +2,19 @@
   /** Fills an empty table with pasted cells. Cells with headings open the import's preview for this table. */
   import { untrack } from 'svelte';
   import { folderName } from '../../../client/folder-names.ts';
-  import { messageOf } from '../../../client/client.ts';
+  import { displayMessageOf } from '../../../client/client.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import type { Block } from '../../../ui/clipboard-cells.ts';
   import { blockIn, writeBlock } from '../../../ui/clipboard-blocks.ts';
   import { notify } from '../../../ui/notices.ts';
-  import { COLUMNS_MAX } from '../columns.ts';
+  import { SHOWN_COLUMNS_MAX } from '../columns.ts';
   import { ColumnStep } from '../heading/column-step.ts';
   import { t } from '../messages.ts';
   import { warningConverter } from '../paste-warnings.ts';
   import { asRecords, type PasteConverter } from '../pasted-values.ts';
   import type { TableSession } from '../saving/table-session.svelte.ts';
   import type { SelectionCommands } from '../selection-commands.svelte.ts';
-  import { mayHaveHeadings, missingColumns } from './first-cells.ts';
+  import { mayHaveHeadings, columnsForExtraCells } from './first-cells.ts';
 
   interface Props {
     session: TableSession;
@@ -34,11 +34,13 @@
     if (block.length < 2 && (block[0]?.length ?? 0) < 2) return;
     event.preventDefault();
     event.stopPropagation();
-    const isTooWide = block.some(({ length }) => length > COLUMNS_MAX);
+    const isTooWide = block.some(({ length }) => length > SHOWN_COLUMNS_MAX);
     if (!app.isPhone && (isTooWide || mayHaveHeadings(table, block))) preview(block);
-    else if (isTooWide) notify('info', t('pasteTooWide', { count: COLUMNS_MAX }));
+    else if (isTooWide) notify('info', t('pasteTooWide', { count: SHOWN_COLUMNS_MAX }));
     else
-      fill(block, warningConverter(clipboardData, block)).catch((error: unknown) => notify('error', messageOf(error)));
+      fill(block, warningConverter(clipboardData, block)).catch((error: unknown) =>
+        notify('error', displayMessageOf(error)),
+      );
   }
 
   function preview(block: Block): void {
@@ -47,7 +49,7 @@
   }
 
   async function fill(block: Block, convert: PasteConverter): Promise<void> {
-    const added = missingColumns(table, block);
+    const added = columnsForExtraCells(table, block);
     if (added.length > 0) {
       const step = new ColumnStep(table, {
         text: t('columnsAdded', { count: added.length }),

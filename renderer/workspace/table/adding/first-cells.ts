@@ -14,7 +14,10 @@ export function mayHaveHeadings({ allColumns }: RecordTable, [first = [], second
 }
 
 /** New columns for the filled cells to the right of the last column. */
-export function missingColumns({ columns, allColumns, schema }: RecordTable, block: Block): readonly ColumnSpec[] {
+export function columnsForExtraCells(
+  { columns, allColumns, schema }: RecordTable,
+  block: Block,
+): readonly ColumnSpec[] {
   const width = block.reduce((most, row) => Math.max(most, row.findLastIndex((cell) => cell.trim() !== '') + 1), 0);
   const taken = new Set([
     ...allColumns.map(({ name }) => name),

@@ -6,7 +6,7 @@ import type { RowGroup } from '../../../../main/shared/table/row-order.ts';
 import { NAME_COLUMN, type TableRow } from '../../../../main/shared/table/rows.ts';
 import type { Column } from '../columns.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
-import { writtenIn } from '../saving/save-field.ts';
+import { rowFieldJson } from '../saving/save-field.ts';
 import { viewer } from '../model/computed-cells.svelte.ts';
 
 export type Preset = readonly (readonly [field: string, written: string])[];
@@ -24,7 +24,7 @@ export function groupPreset({ allColumns, groupBy, shown }: RecordTable, { from 
   const column = allColumns.find(({ name }) => name === groupBy);
   const row = shown[from];
   if (column === undefined || row === undefined || !isStored(column)) return [];
-  return [[column.name, writtenIn(row, column.name) ?? column.type?.blank ?? 'null']];
+  return [[column.name, rowFieldJson(row, column.name) ?? column.type?.blank ?? 'null']];
 }
 
 function isStored({ name, spec }: Column): boolean {
@@ -42,7 +42,7 @@ function onlyValue(filter: ColumnFilter, column: Column, rows: readonly TableRow
   if (spec !== undefined && spec.kind !== 'link' && spec.kind !== 'file')
     return cellJson(text, spec, { notation: PLAIN_NOTATION });
   // The filter holds a displayed text, such as a title. The matching rows hold the stored value.
-  const [stored, rival] = new Set(rows.filter(passes(filter, column)).map((row) => writtenIn(row, name)));
+  const [stored, rival] = new Set(rows.filter(passes(filter, column)).map((row) => rowFieldJson(row, name)));
   if (type === undefined) return stored ?? JSON.stringify(text);
   return rival === undefined ? stored : undefined;
 }

@@ -4,7 +4,7 @@
   import type { ColumnSpec } from '../../../../main/contract/index.ts';
   import ValuePicker from '../../../content/columns/controls/ValuePicker.svelte';
   import type { RecordTable } from '../record-table.svelte.ts';
-  import { valueIn, type TableRow } from '../../../../main/shared/table/rows.ts';
+  import { rowFieldValue, type TableRow } from '../../../../main/shared/table/rows.ts';
   import type { CellEditing } from '../saving/cell-editing.svelte.ts';
   import { getApp } from '../../../context/app.svelte.ts';
 
@@ -44,7 +44,7 @@
     {spec}
     bucket={table.bucket}
     key={row.key}
-    value={valueIn(row, spec.field)}
+    value={rowFieldValue(row, spec.field)}
     {anchor}
     {typed}
     schema={table.schema}

@@ -1,7 +1,7 @@
 /** Turns the titles that are pasted into a link column into the ids that the column stores. */
 import type { Api } from '../../../../main/contract/index.ts';
 import { isRecordId } from '../../../../main/shared/record-id.ts';
-import { rowOf } from '../../../../main/shared/table/rows.ts';
+import { toTableRow } from '../../../../main/shared/table/rows.ts';
 import { RowTitles, titleOfRow } from '../../../../main/shared/meaning/rows.ts';
 import { validateName } from '../../../client/key-name.ts';
 import { chunks } from '../../../content/columns/row-values.ts';
@@ -66,7 +66,7 @@ export async function loadTitles(
   let isComplete = true;
   do {
     const page = await client.rows({ bucket, limit: PAGE_ROWS, ...(after !== undefined && { after }) });
-    for (const row of page.rows) rows.set(row.key, titleOfRow(row.key, columns, rowOf(row)?.values ?? {}));
+    for (const row of page.rows) rows.set(row.key, titleOfRow(row.key, columns, toTableRow(row)?.values ?? {}));
     isComplete &&= page.partial === undefined;
     after = page.next;
   } while (after !== undefined);

@@ -4,7 +4,7 @@
   import { tick, untrack } from 'svelte';
   import { ROW_COLOURS } from '../../../../main/shared/table/colour-rules.ts';
   import { visible } from '../../../../main/shared/visible.ts';
-  import { messageOf } from '../../../client/client.ts';
+  import { displayMessageOf } from '../../../client/client.ts';
   import Button from '../../../ui/Button.svelte';
   import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
   import IconButton from '../../../ui/IconButton.svelte';
@@ -32,7 +32,7 @@
   let form = $state<HTMLElement>();
   const rules = $derived($state.snapshot(drafts).flatMap((draft) => ruleOf(draft) ?? []));
 
-  $effect(() => void table.colours.prepare(rules).catch((cause: unknown) => (error = messageOf(cause))));
+  $effect(() => void table.colours.prepare(rules).catch((cause: unknown) => (error = displayMessageOf(cause))));
   /** A teammate may delete the view, or the user may navigate to another. */
   $effect(() => {
     if (table.colours.view !== view) onClose();

@@ -7,8 +7,8 @@
   import {
     arrangementOf,
     columnFilters,
-    orderOf,
-    PLAIN,
+    sortOrderOf,
+    DEFAULT_ARRANGEMENT,
     suspendedFilters,
   } from '../../../../main/shared/table/arrangement.ts';
   import { ALL_VIEW, viewsWithTabs } from '../../../../main/shared/table/colour-rules.ts';
@@ -21,8 +21,8 @@
   import { cellView } from '../cells/cell-view.ts';
   import RuleMark from '../colours/RuleMark.svelte';
   import { t } from '../messages.ts';
-  import { RecordTable, ROWS_MAX } from '../record-table.svelte.ts';
-  import { isGroup, keyOfLine, linesOf } from '../views/groups/grid-lines.ts';
+  import { RecordTable, LOADED_ROWS_MAX } from '../record-table.svelte.ts';
+  import { isGroup, keyOfLine, buildGridLines } from '../views/groups/grid-lines.ts';
   import { LAYOUT_ICONS } from '../views/layouts.ts';
   import { t as viewText } from '../views/messages.ts';
 
@@ -42,7 +42,7 @@
   const saved = $derived(
     schema.views.find(({ id }) => id === view) ?? viewsWithTabs(schema.views).find(({ name }) => name === view),
   );
-  const arrangement = $derived(saved === undefined ? PLAIN : arrangementOf(saved, table.allColumns));
+  const arrangement = $derived(saved === undefined ? DEFAULT_ARRANGEMENT : arrangementOf(saved, table.allColumns));
   const suspended = $derived(saved === undefined ? [] : suspendedFilters(saved, table.allColumns));
   const isViewGone = $derived(view !== '' && saved === undefined);
   const rows = $derived(isViewGone ? [] : table.shown.slice(0, SHOWN_MAX));
@@ -57,7 +57,7 @@
     untrack(() => {
       table.filter = search ?? '';
       table.columnFilters = columnFilters(filters);
-      table.order = layout === 'calendar' && by !== null ? { column: by, isDown: false } : orderOf(sort);
+      table.order = layout === 'calendar' && by !== null ? { column: by, isDown: false } : sortOrderOf(sort);
       table.groupBy = layout === 'board' ? by : groupBy;
       table.fields = fields;
     });
@@ -82,7 +82,7 @@
     return [
       count > rows.length ? t('firstRows', { shown: rows.length, count }) : t('rows', { count }),
       table.isLoose && count > 0 && t('similarShown'),
-      table.isTruncated && t('truncated', { count: ROWS_MAX }),
+      table.isTruncated && t('truncated', { count: LOADED_ROWS_MAX }),
       table.partial.length > 0 && t('partial'),
       labels.length > 0 && viewText('filtersSuspended', { count: labels.length, columns: labels.join(', ') }),
     ]
@@ -106,7 +106,7 @@
           </tr>
         </thead>
         <tbody>
-          {#each linesOf(rows, table.groups) as line (keyOfLine(line))}
+          {#each buildGridLines(rows, table.groups) as line (keyOfLine(line))}
             {#if isGroup(line)}
               <tr>
                 <td class="group" colspan={table.columns.length}>{visibleText(line.label) || t('emptyChoice')}</td>

@@ -2,7 +2,7 @@
   /** Shows the open dialog of the column commands, and offers the commands in the palette. */
   import { tick } from 'svelte';
   import { getApp } from '../../../context/app.svelte.ts';
-  import { messageOf } from '../../../client/client.ts';
+  import { displayMessageOf } from '../../../client/client.ts';
   import { chunk } from '../../../ui/lazy-import.ts';
   import { notify } from '../../../ui/notices.ts';
   import { NAME_COLUMN } from '../../../../main/shared/table/rows.ts';
@@ -29,7 +29,7 @@
       (module) => (OpenDialog = module.default),
       (error: unknown) => {
         commands.dialog = null;
-        notify('error', messageOf(error));
+        notify('error', displayMessageOf(error));
       },
     );
   });

@@ -7,7 +7,7 @@ import { isEmptyValue } from '../../../../main/shared/fields/column-types.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 import type { Changes } from '../bulk-edit.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
-import { BY_NAME, NAME_COLUMN, valueIn } from '../../../../main/shared/table/rows.ts';
+import { BY_NAME, NAME_COLUMN, rowFieldValue } from '../../../../main/shared/table/rows.ts';
 import type { CellEditing, StepNotice } from '../saving/cell-editing.svelte.ts';
 import type { CellSelection } from '../saving/cell-selection.svelte.ts';
 import { ColumnStep, isEqual, type ColumnChange } from './column-step.ts';
@@ -93,7 +93,7 @@ export class ColumnCommands {
     const spec = this.specs.find((one) => one.field === field);
     if (spec === undefined) return;
     const isEmpty = (): boolean =>
-      !this.table.loading && this.table.rows.every((row) => isEmptyValue(valueIn(row, field)));
+      !this.table.loading && this.table.rows.every((row) => isEmptyValue(rowFieldValue(row, field)));
     if (name === 'delete' && isEmpty()) void this.delete(spec);
     else this.open({ name, spec });
   }

@@ -3,9 +3,9 @@ import type { AutoValue, ChoiceRename, ColumnSpec, DeclaredKind, Reminder } from
 import { fittingValue } from '../../../../main/shared/columns/auto-values.ts';
 import { choiceColour, hasChoices, ownerOfName, withCurrentChoices } from '../../../../main/shared/columns/choices.ts';
 import { visible } from '../../../../main/shared/visible.ts';
-import { valueIn, type TableRow } from '../../../../main/shared/table/rows.ts';
+import { rowFieldValue, type TableRow } from '../../../../main/shared/table/rows.ts';
 import { localCurrency } from '../../../ui/local-currency.ts';
-import { choicesIn, currencyIn, filledRows, freeField } from './column-values.ts';
+import { distinctChoices, currencyIn, filledRows, freeField } from './column-values.ts';
 import { t } from './messages.ts';
 
 /** A column with more distinct values is not a list of choices, so its values are not proposed. */
@@ -51,11 +51,11 @@ export class ColumnDraft {
   /** The column's stored values, without the empty ones. */
   readonly values = $derived.by((): readonly unknown[] => {
     const field = this.#before?.field;
-    return field === undefined ? [] : filledRows(this.#table.rows, field).map((row) => valueIn(row, field));
+    return field === undefined ? [] : filledRows(this.#table.rows, field).map((row) => rowFieldValue(row, field));
   });
   /** The choices that the stored values suggest. The ids of a link column suggest none. */
   readonly valueChoices = $derived.by(() =>
-    this.#before?.kind === 'link' ? [] : choicesIn(this.values, this.kind === 'choices'),
+    this.#before?.kind === 'link' ? [] : distinctChoices(this.values, this.kind === 'choices'),
   );
   readonly hasDecimals = $derived(['number', 'money', 'count', 'formula'].includes(this.kind));
   /** The column without its label, so that typing a label does not check all values again. */

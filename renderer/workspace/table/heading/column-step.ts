@@ -1,7 +1,7 @@
 /** One undo step for a change of a table's columns. It shares the undo stack with the cell edits. */
 import type { ColumnSpec, SchemaChange } from '../../../../main/contract/index.ts';
 import { applyChanges } from '../../../../main/shared/columns/changes.ts';
-import { messageOf } from '../../../client/client.ts';
+import { displayMessageOf } from '../../../client/client.ts';
 import type { FolderSchema } from '../../../content/columns/folder-schema.svelte.ts';
 import type { RecordStep, StepResult } from '../../history/deletion/deleted-records.ts';
 import { t } from './messages.ts';
@@ -108,7 +108,7 @@ export class ColumnStep implements RecordStep {
 }
 
 export function failure(error: unknown): StepResult {
-  return { tone: 'info', text: t('changeFailed', { reason: messageOf(error) }) };
+  return { tone: 'info', text: t('changeFailed', { reason: displayMessageOf(error) }) };
 }
 
 function isSameSchema(one: readonly ColumnSpec[], other: readonly ColumnSpec[]): boolean {

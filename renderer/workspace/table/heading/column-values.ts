@@ -1,15 +1,15 @@
 /** Examines the stored values of a column for its dialog: the options that they suggest, and their exact conversion. */
 import type { ColumnSpec } from '../../../../main/contract/index.ts';
 import { amountOf as displayedAmountOf, decimalMarkOf } from '../../../../main/shared/fields/amounts.ts';
-import { isEmptyValue, typeOf } from '../../../../main/shared/fields/column-types.ts';
+import { isEmptyValue, columnTypeOf } from '../../../../main/shared/fields/column-types.ts';
 import { booleanKind } from '../../../../main/shared/fields/kinds/boolean.ts';
-import { booleanOf, dateTimeOf, orderOf } from '../../../../main/shared/fields/spellings.ts';
-import { amountOf, decimalMarkIn } from '../../../../main/shared/merge/amounts.ts';
+import { booleanOf, dateTimeOf, inferDayOrder } from '../../../../main/shared/fields/spellings.ts';
+import { parseExactAmount, decimalMarkIn } from '../../../../main/shared/merge/amounts.ts';
 import { isRecordId } from '../../../../main/shared/record-id.ts';
 import { compareNames } from '../../../ui/name-order.ts';
 import type { Changes } from '../bulk-edit.ts';
-import { valueIn, type TableRow } from '../../../../main/shared/table/rows.ts';
-import { writtenIn } from '../saving/save-field.ts';
+import { rowFieldValue, type TableRow } from '../../../../main/shared/table/rows.ts';
+import { rowFieldJson } from '../saving/save-field.ts';
 
 /** The currencies that each symbol can mean, the most common first. */
 const SYMBOLS: Readonly<Record<string, readonly string[]>> = {
@@ -35,11 +35,11 @@ export function freeField(label: string, rows: readonly TableRow[], columns: rea
 }
 
 export function filledRows(rows: readonly TableRow[], field: string): readonly TableRow[] {
-  return rows.filter((row) => !isEmptyValue(valueIn(row, field)));
+  return rows.filter((row) => !isEmptyValue(rowFieldValue(row, field)));
 }
 
 /** The distinct values as choices, in natural order. @param isList Texts are lists, such as `red, blue`. */
-export function choicesIn(values: readonly unknown[], isList: boolean): readonly string[] {
+export function distinctChoices(values: readonly unknown[], isList: boolean): readonly string[] {
   const items = values.flatMap((value): readonly unknown[] =>
     Array.isArray(value) ? value : isList && typeof value === 'string' ? itemsOf(value) : [value],
   );
@@ -77,16 +77,18 @@ export interface ConversionSources {
 export function misfitsIn(rows: readonly TableRow[], spec: ColumnSpec, sources: ConversionSources = {}): Misfits {
   if (spec.kind === 'formula') return { count: 0, conversions: [] };
   const { field } = spec;
-  const type = typeOf(spec);
+  const type = columnTypeOf(spec);
   const titleOf = (value: unknown): string | undefined =>
     spec.kind !== 'link' && typeof value === 'string' ? sources.titleOf?.(value) : undefined;
   const fits = (value: unknown): boolean =>
     spec.kind === 'link' ? typeof value === 'string' && isRecordId(value) : type.fits(value);
   const filled = filledRows(rows, field);
-  const misfits = filled.filter((row) => !fits(valueIn(row, field)) || titleOf(valueIn(row, field)) !== undefined);
-  const convert = converterTo(spec, textsIn(filled.map((row) => valueIn(row, field))), sources);
+  const misfits = filled.filter(
+    (row) => !fits(rowFieldValue(row, field)) || titleOf(rowFieldValue(row, field)) !== undefined,
+  );
+  const convert = converterTo(spec, textsIn(filled.map((row) => rowFieldValue(row, field))), sources);
   const conversions = misfits.flatMap((row) => {
-    const value = valueIn(row, field);
+    const value = rowFieldValue(row, field);
     const text = row.inConflict ? undefined : (titleOf(value) ?? plainText(row, spec));
     const converted = text === undefined ? undefined : convert(text);
     const isValid = converted !== undefined && (spec.kind === 'link' || fits(converted));
@@ -97,16 +99,16 @@ export function misfitsIn(rows: readonly TableRow[], spec: ColumnSpec, sources: 
 
 /** Removes the field from every record that has it. */
 export function clearingPlan(rows: readonly TableRow[], field: string): Changes {
-  const having = rows.filter((row) => valueIn(row, field) !== undefined);
+  const having = rows.filter((row) => rowFieldValue(row, field) !== undefined);
   const changes = having.flatMap((seen) => (seen.inConflict ? [] : [{ seen, column: field, written: undefined }]));
   return { changes, leftOut: having.length - changes.length, fault: null };
 }
 
 /** A value as text, or `undefined` if text would lose its structure. A number keeps its spelling. */
 function plainText(row: TableRow, { field, kind }: ColumnSpec): string | undefined {
-  const value = valueIn(row, field);
+  const value = rowFieldValue(row, field);
   if (typeof value === 'string') return value.trim();
-  if (typeof value !== 'object') return writtenIn(row, field);
+  if (typeof value !== 'object') return rowFieldJson(row, field);
   const isList = Array.isArray(value) && value.every((item) => typeof item === 'string');
   return isList && (value.length === 1 || kind === 'text') ? value.join(', ') : undefined;
 }
@@ -123,7 +125,7 @@ function converterTo(
     case 'count':
       return amountConverter(spec, texts);
     case 'date': {
-      const orders = new Set(texts.flatMap((text) => orderOf([text]) ?? []));
+      const orders = new Set(texts.flatMap((text) => inferDayOrder([text]) ?? []));
       const [order] = orders.size === 1 ? orders : [];
       return (text) => (dateTimeOf(text, order) === 'either' ? undefined : dateTimeOf(text, order));
     }
@@ -154,7 +156,7 @@ function amountConverter({ kind, currency = '' }: ColumnSpec, texts: readonly st
   return (text) => {
     const unit = unitOf(text);
     if (LEADING_ZERO.test(text) || (unit !== '' && !canDrop(unit))) return undefined;
-    const amount = amountOf(text, mark);
+    const amount = parseExactAmount(text, mark);
     return mark === undefined || amount === displayedAmountOf(text, mark) ? amount : undefined;
   };
 }

@@ -3,7 +3,7 @@ import type { ColumnSpec, SchemaChange } from '../../../../main/contract/index.t
 import type { FolderSchema } from '../../../content/columns/folder-schema.svelte.ts';
 import {
   clampWidth,
-  COLUMNS_MAX,
+  SHOWN_COLUMNS_MAX,
   compactWidth,
   initialWidth,
   inUserOrder,
@@ -12,7 +12,7 @@ import {
   type Column,
   type ObservedColumn,
 } from '../columns.ts';
-import { columnKind, SAMPLE_ROWS, titledColumn, undeclaredColumn } from '../../../../main/shared/table/columns.ts';
+import { columnKind, KIND_SAMPLE_ROWS, titledColumn, undeclaredColumn } from '../../../../main/shared/table/columns.ts';
 import { t } from '../messages.ts';
 import { computedTextOf, declaredColumn } from '../../../../main/shared/table/declared-columns.ts';
 import { NAME_COLUMN, repeatsNames, type TableRow } from '../../../../main/shared/table/rows.ts';
@@ -55,7 +55,7 @@ export class TableColumns {
   );
   readonly #chosen = $derived.by(() => this.#choose());
   readonly visible = $derived.by(() => this.#withinLimit());
-  /** The number of columns that exceed `COLUMNS_MAX`. */
+  /** The number of columns that exceed `SHOWN_COLUMNS_MAX`. */
   readonly omitted = $derived(this.#chosen.length - this.visible.length);
   /** Returns the folded text that a row shows beyond its stored values. `undefined` if no column has such text. */
   readonly computedText = $derived.by(() => this.#newComputedText());
@@ -113,9 +113,9 @@ export class TableColumns {
       ({ name }) => !this.#useful.has(name) && (useful.includes(name) || !repeatsNames(rows, name)),
     );
     if (added.length > 0) this.#useful = new Set([...this.#useful, ...added.map(({ name }) => name)]);
-    if (this.#sample.length >= SAMPLE_ROWS) return;
+    if (this.#sample.length >= KIND_SAMPLE_ROWS) return;
     const sampled = new Set(this.#sample.map(({ key }) => key));
-    const fresh = rows.slice(0, SAMPLE_ROWS).filter(({ key }) => !sampled.has(key));
+    const fresh = rows.slice(0, KIND_SAMPLE_ROWS).filter(({ key }) => !sampled.has(key));
     if (fresh.length > 0) this.#sample = [...this.#sample, ...fresh];
   }
 
@@ -155,10 +155,10 @@ export class TableColumns {
   }
 
   #withinLimit(): readonly Column[] {
-    if (this.#chosen.length <= COLUMNS_MAX) return this.#chosen;
+    if (this.#chosen.length <= SHOWN_COLUMNS_MAX) return this.#chosen;
     const chosen = new Set(this.#chosen.map(({ name }) => name));
     const byPriority = new Set([NAME_COLUMN, ...this.#schema.columns.map(({ field }) => field), ...this.#useful]);
-    const kept = new Set([...byPriority].filter((name) => chosen.has(name)).slice(0, COLUMNS_MAX));
+    const kept = new Set([...byPriority].filter((name) => chosen.has(name)).slice(0, SHOWN_COLUMNS_MAX));
     return this.#chosen.filter(({ name }) => kept.has(name));
   }
 

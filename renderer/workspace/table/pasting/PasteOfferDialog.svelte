@@ -4,7 +4,7 @@
   import { action } from '../../../client/action.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
-  import { labelOf } from './create-missing.ts';
+  import { createMissingLabel } from './create-missing.ts';
   import { t } from './messages.ts';
   import type { Offer } from './paste-offer.svelte.ts';
 
@@ -33,7 +33,7 @@
 >
   {#each offer.missing as missing (missing)}
     <div>
-      <strong>{labelOf(missing)}</strong>
+      <strong>{createMissingLabel(missing)}</strong>
       <ul>
         {#each missing.names.slice(0, NAMES_SHOWN) as name (name)}<li>{visible(name)}</li>{/each}
         {#if missing.names.length > NAMES_SHOWN}<li>{t('more', { count: missing.names.length - NAMES_SHOWN })}</li>{/if}

@@ -12,7 +12,7 @@ import { undoNotice } from '../saving/job-step.svelte.ts';
 import { t } from './messages.ts';
 import type { Missing } from './missing-values.ts';
 
-export function labelOf(missing: Missing): string {
+export function createMissingLabel(missing: Missing): string {
   const count = missing.names.length;
   return 'bucket' in missing
     ? t('newRows', { count, name: visibleFolder(missing.bucket) })
@@ -20,7 +20,7 @@ export function labelOf(missing: Missing): string {
 }
 
 export function createMissing(app: App, schema: FolderSchema, missing: Missing): Promise<void> {
-  if ('bucket' in missing) return createRows(app, missing.bucket, missing.names, labelOf(missing));
+  if ('bucket' in missing) return createRows(app, missing.bucket, missing.names, createMissingLabel(missing));
   return addChoice(app.undo, schema, missing.column, ...missing.names);
 }
 

@@ -1,7 +1,7 @@
 /** The stored format of a table's unsaved cells. */
 import { hasStrings, type DraftFormat } from '../../editor/drafts.ts';
-import { rowOf } from '../../../../main/shared/table/rows.ts';
-import { writtenIn, type Addition, type FieldChange } from './save-field.ts';
+import { toTableRow } from '../../../../main/shared/table/rows.ts';
+import { rowFieldJson, type Addition, type FieldChange } from './save-field.ts';
 
 interface CellDraft {
   readonly key: string;
@@ -23,7 +23,7 @@ export const CELLS_FORMAT: DraftFormat<readonly FieldChange[]> = {
 };
 
 function draftOf({ seen, column, written, isTyped = false, typed, addition }: FieldChange): CellDraft {
-  const before = writtenIn(seen, column);
+  const before = rowFieldJson(seen, column);
   const field = before === undefined ? '{}' : `{${JSON.stringify(column)}:${before}}`;
   return {
     key: seen.key,
@@ -47,7 +47,7 @@ function changeOf({
   typed,
   addition,
 }: CellDraft): readonly FieldChange[] {
-  const seen = rowOf({ key, text, context, siblings: 1 });
+  const seen = toTableRow({ key, text, context, siblings: 1 });
   if (seen === undefined) return [];
   return [{ seen, column, written, isTyped, ...(typed !== undefined && { typed }), ...(addition && { addition }) }];
 }

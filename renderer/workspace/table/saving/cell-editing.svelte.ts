@@ -16,12 +16,12 @@ import {
   type CellKind,
   type Expanded,
 } from '../cell-edit.ts';
-import { typeOf } from '../../../../main/shared/fields/column-types.ts';
+import { columnTypeOf } from '../../../../main/shared/fields/column-types.ts';
 import { isToggle, withField } from '../../../../main/shared/fields/record.ts';
 import { planChanges, planTyped, filledDown, type Addition, type CellTarget, type Changes } from '../bulk-edit.ts';
 import type { PasteConverter } from '../pasted-values.ts';
-import { NAME_COLUMN, valueIn, type TableRow } from '../../../../main/shared/table/rows.ts';
-import { writtenIn, type FieldChange } from './save-field.ts';
+import { NAME_COLUMN, rowFieldValue, type TableRow } from '../../../../main/shared/table/rows.ts';
+import { rowFieldJson, type FieldChange } from './save-field.ts';
 import type { CellSelection } from './cell-selection.svelte.ts';
 import { CellStep } from './cell-step.svelte.ts';
 import { CellWrites, RECORDS_AT_ONCE, type CellPorts } from './cell-writes.ts';
@@ -31,7 +31,7 @@ import type { RecordTable } from '../record-table.svelte.ts';
 import type { EditedCell } from './table-typing.svelte.ts';
 import type { RecordStep, StepResult } from '../../history/deletion/deleted-records.ts';
 import { newWriteId } from '../../../../main/shared/write-id.ts';
-import { STEPS_MAX } from '../../../context/undo/undo-stack.svelte.ts';
+import { UNDO_STEPS_MAX } from '../../../context/undo/undo-stack.svelte.ts';
 import { t } from './messages.ts';
 
 export type StepNotice = StepResult<Step>;
@@ -217,7 +217,7 @@ export class CellEditing {
     const cell = this.#cell;
     if (cell === undefined || typeof cell.kind !== 'object') return;
     this.cancel();
-    this.#change({ seen: cell.seen, column: cell.column, written: written ?? typeOf(cell.kind).blank });
+    this.#change({ seen: cell.seen, column: cell.column, written: written ?? columnTypeOf(cell.kind).blank });
   }
 
   /**
@@ -249,7 +249,7 @@ export class CellEditing {
     const [{ row }, column] = [this.#selection, this.#column];
     const kind = kindIn(this.#table, column);
     if (row?.text === undefined || typeof kind !== 'object' || !isCount(kind)) return false;
-    if (!typeOf(kind).fits(valueIn(row, column))) return false;
+    if (!columnTypeOf(kind).fits(rowFieldValue(row, column))) return false;
     this.#add(row, column, amount);
     return true;
   }
@@ -415,7 +415,7 @@ export class CellEditing {
   /** Adds a step that is not written cell by cell to the undo stack. */
   add(step: RecordStep): void {
     this.#undone = [];
-    this.#done = [...this.#done, step].slice(-STEPS_MAX);
+    this.#done = [...this.#done, step].slice(-UNDO_STEPS_MAX);
     this.#onStep?.(step);
   }
 
@@ -511,8 +511,8 @@ export class CellEditing {
     if (cell === undefined || input === undefined) return [];
     const { seen, column } = cell;
     const addition = this.#addition;
-    if (addition !== undefined) return [{ seen, column, written: writtenIn(seen, column), addition }];
-    const invalid = { written: writtenIn(seen, column), typed: this.typed ?? '' };
+    if (addition !== undefined) return [{ seen, column, written: rowFieldJson(seen, column), addition }];
+    const invalid = { written: rowFieldJson(seen, column), typed: this.typed ?? '' };
     return [{ seen, column, isTyped: true, ...('fault' in input ? invalid : { written: input.written }) }];
   }
 
@@ -594,7 +594,7 @@ export class CellEditing {
    */
   #rebaseOpenCell(saved: TableRow): void {
     const cell = this.#cell;
-    if (cell?.seen.key === saved.key && writtenIn(saved, cell.column) === writtenIn(cell.seen, cell.column))
+    if (cell?.seen.key === saved.key && rowFieldJson(saved, cell.column) === rowFieldJson(cell.seen, cell.column))
       this.#cell = { ...cell, seen: saved };
   }
 
@@ -623,7 +623,7 @@ export class CellEditing {
         else step.takeOver(one);
       }
     this.#undone = [];
-    this.#done = [...this.#done, step].slice(-STEPS_MAX);
+    this.#done = [...this.#done, step].slice(-UNDO_STEPS_MAX);
     this.#onStep?.(step);
     this.#track(step);
   }
@@ -645,7 +645,7 @@ function isSameCell(one: OpenCell, other: OpenCell | undefined): boolean {
 /** An empty cell of a declared yes-or-no column can be flipped too. */
 function isSwitch(row: TableRow, column: string, kind: CellKind): boolean {
   if (typeof kind !== 'object') return isToggle(row.fields.get(column));
-  return typeOf(kind).control === 'switch' && typeOf(kind).fits(valueIn(row, column));
+  return columnTypeOf(kind).control === 'switch' && columnTypeOf(kind).fits(rowFieldValue(row, column));
 }
 
 /** Returns `null` for a single cell that shows the result itself. */

@@ -4,9 +4,9 @@
  *
  *   review ─▶ running ─▶ done ─▶ undoing ─▶ undone ─▶ running …
  */
-import { withFields, writtenIn, type FieldChange, type FieldSwap, type Saved } from './save-field.ts';
+import { withRowFields, rowFieldJson, type FieldChange, type FieldSwap, type Saved } from './save-field.ts';
 import type { CellWrites } from './cell-writes.ts';
-import { isCode, messageOf } from '../../../client/client.ts';
+import { isCode, displayMessageOf } from '../../../client/client.ts';
 import type { UnsavedCell, RecordTable } from '../record-table.svelte.ts';
 
 type StepPhase = 'review' | 'running' | 'done' | 'undoing' | 'undone';
@@ -68,7 +68,7 @@ export class CellStep {
     [this.#table, this.#writes] = [table, writes];
     this.#cells = changes.map((change) => ({
       change,
-      before: writtenIn(change.seen, change.column),
+      before: rowFieldJson(change.seen, change.column),
       isApplied: false,
       isSuperseded: false,
     }));
@@ -117,9 +117,10 @@ export class CellStep {
     const { isUndo, isFirst, pending } = this.#pass;
     return [...pending].map((cell) => {
       const { seen, column, written } = cell.change;
-      if (isUndo) return { seen: withFields(seen, new Map([[column, written]])), column, written: savedBefore(cell) };
+      if (isUndo)
+        return { seen: withRowFields(seen, new Map([[column, written]])), column, written: savedBefore(cell) };
       if (isFirst && cell.change.isTyped === true) return cell.change;
-      return { seen: withFields(seen, new Map([[column, savedBefore(cell)]])), column, written, isTyped: false };
+      return { seen: withRowFields(seen, new Map([[column, savedBefore(cell)]])), column, written, isTyped: false };
     });
   }
 
@@ -246,7 +247,7 @@ export class CellStep {
     if (failure instanceof Error && DEVICE_ERRORS.some((code) => isCode(failure, code))) pass.deviceError = failure;
     for (const { cell } of unsaved) pass.unsaved.push(cell);
     this.failed = pass.unsaved.length;
-    this.error = messageOf(failure);
+    this.error = displayMessageOf(failure);
   }
 }
 

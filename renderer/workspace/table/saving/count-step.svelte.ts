@@ -3,12 +3,12 @@
  * others have added since. Each addition keeps its write id until the member confirms it, so a retry counts once.
  */
 import { newWriteId } from '../../../../main/shared/write-id.ts';
-import { isCode, messageOf } from '../../../client/client.ts';
+import { isCode, displayMessageOf } from '../../../client/client.ts';
 import type { RecordTable, UnsavedCell } from '../record-table.svelte.ts';
-import { valueIn, type TableRow } from '../../../../main/shared/table/rows.ts';
+import { rowFieldValue, type TableRow } from '../../../../main/shared/table/rows.ts';
 import type { CellStep } from './cell-step.svelte.ts';
 import type { CellWrites } from './cell-writes.ts';
-import { writtenIn, type Addition, type FieldChange } from './save-field.ts';
+import { rowFieldJson, type Addition, type FieldChange } from './save-field.ts';
 
 type CountTable = Pick<RecordTable, 'rows' | 'showUnsaved' | 'settle'>;
 
@@ -61,7 +61,7 @@ export class CountStep {
 
   get unsavedChanges(): readonly FieldChange[] {
     const [seen, column] = [this.#seen, this.#column];
-    return this.#open.map(({ addition }) => ({ seen, column, written: writtenIn(seen, column), addition }));
+    return this.#open.map(({ addition }) => ({ seen, column, written: rowFieldJson(seen, column), addition }));
   }
 
   /** @param writeId The id of an addition that a closed window may have saved. */
@@ -94,7 +94,7 @@ export class CountStep {
   /** The table shows the sum rather than the amount, because the record may arrive changed before the answer does. */
   #add(addition: Addition): Promise<void> {
     const [{ key }, column] = [this.#seen, this.#column];
-    const shown = valueIn(this.#table.rows.find((row) => row.key === key) ?? this.#seen, column);
+    const shown = rowFieldValue(this.#table.rows.find((row) => row.key === key) ?? this.#seen, column);
     const sum = (typeof shown === 'number' ? shown : 0) + addition.amount;
     const laid = { key, column, written: String(Number(sum.toPrecision(DIGITS))) };
     this.#open.push({ addition, laid });
@@ -121,8 +121,8 @@ export class CountStep {
       if (this.#isOverwritten) this.discard();
       else if (REFUSALS.some((code) => isCode(error, code))) {
         this.discard();
-        this.#onRefused(messageOf(error));
-      } else [this.failed, this.error] = [1, messageOf(error)];
+        this.#onRefused(displayMessageOf(error));
+      } else [this.failed, this.error] = [1, displayMessageOf(error)];
     } finally {
       this.#running -= 1;
     }

@@ -2,14 +2,14 @@
 import type { Api, FieldPatch, Job, RecordChange } from '../../../../main/contract/index.ts';
 import { CALL_CHARS, startInPieces } from '../../../../main/shared/table-change.ts';
 import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
-import { messageOf } from '../../../client/client.ts';
+import { displayMessageOf } from '../../../client/client.ts';
 import { errorText } from '../../../client/error-text.ts';
 import type { FollowJob } from '../../../client/follow-job.ts';
 import type { RecordStep, StepResult } from '../../history/deletion/deleted-records.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
 import type { CellWrites } from './cell-writes.ts';
 import { t } from './messages.ts';
-import { writtenIn, type FieldChange } from './save-field.ts';
+import { rowFieldJson, type FieldChange } from './save-field.ts';
 
 export interface JobPorts extends Pick<Api, 'startTableChange' | 'stopJob' | 'undoJob'> {
   readonly follow: FollowJob;
@@ -84,14 +84,14 @@ export class JobStep implements RecordStep {
     const shown = (this.#plan.cells ?? []).map(({ seen, column, written }) => ({
       key: seen.key,
       column,
-      written: isUndo ? writtenIn(seen, column) : written,
+      written: isUndo ? rowFieldJson(seen, column) : written,
     }));
     this.#passes += 1;
     this.#table.showUnsaved(shown);
     try {
       return await this.#writes.alone(work);
     } catch (error) {
-      return { tone: 'error', text: messageOf(error), ...(!isUndo && this.job !== null && { step: this }) };
+      return { tone: 'error', text: displayMessageOf(error), ...(!isUndo && this.job !== null && { step: this }) };
     } finally {
       for (const cell of shown) this.#table.settle(cell, undefined);
       if (shown.length === 0) await this.#table.refresh(this.#keys).catch(() => undefined);
@@ -122,7 +122,7 @@ export function recordChanges(
 ): readonly RecordChange[] {
   const byKey = new Map<string, readonly FieldPatch[]>();
   for (const { seen, column, written } of cells) {
-    const ifOneOf = [writtenIn(seen, column), ...savedValues(seen.key, column)].map((value) => value ?? null);
+    const ifOneOf = [rowFieldJson(seen, column), ...savedValues(seen.key, column)].map((value) => value ?? null);
     byKey.set(seen.key, [...(byKey.get(seen.key) ?? []), { field: column, to: written ?? null, ifOneOf }]);
   }
   return [...byKey].map(([key, fields]) => ({ key, fields }));

@@ -3,11 +3,11 @@ import type { ColumnSpec, KeyName, Params, ReadResult, WriteResult } from '../..
 import { fieldsIn, recordTemplate } from '../../../content/forms/record-template.ts';
 import { withDefaults } from '../../../content/columns/defaults/new-row.ts';
 import { withField } from '../../../../main/shared/fields/record.ts';
-import { typeOf } from '../../../../main/shared/fields/column-types.ts';
+import { columnTypeOf } from '../../../../main/shared/fields/column-types.ts';
 import { fitsCell, kindIn, parseCell } from '../cell-edit.ts';
-import { rowOf, type TableRow } from '../../../../main/shared/table/rows.ts';
-import { writtenIn } from './save-field.ts';
-import { messageOf, type Client } from '../../../client/client.ts';
+import { toTableRow, type TableRow } from '../../../../main/shared/table/rows.ts';
+import { rowFieldJson } from './save-field.ts';
+import { displayMessageOf, type Client } from '../../../client/client.ts';
 import { validateName } from '../../../client/key-name.ts';
 import { readKey } from '../../../../main/shared/reads.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
@@ -82,7 +82,7 @@ export async function addRecords(
     planned.records.map((record) =>
       addRecord(ports, table.bucket, record).then(
         (row) => rows.push(row),
-        (error: unknown) => errors.push(messageOf(error)),
+        (error: unknown) => errors.push(displayMessageOf(error)),
       ),
     ),
   );
@@ -93,7 +93,7 @@ export async function addRecords(
 /** Gives each declared column its blank value. Formulas and deleted columns get no field. */
 function withBlanks(record: string, columns: readonly ColumnSpec[]): string {
   return columns.reduce((text, spec) => {
-    const { control, blank } = typeOf(spec);
+    const { control, blank } = columnTypeOf(spec);
     return withField(text, spec.field, control === 'none' || spec.deleted === true ? undefined : blank);
   }, record);
 }
@@ -109,7 +109,7 @@ async function addRecord({ read, put }: NewRecordPorts, bucket: string, { key, t
     contentType: 'application/json',
     ...(context !== '' && { context }),
   });
-  const row = rowOf({ key, text, context: result.context, siblings: result.siblings });
+  const row = toTableRow({ key, text, context: result.context, siblings: result.siblings });
   if (row === undefined) throw new Error(t('notARecord', { record: visibleTitle(key) }));
   return row;
 }
@@ -163,7 +163,7 @@ async function deleteRecords(
       deleteIfUnchanged(client, bucket, row).then(
         (isOut) => isOut && gone.push(row),
         (error: unknown) =>
-          errors.push(t('recordNotRemoved', { record: visibleTitle(row.key), reason: messageOf(error) })),
+          errors.push(t('recordNotRemoved', { record: visibleTitle(row.key), reason: displayMessageOf(error) })),
       ),
     ),
   );
@@ -180,7 +180,7 @@ async function deleteIfUnchanged(
   const { siblings, context } = await readKey(client, name);
   if (siblings.every(({ deleted }) => deleted)) return false;
   const isAsBegun = siblings.every(
-    ({ value }) => value !== null && isSame(row, rowOf({ key: row.key, text: value, context, siblings: 1 })),
+    ({ value }) => value !== null && isSame(row, toTableRow({ key: row.key, text: value, context, siblings: 1 })),
   );
   if (!isAsBegun) throw new Error(t('reasonChangedSince'));
   await deleteWithFallback(client, { ...name, context });
@@ -191,7 +191,7 @@ function isSame(a: TableRow, b: TableRow | undefined): boolean {
   return (
     b !== undefined &&
     a.fields.size === b.fields.size &&
-    [...a.fields.keys()].every((column) => writtenIn(a, column) === writtenIn(b, column))
+    [...a.fields.keys()].every((column) => rowFieldJson(a, column) === rowFieldJson(b, column))
   );
 }
 

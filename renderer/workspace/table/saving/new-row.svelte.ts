@@ -1,6 +1,6 @@
 /** The state of the row below the last record. Names typed there and pasted rows become records, in order. */
 import { SerialQueue } from '../../../../main/shared/serial-queue.ts';
-import { messageOf } from '../../../client/client.ts';
+import { displayMessageOf } from '../../../client/client.ts';
 
 type Block = readonly (readonly string[])[];
 
@@ -64,7 +64,7 @@ export class NewRowState {
   async #add(block: Block): Promise<string | null> {
     if (this.#waiting === 0) this.error = null;
     this.#waiting += 1;
-    const fault = await this.#additions.run(() => this.#ports.add(block)).catch(messageOf);
+    const fault = await this.#additions.run(() => this.#ports.add(block)).catch(displayMessageOf);
     this.#waiting -= 1;
     if (fault !== null) this.error = this.error === null ? fault : `${this.error} ${fault}`;
     return fault;

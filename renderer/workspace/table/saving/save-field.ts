@@ -1,7 +1,7 @@
 /** Saves the fields of a table's records with the member's `patch` call. */
 import type { Api, KeyName, PatchResult } from '../../../../main/contract/index.ts';
 import { withField } from '../../../../main/shared/fields/record.ts';
-import { rowOf, type TableRow } from '../../../../main/shared/table/rows.ts';
+import { toTableRow, type TableRow } from '../../../../main/shared/table/rows.ts';
 
 export interface FieldChange {
   /** The record as the user saw it. */
@@ -48,9 +48,9 @@ export async function saveField(
   { seen, column, written }: FieldChange,
   earlier?: TableRow,
 ): Promise<Saved> {
-  const before = writtenIn(seen, column);
+  const before = rowFieldJson(seen, column);
   // The earlier write may have picked up a teammate's change of this field, which the user has not seen.
-  const known = earlier !== undefined && writtenIn(earlier, column) === before ? earlier : seen;
+  const known = earlier !== undefined && rowFieldJson(earlier, column) === before ? earlier : seen;
   const result = await patch({
     bucket,
     key: seen.key,
@@ -91,18 +91,18 @@ export async function addToField(
 }
 
 function rowAfter(key: string, { text, context, write }: PatchResult): TableRow | undefined {
-  return text === null ? undefined : rowOf({ key, text, context, siblings: write?.siblings ?? 1 });
+  return text === null ? undefined : toTableRow({ key, text, context, siblings: write?.siblings ?? 1 });
 }
 
 /** Returns the row with the given fields changed. @param fields JSON by field name; `undefined` removes the field. */
-export function withFields(row: TableRow, fields: ReadonlyMap<string, string | undefined>): TableRow {
-  const changes = [...fields].filter(([name, written]) => writtenIn(row, name) !== written);
+export function withRowFields(row: TableRow, fields: ReadonlyMap<string, string | undefined>): TableRow {
+  const changes = [...fields].filter(([name, written]) => rowFieldJson(row, name) !== written);
   if (changes.length === 0) return row;
   const text = changes.reduce((source, [name, written]) => withField(source, name, written), row.text ?? '{}');
-  return rowOf({ key: row.key, text, context: row.context, siblings: 1 }) ?? row;
+  return toTableRow({ key: row.key, text, context: row.context, siblings: 1 }) ?? row;
 }
 
 /** A field's value as JSON. */
-export function writtenIn({ fields }: TableRow, column: string): string | undefined {
+export function rowFieldJson({ fields }: TableRow, column: string): string | undefined {
   return fields.get(column)?.written;
 }

@@ -1,8 +1,14 @@
 /** Live typing in a table: publishes the cell being edited, and shows other windows' unsaved typing in each record. */
 import { offsetOf } from '../../../content/forms/places.ts';
 import { formMarks, NO_MARKS, type FormMarks } from '../../../content/text/form-marks.ts';
-import { ALL_KEYS, TypingChannel, type TypingPorts } from '../../../content/text/typing-channel.svelte.ts';
-import { NOTHING_TYPED, textsOf, unsavedOf, withSaved, type SavedText } from '../../../content/text/unsaved.ts';
+import { TYPING_ALL_KEYS, TypingChannel, type TypingPorts } from '../../../content/text/typing-channel.svelte.ts';
+import {
+  NOTHING_TYPED,
+  otherWindowTexts,
+  unsavedOf,
+  withSaved,
+  type SavedText,
+} from '../../../content/text/unsaved.ts';
 import type { TableRow } from '../../../../main/shared/table/rows.ts';
 
 /** A committed cell stays published this long, so that it does not flicker back before its save arrives. */
@@ -27,7 +33,7 @@ export class TableTyping {
 
   constructor(ports: TypingPorts, bucket: string) {
     const keepAlive = (): void => {
-      this.#channel.publish(ALL_KEYS, NOTHING_TYPED);
+      this.#channel.publish(TYPING_ALL_KEYS, NOTHING_TYPED);
       this.#publishCell();
     };
     this.#channel = new TypingChannel(ports, { bucket: () => bucket, isSubscribed: () => true, keepAlive });
@@ -38,13 +44,13 @@ export class TableTyping {
     this.#channel.close();
     for (const key of [...this.#lingering.keys()]) this.#withdraw(key);
     if (this.#cell !== null) this.#withdraw(this.#cell.row.key);
-    this.#withdraw(ALL_KEYS);
+    this.#withdraw(TYPING_ALL_KEYS);
   }
 
   marksIn({ key, text }: TableRow): FormMarks {
     const windows = this.#channel.others.filter((other) => other.key === key);
     if (windows.length === 0 || text === undefined) return NO_MARKS;
-    return formMarks(text, text, textsOf(withSaved([], text, null), windows));
+    return formMarks(text, text, otherWindowTexts(withSaved([], text, null), windows));
   }
 
   /** Call whenever the text in the cell editor changes. */

@@ -2,7 +2,7 @@
 import type { ColourRule, SavedView, SchemaChange } from '../../../../main/contract/tables.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 import { newWriteId } from '../../../../main/shared/write-id.ts';
-import { messageOf } from '../../../client/client.ts';
+import { displayMessageOf } from '../../../client/client.ts';
 import { freeName } from '../../../client/free-name.ts';
 import type { notify } from '../../../ui/notices.ts';
 import type { FolderView } from '../folder-view.svelte.ts';
@@ -12,9 +12,9 @@ import {
   arrangementOf,
   columnFilters,
   differences,
-  orderOf,
-  pick,
-  PLAIN,
+  sortOrderOf,
+  pickArrangement,
+  DEFAULT_ARRANGEMENT,
   PROPERTIES,
   sortOf,
   suspendedFilters,
@@ -74,7 +74,10 @@ export class TableViews {
   });
   /** In "All", searching and sorting are no changes: they are everyday use of a table. */
   readonly isChanged = $derived(
-    differences(this.current, this.saved ?? { ...PLAIN, ...pick(this.current, ['search', 'sort']) }).length > 0,
+    differences(
+      this.current,
+      this.saved ?? { ...DEFAULT_ARRANGEMENT, ...pickArrangement(this.current, ['search', 'sort']) },
+    ).length > 0,
   );
   /** The columns by which the current layout can place records. */
   readonly candidates = $derived.by(() => layoutColumns(this.#table, this.#layout));
@@ -108,7 +111,7 @@ export class TableViews {
   setLayout(layout: Layout): void {
     this.#layout = layout;
     this.by = (layout === this.saved?.layout ? this.saved.by : this.candidates[0]?.name) ?? null;
-    const { until, resource, period } = layout === this.saved?.layout ? this.saved : PLAIN;
+    const { until, resource, period } = layout === this.saved?.layout ? this.saved : DEFAULT_ARRANGEMENT;
     [this.until, this.resource, this.period] = [until, resource, period];
     if (layout !== 'table') this.#table.groupBy = null;
   }
@@ -116,7 +119,7 @@ export class TableViews {
   /** Opens a view as it is saved. @param id `null` opens "All". */
   show(id: string | null): void {
     this.#setOpen(id);
-    if (id === null) this.#apply({ ...PLAIN, sort: sortOf(this.#device.settings.order ?? BY_NAME) });
+    if (id === null) this.#apply({ ...DEFAULT_ARRANGEMENT, sort: sortOf(this.#device.settings.order ?? BY_NAME) });
     else this.sync();
   }
 
@@ -134,7 +137,7 @@ export class TableViews {
       return this.#setOpen(null);
     }
     const changed = applied === null ? [] : differences(this.current, applied.arrangement);
-    this.#apply({ ...saved, ...pick(this.current, changed) });
+    this.#apply({ ...saved, ...pickArrangement(this.current, changed) });
     this.#applied = { name: open.name, arrangement: saved };
   }
 
@@ -143,13 +146,16 @@ export class TableViews {
     const { open, saved, current } = this;
     if (open === undefined || saved === undefined) return;
     const changed = differences(current, saved);
-    await this.#change([{ view: open.id, set: pick(current, changed) }], t('viewSaved', { name: visible(open.name) }));
+    await this.#change(
+      [{ view: open.id, set: pickArrangement(current, changed) }],
+      t('viewSaved', { name: visible(open.name) }),
+    );
   }
 
   saveAs(name: string): Promise<void> {
     const used = PROPERTIES.filter((property) => this.current[property] !== null);
     const colours = this.#table.colours.rules;
-    return this.#create({ ...pick(this.current, used), ...(colours.length > 0 && { colours }), name });
+    return this.#create({ ...pickArrangement(this.current, used), ...(colours.length > 0 && { colours }), name });
   }
 
   saveColours(rules: readonly ColourRule[]): Promise<void> {
@@ -236,7 +242,7 @@ export class TableViews {
       if (done === undefined) this.#undo.push({ label: t('viewsChanged'), undo, editor: this });
       else this.#undo.announce({ label: done, undo, editor: this });
     } catch (error) {
-      this.#notify('error', t('notSaved', { reason: messageOf(error) }));
+      this.#notify('error', t('notSaved', { reason: displayMessageOf(error) }));
     }
   }
 
@@ -254,7 +260,7 @@ export class TableViews {
     [this.until, this.resource, this.period] = [wanted.until, wanted.resource, wanted.period];
     if (changed.has('search')) table.filter = wanted.search ?? '';
     if (changed.has('filters')) table.columnFilters = columnFilters(wanted.filters);
-    if (changed.has('sort')) table.order = orderOf(wanted.sort);
+    if (changed.has('sort')) table.order = sortOrderOf(wanted.sort);
     if (changed.has('groupBy')) table.groupBy = wanted.groupBy;
     if (changed.has('fields')) table.fields = wanted.fields;
   }

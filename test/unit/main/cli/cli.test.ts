@@ -14,7 +14,7 @@ import { inAscii } from '../../../../main/cli/output/ascii-json.ts';
 import { COMMANDS } from '../../../../main/cli/commands.ts';
 import { helpOf } from '../../../../main/cli/output/help.ts';
 import { OPTIONS } from '../../../../main/cli/options.ts';
-import { show, showName, table } from '../../../../main/cli/output/table.ts';
+import { show, showName, formatTerminalTable } from '../../../../main/cli/output/table.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 import { CLI, run, withMember } from './fake-member.ts';
 
@@ -441,7 +441,7 @@ test('an interrupted export fails', async () => {
 });
 
 test('tables are aligned and contain no control characters', () => {
-  assert.equal(table(['a', 'bb'], [['xxx', 1]]), 'a    bb\nxxx  1\n');
+  assert.equal(formatTerminalTable(['a', 'bb'], [['xxx', 1]]), 'a    bb\nxxx  1\n');
   assert.equal(show('a\u001b\u202eb'), 'a\ufffd\ufffdb');
 });
 

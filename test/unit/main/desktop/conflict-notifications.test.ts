@@ -8,7 +8,7 @@ import {
   isCausedLocally,
   INITIAL_NOTIFICATION_STATE,
   notificationText,
-  QUIET_MS,
+  NOTIFICATION_COOLDOWN_MS,
   REPORTED_MAX,
 } from '../../../../main/desktop/conflict-notifications.ts';
 
@@ -44,7 +44,7 @@ test('conflicts that come together are one notification', () => {
         [10, conflict('b')],
         [20, conflict('a')],
       ],
-      10 * QUIET_MS,
+      10 * NOTIFICATION_COOLDOWN_MS,
     ),
     [{ at: GATHER_MS, keys: ['a', 'b'] }],
   );
@@ -52,8 +52,9 @@ test('conflicts that come together are one notification', () => {
 
 test('notifications are rate-limited, however many conflicts arrive', () => {
   const storm = Array.from({ length: 2_000 }, (_, nth) => [nth * 100, conflict(`k${nth}`)] as const);
-  const shown = run(storm, 100 * QUIET_MS);
-  for (const [nth, { at }] of shown.entries()) if (nth > 0) assert.ok(at - shown[nth - 1]!.at >= QUIET_MS, String(at));
+  const shown = run(storm, 100 * NOTIFICATION_COOLDOWN_MS);
+  for (const [nth, { at }] of shown.entries())
+    if (nth > 0) assert.ok(at - shown[nth - 1]!.at >= NOTIFICATION_COOLDOWN_MS, String(at));
   assert.equal(shown.flatMap(({ keys }) => keys).length, 2_000, 'all were told of');
   assert.ok(shown.length <= 5);
 });
@@ -65,7 +66,7 @@ test('a conflict is reported once, and only while unresolved', () => {
         [0, conflict('a')],
         [5, resolved('a')],
       ],
-      QUIET_MS,
+      NOTIFICATION_COOLDOWN_MS,
     ),
     [],
   );
@@ -88,7 +89,7 @@ test('the list of reported conflicts is bounded', () => {
   let state = INITIAL_NOTIFICATION_STATE;
   for (let nth = 0; nth < 3 * REPORTED_MAX; nth += 1) {
     state = notificationStep(state, conflict(`k${nth}`), nth).state;
-    if (nth % 10 === 0) state = notificationStep(state, { type: 'timer' }, nth + QUIET_MS).state;
+    if (nth % 10 === 0) state = notificationStep(state, { type: 'timer' }, nth + NOTIFICATION_COOLDOWN_MS).state;
   }
   assert.ok(state.gathered.length <= REPORTED_MAX && state.reported.length <= REPORTED_MAX);
 });

@@ -10,7 +10,7 @@ import {
   quitAction,
   SILENT_MS,
 } from '../../../../main/desktop/quit-plan.ts';
-import { stateText } from '../../../../main/desktop/tray-model.ts';
+import { trayStateText } from '../../../../main/desktop/tray-model.ts';
 import { closingOf, closingWhileConverting } from '../../../../main/server/status/closing.ts';
 
 const version = (dot: string, value: string): object => ({
@@ -110,9 +110,9 @@ test('the tray and quitting report a conversion, during which other calls are re
   const waiting = await watch.waiting();
   context.mock.timers.tick(1_000);
   await new Promise((resolve) => setImmediate(resolve));
-  assert.equal(stateText(watch.facts), 'The encryption is being changed');
+  assert.equal(trayStateText(watch.facts), 'The encryption is being changed');
   const run = forConversion(beginQuit(0, true), SILENT_MS, waiting);
-  assert.partialDeepStrictEqual(quitAction(run, waiting, QUIT_DEADLINE_MS), { words: stateText(watch.facts) });
+  assert.partialDeepStrictEqual(quitAction(run, waiting, QUIT_DEADLINE_MS), { words: trayStateText(watch.facts) });
   assert.deepEqual(forConversion(run, QUIT_DEADLINE_MS, waiting), run);
   assert.deepEqual(quitAction(beginQuit(0, false), waiting, 0), { kind: 'quit' });
 });

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { closeAction } from '../../../../main/desktop/quit-plan.ts';
-import { factsOf, parseReminders, parseStatus, waitingOf } from '../../../../main/desktop/member-responses.ts';
+import { toDesktopFacts, parseReminders, parseStatus, waitingOf } from '../../../../main/desktop/member-responses.ts';
 import {
   type DesktopFacts,
   FACTS_UNKNOWN,
-  stateText,
+  trayStateText,
   trayModel,
   trayState,
 } from '../../../../main/desktop/tray-model.ts';
@@ -47,13 +47,13 @@ test('the menu opens, counts, pauses and quits', () => {
 });
 
 test("the tray's text follows the member's state", () => {
-  assert.equal(stateText(FINE), 'In step with 2 other devices');
-  assert.equal(stateText({ ...FINE, alive: 2 }), 'In step with 1 other device');
-  assert.equal(stateText({ ...FINE, alive: 1 }), 'No other device is here');
-  assert.equal(stateText({ ...FINE, team: null }), 'Not in a team yet');
-  assert.equal(stateText({ ...FINE, isFetching: true }), 'Fetching what the team has written');
-  assert.equal(stateText({ ...FINE, notSafe: '2 only here' }), '2 only here');
-  assert.equal(stateText(FACTS_UNKNOWN), 'Starting…');
+  assert.equal(trayStateText(FINE), 'In step with 2 other devices');
+  assert.equal(trayStateText({ ...FINE, alive: 2 }), 'In step with 1 other device');
+  assert.equal(trayStateText({ ...FINE, alive: 1 }), 'No other device is here');
+  assert.equal(trayStateText({ ...FINE, team: null }), 'Not in a team yet');
+  assert.equal(trayStateText({ ...FINE, isFetching: true }), 'Fetching what the team has written');
+  assert.equal(trayStateText({ ...FINE, notSafe: '2 only here' }), '2 only here');
+  assert.equal(trayStateText(FACTS_UNKNOWN), 'Starting…');
 });
 
 test('a window hides only in a tray, after asking once', () => {
@@ -84,7 +84,7 @@ const STATUS = {
 };
 
 test('an invalid status gives no facts', () => {
-  const facts = factsOf({ phase: 'running', status: parseStatus(STATUS), conflicts: 4, safeModeReason: null });
+  const facts = toDesktopFacts({ phase: 'running', status: parseStatus(STATUS), conflicts: 4, safeModeReason: null });
   assert.deepEqual(facts, {
     phase: 'running',
     team: 'Orchard',
@@ -105,7 +105,7 @@ test('an invalid status gives no facts', () => {
   ])
     assert.equal(parseStatus(bad), null);
   const problemOf = (status: unknown, reason: string | null = null): string | null =>
-    factsOf({ phase: 'running', status: parseStatus(status), conflicts: 0, safeModeReason: reason }).problem;
+    toDesktopFacts({ phase: 'running', status: parseStatus(status), conflicts: 0, safeModeReason: reason }).problem;
   assert.match(problemOf({ ...STATUS, disk: { readOnly: 'full' } }) ?? '', /takes no writes/);
   assert.match(problemOf({ ...STATUS, quarantine: 'This data folder runs twice.' }) ?? '', /takes no writes/);
   assert.match(problemOf({ ...STATUS, membership: { status: 'removed' } }) ?? '', /was removed/);
@@ -143,13 +143,13 @@ test('the tray follows the system language, including the member’s phrases', (
     writes,
   });
   const status = parseStatus({ ...STATUS, hints: {}, closing });
-  const facts = factsOf({ phase: 'running', status, conflicts: 1, safeModeReason: null });
+  const facts = toDesktopFacts({ phase: 'running', status, conflicts: 1, safeModeReason: null });
   assert.equal(trayModel(facts, false).tooltip, 'Ringleaf: Orchard\n1 Konflikt. 2 nur hier');
 });
 
 test('the tray names unsaved typing, and closing the window waits for it', () => {
   for (const facts of [FINE, { ...FINE, members: 1, alive: 1 }])
-    assert.equal(stateText({ ...facts, hasUnsavedTyping: true }), 'Your typing is not saved yet');
+    assert.equal(trayStateText({ ...facts, hasUnsavedTyping: true }), 'Your typing is not saved yet');
   const facts = { hasTray: false, closeToTray: null, quitting: false, isAdding: false };
   assert.equal(closeAction({ ...facts, hasUnsavedTyping: true }), 'quit');
 });

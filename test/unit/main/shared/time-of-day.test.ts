@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { typeOf } from '../../../../main/shared/fields/column-types.ts';
-import { kindOf } from '../../../../main/shared/fields/kinds.ts';
+import { columnTypeOf } from '../../../../main/shared/fields/column-types.ts';
+import { fieldKindOfValue } from '../../../../main/shared/fields/kinds.ts';
 import { PLAIN_NOTATION } from '../../../../main/shared/fields/notation.ts';
 
-const date = typeOf({ field: 'due', label: 'Due', kind: 'date' });
+const date = columnTypeOf({ field: 'due', label: 'Due', kind: 'date' });
 
 test('a date column reads, shows and sorts times of day', () => {
   for (const typed of ['1.5.26 14:30', '01.05.2026, 14:30 Uhr', 'May 1, 2026 at 2:30 PM'])
@@ -15,7 +15,7 @@ test('a date column reads, shows and sorts times of day', () => {
     sorted.toReversed().sort((a, b) => Number(date.sortKey(a)) - Number(date.sortKey(b))),
     sorted,
   );
-  assert.ok(sorted.every((value) => kindOf(value).name === 'date'));
+  assert.ok(sorted.every((value) => fieldKindOfValue(value).name === 'date'));
 });
 
 test('an impossible time, or one with a time zone, is not a date', () => {

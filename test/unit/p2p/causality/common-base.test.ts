@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { baseOf, commonBase, roundsOf } from '../../../../p2p/causality/common-base.ts';
+import { commonBaseOf, commonBase, roundsOf } from '../../../../p2p/causality/common-base.ts';
 import { EMPTY_CONTEXT, only, union } from '../../../../p2p/causality/causal-context.ts';
 import type { StoredSibling } from '../../../../p2p/causality/sibling.ts';
 import { latestOnly, liveSiblings } from '../../../../p2p/causality/key-object.ts';
@@ -97,7 +97,7 @@ test('siblings that have most in common are merged first', () => {
 test('CV-9 a base is old if two of three siblings have more in common', () => {
   const [v1, v2] = [version(1, []), version(2, [1])];
   const isOld = (...numbers: readonly (readonly number[])[]): boolean | undefined =>
-    baseOf(
+    commonBaseOf(
       numbers.map((seen) => version(9, seen).seen),
       [v1, v2],
     )?.isOld;

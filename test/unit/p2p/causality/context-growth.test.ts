@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { EARLIER_TOKEN_CHARS_MAX } from '../../../../p2p/bounds.ts';
 import { contextToken, readToken, sealOf } from '../../../../p2p/causality/context-token.ts';
 import type { KeyObject } from '../../../../p2p/causality/sibling.ts';
-import { EMPTY_OBJECT, write } from '../../../../p2p/causality/key-object.ts';
+import { EMPTY_OBJECT, applyWrite } from '../../../../p2p/causality/key-object.ts';
 import { encodeObject } from '../../../../p2p/causality/object-codec.ts';
 import { keyRef } from '../../../../p2p/ring/position.ts';
 
@@ -18,7 +18,7 @@ function writtenIn(openings: number): KeyObject {
   for (let opening = 0; opening < openings; opening += 1) {
     const actor = randomBytes(8).toString('base64url');
     for (let counter = 1; counter <= 10; counter += 1) {
-      object = write(object, object.context, {
+      object = applyWrite(object, object.context, {
         dot: { actor, counter: counter * 100 },
         value: new Uint8Array(1),
         contentType: 't',

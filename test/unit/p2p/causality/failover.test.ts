@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
-import { EMPTY_OBJECT, latestOnly, merge, write, writeLatest } from '../../../../p2p/causality/key-object.ts';
+import { EMPTY_OBJECT, latestOnly, merge, applyWrite, writeLatest } from '../../../../p2p/causality/key-object.ts';
 import { distinctWrites, failoverMark } from '../../../../p2p/causality/replaced-writes.ts';
 import type { KeyObject, NewSibling } from '../../../../p2p/causality/sibling.ts';
 
@@ -13,7 +13,7 @@ function version(actor: string, counter: number, value = counter): NewSibling {
 
 function attemptAt(actor: string, failovers: number): KeyObject {
   const sibling = version(actor, 1);
-  return write(EMPTY_OBJECT, failovers === 0 ? EMPTY_CONTEXT : failoverMark(sibling, failovers), sibling).object;
+  return applyWrite(EMPTY_OBJECT, failovers === 0 ? EMPTY_CONTEXT : failoverMark(sibling, failovers), sibling).object;
 }
 
 const shown = ({ siblings }: KeyObject) => distinctWrites(siblings).map(({ value }) => value?.[0]);
@@ -22,13 +22,13 @@ test('CV-11 a failover hides earlier attempts after any number of writes, and no
   let object = attemptAt('c', 2);
   const earlier = merge(attemptAt('a', 0), attemptAt('b', 1));
   assert.deepEqual(shown(merge(earlier, object)), [1]);
-  for (let at = 2; at <= 20; at += 1) object = write(object, object.context, version('c', at)).object;
+  for (let at = 2; at <= 20; at += 1) object = applyWrite(object, object.context, version('c', at)).object;
   assert.deepEqual(shown(merge(earlier, object)), [20]);
-  assert.deepEqual(shown(write(object, EMPTY_CONTEXT, version('d', 1, 99)).object), [20, 99]);
+  assert.deepEqual(shown(applyWrite(object, EMPTY_CONTEXT, version('d', 1, 99)).object), [20, 99]);
 });
 
 test('CV-11 the attempt of a member that wakes late is not the last writer', () => {
-  const late = write(EMPTY_OBJECT, EMPTY_CONTEXT, { ...version('a', 1), stamp: 100 }).object;
+  const late = applyWrite(EMPTY_OBJECT, EMPTY_CONTEXT, { ...version('a', 1), stamp: 100 }).object;
   const { object } = writeLatest(attemptAt('b', 1), EMPTY_CONTEXT, version('b', 2));
   assert.deepEqual(shown(latestOnly(merge(late, object))), [2]);
 });

@@ -4,11 +4,11 @@ import { test } from 'node:test';
 import { HEARTBEAT_MAX, INCARNATION_MAX, BOOTS_MAX } from '../../../../p2p/bounds.ts';
 import { ByteWriter } from '../../../../p2p/bytes/byte-writer.ts';
 import { admitMember, signRecord } from '../../../../p2p/membership/admission.ts';
-import { encodeRecord } from '../../../../p2p/membership/member-record.ts';
+import { encodeMemberRecord } from '../../../../p2p/membership/member-record.ts';
 import type { Effect, Now } from '../../../../p2p/kernel/events.ts';
 import type { Node } from '../../../../p2p/node/node.ts';
 import { signBoot } from '../../../../p2p/fencing/signed-boots.ts';
-import { BOOT_ROW, QUIET_MS } from '../../../../p2p/fencing/clone-detector.ts';
+import { BOOT_ROW, CLONE_SILENCE_MS } from '../../../../p2p/fencing/clone-detector.ts';
 import { decodeMessage, encodeMessage } from '../../../../p2p/wire/codec.ts';
 import { fakeSigner } from '../../../sim/world/fake-signer.ts';
 import { testNode } from '../node/test-node.ts';
@@ -136,7 +136,7 @@ function tellsByRecord(when: string): void {
   );
   const delta = {
     kind: 'gossip-delta',
-    records: [encodeRecord(later)],
+    records: [encodeMemberRecord(later)],
     buckets: [],
     root: NO_HASH,
     wanted: [],
@@ -243,10 +243,11 @@ test('MB-28 a clone is detected only when its boot overtakes this member a secon
 test('MB-28 a clone resumes once the other instance stays silent', () => {
   const node = started(3);
   node.step({ kind: 'peer', event: { kind: 'refused-as-copy', member: 'ben' } }, at(2_000));
-  for (let nowMs = 3_000; nowMs < 2_000 + QUIET_MS; nowMs += 1_000) node.step({ kind: 'wake' }, at(nowMs));
+  for (let nowMs = 3_000; nowMs < 2_000 + CLONE_SILENCE_MS; nowMs += 1_000) node.step({ kind: 'wake' }, at(nowMs));
   assert.equal(node.core.fencing.clones.isCloned, true);
-  node.step({ kind: 'peer', event: { kind: 'connected', member: 'ben', address: '' } }, at(2_000 + QUIET_MS));
-  for (let nowMs = 2_000 + QUIET_MS; nowMs < 5_000 + QUIET_MS; nowMs += 1_000) node.step({ kind: 'wake' }, at(nowMs));
+  node.step({ kind: 'peer', event: { kind: 'connected', member: 'ben', address: '' } }, at(2_000 + CLONE_SILENCE_MS));
+  for (let nowMs = 2_000 + CLONE_SILENCE_MS; nowMs < 5_000 + CLONE_SILENCE_MS; nowMs += 1_000)
+    node.step({ kind: 'wake' }, at(nowMs));
   assert.equal(node.core.fencing.clones.isCloned, false);
 });
 

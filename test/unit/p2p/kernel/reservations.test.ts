@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { DEFAULT_CONFIG } from '../../../../p2p/config.ts';
 import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
-import { EMPTY_OBJECT, write } from '../../../../p2p/causality/key-object.ts';
+import { EMPTY_OBJECT, applyWrite } from '../../../../p2p/causality/key-object.ts';
 import { encodeObject } from '../../../../p2p/causality/object-codec.ts';
 import type { Command } from '../../../../p2p/kernel/commands.ts';
 import type { Effect } from '../../../../p2p/kernel/events.ts';
@@ -68,7 +68,7 @@ test('AC-20 an answered read holds its reservation until the disk responds', () 
     writtenAt: 1,
     writeId: '',
   };
-  const object = encodeObject(write(EMPTY_OBJECT, EMPTY_CONTEXT, sibling).object);
+  const object = encodeObject(applyWrite(EMPTY_OBJECT, EMPTY_CONTEXT, sibling).object);
   // One peer is queried at first, and the second when the local disk is slow.
   team.wait(DEFAULT_CONFIG.hedgeAfterMs);
   const replies = [...sent(asking, 'read'), ...sent(team.step({ kind: 'wake' }), 'read')].flatMap(({ to, id }) =>

@@ -5,7 +5,7 @@ import { mkdtemp, open, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { mock, test } from 'node:test';
-import { writeDurably } from '../../../../p2p/libp2p/keys/durable-file.ts';
+import { writeKeyFileDurably } from '../../../../p2p/libp2p/keys/durable-file.ts';
 import { SKIP } from '../../../systems.ts';
 
 test('ST-11 a key or credentials file is durable before it is used', { skip: SKIP.withoutFolderSync }, async () => {
@@ -23,13 +23,13 @@ test('ST-11 a key or credentials file is durable before it is used', { skip: SKI
     return sync.call(this);
   });
   try {
-    await writeDurably(path, new Uint8Array([1, 2]));
+    await writeKeyFileDurably(path, new Uint8Array([1, 2]));
     assert.deepEqual(synced, ['file, without the name', 'folder, with the name']);
   } finally {
     mock.restoreAll();
   }
   assert.deepEqual([...(await readFile(path))], [1, 2]);
-  await assert.rejects(writeDurably(join(dir, 'gone', 'x'), new Uint8Array(1)));
+  await assert.rejects(writeKeyFileDurably(join(dir, 'gone', 'x'), new Uint8Array(1)));
   assert.deepEqual(await readdir(dir), ['identity.key'], 'nothing is left beside it');
   await rm(dir, { recursive: true });
 });

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decode, encode } from 'dns-packet';
 import fc from 'fast-check';
-import { decodeMdnsMessage, encodeAnswer, encodeQuery } from '../../../../p2p/libp2p/discovery/mdns-message.ts';
+import { decodeMdnsMessage, encodeMdnsAnswer, encodeQuery } from '../../../../p2p/libp2p/discovery/mdns-message.ts';
 
 const SERVICE = '_rl0123456789ab._udp.local';
 const MEMBER = '12D3KooWEZLqAqeyrJfMBhqcyYmtNqjgcKRk9yAcf2p9bkHXoxpz';
@@ -34,7 +34,7 @@ test('MB-153 messages are compatible with @libp2p/mdns', () => {
   });
 
   assert.equal(decode(Buffer.from(encodeQuery(SERVICE, 'x2'))).questions?.[0]?.name, SERVICE);
-  const [pointer, text] = decode(Buffer.from(encodeAnswer(SERVICE, 'x2', [ADDRESS]))).answers ?? [];
+  const [pointer, text] = decode(Buffer.from(encodeMdnsAnswer(SERVICE, 'x2', [ADDRESS]))).answers ?? [];
   assert.deepEqual(
     [pointer?.type, pointer?.name, text?.type === 'TXT' && String(text.data)],
     ['PTR', SERVICE, `dnsaddr=${ADDRESS}`],
@@ -42,7 +42,7 @@ test('MB-153 messages are compatible with @libp2p/mdns', () => {
 });
 
 test('MB-153 an answer fits into one datagram; other services are ignored', () => {
-  const answer = encodeAnswer(
+  const answer = encodeMdnsAnswer(
     SERVICE,
     'x2',
     Array.from({ length: 64 }, () => ADDRESS),
@@ -54,7 +54,7 @@ test('MB-153 an answer fits into one datagram; other services are ignored', () =
 
 test('MB-160 a response carries names as well as addresses', () => {
   const texts = ['team=Orchard', 'person=Zoë'];
-  assert.deepEqual(decodeMdnsMessage(SERVICE, encodeAnswer(SERVICE, 'x2', [ADDRESS], texts)), {
+  assert.deepEqual(decodeMdnsMessage(SERVICE, encodeMdnsAnswer(SERVICE, 'x2', [ADDRESS], texts)), {
     kind: 'answer',
     by: 'x2',
     member: MEMBER,
@@ -64,7 +64,7 @@ test('MB-160 a response carries names as well as addresses', () => {
 });
 
 test('MB-153 decoding arbitrary bytes never throws', () => {
-  const like = Buffer.from(encodeAnswer(SERVICE, 'x2', [ADDRESS]));
+  const like = Buffer.from(encodeMdnsAnswer(SERVICE, 'x2', [ADDRESS]));
   const damaged = fc
     .tuple(fc.nat(like.length - 1), fc.nat(255))
     .map(([at, byte]) => Buffer.from(like).fill(byte, at, at + 1));

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { createServer, type Server } from 'node:net';
 import { after, test } from 'node:test';
-import { outcomeOf } from '../../../../p2p/libp2p/dialling/dial-failure.ts';
+import { classifyDialFailure } from '../../../../p2p/libp2p/dialling/dial-failure.ts';
 import type { DialOutcome } from '../../../../p2p/libp2p/dialling/facts.ts';
 import { NetworkObservations } from '../../../../p2p/libp2p/dialling/network-observations.ts';
 import { TIMEOUT } from '../../../patience.ts';
@@ -41,10 +41,10 @@ test('network errors become kinds that a person can act on', () => {
     [undefined, 'failed'],
     [coded('__proto__'), 'failed'],
   ];
-  for (const [error, outcome] of table) assert.equal(outcomeOf(error), outcome, String(error));
+  for (const [error, outcome] of table) assert.equal(classifyDialFailure(error), outcome, String(error));
   const circle: Error & { cause?: unknown } = new Error('a');
   circle.cause = circle;
-  assert.equal(outcomeOf(circle), 'failed');
+  assert.equal(classifyDialFailure(circle), 'failed');
 });
 
 test('observations are bounded, count failures, and end with an admission', () => {

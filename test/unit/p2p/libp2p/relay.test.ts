@@ -10,7 +10,7 @@ import type { Invite } from '../../../../p2p/libp2p/joining/invite.ts';
 import { circuitAddress } from '../../../../p2p/libp2p/relay/circuit-addresses.ts';
 import { openCircuitTransport } from '../../../../p2p/libp2p/relay/circuits.ts';
 import { requestPass } from '../../../../p2p/libp2p/relay/guest-pass.ts';
-import { reserve } from '../../../../p2p/libp2p/relay/reservations.ts';
+import { requestRelayReservation } from '../../../../p2p/libp2p/relay/reservations.ts';
 import { relayMark } from '../../../../p2p/membership/listen-addresses.ts';
 import { PATIENCE_MS } from '../../../patience.ts';
 import { introduce, newIdentity, quiet, startPeer, until, type Peer } from './harness.ts';
@@ -48,7 +48,7 @@ async function visit(t: TestContext, relay: Peer) {
   const connection = await node.dial(multiaddr(relay.host.addresses()[0]));
   const transport = await openCircuitTransport(node.services.addresses.components, () => connection);
   return {
-    reserve: () => reserve(connection),
+    reserve: () => requestRelayReservation(connection),
     dial: (to: Peer) => transport.dial(circuitAddress(connection, to.id), signal),
     requestPass: (inviter: Peer, secret: Uint8Array) => {
       const unread = { teamName: '', addresses: [], inviteId: randomBytes(8), expiresAt: 0 };

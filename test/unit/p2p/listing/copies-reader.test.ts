@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
-import { EMPTY_OBJECT, write } from '../../../../p2p/causality/key-object.ts';
+import { EMPTY_OBJECT, applyWrite } from '../../../../p2p/causality/key-object.ts';
 import { encodeObject } from '../../../../p2p/causality/object-codec.ts';
 import type { Kernel } from '../../../../p2p/kernel/kernel.ts';
 import type { TeamState } from '../../../../p2p/membership/team-state.ts';
@@ -11,7 +11,7 @@ import type { ReplicaServer } from '../../../../p2p/replica/replica-server.ts';
 import { keyRef } from '../../../../p2p/ring/position.ts';
 import type { Message } from '../../../../p2p/wire/message.ts';
 
-const OBJECT = write(EMPTY_OBJECT, EMPTY_CONTEXT, {
+const OBJECT = applyWrite(EMPTY_OBJECT, EMPTY_CONTEXT, {
   dot: { actor: 'x', counter: 1 },
   value: new Uint8Array(1),
   contentType: '',

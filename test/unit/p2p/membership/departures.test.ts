@@ -4,7 +4,7 @@ import { admitMember, signRecord } from '../../../../p2p/membership/admission.ts
 import type { Command, Outcome } from '../../../../p2p/kernel/commands.ts';
 import type { Effect } from '../../../../p2p/kernel/events.ts';
 import type { Node } from '../../../../p2p/node/node.ts';
-import { decodeRecord, encodeRecord } from '../../../../p2p/membership/member-record.ts';
+import { decodeRecord, encodeMemberRecord } from '../../../../p2p/membership/member-record.ts';
 import { MEMBER_ROW } from '../../../../p2p/membership/local-member.ts';
 import type { MemberRecord, OwnStatus } from '../../../../p2p/types.ts';
 import { fakeSigner } from '../../../sim/world/fake-signer.ts';
@@ -135,7 +135,7 @@ test('TR-32 a failed commit of the leave is retried before announcing it', () =>
 test('TR-33 a former member announces its departure to every peer that connects', () => {
   const node = testNode({
     profile: { introduced: [recordOf('ben', 1, 'up')] },
-    remembered: [{ name: `${MEMBER_ROW}ada`, bytes: encodeRecord(recordOf('ada', 7, 'left')) }],
+    remembered: [{ name: `${MEMBER_ROW}ada`, bytes: encodeMemberRecord(recordOf('ada', 7, 'left')) }],
   });
   node.start(NOW);
   assert.equal(node.core.team.departed, 'left');

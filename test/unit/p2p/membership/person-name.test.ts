@@ -6,7 +6,7 @@ import { PERSON_BYTES_MAX } from '../../../../p2p/bounds.ts';
 import { MalformedError } from '../../../../p2p/bytes/byte-reader.ts';
 import { ByteWriter } from '../../../../p2p/bytes/byte-writer.ts';
 import { isAuthentic, admitMember, signRecord } from '../../../../p2p/membership/admission.ts';
-import { decodeRecord, encodeRecord, recordBody } from '../../../../p2p/membership/member-record.ts';
+import { decodeRecord, encodeMemberRecord, recordBody } from '../../../../p2p/membership/member-record.ts';
 import { isPersonName } from '../../../../p2p/membership/person-name.ts';
 import { foundTeam } from '../../../../p2p/membership/team.ts';
 import type { MemberRecord } from '../../../../p2p/types.ts';
@@ -48,7 +48,7 @@ function saying(text: string): Uint8Array {
 
 test('MB-32 a record without a person keeps its old bytes', () => {
   const written = [former, { ...former, zone: undefined, removal: { ...statement, by: 'cleo' } }].map((record) =>
-    Buffer.from(encodeRecord(record)).toString('hex'),
+    Buffer.from(encodeMemberRecord(record)).toString('hex'),
   );
   assert.deepEqual(written, BEFORE);
   const [first, second] = BEFORE.map((hex) => decodeRecord(Buffer.from(hex, 'hex')));
@@ -64,7 +64,7 @@ test("MB-32 a record's signature covers its user name", () => {
     fc.property(memberRecord, person, person, ({ person: _, removal: __, ...record }, name, another) => {
       const admission = admitMember(team, ada, 'ben', 1);
       const signed = signRecord({ ...record, member: 'ben', status: 'up', admission, person: name }, fakeSigner('ben'));
-      const back = decodeRecord(encodeRecord(signed));
+      const back = decodeRecord(encodeMemberRecord(signed));
       assert.equal(back.person, name);
       assert.equal(isAuthentic(team, back, known, ada), true);
       const { person: taken, ...nobody } = back;

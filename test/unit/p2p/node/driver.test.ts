@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
-import { EMPTY_OBJECT, write } from '../../../../p2p/causality/key-object.ts';
+import { EMPTY_OBJECT, applyWrite } from '../../../../p2p/causality/key-object.ts';
 import { decodeObject, encodeObject } from '../../../../p2p/causality/object-codec.ts';
 import { keyRef } from '../../../../p2p/ring/position.ts';
 import { decodeMessage, encodeMessage } from '../../../../p2p/wire/codec.ts';
@@ -51,7 +51,7 @@ test('AE-8 a store without file handles does not lose its records', async () => 
       told = (message) => {
         if (message.kind === 'replicate-reply' && message.id === id) resolve(message.durable);
       };
-      const { object } = write(EMPTY_OBJECT, EMPTY_CONTEXT, {
+      const { object } = applyWrite(EMPTY_OBJECT, EMPTY_CONTEXT, {
         dot: { actor, counter: 1 },
         value: new TextEncoder().encode(actor),
         contentType: 't',

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
 import { DEFAULT_CONFIG } from '../../../../p2p/config.ts';
-import { EMPTY_OBJECT, write } from '../../../../p2p/causality/key-object.ts';
+import { EMPTY_OBJECT, applyWrite } from '../../../../p2p/causality/key-object.ts';
 import { decodeObject, encodeObject } from '../../../../p2p/causality/object-codec.ts';
 import { DotAllocator } from '../../../../p2p/writes/dot-allocator.ts';
 import type { Effect, Event, StoreFailure } from '../../../../p2p/kernel/events.ts';
@@ -55,7 +55,7 @@ test('AE-8 ST-30 an unreadable record is neither overwritten nor damaged', () =>
   node.start(NOW);
   node.core.team.detector.connected('ben', NOW.nowMs);
   const object = encodeObject(
-    write(EMPTY_OBJECT, EMPTY_CONTEXT, {
+    applyWrite(EMPTY_OBJECT, EMPTY_CONTEXT, {
       dot: { actor: 'other', counter: 1 },
       value: new Uint8Array(1),
       contentType: 't',

@@ -3,16 +3,16 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { encodeAnswer, encodeRequest, NONCE_BYTES } from '../../../../p2p/pairing/messages.ts';
+import { encodePairingAnswer, encodeRequest, PAIRING_NONCE_BYTES } from '../../../../p2p/pairing/messages.ts';
 import { PairingJoiner, PairingMember } from '../../../../p2p/pairing/pairing.ts';
 import type { JoinerStep, MemberStep } from '../../../../p2p/pairing/pairing.ts';
 
 const BEN = { name: 'Workshop', person: 'Ben Ito' };
 
 /** Each side takes its own id and the id of the peer it believes it is talking to. */
-const joinerAt = (joiner: string, member: string, nonce = randomBytes(NONCE_BYTES)) =>
+const joinerAt = (joiner: string, member: string, nonce = randomBytes(PAIRING_NONCE_BYTES)) =>
   new PairingJoiner({ joiner, member, nonce }, BEN);
-const memberAt = (member: string, joiner: string, nonce = randomBytes(NONCE_BYTES)) =>
+const memberAt = (member: string, joiner: string, nonce = randomBytes(PAIRING_NONCE_BYTES)) =>
   new PairingMember({ joiner, member, nonce });
 
 function is<K extends string, S extends { readonly kind: string }>(step: S, kind: K): Extract<S, { readonly kind: K }> {
@@ -32,7 +32,10 @@ test('SC-160 two devices that meet show the same words', () => {
   const { there, here } = meet(joiner, memberAt('M', 'J'));
   assert.deepEqual(there.digest, here.digest);
   assert.deepEqual(here.asker, BEN);
-  assert.deepEqual(joiner.take(encodeAnswer({ kind: 'invite', invite: 'link' })), { kind: 'invited', invite: 'link' });
+  assert.deepEqual(joiner.take(encodePairingAnswer({ kind: 'invite', invite: 'link' })), {
+    kind: 'invited',
+    invite: 'link',
+  });
   const again = meet(joinerAt('J', 'M'), memberAt('M', 'J'));
   assert.notDeepEqual(again.here.digest, here.digest, 'words are of one connection');
 });
@@ -44,7 +47,7 @@ test('SC-161 a device in between shows both sides different words', () => {
   const there = is<'compare', JoinerStep>(joiner.take(passedOn.say), 'compare');
   is<'broken', MemberStep>(member.take(there.say), 'broken');
   // The attacker runs two sessions, reusing its nonce wherever it can choose one.
-  const own = randomBytes(NONCE_BYTES);
+  const own = randomBytes(PAIRING_NONCE_BYTES);
   const towardsMember = meet(joinerAt('T', 'M', own), memberAt('M', 'T'));
   const towardsJoiner = meet(joinerAt('J', 'T'), memberAt('T', 'J', own));
   assert.notDeepEqual(towardsMember.here.digest, towardsJoiner.there.digest);
@@ -56,17 +59,17 @@ test('SC-161 a joiner cannot change its nonce after committing', () => {
   const { say } = is<'asked', MemberStep>(member.take(inBetween.opening), 'asked');
   is<'compare', JoinerStep>(inBetween.take(say), 'compare');
   // The attacker now has the member's nonce, and could compute the words for any nonce of its own.
-  is<'broken', MemberStep>(member.take(randomBytes(NONCE_BYTES)), 'broken');
-  is<'broken', MemberStep>(member.take(randomBytes(NONCE_BYTES)), 'broken');
+  is<'broken', MemberStep>(member.take(randomBytes(PAIRING_NONCE_BYTES)), 'broken');
+  is<'broken', MemberStep>(member.take(randomBytes(PAIRING_NONCE_BYTES)), 'broken');
 });
 
 test('SC-161 an answer out of order ends the pairing', () => {
   const early = joinerAt('J', 'M');
-  is<'broken', JoinerStep>(early.take(encodeAnswer({ kind: 'invite', invite: 'link' })), 'broken');
-  const nonce = encodeAnswer({ kind: 'nonce', nonce: randomBytes(NONCE_BYTES) });
+  is<'broken', JoinerStep>(early.take(encodePairingAnswer({ kind: 'invite', invite: 'link' })), 'broken');
+  const nonce = encodePairingAnswer({ kind: 'nonce', nonce: randomBytes(PAIRING_NONCE_BYTES) });
   is<'compare', JoinerStep>(early.take(nonce), 'compare');
   is<'broken', JoinerStep>(early.take(nonce), 'broken');
-  assert.deepEqual(joinerAt('J', 'M').take(encodeAnswer({ kind: 'refused', why: 'busy' })), {
+  assert.deepEqual(joinerAt('J', 'M').take(encodePairingAnswer({ kind: 'refused', why: 'busy' })), {
     kind: 'refused',
     why: 'busy',
   });

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { DEFAULT_CONFIG } from '../../../../p2p/config.ts';
 import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
-import { EMPTY_OBJECT, write } from '../../../../p2p/causality/key-object.ts';
+import { EMPTY_OBJECT, applyWrite } from '../../../../p2p/causality/key-object.ts';
 import { decodeObject, encodeObject } from '../../../../p2p/causality/object-codec.ts';
 import type { Effect, Event } from '../../../../p2p/kernel/events.ts';
 import type { Node } from '../../../../p2p/node/node.ts';
@@ -17,7 +17,7 @@ const REST_MS = DEFAULT_CONFIG.scrubRestMs;
 const START_MS = 10 * REST_MS;
 const EMPTY_PAGE: ScanPage = { records: 64, damaged: [], unlisted: [], miscounted: [], next: undefined };
 const OBJECT = encodeObject(
-  write(EMPTY_OBJECT, EMPTY_CONTEXT, {
+  applyWrite(EMPTY_OBJECT, EMPTY_CONTEXT, {
     dot: { actor: 'x', counter: 1 },
     value: new Uint8Array([1]),
     contentType: '',

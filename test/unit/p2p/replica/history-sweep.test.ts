@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { DEFAULT_CONFIG } from '../../../../p2p/config.ts';
 import { EMPTY_CONTEXT, withWrite } from '../../../../p2p/causality/causal-context.ts';
 import type { KeyObject } from '../../../../p2p/causality/sibling.ts';
-import { EMPTY_OBJECT, write } from '../../../../p2p/causality/key-object.ts';
+import { EMPTY_OBJECT, applyWrite } from '../../../../p2p/causality/key-object.ts';
 import { encodeObject } from '../../../../p2p/causality/object-codec.ts';
 import type { Effect, Event } from '../../../../p2p/kernel/events.ts';
 import type { Node } from '../../../../p2p/node/node.ts';
@@ -36,7 +36,7 @@ function run(node: Node, forMs: number, answer: Answers): Effect[] {
 
 function written(object: KeyObject, counter: number): KeyObject {
   const seen = counter === 1 ? EMPTY_CONTEXT : withWrite(EMPTY_CONTEXT, { actor: 'x', counter: 1 });
-  return write(object, seen, {
+  return applyWrite(object, seen, {
     dot: { actor: 'x', counter },
     value: new Uint8Array([counter]),
     contentType: '',

@@ -1,7 +1,7 @@
 /** An example ring: three devices with four virtual nodes each, and 400 positions. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { createRing, preferZones, walk } from '../../../../p2p/ring/hash-ring.ts';
+import { createRing, preferZones, walkRing } from '../../../../p2p/ring/hash-ring.ts';
 
 const TOKENS = { A: [50, 130, 270, 340], B: [80, 190, 310, 390], C: [20, 160, 230, 360] };
 const ring = createRing(
@@ -10,7 +10,7 @@ const ring = createRing(
 const seats = new Map(Object.keys(TOKENS).map((member) => [member, { machine: member, zone: undefined }]));
 
 const at = (position: number, limit = 3): string =>
-  walk(ring, BigInt(position), seats, limit)
+  walkRing(ring, BigInt(position), seats, limit)
     .map(({ member, token }) => `${member}${token}`)
     .join(' ');
 
@@ -35,7 +35,7 @@ test('RG-4 two members on one machine are one copy', () => {
     [...seats].map(([member, { zone }]) => [member, { machine: member === 'C' ? 'A' : member, zone }]),
   );
   assert.deepEqual(
-    walk(ring, 120n, shared, 3).map(({ member }) => member),
+    walkRing(ring, 120n, shared, 3).map(({ member }) => member),
     ['A', 'B'],
   );
 });
@@ -46,15 +46,15 @@ test('RG-5 distinct zones come first, in the order of the ring', () => {
     ['C', { machine: 'C', zone: 'attic' }],
     ['B', { machine: 'B', zone: 'cellar' }],
   ]);
-  const names = preferZones(walk(ring, 120n, zoned, 3), zoned, 2).map(({ member }) => member);
+  const names = preferZones(walkRing(ring, 120n, zoned, 3), zoned, 2).map(({ member }) => member);
   assert.deepEqual(names, ['A', 'B', 'C']);
 });
 
 test('RG-4 an empty ring has no owners; members without tokens are skipped', () => {
-  assert.deepEqual(walk(createRing([]), 7n, seats, 3), []);
+  assert.deepEqual(walkRing(createRing([]), 7n, seats, 3), []);
   const twoSeats = new Map([...seats].filter(([member]) => member !== 'A'));
   assert.deepEqual(
-    walk(ring, 120n, twoSeats, 3).map(({ member }) => member),
+    walkRing(ring, 120n, twoSeats, 3).map(({ member }) => member),
     ['C', 'B'],
   );
 });

@@ -7,7 +7,7 @@ import { MalformedError } from '../../../../p2p/bytes/byte-reader.ts';
 import { ByteWriter } from '../../../../p2p/bytes/byte-writer.ts';
 import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
 import { contextToken, readToken } from '../../../../p2p/causality/context-token.ts';
-import { EMPTY_OBJECT, merge, write, writeLatest } from '../../../../p2p/causality/key-object.ts';
+import { EMPTY_OBJECT, merge, applyWrite, writeLatest } from '../../../../p2p/causality/key-object.ts';
 import { decodeObject, encodeObject } from '../../../../p2p/causality/object-codec.ts';
 import { STAMP_MAX, CLIENT_STAMP_MAX, STAMPS_PER_MS } from '../../../../p2p/causality/stamp.ts';
 import { encodeBucketRecord } from '../../../../p2p/membership/bucket-registry.ts';
@@ -160,7 +160,7 @@ test('CV-19 an object with an impossible stamp is malformed', () => {
 
 test('LW-7 a row says when a late retry may replace it', () => {
   const made = { value: new Uint8Array(1), contentType: '', writtenBy: '', writtenAt: 0 };
-  const first = write(EMPTY_OBJECT, EMPTY_CONTEXT, {
+  const first = applyWrite(EMPTY_OBJECT, EMPTY_CONTEXT, {
     ...made,
     dot: { actor: 'x', counter: 1 },
     stamp: 1,
@@ -173,7 +173,7 @@ test('LW-7 a row says when a late retry may replace it', () => {
     stamp: 2,
     writeId: '~',
   });
-  const retried = write(EMPTY_OBJECT, EMPTY_CONTEXT, {
+  const retried = applyWrite(EMPTY_OBJECT, EMPTY_CONTEXT, {
     ...made,
     dot: { actor: 'y', counter: 1 },
     stamp: 3,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ClientFrame } from '../../../../main/contract/index.ts';
-import { CALL_TIMEOUT_MS, connect } from '../../../../renderer/client/client.ts';
+import { CALL_TIMEOUT_MS, connectWindowClient } from '../../../../renderer/client/client.ts';
 import { isRemotePage, connectionLostText } from '../../../../renderer/client/connection-text.ts';
 
 test('calls reach the member and fail when it is lost', async (t) => {
@@ -13,7 +13,7 @@ test('calls reach the member and fail when it is lost', async (t) => {
     if ('call' in data && data.call !== 'members') port1.postMessage({ id: data.id, result: [data.call, data.params] });
   };
   // Returning the client from an async function must not treat it as a promise.
-  const client = await (async () => connect())();
+  const client = await (async () => connectWindowClient())();
   await assert.rejects(client.ring({}), { code: 'ENGINE_UNREACHABLE' });
   page.dispatchEvent(
     Object.assign(new Event('message'), { source: page, data: { type: 'ringleaf-port' }, ports: [port2] }),
@@ -34,7 +34,7 @@ test('screens reload when an unresponsive member responds again', async (t) => {
   const { port1, port2 } = new MessageChannel();
   t.after(() => port1.close());
   const seen: string[] = [];
-  const client = connect();
+  const client = connectWindowClient();
   client.onEvent(({ type }) => void seen.push(type));
   page.dispatchEvent(
     Object.assign(new Event('message'), { source: page, data: { type: 'ringleaf-port' }, ports: [port2] }),
@@ -61,7 +61,7 @@ test('an oversized call is rejected and the connection stays open', async (t) =>
     sent.push(JSON.stringify(data).length);
     port1.postMessage({ id: data.id, result: {} });
   };
-  const client = connect();
+  const client = connectWindowClient();
   page.dispatchEvent(
     Object.assign(new Event('message'), { source: page, data: { type: 'ringleaf-port' }, ports: [port2] }),
   );
@@ -105,7 +105,7 @@ test('calls other than announcements outlast a conversion, and then arrive once 
       ...(isRefused ? { error: { code: 'CONVERTING', message: '' } } : { result: [] }),
     });
   };
-  const client = connect();
+  const client = connectWindowClient();
   page.dispatchEvent(
     Object.assign(new Event('message'), { source: page, data: { type: 'ringleaf-port' }, ports: [port2] }),
   );

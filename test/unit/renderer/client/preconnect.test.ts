@@ -1,7 +1,7 @@
 /** Requests sent before the window's code has loaded, and the delivery of their responses. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { connect } from '../../../../renderer/client/client.ts';
+import { connectWindowClient } from '../../../../renderer/client/client.ts';
 import { preconnect, startupRequests } from '../../../../renderer/client/preconnect.ts';
 import type { ConnectionState } from '../../../../renderer/client/connection.ts';
 import { NO_KEY_CODE } from '../../../../renderer/client/phone-code.ts';
@@ -60,9 +60,9 @@ const FIRST_ROWS = { bucket: 'stock', limit: 200, here: true } as const;
 function openWindow(): {
   readonly states: ConnectionState[];
   readonly rows: Promise<unknown>[];
-  readonly client: ReturnType<typeof connect>;
+  readonly client: ReturnType<typeof connectWindowClient>;
 } {
-  const client = connect();
+  const client = connectWindowClient();
   const states: ConnectionState[] = [];
   const rows: Promise<unknown>[] = [];
   client.onConnection((state) => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import { type Commit, GroupCommit } from '../../../../storage/level/group-commit.ts';
-import { prepare } from '../../../../storage/prepared.ts';
+import { prepareCommit } from '../../../../storage/prepared.ts';
 import { hint, keyRef, objectMutation } from '../../../contract/store-samples.ts';
 import { PARTS_BUCKET } from '../../../../p2p/buckets.ts';
 
@@ -51,8 +51,8 @@ test('a part whose file cannot be written fails alone', async () => {
 
 test('a batch is ranked by the keys that it writes', () => {
   const [note, piece] = [keyRef('notes', 'a'), keyRef(PARTS_BUCKET, 'part/x')];
-  assert.equal(prepare([objectMutation(note, 'x'), hint('ben', note, 'x')]).rank, 'write');
-  assert.equal(prepare([objectMutation(piece, 'x')]).rank, 'part');
-  assert.equal(prepare([objectMutation(piece, 'x'), objectMutation(note, 'x')]).rank, 'other');
-  assert.equal(prepare([{ kind: 'meta', name: 'epoch', bytes: undefined }]).rank, 'other');
+  assert.equal(prepareCommit([objectMutation(note, 'x'), hint('ben', note, 'x')]).rank, 'write');
+  assert.equal(prepareCommit([objectMutation(piece, 'x')]).rank, 'part');
+  assert.equal(prepareCommit([objectMutation(piece, 'x'), objectMutation(note, 'x')]).rank, 'other');
+  assert.equal(prepareCommit([{ kind: 'meta', name: 'epoch', bytes: undefined }]).rank, 'other');
 });

@@ -12,7 +12,7 @@ import { hintKey, metaKey, objectKey } from '../../../../storage/base/keyspace.t
 import type { Level } from '../../../../storage/level/level.ts';
 import { createLevel } from '../../../../storage/level/level.ts';
 import { slicesOf } from '../../../../storage/level/purge.ts';
-import { blockAt, contentOf, readEntries } from '../../../../storage/tables/table-format.ts';
+import { sliceTableBlock, decompressBlock, readEntries } from '../../../../storage/tables/table-format.ts';
 import { objectMutation } from '../../../contract/store-samples.ts';
 import type { Sample } from '../tables/table-samples.ts';
 import { hashOf, layoutOf, makeSample, put, REFS, spoil, tablesOf } from '../tables/table-samples.ts';
@@ -40,7 +40,8 @@ function allStates({ dir }: Sample): ReadonlyMap<string, readonly number[]> {
   for (const name of tablesOf(dir)) {
     const bytes = readFileSync(join(dir, name));
     for (const handle of layoutOf(bytes).data) {
-      for (const { key, value } of readEntries(contentOf(blockAt(bytes, handle)) ?? assert.fail()) ?? assert.fail()) {
+      for (const { key, value } of readEntries(decompressBlock(sliceTableBlock(bytes, handle)) ?? assert.fail()) ??
+        assert.fail()) {
         const row = key.subarray(0, -8).toString('latin1');
         states.set(row, [...(states.get(row) ?? []), value.length]);
       }
@@ -136,7 +137,7 @@ async function afterDamage(sample: Sample): Promise<Uint8Array | undefined> {
   const hasEnd = (name: string): boolean => {
     const bytes = readFileSync(join(sample.dir, name));
     const [first] = layoutOf(bytes).data;
-    const entries = first && readEntries(contentOf(blockAt(bytes, first)) ?? assert.fail());
+    const entries = first && readEntries(decompressBlock(sliceTableBlock(bytes, first)) ?? assert.fail());
     return entries?.some(({ key, value }) => value.length === 0 && key.subarray(0, -8).equals(end)) ?? false;
   };
   const name = tablesOf(sample.dir).find(hasEnd) ?? assert.fail('the end is in no table');

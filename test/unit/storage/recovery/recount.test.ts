@@ -10,7 +10,7 @@ import type { Mutation, Store } from '../../../../p2p/ports.ts';
 import { hintBytesAtMost } from '../../../../p2p/ports.ts';
 import { PARTS_BUCKET } from '../../../../p2p/buckets.ts';
 import { codec, openStore, stored } from '../../../contract/tested-store.ts';
-import { SLICE_ROWS } from '../../../../storage/recovery/recount.ts';
+import { RECOUNT_SLICE_ROWS } from '../../../../storage/recovery/recount.ts';
 import { bytesOf, hint, keyRef, objectMutation } from '../../../contract/store-samples.ts';
 
 const COUNTERS = Buffer.from('scounters');
@@ -115,7 +115,7 @@ test('HH-20 hints are recounted and delivered after their counters are lost', as
 
 // @tier ci
 test('HH-20 changes count once while a large store is counted', async () => {
-  const count = 2 * SLICE_ROWS;
+  const count = 2 * RECOUNT_SLICE_ROWS;
   const dir = await filled(count);
   await setCounters(dir, undefined);
   const store = await openStore({ dir });
@@ -161,7 +161,7 @@ test('HH-20 changes count once while a large store is counted', async () => {
 
 // @tier ci
 test('HH-21 counters that may be old are recounted, also across restarts', async () => {
-  const dir = await filled(2 * SLICE_ROWS);
+  const dir = await filled(2 * RECOUNT_SLICE_ROWS);
   await setCounters(dir, { keys: 0, conflicts: 0, hints: [], hintBytes: [] });
   const remembered = JSON.parse(await readFile(`${dir}.checked`, 'utf8')) as object;
   await writeFile(`${dir}.checked`, JSON.stringify({ ...remembered, hasLost: true }));
@@ -175,8 +175,8 @@ test('HH-21 counters that may be old are recounted, also across restarts', async
   assert.deepEqual([store.identity.hasLost, await store.isHinted(refOf(9))], [false, true]);
   await counted(store);
   assert.deepEqual(Object.fromEntries(store.counts().hints), {
-    ben: 2 * SLICE_ROWS,
-    cleo: Math.ceil((2 * SLICE_ROWS) / 5),
+    ben: 2 * RECOUNT_SLICE_ROWS,
+    cleo: Math.ceil((2 * RECOUNT_SLICE_ROWS) / 5),
     dan: 1,
   });
   await store.close();
@@ -184,7 +184,10 @@ test('HH-21 counters that may be old are recounted, also across restarts', async
 
 // @tier ci
 test('HH-21 a hint outlives a restart during a count of keys or conflicts', async () => {
-  const [count, counters] = [4 * SLICE_ROWS, { keys: 4 * SLICE_ROWS, conflicts: 1, hints: [], hintBytes: [] }];
+  const [count, counters] = [
+    4 * RECOUNT_SLICE_ROWS,
+    { keys: 4 * RECOUNT_SLICE_ROWS, conflicts: 1, hints: [], hintBytes: [] },
+  ];
   for (const saved of [counters, { ...counters, withoutInternal: true }]) {
     const dir = await freshDir();
     const before = await openStore({ dir });

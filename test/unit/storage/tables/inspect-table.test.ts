@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';
 import { after, before, describe, it } from 'node:test';
 import { type Finding, inspectTable } from '../../../../storage/tables/inspect-table.ts';
-import { FOOTER_BYTES, endOf } from '../../../../storage/tables/table-format.ts';
+import { FOOTER_BYTES, blockEndOffset } from '../../../../storage/tables/table-format.ts';
 import { type Sample, flipped, layoutOf, makeSample } from './table-samples.ts';
 
 let sample: Sample;
@@ -111,7 +111,7 @@ describe('a check of a table', () => {
       ]);
       const [found] = findings(wrong);
       assert.ok(found !== undefined && !found.isFenced && found.correction === undefined);
-      assert.equal(found.fence.offset, endOf(handle) - 5);
+      assert.equal(found.fence.offset, blockEndOffset(handle) - 5);
       wrong.set(found.fence.bytes, found.fence.offset);
       assert.deepEqual(
         findings(wrong).map(({ isFenced, correction }) => [isFenced, correction]),

@@ -8,8 +8,8 @@ import { openStore } from '../../../contract/tested-store.ts';
 import {
   type DataBlock,
   type Footer,
-  blockAt,
-  contentOf,
+  sliceTableBlock,
+  decompressBlock,
   readFooter,
   readIndex,
 } from '../../../../storage/tables/table-format.ts';
@@ -71,7 +71,7 @@ export interface Layout extends Footer {
 
 export function layoutOf(table: Buffer): Layout {
   const footer = readFooter(table.subarray(-48), table.length);
-  const index = footer && contentOf(blockAt(table, footer.index));
+  const index = footer && decompressBlock(sliceTableBlock(table, footer.index));
   const data = index && readIndex(index);
   if (footer === undefined || data === undefined) throw new Error('this is no table');
   return { ...footer, data };

@@ -138,7 +138,7 @@ async function* fromBase64(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer
 }
 
 /** Parses `20260302T091500Z`, or the same with separators and an offset. */
-export function dateOf(text = ''): Date | undefined {
+export function parseEnexDate(text = ''): Date | undefined {
   const iso = text.replace(/^(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)Z$/, '$1-$2-$3T$4:$5:$6Z');
   const date = /^\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d)$/.test(iso) ? new Date(iso) : undefined;
   return date === undefined || Number.isNaN(date.getTime()) ? undefined : date;

@@ -1,17 +1,17 @@
 /** Converts ENML, the XHTML of an Evernote note, to Markdown. */
 import { htmlToMarkdown } from '../../../../shared/html/to-markdown.ts';
 import {
-  element,
+  createHtmlNode,
   parseHtml,
-  plain,
+  unformattedText,
   TICKED,
   written,
   type HtmlAttributes,
   type HtmlChild,
   type HtmlNode,
 } from '../../../../shared/html/tree.ts';
-import { compare } from '../app-notes.ts';
-import { dateOf, type Fields } from './enex.ts';
+import { compareCodeUnits } from '../app-notes.ts';
+import { parseEnexDate, type Fields } from './enex.ts';
 import { codeText, leadingTask, taskItem, withParagraphs } from './lines.ts';
 
 /** Each function returns the Markdown to write, or `undefined` for the default. */
@@ -26,7 +26,7 @@ const CONTAINERS = new Set(['body', 'en-note', 'p', 'td', 'th', 'blockquote']);
 
 export function enmlToMarkdown(enml: string, tasks: readonly Fields[], hooks: EnmlHooks): string {
   const converter = new Converter(tasks, hooks);
-  const root = element('body', [converter.convert(parseHtml(enml, true)), converter.remainingTasks()]);
+  const root = createHtmlNode('body', [converter.convert(parseHtml(enml, true)), converter.remainingTasks()]);
   return htmlToMarkdown(root, { picture: (attributes) => hooks.media(attributes) });
 }
 
@@ -38,9 +38,9 @@ class Converter {
   constructor(tasks: readonly Fields[], hooks: EnmlHooks) {
     this.#hooks = hooks;
     const weightOf = (task: Fields): string => task.get('sortWeight') ?? '';
-    for (const task of tasks.toSorted((a, b) => compare(weightOf(a), weightOf(b)))) {
+    for (const task of tasks.toSorted((a, b) => compareCodeUnits(weightOf(a), weightOf(b)))) {
       const id = task.get('taskGroupNoteLevelID') ?? '';
-      const list = this.#groups.get(id) ?? element('ul', []);
+      const list = this.#groups.get(id) ?? createHtmlNode('ul', []);
       list.children.push(taskItem(task.get('taskStatus') === 'completed', [(task.get('title') ?? '') + dueText(task)]));
       this.#groups.set(id, list);
     }
@@ -48,7 +48,7 @@ class Converter {
 
   /** The tasks that had no placeholder. */
   remainingTasks(): HtmlNode {
-    return element('div', [...this.#groups.values()]);
+    return createHtmlNode('div', [...this.#groups.values()]);
   }
 
   convert(node: HtmlNode): HtmlNode {
@@ -60,10 +60,10 @@ class Converter {
     switch (name) {
       // An element that was not closed holds the content that follows it.
       case 'en-media':
-        return element('span', [element('img', [], { hash: '', ...attributes }), ...children]);
+        return createHtmlNode('span', [createHtmlNode('img', [], { hash: '', ...attributes }), ...children]);
       case 'en-todo': {
         const box = { type: 'checkbox', ...(attributes['checked'] === 'true' && { checked: '' }) };
-        return element('span', [element('input', [], box), ...children]);
+        return createHtmlNode('span', [createHtmlNode('input', [], box), ...children]);
       }
       case 'a':
         return this.#link({ ...node, children });
@@ -82,18 +82,18 @@ class Converter {
   }
 
   #takeGroup(id: string): HtmlNode {
-    const list = this.#groups.get(id) ?? element('ul', []);
+    const list = this.#groups.get(id) ?? createHtmlNode('ul', []);
     this.#groups.delete(id);
     return list;
   }
 
   #link(node: HtmlNode): HtmlNode {
     const address = node.attributes['href'] ?? '';
-    const text = plain(node.children);
+    const text = unformattedText(node.children);
     const markdown = this.#hooks.link(address, text);
     if (markdown === undefined)
       return node.children.length === 0 && /^https?:/i.test(address) ? { ...node, children: [address] } : node;
-    return element('span', [
+    return createHtmlNode('span', [
       ...picturesIn(node),
       /^\s/.test(text) ? ' ' : '',
       written(markdown),
@@ -125,12 +125,16 @@ function checklistItem(child: HtmlChild): HtmlChild {
 
 function codeBlock(node: HtmlNode): HtmlNode {
   const language = propertyOf(node, 'codeblockLanguage') ?? propertyOf(node, 'syntaxLanguage') ?? 'plaintext';
-  return element('pre', [codeText(node.children)], language === 'plaintext' ? {} : { 'fence-language': language });
+  return createHtmlNode(
+    'pre',
+    [codeText(node.children)],
+    language === 'plaintext' ? {} : { 'fence-language': language },
+  );
 }
 
 /** The day on which a task is due in its own time zone, in brackets. */
 function dueText(task: Fields): string {
-  const due = dateOf(task.get('dueDate'));
+  const due = parseEnexDate(task.get('dueDate'));
   if (due === undefined) return '';
   try {
     // Swedish dates have the form of ISO 8601.

@@ -3,12 +3,18 @@
  * of a line. These become paragraphs and task lists.
  */
 import { isBlock } from '../../../../shared/html/blocks.ts';
-import { element, plain, TICKED, type HtmlChild, type HtmlNode } from '../../../../shared/html/tree.ts';
+import {
+  createHtmlNode,
+  unformattedText,
+  TICKED,
+  type HtmlChild,
+  type HtmlNode,
+} from '../../../../shared/html/tree.ts';
 
 type Line = readonly HtmlChild[];
 
 export function taskItem(isTicked: boolean, children: readonly HtmlChild[]): HtmlNode {
-  return element('li', children, { [TICKED]: String(isTicked) });
+  return createHtmlNode('li', children, { [TICKED]: String(isTicked) });
 }
 
 /** Converts the lines among the children of an element. Other blocks stay as they are. */
@@ -17,8 +23,8 @@ export function withParagraphs(children: readonly HtmlChild[]): HtmlChild[] {
   /** The paragraph or list that the next line may continue. */
   let open: HtmlNode | undefined;
   const append = (name: 'p' | 'ul', child: HtmlNode): void => {
-    if (open?.name !== name) blocks.push((open = element(name, [])));
-    else if (name === 'p') open.children.push(element('br', []));
+    if (open?.name !== name) blocks.push((open = createHtmlNode(name, [])));
+    else if (name === 'p') open.children.push(createHtmlNode('br', []));
     open.children.push(child);
   };
   for (const part of linesAndBlocks(children)) {
@@ -28,7 +34,7 @@ export function withParagraphs(children: readonly HtmlChild[]): HtmlChild[] {
       continue;
     }
     const task = leadingTask(part);
-    if (task === undefined) append('p', element('span', part));
+    if (task === undefined) append('p', createHtmlNode('span', part));
     else append('ul', task);
   }
   return blocks;
@@ -48,7 +54,7 @@ export function leadingTask(children: readonly HtmlChild[]): HtmlNode | undefine
 /** The text of a code block, whose lines are `div` elements. */
 export function codeText(children: readonly HtmlChild[]): string {
   return linesAndBlocks(children)
-    .map((part) => ('name' in part ? codeText(part.children) : plain(part)))
+    .map((part) => ('name' in part ? codeText(part.children) : unformattedText(part)))
     .join('\n')
     .replaceAll('\u00a0', ' ');
 }

@@ -7,8 +7,8 @@ import { destinationOf, escaped } from '../../../../shared/html/escape.ts';
 import type { HtmlAttributes } from '../../../../shared/html/tree.ts';
 import type { Item, Spooled } from '../../reader.ts';
 import { claimAttachment, type Attachment } from '../attachments.ts';
-import { frontMatter, linkTo, safeTag, type Titles } from '../notes.ts';
-import { dateOf, type Fields, type Note } from './enex.ts';
+import { frontMatter, formatRelativeLink, safeTag, type Titles } from '../notes.ts';
+import { parseEnexDate, type Fields, type Note } from './enex.ts';
 import { enmlToMarkdown, type EnmlHooks } from './enml.ts';
 import type { NoteIndex } from './notebooks.ts';
 
@@ -55,14 +55,14 @@ export class NoteWriter implements EnmlHooks {
     const body = [text, ...unnamed.map(([, attachment]) => this.#linkTo(attachment, ''))].filter((part) => part !== '');
     const properties = frontMatter({
       tags: tags.filter((tag) => tag !== '').map(safeTag),
-      created: dateOf(fields.get('created')),
-      updated: dateOf(fields.get('updated')),
+      created: parseEnexDate(fields.get('created')),
+      updated: parseEnexDate(fields.get('updated')),
       source: fields.get('source-url'),
       author: fields.get('author'),
-      reminder: fields.has('reminder-done-time') ? undefined : dateOf(fields.get('reminder-time')),
+      reminder: fields.has('reminder-done-time') ? undefined : parseEnexDate(fields.get('reminder-time')),
     });
     const markdown = properties + body.map((part) => `${part}\n`).join('\n');
-    const modifiedMs = dateOf(fields.get('updated') ?? fields.get('created'))?.getTime();
+    const modifiedMs = parseEnexDate(fields.get('updated') ?? fields.get('created'))?.getTime();
     this.#items.push({ kind: 'value', key: this.#key, contentType: 'text/markdown', content: markdown, modifiedMs });
   }
 
@@ -77,7 +77,7 @@ export class NoteWriter implements EnmlHooks {
 
   link(address: string, text: string): string | undefined {
     const key = this.#index.keyOf(address, text);
-    if (key !== undefined) return linkTo(this.#key, key, text);
+    if (key !== undefined) return formatRelativeLink(this.#key, key, text);
     if (!/^(?:evernote|file|ftp|tel):/i.test(address) || !URL.canParse(address)) return undefined;
     const words = text.replaceAll(/\s+/g, ' ').trim() || address;
     if (/^evernote:/i.test(address)) this.#leaveOut('missing', words);
@@ -109,7 +109,7 @@ export class NoteWriter implements EnmlHooks {
 
   #linkTo({ key, contentType }: Attachment, alt: string): string {
     const embed = contentType.startsWith('image/');
-    return linkTo(this.#key, key, embed ? alt : posix.basename(key), { embed });
+    return formatRelativeLink(this.#key, key, embed ? alt : posix.basename(key), { embed });
   }
 
   #leaveOut(reason: LeftOutReason, detail = ''): void {

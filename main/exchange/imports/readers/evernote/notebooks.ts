@@ -2,7 +2,7 @@
 import { posix } from 'node:path';
 import type { SourceFile } from '../../reader.ts';
 import { readSourceHead, safeTitle, type Titles } from '../notes.ts';
-import { dateOf, isEnex, readEnexParts } from './enex.ts';
+import { parseEnexDate, isEnex, readEnexParts } from './enex.ts';
 import { Truncated } from './xml-scanner.ts';
 
 export interface Notebook {
@@ -41,7 +41,7 @@ export class NoteIndex {
       for await (const part of readEnexParts(file)) {
         if (part.kind !== 'note') continue;
         const { title = '', guid = '', created } = Object.fromEntries(part.note.fields);
-        notes.push({ title, id: guid.toLowerCase(), createdMs: dateOf(created)?.getTime() ?? 0, key: '' });
+        notes.push({ title, id: guid.toLowerCase(), createdMs: parseEnexDate(created)?.getTime() ?? 0, key: '' });
       }
     } catch (error) {
       if (!(error instanceof Truncated)) throw error;

@@ -24,13 +24,13 @@ export function fromMarkdown(body: string, addressOf: AddressOf): string {
       if (isCode(at)) return found;
       if (before !== undefined) return before + (addressOf(id) ?? found.slice(before.length));
       if (idsIn(found).length === 0) return found;
-      const markdown = fromHtml(found, addressOf);
+      const markdown = convertJoplinHtml(found, addressOf);
       return line.trimStart().startsWith('|') ? markdown.replaceAll('|', '\\|') : markdown;
     }),
   );
 }
 
-export function fromHtml(body: string, addressOf: AddressOf): string {
+export function convertJoplinHtml(body: string, addressOf: AddressOf): string {
   const targetOf = (url: string): string | undefined => {
     const [whole, id, fragment = ''] = WHOLE.exec(url) ?? [];
     const address = id === undefined ? undefined : addressOf(id);

@@ -29,7 +29,7 @@ export function isSet({ properties }: Pick<Parsed, 'properties'>, name: string):
 }
 
 /** Joplin writes some times in ISO 8601, and others in milliseconds. */
-export function timeOf(item: Pick<Parsed, 'properties'>, name: string): Date | undefined {
+export function joplinTimeOf(item: Pick<Parsed, 'properties'>, name: string): Date | undefined {
   const value = item.properties.get(name) ?? '';
   return isSet(item, name) ? new Date(/^\d+$/.test(value) ? Number(value) : value) : undefined;
 }

@@ -4,10 +4,10 @@ import { extensionOfType, splitExtension, typeOfName } from '../../../../base/fo
 import { escaped } from '../../../../shared/html/escape.ts';
 import { folderOf } from '../../../../shared/links/resolve.ts';
 import type { Item, Reader, Source, SourceFile } from '../../reader.ts';
-import { compare, fileItem, leftOut, noteItem, unreadable } from '../app-notes.ts';
+import { compareCodeUnits, toFileValueItem, leftOut, noteItem, leftOutAsUnreadable } from '../app-notes.ts';
 import { addressFrom, safeTag, readSourceText, Titles } from '../notes.ts';
-import { fromHtml, fromMarkdown, idsIn } from './bodies.ts';
-import { isSet, parseItem, timeOf, TYPE, type Parsed } from './items.ts';
+import { convertJoplinHtml, fromMarkdown, idsIn } from './bodies.ts';
+import { isSet, parseItem, joplinTimeOf, TYPE, type Parsed } from './items.ts';
 
 const ITEM = /(?:^|\/)([0-9a-f]{32})\.md$/;
 /** A synchronization folder has the same items, with `.resource` for `resources`. */
@@ -43,7 +43,7 @@ export const joplinReader: Reader = {
         if (item === undefined) yield leftOut(file.path, 'damaged');
         else entries.push({ id, file, title: item.title, properties: item.properties, linked: idsIn(item.body) });
       } catch (error) {
-        yield unreadable(file.path, error);
+        yield leftOutAsUnreadable(file.path, error);
       }
     }
     yield* new Conversion(entries, resources).items();
@@ -80,7 +80,9 @@ class Conversion {
   constructor(entries: readonly Entry[], contents: ReadonlyMap<string, SourceFile>) {
     // Older items get their keys first, so a later export with new notes gives them the same keys.
     const age = ({ id, properties }: Entry): string => `${properties.get('created_time') ?? ''} ${id}`;
-    this.#entries = new Map(entries.toSorted((a, b) => compare(age(a), age(b))).map((entry) => [entry.id, entry]));
+    this.#entries = new Map(
+      entries.toSorted((a, b) => compareCodeUnits(age(a), age(b))).map((entry) => [entry.id, entry]),
+    );
     this.#contents = contents;
   }
 
@@ -152,14 +154,14 @@ class Conversion {
       else {
         const key = this.#titles.claim(folders.get(id) ?? '', ...nameOf(resource, content));
         this.#keys.set(id, key);
-        yield fileItem(key, content, properties.get('mime'));
+        yield toFileValueItem(key, content, properties.get('mime'));
       }
     }
     for (const [id, content] of this.#contents) {
       if (this.#entries.has(id)) continue;
       const key = this.#titles.claim(folders.get(id) ?? '', id, splitExtension(content.path)[1]);
       this.#keys.set(id, key);
-      yield fileItem(key, content);
+      yield toFileValueItem(key, content);
     }
   }
 
@@ -183,16 +185,16 @@ class Conversion {
       if (targetKey === undefined && !this.#entries.has(target)) missing.add(target);
       return targetKey && addressFrom(key, targetKey);
     };
-    const convert = properties.get('markup_language') === HTML ? fromHtml : fromMarkdown;
+    const convert = properties.get('markup_language') === HTML ? convertJoplinHtml : fromMarkdown;
     const body = convert(parseItem(await readSourceText(file))?.body ?? '', addressOf);
     const task = isSet(note, 'is_todo') ? `- [${isSet(note, 'todo_completed') ? 'x' : ' '}] ${escaped(title)}\n\n` : '';
     const hasPlace = isSet(note, 'latitude') || isSet(note, 'longitude');
     const front = {
-      tags: tags.toSorted(compare),
-      created: timeOf(note, 'user_created_time') ?? timeOf(note, 'created_time'),
-      updated: timeOf(note, 'user_updated_time') ?? timeOf(note, 'updated_time'),
-      due: timeOf(note, 'todo_due'),
-      completed: timeOf(note, 'todo_completed'),
+      tags: tags.toSorted(compareCodeUnits),
+      created: joplinTimeOf(note, 'user_created_time') ?? joplinTimeOf(note, 'created_time'),
+      updated: joplinTimeOf(note, 'user_updated_time') ?? joplinTimeOf(note, 'updated_time'),
+      due: joplinTimeOf(note, 'todo_due'),
+      completed: joplinTimeOf(note, 'todo_completed'),
       author: properties.get('author'),
       source: properties.get('source_url'),
       latitude: hasPlace ? Number(properties.get('latitude')) : undefined,

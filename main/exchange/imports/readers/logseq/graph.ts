@@ -2,7 +2,7 @@
 import { posix } from 'node:path';
 import { titleKey } from '../../../../shared/links/resolve.ts';
 import { titleOf } from '../../../../shared/links/targets.ts';
-import { linkTo } from '../notes.ts';
+import { formatRelativeLink } from '../notes.ts';
 import { listed, type Outline } from './outline.ts';
 
 export interface Target {
@@ -63,7 +63,8 @@ export class Graph {
       ? titleOf(key)
       : posix.relative(posix.dirname(`/${from}`), `/${key}`).replace(/^(?!\.\.\/)/, './');
     const words = label || block?.text || titleOf(key);
-    if (/[[\]|]/.test(name + words) || name !== name.trim()) return linkTo(from, key, words, { embed, fragment });
+    if (/[[\]|]/.test(name + words) || name !== name.trim())
+      return formatRelativeLink(from, key, words, { embed, fragment });
     const target = fragment === '' ? name : `${name}#${fragment}`;
     if (embed) return `![[${target}]]`;
     return folded(words) === folded(target) ? `[[${words}]]` : `[[${target}|${words}]]`;

@@ -1,6 +1,6 @@
 /** Derives the name of a Logseq page from its path, by the settings in `logseq/config.edn`. */
 import { posix } from 'node:path';
-import { decoded } from '../../../../shared/links/targets.ts';
+import { percentDecode } from '../../../../shared/links/targets.ts';
 
 const DEFAULT_TITLE_FORMAT = 'MMM do, yyyy';
 const DATE_TOKENS = /'[^']*'|do|y+|Y+|M+|d+|E+/g;
@@ -36,7 +36,7 @@ export class Naming {
     const day = this.#dayOf(name);
     if (day !== undefined) return this.#titleFormats.map((format) => formatDay(day, format));
     const separator = this.#config.includes(':triple-lowbar') ? /___/g : /___|\./g;
-    return [name.replaceAll(separator, '/').replaceAll(/(?:%[\da-f]{2})+/gi, decoded)];
+    return [name.replaceAll(separator, '/').replaceAll(/(?:%[\da-f]{2})+/gi, percentDecode)];
   }
 
   #setting(name: string): string | undefined {

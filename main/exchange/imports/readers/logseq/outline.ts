@@ -37,7 +37,7 @@ export const SECTION_FENCE = '````';
 /** Front matter has at most 100 lines. Further properties stay in the text. */
 const PROPERTIES_MAX = 90;
 
-export function outlineOf(source: string, isOrg: boolean): Outline {
+export function parseLogseqOutline(source: string, isOrg: boolean): Outline {
   const text = source.replaceAll(/\r\n?/g, '\n');
   const front = text.slice(0, frontMatterEnd(text));
   const fields = front === '' ? [] : frontMatterFields(front);

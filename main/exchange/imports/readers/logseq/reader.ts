@@ -7,7 +7,7 @@ import { itemOf } from '../files.ts';
 import { readSourceBytes, readSourceText } from '../notes.ts';
 import { Graph } from './graph.ts';
 import { Naming } from './names.ts';
-import { outlineOf, type Outline } from './outline.ts';
+import { parseLogseqOutline, type Outline } from './outline.ts';
 import { PageConversion } from './page.ts';
 
 const CONFIG = 'logseq/config.edn';
@@ -67,5 +67,5 @@ async function readOutlinePage(
 ): Promise<{ readonly bytes: Buffer; readonly outline: Outline } | undefined> {
   const bytes = await readSourceBytes(file, VALUE_BYTES_MAX).catch(() => undefined);
   if (bytes === undefined || !isUtf8(bytes)) return undefined;
-  return { bytes, outline: outlineOf(new TextDecoder().decode(bytes), ORG.test(file.path)) };
+  return { bytes, outline: parseLogseqOutline(new TextDecoder().decode(bytes), ORG.test(file.path)) };
 }

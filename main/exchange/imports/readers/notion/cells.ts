@@ -1,6 +1,6 @@
 /** Reads the links in a database's cells. Cells from HTML are first spelled as those in CSV. */
 import { posix } from 'node:path';
-import { decoded } from '../../../../shared/links/targets.ts';
+import { percentDecode } from '../../../../shared/links/targets.ts';
 import { idIn, isUrl } from './layout.ts';
 
 interface Reference {
@@ -33,6 +33,6 @@ export function comparable(value: string): string {
   const references = referencesIn(text);
   if (references === undefined) return text.replaceAll(/(?<=^|→ )@| \((?:GMT|UTC)[-+:\d]*\)/g, '');
   return references
-    .map(({ target }) => idIn(target) ?? (isUrl(target) ? target : posix.basename(decoded(target))))
+    .map(({ target }) => idIn(target) ?? (isUrl(target) ? target : posix.basename(percentDecode(target))))
     .join(', ');
 }

@@ -1,7 +1,7 @@
 /** Chooses the kind of a database's column. A kind is declared only if it holds every value without loss. */
 import { dateKind } from '../../../../shared/fields/kinds/date.ts';
 import { CHOICES_MAX, NAME_CHARS_MAX } from '../../../../data/columns/validation.ts';
-import { dateOf, orderOf, type DayOrder } from '../../../../shared/fields/spellings.ts';
+import { parseDateToIso, inferDayOrder, type DayOrder } from '../../../../shared/fields/spellings.ts';
 import { numberOf, readAmount } from '../../../../shared/merge/amounts.ts';
 import { amountsIn, numberProposal, repeatedWords, type Proposal } from '../../../sheets/columns/proposals.ts';
 
@@ -89,7 +89,7 @@ function numbers(cells: readonly string[], isStated: boolean): Typed | undefined
 
 /** Values that a date column cannot hold, such as ranges, stay text in ISO 8601, so that they sort. */
 function dates(cells: readonly string[]): Typed | undefined {
-  const order = orderOf(cells.map((cell) => /^@?(\S*)/.exec(cell)?.[1] ?? ''));
+  const order = inferDayOrder(cells.map((cell) => /^@?(\S*)/.exec(cell)?.[1] ?? ''));
   const valueOf = (cell: string): string | undefined => {
     const ends = cell.split(' → ').map((end) => timestampOf(end.replace(/^@/, '').trim(), order));
     return ends.includes(undefined) ? undefined : ends.join(' → ');
@@ -103,7 +103,7 @@ function timestampOf(text: string, order: DayOrder | undefined): string | undefi
   // The end of a range within one day is only a time.
   const [, date = text, hours, minutes = '', half, zone = ''] =
     TIME.exec(/^\d\d?:/.test(text) ? `- ${text}` : text) ?? [];
-  const day = date === '-' && hours !== undefined ? '' : dateOf(date, order);
+  const day = date === '-' && hours !== undefined ? '' : parseDateToIso(date, order);
   if (day === undefined || day === 'either') return undefined;
   if (hours === undefined) return day;
   const hour = half === undefined ? Number(hours) : (Number(hours) % 12) + (half === 'P' ? 12 : 0);

@@ -1,6 +1,13 @@
 /** Rewrites the blocks of Notion's HTML as the standard elements that the converter knows. */
 import { escaped } from '../../../../shared/html/escape.ts';
-import { element, plain, TICKED, written, type HtmlChild, type HtmlNode } from '../../../../shared/html/tree.ts';
+import {
+  createHtmlNode,
+  unformattedText,
+  TICKED,
+  written,
+  type HtmlChild,
+  type HtmlNode,
+} from '../../../../shared/html/tree.ts';
 import { encodedPart } from '../../../../shared/links/targets.ts';
 import type { Targets } from './page.ts';
 
@@ -63,34 +70,36 @@ function joinedLists(nodes: readonly HtmlChild[]): HtmlChild[] {
 /** Formulas are written as TeX between dollar signs, as in the Markdown export. */
 function formula(node: HtmlNode): readonly HtmlChild[] | undefined {
   if (!has(node, 'equation') && !has(node, 'katex')) return undefined;
-  const tex = plain(findAll(node, ({ name }) => name === TEX)).trim();
+  const tex = unformattedText(findAll(node, ({ name }) => name === TEX)).trim();
   if (tex === '') return undefined;
-  if (has(node, 'equation')) return [element('pre', [`$$\n${tex}\n$$`])];
+  if (has(node, 'equation')) return [createHtmlNode('pre', [`$$\n${tex}\n$$`])];
   return [written(`$${tex.replaceAll(/\s+/g, ' ')}$`)];
 }
 
 /** Converts icons, bookmarks, tables of contents, pictures and inline databases. */
 function embedded(node: HtmlNode, targets: Targets): readonly HtmlChild[] | undefined {
   const { name, attributes } = node;
-  const textOf = (part: string): string => plain(findAll(node, (one) => has(one, part))).trim();
+  const textOf = (part: string): string => unformattedText(findAll(node, (one) => has(one, part))).trim();
   if (has(node, 'property-icon') || (name === 'img' && (has(node, 'icon') || has(node, 'notion-static-icon'))))
     return [];
   if (name === 'a' && has(node, 'bookmark')) {
-    const link = element('a', [textOf('bookmark-title') || (attributes['href'] ?? '')], attributes);
-    return [element('p', [link, element('br', []), textOf('bookmark-description')])];
+    const link = createHtmlNode('a', [textOf('bookmark-title') || (attributes['href'] ?? '')], attributes);
+    return [createHtmlNode('p', [link, createHtmlNode('br', []), textOf('bookmark-description')])];
   }
   if (has(node, 'table_of_contents-link')) {
-    const heading = plain(node.children).replaceAll(/\s+/g, ' ').trim();
+    const heading = unformattedText(node.children).replaceAll(/\s+/g, ' ').trim();
     return [written(`[${escaped(heading)}](#${encodedPart(heading)})`)];
   }
   // A picture links to itself.
-  if (name === 'a' && plain(node.children).trim() === '') {
+  if (name === 'a' && unformattedText(node.children).trim() === '') {
     const pictures = findAll(node, (one) => one.name === 'img' && one.attributes['src'] === attributes['href']);
     return pictures.length > 0 ? pictures : undefined;
   }
   const href = `${attributes['id']?.replaceAll('-', '')}.csv`;
   const database = has(node, 'collection-content') ? targets.find(href) : undefined;
-  return database && [element('p', [element('a', [textOf('collection-title') || database.title], { href })])];
+  return (
+    database && [createHtmlNode('p', [createHtmlNode('a', [textOf('collection-title') || database.title], { href })])]
+  );
 }
 
 function container(node: HtmlNode, inner: (nodes: readonly HtmlChild[]) => HtmlChild[]): HtmlNode {
@@ -98,17 +107,20 @@ function container(node: HtmlNode, inner: (nodes: readonly HtmlChild[]) => HtmlC
   const isBox = (child: HtmlChild): child is HtmlNode => typeof child === 'object' && has(child, 'checkbox');
   const box = children.find(isBox);
   if (name === 'li' && box !== undefined)
-    return element('li', inner(children.filter((child) => child !== box)), {
+    return createHtmlNode('li', inner(children.filter((child) => child !== box)), {
       [TICKED]: String(has(box, 'checkbox-on')),
     });
-  if (has(node, 'checkbox')) return element('span', [has(node, 'checkbox-on') ? '☑' : '☐']);
-  if (has(node, 'selected-value')) return element('span', [...children, ' ']);
+  if (has(node, 'checkbox')) return createHtmlNode('span', [has(node, 'checkbox-on') ? '☑' : '☐']);
+  if (has(node, 'selected-value')) return createHtmlNode('span', [...children, ' ']);
   if (has(node, 'callout')) {
     const [first, ...others] = children;
-    const icon = others.length > 0 && first !== undefined ? plain([first]).trim() : '';
+    const icon = others.length > 0 && first !== undefined ? unformattedText([first]).trim() : '';
     const marker = written(`[!note] ${icon}`.trim());
-    return element('blockquote', [element('p', [marker]), ...inner(others.length > 0 ? others : children)]);
+    return createHtmlNode('blockquote', [
+      createHtmlNode('p', [marker]),
+      ...inner(others.length > 0 ? others : children),
+    ]);
   }
   const size = name === 'summary' ? /font-size:([\d.]+em)/.exec(attributes['style'] ?? '')?.[1] : undefined;
-  return element(HEADINGS.get(size ?? '') ?? name, inner(children), attributes);
+  return createHtmlNode(HEADINGS.get(size ?? '') ?? name, inner(children), attributes);
 }

@@ -1,7 +1,13 @@
 /** Reads a page of the HTML export. */
 import { escaped } from '../../../../shared/html/escape.ts';
 import { htmlToMarkdown, type HtmlHooks } from '../../../../shared/html/to-markdown.ts';
-import { element, parseHtml, plain, type HtmlChild, type HtmlNode } from '../../../../shared/html/tree.ts';
+import {
+  createHtmlNode,
+  parseHtml,
+  unformattedText,
+  type HtmlChild,
+  type HtmlNode,
+} from '../../../../shared/html/tree.ts';
 import { comparable } from './cells.ts';
 import { adapted, findAll, has, withTex } from './html-blocks.ts';
 import { idIn, isUrl } from './layout.ts';
@@ -9,7 +15,7 @@ import type { Grid, Page, Property, Targets } from './page.ts';
 
 export function htmlPage(source: string): Page {
   const root = parseHtml(withTex(source));
-  const [header = element('header', [])] = findAll(root, ({ name }) => name === 'header');
+  const [header = createHtmlNode('header', [])] = findAll(root, ({ name }) => name === 'header');
   const [heading] = findAll(header, (node) => has(node, 'page-title'));
   const [icon] = findAll(header, (node) => has(node, 'page-header-icon'));
   const [list] = findAll(header, (node) => has(node, 'properties'));
@@ -17,8 +23,8 @@ export function htmlPage(source: string): Page {
   // The table of an inline database lies in a `div` of the same class.
   const table = findAll(root, (node) => has(node, 'collection-content')).find(({ name }) => name === 'table');
   return {
-    title: plain(heading?.children ?? []).trim(),
-    icon: plain(icon?.children ?? []).trim(),
+    title: unformattedText(heading?.children ?? []).trim(),
+    icon: unformattedText(icon?.children ?? []).trim(),
     grid: table && gridOf(table),
     properties: () => rows.map(propertyOf),
     markdown(targets, cells) {
@@ -30,9 +36,9 @@ export function htmlPage(source: string): Page {
         [heading, []],
         [icon, []],
         [table, []],
-        [list, kept.map((row) => element('p', [`${propertyOf(row).name}: `, ...shownValue(row)]))],
+        [list, kept.map((row) => createHtmlNode('p', [`${propertyOf(row).name}: `, ...shownValue(row)]))],
       ]);
-      return htmlToMarkdown(element('body', adapted(root.children, replacements, targets)), hooksOf(targets));
+      return htmlToMarkdown(createHtmlNode('body', adapted(root.children, replacements, targets)), hooksOf(targets));
     },
   };
 }
@@ -55,7 +61,9 @@ function shownValue(row: HtmlNode): readonly HtmlChild[] {
 
 /** The text without icons. */
 function nameOf(node: HtmlNode | undefined): string {
-  return plain(node?.children.filter((child) => typeof child === 'string' || !has(child, 'icon')) ?? []).trim();
+  return unformattedText(
+    node?.children.filter((child) => typeof child === 'string' || !has(child, 'icon')) ?? [],
+  ).trim();
 }
 
 function gridOf(table: HtmlNode): Grid {
@@ -78,7 +86,7 @@ function valueOf(cell: HtmlNode): string {
   const [box] = findAll(cell, (node) => has(node, 'checkbox'));
   if (box !== undefined) return has(box, 'checkbox-on') ? 'Yes' : 'No';
   const parts = findAll(cell, (node) => node.name === 'a' || has(node, 'selected-value') || has(node, 'user'));
-  const squeezed = (nodes: readonly HtmlChild[]): string => plain(nodes).replaceAll(/[\s,]/g, '');
+  const squeezed = (nodes: readonly HtmlChild[]): string => unformattedText(nodes).replaceAll(/[\s,]/g, '');
   if (parts.length > 0 && squeezed(parts) === squeezed(cell.children)) return parts.map(partOf).join(', ');
   return textOf(cell.children).trim();
 }
@@ -95,7 +103,7 @@ function partOf(node: HtmlNode): string {
 /** A link within a text keeps its address. */
 function textOf(children: readonly HtmlChild[]): string {
   const texts = children.map((child) => {
-    if (typeof child === 'string' || child.name === 'br') return plain([child]);
+    if (typeof child === 'string' || child.name === 'br') return unformattedText([child]);
     return child.name === 'a' && isUrl(child.attributes['href'] ?? '') ? partOf(child) : textOf(child.children);
   });
   return texts.join('');

@@ -35,7 +35,7 @@ export interface Layout {
 }
 
 /** Paths in the layout are relative to the top of the workspace. */
-export function layoutOf({ files }: Source): Layout {
+export function buildNotionLayout({ files }: Source): Layout {
   const paths = withoutCommonFolder(files.map(({ path }) => path.replaceAll(WRAPPERS, '')));
   const blocks = new Map<string, Block>();
   const attachments = new Map<string, SourceFile>();

@@ -2,9 +2,9 @@
 import { escaped } from '../../../../shared/html/escape.ts';
 import { folderOf } from '../../../../shared/links/resolve.ts';
 import type { Item, Reader, SourceFile } from '../../reader.ts';
-import { fileItem, leftOut, noteItem } from '../app-notes.ts';
+import { toFileValueItem, leftOut, noteItem } from '../app-notes.ts';
 import { readSourceHead, safeTag } from '../notes.ts';
-import { foldersAbove, layoutOf, type Block } from './layout.ts';
+import { foldersAbove, buildNotionLayout, type Block } from './layout.ts';
 import { tableItems } from './records.ts';
 import type { Row } from './rows.ts';
 import { Workspace, type Database, type Place } from './workspace.ts';
@@ -19,7 +19,7 @@ const LISTED_ROWS_MAX = 1_000;
 export const notionReader: Reader = {
   app: 'notion',
   async recognizes(source) {
-    const { blocks, owners, attachments } = layoutOf(source);
+    const { blocks, owners, attachments } = buildNotionLayout(source);
     // Without folders for subpages, attachments lie beside their pages. A note of the user's own makes it a vault.
     const withPages = new Set(Array.from(blocks.values(), ({ folder }) => folder));
     const isAttached = (path: string): boolean =>
@@ -31,14 +31,14 @@ export const notionReader: Reader = {
     return true;
   },
   async *read(source, context) {
-    const workspace = new Workspace(layoutOf(source), context);
+    const workspace = new Workspace(buildNotionLayout(source), context);
     await workspace.load();
     const { blocks, attachments, redundant } = workspace.layout;
     for (const block of blocks.values()) yield* await convertBlockToNote(block, workspace);
     for (const database of workspace.databases.values())
       if (database.shown === undefined) yield* tableItems(database, workspace);
       else yield leftOut(workspace.notes.get(database.block.id)?.key ?? database.block.name, 'view');
-    for (const [path, file] of attachments) yield fileItem(workspace.files.get(path) ?? path, file);
+    for (const [path, file] of attachments) yield toFileValueItem(workspace.files.get(path) ?? path, file);
     yield* workspace.leftOut.values();
     for (const { path } of redundant) yield leftOut(path, 'system');
   },

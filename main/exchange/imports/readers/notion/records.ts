@@ -2,7 +2,7 @@
 import { asInferred } from '../../../sheets/columns/proposals.ts';
 import { COLUMNS_MAX, NAME_CHARS_MAX } from '../../../../data/columns/validation.ts';
 import type { ColumnSpec } from '../../../../contract/index.ts';
-import { typeOf } from '../../../../shared/fields/column-types.ts';
+import { columnTypeOf } from '../../../../shared/fields/column-types.ts';
 import { destinationOf } from '../../../../shared/html/escape.ts';
 import type { Item } from '../../reader.ts';
 import { referencesIn } from './cells.ts';
@@ -35,7 +35,7 @@ export async function* tableItems(database: Database, workspace: Workspace): Asy
     // An object would move names that are numbers to the front.
     const members = columns.map(({ spec, valueOf }) => {
       const value = valueOf(row, record, body);
-      return `  ${JSON.stringify(spec.field)}: ${value === undefined ? typeOf(spec).blank : JSON.stringify(value)}`;
+      return `  ${JSON.stringify(spec.field)}: ${value === undefined ? columnTypeOf(spec).blank : JSON.stringify(value)}`;
     });
     yield { kind: 'value', ...record, contentType: 'application/json', content: `{\n${members.join(',\n')}\n}` };
   }

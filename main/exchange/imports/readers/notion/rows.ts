@@ -36,7 +36,7 @@ export function csvGrid(text: string): Grid {
   return { names, rows: rows.filter(({ cells }) => names.length === 1 || cells.length > 1 || cells[0]?.trim() !== '') };
 }
 
-export function tableOf(grid: Grid, pages: readonly RowPage[]): Table {
+export function buildNotionTable(grid: Grid, pages: readonly RowPage[]): Table {
   const widthOf = (cells: readonly string[]): number => cells.findLastIndex((cell) => cell.trim() !== '') + 1;
   const width = grid.rows.reduce((most, { cells }) => Math.max(most, widthOf(cells)), widthOf(grid.names));
   const names = distinctNames(Array.from({ length: Math.max(1, width) }, (_, at) => grid.names[at] ?? ''));

@@ -4,17 +4,17 @@ import { BUCKET_BYTES_MAX, VALUE_BYTES_MAX } from '../../../../../p2p/bounds.ts'
 import type { KeyName } from '../../../../contract/index.ts';
 import { startOf } from '../../../../base/disk/paths.ts';
 import { folderOf, parentOf } from '../../../../shared/links/resolve.ts';
-import { addressTo, decoded, joined } from '../../../../shared/links/targets.ts';
+import { addressTo, percentDecode, joined } from '../../../../shared/links/targets.ts';
 import { bodyColumn } from '../../../../shared/columns/roles.ts';
 import { bodyFieldOf } from '../../../../shared/merge/body-field.ts';
 import type { LeftOutItem, ReadContext, SourceFile } from '../../reader.ts';
-import { claimFile, leftOut, unreadable } from '../app-notes.ts';
+import { claimFile, leftOut, leftOutAsUnreadable } from '../app-notes.ts';
 import { addressFrom, readSourceText, Titles } from '../notes.ts';
 import { htmlPage } from './html-page.ts';
 import { idIn, isUrl, type Block, type Layout } from './layout.ts';
 import { markdownPage } from './markdown-page.ts';
 import type { Found, Grid, Page, Targets } from './page.ts';
-import { csvGrid, tableOf, type Row, type RowPage, type Table } from './rows.ts';
+import { csvGrid, buildNotionTable, type Row, type RowPage, type Table } from './rows.ts';
 import { sourceOfView } from './views.ts';
 
 /** Leaves room for a number such as " (12)". */
@@ -100,7 +100,7 @@ export class Workspace {
     for (const block of blocks.values()) if (this.#pageTitles.has(block.id)) this.#noteKeyOf(block);
     for (const path of attachments.keys()) {
       // Notion percent-encodes some names on disk.
-      const name = decoded(posix.basename(path));
+      const name = percentDecode(posix.basename(path));
       this.files.set(path, claimFile(this.#titles, this.#folderKeyOf(folderOf(path)), name));
     }
     this.#placeRecords();
@@ -121,7 +121,7 @@ export class Workspace {
         return found && { address: this.addressOf(from, found.place), title: found.title };
       },
       miss: (target) => {
-        const name = `${from.key}: ${decoded(target)}`;
+        const name = `${from.key}: ${percentDecode(target)}`;
         if (!isUrl(target) && !/^(?:#|$)/.test(target)) this.leftOut.set(name, leftOut(name, 'missing'));
       },
     };
@@ -154,7 +154,9 @@ export class Workspace {
   }
 
   #attachmentAt(target: string, folders: readonly string[]): { place: Place; title: string } | undefined {
-    const paths = [decoded(target), target].flatMap((path) => folders.map((at) => joined(at, path.normalize('NFC'))));
+    const paths = [percentDecode(target), target].flatMap((path) =>
+      folders.map((at) => joined(at, path.normalize('NFC'))),
+    );
     const key = paths.map((path) => this.files.get(path)).find((one) => one !== undefined);
     return key === undefined ? undefined : { place: { key }, title: posix.basename(key) };
   }
@@ -174,7 +176,7 @@ export class Workspace {
       if (text.length <= CACHED_CHARS_MAX) this.#texts.set(file, text);
       return text;
     } catch (error) {
-      this.leftOut.set(file.path, unreadable(file.path, error));
+      this.leftOut.set(file.path, leftOutAsUnreadable(file.path, error));
       return undefined;
     }
   }
@@ -187,7 +189,7 @@ export class Workspace {
       // The clone does not keep the whole text in memory, as a substring does.
       if (page) pages.push(structuredClone({ id: child.id, title: page.title, properties: page.properties(names) }));
     }
-    const table = tableOf(grid, pages);
+    const table = buildNotionTable(grid, pages);
     let pageField = PAGE_FIELD;
     for (let number = 2; table.names.includes(pageField); number += 1) pageField = `${PAGE_FIELD} (${number})`;
     const database: Database = { ...table, pageField, block, records: new Map(), bucket: this.#context.bucket };

@@ -1,6 +1,6 @@
 /** Turns the footnotes, endnotes and comments in mammoth's HTML into Markdown footnotes. */
 import { htmlToMarkdown, type HtmlHooks } from '../../../../shared/html/to-markdown.ts';
-import { element, parseHtml, written, type HtmlChild, type HtmlNode } from '../../../../shared/html/tree.ts';
+import { createHtmlNode, parseHtml, written, type HtmlChild, type HtmlNode } from '../../../../shared/html/tree.ts';
 
 /** Word allows no hyphen in the name of a bookmark, so these ids are mammoth's own. */
 const NOTE_ID = /^(?:footnote|endnote|comment)--?\d+$/;
@@ -22,10 +22,10 @@ export function markdownWithFootnotes(html: string, hooks: HtmlHooks): string {
     const body = child.name === 'dt' ? siblings[at + 1] : child;
     const children = typeof body === 'object' ? body.children.flatMap(convert) : [];
     if (!NOTE_ID.test(id)) return [{ ...child, children }];
-    bodies.set(id, element('div', children));
+    bodies.set(id, createHtmlNode('div', children));
     return [];
   };
-  const text = htmlToMarkdown(element('body', parseHtml(html).children.flatMap(convert)), hooks);
+  const text = htmlToMarkdown(createHtmlNode('body', parseHtml(html).children.flatMap(convert)), hooks);
   const definitions = [...labels.keys()].map(
     (id) => `${labelOf(id)}: ${htmlToMarkdown(bodies.get(id) ?? '', hooks).replaceAll(/\n(?=.)/g, '\n    ')}`,
   );

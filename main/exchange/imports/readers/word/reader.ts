@@ -4,15 +4,15 @@ import { ApiError } from '../../../../contract/api-error.ts';
 import type { LeftOutReason } from '../../../../contract/index.ts';
 import type { HtmlHooks } from '../../../../shared/html/to-markdown.ts';
 import { folderOf } from '../../../../shared/links/resolve.ts';
-import { decoded } from '../../../../shared/links/targets.ts';
+import { percentDecode } from '../../../../shared/links/targets.ts';
 import { t } from '../../../../shared/messages/imports.ts';
 import { Package } from '../../../sheets/workbook/package.ts';
 import type { Item, ReadContext, Reader, SourceFile } from '../../reader.ts';
 import { claimAttachment } from '../attachments.ts';
-import { addressFrom, readSourceBytes, readSourceHead, linkTo, safeTitle, Titles } from '../notes.ts';
+import { addressFrom, readSourceBytes, readSourceHead, formatRelativeLink, safeTitle, Titles } from '../notes.ts';
 import { explodes, readDocx, type Docx } from './docx.ts';
 import { markdownWithFootnotes } from './footnotes.ts';
-import { withoutMarks, withTicks } from './ticks.ts';
+import { stripTickMarks, convertTickMarks } from './ticks.ts';
 
 const FILE_BYTES_MAX = 256 * 1024 ** 2;
 const OVERVIEW_HEAD_BYTES = 1024 ** 2;
@@ -113,10 +113,12 @@ async function* convertDocumentToItems(
   const hooks: HtmlHooks = {
     picture({ src = '', alt = '' }) {
       const picture = pictureKeys.get(src);
-      return picture === undefined ? undefined : linkTo(key, picture, alt, { embed: true });
+      return picture === undefined ? undefined : formatRelativeLink(key, picture, alt, { embed: true });
     },
     link(href, words) {
-      const target = keys.get(posix.join(posix.dirname(path), decoded(href.replace(/#.*/s, '')).normalize('NFC')));
+      const target = keys.get(
+        posix.join(posix.dirname(path), percentDecode(href.replace(/#.*/s, '')).normalize('NFC')),
+      );
       return target === undefined ? undefined : `[${words}](${addressFrom(key, target)})`;
     },
   };
@@ -124,7 +126,7 @@ async function* convertDocumentToItems(
     const markdown = markdownWithFootnotes(body, hooks);
     return markdown === '' ? '' : `${markdown}\n`;
   };
-  const ticked = withTicks(html);
-  const former = ticked !== html && { formerContent: noteOf(withoutMarks(html)) };
+  const ticked = convertTickMarks(html);
+  const former = ticked !== html && { formerContent: noteOf(stripTickMarks(html)) };
   yield { kind: 'value', key, contentType: 'text/markdown', content: noteOf(ticked), modifiedMs, ...former };
 }

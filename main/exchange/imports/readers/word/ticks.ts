@@ -72,12 +72,12 @@ export function withMarks(xml: string, boxes: Boxes): string {
 }
 
 /** Turns the marks in mammoth's HTML into ticks. Outside a list item, as in a heading, a mark becomes a sign. */
-export function withTicks(html: string): string {
+export function convertTickMarks(html: string): string {
   return html
     .replaceAll(/<li>([\uFDD0\uFDD1])/g, (_, mark) => `<li aria-checked="${String(mark === TICKED)}">`)
     .replaceAll(MARKS, (mark) => (mark === TICKED ? '☑ ' : '☐ '));
 }
 
-export function withoutMarks(html: string): string {
+export function stripTickMarks(html: string): string {
   return html.replaceAll(MARKS, '').replaceAll('<li></li>', '');
 }

@@ -5,7 +5,7 @@ import { BATCH_BYTES_MAX, BATCH_LISTS } from '../../../../data/records/batch-par
 import type { Dispatch } from '../../dispatch.ts';
 import { readJsonObject, sendJson } from '../exchange.ts';
 import { json } from '../operation.ts';
-import { pick, READ_QUERY, WRITE_QUERY } from '../query.ts';
+import { parseQueryParameters, READ_QUERY, WRITE_QUERY } from '../query.ts';
 import type { Route } from '../router.ts';
 
 const QUERY = { ...WRITE_QUERY, r: READ_QUERY.r };
@@ -26,7 +26,7 @@ export function batchRoute(dispatch: Dispatch): Route {
       errors: ['VALUE_TOO_LARGE'],
     },
     async handle({ request, query, response }, args) {
-      const options = pick(query, QUERY);
+      const options = parseQueryParameters(query, QUERY);
       const lists = await readJsonObject(request, BATCH_BYTES_MAX);
       const stray = Object.keys(lists).find((name) => !BATCH_LISTS.some((known) => known === name));
       if (stray !== undefined)

@@ -9,7 +9,7 @@ import type { Dispatch } from '../../dispatch.ts';
 import { readJsonObject, sendJson } from '../exchange.ts';
 import { refuseIgnored, undeclared, unusedFields } from '../narrowing.ts';
 import { json } from '../operation.ts';
-import { pick } from '../query.ts';
+import { parseQueryParameters } from '../query.ts';
 import type { Route } from '../router.ts';
 import { abandoned, type JsonRoute } from '../../../../base/engine/call.ts';
 
@@ -57,7 +57,7 @@ function routeOf<Name extends CallName>(dispatch: Dispatch, name: Name): Route |
         ...defaults,
         ...(takesWriteId && writeIdOf(request)),
         ...fields,
-        ...pick(query, queryTypes ?? {}),
+        ...parseQueryParameters(query, queryTypes ?? {}),
         ...pathParams,
       };
       if (hasBoth) refuseIgnored(route, Object.entries(fields), params);

@@ -7,12 +7,12 @@ import { tooLarge } from '../../../../base/formats/values.ts';
 import { codePage } from '../../../../exchange/imports/calls.ts';
 import type { ImportJob } from '../../../../exchange/imports/import-job.ts';
 import type { Imports, NewImport } from '../../../../exchange/imports/imports.ts';
-import { reportOf } from '../../../../exchange/imports/report.ts';
+import { fileImportReportOf } from '../../../../exchange/imports/report.ts';
 import {
   formatOfBytes,
   formatOfFile,
   formatOfHead,
-  HEAD_BYTES,
+  FORMAT_SNIFF_BYTES,
 } from '../../../../exchange/imports/sources/recognize.ts';
 import { discard, readStart } from '../exchange.ts';
 
@@ -49,7 +49,7 @@ export async function importBody(
     if ((await formatOfFile(onDisk, job.job.files)) === 'other') throw notSheet;
     job[dryRun ? 'preview' : 'run']();
     const ended = await job.ended();
-    if (ended.error === undefined) return reportOf(ended, dryRun);
+    if (ended.error === undefined) return fileImportReportOf(ended, dryRun);
     const { code, message, phrase: _, ...facts } = ended.error;
     throw new ApiError(code, message, facts);
   } catch (error) {
@@ -65,7 +65,7 @@ async function* recognized(body: AsyncIterable<Buffer>, refusal: ApiError): Asyn
   let head: Buffer | undefined = Buffer.alloc(0);
   for await (const chunk of body) {
     head &&= Buffer.concat([head, chunk]);
-    if (head !== undefined && head.length >= HEAD_BYTES) {
+    if (head !== undefined && head.length >= FORMAT_SNIFF_BYTES) {
       if (formatOfHead(head) === 'other') throw refusal;
       head = undefined;
     }

@@ -13,7 +13,7 @@ import { checkBucket, scopedDispatch } from '../../tokens/scoped-dispatch.ts';
 import { linkRoute } from '../download-links.ts';
 import { fileLimit } from '../file-transfers.ts';
 import { refuseIgnored, undeclared } from '../narrowing.ts';
-import { type Route, type RouteTable, tableOf } from '../router.ts';
+import { type Route, type RouteTable, buildRouteTable } from '../router.ts';
 import type { Watchers } from '../watch.ts';
 import { batchRoute } from './batch.ts';
 import { callRoutes } from './calls.ts';
@@ -48,11 +48,11 @@ export function routeTables(
   teams?: WindowTeams,
 ): RoutesFor {
   const limits = newLimits();
-  const unrestricted = tableOf(allRoutes(dispatch, backend, watchers, teams, limits));
+  const unrestricted = buildRouteTable(allRoutes(dispatch, backend, watchers, teams, limits));
   const tables = new Map<string, RouteTable>();
   const tableFor = (grant: Grant): RouteTable => {
     const routes = allRoutes(scopedDispatch(dispatch, grant), backend, watchers, undefined, limits);
-    return tableOf(routes.map((route) => withScopeCheck(route, grant)));
+    return buildRouteTable(routes.map((route) => withScopeCheck(route, grant)));
   };
   return (grant) => {
     if (grant === undefined) return unrestricted;

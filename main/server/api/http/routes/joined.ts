@@ -19,7 +19,7 @@ import { JOINED_CALLS_MAX, READ_SINGLY } from '../../../../shared/joined-calls.t
 import type { Dispatch } from '../../dispatch.ts';
 import { readJsonObject, setSafeHeaders } from '../exchange.ts';
 import { json } from '../operation.ts';
-import { pick, READ_QUERY, WRITE_QUERY } from '../query.ts';
+import { parseQueryParameters, READ_QUERY, WRITE_QUERY } from '../query.ts';
 import type { Route } from '../router.ts';
 import { valueType } from '../value-type.ts';
 
@@ -50,7 +50,7 @@ type Answer = Omit<JoinedAnswer, 'index'> & Required<Pick<JoinedAnswer, 'body'>>
 
 export function joinedRoute(dispatch: Dispatch): Route {
   async function read(bucket: string, { key }: JoinedCall, query: URLSearchParams): Promise<Answer> {
-    const options = pick(query, GET_QUERY);
+    const options = parseQueryParameters(query, GET_QUERY);
     const found = await dispatch
       .read({ bucket, key, ...options })
       .catch((error: unknown) => rethrowWithAdvice(error, options['r']));
@@ -63,7 +63,7 @@ export function joinedRoute(dispatch: Dispatch): Route {
     const { method, key, contentType, context, writeId, ifMatch, ifNoneMatch } = call;
     const params: Record<string, unknown> = { bucket, key };
     dispatch.require(accessFor('editor', params));
-    Object.assign(params, pick(query, WRITE_QUERY));
+    Object.assign(params, parseQueryParameters(query, WRITE_QUERY));
     if (context !== undefined) params['context'] = checkContext(context);
     if (writeId !== undefined) params['writeId'] = checkWriteId(writeId);
     if (ifMatch !== undefined) params['ifMatch'] = checkParams(tagList, ifMatch, 'If-Match');

@@ -26,7 +26,7 @@ import { JSON_TYPE, readStart, sendJson, sendWhole, type Exchange, readBody } fr
 import { FileTransfers } from '../file-transfers.ts';
 import { checkContext, checkParams, checkWriteId } from '../../../../base/formats/schemas.ts';
 import { json, STALE_HEADERS, type Answer, type Operation } from '../operation.ts';
-import { pick, READ_QUERY, WRITE_QUERY } from '../query.ts';
+import { parseQueryParameters, READ_QUERY, WRITE_QUERY } from '../query.ts';
 import type { Route } from '../router.ts';
 import { valueType } from '../value-type.ts';
 import { toContentType } from '../../../../base/formats/values.ts';
@@ -110,7 +110,7 @@ export function keyRoutes(dispatch: Dispatch, inTurn?: Limit): readonly Route[] 
         },
       },
       async handle(exchange, args) {
-        const { version, ...options } = pick(exchange.query, GET_QUERY);
+        const { version, ...options } = parseQueryParameters(exchange.query, GET_QUERY);
         const read = await dispatch
           .read({ ...args, ...options })
           .catch((error: unknown) => rethrowWithAdvice(error, options['r']));
@@ -142,7 +142,7 @@ export function keyRoutes(dispatch: Dispatch, inTurn?: Limit): readonly Route[] 
         errors: ['CONTEXT_MISMATCH', 'NOT_FOUND', 'PRECONDITION_FAILED'],
       },
       async handle({ request, query, response }, args) {
-        const { upload, defaults, ...write } = pick(query, PUT_QUERY);
+        const { upload, defaults, ...write } = parseQueryParameters(query, PUT_QUERY);
         const options = { ...args, ...write, ...headersOf(request) };
         const said = request.headers['content-type'];
         // Validate before reading the body, so that a rejected request is still drained.
@@ -174,7 +174,7 @@ export function keyRoutes(dispatch: Dispatch, inTurn?: Limit): readonly Route[] 
         responses: { 200: { description: 'The bytes stored so far.', content: json('upload') } },
       },
       async handle({ request, query, response }, args) {
-        const { upload = headersOf(request).writeId } = pick(query, UPLOAD_QUERY);
+        const { upload = headersOf(request).writeId } = parseQueryParameters(query, UPLOAD_QUERY);
         if (typeof upload !== 'string')
           throw new ApiError('BAD_REQUEST', 'upload or Idempotency-Key is missing: it says which upload.');
         sendJson(response, 200, await transfers.received(args, checkWriteId(upload, 'upload')));
@@ -204,7 +204,7 @@ export function keyRoutes(dispatch: Dispatch, inTurn?: Limit): readonly Route[] 
         const { write, warnings } = await dispatch.call('patch', {
           ...args,
           labels: false,
-          ...pick(query, PATCH_QUERY),
+          ...parseQueryParameters(query, PATCH_QUERY),
           ...headers,
           ...changes,
         });
@@ -230,7 +230,11 @@ export function keyRoutes(dispatch: Dispatch, inTurn?: Limit): readonly Route[] 
       async handle({ request, query, response }, args) {
         sendWritten(
           response,
-          await dispatch.call('delete', { ...args, ...pick(query, WRITE_QUERY), ...headersOf(request) }),
+          await dispatch.call('delete', {
+            ...args,
+            ...parseQueryParameters(query, WRITE_QUERY),
+            ...headersOf(request),
+          }),
         );
       },
     },
@@ -250,7 +254,7 @@ export function keyRoutes(dispatch: Dispatch, inTurn?: Limit): readonly Route[] 
         },
       },
       async handle({ query, response }, args) {
-        const result = await dispatch.call('history', { ...args, ...pick(query, HISTORY_QUERY) });
+        const result = await dispatch.call('history', { ...args, ...parseQueryParameters(query, HISTORY_QUERY) });
         if (result.context === '' && result.versions.length === 0) throw notFound(response, noSuchKey(result));
         sendJson(response, 200, result);
       },

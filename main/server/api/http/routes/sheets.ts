@@ -15,7 +15,7 @@ import { refuseForm, refuseOneLine } from '../form-body.ts';
 import { toBucket, toPrefix } from '../../../../base/formats/names.ts';
 import { checkParams } from '../../../../base/formats/schemas.ts';
 import { json, STALE_HEADERS, type Content } from '../operation.ts';
-import { pick } from '../query.ts';
+import { parseQueryParameters } from '../query.ts';
 import type { Route } from '../router.ts';
 import { MISSING_TRAILER, sendZip, ZIP_TYPE } from './zip-export.ts';
 
@@ -123,7 +123,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           asNew,
           defaults,
           ...choices
-        } = pick(query, IMPORT_QUERY);
+        } = parseQueryParameters(query, IMPORT_QUERY);
         const options = {
           bucket: toBucket(bucket),
           contentType: request.headers['content-type'] ?? '',
@@ -202,7 +202,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
       },
       async handle(exchange, { bucket = '' }) {
         const { query, response, grant } = exchange;
-        const { format = 'csv', view, reachable, titles, base } = pick(query, EXPORT_QUERY);
+        const { format = 'csv', view, reachable, titles, base } = parseQueryParameters(query, EXPORT_QUERY);
         const engine = dispatch.engine();
         if (format === 'zip' && view !== undefined) throw new ApiError('BAD_REQUEST', 'view: only for csv and xlsx');
         if (format === 'zip' && base === true) throw new ApiError('BAD_REQUEST', 'base: only for csv and xlsx');

@@ -9,7 +9,7 @@ import { toBucket, toPrefix } from '../../../../base/formats/names.ts';
 import { checkParams } from '../../../../base/formats/schemas.ts';
 import { CHANGE_CALLS } from '../../../../data/changes/calls.ts';
 import { json, STALE_HEADERS, type Content } from '../operation.ts';
-import { pick } from '../query.ts';
+import { parseQueryParameters } from '../query.ts';
 import type { Route } from '../router.ts';
 import { keptLines } from '../../../../exchange/backup/kept-lines.ts';
 import type { ExportLine } from '../../../../exchange/backup/backup-line.ts';
@@ -60,10 +60,10 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: L
       async handle({ method, query, request, response, grant }) {
         if (query.has('since') || query.get('cursor') || query.get('after')) {
           const lastId = request.headers['last-event-id'];
-          const params = { ...pick(query, FEED_QUERY), ...(lastId && { since: lastId }) };
+          const params = { ...parseQueryParameters(query, FEED_QUERY), ...(lastId && { since: lastId }) };
           await watchers.follow(response, checkParams(CHANGE_CALLS.changes.params, params), grant);
         } else {
-          const { bucket, prefix } = pick(query, WATCH_QUERY);
+          const { bucket, prefix } = parseQueryParameters(query, WATCH_QUERY);
           watchers.add(response, {
             bucket: typeof bucket === 'string' ? toBucket(bucket) : undefined,
             prefix: typeof prefix === 'string' ? toPrefix(prefix) : '',
@@ -102,7 +102,7 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: L
       handle: (exchange) =>
         inTurn(async () => {
           const { query, response } = exchange;
-          const { bucket, format, reachable, titles } = pick(query, EXPORT_QUERY);
+          const { bucket, format, reachable, titles } = parseQueryParameters(query, EXPORT_QUERY);
           const only = typeof bucket === 'string' ? toBucket(bucket) : undefined;
           const isReachable = exportsReachable(dispatch.engine(), reachable);
           if (format === 'zip')
@@ -146,7 +146,7 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: L
       },
       handle: ({ request, query, response }) =>
         inTurn(async () => {
-          const { dryRun, bringBack, fallback } = pick(query, IMPORT_QUERY);
+          const { dryRun, bringBack, fallback } = parseQueryParameters(query, IMPORT_QUERY);
           const contentType = request.headers['content-type'];
           refuseForm(contentType);
           const choice = { name: '', bringBack: bringBack === true, fallback: fallback === true, contentType };

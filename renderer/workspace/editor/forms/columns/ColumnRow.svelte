@@ -3,10 +3,10 @@
   import { TriangleAlert } from '@lucide/svelte';
   import { untrack } from 'svelte';
   import type { ColumnSpec } from '../../../../../main/contract/index.ts';
-  import { typeOf } from '../../../../../main/shared/fields/column-types.ts';
+  import { columnTypeOf } from '../../../../../main/shared/fields/column-types.ts';
   import { systemNotation } from '../../../../../main/shared/fields/notation.ts';
   import { problemText, readValue } from '../../../../../main/shared/meaning/values.ts';
-  import { textOf, type FieldKind, type RecordField } from '../../../../../main/shared/fields/record.ts';
+  import { fieldPlainText, type FieldKind, type RecordField } from '../../../../../main/shared/fields/record.ts';
   import type { ParsedInput } from '../../../../../main/shared/fields/field-input.ts';
   import { visible, visibleText } from '../../../../../main/shared/visible.ts';
   import { getApp } from '../../../../context/app.svelte.ts';
@@ -33,7 +33,7 @@
 
   const app = getApp();
   const id = $props.id();
-  const type = $derived(typeOf(spec));
+  const type = $derived(columnTypeOf(spec));
   const field = $derived<RecordField>(stored ?? { name: spec.field, written: 'null', kind: 'empty', text: '' });
   const written = $derived(field.written);
   const value = $derived<unknown>(JSON.parse(written));
@@ -60,7 +60,7 @@
     if (of.kind === 'empty') return '';
     return of.kind === 'number' && shown === 'number'
       ? of.written.replace('.', systemNotation().decimalMark)
-      : textOf(of);
+      : fieldPlainText(of);
   }
 
   function parse(typed: string): ParsedInput {
@@ -115,7 +115,7 @@
         <p class="misfit field-note" data-testid="column-misfit">
           <TriangleAlert size={14} aria-hidden="true" />
           {type.control === 'switch'
-            ? t('misfitValue', { reason: type.misfit(), value: visibleText(textOf(field)) })
+            ? t('misfitValue', { reason: type.misfit(), value: visibleText(fieldPlainText(field)) })
             : t('misfit', { reason: type.misfit() })}
         </p>
       {/if}

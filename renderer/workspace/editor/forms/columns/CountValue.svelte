@@ -7,7 +7,7 @@
   import { systemNotation } from '../../../../../main/shared/fields/notation.ts';
   import { plus, typedAmount, typedSum, withoutEquals } from '../../../../../main/shared/fields/additions.ts';
   import { visible } from '../../../../../main/shared/visible.ts';
-  import { messageOf } from '../../../../client/client.ts';
+  import { displayMessageOf } from '../../../../client/client.ts';
   import { getApp } from '../../../../context/app.svelte.ts';
   import Button from '../../../../ui/Button.svelte';
   import { notify } from '../../../../ui/notices.ts';
@@ -94,7 +94,7 @@
       // Props must not be read after the form has closed.
       else if (input?.isConnected === true) form.announcement = t('countIs', { name: label, count: text });
     } catch (error) {
-      notify('error', t('countFailed', { name: label, reason: messageOf(error) }));
+      notify('error', t('countFailed', { name: label, reason: displayMessageOf(error) }));
     }
   }
 

@@ -2,8 +2,8 @@
   /** A choice, several choices, a person, a link or a file. The button opens the picker, also when the user types. */
   import { ArrowUpRight, ChevronDown } from '@lucide/svelte';
   import type { ColumnSpec } from '../../../../../main/contract/index.ts';
-  import { isEmptyValue, typeOf } from '../../../../../main/shared/fields/column-types.ts';
-  import { fileNameOf } from '../../../../../main/shared/fields/kinds/file.ts';
+  import { isEmptyValue, columnTypeOf } from '../../../../../main/shared/fields/column-types.ts';
+  import { linkedFileName } from '../../../../../main/shared/fields/kinds/file.ts';
   import { withField } from '../../../../../main/shared/fields/record.ts';
   import { linksIn, type FieldLink } from '../../../../../main/shared/links/field-links.ts';
   import { isExternal } from '../../../../../main/shared/links/targets.ts';
@@ -16,7 +16,7 @@
   import Value from '../../../../content/columns/values/Value.svelte';
   import ValuePicker from '../../../../content/columns/controls/ValuePicker.svelte';
   import FieldPicture from '../../../../content/files/FieldPicture.svelte';
-  import { findTarget } from '../../../../content/files/find-target.ts';
+  import { findLinkTarget } from '../../../../content/files/find-target.ts';
   import { getUploads } from '../../../../content/files/uploads.svelte.ts';
   import { followLink } from '../../../../content/notes/links.ts';
   import type { Form } from '../../form.svelte.ts';
@@ -56,7 +56,7 @@
     lookup = undefined;
     if (written === undefined && isEmptyValue(value)) return;
     const { field } = spec;
-    form.editAndSave(place, (source) => withField(source, field, written ?? typeOf(spec).blank));
+    form.editAndSave(place, (source) => withField(source, field, written ?? columnTypeOf(spec).blank));
   }
 
   async function writeLater(finding: Promise<string | undefined>): Promise<void> {
@@ -105,8 +105,8 @@
   async function open(file: FieldLink): Promise<void> {
     const link = { kind: 'address', target: file.target } as const;
     if (isExternal(link)) return followLink(app, link, entry);
-    const found = await findTarget(app.client, link, entry);
-    if (typeof found === 'string') notify('info', t('fileGone', { name: visible(fileNameOf(file)) }));
+    const found = await findLinkTarget(app.client, link, entry);
+    if (typeof found === 'string') notify('info', t('fileGone', { name: visible(linkedFileName(file)) }));
     else app.router.go({ screen: 'keys', bucket: found.bucket, key: found.key });
   }
 </script>
@@ -153,7 +153,7 @@
   {/if}
   {#each files as file, index (index)}
     <IconButton
-      label={t('openLinked', { name: visible(fileNameOf(file)) })}
+      label={t('openLinked', { name: visible(linkedFileName(file)) })}
       data-testid="field-open"
       onclick={() => void open(file)}
     >

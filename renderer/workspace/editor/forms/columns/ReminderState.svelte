@@ -3,7 +3,7 @@
   import { whenText } from '../../../../../main/shared/due-text.ts';
   import { isSameKey } from '../../../../../main/shared/same-key.ts';
   import { dayPart } from '../../../../../main/shared/time-of-day.ts';
-  import { DueScreen, ROWS_MAX, type Row } from '../../../../content/due/due-screen.svelte.ts';
+  import { DueScreen, DUE_ROWS_MAX, type Row } from '../../../../content/due/due-screen.svelte.ts';
   import { t } from '../../../../content/due/messages.ts';
   import { getApp } from '../../../../context/app.svelte.ts';
   import Button from '../../../../ui/Button.svelte';
@@ -21,7 +21,7 @@
   const app = getApp();
   const days = dateFormat({ dateStyle: 'medium', timeZone: 'UTC' });
   const due = new DueScreen(app);
-  due.show({ whom: 'all', limit: ROWS_MAX });
+  due.show({ whom: 'all', limit: DUE_ROWS_MAX });
   const rows = $derived(
     due.rows.filter(
       ({ item, done }) =>

@@ -2,7 +2,7 @@
   /** Adds a row with a start and an end. It warns of an overlap, but accepts it. */
   import { untrack } from 'svelte';
   import { defaultsOf } from '../../../../../main/shared/columns/auto-values.ts';
-  import { NAME_COLUMN, rowOf } from '../../../../../main/shared/table/rows.ts';
+  import { NAME_COLUMN, toTableRow } from '../../../../../main/shared/table/rows.ts';
   import { dayPart, HOUR_MS, timePart } from '../../../../../main/shared/time-of-day.ts';
   import { visible } from '../../../../../main/shared/visible.ts';
   import { action } from '../../../../client/action.svelte.ts';
@@ -14,9 +14,9 @@
   import type { Column } from '../../columns.ts';
   import { t as tableText } from '../../messages.ts';
   import type { RecordTable } from '../../record-table.svelte.ts';
-  import { writtenIn } from '../../saving/save-field.ts';
+  import { rowFieldJson } from '../../saving/save-field.ts';
   import type { SelectionCommands } from '../../selection-commands.svelte.ts';
-  import { intersects, resourcesOf, shifted, spanOf, type Booking } from './bookings.ts';
+  import { intersects, resourcesOf, shiftDateTime, spanOf, type Booking } from './bookings.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -38,7 +38,7 @@
   const joined = ({ day, time }: ReturnType<typeof partsOf>): string => (time === '' ? day : `${day}T${time}`);
   let title = $state('');
   const from = $state(untrack(() => partsOf(date)));
-  const to = $state(untrack(() => partsOf(timePart(date) === '' ? date : shifted(date, HOUR_MS))));
+  const to = $state(untrack(() => partsOf(timePart(date) === '' ? date : shiftDateTime(date, HOUR_MS))));
   const options = untrack(() => (resource === undefined ? [] : [...optionsOf(resource)]));
   const initial = untrack(() => {
     const defaults = defaultsOf(table.schema.columns, { today: from.day, me: null });
@@ -51,7 +51,7 @@
   const overlap = $derived.by(() => {
     if (resource === undefined || span === undefined) return undefined;
     const text = `{${JSON.stringify(resource.name)}:${chosen || 'null'}}`;
-    const row = rowOf({ key: title, text, context: '', siblings: 1 });
+    const row = toTableRow({ key: title, text, context: '', siblings: 1 });
     const wanted = row === undefined ? [] : resourcesOf(resource, row);
     return [...bookings.values()].find(
       (other) => intersects(other, span) && resourcesOf(resource, other.row).some((one) => wanted.includes(one)),
@@ -65,7 +65,7 @@
       return new Map(spec.choices?.map((one) => [JSON.stringify(spec.kind === 'choice' ? one : [one]), one]));
     const samples = new Map(table.rows.map((row) => [JSON.stringify(row.values[name]), row]));
     const filled = [...samples.values()].filter((row) => textOf(row) !== '');
-    return new Map(filled.map((row) => [writtenIn(row, name) ?? 'null', textOf(row)]));
+    return new Map(filled.map((row) => [rowFieldJson(row, name) ?? 'null', textOf(row)]));
   }
 
   const add = action(async () => {

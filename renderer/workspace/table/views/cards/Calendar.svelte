@@ -24,7 +24,7 @@
     formatSpan,
     isHourly,
     overlapsOf,
-    shifted,
+    shiftDateTime,
     shiftedEnd,
     SLOT_MS,
     type Booking,
@@ -40,8 +40,8 @@
     formatDay,
     monthOf,
     nearestMonths,
-    NO_DATE,
-    timeOf,
+    UNDATED_DAY,
+    timePartOrEmpty,
     WEEK_DAYS,
     weeksOf,
   } from './days.ts';
@@ -72,7 +72,7 @@
   let anchor = $state(localToday());
   /** The start of the booking that is being added. */
   let adding = $state<string | null>(null);
-  /** The panel's subject: a day, `NO_DATE` or `OVERLAPS`. */
+  /** The panel's subject: a day, `UNDATED_DAY` or `OVERLAPS`. */
   let listed = $state<string | null>(null);
   let panel = $state<HTMLElement>();
   let opener: Element | null = null;
@@ -110,13 +110,13 @@
 
   function placeLabel(place: string, dateStyle: 'full' | 'long' = 'full'): string {
     if (place === OVERLAPS) return t('overlaps');
-    if (place === NO_DATE) return t('noDate');
-    const time = timeOf(place);
+    if (place === UNDATED_DAY) return t('noDate');
+    const time = timePartOrEmpty(place);
     return formatDay(dayOf(place) || place, { dateStyle }) + (time && `, ${formatTime(time)}`);
   }
 
   function rowsAt(place: string): readonly TableRow[] {
-    if (place === NO_DATE) return undated;
+    if (place === UNDATED_DAY) return undated;
     return (place === OVERLAPS ? overlapping : during(shown, [place]).toSorted(byStart)).map(({ row }) => row);
   }
 
@@ -140,22 +140,22 @@
 
   /** Moves the start and the end alike. A formula's end follows by itself. */
   function shift(row: TableRow, byMs: number): void {
-    const value = shifted(String(column.valueOf(row)), byMs);
+    const value = shiftDateTime(String(column.valueOf(row)), byMs);
     const oldEnd = end?.spec?.kind === 'formula' ? undefined : end?.valueOf(row);
-    const newEnd = typeof oldEnd === 'string' && dayOf(oldEnd) !== NO_DATE ? shiftedEnd(oldEnd, byMs) : undefined;
+    const newEnd = typeof oldEnd === 'string' && dayOf(oldEnd) !== UNDATED_DAY ? shiftedEnd(oldEnd, byMs) : undefined;
     // Days after the year 9999 are no valid values.
-    if (dayOf(value) === NO_DATE || dayOf(newEnd ?? value) === NO_DATE) return;
+    if (dayOf(value) === UNDATED_DAY || dayOf(newEnd ?? value) === UNDATED_DAY) return;
     const cell = end && newEnd !== undefined ? { column: end.name, written: JSON.stringify(newEnd) } : undefined;
     moves.move(row, column, { label: placeLabel(value), value }, cell);
   }
 
-  function drop(row: TableRow, place: string, from = NO_DATE): void {
+  function drop(row: TableRow, place: string, from = UNDATED_DAY): void {
     const booking = all.get(row.key);
     if (place === from) return;
-    if (place === NO_DATE) moves.move(row, column, { label: placeLabel(place), value: undefined });
-    else if (dayOf(place) === NO_DATE) return;
+    if (place === UNDATED_DAY) moves.move(row, column, { label: placeLabel(place), value: undefined });
+    else if (dayOf(place) === UNDATED_DAY) return;
     else if (booking === undefined) moves.move(row, column, { label: placeLabel(place), value: place });
-    else if (timeOf(place) !== '' && timeOf(from) !== '') shift(row, dateMs(place) - dateMs(from));
+    else if (timePartOrEmpty(place) !== '' && timePartOrEmpty(from) !== '') shift(row, dateMs(place) - dateMs(from));
     else shift(row, Date.parse(dayOf(place)) - Date.parse(dayOf(from) || booking.firstDay));
   }
 
@@ -228,7 +228,7 @@
     {table}
     label={placeLabel(place)}
     rows={boxes?.map(({ booking }) => booking.row) ?? rowsAt(place)}
-    columns={place === NO_DATE || place === OVERLAPS ? [column] : []}
+    columns={place === UNDATED_DAY || place === OVERLAPS ? [column] : []}
     {describe}
     {openKey}
     keptKey={moves.lastKey}
@@ -277,7 +277,7 @@
       <h3 aria-live="polite" data-testid="calendar-month">{isWeek ? weekLabel() : monthLabel(month)}</h3>
       <div class="tools">
         {@render panelButton(OVERLAPS, overlapping.length, 'calendar-overlaps')}
-        {@render panelButton(NO_DATE, undated.length, 'calendar-undated')}
+        {@render panelButton(UNDATED_DAY, undated.length, 'calendar-undated')}
         <select
           aria-label={t('period')}
           bind:value={() => (isWeek ? 'week' : null), (period) => (views.period = period)}

@@ -1,10 +1,10 @@
 /** The time that each row occupies in a calendar. Times have no zone, and are computed as if they were in UTC. */
 import { isEmptyValue } from '../../../../../main/shared/fields/column-types.ts';
 import type { TableColumn } from '../../../../../main/shared/table/columns.ts';
-import { valueIn, type TableRow } from '../../../../../main/shared/table/rows.ts';
+import { rowFieldValue, type TableRow } from '../../../../../main/shared/table/rows.ts';
 import { DAY_MS, formatTime, HOUR_MS, timeMs } from '../../../../../main/shared/time-of-day.ts';
 import { dayAt } from '../../../../../main/shared/days.ts';
-import { dayOf, formatDay, NO_DATE, timeOf, withDay } from './days.ts';
+import { dayOf, formatDay, UNDATED_DAY, timePartOrEmpty, withDay } from './days.ts';
 
 /** The step by which a booking moves within a day. */
 export const SLOT_MS = HOUR_MS / 2;
@@ -31,8 +31,13 @@ type Resource = Pick<TableColumn, 'name' | 'spec' | 'type' | 'valueOf'>;
 
 /** An end without a time includes its day. Without an end, a day lasts all day and a time is an instant. */
 export function spanOf(start: unknown, end: unknown): Span | undefined {
-  const [firstDay, startTime, endDay, endTime] = [dayOf(start), timeOf(start), dayOf(end), timeOf(end)];
-  if (firstDay === NO_DATE) return undefined;
+  const [firstDay, startTime, endDay, endTime] = [
+    dayOf(start),
+    timePartOrEmpty(start),
+    dayOf(end),
+    timePartOrEmpty(end),
+  ];
+  if (firstDay === UNDATED_DAY) return undefined;
   const startMs = Date.parse(firstDay) + timeMs(startTime);
   const endMs = Date.parse(endDay) + (endTime === '' ? DAY_MS : timeMs(endTime));
   if (endMs > startMs)
@@ -44,7 +49,7 @@ export function spanOf(start: unknown, end: unknown): Span | undefined {
     lastDay: firstDay,
     startTime,
     endTime: '',
-    isReversed: endDay !== NO_DATE && (endDay < firstDay || endMs < startMs),
+    isReversed: endDay !== UNDATED_DAY && (endDay < firstDay || endMs < startMs),
   };
 }
 
@@ -81,7 +86,7 @@ export function isHourly({ startTime, startMs, endMs }: Span): boolean {
 /** Identifies what a row books. Links are compared by id, because two linked rows may share a title. */
 export function resourcesOf(column: Resource, row: TableRow): readonly string[] {
   const isLink = column.spec?.kind === 'link';
-  const value = isLink ? valueIn(row, column.name) : column.valueOf(row);
+  const value = isLink ? rowFieldValue(row, column.name) : column.valueOf(row);
   const names = [value].flat().flatMap((one) => {
     if (isEmptyValue(one) || (typeof one !== 'string' && typeof one !== 'number')) return [];
     if (isLink) return String(one);
@@ -108,8 +113,8 @@ export function overlapsOf(bookings: Iterable<Booking>, column: Resource): Reado
 }
 
 /** Moves a date by whole minutes, and keeps its spelling. */
-export function shifted(date: string, byMs: number): string {
-  const time = timeOf(date);
+export function shiftDateTime(date: string, byMs: number): string {
+  const time = timePartOrEmpty(date);
   const ms = Date.parse(dayOf(date)) + timeMs(time) + byMs;
   if (byMs % DAY_MS === 0) return withDay(date, dayAt(ms));
   return dayAt(ms) + (time[0] ?? 'T') + new Date(ms).toISOString().slice(11, 16) + time.slice(6);
@@ -117,7 +122,7 @@ export function shifted(date: string, byMs: number): string {
 
 /** An end without a time stands for the midnight after its day. */
 export function shiftedEnd(date: string, byMs: number): string {
-  return shifted(date, timeOf(date) === '' && byMs % DAY_MS !== 0 ? byMs + DAY_MS : byMs);
+  return shiftDateTime(date, timePartOrEmpty(date) === '' && byMs % DAY_MS !== 0 ? byMs + DAY_MS : byMs);
 }
 
 /** The times of a span, with its days if it has several. `''` for one whole day. */

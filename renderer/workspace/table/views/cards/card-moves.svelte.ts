@@ -3,7 +3,7 @@ import { visible } from '../../../../../main/shared/visible.ts';
 import { notify } from '../../../../ui/notices.ts';
 import type { Column } from '../../columns.ts';
 import type { TableRow } from '../../../../../main/shared/table/rows.ts';
-import { writtenIn } from '../../saving/save-field.ts';
+import { rowFieldJson } from '../../saving/save-field.ts';
 import type { TableSession } from '../../saving/table-session.svelte.ts';
 import type { Place } from './lanes.ts';
 import { t } from './messages.ts';
@@ -28,7 +28,7 @@ export class CardMoves {
     if (column.spec?.kind === 'formula') notify('info', t('moveFormula'));
     else if (row.inConflict) notify('info', t('moveConflict'));
     else if (row.text === undefined) notify('info', t('moveOffline'));
-    else if (written !== writtenIn(row, column.name)) {
+    else if (written !== rowFieldJson(row, column.name)) {
       const changes = [{ seen: row, column: column.name, written }, ...(end ? [{ seen: row, ...end }] : [])];
       void this.#session.editing.changeMany({ changes, leftOut: 0 }).then((notice) => {
         if (notice?.tone === 'info') notify('info', notice.text);

@@ -4,7 +4,7 @@ import { ISO_DATE, timePart } from '../../../../../main/shared/time-of-day.ts';
 import { addDays, dayAt } from '../../../../../main/shared/days.ts';
 
 /** Stands for the day of records whose value is empty or no date. */
-export const NO_DATE = '';
+export const UNDATED_DAY = '';
 export const WEEK_DAYS = 7;
 const MONDAY = 1;
 /** Matches a date, or the date part of a timestamp such as `2026-03-02T14:30`. */
@@ -39,25 +39,25 @@ export function weeksOf(month: string, firstDay: number): readonly (readonly str
 
 export function dayOf(value: unknown): string {
   const [day] = (typeof value === 'string' ? DAY.exec(value) : null) ?? [];
-  if (day === undefined) return NO_DATE;
+  if (day === undefined) return UNDATED_DAY;
   // `Date.parse` rolls 30 February over into March.
-  return new Date(day).getUTCDate() === Number(day.slice(-2)) ? day : NO_DATE;
+  return new Date(day).getUTCDate() === Number(day.slice(-2)) ? day : UNDATED_DAY;
 }
 
 /** The value after a move to another day. A timestamp keeps its time. */
 export function withDay(value: unknown, day: string): string {
-  return typeof value === 'string' && dayOf(value) !== NO_DATE ? value.replace(DAY, day) : day;
+  return typeof value === 'string' && dayOf(value) !== UNDATED_DAY ? value.replace(DAY, day) : day;
 }
 
 /** The `timePart` of a date, or `''` for any other value. */
-export function timeOf(value: unknown): string {
+export function timePartOrEmpty(value: unknown): string {
   return typeof value === 'string' && ISO_DATE.test(value) ? timePart(value) : '';
 }
 
 /** The months with records that are closest before and after a month. */
 export function nearestMonths(days: Iterable<string>, month: string): readonly string[] {
   const months = [...days]
-    .filter((day) => day !== NO_DATE)
+    .filter((day) => day !== UNDATED_DAY)
     .map(monthOf)
     .toSorted();
   return [months.findLast((other) => other < month), months.find((other) => other > month)].filter(

@@ -5,7 +5,7 @@
   import type { Column } from '../../columns.ts';
   import type { TableRow } from '../../../../../main/shared/table/rows.ts';
   import { t } from '../messages.ts';
-  import { columnSum, summaryOf } from './sums.ts';
+  import { columnSum, columnSummaryOf } from './sums.ts';
   import { t as tableText } from '../../messages.ts';
 
   interface Props {
@@ -49,7 +49,7 @@
   </div>
   {#each columns.slice(1) as column (column.name)}
     {const { sum, leftOut } = $derived(columnSum(column, rows))}
-    {const summary = $derived(summaryOf(column))}
+    {const summary = $derived(columnSummaryOf(column))}
     {const name = $derived(t('summaryName', { summary }))}
     {const text = $derived(t('sum', { name, sum, leftOut }))}
     <div

@@ -7,7 +7,7 @@
   import type { TableRow } from '../../../../../main/shared/table/rows.ts';
   import type { Column } from '../../columns.ts';
   import { t } from '../messages.ts';
-  import { columnSum, summariesOf, summaryOf } from './sums.ts';
+  import { columnSum, summariesOf, columnSummaryOf } from './sums.ts';
 
   interface Props {
     column: Column;
@@ -18,11 +18,11 @@
   let { column, rows, onChoose, onClose }: Props = $props();
 
   const uid = $props.id();
-  let chosen = $state(untrack(() => summaryOf(column)));
+  let chosen = $state(untrack(() => columnSummaryOf(column)));
 
   function onsubmit(event: SubmitEvent): void {
     event.preventDefault();
-    if (chosen !== summaryOf(column)) onChoose(chosen);
+    if (chosen !== columnSummaryOf(column)) onChoose(chosen);
     onClose();
   }
 </script>

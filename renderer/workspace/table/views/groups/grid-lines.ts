@@ -8,7 +8,7 @@ export function isGroup(line: Line): line is RowGroup {
   return 'from' in line;
 }
 
-export function linesOf(rows: readonly TableRow[], groups: readonly RowGroup[]): readonly Line[] {
+export function buildGridLines(rows: readonly TableRow[], groups: readonly RowGroup[]): readonly Line[] {
   if (groups.length === 0) return rows;
   const starts = new Map(groups.map((group) => [group.from, group]));
   const lines: Line[] = [];

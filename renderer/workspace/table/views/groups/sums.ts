@@ -18,13 +18,13 @@ export function summariesOf({ isNumeric }: Column): readonly ColumnSummary[] {
 }
 
 /** A stored summary that does not suit the column has no effect. */
-export function summaryOf(column: Column): ColumnSummary {
+export function columnSummaryOf(column: Column): ColumnSummary {
   return summariesOf(column).find((one) => one === column.spec?.summary) ?? (column.isNumeric ? 'sum' : 'none');
 }
 
 /** The summary for print. Only a complete sum has no explanation. */
-export function sumText(column: Column, rows: readonly TableRow[]): string {
-  const [summary, found] = [summaryOf(column), columnSum(column, rows)];
+export function printedSummaryText(column: Column, rows: readonly TableRow[]): string {
+  const [summary, found] = [columnSummaryOf(column), columnSum(column, rows)];
   if (found.sum === '' || (summary === 'sum' && found.leftOut === 0)) return found.sum;
   return t('sum', { ...found, name: t('summaryName', { summary }) });
 }
@@ -36,7 +36,7 @@ export function sumText(column: Column, rows: readonly TableRow[]): string {
 export function columnSum(
   column: Column,
   rows: readonly TableRow[],
-  summary = summaryOf(column),
+  summary = columnSummaryOf(column),
 ): { sum: string; leftOut: number } {
   if (summary === 'none' || rows.length === 0) return { sum: '', leftOut: 0 };
   if (summary !== 'filled' && summary !== 'empty') return numericSummary(column, rows, REDUCERS[summary]);

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { writeDurably } from '../../../../../main/base/disk/durable.ts';
 import { isLitter } from '../../../../../main/shared/litter.ts';
-import { walk } from '../../../../../main/base/disk/walk.ts';
+import { walkFolderTree } from '../../../../../main/base/disk/walk.ts';
 import { SKIP } from '../../../../systems.ts';
 
 function folderFor(context: TestContext): string {
@@ -19,9 +19,9 @@ test('a walk enters folders, except those that it skips', async (context) => {
   for (const folder of ['a/b', '.git']) mkdirSync(join(root, folder), { recursive: true });
   for (const file of ['a/b/note.md', 'a/.DS_Store', '.git/HEAD']) writeFileSync(join(root, file), 'text');
   const found = [];
-  for await (const { path, kind } of walk(root, isLitter)) found.push(`${kind} ${path}`);
+  for await (const { path, kind } of walkFolderTree(root, isLitter)) found.push(`${kind} ${path}`);
   assert.deepEqual(found, ['skipped .git', 'skipped a/.DS_Store', 'file a/b/note.md']);
-  await assert.rejects(walk(join(root, 'gone'), isLitter).next(), { code: 'ENOENT' });
+  await assert.rejects(walkFolderTree(join(root, 'gone'), isLitter).next(), { code: 'ENOENT' });
 });
 
 test('a walk follows no link', { skip: SKIP.withoutLinks }, async (context) => {
@@ -29,7 +29,7 @@ test('a walk follows no link', { skip: SKIP.withoutLinks }, async (context) => {
   // On Windows, a junction needs no privilege.
   symlinkSync(root, join(root, 'loop'), 'junction');
   const found = [];
-  for await (const { path, kind } of walk(root, isLitter)) found.push(`${kind} ${path}`);
+  for await (const { path, kind } of walkFolderTree(root, isLitter)) found.push(`${kind} ${path}`);
   assert.deepEqual(found, ['link loop']);
 });
 

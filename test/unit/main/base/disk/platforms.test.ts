@@ -12,7 +12,7 @@ import { markAsDownloaded } from '../../../../../main/base/disk/quarantine.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 import { openCopy, reserveCopyPath } from '../../../../../main/desktop/opened-copies.ts';
 import { nodeDisk } from '../../../../../main/exchange/mirror/node-disk.ts';
-import { writeDurably as writeKeyFile } from '../../../../../p2p/libp2p/keys/durable-file.ts';
+import { writeKeyFileDurably as writeKeyFile } from '../../../../../p2p/libp2p/keys/durable-file.ts';
 import { retryingRename, retryingRenameSync } from '../../../../../p2p/rename.ts';
 import { placeMarker, prepareMarker } from '../../../../../storage/marker-file.ts';
 import { markedFiles } from './marked-files.ts';

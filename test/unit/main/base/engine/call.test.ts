@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import * as v from 'valibot';
 import { defineCalls } from '../../../../../main/base/engine/call.ts';
-import { checkParams, flag, keyName, optional } from '../../../../../main/base/formats/schemas.ts';
+import { checkParams, optionalFlag, keyName, optional } from '../../../../../main/base/formats/schemas.ts';
 
 const define = defineCalls<unknown>();
 const call = { needs: 'reader', handle: (): never => assert.fail() } as const;
@@ -19,7 +19,7 @@ test('a schema that refuses what the contract allows does not compile', () => {
     // @ts-expect-error The schema requires an optional key.
     [define({ openDoor: { ...call, params: v.strictObject({ forS: v.number() }) } }).openDoor.params, {}],
     // @ts-expect-error The schema has another type.
-    [define({ openDoor: { ...call, params: v.strictObject({ forS: flag }) } }).openDoor.params, { forS: 1 }],
+    [define({ openDoor: { ...call, params: v.strictObject({ forS: optionalFlag }) } }).openDoor.params, { forS: 1 }],
     // @ts-expect-error The schema has a narrower type.
     [define({ dial: { ...call, params: v.strictObject({ address: v.literal('a') }) } }).dial.params, { address: 'b' }],
   ] as const;
@@ -27,13 +27,13 @@ test('a schema that refuses what the contract allows does not compile', () => {
 });
 
 test('schema and contract must have the same keys, at any depth', () => {
-  const extra = v.strictObject({ member, force: flag });
+  const extra = v.strictObject({ member, force: optionalFlag });
   // @ts-expect-error The contract lacks `force`.
   define({ removeMember: { ...call, params: extra } });
   const nested = v.strictObject({ items: v.array(v.strictObject({ from, to: from })) });
   // @ts-expect-error The items lack `folder`.
   define({ startMove: { ...call, params: nested } });
-  const whole = v.strictObject({ items: v.array(v.strictObject({ from, to: from, folder: flag })) });
+  const whole = v.strictObject({ items: v.array(v.strictObject({ from, to: from, folder: optionalFlag })) });
   assert.equal(define({ startMove: { ...call, params: whole } }).startMove.params, whole);
 });
 

@@ -1,10 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { turnOf } from '../../../../../main/base/engine/turns.ts';
+import { workerRankOf } from '../../../../../main/base/engine/turns.ts';
 
 const engine = { ownersOf: () => ['ada', 'ben', 'cleo'] };
 const turns = (preferred?: string): number[] =>
-  ['ada', 'ben', 'cleo', 'dan', 'eve'].map((self) => turnOf({ engine, self }, { bucket: 'b', key: 'k' }, preferred));
+  ['ada', 'ben', 'cleo', 'dan', 'eve'].map((self) =>
+    workerRankOf({ engine, self }, { bucket: 'b', key: 'k' }, preferred),
+  );
 
 test('owners take turns in order, before everybody else', () => {
   assert.deepEqual(turns(), [0, 1, 2, 3, 3]);

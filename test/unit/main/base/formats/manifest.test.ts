@@ -7,7 +7,7 @@ import {
   encodeManifest,
   FILE_BYTES_MAX,
   fileFactsOf,
-  HASH_BYTES,
+  MANIFEST_HASH_BYTES,
   manifestWith,
   PART_BYTES,
   partKey,
@@ -23,7 +23,9 @@ const contentType = fc.string({
   maxLength: 255,
   unit: fc.integer({ min: 0x20, max: 0x7e }).map((code) => String.fromCharCode(code)),
 });
-const hash = fc.uint8Array({ minLength: HASH_BYTES, maxLength: HASH_BYTES }).map((bytes) => Buffer.from(bytes));
+const hash = fc
+  .uint8Array({ minLength: MANIFEST_HASH_BYTES, maxLength: MANIFEST_HASH_BYTES })
+  .map((bytes) => Buffer.from(bytes));
 const chunk = fc.record({ generation: id, place: fc.nat(), size: fc.integer({ min: 1, max: VALUE_BYTES_MAX }), hash });
 const manifest: fc.Arbitrary<Manifest> = fc
   .record({
@@ -62,7 +64,12 @@ test('a manifest round-trips, and its content type has the file’s type', () =>
 });
 
 test('the largest file’s manifest fits in a value', () => {
-  const name = { id: 'A'.repeat(22), generation: 'A'.repeat(22), place: 0, hash: Buffer.alloc(HASH_BYTES, 65) };
+  const name = {
+    id: 'A'.repeat(22),
+    generation: 'A'.repeat(22),
+    place: 0,
+    hash: Buffer.alloc(MANIFEST_HASH_BYTES, 65),
+  };
   const part = { key: partKey(name), size: PART_BYTES / 2, hash: name.hash };
   const parts = Array.from({ length: FILE_BYTES_MAX / part.size }, () => part);
   const bytes = encodeManifest(manifestWith({ format: 2, id: name.id, contentType: 'text/plain' }, parts));

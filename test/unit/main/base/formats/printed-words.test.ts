@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { bytesOfWords, keyOfWords, newDataKey, wordsOf } from '../../../../../main/base/formats/printed-words.ts';
+import { bytesOfWords, keyOfWords, newDataKey, unlockWordsOf } from '../../../../../main/base/formats/printed-words.ts';
 import { newRecoveryWords } from '../../../../../main/team/access/recovery-words.ts';
 
 const SHEET = 'legal winner thank year wave sausage worth useful legal winner thank year';
@@ -14,8 +14,8 @@ test('printed unlock words keep their key', async () => {
 test('unlock words and recovery words are never accepted for each other', async () => {
   for (let round = 0; round < 100; round += 1) {
     const key = await newDataKey();
-    assert.equal((await keyOfWords(wordsOf(key))).check, key.check);
-    assert.throws(() => bytesOfWords(wordsOf(key), 'recovery'), /look like the unlock words/);
+    assert.equal((await keyOfWords(unlockWordsOf(key))).check, key.check);
+    assert.throws(() => bytesOfWords(unlockWordsOf(key), 'recovery'), /look like the unlock words/);
     await assert.rejects(keyOfWords(newRecoveryWords()), /look like the recovery words/);
   }
 });

@@ -16,7 +16,7 @@ import { dirname, join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { commitFiles, convertFiles } from '../../../../../main/base/runtime/convert-files.ts';
 import { DataFiles, type Line } from '../../../../../main/base/runtime/data-files.ts';
-import { BLOCK_BYTES, frameStart } from '../../../../../main/base/runtime/frames.ts';
+import { FRAME_BLOCK_BYTES, frameStart } from '../../../../../main/base/runtime/frames.ts';
 import { DataKey } from '../../../../../storage/cipher/data-key.ts';
 import { findPlainText } from '../../../../plain-text.ts';
 import { folderWith } from '../../exchange/imports/folders.ts';
@@ -55,7 +55,15 @@ function setUp(t: TestContext, key: DataKey | undefined) {
 for (const key of [undefined, KEY])
   test(`all writers and readers of ${key ? 'an encrypted' : 'a plain'} file agree at the borders of blocks`, async (t) => {
     const { files, input } = setUp(t, key);
-    for (const size of [0, 1, BLOCK_BYTES - 1, BLOCK_BYTES, BLOCK_BYTES + 1, 2 * BLOCK_BYTES, 17 * BLOCK_BYTES + 5]) {
+    for (const size of [
+      0,
+      1,
+      FRAME_BLOCK_BYTES - 1,
+      FRAME_BLOCK_BYTES,
+      FRAME_BLOCK_BYTES + 1,
+      2 * FRAME_BLOCK_BYTES,
+      17 * FRAME_BLOCK_BYTES + 5,
+    ]) {
       const bytes = randomBytes(size);
       const half = size >> 1;
       const check = async (): Promise<void> => {
@@ -88,7 +96,7 @@ for (const key of [undefined, KEY])
 test('a cut, changed, reordered, mixed or renamed file is an error, as is another key', async (t) => {
   const { dir, files, input } = setUp(t, KEY);
   const version = async (): Promise<Buffer> => {
-    await files.replace(input, randomBytes(2 * BLOCK_BYTES + 100));
+    await files.replace(input, randomBytes(2 * FRAME_BLOCK_BYTES + 100));
     return readFileSync(input);
   };
   const [earlier, good] = [await version(), await version()];

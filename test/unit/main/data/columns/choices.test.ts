@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ColumnSpec, SchemaChange } from '../../../../../main/contract/index.ts';
-import { join, type Registers } from '../../../../../main/base/formats/registers.ts';
-import { SchemaDraft, schemaOf } from '../../../../../main/data/columns/schema-draft.ts';
+import { joinRegisters, type Registers } from '../../../../../main/base/formats/registers.ts';
+import { SchemaDraft, tableSchemaOf } from '../../../../../main/data/columns/schema-draft.ts';
 import { remindersIn } from '../../../../../main/data/reminders/due-items.ts';
 import { choiceColour, currentChoice } from '../../../../../main/shared/columns/choices.ts';
 
@@ -18,7 +18,7 @@ function edit(registers: Registers, update: (draft: SchemaDraft) => unknown): Re
 const change = (registers: Registers, one: SchemaChange) => edit(registers, (draft) => draft.change([one]));
 const offer = (registers: Registers, choices: string) =>
   change(registers, { column: 's', set: { kind: 'choices', choices: [...choices] } });
-const columnOf = (registers: Registers): ColumnSpec => schemaOf(registers).columns[0]!;
+const columnOf = (registers: Registers): ColumnSpec => tableSchemaOf(registers).columns[0]!;
 const rename = (registers: Registers, names: Record<string, string>) =>
   edit(registers, (draft) => draft.renameChoices(columnOf(registers), new Map(Object.entries(names))));
 
@@ -33,7 +33,7 @@ test('choices keep their colours', () => {
   assert.equal(colours(offer(ABC, 'CAB')), 'C3 A1 B2');
   assert.equal(colours(rename(offer(ABC, 'BC'), { B: 'X' })), 'X2 C3');
   assert.equal(colours(offer(offer(ABC, 'C'), 'BCD')), 'B2 C3 D1');
-  assert.equal(colours(join([offer(ABC, 'BC'), offer(ABC, 'ABCD')])), 'B2 C3 D4');
+  assert.equal(colours(joinRegisters([offer(ABC, 'BC'), offer(ABC, 'ABCD')])), 'B2 C3 D4');
 });
 
 test('colours and former names survive a copy, and a list that omits them', () => {
@@ -45,7 +45,7 @@ test('colours and former names survive a copy, and a list that omits them', () =
 });
 
 test('rival chains of renames end in one choice', () => {
-  const joined = join([rename(rename(ABC, { A: 'X' }), { X: 'Y' }), rename(ABC, { A: 'Z' })]);
+  const joined = joinRegisters([rename(rename(ABC, { A: 'X' }), { X: 'Y' }), rename(ABC, { A: 'Z' })]);
   assert.equal(colours(joined), 'Z1 B2 C3');
   assert.deepEqual(
     [...'AXY'].map((name) => currentChoice(columnOf(joined), name)),
@@ -70,9 +70,12 @@ test('a forgotten name is free', () => {
 test('a filter edited apart survives, and stays with its choice', () => {
   const filters = (values: string) => [{ field: 's', kind: 'values', values: [...values] }] as const;
   const base = change(ABC, { view: 'v', set: { filters: filters('A') } });
-  const joined = join([change(base, { view: 'v', set: { filters: filters('AC') } }), rename(base, { A: 'X' })]);
+  const joined = joinRegisters([
+    change(base, { view: 'v', set: { filters: filters('AC') } }),
+    rename(base, { A: 'X' }),
+  ]);
   for (const registers of [joined, offer(joined, 'XBCA')])
-    assert.deepEqual(schemaOf(registers).views[0]?.filters, filters('XC'));
+    assert.deepEqual(tableSchemaOf(registers).views[0]?.filters, filters('XC'));
 });
 
 test('a formula changes only where it compares the column', () => {
@@ -82,7 +85,7 @@ test('a formula changes only where it compares the column', () => {
     ['OR(other = "A", link.s = "A", s = "A" & "x", "x" & s = "A", LEFT(s, 1) = "A", s = "B")'],
   ] as readonly (readonly [string, string?])[]) {
     const registers = rename(change(ABC, { column: 'f', set: { kind: 'formula', formula } }), { A: '1"' });
-    assert.equal(schemaOf(registers).columns[1]?.formula, after);
+    assert.equal(tableSchemaOf(registers).columns[1]?.formula, after);
   }
 });
 
@@ -94,7 +97,7 @@ test('values of other shapes under the new properties stay, without effect', () 
       { field: 'd', label: 'd', kind: 'date', reminder },
     ] as unknown as ColumnSpec[];
     const registers = edit(ABC, (draft) => draft.replace({ columns }));
-    assert.deepEqual([schemaOf(registers).columns, colours(registers)], [columns, 'A1 B2 C3']);
-    assert.deepEqual(Object.values(remindersIn('b', schemaOf(registers))[0]!.reads).filter(Boolean), []);
+    assert.deepEqual([tableSchemaOf(registers).columns, colours(registers)], [columns, 'A1 B2 C3']);
+    assert.deepEqual(Object.values(remindersIn('b', tableSchemaOf(registers))[0]!.reads).filter(Boolean), []);
   }
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { EMPTY_CONTEXT, union } from '../../../../../p2p/index.ts';
-import { timeOf } from '../../../../../main/data/expiry/field-time.ts';
+import { parseFieldTime } from '../../../../../main/data/expiry/field-time.ts';
 import { expiredMarks } from '../../../../../main/data/moves/expired.ts';
 
 test('a time without a zone has passed once it has passed in every zone', () => {
@@ -12,18 +12,18 @@ test('a time without a zone has passed once it has passed in every zone', () => 
     ['2026-12-31', '2027-01-01T12:00Z'],
     [1_800_000_000.5, '2027-01-15T08:00:00.500Z'],
   ] as const)
-    assert.equal(timeOf(value), Date.parse(utc), String(value));
+    assert.equal(parseFieldTime(value), Date.parse(utc), String(value));
 });
 
 test('other values are no time', () => {
   const texts = ['', '2026', '2026-11', '2026-02-30', '2026-11-20T25:00', '03/04/2026', 'March 1', '1800000000'];
   for (const value of [...texts, 0, -1, 3_600, 20_261_120, 1e308, null, true, ['2026-11-20'], undefined])
-    assert.equal(timeOf(value), undefined, String(value));
+    assert.equal(parseFieldTime(value), undefined, String(value));
 });
 
 test('the dates that programs write for "unset" are no time', () => {
   for (const value of ['0001-01-01T00:00:00Z', '0001-01-01T00:00:00', '1899-12-30', '1970-01-01T00:00:00.000Z'])
-    assert.equal(timeOf(value), undefined, value);
+    assert.equal(parseFieldTime(value), undefined, value);
 });
 
 test('the marks of a key that expires every day for five years stay bounded', () => {

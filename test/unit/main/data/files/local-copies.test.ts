@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { ApiError } from '../../../../../main/contract/api-error.ts';
 import { convertLocalCopies } from '../../../../../main/data/files/local/convert-copies.ts';
-import { CopyFolder, fileItem, keyItem, partName } from '../../../../../main/data/files/local/copy-folder.ts';
+import { CopyFolder, fileItemName, keyItem, partName } from '../../../../../main/data/files/local/copy-folder.ts';
 import { Fetcher } from '../../../../../main/data/files/local/fetcher.ts';
 import { LocalCopies, MARGIN_BYTES } from '../../../../../main/data/files/local/local-copies.ts';
 import { readLocalPresence } from '../../../../../main/data/files/local/presence.ts';
@@ -107,7 +107,7 @@ for (const [kind, dataKey] of Object.entries({ plain: undefined, encrypted: KEY 
     assert.deepEqual([ada.copies.ledger.bytes, existsSync(join(ada.dir, 'opened', 'team'))], [bytes, false]);
     const part = file.parts[0] ?? assert.fail();
     assert.deepEqual(await ada.copies.readPart(file.id, part), part.bytes);
-    await writeFile(folder.pathOf(fileItem(file.id), partName(part)), Buffer.alloc(PART));
+    await writeFile(folder.pathOf(fileItemName(file.id), partName(part)), Buffer.alloc(PART));
     assert.equal((await ada.copies.readPart(file.id, part))?.length, undefined);
     assert.deepEqual([await ada.states(file), ada.copies.ledger.bytes], [['partly'], bytes - PART]);
     await writeFile(folder.pathOf(keyItem(file)), 'x');
@@ -123,7 +123,7 @@ test('a conversion keeps every copy and its time of use, and hides titles, conte
   await ada.copies.markUnopened(longHead);
   const part = file.parts[0] ?? assert.fail();
   await new CopyFolder(ada.dir, 'team', undefined).prepare(part.bytes);
-  const markers = [file.key, keyItem(file), fileItem(file.id), part.hash, part.bytes.subarray(-16)];
+  const markers = [file.key, keyItem(file), fileItemName(file.id), part.hash, part.bytes.subarray(-16)];
   const { bytes } = ada.copies.ledger;
   for (const toKey of [KEY, undefined]) {
     const to = join(ada.dir, 'converted');

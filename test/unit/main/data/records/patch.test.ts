@@ -2,14 +2,14 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Params } from '../../../../../main/contract/index.ts';
 import { KeyOrder } from '../../../../../main/base/engine/key-order.ts';
-import { patch } from '../../../../../main/data/records/patch.ts';
+import { applyRecordPatch } from '../../../../../main/data/records/patch.ts';
 import { FakeApi } from '../../../renderer/workspace/conflicts/fake-api.ts';
 import { sibling } from '../../../renderer/workspace/conflicts/support.ts';
 
 const NAME = { bucket: 'b', key: 'k' };
 const record = (...texts: readonly (string | null)[]): FakeApi =>
   new FakeApi(texts.map((text, index) => sibling(`a:${index + 1}`, text, { contentType: 'application/json' })));
-const change = (api: FakeApi, fields: Params<'patch'>['fields']) => patch(api, { ...NAME, fields });
+const change = (api: FakeApi, fields: Params<'patch'>['fields']) => applyRecordPatch(api, { ...NAME, fields });
 
 test('a patch changes its fields and no other byte', async () => {
   const api = record('{ "price": 1.50, "id": 12345678901234567890, "old": true }');
@@ -46,7 +46,7 @@ test('a field whose condition fails is skipped', async () => {
 test('a clashing edit continues the text that the user saw', async () => {
   const fields = [{ field: 't', to: '"c"', ifOneOf: ['"a"'] }];
   const seen = { text: '{"n":10,"t":"a"}', context: '' };
-  assert.equal((await patch(record('{"n":7,"t":"b"}'), { ...NAME, fields, seen })).text, '{"n":10,"t":"c"}');
+  assert.equal((await applyRecordPatch(record('{"n":7,"t":"b"}'), { ...NAME, fields, seen })).text, '{"n":10,"t":"c"}');
 });
 
 test('concurrent patches at one member all apply, also after a failure', async () => {

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { summaryOf } from '../../../../../main/data/records/summaries.ts';
+import { summarizeValue } from '../../../../../main/data/records/summaries.ts';
 
-const markdown = (text: string, key = 'k'): string => summaryOf(key, Buffer.from(text), 'text/markdown').line;
+const markdown = (text: string, key = 'k'): string => summarizeValue(key, Buffer.from(text), 'text/markdown').line;
 const record = (value: unknown, key = 'k'): string =>
-  summaryOf(key, Buffer.from(JSON.stringify(value)), 'application/json').line;
+  summarizeValue(key, Buffer.from(JSON.stringify(value)), 'application/json').line;
 
 test('a note shows its first words without its title', () => {
   assert.equal(
@@ -37,7 +37,7 @@ test('a checklist shows what is left', () => {
   assert.equal(record(items.map((item) => ({ ...item, done: true }))), 'All 3 done');
   assert.equal(record({ items: [] }), '');
   const isChecklist = (value: unknown): boolean =>
-    summaryOf('k', Buffer.from(JSON.stringify(value)), 'application/json').isChecklist === true;
+    summarizeValue('k', Buffer.from(JSON.stringify(value)), 'application/json').isChecklist === true;
   assert.deepEqual([{ items }, items, { items: [] }, { items: [1] }, { room: 'Lab' }].map(isChecklist), [
     true,
     true,
@@ -48,6 +48,6 @@ test('a checklist shows what is left', () => {
 });
 
 test('binary values and invalid JSON do not throw', () => {
-  assert.equal(summaryOf('k', new Uint8Array([0, 255, 1, 0]), 'image/png').line, '');
-  assert.equal(summaryOf('k', Buffer.from('{"a": '), 'application/json').line, '{"a":');
+  assert.equal(summarizeValue('k', new Uint8Array([0, 255, 1, 0]), 'image/png').line, '');
+  assert.equal(summarizeValue('k', Buffer.from('{"a": '), 'application/json').line, '{"a":');
 });

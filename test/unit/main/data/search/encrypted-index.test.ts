@@ -8,10 +8,10 @@ import { openEncryptedIndex } from '../../../../../main/data/search/encrypted-in
 import { EncryptedSqlite } from '../../../../../main/data/search/encrypted-sqlite.ts';
 import { openIndex } from '../../../../../main/data/search/index-file.ts';
 import type { IndexCalls } from '../../../../../main/data/search/protocol.ts';
-import { DataKey, SECRET_BYTES } from '../../../../../storage/cipher/data-key.ts';
+import { DataKey, DATA_KEY_SECRET_BYTES } from '../../../../../storage/cipher/data-key.ts';
 
-const KEY = await DataKey.from(new Uint8Array(SECRET_BYTES).fill(1));
-const OTHER_KEY = await DataKey.from(new Uint8Array(SECRET_BYTES).fill(2));
+const KEY = await DataKey.from(new Uint8Array(DATA_KEY_SECRET_BYTES).fill(1));
+const OTHER_KEY = await DataKey.from(new Uint8Array(DATA_KEY_SECRET_BYTES).fill(2));
 const MARKER = 'quetzalcoatl';
 const root = fs.mkdtempSync(join(tmpdir(), 'ringleaf-index-'));
 after(() => fs.rmSync(root, { recursive: true, force: true }));

@@ -9,7 +9,7 @@ import { DataFiles } from '../../../../../main/base/runtime/data-files.ts';
 import { Scope } from '../../../../../main/base/runtime/scope.ts';
 import { openSearch, type Search } from '../../../../../main/data/search/search.ts';
 import { DEFAULT_SETTINGS } from '../../../../../p2p/index.ts';
-import { DataKey, SECRET_BYTES } from '../../../../../storage/cipher/data-key.ts';
+import { DataKey, DATA_KEY_SECRET_BYTES } from '../../../../../storage/cipher/data-key.ts';
 import { openStore } from '../../../../../storage/index.ts';
 import { until } from '../../../../cluster/harness/member-harness.ts';
 import { commitText } from './stored-texts.ts';
@@ -24,7 +24,7 @@ test('an encrypted index that is damaged while open is rebuilt, and no complete 
     await store.close();
     await rm(dataDir, { recursive: true, force: true });
   });
-  const files = new DataFiles(dataDir, await DataKey.from(new Uint8Array(SECRET_BYTES)));
+  const files = new DataFiles(dataDir, await DataKey.from(new Uint8Array(DATA_KEY_SECRET_BYTES)));
   const withSearch = async (work: (search: Search) => Promise<void>): Promise<void> => {
     const scope = new Scope({ files, clock: systemClock, emit: () => undefined, log: () => undefined });
     const engine = { bucketSettings: () => DEFAULT_SETTINGS, onNotice: () => () => undefined };

@@ -7,7 +7,7 @@ import { test, type TestContext } from 'node:test';
 import { openIndex } from '../../../../../main/data/search/index-file.ts';
 import type { Query } from '../../../../../main/data/search/protocol.ts';
 import { looseMatcherOf, looseQueryOf } from '../../../../../main/shared/search/loose.ts';
-import { wordsOf } from '../../../../../main/shared/search/words.ts';
+import { splitQueryWords } from '../../../../../main/shared/search/words.ts';
 
 const WORDS = `Die Heizungswartung ist im Mai.
 
@@ -30,7 +30,7 @@ function indexOf(t: TestContext, initial: Readonly<Record<string, string>>) {
     index.add([{ bucket: 'notes', key, partition: 0, leaf: 0, hash: new Uint8Array(8), values: valuesOf(key) }]);
   };
   for (const [key, text] of Object.entries(initial)) put(key, text);
-  const queryOf = (q: string): Query => ({ words: wordsOf(q), loose: looseQueryOf(q), from: 0, limit: 1_000 });
+  const queryOf = (q: string): Query => ({ words: splitQueryWords(q), loose: looseQueryOf(q), from: 0, limit: 1_000 });
   const find = (q: string, more: Partial<Query> = {}) => index.find({ ...queryOf(q), ...more });
   const keys = (q: string, more: Partial<Query> = {}) => find(q, more).keys.map(({ key }) => key);
   return {
@@ -42,7 +42,7 @@ function indexOf(t: TestContext, initial: Readonly<Record<string, string>>) {
       index.close();
       index = openIndex(file);
     },
-    exact: (q: string) => index.find({ words: wordsOf(q), from: 0, limit: 1_000 }).keys.map(({ key }) => key),
+    exact: (q: string) => index.find({ words: splitQueryWords(q), from: 0, limit: 1_000 }).keys.map(({ key }) => key),
     hits: (q: string) =>
       index.explain(
         queryOf(q),

@@ -1,5 +1,5 @@
 /** Commits texts to a store as a member does, with consistent objects, hashes and Merkle leaves. */
-import { EMPTY_OBJECT, write } from '../../../../../p2p/causality/key-object.ts';
+import { EMPTY_OBJECT, applyWrite } from '../../../../../p2p/causality/key-object.ts';
 import { type KeyObject } from '../../../../../p2p/causality/sibling.ts';
 import { clockHash, decodeObject, encodeObject } from '../../../../../p2p/causality/object-codec.ts';
 import { keyRef, type Mutation, type Store } from '../../../../../p2p/index.ts';
@@ -24,7 +24,7 @@ export async function commitText(store: Store, { text, ...name }: Name & { reado
     writtenAt: counter,
     writeId: '',
   };
-  const { object } = write(before, before.context, sibling);
+  const { object } = applyWrite(before, before.context, sibling);
   const now = clockHash(ref, object);
   const summary = {
     live: 1,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { findIn } from '../../../../../main/data/search/texts.ts';
-import { begunWords, termsOf, wordsOf, type QueryWord } from '../../../../../main/shared/search/words.ts';
+import { begunWords, termsOf, splitQueryWords, type QueryWord } from '../../../../../main/shared/search/words.ts';
 
 const text = (value: string, contentType = 'text/markdown') => ({ bytes: Buffer.from(value), contentType });
 
@@ -16,9 +16,9 @@ test('case, accents and width are ignored', () => {
     ['abc', 'ＡＢＣ'],
     ['lodz', 'Łódź'],
   ] as const) {
-    assert.ok(hasWords(name, wordsOf(sought)), `${sought} in ${name}`);
+    assert.ok(hasWords(name, splitQueryWords(sought)), `${sought} in ${name}`);
   }
-  assert.equal(hasWords('Müllabfuhr.md', wordsOf('abfuhr')), false, 'by its beginning');
+  assert.equal(hasWords('Müllabfuhr.md', splitQueryWords('abfuhr')), false, 'by its beginning');
 });
 
 test('transliterated queries find umlauts', () => {
@@ -30,9 +30,9 @@ test('transliterated queries find umlauts', () => {
     ['Aerger', 'Ärger'],
     ['mue', 'Müll'],
   ] as const) {
-    assert.ok(hasWords(name, wordsOf(sought)), `${sought} in ${name}`);
+    assert.ok(hasWords(name, splitQueryWords(sought)), `${sought} in ${name}`);
   }
-  assert.equal(hasWords('Poet', wordsOf('pot')), false);
+  assert.equal(hasWords('Poet', splitQueryWords('pot')), false);
 });
 
 test('queries with umlauts find transliterations', () => {
@@ -52,11 +52,14 @@ test('queries with umlauts find transliterations', () => {
       [one, one],
       [other, other],
     ] as const)
-      assert.ok(hasWords(`Herr ${name}`, wordsOf(sought)), `${sought} in ${name}`);
+      assert.ok(hasWords(`Herr ${name}`, splitQueryWords(sought)), `${sought} in ${name}`);
   }
-  assert.ok(hasWords('Muller', wordsOf('Müller')), 'without the dots');
-  assert.match(findIn('long', [text(`${'Wort '.repeat(200)}Mueller`)], wordsOf('müller'))?.snippet ?? '', /Mueller/);
-  assert.equal(hasWords('Miller', wordsOf('Müller')), false);
+  assert.ok(hasWords('Muller', splitQueryWords('Müller')), 'without the dots');
+  assert.match(
+    findIn('long', [text(`${'Wort '.repeat(200)}Mueller`)], splitQueryWords('müller'))?.snippet ?? '',
+    /Mueller/,
+  );
+  assert.equal(hasWords('Miller', splitQueryWords('Müller')), false);
   assert.deepEqual(termsOf('Mueller'), ['mueller'], 'the index grows by nothing');
 });
 
@@ -72,13 +75,13 @@ test('invisible characters and marks do not hide a word', () => {
     ['हिन्दी', 'हिन्दी नोट'],
     ['வேண்டியவை', 'வாங்க வேண்டியவை'],
   ] as const;
-  for (const [sought, text] of seen) assert.ok(hasWords(text, wordsOf(sought)), `${sought} in ${text}`);
-  assert.deepEqual(wordsOf('\u26a0\ufe0f 1\ufe0f\u20e3'), [['1']], 'a sign is no word');
+  for (const [sought, text] of seen) assert.ok(hasWords(text, splitQueryWords(sought)), `${sought} in ${text}`);
+  assert.deepEqual(splitQueryWords('\u26a0\ufe0f 1\ufe0f\u20e3'), [['1']], 'a sign is no word');
 });
 
 test('a number with signs is found whole and partly', () => {
   for (const sought of ['KD-5521', '5521', 'kd', 'kd 5521'])
-    assert.ok(hasWords('Customer KD-5521', wordsOf(sought)), sought);
+    assert.ok(hasWords('Customer KD-5521', splitQueryWords(sought)), sought);
 });
 
 test('a word is found anywhere in a text without spaces', () => {
@@ -91,44 +94,46 @@ test('a word is found anywhere in a text without spaces', () => {
   };
   for (const [text, sought] of Object.entries(texts)) {
     for (const word of sought) {
-      assert.ok(hasWords(text, wordsOf(word)), `${word} in ${text}`);
+      assert.ok(hasWords(text, splitQueryWords(word)), `${word} in ${text}`);
       assert.ok(
-        wordsOf(word)
+        splitQueryWords(word)
           .flatMap(([one]) => termsOf(one))
           .every((asked) => termsOf(text).some((term) => term.startsWith(asked))),
         `${word} in the index of ${text}`,
       );
     }
   }
-  assert.equal(hasWords('東京都庁舎', wordsOf('京都府')), false);
+  assert.equal(hasWords('東京都庁舎', splitQueryWords('京都府')), false);
 });
 
 test('a number in a record is found as it is written', () => {
   for (const number of ['340434161094027318', '12.50', '100.0', '0.0000001', '2e3']) {
-    assert.deepEqual(findIn('parcel', [text(`{"Sent": [{"No": ${number}}]}`, 'application/json')], wordsOf(number)), {
-      where: 'field',
-      field: 'No',
-      snippet: number,
-    });
+    assert.deepEqual(
+      findIn('parcel', [text(`{"Sent": [{"No": ${number}}]}`, 'application/json')], splitQueryWords(number)),
+      { where: 'field', field: 'No', snippet: number },
+    );
   }
 });
 
 test('a hit shows the matching line and field', () => {
-  assert.deepEqual(findIn('a.md', [text('First\nThe yellow bin: 24 December\nLast')], wordsOf('yellow dec')), {
+  assert.deepEqual(findIn('a.md', [text('First\nThe yellow bin: 24 December\nLast')], splitQueryWords('yellow dec')), {
     where: 'text',
     snippet: 'The yellow bin: 24 December',
   });
   assert.deepEqual(
-    findIn('inv', [text('{"Name":"Lamp","Room":{"Floor":"Second"}}', 'application/json')], wordsOf('second')),
+    findIn('inv', [text('{"Name":"Lamp","Room":{"Floor":"Second"}}', 'application/json')], splitQueryWords('second')),
     { where: 'field', field: 'Floor', snippet: 'Second' },
   );
-  assert.deepEqual(findIn('Lamp.md', [text('\n\n# In the hall\n')], wordsOf('lamp')), {
+  assert.deepEqual(findIn('Lamp.md', [text('\n\n# In the hall\n')], splitQueryWords('lamp')), {
     where: 'name',
     snippet: '# In the hall',
   });
-  assert.equal(findIn('Lamp.md', [text('In the hall')], wordsOf('kitchen')), undefined);
-  const long = findIn('long', [text(`${'word '.repeat(200)}needle ${'word '.repeat(200)}`)], wordsOf('needle'));
+  assert.equal(findIn('Lamp.md', [text('In the hall')], splitQueryWords('kitchen')), undefined);
+  const long = findIn('long', [text(`${'word '.repeat(200)}needle ${'word '.repeat(200)}`)], splitQueryWords('needle'));
   assert.match(long?.snippet ?? '', /^….*needle.*…$/);
   assert.ok((long?.snippet.length ?? 0) <= 162);
-  assert.match(findIn('long', [text(`${'Wort '.repeat(200)}Müller`)], wordsOf('mueller'))?.snippet ?? '', /Müller/);
+  assert.match(
+    findIn('long', [text(`${'Wort '.repeat(200)}Müller`)], splitQueryWords('mueller'))?.snippet ?? '',
+    /Müller/,
+  );
 });

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { buffer } from 'node:stream/consumers';
 import { after, test } from 'node:test';
 import { openExtractor } from '../../../../../main/exchange/file-text/extractor.ts';
-import { kindOf, TEXT_BYTES_MAX, type DocumentKind } from '../../../../../main/exchange/file-text/kinds.ts';
+import { documentKindOf, TEXT_BYTES_MAX, type DocumentKind } from '../../../../../main/exchange/file-text/kinds.ts';
 import { writeWorkbook } from '../../../../../main/exchange/sheets/xlsx/write-workbook.ts';
 import { hostilePdf } from '../../../../e2e/harness/hostile-pdf.ts';
 import { pdfWith, wordWith, zipWith } from './documents.ts';
@@ -14,9 +14,9 @@ const textOf = (kind: DocumentKind, bytes: Uint8Array, by = extractor): Promise<
   by.call('textOf', [{ kind, bytes: Uint8Array.from(bytes) }]);
 
 test('a document is recognized by its type, or else by its name', () => {
-  assert.equal(kindOf('manual', 'application/pdf'), 'pdf');
-  assert.equal(kindOf('Manual.DOCX', 'application/octet-stream'), 'office');
-  assert.equal(kindOf('about.pdf', 'text/markdown'), undefined);
+  assert.equal(documentKindOf('manual', 'application/pdf'), 'pdf');
+  assert.equal(documentKindOf('Manual.DOCX', 'application/octet-stream'), 'office');
+  assert.equal(documentKindOf('about.pdf', 'text/markdown'), undefined);
 });
 
 test('each page of a PDF is read, also with a Japanese font that is not embedded', async (t) => {

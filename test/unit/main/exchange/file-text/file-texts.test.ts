@@ -4,7 +4,7 @@ import { test, type TestContext } from 'node:test';
 import { encodeManifest, storedTypeOf } from '../../../../../main/base/formats/manifest.ts';
 import { findIn } from '../../../../../main/data/search/texts.ts';
 import { FileTexts, type FileTextsInit } from '../../../../../main/exchange/file-text/file-texts.ts';
-import { wordsOf } from '../../../../../main/shared/search/words.ts';
+import { splitQueryWords } from '../../../../../main/shared/search/words.ts';
 import { testScope } from '../../../../virtual-time.ts';
 import { manifestFor } from '../../data/files/manifests.ts';
 import { pdfWith } from './documents.ts';
@@ -17,7 +17,7 @@ async function searchIn(t: TestContext, value: Uint8Array, contentType: string, 
   const texts = new FileTexts(scope, { files: { parts } } as unknown as FileTextsInit);
   const version = { value, contentType } as Parameters<FileTexts['obtainText']>[1];
   const text = await texts.obtainText({ bucket: 'manuals', key: 'a' }, version, 0, scope.signal);
-  return (query: string) => findIn('a', [{ bytes: value, contentType, text }], wordsOf(query))?.snippet;
+  return (query: string) => findIn('a', [{ bytes: value, contentType, text }], splitQueryWords(query))?.snippet;
 }
 
 function searchInStored(t: TestContext, contentType: string, stored: string): ReturnType<typeof searchIn> {

@@ -1,6 +1,6 @@
 /** A file system in memory, with the user's operations and the mirror's `Disk` port. */
 import { buffer } from 'node:stream/consumers';
-import { parentOf } from '../../../../../main/exchange/mirror/names.ts';
+import { parentPathOf } from '../../../../../main/exchange/mirror/names.ts';
 import type { Disk, Stat } from '../../../../../main/exchange/mirror/ports.ts';
 
 /** Outlives its name, as a file that a program has open does. */
@@ -25,7 +25,7 @@ export class MemoryDisk {
   /** The path as listings show it, as far as it exists. */
   spelled(path: string): string {
     if (!this.ignoresCase || path === '' || this.nodes.has(path)) return path;
-    const parent = parentOf(path);
+    const parent = parentPathOf(path);
     const found = [...this.nodes.keys()].find((other) => other.toLowerCase() === path.toLowerCase());
     return found ?? this.spelled(parent) + path.slice(parent.length);
   }
@@ -59,7 +59,7 @@ export class MemoryDisk {
   }
 
   rename(from: string, to: string): void {
-    this.#addFolder(parentOf(to));
+    this.#addFolder(parentPathOf(to));
     for (const [path, inode] of this.#below(from)) {
       this.nodes.delete(path);
       this.nodes.set(to + path.slice(from.length), inode);
@@ -89,7 +89,7 @@ export class MemoryDisk {
     };
     const place = (from: string, to: string): boolean => {
       need(from, 'file');
-      need(parentOf(to), 'folder');
+      need(parentPathOf(to), 'folder');
       if (this.nodes.has(this.spelled(to))) return false;
       this.rename(this.spelled(from), this.spelled(to));
       return true;
@@ -99,7 +99,9 @@ export class MemoryDisk {
       list: (folder) =>
         run('list', folder, () => {
           need(folder, 'folder');
-          const paths = [...this.nodes.keys()].filter((path) => path !== '' && parentOf(path) === this.spelled(folder));
+          const paths = [...this.nodes.keys()].filter(
+            (path) => path !== '' && parentPathOf(path) === this.spelled(folder),
+          );
           return paths.map((path) => path.slice(path.lastIndexOf('/') + 1));
         }),
       async *read(path, range) {
@@ -107,7 +109,7 @@ export class MemoryDisk {
       },
       isTruncated: () => Promise.resolve(false),
       create: async (path, content) => {
-        await run('create', path, () => need(parentOf(path), 'folder') && this.write(path, ''));
+        await run('create', path, () => need(parentPathOf(path), 'folder') && this.write(path, ''));
         const bytes = await buffer(content);
         await run('fill', path, () => this.writeTo(need(path, 'file'), bytes));
       },
@@ -138,7 +140,7 @@ export class MemoryDisk {
   }
 
   #add(path: string, kind: Stat['kind']): Inode {
-    if (path !== '') this.#addFolder(parentOf(path));
+    if (path !== '') this.#addFolder(parentPathOf(path));
     const now = (this.#clock += 1);
     const inode = { id: now, kind, bytes: Buffer.alloc(0), modified: now, changed: now };
     this.nodes.set(path, inode);

@@ -10,7 +10,7 @@ import { moveKey } from '../../../../../main/data/moves/move-key.ts';
 import type { MovePorts } from '../../../../../main/data/moves/ports.ts';
 import { isLive } from '../../../../../main/base/formats/versions.ts';
 import { BUCKET, MoveTeam, textOf, type TeamOptions } from '../../../../sim/moves/team.ts';
-import { valueOf } from '../../../../../main/base/runtime/saved.ts';
+import { savedValueOrUndefined } from '../../../../../main/base/runtime/saved.ts';
 import { MemoryDisk } from './memory-disk.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
@@ -113,7 +113,7 @@ export class Mirrored {
       signal: new AbortController().signal,
     };
     for (const read of (await savedSettings(ports.store).all()).values())
-      this.#process = { sync: new Sync(ports, valueOf(read) ?? assert.fail(), () => undefined), life };
+      this.#process = { sync: new Sync(ports, savedValueOrUndefined(read) ?? assert.fail(), () => undefined), life };
     this.#dueMs = 0;
   }
 

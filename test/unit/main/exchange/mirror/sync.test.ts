@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { MARKER_FILE } from '../../../../../main/exchange/backup/daily/layout.ts';
-import { isCopyName, nameOf } from '../../../../../main/exchange/mirror/names.ts';
+import { isCopyName, baseNameOf } from '../../../../../main/exchange/mirror/names.ts';
 import { moveKey } from '../../../../../main/data/moves/move-key.ts';
 import { movedTo } from '../../../../../main/data/moves/trail.ts';
 import { writeKind } from '../../../../../p2p/write-id.ts';
@@ -92,7 +92,7 @@ test('the copies of files with long names fit into 255 bytes, and stay apart', a
   const copies = Object.keys(mirrored.disk.texts).filter(isCopyName);
   assert.equal(copies.length, 2);
   for (const copy of copies) {
-    assert.ok(Buffer.byteLength(nameOf(copy)) <= 255, copy);
+    assert.ok(Buffer.byteLength(baseNameOf(copy)) <= 255, copy);
     assert.match(copy, /^夹{80}\/文+ \w{8} \(conflict Ben \w{6}\)\.md$/);
     mirrored.disk.remove(copy);
   }

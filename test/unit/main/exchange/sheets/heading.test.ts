@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readTable } from '../../../../../main/exchange/sheets/table.ts';
+import { readSheetTable } from '../../../../../main/exchange/sheets/table.ts';
 
 const sheetOf = (rows: readonly (readonly string[])[]) => ({
   rows: rows.map((cells, at) => ({ number: at + 1, cells })),
@@ -12,7 +12,7 @@ async function read(
   ...lines: readonly string[]
 ): Promise<{ readonly names: string; readonly rows: number; readonly above: readonly number[] }> {
   const rows = lines.map((line) => line.split(' ').map((cell) => (cell === '-' ? '' : cell)));
-  const { columns, rows: records, above } = await readTable(sheetOf(rows));
+  const { columns, rows: records, above } = await readSheetTable(sheetOf(rows));
   return { names: columns.map(({ name }) => name).join(' '), rows: records.length, above };
 }
 
@@ -52,7 +52,7 @@ test('a legend may be wider than its table, also in a sheet without its empty co
   assert.deepEqual(await read(...lines), { names: 'Name Count D E F', rows: 3, above: [] });
   const sparse = { ...sheetOf(lines.map((line) => line.replace(' -', '').split(' '))), columns: [0, 1, 3, 4, 5] };
   assert.deepEqual(
-    (await readTable(sparse)).columns.map(({ name }) => name),
+    (await readSheetTable(sparse)).columns.map(({ name }) => name),
     ['Name', 'Count', 'D', 'E', 'F'],
   );
 });
@@ -73,7 +73,7 @@ test('a list without headings loses no row', async () => {
     ['Saw', 'Cellar'],
   ]);
   assert.deepEqual(
-    [(await readTable(sheet)).rows.length, (await readTable(sheet, { headerRow: 0 })).rows.length],
+    [(await readSheetTable(sheet)).rows.length, (await readSheetTable(sheet, { headerRow: 0 })).rows.length],
     [1, 2],
   );
 });
@@ -90,7 +90,7 @@ test('headings may begin with a number', async () => {
     ['102', '300'],
   ]);
   const namesFor = async (key?: string): Promise<readonly string[]> =>
-    (await readTable(sheet, { keyColumn: key })).columns.map(({ name }) => name);
+    (await readSheetTable(sheet, { keyColumn: key })).columns.map(({ name }) => name);
   assert.deepEqual(
     [await namesFor(), await namesFor('A'), await namesFor('100'), await namesFor('Budget')],
     [

@@ -18,7 +18,7 @@ import { test, type TestContext } from 'node:test';
 import { KEPT_MS } from '../../../../../main/exchange/working-copies/copy-folder.ts';
 import { SLOW_SETTLE_MS } from '../../../../../main/base/disk/saves.ts';
 import { MAYBE_OPEN_MS } from '../../../../../main/exchange/working-copies/copy.ts';
-import { fileNameOf } from '../../../../../main/exchange/working-copies/file-names.ts';
+import { workingCopyFileName } from '../../../../../main/exchange/working-copies/file-names.ts';
 import { keepBoth } from '../../../../../main/exchange/working-copies/keep-both.ts';
 import { followMoves } from '../../../../../main/data/moves/follow.ts';
 import { moveKey } from '../../../../../main/data/moves/move-key.ts';
@@ -283,8 +283,8 @@ test('any key maps to a file name that is safe on every system', () => {
     'folder/': '_',
     [`${'ä'.repeat(300)}.odt`]: `${'ä'.repeat(60)}.odt`,
   };
-  for (const [key, name] of Object.entries(names)) assert.equal(fileNameOf(key, 'x/y'), name);
-  assert.equal(fileNameOf('Scan', 'application/pdf'), 'Scan.pdf');
+  for (const [key, name] of Object.entries(names)) assert.equal(workingCopyFileName(key, 'x/y'), name);
+  assert.equal(workingCopyFileName('Scan', 'application/pdf'), 'Scan.pdf');
 });
 
 test('keeping both versions sends no bytes, and can be repeated after an interruption', async (t) => {

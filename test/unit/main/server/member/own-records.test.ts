@@ -22,7 +22,7 @@ import { encodeObject } from '../../../../../p2p/causality/object-codec.ts';
 import { keyRef } from '../../../../../p2p/ring/position.ts';
 import type { Dot } from '../../../../../p2p/types.ts';
 import { PARTS_BUCKET } from '../../../../../p2p/buckets.ts';
-import { openStore, readAt, type ReadAt } from '../../../../../storage/index.ts';
+import { openStore, readIntoBuffer, type ReadAt } from '../../../../../storage/index.ts';
 import { objectKey } from '../../../../../storage/base/keyspace.ts';
 import { commitText } from '../../data/search/stored-texts.ts';
 import { spoilRow } from '../../../../contract/spoil-row.ts';
@@ -137,7 +137,10 @@ test('records are exported from a read-only disk', async () => {
       (name) => `${name} ${statSync(join(dataDir, name)).mtimeMs}`,
     );
   const was = states();
-  const records = await openStoredRecords(dataDir, undefined, { isReadOnly: () => Promise.resolve(true), readAt });
+  const records = await openStoredRecords(dataDir, undefined, {
+    isReadOnly: () => Promise.resolve(true),
+    readAt: readIntoBuffer,
+  });
   let backup = '';
   for await (const line of records?.lines ?? []) backup += line;
   await records?.close();
@@ -171,7 +174,7 @@ async function exportedWithout(
   const failing: ReadAt = async (file, into, offset) => {
     if ((await file.stat()).ino === ino && offset < sectorAt + 4096 && offset + into.length > sectorAt)
       throw Object.assign(new Error('Input/output error'), { code: 'EIO' });
-    return readAt(file, into, offset);
+    return readIntoBuffer(file, into, offset);
   };
   const records =
     (await openStoredRecords(store, undefined, { isReadOnly: () => Promise.resolve(true), readAt: failing })) ??

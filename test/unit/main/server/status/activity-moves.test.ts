@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { lookUpMoves } from '../../../../../main/server/status/activity-moves.ts';
 import { ActivityLog } from '../../../../../main/server/status/activity.ts';
-import { linesOf } from '../../../../../renderer/status/diagnostics/activity-lines.ts';
+import { buildActivityLines } from '../../../../../renderer/status/diagnostics/activity-lines.ts';
 import { testScope, VirtualClock } from '../../../../virtual-time.ts';
 
 const NAMES = { nameOf: String, writerOf: String, self: 'me' };
@@ -24,7 +24,7 @@ function setUp(targetOf: (key: string) => string | undefined) {
   const finish = async () => {
     await clock.advance(60_000);
     const { entries } = log.page({ after: 0, limit: 1_000 });
-    return { entries, lines: linesOf(entries, NAMES, new Set()).map(({ words }) => words) };
+    return { entries, lines: buildActivityLines(entries, NAMES, new Set()).map(({ words }) => words) };
   };
   return { notice, lookups, finish };
 }

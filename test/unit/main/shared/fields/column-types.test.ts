@@ -2,14 +2,14 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ColumnSpec, DeclaredKind } from '../../../../../main/contract/tables.ts';
 import { CalendarDate } from '../../../../../main/shared/fields/cell.ts';
-import { DECLARED_KINDS, typeOf, type ColumnType } from '../../../../../main/shared/fields/column-types.ts';
+import { DECLARED_KINDS, columnTypeOf, type ColumnType } from '../../../../../main/shared/fields/column-types.ts';
 import { notationIn } from '../../../../../main/shared/fields/notation.ts';
 
 const [BRITISH, AMERICAN, GERMAN] = [notationIn('en-GB'), notationIn('en-US'), notationIn('de')];
 const CHOICES = ['open', 'Nuts, bolts', 'Nuts', 'done'];
 
 function type(kind: DeclaredKind, settings: Partial<ColumnSpec> = {}): ColumnType {
-  return typeOf({ field: 'f', label: 'F', kind, choices: CHOICES, ...settings });
+  return columnTypeOf({ field: 'f', label: 'F', kind, choices: CHOICES, ...settings });
 }
 
 function assertParses(
@@ -123,8 +123,8 @@ test('numbers show the decimals and the currency of their column, and a result f
 
 test('a former name counts as its current choice', () => {
   const spec = { field: 'f', label: 'F', choices: ['Open', 'Done'], formerChoices: [{ name: 'Dnoe', choice: 'Done' }] };
-  const one = typeOf({ ...spec, kind: 'choice' });
-  const many = typeOf({ ...spec, kind: 'choices' });
+  const one = columnTypeOf({ ...spec, kind: 'choice' });
+  const many = columnTypeOf({ ...spec, kind: 'choices' });
   for (const use of ['fits', 'format', 'sortKey', 'filterValues', 'toCell'] as const) {
     assert.deepEqual(one[use]('Dnoe'), one[use]('Done'), use);
     assert.deepEqual(many[use](['Dnoe', 'Open', 'Done']), many[use](['Done', 'Open']), use);

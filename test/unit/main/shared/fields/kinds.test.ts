@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { cellToText } from '../../../../../main/shared/fields/cell.ts';
-import { COLUMN_KINDS, kindOf, KINDS } from '../../../../../main/shared/fields/kinds.ts';
+import { COLUMN_KINDS, fieldKindOfValue, KINDS } from '../../../../../main/shared/fields/kinds.ts';
 import { booleanKind } from '../../../../../main/shared/fields/kinds/boolean.ts';
 import german from '../../../../../main/shared/fields/messages.de.ts';
 import { withField } from '../../../../../main/shared/fields/record.ts';
@@ -18,7 +18,7 @@ test('each kind has its own name and sort rank', () => {
 test('each kind recognizes the value that its new fields start with', () => {
   for (const kind of KINDS) {
     const value: unknown = JSON.parse(kind.initial(TODAY));
-    assert.equal(kindOf(value).name, kind.name);
+    assert.equal(fieldKindOfValue(value).name, kind.name);
     assert.equal(typeof value === 'string', kind.isString, kind.name);
   }
 });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { booleanOf, dateOf, orderOf } from '../../../../../main/shared/fields/spellings.ts';
+import { booleanOf, parseDateToIso, inferDayOrder } from '../../../../../main/shared/fields/spellings.ts';
 
 test('dates are read in English, German and French', () => {
   const dates = [
@@ -16,24 +16,28 @@ test('dates are read in English, German and French', () => {
     '2 mars 2026',
     'March 2nd, 2026',
   ];
-  for (const text of dates) assert.equal(dateOf(text), '2026-03-02', text);
-  assert.equal(dateOf('14 févr. 2026'), '2026-02-14');
+  for (const text of dates) assert.equal(parseDateToIso(text), '2026-03-02', text);
+  assert.equal(parseDateToIso('14 févr. 2026'), '2026-02-14');
   for (const text of ['30.02.2026', '2026-13-01', '32.1.2026', '2 Marvel 2026', '12.5', '10.0.0.1', ''])
-    assert.equal(dateOf(text), undefined, text);
+    assert.equal(parseDateToIso(text), undefined, text);
 });
 
 test('an ambiguous order of day and month is not guessed', () => {
-  assert.equal(dateOf('03/04/2026'), 'either');
+  assert.equal(parseDateToIso('03/04/2026'), 'either');
   assert.deepEqual(
-    [dateOf('03/04/2026', 'day-first'), dateOf('03/04/2026', 'month-first')],
+    [parseDateToIso('03/04/2026', 'day-first'), parseDateToIso('03/04/2026', 'month-first')],
     ['2026-04-03', '2026-03-04'],
   );
   assert.deepEqual(
-    [dateOf('31/12/2026'), dateOf('12/31/2026'), dateOf('05/05/2026')],
+    [parseDateToIso('31/12/2026'), parseDateToIso('12/31/2026'), parseDateToIso('05/05/2026')],
     ['2026-12-31', '2026-12-31', '2026-05-05'],
   );
   assert.deepEqual(
-    [orderOf(['03/04/2026', '31/12/2026']), orderOf(['03/04/2026', '12/31/2026']), orderOf(['03/04/2026'])],
+    [
+      inferDayOrder(['03/04/2026', '31/12/2026']),
+      inferDayOrder(['03/04/2026', '12/31/2026']),
+      inferDayOrder(['03/04/2026']),
+    ],
     ['day-first', 'month-first', undefined],
   );
 });

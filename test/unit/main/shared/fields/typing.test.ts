@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ColumnSpec } from '../../../../../main/contract/index.ts';
-import { typeOf } from '../../../../../main/shared/fields/column-types.ts';
+import { columnTypeOf } from '../../../../../main/shared/fields/column-types.ts';
 import { notationIn, PLAIN_NOTATION } from '../../../../../main/shared/fields/notation.ts';
 import { plus, typedAmount } from '../../../../../main/shared/fields/additions.ts';
 import { relativeDay } from '../../../../../main/shared/fields/relative-day.ts';
@@ -52,6 +52,6 @@ test('a plus adds to any number, and a minus takes only from a count', () => {
 });
 
 test('the parsers of imports and pastes know no shorthands', () => {
-  assert.equal(typeOf(column('date')).parse('tomorrow', PLAIN_NOTATION), undefined);
-  assert.equal(typeOf(column('count')).parse('+5', PLAIN_NOTATION), '5');
+  assert.equal(columnTypeOf(column('date')).parse('tomorrow', PLAIN_NOTATION), undefined);
+  assert.equal(columnTypeOf(column('count')).parse('+5', PLAIN_NOTATION), '5');
 });

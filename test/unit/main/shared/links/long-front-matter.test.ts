@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { summaryOf } from '../../../../../main/data/records/summaries.ts';
+import { summarizeValue } from '../../../../../main/data/records/summaries.ts';
 import { scanNote } from '../../../../../main/shared/links/scan.ts';
 
 for (const lines of [112, 3_000])
@@ -9,6 +9,6 @@ for (const lines of [112, 3_000])
     const note = `---\n${fields}tags: [oak]\n---\nText`;
     for (const text of [note, note.replaceAll('\n', '\r\n')]) {
       assert.deepEqual(scanNote(text).tags, ['oak']);
-      assert.equal(summaryOf('a.md', Buffer.from(text), 'text/markdown').line, 'Text');
+      assert.equal(summarizeValue('a.md', Buffer.from(text), 'text/markdown').line, 'Text');
     }
   });

@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { attachmentsOf, backlinksOf } from '../../../../../main/shared/links/graph.ts';
-import { newNameOf, resolve } from '../../../../../main/shared/links/resolve.ts';
-import { scan } from '../../../../../main/shared/links/scan.ts';
+import { newNameOf, resolveWrittenTarget } from '../../../../../main/shared/links/resolve.ts';
+import { scanLinks } from '../../../../../main/shared/links/scan.ts';
 import { graphOf, nameOf, SHED, shown, type Vault } from './vault.ts';
 
-const scanned = (text: string, contentType = 'text/markdown') => scan([{ text, contentType }]);
+const scanned = (text: string, contentType = 'text/markdown') => scanLinks([{ text, contentType }]);
 const empty = (...names: readonly string[]): Vault => Object.fromEntries(names.map((name) => [name, '']));
 
 /** Where each link of `text` leads, as `key` or `key › fragment`. */
 function destinations(vault: Vault, note: string, text = vault[note] ?? ''): readonly (string | null)[] {
   return scanned(text).links.map((link) => {
-    const found = resolve(link, nameOf(note), graphOf(vault));
+    const found = resolveWrittenTarget(link, nameOf(note), graphOf(vault));
     return found === undefined ? null : [shown(found), found.fragment].filter(Boolean).join(' › ');
   });
 }

@@ -3,7 +3,7 @@ import type { KeyName } from '../../../../../main/contract/index.ts';
 import { withKnown, type Graph } from '../../../../../main/shared/links/graph.ts';
 import { planRelink } from '../../../../../main/shared/links/plan.ts';
 import { relinked } from '../../../../../main/shared/links/rewrites.ts';
-import { scan } from '../../../../../main/shared/links/scan.ts';
+import { scanLinks } from '../../../../../main/shared/links/scan.ts';
 
 export type Vault = Readonly<Record<string, string>>;
 
@@ -51,7 +51,7 @@ export function graphOf(vault: Vault): Graph {
     EMPTY,
     Object.entries(vault).map(([name, text]) => ({
       ...nameOf(name),
-      ...scan([{ text, contentType: typeOf(name) }]),
+      ...scanLinks([{ text, contentType: typeOf(name) }]),
       isFile: name.endsWith('.png'),
     })),
   );

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { catalogueOf, resolve } from '../../../../../main/shared/links/resolve.ts';
+import { catalogueOf, resolveWrittenTarget } from '../../../../../main/shared/links/resolve.ts';
 import { titleOf } from '../../../../../main/shared/links/targets.ts';
 import {
   retitled,
@@ -14,7 +14,7 @@ const SALARIES = storedTitle('Salaries 2026/27');
 
 function found(target: string, ...keys: string[]): string | undefined {
   const catalogue = catalogueOf(keys.map((key) => ({ bucket: 'b', key })));
-  return resolve({ kind: 'name', target }, { bucket: 'b', key: 'Note' }, catalogue)?.key;
+  return resolveWrittenTarget({ kind: 'name', target }, { bucket: 'b', key: 'Note' }, catalogue)?.key;
 }
 
 test('a title reads as it was typed', () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { amountOf, decimalMarkIn, numberOf, readAmount } from '../../../../../main/shared/merge/amounts.ts';
+import { parseExactAmount, decimalMarkIn, numberOf, readAmount } from '../../../../../main/shared/merge/amounts.ts';
 import { amountOf as amountInWindow, decimalMarkOf } from '../../../../../main/shared/fields/amounts.ts';
 
 test('a text is a number only if it survives a round trip', () => {
@@ -60,12 +60,12 @@ test('amounts are parsed with a given decimal mark', () => {
     '02.03.2026': [undefined, undefined],
   };
   for (const [text, [point, comma]] of Object.entries(amounts))
-    assert.deepEqual([amountOf(text, '.'), amountOf(text, ',')], [point, comma], text);
+    assert.deepEqual([parseExactAmount(text, '.'), parseExactAmount(text, ',')], [point, comma], text);
 });
 
 test('an ambiguous amount is rejected if the mark is unknown', () => {
   assert.deepEqual(
-    ['118.000', '118,000', '1.250.000', '12.5', '12'].map((text) => amountOf(text, undefined)),
+    ['118.000', '118,000', '1.250.000', '12.5', '12'].map((text) => parseExactAmount(text, undefined)),
     [undefined, undefined, 1_250_000, 12.5, 12],
   );
   assert.deepEqual(

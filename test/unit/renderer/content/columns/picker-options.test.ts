@@ -6,7 +6,7 @@ import {
   optionsAmong,
   peopleAmong,
   recordsAmong,
-  withTicks,
+  applyChoiceTicks,
 } from '../../../../../renderer/content/columns/controls/options.ts';
 
 test('typing filters the choices, and offers a new one last', () => {
@@ -22,8 +22,8 @@ test('ticks keep what a teammate chose meanwhile, and entries that are no text',
     ['b', true],
     ['c', true],
   ]);
-  assert.deepEqual(withTicks(['a', 7, 'theirs', 'c'], ticks), [7, 'theirs', 'c', 'b']);
-  assert.deepEqual(withTicks('single', ticks), ['single', 'b', 'c']);
+  assert.deepEqual(applyChoiceTicks(['a', 7, 'theirs', 'c'], ticks), [7, 'theirs', 'c', 'b']);
+  assert.deepEqual(applyChoiceTicks('single', ticks), ['single', 'b', 'c']);
 });
 
 test('the user is the first person, and is found as "me"', () => {

@@ -3,13 +3,13 @@ import { test } from 'node:test';
 import type { Params, ReadResult } from '../../../../../main/contract/index.ts';
 import { NOTHING_READ } from '../../../../../main/shared/reads.ts';
 import { CallError } from '../../../../../renderer/client/client.ts';
-import { findTarget } from '../../../../../renderer/content/files/find-target.ts';
+import { findLinkTarget } from '../../../../../renderer/content/files/find-target.ts';
 import { sizedWords } from '../../../../../renderer/content/files/picture-size.ts';
 
 const NOTE = { bucket: 'shed', key: 'note' };
 
 /** The index knows only the deleted key `a/Old.md`, which has moved. `Far` is on devices that are offline. */
-function find(target: string, complete = true): ReturnType<typeof findTarget> {
+function find(target: string, complete = true): ReturnType<typeof findLinkTarget> {
   const old = { bucket: 'shed', key: 'a/Old.md', fragment: 'Costs' };
   const client = {
     resolveLinks: ({ deleted }: Params<'resolveLinks'>) =>
@@ -19,7 +19,7 @@ function find(target: string, complete = true): ReturnType<typeof findTarget> {
         ? Promise.reject(new CallError('QUORUM_UNREACHABLE', 'offline'))
         : Promise.resolve({ ...NOTHING_READ, ...(key === old.key && { movedTo: { bucket: 'desk', key: 'New' } }) }),
   };
-  return findTarget(client, { kind: 'name', target }, NOTE);
+  return findLinkTarget(client, { kind: 'name', target }, NOTE);
 }
 
 test('a link is called missing only if its note has not moved, is not offline and is not being indexed', async () => {

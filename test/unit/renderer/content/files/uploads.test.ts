@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { CallError, type Client } from '../../../../../renderer/client/client.ts';
 import { linksIn } from '../../../../../main/shared/links/field-links.ts';
-import { previewOf } from '../../../../../renderer/content/files/kinds.ts';
+import { previewKindOf } from '../../../../../renderer/content/files/kinds.ts';
 import type { Uploads as UploadsType } from '../../../../../renderer/content/files/uploads.svelte.ts';
 import type { App } from '../../../../../renderer/context/app.svelte.ts';
 import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { mergeModel } from '../../../../../renderer/workspace/conflicts/model/merge-model.ts';
-import { outcomeOf } from '../../../../../renderer/workspace/conflicts/model/outcome.ts';
+import { computeMergeOutcome } from '../../../../../renderer/workspace/conflicts/model/outcome.ts';
 import { reading, sibling } from '../../workspace/conflicts/support.ts';
 import '../../svelte-modules.ts';
 
@@ -216,7 +216,7 @@ test('a window lists the unfinished uploads of a closed window', async (context)
 });
 
 test('previews never run a file’s scripts', () => {
-  const shown = (type: string): unknown => previewOf(type, true);
+  const shown = (type: string): unknown => previewKindOf(type, true);
   assert.deepEqual(['image/png', 'application/pdf', 'video/mp4', 'audio/ogg', 'text/plain; charset=utf-8'].map(shown), [
     'picture',
     'pdf',
@@ -239,7 +239,7 @@ test('a picked file gets its content type', () => {
     model.decisions.map(({ kind }) => kind),
     ['whole'],
   );
-  const outcome = outcomeOf(model, { whole: { take: 'sibling', dot: 'b:1' } });
+  const outcome = computeMergeOutcome(model, { whole: { take: 'sibling', dot: 'b:1' } });
   assert.deepEqual(outcome.ready && outcome.plan, {
     do: 'put',
     value: 'BBBB',

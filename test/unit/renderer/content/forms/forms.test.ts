@@ -9,7 +9,13 @@ import {
   setItemDone,
   setItemText,
 } from '../../../../../renderer/content/forms/checklist-edits.ts';
-import { enter, paste, positionText, remove, shift } from '../../../../../renderer/content/forms/checklist-moves.ts';
+import {
+  enter,
+  paste,
+  positionText,
+  removeItemAndRefocus,
+  shift,
+} from '../../../../../renderer/content/forms/checklist-moves.ts';
 import { FieldMemory } from '../../../../../renderer/content/forms/field-memory.ts';
 import { formatJsonError, parseSource } from '../../../../../main/shared/merge/json-source.ts';
 import { pastedItems } from '../../../../../renderer/content/forms/pasted.ts';
@@ -24,9 +30,14 @@ import {
 import { convert, fieldNameError, parseInput, initialValue } from '../../../../../main/shared/fields/field-input.ts';
 import { shapeOf } from '../../../../../renderer/content/forms/shape.ts';
 import { fromField } from '../../../../../main/shared/fields/text-field.ts';
-import { kindOfName, templateOf, TEMPLATES, typeOf } from '../../../../../renderer/content/forms/templates.ts';
+import {
+  kindOfName,
+  templateOf,
+  TEMPLATES,
+  newKeyContentType,
+} from '../../../../../renderer/content/forms/templates.ts';
 import { replacement } from '../../../../../main/shared/merge/changes.ts';
-import { edited, opened, undone } from '../../../../../renderer/content/text/undo-history.ts';
+import { edited, opened, undoEditStep } from '../../../../../renderer/content/text/undo-history.ts';
 
 function fieldsOf(source: string): readonly RecordField[] {
   const parsed = parseSource(source);
@@ -237,10 +248,10 @@ test('Enter splits an item at the caret', () => {
 
 test('removing an item focuses its neighbour', () => {
   const items = itemsOf(LIST);
-  assert.deepEqual(remove(LIST, items, '2', 'before').focus, { key: '1', at: 7 });
-  assert.deepEqual(remove(LIST, items, '2', 'behind').focus, { key: '3', at: 0 });
-  assert.deepEqual(remove(LIST, items, '1', 'before').focus, { key: '2', at: 0 });
-  assert.deepEqual(remove(LIST, items.slice(1, 2), '2', 'before').focus, { key: null, at: 0 });
+  assert.deepEqual(removeItemAndRefocus(LIST, items, '2', 'before').focus, { key: '1', at: 7 });
+  assert.deepEqual(removeItemAndRefocus(LIST, items, '2', 'behind').focus, { key: '3', at: 0 });
+  assert.deepEqual(removeItemAndRefocus(LIST, items, '1', 'before').focus, { key: '2', at: 0 });
+  assert.deepEqual(removeItemAndRefocus(LIST, items.slice(1, 2), '2', 'before').focus, { key: null, at: 0 });
 });
 
 test('an item moves past visible ones, up to the ends', () => {
@@ -372,7 +383,11 @@ test('each template opens in its own form', () => {
   ]);
   assert.deepEqual([kindOfName('a.JSON'), kindOfName('a.md'), kindOfName('json')], ['json', 'note', 'note']);
   assert.deepEqual(
-    [typeOf('note', 'text/plain'), typeOf('note', 'application/json'), typeOf('record', 'text/plain')],
+    [
+      newKeyContentType('note', 'text/plain'),
+      newKeyContentType('note', 'application/json'),
+      newKeyContentType('record', 'text/plain'),
+    ],
     ['text/plain', 'text/markdown', 'application/json'],
   );
   assert.equal(templateOf('note').text, '');
@@ -384,14 +399,14 @@ test('continuous typing is one undo step, and steps are bounded', () => {
     void (edits = edited(edits, replacement(edits.text, text), what, goesOn));
   for (const text of ['a', 'ab', 'abc']) write(text, 'item 1', true);
   write('abcd', 'item 2', true);
-  const once = undone(edits)?.edits ?? assert.fail('nothing to undo');
+  const once = undoEditStep(edits)?.edits ?? assert.fail('nothing to undo');
   assert.equal(once.text, 'abc');
-  assert.equal(undone(once)?.edits.text, '');
+  assert.equal(undoEditStep(once)?.edits.text, '');
   for (let step = 0; step < 600; step += 1) write(`${step}`, 'done', false);
   assert.equal(edits.past.length, 500);
   for (let step = 0; step < 20; step += 1) write(String(step % 10).repeat(1_000_000), 'done', false);
   assert.ok(edits.past.length <= 4 && edits.past.length > 0, String(edits.past.length));
-  for (let turned = undone(edits); turned !== undefined; turned = undone(edits)) edits = turned.edits;
+  for (let turned = undoEditStep(edits); turned !== undefined; turned = undoEditStep(edits)) edits = turned.edits;
   assert.equal(edits.text, '', 'all the way back is still where it began');
 });
 

@@ -8,7 +8,7 @@ import {
   dismissSlashCommand,
 } from '../../../../../renderer/content/notes/slash-commands.ts';
 import { typedTick } from '../../../../../renderer/content/notes/page-keys.ts';
-import { picturesIn } from '../../../../../renderer/content/notes/print.ts';
+import { pictureTargetsIn } from '../../../../../renderer/content/notes/print.ts';
 import { viewLink, viewOf } from '../../../../../renderer/content/notes/view-links.ts';
 import { noteState } from './notes.ts';
 import { ENGLISH, useLanguage } from '../../../../../main/shared/i18n/translator.ts';
@@ -70,7 +70,7 @@ test('a space after brackets at the start of a line makes a checkbox', () => {
 
 test('a link to a view keeps any bucket, id and label intact', () => {
   const name = { bucket: 'a/b (1)', view: '100 % #1' };
-  assert.deepEqual(picturesIn(viewLink({ ...name, label: 'x](y) `\n\n' })).map(viewOf), [name]);
+  assert.deepEqual(pictureTargetsIn(viewLink({ ...name, label: 'x](y) `\n\n' })).map(viewOf), [name]);
 });
 
 test('a block is found by its translated name and by its English name', (t) => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { fromHtml as readHtml } from '../../../../../renderer/content/notes/from-html.ts';
+import { convertPastedHtml as readHtml } from '../../../../../renderer/content/notes/from-html.ts';
 import { piecesOf } from '../../../../../renderer/content/notes/pieces.ts';
 import { skippedPicturesText, separateBlocks } from '../../../../../renderer/content/notes/pasting.ts';
 

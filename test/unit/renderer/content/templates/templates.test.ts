@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Api, KeyName, KeyRow, ReadResult } from '../../../../../main/contract/index.ts';
-import { catalogueOf, resolve } from '../../../../../main/shared/links/resolve.ts';
+import { catalogueOf, resolveWrittenTarget } from '../../../../../main/shared/links/resolve.ts';
 import { fillTemplate } from '../../../../../renderer/content/templates/fill-template.ts';
 import { findTemplates } from '../../../../../renderer/content/templates/find-templates.ts';
 
@@ -26,7 +26,7 @@ function apiWith(paths: readonly string[], text: string | null = ''): Pick<Api, 
       } as unknown as ReadResult),
     resolveLinks: ({ note, targets }) =>
       Promise.resolve({
-        resolved: targets.map((link) => resolve(link, note, catalogueOf(names)) ?? null),
+        resolved: targets.map((link) => resolveWrittenTarget(link, note, catalogueOf(names)) ?? null),
         complete: true,
       }),
   };

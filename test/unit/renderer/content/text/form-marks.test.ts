@@ -15,7 +15,7 @@ import { addField, removeField, setField, type RecordField } from '../../../../.
 import { shapeOf } from '../../../../../renderer/content/forms/shape.ts';
 import { remoteValuesOf, formMarks, type FormMarks } from '../../../../../renderer/content/text/form-marks.ts';
 import { interleave } from '../../../../../renderer/content/text/interleave.ts';
-import { mergeText } from '../../../../../renderer/content/text/merge-text.ts';
+import { mergeEditorText } from '../../../../../renderer/content/text/merge-text.ts';
 
 const SEED = { seed: 20_261_221 };
 const LIST =
@@ -104,7 +104,7 @@ test('both see a checklist as their merged saves will make it', () => {
       fc.array(listEdit('y'), { maxLength: 4 }),
       (mine, theirs) => {
         const [ours, others] = [all(mine, LIST), all(theirs, LIST)];
-        const joined = mergeText({ common: LIST, mine: ours, theirs: others, contentType: 'application/json' });
+        const joined = mergeEditorText({ common: LIST, mine: ours, theirs: others, contentType: 'application/json' });
         // Skip conflicts, which need a person, and lists without items, which are no checklists.
         if (joined === undefined || itemsOf(ours).length === 0 || itemsOf(others).length === 0) return;
         const saved = itemsOf(joined)
@@ -128,7 +128,7 @@ test('both see a record as their merged saves will make it', () => {
       fc.array(recordEdit('y'), { maxLength: 3 }),
       (mine, theirs) => {
         const [ours, others] = [all(mine, RECORD), all(theirs, RECORD)];
-        const joined = mergeText({ common: RECORD, mine: ours, theirs: others, contentType: 'application/json' });
+        const joined = mergeEditorText({ common: RECORD, mine: ours, theirs: others, contentType: 'application/json' });
         if (joined === undefined) return;
         const saved = fieldsOf(joined)
           .map((field) => `${field.name} ${field.written}`)

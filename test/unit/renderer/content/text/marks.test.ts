@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import type { TypedSplice, TypingWindow } from '../../../../../main/contract/index.ts';
 import { remoteTextWithin, type DrawnMark } from '../../../../../renderer/content/notes/remote-marks.ts';
-import { marksOf, type Mark } from '../../../../../renderer/content/text/marks.ts';
+import { computeTypingMarks, type Mark } from '../../../../../renderer/content/text/marks.ts';
 import {
   NOTHING_TYPED,
   typedSplices,
@@ -66,7 +66,7 @@ test('all windows see the same text, whatever each has typed', () => {
         texts.map((one) => typedSplices(text, one)),
       );
       for (const [index, name] of names.entries()) {
-        const marks = marksOf(
+        const marks = computeTypingMarks(
           texts[index] ?? '',
           saved,
           windows.filter((one) => one.window !== name),
@@ -86,24 +86,24 @@ test('during a save nothing is seen twice or missed', () => {
   const ben = 'one\n\ntwo BEN\n';
   const both = 'one ANNA is\n\ntwo BEN\n';
   assert.equal(
-    seen(ben, marksOf(ben, begun, [window('anna', third, anna)], typist('ben'))),
+    seen(ben, computeTypingMarks(ben, begun, [window('anna', third, anna)], typist('ben'))),
     both,
     'Ben has not read it yet',
   );
   const read = withSaved(begun, second, 'anna');
   const joined = 'one ANNA\n\ntwo BEN\n';
   assert.equal(
-    seen(joined, marksOf(joined, read, [window('anna', third, anna)], typist('ben'))),
+    seen(joined, computeTypingMarks(joined, read, [window('anna', third, anna)], typist('ben'))),
     both,
     'Ben has read it',
   );
   assert.equal(
-    seen(joined, marksOf(joined, read, [window('anna', third, begun)], typist('ben'))),
+    seen(joined, computeTypingMarks(joined, read, [window('anna', third, begun)], typist('ben'))),
     joined,
     'what Anna told before is not shown again',
   );
   assert.equal(
-    seen(third, marksOf(third, anna, [window('ben', ben, begun)], typist('anna'))),
+    seen(third, computeTypingMarks(third, anna, [window('ben', ben, begun)], typist('anna'))),
     both,
     'Anna sees what Ben types over the former text',
   );
@@ -112,7 +112,7 @@ test('during a save nothing is seen twice or missed', () => {
 test('a remote cursor is drawn where its owner sees it', () => {
   const saved = savedAs('one two');
   const at = (theirs: string, cursor: number, mine = 'one two'): readonly unknown[] =>
-    marksOf(mine, saved, [window('ben', theirs, saved, cursor)], typist('anna'))
+    computeTypingMarks(mine, saved, [window('ben', theirs, saved, cursor)], typist('anna'))
       .filter((mark) => mark.cursor !== null)
       .map(({ from, insert, cursor: inside }) => [from, insert, inside]);
   assert.deepEqual(at('one two', 3), [[3, '', 0]]);
@@ -122,7 +122,7 @@ test('a remote cursor is drawn where its owner sees it', () => {
   assert.deepEqual(at('two', 0), [[0, '', 0]], 'at what was cut out');
   assert.deepEqual(at('one two', 99), [[7, '', 0]], 'no further than the end');
   const since = withSaved(saved, 'so one two', 'cleo');
-  const marks = marksOf('so one two', since, [window('ben', 'one 12 two', saved, 6)], typist('anna'));
+  const marks = computeTypingMarks('so one two', since, [window('ben', 'one 12 two', saved, 6)], typist('anna'));
   assert.deepEqual(
     marks.map(({ from, insert, cursor }) => [from, insert, cursor]),
     [[6, ' 12', 3]],

@@ -3,9 +3,9 @@ import { test } from 'node:test';
 import { declaredFields } from '../../../../../main/shared/fields/column-types.ts';
 import { replacement } from '../../../../../main/shared/merge/changes.ts';
 import { interleave } from '../../../../../renderer/content/text/interleave.ts';
-import { mergeText } from '../../../../../renderer/content/text/merge-text.ts';
+import { mergeEditorText } from '../../../../../renderer/content/text/merge-text.ts';
 import { bodyIn, bodyOffset, bodySplices, sourceOffset } from '../../../../../renderer/content/text/record-body.ts';
-import { edited, opened, received, undone } from '../../../../../renderer/content/text/undo-history.ts';
+import { edited, opened, received, undoEditStep } from '../../../../../renderer/content/text/undo-history.ts';
 import { typedSplices } from '../../../../../renderer/content/text/unsaved.ts';
 
 const format = {
@@ -42,13 +42,13 @@ test('edits of the JSON become edits of the body', () => {
 
 test('live typing in one line of a body is interleaved', () => {
   const sides = { ...format, common: record('oil'), mine: record('"new" oil'), theirs: record('oil\\gas', 9) };
-  assert.equal(mergeText(sides), undefined);
+  assert.equal(mergeEditorText(sides), undefined);
   assert.equal(interleave(sides), record('"new" oil\\gas', 9));
 });
 
 test('a merged body does not hide a number that both changed', () => {
   assert.equal(
-    mergeText({ ...format, common: record('b\n'), mine: record('a\nb\n', 9), theirs: record('b\nc\n', 9) }),
+    mergeEditorText({ ...format, common: record('b\n'), mine: record('a\nb\n', 9), theirs: record('b\nc\n', 9) }),
     undefined,
   );
 });
@@ -57,5 +57,5 @@ test('undo in a body keeps the lines of others', () => {
   const common = record('a\nb\n');
   const theirs = record('a\nb\nc\n');
   const typed = edited(opened(record('b\n')), replacement(record('b\n'), common), 'body', false);
-  assert.equal(undone(received(typed, { ...format, common, theirs }, theirs))?.edits.text, record('b\nc\n'));
+  assert.equal(undoEditStep(received(typed, { ...format, common, theirs }, theirs))?.edits.text, record('b\nc\n'));
 });

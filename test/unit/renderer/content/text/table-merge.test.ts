@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { apply, changesOf, type Splice } from '../../../../../main/shared/merge/changes.ts';
+import { apply, changesFromSplices, type Splice } from '../../../../../main/shared/merge/changes.ts';
 import { interleave } from '../../../../../renderer/content/text/interleave.ts';
-import { mergeText } from '../../../../../renderer/content/text/merge-text.ts';
+import { mergeEditorText } from '../../../../../renderer/content/text/merge-text.ts';
 import { placeAfter } from '../../../../../renderer/content/text/table-match.ts';
-import { cellAt, readTable, type Table } from '../../../../../renderer/content/text/table-text.ts';
+import { cellAt, parseMarkdownTable, type Table } from '../../../../../renderer/content/text/table-text.ts';
 import {
   addColumn,
   addRow,
@@ -21,9 +21,9 @@ const STOCK = '| Item | Count | Note |\n|---|--:|---|\n| Lamp | 12 |  |\n| Cable
 
 type Edit = (table: Table) => readonly Splice[];
 
-const tableOf = (text: string): Table => readTable(text) ?? assert.fail(`no table: ${text}`);
+const tableOf = (text: string): Table => parseMarkdownTable(text) ?? assert.fail(`no table: ${text}`);
 const edited = (text: string, ...edits: readonly Edit[]): string =>
-  edits.reduce((now, edit) => apply(now, changesOf(now, edit(tableOf(now)))), text);
+  edits.reduce((now, edit) => apply(now, changesFromSplices(now, edit(tableOf(now)))), text);
 const set =
   (row: number, column: number, text: string): Edit =>
   (table) =>
@@ -37,7 +37,7 @@ const sidesOf = (mine: readonly Edit[], theirs: readonly Edit[]) => ({
 });
 /** Merges as a window does for edits that both people saw. */
 const together = (mine: readonly Edit[], theirs: readonly Edit[]): string | undefined =>
-  mergeText(sidesOf(mine, theirs)) ?? interleave(sidesOf(mine, theirs));
+  mergeEditorText(sidesOf(mine, theirs)) ?? interleave(sidesOf(mine, theirs));
 
 test('a cell is found again after rows and columns change', () => {
   const after = (...edits: readonly Edit[]): unknown =>
@@ -79,23 +79,23 @@ test('typing stays under its heading when somebody changes the columns', () => {
   const merged = inNote(
     '| Item | Count | Shelf | Note |\n|---|--:| --- |---|\n| Lamp | 12 | B4 | broken |\n| Cable | 3 |  |  |',
   );
-  assert.equal(mergeText(sides), merged);
+  assert.equal(mergeEditorText(sides), merged);
   const crlf = (text: string): string => text.replaceAll('\n', '\r\n');
   assert.equal(
-    mergeText({ ...sides, common: crlf(sides.common), mine: crlf(sides.mine), theirs: crlf(sides.theirs) }),
+    mergeEditorText({ ...sides, common: crlf(sides.common), mine: crlf(sides.mine), theirs: crlf(sides.theirs) }),
     crlf(merged),
   );
   const row = [(table: Table) => addRow(table, 2), set(3, 2, 'soon')];
   assert.equal(
-    mergeText(sidesOf(row, [(table) => removeColumn(table, 1)])),
+    mergeEditorText(sidesOf(row, [(table) => removeColumn(table, 1)])),
     inNote('| Item | Note |\n|---|---|\n| Lamp |  |\n| Cable |  |\n|   | soon |'),
   );
 });
 
 test('unseen edits of one row, or of a removed column, are a conflict', () => {
   const wider: Edit = (table) => addColumn(table, 0);
-  assert.equal(mergeText(sidesOf([set(1, 2, 'broken')], [set(1, 0, 'Torch'), wider])), undefined);
-  assert.equal(mergeText(sidesOf([set(1, 1, '11')], [(table) => removeColumn(table, 1)])), undefined);
+  assert.equal(mergeEditorText(sidesOf([set(1, 2, 'broken')], [set(1, 0, 'Torch'), wider])), undefined);
+  assert.equal(mergeEditorText(sidesOf([set(1, 1, '11')], [(table) => removeColumn(table, 1)])), undefined);
 });
 
 test('a row or column that is removed while somebody types in it stays', () => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
 import { newTable } from '../../../../../main/shared/markdown-table.ts';
-import { cellAt, readTable, type Table } from '../../../../../renderer/content/text/table-text.ts';
+import { cellAt, parseMarkdownTable, type Table } from '../../../../../renderer/content/text/table-text.ts';
 import {
   addColumn,
   addRow,
@@ -11,14 +11,14 @@ import {
   setCell,
   withCells,
 } from '../../../../../renderer/content/text/table-splices.ts';
-import { apply, changesOf, type Splice } from '../../../../../main/shared/merge/changes.ts';
+import { apply, changesFromSplices, type Splice } from '../../../../../main/shared/merge/changes.ts';
 
 const PLAIN = '| Item | Count |\n| --- | ---: |\n| Lamp | 12 |\n| Cable |  |';
 const EVEN = '| Item  | Count |\n|-------|------:|\n| Lamp  |    12 |';
 
-const tableOf = (text: string): Table => readTable(text) ?? assert.fail(`no table: ${text}`);
+const tableOf = (text: string): Table => parseMarkdownTable(text) ?? assert.fail(`no table: ${text}`);
 const after = (text: string, edit: (table: Table) => readonly Splice[]): string =>
-  apply(text, changesOf(text, edit(tableOf(text))));
+  apply(text, changesFromSplices(text, edit(tableOf(text))));
 const cells = (text: string): readonly (readonly string[])[] => {
   const table = tableOf(text);
   return table.rows.map((_, row) => table.aligns.map((__, column) => cellAt(table, row, column)));
@@ -90,7 +90,7 @@ test('rows and columns change, the rest stays', () => {
 
 test('text that a table cannot show is not parsed as a table', () => {
   for (const text of ['| a | b |\n| --- |', '| a |\n| --- |\n| b | lost |', 'a', '| a |\n| b |'])
-    assert.equal(readTable(text), null, text);
+    assert.equal(parseMarkdownTable(text), null, text);
 });
 
 test('typed text in a cell is read back', () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { TeamCopy } from '../../../../../main/contract/index.ts';
-import { outcomeOf } from '../../../../../renderer/exchange/other-teams/copy-text.ts';
+import { copyOutcomeText } from '../../../../../renderer/exchange/other-teams/copy-text.ts';
 
 const COPY: TeamCopy = {
   id: 'id',
@@ -26,7 +26,7 @@ const COPY: TeamCopy = {
 test('the window says that a copy or its undo failed, wholly or in part', () => {
   const changes: readonly Partial<TeamCopy>[] = [{}, { written: 2 }, { state: 'failed', written: 2 }];
   assert.deepEqual(
-    changes.map((change) => outcomeOf({ ...COPY, ...change })),
+    changes.map((change) => copyOutcomeText({ ...COPY, ...change })),
     [
       'Nothing could be copied to “Mine”.',
       'Not everything worked. Copied to “Mine”: 2.',

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ApiEvent, MemberInfo, Placement } from '../../../../../main/contract/index.ts';
 import { summaryText } from '../../../../../renderer/status/copies/copy-summary.ts';
-import { copyRows, copySummary, stateText } from '../../../../../renderer/status/copies/copy-rows.ts';
+import { copyRows, copySummary, copyStateText } from '../../../../../renderer/status/copies/copy-rows.ts';
 import { reading, sibling } from '../../workspace/conflicts/support.ts';
 
 const { lookUpCopies } = await import('../../../../../renderer/status/copies/copies-lookup.ts');
@@ -82,7 +82,9 @@ test('a copy is held, older, missing or unknown', () => {
 
 test("an offline device's row says how it gets its copy", () => {
   const words = (rows: ReturnType<typeof rowsOf>): Record<string, string> =>
-    Object.fromEntries(rows.map((row) => [row.member, stateText(row, (id) => (id === 'ada' ? 'this device' : id))]));
+    Object.fromEntries(
+      rows.map((row) => [row.member, copyStateText(row, (id) => (id === 'ada' ? 'this device' : id))]),
+    );
   const standing = words(rowsOf(placed([holds('ada', 'x:2'), holds('ben', 'x:2'), holds('dan', 'x:2')], ['cleo'])));
   assert.equal(standing['dan'], 'Has it on disk, standing in for one that is away');
   assert.equal(standing['cleo'], 'Away: not known. When it returns, dan hands it over.');

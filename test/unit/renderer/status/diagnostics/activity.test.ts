@@ -5,7 +5,7 @@ import type { ActivityEntry, ActivityFact, ActivityPage, ApiEvent } from '../../
 import {
   daysOf,
   joinEntries,
-  linesOf,
+  buildActivityLines,
   countAutoMerged,
   toJsonLines,
   type Topic,
@@ -43,7 +43,7 @@ const put = (
   );
 
 const said = (entries: readonly ActivityEntry[]): readonly string[] =>
-  linesOf(entries, NAMES, ALL).map(({ words }) => words);
+  buildActivityLines(entries, NAMES, ALL).map(({ words }) => words);
 
 test('successive writes of one person are one line', () => {
   const entries = [
@@ -61,7 +61,7 @@ test('successive writes of one person are one line', () => {
     'ada on ADA saved b/z',
   ]);
   assert.deepEqual(
-    linesOf(entries, NAMES, ALL)[0]?.keys.map(({ key }) => key),
+    buildActivityLines(entries, NAMES, ALL)[0]?.keys.map(({ key }) => key),
     ['c', 'b', 'a'],
   );
 });
@@ -89,13 +89,13 @@ test('automatic merges share one line without an author', () => {
   assert.deepEqual(said(entries.slice(0, 1)), ['b/x was merged by itself']);
   assert.equal(countAutoMerged(entries), 2);
   assert.deepEqual(
-    linesOf(entries, NAMES, new Set(['conflicts'])).map(({ keys }) => keys.map(({ key }) => key)),
+    buildActivityLines(entries, NAMES, new Set(['conflicts'])).map(({ keys }) => keys.map(({ key }) => key)),
     [['x', 'y'], ['z']],
   );
 });
 
 test('several saves of one record are one line', () => {
-  const [line] = linesOf([put('a', 'ada', 0, 0, { count: 4 })], NAMES, ALL);
+  const [line] = buildActivityLines([put('a', 'ada', 0, 0, { count: 4 })], NAMES, ALL);
   assert.deepEqual([line?.words, line?.detail], ['ada on ADA saved b/a', '4 saves.']);
 });
 
@@ -137,7 +137,7 @@ test('every kind of entry has a text that names its member', () => {
 
 test('a conflict opens the merge view, a write the editor', () => {
   const at = new Date(NOON).toISOString();
-  const lines = linesOf(
+  const lines = buildActivityLines(
     [entry({ kind: 'conflict', bucket: 'b', key: 'k', by: 'ada', writtenAt: at }), put('k', 'ada')],
     NAMES,
     ALL,
@@ -151,18 +151,22 @@ test('a conflict opens the merge view, a write the editor', () => {
 test('lines are filtered by topic and search terms', () => {
   const entries = [put('apple', 'ada'), entry({ kind: 'away', member: 'ben' }), put('pear', 'ada', 20)];
   assert.deepEqual(
-    linesOf(entries, NAMES, new Set(['members'])).map(({ kind }) => kind),
+    buildActivityLines(entries, NAMES, new Set(['members'])).map(({ kind }) => kind),
     ['away'],
   );
   assert.deepEqual(
-    linesOf(entries, NAMES, ALL, ' APP ').map(({ keys }) => keys[0]?.key),
+    buildActivityLines(entries, NAMES, ALL, ' APP ').map(({ keys }) => keys[0]?.key),
     ['apple'],
   );
-  assert.deepEqual(linesOf(entries, NAMES, new Set(['members']), 'apple'), []);
+  assert.deepEqual(buildActivityLines(entries, NAMES, new Set(['members']), 'apple'), []);
 });
 
 test('lines are grouped by day', () => {
-  const lines = linesOf([put('a', 'ada'), put('b', 'me', 24 * 60), put('c', 'ada', 3 * 24 * 60)], NAMES, ALL);
+  const lines = buildActivityLines(
+    [put('a', 'ada'), put('b', 'me', 24 * 60), put('c', 'ada', 3 * 24 * 60)],
+    NAMES,
+    ALL,
+  );
   assert.deepEqual(
     daysOf(lines, NOON).map(({ day }) => day),
     ['Today', 'Yesterday', 'Saturday, November 21'],

@@ -10,12 +10,12 @@ import {
   trackPaths,
   TRACKS,
   turnAt,
-  turnOf,
+  ringFractionOf,
 } from '../../../../../renderer/status/diagnostics/drawing.ts';
 import {
   coverageOf,
   coverageText,
-  groupsOf,
+  groupPartitionsByOwners,
   replicasOf,
   ringMembers,
   sharesOf,
@@ -38,8 +38,8 @@ test("positions rise clockwise from twelve o'clock, and back", () => {
   assert.deepEqual(pointAt(0, 100), { x: CENTRE, y: CENTRE - 100 });
   assert.deepEqual(pointAt(0.25, 100), { x: CENTRE + 100, y: CENTRE });
   for (const turn of [0, 0.1, 0.49, 0.75, 0.999]) assert.ok(Math.abs(turnAt(pointAt(turn, 150)) - turn) < 0.001);
-  assert.equal(turnOf('8'.padEnd(32, '0')), 0.5);
-  assert.equal(turnOf('f'.repeat(32)), 1 - 2 ** -48);
+  assert.equal(ringFractionOf('8'.padEnd(32, '0')), 0.5);
+  assert.equal(ringFractionOf('f'.repeat(32)), 1 - 2 ** -48);
 });
 
 test('neighbouring partitions of one owner are one arc', () => {
@@ -88,14 +88,14 @@ test('members have a stable order, and former members are omitted', () => {
 
 test('coverage says how many partitions lack how many copies', () => {
   const words = (here: string, wanted: number | 'all' = 2): string =>
-    coverageText(coverageOf(groupsOf(OWNERS, (id) => here.includes(id))), wanted);
+    coverageText(coverageOf(groupPartitionsByOwners(OWNERS, (id) => here.includes(id))), wanted);
   assert.equal(words('abc'), 'Every partition has all 2 copies at hand.');
   assert.equal(words('ab'), 'Of 4 partitions 2 have 1 of 2 copies at hand.');
   assert.equal(words('c'), 'Of 4 partitions 2 have no copy at hand, 2 have 1 of 2 copies at hand.');
   assert.equal(words('z'), 'All 4 partitions have no copy at hand.');
   assert.match(words('abc', 3), /devices for 2 of the 3 copies/);
   assert.deepEqual(
-    groupsOf(OWNERS, (id) => id !== 'c').map(({ atHand }) => atHand),
+    groupPartitionsByOwners(OWNERS, (id) => id !== 'c').map(({ atHand }) => atHand),
     [1, 1, 2, 2],
   );
 });

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
 import { decodeQR } from 'qr/decode.js';
-import { PICTURE_BYTES_MAX, pictureProblem, pictureSize } from '../../../../../renderer/ui/qr/picture-limits.ts';
+import { QR_PICTURE_BYTES_MAX, pictureProblem, pictureSize } from '../../../../../renderer/ui/qr/picture-limits.ts';
 import { qrPath, type QrPath } from '../../../../../renderer/ui/qr/qr-path.ts';
 
 const MODULE_PIXELS = 3;
@@ -72,7 +72,7 @@ test('an image is measured and rejected from its header', () => {
   assert.equal(pictureProblem(1_000, png(5_000, 10_000)), undefined);
   for (const head of [png(60_000, 60_000), png(0xffffffff, 0xffffffff), png(0, 10), jpeg(65_535, 65_535)])
     assert.match(pictureProblem(1_000, head) ?? '', /too many pixels/);
-  assert.match(pictureProblem(PICTURE_BYTES_MAX + 1, png(10, 10)) ?? '', /too large/);
+  assert.match(pictureProblem(QR_PICTURE_BYTES_MAX + 1, png(10, 10)) ?? '', /too large/);
   for (const text of ['', 'GIF89a', '<svg xmlns="http://www.w3.org/2000/svg"/>', 'RIFF....WEBP'])
     assert.match(pictureProblem(10, Buffer.from(text)) ?? '', /no PNG or JPEG/);
 });

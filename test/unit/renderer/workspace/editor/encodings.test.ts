@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parseSource, lineAndColumn } from '../../../../../main/shared/merge/json-source.ts';
-import { compare } from '../../../../../renderer/workspace/history/compare.ts';
+import { compareWithCurrent } from '../../../../../renderer/workspace/history/compare.ts';
 import { mergeInput } from '../../../../../renderer/workspace/conflicts/model/siblings.ts';
 import { jsonErrorOf } from '../../../../../main/shared/content-type.ts';
 import { asText, declaredAs } from '../../../../../renderer/client/sibling.ts';
@@ -30,7 +30,7 @@ test('texts in two encodings merge and compare as texts', () => {
   const plain = sibling('b:1', 'Café');
   const input = mergeInput(reading([cafe, plain]));
   assert.deepEqual([input.kind, input.columns.map(({ value }) => value)], ['text', ['Café']]);
-  assert.deepEqual(compare(cafe, plain).difference, { kind: 'same' });
+  assert.deepEqual(compareWithCurrent(cafe, plain).difference, { kind: 'same' });
   const beside = mergeInput(reading([cafe, bytes]));
   assert.deepEqual([beside.kind, beside.columns.map(({ value }) => value)], ['binary', ['Q2Fm6Q==', '/wEC']]);
 });

@@ -7,7 +7,7 @@ import { fingerprint } from '../../../../../renderer/client/fingerprint.ts';
 import type { App } from '../../../../../renderer/context/app.svelte.ts';
 import type { Entry } from '../../../../../renderer/workspace/editor/entry.svelte.ts';
 
-const { ALL_KEYS } = await import('../../../../../renderer/content/text/typing-channel.svelte.ts');
+const { TYPING_ALL_KEYS } = await import('../../../../../renderer/content/text/typing-channel.svelte.ts');
 const { LiveTyping } = await import('../../../../../renderer/workspace/editor/live-typing.svelte.ts');
 
 const COMMON = 'Call Ann\non Monday';
@@ -127,10 +127,10 @@ test('text that is being saved is published at once', (context) => {
 
 test('a table that leaves a cell stays subscribed to the record', (context) => {
   const { live, say } = openNote(context, []);
-  say(ALL_KEYS, NOTHING);
+  say(TYPING_ALL_KEYS, NOTHING);
   say('k', NOTHING);
   say('k', null);
   assert.equal(live.hasOthers, true);
-  say(ALL_KEYS, null);
+  say(TYPING_ALL_KEYS, null);
   assert.equal(live.hasOthers, false);
 });

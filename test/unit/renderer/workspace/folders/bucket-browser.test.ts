@@ -8,9 +8,9 @@ import { picturesIn } from '../../../../../main/shared/links/pictures-in.ts';
 import { FirstPage } from '../../../../../renderer/client/first-page.ts';
 import { NotePictures } from '../../../../../renderer/workspace/folders/note-pictures.ts';
 import {
-  entriesIn,
+  toFolderEntries,
   appendEntries,
-  idOf,
+  listEntryId,
   isFolder,
   lastKeyIn,
   type ListEntry,
@@ -126,7 +126,7 @@ test('a list begins with one page, then larger ones', async () => {
     world.asked.map(({ limit }) => limit),
     [200, 200, 1_000],
   );
-  assert.deepEqual([browser.entries.length, browser.entries.map(idOf).at(-1)], [1_400, `key:${name(1_399)}`]);
+  assert.deepEqual([browser.entries.length, browser.entries.map(listEntryId).at(-1)], [1_400, `key:${name(1_399)}`]);
 });
 
 test('a large folder is one row and two pages', async () => {
@@ -227,7 +227,11 @@ test('a reload fetches as many rows as were loaded', async () => {
   );
   assert.ok(browser.entries.length >= entries.length);
   assert.deepEqual(
-    [browser.selectedId, browser.selectedIndex < 1_500, browser.entries.some((entry) => idOf(entry) === selectedId)],
+    [
+      browser.selectedId,
+      browser.selectedIndex < 1_500,
+      browser.entries.some((entry) => listEntryId(entry) === selectedId),
+    ],
     [selectedId, true, true],
   );
   assert.equal(shown(browser.entries)[0], '#big/ 300');
@@ -266,11 +270,15 @@ test('appending pages loses no rows', () => {
   );
   for (const folder of ['', 'd/']) {
     for (let at = 0; at <= rows.length; at += 1) {
-      const [first, more] = [rows.slice(0, at), rows.slice(at)].map((part) => entriesIn(part, folder, false));
-      assert.deepEqual(appendEntries(first ?? [], more ?? []), entriesIn(rows, folder, false), `${folder} at ${at}`);
+      const [first, more] = [rows.slice(0, at), rows.slice(at)].map((part) => toFolderEntries(part, folder, false));
+      assert.deepEqual(
+        appendEntries(first ?? [], more ?? []),
+        toFolderEntries(rows, folder, false),
+        `${folder} at ${at}`,
+      );
     }
   }
-  assert.deepEqual(appendEntries(rows.slice(0, 3), rows.slice(3)), entriesIn(rows, '', true));
+  assert.deepEqual(appendEntries(rows.slice(0, 3), rows.slice(3)), toFolderEntries(rows, '', true));
 });
 
 test('the skip cursor sorts after the keys of its folder', () => {

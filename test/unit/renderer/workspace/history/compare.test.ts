@@ -2,12 +2,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { formatValue } from '../../../../../renderer/workspace/history/describe-change.ts';
-import { compare } from '../../../../../renderer/workspace/history/compare.ts';
+import { formatChangedValue } from '../../../../../renderer/workspace/history/describe-change.ts';
+import { compareWithCurrent } from '../../../../../renderer/workspace/history/compare.ts';
 import { fieldDiff, FIELDS_MAX } from '../../../../../renderer/workspace/history/field-diff.ts';
 import { recordSaves } from '../../../../../renderer/workspace/history/record-saves.ts';
-import { lineDiff, ROWS_MAX, type LineRow } from '../../../../../renderer/workspace/history/line-diff.ts';
-import { linesOf } from '../../../../../main/shared/merge/text-diff.ts';
+import { lineDiff, DIFF_ROWS_MAX, type LineRow } from '../../../../../renderer/workspace/history/line-diff.ts';
+import { splitLinesWithEndings } from '../../../../../main/shared/merge/text-diff.ts';
 import { json, sibling } from '../conflicts/support.ts';
 
 const shown = (row: LineRow): string => {
@@ -58,15 +58,15 @@ test('the rows of a line diff add up to both texts', () => {
       const folded = rows.reduce((sum, row) => sum + (row.kind === 'fold' ? row.lines : 0), 0);
       assert.equal(cut, 0);
       assert.deepEqual([count('removed'), count('added')], [removed, added]);
-      assert.equal(count('same') + folded + removed, linesOf(before).length);
-      assert.equal(count('same') + folded + added, linesOf(after).length);
+      assert.equal(count('same') + folded + removed, splitLinesWithEndings(before).length);
+      assert.equal(count('same') + folded + added, splitLinesWithEndings(after).length);
     }),
   );
 });
 
 test('lines: the comparison is bounded and counts the rest', () => {
-  const { rows, cut } = lineDiff('', numbered(ROWS_MAX + 5));
-  assert.deepEqual([rows.length, cut], [ROWS_MAX, 5]);
+  const { rows, cut } = lineDiff('', numbered(DIFF_ROWS_MAX + 5));
+  assert.deepEqual([rows.length, cut], [DIFF_ROWS_MAX, 5]);
 });
 
 test('fields: only those that differ, rows by their id', () => {
@@ -117,15 +117,15 @@ test('the history of a record says what each save changed', () => {
   const words = [...saves].map(([dot, { fields, isOfMany }]) => [
     dot,
     isOfMany,
-    ...fields.map(({ path, before, after }) => `${path}: ${formatValue(before)} → ${formatValue(after)}`),
+    ...fields.map(({ path, before, after }) => `${path}: ${formatChangedValue(before)} → ${formatChangedValue(after)}`),
   ]);
   assert.deepEqual(words, [
     ['d:1', false, 'owner: none → Ada'],
     ['c:1', true, 'room: B12 → B14', 'done: no → none'],
   ]);
   assert.equal(recordSaves([sibling('b:1', 'x'), sibling('a:1', 'y')], 9).size, 0, 'a note has no fields');
-  assert.equal(formatValue([{ name: 'Lamp', n: 1 }, null]), 'name Lamp, n 1, empty');
-  assert.equal(formatValue('ab🎉c', 3), 'ab…', 'no half of a character');
+  assert.equal(formatChangedValue([{ name: 'Lamp', n: 1 }, null]), 'name Lamp, n 1, empty');
+  assert.equal(formatChangedValue('ab🎉c', 3), 'ab…', 'no half of a character');
 });
 
 test('a concurrent save is not shown as reverting the other', () => {
@@ -149,7 +149,8 @@ test('a concurrent save is not shown as reverting the other', () => {
 });
 
 test('the kind of a comparison follows from both sides', () => {
-  const kind = (...sides: Parameters<typeof compare>): string => compare(...sides).difference.kind;
+  const kind = (...sides: Parameters<typeof compareWithCurrent>): string =>
+    compareWithCurrent(...sides).difference.kind;
   const bytes = (dot: string, value: string) => sibling(dot, value, { encoding: 'base64', contentType: 'image/png' });
   assert.equal(kind(json('a:1', { x: 1 }), json('b:1', { x: 2 })), 'fields');
   assert.equal(
@@ -163,11 +164,11 @@ test('the kind of a comparison follows from both sides', () => {
   assert.equal(kind(sibling('a:1', '{oops', { contentType: 'application/json' }), json('b:1', { x: 2 })), 'text');
   assert.equal(kind(sibling('a:1', 'x'), sibling('b:1', 'x')), 'same');
   assert.equal(kind(bytes('a:1', 'AAAA'), bytes('b:1', 'AAAA')), 'same');
-  assert.deepEqual(compare(bytes('a:1', 'AAAA'), bytes('b:1', 'AAA=')).difference, {
+  assert.deepEqual(compareWithCurrent(bytes('a:1', 'AAAA'), bytes('b:1', 'AAA=')).difference, {
     kind: 'bytes',
     then: {
       bytes: 3,
-      hash: compare(bytes('a:1', 'AAAA'), null).difference.kind === 'bytes' ? hashOf('AAAA') : '',
+      hash: compareWithCurrent(bytes('a:1', 'AAAA'), null).difference.kind === 'bytes' ? hashOf('AAAA') : '',
       contentType: 'image/png',
     },
     now: { bytes: 2, hash: hashOf('AAA='), contentType: 'image/png' },
@@ -175,16 +176,16 @@ test('the kind of a comparison follows from both sides', () => {
   assert.equal(kind(bytes('a:1', 'AAAA'), sibling('b:1', 'text')), 'bytes');
 
   function hashOf(value: string): string {
-    const { difference } = compare(bytes('a:1', value), null);
+    const { difference } = compareWithCurrent(bytes('a:1', value), null);
     return difference.kind === 'bytes' ? (difference.then?.hash ?? '') : '';
   }
 });
 
 test('deletions and type changes are reported separately', () => {
-  const gone = compare(sibling('a:1', 'x'), sibling('b:1', null));
+  const gone = compareWithCurrent(sibling('a:1', 'x'), sibling('b:1', null));
   assert.deepEqual([gone.nowDeleted, gone.thenDeleted, gone.difference.kind], [true, false, 'text']);
-  assert.equal(compare(sibling('a:1', null), sibling('b:1', null)).difference.kind, 'same');
-  assert.equal(compare(sibling('a:1', null), sibling('b:1', 'x')).thenDeleted, true);
-  const retyped = compare(sibling('a:1', 'x'), sibling('b:1', 'x', { contentType: 'text/markdown' }));
+  assert.equal(compareWithCurrent(sibling('a:1', null), sibling('b:1', null)).difference.kind, 'same');
+  assert.equal(compareWithCurrent(sibling('a:1', null), sibling('b:1', 'x')).thenDeleted, true);
+  const retyped = compareWithCurrent(sibling('a:1', 'x'), sibling('b:1', 'x', { contentType: 'text/markdown' }));
   assert.deepEqual([retyped.type, retyped.difference.kind], [{ then: 'text/plain', now: 'text/markdown' }, 'same']);
 });

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { BODY_FIELD } from '../../../../../main/shared/merge/body-field.ts';
 import { naturalOrder } from '../../../../../main/shared/table/natural-order.ts';
 import { shownTitle } from '../../../../../main/shared/meaning/rows.ts';
-import { mayHaveHeadings, missingColumns } from '../../../../../renderer/workspace/table/adding/first-cells.ts';
+import { mayHaveHeadings, columnsForExtraCells } from '../../../../../renderer/workspace/table/adding/first-cells.ts';
 import { declaredTable } from './cells/declared-table.ts';
 import { undoLast } from './saving/undo-last.ts';
 
@@ -103,7 +103,7 @@ test('surplus pasted cells get columns with unused names', async (t) => {
   t.after(() => table.close());
   const row = ['Bell', 'A', 'B', '6.50', '007', '2027-01-02', ''];
   assert.deepEqual(
-    missingColumns(table, [row]).map(({ field, kind }) => `${field} ${kind}`),
+    columnsForExtraCells(table, [row]).map(({ field, kind }) => `${field} ${kind}`),
     ['Column 5 number', 'Column 6 text', 'Column 7 date'],
   );
   assert.deepEqual(

@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { readBlock } from '../../../../../renderer/ui/clipboard-cells.ts';
 import { writeBlock } from '../../../../../renderer/ui/clipboard-blocks.ts';
 import { planChanges, planTyped, sharedValue } from '../../../../../renderer/workspace/table/bulk-edit.ts';
-import { rowOf, type TableRow } from '../../../../../main/shared/table/rows.ts';
+import { toTableRow, type TableRow } from '../../../../../main/shared/table/rows.ts';
 import { openTable } from './saving/open-table.ts';
 
 test('a block is read and written like spreadsheets', () => {
@@ -22,7 +22,7 @@ test('a block is read and written like spreadsheets', () => {
 });
 
 const row = (key: string, record: object, siblings = 1): TableRow =>
-  rowOf({ key, text: JSON.stringify(record), context: 'c', siblings }) ?? assert.fail();
+  toTableRow({ key, text: JSON.stringify(record), context: 'c', siblings }) ?? assert.fail();
 
 test('a bulk edit is planned before anything is written', () => {
   const rows = [row('a', { n: 1 }), row('b', { n: 2 }), row('c', {}), row('d', { n: 1 }, 2), row('e', { n: [1] })];

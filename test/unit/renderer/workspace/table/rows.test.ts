@@ -11,13 +11,13 @@ import {
   type Column,
   widenedColumns,
 } from '../../../../../renderer/workspace/table/columns.ts';
-import { columnKind, sumOf, undeclaredColumn } from '../../../../../main/shared/table/columns.ts';
+import { columnKind, sumNumericCells, undeclaredColumn } from '../../../../../main/shared/table/columns.ts';
 import { inserted, rowComparator } from '../../../../../main/shared/table/row-order.ts';
 import { saveViewSettings, readViewSettings } from '../../../../../renderer/workspace/table/view-settings.ts';
-import { matcherOf, repeatsNames, rowOf, type TableRow } from '../../../../../main/shared/table/rows.ts';
+import { matcherOf, repeatsNames, toTableRow, type TableRow } from '../../../../../main/shared/table/rows.ts';
 
 const row = (key: string, record: object = {}): TableRow =>
-  rowOf({ key, text: JSON.stringify(record), context: 'c', siblings: 1 }) ?? assert.fail(key);
+  toTableRow({ key, text: JSON.stringify(record), context: 'c', siblings: 1 }) ?? assert.fail(key);
 const plain = (name: string): Column => undeclaredColumn({ name, isNumeric: false, widthPx: 0 });
 const names = (rows: readonly TableRow[]): string[] => rows.map(({ key }) => key);
 
@@ -95,7 +95,7 @@ test('every word has to be in the row', () => {
 
 test('a row is searched as it is written', () => {
   const seek = (text: string, words: string): boolean =>
-    matcherOf(words)(rowOf({ key: 'k', text, context: 'c', siblings: 1 }) ?? assert.fail(text));
+    matcherOf(words)(toTableRow({ key: 'k', text, context: 'c', siblings: 1 }) ?? assert.fail(text));
   for (const [text, words] of [
     ['{"a":1.50}', '1.50'],
     ['{ "a" : 1e3 }', '1e3'],
@@ -108,7 +108,7 @@ test('a row is searched as it is written', () => {
   }
   assert.equal(seek('{"room":"B12"}', 'room'), false, 'the name of a field is no value');
   for (const text of ['{"a":1,"a":2}', '{"a":1,"\\u0061":2}', '[1]', '7', '{'])
-    assert.equal(rowOf({ key: 'k', text, context: 'c', siblings: 1 }), undefined, text);
+    assert.equal(toTableRow({ key: 'k', text, context: 'c', siblings: 1 }), undefined, text);
 });
 
 test('a column filter passes only the matching values', () => {
@@ -133,7 +133,7 @@ test('a column filter passes only the matching values', () => {
   assert.equal(filterLabel({ kind: 'values', values: new Set(['B12', '']) }), 'B12, empty');
   assert.match(filterLabel({ kind: 'days', from: '', to: '2026-12-21' }), /^until .*21/);
   const due = ['2026-12-21T14:30', '2026-12-22', 'soon', '01.12.2026'].map(
-    (day) => rowOf({ key: day, text: JSON.stringify({ due: day }), context: '', siblings: 1 }) ?? assert.fail(),
+    (day) => toTableRow({ key: day, text: JSON.stringify({ due: day }), context: '', siblings: 1 }) ?? assert.fail(),
   );
   const within = (from: string, to: string): readonly string[] =>
     due.filter(passes({ kind: 'days', from, to }, plain('due'))).map(({ key }) => key);
@@ -163,7 +163,7 @@ test('the sum includes amounts in every notation', () => {
   const rows = ['1,50 €', '2,50 €', '99.50 €', '1.500 €'].map((price) => row(price, { price }));
   const columns = withNewColumns([], rows.slice(0, 2));
   assert.equal(
-    sumOf(
+    sumNumericCells(
       rows,
       columns.map((column) => undeclaredColumn(column)),
     ),
@@ -186,8 +186,8 @@ test('columns are the fields of all records', () => {
     withNewColumns(first, [row('b', { place: 'B12', kind: '' })]).map(({ name }) => name),
     ['', 'kind', 'count', 'place'],
   );
-  assert.equal(rowOf({ key: 'list', text: '[1]', context: 'c', siblings: 1 }), undefined);
-  assert.equal(rowOf({ key: 'away', context: '', siblings: 1 })?.text, undefined);
+  assert.equal(toTableRow({ key: 'list', text: '[1]', context: 'c', siblings: 1 }), undefined);
+  assert.equal(toTableRow({ key: 'away', context: '', siblings: 1 })?.text, undefined);
   assert.equal(columnKind([row('a', { n: null }), row('b', { n: 1 })], 'n'), 'number');
 });
 

@@ -5,7 +5,7 @@ import { blockIn, OWN_CELLS, pasteOwnCells } from '../../../../../renderer/ui/cl
 import { planChanges } from '../../../../../renderer/workspace/table/bulk-edit.ts';
 import { CallError } from '../../../../../renderer/client/client.ts';
 import { asRecords, clipboardText, pasteConverter } from '../../../../../renderer/workspace/table/pasted-values.ts';
-import { rowOf } from '../../../../../main/shared/table/rows.ts';
+import { toTableRow } from '../../../../../main/shared/table/rows.ts';
 import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { openTable } from './saving/open-table.ts';
 import { undoableEditing, undoLast } from './saving/undo-last.ts';
@@ -353,10 +353,10 @@ test('a new record never joins the selection', async () => {
   table.sortBy('n');
   assert.deepEqual([mark.row?.key, mark.isRange, editing.selectedCells], ['a', false, 1], 'they stand apart now');
   choose();
-  table.showSaved([rowOf({ key: 'f', text: '{"n":1.5}', context: 'x', siblings: 1 }) ?? assert.fail()]);
+  table.showSaved([toTableRow({ key: 'f', text: '{"n":1.5}', context: 'x', siblings: 1 }) ?? assert.fail()]);
   assert.deepEqual([table.shown.map(({ key }) => key), mark.isRange], [['b', 'f', 'd', 'e', 'c', 'a'], false]);
   choose();
-  table.showSaved([rowOf({ key: 'f', text: '{"n":9}', context: 'y', siblings: 1 }) ?? assert.fail()]);
+  table.showSaved([toTableRow({ key: 'f', text: '{"n":9}', context: 'y', siblings: 1 }) ?? assert.fail()]);
   assert.equal(editing.selectedCells, 2, 'another value changes nothing');
   table.close();
 });
@@ -366,7 +366,7 @@ test('only navigation changes the cell that is scrolled into view', async () => 
   const seen = { reaches: 0, rows: 0 };
   const ends = [watch(() => void (mark.head, (seen.reaches += 1))), watch(() => void (table.shown, (seen.rows += 1)))];
   await soon(async () => assert.deepEqual(seen, { reaches: 1, rows: 1 }));
-  table.showSaved([rowOf({ key: 'a', text: '{"place":"Roof"}', context: 'x', siblings: 1 }) ?? assert.fail()]);
+  table.showSaved([toTableRow({ key: 'a', text: '{"place":"Roof"}', context: 'x', siblings: 1 }) ?? assert.fail()]);
   await soon(async () => assert.deepEqual(seen, { reaches: 1, rows: 2 }));
   mark.step(-1, 0, true);
   await soon(async () => assert.equal(seen.reaches, 2));

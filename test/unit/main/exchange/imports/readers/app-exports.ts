@@ -4,8 +4,8 @@ import type { ColumnSpec } from '../../../../../../main/contract/index.ts';
 import type { ReadContext, Source } from '../../../../../../main/exchange/imports/reader.ts';
 import { detectImportReader } from '../../../../../../main/exchange/imports/readers/index.ts';
 import { readSourceBytes } from '../../../../../../main/exchange/imports/readers/notes.ts';
-import { catalogueOf, resolve } from '../../../../../../main/shared/links/resolve.ts';
-import { scan } from '../../../../../../main/shared/links/scan.ts';
+import { catalogueOf, resolveWrittenTarget } from '../../../../../../main/shared/links/resolve.ts';
+import { scanLinks } from '../../../../../../main/shared/links/scan.ts';
 
 type Files = Readonly<Record<string, string | Uint8Array>>;
 
@@ -62,11 +62,11 @@ export async function imported(files: Files, context: Pick<ReadContext, 'tables'
     text: (name: string) => valueOf(name).text,
     type: (name: string) => valueOf(name).contentType,
     record: (name: string): unknown => JSON.parse(valueOf(name).text),
-    tags: (name: string) => scan([valueOf(name)]).tags,
+    tags: (name: string) => scanLinks([valueOf(name)]).tags,
     /** Where each link leads, after `!` for a picture. A broken link is `?` and its target. */
     links: (name: string) =>
-      scan([valueOf(name)]).links.map((link) => {
-        const found = resolve(link, valueOf(name), catalogue);
+      scanLinks([valueOf(name)]).links.map((link) => {
+        const found = resolveWrittenTarget(link, valueOf(name), catalogue);
         return found ? `${link.embed ? '!' : ''}${nameOf(found.bucket, found.key)}` : `?${link.target}`;
       }),
   };

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { excerptOf } from '../../../../../../main/shared/links/sections.ts';
+import { sectionMarkdown } from '../../../../../../main/shared/links/sections.ts';
 import { imported } from './app-exports.ts';
 
 const ID = '60ab7486-8119-4c9a-888c-1e6213fd28e0';
@@ -44,7 +44,7 @@ test('references and embeds lead to their block', async () => {
     'pages/b.md': `- ((${ID})) {{embed ((${ID}))}}`,
   });
   assert.equal(found.text('pages/b.md'), `- [[a#^${ID}|two]] ![[a#^${ID}]]\n`);
-  assert.equal(excerptOf(found.text('pages/a.md'), `^${ID}`), '- two');
+  assert.equal(sectionMarkdown(found.text('pages/a.md'), `^${ID}`), '- two');
 });
 
 test('an Org page becomes a note', async () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { frontMatter, linkTo, Titles } from '../../../../../../main/exchange/imports/readers/notes.ts';
-import { catalogueOf, resolve } from '../../../../../../main/shared/links/resolve.ts';
+import { frontMatter, formatRelativeLink, Titles } from '../../../../../../main/exchange/imports/readers/notes.ts';
+import { catalogueOf, resolveWrittenTarget } from '../../../../../../main/shared/links/resolve.ts';
 import { scanNote } from '../../../../../../main/shared/links/scan.ts';
 
 const TITLES = ['Plan', 'plan', 'Plan (2)', 'Plan', '', '..', 'a/b [c]', 'C# 100%', 'Re: x', 'a@b', 'www.x', 'Grüße'];
@@ -20,8 +20,8 @@ test('a link between imported notes resolves below a prefix', () => {
   const catalogue = catalogueOf([...keys, ...keys.map((key) => `in/${key}`)].map((key) => ({ bucket: 'b', key })));
   for (const from of ['x.md', 'A/x.md', 'C/D/x.md'])
     for (const to of keys) {
-      const [link] = scanNote(linkTo(from, to, 'a ] b')).links;
-      assert.equal(link && resolve(link, { bucket: 'b', key: `in/${from}` }, catalogue)?.key, `in/${to}`);
+      const [link] = scanNote(formatRelativeLink(from, to, 'a ] b')).links;
+      assert.equal(link && resolveWrittenTarget(link, { bucket: 'b', key: `in/${from}` }, catalogue)?.key, `in/${to}`);
     }
 });
 

@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { pick } from '../../../../../../main/server/api/http/query.ts';
+import { parseQueryParameters } from '../../../../../../main/server/api/http/query.ts';
 
 test('an empty cursor returns the first page', () => {
-  assert.deepEqual(pick(new URLSearchParams('after=&prefix='), { after: 'text', prefix: 'text' }), { prefix: '' });
+  assert.deepEqual(parseQueryParameters(new URLSearchParams('after=&prefix='), { after: 'text', prefix: 'text' }), {
+    prefix: '',
+  });
 });

@@ -5,9 +5,9 @@ import type { ColumnSpec } from '../../../../../../main/contract/index.ts';
 import { FormulaError } from '../../../../../../main/shared/formula/formula-error.ts';
 import german from '../../../../../../main/shared/formula/messages.de.ts';
 import { ENGLISH, useLanguage } from '../../../../../../main/shared/i18n/translator.ts';
-import { toShown, toStored } from '../../../../../../renderer/content/columns/formula/column-names.ts';
+import { toShownFormula, toStoredFormula } from '../../../../../../renderer/content/columns/formula/column-names.ts';
 import { complete, enclosingFunction } from '../../../../../../renderer/content/columns/formula/completion.ts';
-import { previewOf } from '../../../../../../renderer/content/columns/formula/preview.ts';
+import { computeFormulaPreview } from '../../../../../../renderer/content/columns/formula/preview.ts';
 import { rollupOffers } from '../../../../../../renderer/content/columns/formula/rollup-offers.ts';
 
 const COLUMNS: readonly ColumnSpec[] = [
@@ -29,9 +29,9 @@ const SCOPE = {
 
 test('the editor shows labels and stores fields', () => {
   const stored = 'ROUND(Price + [Price 2], n) & "n" & s.n & other';
-  assert.equal(toShown(stored, SCOPE), 'ROUND(Cost + [Price], [In stock]) & "n" & Supplier.Phone & other');
+  assert.equal(toShownFormula(stored, SCOPE), 'ROUND(Cost + [Price], [In stock]) & "n" & Supplier.Phone & other');
   assert.equal(
-    toStored('= cost + Price * [in stock] & [Supplier].[Phone]', SCOPE),
+    toStoredFormula('= cost + Price * [in stock] & [Supplier].[Phone]', SCOPE),
     'Price + [Price 2] * [n] & [s].[n]',
   );
 });
@@ -43,7 +43,7 @@ test('showing and storing a formula keeps its columns, whatever their labels', (
     fc.property(fc.uniqueArray(column, { selector: ({ field }) => field, minLength: 1 }), (columns) => {
       const formula = columns.map(({ field }) => `[${field.replaceAll(']', ']]')}]`).join(' & ');
       const scope = { ...SCOPE, columns };
-      assert.equal(toStored(toShown(formula, scope), scope), formula);
+      assert.equal(toStoredFormula(toShownFormula(formula, scope), scope), formula);
     }),
     { numRuns: 1_000 },
   );
@@ -74,7 +74,10 @@ test('a name is completed at the caret', () => {
 
 test('the preview has the result for the sample, or the error’s place in the typed text', () => {
   const preview = (text: string): unknown => {
-    const { value, span } = previewOf(text, 'total', SCOPE, { key: 'Bolt', values: { Price: 19.99, n: 3 } });
+    const { value, span } = computeFormulaPreview(text, 'total', SCOPE, {
+      key: 'Bolt',
+      values: { Price: 19.99, n: 3 },
+    });
     return value instanceof FormulaError ? [value.short, span && text.slice(span.from, span.to)] : value;
   };
   assert.equal(preview('=Cost * [In stock]'), 59.97);
@@ -86,7 +89,7 @@ test('the preview has the result for the sample, or the error’s place in the t
 });
 
 test('the preview suggests what was meant, with labels and in the window’s language', (context) => {
-  const hints = (text: string) => previewOf(text, 'total', SCOPE).hints;
+  const hints = (text: string) => computeFormulaPreview(text, 'total', SCOPE).hints;
   assert.deepEqual(hints('in stock != 0 and Cost == 1'), ['You probably mean: AND([in stock] <> 0, Cost = 1)']);
   assert.deepEqual(hints('Cost > 1'), []);
   context.after(() => useLanguage(() => ENGLISH));
@@ -102,7 +105,8 @@ test('any text can be previewed, and a suggestion needs no further one', () => {
     ...'( ) , ; < = == ! & - " “ ” [ . 1 and not AND( Cost Total 2027-03-04'.split(' '),
     ' ',
   );
-  const suggested = (text: string) => previewOf(text, 'total', SCOPE).hints.at(-1)?.split('probably mean: ')[1];
+  const suggested = (text: string) =>
+    computeFormulaPreview(text, 'total', SCOPE).hints.at(-1)?.split('probably mean: ')[1];
   fc.assert(
     fc.property(fc.array(piece), (pieces) => suggested(suggested(pieces.join('')) ?? '1') === undefined),
     { numRuns: 1_000 },
@@ -120,7 +124,7 @@ test('a rollup is offered in words, shown with titles and stored with buckets', 
   assert.equal(first('sum of in')?.insert, shown);
   assert.equal(first('SUM(Stock[')?.insert, '[Supplier]');
   assert.equal(first('SUM(Stock[Supplier].c')?.insert, 'Cost');
-  assert.equal(toStored(shown, scope), 'SUM(Parts[s].[n])');
-  assert.equal(toShown('SUM(Parts[s].[n])', scope), shown);
-  assert.equal(toStored(toShown('COUNT(Stock[s])', scope), scope), 'COUNT(Stock[s])');
+  assert.equal(toStoredFormula(shown, scope), 'SUM(Parts[s].[n])');
+  assert.equal(toShownFormula('SUM(Parts[s].[n])', scope), shown);
+  assert.equal(toStoredFormula(toShownFormula('COUNT(Stock[s])', scope), scope), 'COUNT(Stock[s])');
 });

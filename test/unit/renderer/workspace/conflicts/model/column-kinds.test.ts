@@ -5,10 +5,14 @@ import type { ColumnSpec, DeclaredKind } from '../../../../../../main/contract/i
 import { DECLARED_KINDS, declaredFields } from '../../../../../../main/shared/fields/column-types.ts';
 import { autoMerge } from '../../../../../../main/shared/merge/auto-merge.ts';
 import { RANDOM_LETTERS, spellRecordId } from '../../../../../../main/shared/record-id.ts';
-import { readDraft, restore, writeDraft } from '../../../../../../renderer/workspace/conflicts/model/draft.ts';
+import {
+  readDraft,
+  restoreMergeDraft,
+  writeDraft,
+} from '../../../../../../renderer/workspace/conflicts/model/draft.ts';
 import { bothOf } from '../../../../../../renderer/workspace/conflicts/model/keep-both.ts';
 import { mergeModel } from '../../../../../../renderer/workspace/conflicts/model/merge-model.ts';
-import { outcomeOf } from '../../../../../../renderer/workspace/conflicts/model/outcome.ts';
+import { computeMergeOutcome } from '../../../../../../renderer/workspace/conflicts/model/outcome.ts';
 import { isEditable, parseEdit, UNTOUCHED } from '../../../../../../renderer/workspace/conflicts/model/resolution.ts';
 import { interleave } from '../../../../../../renderer/content/text/interleave.ts';
 import { jsonReading } from '../support.ts';
@@ -143,6 +147,6 @@ test('a draft loses a "keep both" that its column does not offer', () => {
   const [[values], choices] = [CASES.choice, { 'field["f"]': { take: 'both' } } as const];
   const draft = readDraft(writeDraft('c0', modelFor(values).model, { ...UNTOUCHED, choices })) ?? assert.fail();
   const { model } = modelFor(values, 'choice');
-  assert.deepEqual(restore(draft, 'c0', model), { resolution: UNTOUCHED, lost: 1 });
-  assert.equal(outcomeOf(model, choices).ready, false);
+  assert.deepEqual(restoreMergeDraft(draft, 'c0', model), { resolution: UNTOUCHED, lost: 1 });
+  assert.equal(computeMergeOutcome(model, choices).ready, false);
 });

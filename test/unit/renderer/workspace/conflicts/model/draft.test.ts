@@ -1,6 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readDraft, restore, writeDraft } from '../../../../../../renderer/workspace/conflicts/model/draft.ts';
+import {
+  readDraft,
+  restoreMergeDraft,
+  writeDraft,
+} from '../../../../../../renderer/workspace/conflicts/model/draft.ts';
 import { fingerprint } from '../../../../../../renderer/client/fingerprint.ts';
 import { mergeModel } from '../../../../../../renderer/workspace/conflicts/model/merge-model.ts';
 import { reduce, UNTOUCHED } from '../../../../../../renderer/workspace/conflicts/model/resolution.ts';
@@ -19,7 +23,7 @@ const two = reduce(one, { type: 'choose', id: B, choice: { take: 'sum' } });
 
 test('a draft survives a round trip, including its undo history', () => {
   const draft = readDraft(writeDraft('c0', model, two)) ?? assert.fail();
-  assert.deepEqual(restore(draft, 'c0', model), { resolution: { ...two, typing: null }, lost: 0 });
+  assert.deepEqual(restoreMergeDraft(draft, 'c0', model), { resolution: { ...two, typing: null }, lost: 0 });
 });
 
 test('choices for unchanged decisions survive a change of versions', () => {
@@ -32,7 +36,7 @@ test('choices for unchanged decisions survive a change of versions', () => {
     ]),
     counts('b'),
   );
-  assert.deepEqual(restore(draft, 'c1', later), {
+  assert.deepEqual(restoreMergeDraft(draft, 'c1', later), {
     resolution: { choices: { [B]: two.choices[B] }, past: [], typing: null },
     lost: 1,
   });
@@ -44,7 +48,11 @@ test('choices for unchanged decisions survive a change of versions', () => {
     ]),
     counts('b'),
   );
-  assert.deepEqual(restore(draft, 'c1', again).resolution.choices, { [A]: two.choices[A] }, 'the sum is another one');
+  assert.deepEqual(
+    restoreMergeDraft(draft, 'c1', again).resolution.choices,
+    { [A]: two.choices[A] },
+    'the sum is another one',
+  );
   const same = mergeModel(
     jsonReading({ a: 1, b: 1 }, [
       { a: 2, b: 2 },
@@ -52,7 +60,7 @@ test('choices for unchanged decisions survive a change of versions', () => {
     ]),
     counts('b'),
   );
-  assert.deepEqual(restore(draft, 'c1', same), {
+  assert.deepEqual(restoreMergeDraft(draft, 'c1', same), {
     resolution: { choices: { [A]: two.choices[A] }, past: [], typing: null },
     lost: 1,
   });
@@ -71,7 +79,7 @@ test('a choice stays with its decision when the base becomes available', () => {
     choice: { take: 'edit', text: 'Alarm: 7\n' },
   });
   const restored = (resolution: typeof answered) =>
-    restore(readDraft(writeDraft('c0', first, resolution)) ?? assert.fail(), 'c0', later);
+    restoreMergeDraft(readDraft(writeDraft('c0', first, resolution)) ?? assert.fail(), 'c0', later);
   assert.deepEqual(restored(answered), { resolution: UNTOUCHED, lost: 1 });
   assert.deepEqual(restored(reduce(answered, { type: 'undo' })), { resolution: UNTOUCHED, lost: 0 });
   assert.deepEqual(

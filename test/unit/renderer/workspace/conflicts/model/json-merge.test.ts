@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { mergeModel } from '../../../../../../renderer/workspace/conflicts/model/merge-model.ts';
-import { outcomeOf } from '../../../../../../renderer/workspace/conflicts/model/outcome.ts';
+import { computeMergeOutcome } from '../../../../../../renderer/workspace/conflicts/model/outcome.ts';
 import { parseLossless } from '../../../../../../main/shared/merge/json-value.ts';
 import { counts, jsonReading } from '../support.ts';
 
@@ -131,7 +131,7 @@ for (const { what, base, siblings, rows, result } of EXAMPLES) {
       model.decisions.map(({ label, verdict }) => `${label}: ${verdict.state === 'auto' ? verdict.rule : verdict.why}`),
       rows,
     );
-    const outcome = outcomeOf(model, {});
+    const outcome = computeMergeOutcome(model, {});
     assert.equal(outcome.ready && outcome.plan.do === 'put' ? outcome.plan.value : undefined, result);
   });
 }
@@ -140,7 +140,7 @@ test('keys such as __proto__ are treated as data', () => {
   const base = JSON.parse('{"__proto__":{"a":1}}') as unknown;
   const one = JSON.parse('{"__proto__":{"a":2}}') as unknown;
   const two = JSON.parse('{"__proto__":{"a":1},"constructor":3}') as unknown;
-  const outcome = outcomeOf(mergeModel(jsonReading(base, [one, two])), {});
+  const outcome = computeMergeOutcome(mergeModel(jsonReading(base, [one, two])), {});
   assert.ok(outcome.ready && outcome.plan.do === 'put');
   assert.equal(outcome.plan.value, '{"__proto__":{"a":2},"constructor":3}');
   assert.equal(({} as { a?: number }).a, undefined);
@@ -148,8 +148,11 @@ test('keys such as __proto__ are treated as data', () => {
 
 test('"keep both" merges the lines of a text field', () => {
   const model = mergeModel(jsonReading({ log: 'a\nb' }, [{ log: 'a\nb\nc' }, { log: 'A\nb' }]));
-  assert.equal(outcomeOf(model, {}).ready, false);
-  assert.equal(outcomeOf(model, { [model.decisions[0]!.id]: { take: 'both' } }).preview, '{"log":"A\\nb\\nc"}');
+  assert.equal(computeMergeOutcome(model, {}).ready, false);
+  assert.equal(
+    computeMergeOutcome(model, { [model.decisions[0]!.id]: { take: 'both' } }).preview,
+    '{"log":"A\\nb\\nc"}',
+  );
 });
 
 test('the sum of the base and all changes is offered, never automatic', () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { mergeModel } from '../../../../../../renderer/workspace/conflicts/model/merge-model.ts';
-import { outcomeOf, type Outcome } from '../../../../../../renderer/workspace/conflicts/model/outcome.ts';
+import { computeMergeOutcome, type Outcome } from '../../../../../../renderer/workspace/conflicts/model/outcome.ts';
 import {
   carryOver,
   reduce,
@@ -27,17 +27,25 @@ const [N, S, T] = model.decisions.map(({ id }) => id) as [string, string, string
 
 test('choices determine the result, and open decisions are reported', () => {
   let state = choose(UNTOUCHED, N, { take: 'sum' });
-  assert.deepEqual(outcomeOf(model, state.choices), { ...outcomeOf(model, state.choices), ready: false, open: [S, T] });
+  assert.deepEqual(computeMergeOutcome(model, state.choices), {
+    ...computeMergeOutcome(model, state.choices),
+    ready: false,
+    open: [S, T],
+  });
   state = choose(choose(state, S, { take: 'edit', text: 'w' }), T, { take: 'both' });
-  assert.equal(valueOf(outcomeOf(model, state.choices)), '{"n":11,"s":"w","t":["a","b","c"]}');
+  assert.equal(valueOf(computeMergeOutcome(model, state.choices)), '{"n":11,"s":"w","t":["a","b","c"]}');
   assert.equal(
-    valueOf(outcomeOf(model, choose(state, N, { take: 'sibling', dot: 'bo:1' }).choices)),
+    valueOf(computeMergeOutcome(model, choose(state, N, { take: 'sibling', dot: 'bo:1' }).choices)),
     '{"n":9,"s":"w","t":["a","b","c"]}',
   );
 });
 
 test('an edit that is not JSON leaves the row open', () => {
-  const outcome = outcomeOf(model, { [N]: { take: 'edit', text: '{' }, [S]: { take: 'base' }, [T]: { take: 'base' } });
+  const outcome = computeMergeOutcome(model, {
+    [N]: { take: 'edit', text: '{' },
+    [S]: { take: 'base' },
+    [T]: { take: 'base' },
+  });
   assert.deepEqual(outcome.ready ? [] : outcome.open, [N]);
 });
 

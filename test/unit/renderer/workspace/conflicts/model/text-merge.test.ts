@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { mergeModel } from '../../../../../../renderer/workspace/conflicts/model/merge-model.ts';
-import { outcomeOf } from '../../../../../../renderer/workspace/conflicts/model/outcome.ts';
+import { computeMergeOutcome } from '../../../../../../renderer/workspace/conflicts/model/outcome.ts';
 import { hunks, wordDiff } from '../../../../../../main/shared/merge/text-diff.ts';
 import { textReading } from '../support.ts';
 
@@ -24,14 +24,14 @@ const EXAMPLES: readonly (readonly [string, string | undefined, readonly string[
 
 for (const [what, base, siblings, result] of EXAMPLES) {
   test(`text: ${what}`, () => {
-    const outcome = outcomeOf(mergeModel(textReading(base, siblings)), {});
+    const outcome = computeMergeOutcome(mergeModel(textReading(base, siblings)), {});
     assert.equal(outcome.ready && outcome.plan.do === 'put' ? outcome.plan.value : null, result);
   });
 }
 
 test('siblings with different line endings merge automatically', () => {
   const merged = (base: string, ...siblings: readonly string[]): string | null => {
-    const outcome = outcomeOf(mergeModel(textReading(base, siblings)), {});
+    const outcome = computeMergeOutcome(mergeModel(textReading(base, siblings)), {});
     return outcome.ready && outcome.plan.do === 'put' ? outcome.plan.value : null;
   };
   const base = '\uFEFFa\r\nb\r\nc\r\nd\r\n';

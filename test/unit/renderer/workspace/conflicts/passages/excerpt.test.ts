@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { textIn } from '../../../../../../main/shared/merge/text-merge.ts';
 import { mergeModel, type NamedDecision } from '../../../../../../renderer/workspace/conflicts/model/merge-model.ts';
-import { excerptOf, type Part } from '../../../../../../renderer/workspace/conflicts/passages/excerpt.ts';
+import { buildPassageExcerpt, type Part } from '../../../../../../renderer/workspace/conflicts/passages/excerpt.ts';
 import { reading, sibling } from '../support.ts';
 
 const outline = (parts: readonly Part[]): string =>
@@ -14,7 +14,7 @@ function shown(note: string): string {
     sibling(dot, note.replace('old', word), { contentType: 'text/markdown' });
   const model = mergeModel(reading([version('ada:1', 'new'), version('bo:1', 'other')], version('root:1', 'old')));
   const { label, cells, base, enclosure }: NamedDecision = model.decisions[0]!;
-  return `${label}: ${outline(excerptOf(textIn(cells[0]!), enclosure, textIn(base!)))}`;
+  return `${label}: ${outline(buildPassageExcerpt(textIn(cells[0]!), enclosure, textIn(base!)))}`;
 }
 
 test('a passage is formatted, and named after its heading', () => {

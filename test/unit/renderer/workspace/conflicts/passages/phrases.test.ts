@@ -1,16 +1,20 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readDraft, restore, writeDraft } from '../../../../../../renderer/workspace/conflicts/model/draft.ts';
+import {
+  readDraft,
+  restoreMergeDraft,
+  writeDraft,
+} from '../../../../../../renderer/workspace/conflicts/model/draft.ts';
 import { mergeModel } from '../../../../../../renderer/workspace/conflicts/model/merge-model.ts';
-import { outcomeOf } from '../../../../../../renderer/workspace/conflicts/model/outcome.ts';
+import { computeMergeOutcome } from '../../../../../../renderer/workspace/conflicts/model/outcome.ts';
 import { reduce, UNTOUCHED } from '../../../../../../renderer/workspace/conflicts/model/resolution.ts';
 import { phrasingOf } from '../../../../../../renderer/workspace/conflicts/passages/phrases.ts';
 import { textReading } from '../support.ts';
 
 function both(base: string, ...versions: string[]): string | undefined {
   const model = mergeModel(textReading(base, versions));
-  assert.equal(outcomeOf(model, {}).ready, false, 'the user is asked');
-  const { ready, preview } = outcomeOf(model, { [model.decisions[0]!.id]: { take: 'both' } });
+  assert.equal(computeMergeOutcome(model, {}).ready, false, 'the user is asked');
+  const { ready, preview } = computeMergeOutcome(model, { [model.decisions[0]!.id]: { take: 'both' } });
   return ready ? preview : undefined;
 }
 
@@ -49,7 +53,10 @@ test('a draft keeps picked phrases until their versions change', () => {
   const state = reduce(UNTOUCHED, { type: 'choose', id, choice: { take: 'phrases', picks: [1, 1] } });
   const draft = readDraft(writeDraft('c0', model, state))!;
   const swapped = modelOf('y and z', 'x and b');
-  assert.equal(outcomeOf(swapped, restore(draft, 'c1', swapped).resolution.choices).preview, 'x and z');
-  assert.equal(restore(draft, 'c1', modelOf('w and b', 'y and z')).lost, 1);
-  assert.equal(outcomeOf(model, { [id]: { take: 'phrases', picks: [1, null] } }).ready, false);
+  assert.equal(
+    computeMergeOutcome(swapped, restoreMergeDraft(draft, 'c1', swapped).resolution.choices).preview,
+    'x and z',
+  );
+  assert.equal(restoreMergeDraft(draft, 'c1', modelOf('w and b', 'y and z')).lost, 1);
+  assert.equal(computeMergeOutcome(model, { [id]: { take: 'phrases', picks: [1, null] } }).ready, false);
 });

@@ -3,18 +3,18 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ColumnSpec } from '../../../../../../main/contract/index.ts';
 import {
-  choicesIn,
+  distinctChoices,
   clearingPlan,
   currencyIn,
   freeField,
   misfitsIn,
   type ConversionSources,
 } from '../../../../../../renderer/workspace/table/heading/column-values.ts';
-import { rowOf, type TableRow } from '../../../../../../main/shared/table/rows.ts';
+import { toTableRow, type TableRow } from '../../../../../../main/shared/table/rows.ts';
 
 function rowsOf(values: readonly unknown[], siblings = 1): TableRow[] {
   return values.flatMap(
-    (v, at) => rowOf({ key: String(at), text: JSON.stringify({ v }), context: 'c', siblings }) ?? [],
+    (v, at) => toTableRow({ key: String(at), text: JSON.stringify({ v }), context: 'c', siblings }) ?? [],
   );
 }
 
@@ -64,7 +64,7 @@ test('a date is converted only if the column shows which number is the day', () 
 
 test('words become ticks, lists become choices, and titles become links', () => {
   assert.deepEqual(converted(['Yes', 0, 'WAHR', 'maybe'], { kind: 'boolean' }), [true, false, true, 'maybe']);
-  assert.deepEqual(choicesIn(['b, a', ['c'], 10, { x: 1 }], true), ['10', 'a', 'b', 'c']);
+  assert.deepEqual(distinctChoices(['b, a', ['c'], 10, { x: 1 }], true), ['10', 'a', 'b', 'c']);
   assert.deepEqual(converted(['b, a', 'a, z'], { kind: 'choices', choices: ['a', 'b'] }), [['b', 'a'], 'a, z']);
   assert.deepEqual(converted([['a'], ['a', 'b']], { kind: 'choice', choices: ['a', 'b'] }), ['a', ['a', 'b']]);
   const keyOf = (title: string): string | undefined => (title === 'bosch' ? 'Bosch' : undefined);

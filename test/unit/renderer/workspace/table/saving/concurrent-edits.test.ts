@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { soon } from '../../../../../cluster/harness/member-harness.ts';
-import { writtenIn } from '../../../../../../renderer/workspace/table/saving/save-field.ts';
+import { rowFieldJson } from '../../../../../../renderer/workspace/table/saving/save-field.ts';
 import { openTable } from './open-table.ts';
 import { undoableEditing, undoLast } from './undo-last.ts';
 
@@ -129,7 +129,7 @@ test('a bulk edit supersedes an unsaved cell', async () => {
     if (isStillFull) {
       await filled;
       assert.deepEqual(
-        editing.unsavedChanges(true).map(({ seen }) => writtenIn(seen, 'place')),
+        editing.unsavedChanges(true).map(({ seen }) => rowFieldJson(seen, 'place')),
         ['"A"', '"B"', '"C"'],
         'another window looks for what is saved',
       );

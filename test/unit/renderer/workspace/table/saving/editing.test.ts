@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Params, RecordPage } from '../../../../../../main/contract/index.ts';
 import { parseCell } from '../../../../../../renderer/workspace/table/cell-edit.ts';
-import { rowOf, type TableRow } from '../../../../../../main/shared/table/rows.ts';
+import { toTableRow, type TableRow } from '../../../../../../main/shared/table/rows.ts';
 import { withMemberCalls } from '../../../member-calls.ts';
 import { saveField } from '../../../../../../renderer/workspace/table/saving/save-field.ts';
 import { FakeApi } from '../../conflicts/fake-api.ts';
@@ -20,7 +20,7 @@ const JSON_TYPE = { contentType: 'application/json' };
 const RECORD =
   '{ "place":"B12",\r\n  "count": 1.50, "lent": false, "bought": "2026-03-02", "tags": ["a"], "note": null }';
 
-const fields = rowOf({ key: 'k', text: RECORD, context: 'c0', siblings: 1 })?.fields ?? assert.fail();
+const fields = toTableRow({ key: 'k', text: RECORD, context: 'c0', siblings: 1 })?.fields ?? assert.fail();
 
 test('typed text keeps the kind of its cell', () => {
   const cases: readonly [
@@ -55,7 +55,7 @@ test('typed text keeps the kind of its cell', () => {
 function setUp(text = RECORD) {
   const api = new FakeApi([sibling('ada:1', text, JSON_TYPE)]);
   const ports = withMemberCalls(api);
-  const seen = rowOf({ key: 'k', text, context: api.read.context, siblings: 1 }) ?? assert.fail();
+  const seen = toTableRow({ key: 'k', text, context: api.read.context, siblings: 1 }) ?? assert.fail();
   return { api, ports, seen };
 }
 
@@ -124,7 +124,7 @@ test('a new column moves neither the active cell nor its input', async () => {
       'a column that repeats the names is hidden',
     );
     if (isEditing) editing.begin('Attic');
-    table.showSaved([rowOf({ key: 'l', text: '{"name":"Another"}', context: 'x', siblings: 1 }) ?? assert.fail()]);
+    table.showSaved([toTableRow({ key: 'l', text: '{"name":"Another"}', context: 'x', siblings: 1 }) ?? assert.fail()]);
     assert.deepEqual([table.columns[mark.column]?.name, table.columns.length], ['place', 4]);
     if (!isEditing) editing.begin('Attic');
     editing.commit();
@@ -135,7 +135,9 @@ test('a new column moves neither the active cell nor its input', async () => {
 
 test('a visible column stays when its values come to equal the record names', async () => {
   const { table, mark } = await openTable('{"place":"B12","count":1}');
-  table.showSaved([rowOf({ key: 'k', text: '{"place":"k","count":1}', context: 'x', siblings: 1 }) ?? assert.fail()]);
+  table.showSaved([
+    toTableRow({ key: 'k', text: '{"place":"k","count":1}', context: 'x', siblings: 1 }) ?? assert.fail(),
+  ]);
   assert.equal(table.columns[mark.column]?.name, 'place');
   table.close();
 });
@@ -193,7 +195,7 @@ test('many cells are one step, even if some are skipped', async () => {
   editing.begin('Attic');
   editing.commit();
   await soon(async () => assert.deepEqual(api.values(), ['{"place":"Attic","count":1}']));
-  const changedSince = rowOf({ key: 'l', text: '{"place":"Attic"}', context: 'x', siblings: 1 }) ?? assert.fail();
+  const changedSince = toTableRow({ key: 'l', text: '{"place":"Attic"}', context: 'x', siblings: 1 }) ?? assert.fail();
   const bulk = placeTo('Roof', changedSince);
   await editing.run(bulk);
   assert.deepEqual([bulk.saved, bulk.skipped, api.values()], [1, ['l'], ['{"place":"Roof","count":1}']]);

@@ -5,7 +5,7 @@ import { FakeApi } from '../../conflicts/fake-api.ts';
 import { reading } from '../../conflicts/support.ts';
 import type { Client } from '../../../../../../renderer/client/client.ts';
 import type { RecordTable } from '../../../../../../renderer/workspace/table/record-table.svelte.ts';
-import { rowOf, type TableRow } from '../../../../../../main/shared/table/rows.ts';
+import { toTableRow, type TableRow } from '../../../../../../main/shared/table/rows.ts';
 import { openTable } from './open-table.ts';
 
 const { addRecords, CreatedRecords, cellsBeyond, planRecords } =
@@ -139,7 +139,7 @@ async function begun(...later: readonly string[]) {
       context: api.read.context,
     });
   const { context } = await put(AS_BEGUN);
-  const row = rowOf({ key: 'k', text: AS_BEGUN, context, siblings: 1 }) ?? assert.fail();
+  const row = toTableRow({ key: 'k', text: AS_BEGUN, context, siblings: 1 }) ?? assert.fail();
   for (const value of later) await put(value);
   const taken: string[] = [];
   const table = {

@@ -5,7 +5,7 @@ import { test, type TestContext } from 'node:test';
 import type { ApiEvent, Params, TypingWindow } from '../../../../../../main/contract/index.ts';
 import type { TypingPorts } from '../../../../../../renderer/content/text/typing-channel.svelte.ts';
 import { withField } from '../../../../../../main/shared/fields/record.ts';
-import { rowOf, type TableRow } from '../../../../../../main/shared/table/rows.ts';
+import { toTableRow, type TableRow } from '../../../../../../main/shared/table/rows.ts';
 
 const { TableTyping } = await import('../../../../../../renderer/workspace/table/saving/table-typing.svelte.ts');
 
@@ -37,7 +37,8 @@ class Room {
   }
 }
 
-const recordOf = (text: string): TableRow => rowOf({ key: 'room', text, context: '', siblings: 1 }) ?? assert.fail();
+const recordOf = (text: string): TableRow =>
+  toTableRow({ key: 'room', text, context: '', siblings: 1 }) ?? assert.fail();
 const typed = (row: TableRow, column: string, written: string) => ({
   row,
   column,

@@ -2,16 +2,16 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { typeOf } from '../../../../../../main/shared/fields/column-types.ts';
+import { columnTypeOf } from '../../../../../../main/shared/fields/column-types.ts';
 import { undeclaredColumn } from '../../../../../../main/shared/table/columns.ts';
-import { rowOf } from '../../../../../../main/shared/table/rows.ts';
+import { toTableRow } from '../../../../../../main/shared/table/rows.ts';
 import {
   bookingsOf,
   byStart,
   during,
   intersects,
   overlapsOf,
-  shifted,
+  shiftDateTime,
   shiftedEnd,
   SLOT_MS,
   spanOf,
@@ -23,13 +23,13 @@ import { addDays } from '../../../../../../main/shared/days.ts';
 const column = (name: string) => undeclaredColumn({ name, isNumeric: false });
 const DAY = '2027-03-28';
 const WEEK = Array.from({ length: 7 }, (_, at) => addDays(DAY, at));
-const anyDate = fc.integer({ min: -8, max: 32 }).map((at) => shifted(DAY, at * 12 * SLOT_MS));
+const anyDate = fc.integer({ min: -8, max: 32 }).map((at) => shiftDateTime(DAY, at * 12 * SLOT_MS));
 const anyBookings = fc.array(fc.tuple(anyDate, anyDate, fc.constantFrom('A', 'B')), { minLength: 1 }).map(booked);
 
 function booked(cells: readonly (readonly unknown[])[]): readonly Booking[] {
   const rows = cells.flatMap(
     ([start, end, what], at) =>
-      rowOf({ key: String(at), text: JSON.stringify({ start, end, what }), context: '', siblings: 1 }) ?? [],
+      toTableRow({ key: String(at), text: JSON.stringify({ start, end, what }), context: '', siblings: 1 }) ?? [],
   );
   return [...bookingsOf(rows, column('start'), column('end')).values()].sort(byStart);
 }
@@ -75,17 +75,20 @@ test('a renamed choice is the same resource, and an empty cell is none', () => {
   const formerChoices = [{ name: 'Old', choice: 'A' }];
   const spec = { field: 'what', label: 'What', kind: 'choices', choices: ['A', 'B', 'C'], formerChoices } as const;
   const all = booked([['Old'], ['B', 'A'], ['C'], [], [], '', ''].map((what) => [DAY, DAY, what]));
-  assert.deepEqual([...overlapsOf(all, { ...column('what'), spec, type: typeOf(spec) }).keys()].sort(), ['0', '1']);
+  assert.deepEqual([...overlapsOf(all, { ...column('what'), spec, type: columnTypeOf(spec) }).keys()].sort(), [
+    '0',
+    '1',
+  ]);
 });
 
 test('a moved booking keeps its length and its spelling', () => {
-  assert.equal(shifted(`${DAY} 23:45:07.5`, SLOT_MS), '2027-03-29 00:15:07.5');
+  assert.equal(shiftDateTime(`${DAY} 23:45:07.5`, SLOT_MS), '2027-03-29 00:15:07.5');
   fc.assert(
     fc.property(anyDate, anyDate, fc.integer({ min: -20, max: 20 }), (start, end, steps) => {
       fc.pre(start < end);
       const byMs = steps * 8 * SLOT_MS;
       const { startMs, endMs } = spanOf(start, end) ?? assert.fail();
-      const moved = spanOf(shifted(start, byMs), shiftedEnd(end, byMs));
+      const moved = spanOf(shiftDateTime(start, byMs), shiftedEnd(end, byMs));
       assert.deepEqual([moved?.startMs, moved?.endMs], [startMs + byMs, endMs + byMs]);
     }),
   );

@@ -1,12 +1,12 @@
 /** The lanes of a board and the days of a calendar. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { rowOf, valueIn, type TableRow } from '../../../../../../main/shared/table/rows.ts';
+import { toTableRow, rowFieldValue, type TableRow } from '../../../../../../main/shared/table/rows.ts';
 import {
   addMonths,
   firstWeekday,
   nearestMonths,
-  NO_DATE,
+  UNDATED_DAY,
   weeksOf,
   withDay,
 } from '../../../../../../renderer/workspace/table/views/cards/days.ts';
@@ -15,8 +15,10 @@ import { bookingsOf, byStart } from '../../../../../../renderer/workspace/table/
 import { lanesOf } from '../../../../../../renderer/workspace/table/views/cards/lanes.ts';
 
 const rowsOf = (values: readonly unknown[]): readonly TableRow[] =>
-  values.flatMap((v, at) => rowOf({ key: String(at), text: JSON.stringify({ v }), context: '', siblings: 1 }) ?? []);
-const valueOf = (row: TableRow): unknown => valueIn(row, 'v');
+  values.flatMap(
+    (v, at) => toTableRow({ key: String(at), text: JSON.stringify({ v }), context: '', siblings: 1 }) ?? [],
+  );
+const valueOf = (row: TableRow): unknown => rowFieldValue(row, 'v');
 const keys = (rows: readonly TableRow[]): string => rows.map(({ key }) => key).join('');
 
 test('every record is in exactly one lane', () => {
@@ -52,7 +54,7 @@ test('every record is on its day, or among those without a date', () => {
     [...bookingsOf(rows, { valueOf })].map(([key, { firstDay }]) => `${key}: ${firstDay}`),
     ['0: 2027-04-03', '1: 2027-04-03'],
   );
-  assert.deepEqual(nearestMonths(['2028-01-01', NO_DATE, '2027-09-09', '2020-02-02'], '2027-04'), [
+  assert.deepEqual(nearestMonths(['2028-01-01', UNDATED_DAY, '2027-09-09', '2020-02-02'], '2027-04'), [
     '2020-02',
     '2027-09',
   ]);
