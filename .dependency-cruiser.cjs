@@ -50,12 +50,13 @@ const MOVES_API = [
   // Questions about records, and the marks for a write.
   'moves/(identity|write-marks|ports)',
   // Operations and reads that follow moves.
-  'moves/(move-key|revive|unused-key|writes|follow|follow-record|settle|reads|hidden|late-edits|note-walk)',
+  'moves/(reads|hidden|moving/(move-key|unused-key|writes)|lookup/follow-record)',
+  'moves/(late/(follow|settle|late-edits)|deleted/revive|backups/note-walk)',
   // The parts of backups, counts, expiry and the Trash that decode marks.
-  'moves/(backed-up|copies|counted|expired|deleted-records)',
+  'moves/(backups/(backed-up|copies)|record/counted|deleted/(expired|deleted-records))',
   'folder-moves/(entries|folder-moves|forwarder|routes|targets)',
   // The steps of a write and the background work, which the member starts.
-  'moves/(births|departures|late-deletions)',
+  'moves/(record/births|lookup/departures|late/late-deletions)',
   'folder-moves/(late-edits|marking)',
 ].map((modules) => `^main/data/${modules}\\.ts$`);
 

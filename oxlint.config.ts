@@ -35,7 +35,7 @@ export const WINDOW_RULES: Rules = {
     {
       object: 'URL',
       property: 'createObjectURL',
-      message: 'A blob: URL has the origin of the window. Use renderer/ui/blob-url.ts.',
+      message: 'A blob: URL has the origin of the window. Use renderer/ui/platform/blob-url.ts.',
     },
     ...RAW_STORAGES.map((property) => ({ property, message: USE_WINDOW_STORAGE })),
   ],

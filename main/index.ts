@@ -16,7 +16,7 @@ import {
   shell,
 } from 'electron';
 import { systemClock } from './base/runtime/clock.ts';
-import type { DesktopCommand, GoMenuEntry } from './contract/desktop.ts';
+import type { DesktopCommand, GoMenuEntry } from './contract/device/desktop.ts';
 import { type DeepLink, deepLinkIn, parseDeepLink, welcomeRoute } from './desktop/deep-link.ts';
 import { cliArgsOf, restoreOutputStreams } from './desktop/cli-mode.ts';
 import { closeAction } from './desktop/quit-plan.ts';

@@ -7,7 +7,7 @@ import { mount } from 'svelte';
 import Root from './app/Root.svelte';
 import { App } from './context/app.svelte.ts';
 import { connectWindowClient } from './client/client.ts';
-import { followKeyboard } from './ui/phone-keyboard.ts';
+import { followKeyboard } from './ui/keyboard/phone-keyboard.ts';
 import { rememberRoutes, restoreLastRoute } from './app/last-route.ts';
 import { Features } from './app/features.ts';
 import { WindowLanguage } from './ui/language.svelte.ts';

@@ -1,10 +1,10 @@
 /** The JSON bodies of the HTTP routes that differ from a call's parameters or result. */
-import type { ImportReport } from './restore-reports.ts';
+import type { ImportReport } from './data/restore-reports.ts';
 import type { ApiErrorBody } from './error-code.ts';
-import type { HistoryResult } from './history.ts';
-import type { FileImportReport } from './imports.ts';
-import type { BatchResult, FieldWarnings, LabelOption, ReadResult, WriteResult } from './records.ts';
-import type { SheetReport } from './sheet-report.ts';
+import type { HistoryResult } from './data/history.ts';
+import type { FileImportReport } from './exchange/imports.ts';
+import type { BatchResult, FieldWarnings, LabelOption, ReadResult, WriteResult } from './data/records.ts';
+import type { SheetReport } from './exchange/sheet-report.ts';
 
 /** The types that a hand-written route can name in its `operation`. `npm run openapi` generates their schemas. */
 export interface HttpBodies {

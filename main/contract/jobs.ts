@@ -1,13 +1,13 @@
 /** Long operations. A job runs in the member, continues after a restart, and can be undone for seven days. */
 import type { ApiErrorBody, ErrorCode } from './error-code.ts';
-import type { FolderExport } from './exports.ts';
-import type { FileImport } from './imports.ts';
+import type { FolderExport } from './exchange/exports.ts';
+import type { FileImport } from './exchange/imports.ts';
 import type { Phrase } from './phrase.ts';
-import type { KeyName } from './records.ts';
-import type { BackupRestoreDetails, RestoreDetails } from './restore-reports.ts';
-import type { SheetDetails } from './sheet-report.ts';
-import type { ChoiceRename } from './tables.ts';
-import type { TeamCopy } from './teams.ts';
+import type { KeyName } from './data/records.ts';
+import type { BackupRestoreDetails, RestoreDetails } from './data/restore-reports.ts';
+import type { SheetDetails } from './exchange/sheet-report.ts';
+import type { ChoiceRename } from './data/tables.ts';
+import type { TeamCopy } from './team/teams.ts';
 
 export interface JobCalls {
   /** Renames choices in the column, its records, and the filters, formulas and reminders that name them, all at once. */

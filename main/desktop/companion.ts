@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { release } from 'node:os';
 import { join } from 'node:path';
 import { app, type BrowserWindow, dialog, Notification, shell } from 'electron';
-import type { DesktopRequest, DesktopState, KeychainStatus } from '../contract/desktop.ts';
+import type { DesktopRequest, DesktopState, KeychainStatus } from '../contract/device/desktop.ts';
 import type { Launch } from './launch.ts';
 import { type NotificationText, notificationText, unstoredText } from './conflict-notifications.ts';
 import { diagnosticsText, LOG_TAIL_BYTES } from './diagnostics.ts';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { Event, FileFilter, SaveDialogOptions } from 'electron';
-import type { FileSaved, FileSaving } from '../contract/desktop.ts';
+import type { FileSaved, FileSaving } from '../contract/device/desktop.ts';
 import { openCopy, reserveCopyPath, type OpeningParts } from './opened-copies.ts';
 import { t } from './messages.ts';
 

@@ -1,6 +1,6 @@
 import { KEYCHAIN_SEALED_BYTES_MAX, KEYCHAIN_SECRET_BYTES } from '../../p2p/bounds.ts';
 import { KEYCHAIN_FORGOT, type KeychainResponse, type KeychainRequest } from '../base/device/keychain-messages.ts';
-import type { KeychainStatus } from '../contract/desktop.ts';
+import type { KeychainStatus } from '../contract/device/desktop.ts';
 import { t } from './messages.ts';
 import type { Phrase } from '../contract/phrase.ts';
 import { translate } from '../shared/i18n/translator.ts';

@@ -1,5 +1,5 @@
 import { app, Menu, type MenuItemConstructorOptions, type WebContents } from 'electron';
-import type { DesktopCommand, GoMenuEntry } from '../contract/desktop.ts';
+import type { DesktopCommand, GoMenuEntry } from '../contract/device/desktop.ts';
 import { contextLines, type MenuLine } from './context-menu.ts';
 import { menuName, ZOOM_KEYS } from './menu-keys.ts';
 import { t } from './messages.ts';

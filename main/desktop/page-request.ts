@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { DesktopRequest } from '../contract/desktop.ts';
+import type { DesktopRequest } from '../contract/device/desktop.ts';
 import { teamFileOf } from './team-files.ts';
 import { isLanguageChoice } from '../shared/i18n/languages.ts';
 

@@ -11,7 +11,7 @@
 import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { writeDurably } from '../base/disk/durable.ts';
-import type { StorageItems } from '../contract/desktop.ts';
+import type { StorageItems } from '../contract/device/desktop.ts';
 import { SerialQueue } from '../shared/serial-queue.ts';
 import { COMPLETE_ITEM } from '../shared/storage-complete.ts';
 

@@ -2,7 +2,7 @@
  * Serves team files at `app://ringleaf/files/?bucket=…`, so that Chromium can stream downloads to disk and seek in
  * videos. Only a few parts of a file are in memory at a time.
  */
-import type { FileLinkParts } from '../contract/desktop.ts';
+import type { FileLinkParts } from '../contract/device/desktop.ts';
 import { type ByteRange, parseRangeHeader } from '../server/api/http/byte-range.ts';
 import { isAppUrl, teamIn } from './app-files.ts';
 import { t } from './messages.ts';

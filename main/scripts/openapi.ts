@@ -1,6 +1,6 @@
 /** `npm run openapi`: generates files from the types in `main/contract/` and the declarations of routes and commands. */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { basename, dirname, resolve } from 'node:path';
+import { basename, dirname, resolve, sep } from 'node:path';
 import ts from 'typescript';
 import { CALLS, isCallName } from '../server/api/calls.ts';
 import { allRoutes } from '../server/api/http/routes/index.ts';
@@ -57,7 +57,8 @@ function contractSchemas(): ContractSchemas {
   const declared = program
     .getSourceFiles()
     .filter(
-      ({ fileName }) => resolve(dirname(fileName)) === dirname(CONTRACT_INDEX) || resolve(fileName) === NETWORK_FACTS,
+      ({ fileName }) =>
+        resolve(fileName).startsWith(dirname(CONTRACT_INDEX) + sep) || resolve(fileName) === NETWORK_FACTS,
     )
     .flatMap(({ statements }) =>
       statements.filter((one) => ts.isInterfaceDeclaration(one) || ts.isTypeAliasDeclaration(one)),

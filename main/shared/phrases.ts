@@ -1,6 +1,6 @@
 /** Builds the phrases that the member sends, and formats them at the receiver. */
-import type { Closing } from '../contract/closing.ts';
-import type { DialOutcome } from '../contract/doctor-facts.ts';
+import type { Closing } from '../contract/device/closing.ts';
+import type { DialOutcome } from '../contract/status/doctor-facts.ts';
 import type { Phrase } from '../contract/phrase.ts';
 import { translate } from './i18n/translator.ts';
 import { t } from './messages/common.ts';

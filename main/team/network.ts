@@ -12,7 +12,7 @@ import type { HostInit, Membership, Parts, RunningHost } from '../base/engine/en
 import { isLoopback } from '../base/formats/multiaddr.ts';
 import type { Scope } from '../base/runtime/scope.ts';
 import { ApiError } from '../contract/api-error.ts';
-import type { DialOutcome, NetworkFacts } from '../contract/doctor-facts.ts';
+import type { DialOutcome, NetworkFacts } from '../contract/status/doctor-facts.ts';
 import type { DialResult } from '../contract/index.ts';
 import { t } from '../shared/messages/errors.ts';
 import { isAnnounced } from './relay-addresses.ts';

@@ -25,7 +25,7 @@ export interface ComparedCopy {
   readonly state: 'current' | 'behind' | 'concurrent';
 }
 
-/** `Placement` in `main/contract/records.ts` documents the fields. */
+/** `Placement` in `main/contract/data/records.ts` documents the fields. */
 export interface Causality {
   readonly actors: readonly { readonly actor: ActorId; readonly writers: readonly MemberId[] }[];
   readonly actorsOmitted: number;

@@ -1,6 +1,6 @@
 /**
  * One key may hold several records in turn. Versions that have seen the same arrivals and departures
- * (`main/data/moves/marks.ts`) belong to one *stay*, whose versions `retention.ts` counts separately.
+ * (`main/data/moves/record/marks.ts`) belong to one *stay*, whose versions `retention.ts` counts separately.
  */
 import { MalformedError } from '../bytes/byte-reader.ts';
 import { shortHash } from '../bytes/short-hash.ts';

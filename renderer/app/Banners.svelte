@@ -1,17 +1,17 @@
 <script lang="ts">
   /** The states that demand action now. All others belong to the status indicator. */
   import { ArchiveRestore, DoorOpen, X } from '@lucide/svelte';
-  import { getClosedEntries } from '../workspace/editor/closed-entries.ts';
-  import Banner from '../ui/Banner.svelte';
-  import Button from '../ui/Button.svelte';
-  import IconButton from '../ui/IconButton.svelte';
+  import { getClosedEntries } from '../workspace/editor/saving/closed-entries.ts';
+  import Banner from '../ui/feedback/Banner.svelte';
+  import Button from '../ui/controls/Button.svelte';
+  import IconButton from '../ui/controls/IconButton.svelte';
   import { translated } from '../../main/shared/phrases.ts';
   import { visibleTitle } from '../../main/shared/meaning/rows.ts';
   import { visible } from '../../main/shared/visible.ts';
   import { writerAt, writerText } from '../client/writer.ts';
   import { perTeam } from '../client/preconnect.ts';
   import { getApp } from '../context/app.svelte.ts';
-  import { getUnsavedDrafts } from '../workspace/editor/unsaved-drafts.svelte.ts';
+  import { getUnsavedDrafts } from '../workspace/editor/drafts/unsaved-drafts.svelte.ts';
   import { getPairingHost } from '../manage/team/pairing-host.svelte.ts';
   import { getFirstSync } from '../manage/team/first-sync.svelte.ts';
   import { t } from './messages.ts';

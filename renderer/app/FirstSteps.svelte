@@ -2,8 +2,8 @@
   /** The empty state of a team without folders. */
   import { FilePlus, FileText } from '@lucide/svelte';
   import { getApp } from '../context/app.svelte.ts';
-  import Button from '../ui/Button.svelte';
-  import EmptyState from '../ui/EmptyState.svelte';
+  import Button from '../ui/controls/Button.svelte';
+  import EmptyState from '../ui/feedback/EmptyState.svelte';
   import { t } from './messages.ts';
 
   const app = getApp();

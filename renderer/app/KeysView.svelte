@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { FileText } from '@lucide/svelte';
-  import EmptyState from '../ui/EmptyState.svelte';
-  import Kbd from '../ui/Kbd.svelte';
+  import EmptyState from '../ui/feedback/EmptyState.svelte';
+  import Kbd from '../ui/keyboard/Kbd.svelte';
   import { getApp } from '../context/app.svelte.ts';
   import { Deletion } from '../workspace/history/deletion/deletion.svelte.ts';
   import { FolderView } from '../workspace/table/folder-view.svelte.ts';

@@ -3,7 +3,7 @@
   import { Dialog } from 'bits-ui';
   import { onDestroy } from 'svelte';
   import { getApp } from '../context/app.svelte.ts';
-  import { recoverFocus } from '../ui/focus.ts';
+  import { recoverFocus } from '../ui/keyboard/focus.ts';
   import { getFolderTables } from './folder-tables.svelte.ts';
   import { Palette } from './palette.svelte.ts';
   import AwayLine from '../workspace/folders/OfflineLine.svelte';

@@ -4,9 +4,9 @@
   import { getApp } from '../context/app.svelte.ts';
   import { hrefOf } from '../context/router.svelte.ts';
   import { bucketIn, SCREENS } from '../context/screens.ts';
-  import Badge from '../ui/Badge.svelte';
-  import IconButton from '../ui/IconButton.svelte';
-  import Kbd from '../ui/Kbd.svelte';
+  import Badge from '../ui/feedback/Badge.svelte';
+  import IconButton from '../ui/controls/IconButton.svelte';
+  import Kbd from '../ui/keyboard/Kbd.svelte';
   import InboxCounts from './InboxCounts.svelte';
   import StatusFooter from './StatusFooter.svelte';
   import { t } from './messages.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { Unplug } from '@lucide/svelte';
-  import Button from '../ui/Button.svelte';
-  import EmptyState from '../ui/EmptyState.svelte';
-  import Spinner from '../ui/Spinner.svelte';
+  import Button from '../ui/controls/Button.svelte';
+  import EmptyState from '../ui/feedback/EmptyState.svelte';
+  import Spinner from '../ui/feedback/Spinner.svelte';
   import { getApp } from '../context/app.svelte.ts';
   import { isRemotePage } from '../client/connection-text.ts';
   import Leaf from '../ui/Leaf.svelte';

@@ -17,7 +17,7 @@
   import { getIsolation } from '../status/copies/isolated.svelte.ts';
   import { getOfflineDevices } from '../status/copies/offline-devices.svelte.ts';
   import Lazy from '../ui/Lazy.svelte';
-  import Spinner from '../ui/Spinner.svelte';
+  import Spinner from '../ui/feedback/Spinner.svelte';
   import { getEverywhere } from '../workspace/folders/everywhere.svelte.ts';
   import { progressText, safetyOf, toneOf } from './indicator/indicator-state.ts';
   import { t } from './indicator/messages.ts';

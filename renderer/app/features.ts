@@ -6,11 +6,11 @@ import { MergePresence, setMergePresence } from '../workspace/conflicts/merge-pr
 import { Everywhere, setEverywhere } from '../workspace/folders/everywhere.svelte.ts';
 import { Favourites, setFavourites } from '../workspace/menus/favourites.svelte.ts';
 import { OfflineDevices, setOfflineDevices } from '../status/copies/offline-devices.svelte.ts';
-import { UnsavedDrafts, setUnsavedDrafts } from '../workspace/editor/unsaved-drafts.svelte.ts';
+import { UnsavedDrafts, setUnsavedDrafts } from '../workspace/editor/drafts/unsaved-drafts.svelte.ts';
 import { Uploads, setUploads } from '../content/files/uploads.svelte.ts';
 import { PairingHost, setPairingHost } from '../manage/team/pairing-host.svelte.ts';
-import { TypedAhead, setTypedAhead } from '../workspace/editor/typed-ahead.ts';
-import { ClosedEntries, setClosedEntries } from '../workspace/editor/closed-entries.ts';
+import { TypedAhead, setTypedAhead } from '../workspace/editor/text/typed-ahead.ts';
+import { ClosedEntries, setClosedEntries } from '../workspace/editor/saving/closed-entries.ts';
 import { Panes, setPanes } from '../context/panes.svelte.ts';
 import { Isolation, setIsolation } from '../status/copies/isolated.svelte.ts';
 import { FirstSync, setFirstSync } from '../manage/team/first-sync.svelte.ts';

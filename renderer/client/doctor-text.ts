@@ -1,6 +1,6 @@
 /** Text for diagnostic layers, round-trip times and clock offsets. */
 import type { Layer, MemberInfo, Severity } from '../../main/contract/index.ts';
-import { formatDuration } from '../ui/durations.ts';
+import { formatDuration } from '../ui/format/durations.ts';
 import { t } from './messages.ts';
 
 /** Must match the doctor's threshold for a wrong clock. */

@@ -5,7 +5,7 @@
  * A write removes all other forms that the window knows. If two forms exist, a window that lacked the later key has
  * written last, so the earlier form wins.
  */
-import type { WindowKeys } from '../../main/contract/desktop.ts';
+import type { WindowKeys } from '../../main/contract/device/desktop.ts';
 import { ItemCipher } from './item-cipher.ts';
 import { LAST_ROUTE_KEY, perTeam } from './preconnect.ts';
 import { rewriteStorage } from './rewrite-storage.ts';

@@ -4,7 +4,7 @@
  */
 import type { KeyRow } from '../../main/contract/index.ts';
 import { withSlashes } from '../../main/shared/meaning/rows.ts';
-import { compareNames } from '../ui/name-order.ts';
+import { compareNames } from '../ui/format/name-order.ts';
 
 export interface FolderEntry {
   readonly path: string;

@@ -1,7 +1,7 @@
 /** The page's side of `main/desktop/storage-eraser.ts`. */
-import type { DesktopRequest } from '../../main/contract/desktop.ts';
+import type { DesktopRequest } from '../../main/contract/device/desktop.ts';
 import { COMPLETE_ITEM } from '../../main/shared/storage-complete.ts';
-import { askDesktop } from '../ui/ask-desktop.ts';
+import { askDesktop } from '../ui/platform/ask-desktop.ts';
 import { namesIn, type ItemStorage } from './storage-items.ts';
 
 /**

@@ -1,6 +1,6 @@
 /** Formats past timestamps relative to today, in the local time zone. */
-import { dateFormat, type DateLocale } from '../ui/date-format.ts';
-import { calendarDaysBetween } from '../ui/durations.ts';
+import { dateFormat, type DateLocale } from '../ui/format/date-format.ts';
+import { calendarDaysBetween } from '../ui/format/durations.ts';
 import { t } from './messages.ts';
 
 interface Formats {

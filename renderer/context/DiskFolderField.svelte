@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A folder on this computer. A browser cannot tell a folder's path, so there the user types it. */
-  import Button from '../ui/Button.svelte';
-  import Field from '../ui/Field.svelte';
+  import Button from '../ui/controls/Button.svelte';
+  import Field from '../ui/controls/Field.svelte';
   import { getApp } from './app.svelte.ts';
   import { t } from './messages.ts';
 

@@ -1,9 +1,9 @@
 <script lang="ts">
   /** A placeholder for a view that has no data yet, because it is loading, has failed or is disconnected. */
   import { Laptop, TriangleAlert, Unplug } from '@lucide/svelte';
-  import Button from '../ui/Button.svelte';
-  import EmptyState from '../ui/EmptyState.svelte';
-  import Spinner from '../ui/Spinner.svelte';
+  import Button from '../ui/controls/Button.svelte';
+  import EmptyState from '../ui/feedback/EmptyState.svelte';
+  import Spinner from '../ui/feedback/Spinner.svelte';
   import { getApp } from './app.svelte.ts';
   import { t } from './messages.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { getApp } from './app.svelte.ts';
-  import { exactTime, relativeTime } from '../ui/time.ts';
+  import { exactTime, relativeTime } from '../ui/format/time.ts';
 
   interface Props {
     /** An ISO 8601 timestamp. */

@@ -1,7 +1,7 @@
 /** The page's side of the bridge to the desktop app. */
-import type { DesktopCommand, DesktopRequest, DesktopState, GoMenuEntry } from '../../main/contract/desktop.ts';
-import { askDesktop } from '../ui/ask-desktop.ts';
-import { undoFromMenu } from '../ui/undo-command.ts';
+import type { DesktopCommand, DesktopRequest, DesktopState, GoMenuEntry } from '../../main/contract/device/desktop.ts';
+import { askDesktop } from '../ui/platform/ask-desktop.ts';
+import { undoFromMenu } from '../ui/keyboard/undo-command.ts';
 import type { Actions } from './actions.svelte.ts';
 import type { Overlays } from './overlays.svelte.ts';
 import type { UnsavedTyping } from './unsaved-typing.svelte.ts';

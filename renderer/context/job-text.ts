@@ -8,7 +8,7 @@ import { pathOf, movableTitleOf } from './movable.ts';
 import { t } from './messages.ts';
 import { folderName } from '../client/folder-names.ts';
 import { isMoveOrDeletion } from '../../main/shared/jobs.ts';
-import type { Notice } from '../ui/notices.ts';
+import type { Notice } from '../ui/feedback/notices.ts';
 import { t as undoText } from './undo/messages.ts';
 
 export function jobName(job: Job): string {

@@ -17,7 +17,7 @@ import { movableContains, nameIn, type Movable } from './movable.ts';
 import type { Router } from './router.svelte.ts';
 import { t } from './messages.ts';
 import { visibleFolder } from '../client/folder-names.ts';
-import type { Notice, notify } from '../ui/notices.ts';
+import type { Notice, notify } from '../ui/feedback/notices.ts';
 import { t as undoText } from './undo/messages.ts';
 import type { UndoStack, UndoStep } from './undo/undo-stack.svelte.ts';
 

@@ -2,7 +2,7 @@
 import type { Person, PersonDevice } from '../../main/contract/index.ts';
 import { nameResolver } from '../../main/shared/people/names.ts';
 import { perTeam } from '../client/preconnect.ts';
-import { compareNames } from '../ui/name-order.ts';
+import { compareNames } from '../ui/format/name-order.ts';
 import { oneAtATime } from '../ui/one-at-a-time.ts';
 import type { Client } from '../client/client.ts';
 import { windowStorage } from '../client/window-storage.ts';

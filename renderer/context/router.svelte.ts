@@ -1,6 +1,6 @@
 /** Hash routes: the screen's address followed by its parameters, as in `#/conflicts/<bucket>/<key>`. */
 import { untrack } from 'svelte';
-import type { GoMenuEntry } from '../../main/contract/desktop.ts';
+import type { GoMenuEntry } from '../../main/contract/device/desktop.ts';
 import type { KeyName } from '../../main/contract/index.ts';
 import { ALL_SCREENS, routeTo, SCREENS, type Route } from './screens.ts';
 

@@ -1,6 +1,6 @@
 /** Shortcuts that work on every screen. Single-letter shortcuts are disabled while typing. */
 import type { App } from './app.svelte.ts';
-import { isTyping } from '../ui/layers.ts';
+import { isTyping } from '../ui/dialogs/layers.ts';
 import { ALL_SCREENS, routeTo } from './screens.ts';
 
 const SEQUENCE_MS = 1_200;

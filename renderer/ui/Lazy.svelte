@@ -2,8 +2,8 @@
   /** Renders a lazily loaded component, with a spinner and an error state. */
   import { TriangleAlert } from '@lucide/svelte';
   import type { Snippet } from 'svelte';
-  import EmptyState from './EmptyState.svelte';
-  import Spinner from './Spinner.svelte';
+  import EmptyState from './feedback/EmptyState.svelte';
+  import Spinner from './feedback/Spinner.svelte';
   import type { Chunk } from './lazy-import.ts';
   import { t } from './messages.ts';
 

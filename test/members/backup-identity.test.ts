@@ -8,7 +8,7 @@ import { test, type TestContext } from 'node:test';
 import { createWriteId } from '../../p2p/write-id.ts';
 import type { ImportReport, KeyName } from '../../main/contract/index.ts';
 import { contextOf } from '../../main/base/formats/versions.ts';
-import { marksToDepart, resolveRecordOrigin } from '../../main/data/moves/origin.ts';
+import { marksToDepart, resolveRecordOrigin } from '../../main/data/moves/record/origin.ts';
 import type { ExportLine } from '../../main/exchange/backup/backup-line.ts';
 import { exportLines } from '../../main/exchange/backup/transfer-export.ts';
 import { originsAt } from '../../main/data/moves/identity.ts';

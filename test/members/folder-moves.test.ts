@@ -6,7 +6,7 @@ import { Readable } from 'node:stream';
 import { test, type TestContext } from 'node:test';
 import type { ColumnSpec, KeyName } from '../../main/contract/index.ts';
 import { FolderMoves } from '../../main/data/folder-moves/folder-moves.ts';
-import { writeStep } from '../../main/data/moves/writes.ts';
+import { writeStep } from '../../main/data/moves/moving/writes.ts';
 import type { ExportLine } from '../../main/exchange/backup/backup-line.ts';
 import { exportLines } from '../../main/exchange/backup/transfer-export.ts';
 import { TeamLevel } from '../../main/team/level.ts';

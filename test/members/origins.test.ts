@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
-import { locate } from '../../main/data/moves/locate.ts';
+import { locate } from '../../main/data/moves/lookup/locate.ts';
 import { contextOf } from '../../main/base/formats/versions.ts';
-import { moveKey } from '../../main/data/moves/move-key.ts';
-import { marksToDepart, resolveRecordOrigin } from '../../main/data/moves/origin.ts';
+import { moveKey } from '../../main/data/moves/moving/move-key.ts';
+import { marksToDepart, resolveRecordOrigin } from '../../main/data/moves/record/origin.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 

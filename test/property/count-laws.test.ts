@@ -4,8 +4,8 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { type LinePorts, reserveMovement } from '../../main/data/counts/lines.ts';
 import { inverseOf, movementsOf, parseDecimal, withMovements } from '../../main/base/formats/movements.ts';
-import { aligned, type Counted, utf8TextOf } from '../../main/data/moves/counted.ts';
-import type { Content } from '../../main/data/moves/writes.ts';
+import { aligned, type Counted, utf8TextOf } from '../../main/data/moves/record/counted.ts';
+import type { Content } from '../../main/data/moves/moving/writes.ts';
 import { EMPTY_CONTEXT, union } from '../../p2p/index.ts';
 
 const NAME = { bucket: 'stock', key: 'bearing' };

@@ -10,9 +10,9 @@ import type {
   InterfaceFact,
   MemberFact,
   NetworkFacts,
-} from '../../main/contract/doctor-facts.ts';
+} from '../../main/contract/status/doctor-facts.ts';
 import { folderFindings } from '../../main/server/status/folder-findings.ts';
-import { isFine, reportOf, type Finding } from '../../main/contract/doctor-report.ts';
+import { isFine, reportOf, type Finding } from '../../main/contract/status/doctor-report.ts';
 
 const ms = fc.oneof(fc.nat(120_000), fc.double({ noNaN: true }), fc.constantFrom(0, 1e308, -1e308));
 const name = fc.oneof(fc.constantFrom('ben', 'cleo', '__proto__', ''), fc.string());

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import type { ColumnSpec } from '../../main/contract/tables.ts';
+import type { ColumnSpec } from '../../main/contract/data/tables.ts';
 import { FormulaError, type FormulaValue } from '../../main/shared/formula/formula-error.ts';
 import { compileFormulas } from '../../main/shared/formula/formulas.ts';
 import { FUNCTION_NAMES, functionNamed } from '../../main/shared/formula/functions/all.ts';

@@ -7,14 +7,14 @@ import type { ApiEvent, Params, ReadResult, Sibling, TypingWindow, WriteResult }
 import { autoMerge } from '../../main/shared/merge/auto-merge.ts';
 import { changesFromSplices } from '../../main/shared/merge/changes.ts';
 import type { App } from '../../renderer/context/app.svelte.ts';
-import { ClosedEntries } from '../../renderer/workspace/editor/closed-entries.ts';
+import { ClosedEntries } from '../../renderer/workspace/editor/saving/closed-entries.ts';
 import { ReadAhead } from '../../renderer/client/read-ahead.ts';
 import { SeededRandom } from '../sim/world/random.ts';
 import { sibling } from '../unit/renderer/workspace/conflicts/support.ts';
 
 const { UndoStack } = await import('../../renderer/context/undo/undo-stack.svelte.ts');
-const { Entry } = await import('../../renderer/workspace/editor/entry.svelte.ts');
-const { LiveTyping } = await import('../../renderer/workspace/editor/live-typing.svelte.ts');
+const { Entry } = await import('../../renderer/workspace/editor/entry/entry.svelte.ts');
+const { LiveTyping } = await import('../../renderer/workspace/editor/remote/live-typing.svelte.ts');
 type Entry = InstanceType<typeof Entry>;
 type LiveTyping = InstanceType<typeof LiveTyping>;
 

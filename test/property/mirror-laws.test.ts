@@ -6,7 +6,7 @@ import { ApiError } from '../../main/contract/api-error.ts';
 import { isCopyName } from '../../main/exchange/mirror/names.ts';
 import { ASIDE_MS } from '../../main/exchange/mirror/sync.ts';
 import { covering, isLive } from '../../main/base/formats/versions.ts';
-import { moveKey } from '../../main/data/moves/move-key.ts';
+import { moveKey } from '../../main/data/moves/moving/move-key.ts';
 import { BUCKET, FOLDER, textOf } from '../sim/moves/team.ts';
 import { SeededRandom } from '../sim/world/random.ts';
 import type { Inode } from '../unit/main/exchange/mirror/memory-disk.ts';

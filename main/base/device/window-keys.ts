@@ -5,7 +5,7 @@
  */
 import { join } from 'node:path';
 import * as v from 'valibot';
-import type { WindowKeys } from '../../contract/desktop.ts';
+import type { WindowKeys } from '../../contract/device/desktop.ts';
 import type { DataFiles } from '../runtime/data-files.ts';
 import { savedFile, savedValueOrUndefined, type SavedFile } from '../runtime/saved.ts';
 

@@ -7,7 +7,7 @@ import type { Invite } from '../../../p2p/libp2p/joining/invite.ts';
 import type { JoinRequest } from '../../../p2p/libp2p/joining/join.ts';
 import type { DataKey } from '../../../storage/cipher/data-key.ts';
 import type { convertStore } from '../../../storage/index.ts';
-import type { Access } from '../../contract/team.ts';
+import type { Access } from '../../contract/team/team.ts';
 import type { Probed } from '../encryption/probe.ts';
 import type { Clock } from '../runtime/clock.ts';
 import type { Log } from '../runtime/scope.ts';

@@ -1,5 +1,5 @@
 /** Texts about dials, for HTTP answers and the command line. */
-import type { DialOutcome } from '../../contract/doctor-facts.ts';
+import type { DialOutcome } from '../../contract/status/doctor-facts.ts';
 import type { Phrase } from '../../contract/phrase.ts';
 import { t } from '../../shared/messages/membership.ts';
 import { dialAnswer, duration, permissionAdvice, sentences } from '../../shared/phrases.ts';

@@ -10,7 +10,7 @@
  *
  *     @#  unit 1 │ field 8 │ line 11 │ stay 8
  *
- * `unit` gives the sign and the number of decimals. `stay` is added by `main/data/moves/counted.ts`; without it, a set of
+ * `unit` gives the sign and the number of decimals. `stay` is added by `main/data/moves/record/counted.ts`; without it, a set of
  * movements is the same at every key.
  */
 import { createHash } from 'node:crypto';

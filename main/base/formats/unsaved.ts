@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { UNSAVED_BYTES_MAX, WINDOW_NAME_BYTES_MAX } from '../../../p2p/bounds.ts';
 import type { OpenWindow } from '../../../p2p/index.ts';
-import type { TypingWindow, Unsaved } from '../../contract/typing.ts';
+import type { TypingWindow, Unsaved } from '../../contract/collaboration/typing.ts';
 import { parseJsonOrNull } from './parse.ts';
 
 const SAVED_TEXTS_MAX = 4;

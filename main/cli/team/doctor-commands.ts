@@ -1,7 +1,7 @@
 /** The `doctor` and `dial` commands, which diagnose sync problems. */
 import type { DoctorFacts, DoctorReport, Finding } from '../../contract/index.ts';
 import { folderReport } from '../../server/status/folder.ts';
-import { isFine } from '../../contract/doctor-report.ts';
+import { isFine } from '../../contract/status/doctor-report.ts';
 import { span } from '../../base/formats/dial-messages.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';

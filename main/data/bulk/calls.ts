@@ -18,7 +18,7 @@ import { type LabelsHost, readRecordChanges } from '../patches/labels.ts';
 import type { Bulk } from './bulk.ts';
 import type { ChoiceRenames } from './choice-rename.ts';
 import { recordChange, startTableChange, type TableChangeState } from './table-change.ts';
-import { unusedKey } from '../moves/unused-key.ts';
+import { unusedKey } from '../moves/moving/unused-key.ts';
 
 export interface BulkHost {
   readonly session: {

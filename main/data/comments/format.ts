@@ -4,7 +4,7 @@
  *     RECORD-ID/COMMENT-ID    {version: 1, text, by, at, mentions, quote?, edited?, otherTexts?}
  */
 import * as v from 'valibot';
-import type { CommentContent, CommentName } from '../../contract/comments.ts';
+import type { CommentContent, CommentName } from '../../contract/collaboration/comments.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { isSetUp } from '../../base/engine/internal-buckets.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';

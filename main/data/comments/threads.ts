@@ -1,6 +1,6 @@
 /** Reads comments from this device's copy. */
 import type { ReadOutcome } from '../../../p2p/index.ts';
-import type { CommentName, CommentThread, RecordComment } from '../../contract/comments.ts';
+import type { CommentName, CommentThread, RecordComment } from '../../contract/collaboration/comments.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { listPages, readKeysInGroups } from '../../base/engine/every-key.ts';

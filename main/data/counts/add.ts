@@ -29,8 +29,8 @@ import {
   countedRecordMarks,
   stayAt,
   utf8TextOf,
-} from '../moves/counted.ts';
-import { type Followed, followMoves, needsFollowing } from '../moves/follow.ts';
+} from '../moves/record/counted.ts';
+import { type Followed, followMoves, needsFollowing } from '../moves/late/follow.ts';
 import { covering, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import { isFollowedIn, type MovePorts, stillArriving } from '../moves/ports.ts';
 import { movedTo } from '../moves/identity.ts';

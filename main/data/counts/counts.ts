@@ -20,7 +20,7 @@ import { workerRankOf } from '../../base/engine/turns.ts';
 import { isReader } from '../../base/engine/access.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import { movementsOf, parseDecimal, SCALE_MAX } from '../../base/formats/movements.ts';
-import { counted } from '../moves/counted.ts';
+import { counted } from '../moves/record/counted.ts';
 import { isFollowedIn, movePortsOf } from '../moves/ports.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { t } from '../../shared/messages/errors.ts';

@@ -6,9 +6,9 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
 import type { MovePorts } from '../moves/ports.ts';
 import { isLive } from '../../base/formats/versions.ts';
-import { type Content } from '../moves/writes.ts';
+import { type Content } from '../moves/moving/writes.ts';
 import { timeIn } from './field-time.ts';
-import { keptMarks } from '../moves/expired.ts';
+import { keptMarks } from '../moves/deleted/expired.ts';
 import { mayHaveRules, readRule } from './rules.ts';
 
 /** Marks each undelete and restore of a record whose time has passed. Other writes pass unchanged. */

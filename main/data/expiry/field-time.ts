@@ -3,9 +3,9 @@ import type { ReadSibling } from '../../../p2p/index.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
 import { parseJson } from '../../base/formats/parse.ts';
 import { parseTimestamp } from '../../base/formats/timestamp.ts';
-import { utf8TextOf } from '../moves/counted.ts';
-import { isBroughtBack } from '../moves/expired.ts';
-import type { Content } from '../moves/writes.ts';
+import { utf8TextOf } from '../moves/record/counted.ts';
+import { isBroughtBack } from '../moves/deleted/expired.ts';
+import type { Content } from '../moves/moving/writes.ts';
 
 /** September 2001. An earlier time is more likely a duration, a price or a placeholder for "never", such as year 1. */
 const TIME_MS_MIN = 1e12;

@@ -18,7 +18,7 @@ import { type Read, savedRows, type SavedRows, savedValueOrUndefined } from '../
 import { isFile } from '../../shared/content-type.ts';
 import { readSchema } from '../columns/schemas.ts';
 import type { Links } from '../links/links.ts';
-import { expiredMarks, mergeExpired } from '../moves/expired.ts';
+import { expiredMarks, mergeExpired } from '../moves/deleted/expired.ts';
 import { hashOfParts, isLive } from '../../base/formats/versions.ts';
 import { movePortsOf } from '../moves/ports.ts';
 import { confirmedTime, type Interval } from './confirmed-time.ts';

@@ -12,7 +12,7 @@ import { isSameKey } from '../../shared/same-key.ts';
 import type { TeamLevel } from '../../team/level.ts';
 import { hasNoLiveKeys } from '../columns/contents.ts';
 import { covering, hashOfParts, isLive } from '../../base/formats/versions.ts';
-import { numberedMark } from '../moves/marks.ts';
+import { numberedMark } from '../moves/record/marks.ts';
 import { isFollowedIn } from '../moves/ports.ts';
 import { Entries, type EntriesInit, type FolderMove } from './entries.ts';
 import { asContext, CARRIED, decodeFolderMoveMarks } from './marks.ts';

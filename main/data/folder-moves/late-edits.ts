@@ -8,12 +8,12 @@ import type { KeyName } from '../../contract/index.ts';
 import { folderOf } from '../../shared/links/resolve.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { applySchemaSteps, planMissingColumns, unlessSchemaRefused } from '../columns/carry.ts';
-import { homeAfter, loadLineage } from '../moves/lineage.ts';
+import { homeAfter, loadLineage } from '../moves/record/lineage.ts';
 import { contextOf, dotOf, isLive } from '../../base/formats/versions.ts';
-import { carriedMark, departuresIn, hasMark, logOf } from '../moves/marks.ts';
-import { readMoves } from '../moves/move-log.ts';
+import { carriedMark, departuresIn, hasMark, logOf } from '../moves/record/marks.ts';
+import { readMoves } from '../moves/record/move-log.ts';
 import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
-import { movedTo } from '../moves/trail.ts';
+import { movedTo } from '../moves/lookup/trail.ts';
 import { type LinkPorts, repairDeadLinks } from './dead-links.ts';
 import type { KnownMoves } from './folder-moves.ts';
 

@@ -1,6 +1,6 @@
 /** `@~ job`: with counter 1, the key was created after this job. With counter 2, the job carried the key here. */
 import { type CausalContext, markEntries } from '../../../p2p/index.ts';
-import { FOLDER_MOVE_MARK_PREFIX as MARK } from '../moves/marks.ts';
+import { FOLDER_MOVE_MARK_PREFIX as MARK } from '../moves/record/marks.ts';
 
 /** Counters by job. */
 export type Marks = Readonly<Record<string, number>>;

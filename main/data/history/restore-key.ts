@@ -16,7 +16,7 @@ import { locate, resolveRecordOrigin, type Trail, loadHistoryTrail, type TrailVe
 import { contextOf, isLive } from '../../base/formats/versions.ts';
 import { closingMarks, marksToRestore } from '../moves/write-marks.ts';
 import { isFollowedIn, movePortsOf } from '../moves/ports.ts';
-import { isDeparture } from '../moves/writes.ts';
+import { isDeparture } from '../moves/moving/writes.ts';
 import { DAY_MS } from '../../shared/time-of-day.ts';
 
 /** `skipped`: somebody wrote the key after it was planned. `restored`: the job wrote it before a restart. */

@@ -28,7 +28,7 @@ import { folderContainsKey } from '../folder-moves/routes.ts';
 import { contextOf } from '../../base/formats/versions.ts';
 import { movesFrom } from '../moves/identity.ts';
 import { movePortsOf } from '../moves/ports.ts';
-import { isDeparture } from '../moves/writes.ts';
+import { isDeparture } from '../moves/moving/writes.ts';
 import { UndoJournal } from '../undo/journal.ts';
 import { revertJournal, type UndoPorts } from '../undo/revert.ts';
 import { journalWrites } from '../undo/journaling.ts';

@@ -3,7 +3,7 @@ import type { KeyName } from '../../contract/index.ts';
 import { relinked, type Rewrite } from '../../shared/links/rewrites.ts';
 import { covering } from '../../base/formats/versions.ts';
 import type { MovePorts } from '../moves/ports.ts';
-import { writeStep } from '../moves/writes.ts';
+import { writeStep } from '../moves/moving/writes.ts';
 
 type Relinked = 'changed' | 'same' | 'skipped';
 /** Selects the lines that may change. */

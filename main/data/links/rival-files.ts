@@ -23,7 +23,7 @@ import { suffixedFile } from '../../shared/meaning/rows.ts';
 import { covering, isLive } from '../../base/formats/versions.ts';
 import { hasAnyArrived } from '../moves/identity.ts';
 import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
-import { isSame, writeStep } from '../moves/writes.ts';
+import { isSame, writeStep } from '../moves/moving/writes.ts';
 import { editsAddingLink, hasSeen, latestOf } from './link-author.ts';
 import type { Links } from './links.ts';
 import { relink } from './relink.ts';

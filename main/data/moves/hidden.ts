@@ -10,13 +10,13 @@ import { openKeys } from '../../base/engine/keys.ts';
 import type { BatchResult, HistoryResult, KeyName, Params, ReadResult, Sibling } from '../../contract/index.ts';
 import { mapLimit } from '../../shared/each-limit.ts';
 import { keyId } from '../../shared/same-key.ts';
-import { movesUpTo } from './earlier.ts';
-import { homeAfter, type Lineage, loadLineage } from './lineage.ts';
+import { movesUpTo } from './lookup/earlier.ts';
+import { homeAfter, type Lineage, loadLineage } from './record/lineage.ts';
 import { contextOf, covering, dotOf } from '../../base/formats/versions.ts';
-import { arrivalsIn, departureMark, departuresIn, hasCarried, hasMark, isBirth } from './marks.ts';
-import { type Move, readLog } from './move-log.ts';
+import { arrivalsIn, departureMark, departuresIn, hasCarried, hasMark, isBirth } from './record/marks.ts';
+import { type Move, readLog } from './record/move-log.ts';
 import { type MovePorts, movePortsOf } from './ports.ts';
-import { isMovedBy } from './writes.ts';
+import { isMovedBy } from './moving/writes.ts';
 
 type VersionFilter = (version: Pick<Sibling, 'dot'>) => boolean;
 

@@ -6,17 +6,17 @@ import { type CausalContext, EMPTY_CONTEXT, type ReadSibling, withoutMarks } fro
 import { writeKind } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { isLive } from '../../base/formats/versions.ts';
-import { locate } from './locate.ts';
-import { arrivalsIn, byRank, departureMark, departuresIn, hasMark, logOf } from './marks.ts';
-import { type Move, readMoves } from './move-log.ts';
-import { birthMarks, knownLineage, resolveRecordOrigin, originsOf, staysOf } from './origin.ts';
+import { locate } from './lookup/locate.ts';
+import { arrivalsIn, byRank, departureMark, departuresIn, hasMark, logOf } from './record/marks.ts';
+import { type Move, readMoves } from './record/move-log.ts';
+import { birthMarks, knownLineage, resolveRecordOrigin, originsOf, staysOf } from './record/origin.ts';
 import { type MovePorts, stillArriving } from './ports.ts';
-import { ARRIVING, type Located } from './sightings.ts';
-import { findMove } from './trail.ts';
+import { ARRIVING, type Located } from './lookup/sightings.ts';
+import { findMove } from './lookup/trail.ts';
 
-export { beforeRelinking, movesTo, wasFiled } from './earlier.ts';
-export { NO_TRACE, type Sighting, sightingOf } from './sightings.ts';
-export { keepTitle, movedTo, type Trail, loadHistoryTrail, type TrailVersion } from './trail.ts';
+export { beforeRelinking, movesTo, wasFiled } from './lookup/earlier.ts';
+export { NO_TRACE, type Sighting, sightingOf } from './lookup/sightings.ts';
+export { keepTitle, movedTo, type Trail, loadHistoryTrail, type TrailVersion } from './lookup/trail.ts';
 export { locate, type Located, resolveRecordOrigin };
 
 /** Whether the record has moved to another team. Also works without marks: below level 2, or without auto-merge. */

@@ -15,13 +15,13 @@ import { openKeys } from '../../base/engine/keys.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
 import type { CountedRead } from '../../base/formats/entity-tags.ts';
 import { hasMovements } from '../../base/formats/movements.ts';
-import { aligned, alignedDeleted, alignedRead, counted, needsAligning } from './counted.ts';
-import { mergeExpired } from './expired.ts';
+import { aligned, alignedDeleted, alignedRead, counted, needsAligning } from './record/counted.ts';
+import { mergeExpired } from './deleted/expired.ts';
 import { contextOf } from '../../base/formats/versions.ts';
-import { hasQuestions } from './marks.ts';
+import { hasQuestions } from './record/marks.ts';
 import { isFollowedIn, type MovePorts, movePortsOf } from './ports.ts';
-import { movedTo, findRivalMoveTarget, loadHistoryTrail } from './trail.ts';
-import { isDeparture } from './writes.ts';
+import { movedTo, findRivalMoveTarget, loadHistoryTrail } from './lookup/trail.ts';
+import { isDeparture } from './moving/writes.ts';
 
 type Merge = NonNullable<HistoryOutcome['merge']>;
 

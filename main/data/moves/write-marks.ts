@@ -4,17 +4,17 @@ import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { hasMovements } from '../../base/formats/movements.ts';
-import { counted, marksFor } from './counted.ts';
-import { loadLineage } from './lineage.ts';
-import type { Located } from './locate.ts';
+import { counted, marksFor } from './record/counted.ts';
+import { loadLineage } from './record/lineage.ts';
+import type { Located } from './lookup/locate.ts';
 import { contextOf, covering, dotOf } from '../../base/formats/versions.ts';
-import { arrivalMark, carriedMark, carriedMarksIn, closingMarks, hasLeftTeam, isVacated } from './marks.ts';
+import { arrivalMark, carriedMark, carriedMarksIn, closingMarks, hasLeftTeam, isVacated } from './record/marks.ts';
 import { isFollowedIn, type MovePorts } from './ports.ts';
-import { knownLineage, marksToDelete, marksToKeep, sharesStay, staysOf } from './origin.ts';
+import { knownLineage, marksToDelete, marksToKeep, sharesStay, staysOf } from './record/origin.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 
-export { folderMarksIn } from './marks.ts';
-export { marksToDepart, marksToRestore } from './origin.ts';
+export { folderMarksIn } from './record/marks.ts';
+export { marksToDepart, marksToRestore } from './record/origin.ts';
 export { closingMarks };
 
 /** The version that a file on disk is based on. */

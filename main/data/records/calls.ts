@@ -28,9 +28,9 @@ import {
 } from '../../base/formats/schemas.ts';
 import { encodeUnsaved, toTypingWindow, unsaved, windowName } from '../../base/formats/unsaved.ts';
 import { decodeValue } from '../../base/formats/values.ts';
-import { followRecord } from '../moves/follow-record.ts';
+import { followRecord } from '../moves/lookup/follow-record.ts';
 import { batchWithin, readWithin } from '../moves/hidden.ts';
-import { withoutLateEdits } from '../moves/late-edits.ts';
+import { withoutLateEdits } from '../moves/late/late-edits.ts';
 import { movePortsOf } from '../moves/ports.ts';
 import { readCounted, readHistoryAcrossMoves, withMoves } from '../moves/reads.ts';
 import type { Clock } from '../../base/runtime/clock.ts';

@@ -14,7 +14,7 @@ import { createHash } from 'node:crypto';
 import { autoMerge, type Merged } from '../../shared/merge/auto-merge.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
 import { mergeVersionOf } from '../../base/formats/values.ts';
-import type { Followed } from '../moves/follow.ts';
+import type { Followed } from '../moves/late/follow.ts';
 import type {
   BucketSettings,
   CausalContext,

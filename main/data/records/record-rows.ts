@@ -8,7 +8,7 @@ import type { ListOutcome, ReadOutcome } from '../../../p2p/index.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
 import type { KeyName, RecordPage, RecordRow } from '../../contract/index.ts';
-import { isLateEdit, withoutLateEdits } from '../moves/late-edits.ts';
+import { isLateEdit, withoutLateEdits } from '../moves/late/late-edits.ts';
 import { movePortsOf } from '../moves/ports.ts';
 import { withCounts } from '../moves/reads.ts';
 import { inBatches } from '../../base/engine/batches.ts';

@@ -12,7 +12,7 @@ import { FRONT_MATTER_CHARS_MAX, frontMatterEnd } from '../../shared/links/front
 import { withoutKeyMarks } from '../../shared/meaning/rows.ts';
 import { picturesIn } from '../../shared/links/pictures-in.ts';
 import { BODY_FIELD } from '../../shared/merge/body-field.ts';
-import type { Summary } from '../../contract/summary.ts';
+import type { Summary } from '../../contract/data/summary.ts';
 import type { Phrase } from '../../contract/index.ts';
 import { t } from '../../shared/messages/summaries.ts';
 import { inBatches } from '../../base/engine/batches.ts';

@@ -1,5 +1,5 @@
 /** The values with which a list shows a record. The window formats them, because it knows the user's locale. */
-import type { Summary } from '../../contract/summary.ts';
+import type { Summary } from '../../contract/data/summary.ts';
 
 const FIELDS_MAX = 60;
 const ENTRIES_MAX = 8;

@@ -14,7 +14,7 @@ import { mapLimit } from '../../shared/each-limit.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { hasComments, parseCommentKey } from '../comments/format.ts';
 import { idOfEntry, Registry } from '../ids/registry.ts';
-import { historyWithStays, mayHaveReplaced } from '../moves/deleted-records.ts';
+import { historyWithStays, mayHaveReplaced } from '../moves/deleted/deleted-records.ts';
 import { locate, resolveRecordOrigin } from '../moves/identity.ts';
 import { contextOf, dotOf, isLive } from '../../base/formats/versions.ts';
 import { isFollowedIn } from '../moves/ports.ts';

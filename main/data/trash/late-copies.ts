@@ -5,7 +5,7 @@ import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { WorkQueue } from '../../base/runtime/work-queue.ts';
-import { findLateCopies } from '../moves/deleted-records.ts';
+import { findLateCopies } from '../moves/deleted/deleted-records.ts';
 import { movePortsOf } from '../moves/ports.ts';
 import { markersOfCopies } from './markers.ts';
 import type { Marker } from './trash-records.ts';

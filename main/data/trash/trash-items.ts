@@ -11,7 +11,7 @@ import { openKeys } from '../../base/engine/keys.ts';
 import { KEYS_LIMIT_MAX } from '../../base/formats/schemas.ts';
 import { MOVED_TYPE } from '../../base/formats/values.ts';
 import { folderMarksIn } from '../moves/write-marks.ts';
-import { mayHaveReplaced, type Remains, collectRemains, replacedAt } from '../moves/deleted-records.ts';
+import { mayHaveReplaced, type Remains, collectRemains, replacedAt } from '../moves/deleted/deleted-records.ts';
 import { contextOf, covering, isLive } from '../../base/formats/versions.ts';
 import { isFollowedIn, type MovePorts, movePortsOf } from '../moves/ports.ts';
 import type { IsEmptied } from './emptied-rows.ts';

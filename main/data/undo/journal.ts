@@ -19,7 +19,7 @@ import { isLive } from '../../base/formats/versions.ts';
 import type { DataFiles, Range } from '../../base/runtime/data-files.ts';
 import type { JobFolder } from '../../base/runtime/job.ts';
 import { identityMarks } from '../moves/write-marks.ts';
-import { isDeparture } from '../moves/writes.ts';
+import { isDeparture } from '../moves/moving/writes.ts';
 
 /** A `value` of `undefined` is a deletion. */
 export type Version = Pick<ReadSibling, 'value' | 'contentType'>;

@@ -28,7 +28,7 @@ import { beforeRelinking } from '../moves/identity.ts';
 import { type MovePorts, movePortsOf } from '../moves/ports.ts';
 import { withCounts } from '../moves/reads.ts';
 import { isLive } from '../../base/formats/versions.ts';
-import { DEPARTED, isDeparture } from '../moves/writes.ts';
+import { DEPARTED, isDeparture } from '../moves/moving/writes.ts';
 import { parseSoleRecord } from '../records/patch.ts';
 import {
   DELETION,
@@ -40,7 +40,7 @@ import {
   versionsBefore,
   type WriteEntry,
 } from './journal.ts';
-import { logReturn } from '../moves/revive.ts';
+import { logReturn } from '../moves/deleted/revive.ts';
 import { findUndoTarget, type Target, writeBack } from './target.ts';
 import { relinkRestored } from './relink.ts';
 import { revertMerge } from './revert-merge.ts';

@@ -23,8 +23,8 @@ import {
 import { contextOf, covering, dotOf, isLive } from '../../base/formats/versions.ts';
 import { folderMarksIn, marksToRestore, marksToSeparate } from '../moves/write-marks.ts';
 import { isFollowedIn, type MovePorts, stillArriving } from '../moves/ports.ts';
-import { revive } from '../moves/revive.ts';
-import { DEPARTED } from '../moves/writes.ts';
+import { revive } from '../moves/deleted/revive.ts';
+import { DEPARTED } from '../moves/moving/writes.ts';
 import { DELETION, hashOfVersion, versionsBefore, type WriteEntry } from './journal.ts';
 
 interface Undo {

@@ -7,11 +7,11 @@ import { beforeRelinking, locate, type Located } from '../../data/moves/identity
 import { covering, isLive } from '../../base/formats/versions.ts';
 import { folderMarksIn } from '../../data/moves/write-marks.ts';
 import { isFollowedIn, type MovePorts, stillArriving } from '../../data/moves/ports.ts';
-import { moveUntraced, revive } from '../../data/moves/revive.ts';
-import { unusedKey } from '../../data/moves/unused-key.ts';
+import { moveUntraced, revive } from '../../data/moves/deleted/revive.ts';
+import { unusedKey } from '../../data/moves/moving/unused-key.ts';
 import { keyId } from '../../shared/same-key.ts';
 import type { KeyLine } from './backup-line.ts';
-import type { BackedUp } from '../../data/moves/backed-up.ts';
+import type { BackedUp } from '../../data/moves/backups/backed-up.ts';
 import type { KeyImportInit } from './key-import.ts';
 import { isSameHeldValue, overwriteFromBackup } from './overwrite.ts';
 import type { Keys } from '../../base/engine/keys.ts';

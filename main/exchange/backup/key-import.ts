@@ -20,16 +20,16 @@ import {
   loadHistoryTrail,
 } from '../../data/moves/identity.ts';
 import { contextOf, covering, dotOf, hashOfParts, isLive } from '../../base/formats/versions.ts';
-import { moveKey } from '../../data/moves/move-key.ts';
+import { moveKey } from '../../data/moves/moving/move-key.ts';
 import { isFollowedIn, type MovePorts } from '../../data/moves/ports.ts';
-import { DEPARTED, isDeparture } from '../../data/moves/writes.ts';
+import { DEPARTED, isDeparture } from '../../data/moves/moving/writes.ts';
 import { identityMarks } from '../../data/moves/write-marks.ts';
 import { entryOf, type UndoJournal, type WriteEntry } from '../../data/undo/journal.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import type { KeyLine } from './backup-line.ts';
-import { deletionMarks, originMarks, addBackedUpMovementMarks } from '../../data/moves/backed-up.ts';
-import type { BackedUp, BackupRecords } from '../../data/moves/backed-up.ts';
-import { copyMark, holdsUnmarkedCopy, originalOf } from '../../data/moves/copies.ts';
+import { deletionMarks, originMarks, addBackedUpMovementMarks } from '../../data/moves/backups/backed-up.ts';
+import type { BackedUp, BackupRecords } from '../../data/moves/backups/backed-up.ts';
+import { copyMark, holdsUnmarkedCopy, originalOf } from '../../data/moves/backups/copies.ts';
 import { isSameHeldValue } from './overwrite.ts';
 
 export interface KeyImportInit {

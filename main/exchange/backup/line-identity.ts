@@ -11,7 +11,7 @@ import { Ids } from '../../data/ids/ids.ts';
 import { hashOfKey } from '../../base/formats/versions.ts';
 import { isFollowedIn, type MovePorts, movePortsOf } from '../../data/moves/ports.ts';
 import { hasAnyLeft, movesTo, resolveRecordOrigin } from '../../data/moves/identity.ts';
-import { isDeparture } from '../../data/moves/writes.ts';
+import { isDeparture } from '../../data/moves/moving/writes.ts';
 import { mapLimit } from '../../shared/each-limit.ts';
 import { isRecordId } from '../../shared/record-id.ts';
 import type { ExportedKey, RelatedKey } from './backup-line.ts';

@@ -49,7 +49,7 @@ import { t } from '../../shared/messages/errors.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { NoteWalk } from '../../data/moves/note-walk.ts';
+import { NoteWalk } from '../../data/moves/backups/note-walk.ts';
 
 /** Keeps the line of a record with very many comments within the limits of an import. */
 const RELATED_MAX = 1_000;

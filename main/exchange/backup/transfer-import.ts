@@ -19,7 +19,7 @@ import { ApiError, errorBody } from '../../contract/api-error.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
 import type { ImportCommand, KeyLine, LineCommand } from './backup-line.ts';
 import { importCommand, isBackedUp, LINE_BYTES_MAX } from './backup-line.ts';
-import { BackupRecords } from '../../data/moves/backed-up.ts';
+import { BackupRecords } from '../../data/moves/backups/backed-up.ts';
 import { bringBack, type BringBackInit } from './bring-back.ts';
 import { type Defer, importKey } from './key-import.ts';
 import { bringBackComment, isComment, isOfDeparted } from './restored-comments.ts';

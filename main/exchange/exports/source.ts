@@ -18,7 +18,7 @@ import { type Keys, openKeys } from '../../base/engine/keys.ts';
 import type { Files } from '../../data/files/files.ts';
 import { decodeManifest, fileFactsOf, type Manifest } from '../../base/formats/manifest.ts';
 import { everyId } from '../../data/ids/ids.ts';
-import { NoteWalk } from '../../data/moves/note-walk.ts';
+import { NoteWalk } from '../../data/moves/backups/note-walk.ts';
 import { resolveRecordOrigin } from '../../data/moves/identity.ts';
 import { movePortsOf } from '../../data/moves/ports.ts';
 import { withCounts } from '../../data/moves/reads.ts';

@@ -19,7 +19,7 @@ import { Ids } from '../../data/ids/ids.ts';
 import { locate, type Located, resolveRecordOrigin } from '../../data/moves/identity.ts';
 import { isFollowedIn, type MovePorts, movePortsOf, stillArriving } from '../../data/moves/ports.ts';
 import { withCounts } from '../../data/moves/reads.ts';
-import { planRevival, type Revival } from '../../data/moves/revive.ts';
+import { planRevival, type Revival } from '../../data/moves/deleted/revive.ts';
 import { contextOf, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import { hashOfVersion, type WriteEntry } from '../../data/undo/journal.ts';
 import { revertJournal, type UndoOptions, type UndoPorts } from '../../data/undo/revert.ts';

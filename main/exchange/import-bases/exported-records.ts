@@ -13,7 +13,7 @@ import {
 import { contextOf, isLive } from '../../base/formats/versions.ts';
 import { closingMarks, marksToRestore } from '../../data/moves/write-marks.ts';
 import type { MovePorts } from '../../data/moves/ports.ts';
-import type { Revival } from '../../data/moves/revive.ts';
+import type { Revival } from '../../data/moves/deleted/revive.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { descendsFrom, historyAcrossMoves } from './ancestry.ts';
 

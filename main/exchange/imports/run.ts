@@ -38,7 +38,7 @@ import { descendsFrom, historyAcrossMoves } from '../import-bases/ancestry.ts';
 import type { Base } from '../import-bases/base-pages.ts';
 import { ImportBases, type Sighting } from '../import-bases/bases.ts';
 import { type PreparedWrite, withHeldTargets } from '../import-bases/held-targets.ts';
-import type { Revival } from '../../data/moves/revive.ts';
+import type { Revival } from '../../data/moves/deleted/revive.ts';
 import { returningMarks } from '../import-bases/exported-records.ts';
 import { ImportedFile } from './imported-file.ts';
 import type { Plan, TableStep, ValueStep } from './plan.ts';

@@ -1,7 +1,7 @@
 /** Turns missing files into deletions, and decides when they are too many to delete without asking. */
 import { unionOf } from '../../../p2p/index.ts';
 import { GROUP_KEYS } from '../../base/engine/groups.ts';
-import { alignedDeleted } from '../../data/moves/counted.ts';
+import { alignedDeleted } from '../../data/moves/record/counted.ts';
 import { hasDeparted, locate } from '../../data/moves/identity.ts';
 import { covering, isLive } from '../../base/formats/versions.ts';
 import { isSameKey } from '../../shared/same-key.ts';

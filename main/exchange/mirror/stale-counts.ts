@@ -6,7 +6,7 @@ import { buffer } from 'node:stream/consumers';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
 import { hasMovementsOf, parseDecimal } from '../../base/formats/movements.ts';
-import { utf8TextOf } from '../../data/moves/counted.ts';
+import { utf8TextOf } from '../../data/moves/record/counted.ts';
 import { isFollowedIn } from '../../data/moves/ports.ts';
 import { withField } from '../../shared/fields/record.ts';
 import type { Entry } from './ledger.ts';

@@ -6,10 +6,10 @@ import type { KeyName } from '../../contract/index.ts';
 import { hashOfBytes, hashOfChunks } from '../../base/formats/content-hash.ts';
 import { decodeManifest } from '../../base/formats/manifest.ts';
 import { hasMovements } from '../../base/formats/movements.ts';
-import { alignedRead, marksFor, needsAligning } from '../../data/moves/counted.ts';
+import { alignedRead, marksFor, needsAligning } from '../../data/moves/record/counted.ts';
 import { contextOf, covering, isLive, storedContext, contextJsonReplacer } from '../../base/formats/versions.ts';
 import { isFollowedIn, type MovePorts } from '../../data/moves/ports.ts';
-import { isDeparture } from '../../data/moves/writes.ts';
+import { isDeparture } from '../../data/moves/moving/writes.ts';
 import type { Entry, Origin } from './ledger.ts';
 import type { Disk } from './ports.ts';
 

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import * as v from 'valibot';
 import { createWriteId, writeKind } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import type { CommentName } from '../../contract/comments.ts';
+import type { CommentName } from '../../contract/collaboration/comments.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { setUp } from '../../base/engine/internal-buckets.ts';

@@ -13,7 +13,7 @@ import { isJsonType } from '../../base/formats/charset.ts';
 import { encodeValue } from '../../base/formats/values.ts';
 import { resolveRecordOrigin } from '../../data/moves/identity.ts';
 import { movePortsOf } from '../../data/moves/ports.ts';
-import { NoteWalk } from '../../data/moves/note-walk.ts';
+import { NoteWalk } from '../../data/moves/backups/note-walk.ts';
 import { withCounts } from '../../data/moves/reads.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import type { ListOutcome, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';

@@ -8,7 +8,7 @@ import { ApiError, errorWithPhrase } from '../../contract/api-error.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
 import type { ColumnSpec, KeyName, SheetReport } from '../../contract/index.ts';
 import type { Phrase } from '../../contract/phrase.ts';
-import type { CellConflict, ReplacedRow, SheetWarning } from '../../contract/sheet-report.ts';
+import type { CellConflict, ReplacedRow, SheetWarning } from '../../contract/exchange/sheet-report.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
 import { encodeValue } from '../../base/formats/values.ts';
 import type { ReadOutcome } from '../../../p2p/index.ts';

@@ -31,7 +31,7 @@ import { writeWorkbook } from './xlsx/write-workbook.ts';
 import { type AutoContext, defaultsOf, type FieldValues } from '../../shared/columns/auto-values.ts';
 import { t } from '../../shared/messages/sheets.ts';
 import type { Phrase } from '../../contract/phrase.ts';
-import type { SheetWarning } from '../../contract/sheet-report.ts';
+import type { SheetWarning } from '../../contract/exchange/sheet-report.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { isEmpty } from '../../shared/fields/cell.ts';
 

@@ -1,6 +1,6 @@
 /** Finds the table in a sheet, and warns where its layout is ambiguous and the user has not chosen. */
 import type { Phrase } from '../../contract/phrase.ts';
-import type { QuotedRowsChoice, SheetWarning, TotalRowChoice } from '../../contract/sheet-report.ts';
+import type { QuotedRowsChoice, SheetWarning, TotalRowChoice } from '../../contract/exchange/sheet-report.ts';
 import { isEmpty } from '../../shared/fields/cell.ts';
 import { t } from '../../shared/messages/sheets.ts';
 import { laterHeading, mayBeDataRow } from './heading.ts';

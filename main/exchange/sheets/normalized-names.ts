@@ -7,7 +7,7 @@
  */
 import { ApiError } from '../../contract/api-error.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
-import type { SheetReport } from '../../contract/sheet-report.ts';
+import type { SheetReport } from '../../contract/exchange/sheet-report.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listIndexPages } from '../../base/engine/every-key.ts';
 import { readingsOfCell, readingsOfText } from './text-readings.ts';

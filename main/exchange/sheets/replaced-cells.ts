@@ -1,5 +1,5 @@
 /** Describes the stored values that a row overwrites, or conflicts with. */
-import type { ReplacedRow } from '../../contract/sheet-report.ts';
+import type { ReplacedRow } from '../../contract/exchange/sheet-report.ts';
 import { type Cell, cellToText } from '../../shared/fields/cell.ts';
 import { choicesCell } from './columns/declared-cells.ts';
 import { differingColumns, storedCell } from './record-row.ts';

@@ -13,7 +13,7 @@ import { createHash, randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import type { ReadSibling } from '../../../p2p/index.ts';
 import type { Phrase } from '../../contract/phrase.ts';
-import type { SheetWarning } from '../../contract/sheet-report.ts';
+import type { SheetWarning } from '../../contract/exchange/sheet-report.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listIndexPages } from '../../base/engine/every-key.ts';

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import type { ColumnSpec, SheetReport } from '../../contract/index.ts';
 import type { Phrase } from '../../contract/phrase.ts';
-import type { CellConflict, ReplacedRow, SheetWarning } from '../../contract/sheet-report.ts';
+import type { CellConflict, ReplacedRow, SheetWarning } from '../../contract/exchange/sheet-report.ts';
 import { reported } from '../../base/runtime/job-progress.ts';
 import { REPORTED_ROWS_MAX } from './sheet.ts';
 

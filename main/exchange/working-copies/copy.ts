@@ -12,7 +12,7 @@ import { createWriteId } from '../../../p2p/write-id.ts';
 import { ApiError, fromDiskError } from '../../contract/api-error.ts';
 import type { ErrorCode, WorkingCopy } from '../../contract/index.ts';
 import { checkFileSize } from '../../data/files/uploads.ts';
-import { unusedKey } from '../../data/moves/unused-key.ts';
+import { unusedKey } from '../../data/moves/moving/unused-key.ts';
 import { hashOfParts } from '../../base/formats/versions.ts';
 import { t } from '../../shared/messages/editing.ts';
 import { hasCode } from '../../shared/reads.ts';

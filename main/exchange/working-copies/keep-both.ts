@@ -4,12 +4,12 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { splitExtension } from '../../base/formats/name-type.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
-import { unusedKey } from '../../data/moves/unused-key.ts';
-import { alignedApart } from '../../data/moves/counted.ts';
-import { followAndSeparate, separateRecord } from '../../data/moves/move-key.ts';
+import { unusedKey } from '../../data/moves/moving/unused-key.ts';
+import { alignedApart } from '../../data/moves/record/counted.ts';
+import { followAndSeparate, separateRecord } from '../../data/moves/moving/move-key.ts';
 import { covering, isLive } from '../../base/formats/versions.ts';
 import type { MovePorts } from '../../data/moves/ports.ts';
-import { writeStep } from '../../data/moves/writes.ts';
+import { writeStep } from '../../data/moves/moving/writes.ts';
 import { t } from '../../shared/messages/errors.ts';
 
 export interface KeepBoth extends KeyName {

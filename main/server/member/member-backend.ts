@@ -6,7 +6,7 @@ import { withoutKept } from '../../team/access/kept-writes.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Backend } from '../api/dispatch.ts';
 import { Tokens, type TokensFile } from '../api/tokens/tokens.ts';
-import type { NetworkFacts } from '../../contract/doctor-facts.ts';
+import type { NetworkFacts } from '../../contract/status/doctor-facts.ts';
 import type {
   Access,
   AccessInfo,

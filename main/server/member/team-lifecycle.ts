@@ -4,7 +4,7 @@ import { ApiError } from '../../contract/api-error.ts';
 import { noTeam } from '../../base/engine/call.ts';
 import type { LeaveResult, MembershipInfo } from '../../contract/index.ts';
 import { ActivityLog } from '../status/activity.ts';
-import { moveBehind } from '../../data/moves/departures.ts';
+import { moveBehind } from '../../data/moves/lookup/departures.ts';
 import { lookUpMoves } from '../status/activity-moves.ts';
 import { ActivityFile } from '../status/activity-file.ts';
 import type { TeamCredentials, Parts, Profile } from '../../base/engine/engine.ts';

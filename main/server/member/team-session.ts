@@ -30,7 +30,7 @@ import { repairReturnedRows } from '../../exchange/import-bases/returned-rows.ts
 import { Mirrors } from '../../exchange/mirror/mirrors.ts';
 import { sharedFollowing } from '../../base/engine/shared-following.ts';
 import { delayPacking } from '../../team/level.ts';
-import { followLateDeletions } from '../../data/moves/late-deletions.ts';
+import { followLateDeletions } from '../../data/moves/late/late-deletions.ts';
 import { type MovePorts, movePortsOf } from '../../data/moves/ports.ts';
 import { LocalFiles } from '../../data/files/local/local-files.ts';
 import { Parts as FileParts } from '../../data/files/parts.ts';

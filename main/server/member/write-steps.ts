@@ -10,7 +10,7 @@ import type { FolderMoves } from '../../data/folder-moves/folder-moves.ts';
 import { markMovedFolders } from '../../data/folder-moves/marking.ts';
 import type { NoticeSender } from '../../data/inbox/notice-sender.ts';
 import { reportLinkWrites, type WriteListeners } from '../../data/links/late-links.ts';
-import { markOrigins } from '../../data/moves/births.ts';
+import { markOrigins } from '../../data/moves/record/births.ts';
 import type { TeamLevel } from '../../team/level.ts';
 
 /** The parts of a session that the steps use. */
@@ -37,7 +37,7 @@ export const WRITE_STEPS: readonly WriteStep[] = [
     create: ({ folderMoves }) => markMovedFolders(() => folderMoves.routes),
   },
   {
-    file: 'main/data/moves/births.ts',
+    file: 'main/data/moves/record/births.ts',
     does: 'Marks the creation, deletion and restoration of a record (`@<`, `@x`, `@-`, `@=`).',
     why: 'Notices identify their record by these marks.',
     create: ({ level }) => markOrigins(level),

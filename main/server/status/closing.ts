@@ -2,10 +2,10 @@
  * Decides whether this device is safe to close, for the window, the quit dialog and the command line. The verdict
  * covers only the writes made here since startup and the hints queued for offline members.
  */
-import type { TeamAccess } from '../../contract/access.ts';
-import type { ClosingVerdict, Closing } from '../../contract/closing.ts';
-import type { Conversion } from '../../contract/data-encryption.ts';
-import type { WorkingCopy } from '../../contract/editing.ts';
+import type { TeamAccess } from '../../contract/team/access.ts';
+import type { ClosingVerdict, Closing } from '../../contract/device/closing.ts';
+import type { Conversion } from '../../contract/device/data-encryption.ts';
+import type { WorkingCopy } from '../../contract/exchange/editing.ts';
 import type { Phrase } from '../../contract/phrase.ts';
 import { t } from '../../shared/messages/closing.ts';
 import { nameList, plainCount, sentences } from '../../shared/phrases.ts';

@@ -1,8 +1,8 @@
 /** Checks this device's disk, clock, machine id and release. */
 import { RESERVE_BYTES } from '../../../p2p/bounds.ts';
 import { ipOf, isLoopback } from '../../base/formats/multiaddr.ts';
-import type { DoctorFacts, MemberFact } from '../../contract/doctor-facts.ts';
-import type { Finding } from '../../contract/doctor-report.ts';
+import type { DoctorFacts, MemberFact } from '../../contract/status/doctor-facts.ts';
+import type { Finding } from '../../contract/status/doctor-report.ts';
 import { t } from '../../shared/messages/findings.ts';
 import { duration, nameList, plainCount } from '../../shared/phrases.ts';
 import { finding, SHOWN_MAX, subjectOf } from './finding.ts';

@@ -1,6 +1,6 @@
 /** Turns the facts about a running member into findings. The checks are pure, and report only what the facts show. */
-import type { DoctorFacts } from '../../contract/doctor-facts.ts';
-import { bySeverity, isFine, type Finding } from '../../contract/doctor-report.ts';
+import type { DoctorFacts } from '../../contract/status/doctor-facts.ts';
+import { bySeverity, isFine, type Finding } from '../../contract/status/doctor-report.ts';
 import { t } from '../../shared/messages/findings.ts';
 import { plainCount } from '../../shared/phrases.ts';
 import { deviceFindings } from './device-findings.ts';

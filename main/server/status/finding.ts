@@ -1,6 +1,6 @@
 /** Helpers shared by the doctor's checks. */
-import type { DoctorFacts, MemberFact } from '../../contract/doctor-facts.ts';
-import type { Finding, FindingTexts, Layer, Severity } from '../../contract/doctor-report.ts';
+import type { DoctorFacts, MemberFact } from '../../contract/status/doctor-facts.ts';
+import type { Finding, FindingTexts, Layer, Severity } from '../../contract/status/doctor-report.ts';
 import type { Phrase } from '../../contract/phrase.ts';
 import type { Arguments } from '../../shared/i18n/translator.ts';
 import { t } from '../../shared/messages/findings.ts';

@@ -1,7 +1,7 @@
 /** Explains why no member responds on a data folder. */
 import { shellWord } from '../../base/formats/shell-word.ts';
-import type { FolderFacts } from '../../contract/doctor-facts.ts';
-import { bySeverity, type Finding } from '../../contract/doctor-report.ts';
+import type { FolderFacts } from '../../contract/status/doctor-facts.ts';
+import { bySeverity, type Finding } from '../../contract/status/doctor-report.ts';
 
 /** A store cannot start with less free space than this. */
 const DISK_FULL_BYTES = 16_000_000;

@@ -5,9 +5,9 @@ import { dirname, join } from 'node:path';
 import { socketPath } from '../../base/device/data-dir-name.ts';
 import { keyProtectedBy } from '../../base/device/key-file.ts';
 import { codeOf } from '../../base/disk/local-file.ts';
-import type { FolderFacts } from '../../contract/doctor-facts.ts';
+import type { FolderFacts } from '../../contract/status/doctor-facts.ts';
 import { folderFindings, placeFindings } from './folder-findings.ts';
-import { reportOf, type DoctorReport } from '../../contract/doctor-report.ts';
+import { reportOf, type DoctorReport } from '../../contract/status/doctor-report.ts';
 
 const PROBE_MS = 2_000;
 

@@ -1,6 +1,6 @@
 /** Reports the devices whose release is below the level of this one. */
-import type { DoctorFacts } from '../../contract/doctor-facts.ts';
-import type { Finding } from '../../contract/doctor-report.ts';
+import type { DoctorFacts } from '../../contract/status/doctor-facts.ts';
+import type { Finding } from '../../contract/status/doctor-report.ts';
 import { t } from '../../shared/messages/findings.ts';
 import { outdatedDevices } from '../../shared/outdated-devices.ts';
 import { finding, subjectOf, findingPhrasesOf } from './finding.ts';

@@ -1,7 +1,7 @@
 /** Collects the facts about a running member and builds the doctor's report from them. */
 import { diagnose } from './diagnose.ts';
-import type { DoctorFacts, MemberFact, NetworkFacts } from '../../contract/doctor-facts.ts';
-import { reportOf, type DoctorReport, type Finding } from '../../contract/doctor-report.ts';
+import type { DoctorFacts, MemberFact, NetworkFacts } from '../../contract/status/doctor-facts.ts';
+import { reportOf, type DoctorReport, type Finding } from '../../contract/status/doctor-report.ts';
 import { t } from '../../shared/messages/backups.ts';
 import { t as certificateText } from '../../shared/messages/certificates.ts';
 import type { Phrase } from '../../contract/phrase.ts';

@@ -3,8 +3,14 @@
  * are, the missing ones are probably switched off, and only evidence to the contrary ranks above a note.
  */
 import { isLoopback, withoutPeer } from '../../base/formats/multiaddr.ts';
-import type { DialFact, DialOutcome, DoctorFacts, MemberFact, NetworkFacts } from '../../contract/doctor-facts.ts';
-import type { Finding, Severity } from '../../contract/doctor-report.ts';
+import type {
+  DialFact,
+  DialOutcome,
+  DoctorFacts,
+  MemberFact,
+  NetworkFacts,
+} from '../../contract/status/doctor-facts.ts';
+import type { Finding, Severity } from '../../contract/status/doctor-report.ts';
 import type { Phrase } from '../../contract/phrase.ts';
 import { t } from '../../shared/messages/findings.ts';
 import { duration, nameList, permissionAdvice } from '../../shared/phrases.ts';

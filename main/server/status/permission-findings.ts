@@ -1,7 +1,7 @@
 /** The steps that give the member access to the local network on Windows and macOS. */
 import { isLoopback } from '../../base/formats/multiaddr.ts';
-import type { DoctorFacts } from '../../contract/doctor-facts.ts';
-import type { Finding } from '../../contract/doctor-report.ts';
+import type { DoctorFacts } from '../../contract/status/doctor-facts.ts';
+import type { Finding } from '../../contract/status/doctor-report.ts';
 import { t as dial } from '../../shared/messages/dial.ts';
 import { t } from '../../shared/messages/findings.ts';
 import { finding } from './finding.ts';

@@ -1,7 +1,7 @@
 /** Explains what members in different networks lack to meet: a relay, its public address, or a way to it. */
 import { isLoopback } from '../../base/formats/multiaddr.ts';
-import type { DoctorFacts, MemberFact, NetworkFacts, RelayFacts } from '../../contract/doctor-facts.ts';
-import type { Finding } from '../../contract/doctor-report.ts';
+import type { DoctorFacts, MemberFact, NetworkFacts, RelayFacts } from '../../contract/status/doctor-facts.ts';
+import type { Finding } from '../../contract/status/doctor-report.ts';
 import type { Phrase } from '../../contract/phrase.ts';
 import { t } from '../../shared/messages/relay.ts';
 import { nameList } from '../../shared/phrases.ts';

@@ -2,7 +2,7 @@
 import { BlockList, isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { familyOf, ipOf, isLoopback } from '../../base/formats/multiaddr.ts';
-import type { InterfaceFact } from '../../contract/doctor-facts.ts';
+import type { InterfaceFact } from '../../contract/status/doctor-facts.ts';
 
 /** Names of VPN interfaces on Linux, macOS and Windows. */
 const TUNNEL = /^(tun|tap|wg|utun|ppp|ipsec|tailscale|zt|nordlynx|proton|gpd|cscotun|vpn)/i;

@@ -2,7 +2,7 @@
  * The values that are entered automatically: a column's default, and the fields that Done sets. Release 0.4 stored any
  * value under these properties, so their shape is checked here. A value that does not fit its column has no effect.
  */
-import type { AutoValue, ColumnSpec } from '../../contract/tables.ts';
+import type { AutoValue, ColumnSpec } from '../../contract/data/tables.ts';
 import { isEmptyValue, columnTypeOf } from '../fields/column-types.ts';
 import { withField } from '../fields/record.ts';
 import { withCurrentChoices } from './choices.ts';

@@ -1,5 +1,5 @@
 /** Applies changes to a folder's columns and views, and computes the changes that reverse them. */
-import type { ColumnSpec, SavedView, SchemaChange, TableSchema } from '../../contract/tables.ts';
+import type { ColumnSpec, SavedView, SchemaChange, TableSchema } from '../../contract/data/tables.ts';
 
 export const EMPTY_SCHEMA: TableSchema = { columns: [], views: [] };
 

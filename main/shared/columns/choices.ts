@@ -2,7 +2,7 @@
  * Reads the colours and the former names of a column's choices. Release 0.3 stored any value under these properties,
  * so their shape is checked here.
  */
-import type { ColumnSpec } from '../../contract/tables.ts';
+import type { ColumnSpec } from '../../contract/data/tables.ts';
 
 export const CHOICE_COLOUR_COUNT = 8;
 

@@ -2,7 +2,7 @@
  * The parts of a reminder that depend on other columns. A part has no effect while its column is deleted or of another
  * kind. Release 0.3 stored any value under these properties, so their shape is checked here.
  */
-import type { ColumnSpec, Reminder, ReminderCondition } from '../../contract/tables.ts';
+import type { ColumnSpec, Reminder, ReminderCondition } from '../../contract/data/tables.ts';
 import { hasChoices, withCurrentChoices } from './choices.ts';
 
 export const EVERY_MAX = 10_000;

@@ -1,5 +1,5 @@
 /** Gives the choices in a record's text their current names, so that a merge does not take a rename for an edit. */
-import type { ColumnSpec } from '../../contract/tables.ts';
+import type { ColumnSpec } from '../../contract/data/tables.ts';
 import { readRecord, withField } from '../fields/record.ts';
 import { parseSource } from '../merge/json-source.ts';
 import { withCurrentChoices } from './choices.ts';

@@ -1,5 +1,5 @@
 /** Finds the text columns that hold the titles and the bodies of a table's rows. */
-import type { ColumnSpec } from '../../contract/tables.ts';
+import type { ColumnSpec } from '../../contract/data/tables.ts';
 
 export function titleColumn(columns: readonly ColumnSpec[]): ColumnSpec | undefined {
   return withRole(columns, 'title');

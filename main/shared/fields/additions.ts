@@ -1,5 +1,5 @@
 /** Typed input that changes a number, such as `+5`. Imports and pasted cells never add. */
-import type { ColumnSpec } from '../../contract/tables.ts';
+import type { ColumnSpec } from '../../contract/data/tables.ts';
 import { valueJson } from '../meaning/values.ts';
 import type { Notation } from './kind.ts';
 import { numberKind } from './kinds/number.ts';

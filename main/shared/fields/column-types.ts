@@ -1,5 +1,5 @@
 /** The kinds that a column can declare, and the behaviour of a declared column's values. */
-import type { ColumnSpec } from '../../contract/tables.ts';
+import type { ColumnSpec } from '../../contract/data/tables.ts';
 import type { DeclaredField } from '../merge/decision.ts';
 import type { Cell } from './cell.ts';
 import type { Declared, Notation, ValueType } from './kind.ts';

@@ -4,7 +4,7 @@
  *
  * `text` is a value as plain text: the content of a string, or the JSON source of any other value.
  */
-import type { ColumnSpec, DeclaredKind } from '../../contract/tables.ts';
+import type { ColumnSpec, DeclaredKind } from '../../contract/data/tables.ts';
 import type { DecimalMark } from '../merge/amounts.ts';
 import type { Combination } from '../merge/decision.ts';
 import type { Cell } from './cell.ts';

@@ -1,4 +1,4 @@
-import type { FieldPatch } from '../../contract/records.ts';
+import type { FieldPatch } from '../../contract/data/records.ts';
 import { parseSource } from '../merge/json-source.ts';
 import { readRecord, renameField, setField } from './record.ts';
 

@@ -1,5 +1,5 @@
 /** Finds the texts that a formula compares with a column. Only these can name one of its choices. */
-import type { ColumnSpec } from '../../contract/tables.ts';
+import type { ColumnSpec } from '../../contract/data/tables.ts';
 import { hasChoices, type Renames } from '../columns/choices.ts';
 import { functionName } from './functions/all.ts';
 import { isSymbol, type Token } from './tokens.ts';

@@ -1,5 +1,5 @@
 /** Derives the currency of a formula's result from its operands, as units are derived in physics. It reads no record. */
-import type { ColumnSpec } from '../../contract/tables.ts';
+import type { ColumnSpec } from '../../contract/data/tables.ts';
 import { FormulaError } from './formula-error.ts';
 import type { Operator } from './operators.ts';
 import { parseFormula, type Expression } from './parse.ts';

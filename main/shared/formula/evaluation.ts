@@ -1,7 +1,7 @@
 /** The state of evaluating one cell: the current record, the steps taken, and the formulas that wait for a result. */
-import type { KeyName } from '../../contract/records.ts';
+import type { KeyName } from '../../contract/data/records.ts';
 import { titleOfRow } from '../meaning/rows.ts';
-import type { ColumnSpec } from '../../contract/tables.ts';
+import type { ColumnSpec } from '../../contract/data/tables.ts';
 import type { ComparedText } from './compared-texts.ts';
 import { FormulaError } from './formula-error.ts';
 import type { Context, Evaluate } from './functions/definition.ts';

@@ -1,5 +1,5 @@
 /** Infers the kind of an expression's values without evaluating it. */
-import type { ColumnSpec, DeclaredKind } from '../../contract/tables.ts';
+import type { ColumnSpec, DeclaredKind } from '../../contract/data/tables.ts';
 import { columnsNamed, columnsShownAs } from '../meaning/columns.ts';
 import { Day, isZoned } from './day.ts';
 import { FormulaError } from './formula-error.ts';

@@ -1,8 +1,8 @@
 /** Binds the names in a folder's formulas to its columns and to functions, and finds errors that need no record. */
-import type { KeyName } from '../../contract/records.ts';
+import type { KeyName } from '../../contract/data/records.ts';
 import { columnsNamed, fieldNamed } from '../meaning/columns.ts';
 import { titleOfRow } from '../meaning/rows.ts';
-import type { ColumnSpec } from '../../contract/tables.ts';
+import type { ColumnSpec } from '../../contract/data/tables.ts';
 import { formerNames } from '../columns/choices.ts';
 import { renamedText, type ComparedText } from './compared-texts.ts';
 import type { CompiledFormula, Evaluation, Folder, FormulaSources, LinkedRecord } from './evaluation.ts';

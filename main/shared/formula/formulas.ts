@@ -2,7 +2,7 @@
  * Compiles the formula columns of a folder to closures. A formula has no loops and no member access: it can read only
  * the fields of its record, of linked records and of linking rows. `limits.ts` bounds its cost.
  */
-import type { ColumnSpec } from '../../contract/tables.ts';
+import type { ColumnSpec } from '../../contract/data/tables.ts';
 import { withCurrency } from './currency.ts';
 import { significant } from './decimal.ts';
 import { Day } from './day.ts';

@@ -1,5 +1,5 @@
 /** Judges a constant that a formula compares with a column. */
-import type { ColumnSpec } from '../../contract/tables.ts';
+import type { ColumnSpec } from '../../contract/data/tables.ts';
 import { formerNames, hasChoices } from '../columns/choices.ts';
 import { valueJson } from '../meaning/values.ts';
 import { Day } from './day.ts';

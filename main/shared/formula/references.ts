@@ -1,5 +1,5 @@
 /** Reads a record's fields as the values of a formula. */
-import type { ColumnSpec } from '../../contract/tables.ts';
+import type { ColumnSpec } from '../../contract/data/tables.ts';
 import { withCurrentChoices } from '../columns/choices.ts';
 import { fieldNamed } from '../meaning/columns.ts';
 import { Day } from './day.ts';

@@ -1,5 +1,5 @@
 /** Finds the parts of a formula that can hardly be meant, and suggests a correction. A review changes no result. */
-import type { ColumnSpec } from '../../contract/tables.ts';
+import type { ColumnSpec } from '../../contract/data/tables.ts';
 import { nameOfColumn } from '../meaning/columns.ts';
 import { bracketName } from './bracket-name.ts';
 import { isComparison, Kinds, type ReviewScope } from './expression-kinds.ts';

@@ -7,7 +7,7 @@
  * A table's budget is divided evenly among its rollups and their rows. A counter would make a result depend on the cells
  * that were computed before it, and so differ between a table, a page and an export.
  */
-import type { KeyName } from '../../contract/records.ts';
+import type { KeyName } from '../../contract/data/records.ts';
 import { keyId } from '../same-key.ts';
 import { shownTitle } from '../meaning/rows.ts';
 import { FormulaError, type FormulaErrorCode } from './formula-error.ts';

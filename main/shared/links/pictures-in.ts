@@ -1,5 +1,5 @@
 /** Finds the pictures in a text, `![alt](address)` and `![[name]]`, without parsing it fully. Code is skipped. */
-import type { WrittenPicture } from '../../contract/summary.ts';
+import type { WrittenPicture } from '../../contract/data/summary.ts';
 
 const PICTURES_MAX = 500;
 /** No group can run past the start of the next picture, which keeps matching linear on hostile input. */

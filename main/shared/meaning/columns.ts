@@ -1,5 +1,5 @@
 /** Finds the columns that a name can mean, and gives each column a name that means only it. */
-import type { ColumnSpec } from '../../contract/tables.ts';
+import type { ColumnSpec } from '../../contract/data/tables.ts';
 
 type Columns = readonly ColumnSpec[];
 /** One way to read a name. */

@@ -4,7 +4,7 @@
  * A slash in a key separates folders, so a key stores the slash of a title as U+2215 DIVISION SLASH. That character is
  * valid in file names, and looks like a slash in mirrors, exports and older releases.
  */
-import type { ColumnSpec } from '../../contract/tables.ts';
+import type { ColumnSpec } from '../../contract/data/tables.ts';
 import { titleColumn } from '../columns/roles.ts';
 import { visible } from '../visible.ts';
 

@@ -1,5 +1,5 @@
 /** Converts between the text of a cell and its value in a column. Each kind's syntax is in `fields/kinds/`. */
-import type { ColumnSpec } from '../../contract/tables.ts';
+import type { ColumnSpec } from '../../contract/data/tables.ts';
 import { hasChoices } from '../columns/choices.ts';
 import { isEmptyValue, columnTypeOf } from '../fields/column-types.ts';
 import type { Notation } from '../fields/kind.ts';

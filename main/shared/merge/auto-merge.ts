@@ -6,7 +6,7 @@
  * The result depends only on the versions, not on their arrival order or on the merging member. Members that merge
  * concurrently therefore write the same bytes.
  */
-import type { ColumnSpec } from '../../contract/tables.ts';
+import type { ColumnSpec } from '../../contract/data/tables.ts';
 import { withCurrentNames } from '../columns/renamed-record.ts';
 import { bodyFieldOf } from './body-field.ts';
 import { ABSENT, type Cell, type Decision } from './decision.ts';

@@ -1,5 +1,5 @@
 /** Names the field that holds a record's body: the Markdown text of its page, which merges as a note does. */
-import type { ColumnSpec } from '../../contract/tables.ts';
+import type { ColumnSpec } from '../../contract/data/tables.ts';
 import { bodyColumn } from '../columns/roles.ts';
 
 /**

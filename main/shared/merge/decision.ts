@@ -9,7 +9,7 @@
  *
  * Source: the three-way rule of diff3 (Khanna, Kunal, Pierce 2007), extended to n sides.
  */
-import type { ColumnSpec } from '../../contract/tables.ts';
+import type { ColumnSpec } from '../../contract/data/tables.ts';
 import { canonical, type Json } from './json-value.ts';
 
 export type Cell =

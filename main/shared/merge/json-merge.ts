@@ -9,7 +9,7 @@
  *      │       │        └ rows matched by id: a leaf per field, and one for the order
  *      leaf    descend while every non-deleted sibling has an object
  */
-import type { ColumnSpec } from '../../contract/tables.ts';
+import type { ColumnSpec } from '../../contract/data/tables.ts';
 import { addedTwice, decideOrder, itemText, mergeOrder, rowsById } from './array-rows.ts';
 import { bodyFieldOf } from './body-field.ts';
 import {

@@ -1,5 +1,5 @@
 /** Two people who each set a stock from 10 to 9 write equal versions, but may have taken two. A user has to decide. */
-import type { ColumnSpec } from '../../contract/tables.ts';
+import type { ColumnSpec } from '../../contract/data/tables.ts';
 import { isObject, member } from './json-value.ts';
 import { columnOf, type EqualVersions, groupEqual, mergeKindOf, type MergeKind, type Version } from './versions.ts';
 

@@ -1,5 +1,5 @@
 /** Resolves the names in cells, comments and filters to people. */
-import type { Person } from '../../contract/people.ts';
+import type { Person } from '../../contract/collaboration/people.ts';
 
 /** Names with the same key are one name. */
 export function personKey(name: string): string {

@@ -1,5 +1,5 @@
 /** The part of a view that decides which records appear and how, in a canonical form that can be compared. */
-import type { SavedView, ViewFilter } from '../../contract/tables.ts';
+import type { SavedView, ViewFilter } from '../../contract/data/tables.ts';
 import type { ColumnFilter } from './column-filter.ts';
 import type { TableColumn } from './columns.ts';
 import { BY_NAME, NAME_COLUMN, type Order } from './rows.ts';

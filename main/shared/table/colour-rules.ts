@@ -1,5 +1,5 @@
 /** Reads a view's colour rules. Release 0.4 stores any value under `colours`, so their shape is checked here. */
-import type { ColourRule, RowColour, SavedView } from '../../contract/tables.ts';
+import type { ColourRule, RowColour, SavedView } from '../../contract/data/tables.ts';
 
 /** The saved view that holds the colour rules of "All". It has no tab of its own. */
 export const ALL_VIEW = '@all';

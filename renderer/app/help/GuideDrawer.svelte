@@ -1,8 +1,8 @@
 <script lang="ts">
   /** Shows `docs/guide`, which is bundled so that it works offline. */
   import { ChevronLeft, Keyboard } from '@lucide/svelte';
-  import Button from '../../ui/Button.svelte';
-  import Drawer from '../../ui/Drawer.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import Drawer from '../../ui/dialogs/Drawer.svelte';
   import { draw, type DrawParts } from '../../content/notes/draw.ts';
   import { piecesOf } from '../../content/notes/pieces.ts';
   import { getApp } from '../../context/app.svelte.ts';

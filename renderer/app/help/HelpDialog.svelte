@@ -1,6 +1,6 @@
 <script lang="ts">
-  import Dialog from '../../ui/Dialog.svelte';
-  import Kbd from '../../ui/Kbd.svelte';
+  import Dialog from '../../ui/dialogs/Dialog.svelte';
+  import Kbd from '../../ui/keyboard/Kbd.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { shortcutGroups, type ShortcutGroup } from './shortcut-list.ts';
   import { t } from './messages.ts';

@@ -6,7 +6,7 @@
 import type { Restricted } from '../../context/access.ts';
 import { ALL_SCREENS, SCREENS } from '../../context/screens.ts';
 import { t } from './messages.ts';
-import { modifierKey } from '../../ui/modifier-key.ts';
+import { modifierKey } from '../../ui/keyboard/modifier-key.ts';
 
 export interface Shortcut extends Restricted {
   /** `Mod` is Ctrl, or ⌘ on a Mac. */

@@ -13,7 +13,7 @@
   import { movableTitleOf } from '../../context/movable.ts';
   import { existingPages } from '../../context/recent-pages.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
-  import EmptySection from '../../ui/EmptySection.svelte';
+  import EmptySection from '../../ui/feedback/EmptySection.svelte';
   import KindIcon from '../../workspace/folders/KindIcon.svelte';
   import { fetchRecordKinds } from '../../workspace/folders/record-kinds.ts';
   import { getFolderTables } from '../folder-tables.svelte.ts';

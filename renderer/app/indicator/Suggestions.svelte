@@ -4,10 +4,10 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { newerRelease } from '../../manage/team/updates.ts';
   import { getIsolation } from '../../status/copies/isolated.svelte.ts';
-  import Button from '../../ui/Button.svelte';
-  import ErrorText from '../../ui/ErrorText.svelte';
-  import { notify } from '../../ui/notices.ts';
-  import { formatSize } from '../../ui/size.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
+  import { notify } from '../../ui/feedback/notices.ts';
+  import { formatSize } from '../../ui/format/size.ts';
   import { getEverywhere } from '../../workspace/folders/everywhere.svelte.ts';
   import { t } from '../messages.ts';
 

@@ -6,7 +6,7 @@
   import { movableTitleOf } from '../../context/movable.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import { SCREENS } from '../../context/screens.ts';
-  import Drawer from '../../ui/Drawer.svelte';
+  import Drawer from '../../ui/dialogs/Drawer.svelte';
   import { getFavourites } from '../../workspace/menus/favourites.svelte.ts';
   import { getFolderTables } from '../folder-tables.svelte.ts';
   import { liveRowTitles } from '../row-titles.svelte.ts';

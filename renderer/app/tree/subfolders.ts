@@ -2,7 +2,7 @@
 import type { Api, ApiEvent, KeyName } from '../../../main/contract/index.ts';
 import { isChange } from '../../client/client.ts';
 import { lastKeyIn } from '../../client/key-tree.ts';
-import { compareNames } from '../../ui/name-order.ts';
+import { compareNames } from '../../ui/format/name-order.ts';
 
 export interface Subfolders {
   /** Sorted by name. Each ends in a slash. */

@@ -10,10 +10,10 @@
   import { getApp } from '../../context/app.svelte.ts';
   import RelativeTime from '../../context/RelativeTime.svelte';
   import { hrefOf, hrefOfComment } from '../../context/router.svelte.ts';
-  import Avatar from '../../ui/Avatar.svelte';
-  import Button from '../../ui/Button.svelte';
-  import ErrorText from '../../ui/ErrorText.svelte';
-  import IconButton from '../../ui/IconButton.svelte';
+  import Avatar from '../../ui/people/Avatar.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
+  import IconButton from '../../ui/controls/IconButton.svelte';
   import CommentText from './CommentText.svelte';
   import { ITEMS_MAX, unreadIds } from './unread.ts';
   import { t } from './messages.ts';

@@ -6,8 +6,8 @@
   import { keyLocationText } from '../../client/key-place.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
-  import Button from '../../ui/Button.svelte';
-  import { dateFormat } from '../../ui/date-format.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import { dateFormat } from '../../ui/format/date-format.ts';
   import type { Row } from './due-screen.svelte.ts';
   import { t } from './messages.ts';
 

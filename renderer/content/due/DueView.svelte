@@ -4,9 +4,9 @@
   import { getApp } from '../../context/app.svelte.ts';
   import LoadingState from '../../context/LoadingState.svelte';
   import { hrefOf } from '../../context/router.svelte.ts';
-  import Banner from '../../ui/Banner.svelte';
-  import Button from '../../ui/Button.svelte';
-  import EmptySection from '../../ui/EmptySection.svelte';
+  import Banner from '../../ui/feedback/Banner.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import EmptySection from '../../ui/feedback/EmptySection.svelte';
   import { DAYS_AHEAD, DUE_ROWS_MAX, type DueScreen } from './due-screen.svelte.ts';
   import DueRow from './DueRow.svelte';
   import { t } from './messages.ts';

@@ -5,7 +5,7 @@ import { visible } from '../../../main/shared/visible.ts';
 import { displayMessageOf } from '../../client/client.ts';
 import { liveQuery, type LiveQuery } from '../../client/live-query.svelte.ts';
 import type { App } from '../../context/app.svelte.ts';
-import { notify, type Notice } from '../../ui/notices.ts';
+import { notify, type Notice } from '../../ui/feedback/notices.ts';
 import { t } from './messages.ts';
 
 export interface Row {

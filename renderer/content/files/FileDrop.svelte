@@ -10,7 +10,7 @@
   import { pastedSheet } from './pasted-sheet.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import type { Picked } from '../../context/overlays.svelte.ts';
-  import { notify } from '../../ui/notices.ts';
+  import { notify } from '../../ui/feedback/notices.ts';
   import { getUploads, type Place } from './uploads.svelte.ts';
   import { t } from './messages.ts';
   import { folderTitle, visibleFolder } from '../../client/folder-names.ts';

@@ -3,7 +3,7 @@
   import { onDestroy, tick } from 'svelte';
   import type { Attachment } from 'svelte/attachments';
   import { SvelteSet } from 'svelte/reactivity';
-  import Button from '../../ui/Button.svelte';
+  import Button from '../../ui/controls/Button.svelte';
   import { IMAGE_MEGAPIXELS_MAX, PAGE_MEGAPIXELS_MAX } from './pdf-image-budget.ts';
   import type { PdfPages } from './pdf-pages.ts';
   import { FileParts } from './file-parts.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Opens the phone's camera and passes the photo on as a file. */
   import { Camera } from '@lucide/svelte';
-  import IconButton from '../../ui/IconButton.svelte';
+  import IconButton from '../../ui/controls/IconButton.svelte';
   import { t } from './messages.ts';
 
   interface Props {

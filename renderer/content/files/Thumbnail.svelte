@@ -1,8 +1,8 @@
 <script lang="ts">
   /** A small preview of a file version: the picture, if it is one, with its kind and size. */
   import type { FileInfo, KeyName } from '../../../main/contract/index.ts';
-  import { formatSize } from '../../ui/size.ts';
-  import { previewUrl } from '../../ui/blob-url.ts';
+  import { formatSize } from '../../ui/format/size.ts';
+  import { previewUrl } from '../../ui/platform/blob-url.ts';
   import { fetchFile } from './fetch-file.ts';
   import { isPicture, fileKindLabel } from './kinds.ts';
   import { visible } from '../../../main/shared/visible.ts';

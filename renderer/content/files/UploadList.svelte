@@ -1,8 +1,8 @@
 <script lang="ts">
   /** The upload list. It sits below the screen's content instead of covering it. */
   import { Check, Pause, Play, X } from '@lucide/svelte';
-  import IconButton from '../../ui/IconButton.svelte';
-  import { formatSize } from '../../ui/size.ts';
+  import IconButton from '../../ui/controls/IconButton.svelte';
+  import { formatSize } from '../../ui/format/size.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';

@@ -2,7 +2,7 @@
 import type { Api, KeyName, Sibling } from '../../../main/contract/index.ts';
 import { fromBase64 } from '../../client/base64.ts';
 import { t } from './messages.ts';
-import type { FileLinkParts } from '../../../main/contract/desktop.ts';
+import type { FileLinkParts } from '../../../main/contract/device/desktop.ts';
 import { shownTeam } from '../../client/preconnect.ts';
 import { isCode, type Client } from '../../client/client.ts';
 

@@ -1,9 +1,9 @@
 /** The state of an open file: its preview, which reads no more than it needs, and saving or opening it externally. */
 import type { KeyName, Sibling } from '../../../main/contract/index.ts';
 import { plainFileName } from '../../../main/shared/meaning/rows.ts';
-import type { SaveOutcome, SaveOptions } from '../../ui/save-file.ts';
+import type { SaveOutcome, SaveOptions } from '../../ui/platform/save-file.ts';
 import { fromBase64 } from '../../client/base64.ts';
-import { previewUrl } from '../../ui/blob-url.ts';
+import { previewUrl } from '../../ui/platform/blob-url.ts';
 import { fetchFile } from './fetch-file.ts';
 import { readRange, type ByteSource } from './file-ranges.ts';
 import { previewKindOf, type Preview } from './kinds.ts';

@@ -1,5 +1,5 @@
 /** Turns cells copied from a spreadsheet into a TSV file for the import dialog. */
-import { readBlock } from '../../ui/clipboard-cells.ts';
+import { readBlock } from '../../ui/platform/clipboard-cells.ts';
 import { freeName } from '../../client/free-name.ts';
 
 const NAME = 'Pasted table'; // eslint-disable-line ringleaf/no-bare-text -- stored as the folder's name

@@ -1,5 +1,5 @@
 /** Loads and caches the pictures and embeds of a note. They come only from the team's store, never from another host. */
-import { previewUrl } from '../../ui/blob-url.ts';
+import { previewUrl } from '../../ui/platform/blob-url.ts';
 import { fetchPictures } from './pictures.ts';
 import { visible } from '../../../main/shared/visible.ts';
 import type { KeyName, ResolvedLink } from '../../../main/contract/index.ts';

@@ -4,11 +4,11 @@
   import { flushSync, onDestroy, untrack } from 'svelte';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import Banner from '../../ui/Banner.svelte';
-  import Button from '../../ui/Button.svelte';
-  import Dialog from '../../ui/Dialog.svelte';
-  import Field from '../../ui/Field.svelte';
-  import SelectField from '../../ui/SelectField.svelte';
+  import Banner from '../../ui/feedback/Banner.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import Dialog from '../../ui/dialogs/Dialog.svelte';
+  import Field from '../../ui/controls/Field.svelte';
+  import SelectField from '../../ui/controls/SelectField.svelte';
   import { formatOf, FORMATS, type LabelFormat, labelsPerPage, layOut } from './formats.ts';
   import LabelPage from './LabelPage.svelte';
   import { LABELS_MAX, LabelSource } from './label-source.svelte.ts';

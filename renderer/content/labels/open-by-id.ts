@@ -1,7 +1,7 @@
 import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
 import { displayMessageOf } from '../../client/client.ts';
 import type { App } from '../../context/app.svelte.ts';
-import { notify } from '../../ui/notices.ts';
+import { notify } from '../../ui/feedback/notices.ts';
 import { t } from './messages.ts';
 import { visibleFolder } from '../../client/folder-names.ts';
 

@@ -7,7 +7,7 @@ import { newNameOf } from '../../../main/shared/links/resolve.ts';
 import { isExternal, shownTarget, webUrlOf, type WrittenTarget } from '../../../main/shared/links/targets.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { inExistingFolder } from '../../client/typed-keys.ts';
-import { notify } from '../../ui/notices.ts';
+import { notify } from '../../ui/feedback/notices.ts';
 import { toSearchQuery } from '../../../main/shared/search-query.ts';
 import { keyId } from '../../../main/shared/same-key.ts';
 import { findLinkTarget } from '../files/find-target.ts';

@@ -1,6 +1,6 @@
 /** Reads the lines of a note's front matter for display, with tags as tags and timestamps in the user's format. */
 import { frontMatterFields, tagsOf, type FrontMatterField } from '../../../main/shared/links/front-matter-fields.ts';
-import { dateFormat } from '../../ui/date-format.ts';
+import { dateFormat } from '../../ui/format/date-format.ts';
 import { t } from './messages.ts';
 
 export interface Property {

@@ -5,8 +5,8 @@ import { toWritten } from '../../../main/shared/markdown-table.ts';
 import { toRead } from '../text/table-text.ts';
 import { mapOffset } from '../text/rebase.ts';
 import { applySplices, typedSplices } from '../text/unsaved.ts';
-import { colorOf } from '../../ui/hue.ts';
-import { markTracked } from '../../ui/undo-command.ts';
+import { colorOf } from '../../ui/people/hue.ts';
+import { markTracked } from '../../ui/keyboard/undo-command.ts';
 
 /** The scope of the key bindings that work in a table. The editor's others would edit its hidden Markdown. */
 export const CELL_SCOPE = 'note-cell';

@@ -7,7 +7,7 @@ import { Annotation, EditorSelection, type SelectionRange } from '@codemirror/st
 import { syntaxTree } from '@codemirror/language';
 import type { EditorView } from '@codemirror/view';
 import { apply, changesFromSplices, trimmed, type Splice } from '../../../main/shared/merge/changes.ts';
-import { readBlock } from '../../ui/clipboard-cells.ts';
+import { readBlock } from '../../ui/platform/clipboard-cells.ts';
 import { definitionsOf, type Definitions } from '../../../main/shared/links/markdown-definitions.ts';
 import { draw, type DrawParts } from './draw.ts';
 import { LineBeside } from './line-beside.ts';

@@ -3,7 +3,7 @@
   import { onDestroy } from 'svelte';
   import type { KeyName } from '../../../main/contract/index.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import ErrorText from '../../ui/ErrorText.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
   import { LinkedRecords } from '../columns/linked-records.svelte.ts';
   import { backlinksQuery } from './backlinks.ts';
   import LinkedGroup from './LinkedGroup.svelte';

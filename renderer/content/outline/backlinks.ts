@@ -9,7 +9,7 @@ import { keyId } from '../../../main/shared/same-key.ts';
 import { isChange } from '../../client/client.ts';
 import { folderName } from '../../client/folder-names.ts';
 import { liveQuery, type LiveQuery, type QueryEvents } from '../../client/live-query.svelte.ts';
-import { compareNames } from '../../ui/name-order.ts';
+import { compareNames } from '../../ui/format/name-order.ts';
 import { fetchRecordRows, valuesIn } from '../columns/row-values.ts';
 
 type Client = Pick<Api, 'links' | 'linkingRows' | 'rows' | 'schema'>;

@@ -8,7 +8,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import RelativeTime from '../../context/RelativeTime.svelte';
   import { hrefOf } from '../../context/router.svelte.ts';
-  import Button from '../../ui/Button.svelte';
+  import Button from '../../ui/controls/Button.svelte';
   import { t } from './messages.ts';
 
   interface Props {

@@ -7,7 +7,7 @@
   import Unanswered from '../../context/LoadingState.svelte';
   import { hrefOf } from '../../context/router.svelte.ts';
   import { SCREENS } from '../../context/screens.ts';
-  import EmptyState from '../../ui/EmptyState.svelte';
+  import EmptyState from '../../ui/feedback/EmptyState.svelte';
   import TaggedNotes from './TaggedNotes.svelte';
   import { t } from './messages.ts';
 

@@ -2,7 +2,7 @@
 import type { Api, KeyName, KeyRow } from '../../../main/contract/index.ts';
 import { shownTitle } from '../../../main/shared/meaning/rows.ts';
 import { languageOf } from '../../../main/shared/content-type.ts';
-import { compareNames } from '../../ui/name-order.ts';
+import { compareNames } from '../../ui/format/name-order.ts';
 import { folderTitle } from '../../client/folder-names.ts';
 
 export interface NoteTemplate extends KeyName {

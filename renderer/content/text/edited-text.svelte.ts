@@ -3,7 +3,7 @@
  * can be undone. `open` and `receive` apply external changes, which cannot.
  */
 import { replacement, type Changes } from '../../../main/shared/merge/changes.ts';
-import type { Direction } from '../../ui/undo-command.ts';
+import type { Direction } from '../../ui/keyboard/undo-command.ts';
 import {
   edited,
   withSavePoint,

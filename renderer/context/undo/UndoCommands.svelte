@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Connects the undo stack to its keys, the desktop's Edit menu, the palette and the jobs that this window starts. */
-  import { isTracked, undoCommandOf, type Direction } from '../../ui/undo-command.ts';
+  import { isTracked, undoCommandOf, type Direction } from '../../ui/keyboard/undo-command.ts';
   import { getApp } from '../app.svelte.ts';
   import { FINAL_CALLS } from './final-calls.ts';
   import { t } from './messages.ts';

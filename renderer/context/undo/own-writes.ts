@@ -2,7 +2,7 @@
 import type { KeyName, ReadResult } from '../../../main/contract/index.ts';
 import { readKey } from '../../../main/shared/reads.ts';
 import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
-import type { Notice } from '../../ui/notices.ts';
+import type { Notice } from '../../ui/feedback/notices.ts';
 import type { App } from '../app.svelte.ts';
 import { t } from './messages.ts';
 

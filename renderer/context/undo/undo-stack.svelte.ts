@@ -4,8 +4,8 @@
  */
 import { SvelteMap } from 'svelte/reactivity';
 import { displayMessageOf } from '../../client/client.ts';
-import type { Notice, notify } from '../../ui/notices.ts';
-import type { Direction } from '../../ui/undo-command.ts';
+import type { Notice, notify } from '../../ui/feedback/notices.ts';
+import type { Direction } from '../../ui/keyboard/undo-command.ts';
 import type { FinalKind } from './final-calls.ts';
 import { t } from './messages.ts';
 

@@ -3,8 +3,8 @@
   import { untrack } from 'svelte';
   import type { BackupState } from '../../../main/contract/index.ts';
   import DiskFolderField from '../../context/DiskFolderField.svelte';
-  import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
-  import Field from '../../ui/Field.svelte';
+  import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
+  import Field from '../../ui/controls/Field.svelte';
   import type { BackupSettings } from './backup-settings.svelte.ts';
   import { isFullPath } from './backup-text.ts';
   import { t } from './messages.ts';

@@ -3,8 +3,8 @@
   import { translated } from '../../../main/shared/phrases.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import Button from '../../ui/Button.svelte';
-  import { relativeTime } from '../../ui/time.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import { relativeTime } from '../../ui/format/time.ts';
   import { t } from './messages.ts';
 
   const { close }: { close: () => void } = $props();

@@ -4,10 +4,10 @@
   import { visible } from '../../../main/shared/visible.ts';
   import { errorText } from '../../client/error-text.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import Button from '../../ui/Button.svelte';
-  import ErrorText from '../../ui/ErrorText.svelte';
-  import { notify } from '../../ui/notices.ts';
-  import { relativeTime } from '../../ui/time.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
+  import { notify } from '../../ui/feedback/notices.ts';
+  import { relativeTime } from '../../ui/format/time.ts';
   import BackupForm from './BackupForm.svelte';
   import { BackupSettings } from './backup-settings.svelte.ts';
   import { backupLabel } from './backup-text.ts';

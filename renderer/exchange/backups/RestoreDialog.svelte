@@ -5,10 +5,10 @@
   import { displayMessageOf } from '../../client/client.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import DiskFolderField from '../../context/DiskFolderField.svelte';
-  import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
-  import ErrorText from '../../ui/ErrorText.svelte';
-  import Field from '../../ui/Field.svelte';
-  import SelectField from '../../ui/SelectField.svelte';
+  import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
+  import Field from '../../ui/controls/Field.svelte';
+  import SelectField from '../../ui/controls/SelectField.svelte';
   import { backupLabel, isFullPath } from './backup-text.ts';
   import { t } from './messages.ts';
 

@@ -1,7 +1,7 @@
 /** Describes backups, and recognizes the paths of their folders. */
 import type { ListedBackup } from '../../../main/contract/index.ts';
 import { visible } from '../../../main/shared/visible.ts';
-import { dateFormat } from '../../ui/date-format.ts';
+import { dateFormat } from '../../ui/format/date-format.ts';
 import { t } from './messages.ts';
 
 /** @param all The backups that are shown together. The team and the device are named only if they differ. */

@@ -2,8 +2,8 @@
   /** Warns on every screen of a mirror that is paused or has failed. */
   import { visibleFolder } from '../../client/folder-names.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import Banner from '../../ui/Banner.svelte';
-  import Button from '../../ui/Button.svelte';
+  import Banner from '../../ui/feedback/Banner.svelte';
+  import Button from '../../ui/controls/Button.svelte';
   import { t } from './messages.ts';
   import { mirrorErrorText, questionText } from './mirror-text.ts';
   import { liveMirrors } from './mirrors.ts';

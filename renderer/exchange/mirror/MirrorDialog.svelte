@@ -8,11 +8,11 @@
   import { getApp } from '../../context/app.svelte.ts';
   import DiskFolderField from '../../context/DiskFolderField.svelte';
   import ExpiryNotice from '../../status/expiry/ExpiryNotice.svelte';
-  import Button from '../../ui/Button.svelte';
-  import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
-  import Dialog from '../../ui/Dialog.svelte';
-  import ErrorText from '../../ui/ErrorText.svelte';
-  import { notify } from '../../ui/notices.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
+  import Dialog from '../../ui/dialogs/Dialog.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
+  import { notify } from '../../ui/feedback/notices.ts';
   import { t } from './messages.ts';
   import { mirrorErrorText, examplesText, questionText } from './mirror-text.ts';
   import MirrorLine from './MirrorLine.svelte';

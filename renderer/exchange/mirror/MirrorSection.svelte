@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A folder's mirror in its settings. */
   import { getApp } from '../../context/app.svelte.ts';
-  import Button from '../../ui/Button.svelte';
+  import Button from '../../ui/controls/Button.svelte';
   import { t } from './messages.ts';
   import MirrorLine from './MirrorLine.svelte';
   import { liveMirrors } from './mirrors.ts';

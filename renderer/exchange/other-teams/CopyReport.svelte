@@ -5,8 +5,8 @@
   import { visible } from '../../../main/shared/visible.ts';
   import { errorText } from '../../client/error-text.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import Progress from '../../ui/Progress.svelte';
-  import { formatSize } from '../../ui/size.ts';
+  import Progress from '../../ui/feedback/Progress.svelte';
+  import { formatSize } from '../../ui/format/size.ts';
   import { isRunning } from './copies.ts';
   import { copyOutcomeText } from './copy-text.ts';
   import { t } from './messages.ts';

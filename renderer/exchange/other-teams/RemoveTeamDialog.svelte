@@ -2,7 +2,7 @@
   import type { LocalTeam } from '../../../main/contract/index.ts';
   import { action } from '../../client/action.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
+  import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
   import { t } from './messages.ts';
   import { teamDisplayName } from './teams.svelte.ts';
 

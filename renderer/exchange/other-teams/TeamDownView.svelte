@@ -3,9 +3,9 @@
   import { visible } from '../../../main/shared/visible.ts';
   import { action } from '../../client/action.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import Button from '../../ui/Button.svelte';
-  import ErrorText from '../../ui/ErrorText.svelte';
-  import Field from '../../ui/Field.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
+  import Field from '../../ui/controls/Field.svelte';
   import TeamSwitcher from './TeamSwitcher.svelte';
   import UnlockWordsDialog from './UnlockWordsDialog.svelte';
   import { t } from './messages.ts';

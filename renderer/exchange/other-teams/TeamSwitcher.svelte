@@ -7,9 +7,9 @@
   import { displayMessageOf } from '../../client/client.ts';
   import { errorText } from '../../client/error-text.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import Badge from '../../ui/Badge.svelte';
+  import Badge from '../../ui/feedback/Badge.svelte';
   import Leaf from '../../ui/Leaf.svelte';
-  import { notify } from '../../ui/notices.ts';
+  import { notify } from '../../ui/feedback/notices.ts';
   import MenuContent from '../../ui/MenuContent.svelte';
   import RemoveTeamDialog from './RemoveTeamDialog.svelte';
   import { t } from './messages.ts';

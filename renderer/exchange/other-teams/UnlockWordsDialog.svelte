@@ -3,9 +3,9 @@
   import type { LocalTeam } from '../../../main/contract/index.ts';
   import { action } from '../../client/action.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
-  import Field from '../../ui/Field.svelte';
-  import WordsField from '../../ui/WordsField.svelte';
+  import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
+  import Field from '../../ui/controls/Field.svelte';
+  import WordsField from '../../ui/words/WordsField.svelte';
   import { t } from './messages.ts';
 
   const { team, onClose }: { team: LocalTeam; onClose: () => void } = $props();

@@ -5,7 +5,7 @@ import { displayMessageOf } from '../../client/client.ts';
 import { errorText } from '../../client/error-text.ts';
 import { followJob, type JobEvents } from '../../client/follow-job.ts';
 import type { App } from '../../context/app.svelte.ts';
-import { notify } from '../../ui/notices.ts';
+import { notify } from '../../ui/feedback/notices.ts';
 import { copyOutcomeText } from './copy-text.ts';
 import { t } from './messages.ts';
 

@@ -6,7 +6,7 @@ import { closingText } from '../../../main/shared/phrases.ts';
 import { visible } from '../../../main/shared/visible.ts';
 import { LiveQuery } from '../../client/live-query.svelte.ts';
 import type { App } from '../../context/app.svelte.ts';
-import { notify } from '../../ui/notices.ts';
+import { notify } from '../../ui/feedback/notices.ts';
 import { notifyWhenCopyEnds, isRunning } from './copies.ts';
 import { t } from './messages.ts';
 

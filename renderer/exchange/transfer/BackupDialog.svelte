@@ -3,10 +3,10 @@
    * Imports a backup file, a daily backup or an archived store: a dry run first, then the import, both with progress.
    */
   import { onDestroy, untrack } from 'svelte';
-  import Button from '../../ui/Button.svelte';
-  import Dialog from '../../ui/Dialog.svelte';
-  import Progress from '../../ui/Progress.svelte';
-  import { formatSize } from '../../ui/size.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import Dialog from '../../ui/dialogs/Dialog.svelte';
+  import Progress from '../../ui/feedback/Progress.svelte';
+  import { formatSize } from '../../ui/format/size.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { BackupImport } from './backup-import.svelte.ts';
   import { countImportChanges, formatLineCount } from '../../client/transfer-text.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Asks which side wins where the file and the table conflict: for all cells, or for each. */
-  import type { CellConflict, SheetCell } from '../../../main/contract/sheet-report.ts';
+  import type { CellConflict, SheetCell } from '../../../main/contract/exchange/sheet-report.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import PreviewTable from './PreviewTable.svelte';
   import SheetQuestion from './SheetQuestion.svelte';

@@ -10,17 +10,17 @@
   /** Exports one folder, or all folders, as a spreadsheet, a backup, a zip or plain files. */
   import { CircleCheck } from '@lucide/svelte';
   import { onDestroy } from 'svelte';
-  import Button from '../../ui/Button.svelte';
-  import ChoiceCard from '../../ui/ChoiceCard.svelte';
-  import Dialog from '../../ui/Dialog.svelte';
-  import Progress from '../../ui/Progress.svelte';
-  import { saveFile } from '../../ui/save-file.ts';
-  import { formatSize } from '../../ui/size.ts';
-  import Spinner from '../../ui/Spinner.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import ChoiceCard from '../../ui/controls/ChoiceCard.svelte';
+  import Dialog from '../../ui/dialogs/Dialog.svelte';
+  import Progress from '../../ui/feedback/Progress.svelte';
+  import { saveFile } from '../../ui/platform/save-file.ts';
+  import { formatSize } from '../../ui/format/size.ts';
+  import Spinner from '../../ui/feedback/Spinner.svelte';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import DiskFolderField from '../../context/DiskFolderField.svelte';
-  import { notify } from '../../ui/notices.ts';
+  import { notify } from '../../ui/feedback/notices.ts';
   import { FileExport } from './file-export.svelte.ts';
   import { exportGapsText } from '../../client/offline-text.ts';
   import { exportName } from '../../client/transfer-text.ts';

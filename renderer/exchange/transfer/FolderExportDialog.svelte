@@ -6,10 +6,10 @@
   import { errorText } from '../../client/error-text.ts';
   import { exportGapsText } from '../../client/offline-text.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import Button from '../../ui/Button.svelte';
-  import Dialog from '../../ui/Dialog.svelte';
-  import Progress from '../../ui/Progress.svelte';
-  import { formatSize } from '../../ui/size.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import Dialog from '../../ui/dialogs/Dialog.svelte';
+  import Progress from '../../ui/feedback/Progress.svelte';
+  import { formatSize } from '../../ui/format/size.ts';
   import ErrorCard from './ErrorCard.svelte';
   import type { FolderExporting } from './folder-export.svelte.ts';
   import { t } from './messages.ts';

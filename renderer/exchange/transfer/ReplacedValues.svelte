@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Lists the values that an import will overwrite. */
-  import type { ReplacedRow } from '../../../main/contract/sheet-report.ts';
+  import type { ReplacedRow } from '../../../main/contract/exchange/sheet-report.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import PreviewTable from './PreviewTable.svelte';
   import { t } from './messages.ts';

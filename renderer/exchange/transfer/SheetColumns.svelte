@@ -2,7 +2,7 @@
   /** Shows the detected sheet, separator, heading row, key column and column kinds, and lets the user override them. */
   import { visible } from '../../../main/shared/visible.ts';
   import type { SheetColumnPreview } from '../../../main/contract/index.ts';
-  import type { SheetWarning } from '../../../main/contract/sheet-report.ts';
+  import type { SheetWarning } from '../../../main/contract/exchange/sheet-report.ts';
   import { LINK_OPTION, type SheetImport } from './sheet-import.svelte.ts';
   import { DECLARED_KINDS } from '../../../main/shared/fields/column-types.ts';
   import { t } from './messages.ts';

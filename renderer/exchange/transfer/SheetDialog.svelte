@@ -2,15 +2,15 @@
   /** Imports a spreadsheet into a folder: a preview of its columns, then the import, then the resulting table. */
   import { FileSpreadsheet } from '@lucide/svelte';
   import { onDestroy } from 'svelte';
-  import Button from '../../ui/Button.svelte';
+  import Button from '../../ui/controls/Button.svelte';
   import CharsetSelect from '../../client/CharsetSelect.svelte';
-  import Dialog from '../../ui/Dialog.svelte';
-  import Field from '../../ui/Field.svelte';
-  import Progress from '../../ui/Progress.svelte';
+  import Dialog from '../../ui/dialogs/Dialog.svelte';
+  import Field from '../../ui/controls/Field.svelte';
+  import Progress from '../../ui/feedback/Progress.svelte';
   import { sanitizeFileName } from '../../content/files/file-title.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { notify } from '../../ui/notices.ts';
+  import { notify } from '../../ui/feedback/notices.ts';
   import { followJob } from '../../client/follow-job.ts';
   import { SheetImport } from './sheet-import.svelte.ts';
   import { saveViewSettings } from '../../workspace/table/view-settings.ts';
@@ -21,7 +21,7 @@
   import { getUploads } from '../../content/files/uploads.svelte.ts';
   import { t } from './messages.ts';
   import { translate } from '../../../main/shared/i18n/translator.ts';
-  import type { RowMessage, SheetReport } from '../../../main/contract/sheet-report.ts';
+  import type { RowMessage, SheetReport } from '../../../main/contract/exchange/sheet-report.ts';
   import { visibleFolder } from '../../client/folder-names.ts';
   import { windowStorage } from '../../client/window-storage.ts';
 

@@ -3,7 +3,7 @@
  * so the page holds only the latest part in memory.
  */
 import type { Api, ExportPart, Params } from '../../../main/contract/index.ts';
-import type { SaveOutcome } from '../../ui/save-file.ts';
+import type { SaveOutcome } from '../../ui/platform/save-file.ts';
 import { transferErrorOf, exportName, fileWriteError, type TransferError } from '../../client/transfer-text.ts';
 import { CallError, displayMessageOf } from '../../client/client.ts';
 import { t } from './messages.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { Monitor, Moon, Sun } from '@lucide/svelte';
-  import ChoiceCard from '../../ui/ChoiceCard.svelte';
+  import ChoiceCard from '../../ui/controls/ChoiceCard.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { getLanguage } from '../../ui/language.svelte.ts';
   import { LANGUAGE_NAMES, type LanguageTag } from '../../../main/shared/i18n/languages.ts';

@@ -2,16 +2,16 @@
   /** A folder's replication settings and their consequences. */
   import { Info, TriangleAlert } from '@lucide/svelte';
   import { onDestroy, untrack } from 'svelte';
-  import Button from '../../ui/Button.svelte';
+  import Button from '../../ui/controls/Button.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { whomToAsk } from '../../status/access/access-text.ts';
   import { BucketSettingsForm } from './bucket-settings.svelte.ts';
   import { explainSettings } from './bucket-text.ts';
-  import { notify } from '../../ui/notices.ts';
+  import { notify } from '../../ui/feedback/notices.ts';
   import BucketFields from './BucketFields.svelte';
   import FolderFiles from './FolderFiles.svelte';
   import Unanswered from '../../context/LoadingState.svelte';
-  import ErrorText from '../../ui/ErrorText.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
   import { preventDefault } from '../../ui/prevent-default.ts';
   import { t } from './messages.ts';
   import { visibleFolder } from '../../client/folder-names.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Settings of the desktop app. */
-  import Button from '../../ui/Button.svelte';
+  import Button from '../../ui/controls/Button.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import type { Switch } from '../../context/desktop.svelte.ts';
   import { t } from './messages.ts';

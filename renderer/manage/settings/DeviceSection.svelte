@@ -1,10 +1,10 @@
 <script lang="ts">
   /** This device's paths, addresses and identity. */
   import { Copy } from '@lucide/svelte';
-  import IconButton from '../../ui/IconButton.svelte';
+  import IconButton from '../../ui/controls/IconButton.svelte';
   import { httpText, keyText } from './access-text.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { copyAndNotify } from '../../ui/notices.ts';
+  import { copyAndNotify } from '../../ui/feedback/notices.ts';
   import { t } from './messages.ts';
 
   const app = getApp();

@@ -1,11 +1,11 @@
 <script lang="ts">
   /** The total size of a folder's files, and its limit. */
   import { action } from '../../client/action.svelte.ts';
-  import Button from '../../ui/Button.svelte';
-  import { formatSize } from '../../ui/size.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import { formatSize } from '../../ui/format/size.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { liveQuery } from '../../client/live-query.svelte.ts';
-  import ErrorText from '../../ui/ErrorText.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
   import { t } from './messages.ts';
 
   interface Props {

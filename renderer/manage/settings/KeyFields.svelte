@@ -1,9 +1,9 @@
 <script lang="ts">
   /** The choice of a key protection, and the fields of a passphrase. */
   import { KeyRound, LockKeyhole, LockOpen } from '@lucide/svelte';
-  import ChoiceCard from '../../ui/ChoiceCard.svelte';
-  import ErrorText from '../../ui/ErrorText.svelte';
-  import Field from '../../ui/Field.svelte';
+  import ChoiceCard from '../../ui/controls/ChoiceCard.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
+  import Field from '../../ui/controls/Field.svelte';
   import type { ProtectionChoice } from './access-text.ts';
   import type { KeyProtection } from './key-protection.svelte.ts';
   import { t } from './messages.ts';

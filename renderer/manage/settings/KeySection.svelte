@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Shows and changes the protection of this device's key file. */
-  import Button from '../../ui/Button.svelte';
+  import Button from '../../ui/controls/Button.svelte';
   import { preventDefault } from '../../ui/prevent-default.ts';
   import { protectionChoices } from './access-text.ts';
   import { getApp } from '../../context/app.svelte.ts';

@@ -1,12 +1,12 @@
 <script lang="ts">
   /** Edits the names of this device and its user. */
   import { untrack } from 'svelte';
-  import Button from '../../ui/Button.svelte';
-  import ErrorText from '../../ui/ErrorText.svelte';
-  import Field from '../../ui/Field.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
+  import Field from '../../ui/controls/Field.svelte';
   import { writerAt, writerText } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { notify } from '../../ui/notices.ts';
+  import { notify } from '../../ui/feedback/notices.ts';
   import { OwnNames } from './own-names.svelte.ts';
   import SamePersonDialog from './SamePersonDialog.svelte';
   import { t } from './messages.ts';

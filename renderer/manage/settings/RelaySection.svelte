@@ -2,10 +2,10 @@
   /** Makes this device a relay, and lists the steps that remain outside Ringleaf. */
   import { untrack } from 'svelte';
   import { getApp } from '../../context/app.svelte.ts';
-  import Button from '../../ui/Button.svelte';
-  import Field from '../../ui/Field.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import Field from '../../ui/controls/Field.svelte';
   import Message from '../../ui/Message.svelte';
-  import { notify } from '../../ui/notices.ts';
+  import { notify } from '../../ui/feedback/notices.ts';
   import { t } from './messages.ts';
   import { RelayForm } from './relay-form.svelte.ts';
   import SwitchRow from './SwitchRow.svelte';

@@ -3,8 +3,8 @@
   import { visible } from '../../../main/shared/visible.ts';
   import { formatNames } from '../../client/format-names.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import ChoiceCard from '../../ui/ChoiceCard.svelte';
-  import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
+  import ChoiceCard from '../../ui/controls/ChoiceCard.svelte';
+  import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
   import { t } from './messages.ts';
 
   interface Props {

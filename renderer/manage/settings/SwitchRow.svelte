@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A switch with its label, hint and error. */
   import type { HTMLInputAttributes } from 'svelte/elements';
-  import ErrorText from '../../ui/ErrorText.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
 
   interface Props extends HTMLInputAttributes {
     label: string;

@@ -1,6 +1,6 @@
 /** Text about this device's HTTP access and key file. It states only what the member has verified. */
 import type { AccessInfo } from '../../../main/contract/index.ts';
-import type { KeychainStatus } from '../../../main/contract/desktop.ts';
+import type { KeychainStatus } from '../../../main/contract/device/desktop.ts';
 import { t } from './messages.ts';
 
 export interface AccessText {

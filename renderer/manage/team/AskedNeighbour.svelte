@@ -1,10 +1,10 @@
 <script lang="ts">
   /** Shows the progress of a request to join a nearby team, and the verification words. */
   import type { AskedNeighbour } from '../../../main/contract/index.ts';
-  import Button from '../../ui/Button.svelte';
-  import ErrorText from '../../ui/ErrorText.svelte';
-  import MemberWords from '../../ui/MemberWords.svelte';
-  import Spinner from '../../ui/Spinner.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
+  import MemberWords from '../../ui/words/MemberWords.svelte';
+  import Spinner from '../../ui/feedback/Spinner.svelte';
   import type { Neighbours } from './neighbours.svelte.ts';
   import type { Welcome } from './welcome.svelte.ts';
   import { translated } from '../../../main/shared/phrases.ts';

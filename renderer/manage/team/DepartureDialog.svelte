@@ -2,7 +2,7 @@
   import { writerAt, writerText } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import RevokesWords from '../../status/access/RevokesWords.svelte';
-  import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
+  import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
   import type { Departure } from './departure.svelte.ts';
   import AffectedDevices from './people/AffectedDevices.svelte';
   import { t } from './messages.ts';

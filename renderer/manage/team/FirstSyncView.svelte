@@ -1,8 +1,8 @@
 <script lang="ts">
   /** Shows the progress of the first sync, or connection help if no device is reachable. */
   import { onDestroy, untrack, type Snippet } from 'svelte';
-  import Button from '../../ui/Button.svelte';
-  import Progress from '../../ui/Progress.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import Progress from '../../ui/feedback/Progress.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { Doctor } from '../../status/diagnostics/doctor.svelte.ts';
   import { firstSyncText } from './first-sync-text.ts';

@@ -2,8 +2,8 @@
   import { MailOpen, UserCheck } from '@lucide/svelte';
   import type { InviteInfo, MemberInfo } from '../../../main/contract/index.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import Button from '../../ui/Button.svelte';
-  import MemberWords from '../../ui/MemberWords.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import MemberWords from '../../ui/words/MemberWords.svelte';
 
   import { writerBy, writerText } from '../../client/writer.ts';
   import Message from '../../ui/Message.svelte';

@@ -3,13 +3,13 @@
   import { MailX } from '@lucide/svelte';
   import { itemAction } from '../../client/action.svelte.ts';
   import { liveQuery } from '../../client/live-query.svelte.ts';
-  import Button from '../../ui/Button.svelte';
-  import Drawer from '../../ui/Drawer.svelte';
-  import EmptyState from '../../ui/EmptyState.svelte';
-  import ErrorText from '../../ui/ErrorText.svelte';
-  import Spinner from '../../ui/Spinner.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import Drawer from '../../ui/dialogs/Drawer.svelte';
+  import EmptyState from '../../ui/feedback/EmptyState.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
+  import Spinner from '../../ui/feedback/Spinner.svelte';
   import { getApp } from '../../context/app.svelte.ts';
-  import { notify } from '../../ui/notices.ts';
+  import { notify } from '../../ui/feedback/notices.ts';
   import InvitationItem from './InvitationItem.svelte';
   import { t } from './messages.ts';
 

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { Check, Copy, UserCheck } from '@lucide/svelte';
   import { onDestroy } from 'svelte';
-  import Button from '../../ui/Button.svelte';
-  import Dialog from '../../ui/Dialog.svelte';
-  import ErrorText from '../../ui/ErrorText.svelte';
-  import MemberWords from '../../ui/MemberWords.svelte';
-  import Spinner from '../../ui/Spinner.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import Dialog from '../../ui/dialogs/Dialog.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
+  import MemberWords from '../../ui/words/MemberWords.svelte';
+  import Spinner from '../../ui/feedback/Spinner.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import AccessChoice from '../../status/access/AccessChoice.svelte';
   import { Grant } from '../../status/access/grant.svelte.ts';

@@ -2,8 +2,8 @@
   /** Reads an invitation from an image of its QR code, chosen as a file or pasted anywhere on the page. */
   import { QrCode } from '@lucide/svelte';
   import { action } from '../../client/action.svelte.ts';
-  import Button from '../../ui/Button.svelte';
-  import ErrorText from '../../ui/ErrorText.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
   import { t } from './messages.ts';
 
   interface Props {

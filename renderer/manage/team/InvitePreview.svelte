@@ -2,7 +2,7 @@
   /** Previews an invitation. Its content is unverified until the users compare the verification words. */
   import { TriangleAlert } from '@lucide/svelte';
   import type { InviteFacts } from '../../../main/contract/index.ts';
-  import MemberWords from '../../ui/MemberWords.svelte';
+  import MemberWords from '../../ui/words/MemberWords.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import Message from '../../ui/Message.svelte';
   import TimeMessage from './TimeMessage.svelte';

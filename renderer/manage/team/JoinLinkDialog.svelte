@@ -2,11 +2,11 @@
   /** Asks before using a `ringleaf://join/…` link, since any web page can contain one. */
   import { untrack } from 'svelte';
   import { action } from '../../client/action.svelte.ts';
-  import Button from '../../ui/Button.svelte';
-  import Dialog from '../../ui/Dialog.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import Dialog from '../../ui/dialogs/Dialog.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { teamsOf } from '../../exchange/other-teams/teams.svelte.ts';
-  import ErrorText from '../../ui/ErrorText.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
   import { Welcome } from './welcome.svelte.ts';
   import InviteSaying from './InvitePreview.svelte';
   import PersonField from './PersonField.svelte';

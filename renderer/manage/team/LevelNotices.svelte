@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Names the devices that need an update, and reports a device that was too old to join. */
   import { outdatedDevices } from '../../../main/shared/outdated-devices.ts';
-  import Banner from '../../ui/Banner.svelte';
+  import Banner from '../../ui/feedback/Banner.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { t } from './messages.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { CircleCheck, CircleDashed, CircleHelp, CircleOff } from '@lucide/svelte';
   import type { MemberInfo } from '../../../main/contract/index.ts';
-  import { formatLastSeen } from '../../ui/durations.ts';
+  import { formatLastSeen } from '../../ui/format/durations.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { t } from './messages.ts';
 

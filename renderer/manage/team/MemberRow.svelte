@@ -2,9 +2,9 @@
   import { Laptop } from '@lucide/svelte';
   import type { MemberInfo } from '../../../main/contract/index.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import Badge from '../../ui/Badge.svelte';
-  import Button from '../../ui/Button.svelte';
-  import MemberWords from '../../ui/MemberWords.svelte';
+  import Badge from '../../ui/feedback/Badge.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import MemberWords from '../../ui/words/MemberWords.svelte';
   import { clockWarning } from '../../client/doctor-text.ts';
   import { writerAt, writerText } from '../../client/writer.ts';
   import { hrefOf } from '../../context/router.svelte.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
   /** Lists nearby teams that currently accept join requests. */
   import { Radar, TriangleAlert } from '@lucide/svelte';
-  import Button from '../../ui/Button.svelte';
-  import ErrorText from '../../ui/ErrorText.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
   import type { Neighbours } from './neighbours.svelte.ts';
   import type { Welcome } from './welcome.svelte.ts';
   import PersonField from './PersonField.svelte';

@@ -1,12 +1,12 @@
 <script lang="ts">
   /** Lets a nearby computer ask to join, and shows the verification words. */
   import { DoorOpen } from '@lucide/svelte';
-  import Button from '../../ui/Button.svelte';
-  import ErrorText from '../../ui/ErrorText.svelte';
-  import MemberWords from '../../ui/MemberWords.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
+  import MemberWords from '../../ui/words/MemberWords.svelte';
   import { writerAt, writerParts } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { notify } from '../../ui/notices.ts';
+  import { notify } from '../../ui/feedback/notices.ts';
   import AccessChoice from '../../status/access/AccessChoice.svelte';
   import { Grant } from '../../status/access/grant.svelte.ts';
   import { getPairingHost } from './pairing-host.svelte.ts';

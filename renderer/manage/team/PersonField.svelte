@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The optional field for the user's name, prefilled if a name was saved earlier. */
-  import Field from '../../ui/Field.svelte';
+  import Field from '../../ui/controls/Field.svelte';
   import type { Welcome } from './welcome.svelte.ts';
   import { t } from './messages.ts';
 

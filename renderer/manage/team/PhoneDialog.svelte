@@ -2,10 +2,10 @@
   import { Check, TriangleAlert } from '@lucide/svelte';
   import type { NewPhone, Phones } from '../../../main/contract/index.ts';
   import { action } from '../../client/action.svelte.ts';
-  import Button from '../../ui/Button.svelte';
-  import Dialog from '../../ui/Dialog.svelte';
-  import ErrorText from '../../ui/ErrorText.svelte';
-  import Field from '../../ui/Field.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import Dialog from '../../ui/dialogs/Dialog.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
+  import Field from '../../ui/controls/Field.svelte';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Later from '../../ui/Lazy.svelte';

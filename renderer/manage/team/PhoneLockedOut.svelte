@@ -2,7 +2,7 @@
   /** The only screen that a phone sees once its key is invalid. */
   import { Lock } from '@lucide/svelte';
   import { t } from '../../context/messages.ts';
-  import EmptyState from '../../ui/EmptyState.svelte';
+  import EmptyState from '../../ui/feedback/EmptyState.svelte';
 </script>
 
 <main data-testid="not-let-in">

@@ -6,10 +6,10 @@
   import { itemAction } from '../../client/action.svelte.ts';
   import type { LiveQuery } from '../../client/live-query.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import Badge from '../../ui/Badge.svelte';
-  import Button from '../../ui/Button.svelte';
-  import ErrorText from '../../ui/ErrorText.svelte';
-  import IconButton from '../../ui/IconButton.svelte';
+  import Badge from '../../ui/feedback/Badge.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
+  import IconButton from '../../ui/controls/IconButton.svelte';
   import PhonePersonDialog from './people/PhonePersonDialog.svelte';
   import type { Phone } from './people/groups.ts';
   import TimeMessage from './TimeMessage.svelte';

@@ -3,9 +3,9 @@
   import { Smartphone } from '@lucide/svelte';
   import type { Phones } from '../../../main/contract/index.ts';
   import { type LiveQuery, liveQuery } from '../../client/live-query.svelte.ts';
-  import Button from '../../ui/Button.svelte';
+  import Button from '../../ui/controls/Button.svelte';
   import { getApp } from '../../context/app.svelte.ts';
-  import ErrorText from '../../ui/ErrorText.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
   import CertificateDialog from './certificate/CertificateDialog.svelte';
   import { t as certificateText } from './certificate/messages.ts';
   import PhoneDialog from './PhoneDialog.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import Dialog from '../../ui/Dialog.svelte';
+  import Dialog from '../../ui/dialogs/Dialog.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { Welcome } from './welcome.svelte.ts';
   import WelcomeForm from './WelcomeForm.svelte';

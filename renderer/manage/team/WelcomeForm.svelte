@@ -1,6 +1,6 @@
 <script lang="ts">
-  import Button from '../../ui/Button.svelte';
-  import Field from '../../ui/Field.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import Field from '../../ui/controls/Field.svelte';
   import { preventDefault } from '../../ui/prevent-default.ts';
   import { untrack } from 'svelte';
   import type { Welcome } from './welcome.svelte.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { Link, Users } from '@lucide/svelte';
   import { onDestroy, onMount, type Snippet } from 'svelte';
-  import Button from '../../ui/Button.svelte';
+  import Button from '../../ui/controls/Button.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { Neighbours } from './neighbours.svelte.ts';
   import { Welcome } from './welcome.svelte.ts';

@@ -2,7 +2,7 @@
   /** Chooses what a new device may do. While access is off, a limit offers to switch it on. */
   import type { Access } from '../../../main/contract/index.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import Button from '../../ui/Button.svelte';
+  import Button from '../../ui/controls/Button.svelte';
   import { ACCESS_OPTIONS } from './access-text.ts';
   import EnableAccess from './EnableAccess.svelte';
   import { t } from './messages.ts';

@@ -1,9 +1,9 @@
 <script lang="ts">
   /** The section of Team that switches access on, and then says what this device may do. */
   import { getApp } from '../../context/app.svelte.ts';
-  import Button from '../../ui/Button.svelte';
-  import Dialog from '../../ui/Dialog.svelte';
-  import { notify } from '../../ui/notices.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import Dialog from '../../ui/dialogs/Dialog.svelte';
+  import { notify } from '../../ui/feedback/notices.ts';
   import { whomToAsk } from './access-text.ts';
   import EnableAccess from './EnableAccess.svelte';
   import { t } from './messages.ts';

@@ -3,8 +3,8 @@
   import { action } from '../../client/action.svelte.ts';
   import { formatNames } from '../../client/format-names.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import Button from '../../ui/Button.svelte';
-  import ErrorText from '../../ui/ErrorText.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
   import { t } from './messages.ts';
 
   interface Props {

@@ -2,9 +2,9 @@
   /** Takes the recovery words, and makes this device an administrator. An administrator only checks them. */
   import { action } from '../../client/action.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
-  import { notify } from '../../ui/notices.ts';
-  import WordsField from '../../ui/WordsField.svelte';
+  import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
+  import { notify } from '../../ui/feedback/notices.ts';
+  import WordsField from '../../ui/words/WordsField.svelte';
   import { t } from './messages.ts';
 
   const { onClose }: { onClose: () => void } = $props();

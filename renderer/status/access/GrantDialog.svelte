@@ -4,7 +4,7 @@
   import type { Params } from '../../../main/contract/index.ts';
   import { action } from '../../client/action.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
+  import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
   import RevokesWords from './RevokesWords.svelte';
 
   interface Props {

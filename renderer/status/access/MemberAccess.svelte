@@ -4,8 +4,8 @@
   import { displayMessageOf } from '../../client/client.ts';
   import { writerAt, writerText } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import Badge from '../../ui/Badge.svelte';
-  import { notify } from '../../ui/notices.ts';
+  import Badge from '../../ui/feedback/Badge.svelte';
+  import { notify } from '../../ui/feedback/notices.ts';
   import { adminsAmong } from './access-text.ts';
   import AccessMenu from './AccessMenu.svelte';
   import GrantDialog from './GrantDialog.svelte';

@@ -3,7 +3,7 @@
   import type { MemberInfo } from '../../../main/contract/index.ts';
   import { writerAt, writerText } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import Button from '../../ui/Button.svelte';
+  import Button from '../../ui/controls/Button.svelte';
   import GrantDialog from './GrantDialog.svelte';
   import { t } from './messages.ts';
 

@@ -3,10 +3,10 @@
   import { untrack } from 'svelte';
   import { action } from '../../client/action.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import Button from '../../ui/Button.svelte';
-  import Dialog from '../../ui/Dialog.svelte';
-  import ErrorText from '../../ui/ErrorText.svelte';
-  import WordsSheet from '../../ui/WordsSheet.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import Dialog from '../../ui/dialogs/Dialog.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
+  import WordsSheet from '../../ui/words/WordsSheet.svelte';
   import { t } from './messages.ts';
 
   interface Props {

@@ -3,8 +3,8 @@
   import { ArchiveRestore, Eye } from '@lucide/svelte';
   import type { SetAsideStore } from '../../../main/contract/index.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import Banner from '../../ui/Banner.svelte';
-  import Button from '../../ui/Button.svelte';
+  import Banner from '../../ui/feedback/Banner.svelte';
+  import Button from '../../ui/controls/Button.svelte';
   import { whomToAsk } from './access-text.ts';
   import { t } from './messages.ts';
   import { windowStorage } from '../../client/window-storage.ts';

@@ -2,7 +2,7 @@
   /** Says whether the team has recovery words, and offers to create or enter them. */
   import { formatNames } from '../../client/format-names.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import Button from '../../ui/Button.svelte';
+  import Button from '../../ui/controls/Button.svelte';
   import { adminsAmong } from './access-text.ts';
   import EnterWordsDialog from './EnterWordsDialog.svelte';
   import { t } from './messages.ts';

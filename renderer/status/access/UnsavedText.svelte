@@ -1,11 +1,11 @@
 <script lang="ts">
   /** Offers the typing that a demotion left unsaved, for copying or as a file. */
   import { fileWriteError } from '../../client/transfer-text.ts';
-  import Banner from '../../ui/Banner.svelte';
-  import Button from '../../ui/Button.svelte';
+  import Banner from '../../ui/feedback/Banner.svelte';
+  import Button from '../../ui/controls/Button.svelte';
   import Message from '../../ui/Message.svelte';
-  import { notify, copyAndNotify } from '../../ui/notices.ts';
-  import { saveFile } from '../../ui/save-file.ts';
+  import { notify, copyAndNotify } from '../../ui/feedback/notices.ts';
+  import { saveFile } from '../../ui/platform/save-file.ts';
   import { t } from './messages.ts';
 
   interface Props {

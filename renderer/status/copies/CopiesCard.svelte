@@ -2,11 +2,11 @@
   /** Shows which devices hold the current version of a record, and how the others will receive it. */
   import { CircleHelp, HardDrive, HardDriveDownload, Hourglass, RefreshCw } from '@lucide/svelte';
   import { onDestroy, untrack } from 'svelte';
-  import Avatar from '../../ui/Avatar.svelte';
-  import Button from '../../ui/Button.svelte';
-  import IconButton from '../../ui/IconButton.svelte';
-  import Spinner from '../../ui/Spinner.svelte';
-  import { formatDuration } from '../../ui/durations.ts';
+  import Avatar from '../../ui/people/Avatar.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import IconButton from '../../ui/controls/IconButton.svelte';
+  import Spinner from '../../ui/feedback/Spinner.svelte';
+  import { formatDuration } from '../../ui/format/durations.ts';
   import { summaryText } from './copy-summary.ts';
   import { copyRows, copySummary, copyStateText, type CopyRow } from './copy-rows.ts';
   import { getApp } from '../../context/app.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { Check, CircleAlert, CircleDashed, LoaderCircle, Pencil, ShieldCheck } from '@lucide/svelte';
-  import Badge from '../../ui/Badge.svelte';
+  import Badge from '../../ui/feedback/Badge.svelte';
   import type { SavedKind, SavedState } from './saved-state.ts';
   import { t } from './messages.ts';
 

@@ -1,5 +1,5 @@
 import { formatNames } from '../../client/format-names.ts';
-import { compareNames } from '../../ui/name-order.ts';
+import { compareNames } from '../../ui/format/name-order.ts';
 import { t } from './messages.ts';
 
 /**

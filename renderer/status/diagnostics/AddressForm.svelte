@@ -1,8 +1,8 @@
 <script lang="ts">
   import { CircleCheck, CircleX, X } from '@lucide/svelte';
-  import Button from '../../ui/Button.svelte';
-  import Field from '../../ui/Field.svelte';
-  import IconButton from '../../ui/IconButton.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import Field from '../../ui/controls/Field.svelte';
+  import IconButton from '../../ui/controls/IconButton.svelte';
   import { preventDefault } from '../../ui/prevent-default.ts';
   import type { Doctor } from './doctor.svelte.ts';
   import type { DialResult } from '../../../main/contract/index.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Connection help. It refreshes the doctor's report while it is open. */
   import { onDestroy } from 'svelte';
-  import Drawer from '../../ui/Drawer.svelte';
+  import Drawer from '../../ui/dialogs/Drawer.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { Doctor, doctorSummaryText } from './doctor.svelte.ts';
   import AddressForm from './AddressForm.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import ErrorText from '../../ui/ErrorText.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
   import type { Doctor } from './doctor.svelte.ts';
-  import Spinner from '../../ui/Spinner.svelte';
+  import Spinner from '../../ui/feedback/Spinner.svelte';
   import FindingCard from './FindingCard.svelte';
   import { t } from './messages.ts';
 

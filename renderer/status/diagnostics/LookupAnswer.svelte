@@ -2,12 +2,12 @@
   /** Shows the position, the replicas and the versions of the key that was looked up. */
   import { RefreshCw, X } from '@lucide/svelte';
   import type { MemberInfo } from '../../../main/contract/index.ts';
-  import IconButton from '../../ui/IconButton.svelte';
-  import Spinner from '../../ui/Spinner.svelte';
+  import IconButton from '../../ui/controls/IconButton.svelte';
+  import Spinner from '../../ui/feedback/Spinner.svelte';
   import { replicasOf } from './ownership.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
-  import ErrorText from '../../ui/ErrorText.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
   import type { RingScreen } from './ring.svelte.ts';
   import VectorTable from './VectorTable.svelte';
   import Message from '../../ui/Message.svelte';

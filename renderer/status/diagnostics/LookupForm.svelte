@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A form for entering the key to show on the ring, as `bucket/key`. */
-  import Button from '../../ui/Button.svelte';
-  import SearchField from '../../ui/SearchField.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import SearchField from '../../ui/controls/SearchField.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { isForScreen } from '../../context/shortcuts.ts';
   import { t } from './messages.ts';

@@ -2,9 +2,9 @@
   /** The Ring screen. It shows partition ownership as a diagram or as tables, and can locate one key. */
   import { CircleDashed, Table2 } from '@lucide/svelte';
   import { onDestroy, untrack } from 'svelte';
-  import Banner from '../../ui/Banner.svelte';
-  import Button from '../../ui/Button.svelte';
-  import Kbd from '../../ui/Kbd.svelte';
+  import Banner from '../../ui/feedback/Banner.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import Kbd from '../../ui/keyboard/Kbd.svelte';
   import { coverageOf, coverageText, groupPartitionsByOwners, ringMembers } from './ownership.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { RingScreen } from './ring.svelte.ts';

@@ -5,7 +5,7 @@
   import { formatExceptions, nameActors } from '../../../main/shared/version-vector.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import RelativeTime from '../../context/RelativeTime.svelte';
-  import Badge from '../../ui/Badge.svelte';
+  import Badge from '../../ui/feedback/Badge.svelte';
   import { colourOf } from './member-labels.ts';
   import { t } from './messages.ts';
   import type { ReplicaRow } from './ownership.ts';

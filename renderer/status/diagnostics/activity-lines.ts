@@ -3,7 +3,7 @@
  * an import does not flood the list.
  */
 import type { ActivityEntry, KeyName } from '../../../main/contract/index.ts';
-import { dateFormat } from '../../ui/date-format.ts';
+import { dateFormat } from '../../ui/format/date-format.ts';
 import { t } from './messages.ts';
 import { isDepartureEntry, isSameBatch, movesOnce, moveText } from './move-lines.ts';
 import { folderName, visibleFolder, visiblePlace } from '../../client/folder-names.ts';

@@ -2,7 +2,7 @@
 import type { DialResult, DoctorReport } from '../../../main/contract/index.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { displayMessageOf } from '../../client/client.ts';
-import type { Finding, FindingTexts } from '../../../main/contract/doctor-report.ts';
+import type { Finding, FindingTexts } from '../../../main/contract/status/doctor-report.ts';
 import { type Text, translated } from '../../../main/shared/phrases.ts';
 import { visible } from '../../../main/shared/visible.ts';
 import { LiveQuery, type QueryEvents } from '../../client/live-query.svelte.ts';

@@ -3,9 +3,9 @@
   import { errorText } from '../../client/error-text.ts';
   import { liveQuery } from '../../client/live-query.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import Banner from '../../ui/Banner.svelte';
-  import Button from '../../ui/Button.svelte';
-  import Progress from '../../ui/Progress.svelte';
+  import Banner from '../../ui/feedback/Banner.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import Progress from '../../ui/feedback/Progress.svelte';
   import { t } from './messages.ts';
 
   const app = getApp();

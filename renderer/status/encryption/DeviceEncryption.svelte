@@ -2,7 +2,7 @@
   /** A device's encryption in Team, as a button that opens the explanation. */
   import type { MemberInfo } from '../../../main/contract/index.ts';
   import { writerAt, writerText } from '../../client/writer.ts';
-  import Dialog from '../../ui/Dialog.svelte';
+  import Dialog from '../../ui/dialogs/Dialog.svelte';
   import EncryptionAdvice from './EncryptionAdvice.svelte';
   import EncryptionIcon from './EncryptionIcon.svelte';
   import { indicatorOf } from './indicator.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Explains a device's report, and lists the steps for its system. */
   import type { DiskEncryption } from '../../../main/contract/index.ts';
-  import { exactTime } from '../../ui/time.ts';
+  import { exactTime } from '../../ui/format/time.ts';
   import { indicatorOf } from './indicator.ts';
   import { t } from './messages.ts';
 

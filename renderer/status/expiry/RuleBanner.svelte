@@ -1,7 +1,7 @@
 <script lang="ts">
   /** States a rule of expiry: above its folder, or as a warning before something comes under it. */
   import type { Expiry } from '../../../main/contract/index.ts';
-  import Banner from '../../ui/Banner.svelte';
+  import Banner from '../../ui/feedback/Banner.svelte';
   import { t } from './messages.ts';
   import { problemTexts, ruleText } from './rule-text.ts';
 

@@ -4,8 +4,8 @@
   import { visible } from '../../../main/shared/visible.ts';
   import { withoutKeyMarks } from '../../../main/shared/meaning/rows.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import Button from '../../ui/Button.svelte';
-  import { formatSize } from '../../ui/size.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import { formatSize } from '../../ui/format/size.ts';
   import { localFilesOf, movableOfPlace } from './local-files.svelte.ts';
   import { blockedText } from './state-text.ts';
   import { t } from './messages.ts';

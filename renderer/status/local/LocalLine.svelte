@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import type { KeyName } from '../../../main/contract/index.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import Button from '../../ui/Button.svelte';
+  import Button from '../../ui/controls/Button.svelte';
   import { localFilesOf } from './local-files.svelte.ts';
   import { blockedText, ICONS, markOf, localFileStateText } from './state-text.ts';
 

@@ -6,7 +6,7 @@ import { isChange, displayMessageOf } from '../../client/client.ts';
 import { LiveQuery } from '../../client/live-query.svelte.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { movableContains, type Movable } from '../../context/movable.ts';
-import { notify } from '../../ui/notices.ts';
+import { notify } from '../../ui/feedback/notices.ts';
 import { t } from './messages.ts';
 
 type LocalPorts = Pick<App, 'onEvent' | 'onReconnect'> & {

@@ -1,7 +1,7 @@
 /** The icon and the texts for a file's state. */
 import { Check, CircleArrowDown, CircleDashed, Network, Pin } from '@lucide/svelte';
 import type { LocalCopies, LocalFile } from '../../../main/contract/index.ts';
-import { formatSize } from '../../ui/size.ts';
+import { formatSize } from '../../ui/format/size.ts';
 import { t } from './messages.ts';
 
 export const ICONS = { here: Check, kept: Pin, fetching: CircleArrowDown, partly: CircleDashed, elsewhere: Network };

@@ -1,8 +1,8 @@
 <script lang="ts">
   /** The team's other devices in the status panel, the offline ones first. */
   import { getApp } from '../../context/app.svelte.ts';
-  import Button from '../../ui/Button.svelte';
-  import { formatDuration } from '../../ui/durations.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import { formatDuration } from '../../ui/format/durations.ts';
   import { getIsolation } from '../copies/isolated.svelte.ts';
   import { getOfflineDevices } from '../copies/offline-devices.svelte.ts';
   import { offlineNotice } from '../copies/offline-notice.ts';

@@ -7,8 +7,8 @@
   import { jobTitle } from '../../context/job-text.ts';
   import { isWorking } from '../../context/jobs.svelte.ts';
   import RelativeTime from '../../context/RelativeTime.svelte';
-  import Button from '../../ui/Button.svelte';
-  import Progress from '../../ui/Progress.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import Progress from '../../ui/feedback/Progress.svelte';
   import { t } from './messages.ts';
 
   const SHOWN_AT_FIRST = 3;

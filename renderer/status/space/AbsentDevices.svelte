@@ -2,10 +2,10 @@
   /** Names the devices whose long absence keeps deleted data on every disk, and offers to remove them. */
   import { action } from '../../client/action.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import Banner from '../../ui/Banner.svelte';
-  import Button from '../../ui/Button.svelte';
-  import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
-  import { notify } from '../../ui/notices.ts';
+  import Banner from '../../ui/feedback/Banner.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
+  import { notify } from '../../ui/feedback/notices.ts';
   import { t } from './messages.ts';
 
   /** The longest absences come first. More rows would displace the page. */

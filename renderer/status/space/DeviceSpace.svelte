@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The use of this device's disk. */
   import type { DeviceSpace } from '../../../main/contract/index.ts';
-  import { formatSize } from '../../ui/size.ts';
+  import { formatSize } from '../../ui/format/size.ts';
   import { t } from './messages.ts';
 
   interface Props {

@@ -5,10 +5,10 @@
   import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { action } from '../../client/action.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
-  import ErrorText from '../../ui/ErrorText.svelte';
-  import { notify } from '../../ui/notices.ts';
-  import { formatSize } from '../../ui/size.ts';
+  import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
+  import { notify } from '../../ui/feedback/notices.ts';
+  import { formatSize } from '../../ui/format/size.ts';
   import { t } from './messages.ts';
   import { visibleFolder } from '../../client/folder-names.ts';
 

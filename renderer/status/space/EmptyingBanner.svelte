@@ -4,8 +4,8 @@
   import { formatNames } from '../../client/format-names.ts';
   import { liveQuery } from '../../client/live-query.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import Banner from '../../ui/Banner.svelte';
-  import { formatSize } from '../../ui/size.ts';
+  import Banner from '../../ui/feedback/Banner.svelte';
+  import { formatSize } from '../../ui/format/size.ts';
   import { t } from './messages.ts';
 
   interface Props {

@@ -5,8 +5,8 @@
   import { keyId } from '../../../main/shared/same-key.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
-  import Button from '../../ui/Button.svelte';
-  import { formatSize } from '../../ui/size.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import { formatSize } from '../../ui/format/size.ts';
   import { t } from './messages.ts';
   import { visibleFolder } from '../../client/folder-names.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** A binary version: its kind and size, and its picture if it is one. */
-  import { formatSize } from '../../ui/size.ts';
+  import { formatSize } from '../../ui/format/size.ts';
   import { fileKindLabel } from '../../content/files/kinds.ts';
   import { columnBytes } from './documents/versions.ts';
   import type { Column } from './model/siblings.ts';

@@ -5,9 +5,9 @@
   import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { action } from '../../client/action.svelte.ts';
   import { errorText } from '../../client/error-text.ts';
-  import Button from '../../ui/Button.svelte';
-  import Dialog from '../../ui/Dialog.svelte';
-  import ErrorText from '../../ui/ErrorText.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import Dialog from '../../ui/dialogs/Dialog.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
   import { rowId } from './model/conflict-summary.ts';
   import type { Bulk } from './bulk-merge.svelte.ts';
   import SafeItem from './BulkMergeItem.svelte';

@@ -2,8 +2,8 @@
   /** A version's header: author, device and time, any clock warning, and a "Take all" button. */
   import { ClockAlert, Trash2 } from '@lucide/svelte';
   import type { MemberInfo } from '../../../main/contract/index.ts';
-  import Avatar from '../../ui/Avatar.svelte';
-  import { exactTime } from '../../ui/time.ts';
+  import Avatar from '../../ui/people/Avatar.svelte';
+  import { exactTime } from '../../ui/format/time.ts';
   import { formatTimestamp } from '../../client/timestamps.ts';
   import { clockEvidence } from './model/clock-evidence.ts';
   import type { Column } from './model/siblings.ts';

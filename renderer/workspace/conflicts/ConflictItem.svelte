@@ -3,7 +3,7 @@
   import { CircleHelp, CloudOff, Sparkles } from '@lucide/svelte';
   import { untrack } from 'svelte';
   import type { ConflictRow } from '../../../main/contract/index.ts';
-  import Badge from '../../ui/Badge.svelte';
+  import Badge from '../../ui/feedback/Badge.svelte';
   import RelativeTime from '../../context/RelativeTime.svelte';
   import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { writerShort, writerText } from '../../client/writer.ts';

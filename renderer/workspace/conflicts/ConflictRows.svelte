@@ -5,7 +5,7 @@
   import type { ConflictRow } from '../../../main/contract/index.ts';
   import { rowId } from './model/conflict-summary.ts';
   import type { Inbox } from './inbox.svelte.ts';
-  import { notify } from '../../ui/notices.ts';
+  import { notify } from '../../ui/feedback/notices.ts';
   import { displayMessageOf } from '../../client/client.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { isForScreen } from '../../context/shortcuts.ts';

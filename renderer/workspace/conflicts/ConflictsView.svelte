@@ -2,10 +2,10 @@
   /** The Inbox's section "To merge": all keys that have more than one version. */
   import { CircleCheck, Sparkles } from '@lucide/svelte';
   import { onDestroy } from 'svelte';
-  import Banner from '../../ui/Banner.svelte';
-  import Button from '../../ui/Button.svelte';
-  import EmptySection from '../../ui/EmptySection.svelte';
-  import Kbd from '../../ui/Kbd.svelte';
+  import Banner from '../../ui/feedback/Banner.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import EmptySection from '../../ui/feedback/EmptySection.svelte';
+  import Kbd from '../../ui/keyboard/Kbd.svelte';
   import { followJob } from '../../client/follow-job.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { provideFieldLabels } from '../../content/columns/field-labels.ts';

@@ -4,7 +4,7 @@
   import type { Decision } from '../../../main/shared/merge/decision.ts';
   import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { writersShort } from '../../client/writer-lists.ts';
-  import Button from '../../ui/Button.svelte';
+  import Button from '../../ui/controls/Button.svelte';
   import BytesShown from './BinaryPreview.svelte';
   import ColumnLabel from './ColumnLabel.svelte';
   import { getMerge } from './merge.svelte.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Banners for errors, other people merging, a newer version and a restored draft. */
-  import Banner from '../../ui/Banner.svelte';
-  import Button from '../../ui/Button.svelte';
+  import Banner from '../../ui/feedback/Banner.svelte';
+  import Button from '../../ui/controls/Button.svelte';
   import { UsersRound } from '@lucide/svelte';
   import { writersText } from '../../client/writer-lists.ts';
   import { getApp } from '../../context/app.svelte.ts';

@@ -1,16 +1,16 @@
 <script lang="ts">
   /** Merge progress, shortcut hints and the Save button. */
   import { ArrowDown, Check, Sparkles, Undo2 } from '@lucide/svelte';
-  import Button from '../../ui/Button.svelte';
-  import Kbd from '../../ui/Kbd.svelte';
-  import Progress from '../../ui/Progress.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import Kbd from '../../ui/keyboard/Kbd.svelte';
+  import Progress from '../../ui/feedback/Progress.svelte';
   import { getMerge } from './merge.svelte.ts';
   import MergePreview from './MergePreview.svelte';
   import { columnByDot, type Column } from './model/siblings.ts';
   import { bothOf } from './model/keep-both.ts';
   import { isEditable } from './model/resolution.ts';
   import { t } from './messages.ts';
-  import { modifierKey } from '../../ui/modifier-key.ts';
+  import { modifierKey } from '../../ui/keyboard/modifier-key.ts';
 
   interface Props {
     onLeave: () => void;

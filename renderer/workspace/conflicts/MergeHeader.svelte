@@ -1,12 +1,12 @@
 <script lang="ts">
   /** The record's name, the authors of its versions, and navigation to other conflicts. */
   import { ChevronLeft, ChevronRight, MessageSquare } from '@lucide/svelte';
-  import Avatar from '../../ui/Avatar.svelte';
-  import Badge from '../../ui/Badge.svelte';
-  import Button from '../../ui/Button.svelte';
+  import Avatar from '../../ui/people/Avatar.svelte';
+  import Badge from '../../ui/feedback/Badge.svelte';
+  import Button from '../../ui/controls/Button.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { visible } from '../../../main/shared/visible.ts';
-  import IconButton from '../../ui/IconButton.svelte';
+  import IconButton from '../../ui/controls/IconButton.svelte';
   import { writerShort } from '../../client/writer.ts';
   import { writersShort, writersText } from '../../client/writer-lists.ts';
   import { getMerge } from './merge.svelte.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
   /** Replaces the footer after saving: the outcome, Undo, and a link to the merged record. */
   import { ArrowUpRight, CircleCheck, Undo2 } from '@lucide/svelte';
-  import Button from '../../ui/Button.svelte';
-  import Kbd from '../../ui/Kbd.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import Kbd from '../../ui/keyboard/Kbd.svelte';
   import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { getMerge } from './merge.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';

@@ -2,9 +2,9 @@
   /** The screen for merging one key: a field grid, passage cards or documents, beside the key's comments. */
   import { CircleCheck } from '@lucide/svelte';
   import { onDestroy, onMount, tick, untrack, type Snippet } from 'svelte';
-  import Button from '../../ui/Button.svelte';
-  import EmptyState from '../../ui/EmptyState.svelte';
-  import { isFocusFree } from '../../ui/focus.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import EmptyState from '../../ui/feedback/EmptyState.svelte';
+  import { isFocusFree } from '../../ui/keyboard/focus.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { provideFieldLabels } from '../../content/columns/field-labels.ts';
   import { Merge, setMerge } from './merge.svelte.ts';

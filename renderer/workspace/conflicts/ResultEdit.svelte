@@ -10,11 +10,11 @@
   import ValuePicker from '../../content/columns/controls/ValuePicker.svelte';
   import { getFieldLabels } from '../../content/columns/field-labels.ts';
   import { today } from '../../content/forms/today.ts';
-  import ErrorText from '../../ui/ErrorText.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
   import { editText, inputTypeOf, isAddition, isEditedAsText, type Choice } from './model/resolution.ts';
   import { getMerge } from './merge.svelte.ts';
   import { EditedText } from '../../content/text/edited-text.svelte.ts';
-  import { undoCommandOf } from '../../ui/undo-command.ts';
+  import { undoCommandOf } from '../../ui/keyboard/undo-command.ts';
   import ValueText from './ValueText.svelte';
   import { t } from './messages.ts';
 

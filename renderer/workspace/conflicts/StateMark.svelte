@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A badge for the state of a decision. */
   import { CircleAlert, CircleHelp, Hand, Sparkles } from '@lucide/svelte';
-  import Badge from '../../ui/Badge.svelte';
+  import Badge from '../../ui/feedback/Badge.svelte';
   import type { DecisionState } from './merge.svelte.ts';
   import { t } from './messages.ts';
 

@@ -2,7 +2,7 @@
 import type { MemberInfo } from '../../../main/contract/index.ts';
 import { formatClockOffset as offsetWords } from '../../client/doctor-text.ts';
 import type { Decision, Verdict } from '../../../main/shared/merge/decision.ts';
-import { formatDuration } from '../../ui/durations.ts';
+import { formatDuration } from '../../ui/format/durations.ts';
 import type { ClockEvidence } from './model/clock-evidence.ts';
 
 import type { Column } from './model/siblings.ts';

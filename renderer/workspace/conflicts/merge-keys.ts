@@ -5,7 +5,7 @@ import type { MergeModel } from './model/merge-model.ts';
 import { dotAt } from './model/outcome.ts';
 import type { Choice } from './model/resolution.ts';
 import type { Merge } from './merge.svelte.ts';
-import { isTyping } from '../../ui/layers.ts';
+import { isTyping } from '../../ui/dialogs/layers.ts';
 
 export interface MergeNavigation {
   readonly leave: () => void;

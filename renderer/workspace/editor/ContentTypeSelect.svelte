@@ -1,7 +1,7 @@
 <script lang="ts">
   import { CONTENT_KINDS, essenceOf, contentTypeLabel } from '../../../main/shared/content-type.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import type { Entry } from './entry.svelte.ts';
+  import type { Entry } from './entry/entry.svelte.ts';
   import { t } from './messages.ts';
 
   interface Props {

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Shows the state of the last save. A click opens the list of copies. */
   import { Popover } from 'bits-ui';
-  import type { Entry } from './entry.svelte.ts';
+  import type { Entry } from './entry/entry.svelte.ts';
   import SavedBadge from '../../status/copies/SavedBadge.svelte';
   import { t } from './messages.ts';
 

@@ -3,19 +3,19 @@
   import { languageOf } from '../../../main/shared/content-type.ts';
   import { plainFileName } from '../../../main/shared/meaning/rows.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import Banner from '../../ui/Banner.svelte';
-  import Button from '../../ui/Button.svelte';
+  import Banner from '../../ui/feedback/Banner.svelte';
+  import Button from '../../ui/controls/Button.svelte';
   import Message from '../../ui/Message.svelte';
   import CharsetSelect from '../../client/CharsetSelect.svelte';
   import { fromBase64 } from '../../client/base64.ts';
   import { writerOf, writerText } from '../../client/writer.ts';
   import { displayMessageOf } from '../../client/client.ts';
-  import type { Entry } from './entry.svelte.ts';
-  import { offerUndo } from './undo-discard.ts';
-  import { notify } from '../../ui/notices.ts';
+  import type { Entry } from './entry/entry.svelte.ts';
+  import { offerUndo } from './drafts/undo-discard.ts';
+  import { notify } from '../../ui/feedback/notices.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import { charsetChoices } from '../../client/charsets.ts';
-  import TitleQuestion from './TitleQuestion.svelte';
+  import TitleQuestion from './title/TitleQuestion.svelte';
   import { t } from './messages.ts';
 
   interface Props {

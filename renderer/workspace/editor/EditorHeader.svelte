@@ -1,13 +1,13 @@
 <script lang="ts">
   import { ArrowLeft, History, PanelLeftClose, PanelLeftOpen, TableOfContents } from '@lucide/svelte';
   import CopiesBadge from './CopiesBadge.svelte';
-  import Avatar from '../../ui/Avatar.svelte';
-  import IconButton from '../../ui/IconButton.svelte';
+  import Avatar from '../../ui/people/Avatar.svelte';
+  import IconButton from '../../ui/controls/IconButton.svelte';
   import RelativeTime from '../../context/RelativeTime.svelte';
   import { keyLocationText } from '../../client/key-place.ts';
   import { writerOf, writerShort, writerText } from '../../client/writer.ts';
   import type { Deletion } from '../history/deletion/deletion.svelte.ts';
-  import type { Entry } from './entry.svelte.ts';
+  import type { Entry } from './entry/entry.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { languageOf } from '../../../main/shared/content-type.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
@@ -17,11 +17,11 @@
   import EditorMenu from './EditorMenu.svelte';
   import RecordTitle from './page/RecordTitle.svelte';
   import { titleFieldOf } from './page/title-field.ts';
-  import { hasPathInTitle } from './row-title.ts';
-  import TitleField from './TitleField.svelte';
+  import { hasPathInTitle } from './title/row-title.ts';
+  import TitleField from './title/TitleField.svelte';
   import { t as deletionText } from '../history/deletion/messages.ts';
   import { t } from './messages.ts';
-  import { modifierKey } from '../../ui/modifier-key.ts';
+  import { modifierKey } from '../../ui/keyboard/modifier-key.ts';
 
   interface Props {
     entry: Entry;

@@ -8,9 +8,9 @@
   import MenuItems from '../menus/MenuItems.svelte';
   import MenuContent from '../../ui/MenuContent.svelte';
   import MenuTrigger from '../../ui/MenuTrigger.svelte';
-  import type { Entry } from './entry.svelte.ts';
+  import type { Entry } from './entry/entry.svelte.ts';
   import { t } from './messages.ts';
-  import { hasPathInTitle } from './row-title.ts';
+  import { hasPathInTitle } from './title/row-title.ts';
 
   interface Props {
     entry: Entry;

@@ -4,10 +4,10 @@
   import { isFile } from '../../../main/shared/content-type.ts';
   import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import EmptyState from '../../ui/EmptyState.svelte';
+  import EmptyState from '../../ui/feedback/EmptyState.svelte';
   import type { Deletion } from '../history/deletion/deletion.svelte.ts';
-  import { Entry } from './entry.svelte.ts';
-  import { notify } from '../../ui/notices.ts';
+  import { Entry } from './entry/entry.svelte.ts';
+  import { notify } from '../../ui/feedback/notices.ts';
   import WithSidePanel from '../../content/outline/WithSidePanel.svelte';
   import Comments from './comments/Comments.svelte';
   import EditorBanners from './EditorBanners.svelte';
@@ -16,9 +16,9 @@
   import InvalidJsonDialog from './InvalidJsonDialog.svelte';
   import Later from '../../ui/Lazy.svelte';
   import Unanswered from '../../context/LoadingState.svelte';
-  import { getClosedEntries } from './closed-entries.ts';
+  import { getClosedEntries } from './saving/closed-entries.ts';
   import { leavePage } from './leave-page.ts';
-  import { focusFirstOf, recoverFocus } from '../../ui/focus.ts';
+  import { focusFirstOf, recoverFocus } from '../../ui/keyboard/focus.ts';
   import { getPanes } from '../../context/panes.svelte.ts';
   import { t } from './messages.ts';
 

@@ -3,25 +3,25 @@
   import type { Command } from '@codemirror/view';
   import { onDestroy, untrack } from 'svelte';
   import { getApp } from '../../context/app.svelte.ts';
-  import type { Entry } from './entry.svelte.ts';
+  import type { Entry } from './entry/entry.svelte.ts';
   import { languageOf } from '../../../main/shared/content-type.ts';
   import { shownTitle } from '../../../main/shared/meaning/rows.ts';
-  import { offerUndo } from './undo-discard.ts';
+  import { offerUndo } from './drafts/undo-discard.ts';
   import type * as Paper from '../../content/notes/print.ts';
-  import { Form } from './form.svelte.ts';
-  import { LiveTyping } from './live-typing.svelte.ts';
+  import { Form } from './forms/form.svelte.ts';
+  import { LiveTyping } from './remote/live-typing.svelte.ts';
   import { NoteView } from '../../content/notes/note-view.svelte.ts';
   import { picturesOf } from '../../content/notes/links.ts';
   import WithSidePanel from '../../content/outline/WithSidePanel.svelte';
   import Later from '../../ui/Lazy.svelte';
   import { formArea } from './chunks.ts';
-  import { noteBar } from './text-chunks.ts';
-  import type { TextEditor } from './codemirror.ts';
+  import { noteBar } from './text/text-chunks.ts';
+  import type { TextEditor } from './text/codemirror.ts';
   import Comments from './comments/Comments.svelte';
   import FaultBar from './forms/JsonErrorBar.svelte';
   import FormBar from './forms/FormBar.svelte';
-  import { bodyOf, printSheet } from './print-sheet.ts';
-  import TextArea from './TextArea.svelte';
+  import { bodyOf, printSheet } from './text/print-sheet.ts';
+  import TextArea from './text/TextArea.svelte';
   import { t } from './messages.ts';
 
   interface Props {

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import Button from '../../ui/Button.svelte';
-  import Dialog from '../../ui/Dialog.svelte';
-  import type { Entry } from './entry.svelte.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import Dialog from '../../ui/dialogs/Dialog.svelte';
+  import type { Entry } from './entry/entry.svelte.ts';
   import { t } from './messages.ts';
 
   interface Props {

@@ -1,6 +1,6 @@
 /** The lazily loaded editors. They are too large for the first paint and are prefetched right after it. */
 import { chunk } from '../../ui/lazy-import.ts';
-import { noteBar, textEditor } from './text-chunks.ts';
+import { noteBar, textEditor } from './text/text-chunks.ts';
 
 export const formArea = chunk(() => import('./forms/FormArea.svelte'));
 

@@ -1,6 +1,6 @@
 import type { KeyName } from '../../../main/contract/index.ts';
 import type { App } from '../../context/app.svelte.ts';
-import { focusFirstOf, LIST, recoverFocus } from '../../ui/focus.ts';
+import { focusFirstOf, LIST, recoverFocus } from '../../ui/keyboard/focus.ts';
 
 /**
  * Handles Esc on the open page. A table's row closes. A list takes the focus. If the page covers its list, the first

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { KeyName } from '../../../main/contract/index.ts';
   import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
-  import Button from '../../ui/Button.svelte';
-  import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
   import type { Deletion } from '../history/deletion/deletion.svelte.ts';
   import { t } from './messages.ts';
 

@@ -6,7 +6,7 @@
   import LinkingRowsNote from '../../content/outline/LinkingRowsNote.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { movableTitleOf, type Movable } from '../../context/movable.ts';
-  import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
+  import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
   import { countKeys, type KeyCount } from './count-keys.ts';
   import { t } from './messages.ts';
 

@@ -7,7 +7,7 @@
   import type { Deletion } from '../history/deletion/deletion.svelte.ts';
   import type { ViewChoice } from './view-choice.ts';
   import { isFolder, type ListEntry } from '../../client/key-tree.ts';
-  import { focusFirstOf, LIST } from '../../ui/focus.ts';
+  import { focusFirstOf, LIST } from '../../ui/keyboard/focus.ts';
   import { ListCopies } from '../../status/copies/list-copies.svelte.ts';
   import { isChange } from '../../client/client.ts';
   import { RowSummaries } from './row-summaries.svelte.ts';

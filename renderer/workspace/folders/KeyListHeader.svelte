@@ -1,12 +1,12 @@
 <script lang="ts">
   import { ChevronLeft, Plus } from '@lucide/svelte';
   import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
-  import IconButton from '../../ui/IconButton.svelte';
-  import Kbd from '../../ui/Kbd.svelte';
-  import SearchField from '../../ui/SearchField.svelte';
+  import IconButton from '../../ui/controls/IconButton.svelte';
+  import Kbd from '../../ui/keyboard/Kbd.svelte';
+  import SearchField from '../../ui/controls/SearchField.svelte';
   import { titleForAddedFile } from '../../content/files/file-title.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { recoverFocus, LIST } from '../../ui/focus.ts';
+  import { recoverFocus, LIST } from '../../ui/keyboard/focus.ts';
   import type { BucketBrowser } from './bucket-browser.svelte.ts';
   import type { ViewChoice } from './view-choice.ts';
   import PhotoButton from '../../content/files/PhotoButton.svelte';

@@ -2,7 +2,7 @@
   import { ChevronRight, Circle, CircleCheck, GitMerge, MapPin } from '@lucide/svelte';
   import { untrack } from 'svelte';
   import RelativeTime from '../../context/RelativeTime.svelte';
-  import { formatSize } from '../../ui/size.ts';
+  import { formatSize } from '../../ui/format/size.ts';
   import { fileKindLabel } from '../../content/files/kinds.ts';
   import { titleOfRow, withSlashes } from '../../../main/shared/meaning/rows.ts';
   import { visible } from '../../../main/shared/visible.ts';

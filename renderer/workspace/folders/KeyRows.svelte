@@ -1,8 +1,8 @@
 <script lang="ts">
   import { FilePlus, FolderOpen, Image, SearchX, TriangleAlert } from '@lucide/svelte';
   import { Virtualizer } from 'virtua/svelte';
-  import Button from '../../ui/Button.svelte';
-  import EmptyState from '../../ui/EmptyState.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import EmptyState from '../../ui/feedback/EmptyState.svelte';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import type { BucketBrowser } from './bucket-browser.svelte.ts';

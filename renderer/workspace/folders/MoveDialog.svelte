@@ -10,9 +10,9 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { canMoveInto, type Movable } from '../../context/movable.ts';
   import ExpiryNotice from '../../status/expiry/ExpiryNotice.svelte';
-  import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
-  import Field from '../../ui/Field.svelte';
-  import SelectField from '../../ui/SelectField.svelte';
+  import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
+  import Field from '../../ui/controls/Field.svelte';
+  import SelectField from '../../ui/controls/SelectField.svelte';
   import { t } from './messages.ts';
   import SubfolderChoice from './SubfolderChoice.svelte';
 

@@ -9,7 +9,7 @@
   import { titleColumn } from '../../../main/shared/columns/roles.ts';
   import { withField } from '../../../main/shared/fields/record.ts';
   import { untrack } from 'svelte';
-  import Button from '../../ui/Button.svelte';
+  import Button from '../../ui/controls/Button.svelte';
   import { freeKey } from '../../client/free-key.ts';
   import { findSameTitleKey, titledKey } from '../../client/typed-keys.ts';
   import { fieldsIn, isAmongRecords, recordTemplate } from '../../content/forms/record-template.ts';
@@ -20,11 +20,11 @@
   import type { ColumnSpec, KeyName } from '../../../main/contract/index.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { FIRST_FOLDER, validateName } from '../../client/key-name.ts';
-  import ErrorText from '../../ui/ErrorText.svelte';
-  import { notify } from '../../ui/notices.ts';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
+  import { notify } from '../../ui/feedback/notices.ts';
   import { pushCreation } from '../../context/undo/own-writes.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
-  import { getTypedAhead } from '../editor/typed-ahead.ts';
+  import { getTypedAhead } from '../editor/text/typed-ahead.ts';
   import type { KeyKind } from '../../context/overlays.svelte.ts';
   import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';

@@ -1,9 +1,9 @@
 <script lang="ts">
   /** A button that removes an empty folder. It is shown only for folders that were created explicitly. */
-  import Button from '../../ui/Button.svelte';
+  import Button from '../../ui/controls/Button.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { displayMessageOf } from '../../client/client.ts';
-  import { notify } from '../../ui/notices.ts';
+  import { notify } from '../../ui/feedback/notices.ts';
   import { t } from './messages.ts';
   import { visibleFolder } from '../../client/folder-names.ts';
 

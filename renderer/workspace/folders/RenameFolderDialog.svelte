@@ -10,9 +10,9 @@
   import { t as common } from '../../context/messages.ts';
   import { changedNotice } from '../../context/undo/own-writes.ts';
   import ExpiryNotice from '../../status/expiry/ExpiryNotice.svelte';
-  import Button from '../../ui/Button.svelte';
-  import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
-  import Field from '../../ui/Field.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
+  import Field from '../../ui/controls/Field.svelte';
   import { t } from './messages.ts';
   import type { Movable } from '../../context/movable.ts';
 

@@ -2,7 +2,7 @@
   /** The actions for the chosen entries of a list. */
   import { CheckCheck, CopyPlus, FolderInput, Trash2, X } from '@lucide/svelte';
   import { getApp } from '../../context/app.svelte.ts';
-  import IconButton from '../../ui/IconButton.svelte';
+  import IconButton from '../../ui/controls/IconButton.svelte';
   import type { ListCommands } from './list-commands.svelte.ts';
   import type { ListSelection } from './list-selection.svelte.ts';
   import { t as menuText } from '../menus/messages.ts';

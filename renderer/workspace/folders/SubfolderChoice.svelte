@@ -8,9 +8,9 @@
   import { parentOf } from '../../../main/shared/links/resolve.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { movableContains, type Movable } from '../../context/movable.ts';
-  import ErrorText from '../../ui/ErrorText.svelte';
-  import { compareNames } from '../../ui/name-order.ts';
-  import SelectField from '../../ui/SelectField.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
+  import { compareNames } from '../../ui/format/name-order.ts';
+  import SelectField from '../../ui/controls/SelectField.svelte';
   import { NOTHING_LISTED, withPage } from './loaded-pages.ts';
   import { t } from './messages.ts';
 

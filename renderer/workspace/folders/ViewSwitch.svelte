@@ -1,6 +1,6 @@
 <script lang="ts">
   import { List, Table2 } from '@lucide/svelte';
-  import IconButton from '../../ui/IconButton.svelte';
+  import IconButton from '../../ui/controls/IconButton.svelte';
   import type { ViewChoice } from './view-choice.ts';
   import { t } from './messages.ts';
 

@@ -5,7 +5,7 @@ import { isSameKey } from '../../../main/shared/same-key.ts';
 import { newWriteId } from '../../../main/shared/write-id.ts';
 import { canMoveInto, movableContains, type Movable } from '../../context/movable.ts';
 import type { Moves } from '../../context/moves.svelte.ts';
-import { notify } from '../../ui/notices.ts';
+import { notify } from '../../ui/feedback/notices.ts';
 import { t as menuText } from '../menus/messages.ts';
 import { t } from './messages.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Compares two binary values by size, type and fingerprint. */
   import type { BytesFacts } from './compare.ts';
-  import { formatSize } from '../../ui/size.ts';
+  import { formatSize } from '../../ui/format/size.ts';
   import { t } from './messages.ts';
 
   interface Props {

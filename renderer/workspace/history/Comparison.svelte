@@ -4,7 +4,7 @@
   import { writerOf, writerText } from '../../client/writer.ts';
   import { formatTimestamp } from '../../client/timestamps.ts';
   import { pageThen } from './page-then.ts';
-  import Kbd from '../../ui/Kbd.svelte';
+  import Kbd from '../../ui/keyboard/Kbd.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import OpenVersion from '../../content/files/editing/OpenVersion.svelte';
   import BytesCompared from './BytesCompared.svelte';

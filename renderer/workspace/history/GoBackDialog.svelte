@@ -2,13 +2,13 @@
   /** Dialog for restoring a folder or some of its records to a time: preview, progress and undo. */
   import { onDestroy, untrack } from 'svelte';
   import type { Job, RestoreDetails } from '../../../main/contract/index.ts';
-  import Button from '../../ui/Button.svelte';
-  import Dialog from '../../ui/Dialog.svelte';
-  import Field from '../../ui/Field.svelte';
-  import Progress from '../../ui/Progress.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import Dialog from '../../ui/dialogs/Dialog.svelte';
+  import Field from '../../ui/controls/Field.svelte';
+  import Progress from '../../ui/feedback/Progress.svelte';
   import { formatTimestampInline, formatTimestamp, formatFullTimestamp } from '../../client/timestamps.ts';
   import { parsePastTime } from './parse-time.ts';
-  import { compareNames } from '../../ui/name-order.ts';
+  import { compareNames } from '../../ui/format/name-order.ts';
   import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { visibleText } from '../../../main/shared/visible.ts';
   import { writerShort } from '../../client/writer.ts';
@@ -17,7 +17,7 @@
   import { FolderRestore, type RestorePhase } from './restore.svelte.ts';
   import { notComparedText } from '../../client/offline-text.ts';
   import { followJob } from '../../client/follow-job.ts';
-  import ErrorText from '../../ui/ErrorText.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
   import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';
   import { preventDefault } from '../../ui/prevent-default.ts';

@@ -2,12 +2,12 @@
   /** Lists the earlier versions of a key, compares them with the current one, and restores one. */
   import { onDestroy, untrack } from 'svelte';
   import { GitMerge, History, RotateCcw, TriangleAlert } from '@lucide/svelte';
-  import Banner from '../../ui/Banner.svelte';
-  import Button from '../../ui/Button.svelte';
-  import Drawer from '../../ui/Drawer.svelte';
-  import EmptyState from '../../ui/EmptyState.svelte';
-  import Kbd from '../../ui/Kbd.svelte';
-  import Spinner from '../../ui/Spinner.svelte';
+  import Banner from '../../ui/feedback/Banner.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import Drawer from '../../ui/dialogs/Drawer.svelte';
+  import EmptyState from '../../ui/feedback/EmptyState.svelte';
+  import Kbd from '../../ui/keyboard/Kbd.svelte';
+  import Spinner from '../../ui/feedback/Spinner.svelte';
   import { formatNames } from '../../client/format-names.ts';
   import { emptyHistoryText, historyNotes } from '../../client/history-text.ts';
   import { writerOf, writerShort } from '../../client/writer.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { History, RotateCcw, Trash2 } from '@lucide/svelte';
-  import Avatar from '../../ui/Avatar.svelte';
-  import Button from '../../ui/Button.svelte';
-  import IconButton from '../../ui/IconButton.svelte';
+  import Avatar from '../../ui/people/Avatar.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import IconButton from '../../ui/controls/IconButton.svelte';
   import RelativeTime from '../../context/RelativeTime.svelte';
   import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
   import { writerShort, writerText } from '../../client/writer.ts';

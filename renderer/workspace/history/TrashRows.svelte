@@ -2,7 +2,7 @@
   /** A virtualized list of the rows in the trash. */
   import { Virtualizer } from 'virtua/svelte';
   import { keyId } from '../../../main/shared/same-key.ts';
-  import Button from '../../ui/Button.svelte';
+  import Button from '../../ui/controls/Button.svelte';
   import type { DeletedRow, TeamTrash } from './team-trash.svelte.ts';
   import TrashItem from './TrashItem.svelte';
   import { t } from './messages.ts';

@@ -3,9 +3,9 @@
   import { ArrowLeft, Trash2, TriangleAlert } from '@lucide/svelte';
   import { onDestroy, untrack } from 'svelte';
   import type { TrashScope } from '../../../main/contract/index.ts';
-  import Button from '../../ui/Button.svelte';
-  import EmptyState from '../../ui/EmptyState.svelte';
-  import Kbd from '../../ui/Kbd.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import EmptyState from '../../ui/feedback/EmptyState.svelte';
+  import Kbd from '../../ui/keyboard/Kbd.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import type { Route } from '../../context/screens.ts';

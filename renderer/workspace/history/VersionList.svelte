@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Lists the versions, newest first, with author, device and time. */
   import { FolderInput, GitMerge, Trash2 } from '@lucide/svelte';
-  import Avatar from '../../ui/Avatar.svelte';
+  import Avatar from '../../ui/people/Avatar.svelte';
   import { formatTimestamp } from '../../client/timestamps.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import type { KeyHistory } from './key-history.svelte.ts';

@@ -1,7 +1,7 @@
 /** Adapts the window's state to the ports of the history and the trash. */
 import type { App } from '../../context/app.svelte.ts';
 import type { HistoryPorts } from './key-history.svelte.ts';
-import { notify } from '../../ui/notices.ts';
+import { notify } from '../../ui/feedback/notices.ts';
 import type { TrashPorts } from './trash.svelte.ts';
 
 export function historyPorts(app: App): Omit<HistoryPorts, 'onWritten'> & TrashPorts {

@@ -2,7 +2,7 @@
   /** The content of a dropdown or context menu, without the items that this device may not use. */
   import { DropdownMenu } from 'bits-ui';
   import { getApp } from '../../context/app.svelte.ts';
-  import Kbd from '../../ui/Kbd.svelte';
+  import Kbd from '../../ui/keyboard/Kbd.svelte';
   import type { MenuItem } from './menu-item.ts';
 
   interface Props {

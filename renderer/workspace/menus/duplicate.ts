@@ -4,7 +4,7 @@ import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
 import { displayMessageOf } from '../../client/client.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { discardUnchanged, type Written } from '../../context/undo/own-writes.ts';
-import { notify } from '../../ui/notices.ts';
+import { notify } from '../../ui/feedback/notices.ts';
 import { t } from './messages.ts';
 
 /** Duplicates notes with their unsaved typing, and stops at the first failure. */

@@ -8,7 +8,7 @@ import { asLinked } from '../../client/folder-names.ts';
 import { getUploads } from '../../content/files/uploads.svelte.ts';
 import { getApp } from '../../context/app.svelte.ts';
 import type { Movable } from '../../context/movable.ts';
-import { copyAndNotify, notify } from '../../ui/notices.ts';
+import { copyAndNotify, notify } from '../../ui/feedback/notices.ts';
 import { duplicateNotes } from './duplicate.ts';
 import { getFavourites } from './favourites.svelte.ts';
 import { folderActions, importAction, keepAction } from './folder-actions.ts';

@@ -6,7 +6,7 @@ import { contentTypeOf } from '../../content/files/file-type.ts';
 import type { Uploads } from '../../content/files/uploads.svelte.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { changedNotice } from '../../context/undo/own-writes.ts';
-import { notify } from '../../ui/notices.ts';
+import { notify } from '../../ui/feedback/notices.ts';
 import { t } from './messages.ts';
 
 /** A version that a teammate saves during the upload survives as a conflict. */

@@ -6,8 +6,8 @@
   import { validateName } from '../../client/key-name.ts';
   import { keyLocationText } from '../../client/key-place.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import Field from '../../ui/Field.svelte';
-  import SelectField from '../../ui/SelectField.svelte';
+  import Field from '../../ui/controls/Field.svelte';
+  import SelectField from '../../ui/controls/SelectField.svelte';
   import { createFolders } from './create-folders.ts';
   import { t } from './messages.ts';
 

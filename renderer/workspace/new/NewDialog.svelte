@@ -3,9 +3,9 @@
   import { untrack } from 'svelte';
   import { action } from '../../client/action.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import Button from '../../ui/Button.svelte';
-  import Dialog from '../../ui/Dialog.svelte';
-  import ErrorText from '../../ui/ErrorText.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import Dialog from '../../ui/dialogs/Dialog.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
   import { preventDefault } from '../../ui/prevent-default.ts';
   import { t as folderText } from '../folders/messages.ts';
   import Choices from './Choices.svelte';

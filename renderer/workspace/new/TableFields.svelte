@@ -6,10 +6,10 @@
   import { validateName } from '../../client/key-name.ts';
   import { freeName } from '../../client/free-name.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import CurrencyField from '../../ui/CurrencyField.svelte';
-  import Field from '../../ui/Field.svelte';
-  import { localCurrency } from '../../ui/local-currency.ts';
-  import SelectField from '../../ui/SelectField.svelte';
+  import CurrencyField from '../../ui/controls/CurrencyField.svelte';
+  import Field from '../../ui/controls/Field.svelte';
+  import { localCurrency } from '../../ui/format/local-currency.ts';
+  import SelectField from '../../ui/controls/SelectField.svelte';
   import { createFolders } from './create-folders.ts';
   import { t } from './messages.ts';
   import type { TableChoice } from './new-commands.ts';

@@ -1,10 +1,10 @@
 <script lang="ts">
   /** Previews a bulk edit, and starts it as a job. Additions to counts are movements instead. */
-  import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
-  import Field from '../../ui/Field.svelte';
+  import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
+  import Field from '../../ui/controls/Field.svelte';
   import { visible, visibleText } from '../../../main/shared/visible.ts';
-  import ErrorText from '../../ui/ErrorText.svelte';
-  import SelectField from '../../ui/SelectField.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
+  import SelectField from '../../ui/controls/SelectField.svelte';
   import type { CellEditing, StepNotice } from './saving/cell-editing.svelte.ts';
   import type { RecordTable } from './record-table.svelte.ts';
   import { kindIn } from './cell-edit.ts';

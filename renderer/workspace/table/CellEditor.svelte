@@ -2,12 +2,12 @@
   import { untrack } from 'svelte';
   import { readDate } from '../../../main/shared/meaning/values.ts';
   import { systemNotation } from '../../../main/shared/fields/notation.ts';
-  import Kbd from '../../ui/Kbd.svelte';
-  import ErrorText from '../../ui/ErrorText.svelte';
+  import Kbd from '../../ui/keyboard/Kbd.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
   import type { CellEditing } from './saving/cell-editing.svelte.ts';
-  import { pasteOwnCells } from '../../ui/clipboard-blocks.ts';
+  import { pasteOwnCells } from '../../ui/platform/clipboard-blocks.ts';
   import CalendarButton from '../../content/columns/controls/CalendarButton.svelte';
-  import { dateFormat } from '../../ui/date-format.ts';
+  import { dateFormat } from '../../ui/format/date-format.ts';
   import { t as cellText } from './cells/messages.ts';
   import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';

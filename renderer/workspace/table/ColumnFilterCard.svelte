@@ -1,8 +1,8 @@
 <script lang="ts">
   /** The filter of one column: a list of values, or a range of days or numbers. */
   import { untrack } from 'svelte';
-  import Button from '../../ui/Button.svelte';
-  import Field from '../../ui/Field.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import Field from '../../ui/controls/Field.svelte';
   import { today } from '../../content/forms/today.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import type { RecordTable } from './record-table.svelte.ts';

@@ -2,11 +2,11 @@
   /** The row below the last record. Typing a name in it creates a record. */
   import { tick, untrack } from 'svelte';
   import { getApp } from '../../context/app.svelte.ts';
-  import Button from '../../ui/Button.svelte';
+  import Button from '../../ui/controls/Button.svelte';
   import { visible } from '../../../main/shared/visible.ts';
-  import ErrorText from '../../ui/ErrorText.svelte';
+  import ErrorText from '../../ui/feedback/ErrorText.svelte';
   import { NewRowState } from './saving/new-row.svelte.ts';
-  import { blockIn } from '../../ui/clipboard-blocks.ts';
+  import { blockIn } from '../../ui/platform/clipboard-blocks.ts';
   import { TypeAhead } from './cells/type-ahead.ts';
   import { t } from './messages.ts';
 

@@ -5,7 +5,7 @@
   import { visible, visibleText } from '../../../main/shared/visible.ts';
   import { valueNode } from '../../content/columns/values/value-node.ts';
   import type { ValueView } from '../../content/columns/values/value-view.ts';
-  import { printSheet } from '../editor/print-sheet.ts';
+  import { printSheet } from '../editor/text/print-sheet.ts';
   import { cellView } from './cells/cell-view.ts';
   import { NAME_COLUMN, type TableRow } from '../../../main/shared/table/rows.ts';
   import { isGroup, buildGridLines } from './views/groups/grid-lines.ts';

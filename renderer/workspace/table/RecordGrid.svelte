@@ -3,8 +3,8 @@
   import { SearchX } from '@lucide/svelte';
   import { tick, untrack } from 'svelte';
   import { getApp } from '../../context/app.svelte.ts';
-  import Button from '../../ui/Button.svelte';
-  import EmptyState from '../../ui/EmptyState.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import EmptyState from '../../ui/feedback/EmptyState.svelte';
   import { visibleText } from '../../../main/shared/visible.ts';
   import type { SelectionCommands } from './selection-commands.svelte.ts';
   import type { FolderView } from './folder-view.svelte.ts';

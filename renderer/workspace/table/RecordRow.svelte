@@ -3,8 +3,8 @@
   import { visible } from '../../../main/shared/visible.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import PeopleHere from '../../ui/PeopleHere.svelte';
-  import { colorOf } from '../../ui/hue.ts';
+  import PeopleHere from '../../ui/people/PeopleHere.svelte';
+  import { colorOf } from '../../ui/people/hue.ts';
   import type { FormMarks } from '../../content/text/form-marks.ts';
   import type { CellEditing } from './saving/cell-editing.svelte.ts';
   import type { RecordTable } from './record-table.svelte.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
   /** The table's footer: the record count, notices about missing data, and the save state. */
   import { Table2, TriangleAlert } from '@lucide/svelte';
-  import Button from '../../ui/Button.svelte';
-  import Spinner from '../../ui/Spinner.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import Spinner from '../../ui/feedback/Spinner.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { LOADED_ROWS_MAX, type RecordTable } from './record-table.svelte.ts';
   import type { SavedState } from '../../status/copies/saved-state.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { Plus } from '@lucide/svelte';
-  import Button from '../../ui/Button.svelte';
-  import SearchField from '../../ui/SearchField.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import SearchField from '../../ui/controls/SearchField.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import type { RecordTable } from './record-table.svelte.ts';
   import BucketMenu from '../folders/BucketMenu.svelte';

@@ -2,11 +2,11 @@
   /** A folder of records as a table. */
   import { QrCode, Table2 } from '@lucide/svelte';
   import { onDestroy, tick, untrack } from 'svelte';
-  import Banner from '../../ui/Banner.svelte';
-  import Button from '../../ui/Button.svelte';
-  import { writeBlock } from '../../ui/clipboard-blocks.ts';
-  import IconButton from '../../ui/IconButton.svelte';
-  import EmptyState from '../../ui/EmptyState.svelte';
+  import Banner from '../../ui/feedback/Banner.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import { writeBlock } from '../../ui/platform/clipboard-blocks.ts';
+  import IconButton from '../../ui/controls/IconButton.svelte';
+  import EmptyState from '../../ui/feedback/EmptyState.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { ColumnCommands, setColumnCommands } from './heading/column-commands.svelte.ts';
   import ColumnDialogs from './heading/ColumnDialogs.svelte';
@@ -14,7 +14,7 @@
   import { SelectionCommands } from './selection-commands.svelte.ts';
   import type { Deletion } from '../history/deletion/deletion.svelte.ts';
   import type { FolderView } from './folder-view.svelte.ts';
-  import { notify } from '../../ui/notices.ts';
+  import { notify } from '../../ui/feedback/notices.ts';
   import { isForScreen } from '../../context/shortcuts.ts';
   import { TableSession } from './saving/table-session.svelte.ts';
   import { TableTyping } from './saving/table-typing.svelte.ts';

@@ -1,6 +1,6 @@
 import { systemNotation } from '../../../main/shared/fields/notation.ts';
-import type { Block } from '../../ui/clipboard-cells.ts';
-import { notify } from '../../ui/notices.ts';
+import type { Block } from '../../ui/platform/clipboard-cells.ts';
+import { notify } from '../../ui/feedback/notices.ts';
 import { pasteConverter, type PasteConverter } from './pasted-values.ts';
 
 /** A `pasteConverter` that shows how it has read an ambiguous cell. */

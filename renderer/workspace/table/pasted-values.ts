@@ -16,8 +16,8 @@ import { fieldPlainText, type RecordField } from '../../../main/shared/fields/re
 import { withoutTime, YEAR_LAST } from '../../../main/shared/fields/spellings.ts';
 import { readValue, valueJson, type ValueContext } from '../../../main/shared/meaning/values.ts';
 import { decimalMarkIn } from '../../../main/shared/merge/amounts.ts';
-import type { Block } from '../../ui/clipboard-cells.ts';
-import { OWN_CELLS } from '../../ui/clipboard-blocks.ts';
+import type { Block } from '../../ui/platform/clipboard-cells.ts';
+import { OWN_CELLS } from '../../ui/platform/clipboard-blocks.ts';
 import { editorText, kindIn, type CellKind, type TypedTable } from './cell-edit.ts';
 
 /**

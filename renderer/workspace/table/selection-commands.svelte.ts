@@ -1,8 +1,8 @@
 /** The commands for a table's selected records and cells, and the notices that report their results. */
 import type { KeyName, RecordChange } from '../../../main/contract/index.ts';
 import { PLAIN_NOTATION, systemNotation } from '../../../main/shared/fields/notation.ts';
-import type { Block } from '../../ui/clipboard-cells.ts';
-import { blockIn, OWN_CELLS, writeBlock } from '../../ui/clipboard-blocks.ts';
+import type { Block } from '../../ui/platform/clipboard-cells.ts';
+import { blockIn, OWN_CELLS, writeBlock } from '../../ui/platform/clipboard-blocks.ts';
 import { editorText } from './cell-edit.ts';
 import { t as cellText } from './cells/messages.ts';
 import { titleIn } from './cells/pasted-links.ts';
@@ -20,7 +20,7 @@ import type { StepNotice } from './saving/cell-editing.svelte.ts';
 import type { Deletion } from '../history/deletion/deletion.svelte.ts';
 import { RECORDS_AT_ONCE } from './saving/cell-writes.ts';
 import { addRecords, CreatedRecords, planRecords, type NewRecordPorts } from './saving/new-record.ts';
-import { notify } from '../../ui/notices.ts';
+import { notify } from '../../ui/feedback/notices.ts';
 import { readKey } from '../../../main/shared/reads.ts';
 import type { TableSession } from './saving/table-session.svelte.ts';
 import { t } from './messages.ts';

@@ -1,7 +1,7 @@
 /** Switches the encryption of a real member's data folder. */
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { DataEncryption, DataEncryptionAnswer } from '../../../main/contract/data-encryption.ts';
+import type { DataEncryption, DataEncryptionAnswer } from '../../../main/contract/device/data-encryption.ts';
 import { PATIENCE_MS } from '../../patience.ts';
 import { soon } from './member-harness.ts';
 import type { Asked } from './team-steps.ts';

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
-import type { DoctorReport } from '../../../main/contract/doctor-report.ts';
+import type { DoctorReport } from '../../../main/contract/status/doctor-report.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { provideNamespaces } from '../../provide/index.ts';
 import { removeDir, soon, startMemberIn, temporaryDir, type SeatedMember } from '../harness/member-harness.ts';

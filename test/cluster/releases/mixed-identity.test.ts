@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import type { DoctorReport } from '../../../main/contract/doctor-report.ts';
+import type { DoctorReport } from '../../../main/contract/status/doctor-report.ts';
 import type { KeyName, LevelInfo } from '../../../main/contract/index.ts';
 import { provideRelease } from '../../provide/release.ts';
 import { LAUNCHER, removeDir, samePlace, soon, startMember, temporaryDir } from '../harness/member-harness.ts';

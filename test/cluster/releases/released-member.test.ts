@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, afterEach, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import type { DoctorReport } from '../../../main/contract/doctor-report.ts';
+import type { DoctorReport } from '../../../main/contract/status/doctor-report.ts';
 import type { LevelInfo } from '../../../main/contract/index.ts';
 import { stablePort } from '../../../main/base/device/listen-ports.ts';
 import { provideRelease } from '../../provide/release.ts';

@@ -1,8 +1,8 @@
 /** Two members change notes while they cannot reach each other, and one of them moves notes. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { moveKey } from '../../../main/data/moves/move-key.ts';
-import { keepTitle, movedTo, findRivalMoveTarget, loadHistoryTrail } from '../../../main/data/moves/trail.ts';
+import { moveKey } from '../../../main/data/moves/moving/move-key.ts';
+import { keepTitle, movedTo, findRivalMoveTarget, loadHistoryTrail } from '../../../main/data/moves/lookup/trail.ts';
 import { isLive } from '../../../main/base/formats/versions.ts';
 import type { ReadOutcome } from '../../../p2p/index.ts';
 import { FOLDER, MoveTeam, textOf, type TeamOptions } from './team.ts';

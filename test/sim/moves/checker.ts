@@ -1,7 +1,7 @@
 /** The invariants of moves, checked once the faults have ended. */
-import { logOf } from '../../../main/data/moves/marks.ts';
+import { logOf } from '../../../main/data/moves/record/marks.ts';
 import { isLive } from '../../../main/base/formats/versions.ts';
-import { isDeparture } from '../../../main/data/moves/writes.ts';
+import { isDeparture } from '../../../main/data/moves/moving/writes.ts';
 import { MOVES_BUCKET, type ReadSibling } from '../../../p2p/index.ts';
 import { demand } from '../checkers/violation.ts';
 import { textOf, type MoveTeam } from './team.ts';

@@ -1,6 +1,6 @@
 /** Users who create, edit, move and delete notes at a few titles, so that their actions often collide. */
 import type { KeyName } from '../../../main/contract/index.ts';
-import { moveKey } from '../../../main/data/moves/move-key.ts';
+import { moveKey } from '../../../main/data/moves/moving/move-key.ts';
 import { isLive } from '../../../main/base/formats/versions.ts';
 import { hasCode } from '../../../main/shared/reads.ts';
 import type { SeededRandom } from '../world/random.ts';

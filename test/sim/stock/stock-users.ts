@@ -4,10 +4,10 @@
  */
 import { prepareAddition } from '../../../main/data/counts/add.ts';
 import type { KeyName } from '../../../main/contract/index.ts';
-import { lineageSeenBy, staysOf } from '../../../main/data/moves/origin.ts';
+import { lineageSeenBy, staysOf } from '../../../main/data/moves/record/origin.ts';
 import { covering, isLive } from '../../../main/base/formats/versions.ts';
-import { arrivalsIn } from '../../../main/data/moves/marks.ts';
-import { moveKey } from '../../../main/data/moves/move-key.ts';
+import { arrivalsIn } from '../../../main/data/moves/record/marks.ts';
+import { moveKey } from '../../../main/data/moves/moving/move-key.ts';
 import { hasCode } from '../../../main/shared/reads.ts';
 import type { ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import { textOf, type MoveTeam } from '../moves/team.ts';

@@ -1,7 +1,7 @@
 /** Checks every message catalogue on disk: those of the window, the desktop app and the member. */
 import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, sep } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { parse, type Translations } from '../../../main/shared/i18n/translator.ts';
@@ -116,7 +116,7 @@ test('every message is used in the source', () => {
 /** The files that import a catalogue, and their own imports and the contract, whose union types can serve as ids. */
 function codeThatCanName(catalogue: string): string {
   const users = [...sources.keys()].filter((file) => importsOf(file).includes(catalogue));
-  const contract = [...sources.keys()].filter((file) => dirname(file) === join(ROOT, 'main/contract'));
+  const contract = [...sources.keys()].filter((file) => file.startsWith(join(ROOT, 'main/contract') + sep));
   const files = new Set([...users, ...users.flatMap(importsOf), ...contract]);
   const isCatalogue = (file: string): boolean => file.endsWith('.de.ts') || catalogues.some((one) => one.file === file);
   const texts = [...files].flatMap((file) => (isCatalogue(file) ? [] : (sources.get(file) ?? [])));

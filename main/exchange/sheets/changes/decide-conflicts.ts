@@ -1,7 +1,7 @@
 /** Applies the user's choices to the conflicting cells of a row, and describes these cells for the report. */
 import type { ColumnSpec } from '../../../contract/index.ts';
 import type { Phrase } from '../../../contract/phrase.ts';
-import type { CellConflict, ConflictChoice, SheetCell } from '../../../contract/sheet-report.ts';
+import type { CellConflict, ConflictChoice, SheetCell } from '../../../contract/exchange/sheet-report.ts';
 import { valuesOf } from '../../../data/queries/table-sources.ts';
 import { titleOfRow } from '../../../shared/meaning/rows.ts';
 import { t } from '../../../shared/messages/sheets.ts';

@@ -10,7 +10,7 @@
  */
 import { COLUMNS_MAX, NAME_CHARS_MAX } from '../../../data/columns/validation.ts';
 import type { ColumnSpec, DeclaredKind } from '../../../contract/index.ts';
-import type { SheetWarning } from '../../../contract/sheet-report.ts';
+import type { SheetWarning } from '../../../contract/exchange/sheet-report.ts';
 import { createYielder } from '../../../base/engine/backoff.ts';
 import { isWellFormed } from '../../../base/formats/names.ts';
 import { hasChoices } from '../../../shared/columns/choices.ts';

@@ -1,7 +1,7 @@
 /** Names the cell that keeps a column of numbers or dates as text, or whose reading rests on an assumption. */
 import type { ColumnSpec } from '../../../contract/index.ts';
 import type { Phrase } from '../../../contract/phrase.ts';
-import type { SheetWarning } from '../../../contract/sheet-report.ts';
+import type { SheetWarning } from '../../../contract/exchange/sheet-report.ts';
 import { formerNames, hasChoices } from '../../../shared/columns/choices.ts';
 import { CalendarDate, cellToText, isEmpty, type Cell } from '../../../shared/fields/cell.ts';
 import { columnKindNamed } from '../../../shared/fields/kinds.ts';

@@ -1,7 +1,7 @@
 /** Reads and writes the cells whose meaning depends on their column's declaration. */
 import type { ColumnSpec, DeclaredKind } from '../../../contract/index.ts';
 import type { Phrase } from '../../../contract/phrase.ts';
-import type { SheetWarning } from '../../../contract/sheet-report.ts';
+import type { SheetWarning } from '../../../contract/exchange/sheet-report.ts';
 import { currentChoice } from '../../../shared/columns/choices.ts';
 import { cellToText, isEmpty, type Cell } from '../../../shared/fields/cell.ts';
 import { columnTypeOf } from '../../../shared/fields/column-types.ts';

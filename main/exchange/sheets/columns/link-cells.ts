@@ -8,7 +8,7 @@ import { Ids } from '../../../data/ids/ids.ts';
 import { cellToText, isEmpty, type Cell } from '../../../shared/fields/cell.ts';
 import { isRecordId } from '../../../shared/record-id.ts';
 import type { Phrase } from '../../../contract/phrase.ts';
-import type { SheetWarning } from '../../../contract/sheet-report.ts';
+import type { SheetWarning } from '../../../contract/exchange/sheet-report.ts';
 import { t } from '../../../shared/messages/sheets.ts';
 import { RowTitles, shownTitle, slashSpellings } from '../../../shared/meaning/rows.ts';
 import { changedRecord, recordIn, storedCell } from '../record-row.ts';

@@ -1,6 +1,6 @@
 /** Finds the local addresses that a phone on the same network can reach. */
 import { isIPv4 } from 'node:net';
-import type { InterfaceFact } from '../../../contract/doctor-facts.ts';
+import type { InterfaceFact } from '../../../contract/status/doctor-facts.ts';
 import { interfacesNow } from '../../status/subnets.ts';
 
 /** RFC 1918. The phone server never listens on a public address. */

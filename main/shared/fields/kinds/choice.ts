@@ -1,5 +1,5 @@
 /** One of the column's choices as a string, or several as an array. They sort by their place in the column's list. */
-import type { ColumnSpec } from '../../../contract/tables.ts';
+import type { ColumnSpec } from '../../../contract/data/tables.ts';
 import { formerNames } from '../../columns/choices.ts';
 import type { Declared } from '../kind.ts';
 import { t } from '../messages.ts';

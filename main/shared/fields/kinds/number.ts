@@ -1,5 +1,5 @@
 /** A number keeps its JSON spelling, such as `1.50` or `2e3`. */
-import type { ColumnSpec } from '../../../contract/tables.ts';
+import type { ColumnSpec } from '../../../contract/data/tables.ts';
 import { parseExactAmount, numberOf, readAmount } from '../../merge/amounts.ts';
 import type { ColumnKind, Declared, Notation, ValueType } from '../kind.ts';
 import { t } from '../messages.ts';

@@ -5,8 +5,8 @@
   import { visible } from '../../../../main/shared/visible.ts';
   import { action } from '../../../client/action.svelte.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import Button from '../../../ui/Button.svelte';
-  import { notify } from '../../../ui/notices.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import { notify } from '../../../ui/feedback/notices.ts';
   import { getUploads } from '../../files/uploads.svelte.ts';
   import { attachOne } from './attach-one.ts';
   import { t } from './messages.ts';

@@ -14,9 +14,9 @@
   import { displayMessageOf } from '../../../client/client.ts';
   import { visibleFolder } from '../../../client/folder-names.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import Button from '../../../ui/Button.svelte';
-  import { compareNames } from '../../../ui/name-order.ts';
-  import { notify } from '../../../ui/notices.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import { compareNames } from '../../../ui/format/name-order.ts';
+  import { notify } from '../../../ui/feedback/notices.ts';
   import type { FolderSchema } from '../folder-schema.svelte.ts';
   import type { LinkedRecords } from '../linked-records.svelte.ts';
   import { valueView } from '../values/value-view.ts';

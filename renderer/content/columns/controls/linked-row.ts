@@ -11,7 +11,7 @@ import { titledKey } from '../../../client/typed-keys.ts';
 import { putWithFallback } from '../../../client/writing.ts';
 import type { App } from '../../../context/app.svelte.ts';
 import { pushCreation } from '../../../context/undo/own-writes.ts';
-import { notify } from '../../../ui/notices.ts';
+import { notify } from '../../../ui/feedback/notices.ts';
 import { withDefaults } from '../defaults/new-row.ts';
 import { t } from './messages.ts';
 

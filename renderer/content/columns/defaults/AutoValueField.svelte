@@ -8,8 +8,8 @@
   import { problemText, readValue, valueText } from '../../../../main/shared/meaning/values.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import Field from '../../../ui/Field.svelte';
-  import SelectField from '../../../ui/SelectField.svelte';
+  import Field from '../../../ui/controls/Field.svelte';
+  import SelectField from '../../../ui/controls/SelectField.svelte';
   import { t } from './messages.ts';
 
   interface Props {

@@ -3,7 +3,7 @@
   import type { ColumnSpec, ReminderCondition } from '../../../../main/contract/index.ts';
   import { canHoldCondition, conditionColumn } from '../../../../main/shared/columns/reminder-rules.ts';
   import { visible } from '../../../../main/shared/visible.ts';
-  import SelectField from '../../../ui/SelectField.svelte';
+  import SelectField from '../../../ui/controls/SelectField.svelte';
   import { t } from './messages.ts';
 
   interface Props {

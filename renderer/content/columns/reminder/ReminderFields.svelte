@@ -3,7 +3,7 @@
   import type { ColumnSpec, Reminder } from '../../../../main/contract/index.ts';
   import { canHoldInterval, intervalColumn } from '../../../../main/shared/columns/reminder-rules.ts';
   import { visible } from '../../../../main/shared/visible.ts';
-  import SelectField from '../../../ui/SelectField.svelte';
+  import SelectField from '../../../ui/controls/SelectField.svelte';
   import ConditionFields from './ConditionFields.svelte';
   import { t } from './messages.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { visible } from '../../../../main/shared/visible.ts';
-  import Avatar from '../../../ui/Avatar.svelte';
+  import Avatar from '../../../ui/people/Avatar.svelte';
 
   let { name }: { name: string } = $props();
 </script>

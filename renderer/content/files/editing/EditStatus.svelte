@@ -9,10 +9,10 @@
   import { writerAt } from '../../../client/writer.ts';
   import { writersShort } from '../../../client/writer-lists.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import Banner from '../../../ui/Banner.svelte';
-  import Button from '../../../ui/Button.svelte';
-  import { notify } from '../../../ui/notices.ts';
-  import { launchCopy } from '../../../ui/save-file.ts';
+  import Banner from '../../../ui/feedback/Banner.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
+  import { notify } from '../../../ui/feedback/notices.ts';
+  import { launchCopy } from '../../../ui/platform/save-file.ts';
   import { WorkingCopies } from './working-copies.svelte.ts';
   import { t } from './messages.ts';
 

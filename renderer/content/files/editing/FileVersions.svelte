@@ -8,9 +8,9 @@
   import { formatTimestamp } from '../../../client/timestamps.ts';
   import { writerOf, writerText } from '../../../client/writer.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import Button from '../../../ui/Button.svelte';
-  import { notify } from '../../../ui/notices.ts';
-  import { formatSize } from '../../../ui/size.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import { notify } from '../../../ui/feedback/notices.ts';
+  import { formatSize } from '../../../ui/format/size.ts';
   import { siblingSizeOf } from '../file-view.svelte.ts';
   import OpenVersion from './OpenVersion.svelte';
   import { t } from './messages.ts';

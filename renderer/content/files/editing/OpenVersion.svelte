@@ -6,9 +6,9 @@
   import { displayMessageOf } from '../../../client/client.ts';
   import { writerOf, writerShort } from '../../../client/writer.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import Button from '../../../ui/Button.svelte';
-  import { notify } from '../../../ui/notices.ts';
-  import { openInDefaultProgram, saveFile } from '../../../ui/save-file.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import { notify } from '../../../ui/feedback/notices.ts';
+  import { openInDefaultProgram, saveFile } from '../../../ui/platform/save-file.ts';
   import { fetchFile } from '../fetch-file.ts';
   import { fileAddress } from '../file-ranges.ts';
   import { siblingContentType } from '../pictures.ts';

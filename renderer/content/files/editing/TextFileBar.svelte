@@ -4,8 +4,8 @@
   import type { KeyName, Sibling } from '../../../../main/contract/index.ts';
   import { displayMessageOf } from '../../../client/client.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import Button from '../../../ui/Button.svelte';
-  import { notify } from '../../../ui/notices.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import { notify } from '../../../ui/feedback/notices.ts';
   import EditStatus from './EditStatus.svelte';
   import OpenVersion from './OpenVersion.svelte';
   import { openWorkingCopy } from './working-copies.svelte.ts';

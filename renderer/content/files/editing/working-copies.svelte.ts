@@ -5,7 +5,7 @@ import { isSameKey } from '../../../../main/shared/same-key.ts';
 import type { Client } from '../../../client/client.ts';
 import { LiveQuery } from '../../../client/live-query.svelte.ts';
 import type { App } from '../../../context/app.svelte.ts';
-import { launchCopy, type SaveOptions } from '../../../ui/save-file.ts';
+import { launchCopy, type SaveOptions } from '../../../ui/platform/save-file.ts';
 import { TypingChannel, type TypingPorts } from '../../text/typing-channel.svelte.ts';
 
 /** The interval of progress reports while the member fetches a file. */

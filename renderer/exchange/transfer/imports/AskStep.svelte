@@ -2,8 +2,8 @@
   /** Asks whether dropped archives or Word documents are imported or stored unchanged. */
   import { getApp } from '../../../context/app.svelte.ts';
   import type { Picked } from '../../../context/overlays.svelte.ts';
-  import Button from '../../../ui/Button.svelte';
-  import Dialog from '../../../ui/Dialog.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
+  import Dialog from '../../../ui/dialogs/Dialog.svelte';
   import { titleForAddedFile } from '../../../content/files/file-title.ts';
   import { getUploads, type Place } from '../../../content/files/uploads.svelte.ts';
   import { t } from './messages.ts';

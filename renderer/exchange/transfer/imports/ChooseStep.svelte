@@ -2,8 +2,8 @@
   /** Lists what can be imported, and opens the system's file or folder chooser. */
   import { getApp } from '../../../context/app.svelte.ts';
   import type { Picked } from '../../../context/overlays.svelte.ts';
-  import Button from '../../../ui/Button.svelte';
-  import Dialog from '../../../ui/Dialog.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
+  import Dialog from '../../../ui/dialogs/Dialog.svelte';
   import { t } from './messages.ts';
   import { pickedIn } from './source.ts';
 

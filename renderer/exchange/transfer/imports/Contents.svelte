@@ -3,7 +3,7 @@
   import { File, FileText, Image, Rows3, Table2 } from '@lucide/svelte';
   import type { FileImport } from '../../../../main/contract/index.ts';
   import { visible } from '../../../../main/shared/visible.ts';
-  import { formatSize } from '../../../ui/size.ts';
+  import { formatSize } from '../../../ui/format/size.ts';
   import { t } from './messages.ts';
   import { folderName } from '../../../client/folder-names.ts';
 

@@ -4,7 +4,7 @@
   import type { FileImport } from '../../../../main/contract/index.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import { t } from '../../../status/panel/messages.ts';
-  import { notify } from '../../../ui/notices.ts';
+  import { notify } from '../../../ui/feedback/notices.ts';
   import { runText } from './run-text.ts';
   import { importRunsOf, isImportRunning } from './runs.svelte.ts';
 

@@ -4,9 +4,9 @@
   import { action } from '../../../client/action.svelte.ts';
   import { errorText } from '../../../client/error-text.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import Button from '../../../ui/Button.svelte';
-  import Dialog from '../../../ui/Dialog.svelte';
-  import Progress from '../../../ui/Progress.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
+  import Dialog from '../../../ui/dialogs/Dialog.svelte';
+  import Progress from '../../../ui/feedback/Progress.svelte';
   import { saveViewSettings } from '../../../workspace/table/view-settings.ts';
   import ErrorCard from '../ErrorCard.svelte';
   import Contents from './Contents.svelte';

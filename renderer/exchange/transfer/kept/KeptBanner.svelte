@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Reports the changes that this device made before it heard of its demotion. */
-  import Banner from '../../../ui/Banner.svelte';
-  import Button from '../../../ui/Button.svelte';
+  import Banner from '../../../ui/feedback/Banner.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
   import KeptDialog from './KeptDialog.svelte';
   import { t } from './messages.ts';
 

@@ -4,12 +4,12 @@
   import { action } from '../../../client/action.svelte.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import RelativeTime from '../../../context/RelativeTime.svelte';
-  import Button from '../../../ui/Button.svelte';
-  import Dialog from '../../../ui/Dialog.svelte';
-  import ErrorText from '../../../ui/ErrorText.svelte';
-  import { notify } from '../../../ui/notices.ts';
-  import { saveFile } from '../../../ui/save-file.ts';
-  import Spinner from '../../../ui/Spinner.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
+  import Dialog from '../../../ui/dialogs/Dialog.svelte';
+  import ErrorText from '../../../ui/feedback/ErrorText.svelte';
+  import { notify } from '../../../ui/feedback/notices.ts';
+  import { saveFile } from '../../../ui/platform/save-file.ts';
+  import Spinner from '../../../ui/feedback/Spinner.svelte';
   import { FileExport } from '../file-export.svelte.ts';
   import { t } from './messages.ts';
   import { visiblePlace } from '../../../client/folder-names.ts';

@@ -4,10 +4,10 @@
   import { action } from '../../../client/action.svelte.ts';
   import { errorText } from '../../../client/error-text.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import Button from '../../../ui/Button.svelte';
-  import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
-  import { notify } from '../../../ui/notices.ts';
-  import WordsField from '../../../ui/WordsField.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
+  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
+  import { notify } from '../../../ui/feedback/notices.ts';
+  import WordsField from '../../../ui/words/WordsField.svelte';
   import { protectionChoices } from '../access-text.ts';
   import { KeyProtection } from '../key-protection.svelte.ts';
   import KeyFields from '../KeyFields.svelte';

@@ -4,9 +4,9 @@
   import { perTeam } from '../../../client/preconnect.ts';
   import { windowStorage } from '../../../client/window-storage.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import Banner from '../../../ui/Banner.svelte';
-  import Button from '../../../ui/Button.svelte';
-  import IconButton from '../../../ui/IconButton.svelte';
+  import Banner from '../../../ui/feedback/Banner.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
+  import IconButton from '../../../ui/controls/IconButton.svelte';
   import EncryptDialog from './EncryptDialog.svelte';
   import { t } from './messages.ts';
   import { encryptionQuery, pollObstacle } from './query.ts';

@@ -3,7 +3,7 @@
   import { action } from '../../../client/action.svelte.ts';
   import { errorText } from '../../../client/error-text.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
+  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
   import SwitchRow from '../SwitchRow.svelte';
   import EncryptDialog from './EncryptDialog.svelte';
   import { t } from './messages.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** This computer's unlock words. The frame and the picture distinguish the sheet from the team's recovery sheet. */
   import { Laptop } from '@lucide/svelte';
-  import WordsSheet from '../../../ui/WordsSheet.svelte';
+  import WordsSheet from '../../../ui/words/WordsSheet.svelte';
   import { t } from './messages.ts';
 
   const { words, name, team }: { words: readonly string[]; name: string; team: string } = $props();

@@ -4,12 +4,12 @@
   import { action } from '../../../client/action.svelte.ts';
   import { folderName } from '../../../client/folder-names.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import Button from '../../../ui/Button.svelte';
-  import Dialog from '../../../ui/Dialog.svelte';
-  import ErrorText from '../../../ui/ErrorText.svelte';
-  import Field from '../../../ui/Field.svelte';
-  import { copyAndNotify } from '../../../ui/notices.ts';
-  import SelectField from '../../../ui/SelectField.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
+  import Dialog from '../../../ui/dialogs/Dialog.svelte';
+  import ErrorText from '../../../ui/feedback/ErrorText.svelte';
+  import Field from '../../../ui/controls/Field.svelte';
+  import { copyAndNotify } from '../../../ui/feedback/notices.ts';
+  import SelectField from '../../../ui/controls/SelectField.svelte';
   import { preventDefault } from '../../../ui/prevent-default.ts';
   import { assistantConfig, type AssistantAccess } from './assistant-config.ts';
   import { t } from './messages.ts';

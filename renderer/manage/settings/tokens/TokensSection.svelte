@@ -6,10 +6,10 @@
   import { folderName } from '../../../client/folder-names.ts';
   import { liveQuery } from '../../../client/live-query.svelte.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import Button from '../../../ui/Button.svelte';
-  import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
-  import ErrorText from '../../../ui/ErrorText.svelte';
-  import { exactTime } from '../../../ui/time.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
+  import ErrorText from '../../../ui/feedback/ErrorText.svelte';
+  import { exactTime } from '../../../ui/format/time.ts';
   import { t } from './messages.ts';
   import NewTokenDialog from './NewTokenDialog.svelte';
 

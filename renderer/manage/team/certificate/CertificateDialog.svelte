@@ -4,12 +4,12 @@
   import type { Phones, PhoneTls } from '../../../../main/contract/index.ts';
   import { action } from '../../../client/action.svelte.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import Banner from '../../../ui/Banner.svelte';
-  import Button from '../../../ui/Button.svelte';
-  import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
-  import ErrorText from '../../../ui/ErrorText.svelte';
-  import Field from '../../../ui/Field.svelte';
-  import { exactTime } from '../../../ui/time.ts';
+  import Banner from '../../../ui/feedback/Banner.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
+  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
+  import ErrorText from '../../../ui/feedback/ErrorText.svelte';
+  import Field from '../../../ui/controls/Field.svelte';
+  import { exactTime } from '../../../ui/format/time.ts';
   import { preventDefault } from '../../../ui/prevent-default.ts';
   import { t } from './messages.ts';
 

@@ -4,7 +4,7 @@
   import type { PhoneAccess } from '../../../../main/contract/index.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import MemberWords from '../../../ui/MemberWords.svelte';
+  import MemberWords from '../../../ui/words/MemberWords.svelte';
   import type { DeviceGroup } from './groups.ts';
   import { t } from '../messages.ts';
 

@@ -4,9 +4,9 @@
   import { visible } from '../../../../main/shared/visible.ts';
   import { action } from '../../../client/action.svelte.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import Button from '../../../ui/Button.svelte';
-  import Field from '../../../ui/Field.svelte';
-  import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
+  import Field from '../../../ui/controls/Field.svelte';
+  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
   import { preventDefault } from '../../../ui/prevent-default.ts';
   import { t } from '../messages.ts';
 

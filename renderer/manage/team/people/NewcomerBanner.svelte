@@ -4,9 +4,9 @@
   import { visible } from '../../../../main/shared/visible.ts';
   import { formatNames } from '../../../client/format-names.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import Banner from '../../../ui/Banner.svelte';
-  import Button from '../../../ui/Button.svelte';
-  import IconButton from '../../../ui/IconButton.svelte';
+  import Banner from '../../../ui/feedback/Banner.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
+  import IconButton from '../../../ui/controls/IconButton.svelte';
   import { otherDevices } from './groups.ts';
   import WhoDialog from './WhoDialog.svelte';
   import { t } from '../messages.ts';

@@ -5,9 +5,9 @@
   import { visible } from '../../../../main/shared/visible.ts';
   import { formatNames } from '../../../client/format-names.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import Avatar from '../../../ui/Avatar.svelte';
-  import Button from '../../../ui/Button.svelte';
-  import IconButton from '../../../ui/IconButton.svelte';
+  import Avatar from '../../../ui/people/Avatar.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
+  import IconButton from '../../../ui/controls/IconButton.svelte';
   import type { DeviceGroup } from './groups.ts';
   import PersonAccess from './PersonAccess.svelte';
   import { t } from '../messages.ts';

@@ -1,12 +1,12 @@
 <script lang="ts">
   /** Corrects the name of a phone's user, or hands the phone to somebody else. */
   import { untrack } from 'svelte';
-  import type { PhoneInfo } from '../../../../main/contract/device.ts';
+  import type { PhoneInfo } from '../../../../main/contract/device/device.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { action } from '../../../client/action.svelte.ts';
   import { errorOfField } from '../../../client/field-error.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
+  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
   import { preventDefault } from '../../../ui/prevent-default.ts';
   import PhonePersonField from './PhonePersonField.svelte';
   import { t } from '../messages.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The field for a phone's user, which suggests the team's people. */
   import { getApp } from '../../../context/app.svelte.ts';
-  import Field from '../../../ui/Field.svelte';
+  import Field from '../../../ui/controls/Field.svelte';
   import { t } from '../messages.ts';
 
   let { value = $bindable() }: { value: string } = $props();

@@ -5,9 +5,9 @@
   import { errorOfField } from '../../../client/field-error.ts';
   import { formatNames } from '../../../client/format-names.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import ChoiceCard from '../../../ui/ChoiceCard.svelte';
-  import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
-  import Field from '../../../ui/Field.svelte';
+  import ChoiceCard from '../../../ui/controls/ChoiceCard.svelte';
+  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
+  import Field from '../../../ui/controls/Field.svelte';
   import { preventDefault } from '../../../ui/prevent-default.ts';
   import { t } from '../messages.ts';
 

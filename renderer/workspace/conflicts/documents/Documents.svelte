@@ -6,8 +6,8 @@
   import { liveQuery, type LiveQuery } from '../../../client/live-query.svelte.ts';
   import PdfPreview from '../../../content/files/PdfPreview.svelte';
   import { getApp } from '../../../context/app.svelte.ts';
-  import Button from '../../../ui/Button.svelte';
-  import ErrorText from '../../../ui/ErrorText.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
+  import ErrorText from '../../../ui/feedback/ErrorText.svelte';
   import type { MergeModel } from '../model/merge-model.ts';
   import TextDifferences from './TextDifferences.svelte';
   import VersionName from './VersionName.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
   /** The places where the texts of a document's versions differ. */
   import { visibleText } from '../../../../main/shared/visible.ts';
-  import Button from '../../../ui/Button.svelte';
-  import { formatSize } from '../../../ui/size.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import { formatSize } from '../../../ui/format/size.ts';
   import { versionColor } from '../labels.ts';
   import { differencesOf, markedParts } from './aligned-texts.ts';
   import VersionName from './VersionName.svelte';

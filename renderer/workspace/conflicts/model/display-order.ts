@@ -3,7 +3,7 @@
  * are still built in dot order, so that the same choices give the same bytes on every device.
  */
 import type { Decision } from '../../../../main/shared/merge/decision.ts';
-import { compareNames } from '../../../ui/name-order.ts';
+import { compareNames } from '../../../ui/format/name-order.ts';
 import { authorNames, isOwn } from './column-names.ts';
 import type { MergeModel } from './merge-model.ts';
 import type { Column } from './siblings.ts';

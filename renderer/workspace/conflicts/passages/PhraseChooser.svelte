@@ -5,8 +5,8 @@
   import type { Attachment } from 'svelte/attachments';
   import { visibleText } from '../../../../main/shared/visible.ts';
   import { draw } from '../../../content/notes/draw.ts';
-  import Kbd from '../../../ui/Kbd.svelte';
-  import { isTyping } from '../../../ui/layers.ts';
+  import Kbd from '../../../ui/keyboard/Kbd.svelte';
+  import { isTyping } from '../../../ui/dialogs/layers.ts';
   import ColumnLabel from '../ColumnLabel.svelte';
   import { versionColor } from '../labels.ts';
   import { focusPlace, nextOpen } from '../merge-keys.ts';

@@ -6,10 +6,10 @@
   import { toTableRow } from '../../../../main/shared/table/rows.ts';
   import { action } from '../../../client/action.svelte.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import Banner from '../../../ui/Banner.svelte';
-  import Button from '../../../ui/Button.svelte';
-  import ErrorText from '../../../ui/ErrorText.svelte';
-  import { notify } from '../../../ui/notices.ts';
+  import Banner from '../../../ui/feedback/Banner.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
+  import ErrorText from '../../../ui/feedback/ErrorText.svelte';
+  import { notify } from '../../../ui/feedback/notices.ts';
   import { getMerge } from '../merge.svelte.ts';
   import { t } from './messages.ts';
 

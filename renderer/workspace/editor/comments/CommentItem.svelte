@@ -7,8 +7,8 @@
   import { t } from '../../../content/comments/messages.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import RelativeTime from '../../../context/RelativeTime.svelte';
-  import Avatar from '../../../ui/Avatar.svelte';
-  import IconButton from '../../../ui/IconButton.svelte';
+  import Avatar from '../../../ui/people/Avatar.svelte';
+  import IconButton from '../../../ui/controls/IconButton.svelte';
   import Composer from './Composer.svelte';
   import { keepInView, whenSeen } from './in-view.ts';
   import type { Thread } from './thread.svelte.ts';

@@ -6,8 +6,8 @@
 
 <script lang="ts">
   /** Loads the thread of a saved key. It shows no spinner, because the page is usable meanwhile. */
-  import ErrorText from '../../../ui/ErrorText.svelte';
-  import type { Entry } from '../entry.svelte.ts';
+  import ErrorText from '../../../ui/feedback/ErrorText.svelte';
+  import type { Entry } from '../entry/entry.svelte.ts';
   import { t } from '../messages.ts';
 
   let { entry, isDocked = false }: { entry: Entry; isDocked?: boolean } = $props();

@@ -9,11 +9,11 @@
   import { mentionsIn, offerMentions } from '../../../../main/shared/people/mentions.ts';
   import { t } from '../../../content/comments/messages.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import Avatar from '../../../ui/Avatar.svelte';
-  import Button from '../../../ui/Button.svelte';
-  import ErrorText from '../../../ui/ErrorText.svelte';
-  import IconButton from '../../../ui/IconButton.svelte';
-  import { modifierKey } from '../../../ui/modifier-key.ts';
+  import Avatar from '../../../ui/people/Avatar.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
+  import ErrorText from '../../../ui/feedback/ErrorText.svelte';
+  import IconButton from '../../../ui/controls/IconButton.svelte';
+  import { modifierKey } from '../../../ui/keyboard/modifier-key.ts';
 
   interface Props {
     text: string;

@@ -9,10 +9,10 @@
   import CommentText from '../../../content/comments/CommentText.svelte';
   import { t } from '../../../content/comments/messages.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import IconButton from '../../../ui/IconButton.svelte';
-  import ErrorText from '../../../ui/ErrorText.svelte';
-  import { modifierKey } from '../../../ui/modifier-key.ts';
-  import { notify } from '../../../ui/notices.ts';
+  import IconButton from '../../../ui/controls/IconButton.svelte';
+  import ErrorText from '../../../ui/feedback/ErrorText.svelte';
+  import { modifierKey } from '../../../ui/keyboard/modifier-key.ts';
+  import { notify } from '../../../ui/feedback/notices.ts';
   import CommentItem from './CommentItem.svelte';
   import Composer from './Composer.svelte';
   import { Thread } from './thread.svelte.ts';

@@ -3,8 +3,8 @@
  * the record's origin, because its key can change and be reused.
  */
 import type { RecordComment } from '../../../../main/contract/index.ts';
-import { DraftSlot } from '../draft-slot.svelte.ts';
-import { hasStrings, readStoredItems, type DraftFormat, type DraftStorage } from '../drafts.ts';
+import { DraftSlot } from '../drafts/draft-slot.svelte.ts';
+import { hasStrings, readStoredItems, type DraftFormat, type DraftStorage } from '../drafts/drafts.ts';
 import type { WindowPresence } from '../../../client/window-presence.ts';
 
 interface Drafts {

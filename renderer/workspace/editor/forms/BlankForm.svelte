@@ -3,11 +3,11 @@
   import { Shapes } from '@lucide/svelte';
   import { onMount } from 'svelte';
   import { getApp } from '../../../context/app.svelte.ts';
-  import Button from '../../../ui/Button.svelte';
-  import EmptyState from '../../../ui/EmptyState.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
+  import EmptyState from '../../../ui/feedback/EmptyState.svelte';
   import { templateOf } from '../../../content/forms/templates.ts';
-  import type { Form } from '../form.svelte.ts';
-  import { getTypedAhead } from '../typed-ahead.ts';
+  import type { Form } from './form.svelte.ts';
+  import { getTypedAhead } from '../text/typed-ahead.ts';
   import { t } from './messages.ts';
 
   interface Props {

@@ -2,19 +2,19 @@
   import { Eye, EyeOff, Plus, Sparkle } from '@lucide/svelte';
   import { onMount, tick } from 'svelte';
   import { getApp } from '../../../context/app.svelte.ts';
-  import Button from '../../../ui/Button.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
   import type { ChecklistItem } from '../../../content/forms/checklist.ts';
   import { appendItems, moveItem, removeDone, setItemDone } from '../../../content/forms/checklist-edits.ts';
   import { paste, type Caret, type Move } from '../../../content/forms/checklist-moves.ts';
   import { pastedItems, type PastedItem } from '../../../content/forms/pasted.ts';
   import type { RecordField } from '../../../../main/shared/fields/record.ts';
   import { fromField } from '../../../../main/shared/fields/text-field.ts';
-  import type { Form } from '../form.svelte.ts';
-  import Progress from '../../../ui/Progress.svelte';
+  import type { Form } from './form.svelte.ts';
+  import Progress from '../../../ui/feedback/Progress.svelte';
   import ChecklistRow from './ChecklistRow.svelte';
   import RecordForm from './RecordForm.svelte';
   import RemoteItem from './RemoteItem.svelte';
-  import { getTypedAhead } from '../typed-ahead.ts';
+  import { getTypedAhead } from '../text/typed-ahead.ts';
   import { t } from './messages.ts';
 
   interface Props {

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { GripVertical, X } from '@lucide/svelte';
   import { tick } from 'svelte';
-  import PeopleHere from '../../../ui/PeopleHere.svelte';
-  import { colorOf } from '../../../ui/hue.ts';
+  import PeopleHere from '../../../ui/people/PeopleHere.svelte';
+  import { colorOf } from '../../../ui/people/hue.ts';
   import type { ChecklistItem } from '../../../content/forms/checklist.ts';
   import { setItemText } from '../../../content/forms/checklist-edits.ts';
   import {
@@ -16,11 +16,11 @@
   import { remoteValuesOf } from '../../../content/text/form-marks.ts';
   import { fromField, toField } from '../../../../main/shared/fields/text-field.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import type { Form } from '../form.svelte.ts';
+  import type { Form } from './form.svelte.ts';
   import { syncText } from './sync-text.ts';
   import RemoteInput from './RemoteInput.svelte';
   import { t } from './messages.ts';
-  import { modifierKey } from '../../../ui/modifier-key.ts';
+  import { modifierKey } from '../../../ui/keyboard/modifier-key.ts';
 
   interface Props {
     form: Form;

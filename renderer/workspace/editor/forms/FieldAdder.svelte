@@ -1,14 +1,14 @@
 <script lang="ts">
   import { Plus } from '@lucide/svelte';
   import { onMount } from 'svelte';
-  import Button from '../../../ui/Button.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
   import { COLUMN_KINDS } from '../../../../main/shared/fields/kinds.ts';
   import { addField, type FieldKind } from '../../../../main/shared/fields/record.ts';
   import { fieldNameError, initialValue } from '../../../../main/shared/fields/field-input.ts';
-  import type { Form } from '../form.svelte.ts';
-  import { typeInto, getTypedAhead } from '../typed-ahead.ts';
+  import type { Form } from './form.svelte.ts';
+  import { typeInto, getTypedAhead } from '../text/typed-ahead.ts';
   import { today } from '../../../content/forms/today.ts';
-  import ErrorText from '../../../ui/ErrorText.svelte';
+  import ErrorText from '../../../ui/feedback/ErrorText.svelte';
   import { t } from './messages.ts';
 
   interface Props {

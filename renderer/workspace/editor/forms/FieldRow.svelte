@@ -1,17 +1,17 @@
 <script lang="ts">
   /** One field of a record: its name, value, kind and remove button. */
   import { X } from '@lucide/svelte';
-  import PeopleHere from '../../../ui/PeopleHere.svelte';
-  import { colorOf } from '../../../ui/hue.ts';
+  import PeopleHere from '../../../ui/people/PeopleHere.svelte';
+  import { colorOf } from '../../../ui/people/hue.ts';
   import type { ShownField } from '../../../content/forms/field-memory.ts';
   import { KINDS } from '../../../../main/shared/fields/kinds.ts';
   import { removeField, setField, type FieldKind } from '../../../../main/shared/fields/record.ts';
   import { convert, fieldNameError } from '../../../../main/shared/fields/field-input.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import { markTracked } from '../../../ui/undo-command.ts';
-  import type { Form } from '../form.svelte.ts';
-  import ErrorText from '../../../ui/ErrorText.svelte';
+  import { markTracked } from '../../../ui/keyboard/undo-command.ts';
+  import type { Form } from './form.svelte.ts';
+  import ErrorText from '../../../ui/feedback/ErrorText.svelte';
   import FieldValue from './FieldValue.svelte';
   import { today } from '../../../content/forms/today.ts';
   import { t } from './messages.ts';

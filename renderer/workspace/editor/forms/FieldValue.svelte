@@ -8,10 +8,10 @@
   import { fromField, toField } from '../../../../main/shared/fields/text-field.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import type { Form } from '../form.svelte.ts';
+  import type { Form } from './form.svelte.ts';
   import { attachAll } from '../../../content/files/attach.ts';
-  import { notify } from '../../../ui/notices.ts';
-  import { pasteOwnCells } from '../../../ui/clipboard-blocks.ts';
+  import { notify } from '../../../ui/feedback/notices.ts';
+  import { pasteOwnCells } from '../../../ui/platform/clipboard-blocks.ts';
   import { remoteValuesOf } from '../../../content/text/form-marks.ts';
   import FieldPicture from '../../../content/files/FieldPicture.svelte';
   import type { ColumnSpec } from '../../../../main/contract/index.ts';

@@ -2,13 +2,13 @@
   import { tick } from 'svelte';
   import { getApp } from '../../../context/app.svelte.ts';
   import type { FormPlace } from '../../../content/forms/places.ts';
-  import type { Entry } from '../entry.svelte.ts';
-  import type { Form } from '../form.svelte.ts';
-  import { undoCommandOf } from '../../../ui/undo-command.ts';
+  import type { Entry } from '../entry/entry.svelte.ts';
+  import type { Form } from './form.svelte.ts';
+  import { undoCommandOf } from '../../../ui/keyboard/undo-command.ts';
   import BlankForm from './BlankForm.svelte';
   import ChecklistForm from './ChecklistForm.svelte';
   import RecordPage from '../page/RecordPage.svelte';
-  import type { LiveTyping } from '../live-typing.svelte.ts';
+  import type { LiveTyping } from '../remote/live-typing.svelte.ts';
   import type { Pictures } from '../../../content/files/picture-store.ts';
 
   interface Props {

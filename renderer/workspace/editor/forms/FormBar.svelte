@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Switches between form and source, and explains why a view is unavailable. */
   import { Braces, ListChecks, Rows3 } from '@lucide/svelte';
-  import type { Form } from '../form.svelte.ts';
+  import type { Form } from './form.svelte.ts';
   import ContentTypeSelect from '../ContentTypeSelect.svelte';
   import { t } from './messages.ts';
 

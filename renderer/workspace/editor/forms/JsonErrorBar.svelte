@@ -1,6 +1,6 @@
 <script lang="ts">
   import { CircleAlert } from '@lucide/svelte';
-  import Button from '../../../ui/Button.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
   import { formatJsonError, type JsonSyntaxError } from '../../../../main/shared/merge/json-source.ts';
   import { t } from './messages.ts';
 

@@ -1,14 +1,14 @@
 <script lang="ts">
   import { onMount, tick, type Snippet } from 'svelte';
-  import PeopleHere from '../../../ui/PeopleHere.svelte';
-  import { colorOf } from '../../../ui/hue.ts';
+  import PeopleHere from '../../../ui/people/PeopleHere.svelte';
+  import { colorOf } from '../../../ui/people/hue.ts';
   import { fieldPlainText, type RecordField } from '../../../../main/shared/fields/record.ts';
 
   import { visible, visibleText } from '../../../../main/shared/visible.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import type { Form } from '../form.svelte.ts';
-  import { notify } from '../../../ui/notices.ts';
-  import { typeInto, getTypedAhead } from '../typed-ahead.ts';
+  import type { Form } from './form.svelte.ts';
+  import { notify } from '../../../ui/feedback/notices.ts';
+  import { typeInto, getTypedAhead } from '../text/typed-ahead.ts';
   import ColumnRow from './columns/ColumnRow.svelte';
   import { columnKey, type DeclaredRecord } from './columns/declared-record.svelte.ts';
   import FieldAdder from './FieldAdder.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Shows teammates' input next to a field that the user is editing too, so that neither overwrites the other. */
-  import { colorOf } from '../../../ui/hue.ts';
+  import { colorOf } from '../../../ui/people/hue.ts';
   import { writerShort } from '../../../client/writer.ts';
   import { visibleText } from '../../../../main/shared/visible.ts';
   import type { PlaceMark } from '../../../content/text/form-marks.ts';

@@ -1,11 +1,11 @@
 <script lang="ts">
   /** A read-only item that a teammate is adding and has not saved yet. */
-  import PeopleHere from '../../../ui/PeopleHere.svelte';
-  import { colorOf } from '../../../ui/hue.ts';
+  import PeopleHere from '../../../ui/people/PeopleHere.svelte';
+  import { colorOf } from '../../../ui/people/hue.ts';
   import type { ChecklistItem } from '../../../content/forms/checklist.ts';
   import { visibleText } from '../../../../main/shared/visible.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import type { Form } from '../form.svelte.ts';
+  import type { Form } from './form.svelte.ts';
 
   interface Props {
     form: Form;

@@ -1,7 +1,7 @@
 import type { Attachment } from 'svelte/attachments';
 import { splicesBetween } from '../../../../main/shared/merge/difference.ts';
 import { mapOffset } from '../../../content/text/rebase.ts';
-import { markTracked } from '../../../ui/undo-command.ts';
+import { markTracked } from '../../../ui/keyboard/undo-command.ts';
 
 /**
  * Sets the text of an input and keeps the selection on the same characters. Binding `value` would move the caret to the

@@ -4,11 +4,11 @@
   import { getApp } from '../../../context/app.svelte.ts';
   import type { Pictures } from '../../../content/files/picture-store.ts';
   import { NoteView } from '../../../content/notes/note-view.svelte.ts';
-  import { noteBar } from '../text-chunks.ts';
-  import type { TextEditor } from '../codemirror.ts';
+  import { noteBar } from '../text/text-chunks.ts';
+  import type { TextEditor } from '../text/codemirror.ts';
   import type { DeclaredRecord } from '../forms/columns/declared-record.svelte.ts';
-  import type { LiveTyping } from '../live-typing.svelte.ts';
-  import TextArea from '../TextArea.svelte';
+  import type { LiveTyping } from '../remote/live-typing.svelte.ts';
+  import TextArea from '../text/TextArea.svelte';
   import { BodyText } from './body-text.svelte.ts';
 
   interface Props {

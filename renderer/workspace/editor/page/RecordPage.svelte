@@ -11,12 +11,12 @@
   import type { Pictures } from '../../../content/files/picture-store.ts';
   import LinkedFrom from '../../../content/outline/LinkedFrom.svelte';
   import Comments from '../comments/Comments.svelte';
-  import type { Entry } from '../entry.svelte.ts';
-  import type { Form } from '../form.svelte.ts';
+  import type { Entry } from '../entry/entry.svelte.ts';
+  import type { Form } from '../forms/form.svelte.ts';
   import { DeclaredRecord } from '../forms/columns/declared-record.svelte.ts';
   import MovementList from '../forms/columns/MovementList.svelte';
   import RecordForm from '../forms/RecordForm.svelte';
-  import type { LiveTyping } from '../live-typing.svelte.ts';
+  import type { LiveTyping } from '../remote/live-typing.svelte.ts';
   import PageBody from './PageBody.svelte';
   import { printedRecord } from './printed-record.ts';
 

@@ -6,12 +6,12 @@
   import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import { focusFirstOf } from '../../../ui/focus.ts';
-  import { undoCommandOf } from '../../../ui/undo-command.ts';
-  import type { Entry } from '../entry.svelte.ts';
+  import { focusFirstOf } from '../../../ui/keyboard/focus.ts';
+  import { undoCommandOf } from '../../../ui/keyboard/undo-command.ts';
+  import type { Entry } from '../entry/entry.svelte.ts';
   import { syncText } from '../forms/sync-text.ts';
   import { t } from '../messages.ts';
-  import { isRenameKey } from '../rename-key.ts';
+  import { isRenameKey } from '../title/rename-key.ts';
 
   interface Props {
     entry: Entry;

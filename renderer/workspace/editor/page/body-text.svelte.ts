@@ -7,10 +7,10 @@ import { displayMessageOf } from '../../../client/client.ts';
 import type { KnownEdit } from '../../../content/text/line-endings.ts';
 import type { Mark } from '../../../content/text/marks.ts';
 import { bodyIn, bodyOffset, bodySplices, sourceOffset, withBody } from '../../../content/text/record-body.ts';
-import { notify } from '../../../ui/notices.ts';
+import { notify } from '../../../ui/feedback/notices.ts';
 import type { DeclaredRecord } from '../forms/columns/declared-record.svelte.ts';
 import { t } from '../forms/messages.ts';
-import type { LiveTyping } from '../live-typing.svelte.ts';
+import type { LiveTyping } from '../remote/live-typing.svelte.ts';
 import { bodyClient, type TextClient } from './body-client.ts';
 
 export class BodyText {

@@ -11,7 +11,7 @@ import { valueView, type ValueView } from '../../../content/columns/values/value
 import type { Pictures } from '../../../content/files/picture-store.ts';
 import { pictureTargetsIn, renderForPrint } from '../../../content/notes/print.ts';
 import type { DeclaredRecord } from '../forms/columns/declared-record.svelte.ts';
-import { createElementWithText, printSheet, type Printable } from '../print-sheet.ts';
+import { createElementWithText, printSheet, type Printable } from '../text/print-sheet.ts';
 import './printed-record.css';
 
 interface Property {

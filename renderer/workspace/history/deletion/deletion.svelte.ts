@@ -5,7 +5,7 @@
 import type { KeyName, ReadResult } from '../../../../main/contract/index.ts';
 import type { App } from '../../../context/app.svelte.ts';
 import { DeletedRecord, deleteSeen, whyNotDeleted } from './deleted-records.ts';
-import { notify } from '../../../ui/notices.ts';
+import { notify } from '../../../ui/feedback/notices.ts';
 import { readKey } from '../../../../main/shared/reads.ts';
 import { t } from './messages.ts';
 

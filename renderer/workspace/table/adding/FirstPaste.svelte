@@ -4,9 +4,9 @@
   import { folderName } from '../../../client/folder-names.ts';
   import { displayMessageOf } from '../../../client/client.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import type { Block } from '../../../ui/clipboard-cells.ts';
-  import { blockIn, writeBlock } from '../../../ui/clipboard-blocks.ts';
-  import { notify } from '../../../ui/notices.ts';
+  import type { Block } from '../../../ui/platform/clipboard-cells.ts';
+  import { blockIn, writeBlock } from '../../../ui/platform/clipboard-blocks.ts';
+  import { notify } from '../../../ui/feedback/notices.ts';
   import { SHOWN_COLUMNS_MAX } from '../columns.ts';
   import { ColumnStep } from '../heading/column-step.ts';
   import { t } from '../messages.ts';

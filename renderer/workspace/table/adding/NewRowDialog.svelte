@@ -3,8 +3,8 @@
   import { untrack } from 'svelte';
   import { visible } from '../../../../main/shared/visible.ts';
   import { action } from '../../../client/action.svelte.ts';
-  import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
-  import Field from '../../../ui/Field.svelte';
+  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
+  import Field from '../../../ui/controls/Field.svelte';
   import { t } from '../messages.ts';
   import type { RowRequest, SelectionCommands } from '../selection-commands.svelte.ts';
 

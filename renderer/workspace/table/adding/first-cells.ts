@@ -2,7 +2,7 @@
 import type { ColumnSpec } from '../../../../main/contract/index.ts';
 import { kindOfTexts } from '../../../../main/shared/meaning/values.ts';
 import { matchHeadings } from '../../../../main/shared/meaning/columns.ts';
-import type { Block } from '../../../ui/clipboard-cells.ts';
+import type { Block } from '../../../ui/platform/clipboard-cells.ts';
 import { t } from '../messages.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
 

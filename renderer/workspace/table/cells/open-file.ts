@@ -5,7 +5,7 @@ import type { FieldLink } from '../../../../main/shared/links/field-links.ts';
 import { isExternal, webUrlOf } from '../../../../main/shared/links/targets.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 import type { App } from '../../../context/app.svelte.ts';
-import { notify } from '../../../ui/notices.ts';
+import { notify } from '../../../ui/feedback/notices.ts';
 import { findLinkTarget } from '../../../content/files/find-target.ts';
 import { t } from './messages.ts';
 

@@ -5,9 +5,9 @@
   import { ROW_COLOURS } from '../../../../main/shared/table/colour-rules.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { displayMessageOf } from '../../../client/client.ts';
-  import Button from '../../../ui/Button.svelte';
-  import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
-  import IconButton from '../../../ui/IconButton.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
+  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
+  import IconButton from '../../../ui/controls/IconButton.svelte';
   import type { RecordTable } from '../record-table.svelte.ts';
   import type { TableViews } from '../views/table-views.svelte.ts';
   import { t } from './messages.ts';

@@ -5,8 +5,8 @@
   import type { ColumnFilter } from '../../../../main/shared/table/column-filter.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import FormulaEditor from '../../../content/columns/formula/FormulaEditor.svelte';
-  import Field from '../../../ui/Field.svelte';
-  import SelectField from '../../../ui/SelectField.svelte';
+  import Field from '../../../ui/controls/Field.svelte';
+  import SelectField from '../../../ui/controls/SelectField.svelte';
   import ColumnFilterCard from '../ColumnFilterCard.svelte';
   import type { RecordTable } from '../record-table.svelte.ts';
   import { t } from './messages.ts';

@@ -3,7 +3,7 @@
   import { tick } from 'svelte';
   import type { ColumnSpec } from '../../../../main/contract/index.ts';
   import { visible } from '../../../../main/shared/visible.ts';
-  import Button from '../../../ui/Button.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
   import { getColumnCommands } from './column-commands.svelte.ts';
   import { KIND_ICONS } from './kind-icons.ts';
   import { t } from './messages.ts';

@@ -3,9 +3,9 @@
   import { ArrowDown, ArrowUp, Plus, X } from '@lucide/svelte';
   import { tick } from 'svelte';
   import { visible } from '../../../../main/shared/visible.ts';
-  import ErrorText from '../../../ui/ErrorText.svelte';
-  import Field from '../../../ui/Field.svelte';
-  import IconButton from '../../../ui/IconButton.svelte';
+  import ErrorText from '../../../ui/feedback/ErrorText.svelte';
+  import Field from '../../../ui/controls/Field.svelte';
+  import IconButton from '../../../ui/controls/IconButton.svelte';
   import type { ColumnDraft, DraftChoice } from './column-draft.svelte.ts';
   import { t } from './messages.ts';
 

@@ -7,9 +7,9 @@
   import { action } from '../../../client/action.svelte.ts';
   import { liveQuery, type LiveQuery } from '../../../client/live-query.svelte.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
-  import ErrorText from '../../../ui/ErrorText.svelte';
-  import Field from '../../../ui/Field.svelte';
+  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
+  import ErrorText from '../../../ui/feedback/ErrorText.svelte';
+  import Field from '../../../ui/controls/Field.svelte';
   import AbsentColumns from './AbsentColumns.svelte';
   import { getColumnCommands } from './column-commands.svelte.ts';
   import { ColumnDraft } from './column-draft.svelte.ts';

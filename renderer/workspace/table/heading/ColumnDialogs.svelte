@@ -4,7 +4,7 @@
   import { getApp } from '../../../context/app.svelte.ts';
   import { displayMessageOf } from '../../../client/client.ts';
   import { chunk } from '../../../ui/lazy-import.ts';
-  import { notify } from '../../../ui/notices.ts';
+  import { notify } from '../../../ui/feedback/notices.ts';
   import { NAME_COLUMN } from '../../../../main/shared/table/rows.ts';
   import { getColumnCommands } from './column-commands.svelte.ts';
   import { t } from './messages.ts';

@@ -8,8 +8,8 @@
   import FormulaEditor from '../../../content/columns/formula/FormulaEditor.svelte';
   import ReminderFields from '../../../content/columns/reminder/ReminderFields.svelte';
   import type { TableRow } from '../../../../main/shared/table/rows.ts';
-  import CurrencyField from '../../../ui/CurrencyField.svelte';
-  import SelectField from '../../../ui/SelectField.svelte';
+  import CurrencyField from '../../../ui/controls/CurrencyField.svelte';
+  import SelectField from '../../../ui/controls/SelectField.svelte';
   import ChoiceList from './ChoiceList.svelte';
   import { CHOICES_PROPOSED_MAX, type ColumnDraft } from './column-draft.svelte.ts';
   import { t } from './messages.ts';

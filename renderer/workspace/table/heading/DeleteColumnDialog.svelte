@@ -2,7 +2,7 @@
   /** Confirms the deletion of a column that has values, and offers to remove them from the records. */
   import type { ColumnSpec } from '../../../../main/contract/index.ts';
   import { visible } from '../../../../main/shared/visible.ts';
-  import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
+  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
   import { getColumnCommands } from './column-commands.svelte.ts';
   import { clearingPlan, filledRows } from './column-values.ts';
   import { t } from './messages.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
   /** The entry of the lazily loaded chunk that holds all column dialogs. */
   import { untrack } from 'svelte';
-  import Button from '../../../ui/Button.svelte';
-  import Dialog from '../../../ui/Dialog.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
+  import Dialog from '../../../ui/dialogs/Dialog.svelte';
   import BulkEditDialog from '../BulkEditDialog.svelte';
   import SummaryDialog from '../views/groups/SummaryDialog.svelte';
   import AbsentColumns from './AbsentColumns.svelte';

@@ -4,7 +4,7 @@ import { fittingValue } from '../../../../main/shared/columns/auto-values.ts';
 import { choiceColour, hasChoices, ownerOfName, withCurrentChoices } from '../../../../main/shared/columns/choices.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 import { rowFieldValue, type TableRow } from '../../../../main/shared/table/rows.ts';
-import { localCurrency } from '../../../ui/local-currency.ts';
+import { localCurrency } from '../../../ui/format/local-currency.ts';
 import { distinctChoices, currencyIn, filledRows, freeField } from './column-values.ts';
 import { t } from './messages.ts';
 

@@ -6,7 +6,7 @@ import { booleanKind } from '../../../../main/shared/fields/kinds/boolean.ts';
 import { booleanOf, dateTimeOf, inferDayOrder } from '../../../../main/shared/fields/spellings.ts';
 import { parseExactAmount, decimalMarkIn } from '../../../../main/shared/merge/amounts.ts';
 import { isRecordId } from '../../../../main/shared/record-id.ts';
-import { compareNames } from '../../../ui/name-order.ts';
+import { compareNames } from '../../../ui/format/name-order.ts';
 import type { Changes } from '../bulk-edit.ts';
 import { rowFieldValue, type TableRow } from '../../../../main/shared/table/rows.ts';
 import { rowFieldJson } from '../saving/save-field.ts';

@@ -2,8 +2,8 @@
   /** Lists the rows and choices that a paste would create. */
   import { visible } from '../../../../main/shared/visible.ts';
   import { action } from '../../../client/action.svelte.ts';
-  import Button from '../../../ui/Button.svelte';
-  import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
+  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
   import { createMissingLabel } from './create-missing.ts';
   import { t } from './messages.ts';
   import type { Offer } from './paste-offer.svelte.ts';

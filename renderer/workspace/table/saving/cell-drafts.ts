@@ -1,5 +1,5 @@
 /** The stored format of a table's unsaved cells. */
-import { hasStrings, type DraftFormat } from '../../editor/drafts.ts';
+import { hasStrings, type DraftFormat } from '../../editor/drafts/drafts.ts';
 import { toTableRow } from '../../../../main/shared/table/rows.ts';
 import { rowFieldJson, type Addition, type FieldChange } from './save-field.ts';
 

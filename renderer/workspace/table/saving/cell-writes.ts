@@ -1,6 +1,6 @@
 /** The writes of a table: in the order of the user's steps within each record, and a batch of records at a time. */
 import type { OpenText } from '../../../context/moves.svelte.ts';
-import { SaveQueue } from '../../editor/saving.svelte.ts';
+import { SaveQueue } from '../../editor/saving/saving.svelte.ts';
 import type { TableRow } from '../../../../main/shared/table/rows.ts';
 import {
   addToField,

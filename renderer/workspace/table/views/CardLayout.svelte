@@ -1,8 +1,8 @@
 <script lang="ts">
   /** Loads the board or the calendar, or offers to add the column that it needs. */
   import { getApp } from '../../../context/app.svelte.ts';
-  import Button from '../../../ui/Button.svelte';
-  import EmptyState from '../../../ui/EmptyState.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
+  import EmptyState from '../../../ui/feedback/EmptyState.svelte';
   import Lazy from '../../../ui/Lazy.svelte';
   import type { TableSession } from '../saving/table-session.svelte.ts';
   import type { SelectionCommands } from '../selection-commands.svelte.ts';

@@ -4,15 +4,15 @@
   import { DropdownMenu } from 'bits-ui';
   import { visible } from '../../../../main/shared/visible.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import Banner from '../../../ui/Banner.svelte';
-  import Button from '../../../ui/Button.svelte';
+  import Banner from '../../../ui/feedback/Banner.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
   import FilterChips from '../FilterChips.svelte';
   import type { RecordTable } from '../record-table.svelte.ts';
   import { LAYOUT_ICONS } from './layouts.ts';
   import { t } from './messages.ts';
   import type { TableViews } from './table-views.svelte.ts';
   import ViewSwitch from '../../folders/ViewSwitch.svelte';
-  import IconButton from '../../../ui/IconButton.svelte';
+  import IconButton from '../../../ui/controls/IconButton.svelte';
   import MenuContent from '../../../ui/MenuContent.svelte';
   import MenuTrigger from '../../../ui/MenuTrigger.svelte';
   import type { FolderView } from '../folder-view.svelte.ts';

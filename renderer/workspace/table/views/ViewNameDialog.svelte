@@ -2,8 +2,8 @@
   /** Asks for the name of a new view, or for the open view's new name. */
   import { untrack } from 'svelte';
   import { getApp } from '../../../context/app.svelte.ts';
-  import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
-  import Field from '../../../ui/Field.svelte';
+  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
+  import Field from '../../../ui/controls/Field.svelte';
   import { t } from './messages.ts';
   import type { TableViews } from './table-views.svelte.ts';
 

@@ -4,7 +4,7 @@
   import { Popover } from 'bits-ui';
   import { visible } from '../../../../main/shared/visible.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import Button from '../../../ui/Button.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
   import type { RecordTable } from '../record-table.svelte.ts';
   import { NAME_COLUMN } from '../../../../main/shared/table/rows.ts';
   import CalendarOptions from './CalendarOptions.svelte';

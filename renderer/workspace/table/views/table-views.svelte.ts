@@ -1,10 +1,10 @@
 /** The saved views of a folder: the open view, its unsaved changes, and the changes that teammates make to it. */
-import type { ColourRule, SavedView, SchemaChange } from '../../../../main/contract/tables.ts';
+import type { ColourRule, SavedView, SchemaChange } from '../../../../main/contract/data/tables.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 import { newWriteId } from '../../../../main/shared/write-id.ts';
 import { displayMessageOf } from '../../../client/client.ts';
 import { freeName } from '../../../client/free-name.ts';
-import type { notify } from '../../../ui/notices.ts';
+import type { notify } from '../../../ui/feedback/notices.ts';
 import type { FolderView } from '../folder-view.svelte.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
 import { BY_NAME } from '../../../../main/shared/table/rows.ts';

@@ -4,7 +4,7 @@ import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { after, test } from 'node:test';
-import type { FileSaved } from '../../../../main/contract/desktop.ts';
+import type { FileSaved } from '../../../../main/contract/device/desktop.ts';
 import { keepForGood, openCopy, reserveCopyPath, sweepCopies } from '../../../../main/desktop/opened-copies.ts';
 import { type Downloads, handleDownloads } from '../../../../main/desktop/downloads.ts';
 import { soon } from '../../../cluster/harness/member-harness.ts';

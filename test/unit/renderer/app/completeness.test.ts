@@ -24,13 +24,13 @@ const sources = new Map(
 /** The help groups that must list the keys a file handles. The longest matching path prefix applies. */
 const GROUPS_BY_PATH: Readonly<Record<string, readonly string[]>> = {
   'context/shortcuts.ts': ['Everywhere'],
-  'ui/Drawer.svelte': ['Everywhere'],
+  'ui/dialogs/Drawer.svelte': ['Everywhere'],
   'ui/': ['Editor'],
   'app/PaletteDialog.svelte': [],
   'app/LinkMenu.svelte': ['Everywhere'],
   'app/tree/': ['Sidebar'],
   'workspace/editor/': ['Editor'],
-  'workspace/editor/typed-ahead.ts': [],
+  'workspace/editor/text/typed-ahead.ts': [],
   'workspace/editor/forms/Checklist': ['Checklist'],
   'content/notes/': ['Note'],
   'content/tags/': ['Note'],

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { DesktopRequest, WindowKeys } from '../../../../main/contract/desktop.ts';
+import type { DesktopRequest, WindowKeys } from '../../../../main/contract/device/desktop.ts';
 import { namesIn, type ItemStorage } from '../../../../renderer/client/storage-items.ts';
 import { WindowStorage } from '../../../../renderer/client/window-storage.ts';
 import { RecentPages } from '../../../../renderer/context/recent-pages.ts';
-import { draftsIn, textPrefix } from '../../../../renderer/workspace/editor/drafts.ts';
+import { draftsIn, textPrefix } from '../../../../renderer/workspace/editor/drafts/drafts.ts';
 
 const [FIRST, SECOND] = [Buffer.alloc(32, 1).toString('base64'), Buffer.alloc(32, 2).toString('base64')];
 const ON = { current: FIRST, former: [] };

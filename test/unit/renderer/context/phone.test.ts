@@ -3,7 +3,7 @@ import '../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { commandsOf, type CommandApp } from '../../../../renderer/app/commands.ts';
-import { heightAboveKeyboard } from '../../../../renderer/ui/phone-keyboard.ts';
+import { heightAboveKeyboard } from '../../../../renderer/ui/keyboard/phone-keyboard.ts';
 import { isScreenOnPhone } from '../../../../renderer/context/on-phone.ts';
 import { KeyRenewal, takeCode } from '../../../../renderer/client/phone-code.ts';
 import { ALL_SCREENS } from '../../../../renderer/context/screens.ts';

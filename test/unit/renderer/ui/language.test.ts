@@ -8,10 +8,10 @@ import { errorText } from '../../../../renderer/client/error-text.ts';
 import { errorOfField } from '../../../../renderer/client/field-error.ts';
 import clientGerman from '../../../../renderer/client/messages.de.ts';
 import { t as client } from '../../../../renderer/client/messages.ts';
-import { dateFormat } from '../../../../renderer/ui/date-format.ts';
+import { dateFormat } from '../../../../renderer/ui/format/date-format.ts';
 import uiGerman from '../../../../renderer/ui/messages.de.ts';
 import { t } from '../../../../renderer/ui/messages.ts';
-import { relativeTime } from '../../../../renderer/ui/time.ts';
+import { relativeTime } from '../../../../renderer/ui/format/time.ts';
 import { PATIENCE_MS } from '../../../patience.ts';
 
 const { WindowLanguage } = await import('../../../../renderer/ui/language.svelte.ts');

@@ -10,12 +10,12 @@
   import type { ParsedInput } from '../../../../../main/shared/fields/field-input.ts';
   import { visible, visibleText } from '../../../../../main/shared/visible.ts';
   import { getApp } from '../../../../context/app.svelte.ts';
-  import { colorOf } from '../../../../ui/hue.ts';
-  import PeopleHere from '../../../../ui/PeopleHere.svelte';
-  import type { Form } from '../../form.svelte.ts';
+  import { colorOf } from '../../../../ui/people/hue.ts';
+  import PeopleHere from '../../../../ui/people/PeopleHere.svelte';
+  import type { Form } from '../form.svelte.ts';
   import FieldValue from '../FieldValue.svelte';
   import { t } from '../messages.ts';
-  import ErrorText from '../../../../ui/ErrorText.svelte';
+  import ErrorText from '../../../../ui/feedback/ErrorText.svelte';
   import CountValue from './CountValue.svelte';
   import { columnKey, type DeclaredRecord } from './declared-record.svelte.ts';
   import FormulaResult from './FormulaResult.svelte';

@@ -9,13 +9,13 @@
   import { visible } from '../../../../../main/shared/visible.ts';
   import { displayMessageOf } from '../../../../client/client.ts';
   import { getApp } from '../../../../context/app.svelte.ts';
-  import Button from '../../../../ui/Button.svelte';
-  import { notify } from '../../../../ui/notices.ts';
-  import { undoCommandOf } from '../../../../ui/undo-command.ts';
-  import type { Form } from '../../form.svelte.ts';
+  import Button from '../../../../ui/controls/Button.svelte';
+  import { notify } from '../../../../ui/feedback/notices.ts';
+  import { undoCommandOf } from '../../../../ui/keyboard/undo-command.ts';
+  import type { Form } from '../form.svelte.ts';
   import { t } from '../messages.ts';
   import { syncText } from '../sync-text.ts';
-  import ErrorText from '../../../../ui/ErrorText.svelte';
+  import ErrorText from '../../../../ui/feedback/ErrorText.svelte';
   import type { DeclaredRecord } from './declared-record.svelte.ts';
 
   interface Props {

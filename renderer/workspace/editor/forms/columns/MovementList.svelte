@@ -5,9 +5,9 @@
   import { liveQuery } from '../../../../client/live-query.svelte.ts';
   import { getApp } from '../../../../context/app.svelte.ts';
   import RelativeTime from '../../../../context/RelativeTime.svelte';
-  import Button from '../../../../ui/Button.svelte';
+  import Button from '../../../../ui/controls/Button.svelte';
   import type { FolderSchema } from '../../../../content/columns/folder-schema.svelte.ts';
-  import type { Entry } from '../../entry.svelte.ts';
+  import type { Entry } from '../../entry/entry.svelte.ts';
   import { t } from '../messages.ts';
 
   interface Props {

@@ -10,8 +10,8 @@
   import { visible } from '../../../../../main/shared/visible.ts';
   import { getApp } from '../../../../context/app.svelte.ts';
   import { hrefOf } from '../../../../context/router.svelte.ts';
-  import IconButton from '../../../../ui/IconButton.svelte';
-  import { notify } from '../../../../ui/notices.ts';
+  import IconButton from '../../../../ui/controls/IconButton.svelte';
+  import { notify } from '../../../../ui/feedback/notices.ts';
   import { attachOne } from '../../../../content/columns/controls/attach-one.ts';
   import Value from '../../../../content/columns/values/Value.svelte';
   import ValuePicker from '../../../../content/columns/controls/ValuePicker.svelte';
@@ -19,7 +19,7 @@
   import { findLinkTarget } from '../../../../content/files/find-target.ts';
   import { getUploads } from '../../../../content/files/uploads.svelte.ts';
   import { followLink } from '../../../../content/notes/links.ts';
-  import type { Form } from '../../form.svelte.ts';
+  import type { Form } from '../form.svelte.ts';
   import { t } from '../messages.ts';
   import type { DeclaredRecord } from './declared-record.svelte.ts';
 

@@ -6,9 +6,9 @@
   import { DueScreen, DUE_ROWS_MAX, type Row } from '../../../../content/due/due-screen.svelte.ts';
   import { t } from '../../../../content/due/messages.ts';
   import { getApp } from '../../../../context/app.svelte.ts';
-  import Button from '../../../../ui/Button.svelte';
-  import { dateFormat } from '../../../../ui/date-format.ts';
-  import type { Entry } from '../../entry.svelte.ts';
+  import Button from '../../../../ui/controls/Button.svelte';
+  import { dateFormat } from '../../../../ui/format/date-format.ts';
+  import type { Entry } from '../../entry/entry.svelte.ts';
 
   interface Props {
     entry: Entry;

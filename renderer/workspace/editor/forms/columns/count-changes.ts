@@ -12,8 +12,8 @@ import { retryUntilReachable } from '../../../../content/files/retry-until-reach
 import { t } from '../../../../context/undo/messages.ts';
 import { changedNotice } from '../../../../context/undo/own-writes.ts';
 import type { UndoStack, UndoStep } from '../../../../context/undo/undo-stack.svelte.ts';
-import type { Entry } from '../../entry.svelte.ts';
-import { SaveQueue } from '../../saving.svelte.ts';
+import type { Entry } from '../../entry/entry.svelte.ts';
+import { SaveQueue } from '../../saving/saving.svelte.ts';
 
 export type CountEntry = Pick<
   Entry,

@@ -10,7 +10,7 @@ import type { App } from '../../../../context/app.svelte.ts';
 import { FolderSchema } from '../../../../content/columns/folder-schema.svelte.ts';
 import { LinkedRecords } from '../../../../content/columns/linked-records.svelte.ts';
 import { today } from '../../../../content/forms/today.ts';
-import type { Entry } from '../../entry.svelte.ts';
+import type { Entry } from '../../entry/entry.svelte.ts';
 import { CountChanges } from './count-changes.ts';
 
 export class DeclaredRecord {

@@ -6,10 +6,10 @@
   import { dayPart, HOUR_MS, timePart } from '../../../../../main/shared/time-of-day.ts';
   import { visible } from '../../../../../main/shared/visible.ts';
   import { action } from '../../../../client/action.svelte.ts';
-  import Banner from '../../../../ui/Banner.svelte';
-  import ConfirmDialog from '../../../../ui/ConfirmDialog.svelte';
-  import Field from '../../../../ui/Field.svelte';
-  import SelectField from '../../../../ui/SelectField.svelte';
+  import Banner from '../../../../ui/feedback/Banner.svelte';
+  import ConfirmDialog from '../../../../ui/dialogs/ConfirmDialog.svelte';
+  import Field from '../../../../ui/controls/Field.svelte';
+  import SelectField from '../../../../ui/controls/SelectField.svelte';
   import { filterPreset, type Preset } from '../../adding/presets.ts';
   import type { Column } from '../../columns.ts';
   import { t as tableText } from '../../messages.ts';

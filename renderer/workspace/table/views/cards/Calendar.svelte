@@ -4,8 +4,8 @@
   import { onMount, tick, untrack } from 'svelte';
   import { visible } from '../../../../../main/shared/visible.ts';
   import { getApp } from '../../../../context/app.svelte.ts';
-  import Button from '../../../../ui/Button.svelte';
-  import IconButton from '../../../../ui/IconButton.svelte';
+  import Button from '../../../../ui/controls/Button.svelte';
+  import IconButton from '../../../../ui/controls/IconButton.svelte';
   import { today as localToday } from '../../../../content/forms/today.ts';
   import type { Column } from '../../columns.ts';
   import { NAME_COLUMN, type TableRow } from '../../../../../main/shared/table/rows.ts';
@@ -13,7 +13,7 @@
   import type { SelectionCommands } from '../../selection-commands.svelte.ts';
   import { dateMs, DAY_MS, formatTime } from '../../../../../main/shared/time-of-day.ts';
   import { addDays } from '../../../../../main/shared/days.ts';
-  import { dateFormat } from '../../../../ui/date-format.ts';
+  import { dateFormat } from '../../../../ui/format/date-format.ts';
   import { bookingColumns } from '../layout-columns.ts';
   import type { TableViews } from '../table-views.svelte.ts';
   import BookingDialog from './BookingDialog.svelte';

@@ -4,7 +4,7 @@
   import { tick } from 'svelte';
   import { visible } from '../../../../../main/shared/visible.ts';
   import { hrefOf } from '../../../../context/router.svelte.ts';
-  import Button from '../../../../ui/Button.svelte';
+  import Button from '../../../../ui/controls/Button.svelte';
   import type { Column } from '../../columns.ts';
   import type { TableRow } from '../../../../../main/shared/table/rows.ts';
   import { t } from './messages.ts';

@@ -2,9 +2,9 @@
   /** The button at the end of a lane, which turns into an input for the names of new records. */
   import { Plus } from '@lucide/svelte';
   import { tick } from 'svelte';
-  import Button from '../../../../ui/Button.svelte';
+  import Button from '../../../../ui/controls/Button.svelte';
   import { NewRowState } from '../../saving/new-row.svelte.ts';
-  import ErrorText from '../../../../ui/ErrorText.svelte';
+  import ErrorText from '../../../../ui/feedback/ErrorText.svelte';
   import { t } from './messages.ts';
 
   interface Props {

@@ -3,7 +3,7 @@
   import { Plus } from '@lucide/svelte';
   import { untrack, type Snippet } from 'svelte';
   import { DAY_MS, formatTime, timePart } from '../../../../../main/shared/time-of-day.ts';
-  import IconButton from '../../../../ui/IconButton.svelte';
+  import IconButton from '../../../../ui/controls/IconButton.svelte';
   import { isHourly, SLOT_MS, type Booking } from './bookings.ts';
   import { barsOf, hoursOf, type CardBox } from './card-boxes.ts';
   import { formatDay } from './days.ts';

@@ -1,6 +1,6 @@
 /** Moves cards by editing cells, so that undo, drafts and conflicts work as they do in the grid. */
 import { visible } from '../../../../../main/shared/visible.ts';
-import { notify } from '../../../../ui/notices.ts';
+import { notify } from '../../../../ui/feedback/notices.ts';
 import type { Column } from '../../columns.ts';
 import type { TableRow } from '../../../../../main/shared/table/rows.ts';
 import { rowFieldJson } from '../../saving/save-field.ts';

@@ -1,5 +1,5 @@
 /** Calendar arithmetic. A day is `2027-04-03` and a month is `2027-04`. It uses UTC, where all days are equally long. */
-import { dateFormat } from '../../../../ui/date-format.ts';
+import { dateFormat } from '../../../../ui/format/date-format.ts';
 import { ISO_DATE, timePart } from '../../../../../main/shared/time-of-day.ts';
 import { addDays, dayAt } from '../../../../../main/shared/days.ts';
 

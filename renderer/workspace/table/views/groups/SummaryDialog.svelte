@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import type { ColumnSummary } from '../../../../../main/contract/index.ts';
   import { visible } from '../../../../../main/shared/visible.ts';
-  import ConfirmDialog from '../../../../ui/ConfirmDialog.svelte';
+  import ConfirmDialog from '../../../../ui/dialogs/ConfirmDialog.svelte';
   import type { TableRow } from '../../../../../main/shared/table/rows.ts';
   import type { Column } from '../../columns.ts';
   import { t } from '../messages.ts';

@@ -11,7 +11,7 @@ import type { KeyName } from '../../../../../main/contract/index.ts';
 import { parseStartOptions } from '../../../../../main/base/device/options.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { openKeys } from '../../../../../main/base/engine/keys.ts';
-import { logOf } from '../../../../../main/data/moves/marks.ts';
+import { logOf } from '../../../../../main/data/moves/record/marks.ts';
 import { startMember, type Member } from '../../../../../main/server/member/member.ts';
 import { realParts } from '../../../../../main/server/member/parts.ts';
 import { isRecordId } from '../../../../../main/shared/record-id.ts';

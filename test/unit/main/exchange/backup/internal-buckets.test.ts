@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { overwriteFromBackup } from '../../../../../main/exchange/backup/overwrite.ts';
-import { Lineage } from '../../../../../main/data/moves/lineage.ts';
-import { departureMark, logOf } from '../../../../../main/data/moves/marks.ts';
-import { readLog, writeLog } from '../../../../../main/data/moves/move-log.ts';
+import { Lineage } from '../../../../../main/data/moves/record/lineage.ts';
+import { departureMark, logOf } from '../../../../../main/data/moves/record/marks.ts';
+import { readLog, writeLog } from '../../../../../main/data/moves/record/move-log.ts';
 import { movePortsOf } from '../../../../../main/data/moves/ports.ts';
 import { MOVES_BUCKET } from '../../../../../p2p/index.ts';
 import { soon } from '../../../../cluster/harness/member-harness.ts';

@@ -1,7 +1,7 @@
 /** A mirror on a disk that ignores letter case, where only a listing shows how a name is spelled. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { moveKey } from '../../../../../main/data/moves/move-key.ts';
+import { moveKey } from '../../../../../main/data/moves/moving/move-key.ts';
 import { BUCKET } from '../../../../sim/moves/team.ts';
 import { Mirrored } from './mirrored.ts';
 

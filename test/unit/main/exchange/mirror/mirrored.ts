@@ -6,7 +6,7 @@ import type { SyncPorts, Team } from '../../../../../main/exchange/mirror/ports.
 import { savedSettings } from '../../../../../main/exchange/mirror/settings.ts';
 import { Sync } from '../../../../../main/exchange/mirror/sync.ts';
 import { makeMarker } from '../../../../../main/exchange/mirror/workspace.ts';
-import { moveKey } from '../../../../../main/data/moves/move-key.ts';
+import { moveKey } from '../../../../../main/data/moves/moving/move-key.ts';
 import type { MovePorts } from '../../../../../main/data/moves/ports.ts';
 import { isLive } from '../../../../../main/base/formats/versions.ts';
 import { BUCKET, MoveTeam, textOf, type TeamOptions } from '../../../../sim/moves/team.ts';

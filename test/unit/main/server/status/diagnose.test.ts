@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { diagnose } from '../../../../../main/server/status/diagnose.ts';
-import type { DialOutcome, DoctorFacts } from '../../../../../main/contract/doctor-facts.ts';
-import { reportOf, type Finding, type Severity } from '../../../../../main/contract/doctor-report.ts';
+import type { DialOutcome, DoctorFacts } from '../../../../../main/contract/status/doctor-facts.ts';
+import { reportOf, type Finding, type Severity } from '../../../../../main/contract/status/doctor-report.ts';
 import { dialAnswerText, joinAdvicePhrase, span } from '../../../../../main/base/formats/dial-messages.ts';
 import { apart, changed, dialFact, memberFact, WELL } from './support.ts';
 import { english, nameList } from '../../../../../main/shared/phrases.ts';

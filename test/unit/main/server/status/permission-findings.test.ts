@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { show } from '../../../../../main/cli/output/table.ts';
-import type { DoctorFacts } from '../../../../../main/contract/doctor-facts.ts';
+import type { DoctorFacts } from '../../../../../main/contract/status/doctor-facts.ts';
 import { diagnose } from '../../../../../main/server/status/diagnose.ts';
 import { apart, changed, WELL } from './support.ts';
 

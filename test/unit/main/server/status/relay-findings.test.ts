@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { DoctorFacts, RelayFacts } from '../../../../../main/contract/doctor-facts.ts';
+import type { DoctorFacts, RelayFacts } from '../../../../../main/contract/status/doctor-facts.ts';
 import { diagnose } from '../../../../../main/server/status/diagnose.ts';
 import { apart, changed } from './support.ts';
 

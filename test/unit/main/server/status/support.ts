@@ -1,5 +1,10 @@
 /** Facts for a healthy team of three, and helpers that vary them. */
-import type { DialFact, DoctorFacts, MemberFact, NetworkFacts } from '../../../../../main/contract/doctor-facts.ts';
+import type {
+  DialFact,
+  DoctorFacts,
+  MemberFact,
+  NetworkFacts,
+} from '../../../../../main/contract/status/doctor-facts.ts';
 
 export const memberFact = (memberId: string, over: Partial<MemberFact> = {}): MemberFact => ({
   memberId,

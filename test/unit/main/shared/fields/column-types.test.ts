@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ColumnSpec, DeclaredKind } from '../../../../../main/contract/tables.ts';
+import type { ColumnSpec, DeclaredKind } from '../../../../../main/contract/data/tables.ts';
 import { CalendarDate } from '../../../../../main/shared/fields/cell.ts';
 import { DECLARED_KINDS, columnTypeOf, type ColumnType } from '../../../../../main/shared/fields/column-types.ts';
 import { notationIn } from '../../../../../main/shared/fields/notation.ts';

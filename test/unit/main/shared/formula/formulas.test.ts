@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import type { ColumnSpec } from '../../../../../main/contract/tables.ts';
+import type { ColumnSpec } from '../../../../../main/contract/data/tables.ts';
 import { FormulaError, type FormulaValue } from '../../../../../main/shared/formula/formula-error.ts';
 import { compileFormulas, type FormulaSources } from '../../../../../main/shared/formula/formulas.ts';
 import { FUNCTION_NAMES, signatureOf } from '../../../../../main/shared/formula/functions/all.ts';

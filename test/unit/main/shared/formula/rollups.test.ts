@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ColumnSpec } from '../../../../../main/contract/tables.ts';
+import type { ColumnSpec } from '../../../../../main/contract/data/tables.ts';
 import { FormulaError } from '../../../../../main/shared/formula/formula-error.ts';
 import { compileFormulas, type FormulaRecord } from '../../../../../main/shared/formula/formulas.ts';
 import type { TableRows } from '../../../../../main/shared/formula/rollups.ts';

@@ -2,7 +2,7 @@ import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Params, Sibling } from '../../../../../main/contract/index.ts';
-import type { SaveOutcome, SaveOptions } from '../../../../../renderer/ui/save-file.ts';
+import type { SaveOutcome, SaveOptions } from '../../../../../renderer/ui/platform/save-file.ts';
 import type { FilePorts, FileView } from '../../../../../renderer/content/files/file-view.svelte.ts';
 import { soon } from '../../../../cluster/harness/member-harness.ts';
 

@@ -3,7 +3,7 @@ import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ErrorCode, ExportPart, ImportReport, Job } from '../../../../../main/contract/index.ts';
-import type { SaveOutcome } from '../../../../../renderer/ui/save-file.ts';
+import type { SaveOutcome } from '../../../../../renderer/ui/platform/save-file.ts';
 import { CallError } from '../../../../../renderer/client/client.ts';
 import {
   transferErrorOf,

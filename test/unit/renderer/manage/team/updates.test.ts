@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { formatLastSeen } from '../../../../../renderer/ui/durations.ts';
+import { formatLastSeen } from '../../../../../renderer/ui/format/durations.ts';
 import { newerRelease } from '../../../../../renderer/manage/team/updates.ts';
 
 const at = (release: string | null, status: 'up' | 'left' = 'up') => ({ release, status });

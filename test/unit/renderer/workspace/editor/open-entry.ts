@@ -3,14 +3,14 @@ import '../../svelte-modules.ts';
 import type { TestContext } from 'node:test';
 import type { ApiEvent, Params, ReadResult, Sibling, WriteResult } from '../../../../../main/contract/index.ts';
 import type { App } from '../../../../../renderer/context/app.svelte.ts';
-import { ClosedEntries } from '../../../../../renderer/workspace/editor/closed-entries.ts';
-import type { Draft } from '../../../../../renderer/workspace/editor/drafts.ts';
+import { ClosedEntries } from '../../../../../renderer/workspace/editor/saving/closed-entries.ts';
+import type { Draft } from '../../../../../renderer/workspace/editor/drafts/drafts.ts';
 import type { NewKey } from '../../../../../renderer/context/overlays.svelte.ts';
 import { ReadAhead } from '../../../../../renderer/client/read-ahead.ts';
 import { FakeApi } from '../conflicts/fake-api.ts';
 import { reading, sibling } from '../conflicts/support.ts';
 
-const { Entry } = await import('../../../../../renderer/workspace/editor/entry.svelte.ts');
+const { Entry } = await import('../../../../../renderer/workspace/editor/entry/entry.svelte.ts');
 const { UndoStack } = await import('../../../../../renderer/context/undo/undo-stack.svelte.ts');
 const { Moves } = await import('../../../../../renderer/context/moves.svelte.ts');
 

@@ -5,7 +5,7 @@ import type { ApiEvent, Params, ReadResult, Sibling, TypingWindow } from '../../
 import { autoMerge } from '../../../../../main/shared/merge/auto-merge.ts';
 import { ReadAhead } from '../../../../../renderer/client/read-ahead.ts';
 import type { App } from '../../../../../renderer/context/app.svelte.ts';
-import { ClosedEntries } from '../../../../../renderer/workspace/editor/closed-entries.ts';
+import { ClosedEntries } from '../../../../../renderer/workspace/editor/saving/closed-entries.ts';
 import { shownSplices } from '../../../../../renderer/content/text/line-endings.ts';
 import { mapOffset } from '../../../../../renderer/content/text/rebase.ts';
 import { FakeApi } from '../conflicts/fake-api.ts';
@@ -13,8 +13,8 @@ import { sibling } from '../conflicts/support.ts';
 import { NAME, settle } from './open-entry.ts';
 
 const { UndoStack } = await import('../../../../../renderer/context/undo/undo-stack.svelte.ts');
-const { Entry } = await import('../../../../../renderer/workspace/editor/entry.svelte.ts');
-const { LiveTyping } = await import('../../../../../renderer/workspace/editor/live-typing.svelte.ts');
+const { Entry } = await import('../../../../../renderer/workspace/editor/entry/entry.svelte.ts');
+const { LiveTyping } = await import('../../../../../renderer/workspace/editor/remote/live-typing.svelte.ts');
 
 const TICK_MS = 50;
 const contentType = 'text/markdown';

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Job, Params } from '../../../../../main/contract/index.ts';
 import { sibling } from '../conflicts/support.ts';
-import { dateLocale } from '../../../../../renderer/ui/date-format.ts';
+import { dateLocale } from '../../../../../renderer/ui/format/date-format.ts';
 import { describeChange } from '../../../../../renderer/workspace/history/describe-change.ts';
 import { findBulkEdits, timeBefore } from '../../../../../renderer/workspace/history/bulk-edits.ts';
 import { timestampFormats, formatTimestamp } from '../../../../../renderer/client/timestamps.ts';

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { readBlock } from '../../../../../renderer/ui/clipboard-cells.ts';
-import { writeBlock } from '../../../../../renderer/ui/clipboard-blocks.ts';
+import { readBlock } from '../../../../../renderer/ui/platform/clipboard-cells.ts';
+import { writeBlock } from '../../../../../renderer/ui/platform/clipboard-blocks.ts';
 import { planChanges, planTyped, sharedValue } from '../../../../../renderer/workspace/table/bulk-edit.ts';
 import { toTableRow, type TableRow } from '../../../../../main/shared/table/rows.ts';
 import { openTable } from './saving/open-table.ts';

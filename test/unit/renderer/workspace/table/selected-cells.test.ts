@@ -1,7 +1,7 @@
 /** Bulk edits as one undo step: typing, clearing, filling down and pasting. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { blockIn, OWN_CELLS, pasteOwnCells } from '../../../../../renderer/ui/clipboard-blocks.ts';
+import { blockIn, OWN_CELLS, pasteOwnCells } from '../../../../../renderer/ui/platform/clipboard-blocks.ts';
 import { planChanges } from '../../../../../renderer/workspace/table/bulk-edit.ts';
 import { CallError } from '../../../../../renderer/client/client.ts';
 import { asRecords, clipboardText, pasteConverter } from '../../../../../renderer/workspace/table/pasted-values.ts';

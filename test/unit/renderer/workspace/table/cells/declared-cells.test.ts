@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import type { ReadResult, WriteResult } from '../../../../../../main/contract/index.ts';
 import { notationIn } from '../../../../../../main/shared/fields/notation.ts';
-import { OWN_CELLS } from '../../../../../../renderer/ui/clipboard-blocks.ts';
+import { OWN_CELLS } from '../../../../../../renderer/ui/platform/clipboard-blocks.ts';
 import { declaredTable } from './declared-table.ts';
 
 const { editorText, parseCell } = await import('../../../../../../renderer/workspace/table/cell-edit.ts');

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import type { ApiEvent, SchemaChange, TableSchema } from '../../../../../../main/contract/index.ts';
 import { applyChanges } from '../../../../../../main/shared/columns/changes.ts';
-import type { NoticeAction } from '../../../../../../renderer/ui/notices.ts';
+import type { NoticeAction } from '../../../../../../renderer/ui/feedback/notices.ts';
 import { soon } from '../../../../../cluster/harness/member-harness.ts';
 
 const { RecordTable } = await import('../../../../../../renderer/workspace/table/record-table.svelte.ts');

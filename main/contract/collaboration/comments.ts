@@ -1,0 +1,66 @@
+/** Comments on notes, rows and files. A record has one flat thread, which follows it through moves. */
+import type { KeyName } from '../data/records.ts';
+
+export interface CommentCalls {
+  /** Lists the thread of the record at a key. The event `comments` reports changes. */
+  comments: (params: KeyName) => CommentThread;
+  addComment: (params: NewComment) => RecordComment;
+  editComment: (params: CommentEdit) => RecordComment;
+  /** Returns the deleted comment, which `restoreComment` accepts. */
+  deleteComment: (params: CommentName) => RecordComment;
+  /** Reverts `deleteComment`. Repeating the call changes nothing. */
+  restoreComment: (params: RecordComment) => RecordComment;
+}
+
+export interface CommentThread {
+  /** False if the key has no value. */
+  readonly found: boolean;
+  /** Opaque names of the record that survive moves. A record that was created twice apart has several. */
+  readonly origins: readonly string[];
+  /** Oldest first. */
+  readonly comments: readonly RecordComment[];
+}
+
+export interface CommentName {
+  /** One of the record's permanent ids. */
+  readonly record: string;
+  /** 32 hex digits. */
+  readonly id: string;
+}
+
+export interface CommentContent {
+  /** Plain text. */
+  readonly text: string;
+  /** The author: a person, or the name of a device that has no user. */
+  readonly by: string;
+  /** ISO 8601. A comment is later than those that its author's device had, whatever the clocks say. */
+  readonly at: string;
+  /** The people who are notified. */
+  readonly mentions: readonly string[];
+  /** The passage that the comment is about. */
+  readonly quote?: string;
+  /** The latest edit. */
+  readonly edited?: { readonly by: string; readonly at: string };
+  /** The texts of concurrent edits. They stay until an edit replaces them. */
+  readonly otherTexts?: readonly string[];
+}
+
+export interface RecordComment extends CommentName, CommentContent {}
+
+export interface NewComment extends KeyName {
+  readonly text: string;
+  readonly mentions?: readonly string[];
+  readonly quote?: string;
+  /** Requests for one record with the same `writeId` make one comment. */
+  readonly writeId?: string;
+  /** One of the thread's `origins`. The request fails with `NOT_FOUND` if the key now holds another record. */
+  readonly origin?: string;
+}
+
+export interface CommentEdit extends CommentName {
+  readonly text: string;
+  /** Default: unchanged. */
+  readonly mentions?: readonly string[];
+  /** The `text` and `otherTexts` that the user has seen. Any other text stays in `otherTexts`. Default: all. */
+  readonly replaces?: readonly string[];
+}

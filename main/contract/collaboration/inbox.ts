@@ -1,0 +1,63 @@
+/** A person's inbox: comments that mention or answer them, and notices about records. */
+import type { RecordComment } from './comments.ts';
+import type { KeyName } from '../data/records.ts';
+
+export interface InboxCalls {
+  /** Lists the inbox of this device's user. The event `inbox` reports changes. */
+  inbox: (params: {
+    /** Omits what has been read. */
+    readonly unread?: boolean;
+    /** Also lists and counts notices. */
+    readonly notices?: boolean;
+    /** 50 by default, at most 1,000. */
+    readonly limit?: number;
+  }) => InboxList;
+  /** Marks up to 1,000 items as read on all of the user's devices. Ignores those that are not unread in the inbox. */
+  markRead: (params: { readonly ids: readonly string[] }) => { readonly marked: number };
+  /** Returns the unread items that this device has not yet notified of, and counts them as notified. */
+  takeComments: (params: { readonly notices?: boolean }) => NewComments;
+}
+
+/** A comment, with the present key of its record. */
+export interface InboxItem extends RecordComment, KeyName {
+  readonly reason: 'mention' | 'reply';
+  readonly isRead: boolean;
+}
+
+/** A write that concerns the user, with the present key of its record. */
+export interface InboxNotice extends KeyName {
+  readonly id: string;
+  /** The user was put into a person column, mentioned in a text, or a merge dropped a change of theirs. */
+  readonly reason: 'assigned' | 'mentioned' | 'overruled';
+  readonly by: string;
+  readonly at: string;
+  /** The column's label, or the line of the mention. Empty for `overruled`. */
+  readonly text: string;
+  /** The dot of the overruled version in the record's history. Absent if that version was a deletion. */
+  readonly version?: string;
+  readonly isRead: boolean;
+}
+
+export interface InboxList {
+  /** Unread items come first, and newer before older ones. */
+  readonly items: readonly InboxItem[];
+  /** Present on request, in the same order and with the same limit. */
+  readonly notices?: readonly InboxNotice[];
+  /** Counts up to 1,000. */
+  readonly unread: number;
+  /** False while the search index is being built. */
+  readonly complete: boolean;
+}
+
+export interface NewComments {
+  readonly count: number;
+  /** The first three. */
+  readonly items: readonly NotifiedComment[];
+}
+
+interface NotifiedComment extends Pick<InboxItem, 'id' | 'bucket' | 'key' | 'by' | 'text'> {
+  /** Present if the item is a notice. Notices come before comments. */
+  readonly notice?: InboxNotice['reason'];
+  /** The row's text in its title column. */
+  readonly title?: string;
+}

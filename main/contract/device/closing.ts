@@ -1,0 +1,43 @@
+import type { Phrase } from '../phrase.ts';
+
+/**
+ * Whether this device's writes are on enough other machines to turn it off. Enough is the bucket's `w`, or all other
+ * machines if there are fewer.
+ * - `safe`: all writes are replicated, and no hints are queued. A reader makes no writes.
+ * - `covered`: all writes are replicated, but hints for offline members are queued.
+ * - `saving`: some writes are being replicated, a saved working copy is being stored, or a conversion is running.
+ * - `waiting`: some writes are on too few machines, all other members are still joining, or a demoted device hands over.
+ * - `here-only`: some writes are on no other machine.
+ * - `alone`: this device is the only member that may write, or is in no team.
+ * - `unstored`: a program has saved a working copy, and storing that save has failed.
+ * - `read-only`: the disk rejects writes.
+ */
+export type ClosingVerdict =
+  | 'safe'
+  | 'covered'
+  | 'saving'
+  | 'waiting'
+  | 'here-only'
+  | 'alone'
+  | 'unstored'
+  | 'read-only';
+
+export interface Closing {
+  readonly verdict: ClosingVerdict;
+  /** True for `safe`, `covered` and `alone`, where waiting would change nothing. */
+  readonly isSafe: boolean;
+  /** Short text for a badge. */
+  readonly words: string;
+  /** Explains which copies are waiting for which devices. */
+  readonly detail: string;
+  /** @internal Translatable forms of `words` and `detail`. A disk's error message has none. */
+  readonly phrases?: { readonly words: Phrase; readonly detail?: Phrase };
+  /** Writes in flight that have not reached enough other machines. */
+  readonly underWay: number;
+  /** Keys written here since startup whose latest write is on too few other machines. */
+  readonly unconfirmed: number;
+  /** The unconfirmed keys that are on no other machine. */
+  readonly hereOnly: number;
+  /** Upper bound on the hints left from before startup, whose replication state is unknown. */
+  readonly inherited: number;
+}

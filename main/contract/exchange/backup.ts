@@ -1,0 +1,59 @@
+/** Exports and imports that a window transfers in chunks. */
+import type { Job } from '../jobs.ts';
+
+export interface BackupCalls {
+  /**
+   * Starts an export of one bucket or of all. It expires after a minute without calls.
+   * - `format`: `zip` exports plain files. The others export the bucket's records as a spreadsheet, which `keys`
+   *   selects and orders.
+   * - `reachable` exports whatever can be read now, however few devices are online.
+   * - `kept` exports only the kept changes of a demoted device, and takes no other parameter.
+   */
+  startExport: (params: {
+    readonly bucket?: string;
+    readonly format?: 'csv' | 'xlsx' | 'zip';
+    readonly keys?: readonly string[];
+    readonly reachable?: boolean;
+    readonly kept?: boolean;
+  }) => { readonly transferId: string };
+  /** Returns the next chunk after at most half a second of work. A read failure ends the export. */
+  nextExport: (params: { readonly transferId: string }) => ExportPart;
+  stopExport: (params: { readonly transferId: string }) => Record<string, never>;
+  /**
+   * Opens a job that restores a backup with the offline fallback. `name` is shown to the user.
+   * - `from` restores an archived store.
+   * - `backup` restores a daily backup from a folder of this device.
+   * - Without either, the client sends an export with `uploadBackup`.
+   */
+  openBackupRestore: (params: {
+    readonly name: string;
+    readonly from?: string;
+    readonly backup?: { readonly file: string; readonly passphrase?: string; readonly salvage?: boolean };
+  }) => Job;
+  /** Appends the next chunk, in base64. */
+  uploadBackup: (params: { readonly id: string; readonly bytes: string }) => Record<string, never>;
+  /** Starts a dry run, which can be repeated. `bringBack` overwrites values that were replaced since the export. */
+  previewBackupRestore: (params: { readonly id: string; readonly bringBack: boolean }) => Job;
+  /** Starts writing what the last preview has counted. */
+  runBackupRestore: (params: { readonly id: string }) => Job;
+}
+
+export interface ExportPart {
+  /** The next chunk of the file. It may end in the middle of a line. */
+  readonly text: string;
+  /** `text` is base64, as for a workbook or a zip. */
+  readonly isBase64?: true;
+  /** Keys exported so far. A backup includes deleted ones. */
+  readonly keys: number;
+  /** For a zip: all keys. 0 until they are listed. */
+  readonly total?: number;
+  /** For a zip: the number of files that were left out. */
+  readonly missing?: number;
+  readonly isDone: boolean;
+  /** Too few devices are online to be sure that the export is current. */
+  readonly maybeStale?: true;
+  /** Offline devices, if there are enough of them to have acknowledged newer writes among themselves. */
+  readonly away?: readonly string[];
+  /** The number of files that are exported without contents, because no reachable device has their parts. */
+  readonly withoutContents?: number;
+}

@@ -1,0 +1,62 @@
+/** Mirrors: folders on this device's disk that stay in step with a bucket, in both directions. */
+import type { ErrorCode } from '../error-code.ts';
+import type { ExpiryWarnings } from '../data/expiry.ts';
+import type { Phrase } from '../phrase.ts';
+
+export interface MirrorCalls {
+  /** Starts a mirror, and returns when its first pass has ended. For a running mirror, it waits for a new pass. */
+  startMirror: (params: {
+    readonly bucket: string;
+    /** An absolute path. The folder is created if its parent exists. */
+    readonly dir: string;
+    /** Returns after this time at the latest, while the pass continues. */
+    readonly waitMs?: number;
+    /** Starts nothing. The answer is `paused` without a question, and `problems` has the warnings for a new mirror. */
+    readonly dryRun?: boolean;
+  }) => Mirror & ExpiryWarnings;
+  /** Stops a mirror. The files and the keys stay. */
+  stopMirror: (params: { readonly bucket: string }) => Record<string, never>;
+  mirrors: (params: Record<string, never>) => { readonly mirrors: readonly Mirror[] };
+  /** Answers the question of a paused mirror, and returns when the following pass has ended. */
+  answerMirror: (params: { readonly bucket: string; readonly answer: MirrorAnswer }) => Mirror;
+}
+
+/** `delete` deletes the missing files in the team too. `restore` writes them to the disk again. */
+export type MirrorAnswer = 'delete' | 'restore';
+
+export interface Mirror {
+  readonly bucket: string;
+  readonly dir: string;
+  /** `paused`: see `question`. `failed`: a pass or some changes failed, see `error`; the member keeps trying. */
+  readonly state: 'syncing' | 'synced' | 'paused' | 'failed';
+  /** The files that are linked to a key, including conflict copies. */
+  readonly files: number;
+  /** The conflict copies. */
+  readonly conflicts: number;
+  /** The first 100 files and keys that are not in step. `problemCount` counts all of them. */
+  readonly problems: readonly MirrorProblem[];
+  readonly problemCount: number;
+  readonly question?: MirrorQuestion;
+  readonly error?: MirrorError;
+}
+
+export interface MirrorQuestion {
+  /** `folder-missing`: the folder or its marker is gone. `many-deleted`: many files are gone from the folder. */
+  readonly reason: 'folder-missing' | 'many-deleted';
+  /** The files that the answer `delete` deletes in the team. */
+  readonly files: number;
+  /** The first five of their paths. */
+  readonly examples: readonly string[];
+}
+
+export interface MirrorError {
+  readonly code: ErrorCode;
+  readonly message: string;
+  /** @internal The message in translatable form. */
+  readonly phrase?: Phrase;
+}
+
+export interface MirrorProblem extends MirrorError {
+  /** A path relative to `dir`, or a key. */
+  readonly name: string;
+}

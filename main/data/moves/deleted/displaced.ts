@@ -1,0 +1,82 @@
+/**
+ * A value is *displaced* if its record was deleted concurrently, and another record has replaced that deletion: Ben
+ * edits `Plan` offline, while Ada deletes it and creates a new `Plan`. The new record does not affect whether the value
+ * survives. Below level 3, every displaced value goes to the Trash.
+ */
+import { covers, intersection, union, unionOf, type ReadSibling } from '../../../../p2p/index.ts';
+import { covering, dotOf } from '../../../base/formats/versions.ts';
+import type { KeyName } from '../../../contract/index.ts';
+import { Acts, type Deletion, type VersionAt, type Writes, writesOf } from '../record/acts.ts';
+import { counted, marksFor } from '../record/counted.ts';
+import { type Lineage, loadLineage } from '../record/lineage.ts';
+import { closingMarks, deletionMark, deletionsOf, hasLeftTeam, resumedMark } from '../record/marks.ts';
+import { hasDeleted, isDisplaced, staysOf } from '../record/origin.ts';
+import type { MovePorts } from '../ports.ts';
+import { writeStep } from '../moving/writes.ts';
+
+/**
+ * Marks a displaced value that survives its deletion as undeleted. `followAndSeparate` then moves one record away.
+ * @param earlier The key's history.
+ * @returns `undefined` if no displaced value survives.
+ */
+export async function keepDisplaced(
+  ports: MovePorts,
+  name: KeyName,
+  lineage: Lineage,
+  siblings: readonly ReadSibling[],
+  earlier: readonly ReadSibling[],
+): Promise<'changed' | 'waiting' | undefined> {
+  for (const version of siblings.filter((one) => isDisplaced(lineage, one, siblings) && !lineage.departureOf(one))) {
+    const deletions = replacedDeletions({ name, context: version.past }, lineage, [...siblings, ...earlier]);
+    const survives = await outlivesAll(ports, { name, version }, deletions);
+    if (survives === undefined) return 'waiting';
+    if (!survives) continue;
+    const over = union(covering(siblings), closingMarks(covering(siblings)));
+    const record = await counted(ports, name, version, siblings);
+    const past = unionOf([
+      covering([version]),
+      ...staysOf(lineage, version.past).map((stay) => intersection(over, deletionMark(over, stay))),
+      ...lineage.arrivalsOf(version.past).map((arrival) => resumedMark(over, arrival)),
+      await marksFor(ports, name, version.past, record),
+    ]);
+    await writeStep(ports, name, record.version, { id: ['displaced', version.dot], past, isCopy: true });
+    return 'changed';
+  }
+  return undefined;
+}
+
+/**
+ * Whether a value survives those deletions of its record that other records have replaced.
+ * @param stay The key of the deletions, and a context that the record had there.
+ * @returns `undefined` while a move of the record is still arriving.
+ */
+export async function outlives(ports: MovePorts, value: VersionAt, stay: Writes): Promise<boolean | undefined> {
+  const history = await ports.keys.history(stay.name);
+  const lineage = await loadLineage(ports, stay.name, history, history.versions);
+  return outlivesAll(ports, value, replacedDeletions(stay, lineage, [...history.siblings, ...history.versions]));
+}
+
+async function outlivesAll(
+  ports: MovePorts,
+  { name, version }: VersionAt,
+  deletions: readonly Deletion[],
+): Promise<boolean | undefined> {
+  if ((await ports.level?.reach('acts')) !== true) return false;
+  const acts = await Acts.read(ports, [writesOf(name, version)]);
+  return acts?.survives(name, version, deletions);
+}
+
+/** Represents each replaced deletion by the first write over it. Later writes may have seen more of the record. */
+function replacedDeletions(
+  { name, context }: Writes,
+  lineage: Lineage,
+  versions: readonly ReadSibling[],
+): readonly Deletion[] {
+  const stays = staysOf(lineage, context);
+  const later = versions.filter((one) => hasDeleted(lineage, one, context));
+  const inherits = ({ past }: ReadSibling, from: ReadSibling): boolean =>
+    covers(past, dotOf(from.dot)) && stays.every((stay) => deletionsOf(past, stay) === deletionsOf(from.past, stay));
+  return later
+    .filter((one) => !later.some((other) => other !== one && inherits(one, other)))
+    .map((one) => ({ ...writesOf(name, one), hasLeft: stays.some((stay) => hasLeftTeam(one.past, stay)) }));
+}

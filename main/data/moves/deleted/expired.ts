@@ -1,0 +1,151 @@
+/** An *expiry* is the deletion of an expired key. If a concurrent write wins, the expired version is merged back in. */
+import { covers, difference, intersection, union, unionOf, withoutMarks } from '../../../../p2p/index.ts';
+import type { CausalContext, HistoryOutcome, ReadSibling } from '../../../../p2p/index.ts';
+import { writeKind } from '../../../../p2p/write-id.ts';
+import type { KeyName } from '../../../contract/index.ts';
+import { aligned, counted, type Counted, isSameRecord, marksFor } from '../record/counted.ts';
+import { covering, dotOf, isLive } from '../../../base/formats/versions.ts';
+import { isOtherDeletion } from './deleted.ts';
+import { type Lineage, loadLineage } from '../record/lineage.ts';
+import { EXPIRED, expiryMarksIn, hasMark } from '../record/marks.ts';
+import { latestIn, mergedOf } from '../late/merge-base.ts';
+import { hasDeleted, isDisplaced, marksToKeep, originsOf, staysOf } from '../record/origin.ts';
+import { isFollowedIn, type MovePorts } from '../ports.ts';
+import { type Content, DELETED_CONTENT, writeStep } from '../moving/writes.ts';
+
+/** The newest of these versions that the expiry had seen. */
+export function expiredBy({ past }: ReadSibling, versions: readonly ReadSibling[]): ReadSibling | undefined {
+  return versions.find((one) => isLive(one) && covers(past, dotOf(one.dot)));
+}
+
+/** Replaces an expiry by the version that it deleted. */
+export async function unexpire(
+  ports: MovePorts,
+  name: KeyName,
+  expiry: ReadSibling,
+  version: ReadSibling,
+): Promise<void> {
+  const past = union(replacing(expiry), covering([version]));
+  const content = (await counted(ports, name, version, [expiry])).version;
+  await writeStep(ports, name, content, { id: [expiry.dot, version.dot], past, isCopy: true });
+}
+
+/**
+ * Merges the version that an overruled expiry has deleted into the key's value, or else makes it a sibling.
+ * @returns False if another call is needed: the key has further expiries, or an offline device may have the version.
+ */
+export async function mergeExpired(ports: MovePorts, name: KeyName): Promise<boolean> {
+  const history = await ports.keys.history(name);
+  const { siblings, versions, silent, expiries: [expiry, ...others] = [] } = history;
+  const value = siblings.find(isLive);
+  if (expiry === undefined || value === undefined) return true;
+  const expired = expiredBy(expiry, versions);
+  const lineage = await loadLineage(ports, name, history, versions);
+  if (!lineage.isComplete) return false;
+  const values = siblings.filter(isLive);
+  const isReplaced = expired !== undefined && values.every((one) => hasDeleted(lineage, one, expired.past));
+  if (!isReplaced && isFollowedIn(ports, name.bucket) && isOtherExpiry(name, lineage, expiry, values)) {
+    // Turn the expiry into an ordinary deletion. Reads do not hide that, so each record is then resolved separately.
+    await writeStep(ports, name, DELETED_CONTENT, { id: [expiry.dot], past: covering([expiry]) });
+    return others.length === 0;
+  }
+  if (expired === undefined || covers(covering(siblings), dotOf(expired.dot))) {
+    if (silent.length > 0) return false;
+    // The expired version is lost, but its movements can be recovered from the expiry's context.
+    await unexpire(ports, name, expiry, value);
+    return others.length === 0;
+  }
+  // The value is a new record, written over another deletion, so it does not renew the expired record.
+  if (lineage.departureOf(expired) === undefined && isReplaced) {
+    const past = union(replacing(expiry), covering([value]));
+    const marks = marksToKeep(lineage, past, lineage.arrivalsOf(value.past));
+    await writeStep(ports, name, value, { id: [expiry.dot, value.dot], past: union(past, marks), isCopy: true });
+    return others.length === 0;
+  }
+  return (await restoreExpired(ports, name, history, { expiry, expired, value })) && others.length === 0;
+}
+
+/** Merges the expired version into the value, or makes it a sibling. Returns false if the expiry stays. */
+async function restoreExpired(
+  ports: MovePorts,
+  name: KeyName,
+  { siblings, versions }: HistoryOutcome,
+  { expiry, expired, value }: Readonly<Record<'expiry' | 'expired' | 'value', ReadSibling>>,
+): Promise<boolean> {
+  const mayMerge = siblings.length === 1 && isFollowedIn(ports, name.bucket);
+  const merged = mayMerge ? await mergeWithExpired(ports, name, [value, expired], versions) : undefined;
+  const inputs = merged === undefined ? [expired] : [value, expired];
+  // Keep the expiry if it may have deleted a later version than the one found in the history.
+  const seen = covering([expired]);
+  const isLast = [...withoutMarks(expiry.past).upper].every(([actor, counter]) => covers(seen, { actor, counter }));
+  const past = unionOf([covering(inputs), ...(isLast ? [replacing(expiry)] : [])]);
+  await writeStep(ports, name, merged?.version ?? expired, {
+    id: [expiry, ...inputs].map(({ dot }) => dot),
+    // If the record has left the key and returned, the expired version marks its movements for the earlier stay.
+    past: merged === undefined ? past : union(past, await marksFor(ports, name, past, merged)),
+    isCopy: true,
+  });
+  return isLast;
+}
+
+/** Whether the expired record is still at the key, and all values belong to other records. */
+function isOtherExpiry(name: KeyName, lineage: Lineage, expiry: ReadSibling, values: readonly ReadSibling[]): boolean {
+  const isOther = (value: ReadSibling): boolean =>
+    lineage.departureOf(value) !== undefined ||
+    isDisplaced(lineage, value, [value, expiry]) ||
+    isOtherDeletion(name, lineage, expiry, [value]);
+  const originsAt = ({ past }: ReadSibling): readonly string[] => originsOf(name, past, staysOf(lineage, past));
+  // A record that has returned to its key has another stay, but the same origin.
+  const isRenewed = values.flatMap(originsAt).some((origin) => originsAt(expiry).includes(origin));
+  return !isRenewed && lineage.departureOf(expiry) === undefined && values.every(isOther);
+}
+
+async function mergeWithExpired(
+  ports: MovePorts,
+  name: KeyName,
+  [value, expired]: readonly [ReadSibling, ReadSibling],
+  versions: readonly ReadSibling[],
+): Promise<Counted<Content> | undefined> {
+  const sides = await Promise.all([counted(ports, name, value), counted(ports, name, expired)]);
+  if (!isSameRecord(...sides)) return undefined;
+  const base = latestIn(intersection(value.past, expired.past), versions);
+  const shared = base && aligned(await counted(ports, name, base), sides).version;
+  const { version: held, movements, origins } = aligned(sides[0], sides);
+  const version = mergedOf(held, aligned(sides[1], sides).version, shared, true);
+  return version && { version, movements, origins };
+}
+
+/** A context that replaces the expiry. It omits the expiry marks, which would keep the record from expiring again. */
+function replacing(expiry: ReadSibling): CausalContext {
+  return difference(covering([expiry]), expiryMarksIn(expiry.past));
+}
+
+/** A program that keeps writing old times to one key must not make its context grow without limit. */
+const MARKS_MAX = 32;
+
+/** Whether the version's record was restored after it expired at `ms`. */
+export function isBroughtBack({ past, writeId, writtenAt }: ReadSibling, ms: number): boolean {
+  if (past.upper.get(EXPIRED) === counterOf(ms) || hasMark(past, keptMarks(ms))) return true;
+  // An undelete leaves no mark on a device that runs release 0.4 or lacks the expiry rule.
+  return writeKind({ writeId }) === 'revive' && writtenAt > ms;
+}
+
+/** The marks of an expiry at `ms`. Later writes inherit them, so the same time cannot expire the key again. */
+export function expiredMarks(over: CausalContext, ms: number): CausalContext {
+  const isEarlier = (over.upper.get(EXPIRED) ?? 0) > counterOf(ms);
+  return isEarlier && expiryMarksIn(over).upper.size < MARKS_MAX ? keptMarks(ms) : latestMark(ms);
+}
+
+/** Exempts the key from expiring at `ms`. The time gets its own actor, because later times raise the shared counter. */
+export function keptMarks(ms: number): CausalContext {
+  return union(latestMark(ms), { upper: new Map([[EXPIRED + counterOf(ms).toString(36), 1]]), except: [] });
+}
+
+/** The counter is the latest time that no longer expires the key. Release 0.4 reads only this mark. */
+function latestMark(ms: number): CausalContext {
+  return { upper: new Map([[EXPIRED, counterOf(ms)]]), except: [] };
+}
+
+function counterOf(ms: number): number {
+  return Math.max(1, Math.ceil(ms));
+}

@@ -1,0 +1,158 @@
+/** Undeletes a record by its origin. */
+import { randomUUID } from 'node:crypto';
+import { type CausalContext, EMPTY_CONTEXT, intersection, union, unionOf } from '../../../../p2p/index.ts';
+import type { KeyName } from '../../../contract/index.ts';
+import { addMove, type Move } from '../record/move-log.ts';
+import { isSameKey } from '../../../shared/same-key.ts';
+import { counted, type Counted, countedRecordMarks } from '../record/counted.ts';
+import { moveDeleted } from './deleted.ts';
+import { historyWithStays } from './deleted-records.ts';
+import { depthAfter } from '../record/fate.ts';
+import { followMoves } from '../late/follow.ts';
+import { contextOf, covering, hashOfParts, isLive } from '../../../base/formats/versions.ts';
+import {
+  arrivalMark,
+  arrivalsIn,
+  departureMark,
+  folderMarksIn,
+  hasDeletion,
+  logOf,
+  originMark,
+} from '../record/marks.ts';
+import { isFollowedIn, type MovePorts } from '../ports.ts';
+import { birthMarks, lineageSeenBy, marksToKeep, marksToRestore, originsOf, stayOf } from '../record/origin.ts';
+import { unusedKey } from '../moving/unused-key.ts';
+import { type Content, DEPARTED, writeStep } from '../moving/writes.ts';
+
+/** Writes `contents` as siblings at the key of the deletion, or at a free key if that is taken. Returns the key. */
+export async function revive(
+  ports: MovePorts,
+  { bucket, key }: KeyName,
+  origin: string,
+  contents: readonly Content[],
+): Promise<KeyName> {
+  const name = { bucket, key };
+  const first = await ports.keys.read(name);
+  const to = first.siblings.some(isLive) ? await freeKey(ports, name, origin) : name;
+  if (to === undefined) return name;
+  const read = to === name ? first : await ports.keys.read(to);
+  const id = [origin, ...read.siblings.map(({ dot }) => dot)];
+  const over = contextOf(read);
+  const past = union(over, await marksToRestore(ports, to, over, origin, id.join()));
+  // Add the device, as a deletion may see only one of two equal undeletes. Without auto-merge, the two would conflict.
+  if (isFollowedIn(ports, to.bucket)) id.push(ports.self ?? randomUUID());
+  for (const content of contents)
+    await writeStep(ports, to, content, { id, context: read.context, past, kind: 'revive' });
+  return to;
+}
+
+/** Finds a key for a deleted record whose own key is taken. `undefined` if the value there is the record itself. */
+async function freeKey(ports: MovePorts, name: KeyName, origin: string): Promise<KeyName | undefined> {
+  const deleted = await deletedAt(ports, name, origin);
+  if (deleted === undefined) return undefined;
+  const { source, record, context } = deleted;
+  // If the deletion has no mark, the team's level may be too low to move deleted records.
+  if (!isFollowedIn(ports, name.bucket) || !hasDeletion(source)) return unusedKey(ports, name);
+  const to = await moveDeleted(ports, { from: name, source }, record, context);
+  await followMoves(ports, name, await ports.keys.read(name));
+  return to;
+}
+
+interface Deleted {
+  /** The context of the key. */
+  readonly source: CausalContext;
+  readonly record: Omit<Counted, 'version'>;
+  /** Covers the record's last version. */
+  readonly context: CausalContext;
+}
+
+/** Returns `undefined` if the record is live at the key. */
+async function deletedAt(ports: MovePorts, name: KeyName, origin: string): Promise<Deleted | undefined> {
+  const history = await historyWithStays(ports, name);
+  const { siblings, versions } = history;
+  const all = await Promise.all([...siblings.filter(isLive), ...versions].map((one) => counted(ports, name, one)));
+  const own = all.filter(({ origins }) => origins.includes(origin));
+  if (own.some(({ version }) => siblings.includes(version))) return undefined;
+  const [last] = own;
+  // A version carried from a rival copy lacks the record's folder marks, so collect them from all its versions.
+  const folders = folderMarksIn(covering(own.map(({ version }) => version)));
+  return {
+    source: contextOf(history),
+    record: { origins: [origin], movements: unionOf(own.map(({ movements }) => movements)) },
+    context:
+      last === undefined ? marksOfStay(name, covering(siblings), origin) : union(covering([last.version]), folders),
+  };
+}
+
+/** The move of a deleted record whose value the caller writes at the new key. */
+export interface Revival {
+  /** The marks of that write. */
+  readonly marks: CausalContext;
+  /** Logs the move. Call this before the write. */
+  begin(): Promise<void>;
+  /** Vacates the old key. Call this after the write, and after any write over the old key's deletion. */
+  finish(): Promise<void>;
+}
+
+/**
+ * Prepares to undelete a record at a different key than the one where it was deleted. This writes nothing.
+ * @param over The context of `to`, which has no value.
+ * @returns `undefined` if the record is live, or its deletion has no marks.
+ */
+export async function planRevival(
+  ports: MovePorts,
+  { from, to }: Pick<Move, 'from' | 'to'>,
+  origin: string,
+  over: CausalContext,
+): Promise<Revival | undefined> {
+  const deleted = await deletedAt(ports, from, origin);
+  if (deleted === undefined || !hasDeletion(deleted.source)) return undefined;
+  const { record, context } = deleted;
+  const seen = arrivalsIn(context);
+  const id = hashOfParts(logOf(from), logOf(to), origin, ...seen.map((one) => one.id).toSorted());
+  const arrival = { log: logOf(from), id, depth: depthAfter(seen, 'forward') };
+  const ended = marksToKeep(await lineageSeenBy(ports, to, over), over, []);
+  return {
+    marks: unionOf([ended, arrivalMark(arrival), countedRecordMarks(stayOf(arrival), record)]),
+    async begin() {
+      await addMove(ports, { id, from, to, arrival, context, versions: [], at: ports.clock.wallMs(), isDeleted: true });
+    },
+    async finish() {
+      await writeStep(ports, from, DEPARTED, { id: [id], past: union(context, departureMark(arrival)) });
+      await followMoves(ports, from, await ports.keys.read(from));
+    },
+  };
+}
+
+/** The marks that identify a record when the history has none of its versions left. */
+function marksOfStay(name: KeyName, context: CausalContext, origin: string): CausalContext {
+  const arrivals = arrivalsIn(context).filter((one) => originsOf(name, context, [stayOf(one)]).includes(origin));
+  // A team that imports the log lacks the marks of the key, so the entry itself must name the origin.
+  const origins = unionOf(arrivals.map((one) => originMark(origin, stayOf(one))));
+  return unionOf([...arrivals.map(arrivalMark), intersection(origins, context)]);
+}
+
+/**
+ * Logs that a record is back at `to` after a restore had moved it without a log entry, so that its permanent ids
+ * resolve. The entry has no departure, so only `locate` follows it. Its time is 0, so members do not wait for one.
+ */
+export async function logReturn(
+  { ports, hasOrigins }: { readonly ports: MovePorts; readonly hasOrigins: () => Promise<boolean> },
+  origin: string,
+  from: KeyName,
+  to: KeyName,
+): Promise<void> {
+  if (isSameKey(from, to) || !isFollowedIn(ports, to.bucket) || !(await hasOrigins())) return;
+  const arrival = { log: logOf(from), id: hashOfParts(logOf(from), logOf(to), origin, 'undo'), depth: 1 };
+  const context = birthMarks(from, '', origin);
+  await addMove(ports, { id: arrival.id, from, to, arrival, context, versions: [], at: 0 });
+}
+
+/** Gives a free key to a record of which `name` has no trace. The log entry lets ids and later imports find it. */
+export async function moveUntraced(ports: MovePorts, name: KeyName, origin: string): Promise<KeyName> {
+  const record = { origins: [origin], movements: EMPTY_CONTEXT };
+  const source = contextOf(await ports.keys.read(name));
+  const to = await moveDeleted(ports, { from: name, source }, record, birthMarks(name, '', origin));
+  await followMoves(ports, name, await ports.keys.read(name));
+  return to;
+}

@@ -1,0 +1,44 @@
+/** An automatic write, such as a link rewrite or a copy, does not renew a record that has expired on another device. */
+import type { KeyState } from '../../../../p2p/index.ts';
+import { isByMember } from '../../../../p2p/write-id.ts';
+import { covering } from '../../../base/formats/versions.ts';
+import type { KeyName } from '../../../contract/index.ts';
+import { Acts, writesOf } from '../record/acts.ts';
+import { expiredBy } from './expired.ts';
+import { loadLineage } from '../record/lineage.ts';
+import type { MovePorts } from '../ports.ts';
+import { writeStep } from '../moving/writes.ts';
+
+/** Writes an overruled expiry again over the key's values, unless they have a user's act that it had not seen. */
+export async function expireUnedited(
+  ports: MovePorts,
+  name: KeyName,
+  state: KeyState,
+): Promise<'expired' | 'waiting' | undefined> {
+  const { siblings, overruled = [], expiries = [] } = state;
+  const [expiry] = overruled;
+  if (expiry === undefined || !siblings.every(isByMember)) return undefined;
+  const { versions } = await ports.keys.history(name);
+  const lineage = await loadLineage(ports, name, state, versions);
+  if (!lineage.isComplete) return 'waiting';
+  // An expiry also covers the records that had the key before, and one of them may have returned.
+  if (!siblings.every(({ past }) => overruled.every((one) => lineage.isSameNote(one.past, past)))) return undefined;
+  const acts = await Acts.read(
+    ports,
+    siblings.map((one) => writesOf(name, one)),
+  );
+  if (acts === undefined) return 'waiting';
+  const ends = overruled.map((one) => ({ ...writesOf(name, one), hasLeft: false }));
+  if (siblings.some((one) => acts.survives(name, one, ends))) return undefined;
+  const replaced = [...siblings, ...overruled];
+  const id = replaced.map(({ dot }) => dot);
+  let context = '';
+  if (expiries[0] !== undefined) {
+    // The Trash restores the last version, which must have the edits that the automatic write had not seen.
+    const last = expiredBy(expiries[0], versions);
+    if (last === undefined || expiries.length > 1) return undefined;
+    context = await writeStep(ports, name, last, { id, kind: 'relink', past: covering([...siblings, last]) });
+  }
+  await writeStep(ports, name, expiry, { id, context, past: covering(replaced) });
+  return 'expired';
+}

@@ -1,0 +1,202 @@
+/**
+ * Resolves the conflicts that a move leaves at its old key. A change is *late* if its writer had not seen the move. A
+ * late edit is carried to the new key, then removed. A late deletion is dropped, unless it beats the move
+ * (`deleted.ts`). A new record at the old key stays; a late edit of the deleted one that it replaced gets its own key
+ * (`displaced.ts`).
+ */
+import {
+  covers,
+  EMPTY_CONTEXT,
+  isExpiry,
+  union,
+  unionOf,
+  type CausalContext,
+  type ReadOutcome,
+  type ReadSibling,
+} from '../../../../p2p/index.ts';
+import { isByMember } from '../../../../p2p/write-id.ts';
+import type { KeyName } from '../../../contract/index.ts';
+import { isSameKey } from '../../../shared/same-key.ts';
+import { carryLateEdit, carryExpired } from './carry.ts';
+import { aligned, counted, marksFor } from '../record/counted.ts';
+import { carryDeletions, settleUnedited, isOtherDeletion, moveDeleted } from '../deleted/deleted.ts';
+import { keepDisplaced } from '../deleted/displaced.ts';
+import { loadLineage, type Lineage } from '../record/lineage.ts';
+import { contextOf, covering, dotOf, isLive } from '../../../base/formats/versions.ts';
+import {
+  arrivalsIn,
+  closingMarks,
+  departureMark,
+  departuresIn,
+  folderMarksIn,
+  hasOpenDeletion,
+  isEnded,
+} from '../record/marks.ts';
+import type { Move } from '../record/move-log.ts';
+import type { MovePorts } from '../ports.ts';
+import { isDisplaced, marksToKeep, sharesStay } from '../record/origin.ts';
+import { type Content, DEPARTED, isDeletion, isDeparture, writeStep } from '../moving/writes.ts';
+
+export interface Followed {
+  /**
+   * `one-note`: the remaining siblings may be merged. `several-notes`: different notes met at this key, and a user has
+   * to decide. `waiting`: some write of a move has not arrived yet.
+   */
+  readonly state: 'one-note' | 'several-notes' | 'waiting';
+  /** The last read of the key. */
+  readonly read: ReadOutcome;
+  /** Marks that a merge of the siblings must have. */
+  readonly marks?: CausalContext;
+}
+
+/** Upper limit of steps per call. Four are enough unless edits keep arriving. */
+const ROUNDS_MAX = 8;
+
+/** Whether a move may have caused the key's conflict. This needs no reads. */
+export function needsFollowing(read: ReadOutcome): boolean {
+  const { siblings } = read;
+  if (siblings.length < 2) return false;
+  if (!siblings.some(isLive)) {
+    const hasMetMove =
+      siblings.some(isDeparture) || new Set(siblings.map(({ past }) => idsOf(departuresIn(past)))).size > 1;
+    return hasMetMove && siblings.some(({ past }) => hasOpenDeletion(past));
+  }
+  if (siblings.some(isDeletion) && siblings.some((one) => isLive(one) && isByMember(one))) return true;
+  const moves = ({ past }: ReadSibling): string =>
+    idsOf([...arrivalsIn(past).map((one) => `${one.id} ${isEnded(past, one)}`), ...departuresIn(past)]);
+  return siblings.some(isDeparture) || new Set([...siblings, ...basesOf(read)].map(moves)).size > 1;
+}
+
+export async function followMoves(ports: MovePorts, name: KeyName, first: ReadOutcome): Promise<Followed> {
+  let read = first;
+  for (let round = 0; round < ROUNDS_MAX; round += 1) {
+    const state = needsFollowing(read) ? await step(ports, name, read) : 'one-note';
+    if (state !== 'changed') return { state, read };
+    read = await ports.keys.read(name);
+  }
+  return { state: 'waiting', read };
+}
+
+/** The cases that `step` handles, in its order. */
+interface Cases {
+  /** A value of a deleted record whose key another record has taken. It is undeleted, or moved to a free key. */
+  readonly displaced: ReadSibling | undefined;
+  /** The late changes, each with the move that it had not seen. Edits are carried to the new key. */
+  readonly late: ReadonlyMap<ReadSibling, Move>;
+  /** Departures, late changes and other records' deletions. Once nothing is left to carry, one write replaces them. */
+  readonly obsolete: readonly ReadSibling[];
+  /** The sibling that this write repeats, because a tombstone would conflict with a value that remains. */
+  readonly keeper: ReadSibling | undefined;
+}
+
+function classifySiblings(name: KeyName, lineage: Lineage, siblings: readonly ReadSibling[]): Cases {
+  const late = new Map<ReadSibling, Move>();
+  for (const sibling of siblings) {
+    const move = isDeparture(sibling) ? undefined : lineage.departureOf(sibling);
+    if (move !== undefined) late.set(sibling, move);
+  }
+  const others = siblings.filter((one) => !late.has(one) && !isDeparture(one));
+  const staying = others.filter((one) => !isOtherDeletion(name, lineage, one, others.filter(isLive)));
+  const displaced = others.find((one) => isDisplaced(lineage, one, siblings));
+  const obsolete = siblings.filter((one) => !staying.includes(one));
+  return { displaced, late, obsolete, keeper: staying.find(isLive) ?? staying[0] };
+}
+
+async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<Followed['state'] | 'changed'> {
+  const { versions } = await ports.keys.history(name);
+  const { siblings } = read;
+  const lineage = await loadLineage(ports, name, read, versions);
+  if (!lineage.isComplete || !(await carryDeletions(ports, lineage, siblings, versions))) return 'waiting';
+  if (await isOutdated(ports, name, lineage, siblings)) return 'changed';
+  const { displaced, late, obsolete, keeper } = classifySiblings(name, lineage, siblings);
+  if (displaced !== undefined) {
+    const kept = await keepDisplaced(ports, name, lineage, siblings, versions);
+    if (kept !== undefined) return kept;
+    const record = await counted(ports, name, displaced);
+    // A version carried from a rival copy lacks the record's folder marks, so collect them from the history.
+    const folders = folderMarksIn(covering(versions.filter(({ past }) => sharesStay(lineage, past, displaced.past))));
+    await moveDeleted(ports, { from: name, source: contextOf(read) }, record, union(displaced.past, folders));
+    return 'changed';
+  }
+  const results = new Set<string>();
+  const old = { earlier: versions, beside: siblings };
+  for (const [edit, move] of late) {
+    if (isLive(edit)) results.add(await carryLateEdit(ports, move, edit, old));
+    else if (isExpiry(edit)) results.add(await carryExpired(ports, move, edit, old));
+  }
+  if (results.has('waiting')) return 'waiting';
+  // If the record has moved back, its edits are carried to this same key, so `siblings` may be out of date.
+  if (results.has('written')) return 'changed';
+  if (obsolete.length === 0) {
+    const settled = await settleUnedited(ports, name, lineage, siblings);
+    return settled ?? (isOneNote(lineage, read) ? 'one-note' : 'several-notes');
+  }
+  const replaced = keeper === undefined ? obsolete : [keeper, ...obsolete];
+  const departures = [...late.values()].flatMap((move) => [move.context, departureMark(move)]);
+  const past = unionOf([covering(replaced), ...departures]);
+  const next =
+    keeper === undefined
+      ? { content: DEPARTED, past }
+      : await rewritten(ports, name, keeper, union(past, marksOfKeeper(lineage, keeper, past)));
+  const id = replaced.map(({ dot }) => dot);
+  await writeStep(ports, name, next.content, { id, past: next.past, isCopy: next.content === keeper });
+  return 'changed';
+}
+
+/**
+ * Whether the key has changed since `siblings` were read. If rival copies have met at this key, their join carries a
+ * deletion to this same key. Rewriting the deleted sibling would then undelete the record.
+ */
+async function isOutdated(
+  ports: MovePorts,
+  name: KeyName,
+  lineage: Lineage,
+  siblings: readonly ReadSibling[],
+): Promise<boolean> {
+  if (!lineage.moves.some(({ to }) => isSameKey(to, name))) return false;
+  const known = covering(siblings);
+  return (await ports.keys.read(name)).siblings.some(({ dot }) => !covers(known, dotOf(dot)));
+}
+
+/** Marks for rewriting `keeper`. A deletion keeps its marks open: closing and reopening them would count it twice. */
+function marksOfKeeper(lineage: Lineage, keeper: ReadSibling, past: CausalContext): CausalContext {
+  if (!hasOpenDeletion(past)) return EMPTY_CONTEXT;
+  const marks = marksToKeep(lineage, past, lineage.arrivalsOf(keeper.past));
+  if (isLive(keeper)) return marks;
+  const own = closingMarks(keeper.past).upper;
+  return { ...marks, upper: new Map([...marks.upper].filter(([actor]) => !own.has(actor))) };
+}
+
+/**
+ * The content and context for rewriting a sibling with a larger context. Departures in that context may change the name
+ * of its stay. Movements that are marked under the new name then count as included, so they are applied to the value.
+ */
+async function rewritten(
+  ports: MovePorts,
+  name: KeyName,
+  keeper: ReadSibling,
+  context: CausalContext,
+): Promise<{ readonly content: Content; readonly past: CausalContext }> {
+  const before = await counted(ports, name, keeper);
+  const past = union(context, await marksFor(ports, name, context, before));
+  const after = await counted(ports, name, { ...keeper, past });
+  return { content: aligned(before, [after]).version, past };
+}
+
+/** Whether the siblings and their merge bases are all one record. A base may belong to an earlier record at the key. */
+export function isOneNote(lineage: Lineage, read: ReadOutcome): boolean {
+  const { siblings } = read;
+  const notes = siblings.map(({ past }) => idsOf(lineage.arrivalsOf(past).map(({ id }) => id)));
+  const [first, ...others] = siblings;
+  if (first === undefined || new Set(notes).size > 1) return false;
+  const isSame = (version: ReadSibling): boolean => lineage.isSameNote(covering([version]), covering([first]));
+  return [...others, ...basesOf(read)].every(isSame);
+}
+
+function basesOf({ base, rounds = [] }: ReadOutcome): readonly ReadSibling[] {
+  return [...(base === undefined ? [] : [base]), ...rounds.map((round) => round.base)];
+}
+
+function idsOf(ids: readonly string[]): string {
+  return ids.toSorted().join();
+}

@@ -1,0 +1,79 @@
+/**
+ * Watches for deletions that are concurrent with a move, and expiries that are concurrent with an edit. The merge
+ * scheduler misses these, because they are not conflicts. Each such key is saved in a local row until it is resolved.
+ */
+import * as v from 'valibot';
+import { contextOfToken, type Store } from '../../../../p2p/index.ts';
+import { isReader } from '../../../base/engine/access.ts';
+import type { Engine } from '../../../base/engine/engine.ts';
+import { workerRankOf } from '../../../base/engine/turns.ts';
+import { savedRows } from '../../../base/runtime/saved.ts';
+import type { Scope } from '../../../base/runtime/scope.ts';
+import { WorkQueue } from '../../../base/runtime/work-queue.ts';
+import type { KeyName } from '../../../contract/index.ts';
+import { carryDeletions } from '../deleted/deleted.ts';
+import { mergeExpired } from '../deleted/expired.ts';
+import { followMoves } from './follow.ts';
+import { loadLineage } from '../record/lineage.ts';
+import { departuresIn, logOf } from '../record/marks.ts';
+import { isFollowedIn, type MovePorts } from '../ports.ts';
+import { expireUnedited } from '../deleted/unedited-expiry.ts';
+
+export interface LateDeletionsInit {
+  readonly engine: Engine;
+  readonly store: Pick<Store, 'meta' | 'commit'>;
+  readonly moves: MovePorts;
+  readonly self: string;
+}
+
+/** The delay between the attempts of a key's owners, so that usually only the first owner writes. */
+const TURN_MS = 2_000;
+const FAILURE = 'A deletion could not be reconciled with a move or an edit.';
+const schema = v.object({ bucket: v.string(), key: v.string() });
+
+export async function followLateDeletions(
+  scope: Scope,
+  { engine, store, moves, self }: LateDeletionsInit,
+): Promise<void> {
+  const rows = savedRows(store, 'late-deletion/1/', { schema });
+  const queue = new WorkQueue<KeyName>(scope, {
+    idOf: logOf,
+    failure: FAILURE,
+    isDetached: true,
+    async run(name) {
+      const isDone = isReader(engine) || (await reconcile(moves, name));
+      if (isDone) await rows.remove(logOf(name));
+      return isDone ? 'done' : 'retry';
+    },
+  });
+  scope.onStop(
+    engine.onNotice((notice) => {
+      if (!('by' in notice && 'context' in notice)) return;
+      const { kind, bucket, key, isMove = false, hasExpiredChanges = false, hidesExpiry = false } = notice;
+      const hasMetMove =
+        (kind === 'delete' || kind === 'resolved') &&
+        !isMove &&
+        isFollowedIn(moves, bucket) &&
+        departuresIn(contextOfToken(bucket, key, notice.context())).length > 0;
+      if (!hasMetMove && !hasExpiredChanges && !(hidesExpiry && isFollowedIn(moves, bucket))) return;
+      rows.put(logOf(notice), { bucket, key }).catch((error: unknown) => scope.log('debug', FAILURE, { err: error }));
+      queue.add({ bucket, key }, TURN_MS * (1 + workerRankOf({ engine, self }, notice)));
+    }),
+  );
+  for (const row of (await rows.all()).values()) if ('value' in row) queue.add(row.value, TURN_MS);
+}
+
+/** Returns false if the key needs another attempt. */
+async function reconcile(ports: MovePorts, name: KeyName): Promise<boolean> {
+  const first = await ports.keys.read(name);
+  if (first.overruled !== undefined && isFollowedIn(ports, name.bucket)) {
+    const { versions } = await ports.keys.history(name);
+    const lineage = await loadLineage(ports, name, first, versions);
+    if (!lineage.isComplete || !(await carryDeletions(ports, lineage, first.overruled, versions))) return false;
+  }
+  const followed = isFollowedIn(ports, name.bucket) ? await followMoves(ports, name, first) : undefined;
+  if (followed?.state === 'waiting') return false;
+  const unedited = followed && (await expireUnedited(ports, name, followed.read));
+  if (unedited !== undefined) return unedited === 'expired';
+  return (followed?.read ?? first).expiries === undefined || mergeExpired(ports, name);
+}

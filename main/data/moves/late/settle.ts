@@ -1,0 +1,86 @@
+/** The step that the merge scheduler runs before it merges a conflict. */
+import { difference, MOVES_BUCKET, union, type ReadOutcome, type ReadSibling } from '../../../../p2p/index.ts';
+import { writeKind, writeTraits } from '../../../../p2p/write-id.ts';
+import type { KeyName } from '../../../contract/index.ts';
+import { aligned, alignedRead, counted, isSameRecord, marksFor, needsAligning } from '../record/counted.ts';
+import { isOneNote, needsFollowing, type Followed } from './follow.ts';
+import { loadLineage } from '../record/lineage.ts';
+import { covering, isLive } from '../../../base/formats/versions.ts';
+import { hasCarried } from '../record/marks.ts';
+import { mergedOf, tracedRounds } from './merge-base.ts';
+import { followAndSeparate } from '../moving/move-key.ts';
+import type { MovePorts } from '../ports.ts';
+import { resolveLog } from './rivals.ts';
+import { isSame, writeStep } from '../moving/writes.ts';
+
+/** The most siblings for which bases are *traced*: searched for in the histories of all keys, once per pair. */
+const TRACED_MAX = 5;
+
+/** Returns `undefined` at once if neither a move nor a movement of a count is involved. */
+export function settleMoves(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<Followed> | undefined {
+  if (name.bucket === MOVES_BUCKET)
+    return resolveLog(ports, name.key, read).then((isDone) => ({ state: isDone ? 'several-notes' : 'waiting', read }));
+  if (!needsFollowing(read) && !needsAligning(read) && !areEqualCopies(read) && !needsTracing(read)) return undefined;
+  return settle(ports, name, read);
+}
+
+async function settle(ports: MovePorts, name: KeyName, first: ReadOutcome): Promise<Followed> {
+  const followed = await followAndSeparate(ports, name, first);
+  const added = needsAddingUp(followed) ? await addUp(ports, name, followed) : followed;
+  // The base at this key may predate the record's arrival, and is then not an ancestor of its siblings.
+  const read = added.state === 'one-note' ? added.read : withoutBases(added.read);
+  if (added.state === 'waiting' || !needsTracing(read)) return added;
+  if (added.state === 'several-notes' && !isOneNote(await loadLineage(ports, name, read), read)) return added;
+  const all = await Promise.all(followed.read.siblings.map((one) => counted(ports, name, one)));
+  const rounds = await tracedRounds(
+    ports,
+    all.map((one) => ({ ...aligned(one, all), name })),
+  );
+  return rounds === undefined ? added : { ...added, state: 'one-note', read: { ...read, rounds } };
+}
+
+function withoutBases({ rounds: _, isBaseOld: __, ...read }: ReadOutcome): ReadOutcome {
+  return { ...read, base: undefined };
+}
+
+/** Whether the values' base may be at another key, or they may conflict only because links were rewritten. */
+function needsTracing({ siblings, base, isBaseOld, rounds }: ReadOutcome): boolean {
+  const [a, b] = siblings;
+  if (a === undefined || b === undefined || siblings.length > TRACED_MAX || !siblings.every(isLive)) return false;
+  if (!siblings.some((one) => hasCarried(one.past) || writeKind(one) === 'relink')) return false;
+  if (siblings.some((one) => siblings.some((other) => carriesMore(one, other) && carriesMore(other, one)))) return true;
+  if (siblings.length > 2) return rounds === undefined && (base === undefined || isBaseOld === true);
+  return base === undefined || isBaseOld === true || mergedOf(a, b, base, true) === undefined;
+}
+
+/** Whether `one` has a late edit that `other` lacks. */
+function carriesMore(one: ReadSibling, other: ReadSibling): boolean {
+  return hasCarried(difference(one.past, other.past));
+}
+
+function needsAddingUp({ state, read }: Followed): boolean {
+  const hasBase = state === 'one-note' && read.base !== undefined && read.isBaseOld !== true;
+  return state !== 'waiting' && (needsAligning(read) || (!hasBase && areEqualCopies(read)));
+}
+
+/**
+ * Whether moves wrote every sibling, with the same content. The copies of rival moves differ until their links are
+ * rewritten, and a rewrite that is concurrent with their join leaves them without a common ancestor.
+ */
+function areEqualCopies({ siblings }: ReadOutcome): boolean {
+  return siblings.length > 1 && siblings.every((one) => writeTraits(one).isMoveCopy && isSame(one, siblings[0]));
+}
+
+/** Aligns the siblings, and writes their sum if only movements differ. A sum needs no base and offers no undo. */
+async function addUp(ports: MovePorts, name: KeyName, followed: Followed): Promise<Followed> {
+  const { read, siblings, sum } = await alignedRead(ports, name, followed.read);
+  const [first] = siblings;
+  if (first === undefined || !siblings.every((one) => isSameRecord(one, first)))
+    return { state: 'several-notes', read };
+  const covered = covering(read.siblings);
+  const marks = await marksFor(ports, name, covered, first);
+  if (sum === undefined) return { state: followed.state, read, marks };
+  const id = read.siblings.map(({ dot }) => dot).toSorted();
+  await writeStep(ports, name, sum.version, { id, past: union(covered, marks) });
+  return { state: 'one-note', read: { ...read, siblings: [sum.version] } };
+}

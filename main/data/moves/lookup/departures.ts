@@ -1,0 +1,30 @@
+/** Looks up the move that caused a deletion, for the list of changes. */
+import type { KeyMove, KeyName } from '../../../contract/index.ts';
+import { toIso } from '../../../base/engine/outcomes.ts';
+import { Lineage } from '../record/lineage.ts';
+import { logOf } from '../record/marks.ts';
+import { readLog } from '../record/move-log.ts';
+import type { MovePorts } from '../ports.ts';
+import { isDeparture } from '../moving/writes.ts';
+
+/** @returns `undefined` if the deletion is no longer kept, or the move's log entry has not arrived yet. */
+export async function moveBehind(
+  ports: MovePorts,
+  deletion: KeyName & { readonly by: string; readonly writtenAt: string },
+): Promise<KeyMove | undefined> {
+  const name = { bucket: deletion.bucket, key: deletion.key };
+  const find = async (isHere: boolean) => {
+    const { siblings, versions } = await ports.keys.history({ ...name, isHere });
+    return [...siblings, ...versions]
+      .filter(isDeparture)
+      .find(({ writtenBy, writtenAt }) => writtenBy === deletion.by && toIso(writtenAt) === deletion.writtenAt);
+  };
+  // Try the local history first. Every device looks up every move, so asking all n devices would cost n² reads.
+  const written = (await find(true)) ?? (await find(false));
+  if (written === undefined) return undefined;
+  const { lastMove: move, isComplete } = new Lineage(written.past, await readLog(ports, logOf(name)));
+  if (move === undefined || !isComplete) return undefined;
+  const facts = { to: move.to, at: toIso(move.at) };
+  if (move.fork !== undefined) return { ...facts, joins: true };
+  return { ...facts, ...(move.by !== undefined && { by: move.by }) };
+}

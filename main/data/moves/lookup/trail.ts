@@ -1,0 +1,233 @@
+/** Reads across moves: a record's new key, its versions at earlier keys, and the title from a rival move. */
+import { covers, unionOf } from '../../../../p2p/index.ts';
+import type { CausalContext, EarlierVersion, HistoryOutcome, KeyState, ReadSibling } from '../../../../p2p/index.ts';
+import { hasSameValue } from '../../../base/formats/values.ts';
+import type { KeyName } from '../../../contract/index.ts';
+import { homeAfter, HOPS_MAX, loadLineage, moveContextParts, type Lineage } from '../record/lineage.ts';
+import { covering, dotOf, isLive } from '../../../base/formats/versions.ts';
+import { answerMark, arrivalsIn, deletionsOf, departuresIn, isBirth, logOf, openQuestionsIn } from '../record/marks.ts';
+import type { Arrival, MoveRef } from '../record/marks.ts';
+import { type Move, readMoves } from '../record/move-log.ts';
+import { isFollowedIn, type MovePorts } from '../ports.ts';
+import { originsOf, sharesStay, staysOf } from '../record/origin.ts';
+import { isDeparture, writeStep } from '../moving/writes.ts';
+
+/**
+ * The key of the note that last left `name`. `undefined` if no note left, if another note has been there since, or if
+ * a late edit cannot follow and a user has to decide.
+ */
+export async function movedTo(ports: MovePorts, name: KeyName, state: KeyState): Promise<KeyName | undefined> {
+  const { siblings } = state;
+  if (!siblings.some(isDeparture)) return undefined;
+  const lineage = await loadLineage(ports, name, state);
+  const move = lineage.lastMove;
+  if (move === undefined || siblings.some((one) => !isDeparture(one) && !lineage.departureOf(one))) return undefined;
+  const home = (await homeAfter(ports, move))?.name ?? move.to;
+  const canFollow = isFollowedIn(ports, name.bucket) && ports.bucketSettings(home.bucket).resolution !== 'lww';
+  return canFollow || !siblings.some(isLive) ? home : undefined;
+}
+
+export interface TrailVersion extends EarlierVersion {
+  /** The key that stores this version, if the note has moved since. */
+  readonly at?: KeyName;
+  /** The version belongs to another record, which had the key when this one arrived. Such versions come last. */
+  readonly otherRecord?: true;
+}
+
+export interface Trail extends HistoryOutcome {
+  readonly versions: readonly TrailVersion[];
+  /** The note came to this key by a move. */
+  readonly hasMoved?: boolean;
+}
+
+/** A move of the note, and the versions at its old key that the move has seen. */
+interface Hop {
+  readonly move: Move;
+  readonly own: readonly TrailVersion[];
+}
+
+interface KeyHistory {
+  readonly history: HistoryOutcome;
+  readonly lineage: Lineage;
+}
+
+/**
+ * A key's history, without the notes that have left it, and with the note's versions under its earlier keys.
+ * @param withLate Whether to list the versions of a live note that were written concurrently with its moves.
+ */
+export async function loadHistoryTrail(
+  ports: MovePorts,
+  name: KeyName,
+  history: HistoryOutcome,
+  { withLate = true } = {},
+): Promise<Trail> {
+  const { siblings } = history;
+  const context = covering(siblings);
+  const isPlain = arrivalsIn(context).length + departuresIn(context).length === 0;
+  // A vacated key keeps the history of the note that left.
+  if (isPlain || siblings.every(isDeparture)) return history;
+  const lineage = await loadLineage(ports, name, history, history.versions);
+  const silent = new Set(history.silent);
+  let { isWhole } = history;
+  let arrival = lineage.lastArrivalOf(context);
+  const hasMoved = arrival !== undefined;
+  const here = splitByOrigin(name, lineage, context, history.versions);
+  const hops: Hop[] = [];
+  // A note that moves back and forth passes the same keys again.
+  const keys = new Map([[logOf(name), { history, lineage }]]);
+  const read = async (key: KeyName): Promise<KeyHistory> => {
+    const found = keys.get(logOf(key)) ?? (await readKeyHistory(ports, key));
+    keys.set(logOf(key), found);
+    return found;
+  };
+  for (let hop = 0; arrival !== undefined && hop < HOPS_MAX; hop += 1) {
+    const { log, id }: Arrival = arrival;
+    const move = keys.get(log)?.lineage.moves.find((one) => one.id === id) ?? (await findMove(ports, arrival));
+    isWhole &&= move !== undefined;
+    if (move === undefined) break;
+    const { history: old, lineage: before } = await read(move.from);
+    const moved = [...old.siblings, ...old.versions].filter(({ dot }) => covers(move.context, dotOf(dot)));
+    const { own } = splitByOrigin(move.from, before, move.context, moved);
+    hops.push({ move, own: own.map((version) => ({ ...version, at: move.from })) });
+    for (const member of old.silent) silent.add(member);
+    // Versions of later records at the old key can evict this record's versions from that key's history.
+    isWhole &&= old.isWhole && (own.length > 0 || old.versions.length === 0);
+    arrival = before.lastArrivalOf(move.context);
+  }
+  const earlier =
+    withLate && siblings.some(isLive)
+      ? await withLateVersions(ports, read, hops, [...siblings, ...here.own])
+      : hops.flatMap(({ own }) => own);
+  const versions = [...here.own, ...earlier];
+  const unbroken = Math.min(history.unbroken, versions.length);
+  return { ...history, versions: [...versions, ...here.others], unbroken, silent: [...silent], isWhole, hasMoved };
+}
+
+async function readKeyHistory(ports: MovePorts, name: KeyName): Promise<KeyHistory> {
+  const history = await ports.keys.history(name);
+  return { history, lineage: await loadLineage(ports, name, history, history.versions) };
+}
+
+/** Lists each hop's late versions before its own. A late edit that was carried unchanged is listed only at its new key. */
+async function withLateVersions(
+  ports: MovePorts,
+  read: (name: KeyName) => Promise<KeyHistory>,
+  hops: readonly Hop[],
+  newer: readonly ReadSibling[],
+): Promise<readonly TrailVersion[]> {
+  const listed = [...newer, ...hops.flatMap(({ own }) => own)];
+  const visited = new Set(hops.map(({ move }) => move.arrival.id));
+  const versions: TrailVersion[] = [];
+  for (const { move, own } of hops) {
+    for (const late of isFollowedIn(ports, move.from.bucket) ? await lateVersions(read, move, visited) : []) {
+      if (listed.some((one) => hasSameValue(one, late))) continue;
+      listed.push(late);
+      versions.push(late);
+    }
+    versions.push(...own);
+  }
+  return versions;
+}
+
+/**
+ * The note's versions that a move has not seen: late edits at the old key, and edits of the copies that rival moves made.
+ * @param visited The ids of the arrivals whose versions are listed. Those of the rivals are added.
+ */
+async function lateVersions(
+  read: (name: KeyName) => Promise<KeyHistory>,
+  move: Move,
+  visited: Set<string>,
+): Promise<readonly TrailVersion[]> {
+  const old = await read(move.from);
+  const isTaken = (context: CausalContext): boolean => old.lineage.hasTaken(move, context);
+  const late = old.history.versions
+    .filter((one) => !covers(move.context, dotOf(one.dot)) && isTaken(one.past))
+    .map((one) => ({ ...one, at: move.from }));
+  const rivals = old.lineage.moves.filter((one) => !visited.has(one.arrival.id) && moveContextParts(one).some(isTaken));
+  for (const { to, arrival } of rivals) {
+    if (visited.has(arrival.id) || visited.size >= HOPS_MAX) continue;
+    visited.add(arrival.id);
+    const { history, lineage } = await read(to);
+    const isOwn = (context: CausalContext): boolean => lineage.hasArrival(context, arrival);
+    late.unshift(...history.versions.filter(({ past }) => isOwn(past)).map((one) => ({ ...one, at: to })));
+    rivals.push(...lineage.moves.filter((one) => moveContextParts(one).some(isOwn)));
+  }
+  return late.filter(isLive);
+}
+
+/**
+ * Separates the versions of the note that has this context from those of a note that it replaced at the key. Versions
+ * of notes that had moved away are dropped.
+ */
+export function splitVersions(
+  lineage: Lineage,
+  context: CausalContext,
+  versions: readonly EarlierVersion[],
+): { readonly own: readonly TrailVersion[]; readonly others: readonly TrailVersion[] } {
+  const gone = lineage.seenBy(context);
+  const hasLeft = ({ dot, past }: ReadSibling): boolean =>
+    gone.some((move) => covers(move.context, dotOf(dot)) || lineage.hasTaken(move, past));
+  const arrivals = lineage.arrivalsOf(context);
+  const isOwn = ({ past }: ReadSibling): boolean =>
+    arrivals.length === 0
+      ? !lineage.arrivalsOf(past).some(isBirth)
+      : arrivals.some((arrival) => lineage.hasArrival(past, arrival));
+  const kept = versions.filter((version) => isLive(version) && !hasLeft(version));
+  return {
+    own: kept.filter(isOwn),
+    others: kept.filter((version) => !isOwn(version)).map((version) => ({ ...version, otherRecord: true })),
+  };
+}
+
+/** Like `splitVersions`, but a restored record also owns its versions from before it was deleted and replaced. */
+function splitByOrigin(
+  name: KeyName,
+  lineage: Lineage,
+  context: CausalContext,
+  versions: readonly EarlierVersion[],
+): ReturnType<typeof splitVersions> {
+  const { own, others } = splitVersions(lineage, context, versions);
+  const origins = originsOf(name, context, staysOf(lineage, context));
+  const wasDeleted = ({ past }: ReadSibling): boolean => {
+    const stays = staysOf(lineage, past).filter((stay) => deletionsOf(context, stay) > 0);
+    return (
+      originsOf(name, past, stays).some((origin) => origins.includes(origin)) &&
+      !lineage.seenBy(context).some((move) => sharesStay(lineage, move.context, past))
+    );
+  };
+  const all = versions.filter((version) => own.includes(version) || wasDeleted(version));
+  return { own: all, others: others.filter(({ dot }) => !all.some((one) => one.dot === dot)) };
+}
+
+/** The key that a rival move chose for the record. `undefined` once a user has chosen between the two titles. */
+export async function findRivalMoveTarget(
+  ports: MovePorts,
+  name: KeyName,
+  state: KeyState,
+): Promise<KeyName | undefined> {
+  const { siblings } = state;
+  const context = covering(siblings);
+  const questions = openQuestionsIn(context);
+  if (questions.length === 0 || !siblings.some(isLive)) return undefined;
+  const gone = (await loadLineage(ports, name, state)).seenBy(context);
+  const earlier = gone.flatMap((move) => openQuestionsIn(move.context).map(({ id }) => id));
+  const question = questions.find(({ id }) => !earlier.includes(id));
+  return question && (await findMove(ports, question))?.from;
+}
+
+/** Answers the question of `findRivalMoveTarget` in favour of the current key. */
+export async function keepTitle(ports: MovePorts, name: KeyName): Promise<void> {
+  const { siblings } = await ports.keys.read(name);
+  const answers = openQuestionsIn(covering(siblings)).map(answerMark);
+  const note = siblings.find(isLive);
+  if (answers.length === 0 || note === undefined) return;
+  await writeStep(ports, name, note, {
+    id: ['title', note.dot],
+    past: unionOf([covering([note]), ...answers]),
+    isCopy: true,
+  });
+}
+
+export async function findMove(ports: MovePorts, { log, id }: MoveRef): Promise<Move | undefined> {
+  return isBirth({ log, id }) ? undefined : (await readMoves(ports, log)).find((move) => move.id === id);
+}

@@ -1,0 +1,405 @@
+/**
+ * Moves one key in three writes: the log entry, the copy at the new key, and the deletion at the old key. Each can be
+ * repeated. A move that was interrupted is recognized by its arrival mark and finished.
+ */
+import { covers, EMPTY_CONTEXT, intersection, union, unionOf } from '../../../../p2p/index.ts';
+import type { CausalContext, ReadOutcome, ReadSibling } from '../../../../p2p/index.ts';
+import { ApiError } from '../../../contract/api-error.ts';
+import type { KeyName } from '../../../contract/index.ts';
+import { t } from '../../../shared/messages/errors.ts';
+import { Acts, writesOf } from '../record/acts.ts';
+import { aligned, counted, type Counted, isSameRecord, countedRecordMarks } from '../record/counted.ts';
+import { depthAfter } from '../record/fate.ts';
+import { type Followed, followMoves, needsFollowing } from '../late/follow.ts';
+import { type Lineage, loadLineage } from '../record/lineage.ts';
+import { contextOf, covering, dotOf, hashOfParts, isLive } from '../../../base/formats/versions.ts';
+import {
+  type Arrival,
+  arrivalMark,
+  arrivalsIn,
+  byRank,
+  carriedMark,
+  departureMark,
+  endedMark,
+  FOLDER_MOVE_MARK_PREFIX,
+  folderMarksIn,
+  hasMark,
+  isBirth,
+  isEnded,
+  hasBackupImportMark,
+  logOf,
+  numberedMark,
+  originsIn,
+} from '../record/marks.ts';
+import { latestIn } from '../late/merge-base.ts';
+import { addMove, type Move, NO_JOB, readMoves } from '../record/move-log.ts';
+import { isFollowedIn, type MovePorts, stillArriving } from '../ports.ts';
+import { isOwnRecord, lineageSeenBy, originsOf, stayOf } from '../record/origin.ts';
+import { unusedKey } from './unused-key.ts';
+import { DEPARTED, isDeletion, isDeparture, type Step, writeStep } from './writes.ts';
+
+export interface MoveOptions {
+  /** The id of the enclosing folder move. A concurrent deletion beats such a move, and it asks no title question. */
+  readonly folder?: string;
+  /** Further marks for the copy. */
+  readonly marks?: CausalContext;
+  /** Derives further marks from the source's context. For an own move, it is called only from level 3 on. */
+  readonly inherit?: (source: CausalContext) => CausalContext;
+}
+
+/** The siblings that move. */
+type Source = Pick<ReadOutcome, 'siblings' | 'withHidden' | 'context' | 'base' | 'isBaseOld' | 'away'>;
+
+/** @throws ApiError `NOT_FOUND`, `KEY_EXISTS`, `HAS_SIBLINGS`, or the error of a read or write. */
+export async function moveKey(ports: MovePorts, from: KeyName, to: KeyName, options: MoveOptions = {}): Promise<void> {
+  await moveSiblings(ports, from, to, await readEnds(ports, from, to, options.folder !== undefined), options);
+}
+
+async function moveSiblings(
+  ports: MovePorts,
+  from: KeyName,
+  to: KeyName,
+  [source, target]: readonly [Source, ReadOutcome],
+  { folder, marks = EMPTY_CONTEXT, inherit }: MoveOptions,
+): Promise<void> {
+  const begun = await unfinished(ports, from, source, target);
+  if (begun !== undefined) return finish(ports, begun, source, target);
+  const live = source.siblings.filter(isLive);
+  await requireMovable(ports, from, to, [source, target], folder);
+  const outranks = folder === undefined && isFollowedIn(ports, from.bucket) && (await ports.level?.reach('acts'));
+  const context = covering(source.siblings);
+  const log = logOf(from);
+  const id = hashOfParts(
+    log,
+    logOf(to),
+    ...source.siblings.map(({ dot }) => dot),
+    ...(folder === undefined ? [] : [FOLDER_MOVE_MARK_PREFIX]),
+    // Own moves get distinct ids: their depth differs, and a deletion may have seen only one of two equal moves.
+    ...(outranks === true ? ['move', ports.self] : []),
+  );
+  const depth = depthAfter(arrivalsIn(context), outranks === true ? 'move' : 'forward');
+  const versions = live.map(({ dot }) => dot);
+  const parts = live.length > 1 && { parts: live.map((version) => covering([version])) };
+  const by = ports.self !== undefined && { by: ports.self };
+  const move = {
+    id,
+    from,
+    to,
+    arrival: { log, id, depth },
+    context,
+    versions,
+    ...parts,
+    ...by,
+    ...(folder !== undefined && { folder }),
+    at: ports.clock.wallMs(),
+  };
+  await addMove(ports, move);
+  await arrive(ports, move, live, {
+    base: source.isBaseOld === true ? undefined : source.base,
+    target,
+    marks: inherit && (folder !== undefined || outranks === true) ? union(marks, inherit(context)) : marks,
+    siblings: source.siblings,
+  });
+  await depart(ports, move, source.context);
+  if (ports.bucketSettings(from.bucket).resolution === 'lww')
+    await copyOverwritten(ports, move, live[0]?.writtenAt ?? 0);
+}
+
+async function requireMovable(
+  ports: MovePorts,
+  from: KeyName,
+  to: KeyName,
+  [source, target]: readonly [Source, ReadOutcome],
+  folder: string | undefined,
+): Promise<void> {
+  const live = source.siblings.filter(isLive);
+  if (source.context === '' && source.away !== undefined)
+    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveSourceOffline'));
+  if (live.length === 0) throw new ApiError('NOT_FOUND', t.phrase('moveSourceMissing'));
+  if (target.siblings.some(isLive)) throw new ApiError('KEY_EXISTS', t.phrase('moveTargetTaken'));
+  if (live.length > 1 && ports.bucketSettings(to.bucket).resolution === 'lww')
+    throw new ApiError('HAS_SIBLINGS', t.phrase('moveWouldDropSiblings'));
+  if (
+    folder !== undefined &&
+    ((await awaitsJoin(ports, from, live, from, source)) || (await awaitsJoin(ports, from, live, to, target)))
+  )
+    throw stillArriving();
+}
+
+/** Whether `name` has the deletion of a rival copy of these values. A forward over it would hide it from their join. */
+async function awaitsJoin(
+  ports: MovePorts,
+  from: KeyName,
+  live: readonly ReadSibling[],
+  name: KeyName,
+  { siblings }: Source,
+): Promise<boolean> {
+  for (const deletion of isFollowedIn(ports, name.bucket) ? siblings.filter(isDeletion) : [])
+    for (const value of live) {
+      const arrival = (await lineageSeenBy(ports, name, deletion.past)).lastArrivalOf(deletion.past);
+      if (arrival === undefined || hasMark(value.past, arrivalMark(arrival))) continue;
+      if (!isSameRecord(await counted(ports, from, value), await counted(ports, name, deletion))) continue;
+      const sides = [writesOf(from, value), writesOf(name, deletion)] as const;
+      if ((await Acts.read(ports, sides))?.mayBeRivals(...sides) !== false) return true;
+    }
+  return false;
+}
+
+/** Like `followMoves`. If a record was moved or undeleted onto another one, one of them then gets a numbered key. */
+export async function followAndSeparate(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<Followed> {
+  let followed = await followMoves(ports, name, read);
+  for (let left = read.siblings.length; left > 0 && followed.state === 'several-notes'; left -= 1) {
+    if (!(await separateOne(ports, name, followed.read))) break;
+    followed = await followMoves(ports, name, await ports.keys.read(name));
+  }
+  return followed;
+}
+
+/**
+ * Moves one record to a numbered key, usually the one whose move has the lowest rank. A record that has yet to follow
+ * its folder goes first, because the record that stays inherits the folder marks of both.
+ * @returns False if all siblings stay.
+ */
+async function separateOne(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<boolean> {
+  const lineage = await loadLineage(ports, name, read);
+  const values = read.siblings.filter((one) => isLive(one) && isOwnRecord(lineage, one.past));
+  const records = await Promise.all(values.map((one) => counted(ports, name, one)));
+  const stays = records.map((record) => {
+    const { past } = record.version;
+    const [arrival] = lineage.arrivalsOf(past);
+    const hasCome =
+      arrival === undefined ||
+      !isBirth(arrival) ||
+      isReturn(name, arrival, past) ||
+      values.some((one) => isEnded(one.past, arrival));
+    // A record without an arrival must be the one to leave: another's departure would change the name of its stay.
+    return { arrival, record, hasCome, order: arrival ? folderMarksIn(past).upper.size : -1 };
+  });
+  if (!stays.some(({ hasCome }) => hasCome)) return false;
+  stays.sort(
+    (a, b) =>
+      a.order - b.order ||
+      Number(b.hasCome) - Number(a.hasCome) ||
+      (a.arrival && b.arrival ? byRank(b.arrival, a.arrival) : 0),
+  );
+  for (const { record } of stays)
+    if ((await moveApart(ports, { name, read, lineage, records }, record, name)) !== undefined) return true;
+  return false;
+}
+
+/**
+ * Moves the record of `version` to `wanted`, or to a numbered key beside it, if all its siblings are `movable`.
+ * @returns `undefined` if the record is not known to differ from the key's other values, or the team is below level 3.
+ */
+export async function separateRecord(
+  ports: MovePorts,
+  name: KeyName,
+  read: ReadOutcome,
+  { version, wanted, movable }: { version: ReadSibling; wanted: KeyName; movable: readonly ReadSibling[] },
+): Promise<Separated | undefined> {
+  if (!isFollowedIn(ports, name.bucket)) return undefined;
+  const lineage = await loadLineage(ports, name, read);
+  if (!lineage.isComplete) return undefined;
+  const values = read.siblings.filter(isLive);
+  // A departure would change the stay name of any record here that has no arrival.
+  if (values.some(({ past }) => lineage.arrivalsOf(past).length === 0)) return undefined;
+  const siblings = read.siblings.filter((one) => !isDeparture(one) && lineage.isSameNote(one.past, version.past));
+  if (!siblings.every((one) => movable.includes(one))) return undefined;
+  const departure = lineage.departureOf(version);
+  // A late edit will be carried to its record anyway, so no move is needed.
+  if (departure !== undefined) return { to: departure.to, siblings };
+  const records = await Promise.all(values.map((one) => counted(ports, name, one)));
+  return moveApart(ports, { name, read, lineage, records }, await counted(ports, name, version), wanted);
+}
+
+interface SharedKey {
+  readonly name: KeyName;
+  readonly read: ReadOutcome;
+  readonly lineage: Lineage;
+  readonly records: readonly Counted[];
+}
+
+export interface Separated {
+  readonly to: KeyName;
+  readonly siblings: readonly ReadSibling[];
+}
+
+/** The move's id does not include the device, so devices that separate the same versions make the same writes. */
+async function moveApart(
+  ports: MovePorts,
+  { name, read, lineage, records }: SharedKey,
+  { origins, version: { past: own } }: Counted,
+  wanted: KeyName,
+): Promise<Separated | undefined> {
+  const [arrival] = lineage.arrivalsOf(own);
+  const siblings = read.siblings.filter(({ past }) =>
+    arrival ? lineage.hasArrival(past, arrival) : past === own || lineage.isSameNote(past, own),
+  );
+  const context = covering(siblings);
+  const others = records.filter(({ version }) => !siblings.includes(version));
+  const isRelated = (other: Counted): boolean =>
+    isSameRecord(other, { origins }) || lineage.isSameNote(other.version.past, context);
+  if (origins.length === 0 || others.length === 0 || others.some(isRelated)) return undefined;
+  if ((await ports.level?.reach('acts')) !== true) return undefined;
+  const isBegun = (there: CausalContext): boolean =>
+    arrivalsIn(there).some(
+      (one) =>
+        one.log === logOf(name) &&
+        one.depth > (arrival?.depth ?? 0) &&
+        isSameRecord({ origins }, { origins: originsIn(there, stayOf(one)) }),
+    );
+  const to = await unusedKey(ports, wanted, (there) => there.length === 0 || isBegun(covering(there)));
+  const shared = siblings.reduce((all, { past }) => intersection(all, past), context);
+  const base = latestIn(shared, (await ports.keys.history(name)).versions);
+  const source = { siblings, withHidden: contextOf(read), context: '', base };
+  const marks = union(folderMarksIn(context), numberedMark());
+  await moveSiblings(ports, name, to, [source, await ports.keys.read(to)], { folder: NO_JOB, marks });
+  return { to, siblings };
+}
+
+/** Whether a birth restores an earlier record. False for imports, so that a backup's siblings stay siblings. */
+function isReturn(name: KeyName, birth: Arrival, past: CausalContext): boolean {
+  const origins = originsOf(name, past, [stayOf(birth)]);
+  return (
+    !hasBackupImportMark(past) && !originsOf(name, EMPTY_CONTEXT, [stayOf(birth)]).some((own) => origins.includes(own))
+  );
+}
+
+/** In a last-writer-wins bucket, the move's deletion can overwrite a concurrent write. Copies that to the new key. */
+async function copyOverwritten(ports: MovePorts, move: Move, movedAt: number): Promise<void> {
+  const [last] = (await ports.keys.history(move.from)).versions;
+  if (last === undefined || covers(move.context, dotOf(last.dot)) || last.writtenAt < movedAt) return;
+  const { siblings } = await ports.keys.read(move.to);
+  const past = union(covering(siblings.filter(({ origin }) => origin === 'moved')), arrivalMark(move.arrival));
+  await writeStep(ports, move.to, last, { id: [move.id, last.dot], past, isCopy: true });
+}
+
+/** Finishes a move that has reached its new key, on behalf of a member that may have given up. */
+export async function finishIfArrived(ports: MovePorts, move: Move): Promise<void> {
+  const [source, target] = await Promise.all([ports.keys.read(move.from), ports.keys.read(move.to)]);
+  const hasBegun = hasMark(contextOf(target), arrivalMark(move.arrival)) && descendsFrom(source, move);
+  if (hasBegun) await finish(ports, move, source, target);
+}
+
+/** Whether the old key still covers a moved version. Its context is reset once its tombstone is collected. */
+function descendsFrom(source: Source, { versions }: Move): boolean {
+  return versions.some((dot) => covers(contextOf(source), dotOf(dot)));
+}
+
+/** Whether the record at `to` came from `from`. Jobs check this when they are resumed or undone. */
+export async function hasArrivedFrom(ports: MovePorts, from: KeyName, to: KeyName): Promise<boolean> {
+  const read = await ports.keys.read(to);
+  const lineage = await loadLineage(ports, to, read);
+  return lineage.arrivalsOf(covering(read.siblings.filter(isLive))).some(({ log }) => log === logOf(from));
+}
+
+async function readEnds(
+  ports: MovePorts,
+  from: KeyName,
+  to: KeyName,
+  withFolder: boolean,
+): Promise<readonly [ReadOutcome, ReadOutcome]> {
+  const [source, target] = await Promise.all([readFollowed(ports, from), ports.keys.read(to)]);
+  if (!withFolder || !needsFollowing(target)) return [source, target];
+  // Resolve the new key first: the copy would replace a late deletion there, which may be of this same record.
+  const followed = await readFollowed(ports, to);
+  return [await readFollowed(ports, from), followed];
+}
+
+/**
+ * Reads a key after carrying its late edits away, since they belong to a record that left earlier, not to this move.
+ * The result has a base only if its siblings are one record.
+ */
+async function readFollowed(ports: MovePorts, name: KeyName): Promise<ReadOutcome> {
+  const read = await ports.keys.read(name);
+  if (!needsFollowing(read)) return read;
+  if (!isFollowedIn(ports, name.bucket)) return { ...read, base: undefined };
+  const followed = await followAndSeparate(ports, name, read);
+  if (followed.state === 'waiting') throw stillArriving();
+  return followed.state === 'one-note' ? followed.read : { ...followed.read, base: undefined };
+}
+
+/** Finds an interrupted move: its copy is at the new key, but the old key has no departure mark. */
+async function unfinished(
+  ports: MovePorts,
+  from: KeyName,
+  source: Source,
+  target: ReadOutcome,
+): Promise<Move | undefined> {
+  const here = contextOf(source);
+  const open = arrivalsIn(contextOf(target)).filter(
+    (arrival) => arrival.log === logOf(from) && !hasMark(here, departureMark(arrival)),
+  );
+  if (open.length === 0) return undefined;
+  const moves = (await readMoves(ports, logOf(from))).filter((move) => open.some(({ id }) => id === move.id));
+  if (moves.length === 0 && target.siblings.some(isLive)) throw stillArriving();
+  return moves.find((move) => descendsFrom(source, move));
+}
+
+async function finish(ports: MovePorts, move: Move, source: Source, target: ReadOutcome): Promise<void> {
+  if (move.versions.length > 1) {
+    const { versions } = await ports.keys.history(move.from);
+    const moved = [...source.siblings, ...versions].filter(({ dot }) => move.versions.includes(dot));
+    const there = contextOf(target);
+    for (const version of moved.filter((one) => !hasMark(there, carriedMark(move, one))))
+      await copy(ports, move, version, { context: '', past: EMPTY_CONTEXT });
+  }
+  await depart(ports, move, '');
+}
+
+/** Writes the copies. Siblings are written over a copy of their common ancestor, so that they keep their merge base. */
+async function arrive(
+  ports: MovePorts,
+  move: Move,
+  versions: readonly ReadSibling[],
+  {
+    base,
+    target,
+    marks,
+    siblings,
+  }: {
+    readonly siblings: readonly ReadSibling[];
+    readonly marks: CausalContext;
+    readonly base: ReadSibling | undefined;
+    readonly target: ReadOutcome;
+  },
+): Promise<void> {
+  const hasBase = versions.length > 1 && base?.value !== undefined;
+  const there = contextOf(target);
+  const deleted = (await loadLineage(ports, move.to, target)).arrivalsOf(there);
+  const ended = unionOf(deleted.filter(({ id }) => id !== move.id).map((one) => endedMark(there, one)));
+  // Reads add a sibling deletion's movements to the value. The deletion does not move, so the copy must include them.
+  const beside = isFollowedIn(ports, move.from.bucket) ? siblings : [];
+  const others = await Promise.all(beside.filter((one) => !isLive(one)).map((one) => counted(ports, move.from, one)));
+  const over = { context: target.context, past: union(ended, marks), others, beside };
+  const parent = hasBase ? { ...over, context: await copy(ports, move, base, over) } : over;
+  for (const version of versions) await copy(ports, move, version, parent);
+}
+
+async function copy(
+  ports: MovePorts,
+  move: Move,
+  version: ReadSibling,
+  {
+    context,
+    past: over,
+    others = [],
+    beside,
+  }: Required<Pick<Step, 'context' | 'past'>> & {
+    readonly others?: readonly Counted[];
+    readonly beside?: readonly ReadSibling[];
+  },
+): Promise<string> {
+  const record = aligned(await counted(ports, move.from, version, beside), others);
+  const arrival = unionOf([over, arrivalMark(move.arrival), countedRecordMarks(stayOf(move), record)]);
+  const past = move.versions.length > 1 ? union(arrival, carriedMark(move, version)) : arrival;
+  return writeStep(ports, move.to, record.version, { id: [move.id, version.dot], context, past, kind: 'move' });
+}
+
+async function depart(ports: MovePorts, move: Move, context: string): Promise<void> {
+  await writeStep(ports, move.from, DEPARTED, {
+    id: [move.id],
+    context,
+    past: union(move.context, departureMark(move)),
+  });
+}

@@ -1,0 +1,63 @@
+/** Performs the writes of moves. Write ids are deterministic, so a step that several members repeat is stored once. */
+import { contextOfToken, union, withLastChange, type CausalContext, type ReadSibling } from '../../../../p2p/index.ts';
+import { createWriteId } from '../../../../p2p/write-id.ts';
+import type { KeyName } from '../../../contract/index.ts';
+import { MOVED_TYPE } from '../../../base/formats/values.ts';
+import { hashOfParts, isLive } from '../../../base/formats/versions.ts';
+import { closingMarks } from '../record/marks.ts';
+import type { MovePorts } from '../ports.ts';
+
+export type Content = Pick<ReadSibling, 'value' | 'contentType' | 'origin'>;
+
+export const DEPARTED: Content = { value: undefined, contentType: MOVED_TYPE };
+export const DELETED_CONTENT: Content = { value: undefined, contentType: '' };
+
+export interface Step {
+  /** Names the step and its inputs. */
+  readonly id: readonly string[];
+  readonly past: CausalContext;
+  /** A token that the write also covers. */
+  readonly context?: string;
+  /** Set for a move's copy, a link rewrite or an undelete. The default is `follow`, or `move` for a departure. */
+  readonly kind?: 'move' | 'relink' | 'revive';
+  /** The write repeats a version, and keeps its last change's author and time. Default for `move` and `relink`. */
+  readonly isCopy?: boolean;
+}
+
+/** Returns the token of the write. */
+export function writeStep(
+  { keys }: MovePorts,
+  { bucket, key }: KeyName,
+  content: Content | ReadSibling,
+  { id, kind, past, context = '', isCopy = kind === 'move' || kind === 'relink' }: Step,
+): Promise<string> {
+  const { value, contentType, origin } = content;
+  const usual = kind ?? (contentType === MOVED_TYPE ? 'move' : 'follow');
+  // A version that a user took out of a merge must not be merged automatically at another key either.
+  const own = createWriteId(origin === 'apart' ? 'apart' : usual, hashOfParts(...id, contentType, value));
+  const writeId = isCopy && isLive(content) && 'writeId' in content ? withLastChange(own, content) : own;
+  // Close open deletions here, or `births.ts` would treat this write as the creation of a new record.
+  const seen = context === '' ? past : union(past, contextOfToken(bucket, key, context));
+  const marked = value === undefined ? past : union(past, closingMarks(seen));
+  return keys.write({ bucket, key, value, contentType, writeId, context, past: marked });
+}
+
+/** Whether the `move` step with this id wrote the version. Compares a prefix, as `withLastChange` may shorten ids. */
+export function isMovedBy({ writeId, contentType, value, origin }: ReadSibling, id: Step['id']): boolean {
+  const [own = ''] = writeId.split(' ');
+  if (origin === undefined) return false;
+  return createWriteId(origin === 'apart' ? 'apart' : 'move', hashOfParts(...id, contentType, value)).startsWith(own);
+}
+
+export function isDeletion(content: Content): boolean {
+  return !isLive(content) && !isDeparture(content);
+}
+
+export function isDeparture({ value, contentType }: Content): boolean {
+  return value === undefined && contentType === MOVED_TYPE;
+}
+
+export function isSame(a: Content, b: Content | undefined): boolean {
+  if (a.value === undefined || b?.value === undefined) return false;
+  return a.contentType === b.contentType && Buffer.compare(a.value, b.value) === 0;
+}

@@ -1,0 +1,445 @@
+/**
+ * Reads a record's acts (`fate.ts`) from the histories and move logs of its keys. An automatic write, such as a copy or
+ * a merge, is not an act, but is traced to the versions it was made from. A version that the history has dropped counts
+ * as an edit, unless the log proves that it was a copy, so a gap in the history never deletes a record.
+ */
+import { asLastChanged, covers, difference, EMPTY_CONTEXT, intersection, only } from '../../../../p2p/index.ts';
+import {
+  type CausalContext,
+  type EarlierVersion,
+  type ReadSibling,
+  unionOf,
+  withoutMarks,
+  withWrite,
+} from '../../../../p2p/index.ts';
+import { isByMember, writeKind } from '../../../../p2p/write-id.ts';
+import type { KeyName } from '../../../contract/index.ts';
+import { keyId } from '../../../shared/same-key.ts';
+import { type Act, type Fate, fateOf } from './fate.ts';
+import { HOPS_MAX, type Lineage, loadLineage, moveContextParts } from './lineage.ts';
+import { covering, dotOf, isLive } from '../../../base/formats/versions.ts';
+import { arrivalMark, arrivalsIn, carriedMark, departuresIn, hasCarried, hasDeletion } from './marks.ts';
+import { hasMark, isBirth, hasBackupImportMark } from './marks.ts';
+import { ABANDONED_MS, type Move, readMoves } from './move-log.ts';
+import type { MovePorts } from '../ports.ts';
+import type { Relink } from '../late/rewritten-base.ts';
+import { isSame } from '../moving/writes.ts';
+
+/** A set of writes at one key: those that `context` covers. */
+export interface Writes {
+  readonly name: KeyName;
+  readonly context: CausalContext;
+}
+
+export interface Deletion extends Writes {
+  /** The deletion moved the record to another team. */
+  readonly hasLeft: boolean;
+}
+
+export interface VersionAt {
+  readonly name: KeyName;
+  readonly version: ReadSibling;
+}
+
+/** The writes that a version descends from, by `keyId`. */
+type Ancestry = ReadonlyMap<string, CausalContext>;
+
+interface Site {
+  readonly name: KeyName;
+  readonly lineage: Lineage;
+  readonly values: readonly EarlierVersion[];
+  /** The subset of `values` that belongs to this record. */
+  readonly own: Set<ReadSibling>;
+}
+
+export function writesOf(name: KeyName, version: ReadSibling): Writes {
+  return { name, context: covering([version]) };
+}
+
+export function isOwnMove({ fork, folder, isDeleted }: Move): boolean {
+  return fork === undefined && folder === undefined && isDeleted === undefined;
+}
+
+export class Acts {
+  readonly #sites = new Map<string, Site>();
+  readonly #moves = new Map<string, Move>();
+  /** Maps each act to its writes. A context that covers them has seen the act. */
+  readonly #acts = new Map<Act, Writes>();
+  /** The versions that a move may have carried, each with the mark that its carried copy would have. */
+  readonly #carried: (Writes & VersionAt & { readonly mark: CausalContext })[] = [];
+  /** The arrivals whose moves are missing from the log. Each counts as an own move. */
+  readonly #unlogged = new Map<string, Pick<Move, 'to' | 'arrival'>>();
+
+  /** Returns `undefined` while a move of the record is still arriving. */
+  static async read(ports: MovePorts, starts: readonly Writes[]): Promise<Acts | undefined> {
+    const acts = new Acts();
+    const queue = [...starts];
+    for (const { name, context } of queue) {
+      const { lineage, values, own } = await acts.#siteAt(ports, name);
+      if (!lineage.isComplete) return undefined;
+      for (const one of values) if (lineage.isSameNote(covering([one]), context)) own.add(one);
+      const moves = lineage.moves.filter((move) => lineage.hasTaken(move, context));
+      for (const arrival of lineage.arrivalsOf(context).filter((one) => !isBirth(one) && !acts.#moves.has(one.id))) {
+        const move = (await readMoves(ports, arrival.log)).find(({ id }) => id === arrival.id);
+        if (move === undefined) acts.#unlogged.set(arrival.id, { to: name, arrival });
+        else moves.push(move);
+      }
+      for (const move of moves) {
+        if (acts.#moves.has(move.id) || acts.#moves.size >= HOPS_MAX) continue;
+        acts.#moves.set(move.id, move);
+        queue.push(arrivalOf(move), ...moveContextParts(move).map((part) => ({ name: move.from, context: part })));
+      }
+    }
+    if (await acts.#awaitsRival(ports)) return undefined;
+    for (const move of acts.#moves.values()) acts.#addMove(move);
+    for (const move of acts.#unlogged.values()) acts.#add('move', arrivalOf(move), move);
+    for (const site of acts.#sites.values())
+      for (const version of site.own) acts.#add('edit', { name: site.name, context: acts.#editsIn(site, version) });
+    return acts;
+  }
+
+  /** The record's fate, considering only these deletions and the acts that `sides` descend from. */
+  fateOf(sides: readonly Writes[], deletions: readonly Deletion[] = []): Fate {
+    const ends = deletions.map((one): Act => ({ kind: one.hasLeft ? 'depart' : 'delete', hasSeen: this.#sees([one]) }));
+    return fateOf([...[...this.#acts.keys()].filter(this.#sees(sides)), ...ends]);
+  }
+
+  /** Whether a value survives these deletions. A value that `read` did not find always survives. */
+  survives(name: KeyName, version: ReadSibling, deletions: readonly Deletion[]): boolean {
+    return !this.#isKnown({ name, version }) || this.fateOf([writesOf(name, version)], deletions).isLive;
+  }
+
+  /** Whether a value may have an edit that none of these deletions had seen. */
+  hasUnseenEdit(value: VersionAt, deletions: readonly Writes[]): boolean {
+    if (!this.#isKnown(value) || this.#unlogged.size > 0) return true;
+    const [isInValue, isSeen] = [this.#sees([writesOf(value.name, value.version)]), this.#sees(deletions)];
+    return [...this.#acts.keys()].some((act) => act.kind === 'edit' && isInValue(act) && !isSeen(act));
+  }
+
+  /**
+   * Candidate merge bases of two values, from any key: first their latest common ancestor, then whichever of the two
+   * has only edits that the other one contains.
+   */
+  basesOf(a: VersionAt, b: VersionAt): readonly VersionAt[] {
+    if (!this.#isKnown(a) || !this.#isKnown(b)) return [];
+    const [inA, inB] = [this.#ancestryOf(a), this.#ancestryOf(b)];
+    const { latest, required } = this.#sharedBy(a, b);
+    return [
+      ...latest.filter((one) => containsAll(this.#ancestryOf(one), required)),
+      ...(containsAll(inA, this.#editsOf(b)) ? [b] : containsAll(inB, this.#editsOf(a)) ? [a] : []),
+    ];
+  }
+
+  /** Two common ancestors, at different keys, of which neither has all shared writes. Their merge is the base. */
+  splitBaseOf(a: VersionAt, b: VersionAt): readonly [VersionAt, VersionAt] | undefined {
+    if (!this.#isKnown(a) || !this.#isKnown(b)) return undefined;
+    const { latest, required } = this.#sharedBy(a, b);
+    const parts = latest.map((value) => ({ value, ancestry: this.#ancestryOf(value) }));
+    if (parts.some(({ ancestry }) => containsAll(ancestry, required))) return undefined;
+    for (const { value, ancestry } of parts) {
+      const missing = required.filter((writes) => !containsAll(ancestry, [writes]));
+      const other = parts.find((part) => containsAll(part.ancestry, missing));
+      if (other !== undefined) return [value, other.value];
+    }
+    return undefined;
+  }
+
+  /** The latest common ancestor of two values at each key, and the writes that their base must contain. */
+  #sharedBy(
+    a: VersionAt,
+    b: VersionAt,
+  ): { readonly latest: readonly VersionAt[]; readonly required: readonly Writes[] } {
+    const [inA, inB] = [this.#ancestryOf(a), this.#ancestryOf(b)];
+    const shared = [...this.#sites].map(([id, site]) => ({
+      ...site,
+      context: intersection(inA.get(id) ?? EMPTY_CONTEXT, inB.get(id) ?? EMPTY_CONTEXT),
+    }));
+    const required = [
+      ...shared.map(({ name, values, context }) => ({ name, context: withoutGaps(context, values) })),
+      ...this.#editsOf(a)
+        .filter(this.#behind([this.#sourcesOf(a)], 'siblings'))
+        .filter(this.#behind([this.#sourcesOf(b)], 'siblings')),
+    ];
+    const latest = shared.flatMap(({ name, values, context }) =>
+      values
+        .filter((one) => isIn(context, one))
+        .slice(0, 1)
+        .map((version) => ({ name, version })),
+    );
+    return { latest, required };
+  }
+
+  /** The link rewrites that `value` contains and its ancestor `base` lacks. */
+  relinksSince(base: VersionAt, value: VersionAt): readonly Relink[] {
+    const [inBase, inValue] = [this.#ancestryOf(base), this.#ancestryOf(value)];
+    return [...this.#sites].flatMap(([id, { values }]) => {
+      const since = difference(inValue.get(id) ?? EMPTY_CONTEXT, inBase.get(id) ?? EMPTY_CONTEXT);
+      return values.flatMap((after) => {
+        if (writeKind(after) !== 'relink' || !isIn(since, after)) return [];
+        const replaced = withoutGaps(withoutMarks(after.past), values);
+        const before = values.find(
+          (one) => isIn(after.past, one) && difference(replaced, covering([one])).upper.size === 0,
+        );
+        return before === undefined ? [] : { before, after };
+      });
+    });
+  }
+
+  /** Whether concurrent moves made these two copies. Also true if the log is too incomplete to tell. */
+  mayBeRivals(a: Writes, b: Writes): boolean {
+    const [ours = [], theirs = []] = [a, b].map((side) => {
+      const isBehind = this.#behind([side], 'earlier-stays');
+      return [...this.#moves.values()].filter((move) => move.fork === undefined && isBehind(arrivalOf(move)));
+    });
+    // A record that was moved while it was deleted is never joined.
+    if (theirs.some(({ isDeleted, to }) => isDeleted && keyId(to) === keyId(b.name))) return false;
+    const isRival = (one: Move, other: Move): boolean =>
+      one.arrival.log === other.arrival.log &&
+      !theirs.includes(one) &&
+      !ours.includes(other) &&
+      this.#sites.get(keyId(one.from))?.lineage.hasTaken(one, other.context) === true;
+    return this.#unlogged.size > 0 || ours.some((one) => theirs.some((other) => isRival(one, other)));
+  }
+
+  #isKnown({ name, version }: VersionAt): boolean {
+    return [...(this.#sites.get(keyId(name))?.own ?? [])].some(({ dot }) => dot === version.dot);
+  }
+
+  /** The writes that a value descends from. Omits the arrival mark if the value is only a sibling of the moved copy. */
+  #sourcesOf({ name, version }: VersionAt): Writes {
+    const seen = difference(covering([version]), covering(this.#losersUnder({ name, version })));
+    const beside =
+      this.#sites.get(keyId(name))?.values.filter(({ origin }) => origin !== 'moved' && origin !== 'apart') ?? [];
+    const rest = difference(withoutMarks(seen), unionOf(beside.map(({ dot }) => only(dotOf(dot)))));
+    return { name, context: rest.upper.size > 0 ? seen : difference(seen, unionOf(arrivalsIn(seen).map(arrivalMark))) };
+  }
+
+  /** The versions of a losing rival copy at the value's key. The value replaces them, but lacks their edits. */
+  #losersUnder({ name, version: { past } }: VersionAt): readonly ReadSibling[] {
+    const site = this.#sites.get(keyId(name));
+    if (site === undefined) return [];
+    const { lineage, values } = site;
+    const joins = lineage.seenBy(past).filter(({ fork }) => fork !== undefined);
+    return values.filter(
+      (one) =>
+        joins.some((join) => lineage.hasTaken(join, one.past)) &&
+        !lineage.arrivalsOf(past).some((arrival) => hasMark(one.past, arrivalMark(arrival))),
+    );
+  }
+
+  /** All edits that a value may contain. */
+  #editsOf({ name, version }: VersionAt): readonly Writes[] {
+    const isBehind = this.#behind([writesOf(name, version)]);
+    return [...this.#acts].flatMap(([{ kind }, writes]) => (kind === 'edit' && isBehind(writes) ? [writes] : []));
+  }
+
+  /**
+   * The writes that a value certainly contains. `#behind` returns more, because a context also covers other copies that
+   * were once at its key, and a move's context covers all siblings.
+   */
+  #ancestryOf(start: VersionAt, trustsMerges = true): Ancestry {
+    const ancestry = new Map<string, CausalContext>();
+    const add = (name: KeyName, contexts: readonly CausalContext[]): void =>
+      void ancestry.set(keyId(name), withoutMarks(unionOf([ancestry.get(keyId(name)) ?? EMPTY_CONTEXT, ...contexts])));
+    const queue = new Map([[start.version, start.name]]);
+    for (const [version, name] of queue) {
+      const site = this.#sites.get(keyId(name));
+      if (site === undefined) continue;
+      const { lineage, values } = site;
+      const seen = covering([version]);
+      const others = values.filter((one) => isIn(seen, one) && !lineage.isSameNote(covering([one]), seen));
+      const own = difference(seen, unionOf([covering(others), ...lineage.seenBy(seen).map(({ context }) => context)]));
+      const ancestors = values.filter((one) => isIn(own, one));
+      const copies = ancestors.filter((one) => one.origin === 'moved' && isByMember(one));
+      // A copy replaces the tombstones at its new key, but does not descend from them.
+      const since = difference(own, unionOf(copies.map(({ past }) => past)));
+      add(name, [since, ...ancestors.flatMap(({ dot, attempts = [dotOf(dot)] }) => attempts.map(only))]);
+      // A late edit adds only its own changes to a sibling of the moved copy, so its ancestors do not count.
+      if (trustsMerges && copies.length === 0 && lineage.lastArrivalOf(seen)) return this.#ancestryOf(start, false);
+      for (const source of this.#carried.filter(({ mark }) => hasMark(own, mark))) {
+        const isWhole = (one: ReadSibling): boolean =>
+          hasMark(one.past, source.mark) && (withoutMarks(one.past).upper.size === 0 || isSame(one, source.version));
+        if (trustsMerges || ancestors.some(isWhole)) queue.set(source.version, source.name);
+      }
+      for (const { past } of copies) {
+        const move = this.#moves.get(lineage.lastArrivalOf(past)?.id ?? '');
+        if (move?.versions.length !== 1) continue;
+        const moved = unionOf(move.versions.map((dot) => only(dotOf(dot))));
+        add(move.from, [moved]);
+        const source = this.#sites.get(keyId(move.from))?.values.find((one) => isIn(moved, one));
+        if (source !== undefined) queue.set(source, move.from);
+        // The history lacks the moved version. Without a deletion or departure, the move covers only its ancestry.
+        else if (!hasDeletion(move.context) && departuresIn(move.context).length === 0) add(move.from, [move.context]);
+      }
+    }
+    return ancestry;
+  }
+
+  async #siteAt(ports: MovePorts, name: KeyName): Promise<Site> {
+    const known = this.#sites.get(keyId(name));
+    if (known !== undefined) return known;
+    const history = await ports.keys.history(name);
+    const lineage = await loadLineage(ports, name, history, history.versions);
+    const site: Site = {
+      name,
+      lineage,
+      values: [...history.siblings, ...history.versions].filter(isLive),
+      own: new Set(),
+    };
+    this.#sites.set(keyId(name), site);
+    return site;
+  }
+
+  /** Whether a join arrived before the moves that it joins. A log with a later entry may have dropped them instead. */
+  async #awaitsRival(ports: MovePorts): Promise<boolean> {
+    for (const { fork, at } of this.#moves.size < HOPS_MAX ? this.#moves.values() : []) {
+      if (fork?.rivals === undefined || ports.clock.wallMs() - at > ABANDONED_MS) continue;
+      if (this.#moves.has(fork.rivals.from) && this.#moves.has(fork.rivals.to)) continue;
+      const { moves, lost } = (await this.#siteAt(ports, fork.at)).lineage;
+      if (lost.length === 0 && moves.every((move) => move.at <= at)) return true;
+    }
+    return false;
+  }
+
+  #addMove(move: Move): void {
+    const own = [...(this.#sites.get(keyId(move.from))?.own ?? [])];
+    this.#carried.push(
+      ...own.map((one) => ({ ...writesOf(move.from, one), version: one, mark: carriedMark(move, one) })),
+    );
+    if (move.fork === undefined) this.#add(isOwnMove(move) ? 'move' : 'forward', arrivalOf(move), move);
+    if (this.#tookFirstCopy(move)) return;
+    for (const dot of move.versions.filter((moved) => !own.some((one) => one.dot === moved)))
+      this.#add('edit', { name: move.from, context: only(dotOf(dot)) });
+  }
+
+  /** Whether the move took an unedited copy from a previously unused key. An edit would have added a second dot. */
+  #tookFirstCopy({ from, context, versions: [dot, ...others] }: Move): boolean {
+    if (dot === undefined || others.length > 0 || hasCarried(context) || hasBackupImportMark(context)) return false;
+    const arrival = this.#sites.get(keyId(from))?.lineage.lastArrivalOf(context);
+    const isCopied = arrival !== undefined && this.#moves.get(arrival.id)?.versions.length === 1;
+    return isCopied && difference(withoutMarks(context), only(dotOf(dot))).upper.size === 0;
+  }
+
+  #add(kind: Act['kind'], writes: Writes, move?: Pick<Move, 'arrival'>): void {
+    if (writes.context.upper.size > 0)
+      this.#acts.set({ kind, hasSeen: this.#sees([writes]), ...(move && { arrival: move.arrival }) }, writes);
+  }
+
+  /** The edits that a version adds to its known ancestors: the version itself, ancestors the history lacks, or none. */
+  #editsIn({ name, lineage, own }: Site, version: ReadSibling): CausalContext {
+    const { past, dot, origin } = version;
+    const itself = only(dotOf(dot));
+    if (!isByMember(version)) return itself;
+    const ancestors = [...own].filter((one) => covers(past, dotOf(one.dot)));
+    const added = difference(past, covering(ancestors));
+    if (origin === 'moved')
+      return lineage.arrivalsOf(past).some(({ id }) => this.#moves.has(id)) ? EMPTY_CONTEXT : itself;
+    const isRepeated = ancestors.some((one) => isSameChange(one, version));
+    const missing = isRepeated ? EMPTY_CONTEXT : withoutMarks(added);
+    if (ancestors.length > 0 && writeKind(version) !== 'follow' && hasBackupImportMark(added)) return itself;
+    if (writeKind(version) !== 'follow') return withoutMarks(past).upper.size === 0 ? itself : missing;
+    // A sibling that is rewritten to replace deletions inherits their carried marks, but is not a carried edit.
+    if (hasCarried(added) && !(isRepeated && withoutMarks(added).upper.size > 0)) {
+      if (hasCarried(difference(added, unionOf(this.#carried.map(({ mark }) => mark))))) return itself;
+      // A context also covers unused counters below its ancestors. A missing parent would have a higher counter.
+      return difference(missing, { ...covering(ancestors), except: [] });
+    }
+    const isBehind = this.#behind([{ name, context: past }]);
+    const repeats = (site: Site): boolean =>
+      [...site.own].some((one) => isSame(one, version) && isBehind({ ...site, context: only(dotOf(one.dot)) }));
+    return [...this.#sites.values()].some(repeats) ? missing : itself;
+  }
+
+  #sees(starts: readonly Writes[]): Act['hasSeen'] {
+    let isBehind: ((writes: Writes) => boolean) | undefined;
+    return (act) => {
+      const writes = this.#acts.get(act);
+      isBehind ??= this.#behind(starts, 'earlier-stays');
+      return writes !== undefined && isBehind(writes);
+    };
+  }
+
+  /**
+   * Removes the record's earlier stays at this key from a context. A returning record replaces all departures, so its
+   * context also covers edits that left with a rival copy. Its marks still identify the versions that did return.
+   */
+  #sinceReturn({ name, context }: Writes): Writes {
+    const site = this.#sites.get(keyId(name));
+    const arrivals = site?.lineage.arrivalsOf(context) ?? [];
+    if (site === undefined || !arrivals.some(({ id }) => this.#moves.has(id))) return { name, context };
+    const { lineage, values } = site;
+    const isEarlier = (past: CausalContext): boolean => !arrivals.some((one) => hasMark(past, arrivalMark(one)));
+    const moves = lineage
+      .seenBy(context)
+      .filter((move) => this.#moves.has(move.id) && move.versions.length > 0 && isEarlier(move.context));
+    const left = values.filter(({ past }) => isEarlier(past) && moves.some((move) => lineage.hasTaken(move, past)));
+    const earlier = unionOf([covering(left), ...moves.map((move) => move.context)]);
+    const later = unionOf(values.filter(({ past }) => !isEarlier(past)).map(({ dot }) => only(dotOf(dot))));
+    return { name, context: difference(context, difference(earlier, later)) };
+  }
+
+  /** Whether the move copied several siblings and the history has them all, so each copy's mark finds its source. */
+  #hasTracedSiblings({ from, versions }: Move): boolean {
+    const own = [...(this.#sites.get(keyId(from))?.own ?? [])];
+    return versions.length > 1 && versions.every((dot) => own.some((one) => one.dot === dot));
+  }
+
+  /**
+   * Returns a predicate: do `starts` descend from the given writes, at any key of the record?
+   * @param skips `earlier-stays` ignores versions that merely had the same key earlier. `siblings` also ignores
+   * versions that merely moved as siblings.
+   */
+  #behind(starts: readonly Writes[], skips?: 'siblings' | 'earlier-stays'): (writes: Writes) => boolean {
+    const seen = new Map<string, CausalContext>();
+    const at = (name: KeyName): CausalContext => seen.get(keyId(name)) ?? EMPTY_CONTEXT;
+    const moves = [...this.#moves.values()].filter(
+      (move) => move.fork === undefined && !(skips === 'siblings' && this.#hasTracedSiblings(move)),
+    );
+    const sources = new Set([
+      ...moves.map(({ from, context, arrival }) => ({ name: from, context, mark: arrivalMark(arrival) })),
+      ...this.#carried,
+    ]);
+    const queue = [...starts];
+    for (const writes of queue) {
+      const { name, context } = skips === undefined ? writes : this.#sinceReturn(writes);
+      // A retry or a restore stores one write under several dots.
+      const retries = (this.#sites.get(keyId(name))?.values ?? []).flatMap(({ attempts = [] }) =>
+        attempts.some((dot) => covers(context, dot)) ? attempts.map(only) : [],
+      );
+      seen.set(keyId(name), unionOf([at(name), context, ...retries]));
+      for (const source of sources) if (hasMark(context, source.mark) && sources.delete(source)) queue.push(source);
+    }
+    return ({ name, context }) => difference(context, at(name)).upper.size === 0;
+  }
+}
+
+export function arrivalOf({ to, arrival }: Pick<Move, 'to' | 'arrival'>): Writes {
+  return { name: to, context: arrivalMark(arrival) };
+}
+
+/** Whether the context covers any of the version's dots. A retry or a restore stores one write under several. */
+function isIn(context: CausalContext, { dot, attempts = [dotOf(dot)] }: EarlierVersion): boolean {
+  return attempts.some((attempt) => covers(context, attempt));
+}
+
+/** Drops the counters that the writer used for other keys. A token covers them, but they are not writes at this key. */
+function withoutGaps(context: CausalContext, values: readonly EarlierVersion[]): CausalContext {
+  const known = values.filter((one) => isIn(context, one));
+  const filled = unionOf(known.map(({ past, dot }) => withWrite(past, dotOf(dot))));
+  return difference(context, difference(filled, covering(known)));
+}
+
+/** Returns false if `writes` is empty, because that proves no ancestry. */
+function containsAll(ancestry: Ancestry, writes: readonly Writes[]): boolean {
+  return (
+    writes.length > 0 &&
+    writes.every(
+      ({ name, context }) => difference(context, ancestry.get(keyId(name)) ?? EMPTY_CONTEXT).upper.size === 0,
+    )
+  );
+}
+
+function isSameChange(a: ReadSibling, b: ReadSibling): boolean {
+  const [one, other] = [asLastChanged(a), asLastChanged(b)];
+  return one.writtenBy === other.writtenBy && Math.floor(one.writtenAt) === Math.floor(other.writtenAt);
+}

@@ -1,0 +1,170 @@
+/**
+ * Adds marks to puts in buckets that merge automatically: a deletion mark to each deletion, and a birth to each
+ * creation. Only deletions, puts over them and puts without a context may need a read. Edits pass through unchanged.
+ */
+import { randomUUID } from 'node:crypto';
+import { contextOfToken, covers, EMPTY_CONTEXT, isInternalBucket, MOVES_BUCKET } from '../../../../p2p/index.ts';
+import { union, withoutMarks } from '../../../../p2p/index.ts';
+import type { CausalContext, HistoryOutcome, KeyCommand, Outcome, ReadSibling } from '../../../../p2p/index.ts';
+import { writeKind } from '../../../../p2p/write-id.ts';
+import { unlessRefused, unlessUnreachable } from '../../../base/engine/outcomes.ts';
+import { isSetUp, setUp } from '../../../base/engine/internal-buckets.ts';
+import { openKeys } from '../../../base/engine/keys.ts';
+import type { EngineStep, KeyEngine } from '../../../base/engine/steps.ts';
+import { hasSameValue } from '../../../base/formats/values.ts';
+import { ApiError } from '../../../contract/api-error.ts';
+import type { TeamLevel } from '../../../team/level.ts';
+import { alignedDeleted } from './counted.ts';
+import type { Lineage } from './lineage.ts';
+import { contextOf, dotOf, isLive } from '../../../base/formats/versions.ts';
+import {
+  arrivalsIn,
+  closingMarks,
+  deletionMark,
+  hasMark,
+  hasOpenDeletion,
+  isBirth,
+  isVacated,
+  VACATED,
+} from './marks.ts';
+import { isFollowedIn, type MovePorts, movePortsOf } from '../ports.ts';
+import {
+  birthMarks,
+  knownLineage,
+  marksToDelete,
+  marksToKeep,
+  marksToRestore,
+  marksToRevive,
+  resolveRecordOrigin,
+} from './origin.ts';
+import { splitVersions } from '../lookup/trail.ts';
+import { isDeparture } from '../moving/writes.ts';
+
+type Put = Extract<KeyCommand, { readonly kind: 'put' }>;
+
+/** Each birth and deletion adds about 60 bytes to the key's context. Beyond this, a creation continues the last record. */
+const BIRTHS_MAX = 4_096;
+
+export function markOrigins(level: Pick<TeamLevel, 'isAt' | 'reach'>): EngineStep {
+  async function marked(next: KeyEngine, put: Put, seen: CausalContext, marksOf: typeof deletionMarks) {
+    if (!isLive(put)) await level.reach('acts');
+    if (!(await level.reach('origins'))) return next.execute(put);
+    const keys = openKeys(next, { reads: 'first-reply', timeoutMs: put.timeoutMs, batched: put.batch });
+    // If reads are refused, the write's own outcome tells the caller why.
+    const marks = await marksOf(movePortsOf(keys), put, seen).catch((error: unknown) => {
+      if (error instanceof ApiError) return EMPTY_CONTEXT;
+      throw error;
+    });
+    return next.execute({ ...put, past: union(put.past ?? EMPTY_CONTEXT, marks) });
+  }
+
+  return (put, next) => {
+    if (put.kind !== 'put') return next.execute(put);
+    const { bucket, key, context = '', past = EMPTY_CONTEXT } = put;
+    if (bucket === MOVES_BUCKET && !isSetUp(next, bucket)) return beginLog(next, put);
+    if (!isFollowedIn(next, bucket) || isInternalBucket(bucket)) return next.execute(put);
+    const seen = context === '' ? past : union(past, contextOfToken(bucket, key, context));
+    const isBlind = withoutMarks(seen).upper.size === 0 && arrivalsIn(seen).length === 0;
+    if (isBlind) return isLive(put) && level.isAt('origins') ? marked(next, put, seen, blindMarks) : next.execute(put);
+    if (!isLive(put)) return marked(next, put, seen, deletionMarks);
+    return hasOpenDeletion(seen) ? marked(next, put, seen, marksOverDeletion) : next.execute(put);
+  };
+}
+
+async function beginLog(engine: KeyEngine, put: Put): Promise<Outcome> {
+  // If the engine refuses the settings, the put's outcome gives the reason.
+  await unlessRefused(setUp(engine, MOVES_BUCKET));
+  return engine.execute(put);
+}
+
+async function deletionMarks(ports: MovePorts, put: Put, seen: CausalContext): Promise<CausalContext> {
+  return isDeparture(put) ? deletionMark(seen, VACATED) : marksToDelete(await knownLineage(ports, put, seen), seen);
+}
+
+/** Marks for a put without a context. Beside a value it gets no birth, so merging the two continues the old record. */
+async function blindMarks(ports: MovePorts, put: Put): Promise<CausalContext> {
+  const read = await ports.keys.read({ bucket: put.bucket, key: put.key });
+  const birth = birthMarks(put, put.writeId ?? randomUUID());
+  const context = contextOf(read);
+  if (hasMark(context, birth)) return birth;
+  if (read.siblings.some(isLive)) return attemptOf(put, read.siblings)?.past ?? EMPTY_CONTEXT;
+  if (hasOpenDeletion(context) && !isVacated(context)) {
+    const lineage = await knownLineage(ports, put, context);
+    const restoring = await restoringMarks(
+      ports,
+      put,
+      { lineage, seen: context },
+      (await readHistoryOrEmpty(ports, put)).versions,
+    );
+    if (restoring !== undefined) return union(context, restoring);
+  }
+  return hasRoom(context) ? birth : EMPTY_CONTEXT;
+}
+
+async function marksOverDeletion(ports: MovePorts, put: Put, seen: CausalContext): Promise<CausalContext> {
+  const { siblings, versions } = await readHistoryOrEmpty(ports, put);
+  const isSeen = ({ dot }: ReadSibling): boolean => covers(seen, dotOf(dot));
+  const attempt = attemptOf(
+    put,
+    [...siblings, ...versions].filter((one) => !isSeen(one)),
+  );
+  // A retry must return the same marks as the first attempt.
+  if (attempt !== undefined) return attempt.past;
+  const lineage = await knownLineage(ports, put, seen);
+  const deletions = siblings.filter((one) => !isLive(one) && !isDeparture(one) && isSeen(one));
+  // The writer may have seen a value that conflicted with the deletion, and that has since been replaced.
+  const wasBeside = ({ dot }: ReadSibling): boolean =>
+    deletions.length > 0 &&
+    !deletions.some(({ past }) => covers(past, dotOf(dot))) &&
+    siblings.some((one) => !isSeen(one) && covers(one.past, dotOf(dot)));
+  const merged = [...siblings.filter(isLive), ...versions.filter(wasBeside)].filter(isSeen);
+  if (merged.length > 0)
+    return marksToKeep(
+      lineage,
+      seen,
+      merged.flatMap(({ past }) => lineage.arrivalsOf(past)),
+    );
+  const restoring = await restoringMarks(ports, put, { lineage, seen }, versions.filter(isSeen));
+  if (restoring !== undefined || !hasRoom(seen)) return restoring ?? closingMarks(seen);
+  // Concurrent creations over one deletion are one record. At a vacated key they are unrelated, as at a new key.
+  const seed = isVacated(seen) ? (put.writeId ?? randomUUID()) : '';
+  const deletion = [...withoutMarks(seen).upper].map(String).toSorted().join();
+  return union(marksToKeep(lineage, seen, []), birthMarks(put, seed + deletion));
+}
+
+/** The marks that revive a deleted record. `undefined` unless the put is an undelete or repeats the deleted bytes. */
+async function restoringMarks(
+  ports: MovePorts,
+  put: Put,
+  { lineage, seen }: { readonly lineage: Lineage; readonly seen: CausalContext },
+  versions: readonly ReadSibling[],
+): Promise<CausalContext | undefined> {
+  const { own, others } = splitVersions(lineage, seen, versions);
+  const isSame = (version: ReadSibling): boolean => hasSameValue(version, put);
+  if (put.writeId !== undefined && writeKind(put) === 'revive') {
+    const other = own.some(isSame) ? undefined : others.find(isSame);
+    const origin = other && (await resolveRecordOrigin(ports, put, other));
+    return origin === undefined
+      ? marksToRevive(lineage, seen, own, isSame)
+      : marksToRestore(ports, put, seen, origin, put.writeId);
+  }
+  const last = own.filter(({ dot }) => !own.some(({ past }) => covers(past, dotOf(dot))));
+  const sums = await alignedDeleted(ports, put, { siblings: [], versions: last });
+  return [...last, ...sums].some(isSame) ? marksToRevive(lineage, seen, own, isSame) : undefined;
+}
+
+/** Returns an empty history if the key is unreachable. A write over a deletion then creates a new record. */
+async function readHistoryOrEmpty(
+  { keys }: MovePorts,
+  { bucket, key }: Put,
+): Promise<Pick<HistoryOutcome, 'siblings' | 'versions'>> {
+  return (await unlessUnreachable(keys.history({ bucket, key }))) ?? { siblings: [], versions: [] };
+}
+
+function attemptOf(put: Put, versions: readonly ReadSibling[]): ReadSibling | undefined {
+  return versions.find((one) => one.writeId === put.writeId && hasSameValue(one, put));
+}
+
+function hasRoom(context: CausalContext): boolean {
+  return arrivalsIn(context).filter(isBirth).length < BIRTHS_MAX;
+}

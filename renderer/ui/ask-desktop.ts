@@ -1,6 +1,0 @@
-import type { DesktopRequest } from '../../main/contract/desktop.ts';
-
-/** Sends a request to the desktop app's main process. A browser ignores it. */
-export function askDesktop(request: DesktopRequest): void {
-  window.postMessage({ type: 'ringleaf-desktop-ask', request }, '/');
-}

@@ -1,0 +1,97 @@
+/** Opens a key: reads it, then restores its draft or applies the template of a new key. */
+import type { ReadResult } from '../../../../main/contract/index.ts';
+import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
+import { CallError, displayMessageOf } from '../../../client/client.ts';
+import { merged, readOrBegin } from '../../../client/reading.ts';
+import type { KeyKind, NewKey } from '../../../context/overlays.svelte.ts';
+import { oneAtATime } from '../../../ui/one-at-a-time.ts';
+import { unreadableText, type Unreadable } from '../../../status/copies/unreadable.ts';
+import { templateOf, newKeyContentType } from '../../../content/forms/templates.ts';
+import type { ClosedEntry } from '../saving/closed-entries.ts';
+import type { EntryContext } from './entry-context.ts';
+import type { EntryCopies } from './entry-copies.svelte.ts';
+import type { EntryDraft } from '../drafts/entry-draft.svelte.ts';
+import type { EntrySaving } from '../saving/entry-saving.svelte.ts';
+import { t } from '../messages.ts';
+import type { MoveFollower } from '../remote/move-follower.ts';
+import type { RemoteChanges } from '../remote/remote-changes.ts';
+
+interface OpeningContext extends EntryContext {
+  readonly copies: Readonly<EntryCopies>;
+  readonly saving: Readonly<EntrySaving>;
+  readonly draft: Readonly<EntryDraft>;
+  readonly remote: RemoteChanges;
+  readonly follower: MoveFollower;
+  /** The previous editor of this key in this window, if it was closed with unsaved edits. */
+  readonly previous: ClosedEntry | undefined;
+}
+
+export class EntryOpening {
+  readonly #context: OpeningContext;
+  /** While a key is unreadable, many events trigger a load. */
+  readonly load = oneAtATime(() => this.#load());
+  error = $state<string | null>(null);
+  /** Set if the read failed only because the devices with the key are offline, or a move is still arriving. */
+  offline = $state.raw<Unreadable | null>(null);
+  /** The kind chosen for a new key; `null` if the key existed or was opened by name. */
+  startedAs = $state<KeyKind | null>(null);
+
+  constructor(context: OpeningContext) {
+    this.#context = context;
+  }
+
+  async #load(): Promise<void> {
+    const { app, name, text, copies, draft, remote, follower, previous, isClosed } = this.#context;
+    // A refresh keeps the edits made since the first read.
+    if (text.read !== null) return remote.refresh();
+    try {
+      const read = await this.#read();
+      const [found, moved] = await Promise.all([draft.find(read), follower.find(read)]);
+      if (isClosed()) return;
+      const begun = app.overlays.takeNewKey(name());
+      // A user may give a new note the title that another note has left.
+      const move = begun?.savesAtOnce === true || previous?.saving.mustExist === true ? null : moved;
+      if (move?.read === null) {
+        this.offline = { title: t('moveArriving'), text: t('moveArrivingText', { title: visibleTitle(move.to.key) }) };
+        this.error = this.offline.text;
+        return;
+      }
+      const hasEdits = found.draft !== null || found.inputs.length > 0;
+      // A new editor opens the new key, and finds that key's own draft.
+      if (move !== null && !hasEdits) return app.router.replace({ screen: 'keys', ...move.to });
+      this.error = null;
+      remote.show(read);
+      draft.restore(found, read);
+      if (move === null) this.#applyTemplate(begun);
+      else follower.follow(move);
+      copies.refreshNow();
+      if (read.maybeStale === true) await remote.refresh();
+    } catch (error) {
+      this.offline =
+        (error instanceof CallError ? unreadableText(error.body, (member) => app.nameOf(member)) : undefined) ?? null;
+      this.error = this.offline?.text ?? displayMessageOf(error);
+    }
+  }
+
+  async #read(): Promise<ReadResult> {
+    const { app, name, previous } = this.#context;
+    // The read must include the closed entry's running save, which a prefetched read may lack.
+    if (previous !== undefined) await previous.saving.lastSave;
+    const reader = previous === undefined ? app.readAhead.reader(app.client, name(), performance.now()) : app.client;
+    return merged(app, name(), await readOrBegin(reader, name(), app.overlays.isNewKey(name())));
+  }
+
+  /** Starts a new key as the kind that the user chose. An existing value or draft takes precedence. */
+  #applyTemplate(begun: NewKey | null): void {
+    const { text, saving, draft } = this.#context;
+    if (begun === null || text.current !== null || text.dirty) return;
+    const { kind, savesAtOnce } = begun;
+    this.startedAs = kind;
+    text.showTemplate(
+      { text: begun.text ?? templateOf(kind).text, contentType: newKeyContentType(kind, text.contentType) },
+      savesAtOnce,
+    );
+    saving.setMustExist(savesAtOnce);
+    if (savesAtOnce) draft.storeSoon();
+  }
+}

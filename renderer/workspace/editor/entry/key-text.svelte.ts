@@ -1,0 +1,252 @@
+/** The text of an open key: the versions that were read, the edits on top of them, and their merge. It does no I/O. */
+import type { ReadResult, Sibling } from '../../../../main/contract/index.ts';
+import { essenceOf, guessContentType } from '../../../../main/shared/content-type.ts';
+import { NOTHING_READ } from '../../../../main/shared/reads.ts';
+import { asText, newest } from '../../../client/sibling.ts';
+import { EditedText } from '../../../content/text/edited-text.svelte.ts';
+import { mergeValue, mergeEditorText, type Sides } from '../../../content/text/merge-text.ts';
+import type { Draft, InvalidInput } from '../drafts/drafts.ts';
+import { splitBom } from '../drafts/was-saved.ts';
+
+export type Authored = Pick<Sibling, 'writtenBy' | 'origin'>;
+
+/** The other windows that have the key open, as far as they affect saving. */
+export interface Collaborators {
+  /** Whether another window has the right to save first, because it edits the same line or joins siblings. */
+  readonly otherSavesFirst: boolean;
+  /** Publishes the current state. Call before a save is sent, so that other windows recognize it. */
+  update(): void;
+  /**
+   * Merges a remote version into the local edits. Two edits of one line are merged as both screens showed them, if
+   * both were published. Returns `undefined` for a conflict.
+   */
+  merge(version: Authored, sides: Sides): string | undefined;
+  /** Joins siblings that windows saved at the same time. Returns `undefined` if this window cannot or need not. */
+  join(read: ReadResult): Sibling | undefined;
+  /** Whether another window is about to join these siblings. The key is refreshed if that does not happen. */
+  awaitJoin(read: ReadResult): boolean;
+}
+
+export type TypedText = Pick<Draft, 'text' | 'contentType'>;
+
+export class KeyText {
+  readonly body = new EditedText();
+  read = $state.raw<ReadResult | null>(null);
+  /** Someone else's newer version that awaits the user's decision. */
+  remoteVersion = $state.raw<ReadResult | null>(null);
+  contentType = $state('text/plain');
+  /** The text last read or saved, on which the edits are based. */
+  savedText = $state('');
+  #savedType = $state('text/plain');
+  /** Why an input in the form is invalid. Nothing is saved until it is corrected. */
+  invalidReason = $state<string | null>(null);
+  /** Stored with the draft. */
+  invalidInputs = $state.raw<readonly InvalidInput[]>([]);
+  /** The folder's columns, which determine how a record's fields merge. */
+  declared = $state.raw<Sides['declared']>();
+  /** The dots of remote versions for which the user chose "Keep mine". */
+  #keptBeside: ReadonlySet<string> = new Set();
+  /** The dots of superseded versions. A read that returns only these is stale. */
+  readonly #replaced = new Set<string>();
+  /** The byte order mark, if any. It is preserved but not shown. */
+  #bom = '';
+  /** The type of a new key, guessed from its name. */
+  readonly #defaultType: string;
+
+  constructor(key: string) {
+    this.#defaultType = guessContentType(key);
+  }
+
+  // These are getters because a closed key keeps saving, and a `$derived` stops updating when its component is destroyed.
+
+  /** The version shown. Among siblings, the newest by its writer's clock. */
+  get current(): Sibling | null {
+    return newest((this.read?.siblings ?? []).filter((sibling) => !sibling.deleted));
+  }
+
+  get inConflict(): boolean {
+    return (this.read?.siblings.length ?? 0) > 1;
+  }
+
+  /** A PDF counts as binary even if its bytes are valid UTF-8. */
+  get binary(): boolean {
+    const { current } = this;
+    return current !== null && (asText(current).encoding === 'base64' || isPdf(current));
+  }
+
+  get isEditable(): boolean {
+    return this.read !== null && !this.inConflict && !this.binary;
+  }
+
+  get text(): string {
+    return this.body.text;
+  }
+
+  /** The text as it is stored, with its byte order mark. */
+  get value(): string {
+    return this.#bom + this.text;
+  }
+
+  get dirty(): boolean {
+    return this.text !== this.savedText || this.contentType !== this.#savedType || this.invalidReason !== null;
+  }
+
+  setContentType(contentType: string): void {
+    this.contentType = contentType;
+  }
+
+  setDeclared(declared: Sides['declared']): void {
+    this.declared = declared;
+  }
+
+  setInvalidReason(reason: string | null): void {
+    this.invalidReason = reason;
+  }
+
+  setInvalidInputs(inputs: readonly InvalidInput[]): void {
+    this.invalidInputs = inputs;
+  }
+
+  /** Returns `null` if everything is saved. @param sent The text of an unconfirmed save. */
+  toDraft(sent: string | undefined): Draft | null {
+    const { text, contentType, invalidInputs: held } = this;
+    if (!this.dirty && held.length === 0) return null;
+    return {
+      text,
+      contentType,
+      context: this.read?.context ?? '',
+      saved: this.savedText,
+      savedType: this.#savedType,
+      ...(sent !== undefined && sent !== text && { sent }),
+      ...(held.length > 0 && { held }),
+    };
+  }
+
+  /** Replaces the text with a version that was read. The undo history survives only if there were no unsaved edits. */
+  show(read: ReadResult): void {
+    const isClean = this.read !== null && !this.dirty;
+    this.#advanceTo(read);
+    this.#keptBeside = new Set();
+    this.invalidReason = null;
+    this.invalidInputs = [];
+    const shown = this.current === null ? null : asText(this.current);
+    const [bom, text] = splitBom(shown?.encoding === 'utf8' ? (shown.value ?? '') : '');
+    const contentType = shown?.contentType ?? this.#defaultType;
+    this.#bom = bom;
+    this.contentType = contentType;
+    if (isClean)
+      this.body.receive({ common: this.savedText, theirs: text, contentType, declared: this.declared }, text);
+    else this.body.open(text);
+    this.setBase({ text, contentType });
+  }
+
+  /** Shows the initial text of a new key. @param isEdit Whether the choice of the type counts as an unsaved edit. */
+  showTemplate({ text, contentType }: TypedText, isEdit: boolean): void {
+    this.body.open(text);
+    this.contentType = contentType;
+    if (!isEdit) this.#savedType = contentType;
+  }
+
+  /** @returns false if the key has changed since the draft was made, so that `read` has to be merged in. */
+  showDraft({ text, contentType, context, saved, savedType, held = [] }: Draft, read: ReadResult): boolean {
+    this.body.open(text);
+    this.contentType = contentType;
+    this.invalidInputs = held;
+    if (context === read.context) return true;
+    this.read = { ...read, context };
+    // Drafts of earlier releases lack `savedType`; the fallback lets a type that others chose win.
+    if (saved !== undefined) this.setBase({ text: saved, contentType: savedType ?? contentType });
+    return false;
+  }
+
+  /**
+   * Merges a newer version into the text. Joined siblings count as one version, and the next save replaces them.
+   * @returns false if `read` is not a single text, or conflicts with the edits.
+   */
+  merge(read: ReadResult, collaborators: Collaborators | null): boolean {
+    const only = read.siblings.length > 1 ? collaborators?.join(read) : read.siblings[0];
+    if (only === undefined || this.binary) return false;
+    const remote = asText(only);
+    if (remote.value === null || remote.encoding !== 'utf8') return false;
+    const [bom, theirs] = splitBom(remote.value);
+    const contentType = mergeValue(this.#savedType, this.contentType, remote.contentType);
+    if (contentType === undefined) return false;
+    const { savedText: common, text: mine, declared } = this;
+    const sides = { common, mine, theirs, contentType, declared };
+    const merged = collaborators === null ? mergeEditorText(sides) : collaborators.merge(only, sides);
+    if (merged === undefined) return false;
+    this.body.receive({ common, theirs, contentType, declared }, merged);
+    this.#bom = bom;
+    this.contentType = contentType;
+    this.setBase({ text: theirs, contentType: remote.contentType });
+    if (read.siblings.length > 1) for (const { dot } of read.siblings) this.#replaced.add(dot);
+    this.#advanceTo({ ...read, siblings: [only] });
+    return true;
+  }
+
+  /** Whether `read` may replace the text without asking. A deletion may not: the text would vanish while being read. */
+  canShow({ siblings }: ReadResult): boolean {
+    return !this.dirty && (siblings.length > 1 || this.inConflict || siblings[0]?.deleted === false);
+  }
+
+  /** Whether the user has already chosen "Keep mine" for all remote versions in `read`. */
+  isDecided({ siblings }: ReadResult): boolean {
+    const isKnown = ({ dot, value }: Sibling): boolean =>
+      this.#keptBeside.has(dot) || value === this.#bom + this.savedText;
+    return this.#keptBeside.size > 0 && siblings.every(isKnown);
+  }
+
+  setRemoteVersion(read: ReadResult): void {
+    this.remoteVersion = read;
+  }
+
+  /** Dismisses the remote version. The old context stays, so the next save becomes its sibling. */
+  keepMine(): void {
+    if (this.remoteVersion !== null) this.#keptBeside = new Set(this.remoteVersion.siblings.map(({ dot }) => dot));
+    this.remoteVersion = null;
+  }
+
+  isStale({ siblings }: ReadResult): boolean {
+    return siblings.length > 0 && siblings.every(({ dot }) => this.#replaced.has(dot));
+  }
+
+  /** Stores a newer read of the same versions, which may include more replicas' replies. */
+  confirm(read: ReadResult): void {
+    if (!this.isStale(read)) this.read = read;
+  }
+
+  setBase({ text, contentType }: TypedText): void {
+    this.savedText = text;
+    this.#savedType = contentType;
+  }
+
+  /** Marks the siblings last read as replaced by this save. */
+  markSaved(saved: TypedText): void {
+    for (const { dot } of this.read?.siblings ?? []) this.#replaced.add(dot);
+    this.setBase(saved);
+  }
+
+  /**
+   * Checks the read that follows a save.
+   * @returns false unless `read` holds exactly the saved text.
+   */
+  confirmSaved(read: ReadResult | null, context: string): boolean {
+    const [only, ...others] = read?.siblings ?? [];
+    const isOwn = others.length === 0 && only?.value === this.#bom + this.savedText && !this.#replaced.has(only.dot);
+    if (read !== null && isOwn) this.#advanceTo(read);
+    else this.read = { ...(this.read ?? NOTHING_READ), context };
+    this.remoteVersion = null;
+    return isOwn;
+  }
+
+  #advanceTo(read: ReadResult): void {
+    const dots = new Set(read.siblings.map(({ dot }) => dot));
+    for (const { dot } of this.read?.siblings ?? []) if (!dots.has(dot)) this.#replaced.add(dot);
+    this.read = read;
+    this.remoteVersion = null;
+  }
+}
+
+function isPdf({ contentType, value }: Sibling): boolean {
+  return essenceOf(contentType) === 'application/pdf' && value?.startsWith('%PDF-') === true;
+}

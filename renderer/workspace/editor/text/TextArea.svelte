@@ -1,0 +1,216 @@
+<script lang="ts">
+  import { onDestroy, tick, untrack } from 'svelte';
+  import type { Attachment } from 'svelte/attachments';
+  import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
+  import { visible } from '../../../../main/shared/visible.ts';
+  import { writerShort } from '../../../client/writer.ts';
+  import { languageOf } from '../../../../main/shared/content-type.ts';
+  import type { Attach } from '../../../content/notes/attaching.ts';
+  import { getApp } from '../../../context/app.svelte.ts';
+  import { displayMessageOf } from '../../../client/client.ts';
+  import { attachOrQueue } from '../../../content/files/attach.ts';
+  import { followLink, notesFor } from '../../../content/notes/links.ts';
+  import { notify } from '../../../ui/feedback/notices.ts';
+  import type { Entry } from '../entry/entry.svelte.ts';
+  import { putLate } from '../../../content/notes/late-link.ts';
+  import type { LiveTyping } from '../remote/live-typing.svelte.ts';
+  import type { NoteView } from '../../../content/notes/note-view.svelte.ts';
+  import type { Pictures } from '../../../content/files/picture-store.ts';
+  import { storedOffset, shownOffset } from '../../../content/text/line-endings.ts';
+  import { leavePage } from '../leave-page.ts';
+  import { textEditor } from './text-chunks.ts';
+  import type { TextEditor, TextEditorState, UndoResult } from './codemirror.ts';
+  import type { RemoteTyping } from '../remote/remote-typing.ts';
+  import { getUploads } from '../../../content/files/uploads.svelte.ts';
+  import { getTypedAhead } from './typed-ahead.ts';
+  import type { BodyText } from '../page/body-text.svelte.ts';
+  import { t } from '../messages.ts';
+
+  interface Props {
+    entry: Entry;
+    live: LiveTyping;
+    /** Edits a record's body instead of the entry's whole text. */
+    body?: BodyText;
+    /** Receives the text that was typed before the editor loaded. */
+    takesTyping?: boolean;
+    note: NoteView;
+    pictures: Pictures;
+    focus: boolean;
+    /** The offset of a JSON syntax error. */
+    faultAt?: number | null;
+    onTyped?: () => void;
+    onReady?: (editor: TextEditor) => void;
+  }
+  let {
+    entry,
+    live,
+    body,
+    takesTyping = true,
+    note,
+    pictures,
+    focus,
+    faultAt = null,
+    onTyped,
+    onReady,
+  }: Props = $props();
+
+  const app = getApp();
+  const typedAhead = getTypedAhead();
+  const uploads = getUploads();
+  const { edited, shared, client } = untrack(() => ({
+    edited: body ?? entry,
+    shared: body ?? live,
+    client: body?.client ?? app.client,
+  }));
+  onDestroy(() => (live.cursor = null));
+  /** A function, because an upload can end after the text has closed. */
+  const home = () => ({ bucket: entry.bucket, key: entry.key });
+  let editor = $state.raw<TextEditor | null>(null);
+
+  /** Scrolls to the match when the key was opened from a search result. */
+  $effect(() => {
+    const { searchTarget: sought } = app.overlays;
+    if (editor === null || sought?.name.bucket !== entry.bucket || sought.name.key !== entry.key) return;
+    app.overlays.searchTarget = null;
+    void tick().then(() => editor?.reveal(sought.words));
+  });
+
+  /** Scrolls to the heading or block when the key was opened from a link. */
+  $effect(() => {
+    const { linkTarget: target } = app.overlays;
+    if (editor === null || target?.bucket !== entry.bucket || target.key !== entry.key) return;
+    app.overlays.linkTarget = null;
+    void tick().then(() => {
+      if (editor?.revealSection(target.fragment) === false)
+        notify('info', t('sectionMissing', { name: visible(target.fragment) }));
+    });
+  });
+
+  /** Ctrl+F searches the open text, wherever the focus is. Beside a table, a body is searched only from its page. */
+  function onkeydown(event: KeyboardEvent): void {
+    if (!(event.ctrlKey || event.metaKey) || event.altKey || event.shiftKey || event.key.toLowerCase() !== 'f') return;
+    if (event.defaultPrevented || editor === null || app.layers.wasCovered(event)) return;
+    if (body !== undefined && document.activeElement?.closest('[data-testid="editor"]') === null) return;
+    event.preventDefault();
+    editor.find();
+  }
+
+  $effect(() =>
+    app.actions.offer([
+      {
+        id: 'find-in-text',
+        label: t(app.isReader ? 'findInText' : 'findAndReplace'),
+        detail: t('commandGroup'),
+        can: () => editor !== null,
+        run: () => editor?.find(),
+      },
+    ]),
+  );
+
+  function turned(at: number | undefined): UndoResult | undefined {
+    return at === undefined ? undefined : { text: edited.text, at };
+  }
+
+  const notLinked = (): string => t('attachmentNotLinked', { key: visibleTitle(entry.key) });
+  const attach: Attach = {
+    upload: (file) => attachOrQueue({ client: app.client, uploads, notify }, home(), file),
+    putLate: (left, markdown) =>
+      void putLate(client, home(), left, markdown).then(
+        (isThere) => (isThere ? app.undo.pushFinal('attachment') : notify('info', notLinked())),
+        (error: unknown) => notify('error', `${notLinked()} ${displayMessageOf(error)}`),
+      ),
+  };
+
+  /** Mounts CodeMirror, which manages its own DOM and is loaded lazily. */
+  const codemirror: Attachment<HTMLElement> = (parent) => {
+    let page = $state.raw<TextEditorState['page']>(null);
+    let gone = false;
+    let others = $state.raw<RemoteTyping | null>(null);
+    const begin = ({
+      TextEditor: Editor,
+      notePage,
+      othersTyping,
+      noteTags,
+    }: Awaited<ReturnType<typeof textEditor>>): void => {
+      if (gone) return;
+      page = notePage({
+        onFormats: (formats) => (note.formats = formats),
+        onFollow: (target) => void followLink(app, target, entry),
+        picture: (target, words) => pictures.element(target, words),
+        note: entry,
+        people: () => app.people.names,
+        notesFor: (typed) => notesFor(app, typed, entry),
+        attach,
+        tell: (words) => notify('info', words),
+      });
+      const onTag = (tag: string): void => app.router.go({ screen: 'tags', tag });
+      page = [page, noteTags({ allTags: async () => (await app.client.tags({})).tags, onTag })];
+      others = othersTyping((at) => (shared.cursor = at === null ? null : storedOffset(edited.text, at)));
+      editor = new Editor({
+        parent,
+        id: () => JSON.stringify([entry.bucket, entry.key, edited !== entry]),
+        isBody: edited !== entry,
+        label: t('textOf', { key: visibleTitle(entry.key) }),
+        onEdit: (changes, typing) => {
+          onTyped?.();
+          edited.edit(changes, 'source', typing);
+        },
+        onUndo: () => turned(edited.undo()),
+        onRedo: () => turned(edited.redo()),
+        onSave: () => void entry.save(),
+        remoteTyping: others.extension,
+        onLeave: () => leavePage(app, entry),
+      });
+      onReady?.(editor);
+      const ahead = takesTyping ? typedAhead.take(entry) : null;
+      if (focus || ahead !== null) editor.focus();
+      if (ahead !== null) void tick().then(() => editor?.type(ahead));
+    };
+    const code = textEditor();
+    if (code instanceof Promise) void code.then(begin);
+    else untrack(() => begin(code));
+    $effect(() => {
+      const language = languageOf(edited.contentType);
+      const shownPage = language === 'markdown' && (note.isPage || body !== undefined) ? page : null;
+      editor?.show(
+        { text: edited.text, language, readOnly: entry.readOnly, isViewer: app.isReader, page: shownPage },
+        shared.remoteEdit,
+      );
+    });
+    $effect(() => editor?.markError(faultAt));
+    $effect(() =>
+      others?.show(
+        shared.marks.map((mark) => ({
+          ...mark,
+          from: shownOffset(edited.text, mark.from),
+          to: shownOffset(edited.text, mark.to),
+          name: writerShort(app.writerOf(mark.member)),
+        })),
+      ),
+    );
+    return () => {
+      gone = true;
+      editor?.destroy();
+      editor = null;
+    };
+  };
+</script>
+
+<svelte:window {onkeydown} />
+
+<div class={['text', { whole: body === undefined }]} {@attach codemirror}></div>
+
+<style>
+  .whole {
+    flex: 1;
+    min-width: 0;
+    min-height: 0;
+    overflow: hidden;
+  }
+  .text :global(.cm-content:focus-visible) {
+    box-shadow: none;
+  }
+  .whole:focus-within {
+    box-shadow: inset 2px 0 0 var(--accent);
+  }
+</style>

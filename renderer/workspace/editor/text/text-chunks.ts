@@ -1,0 +1,13 @@
+/** The lazily loaded text editor and its toolbar, for notes and for the body of a record. */
+import { chunk } from '../../../ui/lazy-import.ts';
+
+export const noteBar = chunk(() => import('./NoteBar.svelte'));
+export const textEditor = chunk(async () => {
+  const [{ TextEditor }, { notePage }, { othersTyping }, { noteTags }] = await Promise.all([
+    import('./codemirror.ts'),
+    import('../../../content/notes/page.ts'),
+    import('../remote/remote-typing.ts'),
+    import('../../../content/tags/note-tags.ts'),
+  ]);
+  return { TextEditor, notePage, othersTyping, noteTags };
+});

@@ -1,0 +1,89 @@
+/**
+ * Captures what the user types while the editor of a new note is still loading. A hidden field takes the keystrokes, so
+ * none is lost or treated as a shortcut.
+ */
+import type { KeyName } from '../../../../main/contract/index.ts';
+import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
+import { createContext } from 'svelte';
+import { t } from '../messages.ts';
+
+/** Longer than the gap between two keystrokes, but short enough not to delay a user who has stopped typing. */
+const PAUSE_MS = 1_000;
+
+export class TypedAhead {
+  #capture: { name: KeyName; readonly field: HTMLTextAreaElement } | undefined;
+
+  /** Starts capturing keystrokes for this key's editor. */
+  begin(name: KeyName): void {
+    this.end();
+    const field = document.createElement('textarea');
+    field.className = 'visually-hidden';
+    // In normal flow the field would be below the page, and every keystroke would scroll to it.
+    field.style.position = 'fixed';
+    field.style.top = '0';
+    field.setAttribute('aria-label', t('textOf', { key: visibleTitle(name.key) }));
+    field.addEventListener('keydown', (event) => {
+      if (event.key === 'Escape') this.end();
+      else if (event.key === 'Tab') captureTab(event, field);
+    });
+    document.body.append(field);
+    field.focus({ preventScroll: true });
+    this.#capture = { name, field };
+  }
+
+  get hasFocus(): boolean {
+    return this.#capture !== undefined && document.activeElement === this.#capture.field;
+  }
+
+  /** Whether the user has typed into the hidden field, or does so within `PAUSE_MS`. */
+  async isTyping(): Promise<boolean> {
+    const field = this.#capture?.field;
+    if (field === undefined || field.value !== '') return field !== undefined;
+    return new Promise((resolve) => {
+      const timer = setTimeout(() => resolve(false), PAUSE_MS);
+      const answer = (isWriting: boolean): void => {
+        clearTimeout(timer);
+        resolve(isWriting);
+      };
+      field.addEventListener('input', () => answer(true), { once: true });
+      field.addEventListener('blur', () => answer(false), { once: true });
+    });
+  }
+
+  /** Call if the key was created under a different name than requested. */
+  rename(name: KeyName): void {
+    if (this.#capture !== undefined) this.#capture.name = name;
+  }
+
+  /** Stops capturing and returns the text, or `null` if nothing was being captured for this key. */
+  take({ bucket, key }: KeyName): string | null {
+    const taking = this.#capture;
+    if (taking?.name.bucket !== bucket || taking.name.key !== key) return null;
+    this.end();
+    return taking.field.value;
+  }
+
+  end(): void {
+    this.#capture?.field.remove();
+    this.#capture = undefined;
+  }
+}
+
+/**
+ * Records Tab as a line break, which stands for the next field of a record. Leaving the hidden field would turn the
+ * following keystrokes into shortcuts.
+ */
+function captureTab(event: KeyboardEvent, field: HTMLTextAreaElement): void {
+  event.preventDefault();
+  if (!event.shiftKey) field.setRangeText('\n', field.selectionStart, field.selectionEnd, 'end');
+}
+
+/** Appends captured text to an input. */
+export function typeInto(field: Element | null | undefined, words: string | null): void {
+  const isText = field instanceof HTMLTextAreaElement || (field instanceof HTMLInputElement && field.type === 'text');
+  if (!isText || words === null || words === '') return;
+  field.value += words.replaceAll('\n', ' ');
+  field.dispatchEvent(new InputEvent('input', { bubbles: true }));
+}
+
+export const [getTypedAhead, setTypedAhead] = createContext<TypedAhead>();

@@ -1,9 +1,0 @@
-import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { modifierKey } from '../../../../renderer/ui/modifier-key.ts';
-import { t } from '../../../../renderer/workspace/editor/messages.ts';
-
-test('a tooltip names the modifier key of the system', () => {
-  assert.match(t('sourceHint', { mod: modifierKey('MacIntel') }), /\(⌘\+E\)/);
-  assert.match(t('sourceHint', { mod: modifierKey('Win32') }), /\(Ctrl\+E\)/);
-});
