@@ -32,7 +32,7 @@
   const app = getApp();
   const ports = untrack(() => ({
     client: app.client,
-    addressOf: (of: KeyName, one: Sibling) => fileAddress(app.client, of, one),
+    resolveStreamUrl: (of: KeyName, one: Sibling) => fileAddress(app.client, of, one),
     save: saveFile,
     open: app.desktop.isAvailable
       ? (of: KeyName, options: SaveOptions) => openWorkingCopy(app.client, of, options)
