@@ -182,8 +182,8 @@ export default defineConfig({
     { files: ['main/**'], excludeFiles: PLAIN_WRITERS, rules: { 'disk/no-plain-write': 'error' } },
     {
       files: ['main/**'],
-      // `team-session.ts` applies `WRITE_STEPS`.
-      excludeFiles: ['main/base/engine/**', 'main/server/member/team-session.ts'],
+      // `parts.ts` creates the plain engine, and `team-session.ts` applies `WRITE_STEPS` to it.
+      excludeFiles: ['main/base/engine/**', 'main/server/member/{parts,team-session}.ts'],
       rules: { 'engine/no-wrapper': 'error' },
     },
     { files: ['renderer/**'], rules: WINDOW_RULES },

@@ -7,7 +7,6 @@ import { readSchema } from '../columns/schemas.ts';
 import { settle } from '../counts/settle.ts';
 import { MergeScheduler } from './merge-scheduler.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import type { KeyEngine } from '../../base/engine/steps.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 
 export interface AutoMergeInit {
@@ -24,12 +23,6 @@ export class AutoMerge {
   constructor(scope: Scope, { engine, moves, self, isPaused }: AutoMergeInit) {
     const failed = (error: unknown): void =>
       scope.log('warn', 'Versions of a key could not be merged.', { err: error });
-    const reader: KeyEngine = {
-      keyOrder: moves.keys.engine.keyOrder,
-      bucketSettings: moves.bucketSettings,
-      execute: (command) => engine.execute(command),
-      clock: scope.clock,
-    };
     this.#merges = new MergeScheduler({
       self,
       isPaused,
@@ -43,7 +36,7 @@ export class AutoMerge {
       ownersOf: (bucket, key) => engine.ownersOf(bucket, key),
       clock: scope.clock,
       settleMoves: (name, read) => settle(moves, name, read),
-      readDeclaredColumns: async (bucket) => (await unlessRefused(readSchema(reader, bucket)))?.columns,
+      readDeclaredColumns: async (bucket) => (await unlessRefused(readSchema(moves.keys.engine, bucket)))?.columns,
       failed,
     });
     scope.onStop(() => this.#merges.stop());
