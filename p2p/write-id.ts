@@ -38,7 +38,7 @@ interface KindRow {
 
 const APART = 'apart-';
 
-/** The result of `hashOf`. */
+/** The result of `hashOfParts`. */
 const HASH = '[\\w-]{14}';
 const SHA_256 = '[\\w-]{43}';
 const UUID = '[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}';

@@ -34,7 +34,7 @@ export interface Walk<T> {
 type Listed = Pick<IndexEntry, 'key' | 'live' | 'size'>;
 
 /**
- * Keys may move while this runs. A caller that needs each note once reads through `moves/note-walk.ts`.
+ * Keys may move while this runs. A caller that needs each note once reads through `moves/backups/note-walk.ts`.
  * @throws ApiError when a partition or a key cannot be read.
  */
 export async function* everyKey<T>(
