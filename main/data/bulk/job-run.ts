@@ -31,7 +31,7 @@ import { type BulkPlan, type BulkState, type JobStep, planFile } from './plan.ts
 
 export interface RunInit {
   readonly scope: Scope;
-  readonly engine: KeyEngine & KeyEngine;
+  readonly engine: KeyEngine;
   readonly ports: MovePorts;
   readonly links: Pick<Links, 'planRelink'>;
   readonly folderMoves: FolderMoves;
