@@ -13,7 +13,7 @@ import { ApiError } from '../contract/api-error.ts';
 import type { Access } from '../contract/index.ts';
 import { INVITE_ID_BYTES, INVITE_SECRET_BYTES } from '../../p2p/libp2p/joining/invite.ts';
 import type { InviteRecord } from '../base/engine/outcomes.ts';
-import { accessRoleSchema as accessSchema } from '../base/formats/schemas.ts';
+import { accessRoleSchema } from '../base/formats/schemas.ts';
 import { t } from '../shared/messages/membership.ts';
 import type { Clock } from '../base/runtime/clock.ts';
 import { type SavedRows, savedRows, savedValueOrUndefined, type Read } from '../base/runtime/saved.ts';
@@ -37,7 +37,7 @@ const ROW = v.object({
   usedBy: v.nullable(v.string()),
   usedAt: time,
   tooOldAt: time,
-  access: v.exactOptional(accessSchema),
+  access: v.exactOptional(accessRoleSchema),
 });
 type Row = v.InferOutput<typeof ROW>;
 

@@ -12,7 +12,7 @@ import { markAsDownloaded } from '../../../../../main/base/disk/quarantine.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 import { openCopy, reserveCopyPath } from '../../../../../main/desktop/opened-copies.ts';
 import { nodeDisk } from '../../../../../main/exchange/mirror/node-disk.ts';
-import { writeKeyFileDurably as writeKeyFile } from '../../../../../p2p/libp2p/keys/durable-file.ts';
+import { writeKeyFileDurably } from '../../../../../p2p/libp2p/keys/durable-file.ts';
 import { retryingRename, retryingRenameSync } from '../../../../../p2p/rename.ts';
 import { placeMarker, prepareMarker } from '../../../../../storage/marker-file.ts';
 import { markedFiles } from './marked-files.ts';
@@ -42,7 +42,7 @@ test('store, key file and member wait for a file that is held', async () => {
   syncBuiltinESMExports();
   prepareMarker(dir, 'text');
   placeMarker(dir);
-  await writeKeyFile(join(dir, 'key'), Buffer.from('text'));
+  await writeKeyFileDurably(join(dir, 'key'), Buffer.from('text'));
   await writeDurably(join(dir, 'names'), 'text');
   replaceFileSync(join(dir, 'window'), 'text');
   assert.deepEqual([attempts, fs.readdirSync(dir).sort()], [16, ['key', 'names', 'ringleaf-store', 'window']]);

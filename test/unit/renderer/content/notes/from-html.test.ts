@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { convertPastedHtml as readHtml } from '../../../../../renderer/content/notes/from-html.ts';
+import { convertPastedHtml } from '../../../../../renderer/content/notes/from-html.ts';
 import { piecesOf } from '../../../../../renderer/content/notes/pieces.ts';
 import { skippedPicturesText, separateBlocks } from '../../../../../renderer/content/notes/pasting.ts';
 
-const fromHtml = (html: string): string | null => readHtml(html)?.markdown ?? null;
+const fromHtml = (html: string): string | null => convertPastedHtml(html)?.markdown ?? null;
 
 test('a line that looks like Markdown is escaped', () => {
   const lines = ['>5 kg', '> 5 kg', 'Total', '-', 'Sum', '===', 'a | b', '--- | :-:', '#', '1.', '+'];
@@ -39,7 +39,7 @@ test('HTML without formatting is pasted as plain text', () => {
 test('pictures are pasted, linked or counted as missing', () => {
   const bytes = Buffer.alloc(300, 7);
   const data = `<img src="data:image/png;base64,${bytes.toString('base64')}" alt="Lamp">`;
-  const pasted = readHtml(
+  const pasted = convertPastedHtml(
     `<h2>Shop</h2><p>Before ${data} after</p><a href="https://example.org/lamps"><img src="https://example.org/lamp(1).jpg" alt="A lamp">More</a><p><img src="blob:x" alt="gone"><img src="https://example.org/i.png" width=16 height=16 alt="icon"></p>`,
   );
   assert.equal(
@@ -64,7 +64,7 @@ test('a word processor’s pictures are taken from its RTF', () => {
   const picture = (kind: string, hex: string): string =>
     `{\\*\\shppict{\\pict{\\*\\picprop{\\sp{\\sn x}{\\sv 1}}}\\picw10\\pich10\\${kind}blip\\bliptag-12{\\*\\blipuid 00ff}\r\n${hex}}}{\\nonshppict{\\pict\\wmetafile8 0102}}`;
   const rtf = `{\\rtf1 a${picture('png', '8950\r\n4e')}b${picture('jpeg', 'ffd8')}}`;
-  const pasted = readHtml(html, rtf);
+  const pasted = convertPastedHtml(html, rtf);
   assert.deepEqual(
     pasted?.pictures.map(({ at, type, bytes }) => [at, type, [...bytes]]),
     [
@@ -72,6 +72,6 @@ test('a word processor’s pictures are taken from its RTF', () => {
       [2, 'image/jpeg', [0xff, 0xd8]],
     ],
   );
-  const some = readHtml(html, rtf.replace('jpegblip', 'emfblip'));
+  const some = convertPastedHtml(html, rtf.replace('jpegblip', 'emfblip'));
   assert.deepEqual([some?.markdown, some?.pictures, some?.missing], ['ab', [], 2], 'which one it is is not known');
 });
