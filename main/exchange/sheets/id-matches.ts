@@ -8,7 +8,7 @@ import { groupBy } from '../../shared/group-by.ts';
 import { retitledRow, type RowTitles, shownTitle, SUFFIX } from '../../shared/meaning/rows.ts';
 import { t } from '../../shared/messages/sheets.ts';
 import { exportedTitle } from './row-ids.ts';
-import { type KeyedRow, keyFromText, textIn } from './row-keys.ts';
+import { type KeyedRow, keyFromText, comparedText } from './row-keys.ts';
 import type { RowId } from './sheet.ts';
 import type { Column } from './table.ts';
 import type { RowMatch } from './tally.ts';
@@ -108,7 +108,7 @@ function withoutClashes(
 }
 
 function titleIn(row: KeyedRow, column: Column | undefined): string {
-  return keyFromText(textIn(row, column));
+  return keyFromText(comparedText(row, column));
 }
 
 /** Whether the title cell is this key, or a spreadsheet's spelling of it, such as `7` for `007`. */

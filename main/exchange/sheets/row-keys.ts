@@ -152,7 +152,7 @@ export function keyFromText(text: string): string {
 }
 
 /** A cell's text as titles are compared. */
-export function textIn({ cells }: KeyedRow, column: Column | undefined): string {
+export function comparedText({ cells }: KeyedRow, column: Column | undefined): string {
   return column === undefined ? '' : plainTitle(cellToText(cells[column.index]));
 }
 

@@ -41,7 +41,7 @@ import {
   type KeyedTable,
   keyFromText,
   numbered,
-  textIn,
+  comparedText,
   UnusableKey,
 } from './row-keys.ts';
 import type { Column, Table } from './table.ts';
@@ -164,7 +164,7 @@ class Matcher {
     const copies = new Set(titles === true ? await this.#findCopies() : []);
     const naming = this.#namingColumn();
     const hasName = (row: KeyedRow): boolean =>
-      columns.some((column) => (column === naming || column.kind === 'text') && textIn(row, column) !== '');
+      columns.some((column) => (column === naming || column.kind === 'text') && comparedText(row, column) !== '');
     for (const row of rows) {
       await this.#giveWay();
       if (copies.has(row) || (isAdded(row) && (titles === true || hasName(row))))
@@ -192,7 +192,7 @@ class Matcher {
       return !isSettled && typeof row.key === 'string';
     });
     const unmatched: (readonly KeyedRow[])[] = [];
-    for (const [title, group] of groupBy(open, (row) => textIn(row, column ?? row.namedBy))) {
+    for (const [title, group] of groupBy(open, (row) => comparedText(row, column ?? row.namedBy))) {
       await this.#giveWay();
       const keys = this.#unclaimed(this.#titles.titled(title)).filter((key) => !hasOwnKeys || SUFFIX.test(key));
       if (keys.length > 0) this.#matchTitle(title, group, keys);
@@ -221,7 +221,7 @@ class Matcher {
   /** A retitled record keeps its key, so the key of a row with a new title may belong to another row's record. */
   async #keepApart(row: KeyedRow): Promise<void> {
     const stored = this.#storedKey(row);
-    const title = textIn(row, this.#titleColumn ?? row.namedBy);
+    const title = comparedText(row, this.#titleColumn ?? row.namedBy);
     if (stored === undefined) {
       this.#warnOfNamesake(row, title);
       await this.#storeSlashes(row);
@@ -279,7 +279,7 @@ class Matcher {
     const equal = rows.filter(({ cells }) => new ImportedRow(this.#table.columns, cells).matchesValue(values));
     const naming = this.#titleColumn ?? columnOfField(this.#table, this.#context.keyFields?.[0]);
     const found =
-      equal.length > 0 ? equal : rows.filter((row) => this.#titles.titled(textIn(row, naming)).includes(key));
+      equal.length > 0 ? equal : rows.filter((row) => this.#titles.titled(comparedText(row, naming)).includes(key));
     return new Set(found.map(({ cells }) => JSON.stringify(cells))).size === 1 ? found[0] : undefined;
   }
 
@@ -343,16 +343,18 @@ class Matcher {
     const sample = rows.filter(({ key }) => typeof key === 'string').slice(0, SAMPLED_MAX);
     return columns.find(
       (column) =>
-        2 * sample.filter((row) => isDerivedFrom(String(row.key), textIn(row, column))).length > sample.length,
+        2 * sample.filter((row) => isDerivedFrom(String(row.key), comparedText(row, column))).length > sample.length,
     );
   }
 
   #stemOf(row: KeyedRow, naming: Column | undefined): string {
     const { columns, isExport } = this.#table;
     const key = copiedKey(row) ?? row.key;
-    const own = isExport === true && typeof key === 'string' ? shownTitle(key) : textIn(row, row.namedBy);
-    const first = [...columns.filter(({ kind }) => kind === 'text'), ...columns].find((one) => textIn(row, one) !== '');
-    const stem = keyFromText(textIn(row, naming) || own || textIn(row, first)) || `Row ${row.number}`;
+    const own = isExport === true && typeof key === 'string' ? shownTitle(key) : comparedText(row, row.namedBy);
+    const first = [...columns.filter(({ kind }) => kind === 'text'), ...columns].find(
+      (one) => comparedText(row, one) !== '',
+    );
+    const stem = keyFromText(comparedText(row, naming) || own || comparedText(row, first)) || `Row ${row.number}`;
     return this.#context.titles === true && isExport !== true ? storedTitle(stem) : stem;
   }
 
