@@ -8,7 +8,7 @@ export interface Job {
 }
 
 export interface TextCalls {
-  readonly textOf: (job: Job) => Promise<string>;
+  readonly extractText: (job: Job) => Promise<string>;
 }
 
 const SCRIPT = threadScript(import.meta.url, './worker.ts', 'text-worker');

@@ -122,7 +122,7 @@ export class FileTexts implements TextSource {
   async #extract({ bucket }: KeyName, job: Job, signal: AbortSignal): Promise<string | undefined> {
     try {
       return await this.#parsing.take(() =>
-        this.#extractor.call('textOf', [job], { signal, transfer: [job.bytes.buffer] }),
+        this.#extractor.call('extractText', [job], { signal, transfer: [job.bytes.buffer] }),
       );
     } catch (error) {
       if (!signal.aborted) this.#log('warn', 'The text of a file could not be read.', { bucket, err: error });

@@ -19,7 +19,7 @@ const READERS: Record<DocumentKind, (bytes: Uint8Array) => AsyncIterable<string>
 const UNREADABLE = new Set(['InvalidPDFException', 'PasswordException', 'UnknownErrorException']);
 
 /** A damaged or protected file yields the text that could be read. */
-async function textOf({ kind, bytes }: Job): Promise<string> {
+async function extractText({ kind, bytes }: Job): Promise<string> {
   let text = '';
   try {
     for await (const piece of READERS[kind](bytes)) {
@@ -32,4 +32,4 @@ async function textOf({ kind, bytes }: Job): Promise<string> {
   return startOf(text.replaceAll(/[^\P{Cc}\n]/gu, ' ').toWellFormed(), TEXT_BYTES_MAX);
 }
 
-serveThread<TextCalls>({ textOf });
+serveThread<TextCalls>({ extractText });

@@ -139,7 +139,7 @@
   function commitLink(folder: string, { event, option, isTyped }: Commit): void {
     if (isTyped) link(folder, firstRecord(folder, text), event);
     else if (option === undefined) finish(event);
-    else link(folder, keyOf(folder, option), event);
+    else link(folder, ensureRow(folder, option), event);
   }
 
   /** A text without a match may be a typo, so it creates no row. */
@@ -150,7 +150,7 @@
     throw new Error(t('noSuchRow', { text: visible(title.trim()), folder: visibleFolder(folder) }));
   }
 
-  function keyOf(folder: string, option: Option): Promise<string> {
+  function ensureRow(folder: string, option: Option): Promise<string> {
     return option.isNew ? createLinkedRow(app, folder, option.value) : Promise.resolve(option.value);
   }
 
@@ -209,7 +209,7 @@
             {folder}
             bind:text
             linked={linked?.bucket === folder ? linked.key : undefined}
-            onChoose={(record) => link(folder, keyOf(folder, record))}
+            onChoose={(record) => link(folder, ensureRow(folder, record))}
             onCommit={(commit) => commitLink(folder, commit)}
           />
         {/if}

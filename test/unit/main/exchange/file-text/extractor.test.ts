@@ -11,7 +11,7 @@ import { pdfWith, wordWith, zipWith } from './documents.ts';
 const extractor = openExtractor();
 after(() => extractor.close());
 const textOf = (kind: DocumentKind, bytes: Uint8Array, by = extractor): Promise<string> =>
-  by.call('textOf', [{ kind, bytes: Uint8Array.from(bytes) }]);
+  by.call('extractText', [{ kind, bytes: Uint8Array.from(bytes) }]);
 
 test('a document is recognized by its type, or else by its name', () => {
   assert.equal(documentKindOf('manual', 'application/pdf'), 'pdf');
