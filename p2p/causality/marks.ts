@@ -1,6 +1,7 @@
 /**
  * A mark is a context entry whose actor is a label, not a writer. Contexts are never pruned, so every write that has
- * seen a marked write carries its marks, even if an older release made it. Moves use marks (`main/data/moves/record/marks.ts`).
+ * seen a marked write carries its marks, even if an older release made it. Moves use marks
+ * (`main/data/moves/record/marks.ts`).
  */
 import type { ActorId } from '../types.ts';
 import type { CausalContext } from './causal-context.ts';

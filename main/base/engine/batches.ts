@@ -4,8 +4,9 @@ import type { Engine } from './engine.ts';
 import { type EngineStep, withSteps } from './steps.ts';
 
 /**
- * For raw commands; `openKeys` has the option `batched`. Returns an engine whose key commands of one event loop turn are admitted together, as batches. Each caller receives
- * its own outcome, or the refusal of the whole batch. File parts are large, and stay single requests.
+ * For raw commands; `openKeys` has the option `batched`. Returns an engine whose key commands of one event loop turn
+ * are admitted together, as batches. Each caller receives its own outcome, or the refusal of the whole batch. File
+ * parts are large, and stay single requests.
  *
  * The commands are only marked here, with their `batch` field, and the driver collects them. Each therefore still
  * passes every step, such as the one that protects the parts of a file.

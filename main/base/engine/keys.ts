@@ -50,7 +50,10 @@ export interface Keys<E extends KeyEngine = KeyEngine> {
   readonly update: KeyOrder['run'];
 }
 
-/** After a failed quorum, the next requests skip it for this long. Waiting for each of thousands of keys would take hours. */
+/**
+ * After a failed quorum, the next requests skip it for this long. Waiting for each of thousands of keys would take
+ * hours.
+ */
 const SKIP_QUORUM_MS = 5_000;
 
 const READS = {

@@ -10,8 +10,8 @@
  *
  *     @#  unit 1 │ field 8 │ line 11 │ stay 8
  *
- * `unit` gives the sign and the number of decimals. `stay` is added by `main/data/moves/record/counted.ts`; without it, a set of
- * movements is the same at every key.
+ * `unit` gives the sign and the number of decimals. `stay` is added by `main/data/moves/record/counted.ts`; without it,
+ * a set of movements is the same at every key.
  */
 import { createHash } from 'node:crypto';
 import { type CausalContext, EMPTY_CONTEXT, markEntries, unionOf } from '../../../p2p/index.ts';

@@ -26,7 +26,10 @@ export interface Merge<T> {
 const NUMBER = /-?\d+(?:[.,]\d+)*/g;
 const MEANINGFUL = /[\p{L}\p{N}\p{So}]/u;
 
-/** Returns the lines, normalized by `normalizeLineContent`, for which `result` breaks a rule listed at the top of this file. */
+/**
+ * Returns the lines, normalized by `normalizeLineContent`, for which `result` breaks a rule listed at the top of this
+ * file.
+ */
 export function unlawfulLines(base: Lines, versions: readonly Lines[], result: Lines): ReadonlySet<string> {
   const distinct = new Map(
     versions.map((lines) => [

@@ -1,6 +1,7 @@
 /**
- * The step that only clients' commands pass. Files that they read or write get local copies. While the owners of a key are offline,
- * its copy appears in lists, and answers the reads that accept a stale value. Copies of parts complete exports.
+ * The step that only clients' commands pass. Files that they read or write get local copies. While the owners of a key
+ * are offline, its copy appears in lists, and answers the reads that accept a stale value. Copies of parts complete
+ * exports.
  */
 import { compareText, isInternalBucket, PARTS_BUCKET } from '../../../../p2p/index.ts';
 import type { Command, ListOutcome, Outcome } from '../../../../p2p/index.ts';
@@ -57,7 +58,10 @@ export function localCopiesStep(init: OfflineInit): EngineStep {
   };
 }
 
-/** Bulk operations state whether they accept a miss, as `true` or `false`. They open no file, and must not build on a copy. */
+/**
+ * Bulk operations state whether they accept a miss, as `true` or `false`. They open no file, and must not build on a
+ * copy.
+ */
 function mayUseCopy(get: CommandOf<'get'>): boolean {
   return get.acceptsMiss === undefined;
 }
