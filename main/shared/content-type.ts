@@ -1,5 +1,6 @@
 /** The content types that the editor supports, and what a type or a key's extension implies. */
 import { formatJsonError, parseSource } from './merge/json-source.ts';
+import { essenceOf } from './type-essence.ts';
 import { visible } from './visible.ts';
 import { t } from './messages.ts';
 
@@ -68,10 +69,7 @@ export function jsonErrorOf(text: string): string | null {
   }
 }
 
-export function essenceOf(contentType: string): string {
-  const end = contentType.indexOf(';');
-  return (end < 0 ? contentType : contentType.slice(0, end)).trim().toLowerCase();
-}
+export { essenceOf };
 
 /** Whether a value of this type is a file rather than a note, checklist or record. */
 export function isFile(contentType: string): boolean {

@@ -12,7 +12,7 @@
  * one language, so the device's language chooses the code page.
  */
 import type { TextReading } from '../../contract/index.ts';
-import { essenceOf } from '../../shared/content-type.ts';
+import { essenceOf } from '../../shared/type-essence.ts';
 
 const MARKS: readonly (readonly [charset: string, mark: readonly number[]])[] = [
   ['utf-8', [0xef, 0xbb, 0xbf]],
