@@ -2,7 +2,7 @@
  * Forwards the changes of columns and views that a device made without knowing that their bucket had moved. The move
  * clears the registers that it has carried, so every register that has a value afterwards is such a change.
  */
-import type { KeyName } from '../../contract/index.ts';
+import type { ColumnSpec, KeyName } from '../../contract/index.ts';
 import { groupBy } from '../../shared/group-by.ts';
 import { type BucketChanges, coveringFields, followingMoves, removedBy } from './carry.ts';
 import { fieldsAt, storedFields } from './contents.ts';
@@ -65,10 +65,7 @@ function withRemoval(register: Register): Register[] {
  * @param records The present keys of those records.
  */
 export async function reclaimColumns(engine: KeyEngine, from: string, records: readonly KeyName[]): Promise<void> {
-  const { registers } = await SCHEMAS.read(engine, from);
-  const carried = carriedSchemaOf(registers);
-  const covering = coveringFields(carried);
-  const taken = carried.columns.filter(({ field }) => isVacant(registers, field) && !covering.includes(field));
+  const taken = await readTakenColumns(engine, from);
   for (const [bucket, names] of groupBy(taken.length === 0 ? [] : records, (name) => name.bucket)) {
     const keys = names.map(({ key }) => key);
     const used = await fieldsAt(engine, bucket, keys);
@@ -77,6 +74,14 @@ export async function reclaimColumns(engine: KeyEngine, from: string, records: r
         if (used.has(field) && isVacant(draft.registers, field)) draft.change([{ column: field, set }]);
     });
   }
+}
+
+/** The columns that `reclaimColumns` can declare again. */
+export async function readTakenColumns(engine: KeyEngine, bucket: string): Promise<readonly ColumnSpec[]> {
+  const { registers } = await SCHEMAS.read(engine, bucket);
+  const carried = carriedSchemaOf(registers);
+  const covering = coveringFields(carried);
+  return carried.columns.filter(({ field }) => isVacant(registers, field) && !covering.includes(field));
 }
 
 /** Whether a column has no definition, and no user has removed it. */

@@ -1,7 +1,7 @@
 /**
  * Forwards the keys, columns and links that a move of a prefix has missed. A device sweeps the prefix when the move is
  * done, and whenever it stores a write there that does not name the move. Owners take turns; two that sweep at once
- * make the same writes.
+ * make the same writes. Once a move has ended, late records stay, and only get back the columns that it took away.
  */
 import * as v from 'valibot';
 import { KEY_BYTES_MAX } from '../../../p2p/bounds.ts';
@@ -28,7 +28,7 @@ import { SerialQueue } from '../../shared/serial-queue.ts';
 import type { TeamLevel } from '../../team/level.ts';
 import { applySchemaSteps, planCarry, unlessSchemaRefused } from '../columns/carry.ts';
 import { hasNoLiveKeys } from '../columns/contents.ts';
-import { forwardColumns, reclaimColumns } from '../columns/late-columns.ts';
+import { forwardColumns, readTakenColumns, reclaimColumns } from '../columns/late-columns.ts';
 import { updateIdsAt } from '../ids/ids.ts';
 import { ownFolderMarks } from '../moves/record/folder-marks.ts';
 import { followMoves } from '../moves/late/follow.ts';
@@ -57,6 +57,7 @@ export interface ForwarderInit extends Pick<LinkPorts, 'links' | 'search'> {
 /** Collects the writes of a returning device into one sweep. */
 const FIRST_MS = 2_000;
 const TURN_MS = 3_000;
+const STRANDED_MAX = 10_000;
 /** A forward that fails with one of these codes would fail again. */
 const REFUSED = ['BAD_REQUEST', 'NOT_FOUND', 'HAS_SIBLINGS'] as const;
 
@@ -65,6 +66,8 @@ export class Forwarder {
   readonly #init: ForwarderInit;
   readonly #ports: MovePorts;
   readonly #sweeps: WorkQueue<KeyName>;
+  /** The keys that were written in a bucket whose move has ended. Writes there have no marks that tell late ones. */
+  readonly #stranded: WorkQueue<KeyName>;
   readonly #turns = new SerialQueue();
   /** For each prefix, a hash of the rules of its last sweep. The row is missing while a sweep is due. */
   readonly #rows: SavedRows<string>;
@@ -84,6 +87,14 @@ export class Forwarder {
       failure: 'Keys could not follow their folder; it is tried again.',
       isDetached: true,
     });
+    this.#stranded = new WorkQueue(scope, {
+      idOf: keyId,
+      run: (name) => (isReader(init.engine) ? Promise.resolve() : this.#reclaimColumns([name], [])).then(() => 'done'),
+      delayMs: FIRST_MS,
+      waitingMax: STRANDED_MAX,
+      failure: 'A record could not get its columns back; it is tried again.',
+      isDetached: true,
+    });
   }
 
   static async open(scope: Scope, init: ForwarderInit): Promise<Forwarder> {
@@ -93,7 +104,10 @@ export class Forwarder {
     scope.onStop(moves.onChange(() => forwarder.#rulesChanged()));
     scope.onStop(
       engine.onNotice((notice) => {
-        if (!('writtenAt' in notice) || !moves.routes.rulesAt(notice).some(isForwarding)) return;
+        if (!('writtenAt' in notice)) return;
+        if (moves.routes.abandoned.has(notice.bucket))
+          forwarder.#stranded.add({ bucket: notice.bucket, key: notice.key });
+        if (!moves.routes.rulesAt(notice).some(isForwarding)) return;
         const marks = decodeFolderMoveMarks(contextOfToken(notice.bucket, notice.key, notice.context()));
         const { to, rules } = moves.routes.ofKey(notice, marks);
         if (rules[0] !== undefined && !isSameKey(to, notice)) forwarder.#schedule(rules[0].from);
@@ -101,7 +115,9 @@ export class Forwarder {
     );
     scope.onStop(
       engine.onKeyChange(COLUMNS_BUCKET, (bucket) => {
-        if (moves.routes.rulesAt({ bucket, key: '' }).some(isForwarding)) forwarder.#schedule({ bucket, key: '' });
+        const place = { bucket, key: '' };
+        if (moves.routes.rulesAt(place).some(isForwarding) || moves.routes.abandoned.has(bucket))
+          forwarder.#schedule(place);
       }),
     );
     forwarder.#rulesChanged();
@@ -128,7 +144,9 @@ export class Forwarder {
 
   #places(): ReadonlyMap<string, { readonly place: KeyName; readonly hash: string }> {
     const places = new Map<string, { place: KeyName; hash: string }>();
-    for (const { from, id } of this.#init.moves.routes.rules.filter(isForwarding))
+    const { rules, abandoned } = this.#init.moves.routes;
+    const ended = [...abandoned.values()].flat().map(({ from, id }) => ({ from, id: `${id}/ended` }));
+    for (const { from, id } of [...rules.filter(isForwarding), ...ended])
       places.set(hashOfKey(from), { place: from, hash: hashOfParts(places.get(hashOfKey(from))?.hash, id) });
     return places;
   }
@@ -148,6 +166,8 @@ export class Forwarder {
     const hash = this.#places().get(id)?.hash;
     this.#written.delete(id);
     if (hash === undefined || isReader(engine)) return 'done';
+    const forwards = moves.routes.rulesAt(place).some((rule) => isForwarding(rule) && isSameKey(rule.from, place));
+    if (!forwards && (await readTakenColumns(engine, place.bucket)).length === 0) return this.#finish(id, hash);
     const live: KeyName[] = [];
     const vacated: KeyName[] = [];
     let isWhole = true;
@@ -157,6 +177,10 @@ export class Forwarder {
       for (const row of entries)
         if (row.live > 0) live.push({ bucket, key: row.key });
         else if (row.contentType === MOVED_TYPE) vacated.push({ bucket, key: row.key });
+    }
+    if (!forwards) {
+      await this.#reclaimColumns(live, []);
+      return isWhole ? this.#finish(id, hash) : 'retry';
     }
     const forwarded = await this.#forward(live);
     if (place.key === '') await this.#forwardColumns(place);
@@ -168,7 +192,10 @@ export class Forwarder {
     );
     const notes = [...forwarded.moves.map(({ to }) => to), ...(await notesLinkingTo(this.#linkPorts(), presumed))];
     await repairDeadLinks(this.#linkPorts(), notes, vacated);
-    if (!isWhole || forwarded.isWaiting) return 'retry';
+    return !isWhole || forwarded.isWaiting ? 'retry' : this.#finish(id, hash);
+  }
+
+  async #finish(id: string, hash: string): Promise<Progress> {
     if (this.#written.has(id)) return 'done';
     this.#swept.set(id, hash);
     await this.#rows.put(id, hash);

@@ -1,5 +1,5 @@
 /** Carries the columns of a late edit to the new bucket of its record, and rewrites the links that the edit has added. */
-import { covers, isInternalBucket, type ReadOutcome } from '../../../p2p/index.ts';
+import { contextOfToken, covers, isInternalBucket, type ReadOutcome } from '../../../p2p/index.ts';
 import { isReader } from '../../base/engine/access.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
@@ -8,6 +8,7 @@ import type { KeyName } from '../../contract/index.ts';
 import { folderOf } from '../../shared/links/resolve.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { applySchemaSteps, planMissingColumns, unlessSchemaRefused } from '../columns/carry.ts';
+import { reclaimColumns } from '../columns/late-columns.ts';
 import { homeAfter, loadLineage } from '../moves/record/lineage.ts';
 import { contextOf, dotOf, isLive } from '../../base/formats/versions.ts';
 import { carriedMark, departuresIn, hasMark, logOf } from '../moves/record/marks.ts';
@@ -45,6 +46,8 @@ export function completeLateEdits(scope: Scope, init: LateEditsInit): void {
           scope.log,
           applySchemaSteps(engine, await planMissingColumns(engine, [{ from, to }])),
         );
+        // The old bucket's columns may have followed a rival move of the bucket to a third one.
+        await unlessSchemaRefused(scope.log, reclaimColumns(engine, from.bucket, [to]));
         await repairDeadLinks({ ...init, routes: moves.routes }, [to], [], from);
       }
       return 'done';
@@ -54,6 +57,15 @@ export function completeLateEdits(scope: Scope, init: LateEditsInit): void {
   scope.onStop(
     engine.onConflict(({ bucket, key }) => {
       if (!isInternalBucket(bucket) && isFollowedIn(ports, bucket)) queue.add({ bucket, key });
+    }),
+  );
+  // An expired edit follows its record too, but two deletions are no conflict.
+  scope.onStop(
+    engine.onNotice((notice) => {
+      if (!('context' in notice) || notice.kind !== 'delete' || notice.isMove === true) return;
+      const { bucket, key } = notice;
+      if (isFollowedIn(ports, bucket) && departuresIn(contextOfToken(bucket, key, notice.context())).length > 0)
+        queue.add({ bucket, key });
     }),
   );
 }

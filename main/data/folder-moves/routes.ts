@@ -38,6 +38,8 @@ export class Routes {
   /** Every entry comes after those that it has seen. An entry is missing here until those have arrived. */
   readonly entries: readonly Entry[];
   readonly rules: readonly Rule[];
+  /** The moves of whole buckets that have ended without an undo, by source. Late records stay there. */
+  readonly abandoned: ReadonlyMap<string, readonly Entry[]>;
   readonly #ranking: Ranking;
   readonly #byBucket: ReadonlyMap<string, readonly Rule[]>;
   readonly #byJob: ReadonlyMap<string, readonly Entry[]>;
@@ -52,6 +54,13 @@ export class Routes {
     this.rules = [...open.flatMap((entry) => this.#correctionsOf(entry)), ...open];
     this.#byBucket = groupBy(this.rules, ({ from }) => from.bucket);
     this.#byJob = groupBy(open, ({ job }) => job);
+    const undone = new Set(this.entries.map(({ undoes }) => undoes));
+    this.abandoned = groupBy(
+      this.entries.filter(
+        ({ isEnded, forwards, from, job }) => isEnded && forwards && from.key === '' && !undone.has(job),
+      ),
+      ({ from }) => from.bucket,
+    );
   }
 
   /** The jobs that no other job has seen, as if the `omitted` ones had not arrived. */
