@@ -1,7 +1,7 @@
 /** Operations and laws of comments. Step 17 writes the text `c17`. */
 import type { CommentName } from '../../../main/contract/index.ts';
 import { COMMENTS_BUCKET } from '../../../main/base/formats/internal-buckets.ts';
-import { readKey } from '../../../main/shared/reads.ts';
+import { hasCode, readKey } from '../../../main/shared/reads.ts';
 import { demand } from '../checkers/violation.ts';
 import type { Choices } from './choices.ts';
 import { latest, type Model, saw } from './model.ts';
@@ -141,7 +141,11 @@ async function add(person: Person, thing: string, mentioned?: string): Promise<v
   const text = `c${now.step}`;
   const mentions = mentioned === undefined ? [] : [await pickName(person, mentioned)];
   const draft = { ...nameOf(place), text, mentions, writeId: text };
-  const { id } = await api.addComment(draft);
+  const { id } = await api.addComment(draft).catch(async (error: unknown) => {
+    // A comment needs its record's id, which a device that is still joining has to look up at another one.
+    if (hasCode(error, 'QUORUM_UNREACHABLE')) await person.skipIfUnfetched();
+    throw error;
+  });
   await api.addComment(draft);
   const { length } = (await api.comments(nameOf(place))).comments.filter((one) => one.text === text);
   demand(length === 1, 'effect', () => `${thing} has ${text} ${length} times`);
