@@ -6,7 +6,7 @@
  *     2   0.4: origins of records, titles of folders, moves of prefixes, packed contexts, reminders that read other
  *              columns, former names of people, comments, expiry
  *     3   0.5: what people did decides between concurrent moves and deletions, and records at one key are separated
- *     4   0.6: exported tables with a base, `KEY()` in formulas
+ *     4   0.6: exported tables with a base, `KEY()` in formulas, last changes in the move log
  */
 export const LEVEL = 4;
 
@@ -29,5 +29,6 @@ export const FEATURE_LEVELS = {
   sheetTitles: 3,
   exportBases: 4,
   keyFormulas: 4,
+  loggedChanges: 4,
 } as const;
 export type Feature = keyof typeof FEATURE_LEVELS;

@@ -77,6 +77,7 @@ export class FolderMoves {
     const moves: FolderMove[] = [];
     for (const { from, to } of folders) {
       const forwards = isFollowedIn(engine, from.bucket);
+      if (forwards) await level.reach('loggedChanges');
       moves.push({
         from,
         to,

@@ -12,7 +12,10 @@ export interface MovePorts {
   /** The member that a move's log entry names. Ports that only read have none. */
   readonly self?: string;
   /** If absent, writes behave as in a team below level 3. */
-  readonly level?: { readonly reach: (feature: 'acts') => Promise<boolean> };
+  readonly level?: {
+    readonly reach: (feature: 'acts') => Promise<boolean>;
+    readonly isAt: (feature: 'loggedChanges') => boolean;
+  };
 }
 
 export function movePortsOf(keys: Keys): MovePorts {

@@ -850,4 +850,54 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     2,
     '2 cleo create shop/N2.md; 22 ben comment t2; 25 cleo mention t2 Dora; 29 dan read 25; 37 ben move-to-team t2; 39 dan crash',
   ],
+  [
+    'a late row keeps its columns if its bucket was moved and then deleted',
+    1,
+    '3 ada create office/N3.json; 6 cleo separate; 7 ada create office/N7.json; 8 cleo move-bucket office/ attic/; 9 cleo delete-folder attic/',
+  ],
+  [
+    'a late row at a reused title keeps its columns if its moved bucket was deleted',
+    1,
+    '3 ada create office/N3.json; 6 cleo separate; 26 ada delete-rows office/; 29 ada reuse-title office/N3.json; 33 cleo move-bucket office/ attic/; 34 cleo stop-deletion attic/ 1',
+  ],
+  [
+    'an expired edit brings its column, which has followed a rival move',
+    310056,
+    '1 ben create shop/N1.json; 2 cleo create office/a/N2.md; 3 ben create office/a/N3.json; 6 ben stocktake t3; 9 ben label t1; 10 cleo separate cleo; 12 ben move-to-team t3; 14 ada choose t1 b; 15 ada expire shop; 16 cleo choose t1 b; 18 ada move-bucket office/ shop/ crash=2; 28 cleo move-bucket office/ yard/; 32 cleo move-bucket shop/ office/; 35 ben delete t2',
+  ],
+  [
+    'a deletion beats moves of its folder through a used key after the history has expired',
+    1,
+    '1 ada create office/N1.md; 5 ben separate; 6 ben move-bucket office/ attic/; 7 ada delete t1; 8 ben move-bucket attic/ office/; 9 ben move-bucket office/ shop/; 10 ben month-apart',
+  ],
+  [
+    'an edit at a used key outlives a deletion after the history has expired',
+    1,
+    '1 ada create office/N1.md; 5 ben separate; 6 ben move-bucket office/ attic/; 7 ada delete t1; 8 ben move-bucket attic/ office/; 9 ben edit t1; 10 ben move-bucket office/ shop/; 11 ben month-apart',
+  ],
+  [
+    'an undelete between two moves of its folder outlives a deletion after the history has expired',
+    1,
+    '1 ada create office/N1.md; 5 ben separate; 6 ben move-bucket office/ attic/; 7 ada delete t1; 8 ben delete t1; 9 ben undelete t1; 10 ben move-bucket attic/ shop/; 11 ben month-apart',
+  ],
+  [
+    'a deletion beats a move of its folder that rewrites its links, after the history has expired',
+    1,
+    '1 ada create office/a/N1.md; 2 ada create office/a/N2.md; 4 ada link t1 t2; 5 ben separate; 6 ben move-folder office/a/ office/b/; 7 ada delete t1; 9 ben month-apart',
+  ],
+  [
+    'a deletion beats a rewritten link and then a move of its folder, after the history has expired',
+    1,
+    '1 ada create office/a/N1.md; 2 ada create office/N2.md; 4 ada link t1 t2; 5 ben separate; 6 ben move t2 office/N6.md; 7 ben move-folder office/a/ office/b/; 8 ada delete t1; 9 ben month-apart',
+  ],
+  [
+    'an edit below a rewritten link moves with its folder, and outlives a deletion after the history has expired',
+    1,
+    '1 ada create office/a/N1.md; 2 ada create office/N2.md; 4 ada link t1 t2; 5 ben separate; 6 ben edit t1; 7 ben move t2 office/N7.md; 8 ben move-folder office/a/ office/b/; 9 ada delete t1; 10 ben month-apart',
+  ],
+  [
+    'an edit of a moved copy outlives a deletion after its link was rewritten and the history has expired',
+    1,
+    '1 ada create office/a/N1.md; 2 ada create office/N2.md; 4 ada link t1 t2; 5 ben separate; 6 ben move-folder office/a/ office/b/; 7 ben edit t1; 8 ben move t2 office/N8.md; 9 ada delete t1; 10 ben month-apart',
+  ],
 ];

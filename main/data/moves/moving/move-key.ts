@@ -4,6 +4,7 @@
  */
 import { covers, EMPTY_CONTEXT, intersection, union, unionOf } from '../../../../p2p/index.ts';
 import type { CausalContext, ReadOutcome, ReadSibling } from '../../../../p2p/index.ts';
+import { isByMember, writeKind } from '../../../../p2p/write-id.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { t } from '../../../shared/messages/errors.ts';
@@ -32,7 +33,7 @@ import {
   originsIn,
 } from '../record/marks.ts';
 import { latestIn } from '../late/merge-base.ts';
-import { addMove, type Move, NO_JOB, readMoves } from '../record/move-log.ts';
+import { addMove, lastChangeOf, type Move, NO_JOB, readMoves } from '../record/move-log.ts';
 import { isFollowedIn, type MovePorts, stillArriving } from '../ports.ts';
 import { isOwnRecord, lineageSeenBy, originsOf, stayOf } from '../record/origin.ts';
 import { unusedKey } from './unused-key.ts';
@@ -80,6 +81,7 @@ async function moveSiblings(
   const depth = depthAfter(arrivalsIn(context), outranks === true ? 'move' : 'forward');
   const versions = live.map(({ dot }) => dot);
   const parts = live.length > 1 && { parts: live.map((version) => covering([version])) };
+  const change = folder !== undefined && (await describeLastChange(ports, from, live));
   const by = ports.self !== undefined && { by: ports.self };
   const move = {
     id,
@@ -89,6 +91,7 @@ async function moveSiblings(
     context,
     versions,
     ...parts,
+    ...change,
     ...by,
     ...(folder !== undefined && { folder }),
     at: ports.clock.wallMs(),
@@ -103,6 +106,22 @@ async function moveSiblings(
   await depart(ports, move, source.context);
   if (ports.bucketSettings(from.bucket).resolution === 'lww')
     await copyOverwritten(ports, move, live[0]?.writtenAt ?? 0);
+}
+
+async function describeLastChange(
+  ports: MovePorts,
+  name: KeyName,
+  [version, ...others]: readonly ReadSibling[],
+): Promise<Pick<Move, 'lastChange' | 'lastEdit'>> {
+  if (version === undefined || others.length > 0 || !isFollowedIn(ports, name.bucket)) return {};
+  if (ports.level?.isAt('loggedChanges') !== true) return {};
+  const lastChange = lastChangeOf(version);
+  if (writeKind(version) !== 'relink' || hasBackupImportMark(version.past)) return { lastChange };
+  const edit = (await ports.keys.history(name)).versions.find(
+    (one) =>
+      isLive(one) && !isByMember(one) && covers(version.past, dotOf(one.dot)) && lastChangeOf(one) === lastChange,
+  );
+  return { lastChange, ...(edit && { lastEdit: edit.dot }) };
 }
 
 async function requireMovable(

@@ -3,7 +3,7 @@
  * a merge, is not an act, but is traced to the versions it was made from. A version that the history has dropped counts
  * as an edit, unless the log proves that it was a copy, so a gap in the history never deletes a record.
  */
-import { asLastChanged, covers, difference, EMPTY_CONTEXT, intersection, only } from '../../../../p2p/index.ts';
+import { covers, difference, EMPTY_CONTEXT, intersection, only } from '../../../../p2p/index.ts';
 import {
   type CausalContext,
   type EarlierVersion,
@@ -20,7 +20,7 @@ import { HOPS_MAX, type Lineage, loadLineage, moveContextParts } from './lineage
 import { covering, dotOf, isLive } from '../../../base/formats/versions.ts';
 import { arrivalMark, arrivalsIn, carriedMark, departuresIn, hasCarried, hasDeletion } from './marks.ts';
 import { hasMark, isBirth, hasBackupImportMark } from './marks.ts';
-import { ABANDONED_MS, type Move, readMoves } from './move-log.ts';
+import { ABANDONED_MS, lastChangeOf, type Move, readMoves } from './move-log.ts';
 import type { MovePorts } from '../ports.ts';
 import type { Relink } from '../late/rewritten-base.ts';
 import { isSame } from '../moving/writes.ts';
@@ -307,12 +307,22 @@ export class Acts {
       ...own.map((one) => ({ ...writesOf(move.from, one), version: one, mark: carriedMark(move, one) })),
     );
     if (move.fork === undefined) this.#add(isOwnMove(move) ? 'move' : 'forward', arrivalOf(move), move);
-    if (this.#tookFirstCopy(move)) return;
+    if (this.#isUnedited(move.from, move.context, move.lastChange) || this.#tookFirstCopy(move)) return;
     for (const dot of move.versions.filter((moved) => !own.some((one) => one.dot === moved)))
-      this.#add('edit', { name: move.from, context: only(dotOf(dot)) });
+      this.#add('edit', { name: move.from, context: only(dotOf(move.lastEdit ?? dot)) });
   }
 
-  /** Whether the move took an unedited copy from a previously unused key. An edit would have added a second dot. */
+  /** Whether a version has the last change that its record had on arrival. A backup's version would keep it too. */
+  #isUnedited(name: KeyName, context: CausalContext, lastChange: string | undefined): boolean {
+    if (lastChange === undefined || hasBackupImportMark(context)) return false;
+    const arrival = this.#sites.get(keyId(name))?.lineage.lastArrivalOf(context);
+    return arrival !== undefined && this.#moves.get(arrival.id)?.lastChange === lastChange;
+  }
+
+  /**
+   * Whether the move took an unedited copy from a previously unused key. An edit would have added a second dot. Moves
+   * without `lastChange` have no other proof.
+   */
   #tookFirstCopy({ from, context, versions: [dot, ...others] }: Move): boolean {
     if (dot === undefined || others.length > 0 || hasCarried(context) || hasBackupImportMark(context)) return false;
     const arrival = this.#sites.get(keyId(from))?.lineage.lastArrivalOf(context);
@@ -334,7 +344,9 @@ export class Acts {
     const added = difference(past, covering(ancestors));
     if (origin === 'moved')
       return lineage.arrivalsOf(past).some(({ id }) => this.#moves.has(id)) ? EMPTY_CONTEXT : itself;
-    const isRepeated = ancestors.some((one) => isSameChange(one, version));
+    const lastChange = lastChangeOf(version);
+    if (writeKind(version) === 'relink' && this.#isUnedited(name, past, lastChange)) return EMPTY_CONTEXT;
+    const isRepeated = ancestors.some((one) => lastChangeOf(one) === lastChange);
     const missing = isRepeated ? EMPTY_CONTEXT : withoutMarks(added);
     if (ancestors.length > 0 && writeKind(version) !== 'follow' && hasBackupImportMark(added)) return itself;
     if (writeKind(version) !== 'follow') return withoutMarks(past).upper.size === 0 ? itself : missing;
@@ -437,9 +449,4 @@ function containsAll(ancestry: Ancestry, writes: readonly Writes[]): boolean {
       ({ name, context }) => difference(context, ancestry.get(keyId(name)) ?? EMPTY_CONTEXT).upper.size === 0,
     )
   );
-}
-
-function isSameChange(a: ReadSibling, b: ReadSibling): boolean {
-  const [one, other] = [asLastChanged(a), asLastChanged(b)];
-  return one.writtenBy === other.writtenBy && Math.floor(one.writtenAt) === Math.floor(other.writtenAt);
 }

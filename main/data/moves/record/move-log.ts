@@ -4,7 +4,7 @@
  * An entry has no effect until the old key's context carries its departure mark.
  */
 import * as v from 'valibot';
-import { type CausalContext, MOVES_BUCKET, parseDot, type ReadSibling } from '../../../../p2p/index.ts';
+import { asLastChanged, type CausalContext, MOVES_BUCKET, parseDot, type ReadSibling } from '../../../../p2p/index.ts';
 import { createWriteId } from '../../../../p2p/write-id.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { unlessUnreachable } from '../../../base/engine/outcomes.ts';
@@ -25,6 +25,13 @@ export interface Move {
   readonly versions: readonly string[];
   /** The context of each version, if there were several. They may be different records that met at the old key. */
   readonly parts?: readonly CausalContext[];
+  /**
+   * From level 4 on: `lastChangeOf` the only version that a forward took. The log outlasts the history, so it still
+   * shows that nobody has edited the copy. Release 0.5 ignores the field.
+   */
+  readonly lastChange?: string;
+  /** With `lastChange`, if that version only rewrote links: the dot of the version that made the change. */
+  readonly lastEdit?: string;
   /** The mover's member id. */
   readonly by?: string;
   /** The mover's wall time in ms. */
@@ -99,6 +106,8 @@ const stored = v.pipe(
         context: storedContext,
         versions: v.array(dot),
         parts: v.exactOptional(v.array(storedContext)),
+        lastChange: v.exactOptional(v.string()),
+        lastEdit: v.exactOptional(dot),
         by: v.exactOptional(v.string()),
         at: v.number(),
         fork: v.exactOptional(
@@ -118,6 +127,12 @@ const stored = v.pipe(
 );
 
 let lastLarge: { readonly bytes: Buffer; readonly result: v.SafeParseResult<typeof stored> } | undefined;
+
+/** A hash of the author and time of a version's last change. Copies and rewritten links keep it. */
+export function lastChangeOf(version: ReadSibling): string {
+  const { writtenBy, writtenAt } = asLastChanged(version);
+  return hashOfParts(writtenBy, `${Math.floor(writtenAt)}`);
+}
 
 export async function readLog({ keys, bucketSettings }: MovePorts, log: string): Promise<MoveLog> {
   const reading = keys.read({ bucket: MOVES_BUCKET, key: log });
