@@ -47,6 +47,7 @@ const OTHER_PEER = /identity key .* does not match expected/i;
 const PRIORITY: readonly DialOutcome[] = [
   'self',
   'other-peer',
+  'silent',
   'not-ringleaf',
   'refused',
   'timed-out',
@@ -90,7 +91,13 @@ function flatten(errors: readonly unknown[]): readonly Error[] {
   return found;
 }
 
+function isInHandshake({ address, cause }: AddressError): boolean {
+  return !relayOf(address) && cause instanceof Error && cause.name === 'EncryptionFailedError';
+}
+
 function kindOf(error: Error): DialOutcome | undefined {
+  // The system accepts connections for a stopped process. libp2p reports the handshake's timeout as its failure.
+  if (error instanceof AddressError && error.isAborted && isInHandshake(error)) return 'silent';
   if ('code' in error && typeof error.code === 'string' && Object.hasOwn(BY_CODE, error.code))
     return BY_CODE[error.code];
   if (/ dial self$/.test(error.message)) return 'self';

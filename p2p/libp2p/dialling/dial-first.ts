@@ -18,10 +18,13 @@ export type DialAddress = (address: Multiaddr, signal: AbortSignal) => Promise<C
 export class AddressError extends Error {
   override readonly name = 'AddressError';
   readonly address: Multiaddr;
+  /** The attempt was still waiting when the dial was aborted. */
+  readonly isAborted: boolean;
 
-  constructor(address: Multiaddr, cause: unknown) {
+  constructor(address: Multiaddr, cause: unknown, isAborted = false) {
     super(`${address.toString()} failed`, { cause });
     this.address = address;
+    this.isAborted = isAborted;
   }
 }
 
@@ -44,7 +47,7 @@ export async function dialFirst(
     try {
       return await dial(address, own.signal);
     } catch (error) {
-      throw new AddressError(address, error);
+      throw new AddressError(address, error, own.signal.aborted);
     } finally {
       pending.delete(own);
     }

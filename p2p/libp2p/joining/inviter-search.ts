@@ -39,7 +39,7 @@ const HEAD_START_MS = 1_000;
 const TRIES_MAX = 6;
 const AGAIN_AFTER_MS = 500;
 /** Outcomes in which the peer may have accepted the connection and then dropped it. */
-const MAY_BE_BUSY: readonly DialOutcome[] = ['not-ringleaf', 'timed-out', 'failed'];
+const MAY_BE_BUSY: readonly DialOutcome[] = ['not-ringleaf', 'silent', 'timed-out', 'failed'];
 /** Members respond to mDNS queries within a second. */
 const MDNS_WAIT_MS = 5_000;
 

@@ -120,6 +120,15 @@ test('a dialled address has one of six outcomes', TIMEOUT, async () => {
   assert.equal(here.host.seen().dials.length, before - 1);
 });
 
+// @tier ci: waits for the dial's timeout
+test('a peer that accepts the connection and sends nothing is silent', TIMEOUT, async () => {
+  const here = await startPeer(new Set());
+  const mute = await port((server) =>
+    server.on('connection', (socket) => socket.on('error', () => undefined).resume()),
+  );
+  assert.equal((await here.host.reach(`/ip4/127.0.0.1/tcp/${mute}`)).outcome, 'silent');
+});
+
 test('a refused dial is distinguished from a refused admission', TIMEOUT, async () => {
   const [here, there] = [await startPeer(new Set(['x'])), await startPeer(new Set())];
   const gone = await startPeer(new Set());
