@@ -24,7 +24,7 @@ tests:
         exp_alerts:
           - exp_labels: { job: ringleaf-bad, severity: critical }
             exp_annotations:
-              summary: The member has no team or no quorum. /readyz gives the reason.
+              summary: The member is not ready. /readyz gives the reason.
   - interval: 1m
     input_series:
       - { series: 'ringleaf_store_read_only{job="ringleaf-good"}', values: 0+0x1 }
@@ -37,6 +37,30 @@ tests:
           - exp_labels: { job: ringleaf-bad, severity: critical }
             exp_annotations:
               summary: The disk refuses writes. Free some space, or replace the member.
+  - interval: 1m
+    input_series:
+      - { series: 'ringleaf_disk_hung{job="ringleaf-good"}', values: 0+0x1 }
+      - { series: 'ringleaf_disk_hung{job="ringleaf-bad"}', values: 1+0x1 }
+    alert_rule_test:
+      - { alertname: RingleafDiskHung, eval_time: 0m, exp_alerts: [] }
+      - alertname: RingleafDiskHung
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: { job: ringleaf-bad, severity: critical }
+            exp_annotations:
+              summary: The disk is not responding. Check it, and any network drive used for mirrors or backups.
+  - interval: 1m
+    input_series:
+      - { series: 'ringleaf_disk_slow{job="ringleaf-good"}', values: 0+0x15 }
+      - { series: 'ringleaf_disk_slow{job="ringleaf-bad"}', values: 1+0x15 }
+    alert_rule_test:
+      - { alertname: RingleafDiskSlow, eval_time: 14m, exp_alerts: [] }
+      - alertname: RingleafDiskSlow
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: { job: ringleaf-bad, severity: warning }
+            exp_annotations:
+              summary: Writes take over 2 s. Reduce the load on the disk, or move the data folder to a faster one.
   - interval: 1m
     input_series:
       - { series: 'ringleaf_quarantined{job="ringleaf-good"}', values: 0+0x5 }

@@ -13,13 +13,25 @@ groups:
         for: 5m
         labels: { severity: critical }
         annotations:
-          summary: The member has no team or no quorum. /readyz gives the reason.
+          summary: The member is not ready. /readyz gives the reason.
       - alert: RingleafReadOnly
         expr: ringleaf_store_read_only == 1
         for: 1m
         labels: { severity: critical }
         annotations:
           summary: The disk refuses writes. Free some space, or replace the member.
+      - alert: RingleafDiskHung
+        expr: ringleaf_disk_hung == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: The disk is not responding. Check it, and any network drive used for mirrors or backups.
+      - alert: RingleafDiskSlow
+        expr: ringleaf_disk_slow == 1
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: Writes take over 2 s. Reduce the load on the disk, or move the data folder to a faster one.
       - alert: RingleafQuarantined
         expr: ringleaf_quarantined == 1
         for: 5m

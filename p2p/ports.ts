@@ -257,6 +257,14 @@ export interface StoreCounts {
   readonly readOnly: string | undefined;
 }
 
+/** A store numbers its writes from 1 at each opening. */
+export interface WriteProgress {
+  /** The number of the last write. */
+  readonly submitted: number;
+  /** Every write up to this number has succeeded or failed. */
+  readonly settled: number;
+}
+
 /** Bytes of the hints for all members together. */
 export function totalHintBytes({ hintBytes }: Pick<StoreCounts, 'hintBytes'>): number {
   return [...hintBytes.values()].reduce((sum, bytes) => sum + bytes, 0);
@@ -417,6 +425,8 @@ export interface Store {
   counts(): StoreCounts;
   /** Free space on the disk, measured after the last commit and at most a second ago. `Infinity` if it is unknown. */
   freeBytes(): number;
+  /** Answers from memory, also while the disk hangs. */
+  writeProgress(): WriteProgress;
   /**
    * Registers a handler for lost or reverted rows. It runs before any later result is delivered. Losses found on
    * opening are reported only in `identity`.

@@ -59,7 +59,7 @@ export interface ApiErrorBody {
   /** With `NEEDS_UPDATE`: ids of the members that must be updated, or be online once. */
   readonly behind?: readonly string[];
   /** Why the member does not meet the request's header `X-Require`. The request has not run. */
-  readonly unfit?: 'no-team' | 'removed' | 'quarantined' | 'read-only' | 'converting' | 'leaving';
+  readonly unfit?: 'no-team' | 'removed' | 'quarantined' | 'read-only' | 'converting' | 'leaving' | 'disk-hung';
   /** With `NOT_FOUND` or `PRECONDITION_FAILED` for a moved key: where its value is now. */
   readonly movedTo?: { readonly bucket: string; readonly key: string };
 }

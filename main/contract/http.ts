@@ -73,7 +73,15 @@ export interface UploadProgress {
 }
 
 export interface Readiness {
-  readonly status: 'ready' | 'no-team' | 'removed' | 'quarantined' | 'read-only' | 'no-quorum' | 'converting';
+  readonly status:
+    | 'ready'
+    | 'no-team'
+    | 'removed'
+    | 'quarantined'
+    | 'read-only'
+    | 'no-quorum'
+    | 'converting'
+    | 'disk-hung';
   /** Why the member is not ready. */
   readonly message?: string;
 }

@@ -8,6 +8,7 @@ import { repeat, WorkQueue } from '../base/runtime/work-queue.ts';
 import type { Access, NewInvite } from '../contract/index.ts';
 import { KeptWrites } from './access/kept-writes.ts';
 import { issueInvite, joinHandler, startPairing } from './admission.ts';
+import { TeamHealth } from './health/team-health.ts';
 import { Invites } from './invites.ts';
 import { TeamLevel } from './level.ts';
 import { TeamNetwork } from './network.ts';
@@ -29,6 +30,7 @@ export interface OpenTeam {
   readonly relay: RelaySetting;
   readonly level: TeamLevel;
   readonly reports: DeviceReports;
+  readonly health: TeamHealth;
   readonly invites: Invites;
   readonly pairingHost: PairingHost;
   readonly kept: KeptWrites;
@@ -85,6 +87,7 @@ export async function openTeam(scope: Scope, init: TeamInit): Promise<OpenTeam> 
     relay,
     level,
     reports,
+    health: new TeamHealth(scope, { self, store, network, reports }),
     invites,
     pairingHost: startPairing(scope, admission),
     kept: new KeptWrites(scope, { store, team, self }),

@@ -22,6 +22,7 @@ import type { InviteRedeemer } from './joining/join.ts';
 import { createNode } from './libp2p-node.ts';
 import type { RingleafNode } from './libp2p-node.ts';
 import * as bounds from './limits.ts';
+import type { Flow } from './connections/lane-stream.ts';
 import { LANE_PROTOCOLS, Links } from './connections/links.ts';
 import { reasonOf } from './log.ts';
 import type { NetLog } from './log.ts';
@@ -67,6 +68,9 @@ export interface ConnectionInfo {
   readonly droppedFrames: number;
   /** Large inbound frames skipped for lack of budget. */
   readonly skippedFrames: number;
+  /** The traffic of each lane. */
+  readonly sent: readonly Flow[];
+  readonly received: readonly Flow[];
 }
 
 export interface Host {
@@ -421,6 +425,8 @@ function describe(links: Links): ConnectionInfo[] {
       queuedBytes: writers.reduce((sum, writer) => sum + writer.queuedBytes, 0),
       droppedFrames: writers.reduce((sum, writer) => sum + writer.droppedFrames, 0),
       skippedFrames: lanes.reduce((sum, lane) => sum + lane.skippedFrames, 0),
+      sent: lanes.map((lane) => lane.sent),
+      received: lanes.map((lane) => lane.received),
     };
   });
 }

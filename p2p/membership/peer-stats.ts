@@ -17,6 +17,8 @@ import type { TeamState } from './team-state.ts';
 export interface PeerStatsSnapshot {
   /** `undefined` while the peer is disconnected or has not replied yet. */
   readonly roundTripMs: number | undefined;
+  /** The shortest of the last `RECENT_TRIPS` round trips. They do not overlap, so a pause prolongs only one of them. */
+  readonly minRoundTripMs?: number;
   /** The peer's wall clock minus ours, as last measured. */
   readonly clockOffsetMs: number | undefined;
   /** The connected peer's wall time now: its last report plus our monotonic time since. Our wall clock plays no part. */
@@ -32,6 +34,8 @@ interface Seen {
   clockOffsetMs: number | undefined;
   release: string | undefined;
   askedMs: number;
+  /** Round trips on the current connection, and when the last one ended. */
+  recent?: { readonly tripsMs: readonly number[]; readonly endMs: number } | undefined;
 }
 
 export const ABOUT_EVERY_MS = 5_000;
@@ -39,6 +43,7 @@ export const ABOUT_EVERY_MS = 5_000;
 const PROMPT: readonly ReplyMessage['kind'][] = ['about-reply', 'gossip-beat-reply', 'probe-reply'];
 /** Weight of a new sample in the moving average, as in TCP (RFC 6298). */
 const SHARE = 1 / 8;
+const RECENT_TRIPS = 4;
 
 export class PeerStats {
   readonly #kernel: Kernel;
@@ -88,12 +93,15 @@ export class PeerStats {
     if (!PROMPT.includes(kind)) return;
     const seen = this.#of(member);
     seen.roundTripMs = seen.roundTripMs === undefined ? tookMs : seen.roundTripMs + (tookMs - seen.roundTripMs) * SHARE;
+    const { nowMs } = this.#kernel.now;
+    const { tripsMs = [], endMs = Number.NEGATIVE_INFINITY } = seen.recent ?? {};
+    if (nowMs - tookMs >= endMs) seen.recent = { tripsMs: [...tripsMs, tookMs].slice(-RECENT_TRIPS), endMs: nowMs };
   }
 
   /** Resets the round-trip time, since the next connection may take another route, and the peer's wall time. */
   disconnected(member: MemberId): void {
     const seen = this.#seen.get(member);
-    if (seen !== undefined) seen.roundTripMs = seen.wallBaseMs = undefined;
+    if (seen !== undefined) seen.roundTripMs = seen.recent = seen.wallBaseMs = undefined;
   }
 
   of(member: MemberId): PeerStatsSnapshot {
@@ -103,9 +111,10 @@ export class PeerStats {
         clockOffsetMs: undefined,
         release: this.#release === '' ? undefined : this.#release,
       };
-    const { roundTripMs, clockOffsetMs, release, wallBaseMs } = this.#seen.get(member) ?? {};
+    const { roundTripMs, clockOffsetMs, release, wallBaseMs, recent } = this.#seen.get(member) ?? {};
     const wall = wallBaseMs !== undefined && { wallMs: wallBaseMs + this.#kernel.now.nowMs };
-    return { roundTripMs, clockOffsetMs, release, ...wall };
+    const least = recent?.tripsMs.length === RECENT_TRIPS && { minRoundTripMs: Math.min(...recent.tripsMs) };
+    return { roundTripMs, clockOffsetMs, release, ...wall, ...least };
   }
 
   #longestNotAsked(): MemberId | undefined {

@@ -15,6 +15,8 @@
  *
  * A commit of rank `other` may refer to earlier parts, so it never overtakes them.
  */
+import type { WriteProgress } from '../../p2p/ports.ts';
+
 export interface Commit {
   readonly bytes: number;
   /** A `write` of an ordinary key may overtake a file `part`. All `other` commits keep their order. */
@@ -22,6 +24,7 @@ export interface Commit {
 }
 
 interface Waiting<Item> {
+  readonly number: number;
   readonly rank: Commit['rank'];
   /** `undefined` until the commit is ready. */
   item: Item | undefined;
@@ -35,6 +38,9 @@ const GROUP_MAX_BYTES = 8 * 1024 * 1024;
 export class GroupCommit<Item extends Commit> {
   readonly #write: (group: readonly Item[]) => Promise<void>;
   readonly #waiting: Waiting<Item>[] = [];
+  #submitted = 0;
+  /** The first commit of the group that is being written. */
+  #writing: Waiting<Item> | undefined;
   #running: Promise<void> | undefined;
   /** Resumes `#run` while it waits for a commit to become ready. */
   #wake: (() => void) | undefined;
@@ -44,14 +50,22 @@ export class GroupCommit<Item extends Commit> {
     this.#write = write;
   }
 
+  get progress(): WriteProgress {
+    const next = this.#submitted + 1;
+    const oldest = Math.min(this.#writing?.number ?? next, this.#waiting[0]?.number ?? next);
+    return { submitted: this.#submitted, settled: oldest - 1 };
+  }
+
   submit(item: Item): Promise<void> {
-    return new Promise((resolve, reject) => this.#add({ rank: item.rank, item, resolve, reject }));
+    return new Promise((resolve, reject) =>
+      this.#add({ number: ++this.#submitted, rank: item.rank, item, resolve, reject }),
+    );
   }
 
   /** Queues a commit that is not ready yet. If `ready` rejects, only this commit fails. */
   submitWhenReady(rank: Commit['rank'], ready: Promise<Item>): Promise<void> {
     return new Promise((resolve, reject) => {
-      const waiting: Waiting<Item> = { rank, item: undefined, resolve, reject };
+      const waiting: Waiting<Item> = { number: ++this.#submitted, rank, item: undefined, resolve, reject };
       this.#add(waiting);
       void ready
         .then(
@@ -108,11 +122,13 @@ export class GroupCommit<Item extends Commit> {
   }
 
   async #writeGroup(group: readonly Waiting<Item>[]): Promise<void> {
+    this.#writing = group[0];
     try {
       await this.#write(group.flatMap(({ item }) => item ?? []));
       for (const waiting of group) waiting.resolve();
     } catch (error) {
       for (const waiting of group) waiting.reject(error);
     }
+    this.#writing = undefined;
   }
 }

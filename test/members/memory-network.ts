@@ -89,6 +89,7 @@ export class MemoryNetwork {
         relays: [],
       }),
       routes: () => new Map([...host.links.keys()].map((peer) => [peer, null])),
+      connections: () => [],
       setRelay: () => undefined,
       relayLoad: () => ({ reservations: 0, circuits: 0 }),
       reach: async () => ({ outcome: 'no-address', member: undefined }),

@@ -101,6 +101,8 @@ function storeOn(disk: Disk, queue: EventQueue, logRows: Map<string, Buffer>, wa
     meta: (prefix) => request((answer) => answer(disk.meta(prefix).toSorted((a, b) => compareText(a.name, b.name)))),
     counts: () => countsOf(disk),
     freeBytes: () => Infinity,
+    // No time passes during a write.
+    writeProgress: () => ({ submitted: 0, settled: 0 }),
     onLoss: () => undefined,
     close: async () => void (isClosed = true),
   };

@@ -196,7 +196,7 @@ export interface JoinHandler {
   ): Promise<Uint8Array | undefined>;
 }
 
-export type RunningHost = Omit<Host, 'connections'>;
+export type RunningHost = Host;
 
 export interface HostInit extends Pick<NetInit, 'listen' | 'peers' | 'mdns' | 'dht' | 'gate' | 'bootNonce'> {
   readonly identity: Identity;

@@ -2,6 +2,7 @@
 import type { MemberStatus, NetworkSeen } from '../../../p2p/index.ts';
 import type { LevelInfo } from '../team/level.ts';
 import type { RelayInfo } from '../team/relay.ts';
+import type { Symptom } from '../team/team.ts';
 
 export type { DialFact, DialOutcome } from '../../../p2p/index.ts';
 
@@ -44,6 +45,17 @@ export interface MemberFact {
   readonly roundTripMs: number | null;
   readonly clockOffsetMs: number | null;
   readonly release: string | null;
+  /** Absent if nothing is slow or stuck. */
+  readonly symptoms?: readonly Symptom[];
+  readonly slowLink?: SlowLink;
+}
+
+/** The evidence for `link-slow`. A measure that shows no slowness is `null`. */
+export interface SlowLink {
+  /** The shortest of the recent round trips. */
+  readonly roundTripMs: number | null;
+  /** The rate at which a backlog drains. */
+  readonly bytesPerSecond: number | null;
 }
 
 export interface DoctorFacts {

@@ -107,8 +107,13 @@ export interface MemberInfo {
   readonly release: string | null;
   /** Absent in the answers of releases up to 0.3. */
   readonly encryption?: DiskEncryption;
+  /** What is slow or stuck, as this device sees it. Absent if nothing is. */
+  readonly symptoms?: readonly Symptom[];
   readonly self: boolean;
 }
+
+/** `silent`: the device accepts connections, but its process does not answer. */
+export type Symptom = 'disk-hung' | 'disk-slow' | 'link-slow' | 'silent';
 
 export interface RingInfo {
   readonly partitions: number;

@@ -47,6 +47,7 @@ import { peerWarnings } from '../../base/device/peer-address.ts';
 import type { ArchivedStores } from '../../exchange/backup/archive.ts';
 import { DailyBackups } from '../../exchange/backup/daily/daily-backups.ts';
 import { unreadableWarnings } from '../status/unreadable.ts';
+import type { DiskState } from '../../team/health/disk-watch.ts';
 import { removedPhrase } from '../../team/membership.ts';
 import type { Teams } from '../../exchange/other-teams/calls.ts';
 import { TeamLifecycle, type LifecycleInit } from './team-lifecycle.ts';
@@ -75,6 +76,7 @@ export interface BackendInit extends Omit<LifecycleInit, 'backups' | 'trace' | '
 export interface MemberBackend extends Backend {
   readonly scope: Scope;
   readonly isConverting: boolean;
+  readonly diskState: DiskState | undefined;
   /** @throws ApiError `NO_TEAM`, also after this device was removed. */
   readonly activeSession: TeamSession;
   /** Records the address of the HTTP server, and the certificate whose warnings the status shows. */
@@ -136,14 +138,7 @@ class LocalBackend implements MemberBackend {
     this.dataDir = options.dataDir;
     this.setAside = localState.setAside;
     this.transfers = new WindowTransfers(scope.clock);
-    this.metrics = createMetrics({
-      dataDir: options.dataDir,
-      version: init.version,
-      counts: () => this.counts(),
-      engine: () => this.engine(),
-      backup: () => this.backups.summary(),
-      certificates: () => this.certificates(),
-    });
+    this.metrics = createMetrics(this);
     this.#lifecycle = new TeamLifecycle(scope, {
       ...init,
       backups: { archives: init.localState.setAside, daily: { open: (backup) => this.backups.open(backup) } },
@@ -201,6 +196,10 @@ class LocalBackend implements MemberBackend {
 
   get isConverting(): boolean {
     return this.encryption.converting !== undefined;
+  }
+
+  get diskState(): DiskState | undefined {
+    return this.#lifecycle.session?.health.disk;
   }
 
   status(): Status {

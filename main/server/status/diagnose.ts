@@ -5,6 +5,7 @@ import { t } from '../../shared/messages/findings.ts';
 import { plainCount } from '../../shared/phrases.ts';
 import { deviceFindings } from './device-findings.ts';
 import { finding, isInTeam, otherMembers, findingPhrasesOf } from './finding.ts';
+import { healthFindings } from './health-findings.ts';
 import { levelFindings } from './level-findings.ts';
 import { networkFindings } from './network-findings.ts';
 import { permissionFindings } from './permission-findings.ts';
@@ -19,9 +20,11 @@ export function diagnose(
   known: readonly Finding[] = [],
   program = process.execPath,
 ): readonly Finding[] {
+  const health = healthFindings(facts);
   const found = [
     ...teamFindings(facts),
     ...quarantineFindings(facts),
+    ...health,
     ...deviceFindings(facts),
     ...levelFindings(facts),
     ...networkFindings(facts),
@@ -29,8 +32,8 @@ export function diagnose(
     ...known,
   ];
   found.push(...permissionFindings(facts, found, program));
-  // During discovery it is too early to report that all is well.
-  const isWell = found.every(({ id, severity }) => isFine(severity) && id !== 'looking');
+  // During discovery it is too early to report that all is well, and beside something slow it would be untrue.
+  const isWell = health.length === 0 && found.every(({ id, severity }) => isFine(severity) && id !== 'looking');
   return bySeverity(isWell ? [...found, allWell(facts)] : found);
 }
 

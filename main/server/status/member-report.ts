@@ -9,7 +9,9 @@ import { finding } from './finding.ts';
 import { readFreeDiskBytes } from './folder.ts';
 import { backupWarning, levelFrom, type StatusSource } from './status.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
+import { within } from '../../base/runtime/clock.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
+import type { TeamHealth } from '../../team/health/team-health.ts';
 import { interfacesNow } from './subnets.ts';
 
 interface ServedCertificate {
@@ -19,6 +21,7 @@ interface ServedCertificate {
 
 export interface ReportSource extends StatusSource {
   readonly scope: Pick<Scope, 'clock'>;
+  readonly session: StatusSource['session'] & { readonly health: Pick<TeamHealth, 'symptomsOf' | 'slowLinkTo'> };
   /** `null` without a team, and after this device was removed. */
   network(): NetworkFacts | null;
   /** The peer addresses that the user entered. */
@@ -28,6 +31,8 @@ export interface ReportSource extends StatusSource {
 }
 
 const INTERFACES_MAX = 64;
+/** A hung disk blocks the thread pool, and the report must not wait for it. */
+const FREE_BYTES_WITHIN_MS = 2_000;
 
 export async function memberReport(source: ReportSource): Promise<DoctorReport> {
   const facts = await memberFacts(source);
@@ -56,11 +61,11 @@ function certificateFindings(certificates: readonly ServedCertificate[]): readon
 }
 
 async function memberFacts(source: ReportSource): Promise<DoctorFacts> {
+  const freeBytes = (await within(source.scope.clock, FREE_BYTES_WITHIN_MS, readFreeDiskBytes(source.dataDir))) ?? null;
   const engine = source.engine();
   const membership = source.membership();
   const { readOnly = null, corrupt } = source.counts();
   const { owed = 0, keysMoved = 0 } = engine?.transfers() ?? {};
-  const freeBytes = await readFreeDiskBytes(source.dataDir);
   return {
     release: source.version,
     platform: process.platform,
@@ -82,8 +87,11 @@ async function memberFacts(source: ReportSource): Promise<DoctorFacts> {
 }
 
 function membersOf(source: ReportSource): readonly MemberFact[] {
-  return (source.engine()?.members() ?? []).map(
-    ({ record, liveness, lastHeardMs, address, roundTripMs, clockOffsetMs, release }) => ({
+  return (source.engine()?.members() ?? []).map((member) => {
+    const { record, liveness, lastHeardMs, address, roundTripMs, clockOffsetMs, release } = member;
+    const symptoms = source.session.health.symptomsOf(member);
+    const slowLink = source.session.health.slowLinkTo(member);
+    return {
       memberId: record.member,
       name: record.name,
       self: record.member === source.memberId,
@@ -95,8 +103,10 @@ function membersOf(source: ReportSource): readonly MemberFact[] {
       roundTripMs: roundTripMs ?? null,
       clockOffsetMs: clockOffsetMs ?? null,
       release: release ?? null,
-    }),
-  );
+      ...(symptoms.length > 0 && { symptoms }),
+      ...(slowLink && { slowLink }),
+    };
+  });
 }
 
 function isDirect(address: string): boolean {

@@ -8,15 +8,17 @@ import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom
 import type { TraceEvent } from '../../../p2p/index.ts';
 import { isActive, totalHintBytes } from '../../../p2p/index.ts';
 import type { BackupSummary } from '../../contract/index.ts';
+import { type Clock, within } from '../../base/runtime/clock.ts';
 import { conflictsShown } from '../../data/records/conflicts-shown.ts';
 import { databaseBytes } from '../../data/trash/device-space.ts';
 import { readinessOf, type ReadinessSource } from './readiness.ts';
 
 /** Sources of the gauge values. */
 export interface MetricsSource extends ReadinessSource {
+  readonly scope: { readonly clock: Clock };
   readonly dataDir: string;
   readonly version: string;
-  backup(): BackupSummary | undefined;
+  readonly backups: { summary(): BackupSummary | undefined };
   certificates(): readonly { readonly expiresMs: number | undefined }[];
 }
 
@@ -114,15 +116,24 @@ function cached<T>(cache: Map<string, T>, name: string, make: () => T): T {
   return known;
 }
 
-/** These gauges read file sizes and counters, but no keys. A value that cannot be measured is NaN. */
+/** A hung disk blocks the thread pool, and a scrape must not wait for it. */
+const MEASURE_WITHIN_MS = 3_000;
+
+/** These gauges read file sizes and counters, but no keys. A value that cannot be measured in time is NaN. */
 function diskGauges(registers: Registry[], source: MetricsSource): void {
   const gauge = (name: string, help: string, measure: () => Promise<number>): void => {
+    // Scrapes share a measurement until it ends, so that none pile up behind a hung disk.
+    let measuring: Promise<number | undefined> | undefined;
+    const start = (): Promise<number> =>
+      measure()
+        .catch(() => Number.NaN)
+        .finally(() => (measuring = undefined));
     new Gauge({
       name: `ringleaf_${name}`,
       help,
       registers,
       async collect() {
-        this.set(await measure().catch(() => Number.NaN));
+        this.set((await (measuring ??= within(source.scope.clock, MEASURE_WITHIN_MS, start()))) ?? Number.NaN);
       },
     });
   };
@@ -174,11 +185,11 @@ function gauges(registers: Registry[], source: MetricsSource): void {
     conflictsShown(source.counts(), source.engine()),
   );
   gauge('backup_last_success_timestamp_seconds', 'When the last verified backup began; 0 if there is none.', () => {
-    const at = source.backup()?.at ?? null;
+    const at = source.backups.summary()?.at ?? null;
     return at === null ? 0 : Date.parse(at) / 1_000;
   });
   gauge('backup_problem', '1 if the last backup failed, or backups are old or incomplete.', () =>
-    Number(source.backup()?.problem !== undefined),
+    Number(source.backups.summary()?.problem !== undefined),
   );
   gauge(
     'certificate_expiry_timestamp_seconds',
@@ -218,6 +229,10 @@ function gauges(registers: Registry[], source: MetricsSource): void {
     () => source.engine()?.hintRoom().refused ?? 0,
   );
   gauge('store_read_only', '1 while the disk takes no writes.', () => Number(source.counts().readOnly !== undefined));
+  gauge('disk_hung', '1 while a write has been waiting for the disk for over 10 s.', () =>
+    Number(source.diskState === 'hung'),
+  );
+  gauge('disk_slow', '1 while writes repeatedly take over 2 s.', () => Number(source.diskState === 'slow'));
   gauge(
     'deletions_waiting',
     'Deletions old enough to be forgotten that this device is to see to.',

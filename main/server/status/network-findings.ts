@@ -13,6 +13,7 @@ import type {
 import type { Finding, Severity } from '../../contract/status/doctor-report.ts';
 import type { Phrase } from '../../contract/phrase.ts';
 import { t } from '../../shared/messages/findings.ts';
+import { lastDialTo } from '../../team/health/team-health.ts';
 import { duration, nameList, permissionAdvice } from '../../shared/phrases.ts';
 import { finding, isInTeam, otherMembers, SHOWN_MAX, subjectOf, findingPhrasesOf } from './finding.ts';
 import { hasRelay, needsRelay, relayFindings, type RelaySituation } from './relay-findings.ts';
@@ -140,11 +141,12 @@ const CAUSES = {
   failed: { layer: 'network', title: 'dialFailed', todo: ['dialFailedTodo'] },
 } as const;
 
-/** Returns one finding per dial outcome, if this device is isolated. */
+/** Returns one finding per dial outcome. Unless this device is isolated, only silence is evidence of a fault. */
 function failedDials(situation: Situation): readonly Finding[] {
   const { facts, network, isIsolated } = situation;
-  if (!isIsolated) return [];
-  const missing = situation.missing.filter((member) => !needsRelay(situation, member));
+  const missing = situation.missing.filter((member) =>
+    isIsolated ? !needsRelay(situation, member) : isHung(network, member),
+  );
   const outcomes = new Set(missing.flatMap((member) => lastDial(network, member)?.outcome ?? []));
   return [...outcomes].flatMap((outcome) => {
     const cause = CAUSES[settled(outcome)];
@@ -209,8 +211,9 @@ function otherNetworks({ facts, network, missing, isIsolated, severity }: Situat
 }
 
 /** Separates members that are offline from members that other devices can reach but this one cannot. */
-function absentMembers({ network, missing, isIsolated }: Situation): readonly Finding[] {
+function absentMembers({ network, missing: all, isIsolated }: Situation): readonly Finding[] {
   if (isIsolated || network.sinceMs < SETTLING_MS) return [];
+  const missing = all.filter((member) => !isHung(network, member));
   const isRunning = ({ lastHeardMs }: MemberFact): boolean =>
     lastHeardMs !== null && lastHeardMs < RECENT_HEARTBEAT_MS && lastHeardMs < network.sinceMs - SETTLING_MS;
   const blocked = missing.filter((member) => isRunning(member) && (lastDial(network, member)?.failures ?? 0) > 1);
@@ -292,8 +295,12 @@ function failureOf(dial: DialFact | undefined): Phrase | undefined {
   return t.phrase('outcome', { outcome: settled(dial.outcome) });
 }
 
-function lastDial({ dials }: NetworkFacts, { memberId }: MemberFact): DialFact | undefined {
-  return dials.filter(({ member }) => member === memberId).toSorted((a, b) => a.agoMs - b.agoMs)[0];
+function lastDial(network: NetworkFacts, { memberId }: MemberFact): DialFact | undefined {
+  return lastDialTo(network, memberId);
+}
+
+function isHung(network: NetworkFacts, member: MemberFact): boolean {
+  return lastDial(network, member)?.outcome === 'silent';
 }
 
 /** A connection that is still waiting for admission is reported as silent. */

@@ -5,9 +5,11 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { ApiErrorBody, ErrorCode } from '../../contract/error-code.ts';
 import type { Readiness } from '../../contract/http.ts';
+import type { DiskState } from '../../team/health/disk-watch.ts';
 
 export interface ReadinessSource {
   readonly isConverting?: boolean;
+  readonly diskState?: DiskState | undefined;
   counts(): StoreCounts;
   engine(): Engine | undefined;
 }
@@ -24,6 +26,7 @@ const CODES: Readonly<Record<Unfit, ErrorCode>> = {
   removed: 'NO_TEAM',
   quarantined: 'QUARANTINED',
   'read-only': 'STORE_READ_ONLY',
+  'disk-hung': 'STORE_READ_ONLY',
   converting: 'CONVERTING',
   leaving: 'NO_TEAM',
 };
@@ -66,6 +69,8 @@ function obstacleOf(source: ReadinessSource): Obstacle<Exclude<Unfit, 'leaving'>
   if (engine === undefined || !isActive(status)) return { status: 'no-team', message: 'This member is in no team.' };
   if (engine.condition().quarantine !== undefined)
     return { status: 'quarantined', message: 'This member is quarantined.' };
+  if (source.diskState === 'hung')
+    return { status: 'disk-hung', message: 'The disk of this member is not responding.' };
   if (source.counts().readOnly !== undefined)
     return { status: 'read-only', message: 'The disk of this member accepts no writes.' };
   if (engine.standing().areWritesPaused)

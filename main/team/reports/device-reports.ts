@@ -52,6 +52,8 @@ const ALIAS = v.object({
 /** A field that this release cannot read counts as absent. */
 const REPORT = v.object({
   encryption: v.fallback(v.optional(ENCRYPTION), undefined),
+  /** Absent while the disk keeps up. Releases before 0.6 ignore the field, and relay the report's signed bytes. */
+  disk: v.fallback(v.optional(v.picklist(['slow', 'hung'])), undefined),
   aliases: v.fallback(v.optional(v.pipe(v.array(ALIAS), v.maxLength(REPORTED_ALIASES_MAX), v.readonly())), undefined),
   phones: v.fallback(v.optional(PHONES), undefined),
   phoneOrders: v.fallback(

@@ -41,6 +41,14 @@ export interface LaneEvents {
   closed(reason: string): void;
 }
 
+/** One direction of a lane. */
+export interface Flow {
+  /** Bytes transferred so far. */
+  readonly bytes: number;
+  /** Bytes that are queued for sending, or missing from a frame that has begun to arrive. */
+  readonly backlogBytes: number;
+}
+
 export type Verdict = 'yes' | 'no' | RefusalReason;
 
 const READY = new Uint8Array(0);
@@ -58,6 +66,7 @@ export class LaneStream {
   /** Received chunks awaiting processing, as a stack: the last element is next. */
   #unread: Uint8Array[] = [];
   #frames = 0;
+  #receivedBytes = 0;
   /** The partial inbound frame at the last tick, when it was first seen, and its size so far. */
   #inbound: { readonly frame: number | undefined; readonly sinceMs: number; readonly bytes: number } = {
     frame: undefined,
@@ -98,6 +107,14 @@ export class LaneStream {
     return this.#reader.skippedFrames;
   }
 
+  get sent(): Flow {
+    return { bytes: this.writer.sentBytes, backlogBytes: this.writer.queuedBytes + this.#stream.writeBufferLength };
+  }
+
+  get received(): Flow {
+    return { bytes: this.#receivedBytes, backlogBytes: this.#reader.missingBytes };
+  }
+
   close(reason: string): void {
     this.#stream.abort(new Error(reason));
     this.#end(reason);
@@ -127,6 +144,7 @@ export class LaneStream {
   }
 
   #onMessage(event: StreamMessageEvent): void {
+    this.#receivedBytes += event.data.byteLength;
     const parts = event.data instanceof Uint8Array ? [event.data] : [...event.data];
     this.#unread.unshift(...parts.reverse());
     if (this.#stream.readStatus !== 'paused') this.#takeTurn();

@@ -42,6 +42,11 @@
       {#if member.self}<Badge tone="ok">{t('thisDevice')}</Badge>{/if}
       {#if member.status !== 'up'}<Badge tone="warn">{t('memberStatus', { status: member.status })}</Badge>{/if}
       {#if isBehind}<Badge tone="warn" data-testid="needs-update">{t('needsUpdate')}</Badge>{/if}
+      {#each member.symptoms ?? [] as symptom (symptom)}
+        <Badge tone={symptom.endsWith('slow') ? 'info' : 'warn'} data-testid="symptom">
+          {t('symptom', { symptom })}
+        </Badge>
+      {/each}
     </h3>
     {#if member.self && member.person === null}<p class="nobody">
         <a href={hrefOf({ screen: 'settings' })} data-testid="say-person">{t('addName')}</a>

@@ -147,6 +147,12 @@ export default {
       'Mit einem zweiten Gerät hat alles eine Kopie, die dieses überlebt. Laden Sie ein Teammitglied oder Ihren zweiten Computer ein.',
     founder: 'Gründer',
     relay: 'Vermittler',
+    symptom: `{ $symptom ->
+      [disk-hung] Datenträger reagiert nicht
+      [disk-slow] Langsamer Datenträger
+      [link-slow] Langsame Verbindung
+     *[silent] App reagiert nicht
+    }`,
     connectedDirectly: 'Direkt',
     connectedThrough: 'Über { $name }',
     thisDevice: 'Dieses Gerät',

@@ -143,6 +143,12 @@ export const t = translator('team', {
     'With a second device, everything has a copy that survives this one. Invite a teammate, or your own other computer.',
   founder: 'Founder',
   relay: 'Relay',
+  symptom: `{ $symptom ->
+    [disk-hung] Disk not responding
+    [disk-slow] Slow disk
+    [link-slow] Slow connection
+   *[silent] App not responding
+  }`,
   connectedDirectly: 'Directly',
   connectedThrough: 'Through { $name }',
   thisDevice: 'This device',

@@ -49,6 +49,21 @@ test('a part whose file cannot be written fails alone', async () => {
   assert.deepEqual(await groupsOf([part('p1'), part('p2'), other('o1')], 'p1', true), ['p2 o1']);
 });
 
+test('progress stops at the oldest commit, even if later ones overtake it', async () => {
+  const [synced, written] = [Promise.withResolvers<Named>(), Promise.withResolvers<void>()];
+  const groups = new GroupCommit<Named>(async ([first]) => (first?.name === 'p' ? written.promise : undefined));
+  await groups.submit(write('w1'));
+  const slow = groups.submitWhenReady('part', synced.promise);
+  await groups.submit(write('w2'));
+  assert.deepEqual(groups.progress, { submitted: 3, settled: 1 });
+  synced.resolve(part('p'));
+  for (let turn = 0; turn < 3; turn += 1) await setImmediate();
+  assert.deepEqual(groups.progress, { submitted: 3, settled: 1 });
+  written.reject(new Error('no space'));
+  await assert.rejects(slow);
+  assert.deepEqual(groups.progress, { submitted: 3, settled: 3 });
+});
+
 test('a batch is ranked by the keys that it writes', () => {
   const [note, piece] = [keyRef('notes', 'a'), keyRef(PARTS_BUCKET, 'part/x')];
   assert.equal(prepareCommit([objectMutation(note, 'x'), hint('ben', note, 'x')]).rank, 'write');

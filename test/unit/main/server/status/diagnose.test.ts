@@ -101,6 +101,16 @@ const CASES: readonly Case[] = [
     says: /still a member/,
   },
   { facts: apart(ALL, 'knocking'), id: 'dial-silent', severity: 'warning', layer: 'process', says: /may hang/ },
+  { facts: apart(['ben'], 'silent'), id: 'dial-silent', severity: 'warning', layer: 'process', says: /BEN is conn/ },
+  {
+    facts: changed({
+      members: member('ben', { symptoms: ['link-slow'], slowLink: { roundTripMs: null, bytesPerSecond: 240_000 } }),
+    }),
+    id: 'link-slow',
+    severity: 'note',
+    layer: 'network',
+    says: /connection to BEN is slow[^]*240 kB\/s/,
+  },
   {
     facts: apart(ALL, 'refused', {}, { mdns: { on: false, heard: 0, lastAgoMs: null, deafOn: [] } }),
     id: 'mdns-off',

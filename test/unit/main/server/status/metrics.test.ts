@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createMetrics } from '../../../../../main/server/status/metrics.ts';
 import type { StoreCounts } from '../../../../../p2p/index.ts';
+import { testScope } from '../../../../virtual-time.ts';
 
 const EMPTY_STORE: StoreCounts = {
   keys: 0,
@@ -18,11 +19,12 @@ const EMPTY_STORE: StoreCounts = {
 test('the first metrics count processor time from the start', async () => {
   const used = process.cpuUsage();
   const metrics = createMetrics({
+    scope: testScope(),
     dataDir: import.meta.dirname,
     version: '1.2.3',
     counts: () => EMPTY_STORE,
     engine: () => undefined,
-    backup: () => undefined,
+    backups: { summary: () => undefined },
     certificates: () => [],
   });
   const text = await metrics.text();

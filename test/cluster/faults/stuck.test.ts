@@ -1,0 +1,100 @@
+// @tier ci
+/** What a real member and its teammates report while its disk hangs, or its process is stopped. */
+import assert from 'node:assert/strict';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { closeSync, openSync } from 'node:fs';
+import { join } from 'node:path';
+import { after, before, test } from 'node:test';
+import { connect } from '../../../main/client/index.ts';
+import type { DoctorReport, MemberInfo } from '../../../main/contract/index.ts';
+import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
+import { SKIP } from '../../systems.ts';
+import {
+  LAUNCHER,
+  removeDir,
+  type RunningMember,
+  soon,
+  startMember,
+  startTeam,
+  temporaryDir,
+} from '../harness/member-harness.ts';
+
+const OPTIONS = { ...TIMEOUT, skip: SKIP.withoutShell };
+const BLOCKABLE = [process.execPath, '--import', new URL('../harness/blocked-pool.ts', import.meta.url).href];
+
+let dir: string;
+const members: RunningMember[] = [];
+const member = (index: number): RunningMember => members[index] ?? assert.fail();
+
+before(async () => {
+  dir = await temporaryDir();
+  members.push(...(await startTeam(dir, 2)));
+  const { invite } = (await member(0).ask('POST', '/v1/invites')).json();
+  members.push(await startMember(join(dir, 'm3'), 'm3', ['--join', invite], LAUNCHER, BLOCKABLE));
+  for (const one of members)
+    await soon(async () => {
+      const states = (await membersAt(one)).map(({ status, liveness }) => `${status} ${liveness}`);
+      assert.deepEqual(states, ['up alive', 'up alive', 'up alive']);
+    });
+}, TIMEOUT);
+
+after(async () => {
+  await Promise.all(members.map((one) => one.kill()));
+  await removeDir(dir);
+});
+
+const ask = (at: RunningMember, path: string) => at.ask('GET', path, { signal: AbortSignal.timeout(10_000) });
+const membersAt = async (at: RunningMember): Promise<MemberInfo[]> => (await ask(at, '/v1/members')).json();
+const symptomsAt = async (at: RunningMember) => (await membersAt(at)).find(({ name }) => name === 'm3')?.symptoms ?? [];
+const findingsAt = async (at: RunningMember): Promise<string[]> =>
+  ((await ask(at, '/v1/doctor')).json() as DoctorReport).findings.map(({ id }) => id);
+
+test(
+  'a member whose thread pool is blocked reports a hung disk, loses its clients and recovers',
+  OPTIONS,
+  async (t) => {
+    const [healthy, hung] = [member(0), member(2)];
+    const client = await connect({ members: [hung, healthy].map(({ url, token }) => ({ url, token })) });
+    t.after(() => client.close());
+    const bucket = client.bucket<number>('counts');
+    await bucket.put('k', 0, { w: 'all', retryForMs: PATIENCE_MS });
+
+    const fifo = join(dir, 'pool');
+    execFileSync('mkfifo', [fifo]);
+    hung.child.kill('SIGUSR2');
+    await soon(async () => assert.match(hung.log(), /The pool is blocked/));
+    // These two read the disk's free space, and answer before the hang is known.
+    const [early] = await Promise.all([ask(hung, '/metrics'), findingsAt(hung)]);
+    assert.match(early.text, /^ringleaf_disk_free_bytes nan$/im);
+
+    await bucket.update('k', (count = 0) => count + 1, { retryForMs: PATIENCE_MS });
+    await soon(async () => {
+      const readiness = await ask(hung, '/readyz');
+      assert.deepEqual([readiness.status, readiness.json().status], [503, 'disk-hung']);
+    });
+    assert.equal((await ask(hung, '/healthz')).status, 200);
+    const { text } = await ask(hung, '/metrics');
+    for (const line of [/^ringleaf_ready 0$/m, /^ringleaf_disk_hung 1$/m]) assert.match(text, line);
+    const doctor = spawnSync(process.execPath, [LAUNCHER, 'doctor', '--data-dir', hung.dataDir], { encoding: 'utf8' });
+    assert.equal(doctor.status, 4);
+    assert.match(doctor.stdout, /^PROBLEM +The disk is not responding/);
+    await soon(async () => assert.deepEqual(await symptomsAt(healthy), ['disk-hung']));
+
+    const writer = openSync(fifo, 'r+');
+    t.after(() => closeSync(writer));
+    await soon(async () => assert.equal((await ask(hung, '/readyz')).status, 200));
+    await soon(async () => assert.match((await ask(hung, '/metrics')).text, /^ringleaf_disk_free_bytes \d/m));
+    await soon(async () => assert.ok(!(await symptomsAt(healthy)).includes('disk-hung')));
+    // Both members have stored the update, and it counts once.
+    await soon(async () => assert.equal((await ask(hung, '/v1/buckets/counts/keys/k?r=all')).text, '1'));
+  },
+);
+
+test('teammates report a stopped process as silent', OPTIONS, async () => {
+  member(2).child.kill('SIGSTOP');
+  await soon(async () => assert.ok((await findingsAt(member(0))).includes('dial-silent')));
+  assert.deepEqual(await symptomsAt(member(0)), ['silent']);
+  member(2).child.kill('SIGCONT');
+  await soon(async () => assert.ok(!(await findingsAt(member(0))).includes('dial-silent')));
+  assert.ok(!(await symptomsAt(member(0))).includes('silent'));
+});
