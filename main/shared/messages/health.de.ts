@@ -4,7 +4,8 @@ import type { t } from './health.ts';
 export default {
   health: {
     diskHung: 'Der Datenträger reagiert nicht',
-    diskHungSeen: 'Ein Schreibvorgang dauert schon länger als { $span }. Dieses Gerät kann keine Änderungen speichern.',
+    diskHungSeen:
+      'Ein Schreibvorgang dauert schon länger als { $span }. Auf diesem Datenträger kann nichts gespeichert werden.',
     diskHungTodo:
       'Prüfen Sie den Datenträger mit dem Datenordner und Netzlaufwerke für abgeglichene Ordner oder Sicherungen. Das Speichern wird automatisch fortgesetzt.',
     diskSlow: 'Der Datenträger ist langsam',

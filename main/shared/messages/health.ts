@@ -2,7 +2,7 @@ import { translator } from '../i18n/translator.ts';
 
 export const t = translator('health', {
   diskHung: 'The disk is not responding',
-  diskHungSeen: 'A write has been waiting for more than { $span }. This device can’t save changes.',
+  diskHungSeen: 'A write has been waiting for more than { $span }. Nothing can be saved to this disk.',
   diskHungTodo:
     'Check the disk that holds the data folder, and any network drive used for mirrors or backups. Saving resumes automatically.',
   diskSlow: 'The disk is slow',

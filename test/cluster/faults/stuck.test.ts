@@ -72,6 +72,8 @@ test(
       const readiness = await ask(hung, '/readyz');
       assert.deepEqual([readiness.status, readiness.json().status], [503, 'disk-hung']);
     });
+    await bucket.put('later', 0, { retryForMs: PATIENCE_MS });
+    assert.equal((await ask(healthy, '/v1/buckets/counts/keys/later')).headers['x-written-by'], healthy.memberId);
     assert.equal((await ask(hung, '/healthz')).status, 200);
     const { text } = await ask(hung, '/metrics');
     for (const line of [/^ringleaf_ready 0$/m, /^ringleaf_disk_hung 1$/m]) assert.match(text, line);
@@ -85,7 +87,6 @@ test(
     await soon(async () => assert.equal((await ask(hung, '/readyz')).status, 200));
     await soon(async () => assert.match((await ask(hung, '/metrics')).text, /^ringleaf_disk_free_bytes \d/m));
     await soon(async () => assert.ok(!(await symptomsAt(healthy)).includes('disk-hung')));
-    // Both members have stored the update, and it counts once.
     await soon(async () => assert.equal((await ask(hung, '/v1/buckets/counts/keys/k?r=all')).text, '1'));
   },
 );

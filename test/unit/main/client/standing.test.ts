@@ -8,10 +8,12 @@ import { TIMEOUT } from '../../../patience.ts';
 
 /** Every key has the member's name as its value. A full disk is noticed at the first write. */
 async function serve(t: TestContext, name: string) {
-  const state = { status: 'up', isFull: false, readOnly: undefined as string | undefined };
+  const state = { status: 'up', isFull: false, readOnly: undefined as string | undefined, willHang: false };
+  let diskState: 'hung' | undefined;
   const written: string[] = [];
   const write = async ({ key, failover = 0 }: { key: string; failover?: number | undefined }) => {
     if (state.isFull) throw new ApiError('STORE_READ_ONLY', (state.readOnly = 'The disk is full.'));
+    if (state.willHang) await new Promise(() => (diskState = 'hung'));
     written.push(`${key} ${failover}`);
     return { context: 'c' };
   };
@@ -32,7 +34,13 @@ async function serve(t: TestContext, name: string) {
       require: () => undefined,
       onEvent: () => () => undefined,
     } as never,
-    backend: { counts: () => state, engine: () => ({ standing: () => state, condition: () => ({}) }) } as never,
+    backend: {
+      get diskState() {
+        return diskState;
+      },
+      counts: () => state,
+      engine: () => ({ standing: () => state, condition: () => ({}) }),
+    } as never,
     serveFile: () => undefined as never,
     listen: { host: '127.0.0.1', port: 0 },
     guard: () => ({ checkSource: () => undefined, checkToken: () => undefined }) as never,
@@ -60,6 +68,16 @@ test('single, joined and batched writes that meet a full disk are retried at the
       keys.map((key) => `${key} 1`),
     );
   }
+});
+
+// @tier ci: waits for the client's check
+test('a write that waits for a hung disk is retried at the next member', TIMEOUT, async (t) => {
+  const [a, b] = [await serve(t, 'a'), await serve(t, 'b')];
+  const bucket = await bucketAt(t, a, b);
+  a.state.willHang = true;
+  // Without the check, only the request's own timeout of 40 s would end the wait.
+  await bucket.put('k', '', { signal: AbortSignal.timeout(30_000) });
+  assert.deepEqual(b.written, ['k 1']);
 });
 
 test('a leaving or read-only member is the last resort, and a removed one is never used', TIMEOUT, async (t) => {
