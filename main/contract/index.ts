@@ -87,7 +87,7 @@ export type * from './team/teams.ts';
 export type * from './team/tokens.ts';
 export type * from './data/trash.ts';
 export type * from './collaboration/typing.ts';
-export type { DialOutcome, DoctorFacts } from './status/doctor-facts.ts';
+export type { DialOutcome, DoctorFacts, Symptom } from './status/doctor-facts.ts';
 export type { DialResult, DoctorReport, Finding, Layer, Severity } from './status/doctor-report.ts';
 
 /** Every call, as a function from its parameters to its result. */

@@ -150,6 +150,16 @@ test('long round trips are a note, and the member stays ready', TIMEOUT, async (
   await team.until(async () => assert.deepEqual(await doctorAt(ben), ['ok', 'all-well']), 5_000);
 });
 
+test('a backlog that drains slowly is a note, although round trips are short', TIMEOUT, async (t) => {
+  const { team, ada, ben } = await office(t);
+  const connection = { member: ben.member.backend.memberId, admitted: true, received: [] };
+  const sent = () => [{ bytes: 250 * team.clock.nowMs(), backlogBytes: 1_000_000 }];
+  t.mock.method(ada.member.backend.activeSession.network.host!, 'connections', () => [{ ...connection, sent: sent() }]);
+  await team.until(async () => assert.deepEqual(await doctorAt(ada), ['note', 'link-slow']), 10_000);
+  assert.deepEqual((await ada.call('doctor', {})).findings[0]?.seen, ['Transfers with ben run at about 250 kB/s.']);
+  assert.equal(statusOf(ada), 'ready');
+});
+
 test('one pause of a teammate is not a slow link', TIMEOUT, async (t) => {
   const { team, ben, faults } = await office(t);
   for (let leftMs = 4_500; leftMs > -5_000; leftMs -= 100) {

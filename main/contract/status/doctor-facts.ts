@@ -2,7 +2,6 @@
 import type { MemberStatus, NetworkSeen } from '../../../p2p/index.ts';
 import type { LevelInfo } from '../team/level.ts';
 import type { RelayInfo } from '../team/relay.ts';
-import type { Symptom } from '../team/team.ts';
 
 export type { DialFact, DialOutcome } from '../../../p2p/index.ts';
 
@@ -49,6 +48,9 @@ export interface MemberFact {
   readonly symptoms?: readonly Symptom[];
   readonly slowLink?: SlowLink;
 }
+
+/** `silent`: the device accepts connections, but its process does not answer. */
+export type Symptom = 'disk-hung' | 'disk-slow' | 'link-slow' | 'silent';
 
 /** The evidence for `link-slow`. A measure that shows no slowness is `null`. */
 export interface SlowLink {

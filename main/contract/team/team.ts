@@ -1,4 +1,5 @@
 /** The team: its members, its ring, invites and pairing. */
+import type { Symptom } from '../status/doctor-facts.ts';
 import type { DialResult } from '../status/doctor-report.ts';
 import type { DiskEncryption } from '../device/encryption.ts';
 import type { Phrase } from '../phrase.ts';
@@ -111,9 +112,6 @@ export interface MemberInfo {
   readonly symptoms?: readonly Symptom[];
   readonly self: boolean;
 }
-
-/** `silent`: the device accepts connections, but its process does not answer. */
-export type Symptom = 'disk-hung' | 'disk-slow' | 'link-slow' | 'silent';
 
 export interface RingInfo {
   readonly partitions: number;
