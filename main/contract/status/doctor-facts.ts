@@ -44,6 +44,20 @@ export interface MemberFact {
   readonly roundTripMs: number | null;
   readonly clockOffsetMs: number | null;
   readonly release: string | null;
+  /** Absent if nothing is slow or stuck. */
+  readonly symptoms?: readonly Symptom[];
+  readonly slowLink?: SlowLink;
+}
+
+/** `silent`: the device accepts connections, but its process does not answer. */
+export type Symptom = 'disk-hung' | 'disk-slow' | 'link-slow' | 'silent';
+
+/** The evidence for `link-slow`. A measure that shows no slowness is `null`. */
+export interface SlowLink {
+  /** The shortest of the recent round trips. */
+  readonly roundTripMs: number | null;
+  /** The rate at which a backlog drains. */
+  readonly bytesPerSecond: number | null;
 }
 
 export interface DoctorFacts {

@@ -1,4 +1,5 @@
 /** The team: its members, its ring, invites and pairing. */
+import type { Symptom } from '../status/doctor-facts.ts';
 import type { DialResult } from '../status/doctor-report.ts';
 import type { DiskEncryption } from '../device/encryption.ts';
 import type { Phrase } from '../phrase.ts';
@@ -107,6 +108,8 @@ export interface MemberInfo {
   readonly release: string | null;
   /** Absent in the answers of releases up to 0.3. */
   readonly encryption?: DiskEncryption;
+  /** What is slow or stuck, as this device sees it. Absent if nothing is. */
+  readonly symptoms?: readonly Symptom[];
   readonly self: boolean;
 }
 
