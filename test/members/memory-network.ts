@@ -1,15 +1,26 @@
-/** Replaces libp2p. Frames arrive in the next turn of the event loop, and the members' own gates admit connections. */
+/**
+ * Replaces libp2p. Frames arrive in the next turn of the event loop, unless a device's link is shaped. The members' own
+ * gates admit connections.
+ */
 import type { HostInit, Parts, RunningHost } from '../../main/base/engine/engine.ts';
 import type { Clock } from '../../main/base/runtime/clock.ts';
 import { ApiError } from '../../main/contract/api-error.ts';
 import { decodeInvite } from '../../p2p/libp2p/joining/invite.ts';
+import { LANE_QUEUE_MAX_BYTES, MOVING_EVERY_MS } from '../../p2p/libp2p/limits.ts';
 import type { MemberId, OutgoingFrame, PeerEvent } from '../../p2p/index.ts';
+import { Link, type LinkShape, type Pipe } from '../sim/world/link.ts';
+
+interface Connection {
+  readonly peer: Host;
+  /** When both sides were last told that a transfer makes progress. */
+  movingMs: number;
+}
 
 interface Host extends HostInit {
   readonly device: string;
   readonly member: MemberId;
   readonly address: string;
-  readonly links: Map<MemberId, Host>;
+  readonly links: Map<MemberId, Connection>;
   /** The members that the engine wants to reach. */
   wanted: readonly MemberId[];
   onFrame?: (from: MemberId, frame: Uint8Array) => void;
@@ -23,6 +34,8 @@ export class MemoryNetwork {
   readonly #clock: Clock;
   /** The running hosts, by device. */
   readonly #hosts = new Map<string, Host>();
+  /** The shaped links, by device. */
+  readonly #shaped = new Map<string, Link>();
   #groups: readonly (readonly string[])[] = [];
 
   constructor(clock: Clock) {
@@ -33,7 +46,7 @@ export class MemoryNetwork {
   separate(groups: readonly (readonly string[])[]): void {
     this.#groups = groups;
     for (const host of this.#hosts.values())
-      for (const peer of host.links.values()) if (!this.#reaches(host.device, peer.device)) disconnect(host, peer);
+      for (const { peer } of host.links.values()) if (!this.#reaches(host.device, peer.device)) disconnect(host, peer);
     this.#dialAll();
   }
 
@@ -41,7 +54,15 @@ export class MemoryNetwork {
   unplug(device: string): void {
     const host = this.#hosts.get(device);
     this.#hosts.delete(device);
-    if (host !== undefined) for (const peer of host.links.values()) disconnect(host, peer);
+    if (host !== undefined) for (const { peer } of host.links.values()) disconnect(host, peer);
+  }
+
+  /** Gives a device's link a rate, a delay and a queue. Frames that are on its earlier link arrive at once. */
+  shape(device: string, shape: LinkShape): Link {
+    const link = new Link(this.#clock, shape);
+    this.#shaped.get(device)?.flush();
+    this.#shaped.set(device, link);
+    return link;
   }
 
   partsFor(device: string): Pick<Parts, 'startHost' | 'joinTeam'> {
@@ -56,19 +77,19 @@ export class MemoryNetwork {
     const address = `/dns4/${device}.local/tcp/1`;
     const host: Host = { ...init, device, member, address, links: new Map(), wanted: [] };
     this.#hosts.set(device, host);
-    const send = (to: MemberId, frame: OutgoingFrame): void => {
-      const peer = host.links.get(to);
+    const send = (to: MemberId, lane: string, frame: OutgoingFrame): void => {
+      const connection = host.links.get(to);
       const bytes = new Uint8Array(frame instanceof Uint8Array ? frame : Buffer.concat(frame));
       this.onSend(bytes);
-      if (peer !== undefined) setImmediate(() => host.links.get(to) === peer && peer.onFrame?.(member, bytes));
+      if (connection !== undefined) this.#transmit(host, connection, lane, bytes);
     };
     return {
       transport: {
-        send: (to, _lane, frame) => send(to, frame),
-        broadcast: (frame) => host.links.forEach((_, to) => send(to, frame)),
+        send,
+        broadcast: (frame) => host.links.forEach((_, to) => send(to, 'gossip', frame)),
         drop: (to) =>
           setImmediate(() => {
-            const peer = host.links.get(to);
+            const peer = host.links.get(to)?.peer;
             if (peer !== undefined) disconnect(host, peer);
             this.#clock.after(REDIAL_MS, () => this.#dialAll());
           }),
@@ -96,6 +117,29 @@ export class MemoryNetwork {
       acceptPairing: () => Promise.reject(new Error('this network has no mDNS')),
       stop: async () => void (this.#hosts.get(device) === host && this.unplug(device)),
     };
+  }
+
+  /** Passes a frame through the sender's link and then the receiver's. A full lane drops it, as in libp2p. */
+  #transmit(host: Host, connection: Connection, lane: string, frame: Uint8Array): void {
+    const { peer } = connection;
+    const flow = `${host.device} ${peer.device} ${lane}`;
+    const isOpen = (): boolean => host.links.get(peer.member) === connection;
+    const onProgress = (): void => {
+      if (this.#clock.nowMs() - connection.movingMs < MOVING_EVERY_MS) return;
+      connection.movingMs = this.#clock.nowMs();
+      setImmediate(() => {
+        if (!isOpen()) return;
+        host.onPeer?.({ kind: 'moving', member: peer.member });
+        peer.onPeer?.({ kind: 'moving', member: host.member });
+      });
+    };
+    const pass = (pipe: Pipe | undefined, onEnd: () => void): void => {
+      if (pipe === undefined) onEnd();
+      else if (pipe.waitingBytes(flow) <= LANE_QUEUE_MAX_BYTES)
+        pipe.send({ flow, bytes: frame.length, isOpen, onProgress, onEnd });
+    };
+    const deliver = (): void => void setImmediate(() => isOpen() && peer.onFrame?.(host.member, frame));
+    pass(this.#shaped.get(host.device)?.up, () => pass(this.#shaped.get(peer.device)?.down, deliver));
   }
 
   async #join(device: string, joiner: MemberId, invite: string, request: Uint8Array): Promise<Uint8Array> {
@@ -134,8 +178,8 @@ function admits(host: Host, guest: Host): boolean {
 }
 
 function connect(one: Host, other: Host): void {
-  one.links.set(other.member, other);
-  other.links.set(one.member, one);
+  one.links.set(other.member, { peer: other, movingMs: -Infinity });
+  other.links.set(one.member, { peer: one, movingMs: -Infinity });
   one.onPeer?.({ kind: 'connected', member: other.member, address: other.address });
   other.onPeer?.({ kind: 'connected', member: one.member, address: one.address });
 }

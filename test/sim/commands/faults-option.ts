@@ -9,6 +9,7 @@ export const MORE_OPTIONS = {
   packing: { type: 'boolean', default: false },
   'no-batches': { type: 'boolean', default: false },
   'no-get-groups': { type: 'boolean', default: false },
+  'no-slow-links': { type: 'boolean', default: false },
   devices: { type: 'boolean', default: false },
   folders: { type: 'boolean', default: false },
   access: { type: 'boolean', default: false },
@@ -21,6 +22,7 @@ export interface MoreValues {
   readonly packing: boolean;
   readonly 'no-batches': boolean;
   readonly 'no-get-groups': boolean;
+  readonly 'no-slow-links': boolean;
   readonly devices: boolean;
   readonly folders: boolean;
   readonly access: boolean;
@@ -42,6 +44,7 @@ export function moreOf(values: MoreValues): DrawMore {
     ...(values.packing && { packing: true }),
     ...(values['no-batches'] && { batches: false }),
     ...(values['no-get-groups'] && { getGroups: false }),
+    ...(values['no-slow-links'] && { slowLinks: false }),
     ...(values.devices && { devices: true }),
     ...(values.folders && { folders: true }),
     ...(values.access && { access: true }),

@@ -32,6 +32,7 @@ export async function runMoves(
     devices: false,
     folders: false,
     batches: false,
+    slowLinks: false,
   });
   const random = new SeededRandom(seed, 'moves');
   // Most conflicts need members that are apart, so every run has partitions.

@@ -20,6 +20,7 @@ export function huntMutant({ tamper, more, suits }: Mutant, first: number, count
       papers: false,
       batches: false,
       getGroups: false,
+      slowLinks: false,
       without: ['absence'],
       ...more,
     });

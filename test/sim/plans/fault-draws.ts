@@ -39,6 +39,11 @@ const DRAWS: Readonly<Record<FaultKind, Draw>> = {
   clog: two,
   flap: (random, names) => ({ ...two(random, names), amount: random.between(50, 3_000) }),
   'slow-peer': (random, names) => ({ ...one(random, names), amount: random.pick([1, 200, 5_000]) }),
+  'slow-link': (random, names) => ({
+    ...one(random, names),
+    amount: random.pick([1_000, 4_000, 16_000, 250_000]),
+    forMs: random.between(2_000, 12_000),
+  }),
   'slow-disk': (random, names) => ({ ...one(random, names), amount: random.pick([10, 50, 200]) }),
   'disk-full': one,
   flip: (random, names) => ({ ...one(random, names), amount: random.between(1, 3) }),

@@ -22,5 +22,6 @@ export const FAULT_KINDS = [
   'suspend',
   'clock-jump',
   'absence',
+  'slow-link',
 ] as const;
 export type FaultKind = (typeof FAULT_KINDS)[number];

@@ -16,7 +16,9 @@ const WITHIN_MS = 5 * 60_000;
 test('a lost sibling shrinks to two writes that replay', () => {
   const mutant = MUTANTS.find(({ name }) => name === 'a sibling is dropped at a merge');
   assert.ok(mutant !== undefined);
-  const plan = drawPlan(drawSwarm(mutant.atSeed, { ...mutant.more, batches: false, getGroups: false }));
+  const plan = drawPlan(
+    drawSwarm(mutant.atSeed, { ...mutant.more, batches: false, getGroups: false, slowLinks: false }),
+  );
   const { plan: small, result } = shrink(plan, () => mutant.tamper, WITHIN_MS);
   assert.ok(
     result.violation !== undefined && mutant.caughtBy.includes(result.violation.invariant),

@@ -25,6 +25,7 @@ const LIKELY: Readonly<Record<FaultKind, { readonly chance: number; readonly eve
   majorities: { chance: 0.12, everyMs: [4_000, 15_000] },
   clog: { chance: 0.15, everyMs: [3_000, 12_000] },
   'slow-peer': { chance: 0.1, everyMs: [5_000, 20_000] },
+  'slow-link': { chance: 0.2, everyMs: [4_000, 15_000] },
   'slow-disk': { chance: 0.15, everyMs: [4_000, 15_000] },
   'disk-full': { chance: 0.2, everyMs: [5_000, 20_000] },
   pause: { chance: 0.15, everyMs: [4_000, 15_000] },
@@ -68,6 +69,8 @@ export interface DrawMore {
   readonly batches?: boolean;
   /** `false` disables groups of gets and their extra reads, for replaying seeds that predate them. */
   readonly getGroups?: boolean;
+  /** `false` draws no `slow-link` faults, for replaying seeds that predate them. */
+  readonly slowLinks?: boolean;
   /** Switches access on, and adds grants and a forging reader. Off by default. */
   readonly access?: boolean;
 }
@@ -80,7 +83,8 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
   const isReaping = reaping.reapDayMs < QUIET.reapDayMs;
   const lastingCut = drawCut(new SeededRandom(seed, 'lasting cut'), members);
   const papers = drawPapers(seed, members, more.papers);
-  const faults = { ...drawRates(seed, more.without), ...more.faults };
+  const without = [...(more.without ?? []), ...(more.slowLinks === false ? (['slow-link'] as const) : [])];
+  const faults = { ...drawRates(seed, without), ...more.faults };
   const hasFolder = drawFolder(seed, more.folders);
   const maybe = (chance: number, most: number): number => (network.chance(chance) ? network.unit() * most : 0);
   const swarm: Swarm = {
@@ -134,7 +138,7 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
   return more.access === true ? withAccess(swarm) : swarm;
 }
 
-function drawRates(seed: number, without: readonly FaultKind[] = []): Swarm['faults'] {
+function drawRates(seed: number, without: readonly FaultKind[]): Swarm['faults'] {
   const rates: Partial<Record<FaultKind, number>> = {};
   for (const [
     kind,

@@ -36,6 +36,7 @@ export async function runStock(
     devices: false,
     folders: false,
     batches: false,
+    slowLinks: false,
   });
   const random = new SeededRandom(seed, 'stock');
   const faults = { ...drawn.faults, partition: random.between(2_000, 8_000) };

@@ -16,6 +16,9 @@ const NOTHING: Undo = () => undefined;
 /** A hung process loses its connections after this time, because it does not answer pings. */
 const PING_TIMEOUT_MS = 4_000;
 const FLAP_MS = 500;
+const LINK_DELAY_MS = 50;
+/** Longer than a probe's timeout, so that a full queue causes suspicion. */
+const LINK_QUEUE_MS = 1_500;
 
 const CAUSES: Readonly<Record<FaultKind, Cause>> = {
   crash: (sim, step) => down(sim, step, (member) => member.crash()),
@@ -46,6 +49,8 @@ const CAUSES: Readonly<Record<FaultKind, Cause>> = {
   cut: (sim, { who: [from = '', to = ''] }) => sim.network.mute(from, to),
   clog: (sim, { who: [from = '', to = ''] }) => sim.network.clog(from, to),
   'slow-peer': (sim, { who: [name = ''], amount = 1 }) => sim.network.slow(name, amount),
+  'slow-link': (sim, { who: [name = ''], amount = 4_000 }) =>
+    sim.network.shape(name, { bytesPerSecond: amount, delayMs: LINK_DELAY_MS, queueMs: LINK_QUEUE_MS }),
   flap,
   'slow-disk': (sim, { who: [name = ''], amount = 20 }) => {
     const { disk } = sim.member(name);

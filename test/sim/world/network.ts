@@ -11,6 +11,7 @@ import type { MemberId } from '../../../p2p/types.ts';
 import { FRAME_BYTES } from '../../../p2p/wire/limits.ts';
 import { Counts } from '../checkers/counts.ts';
 import type { SimOptions } from '../plans/options.ts';
+import { Link, type LinkShape, type Pipe } from './link.ts';
 import type { EventQueue } from './queue.ts';
 import type { SeededRandom } from './random.ts';
 
@@ -75,6 +76,8 @@ export class Network {
   readonly #clogged = new Counts();
   /** Bandwidth limit of each process's links, in bytes per second. */
   readonly #rates = new Map<string, number>();
+  /** The shaped links, by process. */
+  readonly #links = new Map<string, Link>();
   /** Frames in flight, by sender. */
   readonly #inFlight = new Counts();
   /** The number of frames that were late without any fault, and the arrival time of the last one. */
@@ -146,7 +149,7 @@ export class Network {
     });
   }
 
-  /** Limits the bandwidth of the process in both directions. */
+  /** Limits the bandwidth of each of the process's connections, in both directions. */
   slow(process: string, bytesPerSecond: number): Undo {
     this.#rates.set(process, bytesPerSecond);
     return once(() => {
@@ -155,12 +158,30 @@ export class Network {
     });
   }
 
+  /** Makes all connections of the process share a link with a rate, a delay and a queue. Replaces its earlier link. */
+  shape(process: string, shape: LinkShape): Undo {
+    const queue = this.#queue;
+    const link = new Link({ nowMs: () => queue.nowMs, after: (ms, run) => queue.after(ms, run) }, shape);
+    this.#unshape(process);
+    this.#links.set(process, link);
+    return () => {
+      if (this.#links.get(process) === link) this.#unshape(process);
+    };
+  }
+
+  #unshape(process: string): void {
+    const link = this.#links.get(process);
+    this.#links.delete(process);
+    link?.flush();
+  }
+
   /** Ends all blocking, loss, delay, duplication, reordering and throttling. */
   heal(): void {
     this.#latencyMs = Math.min(this.#latencyMs, WELL_MS);
     for (const counts of [this.#blocked, this.#muted, this.#clogged]) counts.clear();
     this.#rates.clear();
     this.#loss = this.#duplication = this.#reordering = 0;
+    for (const process of this.#links.keys()) this.#unshape(process);
     this.#pumpAll();
   }
 
@@ -189,7 +210,8 @@ export class Network {
   isOpen(a: string, b: string): boolean {
     const connection = this.#connections.get(pairOf(a, b));
     const isHeld =
-      [a, b].some((from) => this.#clogged.has(`${from} ${from === a ? b : a}`)) || this.#rateOf(a, b) !== undefined;
+      [a, b].some((from) => this.#links.has(from) || this.#clogged.has(`${from} ${from === a ? b : a}`)) ||
+      this.#rateOf(a, b) !== undefined;
     return (
       connection !== undefined && connection.isOpen && connection.told.size === 2 && !isHeld && !this.#isMuted(a, b)
     );
@@ -227,11 +249,29 @@ export class Network {
     const copies = this.#duplication > 0 && this.#random.chance(this.#duplication) ? 2 : 1;
     for (let copy = 0; copy < copies; copy += 1) {
       this.#inFlight.add(from);
-      if (frame.length >= LARGE_BYTES && this.#rateOf(from, lane.to) !== undefined)
-        this.#holdLarge(connection, lane, frame);
-      else if (lane.held.length > 0 || this.#isHeld(lane)) this.#hold(connection, lane, frame);
-      else this.#deliver(connection, lane, frame);
+      if (this.#links.size === 0) this.#forward(connection, lane, frame);
+      else this.#passLinks(connection, lane, frame);
     }
+  }
+
+  /** Passes a frame through the sender's link and then the receiver's. */
+  #passLinks(connection: Connection, lane: Lane, frame: Uint8Array): void {
+    const transfer = { flow: `${lane.from} ${lane.to}`, bytes: frame.length, isOpen: () => connection.isOpen };
+    const pass = (pipe: Pipe | undefined, onEnd: () => void): void =>
+      pipe === undefined ? onEnd() : pipe.send({ ...transfer, onEnd });
+    pass(this.#links.get(lane.from)?.up, () =>
+      pass(this.#links.get(lane.to)?.down, () => {
+        if (connection.isOpen) this.#forward(connection, lane, frame);
+        else this.#inFlight.drop(lane.from);
+      }),
+    );
+  }
+
+  #forward(connection: Connection, lane: Lane, frame: Uint8Array): void {
+    if (frame.length >= LARGE_BYTES && this.#rateOf(lane.from, lane.to) !== undefined)
+      this.#holdLarge(connection, lane, frame);
+    else if (lane.held.length > 0 || this.#isHeld(lane)) this.#hold(connection, lane, frame);
+    else this.#deliver(connection, lane, frame);
   }
 
   #deliver(connection: Connection, lane: Lane, frame: Uint8Array): void {
