@@ -7,6 +7,8 @@ export interface ReadChoice {
   readonly r?: 'one';
   /** Answer from the local copy if there is one. The result may be marked `maybeStale` and should be read again. */
   readonly here?: true;
+  /** Report a missing key without waiting for slow devices. */
+  readonly skipsSlow?: boolean;
 }
 
 /** Returns `NOTHING_READ` for a key that does not exist. */

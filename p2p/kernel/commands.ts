@@ -61,6 +61,8 @@ export type Command =
       readonly acceptsUnfetched?: boolean;
       /** Wait for every online owner. */
       readonly isThorough?: boolean;
+      /** Report "not found" without the word of slow owners. Only for callers that may treat those as offline. */
+      readonly skipsSlow?: boolean;
     }
   /** See `reads/scan.ts`. */
   | {
@@ -130,6 +132,8 @@ export type Command =
       readonly isHere?: boolean;
       /** If this device stores the whole bucket, an unknown key has an empty history although owners are offline. */
       readonly acceptsMiss?: boolean;
+      /** As in `get`. If a prompt owner has replied, slow ones are not asked for versions, and count as silent. */
+      readonly skipsSlow?: boolean;
     }
   /** `withVectors` also compares the copies, which reads the holders' histories. */
   | { readonly kind: 'placement'; readonly bucket: BucketName; readonly key: string; readonly withVectors?: boolean }

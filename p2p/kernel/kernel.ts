@@ -74,6 +74,8 @@ interface PendingRequest {
 
 /** How long after a foreground request this member counts as busy. */
 const FOREGROUND_BUSY_MS = 100;
+/** A transfer reports its progress about once a second. */
+const MOVING_WITHIN_MS = 2_500;
 /** Keys stop joining a commit at this size, so that the store can put other writes in between. */
 const COMMIT_BYTES_MAX = 1024 * 1024;
 
@@ -246,6 +248,11 @@ export class Kernel {
   /** When a long transfer to or from the peer last made progress. */
   lastProgressMs(peer: MemberId): number {
     return this.#movingMs.get(peer) ?? Number.NEGATIVE_INFINITY;
+  }
+
+  /** Whether a long transfer to or from the peer is making progress. */
+  isMoving(peer: MemberId): boolean {
+    return this.now.nowMs - this.lastProgressMs(peer) < MOVING_WITHIN_MS;
   }
 
   finishRead(token: Token, object: Uint8Array | undefined, failure: ReadFailure | undefined): void {

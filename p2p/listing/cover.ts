@@ -6,7 +6,7 @@
  *     partition   0  1  2  3        with 1 reply needed: A covers 0 to 2
  *     owners      AB AC AD BD       chosen: A (covers 3 partitions), then B or D (covers 1)
  *
- * Invariant: a fallback is chosen only if too few primaries are available.
+ * Invariants: a fallback is chosen only if too few primaries are available; a slow primary only if too few are prompt.
  */
 import type { MemberId } from '../types.ts';
 import { append } from '../maps.ts';
@@ -23,9 +23,13 @@ export interface Slot {
  * @param canAsk Whether a member is online and not yet queried.
  * @returns The additional members to query, most useful first.
  */
-export function extendCover(slots: readonly Slot[], canAsk: (member: MemberId) => boolean): readonly MemberId[] {
+export function extendCover(
+  slots: readonly Slot[],
+  canAsk: (member: MemberId) => boolean,
+  isSlow: (member: MemberId) => boolean = () => false,
+): readonly MemberId[] {
   const lacking = slots.map((slot) => slot.lacking);
-  const helpers = slots.map((slot) => helpersOf(slot, canAsk));
+  const helpers = slots.map((slot) => helpersOf(slot, canAsk, isSlow));
   const helped = new Map<MemberId, number[]>();
   for (const [index, members] of helpers.entries()) {
     for (const member of members) {
@@ -68,8 +72,11 @@ function mostHelpful(gains: ReadonlyMap<MemberId, number>): MemberId | undefined
 function helpersOf(
   { primaries, fallbacks, lacking }: Slot,
   canAsk: (member: MemberId) => boolean,
+  isSlow: (member: MemberId) => boolean,
 ): readonly MemberId[] {
   if (lacking <= 0) return [];
   const able = primaries.filter(canAsk);
+  const prompt = able.filter((member) => !isSlow(member));
+  if (prompt.length >= lacking) return prompt;
   return able.length >= lacking ? able : [...able, ...fallbacks.filter(canAsk).slice(0, lacking - able.length)];
 }

@@ -78,7 +78,11 @@ export class CoveragePlan {
     const lacking = (place: Place): number => place.wanted - this.#count(place, place.wanted);
     if (this.#distinct.every((place) => lacking(place) <= 0)) return [];
     const slots = this.#all.map((place) => ({ ...place, lacking: lacking(place) }));
-    return extendCover(slots, (member) => this.#canAsk(member));
+    return extendCover(
+      slots,
+      (member) => this.#canAsk(member),
+      (member) => this.#team.slowPeers.has(member),
+    );
   }
 
   /** Suspected members to query anyway, because no other primary covers some partition. */

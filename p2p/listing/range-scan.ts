@@ -201,8 +201,10 @@ export class RangeScan {
   /** Probes a slow member and queries another in its place. */
   #late(stream: RangeStream): void {
     if (this.#isDone || stream.state !== 'asking') return;
-    if (stream.member !== this.#team.self) this.#team.prober.probe(stream.member);
-    else if (this.#request.needsOwnRows === true) return;
+    if (stream.member !== this.#team.self) {
+      this.#team.prober.probe(stream.member);
+      this.#team.slowPeers.add(stream.member);
+    } else if (this.#request.needsOwnRows === true) return;
     if (stream.isDoubted) stream.state = 'failed';
     else stream.isLate = true;
     this.#isUncovered = true;

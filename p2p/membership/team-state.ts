@@ -27,6 +27,7 @@ import { MemberSlots } from './member-slots.ts';
 import { Partings } from './partings.ts';
 import { Prober } from './prober.ts';
 import { Roster } from './roster.ts';
+import { SlowPeers } from './slow-peers.ts';
 
 export interface TeamInit {
   readonly team: Team;
@@ -56,6 +57,7 @@ export class TeamState implements Team {
   readonly heartbeats: Heartbeats;
   readonly detector: FailureDetector;
   readonly prober: Prober;
+  readonly slowPeers = new SlowPeers();
   readonly partings: Partings;
   readonly lostStores: LostStores;
   /** The current placement, on members that are up or leaving. */

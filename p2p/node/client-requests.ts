@@ -428,6 +428,7 @@ export class ClientRequests {
         isThorough: command.isThorough === true,
         acceptsMiss: command.acceptsMiss ?? isOneEnough(settings.w),
         acceptsUnfetched: command.acceptsUnfetched === true,
+        skipsSlow: command.skipsSlow === true,
         respond: show,
       });
     if (command.isHere !== true && command.ownCopy !== true) return read();

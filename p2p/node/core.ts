@@ -39,6 +39,7 @@ export class Core {
       replied: (member, kind, tookMs) => {
         const { nowMs } = this.kernel.now;
         this.team.detector.answered(member, tookMs <= init.config.probeTimeoutMs, nowMs, nowMs - tookMs);
+        this.team.slowPeers.replied(member, kind, tookMs);
         this.peerStats.answered(member, kind, tookMs);
       },
     });

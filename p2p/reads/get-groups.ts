@@ -13,6 +13,7 @@ import { bytesEqual } from '../bytes/bytes.ts';
 import { superseded } from '../causality/key-object.ts';
 import { clockHash } from '../causality/object-codec.ts';
 import type { Kernel } from '../kernel/kernel.ts';
+import { SLOW_AFTER_MS } from '../membership/slow-peers.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { Target } from '../quorum/targets.ts';
 import { showsValue, visibleSiblings } from '../replica/object-summary.ts';
@@ -21,7 +22,6 @@ import type { ReplicaServer } from '../replica/replica-server.ts';
 import type { KeyRef, MemberId } from '../types.ts';
 import { KEYS_IN_GROUP } from '../wire/limits.ts';
 import type { GetCoordinator } from './get-coordinator.ts';
-import { SPARE_AFTER_MS } from './get-coordinator.ts';
 import type { GetPlan, GetRequest, Reading, ReplicaReply } from './get-request.ts';
 
 export interface GroupParts {
@@ -147,7 +147,7 @@ class Group {
     this.#plan = gets.plan(first);
     this.#targets = this.#plan.tally.outstanding();
     const timeouts = reads.map(({ request }) => request.timeoutMs);
-    this.#timer = kernel.after(Math.min(SPARE_AFTER_MS, kernel.config.hedgeAfterMs, ...timeouts), () => {
+    this.#timer = kernel.after(Math.min(SLOW_AFTER_MS, kernel.config.hedgeAfterMs, ...timeouts), () => {
       for (const read of reads) if (read.forward === undefined) read.within(() => this.#handOver(read));
     });
   }

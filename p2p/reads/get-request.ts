@@ -24,6 +24,8 @@ export interface GetRequest {
   readonly acceptsMiss: boolean;
   /** With R = 1, answer from the local store if no owner replies, even if the store has yet to fetch the key. */
   readonly acceptsUnfetched?: boolean;
+  /** With enough evidence, report "not found" without waiting for slow owners. */
+  readonly skipsSlow?: boolean;
   readonly respond: (reading: Reading | Refusal) => void;
 }
 

@@ -19,6 +19,7 @@ import {
 } from '../causality/common-base.ts';
 import { dotName, sameDot } from '../causality/dot.ts';
 import { EMPTY_OBJECT } from '../causality/key-object.ts';
+import { withoutMarks } from '../causality/marks.ts';
 import { decodeContext, decodeSibling, encodeContext, encodeSibling } from '../causality/object-codec.ts';
 import { distinctWrites, isSameWrite, onePerWrite } from '../causality/replaced-writes.ts';
 import type { StoredSibling } from '../causality/sibling.ts';
@@ -115,7 +116,7 @@ export class HistoryReader {
       new HistoryGathering(this.#kernel, {
         ref,
         self: this.#team.self,
-        peers: isHere ? [] : members,
+        peers: isHere ? [] : command.skipsSlow === true ? this.#withoutSlow(members, reading) : members,
         withinMs,
         readOwn: (done) => this.#own(ref, [], done),
         done: (all) => {
@@ -135,6 +136,7 @@ export class HistoryReader {
         acceptsStale: true,
         isThorough: false,
         acceptsMiss: true,
+        skipsSlow: command.skipsSlow === true,
         respond: (reading) => {
           if (reading.kind === 'reading') answer(reading);
           else this.#withoutCurrent(ref, reading, command, respond);
@@ -190,8 +192,8 @@ export class HistoryReader {
   base(ref: KeyRef, reading: Reading, deadlineMs: number, done: (base: Base | undefined) => void): void {
     // Ignore late retries of replaced writes: they are hidden, and have older contexts.
     const siblings = distinctWrites(reading.object.siblings);
-    // A writer without any context has no common ancestor with others.
-    if (siblings.length < 2 || siblings.some(({ seen }) => seen.upper.size === 0)) {
+    // A writer that had seen no version has no common ancestor with others, whatever its marks.
+    if (siblings.length < 2 || siblings.some(({ seen }) => withoutMarks(seen).upper.size === 0)) {
       done(undefined);
       return;
     }
@@ -305,6 +307,16 @@ export class HistoryReader {
     const all = new Set([...repliers, ...primaries]);
     all.delete(this.#team.self);
     return [...all];
+  }
+
+  /** Versions travel behind file parts, so a peer with a long transfer counts as slow too. */
+  #withoutSlow(members: readonly MemberId[], { replies }: Reading): readonly MemberId[] {
+    const isPrompt = (member: MemberId): boolean => !this.#team.slowPeers.has(member) && !this.#kernel.isMoving(member);
+    const prompt = members.filter(isPrompt);
+    const hasSource = replies.some(
+      ({ member, role }) => role === 'primary' && (member === this.#team.self || prompt.includes(member)),
+    );
+    return hasSource ? prompt : members;
   }
 
   #leftMs(deadlineMs: number, atMostMs: number): number {

@@ -22,6 +22,7 @@ import type { Fencing } from '../fencing/fencing.ts';
 import type { Refusal } from '../kernel/commands.ts';
 import type { CommitResult, Kernel } from '../kernel/kernel.ts';
 import type { Departures } from '../membership/departures.ts';
+import { SLOW_AFTER_MS } from '../membership/slow-peers.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import { laneOfBucket } from '../ports.ts';
 import { Hedging } from '../quorum/hedging.ts';
@@ -37,6 +38,7 @@ import type { Dot, KeyRef, MemberId } from '../types.ts';
 import { PARTS_BUCKET } from '../buckets.ts';
 import type { Confirmations } from './confirmations.ts';
 import type { DotAllocator } from './dot-allocator.ts';
+import { extensionMs } from './part-timeout.ts';
 import { PendingReplicas } from './pending-replicas.ts';
 import { refusalOf } from './put-refusals.ts';
 import type { PutRequest } from './put-request.ts';
@@ -121,6 +123,7 @@ export class PutCoordinator {
       next: this.#next.tally(request, primaries),
       pending: new Set(),
       startedMs: this.#kernel.now.nowMs,
+      deadlineMs: this.#kernel.now.nowMs + request.timeoutMs,
       placementHash: this.#team.placementHash(),
       isSecond: tried !== undefined,
       tried,
@@ -131,8 +134,20 @@ export class PutCoordinator {
       isConcluded: false,
       isHedged: false,
     };
-    put.timers.push(this.#kernel.after(request.timeoutMs, () => this.#expire(put)));
+    this.#setTimeout(put, request.timeoutMs);
     put.stopWaiting = this.#dotAllocator.ready((counter) => this.#write(put, counter));
+  }
+
+  #setTimeout(put: Put, afterMs: number): void {
+    put.timers.push(this.#kernel.after(afterMs, () => this.#timedOut(put)));
+  }
+
+  #timedOut(put: Put): void {
+    const awaited = put.isAnswered || put.request.isForwarded === true ? [] : this.#awaitedPeers(put);
+    const moreMs = extensionMs(this.#kernel, put.request.ref, put.startedMs, awaited);
+    if (moreMs === 0) return this.#expire(put);
+    put.deadlineMs = this.#kernel.now.nowMs + moreMs;
+    this.#setTimeout(put, moreMs);
   }
 
   #write(put: Put, counter: number): void {
@@ -298,7 +313,7 @@ export class PutCoordinator {
 
   #acked(put: Put, member: MemberId): void {
     // After a pause of this machine, a buffered ack may be processed before the overdue timer.
-    if (this.#kernel.now.nowMs > put.startedMs + put.request.timeoutMs) this.#expire(put);
+    if (this.#kernel.now.nowMs > put.deadlineMs) this.#expire(put);
     put.next?.answer(member);
     if (!put.tally.answer(member)) return;
     if (put.confirmation !== undefined) this.#confirmations.confirm(put.confirmation, member);
@@ -315,11 +330,33 @@ export class PutCoordinator {
 
   #evaluate(put: Put): void {
     const verdict = put.tally.verdict();
-    const waitsForMore = put.request.w === 'any' && put.tally.isAwaiting && !put.isHedged;
+    const waitsForMore =
+      put.request.w === 'any' && put.tally.isAwaiting && !put.isHedged && !this.#hasPartsMajority(put);
     if (verdict === 'met' && !waitsForMore && !this.#next.awaits(put)) this.#answer(put);
     // Wait for the local commit, so that the refusal reports the number of copies correctly.
     if (verdict === 'impossible' && !put.tally.isOutstanding(this.#team.self)) this.#unreachable(put);
     if (!put.tally.isAwaiting && put.pending.size === 0 && put.isAnswered) this.#settle(put);
+  }
+
+  /**
+   * Whether a majority of the owners has a write to the parts bucket. No client sees its copies, and the other owners'
+   * replies may wait behind a whole file.
+   */
+  #hasPartsMajority({ request, tally, primaries }: Put): boolean {
+    if (request.ref.bucket !== PARTS_BUCKET || tally.isOutstanding(this.#team.self)) return false;
+    return tally.acksOf(({ role }) => role === 'primary') >= quorumSize('quorum', primaries.length);
+  }
+
+  /** Marks the owners that lag behind a part's quorum as slow, so that the rest of the upload avoids them. */
+  #watchLagging(put: Put): void {
+    const mark = (): void => {
+      for (const member of this.#awaitedPeers(put)) this.#team.slowPeers.add(member);
+    };
+    put.timers.push(this.#kernel.after(SLOW_AFTER_MS, mark));
+  }
+
+  #awaitedPeers({ tally }: Put): readonly MemberId[] {
+    return tally.outstanding().flatMap(({ member }) => (member === this.#team.self ? [] : member));
   }
 
   #answer(put: Put): void {
@@ -333,6 +370,7 @@ export class PutCoordinator {
     const hereOnly = w === 'any' && !elsewhere && !isAlone;
     // Peers appear online but have not acknowledged. After a crash, only a hint would record that they lack the write.
     if (hereOnly) this.#hintMissed(put);
+    if (ref.bucket === PARTS_BUCKET && put.tally.isAwaiting) this.#watchLagging(put);
     this.#kernel.emit({ kind: 'trace', event: { kind: 'write-acknowledged', evidence: evidenceOf(put, this.#team) } });
     put.request.respond({
       kind: 'written',

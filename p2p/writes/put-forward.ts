@@ -1,7 +1,11 @@
 /**
  * Forwards a write to a primary, which coordinates it. If no primary replies, a sloppy write is coordinated here as a
  * fallback. It keeps its write id, so a write that did arrive is not duplicated.
+ *
+ * Slow primaries are tried last. A narrow link looks prompt while it is idle, so a file part also moves on to the next
+ * primary once other parts have overtaken it.
  */
+import { PARTS_BUCKET } from '../buckets.ts';
 import { contextToken } from '../causality/context-token.ts';
 import { NO_RETRY } from '../causality/replaced-writes.ts';
 import { badRequest, type Refusal, type WriteOutcome } from '../kernel/commands.ts';
@@ -12,12 +16,15 @@ import { quorumSize } from '../quorum/quorum-size.ts';
 import { retryOnRingChange } from '../quorum/retry-on-ring-change.ts';
 import type { MemberId } from '../types.ts';
 import type { MessageOf } from '../wire/message.ts';
+import { extensionMs } from './part-timeout.ts';
 import type { PutCoordinator } from './put-coordinator.ts';
 import type { PutRequest } from './put-request.ts';
 import { isStrict } from './put-request.ts';
 
 /** The fraction of the remaining time that each primary gets to reply. */
 const SHARE_OF_TIME = 0.4;
+/** A smaller value says nothing about the rate of a link. */
+const LARGE_PART_BYTES = 256 * 1024;
 
 interface Forwarding {
   readonly request: PutRequest;
@@ -37,6 +44,8 @@ export class PutRouter {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
   readonly #puts: PutCoordinator;
+  /** When a large part last reached another machine within the hedge delay, which proves this device's link fast. */
+  #quickPartMs = Number.NEGATIVE_INFINITY;
 
   constructor(kernel: Kernel, team: TeamState, puts: PutCoordinator) {
     this.#kernel = kernel;
@@ -48,7 +57,8 @@ export class PutRouter {
    * Coordinates the write here if this member is a primary, and forwards it otherwise.
    * @param context The token for `request.seen`.
    */
-  route(context: string | undefined, request: PutRequest, isSecond = false): void {
+  route(context: string | undefined, asked: PutRequest, isSecond = false): void {
+    const request = isLargePart(asked) ? this.#timed(asked) : asked;
     const primaries = this.#primariesOf(request);
     if (primaries.includes(this.#team.self)) {
       this.#puts.coordinate(request);
@@ -68,6 +78,17 @@ export class PutRouter {
     );
   }
 
+  #timed(request: PutRequest): PutRequest {
+    const kernel = this.#kernel;
+    const startedMs = kernel.now.nowMs;
+    const respond: PutRequest['respond'] = (outcome) => {
+      const isQuick = kernel.now.nowMs - startedMs < kernel.config.hedgeAfterMs;
+      if (isQuick && outcome.kind === 'written' && outcome.acks > 1) this.#quickPartMs = kernel.now.nowMs;
+      request.respond(outcome);
+    };
+    return { ...request, respond };
+  }
+
   #forward(forwarding: Forwarding, primaries: readonly MemberId[]): void {
     const { request, context } = forwarding;
     const leftMs = Math.max(0, Math.floor(forwarding.startedMs + request.timeoutMs - this.#kernel.now.nowMs));
@@ -75,7 +96,7 @@ export class PutRouter {
     const alive = primaries.filter((member) => this.#team.liveness(member) === 'alive');
     // A strict write has no fallback, so suspected primaries are tried last.
     const doubted = isSloppy ? [] : primaries.filter((member) => this.#team.liveness(member) === 'suspect');
-    const [next, ...others] = [...alive, ...doubted];
+    const [next, ...others] = [...this.#team.slowPeers.last(alive, (member) => member), ...doubted];
     if (next === undefined) {
       if (isSloppy) this.#puts.coordinate({ ...request, timeoutMs: leftMs });
       else this.#retryOrRefuse(forwarding);
@@ -83,9 +104,11 @@ export class PutRouter {
     }
     const { ref, value, contentType, w, sloppy, writeId, writtenBy } = request;
     const shareMs = Math.ceil(leftMs * SHARE_OF_TIME);
-    const timer = this.#kernel.after(shareMs, () => {
+    const hasOther = alive.length > 1;
+    const stopWaiting = this.#awaitPrimary(forwarding, next, { shareMs, hasOther }, () => {
       this.#kernel.forget(id);
       this.#team.prober.probe(next);
+      this.#team.slowPeers.add(next);
       this.#forward(forwarding, others);
     });
     const imported = request.imported && {
@@ -107,7 +130,7 @@ export class PutRouter {
       imported,
     } as const;
     const id = this.#kernel.request(next, laneOfBucket(ref.bucket), message, (reply) => {
-      this.#kernel.timers.cancel(timer);
+      stopWaiting();
       const answer = reply?.kind === 'forward-put-reply' ? reply : undefined;
       forwarding.isRefused ||= answer !== undefined && isRefusal(answer);
       // One primary's refusal or full disk does not rule out the others. With `w=any`, this member is the last resort.
@@ -122,6 +145,30 @@ export class PutRouter {
     });
   }
 
+  /** Calls `giveUp` when the primary's time is over. Returns a function that cancels the wait. */
+  #awaitPrimary(
+    { request, startedMs }: Forwarding,
+    primary: MemberId,
+    { shareMs, hasOther }: { readonly shareMs: number; readonly hasOther: boolean },
+    giveUp: () => void,
+  ): () => void {
+    const kernel = this.#kernel;
+    const sentMs = kernel.now.nowMs;
+    const timedOut = (): void => {
+      const moreMs = extensionMs(kernel, request.ref, startedMs, [primary]);
+      if (moreMs > 0) timer = kernel.after(moreMs, timedOut);
+      else giveUp();
+    };
+    const { hedgeAfterMs } = kernel.config;
+    const hedge = (): void => {
+      if (this.#quickPartMs >= sentMs) giveUp();
+      else timer = kernel.after(shareMs - hedgeAfterMs, timedOut);
+    };
+    const mayHedge = hasOther && isLargePart(request) && hedgeAfterMs < shareMs;
+    let timer = mayHedge ? kernel.after(hedgeAfterMs, hedge) : kernel.after(shareMs, timedOut);
+    return () => kernel.timers.cancel(timer);
+  }
+
   /** Handles a strict write that no primary accepted. Refusing members have gossiped their view, so retry once. */
   #retryOrRefuse(forwarding: Forwarding): void {
     const { request, context } = forwarding;
@@ -134,6 +181,10 @@ export class PutRouter {
   #primariesOf({ ref }: PutRequest): readonly MemberId[] {
     return this.#team.placement.preferenceList(ref.partition, this.#team.buckets.settings(ref.bucket).n).primaries;
   }
+}
+
+function isLargePart({ ref, value }: PutRequest): boolean {
+  return ref.bucket === PARTS_BUCKET && (value?.length ?? 0) >= LARGE_PART_BYTES;
 }
 
 /** Whether the coordinator stored nothing, for example because it is not an owner in its own view. */

@@ -34,6 +34,8 @@ export interface Put {
   /** Pending owners that have not acknowledged the write. */
   readonly pending: Set<MemberId>;
   readonly startedMs: number;
+  /** When the write times out. See `part-timeout.ts`. */
+  deadlineMs: number;
   /** The placement hash when the request started. */
   readonly placementHash: Uint8Array;
   /** True if this write is the retry after a failure caused by an outdated ring. */

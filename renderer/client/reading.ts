@@ -14,15 +14,19 @@ export async function merged(
   return isOne ? readKey(client, { bucket, key }) : read;
 }
 
-/** Reads the destination of a write. An unreachable key counts as new, so any existing value survives as a sibling. */
+/**
+ * Reads the destination of a write. A key that only offline or slow devices have counts as new, and its value survives
+ * as a sibling.
+ */
 export function readTarget(client: Pick<Client, 'get'>, to: KeyName): Promise<ReadResult> {
-  return readKey(client, to).catch(newIfUnreachable);
+  return readKey(client, to, { skipsSlow: true }).catch(newIfUnreachable);
 }
 
 /** @param isBegun The user asked for a new key, which can be written even if no owner is reachable. */
 export function readOrBegin(client: Pick<Client, 'get'>, name: KeyName, isBegun: boolean): Promise<ReadResult> {
-  const read = readKey(client, name, { here: true });
-  return isBegun ? read.catch(newIfUnreachable) : read;
+  return isBegun
+    ? readKey(client, name, { here: true, r: 'one', skipsSlow: true }).catch(newIfUnreachable)
+    : readKey(client, name, { here: true });
 }
 
 function newIfUnreachable(error: unknown): ReadResult {

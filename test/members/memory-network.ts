@@ -8,7 +8,7 @@ import { ApiError } from '../../main/contract/api-error.ts';
 import { decodeInvite } from '../../p2p/libp2p/joining/invite.ts';
 import { LANE_QUEUE_MAX_BYTES, MOVING_EVERY_MS } from '../../p2p/libp2p/limits.ts';
 import type { MemberId, OutgoingFrame, PeerEvent } from '../../p2p/index.ts';
-import { Link, type LinkShape, type Pipe } from '../sim/world/link.ts';
+import { Link, type LinkShape, Pipe } from '../sim/world/link.ts';
 
 interface Connection {
   readonly peer: Host;
@@ -36,6 +36,8 @@ export class MemoryNetwork {
   readonly #hosts = new Map<string, Host>();
   /** The shaped links, by device. */
   readonly #shaped = new Map<string, Link>();
+  /** The limits of single lanes, by flow. */
+  readonly #throttled = new Map<string, Pipe>();
   #groups: readonly (readonly string[])[] = [];
 
   constructor(clock: Clock) {
@@ -63,6 +65,11 @@ export class MemoryNetwork {
     this.#shaped.get(device)?.flush();
     this.#shaped.set(device, link);
     return link;
+  }
+
+  /** Limits the bulk lane of one connection, as when TCP shares a link unevenly. */
+  throttle(from: string, to: string, bytesPerSecond: number): void {
+    this.#throttled.set(`${from} ${to} bulk`, new Pipe(this.#clock, { bytesPerSecond, delayMs: 0, queueMs: 0 }));
   }
 
   partsFor(device: string): Pick<Parts, 'startHost' | 'joinTeam'> {
@@ -139,7 +146,8 @@ export class MemoryNetwork {
         pipe.send({ flow, bytes: frame.length, isOpen, onProgress, onEnd });
     };
     const deliver = (): void => void setImmediate(() => isOpen() && peer.onFrame?.(host.member, frame));
-    pass(this.#shaped.get(host.device)?.up, () => pass(this.#shaped.get(peer.device)?.down, deliver));
+    const receive = (): void => pass(this.#shaped.get(peer.device)?.down, deliver);
+    pass(this.#throttled.get(flow), () => pass(this.#shaped.get(host.device)?.up, receive));
   }
 
   async #join(device: string, joiner: MemberId, invite: string, request: Uint8Array): Promise<Uint8Array> {

@@ -196,6 +196,8 @@ export interface ReadOptions {
   readonly here?: boolean;
   /** Returns the local copy if there is one, or fails with `OVERLOADED` if it cannot be read. For the change feed. */
   readonly ownCopy?: boolean;
+  /** Reports a missing key without waiting for slow devices. For the window, before it creates the key. Not in HTTP. */
+  readonly skipsSlow?: boolean;
 }
 
 export interface ReadResult {

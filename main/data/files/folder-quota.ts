@@ -12,7 +12,7 @@ import { listPages } from '../../base/engine/every-key.ts';
 import { hashOfBytes } from '../../base/formats/content-hash.ts';
 import { fileFactsOf } from '../../base/formats/manifest.ts';
 import { parseOrNull } from '../../base/formats/parse.ts';
-import type { Parts, PartsEngine } from './parts.ts';
+import { type Parts, type PartsEngine, PROMPT, type Reach } from './parts.ts';
 import { t } from '../../shared/messages/errors.ts';
 
 const MEGABYTE = 1_000_000;
@@ -51,7 +51,7 @@ export class FolderQuota {
    * @throws ApiError `VALUE_TOO_LARGE` if `size` exceeds it.
    */
   async mustFit(name: KeyName, size: number): Promise<number> {
-    const bytesMax = await this.#readQuotaLimit(name.bucket);
+    const bytesMax = await this.#readQuotaLimit(name.bucket, PROMPT);
     if (bytesMax === null) return Infinity;
     const room = Math.max(0, bytesMax - (await this.#sumBucketSizes(name)).bytes);
     if (size > room)
@@ -67,8 +67,8 @@ export class FolderQuota {
     return room;
   }
 
-  async #readQuotaLimit(bucket: string): Promise<number | null> {
-    return parseOrNull(LIMIT, (await this.#parts.reachableNote(noteOf(bucket)))?.facts)?.bytesMax ?? null;
+  async #readQuotaLimit(bucket: string, reach?: Reach): Promise<number | null> {
+    return parseOrNull(LIMIT, (await this.#parts.reachableNote(noteOf(bucket), reach))?.facts)?.bytesMax ?? null;
   }
 
   /** Sums the sizes of the bucket's values, except the one under `key`. */

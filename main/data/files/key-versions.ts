@@ -5,7 +5,7 @@ import { executeWithRetry, expectWithRetry } from '../../base/engine/backoff.ts'
 import type { Engine } from '../../base/engine/engine.ts';
 import { expect } from '../../base/engine/outcomes.ts';
 import { type Manifest, manifestsIn } from '../../base/formats/manifest.ts';
-import type { Parts } from './parts.ts';
+import type { Parts, Reach } from './parts.ts';
 import { HOUR_MS } from '../../shared/time-of-day.ts';
 
 export interface SweeperInit {
@@ -43,11 +43,11 @@ export async function versionsUnder(
   engine: Pick<Engine, 'execute' | 'clock'>,
   { bucket, key }: KeyName,
   r: 'one' | 'quorum',
-  how: { readonly sloppy?: false } = {},
+  { skipsSlow = false, ...how }: Reach & { readonly sloppy?: false } = {},
 ): Promise<KeyVersions> {
-  const get = { kind: 'get', bucket, key, r, acceptsMiss: true, ...how } as const;
+  const get = { kind: 'get', bucket, key, r, acceptsMiss: true, skipsSlow, ...how } as const;
   const { siblings } = await expectWithRetry(engine, get, 'read');
-  const history = { kind: 'history', bucket, key, withOlder: true, ...(r === 'one' && { r }) } as const;
+  const history = { kind: 'history', bucket, key, withOlder: true, skipsSlow, ...(r === 'one' && { r }) } as const;
   const past = await executeWithRetry(engine, history);
   // The reachable owners have no trace of the key, not even a tombstone.
   if (past.kind === 'unreachable' && past.silent !== undefined && past.silent.length > 0)

@@ -3,7 +3,7 @@
  *
  * The bucket is last-write-wins, so parts are written and deleted without being read first.
  */
-import { createHash } from 'node:crypto';
+import { createHash, randomUUID } from 'node:crypto';
 import {
   type ExportOutcome,
   type IndexEntry,
@@ -36,7 +36,16 @@ export interface Writing {
   readonly w?: 'any' | number;
   /** True once other parts of the file have been written. The write then retries while devices are briefly offline. */
   readonly isAwaited: boolean;
+  /** Shared by the caller's own retries of the write. */
+  readonly writeId?: string;
 }
+
+export interface Reach {
+  /** Treats slow devices as offline where a quorum does not need them. For uploads, never for garbage collection. */
+  readonly skipsSlow?: boolean;
+}
+
+export const PROMPT: Reach = { skipsSlow: true };
 
 export interface Note {
   /** The parsed JSON, not yet validated. */
@@ -97,8 +106,8 @@ export class Parts {
   }
 
   /** @throws ApiError `QUORUM_UNREACHABLE`, `STORE_READ_ONLY`. */
-  async write(key: string, bytes: Uint8Array, { isAwaited, ...w }: Writing): Promise<void> {
-    await this.#put({ key, value: bytes, contentType: PART_TYPE, ...w }, isAwaited ? WAITS_MS : []);
+  async write(key: string, bytes: Uint8Array, { isAwaited, ...how }: Writing): Promise<void> {
+    await this.#put({ key, value: bytes, contentType: PART_TYPE, ...how }, isAwaited ? WAITS_MS : []);
   }
 
   /**
@@ -195,8 +204,8 @@ export class Parts {
   }
 
   /** Reads a note from the reachable devices. */
-  async reachableNote(key: string): Promise<Note | undefined> {
-    const command = { kind: 'get', bucket: PARTS_BUCKET, key } as const;
+  async reachableNote(key: string, reach: Reach = {}): Promise<Note | undefined> {
+    const command = { kind: 'get', bucket: PARTS_BUCKET, key, ...reach } as const;
     const first = await executeWithRetry(this.#engine, command);
     const outcome =
       first.kind === 'unreachable' ? await executeWithRetry(this.#engine, { ...command, r: 'one' }) : first;
@@ -292,17 +301,21 @@ export class Parts {
     if (!isSetUp()) expect(outcome, 'settings');
   }
 
-  /** Tries a strict quorum first, because fallbacks would only have to hand the part off again. */
+  /**
+   * Tries a strict quorum first, because fallbacks would only have to hand the part off again. All attempts have one
+   * write id: owners with different versions of a part would fetch it from each other to compare them.
+   */
   async #put(
     what: {
       readonly key: string;
       readonly value: Uint8Array | undefined;
       readonly contentType: string;
       readonly w?: NonNullable<Writing['w']>;
+      readonly writeId?: string;
     },
     waitsMs: readonly number[],
   ): Promise<void> {
-    const command = { kind: 'put', bucket: PARTS_BUCKET, ...what } as const;
+    const command = { kind: 'put', bucket: PARTS_BUCKET, writeId: randomUUID(), ...what } as const;
     const written = await this.#writes.take(() =>
       executeWithRetry(this.#engine, { ...command, sloppy: false, timeoutMs: OWNERS_TIMEOUT_MS }),
     );

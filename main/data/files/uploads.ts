@@ -51,6 +51,14 @@ interface OfUpload {
   readonly generation?: string | undefined;
 }
 
+interface SentPart extends OfUpload {
+  readonly offset: number;
+  readonly bytes: Uint8Array;
+  readonly w?: 'any';
+  /** Shared by a write and its offline fallback. */
+  readonly writeId?: string;
+}
+
 interface SentParts extends OfUpload {
   readonly size: number;
   readonly contentType: string;
@@ -136,17 +144,18 @@ export class Uploads {
   }
 
   /** @returns the part's hash. @throws ApiError `BAD_REQUEST`, `NOT_FOUND`, `QUORUM_UNREACHABLE`, `STORE_READ_ONLY`. */
-  async storePart(
-    name: KeyName,
-    { offset, bytes, w, ...of }: OfUpload & { readonly offset: number; readonly bytes: Uint8Array; readonly w?: 'any' },
-  ): Promise<Buffer> {
+  async storePart(name: KeyName, { offset, bytes, w, writeId, ...of }: SentPart): Promise<Buffer> {
     const upload = await this.#resolveUploadName(name, of);
     const { bytesMax } = cutOf(upload);
     if (bytes.length === 0 || bytes.length > bytesMax)
       throw new ApiError('BAD_REQUEST', `bytes: a part has 1 to ${bytesMax}`);
     const hash = sha256(bytes);
     const part = { key: keyIn(upload, offset, hash), size: bytes.length, hash };
-    await this.#writePart(upload.id, part, bytes, { ...(w && { w }), isAwaited: false });
+    await this.#writePart(upload.id, part, bytes, {
+      ...(w && { w }),
+      ...(writeId !== undefined && { writeId }),
+      isAwaited: false,
+    });
     return hash;
   }
 

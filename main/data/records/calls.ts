@@ -99,6 +99,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
       timeoutMs: optional(timeoutMs),
       here: optionalFlag,
       ownCopy: optionalFlag,
+      skipsSlow: optionalFlag,
     }),
     phone: true,
     scoped: readWithin,

@@ -18,7 +18,7 @@ import { newId } from '../file-ids.ts';
 import { versionsUnder } from '../key-versions.ts';
 import { HOUR_MS } from '../../../shared/time-of-day.ts';
 import { asUploaded, type Keeping, type Kept, type Layout, type Upload, type UploadName } from '../layout.ts';
-import { partGone, type Parts, type PartsEngine } from '../parts.ts';
+import { partGone, type Parts, type PartsEngine, PROMPT, type Reach } from '../parts.ts';
 import { type HomeLevel, newGeneration } from './home.ts';
 import {
   BROKE_NOTE,
@@ -56,7 +56,7 @@ export class ChunkedLayout implements Layout {
    * @param level Is raised for a new generation, if possible.
    */
   async open(name: KeyName, start: string | undefined, shares: boolean, level?: HomeLevel): Promise<Upload> {
-    const versions = await this.#versions(name);
+    const versions = await this.#versions(name, PROMPT);
     const held = start === undefined ? undefined : await this.#findHold(start, shares ? versions : []);
     // A finished upload has no hold. If its client has missed the answer, a retry must produce the same manifest.
     const isOwn = (part: StoredPart): boolean => start !== undefined && generationOf(part).startsWith(start);
@@ -155,8 +155,8 @@ export class ChunkedLayout implements Layout {
   }
 
   /** The format 2 versions of a key. Unreachable versions only cost the sharing of their parts. */
-  async #versions(name: KeyName): Promise<readonly Manifest[]> {
-    const ask = (r: 'quorum' | 'one') => unlessUnreachable(versionsUnder(this.#engine, name, r));
+  async #versions(name: KeyName, reach: Reach = {}): Promise<readonly Manifest[]> {
+    const ask = (r: 'quorum' | 'one') => unlessUnreachable(versionsUnder(this.#engine, name, r, reach));
     const versions = (await ask('quorum')) ?? (await ask('one'));
     return versions?.manifests.filter(({ format }) => format === 2) ?? [];
   }
