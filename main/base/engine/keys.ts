@@ -1,5 +1,6 @@
 /** The way in which features read and write keys. Requests are retried while the engine is overloaded. */
 import { randomUUID } from 'node:crypto';
+import { isInternalBucket } from '../../../p2p/index.ts';
 import type { Command, ExportOutcome, HistoryOutcome, Outcome, ReadOutcome, WriteOutcome } from '../../../p2p/index.ts';
 import type { KeyName, WriteResult } from '../../contract/index.ts';
 import { decodeManifest, type Manifest } from '../formats/manifest.ts';
@@ -24,7 +25,10 @@ export interface KeysOptions {
   readonly journal?: EngineStep | undefined;
   /** Required by code that copies versions between keys, because a version may be a large file. */
   readonly files?: FileKeeper | undefined;
-  /** `first-reply` waits for no quorum. `local` prefers this device's copy in buckets that every device stores. */
+  /**
+   * `first-reply` waits for no quorum. `prompt` also treats slow owners as offline, except in internal buckets. `local`
+   * prefers this device's copy in buckets that every device stores.
+   */
   readonly reads?: keyof typeof READS;
   readonly timeoutMs?: number | undefined;
   /** Admits the commands of one event loop turn together. A command's `batch` joins that command's batch. */
@@ -56,6 +60,12 @@ const SKIP_QUORUM_MS = 5_000;
 const READS = {
   'first-reply': (command, next) =>
     next.execute(command.kind === 'get' || command.kind === 'history' ? { ...command, r: 'one' } : command),
+  prompt: (command, next) =>
+    next.execute(
+      command.kind === 'get' || command.kind === 'history'
+        ? { ...command, r: 'one', skipsSlow: !isInternalBucket(command.bucket) }
+        : command,
+    ),
   local: (command, next) =>
     next.execute(
       command.kind === 'get' && next.bucketSettings(command.bucket).n === 'all'

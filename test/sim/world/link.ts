@@ -3,8 +3,8 @@
  *
  *     flows ─► take turns, a segment each ─► queue ─► rate ─► delay ─► arrival
  *
- * A full queue holds the senders back, as TCP does. A small frame thus waits for the earlier frames of its own flow, and
- * for one queue of other flows' bytes.
+ * A full queue holds the senders back, as TCP does. A small frame thus waits for the earlier frames of its own flow,
+ * and for one queue of other flows' bytes.
  */
 
 export interface LinkShape {

@@ -10,7 +10,7 @@ import { writeKind } from '../../../../p2p/write-id.ts';
 import { unlessRefused, unlessUnreachable } from '../../../base/engine/outcomes.ts';
 import { isSetUp, setUp } from '../../../base/engine/internal-buckets.ts';
 import { openKeys } from '../../../base/engine/keys.ts';
-import { type EngineStep, type KeyEngine, withSteps } from '../../../base/engine/steps.ts';
+import type { EngineStep, KeyEngine } from '../../../base/engine/steps.ts';
 import { hasSameValue } from '../../../base/formats/values.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { TeamLevel } from '../../../team/level.ts';
@@ -49,11 +49,9 @@ export function markOrigins(level: Pick<TeamLevel, 'isAt' | 'reach'>): EngineSte
   async function marked(next: KeyEngine, put: Put, seen: CausalContext, marksOf: typeof deletionMarks) {
     if (!isLive(put)) await level.reach('acts');
     if (!(await level.reach('origins'))) return next.execute(put);
-    const keys = openKeys(withSteps(next, [skippingSlowOwners(put)]), {
-      reads: 'first-reply',
-      timeoutMs: put.timeoutMs,
-      batched: put.batch,
-    });
+    // A slow owner may have the only copy of the version that identifies an undeleted record.
+    const reads = isUndelete(put) ? 'first-reply' : 'prompt';
+    const keys = openKeys(next, { reads, timeoutMs: put.timeoutMs, batched: put.batch });
     // If reads are refused, the write's own outcome tells the caller why.
     const marks = await marksOf(movePortsOf(keys), put, seen).catch((error: unknown) => {
       if (error instanceof ApiError) return EMPTY_CONTEXT;
@@ -72,20 +70,6 @@ export function markOrigins(level: Pick<TeamLevel, 'isAt' | 'reach'>): EngineSte
     if (isBlind) return isLive(put) && level.isAt('origins') ? marked(next, put, seen, blindMarks) : next.execute(put);
     if (!isLive(put)) return marked(next, put, seen, deletionMarks);
     return hasOpenDeletion(seen) ? marked(next, put, seen, marksOverDeletion) : next.execute(put);
-  };
-}
-
-/**
- * Reads the put's key from the local copy and the prompt owners, as if the slow ones were offline. An undelete waits for
- * all of them, because a slow one may have the only copy of the version that identifies its record.
- */
-function skippingSlowOwners(put: Put): EngineStep {
-  const isUndelete = put.writeId !== undefined && writeKind(put) === 'revive';
-  return (command, next) => {
-    const isRead = command.kind === 'get' || command.kind === 'history';
-    return next.execute(
-      isRead && command.bucket === put.bucket && !isUndelete ? { ...command, skipsSlow: true } : command,
-    );
   };
 }
 
@@ -159,7 +143,7 @@ async function restoringMarks(
 ): Promise<CausalContext | undefined> {
   const { own, others } = splitVersions(lineage, seen, versions);
   const isSame = (version: ReadSibling): boolean => hasSameValue(version, put);
-  if (put.writeId !== undefined && writeKind(put) === 'revive') {
+  if (isUndelete(put)) {
     const other = own.some(isSame) ? undefined : others.find(isSame);
     const origin = other && (await resolveRecordOrigin(ports, put, other));
     return origin === undefined
@@ -177,6 +161,10 @@ async function readHistoryOrEmpty(
   { bucket, key }: Put,
 ): Promise<Pick<HistoryOutcome, 'siblings' | 'versions'>> {
   return (await unlessUnreachable(keys.history({ bucket, key }))) ?? { siblings: [], versions: [] };
+}
+
+function isUndelete(put: Put): put is Put & { readonly writeId: string } {
+  return put.writeId !== undefined && writeKind(put) === 'revive';
 }
 
 function attemptOf(put: Put, versions: readonly ReadSibling[]): ReadSibling | undefined {
