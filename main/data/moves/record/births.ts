@@ -49,7 +49,9 @@ export function markOrigins(level: Pick<TeamLevel, 'isAt' | 'reach'>): EngineSte
   async function marked(next: KeyEngine, put: Put, seen: CausalContext, marksOf: typeof deletionMarks) {
     if (!isLive(put)) await level.reach('acts');
     if (!(await level.reach('origins'))) return next.execute(put);
-    const keys = openKeys(next, { reads: 'first-reply', timeoutMs: put.timeoutMs, batched: put.batch });
+    // A slow owner may have the only copy of the version that identifies an undeleted record.
+    const reads = isUndelete(put) ? 'first-reply' : 'prompt';
+    const keys = openKeys(next, { reads, timeoutMs: put.timeoutMs, batched: put.batch });
     // If reads are refused, the write's own outcome tells the caller why.
     const marks = await marksOf(movePortsOf(keys), put, seen).catch((error: unknown) => {
       if (error instanceof ApiError) return EMPTY_CONTEXT;
@@ -141,7 +143,7 @@ async function restoringMarks(
 ): Promise<CausalContext | undefined> {
   const { own, others } = splitVersions(lineage, seen, versions);
   const isSame = (version: ReadSibling): boolean => hasSameValue(version, put);
-  if (put.writeId !== undefined && writeKind(put) === 'revive') {
+  if (isUndelete(put)) {
     const other = own.some(isSame) ? undefined : others.find(isSame);
     const origin = other && (await resolveRecordOrigin(ports, put, other));
     return origin === undefined
@@ -159,6 +161,10 @@ async function readHistoryOrEmpty(
   { bucket, key }: Put,
 ): Promise<Pick<HistoryOutcome, 'siblings' | 'versions'>> {
   return (await unlessUnreachable(keys.history({ bucket, key }))) ?? { siblings: [], versions: [] };
+}
+
+function isUndelete(put: Put): put is Put & { readonly writeId: string } {
+  return put.writeId !== undefined && writeKind(put) === 'revive';
 }
 
 function attemptOf(put: Put, versions: readonly ReadSibling[]): ReadSibling | undefined {
