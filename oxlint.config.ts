@@ -96,7 +96,7 @@ const PLAIN_WRITERS = [
   'main/data/files/local/copy-folder.ts',
   'main/data/search/{block-file,encrypted-sqlite,index-file}.ts',
   // Their files hold nothing of the team's content, and most are read without the key.
-  'main/base/device/{data-dir,folder-keys,machine-id}.ts',
+  'main/base/device/{data-dir,folder-keys,machine-id,own-machine}.ts',
   'main/exchange/backup/archive.ts',
   'main/server/{encryption/settle,member/member-group}.ts',
   'main/desktop/{autostart,log-file,settings,storage-eraser,window}.ts',

@@ -56,6 +56,7 @@ export type { JoinerNames } from './pairing/messages.ts';
 export { keyRef, partitionOfKey } from './ring/position.ts';
 export { TOKENS_PER_WEIGHT } from './ring/virtual-nodes.ts';
 export type { CollectionSnapshot as ReapingSnapshot } from './tombstones/tombstone-collector.ts';
+export type { SafetySnapshot } from './handoff/safety.ts';
 export type { WritesSnapshot } from './writes/confirmations.ts';
 export { contextOfToken, dotInToken, foreignActor, foreignContext } from './writes/client-context.ts';
 export { FAILOVER_MARK } from './causality/replaced-writes.ts';

@@ -431,6 +431,14 @@ With --json and empty input, "on" only prints the words. Repeat it with the word
     options: ['name', 'person', 'same-person'],
     load: async () => (await import('./team/team-commands.ts')).names,
   }),
+  defineCommand('machine', {
+    words: '[own|reset]',
+    does: 'show or change the machine id of this member',
+    more: `  ringleaf machine         show the id; members with the same id share one copy
+  ringleaf machine own     take an id of its own, on a computer cloned from an image
+  ringleaf machine reset   use the id of the computer, or of --machine, again`,
+    load: async () => (await import('./team/machine-command.ts')).machine,
+  }),
   defineCommand('leave', {
     does: 'hand over all data, then leave the team',
     options: ['force'],

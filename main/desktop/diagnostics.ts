@@ -74,7 +74,10 @@ function redactedStatus(status: unknown): unknown {
     ? picked(status['closing'], ['verdict', 'isSafe', 'underWay', 'unconfirmed', 'hereOnly', 'inherited'])
     : null;
   const warnings = Array.isArray(status['warnings']) ? status['warnings'].length : 0;
-  return { ...shown, team, membership, disk, closing, warnings };
+  const safety = isRecord(status['safety'])
+    ? { safety: picked(status['safety'], ['verdict', 'isSafe', 'underWay', 'unconfirmed', 'hereOnly']) }
+    : {};
+  return { ...shown, team, membership, disk, closing, ...safety, warnings };
 }
 
 /** Drops the texts of the findings, which contain member names. Dials are listed by member id. */

@@ -28,7 +28,7 @@ const statusSchema = v.object({
   quarantine: v.nullish(v.string()),
   converting: v.optional(v.object({})),
   windowKeys: v.optional(v.object({ current: v.nullable(v.string()) })),
-  closing: v.object({
+  safety: v.object({
     verdict: v.string(),
     isSafe: v.boolean(),
     words: v.string(),
@@ -69,7 +69,7 @@ export function toDesktopFacts({ phase, status, conflicts, safeModeReason }: Mem
     alive: status?.counts.alive ?? 0,
     waiting: hintsOf(status),
     isFetching: status?.membership?.status === 'joining',
-    notSafe: status === null || status.closing.isSafe ? null : closingText(status.closing).words,
+    notSafe: status === null || status.safety.isSafe ? null : closingText(status.safety).words,
     ...(status?.converting && { isConverting: true }),
     problem: problemOf(status, safeModeReason),
   };
@@ -88,11 +88,11 @@ const memberSchema = v.object({ memberId: v.string(), liveness: v.string(), self
 export function waitingOf(status: ParsedStatus, members: unknown): Waiting {
   const known = parseOrNull(v.array(memberSchema), members) ?? [];
   const reachable = known.some(({ memberId, liveness }) => liveness === 'alive' && (status.hints[memberId] ?? 0) > 0);
-  const { verdict, isSafe, underWay } = status.closing;
-  const { words, detail } = closingText(status.closing);
+  const { verdict, isSafe, underWay } = status.safety;
+  const { words, detail } = closingText(status.safety);
   const waiting = {
     underWay,
-    isSafe,
+    isSafe: isSafe || verdict === 'one-copy',
     isReadOnly: verdict === 'read-only',
     hints: hintsOf(status),
     reachable,

@@ -22,11 +22,11 @@ export const SIGTERM_DEADLINE_MS = 4_000;
 /** How long to wait for a member that does not report its status. */
 export const ANSWER_MAX_MS = 2_000;
 
-/** The reasons to keep running, taken from the member's `closing` status. */
+/** The reasons to keep running, taken from the member's `safety` status. */
 export interface Waiting {
   /** Writes that are being replicated. */
   readonly underWay: number;
-  /** True if local writes are on enough other machines, or there are no other members. */
+  /** True if local writes are safe, or if the team has no place for another copy, so that waiting is pointless. */
   readonly isSafe: boolean;
   /** True if the disk rejects writes, in which case waiting is pointless. */
   readonly isReadOnly: boolean;

@@ -18,6 +18,10 @@ import { lastContacts, type MessageOf } from '../wire/message.ts';
 import { askEach } from '../kernel/ask-each.ts';
 
 const ROW = 'self/last-contacts/1';
+/** Batches the writes, since a large team may lose many members at once. */
+const SAVE_AFTER_MS = 1_000;
+/** After a crash, the last contact with a member that was online is too early by at most this. */
+const SAVE_EVERY_MS = 5 * 60_000;
 
 type LastContact = MessageOf<'roll-call-reply'>['contacts'][number];
 
@@ -26,6 +30,9 @@ export class Absences {
   readonly #team: TeamState;
   readonly #fencing: Fencing;
   readonly #contacts = new Map<MemberId, LastContact>();
+  /** When each member's last message arrived, since the start. Cheaper to update than a contact. */
+  readonly #heardAt = new Map<MemberId, number>();
+  #isSaveDue = false;
   /** Set by a roll call. Before it, a device that was off itself would report all of its peers. */
   #checkedAt = Number.NEGATIVE_INFINITY;
 
@@ -39,6 +46,27 @@ export class Absences {
     const rows = remembered.filter(({ name }) => name === ROW).map(({ bytes }) => bytes);
     const stored = decodeEach(this.#kernel, this.#team.self, rows, (bytes) => lastContacts.read(new ByteReader(bytes)));
     for (const contact of stored.flat()) this.#contacts.set(contact.member, contact);
+    this.#kernel.after(SAVE_EVERY_MS, () => this.#saveRegularly());
+  }
+
+  /** Milliseconds since this device or a teammate last saw the member. `undefined` if none is known to have. */
+  sinceSeenMs(member: MemberId): number | undefined {
+    const { at, isSeen } = this.#contactOf(member);
+    return isSeen ? Math.round(this.#kernel.calendar.latestMs - at) : undefined;
+  }
+
+  /** Call for each message. The failure detector's times do not serve, because a start or a sleep resets them. */
+  heard(member: MemberId): void {
+    if (!this.#team.detector.mayBeLate(member)) this.#heardAt.set(member, this.#kernel.calendar.latestMs);
+  }
+
+  disconnected(): void {
+    if (this.#isSaveDue) return;
+    this.#isSaveDue = true;
+    this.#kernel.after(SAVE_AFTER_MS, () => {
+      this.#isSaveDue = false;
+      this.save();
+    });
   }
 
   /** The members that nobody has seen for as long as a tombstone is kept. Longest absence first. */
@@ -60,7 +88,7 @@ export class Absences {
 
   signedOff(member: MemberId, { signOff }: MessageOf<'sign-off'>): void {
     this.#contacts.set(member, { member, at: this.#kernel.calendar.latestMs, isSeen: true, signOff });
-    this.#save();
+    this.save();
   }
 
   answer(from: MemberId, { id, members }: MessageOf<'roll-call'>): void {
@@ -76,10 +104,10 @@ export class Absences {
       const reports = new Map([[this.#team.self, this.#report(members)]]);
       for (const [peer, reply] of replies) if (reply.kind === 'roll-call-reply') reports.set(peer, reply.contacts);
       for (const contact of [...reports.values()].flat()) this.#merge(contact);
-      for (const member of this.#team.others()) if (this.#team.liveness(member) === 'alive') this.seen(member);
+      this.#seeOnline();
       // A device that reaches none of several peers may be the absent one itself.
       if (peers.length > 0 || members.length <= 1) this.#checkedAt = this.#kernel.calendar.earliestMs;
-      if (this.#contacts.size > 0) this.#save();
+      this.save();
       done(members.filter((member) => this.#isCovered(member, reports)));
     });
   }
@@ -94,14 +122,15 @@ export class Absences {
   #contactOf(member: MemberId): LastContact {
     const now = this.#kernel.calendar.latestMs;
     const known = this.#contacts.get(member) ?? { member, at: now, isSeen: false, signOff: undefined };
-    return { ...known, at: Math.min(known.at, now) };
+    const heardAt = this.#heardAt.get(member);
+    const isLater = heardAt !== undefined && (!known.isSeen || heardAt > known.at);
+    return { ...known, at: Math.min(isLater ? heardAt : known.at, now), isSeen: known.isSeen || isLater };
   }
 
   /** A store that may have lost rows reports no sign-offs. */
   #report(members: readonly MemberId[]): readonly LastContact[] {
     const isSound = !this.#fencing.isQuarantined && !this.#fencing.clones.isStale;
-    for (const member of members)
-      if (this.#team.isPeer(member) && this.#team.liveness(member) === 'alive') this.seen(member);
+    this.#seeOnline(members.filter((member) => this.#team.isPeer(member)));
     return members.map((member) => ({ ...this.#contactOf(member), ...(!isSound && { signOff: undefined }) }));
   }
 
@@ -131,11 +160,28 @@ export class Absences {
     return witnesses[0]?.classes.every((n) => used.has(n) && isClassCovered(n)) ?? false;
   }
 
-  #save(): void {
+  /**
+   * In a large team, most members are online without sending anything to this one. A connection from before a sleep
+   * proves nothing.
+   */
+  #seeOnline(members = this.#team.others()): void {
+    for (const member of members)
+      if (this.#team.liveness(member) === 'alive' && !this.#team.detector.mayBeLate(member)) this.seen(member);
+  }
+
+  #saveRegularly(): void {
+    this.#seeOnline();
+    if (this.#team.alivePeers().length > 0) this.save();
+    this.#kernel.after(SAVE_EVERY_MS, () => this.#saveRegularly());
+  }
+
+  save(): void {
+    for (const member of this.#heardAt.keys()) this.#contacts.set(member, this.#contactOf(member));
+    if (this.#contacts.size === 0) return;
     for (const member of this.#contacts.keys()) if (!this.#team.isPeer(member)) this.#contacts.delete(member);
     const writer = new ByteWriter();
     lastContacts.write(writer, [...this.#contacts.values()].slice(0, MEMBERS_IN_LIST));
-    // If the commit fails, the next roll call rewrites the row.
+    // If the commit fails, the next save rewrites the row.
     this.#kernel.commit([{ kind: 'meta', name: ROW, bytes: writer.finish() }], () => undefined);
   }
 }

@@ -17,10 +17,13 @@ import type { MemberId } from '../types.ts';
 import { PARTS_BUCKET } from '../buckets.ts';
 import type { Confirmations } from '../writes/confirmations.ts';
 import { askEach } from '../kernel/ask-each.ts';
+import type { Absences } from './absences.ts';
+import type { Safety } from './safety.ts';
 
 /** Together, these bound the delay of a shutdown. */
 const COMPARE_MS = 750;
 const DELIVER_MS = 250;
+const SAVE_MS = 250;
 const PEERS_AT_ONCE = 16;
 
 interface SignOffParts {
@@ -30,13 +33,21 @@ interface SignOffParts {
   readonly members: LocalMember;
   readonly antiEntropy: AntiEntropy;
   readonly confirmations: Confirmations;
+  readonly absences: Absences;
+  readonly safety: Safety;
 }
 
+/** Also saves what the next start cannot learn from its peers. */
 export function signOff(
   parts: SignOffParts,
   { isSleep = false }: { readonly isSleep?: boolean },
   done: () => void,
 ): void {
+  parts.absences.save();
+  tellPeers(parts, isSleep, () => parts.safety.save(parts.kernel.within<void>(SAVE_MS, undefined, done)));
+}
+
+function tellPeers(parts: SignOffParts, isSleep: boolean, done: () => void): void {
   const { kernel, team, fencing, members, confirmations } = parts;
   const isSource = !team.isCopyOnly && !fencing.isQuarantined && !fencing.clones.isStale;
   if (!isSource || team.alivePeers().length === 0) return done();

@@ -150,6 +150,8 @@ export type Command =
   | { readonly kind: 'recover'; readonly signer: Signer }
   /** Sets the names of this device and its user. */
   | { readonly kind: 'rename'; readonly name: string; readonly person: string | undefined }
+  /** Sets the machine id of this device, which changes the ring. The outcome is `renamed`. */
+  | { readonly kind: 'set-machine'; readonly machine: string }
   | { readonly kind: 'set-bucket'; readonly bucket: BucketName; readonly settings: Partial<BucketSettings> }
   /**
    * Reads a key's full state for a backup, from every online primary and at least a majority. With `acceptsStale`, any

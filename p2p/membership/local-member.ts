@@ -9,7 +9,13 @@
 import type { AccessDigest } from '../access/access-log.ts';
 import type { RecoveryKey } from '../access/recovery-keys.ts';
 import { decodeStatements } from '../access/statement.ts';
-import { INCARNATION_MAX, MEMBER_NAME_BYTES_MAX, RENAMES_PER_BOOT, SLEEPS_PER_BOOT } from '../bounds.ts';
+import {
+  INCARNATION_MAX,
+  MACHINE_BYTES_MAX,
+  MEMBER_NAME_BYTES_MAX,
+  RENAMES_PER_BOOT,
+  SLEEPS_PER_BOOT,
+} from '../bounds.ts';
 import { utf8Encode } from '../bytes/utf8.ts';
 import { badRequest, type Outcome, type Refusal } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -64,7 +70,7 @@ export interface MemberSnapshot extends PeerStatsSnapshot {
   readonly record: MemberRecord;
   readonly liveness: Liveness;
   readonly heartbeat: number;
-  /** Milliseconds since the last contact. `undefined` if there was none, and for this member. */
+  /** The silence that the failure detector counts, in ms. A start or a sleep resets it. `undefined` for this member. */
   readonly lastHeardMs: number | undefined;
   readonly partitionsOwned: number;
   readonly address: string | undefined;
@@ -281,13 +287,23 @@ export class LocalMember {
   rename({ name, person }: Naming): Outcome {
     if (!isFit(name, person)) return badRequest('no name of a device or of a person');
     if (name === this.#profile.name && person === this.#profile.person) return { kind: 'renamed' };
+    return this.#changeProfile({ name, person });
+  }
+
+  /** Publishes a new machine id, unless it is unchanged. */
+  setMachine(machine: MachineId): Outcome {
+    if (machine === '' || utf8Encode(machine).length > MACHINE_BYTES_MAX) return badRequest('no machine id');
+    return machine === this.#profile.machine ? { kind: 'renamed' } : this.#changeProfile({ machine });
+  }
+
+  #changeProfile(change: Partial<OwnProfile>): Outcome {
     if (this.#renamings >= RENAMES_PER_BOOT)
       return {
         kind: 'overloaded',
         message: 'the name was changed too often since the start; start this member again first',
       };
     this.#renamings += 1;
-    this.#profile = { ...this.#profile, name, person };
+    this.#profile = { ...this.#profile, ...change };
     if (this.#team.departed === undefined) this.#declare(this.#status);
     return { kind: 'renamed' };
   }

@@ -13,6 +13,7 @@ import type { Fencing } from '../fencing/fencing.ts';
 import type { LiveTyping } from '../gossip/live-typing.ts';
 import type { MergePresence } from '../gossip/merge-presence.ts';
 import type { Absences } from '../handoff/absences.ts';
+import type { Safety } from '../handoff/safety.ts';
 import { signOff } from '../handoff/sign-off.ts';
 import {
   badRequest,
@@ -84,6 +85,7 @@ export interface ClientParts {
   readonly absences: Absences;
   readonly dotAllocator: DotAllocator;
   readonly confirmations: Confirmations;
+  readonly safety: Safety;
   readonly mergePresence: MergePresence;
   readonly liveTyping: LiveTyping;
   readonly pace: { readonly reads: PartPacer; readonly writes: PartPacer };
@@ -111,6 +113,7 @@ type TeamCommand = CommandOf<
   | 'set-recovery-key'
   | 'recover'
   | 'rename'
+  | 'set-machine'
   | 'sign-off'
   | 'resume'
   | 'roll-call'
@@ -316,6 +319,8 @@ export class ClientRequests {
         return this.#parts.members.grants.recover(command.signer, respond);
       case 'rename':
         return respond(this.#parts.members.rename(command));
+      case 'set-machine':
+        return respond(this.#parts.members.setMachine(command.machine));
     }
   }
 

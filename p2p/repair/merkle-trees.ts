@@ -52,6 +52,11 @@ export class MerkleTrees {
     this.#startedMs = this.#kernel.now.nowMs;
   }
 
+  /** Grows with every change of the store's keys. */
+  get changes(): number {
+    return this.#changes;
+  }
+
   changed(partition: PartitionId): void {
     this.#changes += 1;
     this.#changedMs.set(partition, this.#kernel.now.nowMs);

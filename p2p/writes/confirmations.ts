@@ -2,7 +2,8 @@
  * Tracks which local writes have reached enough other machines, to tell whether the device is safe to shut down.
  *
  * Enough is the bucket's `w`, or all other owners if there are fewer. Only unconfirmed writes are remembered; a write
- * that reaches its quorum immediately costs a few counters.
+ * that reaches its quorum immediately costs a few counters. A write is safe sooner: once it has met `w`, counting the
+ * local copy, and is on another machine.
  *
  *     begin ─► acks ─► enough ──────────────► forgotten
  *                └──► settled, not enough ──► remembered by key ─► confirmed later ─► forgotten
@@ -12,7 +13,7 @@
  *
  * Invariant: an ack covers the whole object, so one entry per key suffices, for the latest write. A peer may have seen
  * that write replaced elsewhere without ever seeing its local siblings, so the entry lists those too. The state is in
- * memory only; after a restart, unconfirmed writes show only as hints.
+ * memory only; `handoff/safety.ts` covers what it forgets.
  */
 import type { CausalContext } from '../causality/causal-context.ts';
 import { covers, EMPTY_CONTEXT } from '../causality/causal-context.ts';
@@ -36,6 +37,8 @@ export interface Confirmation {
   readonly order: number;
   /** The number of other machines required. */
   wanted: number;
+  /** The number of other machines with which the write is safe. */
+  safeWith: number;
   isOpen: boolean;
 }
 
@@ -49,6 +52,9 @@ export interface WritesSnapshot {
   /** False if there were too many to track. */
   readonly isWhole: boolean;
 }
+
+/** Like `WritesSnapshot`, but counts only the writes that are not safe. */
+export type UnsafeWrites = Omit<WritesSnapshot, 'isWhole'>;
 
 /** Most keys to track: about 10 MB. */
 export const UNCONFIRMED_MAX = 10_000;
@@ -67,6 +73,7 @@ export class Confirmations {
   #order = 0;
   #underWay = 0;
   #isWhole = true;
+  #untracked = 0;
 
   constructor(team: TeamState) {
     this.#team = team;
@@ -84,6 +91,7 @@ export class Confirmations {
       machines: new Set<MachineId>(),
       order: this.#order,
       wanted: this.#wanted(ref),
+      safeWith: this.#safeWith(ref),
       isOpen: true,
     };
     this.#underWay += 1;
@@ -109,6 +117,17 @@ export class Confirmations {
     if (!confirmation.isOpen) return;
     this.#close(confirmation);
     if (isKeptHere) this.#remember(confirmation);
+  }
+
+  /** Counts the writes that were stored here, and forgotten before they were safe. */
+  get untracked(): number {
+    this.#reconsider();
+    return this.#untracked;
+  }
+
+  /** Records a write that is stored here without a confirmation. */
+  skip(): void {
+    this.#untracked += 1;
   }
 
   /** Whether the key has an unconfirmed write. */
@@ -168,15 +187,24 @@ export class Confirmations {
   }
 
   snapshot(): WritesSnapshot {
+    return { ...this.#count('wanted'), isWhole: this.#isWhole };
+  }
+
+  unsafe(): UnsafeWrites {
+    return this.#count('safeWith');
+  }
+
+  #count(needed: 'wanted' | 'safeWith'): UnsafeWrites {
     this.#reconsider();
     const waiting = new Set<string>();
     const hereOnly = new Set<string>();
-    for (const { ref, machines } of this.#byKey.values()) {
-      const item = itemOf(ref);
+    for (const write of this.#byKey.values()) {
+      if (write.machines.size >= write[needed]) continue;
+      const item = itemOf(write.ref);
       waiting.add(item);
-      if (machines.size === 0) hereOnly.add(item);
+      if (write.machines.size === 0) hereOnly.add(item);
     }
-    return { underWay: this.#underWay, unconfirmed: waiting.size, hereOnly: hereOnly.size, isWhole: this.#isWhole };
+    return { underWay: this.#underWay, unconfirmed: waiting.size, hereOnly: hereOnly.size };
   }
 
   /** Recomputes the required counts, once per change of the ring or the settings. */
@@ -190,12 +218,14 @@ export class Confirmations {
     this.#revision = revision;
     for (const waiting of [...this.#byKey.values(), ...[...this.#open].flatMap(([, open]) => [...open])]) {
       waiting.wanted = this.#wanted(waiting.ref);
+      waiting.safeWith = this.#safeWith(waiting.ref);
       this.#closeIfEnough(waiting);
     }
   }
 
   #closeIfEnough(confirmation: Confirmation): void {
     if (confirmation.machines.size < confirmation.wanted) return;
+    if (confirmation.machines.size === 0) this.skip();
     this.#close(confirmation);
     // This write's confirmation covers earlier writes, but not later ones.
     const known = this.#byKey.get(confirmation.ref.id);
@@ -227,6 +257,11 @@ export class Confirmations {
     return Math.min(quorumSize(w, primaries.length), others);
   }
 
+  #safeWith(ref: KeyRef): number {
+    const { w } = this.#team.buckets.settings(ref.bucket);
+    return Math.max(1, quorumSize(w, this.#team.preferenceList(ref).primaries.length) - 1);
+  }
+
   #remember(confirmation: Confirmation): void {
     const known = this.#byKey.get(confirmation.ref.id);
     if (known !== undefined && known.order > confirmation.order) {
@@ -236,6 +271,7 @@ export class Confirmations {
     if (known !== undefined) putBeside(confirmation, known);
     if (known === undefined && this.#byKey.size >= UNCONFIRMED_MAX) {
       this.#isWhole = false;
+      if (confirmation.machines.size < confirmation.safeWith) this.skip();
       return;
     }
     this.#byKey.set(confirmation.ref.id, confirmation);

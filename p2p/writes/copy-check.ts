@@ -9,7 +9,7 @@
  */
 import { bytesEqual } from '../bytes/bytes.ts';
 import type { CausalContext } from '../causality/causal-context.ts';
-import { clockHash, decodeObject } from '../causality/object-codec.ts';
+import { clockHash } from '../causality/object-codec.ts';
 import type { KeyObject } from '../causality/sibling.ts';
 import { forEachLimit } from '../kernel/for-each-limit.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -67,7 +67,7 @@ export class CopyCheck {
         members,
         KEYS_AT_ONCE,
         (member, next) => {
-          this.#fetchContext(ref, own, member, (context) => {
+          fetchContext(this.#kernel, member, { ref, own }, (context) => {
             if (context !== undefined) this.#confirmations.held(ref, member, context);
             next();
           });
@@ -89,31 +89,31 @@ export class CopyCheck {
     });
   }
 
-  /** Fetches the member's context for the key. Yields `undefined` if it lacks the key or does not reply. */
-  #fetchContext(
-    ref: KeyRef,
-    own: KeyObject | undefined,
-    member: MemberId,
-    done: (context: CausalContext | undefined) => void,
-  ): void {
-    const { bucket, key } = ref;
-    const message = { kind: 'read', bucket, key, asPrimary: false } as const;
-    requestWithRetry(this.#kernel, member, { ...message, digest: true }, (reply) => {
-      const hash = reply?.kind === 'read-reply' ? reply.hash : undefined;
-      if (hash === undefined) done(undefined);
-      else if (own !== undefined && bytesEqual(hash, clockHash(ref, own))) done(own.context);
-      else {
-        requestWithRetry(this.#kernel, member, { ...message, digest: false }, (whole) => {
-          const object = whole?.kind === 'read-reply' ? whole.object : undefined;
-          done(object && decodeObject(object).context);
-        });
-      }
-    });
-  }
-
   #recount(): void {
     this.#kernel.query({ kind: 'hint-targets' }, (answer) => {
       if (answer?.kind === 'hint-targets' && answer.members.length === 0) this.#confirmations.recounted();
     });
   }
+}
+
+/** Fetches the member's context for the key. Yields `undefined` if it lacks the key or does not reply. */
+export function fetchContext(
+  kernel: Kernel,
+  member: MemberId,
+  { ref, own }: { readonly ref: KeyRef; readonly own: KeyObject | undefined },
+  done: (context: CausalContext | undefined) => void,
+): void {
+  const { bucket, key } = ref;
+  const message = { kind: 'read', bucket, key, asPrimary: false } as const;
+  requestWithRetry(kernel, member, { ...message, digest: true }, (reply) => {
+    const hash = reply?.kind === 'read-reply' ? reply.hash : undefined;
+    if (hash === undefined) done(undefined);
+    else if (own !== undefined && bytesEqual(hash, clockHash(ref, own))) done(own.context);
+    else {
+      requestWithRetry(kernel, member, { ...message, digest: false }, (whole) => {
+        const object = whole?.kind === 'read-reply' ? whole.object : undefined;
+        done(object && decodeStored(object)?.context);
+      });
+    }
+  });
 }

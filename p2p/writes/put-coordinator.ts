@@ -152,7 +152,7 @@ export class PutCoordinator {
       },
       prepared: (changed) => {
         // The commit finished after the timeout. The write stays, and repair will spread it.
-        if (put.isSettled) return;
+        if (put.isSettled) return this.#confirmations.skip();
         put.changed = changed;
         put.readEpoch = this.#fencing.epoch.readEpoch;
         if (put.dot !== undefined) put.confirmation = this.#confirmations.begin(request.ref, put.dot, put.context);

@@ -30,6 +30,7 @@
     saving: LoaderCircle,
     waiting: Hourglass,
     'here-only': HardDrive,
+    'one-copy': HardDrive,
     alone: MonitorSmartphone,
     unstored: CloudAlert,
     'read-only': Lock,
@@ -56,7 +57,8 @@
   const running = $derived(safety.verdict === 'lost' ? [] : app.moves.jobs.running.filter(({ total }) => total !== 1));
   const devices = $derived.by(() => {
     const [away, other] = offlineDevices.all;
-    if (away !== undefined && other === undefined) return t('away', { name: app.nameOf(away) });
+    if (away !== undefined && other === undefined)
+      return t(tone === 'ok' ? 'catchUp' : 'away', { name: app.nameOf(away) });
     return common('devicesOnline', { online: app.status?.counts.alive ?? 0, count: app.status?.counts.members ?? 0 });
   });
   const suggestion = $derived.by(() => {

@@ -9,6 +9,8 @@ type Answer = Pick<HistoryResult, 'versions' | 'partial' | 'away'>;
 export interface HistoryNote {
   readonly kind: 'silent' | 'cut' | 'bounded';
   readonly text: string;
+  /** Present if even the latest version may be missing. */
+  readonly mayLackNewest?: true;
 }
 
 /** Notes on which versions may be missing from the list. */
@@ -20,8 +22,9 @@ export function historyNotes(
   const notes: HistoryNote[] = [];
   const silent = answer.partial?.silent ?? [];
   if (silent.length > 0) {
-    const id = (answer.away ?? []).length > 0 ? 'historyStale' : 'historyPartial';
-    notes.push({ kind: 'silent', text: t(id, { devices: formatNames(silent.map(nameOf)), count: silent.length }) });
+    const values = { devices: formatNames(silent.map(nameOf)), count: silent.length };
+    if ((answer.away ?? []).length === 0) notes.push({ kind: 'silent', text: t('historyPartial', values) });
+    else notes.push({ kind: 'silent', text: t('historyStale', values), mayLackNewest: true });
   }
   if (answer.partial?.cut === true) notes.push({ kind: 'cut', text: t('historyCut') });
   const isFull =

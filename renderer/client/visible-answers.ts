@@ -63,14 +63,14 @@ export function withVisibleNames<C extends CallName>(call: C, answer: Result<C>)
 }
 
 function status(answer: Status): Status {
-  const { closing, membership, disk } = answer;
+  const { safety, membership, disk } = answer;
   return {
     ...answer,
     name: visible(answer.name),
     person: orNull(answer.person),
     team: answer.team === null ? null : team(answer.team),
     membership: membership === null ? null : { ...membership, removed: removal(membership.removed) },
-    closing: { ...closing, words: visible(closing.words), detail: visible(closing.detail) },
+    safety: { ...safety, words: visible(safety.words), detail: visible(safety.detail) },
     disk: { ...disk, readOnly: orNull(disk.readOnly) },
     quarantine: orNull(answer.quarantine),
     warnings: answer.warnings.map(visible),

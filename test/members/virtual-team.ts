@@ -301,7 +301,8 @@ export class Device {
   /** @param args Further options of `ringleaf start`. */
   async start(args: readonly string[] = []): Promise<void> {
     assert.ok(!this.isRunning, `${this.name} is running already`);
-    const argv = ['--data-dir', this.dataDir, '--name', this.name, '--machine', this.name, '--no-mdns', '--no-dht'];
+    const machine = args.includes('--machine') ? [] : ['--machine', this.name];
+    const argv = ['--data-dir', this.dataDir, '--name', this.name, ...machine, '--no-mdns', '--no-dht'];
     const release = this.release ?? CURRENT;
     const parts = this.#parts.get(release) ?? this.#partsOf(release);
     this.#parts.set(release, parts);

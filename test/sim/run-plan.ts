@@ -16,6 +16,7 @@ import { checkAcknowledged } from './checkers/acknowledged.ts';
 import { checkAnnounced } from './checkers/announced.ts';
 import { Bounds, checkAtRest } from './checkers/bounds.ts';
 import { Closing } from './checkers/closing.ts';
+import { SafeToClose } from './checkers/safe-to-close.ts';
 import { findUnconfirmed } from './checkers/confirmed.ts';
 import { findDifference } from './checkers/convergence.ts';
 import { checkNotice } from './checkers/copies.ts';
@@ -92,6 +93,7 @@ export class Run {
   convergedMs = 0;
   readonly #deletions = new Deletions(this.history);
   readonly #closing: Closing;
+  readonly #safeToClose: SafeToClose;
   readonly #bringingBack: BringingBack;
 
   constructor(options: Plan['options'], tamper: Tamper = {}, mode: TraceMode = 'off') {
@@ -129,6 +131,7 @@ export class Run {
         retiring: (member) => this.#checkKept(member),
         started: (process) => {
           this.merging.started(process);
+          this.#safeToClose.started(process);
           checkAnnounced(this.sim, process);
         },
         stepped: (process, effects) => this.bounds.stepped(process, effects),
@@ -145,6 +148,7 @@ export class Run {
     this.clients = new Clients(this.sim, history, this.progress);
     this.bounds = new Bounds(this.sim);
     this.#closing = new Closing(this.sim, history);
+    this.#safeToClose = new SafeToClose(this.sim, history);
     this.#bringingBack = new BringingBack(this.sim, history);
   }
 
@@ -153,6 +157,7 @@ export class Run {
     this.sim.startAll();
     this.bounds.start();
     this.#closing.start();
+    this.#safeToClose.start();
   }
 
   schedule(steps: readonly Step[]): void {

@@ -1,7 +1,7 @@
-/** Calls that configure this device: its names, its key and its phones. */
+/** Calls that configure this device: its names, its machine id, its key and its phones. */
 import * as v from 'valibot';
 import { PASSPHRASE_CHARS_MAX, PASSPHRASE_CHARS_MIN } from '../../../p2p/bounds.ts';
-import type { AccessInfo, KeyChoice, PersonChange, PhoneRegistry } from '../../contract/index.ts';
+import type { AccessInfo, KeyChoice, MachineInfo, PersonChange, PhoneRegistry } from '../../contract/index.ts';
 import { defineCalls } from '../engine/call.ts';
 import { optionalFlag, hexId, noParams, optional, person, displayNameSchema } from '../formats/schemas.ts';
 import type { NameChange } from './own-names.ts';
@@ -14,6 +14,9 @@ export interface DeviceHost {
   readonly session: { readonly people: { renamed(change: PersonChange): void } };
   /** @throws ApiError `BAD_REQUEST`, `OVERLOADED`, `STORE_READ_ONLY`. */
   rename(change: NameChange): Promise<void>;
+  machine(): MachineInfo;
+  /** @throws ApiError `OVERLOADED`, `STORE_READ_ONLY`. */
+  setMachine(own: boolean): Promise<MachineInfo>;
   /** @throws ApiError `KEYCHAIN_UNAVAILABLE`. */
   protectKey(choice: KeyChoice): Promise<AccessInfo>;
 }
@@ -49,6 +52,18 @@ export const DEVICE_CALLS = defineCalls<DeviceHost>()({
       await host.rename(change);
       return { name: host.name, person: host.person };
     },
+  },
+  machine: {
+    needs: 'reader',
+    params: noParams,
+    http: { method: 'GET', path: '/v1/machine', summary: 'Read the machine id of this member' },
+    handle: (host) => host.machine(),
+  },
+  setMachine: {
+    needs: 'reader',
+    params: v.strictObject({ own: v.boolean() }),
+    http: { method: 'PUT', path: '/v1/machine', summary: 'Give this member a machine id of its own, or reset it' },
+    handle: (host, { own }) => host.setMachine(own),
   },
   protectKey: {
     needs: 'reader',

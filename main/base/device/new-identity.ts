@@ -9,6 +9,7 @@ import type { Mutation, Store } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { t } from '../../shared/messages/membership.ts';
 import { archivePath } from './data-dir.ts';
+import { OWN_MACHINE_FILE } from './own-machine.ts';
 
 /** The team credentials are kept both in the store and in a file beside it. */
 export const CREDENTIALS_ROW = 'team';
@@ -17,8 +18,8 @@ const FORMER_TEAM_ROW = 'former-team';
 /** The old member's rows: its record, clocks, boots and invites. */
 const OWN_ROWS = ['self/', 'invite/'];
 export const IDENTITY_KEY_FILE = 'identity.key';
-/** Files inherited from the original folder. The last two are recreated at startup. */
-const OWN_FILES = [CREDENTIALS_FILE, 'http-token', 'machine-id'];
+/** Files inherited from the original folder. The token and `machine-id` are recreated at startup. */
+const OWN_FILES = [CREDENTIALS_FILE, 'http-token', 'machine-id', OWN_MACHINE_FILE];
 
 /**
  * Call with the store's lock held, before using the identity. Safe to repeat after a crash.

@@ -35,6 +35,7 @@ import type {
   TransfersSnapshot,
   Transport,
   WritesOfActor,
+  SafetySnapshot,
   WritesSnapshot,
   RingSnapshot,
   RepairStatus,
@@ -51,10 +52,10 @@ export interface MemberSnapshot extends PeerVitals {
   readonly isHandingOver: boolean;
   readonly liveness: Liveness;
   readonly heartbeat: number;
-  /**
-   * Time since the member's last message. `undefined` for this member, and for a member that has never sent a message.
-   */
+  /** The silence that the failure detector counts. A start or a sleep resets it. `undefined` for this member. */
   readonly lastHeardMs: number | undefined;
+  /** Time since this device or a teammate last saw the member. `undefined` for this member, and if it is unknown. */
+  readonly lastSeenMs: number | undefined;
   readonly hintsFor: number;
   readonly partitionsOwned: number;
   readonly address: string | undefined;
@@ -125,6 +126,7 @@ export interface Engine {
   hintRoom(): HintRoomSnapshot;
   /** `inherited` is an upper bound on the hints left from before startup. */
   writes(): WritesSnapshot & { readonly inherited: number };
+  safety(): SafetySnapshot;
   stop(): Promise<void>;
 }
 

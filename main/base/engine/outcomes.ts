@@ -282,7 +282,7 @@ export function toMemberInfo(snapshot: MemberSnapshot, { self, founder, whoIs, r
     removed: record.removal === undefined || isActive(record.status) ? null : toRemovedBy(record.removal, whoIs),
     liveness,
     heartbeat,
-    lastHeardMs: snapshot.lastHeardMs ?? null,
+    lastHeardMs: snapshot.lastSeenMs ?? null,
     incarnation: record.incarnation,
     partitionsOwned,
     hintsFor,

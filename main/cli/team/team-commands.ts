@@ -99,7 +99,7 @@ export async function status(call: Invocation): Promise<ExitCode> {
         ...levelRows(now),
         ...accessRows(now),
         ['hints', now.hints],
-        ['safe to close', `${now.closing.isSafe ? 'yes' : 'no'}: ${now.closing.detail}`],
+        ['safe to close', safetyText(now)],
         ['last repair round', now.antiEntropy.lastRound],
         ['partitions to fetch', now.transfers.owed],
         ['last scrub', now.disk.scrub.last],
@@ -115,6 +115,11 @@ export async function status(call: Invocation): Promise<ExitCode> {
       ],
     ),
   );
+}
+
+/** A member of 0.5 or earlier reports only `closing`. */
+function safetyText({ closing, safety = closing }: Pick<Status, 'closing'> & Partial<Pick<Status, 'safety'>>): string {
+  return `${safety.isSafe ? 'yes' : 'no'}: ${safety.detail}`;
 }
 
 async function absentRows(call: Invocation, { reaping }: Status): Promise<readonly (readonly [string, string])[]> {

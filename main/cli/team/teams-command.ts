@@ -76,10 +76,10 @@ function show(call: Invocation, team: LocalTeam): ExitCode {
 }
 
 function tableOf(all: readonly LocalTeam[]): string {
-  const rows = all.map(({ id, name, state, conflicts, closing, dataDir }) => [
+  const rows = all.map(({ id, name, state, conflicts, closing, safety, dataDir }) => [
     id,
     showName(name ?? '-'),
-    closing?.words ?? state,
+    (safety ?? closing)?.words ?? state,
     String(conflicts),
     dataDir,
   ]);

@@ -41,3 +41,19 @@ export interface Closing {
   /** Upper bound on the hints left from before startup, whose replication state is unknown. */
   readonly inherited: number;
 }
+
+/**
+ * Whether this device can be switched off, as the window and the tray say it. A write is safe once it has met its
+ * bucket's `w` and is on another machine. The verdicts are those of `closing`, except:
+ * - `waiting`: some writes have not met their `w`, or other machines have not confirmed what is stored here. They have
+ *   to after each start.
+ * - `one-copy`: other members may write, but some keys are kept on this machine only, because all members share its
+ *   machine id, the others have no weight, or a bucket's `n` is 1. Waiting changes nothing.
+ */
+export interface Safety extends Pick<Closing, 'isSafe' | 'words' | 'detail' | 'underWay' | 'hereOnly'> {
+  readonly verdict: ClosingVerdict | 'one-copy';
+  /** @internal Translatable forms of `words` and `detail`. A disk's error message has none. */
+  readonly phrases?: NonNullable<Closing['phrases']>;
+  /** Keys written here since startup whose latest write is not safe. */
+  readonly unconfirmed: number;
+}

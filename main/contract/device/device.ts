@@ -1,7 +1,20 @@
 /** This device's names, key and phones. */
 import type { Phrase } from '../phrase.ts';
 
+export interface MachineInfo {
+  /** Members with the same machine id share one copy of each record. */
+  readonly machine: string;
+  /** True if this member has an id of its own, and false if it uses that of the computer or of `--machine`. */
+  readonly own: boolean;
+}
+
 export interface DeviceCalls {
+  machine: (params: Record<string, never>) => MachineInfo;
+  /**
+   * Gives this member a machine id of its own, or takes it away. That changes the ring. Use it only on separate
+   * computers: two members on one disk would count as two copies.
+   */
+  setMachine: (params: { readonly own: boolean }) => MachineInfo;
   /**
    * Names this device or its user; `null` clears the user. Fails with `OVERLOADED` after 500 changes since the start.
    * `samePerson` keeps the old name as a former name. It defaults to true unless another device uses either name.

@@ -50,6 +50,8 @@ export interface DoctorFacts {
   readonly release: string;
   /** The value of `process.platform`. */
   readonly platform: string;
+  /** Present if the member runs in a Docker or Podman container. */
+  readonly isContainer?: boolean;
   readonly team: { readonly standing: MemberStatus; readonly removedBy: string | null } | null;
   readonly quarantine: string | null;
   readonly interfaces: readonly InterfaceFact[];

@@ -1,7 +1,7 @@
 /** This member's health. */
 import type { TeamAccess } from '../team/access.ts';
 import type { ActivityPage } from './activity.ts';
-import type { Closing } from '../device/closing.ts';
+import type { Closing, Safety } from '../device/closing.ts';
 import type { BackupSummary } from '../exchange/daily-backups.ts';
 import type { Conversion } from '../device/data-encryption.ts';
 import type { WindowKeys } from '../device/desktop.ts';
@@ -110,7 +110,8 @@ export interface Status {
   /** Why this device is quarantined, or `null`: a clone of its data folder is running, or the folder is an old copy. */
   readonly quarantine: string | null;
   readonly closing: Closing;
-  /** Present during a conversion. `closing` is then not safe, and all else dates from the start of the conversion. */
+  readonly safety: Safety;
+  /** Present during a conversion. `closing` and `safety` are then not safe, and all else dates from its start. */
   readonly converting?: Conversion;
   /** Absent while daily backups are off. */
   readonly backup?: BackupSummary;

@@ -88,7 +88,7 @@ export interface MemberInfo {
   readonly removed: RemovedBy | null;
   readonly liveness: 'alive' | 'suspect' | 'down';
   readonly heartbeat: number;
-  /** `null` for this member, and for a member that has never sent a message. */
+  /** Time since this device or a teammate last saw the member. `null` for this member, and if it is unknown. */
   readonly lastHeardMs: number | null;
   readonly incarnation: number;
   readonly partitionsOwned: number;

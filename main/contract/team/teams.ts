@@ -1,5 +1,5 @@
 /** The teams of this device, each with its own member and data folder, and copying between them. */
-import type { Closing } from '../device/closing.ts';
+import type { Closing, Safety } from '../device/closing.ts';
 import type { ApiErrorBody } from '../error-code.ts';
 import type { ExpiryWarnings } from '../data/expiry.ts';
 import type { ImportCounts, ImportFailure } from '../exchange/imports.ts';
@@ -85,6 +85,8 @@ export interface LocalTeam {
   readonly conflicts: number;
   /** `null` unless the member is running. */
   readonly closing: Closing | null;
+  /** `null` whenever `closing` is. */
+  readonly safety: Safety | null;
   /** The cause of the state `failed`. */
   readonly error?: string;
 }

@@ -50,8 +50,12 @@ const team = text(TEAM_NAME_BYTES_MAX);
 const passphrase = v.pipe(v.string('a text'), v.maxLength(PASSPHRASE_CHARS_MAX, 'too long'));
 const words = v.pipe(v.string('a text'), v.maxLength(WORDS_CHARS_MAX, 'too long'));
 
-function plainTeam({ closing, ...rest }: LocalTeam): object {
-  return { ...rest, closing: closing && { ...closing, phrases: undefined } };
+function plainTeam({ closing, safety, ...rest }: LocalTeam): object {
+  return {
+    ...rest,
+    closing: closing && { ...closing, phrases: undefined },
+    safety: safety && { ...safety, phrases: undefined },
+  };
 }
 
 /** @throws ApiError `NOT_FOUND` without a team, as for any unknown id. */

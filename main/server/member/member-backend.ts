@@ -13,6 +13,7 @@ import type {
   InviteFacts,
   KeyChoice,
   LeaveResult,
+  MachineInfo,
   MembershipInfo,
   NewInvite,
   Params,
@@ -209,7 +210,11 @@ class LocalBackend implements MemberBackend {
     const status = this.#suspended ?? statusFrom(this);
     return {
       ...status,
-      ...(converting && { converting, closing: closingWhileConverting(status.closing, converting) }),
+      ...(converting && {
+        converting,
+        closing: closingWhileConverting(status.closing, converting),
+        safety: closingWhileConverting(status.safety, converting),
+      }),
       ...(windowKeys && { windowKeys }),
     };
   }
@@ -347,6 +352,25 @@ class LocalBackend implements MemberBackend {
   /** Changes are serialized, because each builds on the previous names. */
   rename(change: NameChange): Promise<void> {
     return this.#renames.run(() => this.#rename(change));
+  }
+
+  machine(): MachineInfo {
+    return this.#init.machine.current;
+  }
+
+  setMachine(own: boolean): Promise<MachineInfo> {
+    return this.#renames.run(async () => {
+      // Saved first, so that a crash cannot take back a ring that the team already follows.
+      await this.#init.machine.save(own).catch((error: unknown) => {
+        this.#init.log('warn', 'The machine id could not be saved.', { err: error });
+        throw new ApiError('STORE_READ_ONLY', t.phrase('machineNotSaved'));
+      });
+      const info = this.machine();
+      await this.#lifecycle.renewing;
+      const engine = this.engine();
+      if (engine !== undefined) expect(await engine.execute({ kind: 'set-machine', machine: info.machine }), 'renamed');
+      return info;
+    });
   }
 
   async createTeam(choices: NewTeam): Promise<TeamInfo> {

@@ -37,6 +37,7 @@ import { inUse, openFolder } from './open-folder.ts';
 import { LocalState } from './local-state.ts';
 import type { StartOptions } from '../../base/device/options.ts';
 import { OwnNames } from '../../base/device/own-names.ts';
+import { OwnMachine } from '../../base/device/own-machine.ts';
 import { openPlace } from '../../base/device/own-place.ts';
 import { realParts } from './parts.ts';
 import { peerWarnings } from '../../base/device/peer-address.ts';
@@ -138,7 +139,7 @@ export function openMember(
       throw new StartError(5, `The data folder ${dataDir} cannot be used: ${await explainFolderError(dataDir, error)}`);
     });
     const { store, key, interrupted, setStoreOwner } = await openFolder(scope, options, asking, parts);
-    const machine = options.machine ?? (await machineId(dataDir));
+    const machine = await OwnMachine.open(dataDir, options.machine ?? (await machineId(dataDir)), log);
     const names = await OwnNames.open(scope.files, options);
     const localState = await LocalState.open({ dataDir, parts, log, store, key, files: scope.files });
     setStoreOwner(localState);
@@ -154,7 +155,8 @@ export function openMember(
       phones,
       phonesFile,
       tokensFile: await openTokensFile(scope.files),
-      place: { machine, ...place },
+      machine,
+      place,
       keychain: asking.keychain,
       log,
       version: packageVersion(),

@@ -227,6 +227,7 @@ async function openMembership(
     reaping: () => driver.reaping(),
     hintRoom: () => driver.hintRoom(),
     writes: () => withInherited(driver.writes(), inherited()),
+    safety: () => driver.safety(),
     overview: () => {
       const all = members();
       return {

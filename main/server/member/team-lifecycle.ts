@@ -11,6 +11,7 @@ import type { TeamCredentials, Parts, Profile } from '../../base/engine/engine.t
 import type { Log, Scope } from '../../base/runtime/scope.ts';
 import { Leaving } from './leaving.ts';
 import type { StartOptions } from '../../base/device/options.ts';
+import type { OwnMachine } from '../../base/device/own-machine.ts';
 import type { OwnNames } from '../../base/device/own-names.ts';
 import type { LocalState } from './local-state.ts';
 import { removedPhrase, membershipOf } from '../../team/membership.ts';
@@ -21,8 +22,9 @@ export interface LifecycleInit extends Pick<SessionInit, 'phones' | 'onEvent'> {
   readonly options: StartOptions;
   readonly localState: LocalState;
   readonly names: OwnNames;
+  readonly machine: OwnMachine;
   /** The placement attributes in this device's member record. */
-  readonly place: Pick<Profile, 'machine' | 'zone' | 'weight'>;
+  readonly place: Pick<Profile, 'zone' | 'weight'>;
   readonly version: string;
   readonly log: Log;
   readonly backups: SessionInit['backups'];
@@ -104,7 +106,7 @@ export class TeamLifecycle {
   }
 
   async start(credentials: TeamCredentials): Promise<void> {
-    const { localState, names, place, onStarted, trace, ...rest } = this.#init;
+    const { localState, names, machine, place, onStarted, trace, ...rest } = this.#init;
     const { activity } = this;
     await this.#activityFile.open(credentials.team.id);
     // The network starts before the session is complete, and the engine reports a stale store only once.
@@ -113,7 +115,7 @@ export class TeamLifecycle {
     const session = await startSession(this.#sessions, {
       ...rest,
       credentials,
-      profile: { ...place, ...names.current },
+      profile: { ...place, machine: machine.current.machine, ...names.current },
       store: localState.store,
       identity: localState.identity,
       remember: (records, statements) => localState.remember(records, statements),

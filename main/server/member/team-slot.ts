@@ -166,6 +166,7 @@ export class TeamSlot implements ListedTeam {
           ? await this.#conflicts.read(this.#member.backend.scope.clock)
           : 0,
       closing: status?.closing ?? null,
+      safety: status?.safety ?? null,
       ...(this.#error !== undefined && { error: this.#error }),
       ...(this.#takesWords && { isEncrypted: true }),
     };

@@ -1,7 +1,7 @@
 /** Calls that report on this member's health, and that repair its replicas. */
 import * as v from 'valibot';
 import { DISK_REFUSES_WRITES } from '../../contract/api-error.ts';
-import type { Status } from '../../contract/index.ts';
+import type { Safety, Status } from '../../contract/index.ts';
 import { ownCommand } from '../../base/device/own-command.ts';
 import { execute } from '../../base/engine/outcomes.ts';
 import { defineCalls, engineOf } from '../../base/engine/call.ts';
@@ -25,6 +25,7 @@ export const STATUS_CALLS = defineCalls<StatusHost>()({
       body: ({ windowKeys: _, ...status }) => ({
         ...status,
         closing: { ...status.closing, phrases: undefined },
+        safety: { ...status.safety, phrases: undefined },
         warningPhrases: undefined,
       }),
     },
@@ -83,19 +84,22 @@ export const STATUS_CALLS = defineCalls<StatusHost>()({
  * acted on at the computer.
  */
 function withoutSetup({ setAside: _, warningPhrases: __, backup: ___, ...status }: Status): Status {
-  const { access, closing, disk } = status;
+  const { access, closing, safety, disk } = status;
   return {
     ...status,
     dataDir: '',
     listen: [],
     access: { http: null, key: { file: '', mode: null, isProtected: access.key.isProtected, protectedBy: null } },
     warnings: [],
-    ...(closing.verdict === 'unstored' && {
-      closing: { ...closing, detail: '', ...(closing.phrases && { phrases: { words: closing.phrases.words } }) },
-    }),
+    ...(closing.verdict === 'unstored' && { closing: withoutDetail(closing), safety: withoutDetail(safety) }),
     ...(disk.readOnly !== null && {
       disk: { ...disk, readOnly: DISK_REFUSES_WRITES },
       closing: { ...closing, detail: DISK_REFUSES_WRITES },
+      safety: { ...safety, detail: DISK_REFUSES_WRITES },
     }),
   };
+}
+
+function withoutDetail<T extends Safety>(said: T): T {
+  return { ...said, detail: '', ...(said.phrases && { phrases: { words: said.phrases.words } }) };
 }

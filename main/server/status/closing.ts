@@ -1,9 +1,10 @@
 /**
- * Decides whether this device is safe to close, for the window, the quit dialog and the command line. The verdict
- * covers only the writes made here since startup and the hints queued for offline members.
+ * Decides whether this device is safe to close. `safetyOf` answers for the window, the quit dialog and the command
+ * line. `closingOf` answers for programs, and covers only the writes made here since startup and the queued hints.
  */
+import type { SafetySnapshot } from '../../../p2p/index.ts';
 import type { TeamAccess } from '../../contract/team/access.ts';
-import type { ClosingVerdict, Closing } from '../../contract/device/closing.ts';
+import type { ClosingVerdict, Closing, Safety } from '../../contract/device/closing.ts';
 import type { Conversion } from '../../contract/device/data-encryption.ts';
 import type { WorkingCopy } from '../../contract/exchange/editing.ts';
 import type { Phrase } from '../../contract/phrase.ts';
@@ -36,7 +37,49 @@ export interface ClosingFacts {
   };
 }
 
+export interface SafetyFacts extends ClosingFacts {
+  readonly safety: SafetySnapshot;
+  /** Names of the other editors that are offline. */
+  readonly offline: readonly string[];
+  /** Names of the other editors with this machine's id. */
+  readonly sameMachine: readonly string[];
+  /** The buckets whose `n` is 1. */
+  readonly singleCopyBuckets: readonly string[];
+}
+
 const NAMES_MAX = 3;
+
+export function safetyOf(facts: SafetyFacts): Safety {
+  const { unconfirmed, isChecked, hasOnlyCopy } = facts.safety;
+  const known = { ...facts, writes: { ...facts.safety, isWhole: true, inherited: 0 } };
+  const { inherited: _, ...base } = closingOf(known);
+  const says = (verdict: Safety['verdict'], words: Phrase, detail: Phrase): Safety => ({
+    ...base,
+    verdict,
+    isSafe: verdict === 'safe' || verdict === 'covered',
+    words: words.text,
+    detail: detail.text,
+    phrases: { words, detail },
+  });
+  const isReplicating = base.verdict === 'safe' || base.verdict === 'covered' || base.verdict === 'waiting';
+  if (!isReplicating || facts.access?.own === 'reader') return base;
+  if (hasOnlyCopy) return says('one-copy', t.phrase('oneCopy'), oneCopyDetail(facts));
+  if (areAllOthersJoining(facts)) return base;
+  if (!isChecked) return says('waiting', t.phrase('waiting'), t.phrase('uncheckedDetail'));
+  if (unconfirmed > 0 || facts.offline.length === 0) return base;
+  const catchUp = t.phrase('catchUp', { names: nameList(facts.offline, NAMES_MAX), count: facts.offline.length });
+  return says(base.verdict, t.phrase('safe'), sentences(t.phrase('copiedDetail'), catchUp));
+}
+
+function oneCopyDetail({ members, readers = 0, sameMachine, singleCopyBuckets }: SafetyFacts): Phrase {
+  const isShared = sameMachine.length === members - readers - 1;
+  if (singleCopyBuckets.length > 0 && !isShared) {
+    const names = nameList(singleCopyBuckets, NAMES_MAX);
+    return t.phrase('singleCopyDetail', { names, count: singleCopyBuckets.length });
+  }
+  if (sameMachine.length === 0) return t.phrase('noKeepersDetail');
+  return t.phrase('sharedCopyDetail', { names: nameList(sameMachine, NAMES_MAX) });
+}
 
 export function closingOf(facts: ClosingFacts): Closing {
   const { unconfirmed, hereOnly, inherited } = facts.writes;
@@ -49,7 +92,7 @@ export function closingOf(facts: ClosingFacts): Closing {
 }
 
 /** The verdict during a conversion of the data folder. A lasting warning from before it takes precedence. */
-export function closingWhileConverting(before: Closing, { to }: Conversion): Closing {
+export function closingWhileConverting<T extends Safety>(before: T, { to }: Conversion): T {
   if (!before.isSafe && before.verdict !== 'saving') return before;
   const phrases = { words: t.phrase('converting', { to }), detail: t.phrase('convertingDetail') };
   return {

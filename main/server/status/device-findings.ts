@@ -1,17 +1,17 @@
-/** Checks this device's disk, clock, machine id and release. */
+/** Checks this device's disk, clock and release. */
 import { RESERVE_BYTES } from '../../../p2p/bounds.ts';
-import { ipOf, isLoopback } from '../../base/formats/multiaddr.ts';
-import type { DoctorFacts, MemberFact } from '../../contract/status/doctor-facts.ts';
+import type { DoctorFacts } from '../../contract/status/doctor-facts.ts';
 import type { Finding } from '../../contract/status/doctor-report.ts';
 import { t } from '../../shared/messages/findings.ts';
-import { duration, nameList, plainCount } from '../../shared/phrases.ts';
+import { duration, plainCount } from '../../shared/phrases.ts';
 import { finding, SHOWN_MAX, subjectOf } from './finding.ts';
+import { sharedMachines } from './machine-findings.ts';
 
 /** A larger clock offset makes displayed times misleading. */
 export const CLOCK_OFF_MS = 60_000;
 
 export function deviceFindings(facts: DoctorFacts): readonly Finding[] {
-  return [diskSpace, peerDiskSpace, damage, clocks, machines, releases].flatMap((check) => check(facts) ?? []);
+  return [diskSpace, peerDiskSpace, damage, clocks, sharedMachines, releases].flatMap((check) => check(facts) ?? []);
 }
 
 function diskSpace({ disk: { readOnly, freeBytes } }: DoctorFacts): Finding | undefined {
@@ -80,37 +80,6 @@ function clocks({ members }: DoctorFacts): Finding | undefined {
     : t.phrase('clocksWrong', { names, count });
   const todo = [t.phrase('clockTodo', { whose: isPair ? 'unknown' : 'other', names })];
   return finding('clock-off', 'warning', 'clock', { title, seen, todo });
-}
-
-/** Computers cloned from one disk image share a machine id. They count as one, so records get fewer copies. */
-function machines({ members }: DoctorFacts): Finding | undefined {
-  const active = members.filter(({ status }) => status === 'joining' || status === 'up' || status === 'leaving');
-  const clones = active
-    .filter((member) =>
-      active.some(
-        (other) => other !== member && other.machine === member.machine && areOnDifferentHosts(other, member),
-      ),
-    )
-    .slice(0, SHOWN_MAX);
-  if (clones.length === 0) return undefined;
-  const hosts = clones.map((member) =>
-    t.phrase('sameMachineHostSeen', { name: member.name, hosts: nameList([...hostsOf(member)].slice(0, 3)) }),
-  );
-  return finding('same-machine', 'warning', 'team', {
-    title: t.phrase('sameMachine', { names: subjectOf(clones).names }),
-    seen: [...hosts, t.phrase('sameMachineSeen')],
-    todo: [t.phrase('sameMachineTodo')],
-  });
-}
-
-function areOnDifferentHosts(a: MemberFact, b: MemberFact): boolean {
-  const hostsA = hostsOf(a);
-  const hostsB = hostsOf(b);
-  return hostsA.size > 0 && hostsB.size > 0 && [...hostsA].every((host) => !hostsB.has(host));
-}
-
-function hostsOf({ addresses }: MemberFact): ReadonlySet<string> {
-  return new Set(addresses.filter((address) => !isLoopback(address)).flatMap((address) => ipOf(address) ?? []));
 }
 
 /** `level-findings.ts` reports the members that are below this release's level. */

@@ -1,4 +1,5 @@
 /** Collects the facts about a running member and builds the doctor's report from them. */
+import { existsSync } from 'node:fs';
 import { diagnose } from './diagnose.ts';
 import type { DoctorFacts, MemberFact, NetworkFacts } from '../../contract/status/doctor-facts.ts';
 import { reportOf, type DoctorReport, type Finding } from '../../contract/status/doctor-report.ts';
@@ -28,6 +29,8 @@ export interface ReportSource extends StatusSource {
 }
 
 const INTERFACES_MAX = 64;
+/** Docker and Podman create these files. */
+const CONTAINER_MARKS = ['/.dockerenv', '/run/.containerenv'];
 
 export async function memberReport(source: ReportSource): Promise<DoctorReport> {
   const facts = await memberFacts(source);
@@ -64,6 +67,7 @@ async function memberFacts(source: ReportSource): Promise<DoctorFacts> {
   return {
     release: source.version,
     platform: process.platform,
+    ...(CONTAINER_MARKS.some((path) => existsSync(path)) && { isContainer: true }),
     team:
       membership === undefined ? null : { standing: membership.status, removedBy: membership.removed?.byName ?? null },
     quarantine: engine?.condition().quarantine ?? null,

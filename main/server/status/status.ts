@@ -10,11 +10,10 @@ import type { Files } from '../../data/files/files.ts';
 import type { TeamLevel } from '../../team/level.ts';
 import type { DeviceReports } from '../../team/reports/device-reports.ts';
 import { english, type Text } from '../../shared/phrases.ts';
-import { closingOf } from './closing.ts';
+import { type ClosingFacts, closingOf, type SafetyFacts, safetyOf } from './closing.ts';
 import type {
   AccessInfo,
   BackupSummary,
-  Closing,
   MembershipInfo,
   Phrase,
   ScrubInfo,
@@ -81,7 +80,7 @@ export function statusFrom(source: StatusSource): Status {
     disk: { ...diskFrom(counts, engine, condition.lowDisks), ...encryptionFrom(source) },
     quorum: { n: DEFAULT_SETTINGS.n, r: DEFAULT_SETTINGS.r, w: DEFAULT_SETTINGS.w },
     quarantine: condition.quarantine ?? null,
-    closing: closingFrom(source),
+    ...closingFrom(source),
     ...(backup && { backup }),
     warnings: warnings.map(english),
     warningPhrases: warnings,
@@ -140,13 +139,13 @@ export function scrubFrom(engine: Pick<Engine, 'scrub'> | undefined): ScrubInfo 
   return { last: lastMs === undefined ? null : toIso(lastMs), records: looked, damaged: found, mended, refused };
 }
 
-function closingFrom(source: StatusSource): Closing {
+function closingFrom(source: StatusSource): Pick<Status, 'closing' | 'safety'> {
   const engine = source.engine();
   const counts = source.counts();
   const standing = source.membership()?.status;
   const writes = engine?.writes() ?? { underWay: 0, unconfirmed: 0, hereOnly: 0, isWhole: true, inherited: 0 };
   const files = engine === undefined ? 0 : (source.session.files.unreplicated?.inherited ?? 0);
-  return closingOf({
+  const facts = {
     readOnly: counts.readOnly ?? null,
     isMember: standing !== undefined && standing !== 'left' && standing !== 'removed',
     members: engine?.overview().members ?? 0,
@@ -156,5 +155,27 @@ function closingFrom(source: StatusSource): Closing {
     hints: [...counts.hints].map(([member, count]) => ({ name: engine?.nameOf(member) || 'a device', count })),
     unstored: source.editing.list().filter(({ state }) => state !== 'stored'),
     writes: { ...writes, inherited: writes.inherited + files },
-  });
+  };
+  const closing = closingOf(facts);
+  const safety = safetyOf({ ...facts, ...placementFacts(source.memberId, engine) });
+  // `closing` counts one copy as enough if the ring has no place for another, but must not call it safe in words.
+  const { words, detail, phrases } = safety;
+  const isMisleading = closing.isSafe && safety.verdict === 'one-copy';
+  return { closing: isMisleading ? { ...closing, words, detail, ...(phrases && { phrases }) } : closing, safety };
+}
+
+function placementFacts(self: string, engine: Engine | undefined): Omit<SafetyFacts, keyof ClosingFacts> {
+  const all = engine?.members() ?? [];
+  const machine = all.find(({ record }) => record.member === self)?.record.machine;
+  const editors = all.filter(
+    ({ record, access }) => record.member !== self && isActive(record.status) && access !== 'reader',
+  );
+  const namesOf = (members: typeof all): readonly string[] => members.map(({ record }) => record.name || 'a device');
+  return {
+    safety: engine?.safety() ?? { underWay: 0, unconfirmed: 0, hereOnly: 0, isChecked: false, hasOnlyCopy: false },
+    offline: namesOf(editors.filter(({ liveness }) => liveness !== 'alive')),
+    sameMachine: namesOf(editors.filter(({ record }) => record.machine === machine)),
+    singleCopyBuckets:
+      engine?.bucketsWithSettings().flatMap(({ bucket, settings }) => (settings.n === 1 ? [bucket] : [])) ?? [],
+  };
 }

@@ -67,6 +67,20 @@ export default {
     }`,
     hintsForSeveral:
       '{ $digits } Kopien warten hier auf { $names } und werden übergeben, sobald die Geräte erreichbar sind.',
+    oneCopy: 'Keine zweite Kopie',
+    sharedCopyDetail:
+      'Dieses Gerät und { $names } haben dieselbe Rechner-ID und teilen sich deshalb eine Kopie. Hier gespeicherte Einträge sind nicht verfügbar, solange dieses Gerät aus ist.',
+    singleCopyDetail: `{ $count ->
+      [one] Der Ordner { $names } speichert
+     *[other] Die Ordner { $names } speichern
+    } jeden Eintrag nur einmal. Hier gespeicherte Einträge sind nicht verfügbar, solange dieses Gerät aus ist.`,
+    noKeepersDetail: 'Kein anderes Gerät speichert Einträge. Sie sind nicht verfügbar, solange dieses Gerät aus ist.',
+    uncheckedDetail: 'Andere Geräte haben noch nicht bestätigt, dass sie alles haben, was hier gespeichert ist.',
+    copiedDetail: 'Ihre Änderungen sind auf einem anderen Gerät.',
+    catchUp: `{ $count ->
+      [one] { $names } wird synchronisiert, sobald das Gerät wieder online ist.
+     *[other] { $names } werden synchronisiert, sobald die Geräte wieder online sind.
+    }`,
     safe: 'Kann beendet werden',
     coveredDetail: 'Was hier geschrieben wurde, ist auf genug anderen Geräten.',
     safeDetail: 'Was hier geschrieben wurde, ist auf genug anderen Geräten, und nichts wartet auf die Übergabe.',

@@ -62,6 +62,20 @@ export const t = translator('closing', {
    *[other] { $digits } copies wait here for { $names }, and go there as soon as it is reachable.
   }`,
   hintsForSeveral: '{ $digits } copies wait here for { $names }, and go there as soon as they are reachable.',
+  oneCopy: 'No second copy',
+  sharedCopyDetail:
+    'This device and { $names } have the same machine ID, so they share one copy. Records stored here are unavailable while this device is off.',
+  singleCopyDetail: `{ $count ->
+    [one] The folder { $names } keeps
+   *[other] The folders { $names } keep
+  } only one copy of each record. Records stored here are unavailable while this device is off.`,
+  noKeepersDetail: 'No other device stores records, so they are unavailable while this device is off.',
+  uncheckedDetail: 'Other devices haven’t yet confirmed that they have everything stored here.',
+  copiedDetail: 'Your changes are on another device.',
+  catchUp: `{ $count ->
+    [one] { $names } will catch up when it’s back online.
+   *[other] { $names } will catch up when they’re back online.
+  }`,
   safe: 'Safe to close',
   coveredDetail: 'What was written here is on enough other devices.',
   safeDetail: 'What was written here is on enough other devices, and nothing waits to be handed over.',

@@ -142,6 +142,8 @@ export default {
     mergeBeforeDuplicate: 'Dieser Eintrag hat mehrere Versionen. Führen Sie sie zuerst zusammen.',
     keyWasMoved: 'Dieser Eintrag wurde verschoben, nicht gelöscht.',
     alreadyInTeam: 'Dieses Gerät ist bereits in einem Team.',
+    machineNotSaved:
+      'Die Rechner-ID konnte nicht gespeichert werden. Prüfen Sie den freien Speicherplatz und versuchen Sie es erneut.',
     nameNotSaved: 'Der Name gilt jetzt, konnte aber nicht für den nächsten Start gespeichert werden.',
     pairingWhileLeaving: 'Dieses Gerät lässt niemanden mehr herein, weil es sein Team verlässt.',
     pairingWithoutMdns:

@@ -137,6 +137,7 @@ export const t = translator('memberErrors', {
   mergeBeforeDuplicate: 'This record has several versions. Merge them first.',
   keyWasMoved: 'This key was moved, not deleted.',
   alreadyInTeam: 'This device is in a team already.',
+  machineNotSaved: 'Couldn’t save the machine ID. Check that the disk has free space, and try again.',
   nameNotSaved: 'The name counts now, but the disk did not keep it for the next start.',
   pairingWhileLeaving: 'This device lets nobody in any more: it is on its way out of its team.',
   pairingWithoutMdns: 'Nobody nearby can find this device: it was started with --no-mdns. Use an invitation link.',

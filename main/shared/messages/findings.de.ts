@@ -67,12 +67,17 @@ export default {
       [unknown] Lassen Sie das Gerät mit der falschen Uhr die Zeit aus dem Netzwerk beziehen.
      *[other] Lassen Sie { $names } die Zeit aus dem Netzwerk beziehen.
     } Durch eine falsche Uhr geht nichts verloren, aber Zeiten werden falsch angezeigt, und in Ordnern, in denen die letzte Änderung gilt, kann die falsche gewinnen.`,
-    sameMachine: '{ $names } zählen als ein Computer, scheinen aber mehrere zu sein',
+    sameMachine: '{ $names } zählen als ein Computer und teilen sich eine Kopie',
     sameMachineHostSeen: '{ $name } ist unter { $hosts } erreichbar.',
-    sameMachineSeen:
-      'Sie haben dieselbe Maschinen-ID, wie Computer, die von einem Abbild geklont wurden. Ein Eintrag liegt nur auf einem von ihnen.',
+    sameMachineSeen: 'Sie haben dieselbe Rechner-ID. Jeder Eintrag liegt deshalb nur auf einem von ihnen.',
     sameMachineTodo:
-      'Sind es mehrere Computer, geben Sie jedem eine eigene ID (unter Linux: /etc/machine-id löschen und systemd-machine-id-setup ausführen) oder starten Sie sie mit --machine und einem eindeutigen Namen.',
+      'Sind es getrennte Computer, etwa Klone eines Abbilds, öffnen Sie auf allen bis auf einen „Team“ und wählen Sie „Als eigenen Computer zählen“, oder führen Sie dort „ringleaf machine own“ aus.',
+    sameComputerTodo:
+      'Laufen sie auf demselben Computer, behalten Sie die ID. Fügen Sie für eine zweite Kopie einen weiteren Computer hinzu.',
+    sameHostContainersTodo:
+      'Container auf einem Host teilen sich dessen Festplatte. Behalten Sie die ID, und starten Sie für eine zweite Kopie ein Mitglied auf einem anderen Host.',
+    otherHostContainersTodo:
+      'Laufen die Container auf verschiedenen Hosts, geben Sie jedem Host einen eigenen Wert für RINGLEAF_MACHINE.',
     otherRelease: 'Nicht alle Geräte haben dieselbe Version',
     otherReleaseSeen: '{ $name } hat { $release }, dieses Gerät { $own }.',
     otherReleaseTodo: 'Sie arbeiten trotzdem zusammen. Aktualisieren Sie die älteren bei Gelegenheit.',

@@ -67,12 +67,15 @@ export const t = translator('findings', {
     [unknown] Let the device that is wrong set its time from the network.
    *[other] Let { $names } set its time from the network.
   } Nothing is lost by a wrong clock, but times are shown wrong, and in buckets that keep the latest write it may win wrongly.`,
-  sameMachine: '{ $names } count as one computer, and seem to be several',
+  sameMachine: '{ $names } count as one computer and share one copy',
   sameMachineHostSeen: '{ $name } is at { $hosts }.',
-  sameMachineSeen:
-    'They have one machine id, as computers that were cloned from one image have. A record is kept by one of them only.',
+  sameMachineSeen: 'They have the same machine ID, so each record is stored on only one of them.',
   sameMachineTodo:
-    'If they are several computers, give each an id of its own (on Linux: remove /etc/machine-id and run systemd-machine-id-setup), or start them with --machine and a name that no other has.',
+    'If they are separate computers, such as clones of one disk image, open Team on all but one and choose “Count as a separate computer”, or run “ringleaf machine own” there.',
+  sameComputerTodo: 'If they run on the same computer, keep the ID. For a second copy, add another computer.',
+  sameHostContainersTodo:
+    'Containers on one host share its disk, so keep the ID. For a second copy, run a member on another host.',
+  otherHostContainersTodo: 'If the containers run on different hosts, give each host its own RINGLEAF_MACHINE.',
   otherRelease: 'Not all devices run the same release',
   otherReleaseSeen: '{ $name } runs { $release }, this device { $own }.',
   otherReleaseTodo: 'They work together. Bring the older ones up to date when it suits.',

@@ -1,5 +1,5 @@
 /** Decides what the status indicator says. Offline devices are normal, so they never colour it. */
-import type { Closing, Job } from '../../../main/contract/index.ts';
+import type { Job, Safety as MemberSafety } from '../../../main/contract/index.ts';
 import { closingText } from '../../../main/shared/phrases.ts';
 import { visible } from '../../../main/shared/visible.ts';
 import type { App } from '../../context/app.svelte.ts';
@@ -8,22 +8,22 @@ import { t as common } from '../messages.ts';
 import { t } from './messages.ts';
 
 export interface Safety {
-  readonly verdict: Closing['verdict'] | 'unsaved' | 'lost' | 'connected';
+  readonly verdict: MemberSafety['verdict'] | 'unsaved' | 'lost' | 'connected';
   readonly text: string;
-  readonly closing?: Closing;
+  readonly closing?: MemberSafety;
   /** Names the team of `closing`, if it is not this window's. */
   readonly inTeam?: string;
 }
 
 export function safetyOf(app: App): Safety {
-  const own = app.connection === 'open' ? app.status?.closing : undefined;
+  const own = app.connection === 'open' ? app.status?.safety : undefined;
   if (own === undefined) return { verdict: 'lost', text: app.isPhone ? t('notConnected') : common('stopped') };
   const unsaved = { verdict: 'unsaved', text: common('unsavedTyping') } as const;
   // The member's verdict is about the computer, not the phone.
   if (app.isPhone) return app.unsavedTyping.isAny ? unsaved : { verdict: 'connected', text: t('connected') };
   // Closing the app stops every team, so another team's no replaces this team's yes.
-  const other = own.isSafe ? app.otherTeams.find((team) => team.closing?.isSafe === false) : undefined;
-  const closing = other?.closing ?? own;
+  const other = own.isSafe ? app.otherTeams.find((team) => team.safety?.isSafe === false) : undefined;
+  const closing = other?.safety ?? own;
   // Unsaved typing replaces a yes. The other verdicts already say no, and name a more lasting cause.
   if (closing.isSafe && app.unsavedTyping.isAny) return unsaved;
   return {

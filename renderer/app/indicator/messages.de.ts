@@ -8,6 +8,7 @@ export default {
     connected: 'Verbunden',
     notConnected: 'Nicht verbunden',
     away: '{ $name } ist offline',
+    catchUp: '{ $name } wird später synchronisiert',
     checkBackup: 'Sicherung prüfen',
     keepEverywhere: 'Alles auf jedem Gerät aufbewahren?',
     updateAvailable: 'Ein neueres Ringleaf ist verfügbar',

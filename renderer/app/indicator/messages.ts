@@ -6,6 +6,7 @@ export const t = translator('indicator', {
   connected: 'Connected',
   notConnected: 'Not connected',
   away: '{ $name } is away',
+  catchUp: '{ $name } will catch up',
   checkBackup: 'Check the backup',
   keepEverywhere: 'Keep everything on every device?',
   updateAvailable: 'A newer Ringleaf is available',

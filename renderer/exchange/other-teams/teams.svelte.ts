@@ -30,10 +30,10 @@ export function teamDisplayName({ name }: LocalTeam): string {
 }
 
 /** The line below a team's name. Empty if the team needs no attention. */
-export function noteOf({ state, name, membership, closing }: LocalTeam): string {
+export function noteOf({ state, name, membership, safety }: LocalTeam): string {
   if (state !== 'running') return t(state);
   if (name !== null && (membership === null || membership === 'removed')) return t('left');
-  return closing === null || closing.isSafe ? '' : visible(closingText(closing).words);
+  return safety === null || safety.isSafe ? '' : visible(closingText(safety).words);
 }
 
 export function isRemovable({ id, state, membership }: LocalTeam): boolean {

@@ -50,7 +50,7 @@
   <div class="alive"><Liveness {member} /></div>
   {#if warning !== null}<p class="warning" data-testid="clock-warning">{warning}</p>{/if}
   <div class={['rest', { wide: isAccessOn && app.isAdmin }]}>
-    {#if member.hintsFor > 0}<Badge tone="warn" data-testid="hints-for">
+    {#if member.hintsFor > 0}<Badge data-testid="hints-for">
         {t('hintsQueued', { count: member.hintsFor })}
       </Badge>{/if}
     {#if isAccessOn}<MemberAccess {member} />{/if}

@@ -8,6 +8,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import AccessSection from '../../status/access/AccessSection.svelte';
+  import SharedMachine from '../../status/copies/SharedMachine.svelte';
   import AbsentDevices from '../../status/space/AbsentDevices.svelte';
   import { Departure } from './departure.svelte.ts';
   import { notify } from '../../ui/feedback/notices.ts';
@@ -112,6 +113,7 @@
   </header>
   {#if canAdmit}<LetInPanel />{/if}
   <LevelNotices />
+  {#if !isOut}<SharedMachine />{/if}
   <div class="absent"><AbsentDevices /></div>
   {#if members.length > 1 && !isOut}<FileAvailability />{/if}
   {#if app.members.length === 0}

@@ -1,13 +1,14 @@
 <script lang="ts">
   /** Answers "Safe to close this device?" and shows the counts behind the answer. */
   import { getApp } from '../../context/app.svelte.ts';
-  import type { Closing } from '../../../main/contract/index.ts';
+  import type { Safety } from '../../../main/contract/index.ts';
   import { closingText } from '../../../main/shared/phrases.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { t } from './messages.ts';
+  import SharedMachine from './SharedMachine.svelte';
 
   interface Props {
-    closing: Closing;
+    closing: Safety;
   }
   let { closing }: Props = $props();
 
@@ -24,6 +25,7 @@
 
 <h2>{t('closingTitle', { verdict: closing.verdict })}</h2>
 <p class="detail" data-testid="closing-detail">{detail}</p>
+{#if closing.verdict === 'one-copy'}<SharedMachine isNamed />{/if}
 {#if closing.verdict !== 'alone'}
   <details data-testid="closing-figures">
     <summary class="fine-print">{t('closingFigures')}</summary>
@@ -40,10 +42,6 @@
         <dt>{t('localOnly')}</dt>
         <dd data-testid="closing-here-only">{closing.hereOnly}</dd>
       </div>
-      {#if closing.inherited > 0}<div>
-          <dt>{t('inherited')}</dt>
-          <dd>{closing.inherited}</dd>
-        </div>{/if}
       {#each hints as [member, count] (member)}
         <div data-testid="closing-hint">
           <dt>{t('hintsFor', { name: app.nameOf(member), liveness: livenessOf(member) })}</dt>

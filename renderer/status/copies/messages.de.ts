@@ -81,6 +81,7 @@ export default {
       [saving] Gleich
       [waiting] Lassen Sie dieses Gerät besser an
       [here-only] Nein: Manche Einträge sind nur hier
+      [one-copy] Manche Einträge haben keine zweite Kopie
       [alone] Beenden ändert nichts
       [unstored] Nein: Eine gespeicherte Datei ist nur hier
       [read-only] Dieses Gerät kann nichts speichern
@@ -89,7 +90,6 @@ export default {
     inFlight: 'Wird gerade kopiert',
     unconfirmed: 'Einträge, die auf weitere Geräte warten',
     localOnly: 'Einträge auf keinem anderen Gerät',
-    inherited: 'Kopien von vor dem letzten Start, höchstens',
     hintsFor: `Wartet hier auf { $name } ({ $liveness ->
       [alive] erreichbar
       [suspect] antwortet nicht
@@ -102,6 +102,10 @@ export default {
     }`,
     partitionsToFetch: 'Teile der Einträge, die dieses Gerät noch holt',
     closingScope: 'Gezählt wird, was seit dem Start auf diesem Gerät geschrieben wurde.',
+    sharedMachine: 'Dieses Gerät und { $names } haben dieselbe Rechner-ID und teilen sich deshalb eine Kopie.',
+    sharedMachineAdvice: 'Ändern Sie das nur, wenn es getrennte Computer sind, etwa Klone eines Abbilds.',
+    ownMachine: 'Als eigenen Computer zählen',
+    ownMachineSet: 'Dieses Gerät zählt jetzt als eigener Computer',
     closingFigures: 'Einzelheiten',
   },
 } satisfies Translation<typeof t>;

@@ -79,6 +79,7 @@ export const t = translator('copies', {
     [saving] In a moment
     [waiting] Better leave this device on
     [here-only] No: some records are only here
+    [one-copy] Some records have no second copy
     [alone] Closing changes nothing
     [unstored] No: a saved file is only here
     [read-only] This device cannot save anything
@@ -87,7 +88,6 @@ export const t = translator('copies', {
   inFlight: 'Being copied now',
   unconfirmed: 'Records that wait for more devices',
   localOnly: 'Records on no other device',
-  inherited: 'Copies from before the last start, at most',
   hintsFor: `Waiting here for { $name }, { $liveness ->
     [alive] here now
     [suspect] in doubt
@@ -100,5 +100,9 @@ export const t = translator('copies', {
   }`,
   partitionsToFetch: 'Parts of the records that this device still fetches',
   closingScope: 'This counts what was written on this device since it started.',
+  sharedMachine: 'This device and { $names } have the same machine ID, so they share one copy.',
+  sharedMachineAdvice: 'Change this only if they’re separate computers, such as clones of one disk image.',
+  ownMachine: 'Count as a separate computer',
+  ownMachineSet: 'This device now counts as a separate computer',
   closingFigures: 'Details',
 });

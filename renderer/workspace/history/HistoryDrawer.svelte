@@ -98,7 +98,7 @@
     <Banner tone="info" testid="history-missing">{inboxText('versionGone')}</Banner>
   {/if}
   {#each notes as note (note.kind)}
-    <Banner tone={note.kind === 'silent' ? 'warn' : 'info'} testid={`history-${note.kind}`}>{note.text}</Banner>
+    <Banner tone={note.mayLackNewest === true ? 'warn' : 'info'} testid={`history-${note.kind}`}>{note.text}</Banner>
   {/each}
   {#if history.unfinished !== null}
     <Banner tone="warn" testid="history-unfinished">

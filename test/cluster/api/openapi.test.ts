@@ -92,6 +92,8 @@ test('responses fit the document: without a team', TIMEOUT, async () => {
   await send('POST /v1/neighbours/asked/confirm');
   await send('DELETE /v1/neighbours/asked');
   await send('PUT /v1/names', { body: { name: 'Desk', person: 'Anna Berg' } });
+  await send('PUT /v1/machine', { body: { own: false } });
+  await send('GET /v1/machine');
   await send('PUT /v1/key-protection', { body: { passphrase: null } });
   await send('GET /v1/data-encryption');
   await send('PUT /v1/data-encryption', { body: { enabled: false } });

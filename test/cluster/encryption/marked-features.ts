@@ -322,6 +322,6 @@ export const UNMARKED_CALLS: Readonly<Record<string, string>> = {
     keepEverything limitLocalCopies changePhone setPhoneTls repair`,
   'concern devices and the network, not records': `createTeam join leave removeMembers setMembersAccess askNeighbour
     confirmWords stopAsking openDoor closeDoor answerDoor setRelay dial enableAccess setAccess createRecovery
-    useRecovery openTeam rename`,
+    useRecovery openTeam rename setMachine`,
   'are made between the features': 'invite removeMember protectKey setDataEncryption',
 };

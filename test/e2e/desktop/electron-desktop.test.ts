@@ -24,19 +24,13 @@ const STATUS = {
   counts: { members: 2, alive: 2 },
   hints: {},
   disk: { readOnly: null },
-  closing: { verdict: 'safe', isSafe: true, words: 'Safe to close', detail: 'All is well.', underWay: 0 },
+  safety: { verdict: 'safe', isSafe: true, words: 'Safe to close', detail: 'All is well.', underWay: 0 },
 };
 /** A status with two hints pending for an online member. */
 const WAITING = {
   ...STATUS,
   hints: { ben: 2 },
-  closing: {
-    verdict: 'here-only',
-    isSafe: false,
-    words: '2 only here',
-    detail: 'On no other device yet.',
-    underWay: 0,
-  },
+  safety: { verdict: 'here-only', isSafe: false, words: '2 only here', detail: 'On no other device yet.', underWay: 0 },
 };
 const BEN = [{ memberId: 'ben', liveness: 'alive', self: false }];
 

@@ -340,7 +340,7 @@ test('the window shows pending changes and unreachable devices', TIMEOUT, async 
   await page.keyboard.type('more ');
   await page.keyboard.press('Control+s');
   await page.getByTitle('On 2 of 3 devices').getByTestId('saved-state').filter({ hasText: 'Saved' }).waitFor();
-  await safety('waiting').waitFor(AWAY);
+  await safety('covered').waitFor(AWAY);
   await page
     .getByTestId('key-row')
     .filter({ hasText: 'away' })
@@ -360,7 +360,7 @@ test('the window shows pending changes and unreachable devices', TIMEOUT, async 
   await page.keyboard.press('Escape');
   await page.getByTestId('history').waitFor({ state: 'detached' });
   await page.getByTestId('status-footer').click();
-  await page.getByTestId('closing-detail').filter({ hasText: 'on another device too' }).waitFor();
+  await page.getByTestId('closing-detail').filter({ hasText: 'Office will catch up' }).waitFor();
   await page.getByTestId('closing-figures').locator('summary').click();
   await page.getByTestId('closing-hint').filter({ hasText: 'Office, away' }).waitFor();
   await screenshotThemes(page, 'closing');

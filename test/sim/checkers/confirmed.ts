@@ -1,4 +1,4 @@
-/** Once all members are back online, no member reports unconfirmed writes. */
+/** Once all members are back online, no member reports unconfirmed writes or an unconfirmed store. */
 import type { Simulator } from '../world/simulator.ts';
 
 /** Describes a member that still reports an under-replicated write, or returns `undefined`. */
@@ -8,6 +8,8 @@ export function findUnconfirmed(sim: Simulator): string | undefined {
     const { underWay, unconfirmed, isWhole } = node.confirmations.snapshot();
     if (underWay > 0 || unconfirmed > 0 || !isWhole)
       return `${name} says of ${underWay + unconfirmed} of its writes that they are not on enough devices`;
+    const { isChecked, hasOnlyCopy } = node.safety.snapshot();
+    if (!isChecked && !hasOnlyCopy && !node.core.team.isCopyOnly) return `${name} is still not safe to close`;
   }
   return undefined;
 }

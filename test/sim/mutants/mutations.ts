@@ -5,6 +5,7 @@ import { clockHash, decodeObject, encodeObject } from '../../../p2p/causality/ob
 import type { KeyObject } from '../../../p2p/causality/sibling.ts';
 import { OWNERSHIP_ROW } from '../../../p2p/handoff/partition-fetcher.ts';
 import type { Effect, Event } from '../../../p2p/kernel/events.ts';
+import type { SafetySnapshot } from '../../../p2p/handoff/safety.ts';
 import type { Node } from '../../../p2p/node/node.ts';
 import type { Copy } from '../../../p2p/types.ts';
 import type { Message } from '../../../p2p/wire/message.ts';
@@ -373,3 +374,16 @@ export function trustsOwnCopies({ core: { kernel, team } }: Node): void {
       done({ ...reply, copies }, isOverloaded);
     });
 }
+
+function misreportsSafety(alter: (said: SafetySnapshot) => Partial<SafetySnapshot>): (node: Node) => void {
+  return ({ safety }) => {
+    const snapshot = safety.snapshot.bind(safety);
+    safety.snapshot = () => ({ ...snapshot(), ...alter(snapshot()) });
+  };
+}
+
+export const trustsOldStore = misreportsSafety(() => ({ isChecked: true }));
+export const trustsOnlyCopy = misreportsSafety((said) =>
+  said.hasOnlyCopy ? { hasOnlyCopy: false, isChecked: true } : {},
+);
+export const ignoresW = misreportsSafety(({ hereOnly }) => ({ unconfirmed: hereOnly }));

@@ -104,7 +104,7 @@ test('the tray and quitting report a conversion, during which other calls are re
     hints: {},
     disk: { readOnly: null },
     converting,
-    closing: closingWith(0),
+    safety: closingWith(0),
   };
   const watch = watching(() => undefined, { 'status ': status });
   const waiting = await watch.waiting();

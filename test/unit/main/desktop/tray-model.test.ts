@@ -80,7 +80,7 @@ const STATUS = {
   counts: { members: 3, alive: 2 },
   hints: { ben: 2, cleo: 0 },
   disk: { readOnly: null },
-  closing: { verdict: 'waiting', isSafe: false, words: 'Safe to close', detail: 'All is well.', underWay: 1 },
+  safety: { verdict: 'waiting', isSafe: false, words: 'Safe to close', detail: 'All is well.', underWay: 1 },
 };
 
 test('an invalid status gives no facts', () => {
@@ -142,7 +142,7 @@ test('the tray follows the system language, including the member’s phrases', (
     unstored: [],
     writes,
   });
-  const status = parseStatus({ ...STATUS, hints: {}, closing });
+  const status = parseStatus({ ...STATUS, hints: {}, safety: closing });
   const facts = toDesktopFacts({ phase: 'running', status, conflicts: 1, safeModeReason: null });
   assert.equal(trayModel(facts, false).tooltip, 'Ringleaf: Orchard\n1 Konflikt. 2 nur hier');
 });
@@ -158,4 +158,12 @@ test('a reminder keeps its title and time of day', () => {
   const item = { bucket: 'b', key: '17', field: 'due', date: '2027-01-04', label: 'Due', inDays: 0, person: null };
   const reminders = { count: 2, items: [item, { ...item, title: 'Miller', time: '14:30' }] };
   assert.deepEqual(parseReminders(reminders), reminders);
+});
+
+test('the tray names a missing second copy, and quitting does not wait for one', () => {
+  const safety = { verdict: 'one-copy', isSafe: false, words: 'No second copy', detail: '', underWay: 0 };
+  const status = parseStatus({ ...STATUS, hints: {}, safety })!;
+  const facts = toDesktopFacts({ phase: 'running', status, conflicts: 0, safeModeReason: null });
+  assert.equal(facts.notSafe, 'No second copy');
+  assert.equal(waitingOf(status, []).isSafe, true);
 });

@@ -113,7 +113,7 @@ test('display names in responses are escaped, keys are not', () => {
     person: hostile,
     team: { teamId: 't', name: hostile, partitions: 8 },
     membership: { status: 'up', removed },
-    closing: { words: hostile, detail: hostile },
+    safety: { words: hostile, detail: hostile },
     disk: { readOnly: hostile },
     quarantine: hostile,
     warnings: [hostile],

@@ -501,6 +501,17 @@ test('lists, durations and dial outcomes are formatted', () => {
   assert.equal(new Set(outcomes.map((outcome) => dialAnswerText(outcome))).size, outcomes.length);
 });
 
+test('members with one machine id get advice for computers, or for containers', () => {
+  const members = [memberFact('ada', { self: true, machine: 'pc' }), memberFact('ben', { machine: 'pc' })];
+  const found = (more: Partial<DoctorFacts>) =>
+    diagnose(changed({ members, ...more })).find(({ id }) => id === 'same-machine');
+  assert.match(found({})?.todo.join(' ') ?? '', /ringleaf machine own/);
+  const advice = found({ isContainer: true })?.todo.join(' ') ?? '';
+  assert.match(advice, /keep the ID[^]*RINGLEAF_MACHINE/);
+  assert.doesNotMatch(advice, /machine own|machine-id/);
+  assert.equal(found({ members: members.map((one) => ({ ...one, addresses: [] })) })?.severity, 'note');
+});
+
 test('one machine id on unrelated networks is reported', () => {
   const twins = (ben: readonly string[], cleo: readonly string[], machine = 'pc') =>
     changed({

@@ -12,6 +12,7 @@ const STATUS = {
   warnings: ['It was set aside: /home/ada/Ringleaf/store.foreign-1.'],
   disk: { readOnly: DISK_FULL, corruptRecords: 0 },
   closing: { verdict: 'read-only', words: 'Read only', detail: DISK_FULL },
+  safety: { verdict: 'read-only', words: 'Read only', detail: DISK_FULL },
   listen: ['/ip4/192.168.1.20/tcp/4001'],
   team: { name: 'Orchard' },
   access: {

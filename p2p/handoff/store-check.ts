@@ -1,0 +1,200 @@
+/**
+ * Checks that other machines have what this store holds. It only reads: hinted handoff and anti-entropy move the data.
+ *
+ *     partition ──► an owner on another machine has the same Merkle root ──► confirmed
+ *                   └─ not owned here: the owners have more, so each key is checked like a hint
+ *     hint ───────► another machine's copy covers it ──────────────────────► confirmed
+ *
+ * What is confirmed stays confirmed, so machines need not be online together.
+ */
+import { contextsEqual, union } from '../causality/causal-context.ts';
+import { batchesOf } from '../kernel/batches.ts';
+import { forEachLimit } from '../kernel/for-each-limit.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import type { TeamState } from '../membership/team-state.ts';
+import { LEAVES_PER_PARTITION } from '../ports.ts';
+import type { MerkleDiff } from '../repair/merkle-diff.ts';
+import { isEmptyRoot } from '../repair/merkle-hash.ts';
+import type { MerkleTrees } from '../repair/merkle-trees.ts';
+import { decodeStored } from '../replica/object-summary.ts';
+import { isInScope, type Scope, toCopiesSetting } from '../ring/scope.ts';
+import type { KeyRef, MemberId, PartitionId } from '../types.ts';
+import { PARTITIONS_IN_TREE } from '../wire/limits.ts';
+import { fetchContext } from '../writes/copy-check.ts';
+
+const KEYS_AT_ONCE = 32;
+const HINTS_AT_ONCE = { limit: KEYS_AT_ONCE, bytesMax: 8 * 1024 * 1024 };
+/** Most members asked for one key. Copies are on the owners and their first fallbacks. */
+const ASKED_MAX = 8;
+
+export interface StoreCheckParts {
+  readonly trees: MerkleTrees;
+  readonly walk: MerkleDiff;
+  /** Whether hints are being delivered to the member, which defers queries about its contents. */
+  readonly isHanding: (member: MemberId) => boolean;
+}
+
+type Done = (isConfirmed: boolean) => void;
+
+export class StoreCheck {
+  /** Grows whenever something is confirmed. */
+  progress = 0;
+  readonly #kernel: Kernel;
+  readonly #team: TeamState;
+  readonly #parts: StoreCheckParts;
+  readonly #unconfirmed: readonly { readonly scope: Scope; readonly partitions: Set<PartitionId> }[];
+  /** By target, the id of the last confirmed hint. */
+  readonly #cursors = new Map<MemberId, string>();
+  #areHintsConfirmed = false;
+
+  /** Checks the keys in `scopes`, and all hints. */
+  constructor(kernel: Kernel, team: TeamState, parts: StoreCheckParts, scopes: readonly Scope[]) {
+    this.#kernel = kernel;
+    this.#team = team;
+    this.#parts = parts;
+    this.#unconfirmed = scopes.map((scope) => ({ scope, partitions: new Set(allPartitions(team)) }));
+  }
+
+  /** Asks the online members about everything that is still unconfirmed. Calls must not overlap. */
+  run(done: Done): void {
+    forEachLimit(
+      this.#unconfirmed,
+      1,
+      ({ scope, partitions }, next) => this.#checkScope(scope, partitions, next),
+      () =>
+        this.#checkHints(() =>
+          done(this.#areHintsConfirmed && this.#unconfirmed.every(({ partitions }) => partitions.size === 0)),
+        ),
+    );
+  }
+
+  #checkScope(scope: Scope, left: Set<PartitionId>, done: () => void): void {
+    const owns = (member: MemberId, partition: PartitionId): boolean =>
+      this.#team.isOwner(member, partition, toCopiesSetting(scope));
+    const confirm = (partition: PartitionId): void => void (this.progress += Number(left.delete(partition)));
+    const compare = (peer: MemberId, next: () => void): void => {
+      const owned = [...left].filter((partition) => owns(peer, partition));
+      this.#compareRoots(peer, scope, owned, confirm, next);
+    };
+    const checkForeign = (partition: PartitionId, next: () => void): void => {
+      if (owns(this.#team.self, partition)) return next();
+      this.#checkKeys(scope, partition, (isConfirmed) => {
+        if (isConfirmed) confirm(partition);
+        next();
+      });
+    };
+    this.#parts.trees.roots(scope, [...left], (roots) => {
+      for (const [partition, root] of roots ?? []) if (isEmptyRoot(root)) confirm(partition);
+      const witnesses = this.#witnesses();
+      if (witnesses.length === 0) return done();
+      forEachLimit(witnesses, 1, compare, () => forEachLimit([...left], 1, checkForeign, done));
+    });
+  }
+
+  #compareRoots(
+    peer: MemberId,
+    scope: Scope,
+    partitions: readonly PartitionId[],
+    onEqual: (partition: PartitionId) => void,
+    done: () => void,
+  ): void {
+    const compare = (batch: readonly PartitionId[], next: Done): void =>
+      this.#parts.walk.roots(peer, scope, batch, (roots) => {
+        const differing = new Set(roots?.differing ?? batch);
+        for (const partition of batch) if (!differing.has(partition)) onEqual(partition);
+        next(roots !== undefined);
+      });
+    every(batchesOf(partitions, PARTITIONS_IN_TREE), 1, compare, done);
+  }
+
+  #checkKeys(scope: Scope, partition: PartitionId, done: Done): void {
+    const leaves = { first: 0, last: LEAVES_PER_PARTITION - 1 };
+    const check = (ref: KeyRef, next: Done): void =>
+      this.#kernel.read(ref, (bytes, failure) => {
+        if (bytes === undefined) next(failure === undefined);
+        else this.#checkCopy(ref, bytes, next);
+      });
+    this.#kernel.query({ kind: 'leaf-entries', partition, leaves }, (answer) => {
+      if (answer?.kind !== 'leaf-entries') return done(false);
+      const refs = answer.entries
+        .map(({ ref }) => ref)
+        .filter(({ bucket }) => isInScope(scope, bucket, this.#team.buckets.settings(bucket)));
+      every(refs, KEYS_AT_ONCE, check, done);
+    });
+  }
+
+  #checkHints(done: () => void): void {
+    if (this.#areHintsConfirmed) return done();
+    this.#kernel.query({ kind: 'hint-targets' }, (answer) => {
+      if (answer?.kind !== 'hint-targets') return done();
+      // Hints for this device itself are the writes that it kept as a reader. Those for former members come first,
+      // because they are being readdressed to the others.
+      const targets = answer.members
+        .filter((member) => member !== this.#team.self)
+        .sort((a, b) => Number(this.#team.isSource(a)) - Number(this.#team.isSource(b)));
+      every(
+        targets,
+        1,
+        (target, next) => this.#checkHintsFor(target, next),
+        (isConfirmed) => {
+          this.#areHintsConfirmed = isConfirmed;
+          done();
+        },
+      );
+    });
+  }
+
+  #checkHintsFor(target: MemberId, done: Done): void {
+    this.#kernel.query({ kind: 'hints', target, afterId: this.#cursors.get(target), ...HINTS_AT_ONCE }, (answer) => {
+      if (answer?.kind !== 'hints') return done(false);
+      const last = answer.hints.at(-1);
+      if (last === undefined) return done(true);
+      every(
+        answer.hints,
+        KEYS_AT_ONCE,
+        ({ ref, object }, next) => this.#checkCopy(ref, object, next),
+        (isConfirmed) => {
+          if (!isConfirmed) return done(false);
+          this.progress += 1;
+          this.#cursors.set(target, last.ref.id);
+          this.#checkHintsFor(target, done);
+        },
+      );
+    });
+  }
+
+  #checkCopy(ref: KeyRef, bytes: Uint8Array, done: Done): void {
+    const own = decodeStored(bytes);
+    if (own === undefined) return done(false);
+    const { primaries, fallbacks } = this.#team.preferenceList(ref);
+    const witnesses = this.#witnesses();
+    const likely = [...primaries, ...fallbacks].filter((member) => witnesses.includes(member));
+    const lacks = (member: MemberId, next: Done): void =>
+      fetchContext(this.#kernel, member, { ref, own }, (context) =>
+        next(context === undefined || !contextsEqual(union(context, own.context), context)),
+      );
+    every([...new Set([...likely, ...witnesses])].slice(0, ASKED_MAX), 1, lacks, (allLack) => done(!allLack));
+  }
+
+  #witnesses(): readonly MemberId[] {
+    const own = this.#team.machineOf(this.#team.self);
+    return this.#team.alivePeers().filter((peer) => this.#team.machineOf(peer) !== own && !this.#parts.isHanding(peer));
+  }
+}
+
+export function allPartitions({ partitions }: TeamState): readonly PartitionId[] {
+  return Array.from({ length: partitions }, (_, partition) => partition);
+}
+
+/** Like `Array.every`. No further test starts once one has failed. */
+function every<T>(items: readonly T[], window: number, test: (item: T, next: Done) => void, done: Done): void {
+  let holds = true;
+  const run = (item: T, next: () => void): void => {
+    if (!holds) return next();
+    test(item, (isTrue) => {
+      holds &&= isTrue;
+      next();
+    });
+  };
+  forEachLimit(items, window, run, () => done(holds));
+}
