@@ -79,9 +79,9 @@ export default {
     starting: 'Startet…',
     stopped: 'Angehalten',
     noTeam: 'Noch in keinem Team',
-    hintsQueued: `{ $count ->
-      [one] 1 Kopie wartet auf ein nicht erreichbares Gerät
-     *[other] { $count } Kopien warten auf ein nicht erreichbares Gerät
+    hintsQueued: `Kann beendet werden. { $count ->
+      [one] 1 Änderung wird später synchronisiert
+     *[other] { $count } Änderungen werden später synchronisiert
     }`,
     alone: 'Noch ist niemand sonst im Team',
     isolated: 'Kein anderes Gerät ist erreichbar',

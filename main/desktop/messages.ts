@@ -77,9 +77,9 @@ export const t = translator('desktop', {
   starting: 'Starting…',
   stopped: 'Stopped',
   noTeam: 'Not in a team yet',
-  hintsQueued: `{ $count ->
-    [one] 1 copy waiting for a device that is away
-   *[other] { $count } copies waiting for a device that is away
+  hintsQueued: `Safe to close. { $count ->
+    [one] 1 change to sync
+   *[other] { $count } changes to sync
   }`,
   alone: 'Nobody else is in the team yet',
   isolated: 'No other device is here',

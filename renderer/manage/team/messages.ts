@@ -163,8 +163,8 @@ export const t = translator('team', {
   neverSeen: 'Not seen yet',
   lastSeen: 'Last seen { $when }',
   hintsQueued: `{ $count ->
-    [one] 1 change waits for it
-   *[other] { $count } changes wait for it
+    [one] 1 change to sync
+   *[other] { $count } changes to sync
   }`,
   needsUpdate: 'Needs an update',
   updateAwaited: `{ $count ->

@@ -30,7 +30,7 @@ test('the menu opens, counts, pauses and quits', () => {
   assert.deepEqual(labels, [
     'Open Ringleaf',
     '1 to merge',
-    '2 copies waiting for a device that is away',
+    'Safe to close. 2 changes to sync',
     '-',
     'Pause notifications',
     '-',
@@ -41,7 +41,7 @@ test('the menu opens, counts, pauses and quits', () => {
     ['open', 'conflicts', 'notifications', 'quit'],
   );
   assert.ok(items.some((item) => item.kind === 'action' && item.checked === true));
-  assert.equal(tooltip, 'Ringleaf: Orchard\n1 to merge. 2 copies waiting for a device that is away');
+  assert.equal(tooltip, 'Ringleaf: Orchard\n1 to merge. Safe to close. 2 changes to sync');
   assert.equal(trayModel(FINE, false).items.length, 6, 'no conflict, no line for it');
   assert.ok(trayModel({ ...FINE, team: 'x'.repeat(500) }, false).tooltip.length <= 120);
 });
@@ -164,6 +164,6 @@ test('the tray names a missing second copy, and quitting does not wait for one',
   const safety = { verdict: 'one-copy', isSafe: false, words: 'No second copy', detail: '', underWay: 0 };
   const status = parseStatus({ ...STATUS, hints: {}, safety })!;
   const facts = toDesktopFacts({ phase: 'running', status, conflicts: 0, safeModeReason: null });
-  assert.equal(facts.notSafe, 'No second copy');
+  assert.match(trayModel({ ...facts, waiting: 2 }, false).tooltip, /No second copy$/);
   assert.equal(waitingOf(status, []).isSafe, true);
 });
