@@ -77,8 +77,13 @@ export class SafeToClose {
   #needed({ core: { team } }: Node, { startedMs }: Boot, ref: KeyRef, dot: Dot): number {
     const [settings, later] = this.#history.settings.get(ref.bucket) ?? [];
     if (settings === undefined || later !== undefined || isRingMoving(this.#sim)) return 1;
-    const { isAcknowledged, dots } = this.#history.writeOf(ref, dotName(dot));
-    const isNew = isAcknowledged && dots.size === 1 && [...dots.values()].every(({ madeMs }) => madeMs > startedMs);
+    // A retried write may have met its `w` under another dot.
+    const isNew = this.#history
+      .writesOf(ref)
+      .some(
+        ({ isAcknowledged, dots }) =>
+          isAcknowledged && dots.size === 1 && (dots.get(dotName(dot))?.madeMs ?? 0) > startedMs,
+      );
     return isNew ? Math.max(1, quorumSize(settings.w, team.preferenceList(ref).primaries.length) - 1) : 1;
   }
 

@@ -49,6 +49,7 @@ test('QP-110 a local read queries the owners if there is no local value', () => 
 test('QP-111 a fully local bucket can be listed offline', () => {
   const { team, messages } = lab();
   team.fill('notes', 5, 'ben');
+  team.until('all have it', () => team.difference() === undefined);
   const list = (): Outcome | undefined =>
     team.ask('ada', { kind: 'list', bucket: 'notes', prefix: '', limit: 10, isHere: true });
   const [listed, asked] = messages(list);

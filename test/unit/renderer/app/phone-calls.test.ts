@@ -40,6 +40,7 @@ const ON_COMPUTERS = [
   'localFiles',
   'openDoor',
   'setBucket',
+  'setMachine',
   'takeComments',
   'takeReminders',
 ];
