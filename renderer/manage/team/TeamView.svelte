@@ -8,7 +8,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import AccessSection from '../../status/access/AccessSection.svelte';
-  import SharedMachine from '../../status/copies/SharedMachine.svelte';
+  import SharedMachine from '../../status/machine/SharedMachine.svelte';
   import AbsentDevices from '../../status/space/AbsentDevices.svelte';
   import { Departure } from './departure.svelte.ts';
   import { notify } from '../../ui/feedback/notices.ts';

@@ -5,7 +5,7 @@
   import { closingText } from '../../../main/shared/phrases.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { t } from './messages.ts';
-  import SharedMachine from './SharedMachine.svelte';
+  import SharedMachine from '../machine/SharedMachine.svelte';
 
   interface Props {
     closing: Safety;

@@ -102,10 +102,6 @@ export default {
     }`,
     partitionsToFetch: 'Teile der Einträge, die dieses Gerät noch holt',
     closingScope: 'Gezählt wird, was seit dem Start auf diesem Gerät geschrieben wurde.',
-    sharedMachine: 'Dieses Gerät und { $names } haben dieselbe Rechner-ID und teilen sich deshalb eine Kopie.',
-    sharedMachineAdvice: 'Ändern Sie das nur, wenn es getrennte Computer sind, etwa Klone eines Abbilds.',
-    ownMachine: 'Als eigenen Computer zählen',
-    ownMachineSet: 'Dieses Gerät zählt jetzt als eigener Computer',
     closingFigures: 'Einzelheiten',
   },
 } satisfies Translation<typeof t>;

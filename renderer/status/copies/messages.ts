@@ -100,9 +100,5 @@ export const t = translator('copies', {
   }`,
   partitionsToFetch: 'Parts of the records that this device still fetches',
   closingScope: 'This counts what was written on this device since it started.',
-  sharedMachine: 'This device and { $names } have the same machine ID, so they share one copy.',
-  sharedMachineAdvice: 'Change this only if they’re separate computers, such as clones of one disk image.',
-  ownMachine: 'Count as a separate computer',
-  ownMachineSet: 'This device now counts as a separate computer',
   closingFigures: 'Details',
 });
