@@ -4,7 +4,7 @@
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import BackupStatus from '../../exchange/backups/BackupStatus.svelte';
-  import ClosingCard from '../../status/copies/ClosingCard.svelte';
+  import ClosingCard from '../../status/panel/ClosingCard.svelte';
   import EncryptionStatus from '../../status/encryption/EncryptionStatus.svelte';
   import DeviceList from '../../status/panel/DeviceList.svelte';
   import RecentJobs from '../../status/panel/RecentJobs.svelte';

@@ -76,32 +76,5 @@ export default {
       [one] Sobald es zurück ist, übergibt { $names } die Kopie.
      *[other] Sobald es zurück ist, übergeben { $names } die Kopie.
     }`,
-
-    closingTitle: `{ $verdict ->
-      [saving] Gleich
-      [waiting] Lassen Sie dieses Gerät besser an
-      [here-only] Nein: Manche Einträge sind nur hier
-      [one-copy] Manche Einträge haben keine zweite Kopie
-      [alone] Beenden ändert nichts
-      [unstored] Nein: Eine gespeicherte Datei ist nur hier
-      [read-only] Dieses Gerät kann nichts speichern
-     *[other] Ja, dieses Gerät kann beendet werden
-    }`,
-    inFlight: 'Wird gerade kopiert',
-    unconfirmed: 'Einträge, die auf weitere Geräte warten',
-    localOnly: 'Einträge auf keinem anderen Gerät',
-    hintsFor: `Wartet hier auf { $name } ({ $liveness ->
-      [alive] erreichbar
-      [suspect] antwortet nicht
-     *[down] nicht erreichbar
-    })`,
-    handingOver: 'Wird an { $name } übergeben',
-    partitions: `{ $count ->
-      [one] 1 Teil der Einträge
-     *[other] { $count } Teile der Einträge
-    }`,
-    partitionsToFetch: 'Teile der Einträge, die dieses Gerät noch holt',
-    closingScope: 'Gezählt wird, was seit dem Start auf diesem Gerät geschrieben wurde.',
-    closingFigures: 'Einzelheiten',
   },
 } satisfies Translation<typeof t>;

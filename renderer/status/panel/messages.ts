@@ -25,4 +25,31 @@ export const t = translator('statusPanel', {
   stop: 'Stop',
   undo: 'Undo',
   notOwn: 'From an earlier window or another program',
+
+  closingTitle: `{ $verdict ->
+    [saving] In a moment
+    [waiting] Better leave this device on
+    [here-only] No: some records are only here
+    [one-copy] Some records have no second copy
+    [alone] Closing changes nothing
+    [unstored] No: a saved file is only here
+    [read-only] This device cannot save anything
+   *[other] Yes, this device can be closed
+  }`,
+  inFlight: 'Being copied now',
+  unconfirmed: 'Records that wait for more devices',
+  localOnly: 'Records on no other device',
+  hintsFor: `Waiting here for { $name }, { $liveness ->
+    [alive] here now
+    [suspect] in doubt
+   *[down] away
+  }`,
+  handingOver: 'Being handed over to { $name }',
+  partitions: `{ $count ->
+    [one] 1 part of the records
+   *[other] { $count } parts of the records
+  }`,
+  partitionsToFetch: 'Parts of the records that this device still fetches',
+  closingScope: 'This counts what was written on this device since it started.',
+  closingFigures: 'Details',
 });
