@@ -71,6 +71,21 @@ test('HH-33 after a restart, hints are not safe until another machine confirms t
   await becomes(team, ada, 'covered');
 });
 
+test('HH-33 after a restart, a fallback has the hints of a teammate confirmed while their owner is off', async (t) => {
+  const { team, ada, ben, cleo, dan } = await formTeam(t, ['ada', 'ben', 'cleo', 'dan']);
+  await stopAndNotice(team, dan, ada);
+  const { engine } = ada.member.backend.activeSession;
+  const keys = Array.from({ length: 100 }, (_, at) => `Note ${at}`);
+  const key = keys.find((one) => engine.ownersOf(note.bucket, one).every((id) => engine.nameOf(id) !== 'ben'))!;
+  await ada.call('put', { ...note, key });
+  await becomes(team, ben, 'covered');
+  for (const device of [ben, ada, cleo]) await device.stop();
+  await ben.start();
+  await staysUnsafe(team, ben);
+  for (const device of [ada, cleo]) await device.start();
+  await becomes(team, ben, 'covered');
+});
+
 test('HH-33 after a restart, the file parts of a teammate are not safe until they are confirmed', async (t) => {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
   const { uploads } = ben.member.backend.activeSession.files;
