@@ -29,7 +29,7 @@ export const IDS_BUCKET = '.ringleaf-ids';
 export const MOVES_BUCKET = '.ringleaf-moves';
 export const TRASH_BUCKET = '.ringleaf-trash';
 
-/** The buckets that consist mostly of tombstones. The store lists their live keys without reading the others. */
+/** The buckets that consist mostly of tombstones. A device lists its own live keys of them with `liveOnly`. */
 export const LIVE_INDEXED_BUCKETS: ReadonlySet<BucketName> = new Set([COUNTS_BUCKET, TRASH_BUCKET]);
 
 /** The records of these buckets embed contexts, at 20 bytes for each boot. All members own them, so none is forwarded. */
@@ -46,6 +46,9 @@ export const CLEANUP_BYTES_MAX: ReadonlyMap<string, number> = new Map([
 
 /** Release 0.3 set up these buckets with a majority of all devices as their `w`. */
 export const FORMER_MAJORITY_BUCKETS: ReadonlySet<BucketName> = new Set([COLUMNS_BUCKET, COUNTS_BUCKET]);
+
+/** The content type of the deletion that a move leaves. It lets a list tell moved keys from deleted ones. */
+export const MOVED_TYPE = 'application/x.ringleaf-moved';
 
 /** Lists, events and counts omit the product's own buckets. */
 export function isInternalBucket(bucket: BucketName): boolean {

@@ -287,6 +287,30 @@ export interface ScanPage {
   readonly next: LeafPlace | undefined;
 }
 
+/** The live keys, or those for which `mayBeInTrash` is true. */
+export type Narrowing = 'live' | 'trash';
+
+export interface ListQuery {
+  readonly bucket: BucketName;
+  readonly prefix: string;
+  readonly after: string | undefined;
+  readonly limit: number;
+  readonly conflictsOnly: boolean;
+  /** Omits deleted keys. Their rows are read until the store has indexed the bucket. */
+  readonly liveOnly?: boolean;
+  /** Lets the store omit other keys. It does so if it has an index, and never reads more than `limit` rows for it. */
+  readonly narrowTo?: Narrowing | undefined;
+  /** Lists only these keys, which must be sorted. Cost: one lookup each. */
+  readonly keys?: readonly string[] | undefined;
+}
+
+export interface EmptiedDeletion {
+  readonly bucket: BucketName;
+  readonly key: string;
+  /** The `writtenAt` of the key's index row. */
+  readonly deletedAt: number;
+}
+
 /** A page of the keys with more than one sibling. */
 export interface ConflictsQuery {
   /** Restricts the query to this bucket. */
@@ -359,15 +383,12 @@ export interface Store {
    * Index rows of a bucket in order of the key's UTF-8 bytes, deleted keys included, `after`
    * exclusive. Tombstones are included so that replicas can be compared; callers filter.
    */
-  list(query: {
-    readonly bucket: BucketName;
-    readonly prefix: string;
-    readonly after: string | undefined;
-    readonly limit: number;
-    readonly conflictsOnly: boolean;
-    /** Omits deleted keys. Outside `LIVE_INDEXED_BUCKETS`, their rows are still read. */
-    readonly liveOnly?: boolean;
-  }): Promise<readonly IndexEntry[]>;
+  list(query: ListQuery): Promise<readonly IndexEntry[]>;
+  /**
+   * Lets a listing that is narrowed to the Trash omit these keys, until they change or get earlier versions. Ignores a
+   * key that has any, or whose row shows no deletion of that time.
+   */
+  markEmptied(deletions: readonly EmptiedDeletion[]): Promise<void>;
   /** Buckets with at least one row, in order. Cost: one seek a bucket, not a scan. */
   buckets(): Promise<readonly BucketName[]>;
   /** Keys with more than one sibling, by bucket and key. */
@@ -407,6 +428,8 @@ export interface Store {
   hintTargets(): Promise<readonly MemberId[]>;
   /** Whether any hint for the key exists. Cost: one lookup per hint target. */
   isHinted(ref: KeyRef): Promise<boolean>;
+  /** The key's intact hints. Cost: one lookup per hint target. */
+  hintsOf(ref: KeyRef): Promise<readonly StoredHint[]>;
   /**
    * Removes all overwritten and deleted data from the store's files, so that later disk damage cannot resurrect it.
    * Cost: one rewrite of the store, concurrent with other work.

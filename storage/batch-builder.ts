@@ -29,7 +29,7 @@ import {
   hintTargetOf,
   versionKey,
 } from './base/keyspace.ts';
-import { updateLiveIndex } from './rows/live-index.ts';
+import type { KeyIndexes } from './rows/key-indexes.ts';
 import { type LeafDelta, type LeavesDraft, MerkleLeaves } from './rows/merkle-leaves.ts';
 import { dropObject, orphanedChunks, objectRows } from './rows/object-rows.ts';
 import { type PreparedCommit, type PreparedMutation, touchedParts } from './prepared.ts';
@@ -84,6 +84,7 @@ export interface Draft {
 export class BatchBuilder {
   readonly leaves = new MerkleLeaves();
   readonly changes: StoredChangeLog;
+  readonly indexes: KeyIndexes;
   readonly #database: Database;
   readonly #rows: WholeRows;
   #counters: Counters = NO_COUNTERS;
@@ -96,7 +97,8 @@ export class BatchBuilder {
   /** By key id and dot. A version never changes, so only the first save of a reused key reads its history. */
   readonly #facts = new Map<string, VersionFacts>();
 
-  constructor(rows: WholeRows, changes: StoredChangeLog) {
+  constructor(rows: WholeRows, changes: StoredChangeLog, indexes: KeyIndexes) {
+    this.indexes = indexes;
     this.changes = changes;
     this.#database = rows.database;
     this.#rows = rows;
@@ -162,6 +164,8 @@ export class BatchBuilder {
     const isSlice = mutations.some(({ kind }) => kind === 'count');
     if (isSlice && draft.recountPosition !== undefined)
       draft.recountPosition = await countSlice(this.#database, draft.recountPosition, draft.counters);
+    // These depend on the stored rows, so the group's writes must follow and override them.
+    for (const one of mutations) if (one.kind === 'emptied') this.indexes.addEmptied(draft.operations, one.deletion);
     for (const mutation of mutations) this.#add(draft, mutation);
     if (draft.logSteps !== undefined) {
       draft.log = await this.changes.draft(draft.logSteps);
@@ -253,6 +257,7 @@ export class BatchBuilder {
         return;
       case 'move':
         return this.#addMove(draft, mutation);
+      case 'emptied':
       case 'sweep':
       case 'load':
       case 'count':
@@ -262,11 +267,11 @@ export class BatchBuilder {
 
   #addObject(draft: Draft, prepared: Prepared<'object'>): void {
     const { from, object, row, conflict } = prepared;
-    updateLiveIndex(draft.operations, from.ref, from.summary.live > 0);
     pushFor(from.ref, draft, row);
     draft.leaves.fold(from.ref.partition, from.ref.bucket, from.ref.leaf, from.leafDelta);
     const wasInConflict = this.#isInConflict(draft, conflict.key);
     count(this.#database, draft, prepared, wasInConflict);
+    this.indexes.addObject(draft.operations, from, { inConflict: wasInConflict, deleted: prepared.wasDeleted });
     draft.logSteps?.push(changeLogStepOf(from, wasInConflict));
     if (conflict.value !== undefined) this.#conflictRows = true;
     if (conflict.value !== undefined || wasInConflict) push(draft, conflict);
@@ -280,7 +285,7 @@ export class BatchBuilder {
 
   #addDrop(draft: Draft, prepared: Prepared<'drop'>): void {
     const { from, object, row, conflict, note } = prepared;
-    updateLiveIndex(draft.operations, from.ref, false);
+    this.indexes.addDrop(draft.operations, from.ref);
     pushFor(from.ref, draft, row);
     draft.operations.push(note);
     draft.logSteps?.push(dropStep(from.ref, from.keysDelta < 0 || this.#isListed(row.key)));
@@ -385,6 +390,7 @@ export class BatchBuilder {
       return { dot: mark.dot, keptAt: mark.keptAt, slot };
     });
     for (const slot of slots.left()) draft.operations.push(deleteOperation(versionKey(ref.id, slot)));
+    if (before.length === 0 && marks.length > 0) this.indexes.addFirstVersion(draft.operations, ref);
     if (all.length === before.length && marks.length === before.length) return;
     push(draft, marks.length === 0 ? deleteOperation(key) : putOperation(key, encodeMarks(marks)));
   }

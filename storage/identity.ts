@@ -21,11 +21,14 @@ import { familyRange, systemKey } from './base/keyspace.ts';
 import { placeMarker, prepareMarker, readMarker, withBirthTimeOf, withoutFolder } from './marker-file.ts';
 import type { TableChecks } from './tables/table-checks.ts';
 import { LOG_VERSION } from './rows/change-rows.ts';
+import type { CompleteIndexes } from './rows/key-indexes.ts';
 
 export const IDENTITY_KEY = systemKey('identity');
 const ID_BYTES = 8;
 /** The prefix of a file whose name records the number of an open that could not write its identity. */
 const BOOT_FILE = 'ringleaf-boot-';
+/** A new store has no keys, and writes always maintain the index of the Trash. */
+const NEW_INDEXES: CompleteIndexes = { live: [], trash: true };
 
 /** The identity row. */
 export interface SavedIdentity {
@@ -37,8 +40,11 @@ export interface SavedIdentity {
   readonly clean: boolean;
   /** Set by `close` if no part file can be an orphan. */
   readonly isSwept?: boolean;
-  /** Set by `close` if the index of live keys is complete. Every release clears it on open. */
-  readonly hasLiveIndex?: boolean;
+  /**
+   * Set by `close`. Every release clears it on open. Release 0.5 has `hasLiveIndex` instead, which this release must
+   * not set, because it does not always maintain the two buckets that the flag stands for.
+   */
+  readonly indexes?: CompleteIndexes;
   /**
    * The nonce of the boot since which the change log can have missed nothing. Releases without the log clear it on
    * open, and a restore, a loss or another `logVersion` replaces it.
@@ -64,7 +70,7 @@ export async function newOpening(
   dir: string,
   database: Database,
   { hasLost, hasGaps, warnings }: Pick<TableChecks, 'hasLost' | 'hasGaps' | 'warnings'>,
-): Promise<Opening & { readonly mayHaveOrphans: boolean; readonly hasLiveIndex: boolean }> {
+): Promise<Opening & { readonly mayHaveOrphans: boolean; readonly indexes: CompleteIndexes | undefined }> {
   const before = readIdentity(database);
   const isRestored = before === undefined ? await isDamaged(database) : isCopied(before, readMarker(dir));
   const boots =
@@ -87,7 +93,7 @@ export async function newOpening(
     identity: { actor, nextCounter: 1, boots, bootNonce, restoredAt, hasLost, hasGaps, warnings },
     saved,
     mayHaveOrphans: before?.isSwept !== true || isRestored || hasLost,
-    hasLiveIndex: before?.hasLiveIndex === true && !isRestored && !hasLost,
+    indexes: isRestored || hasLost ? undefined : before === undefined ? NEW_INDEXES : before.indexes,
   };
 }
 

@@ -2,7 +2,7 @@
  * Computes the keys and checksummed values of a commit, which do not depend on the database. This work overlaps with
  * the sync of the previous group.
  */
-import { laneOfBucket, LEAF_BYTES, type Mutation } from '../p2p/ports.ts';
+import { type EmptiedDeletion, laneOfBucket, LEAF_BYTES, type Mutation } from '../p2p/ports.ts';
 import type { KeyRef, PartitionId } from '../p2p/types.ts';
 import { PARTS_BUCKET } from '../p2p/buckets.ts';
 import { type Operation, deleteOperation, putOperation } from './level/database.ts';
@@ -28,6 +28,8 @@ export type PreparedMutation =
       readonly file: Placement | undefined;
       readonly row: Operation;
       readonly conflict: Operation;
+      /** The commit clears the key's deletion mark. */
+      readonly wasDeleted: boolean;
     }
   | {
       readonly kind: 'drop';
@@ -50,6 +52,7 @@ export type PreparedMutation =
   | { readonly kind: 'history'; readonly from: MutationOf<'history'> }
   | { readonly kind: 'system'; readonly row: Operation }
   | { readonly kind: 'log'; readonly step: LogStep }
+  | { readonly kind: 'emptied'; readonly deletion: EmptiedDeletion }
   | MaintenanceMutation
   | { readonly kind: 'load'; readonly partition: PartitionId }
   /** One slice of a running recount; see `recount.ts`. */
@@ -61,8 +64,10 @@ export interface PreparedCommit extends Commit {
 
 /** @param files The part files that have been written for the batch. */
 export function prepareCommit(batch: readonly Mutation[], files?: Placements): PreparedCommit {
+  const revived = new Set<KeyRef['id']>();
+  for (const one of batch) if (one.kind === 'deletion' && one.notedAt === undefined) revived.add(one.ref.id);
   return commitOf(
-    batch.map((mutation) => prepareOne(mutation, files?.get(mutation))),
+    batch.map((mutation) => prepareOne(mutation, files?.get(mutation), revived)),
     commitRankOf(batch),
   );
 }
@@ -117,10 +122,14 @@ export function commitRankOf(batch: readonly Mutation[]): Commit['rank'] {
   return rank;
 }
 
-function prepareOne(mutation: Mutation, file: Placement | undefined): PreparedMutation {
+function prepareOne(
+  mutation: Mutation,
+  file: Placement | undefined,
+  revived: ReadonlySet<KeyRef['id']>,
+): PreparedMutation {
   switch (mutation.kind) {
     case 'object':
-      return prepareObject(mutation, file);
+      return prepareObject(mutation, file, revived.has(mutation.ref.id));
     case 'drop':
       return prepareDrop(mutation);
     case 'recount':
@@ -148,7 +157,7 @@ function prepareOne(mutation: Mutation, file: Placement | undefined): PreparedMu
   }
 }
 
-function prepareObject(from: MutationOf<'object'>, file: Placement | undefined): PreparedMutation {
+function prepareObject(from: MutationOf<'object'>, file: Placement | undefined, wasDeleted: boolean): PreparedMutation {
   const { ref, summary, leafDelta } = from;
   mustBeLeafDelta(leafDelta);
   const encoded = encodeSummary(summary);
@@ -161,6 +170,7 @@ function prepareObject(from: MutationOf<'object'>, file: Placement | undefined):
     file,
     row: putOperation(indexKey(ref.id), encoded),
     conflict: summary.siblings > 1 ? putOperation(conflict, encoded) : deleteOperation(conflict),
+    wasDeleted,
   };
 }
 
@@ -199,6 +209,7 @@ function preparedBytes(prepared: PreparedMutation): number {
     case 'recount':
       return LEAF_BYTES;
     case 'log':
+    case 'emptied':
       return 1;
     case 'load':
     case 'count':

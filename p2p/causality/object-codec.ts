@@ -53,6 +53,13 @@ export function decodeObject(bytes: Uint8Array): KeyObject {
   return { context, siblings };
 }
 
+/** Decodes an object without its siblings. @throws MalformedError */
+export function decodeClocks(bytes: Uint8Array): { readonly context: CausalContext; readonly dots: readonly Dot[] } {
+  const reader = new ByteReader(bytes);
+  readVersion(reader);
+  return { context: readContext(reader), dots: readDots(reader) };
+}
+
 /** An 8-byte hash of the key and its clocks. Equal hashes imply equal siblings. */
 export function clockHash(ref: KeyRef, object: KeyObject): Uint8Array {
   const writer = new ByteWriter().text(ref.id);

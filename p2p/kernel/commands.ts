@@ -98,6 +98,8 @@ export type Command =
       readonly limit: number;
       /** Include keys whose only siblings are tombstones. */
       readonly withDeleted?: boolean;
+      /** With `withDeleted`: keys that cannot have a record in the Trash may be omitted. */
+      readonly forTrash?: boolean;
       /** Query every online owner, and at least a majority. Used for backups. */
       readonly isThorough?: boolean;
       /** List only local data, if this device stores the whole bucket. */

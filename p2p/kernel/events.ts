@@ -5,6 +5,7 @@
 import type {
   BucketLeaves,
   ConflictsQuery,
+  ListQuery,
   DeletionNote,
   HistoryRow,
   IndexEntry,
@@ -27,15 +28,7 @@ export type Token = number;
 
 /** Store queries. None of them changes the store's logical contents. */
 export type StoreQuery =
-  | {
-      readonly kind: 'list';
-      readonly bucket: BucketName;
-      readonly prefix: string;
-      readonly after: string | undefined;
-      readonly limit: number;
-      readonly conflictsOnly: boolean;
-      readonly liveOnly?: boolean;
-    }
+  | ({ readonly kind: 'list' } & ListQuery)
   | { readonly kind: 'buckets' }
   | ({ readonly kind: 'conflicts' } & ConflictsQuery)
   | { readonly kind: 'leaves'; readonly partition: PartitionId }
@@ -57,6 +50,8 @@ export type StoreQuery =
   | { readonly kind: 'histories'; readonly afterId: string | undefined; readonly limit: number }
   | { readonly kind: 'deletions'; readonly afterId: string | undefined; readonly limit: number }
   | { readonly kind: 'is-hinted'; readonly ref: KeyRef }
+  /** Answered by `hints`. */
+  | { readonly kind: 'hints-of'; readonly ref: KeyRef }
   | { readonly kind: 'meta'; readonly prefix: string }
   /** A peer's query for the local copies of files, which lie beside the store. */
   | { readonly kind: 'local-copies'; readonly query: Uint8Array }

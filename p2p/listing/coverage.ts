@@ -14,7 +14,7 @@ import {
 } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
-import type { ConflictsQuery } from '../ports.ts';
+import type { ConflictsQuery, Narrowing } from '../ports.ts';
 import { absentOwners, demotedOwners } from '../quorum/absent-owners.ts';
 import { quorumSize } from '../quorum/quorum-size.ts';
 import { showsValue, summarize, visibleSiblings } from '../replica/object-summary.ts';
@@ -25,7 +25,8 @@ import { BucketDigest, type DigestSource } from './bucket-digest.ts';
 import type { CopiesReader } from './copies-reader.ts';
 import type { BucketClass } from './coverage-plan.ts';
 import type { ListingServer, ListingServerParts, Row } from './listing-server.ts';
-import type { DoubtfulKey, ScanRequest } from './range-scan.ts';
+import { scanNarrowed } from './narrowed-scan.ts';
+import type { DoubtfulKey, ScanParts, ScanRequest } from './range-scan.ts';
 import { OWN_STORE_WAIT_MS, RangeScan } from './range-scan.ts';
 
 export interface ListRequest {
@@ -44,12 +45,15 @@ export interface ListRequest {
   /** Cover only this partition. */
   readonly partition?: PartitionId | undefined;
   readonly withDigest?: boolean | undefined;
+  /** With `withDeleted`: keys that cannot have a record in the Trash may be omitted. */
+  readonly forTrash?: boolean | undefined;
 }
 
 export interface CoverageParts {
   readonly trees: DigestSource;
   readonly copies: CopiesReader;
   readonly listingServer: ListingServer;
+  readonly acceptsListSome: ScanParts['acceptsListSome'];
   readonly owes: ListingServerParts['owes'];
   readonly isGainingCopy: (bucket: BucketName, partition: PartitionId) => boolean;
 }
@@ -61,6 +65,7 @@ export class Coverage {
   readonly #digest: BucketDigest;
   readonly #copies: CopiesReader;
   readonly #listingServer: ListingServer;
+  readonly #acceptsListSome: ScanParts['acceptsListSome'];
   readonly #owes: ListingServerParts['owes'];
   readonly #isGainingCopy: CoverageParts['isGainingCopy'];
 
@@ -71,21 +76,20 @@ export class Coverage {
     this.#digest = new BucketDigest(kernel, team, parts.trees);
     this.#copies = parts.copies;
     this.#listingServer = parts.listingServer;
+    this.#acceptsListSome = parts.acceptsListSome;
     this.#owes = parts.owes;
     this.#isGainingCopy = parts.isGainingCopy;
   }
 
-  list(
-    { bucket, prefix, after, limit, withDeleted, isThorough, isHere, ownCopy, partition, withDigest }: ListRequest,
-    respond: (outcome: ListOutcome | Refusal) => void,
-  ): void {
+  list(request: ListRequest, respond: (outcome: ListOutcome | Refusal) => void): void {
+    const { bucket, prefix, after, limit, withDeleted, isThorough, isHere, ownCopy, partition, withDigest } = request;
     const { n, reads } = this.#classOf(bucket);
     const settings = this.#team.buckets.settings(bucket);
     const { w } = settings;
     const demoted = demotedOwners(this.#team, settings);
     const isOwn = (isHere || ownCopy) && !isThorough && this.#keepsAll(bucket);
     const liveOnly = isOwn && !withDeleted && LIVE_INDEXED_BUCKETS.has(bucket);
-    this.#scan({
+    this.#scanList(liveOnly ? undefined : narrowingOf(request), {
       classes: [{ n, reads: isOwn ? ['one'] : isThorough ? [...reads, 'quorum'] : reads, w, only: partition }],
       isThorough,
       isOwn,
@@ -210,6 +214,14 @@ export class Coverage {
     );
   }
 
+  #scanList(narrowTo: Narrowing | undefined, request: ScanRequest): void {
+    if (narrowTo === undefined) return this.#scan(request);
+    // `filter` asks all peers at once.
+    const isUnderstood = (): boolean =>
+      request.isOwn || this.#team.alivePeers().filter((peer) => !this.#acceptsListSome(peer)).length === 0;
+    scanNarrowed({ self: this.#team.self, scan: (one) => this.#scan(one), isUnderstood }, request, narrowTo);
+  }
+
   #scan(request: ScanRequest): void {
     // Every scan includes this device's rows, so a reader's copy covers the partitions whose owners are offline.
     const respond: ScanRequest['respond'] = (page) =>
@@ -222,7 +234,11 @@ export class Coverage {
       this.#kernel,
       this.#team,
       { ...request, respond },
-      { listingServer: this.#listingServer, read: (keys, timeoutMs, done) => this.#readAll(keys, timeoutMs, done) },
+      {
+        listingServer: this.#listingServer,
+        acceptsListSome: this.#acceptsListSome,
+        read: (keys, timeoutMs, done) => this.#readAll(keys, timeoutMs, done),
+      },
     ).start();
   }
 
@@ -342,4 +358,9 @@ export class Coverage {
 function goesOn(after: BucketName | undefined, page: readonly BucketName[]): boolean {
   const last = page.at(-1);
   return last !== undefined && (after === undefined || compareText(last, after) > 0);
+}
+
+function narrowingOf({ withDeleted, forTrash = false }: ListRequest): Narrowing | undefined {
+  if (!withDeleted) return 'live';
+  return forTrash ? 'trash' : undefined;
 }

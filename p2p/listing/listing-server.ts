@@ -7,7 +7,7 @@ import { bytesEqual } from '../bytes/bytes.ts';
 import { compareText } from '../bytes/text-order.ts';
 import type { Answer, Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
-import type { ConflictsQuery, IndexEntry } from '../ports.ts';
+import type { ConflictsQuery, IndexEntry, ListQuery } from '../ports.ts';
 import type { Scope } from '../ring/scope.ts';
 import { classOf, toCopiesSetting } from '../ring/scope.ts';
 import type { BucketName, MemberId, PartitionId } from '../types.ts';
@@ -32,8 +32,10 @@ export interface RangePage {
   readonly isUnread?: boolean;
 }
 
+export type Selection = Pick<ListQuery, 'narrowTo' | 'keys'>;
+
 export type RangeQuery =
-  | {
+  | ({
       readonly kind: 'list';
       readonly bucket: BucketName;
       readonly prefix: string;
@@ -41,7 +43,7 @@ export type RangeQuery =
       readonly limit: number;
       /** Omits deleted keys. It is not sent to peers. */
       readonly liveOnly?: boolean;
-    }
+    } & Selection)
   | ({ readonly kind: 'conflicts' } & ConflictsQuery);
 
 export interface ListingServerParts {
@@ -67,10 +69,11 @@ export class ListingServer {
     this.#on = on;
   }
 
-  answer(from: MemberId, message: MessageOf<'list' | 'conflicts'>, answer: Answer): void {
+  answer(from: MemberId, message: MessageOf<'list' | 'list-some' | 'conflicts'>, answer: Answer): void {
     const { id, view } = message;
     if (!bytesEqual(view, this.#team.placementHash())) this.#on.contact(from);
-    this.page(message, view, ({ rows, isMore, answersFor }) => {
+    const question = message.kind === 'list-some' ? { ...message, kind: 'list' as const } : message;
+    this.page(question, view, ({ rows, isMore, answersFor }) => {
       const rest = { id, isMore, answersFor };
       if (message.kind === 'conflicts') answer({ kind: 'conflicts-reply', entries: rows, ...rest });
       else answer({ kind: 'list-reply', entries: rows.map(({ entry }) => entry), ...rest });

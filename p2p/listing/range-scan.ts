@@ -43,6 +43,8 @@ export interface ScanRequest {
    * yet.
    */
   readonly mustBeOnAllOwners: boolean;
+  /** Called before each further round, with the number of unwanted keys so far. Returning true ends the page. */
+  readonly yields?: (skipped: number) => boolean;
   readonly respond: (page: ScanPage) => void;
 }
 
@@ -62,6 +64,7 @@ export interface ScanPage {
 
 export interface ScanParts {
   readonly listingServer: ListingServer;
+  readonly acceptsListSome: (peer: MemberId) => boolean;
   /** Merges the replicas of these keys and returns the resulting rows. */
   readonly read: (keys: readonly DoubtfulKey[], timeoutMs: number, done: (rows: readonly Row[]) => void) => void;
 }
@@ -174,7 +177,7 @@ export class RangeScan {
       this.#parts.listingServer.page(question, view, done);
       return;
     }
-    const id = this.#kernel.request(stream.member, 'quorum', { ...question, view }, (reply) => {
+    const id = this.#kernel.request(stream.member, 'quorum', this.#messageFor(stream.member, question), (reply) => {
       this.#requestIds.delete(id);
       if (reply?.kind === 'list-reply')
         done({ ...reply, rows: reply.entries.map((entry) => ({ bucket: question.bucket ?? '', entry })) });
@@ -182,6 +185,16 @@ export class RangeScan {
       else done(undefined);
     });
     this.#requestIds.add(id);
+  }
+
+  /** A peer of an earlier release gets a plain `list`, whose rows include the selected ones. */
+  #messageFor(peer: MemberId, question: RangeQuery) {
+    const view = this.#view;
+    if (question.kind !== 'list') return { ...question, view };
+    const { narrowTo, keys, ...plain } = question;
+    return (narrowTo ?? keys) !== undefined && this.#parts.acceptsListSome(peer)
+      ? { ...plain, kind: 'list-some' as const, view, narrowTo, keys }
+      : { ...plain, view };
   }
 
   #receivePage(stream: RangeStream, page: RangePage | undefined): void {
@@ -299,7 +312,8 @@ export class RangeScan {
       this.#shown.length >= this.#request.limit ||
       this.#rounds >= ROUNDS_MAX ||
       this.#reads >= READS_MAX ||
-      this.#isOver
+      this.#isOver ||
+      this.#request.yields?.(this.#examined - this.#shown.length) === true
     ) {
       this.#finish(this.#settled);
       return;

@@ -281,7 +281,11 @@ export class ClientRequests {
         );
         return respond({ kind: 'forgotten-set' });
       case 'forget':
-        return forgetVersions(this.#team, this.#parts.replica, command.keys, respond);
+        return forgetVersions(
+          { kernel: this.#kernel, team: this.#team, fencing: this.#fencing, replica: this.#parts.replica },
+          command.keys,
+          respond,
+        );
       default:
         return this.#serveTeam(command, respond);
     }
@@ -392,11 +396,12 @@ export class ClientRequests {
       ownCopy = false,
       partition,
       withDigest,
+      forTrash,
     }: CommandOf<'list'>,
     respond: (outcome: Outcome) => void,
   ): void {
     this.#parts.coverage.list(
-      { bucket, prefix, after, limit, withDeleted, isThorough, isHere, ownCopy, partition, withDigest },
+      { bucket, prefix, after, limit, withDeleted, isThorough, isHere, ownCopy, partition, withDigest, forTrash },
       respond,
     );
   }

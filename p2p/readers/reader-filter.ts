@@ -12,6 +12,8 @@ const FROM_READER: Readonly<Record<MessageKind, 'take' | 'drop'>> = {
   read: 'take',
   'read-hashes': 'take',
   list: 'take',
+  'list-some': 'take',
+  'accepts-list-some': 'take',
   buckets: 'take',
   conflicts: 'take',
   history: 'take',

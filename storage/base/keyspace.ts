@@ -6,7 +6,8 @@
  *   f name                                              a part file in use (`parts/file-rows.ts`)
  *   i bucket \0 key                                     the index row: a summary without the value
  *   c bucket \0 key                                     a copy of the index row while the key has siblings
- *   a bucket \0 key                                     marks a live key of some buckets (`rows/live-index.ts`)
+ *   a bucket \0 key                                     marks a live key of some buckets (`rows/key-indexes.ts`)
+ *   t bucket \0 key                                     marks a key that may have a record in the Trash
  *   h target \0 bucket \0 key                           a hint for an offline member
  *   w bucket \0 key                                     the list of earlier versions, oldest first
  *   v bucket \0 key \0 slot:2                           one earlier version; slots are reused
@@ -85,11 +86,12 @@ export function leafRowsRange(partition: PartitionId): KeyRange {
 
 export const indexKey = (id: string): Buffer => Buffer.from(`i${id}`);
 export const liveKey = (id: string): Buffer => Buffer.from(`a${id}`);
+export const trashKey = (id: string): Buffer => Buffer.from(`t${id}`);
 export const deletionKey = (id: string): Buffer => Buffer.from(`d${id}`);
 export const conflictKey = (id: string): Buffer => Buffer.from(`c${id}`);
 
-/** The index rows (`i`), conflict rows (`c`) or live marks (`a`) of a bucket whose keys start with `prefix`. */
-export function rowsRange(family: 'i' | 'c' | 'a', bucket: string, prefix: string): KeyRange {
+/** The index rows (`i`), conflict rows (`c`) or marks (`a`, `t`) of a bucket whose keys start with `prefix`. */
+export function rowsRange(family: 'i' | 'c' | 'a' | 't', bucket: string, prefix: string): KeyRange {
   return prefixRange(Buffer.from(`${family}${bucket}\0${prefix}`));
 }
 
@@ -98,7 +100,7 @@ export function bucketsRange(prefix: string): KeyRange {
   return prefixRange(Buffer.from(`i${prefix}`));
 }
 
-export function familyRange(family: 'i' | 'c' | 'd' | 'o' | 'p' | 'h' | 'w' | 'l' | 'f'): KeyRange {
+export function familyRange(family: 'i' | 'c' | 'd' | 'o' | 'p' | 'h' | 'w' | 'l' | 'f' | 't'): KeyRange {
   return prefixRange(Buffer.from(family));
 }
 

@@ -6,7 +6,8 @@
  *             or 64 + hash length:1, clock hash, pointer to a part file (`pointer.ts`)
  *   hint      partition:2 leaf:1 position:16, object; with 128 + leaf a chunk manifest instead, with 64 + leaf a pointer
  *   marks     count, then for each earlier version, oldest first: actor, counter, keptAt, slot
- *   deletion  the wall-clock time in milliseconds since which the key has only tombstones
+ *   deletion  the wall-clock time in milliseconds since which the key has only tombstones, and one more byte if the
+ *             deletion was emptied from the Trash. Earlier releases ignore that byte.
  *   summary   the fields of KeySummary in order; see `encodeSummary`
  */
 import type { KeySummary } from '../../p2p/ports.ts';
@@ -105,6 +106,9 @@ export function encodeNotedAt(wallMs: number): Uint8Array {
 export function decodeNotedAt(payload: Uint8Array): number {
   return new ByteReader(payload).f64();
 }
+
+export const isEmptiedNote = (payload: Uint8Array): boolean => payload.length > Float64Array.BYTES_PER_ELEMENT;
+export const asEmptiedNote = (payload: Uint8Array): Uint8Array => Buffer.concat([payload, Buffer.of(1)]);
 
 export function encodeSummary(summary: KeySummary): Uint8Array {
   return new ByteWriter()

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, before, describe, it } from 'node:test';
 import fc from 'fast-check';
-import { type BucketLeaves, LEAVES_PER_PARTITION, type Mutation, type Store } from '../../p2p/ports.ts';
+import { type BucketLeaves, LEAVES_PER_PARTITION, type ListQuery, type Mutation, type Store } from '../../p2p/ports.ts';
 import type { KeyRef } from '../../p2p/types.ts';
 import { compareText } from '../../p2p/bytes/text-order.ts';
 import { encodeSibling } from '../../p2p/causality/object-codec.ts';
@@ -82,6 +82,24 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
         ),
         { numRuns: 100, seed: 20_261_221 },
       );
+    });
+
+    it('CQ-172 lists named keys, and omits no wanted key from a narrowed list', async () => {
+      const keys = ['a', 'b', 'ba', 'c'];
+      await store.commit(keys.map((key) => objectMutation(keyRef('some', key), key, { live: Number(key !== 'b') })));
+      const list = async (query: Partial<ListQuery>) =>
+        (await store.list({ ...ALL, bucket: 'some', ...query })).map(({ key }) => key);
+      const named = ['a', 'b', 'bb', 'c'];
+      assert.deepEqual(await list({ keys: named }), ['a', 'b', 'c']);
+      assert.deepEqual(await list({ keys: named, after: 'a', limit: 1 }), ['b']);
+      assert.deepEqual(await list({ keys: named, prefix: 'b' }), ['b']);
+      assert.deepEqual(await list({ liveOnly: true }), ['a', 'ba', 'c']);
+      assert.deepEqual(
+        (await list({ narrowTo: 'live' })).filter((key) => key !== 'b'),
+        ['a', 'ba', 'c'],
+      );
+      await store.markEmptied([{ bucket: 'some', key: 'b', deletedAt: 1 }]);
+      assert.ok((await list({ narrowTo: 'trash' })).includes('b'));
     });
 
     it('keeps buckets with similar names apart', async () => {
@@ -245,6 +263,7 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       const [ref, other] = [keyRef('hinted', 'k'), keyRef('hinted', 'k2')];
       await store.commit([hint('first', other, 'v'), hint('second', ref, 'v')]);
       assert.deepEqual([await store.isHinted(ref), await store.isHinted(keyRef('hinted', 'k3'))], [true, false]);
+      assert.deepEqual(await store.hintsOf(ref), [{ target: 'second', ref, object: bytesOf('v') }]);
       await store.commit([{ kind: 'hint-done', target: 'second', ref, object: bytesOf('v') }]);
       assert.deepEqual([await store.isHinted(ref), await store.isHinted(other)], [false, true]);
     });

@@ -84,6 +84,8 @@ function storeOn(disk: Disk, queue: EventQueue, logRows: Map<string, Buffer>, wa
       }),
     leaseDots: (through) => write((answer) => disk.lease(through, answer)),
     list: async (range) => (await query({ ...range, kind: 'list' })).entries,
+    // A narrowed listing may include further keys.
+    markEmptied: async () => undefined,
     buckets: async () => (await query({ kind: 'buckets' })).buckets,
     conflicts: async (page) => (await query({ ...page, kind: 'conflicts' })).entries,
     leaves: async (partition) => (await query({ kind: 'leaves', partition })).leaves,
@@ -97,6 +99,10 @@ function storeOn(disk: Disk, queue: EventQueue, logRows: Map<string, Buffer>, wa
     deletions: async (afterId, limit) => (await query({ kind: 'deletions', afterId, limit })).notes,
     hintTargets: async () => (await query({ kind: 'hint-targets' })).members,
     isHinted: async (ref) => (await query({ kind: 'is-hinted', ref })).isHinted,
+    hintsOf: async (ref) => {
+      const answer = await request<unknown>((respond) => disk.query({ kind: 'hints-of', ref }, respond));
+      return (answer as Extract<StoreAnswer, { readonly kind: 'hints' }>).hints;
+    },
     purge: async () => void (await query({ kind: 'purge' })),
     meta: (prefix) => request((answer) => answer(disk.meta(prefix).toSorted((a, b) => compareText(a.name, b.name)))),
     counts: () => countsOf(disk),

@@ -166,7 +166,7 @@ test('listing the Trash requests only the keys that were deleted or reused', TIM
   await remove(ada, 'Plan');
   await save(ada, 'Plan', 'b1');
   await settle();
-  const { mock } = t.mock.method(ada.member.backend.activeSession.membership.engine, 'execute');
+  const { mock } = t.mock.method(ada.member.backend.activeSession.engine, 'execute');
   assert.equal((await rowsOf(ada)).length, 1);
   const names = mock.calls.flatMap(({ arguments: [one] }) => (one.kind === 'get' && one.bucket === bucket ? one : []));
   assert.deepEqual(new Set(names.map(({ key }) => key)), new Set(['Plan']));

@@ -13,6 +13,8 @@ export interface Walk<T> {
   readonly prefix?: string;
   /** Includes deleted keys. */
   readonly withDeleted: boolean;
+  /** Keys that cannot have a record in the Trash may be omitted. */
+  readonly forTrash?: boolean;
   /** Continues even if too few owners reply to guarantee a complete list. */
   readonly acceptsStale: boolean;
   /** If true, fail when some keys may exist only on offline devices. */
@@ -63,7 +65,8 @@ export async function* listIndexPages(
   const { bucket, prefix = '', withDeleted, acceptsStale, requiresAllOwners, onAway, only = () => true } = walk;
   const execute = requiresAllOwners ? executeRequiringAllOwners : executeWithRetry;
   const sources = walk.isHere === true ? { isHere: true } : { isThorough: true };
-  for await (const page of listPages(engine, { bucket, prefix, withDeleted, ...sources }, execute)) {
+  const range = { bucket, prefix, withDeleted, ...sources, ...(walk.forTrash === true && { forTrash: true }) };
+  for await (const page of listPages(engine, range, execute)) {
     if (!acceptsStale) requireCompleteListing(page.partial, page.isMaybeStale, page.away);
     onAway?.(page);
     yield page.entries.filter(only);

@@ -10,12 +10,12 @@ import { isWellFormed } from './names.ts';
 import type { Version } from '../../shared/merge/versions.ts';
 import { t } from '../../shared/messages/errors.ts';
 
+export { MOVED_TYPE } from '../../../p2p/buckets.ts';
+
 const PADDED_GROUP = /^[A-Za-z0-9+/]{2}[A-Za-z0-9+/=]=$/;
 const CONTENT_TYPE = /^[\x20-\x7e]{1,255}$/;
 
 export const DEFAULT_CONTENT_TYPE = 'application/octet-stream';
-/** The content type of the deletion that a move leaves. It lets a list tell moved keys from deleted ones. */
-export const MOVED_TYPE = 'application/x.ringleaf-moved';
 
 /** Encodes valid UTF-8 as text, and anything else as base64. */
 export function encodeValue(bytes: Uint8Array): { readonly value: string; readonly encoding: Encoding } {

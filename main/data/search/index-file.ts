@@ -17,6 +17,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import sqlite, { type Database, type Statement } from 'node-sqlite3-wasm';
+import { renameWithRetrySync } from '../../base/disk/rename.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { joinedTermsOf } from '../../shared/search/loose.ts';
 import { termsOf } from '../../shared/search/words.ts';
@@ -69,6 +70,10 @@ const TABLES = `
   ${TEXT_TABLE}
   PRAGMA user_version = ${VERSION};`;
 
+const FTS_TABLES = ['words', 'names', 'comment_words', 'grams'];
+/** The folder of a rewritten index. An encrypted file is valid only under its own name. */
+const REWRITTEN = 'rewritten';
+
 const MATCHING_THREADS = `
   SELECT record, comment AS id, max(at) AS newest FROM comments
   WHERE comments.id IN (SELECT rowid FROM comment_words WHERE comment_words MATCH ?)
@@ -91,7 +96,7 @@ interface FoundRow extends KeyName {
 const places = new Map<string, string>();
 
 export function openIndex(file: string, connect = (): Database => new sqlite.Database(file)): IndexCalls {
-  const database = open(file, connect);
+  let database = open(file, connect);
   const statements = new Map<string, Statement>();
   const prepare = (sql: string): Statement => {
     const statement = statements.get(sql) ?? database.prepare(sql);
@@ -213,6 +218,36 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
       added = 0;
     });
   };
+  const close = (): void => {
+    for (const statement of statements.values()) statement.finalize();
+    statements.clear();
+    database.close();
+  };
+  /** Deleted words stay in FTS5's segments until those are merged, and then in free pages and the write-ahead log. */
+  const rewrite = (): void => {
+    inTransaction(() => {
+      for (const table of FTS_TABLES) database.exec(`INSERT INTO ${table}(${table}) VALUES ('optimize')`);
+    });
+    save();
+    const copy = join(dirname(file), REWRITTEN, basename(file));
+    try {
+      mkdirSync(dirname(copy), { recursive: true });
+      // A plain VACUUM would hold the whole copy in memory.
+      watched(() => database.run('VACUUM INTO ?', copy));
+      close();
+      try {
+        rmSync(`${file}-wal`, { force: true });
+        renameWithRetrySync(copy, file);
+      } finally {
+        // Opening replaces a damaged file by an empty one.
+        sums.forget();
+        vocabulary.forget();
+        database = open(file, connect);
+      }
+    } finally {
+      rmSync(dirname(copy), { recursive: true, force: true });
+    }
+  };
 
   return {
     ...links.calls(),
@@ -245,6 +280,13 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
       if (added >= TRANSACTION_KEYS) save();
     },
     save,
+    removeUnusedTerms(after) {
+      save();
+      let next: number | undefined;
+      inTransaction(() => (next = vocabulary.removeUnused(after)));
+      return next;
+    },
+    rewrite,
     find(query) {
       const { from, limit } = query;
       const rows = (table: 'names' | 'words', match: string, most: number): readonly FoundRow[] =>
@@ -289,8 +331,7 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
       try {
         save();
       } finally {
-        for (const statement of statements.values()) statement.finalize();
-        database.close();
+        close();
       }
     },
   };

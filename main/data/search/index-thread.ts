@@ -26,6 +26,8 @@ export function startIndex(workerData: IndexInit, onDamage: () => void): Index {
     compare: ask('compare'),
     add: ask('add'),
     save: ask('save'),
+    removeUnusedTerms: ask('removeUnusedTerms'),
+    rewrite: ask('rewrite'),
     find: ask('find'),
     explain: ask('explain'),
     scan: ask('scan'),

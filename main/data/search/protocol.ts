@@ -164,6 +164,10 @@ export interface IndexCalls extends LinkIndexCalls {
   /** Returns the newest matching comment of each record id, newest first. */
   readonly findComments: (query: Query, limit: number) => readonly CommentName[];
   readonly save: () => void;
+  /** Checks one slice of the vocabulary, starting with 0. @returns the next `after`, or `undefined` at the end. */
+  readonly removeUnusedTerms: (after: number) => number | undefined;
+  /** Replaces the file by a copy without the remains of deleted rows. Needs as much free space as the file takes. */
+  readonly rewrite: () => void;
   readonly find: (query: Query) => FoundKeys;
   /** Locates the words in each document; `undefined` for a document that no longer matches. */
   readonly explain: (

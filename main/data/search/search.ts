@@ -22,6 +22,8 @@ export interface Search {
   /** @throws ApiError `BAD_REQUEST` for a query without words, or with a folder but no bucket. */
   find(question: SearchRequest): Promise<SearchPage>;
   linkIndex(): LinkIndex;
+  /** Rewrites the index without the words of deleted values. @throws if the index is not up to date. */
+  purge(): Promise<void>;
 }
 
 export interface LinkIndex extends Pick<
@@ -64,6 +66,7 @@ const OPENS_AFTER_MS = 10_000;
 /** Indexing is deferred while event loop utilization exceeds this. */
 const BUSY_SHARE = 0.2;
 const CATCH_UP_POLL_MS = 20;
+const PURGE_WAIT_MS = 10_000;
 const CHANGES: ReadonlySet<string> = new Set(['put', 'delete', 'conflict', 'resolved']);
 
 export function openSearch(parent: Scope, init: SearchInit): Search {
@@ -81,12 +84,14 @@ export function openSearch(parent: Scope, init: SearchInit): Search {
       return open().find({ ...page, words, ...(loose === true && { loose: looseQueryOf(q) }) });
     },
     linkIndex: () => open().linkIndex,
+    purge: () => open().purge(),
   };
 }
 
 interface Opened {
   readonly linkIndex: LinkIndex;
   find(query: Query): Promise<SearchPage>;
+  purge(): Promise<void>;
 }
 
 function openIndexOf(
@@ -135,6 +140,16 @@ function openIndexOf(
 
   return {
     linkIndex: { ...index, catchUp, read },
+    async purge() {
+      if (!(await catchUp(PURGE_WAIT_MS))) throw new Error('The search index is not up to date.');
+      // Queries run between the slices.
+      for (let after: number | undefined = 0; after !== undefined;) {
+        scope.signal.throwIfAborted();
+        after = await index.removeUnusedTerms(after);
+      }
+      scope.signal.throwIfAborted();
+      await index.rewrite();
+    },
     async find(query) {
       const { from, limit } = query;
       const isCurrent = (await follower.catchUp()) && !follower.isReadingDocuments;

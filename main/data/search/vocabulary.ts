@@ -27,6 +27,8 @@ const PENDING_MAX = 10_000;
 const BLOCK_TERMS = 16;
 /** A transaction that removes keys checks one block, and another for each key, up to this many. */
 const SWEPT_BLOCKS_MAX = 16;
+/** Checking this many blocks takes some tens of milliseconds. */
+const SLICE_BLOCKS = 128;
 const UNLIMITED = 2 ** 31 - 1;
 
 interface Block {
@@ -154,11 +156,14 @@ export class Vocabulary {
 
   /** Removes unused terms, a few at a time. Counting the keys of each term would cost a write for every word. */
   #sweep(count: number): void {
+    const [last] = this.#sql.all<Pick<Block, 'id'>>('SELECT id FROM sweep');
+    this.#sql.run('UPDATE sweep SET id = ?', this.removeUnused(last?.id ?? 0, count) ?? 0);
+  }
+
+  /** Call this within a transaction. @returns the last block that was checked, or `undefined` if no other follows. */
+  removeUnused(after: number, count = SLICE_BLOCKS): number | undefined {
     const { all, run } = this.#sql;
-    const blocks = all<Block>(
-      'SELECT id, terms FROM blocks WHERE id > (SELECT id FROM sweep) ORDER BY id LIMIT ?',
-      count,
-    );
+    const blocks = all<Block>('SELECT id, terms FROM blocks WHERE id > ? ORDER BY id LIMIT ?', after, count);
     for (const block of blocks) {
       const terms = termsIn([block]);
       const used = terms.filter((term) => this.#isUsed(term));
@@ -171,7 +176,7 @@ export class Vocabulary {
       run('DELETE FROM grams WHERE rowid = ?', block.id);
       if (used.length > 0) this.#addBlock(block.id, used);
     }
-    run('UPDATE sweep SET id = ?', blocks[count - 1]?.id ?? 0);
+    return blocks[count - 1]?.id;
   }
 }
 

@@ -45,7 +45,7 @@ export async function trashItems(
   for (const bucket of scope.bucket === undefined ? await listUserBuckets(engine) : [scope.bucket]) {
     const only = ({ key }: IndexEntry): boolean => scope.key === undefined || key === scope.key;
     const walk = { bucket, prefix: scope.key ?? '', withDeleted: true, acceptsStale: true, requiresAllOwners: false };
-    for await (const entries of listIndexPages(engine, { ...walk, onAway, only }))
+    for await (const entries of listIndexPages(engine, { ...walk, forTrash: true, onAway, only }))
       items.push(
         ...(await readEach(await findTrashCandidates(engine, ports, isEmptied, bucket, entries), (one) =>
           itemsAt(ports, one),
@@ -66,7 +66,7 @@ export async function trashPage(
 ): Promise<TrashPage> {
   const ports = movePortsOf(openKeys(engine, { batched: true }));
   // A key sorts first among the keys that have it as a prefix.
-  const keys = key === undefined ? { prefix: '', limit } : { prefix: key, limit: 1 };
+  const keys = key === undefined ? { prefix: '', limit, forTrash: true } : { prefix: key, limit: 1 };
   const page = await expectWithRetry(engine, { kind: 'list', ...range, ...keys, withDeleted: true }, 'listed');
   const entries = page.entries.filter((entry) => key === undefined || entry.key === key);
   const items = await readEach(await findTrashCandidates(engine, ports, isEmptied, range.bucket, entries), (one) =>
@@ -86,7 +86,7 @@ interface Candidate {
   readonly withLast: boolean;
 }
 
-/** The index does not show that a key was reused, so each key of a bucket that merges automatically is scanned. */
+/** An index row does not show that its key was reused, so in a bucket that merges automatically each key is read. */
 async function findTrashCandidates(
   engine: Engine,
   ports: MovePorts,

@@ -51,6 +51,7 @@ import { openSearch, type Search } from '../../data/search/search.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { eraseEmptiedComments } from '../../data/trash/comment-eraser.ts';
 import { Emptyings } from '../../data/trash/emptyings.ts';
+import { purgeEmptiedText } from '../../data/trash/purges.ts';
 import { ReceivedMarkers } from '../../data/trash/received-markers.ts';
 import { AutoMerge } from '../../data/records/auto-merge.ts';
 import { RowCache } from '../../data/records/row-cache.ts';
@@ -221,6 +222,7 @@ function startBackgroundWork(scope: Scope, parts: WithJobs) {
   const inbox = new Inbox(scope, { engine, store, search, people, self });
   const emptyings = new Emptyings(scope, { engine, store, received, self, free: (ids) => collector.free(ids) });
   eraseEmptiedComments(scope, { engine, store, self });
+  purgeEmptiedText(scope, { received, store, search });
   startExpiry(scope, expiry);
   return { mirrors, collector, counts, reminders, inbox, emptyings };
 }

@@ -1,6 +1,6 @@
 /**
- * The deleted records of one bucket. Finding them scans the live keys too, so each load reads a bounded number of pages
- * and reports its progress.
+ * The deleted records of one bucket. Finding them may scan the live keys too, so each load reads a bounded number of
+ * pages and reports its progress.
  */
 import type { Api, ApiEvent, BucketInfo, KeyName, TrashRow } from '../../../main/contract/index.ts';
 import { type UndoApi, deleteAgain } from './undo.ts';

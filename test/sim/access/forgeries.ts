@@ -111,6 +111,10 @@ const FORGERIES: Forgeries = {
   ],
   'accepts-batches': () => [{ isReply: true }],
   'accepts-groups': () => [{ isReply: true }],
+  'accepts-list-some': () => [{ isReply: true }],
+  'list-some': ({ id, ref: { bucket, key } }) => [
+    { id, view: HASH, bucket, prefix: '', after: undefined, limit: 10, narrowTo: 'live', keys: [key] },
+  ],
   list: ({ id, victim, ref: { bucket } }) => [
     { id, view: victim.placementHash(), bucket, prefix: '', after: undefined, limit: 10 },
   ],

@@ -76,6 +76,8 @@ export function answerFrom(disk: DiskContent, query: AnsweredQuery): StoreAnswer
         kind: 'deletions',
         notes: pageOf(disk.deletions, query).map(({ ref: { bucket, key }, notedAt }) => ({ bucket, key, notedAt })),
       };
+    case 'hints-of':
+      return { kind: 'hints', hints: [...disk.hints.values()].flatMap((kept) => kept.get(query.ref.id) ?? []) };
     case 'is-hinted':
       return { kind: 'is-hinted', isHinted: [...disk.hints.values()].some((kept) => kept.has(query.ref.id)) };
     case 'meta':

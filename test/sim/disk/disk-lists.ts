@@ -2,26 +2,36 @@
 import { compareText } from '../../../p2p/bytes/text-order.ts';
 import type { StoreAnswer, StoreQuery } from '../../../p2p/kernel/events.ts';
 import type { IndexEntry } from '../../../p2p/ports.ts';
+import { mayBeInTrash } from '../../../p2p/causality/stays.ts';
 import type { StoredObject } from './disk-image.ts';
 
 type ListQuery = Extract<StoreQuery, { readonly kind: 'list' }>;
 type ConflictsQuery = Extract<StoreQuery, { readonly kind: 'conflicts' }>;
 type Conflicts = Extract<StoreAnswer, { readonly kind: 'conflicts' }>['entries'];
 
-export function listOf(
-  objects: readonly StoredObject[],
-  { bucket, prefix, after, limit, conflictsOnly, liveOnly = false }: ListQuery,
-): readonly IndexEntry[] {
+export function listOf(objects: readonly StoredObject[], query: ListQuery): readonly IndexEntry[] {
+  const { bucket, prefix, after, limit, conflictsOnly } = query;
+  const isSelected = selectionOf(query);
   return objects
     .filter(
       ({ ref, summary }) =>
         ref.bucket === bucket && ref.key.startsWith(prefix) && (!conflictsOnly || summary.siblings > 1),
     )
-    .filter(({ summary }) => !liveOnly || summary.live > 0)
+    .filter(({ ref, summary, bytes }) => isSelected(ref.key, summary.live, bytes))
     .map(rowOf)
     .filter(({ key }) => after === undefined || compareText(key, after) > 0)
     .sort((a, b) => compareText(a.key, b.key))
     .slice(0, limit);
+}
+
+/** Selects as a store does whose indexes are complete. */
+export function selectionOf({ liveOnly = false, narrowTo, keys }: ListQuery) {
+  const named = keys && new Set(keys);
+  return (key: string, live: number, object: Uint8Array): boolean => {
+    if (live === 0 && liveOnly) return false;
+    if (named !== undefined) return named.has(key);
+    return narrowTo === 'trash' ? mayBeInTrash(object) : narrowTo === undefined || live > 0;
+  };
 }
 
 export function conflictsOf(objects: readonly StoredObject[], { bucket, after, limit }: ConflictsQuery): Conflicts {

@@ -8,6 +8,7 @@ import type { IndexEntry, Mutation } from '../../../p2p/ports.ts';
 import { summarize } from '../../../p2p/replica/object-summary.ts';
 import { keyRef } from '../../../p2p/ring/position.ts';
 import type { KeyRef } from '../../../p2p/types.ts';
+import { selectionOf } from './disk-lists.ts';
 
 export interface Row {
   readonly ref: KeyRef;
@@ -62,9 +63,14 @@ export class RowStore {
             ? { key: prefix, isAfter: false }
             : { key: after, isAfter: true };
         const isMine = ({ ref }: Row): boolean => ref.bucket === bucket && ref.key.startsWith(prefix);
+        const isSelected = selectionOf(query);
+        const rows =
+          (query.narrowTo ?? query.keys) === undefined
+            ? this.#sorted()
+            : this.#sorted().filter(({ entry, object }) => isSelected(entry.key, entry.live, object));
         return {
           kind: 'list',
-          entries: this.#page(this.#sorted(), { bucket, ...from, limit, isMine }).map(({ entry }) => entry),
+          entries: this.#page(rows, { bucket, ...from, limit, isMine }).map(({ entry }) => entry),
         };
       }
       case 'conflicts': {
@@ -85,6 +91,7 @@ export class RowStore {
       case 'scan':
         return { kind: 'scan', records: 0, damaged: [], unlisted: [], miscounted: [], next: undefined };
       case 'hints':
+      case 'hints-of':
         return { kind: 'hints', hints: [] };
       case 'hint-targets':
         return { kind: 'hint-targets', members: [] };

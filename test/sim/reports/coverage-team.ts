@@ -26,6 +26,7 @@ const FOUNDER = 'm1';
 /** The messages of a coverage query, including its reads. */
 const COUNTED: ReadonlySet<MessageKind> = new Set([
   'list',
+  'list-some',
   'list-reply',
   'conflicts',
   'conflicts-reply',

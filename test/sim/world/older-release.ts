@@ -11,6 +11,8 @@ export interface OlderRelease {
   readonly mayBeMistaken: () => boolean;
 }
 
+const UNKNOWN_KINDS = ['batch', 'accepts-batches', 'read-hashes', 'accepts-groups', 'list-some', 'accepts-list-some'];
+
 /** Emulates a release that predates batches. */
 export function olderTamper(tamper: Tamper, { name, isOlderAt, mayBeMistaken }: OlderRelease): Tamper {
   let starts = 0;
@@ -22,18 +24,18 @@ export function olderTamper(tamper: Tamper, { name, isOlderAt, mayBeMistaken }: 
       if (!isOlderAt(starts)) return;
       node.core.batchPeers.accepts = () => false;
       node.core.groupPeers.accepts = () => false;
+      node.core.listPeers.accepts = () => false;
       node.core.kernel.sendPacked = () => false;
     },
     event: (event) => {
       if (event.kind === 'message' && isOlderAt(starts)) {
         const { from, message } = event;
         demand(
-          !['batch', 'packed', 'read-hashes'].includes(message.kind) || mayBeMistaken(),
+          !['batch', 'packed', 'read-hashes', 'list-some'].includes(message.kind) || mayBeMistaken(),
           'I7',
           () => `${from} sends a ${message.kind} to ${name}, whose release drops it`,
         );
-        if (['batch', 'accepts-batches', 'read-hashes', 'accepts-groups'].includes(message.kind) || isPacking(message))
-          return undefined;
+        if (UNKNOWN_KINDS.includes(message.kind) || isPacking(message)) return undefined;
       }
       return tamper.event === undefined ? event : tamper.event(event);
     },

@@ -71,8 +71,9 @@ describe('pages of 100 of many keys', () => {
     });
 });
 
-test('CQ-2 deleted keys cost bounded rounds, and the page goes on', () => {
+test('CQ-2 beside an earlier release, deleted keys cost bounded rounds, and the page goes on', () => {
   const team = new CoverageTeam({ members: 3, partitions: PARTITIONS });
+  team.node('m1').core.listPeers.accepts = () => false;
   const all = names(2_000);
   for (const [index, key] of all.entries()) team.put(makeRow('notes', key, PARTITIONS, Number(index === 1_999)));
   const { outcome, cost } = team.ask('m1', { ...LIST, limit: 20 });

@@ -65,6 +65,7 @@ async function setUp(t: TestContext) {
       Promise.resolve(rowsWith(prefix).filter((row) => !liveOnly || row.live > 0)),
     meta: () => Promise.resolve([]),
     commit: () => Promise.resolve(),
+    markEmptied: () => Promise.resolve(),
   } as unknown as Store;
   const emptyings = new Emptyings(scope, {
     engine,

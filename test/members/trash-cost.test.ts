@@ -1,0 +1,99 @@
+// @tier ci
+/** Counts the rows that real stores read for a list and for the Trash, while a member stays away. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Database } from '../../storage/level/database.ts';
+import { soon } from '../cluster/harness/member-harness.ts';
+import { TIMEOUT } from '../patience.ts';
+import { withDiskStores } from './disk-stores.ts';
+import { loadRelease } from './releases.ts';
+import { formTeam } from './virtual-team.ts';
+
+const bucket = 'shop';
+const KEYS = 200;
+
+test('CQ-173 the Trash and a list read no live, deleted or emptied key that they omit', TIMEOUT, async (t) => {
+  const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo'], { adapt: withDiskStores });
+  const { dispatch } = ada.member;
+  const save = (key: string, value = 'text') =>
+    dispatch.call('put', { bucket, key, value, encoding: 'utf8', contentType: 'text/markdown' });
+  const remove = (key: string) => dispatch.call('deleteRecord', { bucket, key });
+  const forAll = async (prefix: string, write: (key: string) => Promise<unknown>) => {
+    for (let from = 0; from < KEYS; from += 20)
+      await team.run(Promise.all(Array.from({ length: 20 }, (_, at) => write(`${prefix}${from + at}`))));
+  };
+  await ada.call('beginBucket', { bucket });
+  await team.until(async () => assert.ok(await team.run(ada.member.backend.activeSession.level.reach('origins'))));
+  await cleo.stop();
+  await team.pass(30_000);
+  for (const prefix of ['kept/', 'old/']) await forAll(prefix, save);
+  await forAll('old/', remove);
+  await ada.call('emptyTrash', {});
+  for (const key of ['old/deleted', 'old/reused']) await team.run(save(key).then(() => remove(key)));
+  await team.run(save('old/reused', 'another'));
+  await team.pass(30_000);
+
+  const rows = new Set<string>();
+  const note = (key: Buffer): void => {
+    const name = /shop\0(.+\/\d+)/.exec(key.toString('latin1'))?.[1];
+    if (name !== undefined) rows.add(name);
+  };
+  const [walk, find] = [Reflect.get(Database.prototype, 'walk'), Reflect.get(Database.prototype, 'find')];
+  t.mock.method(Database.prototype, 'find', function (this: Database, key: Buffer) {
+    note(key);
+    return find.call(this, key);
+  });
+  t.mock.method(
+    Database.prototype,
+    'walk',
+    function (this: Database, ...[range, chunk, visit]: Parameters<typeof walk>) {
+      return walk.call(this, range, chunk, (key, row) => (note(key), visit(key, row)));
+    },
+  );
+
+  for (const device of [ada, ben]) {
+    // The first listing asks the peers which messages they understand.
+    await device.call('trashItems', { bucket });
+    rows.clear();
+    const { items } = await device.call('trashItems', { bucket });
+    assert.deepEqual(
+      items.map(({ key, replaced }) => [key, replaced]),
+      [
+        ['old/deleted', undefined],
+        ['old/reused', true],
+      ],
+    );
+    assert.equal((await device.call('trashContents', {})).items, 2);
+    assert.equal(rows.size, 0);
+  }
+
+  await soon(async () => {
+    rows.clear();
+    const { keys, next } = await ada.call('keys', { bucket, prefix: 'old/', limit: 70 });
+    assert.deepEqual([keys.map(({ key }) => key), next], [['old/reused'], undefined]);
+    assert.ok(rows.size < KEYS / 2, `${rows.size} keys`);
+  });
+});
+
+// @needs history
+test('CQ-172 lists and the Trash are whole beside a member of 0.5', TIMEOUT, async (t) => {
+  const release = await loadRelease('b5f3b76e');
+  const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
+  await ben.stop();
+  ben.release = release;
+  await ben.start();
+  await team.pass(30_000);
+  const keys = Array.from({ length: 100 }, (_, index) => `k${100 + index}`);
+  for (const key of keys)
+    await ada.call('put', { bucket, key, value: 'text', encoding: 'utf8', contentType: 'text/plain' });
+  for (const key of keys.slice(0, -1)) await ada.call('deleteRecord', { bucket, key });
+  for (const device of [ada, ben, ada]) {
+    const page = await device.call('keys', { bucket, limit: 70 });
+    assert.deepEqual(
+      [page.keys.map(({ key }) => key), page.partial, page.maybeStale],
+      [['k199'], undefined, undefined],
+    );
+    assert.equal((await device.call('trashItems', { bucket })).items.length, 99);
+  }
+  assert.deepEqual(ben.errors, []);
+});
