@@ -20,6 +20,7 @@ const BENCHMARKS = new Map<string, readonly [script: string, subject: string]>([
   ['sync', ['sync.ts', 'imports, catching up and filling a new device']],
   ['office', ['office.ts', 'the traffic of teams with aged data']],
   ['files', ['files.ts', 'large files, beside Syncthing']],
+  ['slow-link', ['slow-link.ts', 'a file to and from a laptop on a slow link']],
   ['mirror', ['mirror.ts', 'a mirrored folder of notes']],
   ['moves', ['moves.ts', 'moving a folder of linked notes']],
   ['merges', ['merges.ts', 'the share of automatic merges, beside git']],

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { assertDeclared, lacksPackages, Unavailable } from './need.ts';
 import { findProgram, isRoot } from './programs.ts';
 
-const PACKAGES = { ip: 'iproute2', nft: 'nftables', unshare: 'util-linux', mount: 'mount' } as const;
+const PACKAGES = { ip: 'iproute2', nft: 'nftables', unshare: 'util-linux', mount: 'mount', perl: 'perl-base' } as const;
 
 /** Debian keeps `nft` in a folder that is on the `PATH` of root only. */
 const PATH = `${process.env['PATH']}:/usr/sbin:/sbin`;

@@ -8,6 +8,7 @@
  */
 import { execFileSync } from 'node:child_process';
 import { isIPv6 } from 'node:net';
+import { startWire, type LinkShape, type Wire } from './shaped-wire.ts';
 
 export interface LabSeat {
   readonly name: string;
@@ -38,6 +39,7 @@ export class NamespaceLab {
   readonly #id = `rl${process.pid}-${(labs += 1)}`;
   readonly #seats: readonly LabSeat[];
   readonly #plan: AddressPlan;
+  readonly #wires = new Map<string, Wire>();
   #leases = 0;
 
   /** Call `provideNamespaces` first. */
@@ -95,6 +97,52 @@ export class NamespaceLab {
     ip('netns', 'exec', this.#space(name), 'nft', rules);
   }
 
+  /** Drops all packets between two members, so that only a relay connects them. */
+  separate(name: string, other: string): void {
+    const address = this.address(other);
+    const rules = `table inet apart { chain input { type filter hook input priority 0; ${isIPv6(address) ? 'ip6' : 'ip'} saddr ${address} drop; }; }`;
+    ip('netns', 'exec', this.#space(name), 'nft', rules);
+  }
+
+  /**
+   * Puts a slow wire between a member and its bridge, once. Open connections survive.
+   *
+   *      eth0 ── inner ┄ delay, jitter, loss ┄ outer ── port ─ bridge
+   */
+  async shape(name: string, shape: LinkShape): Promise<void> {
+    const [space, wire, port] = [this.#space(name), this.#space(`${name}-wire`), this.#port(name)];
+    const subnet = this.#seats.find((seat) => seat.name === name)?.subnet ?? 0;
+    ip('netns', 'add', wire);
+    ip('-n', this.#hub, 'link', 'set', port, 'down');
+    ip('-n', this.#hub, 'link', 'set', port, 'netns', wire, 'name', 'inner');
+    ip('-n', this.#hub, 'link', 'add', port, 'type', 'veth', 'peer', 'name', 'outer', 'netns', wire);
+    ip('-n', this.#hub, 'link', 'set', port, 'master', `br${subnet}`, 'up');
+    for (const end of ['inner', 'outer']) ip('-n', wire, 'link', 'set', end, 'addrgenmode', 'none', 'up');
+    limitRate(space, 'eth0', shape);
+    limitRate(this.#hub, port, shape);
+    const started = startWire(['ip', 'netns', 'exec', wire], ['inner', 'outer'], shape);
+    this.#wires.set(name, started);
+    await started.ready;
+  }
+
+  /** The bytes that a member's adapter has received and sent, with all headers. */
+  traffic(name: string): { readonly received: number; readonly sent: number } {
+    const [{ stats64 }] = JSON.parse(ip('-n', this.#space(name), '-json', '-stats', 'link', 'show', 'eth0'));
+    return { received: stats64.rx.bytes, sent: stats64.tx.bytes };
+  }
+
+  /**
+   * Makes new connections within a subnet use CUBIC, the default of Linux, macOS and Windows. It fills a link's queue,
+   * unlike the BBR that some hosts are set to.
+   */
+  useCubic(): void {
+    for (const { name } of this.#seats) {
+      const inSpace = ['-n', this.#space(name), isIPv6(this.address(name)) ? '-6' : '-4'];
+      const [{ dst, metric = 0 }] = JSON.parse(ip(...inSpace, '-json', 'route', 'show', 'proto', 'kernel'));
+      ip(...inSpace, 'route', 'replace', dst, 'dev', 'eth0', 'metric', String(metric), 'congctl', 'cubic');
+    }
+  }
+
   cut(name: string): void {
     ip('-n', this.#hub, 'link', 'set', this.#port(name), 'down');
   }
@@ -104,7 +152,9 @@ export class NamespaceLab {
   }
 
   destroy(): void {
-    for (const space of [...this.#seats.map(({ name }) => this.#space(name)), this.#hub]) {
+    for (const wire of this.#wires.values()) wire.stop();
+    const names = [...this.#seats.map(({ name }) => name), ...[...this.#wires.keys()].map((name) => `${name}-wire`)];
+    for (const space of [...names.map((name) => this.#space(name)), this.#hub]) {
       try {
         ip('netns', 'del', space);
       } catch {
@@ -166,6 +216,13 @@ export class NamespaceLab {
   }
 }
 
-function ip(...args: readonly string[]): void {
-  execFileSync('ip', args, { stdio: 'pipe' });
+/** Limits what a device sends. Without `gso_max_segs 1`, it would send 64 KiB as one packet. */
+function limitRate(space: string, device: string, { kbitPerSecond, queueMs = 100 }: LinkShape): void {
+  const bucket = ['rate', `${kbitPerSecond}kbit`, 'burst', '16k', 'latency', `${queueMs}ms`];
+  ip('-n', space, 'link', 'set', device, 'gso_max_segs', '1');
+  ip('netns', 'exec', space, 'tc', 'qdisc', 'replace', 'dev', device, 'root', 'tbf', ...bucket);
+}
+
+function ip(...args: readonly string[]): string {
+  return execFileSync('ip', args, { stdio: 'pipe', encoding: 'utf8' });
 }

@@ -10,10 +10,10 @@ const bench = (...args: readonly string[]) => spawnSync(process.execPath, [RUNNE
 const captures = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map(([, one = '']) => one);
 
 test('the list has every benchmark that a script or a page names', () => {
-  const listed = captures(bench('--list').stdout, /^ {2}(\w+) /gm);
+  const listed = captures(bench('--list').stdout, /^ {2}([\w-]+) /gm);
   const named = [
     ...captures(readFileSync(join(ROOT, 'package.json'), 'utf8'), /"bench:(\w+)"/g),
-    ...pages.flatMap(({ text }) => captures(text, /npm run bench -- ([a-z]+)/g)),
+    ...pages.flatMap(({ text }) => captures(text, /npm run bench -- ([a-z][a-z-]*)/g)),
   ];
   assert.ok(named.length > 20);
   assert.deepEqual(
