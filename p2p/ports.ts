@@ -62,8 +62,8 @@ export type PeerEvent =
   /** One of the member's connections closed, losing its frames in flight; another is still open. */
   | { readonly kind: 'moved'; readonly member: MemberId; readonly address: string }
   | { readonly kind: 'disconnected'; readonly member: MemberId }
-  /** A long transfer to or from the member is making progress. Repeated about once per second. */
-  | { readonly kind: 'moving'; readonly member: MemberId }
+  /** A long transfer to the member, or from it if `isInbound`, is making progress. Repeated about once per second. */
+  | { readonly kind: 'moving'; readonly member: MemberId; readonly isInbound?: boolean }
   | { readonly kind: 'dial-failed'; readonly member: MemberId; readonly reason: string }
   /** Two instances of the member were seen, and both are refused. */
   | { readonly kind: 'copied'; readonly member: MemberId }

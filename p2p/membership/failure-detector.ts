@@ -4,11 +4,12 @@
  *
  *     alive ──closed connection, unanswered probe, silence > suspectAfter──► suspect
  *     suspect ──silence > downAfter, or failed dials and silence──► down
- *     any ──a prompt reply to one of our requests──► alive
+ *     any ──a prompt reply to one of our requests, or progress of a long transfer──► alive
  *
  * Links can fail in one direction, so two kinds of evidence are distinguished. Any message ends a silence. Only a reply
  * proves that the member also receives our messages, so only a reply clears a failed probe. Otherwise a member that can
- * send but not receive would flap with every frame.
+ * send but not receive would flap with every frame. A long transfer needs acknowledgements, so its progress proves both
+ * directions too, and explains why replies are late.
  *
  * A team larger than `connectedMembersMax` has no full mesh. An unconnected member is then alive while its heartbeats
  * arrive, and goes down when a peer reports losing it and no later heartbeat refutes that (SWIM, Das et al., 2002,
@@ -36,6 +37,9 @@ const LOST = 4;
 /** Timeout multiplier for a member that sends messages but does not reply. */
 const ONE_WAY_TIMEOUT_FACTOR = 2;
 
+/** A probe may time out this long after a transfer's progress, which is reported about once per second. */
+const MOVING_FOR_MS = 3_000;
+
 interface Outstanding {
   readonly sinceMs: number;
   /** The member has sent messages but no reply, so it may not be receiving ours. */
@@ -51,6 +55,7 @@ export class FailureDetector {
   readonly #config: DetectorConfig;
   readonly #slots: MemberSlots;
   readonly #heardMs = new Column(Number.NaN);
+  readonly #movingMs = new Map<MemberId, number>();
   readonly #marks = new Column(0, 'byte');
   /** The oldest unanswered exchange with each connected member. */
   readonly #outstanding = new Map<MemberId, Outstanding>();
@@ -89,6 +94,15 @@ export class FailureDetector {
     if (isPrompt) this.#unmark(member, DOUBTED);
   }
 
+  /** Records progress of a long transfer to or from the member. The wait for an outstanding reply starts again. */
+  moving(member: MemberId, nowMs: number): void {
+    if (!this.isConnected(member)) return;
+    this.#movingMs.set(member, nowMs);
+    this.#heardMs.set(this.#slots.of(member), nowMs);
+    if (this.#outstanding.has(member)) this.#outstanding.set(member, { sinceMs: nowMs, isHeard: false });
+    this.#unmark(member, DOUBTED);
+  }
+
   /** Records a newer heartbeat relayed by a peer. The member is running, but may be unreachable from here. */
   heardOf(member: MemberId, nowMs: number): void {
     this.#heardMs.set(this.#slots.of(member), nowMs);
@@ -106,6 +120,7 @@ export class FailureDetector {
 
   disconnected(member: MemberId): void {
     this.#connected.delete(member);
+    this.#movingMs.delete(member);
     this.#outstanding.delete(member);
     this.#mark(member, LOST);
   }
@@ -121,8 +136,9 @@ export class FailureDetector {
   }
 
   /** A request and a probe after it went unanswered. */
-  probeFailed(member: MemberId): void {
-    if (this.isConnected(member)) this.#mark(member, DOUBTED);
+  probeFailed(member: MemberId, nowMs: number): void {
+    const isMoving = nowMs - (this.#movingMs.get(member) ?? Number.NEGATIVE_INFINITY) <= MOVING_FOR_MS;
+    if (this.isConnected(member) && !isMoving) this.#mark(member, DOUBTED);
   }
 
   /** Records a rumour that the member was lost at `heartbeat`. Returns true if the rumour is new. */

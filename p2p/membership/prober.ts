@@ -23,7 +23,7 @@ export class Prober {
     const timer = this.#kernel.after(this.#kernel.config.probeTimeoutMs, () => {
       this.#kernel.forget(id);
       this.#probed.delete(member);
-      this.#detector.probeFailed(member);
+      this.#detector.probeFailed(member, this.#kernel.now.nowMs);
     });
     const id = this.#kernel.request(member, 'quorum', { kind: 'probe' }, () => {
       this.#kernel.timers.cancel(timer);

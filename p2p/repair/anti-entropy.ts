@@ -94,8 +94,8 @@ export interface AntiEntropyParts {
   /** Starts gossip with a peer whose view of the team differs from ours. */
   readonly contact: (peer: MemberId) => void;
   readonly turns: ExchangeTurns;
-  /** Whether hints are being delivered to the peer. */
-  readonly isHanding: (peer: MemberId) => boolean;
+  /** Whether comparing with the peer would send keys twice, because hints or other transfers are under way. */
+  readonly isDeferred: (peer: MemberId) => boolean;
   /** Whether the peer has been online long enough for others to have synced with it. */
   readonly isSettled: (peer: MemberId) => boolean;
 }
@@ -144,7 +144,7 @@ export class AntiEntropy {
     this.#kernel.after(this.#kernel.config.exchangeIntervalMs, () => {
       const peers = this.#team.alivePeers();
       const peer = peers[this.#kernel.random.uint32() % Math.max(1, peers.length)];
-      if (peer !== undefined && !this.#rounds.has(peer) && !this.#parts.isHanding(peer))
+      if (peer !== undefined && !this.#rounds.has(peer) && !this.#parts.isDeferred(peer))
         this.#inBackground(peer, this.#team.classes());
       this.start();
     });
@@ -284,7 +284,7 @@ export class AntiEntropy {
       // A suspected peer is retried, since it may recover without reconnecting.
       if (liveness === 'down') return;
       const classes = this.#team.classes();
-      if (liveness === 'suspect' || this.#rounds.has(peer) || this.#parts.isHanding(peer))
+      if (liveness === 'suspect' || this.#rounds.has(peer) || this.#parts.isDeferred(peer))
         this.#compareLater(peer, wanted);
       else
         this.#inBackground(

@@ -33,8 +33,8 @@ export interface MerkleServerParts {
   /** Verifies the partitions' leaves, which may include lost rows. */
   readonly check: (partitions: readonly PartitionId[], done: (isSure: boolean) => void) => void;
   readonly turns: ExchangeTurns;
-  /** Whether hints are being delivered to the peer. */
-  readonly isHanding: (peer: MemberId) => boolean;
+  /** Whether comparing with the peer would send keys twice, because hints or other transfers are under way. */
+  readonly isDeferred: (peer: MemberId) => boolean;
 }
 
 export class MerkleServer {
@@ -72,7 +72,7 @@ export class MerkleServer {
       );
       if (bytesEqual(hashOfAll(hashes), top)) answer({ ...reply, verdict: 'same' });
       // Older releases also understand `other-view` as "try later".
-      else if (this.#on.isHanding(from) || this.#on.reserve.isUninformed(from))
+      else if (this.#on.isDeferred(from) || this.#on.reserve.isUninformed(from))
         answer({ ...reply, verdict: 'other-view' });
       else if (this.#team.isKeptByAll(scope) && !this.#on.turns.serve(from))
         answer({ ...reply, verdict: 'other-view' });

@@ -22,8 +22,15 @@ import { FrameWriter } from '../framing/frame-writer.ts';
 import { reasonOf } from '../log.ts';
 import { decodeHello, REFUSAL_VERSION } from './hello.ts';
 import type { Hello } from './hello.ts';
-import { FRAMES_PER_TURN_MAX, HELLO_MAX_BYTES, LANE_UNREAD_MAX_BYTES, READ_SLICE_BYTES } from '../limits.ts';
+import {
+  FRAMES_PER_TURN_MAX,
+  HELLO_MAX_BYTES,
+  LANE_UNREAD_MAX_BYTES,
+  NETWORK_TICK_MS,
+  READ_SLICE_BYTES,
+} from '../limits.ts';
 import { SendBudget } from '../framing/send-budget.ts';
+import type { SendWindow } from '../framing/send-window.ts';
 import { PROOF_MAX_BYTES } from './team-proof.ts';
 import type { Step, TeamProof } from './team-proof.ts';
 
@@ -53,6 +60,7 @@ export class LaneStream {
   readonly #ownHello: () => Uint8Array;
   readonly #events: LaneEvents;
   readonly #reader: FrameReader;
+  readonly #window: SendWindow | undefined;
   #step: 'proof' | 'hello' | 'ready-frame' | 'open' | 'refusing' | 'closed' = 'proof';
   #theirs: Hello | undefined;
   /** Received chunks awaiting processing, as a stack: the last element is next. */
@@ -73,6 +81,7 @@ export class LaneStream {
     ownHello: () => Uint8Array,
     events: LaneEvents,
     budget = new SendBudget(),
+    window?: SendWindow,
   ) {
     this.#stream = stream;
     this.#reader = new FrameReader(PROOF_MAX_BYTES, budget.inbound);
@@ -80,7 +89,8 @@ export class LaneStream {
     this.#dialled = proof.opening !== undefined;
     this.#ownHello = ownHello;
     this.#events = events;
-    this.writer = new FrameWriter(stream, budget);
+    this.#window = window;
+    this.writer = new FrameWriter(stream, budget, window);
     stream.maxReadBufferLength = LANE_UNREAD_MAX_BYTES;
     stream.addEventListener('close', (event) => {
       this.#end(event.error?.message ?? 'the stream closed');
@@ -105,15 +115,17 @@ export class LaneStream {
 
   /**
    * Call periodically. Flushes the writer, and closes the lane if a frame takes too long to arrive.
-   * @returns Whether a transfer in either direction that was pending at the last tick has progressed.
+   * @returns Whether a transfer that was pending at the last tick has progressed, in each direction.
    */
-  tick(nowMs: number): boolean {
+  tick(nowMs: number): { readonly inbound: boolean; readonly outbound: boolean } {
     this.writer.flush();
     const hasCome = this.#checkInbound(nowMs);
     const { sentBytes, queuedBytes } = this.writer;
     const hasLeft = this.#leaving !== undefined && sentBytes > this.#leaving;
     this.#leaving = queuedBytes > 0 || this.#stream.writeBufferLength > 0 ? sentBytes : undefined;
-    return hasCome || hasLeft;
+    // Bytes in a socket's buffer or at a relay have left the writer, so only their acknowledgement shows progress.
+    const hasArrived = (this.#window?.takeLongestDelayMs() ?? 0) > NETWORK_TICK_MS;
+    return { inbound: hasCome, outbound: hasLeft || hasArrived };
   }
 
   #checkInbound(nowMs: number): boolean {

@@ -29,7 +29,8 @@ import type { RefusalReason } from '../dialling/network-observations.ts';
 import { PendingConnections } from './pending-connections.ts';
 import { relayOf } from '../relay/circuit-addresses.ts';
 import { SendBudget } from '../framing/send-budget.ts';
-import { limitWindow } from '../tuning/lazy-yamux.ts';
+import { SendWindow } from '../framing/send-window.ts';
+import { limitWindow, pingOf } from '../tuning/lazy-yamux.ts';
 import { TeamProof } from './team-proof.ts';
 
 export const LANE_PROTOCOLS: Readonly<Record<Lane, string>> = {
@@ -180,11 +181,12 @@ export class Links {
   }
 
   #tick(link: Link, nowMs: number): void {
-    let isMoving = false;
-    for (const lane of Object.values(link.lanes)) isMoving = lane.tick(nowMs) || isMoving;
+    const progress = Object.values(link.lanes).map((lane) => lane.tick(nowMs));
+    const isInbound = progress.some(({ inbound }) => inbound);
+    const isMoving = isInbound || progress.some(({ outbound }) => outbound);
     if (!isMoving || !link.ready || nowMs - link.movingMs < MOVING_EVERY_MS) return;
     link.movingMs = nowMs;
-    this.#init.onPeer({ kind: 'moving', member: link.member });
+    this.#init.onPeer({ kind: 'moving', member: link.member, isInbound });
   }
 
   /** Ends all links of a member. */
@@ -234,10 +236,11 @@ export class Links {
   }
 
   #attach(link: Link, lane: Lane, stream: Stream, dialled: boolean): void {
-    const { self, teamSecret } = this.#init;
+    const { self, teamSecret, nowMs } = this.#init;
     const ends = dialled ? { dialler: self, listener: link.member } : { dialler: link.member, listener: self };
     const proof = new TeamProof(teamSecret, ends, dialled ? 'dialler' : 'listener');
     if (link.relay !== undefined) limitWindow(stream, RELAYED_WINDOW_BYTES);
+    const ping = pingOf(stream);
     link.lanes[lane] = new LaneStream(
       stream,
       proof,
@@ -263,6 +266,7 @@ export class Links {
         },
       },
       this.#budget,
+      ping && new SendWindow({ ping, nowMs, wallMs: Date.now, isBounded: lane === 'bulk' }),
     );
   }
 

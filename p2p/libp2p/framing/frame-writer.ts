@@ -2,8 +2,8 @@
  * Sends frames on one stream. All frames queued in one event loop turn go out in a single send, which triples a lane's
  * throughput. A large frame is sent in pieces, so that it does not block other lanes.
  *
- * The writer waits for a full stream to drain. Its queue is bounded in bytes and in frames, and a byte budget is also
- * shared by all writers. A frame that exceeds a bound is dropped and counted.
+ * The writer waits for a full stream to drain, and for room in its window. Its queue is bounded in bytes and in frames,
+ * and a byte budget is also shared by all writers. A frame that exceeds a bound is dropped and counted.
  */
 import type { Stream } from '@libp2p/interface';
 import { Uint8ArrayList } from 'uint8arraylist';
@@ -12,6 +12,7 @@ import { FRAME_HEADER_BYTES, frameHeader } from './frame-reader.ts';
 import type { Release } from './large-frame-budget.ts';
 import { FLUSH_MAX_BYTES, LANE_QUEUE_MAX_BYTES, LANE_QUEUE_MAX_FRAMES, LARGE_FRAME_BYTES } from '../limits.ts';
 import { SendBudget } from './send-budget.ts';
+import type { SendWindow } from './send-window.ts';
 
 export class FrameWriter {
   #queue: (Uint8Array | Uint8ArrayList)[] = [];
@@ -30,11 +31,13 @@ export class FrameWriter {
   #hasEnded = false;
   readonly #stream: Stream;
   readonly #budget: SendBudget;
+  readonly #window: SendWindow | undefined;
 
   /** @param budget Shared by all writers of a host. */
-  constructor(stream: Stream, budget = new SendBudget()) {
+  constructor(stream: Stream, budget = new SendBudget(), window?: SendWindow) {
     this.#stream = stream;
     this.#budget = budget;
+    this.#window = window;
     stream.addEventListener('drain', () => {
       this.#schedule();
     });
@@ -82,14 +85,22 @@ export class FrameWriter {
   flush(): void {
     this.#scheduled = false;
     while (this.#head < this.#queue.length && !this.#isFull()) {
-      const batch = this.#nextBatch();
-      this.#handedBytes += batch.byteLength;
+      const maxBytes = this.#window?.nextPieceBytes() ?? FLUSH_MAX_BYTES;
+      if (maxBytes === 0) return;
+      const batch = this.#nextBatch(maxBytes);
+      const bytes = batch.byteLength;
+      this.#handedBytes += bytes;
       this.#stream.send(batch);
+      this.#window?.sent(bytes, this.#resume);
     }
     if (this.#head < this.#queue.length) return;
     this.#queue = [];
     this.#head = 0;
   }
+
+  readonly #resume = (): void => {
+    if (this.#head < this.#queue.length) this.#schedule();
+  };
 
   #reserve(bytes: number): boolean {
     if (bytes > LARGE_FRAME_BYTES) {
@@ -113,14 +124,14 @@ export class FrameWriter {
     return this.#stream.writableNeedsDrain || this.#stream.writeBufferLength > FLUSH_MAX_BYTES;
   }
 
-  #nextBatch(): Uint8ArrayList {
+  #nextBatch(maxBytes: number): Uint8ArrayList {
     const batch = new Uint8ArrayList();
-    while (this.#head < this.#queue.length && batch.byteLength < FLUSH_MAX_BYTES) {
+    while (this.#head < this.#queue.length && batch.byteLength < maxBytes) {
       const payload = this.#queue[this.#head];
       if (payload === undefined) break;
       if (this.#sent === undefined) batch.append(frameHeader(payload.byteLength));
       const from = this.#sent ?? 0;
-      this.#sent = Math.min(payload.byteLength, from + Math.max(1, FLUSH_MAX_BYTES - batch.byteLength));
+      this.#sent = Math.min(payload.byteLength, from + Math.max(1, maxBytes - batch.byteLength));
       if (this.#sent > from) batch.append(rangeOf(payload, from, this.#sent));
       if (this.#sent === payload.byteLength) this.#done(payload.byteLength + FRAME_HEADER_BYTES);
     }

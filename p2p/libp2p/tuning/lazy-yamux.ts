@@ -3,11 +3,14 @@
  * data frame with an update, which makes up half of all frames. The sender always has at least half a window, so it
  * never stalls on a withheld update.
  *
- * This patches `sendWindowUpdate` on each stream, and leaves streams of an unexpected shape unchanged. Pinned:
- * @libp2p/yamux 8.
+ * It also allows several pings at once, which stock yamux answers but does not send.
+ *
+ * This patches `sendWindowUpdate` on each stream and `handlePingResponse` on the muxer, and leaves those of an
+ * unexpected shape unchanged. Pinned: @libp2p/yamux 8.
  */
 import type { Stream, StreamMuxer } from '@libp2p/interface';
 import { yamux } from '@libp2p/yamux';
+import type { Ping } from '../framing/send-window.ts';
 
 type YamuxInit = NonNullable<Parameters<typeof yamux>[0]>;
 type Yamux = ReturnType<typeof yamux>;
@@ -15,6 +18,10 @@ type Yamux = ReturnType<typeof yamux>;
 /** `StreamState` of yamux 8: the states that carry no flag in their next frame. */
 const SYN_SENT = 1;
 const ESTABLISHED = 3;
+/** Our pings are numbered from this id up to twice as much. Keep-alive pings count from 0. */
+const PING_IDS = 2 ** 30;
+
+const pingByStream = new WeakMap<Stream, Ping>();
 
 /** A drop-in for `yamux(init)`. */
 export function lazyYamux(init: YamuxInit): Yamux {
@@ -36,6 +43,11 @@ export function limitWindow(stream: Stream, bytes: number): void {
   if ('maxStreamWindowSize' in stream) stream.maxStreamWindowSize = bytes;
 }
 
+/** Pings on the stream's connection. Returns `undefined` if its muxer has an unexpected shape. */
+export function pingOf(stream: Stream): Ping | undefined {
+  return pingByStream.get(stream);
+}
+
 interface StreamMaker {
   _newStream(...args: unknown[]): Stream;
 }
@@ -43,11 +55,39 @@ interface StreamMaker {
 function patchStreams(muxer: StreamMuxer): void {
   if (!makesStreams(muxer)) return;
   const make = muxer._newStream.bind(muxer);
+  const ping = sendsPings(muxer) ? patchPings(muxer) : undefined;
   muxer._newStream = (...args) => {
     const stream = make(...args);
     if (hasWindow(stream)) updateByHalves(stream);
+    if (ping !== undefined) pingByStream.set(stream, ping);
     return stream;
   };
+}
+
+interface Pinger {
+  sendPing(id: number): void;
+  handlePingResponse(id: number): void;
+}
+
+function patchPings(muxer: Pinger): Ping {
+  const stockResponse = muxer.handlePingResponse.bind(muxer);
+  const waiting = new Map<number, () => void>();
+  let count = 0;
+  muxer.handlePingResponse = (id) => {
+    const answered = waiting.get(id);
+    waiting.delete(id);
+    if (answered === undefined) stockResponse(id);
+    else answered();
+  };
+  return (answered) => {
+    count = (count + 1) % PING_IDS;
+    waiting.set(PING_IDS + count, answered);
+    muxer.sendPing(PING_IDS + count);
+  };
+}
+
+function sendsPings(muxer: object): muxer is Pinger {
+  return ['sendPing', 'handlePingResponse'].every((name) => typeof Reflect.get(muxer, name) === 'function');
 }
 
 interface Windowed {

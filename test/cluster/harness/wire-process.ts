@@ -1,5 +1,6 @@
 /** Forwards frames between two packet sockets. `shaped-wire.ts` starts it with a shape and their descriptors. */
 import { read, writeSync } from 'node:fs';
+import { constants, setPriority } from 'node:os';
 import type { LinkShape } from './shaped-wire.ts';
 
 const FRAME_BYTES_MAX = 65_536;
@@ -7,6 +8,11 @@ const FRAME_BYTES_MAX = 65_536;
 const [shape = '', one, other] = process.argv.slice(2);
 const { delayMs, jitterMs = 0, loss = 0 }: LinkShape = JSON.parse(shape);
 
+try {
+  setPriority(constants.priority.PRIORITY_HIGH);
+} catch {
+  // An ordinary user may not raise it. Busy cores then add jitter.
+}
 forward(Number(one), Number(other));
 forward(Number(other), Number(one));
 // Ends with its parent. `process.exit` would wait for the blocked reads.

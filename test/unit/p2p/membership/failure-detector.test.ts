@@ -8,7 +8,7 @@ const CONFIG = { suspectAfterMs: 5_000, downAfterMs: 30_000, connectedMembersMax
 
 type Happened =
   | readonly [number, 'connected' | 'heardDirectly' | 'heardOf' | 'answered' | 'answered late' | 'asked']
-  | readonly [number, 'disconnected' | 'dialFailed' | 'probeFailed']
+  | readonly [number, 'disconnected' | 'dialFailed' | 'probeFailed' | 'moving']
   | readonly [number, 'lost by somebody' | 'contradicted', number];
 
 interface Case {
@@ -122,6 +122,57 @@ const cases: readonly Case[] = [
     ],
     at: 31,
     expected: 'alive',
+  },
+  {
+    name: 'owing an answer behind a moving transfer',
+    happened: [
+      [0, 'connected'],
+      [10, 'asked'],
+      [60_000, 'moving'],
+    ],
+    at: 65_000,
+    expected: 'alive',
+  },
+  {
+    name: 'its transfer has stopped',
+    happened: [
+      [0, 'connected'],
+      [10, 'asked'],
+      [60_000, 'moving'],
+      [69_000, 'heardDirectly'],
+    ],
+    at: 70_001,
+    expected: 'suspect',
+  },
+  {
+    name: 'a probe waits behind a moving transfer',
+    happened: [
+      [0, 'connected'],
+      [1_000, 'moving'],
+      [2_400, 'probeFailed'],
+    ],
+    at: 2_500,
+    expected: 'alive',
+  },
+  {
+    name: 'a transfer moves after a failed probe',
+    happened: [
+      [0, 'connected'],
+      [1_400, 'probeFailed'],
+      [2_000, 'moving'],
+    ],
+    at: 2_001,
+    expected: 'alive',
+  },
+  {
+    name: 'a probe fails after a transfer',
+    happened: [
+      [0, 'connected'],
+      [1_000, 'moving'],
+      [4_001, 'probeFailed'],
+    ],
+    at: 4_002,
+    expected: 'suspect',
   },
   {
     name: 'heard, but owing an answer',
