@@ -85,6 +85,22 @@ export class NamespaceLab {
     return silent;
   }
 
+  /**
+   * Connects a member to its bridge a second time, as a dock's cable does beside Wi-Fi. Its routes prefer the cable.
+   * @returns a function that removes the adapter.
+   */
+  plugCable(name: string): () => void {
+    const index = this.#seats.findIndex((seat) => seat.name === name);
+    const [space, subnet, port] = [this.#space(name), this.#seats[index]?.subnet ?? 0, `c-${name}`];
+    const network = `${this.#plan.address(subnet, 0)}/${this.#plan.prefixBits}`;
+    ip('-n', this.#hub, 'link', 'add', port, 'type', 'veth', 'peer', 'name', 'eth1', 'netns', space);
+    ip('-n', this.#hub, 'link', 'set', port, 'master', `br${subnet}`, 'up');
+    this.#addAddress(space, 'eth1', this.#plan.address(subnet, 200 + index));
+    ip('-n', space, 'link', 'set', 'eth1', 'up');
+    ip('-n', space, 'route', 'prepend', network, 'dev', 'eth1');
+    return () => void ip('-n', space, 'link', 'del', 'eth1');
+  }
+
   /** Gives every member the same additional address, as Docker's bridge does. */
   addContainerBridges(): void {
     for (const { name } of this.#seats) ip('-n', this.#space(name), 'addr', 'add', '172.17.0.1/32', 'dev', 'lo');

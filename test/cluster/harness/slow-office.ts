@@ -76,7 +76,7 @@ export async function writeNote(member: SeatedMember, query = ''): Promise<numbe
 }
 
 /** @returns the path of a new file of random bytes, and how long its upload took, in ms. */
-async function upload(member: SeatedMember, bytes: number): Promise<{ path: string; tookMs: number }> {
+export async function upload(member: SeatedMember, bytes: number): Promise<{ path: string; tookMs: number }> {
   const [path, body] = [`${KEYS}/${randomUUID()}`, randomBytes(bytes)];
   const beganMs = performance.now();
   const answer = await member.ask('PUT', path, { body });
@@ -149,6 +149,7 @@ async function isSuspected({ desk, otherDesk, laptop }: Office): Promise<boolean
 
 /** The address pairs of the established TCP connections in a member's namespace. */
 async function connectionsOf({ child }: SeatedMember): Promise<readonly string[]> {
-  const rows = (await readFile(`/proc/${child.pid}/net/tcp`, 'utf8')).split('\n').map((row) => row.trim().split(' '));
+  const tables = await Promise.all(['tcp', 'tcp6'].map((table) => readFile(`/proc/${child.pid}/net/${table}`, 'utf8')));
+  const rows = tables.flatMap((table) => table.split('\n')).map((row) => row.trim().split(' '));
   return rows.filter((row) => row[3] === TCP_ESTABLISHED).map(([, local, remote]) => `${local} ${remote}`);
 }
