@@ -27,6 +27,8 @@ const DIRECTIONS = ['to', 'from'] as const;
 const QUIET_NOTES = 60;
 const NOTE_PAUSE_MS = 250;
 const FAST_UPLOADS = 3;
+/** The payload of a full TCP packet, over its Ethernet frame. */
+const PAYLOAD_SHARE = 1_448 / 1_514;
 
 const { values: options } = parseArgs({
   options: {
@@ -99,10 +101,10 @@ async function measure(direction: (typeof DIRECTIONS)[number]): Promise<readonly
     const before = lab.traffic('laptop');
     const transfer = await watchTransfer(office, direction === 'to' ? desk : laptop, fileBytes);
     const after = lab.traffic('laptop');
-    // The laptop sends one copy to each desk.
-    const copies = direction === 'to' ? 1 : 2;
-    const share = (copies * fileBytes * 8) / shape.kbitPerSecond / transfer.everywhereMs;
     const [received, sent] = [after.received - before.received, after.sent - before.sent];
+    // The laptop sends one copy to each desk, except for the parts that the desks give each other.
+    const usefulBytes = direction === 'to' ? fileBytes : Math.min(2 * fileBytes, sent * PAYLOAD_SHARE);
+    const share = (usefulBytes * 8) / shape.kbitPerSecond / transfer.everywhereMs;
     return [
       ['new note at a desk, p95, and without the file', ratio(p95(transfer.deskNotesMs), deskQuietMs), '1.5 ×'],
       [

@@ -29,6 +29,7 @@ export class FrameWriter {
   #droppedFrames = 0;
   #scheduled = false;
   #hasEnded = false;
+  #isPausing = false;
   readonly #stream: Stream;
   readonly #budget: SendBudget;
   readonly #window: SendWindow | undefined;
@@ -84,7 +85,7 @@ export class FrameWriter {
   /** Sends as much as the stream accepts. Safe to call at any time. */
   flush(): void {
     this.#scheduled = false;
-    while (this.#head < this.#queue.length && !this.#isFull()) {
+    while (this.#head < this.#queue.length && !this.#isPausing && !this.#isFull()) {
       const maxBytes = this.#window?.nextPieceBytes() ?? FLUSH_MAX_BYTES;
       if (maxBytes === 0) return;
       const batch = this.#nextBatch(maxBytes);
@@ -92,6 +93,7 @@ export class FrameWriter {
       this.#handedBytes += bytes;
       this.#stream.send(batch);
       this.#window?.sent(bytes, this.#resume);
+      this.#pause(this.#window?.pauseAfterMs(bytes) ?? 0);
     }
     if (this.#head < this.#queue.length) return;
     this.#queue = [];
@@ -101,6 +103,15 @@ export class FrameWriter {
   readonly #resume = (): void => {
     if (this.#head < this.#queue.length) this.#schedule();
   };
+
+  #pause(ms: number): void {
+    if (ms === 0) return;
+    this.#isPausing = true;
+    setTimeout(() => {
+      this.#isPausing = false;
+      this.#resume();
+    }, ms).unref();
+  }
 
   #reserve(bytes: number): boolean {
     if (bytes > LARGE_FRAME_BYTES) {

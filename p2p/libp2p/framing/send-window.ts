@@ -41,6 +41,10 @@ const PIECE_MIN_BYTES = 4 * 1024;
 const PIECE_MAX_BYTES = 256 * 1024;
 /** A piece of an unbounded window arrives well before a probe times out, down to 1 Mbit/s. */
 const UNBOUNDED_PIECE_BYTES = 64 * 1024;
+/** Smaller pieces that leave together share one frame of Noise. */
+const NOISE_FRAME_BYTES = 64 * 1024;
+/** A path that would need shorter pauses is far below the target. */
+const PAUSE_MIN_MS = 2;
 /** Further pieces get no ping. Reached only if the peer leaves pings unanswered. */
 const PINGS_MAX = 1_024;
 /** After this long without a ping, the window starts small again, since the link may have changed. */
@@ -112,6 +116,17 @@ export class SendWindow {
       else if (isAlone && this.#answeredMs >= this.#drainUntilMs) this.#drainUntilMs = undefined;
       acknowledged();
     });
+  }
+
+  /**
+   * How long to wait after a piece of `bytes`, or 0. A frame of Noise is readable only once it is whole, so a window in
+   * one frame would be acknowledged at once, and the link would idle until the next. The pauses spread a window over
+   * half of its round trip.
+   */
+  pauseAfterMs(bytes: number): number {
+    if (!this.#init.isBounded || this.#pings === 0 || this.#pieceBytes >= NOISE_FRAME_BYTES) return 0;
+    const pauseMs = (Math.min(this.#latestDelayMs, IDLE_MS) / 2) * (bytes / this.#bytes);
+    return pauseMs < PAUSE_MIN_MS ? 0 : pauseMs;
   }
 
   /** The longest delay of the pieces that were acknowledged since the last call, or 0. */

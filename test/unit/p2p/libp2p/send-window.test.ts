@@ -16,6 +16,8 @@ interface Flow {
 class Path {
   bytesPerMs: number;
   roundTripMs: number;
+  /** The receiver is busy, and answers only this often. */
+  answersEveryMs = 1;
   #nowMs = 0;
   #freeMs = 0;
   readonly #flows: Flow[] = [];
@@ -44,7 +46,7 @@ class Path {
     let [busyMs, queueMs] = [0, 0];
     for (let step = 0; step < ms; step += 1) {
       this.#nowMs += 1;
-      for (const flow of this.#flows) {
+      for (const flow of this.#nowMs % this.answersEveryMs === 0 ? this.#flows : []) {
         while ((flow.answers[0]?.atMs ?? Infinity) <= this.#nowMs) flow.answers.shift()?.answered();
         while (flow.isSending && flow.window.nextPieceBytes() > 0) this.send(flow, flow.window.nextPieceBytes());
       }
@@ -108,6 +110,27 @@ test('senders whose clocks differ do not drive the queue up', () => {
   for (const clockOffsetMs of [0, 3_000, 7_000]) path.add(true, clockOffsetMs);
   path.run(120_000);
   assertFullAndShort(path, 400);
+});
+
+for (const answersEveryMs of [60, 110, 170]) {
+  test(`a receiver that answers every ${answersEveryMs} ms gets most of the rate`, () => {
+    const path = new Path(2, 100);
+    path.answersEveryMs = answersEveryMs;
+    path.add();
+    const { share, queueMs } = path.run(60_000);
+    assert.ok(share > 0.88 && queueMs < 450, `${share} of the rate was used, and the queue reached ${queueMs} ms`);
+  });
+}
+
+test('pieces leave apart on a slow link, and together on a fast one', () => {
+  const pauseMs = (mbit: number, roundTripMs: number): number => {
+    const path = new Path(mbit, roundTripMs);
+    const { window } = path.add();
+    path.run(3_000);
+    return window.pauseAfterMs(6 * 1024);
+  };
+  assert.ok(pauseMs(2, 100) > 5 && pauseMs(2, 100) < (6 * 1024) / (2 * MBIT), 'but faster than the link');
+  assert.equal(pauseMs(1_000, 1), 0);
 });
 
 test('the window follows a link that becomes slower', () => {
