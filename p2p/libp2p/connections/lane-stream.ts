@@ -80,8 +80,10 @@ export class LaneStream {
     proof: TeamProof,
     ownHello: () => Uint8Array,
     events: LaneEvents,
-    budget = new SendBudget(),
-    window?: SendWindow,
+    {
+      budget = new SendBudget(),
+      window,
+    }: { readonly budget?: SendBudget; readonly window?: SendWindow | undefined } = {},
   ) {
     this.#stream = stream;
     this.#reader = new FrameReader(PROOF_MAX_BYTES, budget.inbound);

@@ -241,6 +241,7 @@ export class Links {
     const proof = new TeamProof(teamSecret, ends, dialled ? 'dialler' : 'listener');
     if (link.relay !== undefined) limitWindow(stream, RELAYED_WINDOW_BYTES);
     const ping = pingOf(stream);
+    const window = ping && new SendWindow({ ping, nowMs, wallMs: Date.now, isBounded: lane === 'bulk' });
     link.lanes[lane] = new LaneStream(
       stream,
       proof,
@@ -265,8 +266,7 @@ export class Links {
           this.#close(link, reason);
         },
       },
-      this.#budget,
-      ping && new SendWindow({ ping, nowMs, wallMs: Date.now, isBounded: lane === 'bulk' }),
+      { budget: this.#budget, window },
     );
   }
 
