@@ -138,7 +138,7 @@ export class MemoryNetwork {
       setImmediate(() => {
         if (!isOpen()) return;
         host.onPeer?.({ kind: 'moving', member: peer.member });
-        peer.onPeer?.({ kind: 'moving', member: host.member });
+        peer.onPeer?.({ kind: 'moving', member: host.member, isInbound: true });
       });
     };
     const pass = (pipe: Pipe | undefined, onEnd: () => void): void => {

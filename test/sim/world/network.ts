@@ -361,7 +361,8 @@ export class Network {
       [lane.from, lane.to],
       [lane.to, lane.from],
     ] as const) {
-      if (connection.told.has(to)) this.#ports.peer(to, { kind: 'moving', member: identityOf(member) });
+      if (connection.told.has(to))
+        this.#ports.peer(to, { kind: 'moving', member: identityOf(member), isInbound: to === lane.to });
     }
   }
 
