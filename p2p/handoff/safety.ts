@@ -11,7 +11,7 @@ import { bytesEqual } from '../bytes/bytes.ts';
 import { forEachLimit } from '../kernel/for-each-limit.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
-import { EMPTY_ROOT, hashOfAll } from '../repair/merkle-hash.ts';
+import { EMPTY_ROOT, hashOfAll, isEmptyRoot } from '../repair/merkle-hash.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Placement } from '../ring/placement.ts';
 import { classOf, type Scope } from '../ring/scope.ts';
@@ -60,6 +60,9 @@ export class Safety {
   #digest: Uint8Array | undefined;
   /** The state that the last digest was taken of. */
   #saved = { changes: -1, view: EMPTY_ROOT as Uint8Array, atMs: Number.NEGATIVE_INFINITY };
+  /** `untracked` when the store was last seen without keys whose `n` is 1. Writing such a key raises `untracked`. */
+  #noSinglesAt: number | undefined = 0;
+  #isReadingSingles = false;
 
   constructor(kernel: Kernel, team: TeamState, parts: SafetyParts) {
     this.#kernel = kernel;
@@ -105,6 +108,7 @@ export class Safety {
   #tick(): void {
     if (this.#team.departed !== undefined) return;
     this.#kernel.after(TICK_MS, () => this.#tick());
+    this.#readSingles();
     const attempt = this.#currentAttempt();
     const { nowMs } = this.#kernel.now;
     if (attempt.isConfirmed) {
@@ -117,6 +121,19 @@ export class Safety {
     else if (nowMs < attempt.nextMs) return;
     attempt.peers = peers;
     this.#run(attempt);
+  }
+
+  /** Finds out whether the store has keys whose `n` is 1. */
+  #readSingles(): void {
+    const { untracked } = this.#parts.confirmations;
+    const scope = this.#team.classes().find(({ n }) => n === 1);
+    if (scope === undefined) this.#noSinglesAt = untracked;
+    if (scope === undefined || this.#isReadingSingles) return;
+    this.#isReadingSingles = true;
+    this.#parts.trees.roots(scope, allPartitions(this.#team), (roots) => {
+      this.#isReadingSingles = false;
+      this.#noSinglesAt = roots !== undefined && [...roots.values()].every(isEmptyRoot) ? untracked : undefined;
+    });
   }
 
   #currentAttempt(): Attempt {
@@ -195,7 +212,8 @@ export class Safety {
 
   #keepsOnlyCopy({ members, machineCount }: Placement): boolean {
     const own = this.#team.machineOf(this.#team.self);
-    const hasOneCopy = machineCount === 1 || this.#team.classes().some(({ n }) => n === 1);
+    const mayHoldSingles = this.#noSinglesAt !== this.#parts.confirmations.untracked;
+    const hasOneCopy = machineCount === 1 || (mayHoldSingles && this.#team.classes().some(({ n }) => n === 1));
     return hasOneCopy && members.some(({ machine }) => machine === own);
   }
 }

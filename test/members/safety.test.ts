@@ -137,6 +137,23 @@ test('HH-35 a folder with one copy is not safe, and is named', async (t) => {
   await becomes(team, ada, 'safe');
 });
 
+test('HH-35 a folder with one copy counts only on the devices that hold its keys', async (t) => {
+  const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
+  await ada.call('setBucket', { bucket: note.bucket, n: 1, r: 1, w: 1 });
+  await team.pass(10_000);
+  for (const device of [ada, ben]) await becomes(team, device, 'safe');
+
+  const { engine } = ada.member.backend.activeSession;
+  const [holder, other] = engine.nameOf(engine.ownersOf(note.bucket, note.key)[0]!) === 'ada' ? [ada, ben] : [ben, ada];
+  await other.call('put', note);
+  assert.equal((await safetyOf(holder)).verdict, 'one-copy');
+  await becomes(team, other, 'safe');
+  await holder.crash();
+  await holder.start();
+  await staysUnsafe(team, holder);
+  assert.equal((await safetyOf(holder)).verdict, 'one-copy');
+});
+
 test('"last seen" outlasts a restart of the witness', async (t) => {
   const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo']);
   await team.pass(10 * MINUTE_MS);

@@ -48,7 +48,7 @@ export interface Closing {
  * - `waiting`: some writes have not met their `w`, or other machines have not confirmed what is stored here. They have
  *   to after each start.
  * - `one-copy`: other members may write, but some keys are kept on this machine only, because all members share its
- *   machine id, the others have no weight, or a bucket's `n` is 1. Waiting changes nothing.
+ *   machine id, the others have no weight, or their bucket's `n` is 1. Waiting changes nothing.
  */
 export interface Safety extends Pick<Closing, 'isSafe' | 'words' | 'detail' | 'underWay' | 'hereOnly'> {
   readonly verdict: ClosingVerdict | 'one-copy';
