@@ -28,6 +28,7 @@ const statusSchema = v.object({
   quarantine: v.nullish(v.string()),
   converting: v.optional(v.object({})),
   windowKeys: v.optional(v.object({ current: v.nullable(v.string()) })),
+  closing: v.optional(v.object({ isSafe: v.boolean() })),
   safety: v.object({
     verdict: v.string(),
     isSafe: v.boolean(),
@@ -92,7 +93,8 @@ export function waitingOf(status: ParsedStatus, members: unknown): Waiting {
   const { words, detail } = closingText(status.safety);
   const waiting = {
     underWay,
-    isSafe: isSafe || verdict === 'one-copy',
+    // `one-copy` hides whether other records still wait for a copy, such as hints from before the start.
+    isSafe: isSafe || (verdict === 'one-copy' && status.closing?.isSafe === true),
     isReadOnly: verdict === 'read-only',
     hints: hintsOf(status),
     reachable,

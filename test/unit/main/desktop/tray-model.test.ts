@@ -162,8 +162,14 @@ test('a reminder keeps its title and time of day', () => {
 
 test('the tray names a missing second copy, and quitting does not wait for one', () => {
   const safety = { verdict: 'one-copy', isSafe: false, words: 'No second copy', detail: '', underWay: 0 };
-  const status = parseStatus({ ...STATUS, hints: {}, safety })!;
+  const status = parseStatus({ ...STATUS, hints: {}, safety, closing: { isSafe: true } })!;
   const facts = toDesktopFacts({ phase: 'running', status, conflicts: 0, safeModeReason: null });
   assert.match(trayModel({ ...facts, waiting: 2 }, false).tooltip, /No second copy$/);
   assert.equal(waitingOf(status, []).isSafe, true);
+});
+
+test('a folder with one copy does not keep quitting from waiting for other records', () => {
+  const safety = { verdict: 'one-copy', isSafe: false, words: 'No second copy', detail: '', underWay: 0 };
+  const status = parseStatus({ ...STATUS, safety, closing: { isSafe: false } })!;
+  assert.equal(waitingOf(status, []).isSafe, false);
 });
