@@ -117,9 +117,10 @@ export async function status(call: Invocation): Promise<ExitCode> {
   );
 }
 
-/** A member of 0.5 or earlier reports only `closing`. */
+/** Scripts rely on `closing`, so only a terminal shows `safety`. A member of 0.5 or earlier reports only `closing`. */
 function safetyText({ closing, safety = closing }: Pick<Status, 'closing'> & Partial<Pick<Status, 'safety'>>): string {
-  return `${safety.isSafe ? 'yes' : 'no'}: ${safety.detail}`;
+  const { isSafe, detail } = process.stdout.isTTY ? safety : closing;
+  return `${isSafe ? 'yes' : 'no'}: ${detail}`;
 }
 
 async function absentRows(call: Invocation, { reaping }: Status): Promise<readonly (readonly [string, string])[]> {

@@ -75,11 +75,12 @@ function show(call: Invocation, team: LocalTeam): ExitCode {
   return team.state === 'running' ? 0 : 4;
 }
 
+/** Scripts rely on `closing`, so only a terminal shows `safety`. */
 function tableOf(all: readonly LocalTeam[]): string {
   const rows = all.map(({ id, name, state, conflicts, closing, safety, dataDir }) => [
     id,
     showName(name ?? '-'),
-    (safety ?? closing)?.words ?? state,
+    (process.stdout.isTTY ? (safety ?? closing) : closing)?.words ?? state,
     String(conflicts),
     dataDir,
   ]);

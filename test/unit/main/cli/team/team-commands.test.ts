@@ -67,3 +67,20 @@ test('the ring’s summary gives each owner’s virtual nodes and share', async 
       assert.match((await run(dir, 'ring', '--summary')).out, /\nDesk-a +pc-a +64 +2 +3\nDesk-b +pc-b +32 +1 +3\n$/),
   );
 });
+
+test('in a pipe, status and teams report `closing`, as earlier releases do', async () => {
+  const answers = await readFile(new URL('../../../../fixtures/answers-b5f3b76e/team.json', import.meta.url), 'utf8');
+  const verdicts = {
+    closing: { isSafe: true, words: 'Safe to close', detail: 'Copied.' },
+    safety: { isSafe: false, words: 'Waiting', detail: 'Unconfirmed.' },
+  };
+  const status = { ...JSON.parse(answers)['GET /v1/status'].body, ...verdicts };
+  const teams = [{ id: 'a', name: 'Office', state: 'running', conflicts: 0, dataDir: 'office', ...verdicts }];
+  await withMember(
+    ({ url }, response) => response.end(JSON.stringify(url?.startsWith('/v1/teams') ? { teams } : status)),
+    async (dir) => {
+      assert.match((await run(dir, 'status')).out, /^safe to close +yes: Copied\.$/m);
+      assert.match((await run(dir, 'teams')).out, /^a +Office +Safe to close /m);
+    },
+  );
+});
