@@ -242,3 +242,14 @@ test('a slow laptop of release 0.5 delays no desk, and both get their files', TI
   for (const key of ['Film.bin', 'Scan.bin'])
     await team.until(async () => assert.equal(await leastCopies(team, ada, key), 3));
 });
+
+test('a new page replaces no value that only a slow owner has, if the last writer wins', TIMEOUT, async (t) => {
+  const { team, ben, laptop } = await formOffice(t);
+  const name = { bucket: 'latest', key: 'Plan.md' };
+  await ben.call('setBucket', { bucket: name.bucket, resolution: 'lww' });
+  team.network.shape('laptop', { ...WIFI, delayMs: 400 });
+  await team.pass(5_000);
+  await team.run(apiOf(laptop).put({ ...name, ...TEXT, value: 'only here', w: 'one' }));
+  const read = await team.run(readOrBegin(apiOf(ben), name, true));
+  assert.equal(read.siblings[0]?.value, 'only here');
+});

@@ -86,6 +86,9 @@ export function unlessRefused<T>(request: Promise<T>): Promise<T | undefined> {
 }
 
 export function readKeyOutcome(engine: Engine, params: Params<'get'>): Promise<ReadOutcome> {
+  // If the last writer wins, creating a key that only a slow owner has would replace its value without a conflict.
+  if (params.skipsSlow === true && engine.bucketSettings(params.bucket).resolution === 'lww')
+    return readKeyOutcome(engine, { ...params, skipsSlow: false });
   if (params.here === undefined) return execute(engine, { kind: 'get', isHere: false, ...params }, 'read');
   const { here: isHere, ...others } = params;
   return execute(engine, { kind: 'get', isHere, ...others }, 'read');
