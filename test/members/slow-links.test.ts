@@ -253,3 +253,25 @@ test('a new page replaces no value that only a slow owner has, if the last write
   const read = await team.run(readOrBegin(apiOf(ben), name, true));
   assert.equal(read.siblings[0]?.value, 'only here');
 });
+
+test('lists that skip tombstones wait for a slow owner only if they are thorough', TIMEOUT, async (t) => {
+  const { team, ben, laptop } = await formOffice(t);
+  const api = apiOf(ben);
+  const gone = Array.from({ length: 150 }, (_, at) => ({ bucket: BUCKET, key: `Gone ${at}.md` }));
+  await team.run(Promise.all(gone.map((name) => save(api, name, 'text').then(() => api.deleteRecord(name)))));
+  const { engine } = ben.member.backend.activeSession;
+  const list = async (isThorough: boolean): Promise<readonly string[]> => {
+    const page = await engine.execute({ kind: 'list', bucket: BUCKET, prefix: '', limit: 100, isThorough });
+    return page.kind === 'listed' ? page.entries.map(({ key }) => key) : assert.fail(page.kind);
+  };
+  // The first such list asks the peers whether they can omit keys.
+  await team.run(api.trashItems({ bucket: BUCKET }));
+  team.network.shape('laptop', { ...WIFI, delayMs: 400 });
+  await team.pass(5_000);
+  const ms = await timeOf(team, async () => {
+    assert.deepEqual(await list(false), ['Old.bin']);
+  });
+  assert.ok(ms < WIRED_MS, `${ms} ms`);
+  await team.run(apiOf(laptop).put({ bucket: BUCKET, key: 'Plan.md', ...TEXT, value: 'only here', w: 'one' }));
+  assert.deepEqual(await team.run(list(true)), ['Old.bin', 'Plan.md']);
+});
