@@ -5,7 +5,7 @@ import { Connection } from './connection.ts';
 import { Contexts } from './contexts.ts';
 import { locatorsOf } from './endpoint.ts';
 import { Joiner } from './joiner.ts';
-import { KeyOrder } from './key-order.ts';
+import { ClientKeyOrder } from './key-order.ts';
 import { Keys, type Transport } from './keys.ts';
 import { tokensOf } from './tokens.ts';
 import { Turns } from './turns.ts';
@@ -25,7 +25,7 @@ export async function connect(options: ConnectOptions = {}): Promise<Client> {
     connection.close();
     throw error;
   }
-  return sessionOf({ connection, joiner: new Joiner(connection), order: new KeyOrder() }, new Turns());
+  return sessionOf({ connection, joiner: new Joiner(connection), order: new ClientKeyOrder() }, new Turns());
 }
 
 function sessionOf(transport: Transport, turns: Turns): Client {

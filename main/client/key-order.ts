@@ -34,7 +34,7 @@ interface Queue {
   readonly waiting: Set<Waiter>;
 }
 
-export class KeyOrder {
+export class ClientKeyOrder {
   readonly #queues = new Map<string, Queue>();
 
   async run<R>(id: string, call: Call, attempt: () => Promise<R>): Promise<R> {

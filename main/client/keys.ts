@@ -8,7 +8,7 @@ import { JSON_HEADERS, type Connection, type Operation } from './connection.ts';
 import { copyOf, isRingleafErrorWithCode, newError } from './error-kinds.ts';
 import { Failover } from './failover.ts';
 import type { Joiner, KeyRequest } from './joiner.ts';
-import type { KeyOrder } from './key-order.ts';
+import type { ClientKeyOrder } from './key-order.ts';
 import type {
   Conditions,
   Entry,
@@ -27,7 +27,7 @@ import type {
 export interface Transport {
   readonly connection: Connection;
   readonly joiner: Joiner;
-  readonly order: KeyOrder;
+  readonly order: ClientKeyOrder;
 }
 
 export class Keys<T> {
@@ -35,7 +35,7 @@ export class Keys<T> {
   readonly bucket: string;
   readonly codec: Codec<T>;
   readonly #joiner: Joiner;
-  readonly #order: KeyOrder;
+  readonly #order: ClientKeyOrder;
 
   constructor({ connection, joiner, order }: Transport, bucket: string, codec: Codec<T>) {
     this.connection = connection;

@@ -45,7 +45,7 @@ interface Watched {
   isNotifyPending: boolean;
 }
 
-export class LiveTyping {
+export class TypingGossip {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
   readonly #windows = new Map<string, Watched>();

@@ -31,7 +31,7 @@ interface Merger {
   seenMs: number;
 }
 
-export class MergePresence {
+export class MergePresenceGossip {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
   readonly #mergers = new Map<string, Merger>();

@@ -17,7 +17,7 @@ import type { Effect, Now, StoreAnswer, StoreFailure, StoreQuery, Token } from '
 import { Calendar } from './calendar.ts';
 import { Outbox } from './outbox.ts';
 import { PendingMap } from './pending-map.ts';
-import { Reservations } from './reservations.ts';
+import { MemoryReservations } from './reservations.ts';
 import { TimerQueue } from './timer-queue.ts';
 
 export type CommitResult =
@@ -85,7 +85,7 @@ export class Kernel {
   readonly identity: StoreIdentity;
   readonly random: Random;
   readonly timers = new TimerQueue();
-  readonly reservations = new Reservations();
+  readonly reservations = new MemoryReservations();
   readonly clock = new HybridClock(this);
   readonly calendar = new Calendar(this);
   /** Why the store currently rejects writes, if it does. */

@@ -61,7 +61,7 @@ export class Reservation {
   }
 }
 
-export class Reservations {
+export class MemoryReservations {
   /** The reservation of the request being processed. */
   #current: Reservation | undefined;
 

@@ -23,7 +23,7 @@ import { createNode } from './libp2p-node.ts';
 import type { RingleafNode } from './libp2p-node.ts';
 import * as bounds from './limits.ts';
 import type { Flow } from './connections/lane-stream.ts';
-import { LANE_PROTOCOLS, Links } from './connections/links.ts';
+import { LANE_PROTOCOLS, PeerLinks } from './connections/links.ts';
 import { reasonOf } from './log.ts';
 import type { NetLog } from './log.ts';
 import { Mdns } from './discovery/mdns.ts';
@@ -105,7 +105,7 @@ export interface Reached {
 /** The components of a host. */
 interface HostParts {
   readonly node: RingleafNode;
-  readonly links: Links;
+  readonly links: PeerLinks;
   readonly dialler: Dialler;
   readonly relaying: Relaying;
   readonly encounters: NetworkObservations;
@@ -137,7 +137,7 @@ export async function startHost(init: HostInit): Promise<Host> {
   const onFrame = (from: MemberId, frame: Uint8Array): void => {
     handlers.frame(from, frame);
   };
-  const links = new Links({
+  const links = new PeerLinks({
     self: identity.peerId,
     teamSecret: teamSecret(init.team),
     bootNonce: init.bootNonce,
@@ -413,7 +413,7 @@ async function forgetStranger(node: RingleafNode, connection: Connection, gate: 
   await node.peerStore.delete(connection.remotePeer).catch(() => undefined);
 }
 
-function describe(links: Links): ConnectionInfo[] {
+function describe(links: PeerLinks): ConnectionInfo[] {
   return links.all().map((link) => {
     const lanes = Object.values(link.lanes);
     const writers = lanes.map((lane) => lane.writer);

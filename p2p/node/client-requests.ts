@@ -10,8 +10,8 @@ import type { Segments } from '../packing/segments.ts';
 import { BATCH_KEYS_MAX } from '../bounds.ts';
 import { toHex } from '../bytes/bytes.ts';
 import type { Fencing } from '../fencing/fencing.ts';
-import type { LiveTyping } from '../gossip/live-typing.ts';
-import type { MergePresence } from '../gossip/merge-presence.ts';
+import type { TypingGossip } from '../gossip/live-typing.ts';
+import type { MergePresenceGossip } from '../gossip/merge-presence.ts';
 import type { Absences } from '../handoff/absences.ts';
 import type { Safety } from '../handoff/safety.ts';
 import { signOff } from '../handoff/sign-off.ts';
@@ -86,8 +86,8 @@ export interface ClientParts {
   readonly dotAllocator: DotAllocator;
   readonly confirmations: Confirmations;
   readonly safety: Safety;
-  readonly mergePresence: MergePresence;
-  readonly liveTyping: LiveTyping;
+  readonly mergePresence: MergePresenceGossip;
+  readonly liveTyping: TypingGossip;
   readonly pace: { readonly reads: PartPacer; readonly writes: PartPacer };
   /** Whether this device has yet to fetch the key's partition. */
   readonly owesKey: (ref: KeyRef) => boolean;

@@ -25,7 +25,7 @@ export function keyObjectFromSiblings(siblings: readonly StoredSibling[]): KeyOb
   };
 }
 
-export class KeptWrites {
+export class KeptWriteHints {
   readonly #kernel: Kernel;
   readonly #self: MemberId;
   /** The context of each kept object, by key id. `undefined` until the rows have been read. */

@@ -26,7 +26,7 @@ import type { Scope } from '../ring/scope.ts';
 import { toCopiesSetting } from '../ring/scope.ts';
 import type { MemberId, PartitionId } from '../types.ts';
 import type { CountedRequest } from '../wire/message.ts';
-import type { KeptWrites } from './kept-writes.ts';
+import type { KeptWriteHints } from './kept-writes.ts';
 import type { Keeps, Pass, ReaderSync } from './reader-sync.ts';
 
 const READER_ROW = 'access/reader';
@@ -34,7 +34,7 @@ const READER_ROW = 'access/reader';
 export interface ReaderParts {
   readonly members: LocalMember;
   readonly sync: ReaderSync;
-  readonly kept: KeptWrites;
+  readonly kept: KeptWriteHints;
   readonly replica: Replica;
   /** Whether the peer has been online long enough to have received what it missed. */
   readonly isSettled: (peer: MemberId) => boolean;

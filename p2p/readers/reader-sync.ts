@@ -26,7 +26,7 @@ import type { Replica } from '../replica/replica.ts';
 import type { Scope } from '../ring/scope.ts';
 import type { KeyRef, MemberId, PartitionId } from '../types.ts';
 import { HISTORY_REPLY_BYTES, OBJECTS_AT_ONCE, PARTITIONS_IN_TREE } from '../wire/limits.ts';
-import type { KeptWrites } from './kept-writes.ts';
+import type { KeptWriteHints } from './kept-writes.ts';
 import type { SurplusKeys } from './surplus-keys.ts';
 
 /** Which of the writes that the team lacks are kept. */
@@ -50,7 +50,7 @@ export interface ReaderSyncParts {
   readonly repair: KeyRepair;
   readonly replica: Replica;
   readonly replicaServer: ReplicaServer;
-  readonly kept: KeptWrites;
+  readonly kept: KeptWriteHints;
   readonly surplus: SurplusKeys;
 }
 

@@ -8,7 +8,7 @@ import type { KeyName } from '../../main/contract/index.ts';
 import type { RecordKind } from '../../main/shared/content-type.ts';
 import type { ThemeChoice } from '../ui/theme.svelte.ts';
 import { visible } from '../../main/shared/visible.ts';
-import type { PairingHost } from '../manage/team/pairing-host.svelte.ts';
+import type { PairingHostState } from '../manage/team/pairing-host.svelte.ts';
 import { newCommands } from '../workspace/new/new-commands.ts';
 import type { FolderTables } from './folder-tables.svelte.ts';
 import { t } from './messages.ts';
@@ -43,7 +43,7 @@ const THEMES: readonly ThemeChoice[] = ['light', 'dark', 'system'];
 
 export function commandsOf(
   app: CommandApp,
-  pairingHost: Pick<PairingHost, 'open'>,
+  pairingHost: Pick<PairingHostState, 'open'>,
   tables?: Tables,
 ): readonly Command[] {
   const bucket = bucketIn(app);
@@ -80,7 +80,7 @@ function screens({ router }: CommandApp, open: string): readonly Command[] {
 
 function globalActions(
   { overlays, theme, status, router }: CommandApp,
-  pairingHost: Pick<PairingHost, 'open'>,
+  pairingHost: Pick<PairingHostState, 'open'>,
   bucket: string,
 ): readonly Command[] {
   const isRemoved = status?.membership?.status === 'removed';

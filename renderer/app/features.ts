@@ -7,8 +7,8 @@ import { Everywhere, setEverywhere } from '../workspace/folders/everywhere.svelt
 import { Favourites, setFavourites } from '../workspace/menus/favourites.svelte.ts';
 import { OfflineDevices, setOfflineDevices } from '../status/copies/offline-devices.svelte.ts';
 import { UnsavedDrafts, setUnsavedDrafts } from '../workspace/editor/drafts/unsaved-drafts.svelte.ts';
-import { Uploads, setUploads } from '../content/files/uploads.svelte.ts';
-import { PairingHost, setPairingHost } from '../manage/team/pairing-host.svelte.ts';
+import { UploadQueue, setUploads } from '../content/files/uploads.svelte.ts';
+import { PairingHostState, setPairingHost } from '../manage/team/pairing-host.svelte.ts';
 import { TypedAhead, setTypedAhead } from '../workspace/editor/text/typed-ahead.ts';
 import { ClosedEntries, setClosedEntries } from '../workspace/editor/saving/closed-entries.ts';
 import { Panes, setPanes } from '../context/panes.svelte.ts';
@@ -24,8 +24,8 @@ export class Features {
   readonly tables: FolderTables;
   readonly offlineDevices: OfflineDevices;
   readonly leftDrafts: UnsavedDrafts;
-  readonly pairingHost: PairingHost;
-  readonly uploads: Uploads;
+  readonly pairingHost: PairingHostState;
+  readonly uploads: UploadQueue;
   readonly closedEntries: ClosedEntries;
   readonly typedAhead = new TypedAhead();
   readonly panes = new Panes();
@@ -40,10 +40,10 @@ export class Features {
     this.tables = new FolderTables(app);
     this.offlineDevices = new OfflineDevices(client);
     this.leftDrafts = new UnsavedDrafts(client);
-    this.pairingHost = new PairingHost(client);
+    this.pairingHost = new PairingHostState(client);
     this.closedEntries = new ClosedEntries(app.moves);
     app.unsavedTyping.add({ isUnsaved: () => !this.closedEntries.isEmpty || this.leftDrafts.all.length > 0 });
-    this.uploads = new Uploads({
+    this.uploads = new UploadQueue({
       app,
       client,
       beginBucket: (bucket) => app.beginBucket(bucket),

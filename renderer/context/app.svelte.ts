@@ -23,7 +23,7 @@ import { Moves } from './moves.svelte.ts';
 import { notify } from '../ui/feedback/notices.ts';
 import { oneAtATime } from '../ui/one-at-a-time.ts';
 import { Overlays } from './overlays.svelte.ts';
-import { People } from './people.svelte.ts';
+import { PeopleState } from './people.svelte.ts';
 import { providePeople } from '../client/people.ts';
 import { KeyRenewal } from '../client/phone-code.ts';
 import { ReadAhead } from '../client/read-ahead.ts';
@@ -101,7 +101,7 @@ export class App {
   /** This window's team is locked, has failed to start, or was taken off the list. */
   isTeamDown = $state(false);
   #withNotes = $state.raw<readonly string[] | null>(null);
-  readonly people: People;
+  readonly people: PeopleState;
   readonly createdFolders: CreatedFolders;
   #titles = $state.raw<FolderTitles>([]);
   readonly #listed = $derived.by(
@@ -160,7 +160,7 @@ export class App {
   constructor(client: Client) {
     provideFolderNames(() => this.#names);
     this.client = client;
-    this.people = new People(client);
+    this.people = new PeopleState(client);
     providePeople(this.people);
     this.createdFolders = new CreatedFolders(client);
     this.#folders = new FoldersWithNotes(client, (bucket) => this.createdFolders.wasRemoved(bucket));

@@ -6,7 +6,7 @@ import { isMoveOrDeletion } from '../../main/shared/jobs.ts';
 /** After this many new jobs, a refresh drops those that the member has forgotten. */
 const ADDED_MAX = 200;
 
-export class Jobs {
+export class JobListModel {
   readonly #api: Pick<Api, 'jobs'>;
   #added = 0;
   /** Newest first. */

@@ -12,7 +12,7 @@ import { displayMessageOf, type Client } from '../client/client.ts';
 import { followJob, type JobEvents } from '../client/follow-job.ts';
 import type { CreatedFolders } from './created-folders.svelte.ts';
 import { firstFailureText, isComplete, jobTitle, jobOutcomeText, undoShortfall } from './job-text.ts';
-import { Jobs } from './jobs.svelte.ts';
+import { JobListModel } from './jobs.svelte.ts';
 import { movableContains, nameIn, type Movable } from './movable.ts';
 import type { Router } from './router.svelte.ts';
 import { t } from './messages.ts';
@@ -51,7 +51,7 @@ export class Moves {
   readonly #app: MovePorts;
   readonly #announce: typeof notify;
   readonly #texts = new Set<OpenText>();
-  readonly jobs: Jobs;
+  readonly jobs: JobListModel;
   dialog = $state.raw<MoveDialog | null>(null);
   /** The reason why the last `move`, `moveInto` or `delete` failed. */
   error = $state<string | null>(null);
@@ -69,7 +69,7 @@ export class Moves {
   constructor(app: MovePorts, announce: typeof notify) {
     this.#app = app;
     this.#announce = announce;
-    this.jobs = new Jobs({ jobs: (params) => app.client.jobs(params) });
+    this.jobs = new JobListModel({ jobs: (params) => app.client.jobs(params) });
   }
 
   /** Fetches the member's jobs. The first call takes over the running ones, which a reload may have left behind. */

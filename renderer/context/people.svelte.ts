@@ -7,7 +7,7 @@ import { oneAtATime } from '../ui/one-at-a-time.ts';
 import type { Client } from '../client/client.ts';
 import { windowStorage } from '../client/window-storage.ts';
 
-export class People {
+export class PeopleState {
   readonly #client: Pick<Client, 'people'>;
   readonly #newcomerItem = perTeam('ringleaf.newcomer');
   #isNewcomer = $state(windowStorage.getItem(this.#newcomerItem) !== null);

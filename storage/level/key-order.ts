@@ -59,7 +59,7 @@ const LOAD_ROWS = 512;
 const IS_SMALL = /^[lr]/;
 const HAS_LEAVES = /^p?o/;
 
-export class KeyOrder {
+export class EncryptedKeyOrder {
   readonly #codec: EncryptedRows;
   readonly #rows: StoredRows;
   readonly #groupsByFamily = new Map<string, Loading>();

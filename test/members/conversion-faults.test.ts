@@ -5,7 +5,7 @@ import { cpSync, existsSync, promises, readdirSync, rmSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
-import { CopyFolder } from '../../main/data/files/local/copy-folder.ts';
+import { LocalCopyFolder } from '../../main/data/files/local/copy-folder.ts';
 import { keyCheckOf } from '../../storage/key-check.ts';
 import { PATIENCE_MS } from '../patience.ts';
 import { findPlainText } from '../plain-text.ts';
@@ -53,7 +53,7 @@ async function prepare(t: TestContext, enabled: boolean) {
   await ada.call('protectKey', { keychain: true });
   if (!enabled) await ada.setEncryption(true);
   const key = () => ada.member.backend.scope.files.key;
-  const copies = () => new CopyFolder(ada.dataDir, ada.member.backend.team()!.teamId, key());
+  const copies = () => new LocalCopyFolder(ada.dataDir, ada.member.backend.team()!.teamId, key());
   await copies().install(await copies().prepare(Buffer.from(MARKER)), ...COPY);
   const save = (name: string): string => {
     cpSync(ada.dataDir, join(team.dir, name), { recursive: true });

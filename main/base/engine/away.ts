@@ -14,7 +14,7 @@ interface MissesSome {
 }
 
 /** Collects the offline devices reported by several reads. */
-export class OfflineDevices {
+export class OfflineDeviceCollector {
   /** Too few owners replied to some read. */
   isIncomplete = false;
   readonly #members = new Set<string>();

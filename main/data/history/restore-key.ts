@@ -6,7 +6,7 @@ import { asLastChanged, EMPTY_CONTEXT } from '../../../p2p/index.ts';
 import type { BucketSettings, CausalContext, HistoryOutcome, ReadOutcome } from '../../../p2p/index.ts';
 import { writeKind } from '../../../p2p/write-id.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { OfflineDevices } from '../../base/engine/away.ts';
+import { OfflineDeviceCollector } from '../../base/engine/away.ts';
 import type { KeyName, RestoreChange } from '../../contract/index.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { type Keys, type KeysOptions, openKeys } from '../../base/engine/keys.ts';
@@ -49,7 +49,7 @@ export class KeyRestorer {
   readonly #fallback: boolean;
   #waitsUntilMs: number | undefined;
   /** Offline devices that may hold the only copy of a newer write. */
-  readonly away = new OfflineDevices();
+  readonly away = new OfflineDeviceCollector();
 
   constructor(engine: Engine, options: KeysOptions & { readonly fallback: boolean }) {
     const keys = openKeys(engine, options);

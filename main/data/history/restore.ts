@@ -9,7 +9,7 @@ import { asLastChanged, MOVES_BUCKET } from '../../../p2p/index.ts';
 import { createWriteId } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName, RestoreChange, RestoreReport } from '../../contract/index.ts';
-import { OfflineDevices } from '../../base/engine/away.ts';
+import { OfflineDeviceCollector } from '../../base/engine/away.ts';
 import { everyKey, listIndexPages } from '../../base/engine/every-key.ts';
 import { groupsOf, HISTORY_BYTES } from '../../base/engine/groups.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
@@ -218,7 +218,7 @@ export class Restores {
     }
     const steps: Step[] = [];
     const walk = { bucket, prefix, withDeleted: true, acceptsStale: fallback, requiresAllOwners: false };
-    const offline = new OfflineDevices();
+    const offline = new OfflineDeviceCollector();
     const access = openKeys(this.#ports.engine, { batched: true, fallback });
     const arrived = await this.#arrivedSince(bucket, at);
     for await (const entries of listIndexPages(this.#ports.engine, { ...walk, onAway: (page) => offline.note(page) })) {

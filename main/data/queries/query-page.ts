@@ -12,7 +12,7 @@ import type { RowCache } from '../records/row-cache.ts';
 import { criteriaOf, type Criteria } from './criteria.ts';
 import { comparatorOf, decodeRankingCursor, encodeRankingCursor } from './ranking.ts';
 import { RowReader } from './row-reader.ts';
-import { Selection, type Caller, type Match } from './selection.ts';
+import { QuerySelection, type Caller, type Match } from './selection.ts';
 import type { TableSources } from './table-sources.ts';
 
 const LIMIT_DEFAULT = 100;
@@ -33,7 +33,7 @@ export async function queryRecords(
   const { orders } = criteria;
   const after = params.after === undefined ? undefined : decodeRankingCursor(orders, params.after);
   const reader = new RowReader(engine, rows, await readPersonResolver(engine), signal);
-  const selection = new Selection(engine, bucket, criteria, reader, caller);
+  const selection = new QuerySelection(engine, bucket, criteria, reader, caller);
   // Without an order, the rows arrive sorted, so the scan starts at the cursor and ends with the page.
   const isSorted = orders.length > 0;
   const start = isSorted ? undefined : after?.key;
@@ -83,7 +83,7 @@ class Page {
   }
 }
 
-function warningsOf({ warnings, sources }: Selection, reader: RowReader): QueryPage['warnings'] {
+function warningsOf({ warnings, sources }: QuerySelection, reader: RowReader): QueryPage['warnings'] {
   if (reader.unreadable !== undefined) warnings.set('UNREADABLE', t('unreadable', reader.unreadable));
   if (reader.tooLarge !== undefined) warnings.set('TOO_LARGE', t('tooLarge', reader.tooLarge));
   if (reader.offline.gaps.maybeStale) warnings.set('MAYBE_STALE', t('maybeStale'));
@@ -95,7 +95,7 @@ function warningsOf({ warnings, sources }: Selection, reader: RowReader): QueryP
 async function readPageRecords(
   page: readonly Match[],
   criteria: Criteria,
-  selection: Selection,
+  selection: QuerySelection,
 ): Promise<QueriedRecord[]> {
   const { sources } = selection;
   const cellsOf = cellReader(criteria, sources);

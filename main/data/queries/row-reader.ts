@@ -3,7 +3,7 @@
  * writes, so the owners list the keys or confirm the cached ones. A local value is used only if it is the listed version.
  */
 import type { IndexEntry } from '../../../p2p/index.ts';
-import { OfflineDevices } from '../../base/engine/away.ts';
+import { OfflineDeviceCollector } from '../../base/engine/away.ts';
 import { createYielder, expectWithRetry } from '../../base/engine/backoff.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -21,7 +21,7 @@ import type { RecordReader } from './table-sources.ts';
 export class RowReader implements RecordReader {
   readonly person: RecordReader['person'];
   readonly partial = new Set<number>();
-  readonly offline = new OfflineDevices();
+  readonly offline = new OfflineDeviceCollector();
   /** The first record that no owner returned. */
   unreadable: KeyName | undefined;
   /** The first key whose JSON is stored as a file. */

@@ -55,7 +55,7 @@ type Scan = () => AsyncIterable<readonly ParsedRecord[]>;
 const STEPS_MAX = 100_000_000;
 const KEYS = undeclaredColumn({ name: NAME_COLUMN, isNumeric: false });
 
-export class Selection {
+export class QuerySelection {
   readonly sources: TableSources;
   /** The first message of each code. */
   readonly warnings = new Map<QueryWarning['code'], string>();

@@ -3,7 +3,7 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { toParsedRecord, type ParsedRecord } from '../records/row-cache.ts';
 import type { Criteria } from './criteria.ts';
 import { comparatorOf, sorted, type Ranked } from './ranking.ts';
-import { Selection, type Caller } from './selection.ts';
+import { QuerySelection, type Caller } from './selection.ts';
 import type { RecordReader } from './table-sources.ts';
 
 /** Returns the keys of all matching records, in the view's order. @throws ApiError as a query does. */
@@ -14,7 +14,7 @@ export async function viewKeys(
   reader: RecordReader,
   caller: Caller,
 ): Promise<readonly string[]> {
-  const selection = new Selection(engine, bucket, criteria, reader, caller);
+  const selection = new QuerySelection(engine, bucket, criteria, reader, caller);
   let isWhole = true;
   async function* scan(): AsyncGenerator<readonly ParsedRecord[], void> {
     for await (const record of reader.all(bucket))

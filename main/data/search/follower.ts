@@ -58,7 +58,7 @@ interface Changed {
   readonly hash?: Uint8Array;
 }
 
-export class Follower {
+export class SearchIndexFollower {
   readonly #init: FollowerInit;
   readonly #changed = new Map<KeyRef['id'], KeyRef>();
   readonly #scope: Scope;

@@ -13,7 +13,7 @@ import { looseQueryOf } from '../../shared/search/loose.ts';
 import { splitQueryWords } from '../../shared/search/words.ts';
 import { commentHits, NO_COMMENT_HITS } from './comment-hits.ts';
 import { isAboutComments } from './comment-tables.ts';
-import { Follower, type FollowerInit } from './follower.ts';
+import { SearchIndexFollower, type FollowerInit } from './follower.ts';
 import { startIndex, type Index } from './index-thread.ts';
 import type { LinkIndexCalls, Query } from './protocol.ts';
 import type { Found } from './texts.ts';
@@ -102,7 +102,7 @@ function openIndexOf(
   const file = join(dataDir, SEARCH_INDEX_DIR, `${team}.sqlite`);
   const index = startIndex({ file, secret: scope.files.key?.secret }, () => follower.compareAgain());
   scope.onStop(() => index.close().catch(() => undefined));
-  const follower: Follower = new Follower(scope, {
+  const follower: SearchIndexFollower = new SearchIndexFollower(scope, {
     store,
     index,
     partitions,

@@ -1,7 +1,7 @@
 /** Measures the team's files by bucket. Reads the history of each large file and of each item in the Trash. */
 import type { IndexEntry, ListOutcome } from '../../../p2p/index.ts';
 import type { FolderSpace, SpaceReport } from '../../contract/index.ts';
-import { OfflineDevices } from '../../base/engine/away.ts';
+import { OfflineDeviceCollector } from '../../base/engine/away.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { everyKey } from '../../base/engine/every-key.ts';
 import { openKeys } from '../../base/engine/keys.ts';
@@ -24,7 +24,7 @@ export async function teamSpace(engine: Engine, isEmptied: IsEmptied): Promise<O
   const found: { readonly bucket: string; readonly use: Use; readonly footprint: Footprint }[] = [];
   const files: SpaceReport['largest'][number][] = [];
   const folders = new Map<string, { -readonly [Field in keyof FolderSpace]: FolderSpace[Field] }>();
-  const offline = new OfflineDevices();
+  const offline = new OfflineDeviceCollector();
   const onAway = (page: ListOutcome): void => offline.note(page);
   for (const bucket of await listUserBuckets(engine)) {
     const folder = { bucket, current: 0, earlier: 0, trash: 0, trashItems: 0 };

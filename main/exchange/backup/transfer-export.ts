@@ -24,7 +24,7 @@ import { COMMENTS_BUCKET, internalBucket, PEOPLE_BUCKET } from '../../base/forma
 import type { Engine } from '../../base/engine/engine.ts';
 import { expect, unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import { OfflineDevices } from '../../base/engine/away.ts';
+import { OfflineDeviceCollector } from '../../base/engine/away.ts';
 import { keptLines, type KeptSource } from './kept-lines.ts';
 import {
   type ExportedKey,
@@ -229,7 +229,7 @@ async function prepareExportReading(
     looked.map((name) => [name, settings.get(name) ?? DEFAULT_SETTINGS]),
     isReachable && engine.members().some(({ liveness }) => liveness !== 'alive'),
   );
-  const away = new OfflineDevices();
+  const away = new OfflineDeviceCollector();
   for (const page of pages) away.note(page);
   const acceptsStale = isMaybeStale || (isReachable && (away.isIncomplete || unasked.length > 0));
   const acceptsGaps = acceptsStale && isReachable;

@@ -16,7 +16,7 @@ import { ImportedFiles, type ImportedFilesInit } from '../../data/files/returnin
 import type { Engine } from '../../base/engine/engine.ts';
 import { expect } from '../../base/engine/outcomes.ts';
 import { ApiError, errorBody } from '../../contract/api-error.ts';
-import { OfflineDevices } from '../../base/engine/away.ts';
+import { OfflineDeviceCollector } from '../../base/engine/away.ts';
 import type { ImportCommand, KeyLine, LineCommand } from './backup-line.ts';
 import { importCommand, isBackedUp, LINE_BYTES_MAX } from './backup-line.ts';
 import { BackupRecords } from '../../data/moves/backups/backed-up.ts';
@@ -153,7 +153,7 @@ class ImportRun {
   readonly #failed: { line: number; error: ApiErrorBody }[];
   readonly #counts: Record<'lines' | 'written' | 'present' | 'superseded' | 'changed' | 'failures', number>;
   readonly #settings: { written: number; kept: number };
-  readonly #away = new OfflineDevices();
+  readonly #away = new OfflineDeviceCollector();
   #broughtBack: number;
   readonly #returning: ImportedFiles;
   /** The lines of the next batch, by bucket and key. */

@@ -8,7 +8,7 @@ import { expectWithRetry } from '../../base/engine/backoff.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { listSchemas, readSchema } from '../../data/columns/schemas.ts';
 import type { ExportReport, KeyName, TableSchema } from '../../contract/index.ts';
-import { OfflineDevices } from '../../base/engine/away.ts';
+import { OfflineDeviceCollector } from '../../base/engine/away.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listIndexPages, requireCompleteListing } from '../../base/engine/every-key.ts';
 import { fetchMissed } from '../../base/engine/fetch-missed.ts';
@@ -110,7 +110,7 @@ export class TeamSource implements ExportSource {
   readonly #access: Keys;
   readonly #isReachable: boolean;
   readonly #signal: AbortSignal;
-  readonly #away = new OfflineDevices();
+  readonly #away = new OfflineDeviceCollector();
   readonly #notes: NoteWalk<ReadOutcome>;
   /** The listed buckets and prefixes. */
   readonly #folders: KeyName[] = [];

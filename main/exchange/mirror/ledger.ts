@@ -79,7 +79,7 @@ export interface Change {
   readonly settings?: MirrorSettings;
 }
 
-export class Ledger {
+export class MirrorLedger {
   /** Set when a file gets, changes or loses its content. `advanceMarker` clears it. */
   isAheadOfMarker = false;
   readonly #store: Pick<Store, 'meta' | 'commit'>;

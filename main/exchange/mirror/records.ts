@@ -8,7 +8,7 @@ import { afterMove, closingMarks } from '../../data/moves/write-marks.ts';
 import type { MovePorts } from '../../data/moves/ports.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import type { Change, Entry, Gone, Ledger, Swap } from './ledger.ts';
+import type { Change, Entry, Gone, MirrorLedger, Swap } from './ledger.ts';
 import type { MirrorSettings } from './settings.ts';
 import { encodePast, isBehind, isVersion, pastOf, contextReplacedBySave } from './versions.ts';
 import type { Workspace } from './workspace.ts';
@@ -50,7 +50,7 @@ export function unrelatedEntry(entry: Entry, key: string): Entry {
 }
 
 /** Links all files to the bucket that their records have moved to, in one commit. It touches no file. */
-export async function changeBucket(moves: MovePorts, ledger: Ledger, settings: MirrorSettings): Promise<void> {
+export async function changeBucket(moves: MovePorts, ledger: MirrorLedger, settings: MirrorSettings): Promise<void> {
   const place = { bucket: ledger.settings.bucket, team: { moves } };
   const follow = async (entry: Entry): Promise<Entry> => {
     const found = await locateEntryRecord(place, entry);

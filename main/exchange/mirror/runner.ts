@@ -8,14 +8,14 @@ import { SETTLE_MS } from '../../base/disk/saves.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { WorkQueue } from '../../base/runtime/work-queue.ts';
-import { Ledger } from './ledger.ts';
+import { MirrorLedger } from './ledger.ts';
 import { nodeDisk } from './node-disk.ts';
 import { toMirrorError, toApiError } from './problems.ts';
 import { changeBucket } from './records.ts';
 import type { MirrorSettings } from './settings.ts';
 import { Sync } from './sync.ts';
 import { createMirrorTeam, type MirrorServices } from './team.ts';
-import { Tree } from './tree.ts';
+import { MirrorTree } from './tree.ts';
 import { Watcher } from './watcher.ts';
 import { makeMarker } from './workspace.ts';
 
@@ -45,14 +45,14 @@ export async function prepareMirrorFolder(
 
 /** The path of each `.git` in a folder that has no ignore file. */
 export async function findRepositories({ clock, signal }: Scope, dir: string): Promise<readonly string[]> {
-  const tree = new Tree(nodeDisk(dir, clock, signal), clock, () => signal.throwIfAborted());
+  const tree = new MirrorTree(nodeDisk(dir, clock, signal), clock, () => signal.throwIfAborted());
   await unlessMissing(tree.scan()).catch((error: unknown) => Promise.reject(toApiError(error)));
   return tree.unfilteredRepositories;
 }
 
 /** Lets a mirror that is not running continue with the bucket that its keys have moved to, and saves `to`. */
 export async function moveLedger(services: MirrorServices, from: MirrorSettings, to: MirrorSettings): Promise<void> {
-  const ledger = new Ledger(services.store, from);
+  const ledger = new MirrorLedger(services.store, from);
   await ledger.load();
   await changeBucket(services.portsOf(services.engine), ledger, to);
 }

@@ -15,7 +15,7 @@ import { hashOfChunks } from '../../base/formats/content-hash.ts';
 import { splitExtension } from '../../base/formats/name-type.ts';
 import { t } from '../../shared/messages/mirror.ts';
 import { areTooMany, deleteMissing, keysGone, undeleteRecent, unlinkAliases } from './deletions.ts';
-import { Ledger, type Change, type Entry } from './ledger.ts';
+import { MirrorLedger, type Change, type Entry } from './ledger.ts';
 import { compareListing, type Listing } from './listing.ts';
 import { isCopyName, baseNameOf, Names, parentPathOf } from './names.ts';
 import { removeNumbers } from './numbered.ts';
@@ -28,7 +28,7 @@ import { findRenames, moveKeys, renamed } from './renames.ts';
 import { findDisplaced } from './reused-paths.ts';
 import type { MirrorSettings } from './settings.ts';
 import { recoverSwaps, removeStaged, removeUnlessLocked } from './swaps.ts';
-import { Tree, type Found } from './tree.ts';
+import { MirrorTree, type Found } from './tree.ts';
 import { evictedFiles, findHidden, ignoredEntries, possibleData, trackPlaceholders, unlink } from './withheld.ts';
 import {
   advanceMarker,
@@ -74,8 +74,8 @@ export class Sync {
     this.#space = {
       ...ports,
       bucket: settings.bucket,
-      ledger: new Ledger(ports.store, settings),
-      tree: new Tree(ports.disk, ports.clock, onFolder),
+      ledger: new MirrorLedger(ports.store, settings),
+      tree: new MirrorTree(ports.disk, ports.clock, onFolder),
       unstored: new Failures(ports.clock),
       unfetched: new Failures(ports.clock),
       downloads: new Semaphore(1),

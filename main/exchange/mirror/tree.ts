@@ -26,7 +26,7 @@ const STATS_AT_ONCE = 8;
 /** A listing has this character where a name is not valid UTF-8. */
 const REPLACEMENT = '\uFFFD';
 
-export class Tree {
+export class MirrorTree {
   readonly #disk: Disk;
   readonly #clock: Clock;
   readonly #onFolder: (path: string, id: string) => void;

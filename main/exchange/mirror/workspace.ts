@@ -5,11 +5,11 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { MirrorError } from '../../contract/index.ts';
 import type { Semaphore } from '../../data/files/semaphore.ts';
 import { t } from '../../shared/messages/mirror.ts';
-import type { Ledger, Swap } from './ledger.ts';
+import type { MirrorLedger, Swap } from './ledger.ts';
 import { OWN_FOLDER } from './names.ts';
 import type { SyncPorts } from './ports.ts';
 import { toMirrorError, type Failures } from './problems.ts';
-import type { Tree } from './tree.ts';
+import type { MirrorTree } from './tree.ts';
 
 export interface Staged extends Swap {
   /** The `modified` of the file that is placed. */
@@ -20,8 +20,8 @@ export interface Staged extends Swap {
 
 export interface Workspace extends SyncPorts {
   readonly bucket: string;
-  readonly ledger: Ledger;
-  readonly tree: Tree;
+  readonly ledger: MirrorLedger;
+  readonly tree: MirrorTree;
   /** Files that could not be stored, by path. */
   readonly unstored: Failures;
   /** Keys that could not be written to the disk. */

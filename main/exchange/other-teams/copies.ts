@@ -27,7 +27,7 @@ import {
 import { MovedComments } from './moved-comments.ts';
 import type { CopyPorts, CopyTeam } from './ports.ts';
 import { onlyInTarget, removeCopied, restoreRemoved, type Removal } from './removal.ts';
-import { Selection, copyDestinationOf } from './selection.ts';
+import { CopySelection, copyDestinationOf } from './selection.ts';
 
 /** The copies out of one team. The calls with an id throw ApiError `NOT_FOUND`. */
 export interface Copies {
@@ -97,7 +97,7 @@ export async function startCopies(jobs: Jobs, ports: CopyPorts): Promise<Copies>
       runner.checkRoom();
       const selected = { bucket, toBucket, keys, folders };
       const reading = new AbortController();
-      const selection = new Selection(source, selected, reading.signal);
+      const selection = new CopySelection(source, selected, reading.signal);
       const options = { bucket: toBucket, items: selection.items(), fallback: true, makesFolders: true };
       const imported = target.imports.create(options);
       const counts = { notes: 0, records: 0, pictures: 0, files: 0, bytes: 0 };

@@ -28,7 +28,7 @@ export function copyDestinationOf({ bucket, key }: KeyName, selected: Pick<Selec
   return { bucket: bucket === selected.bucket ? selected.toBucket : bucket, key };
 }
 
-export class Selection {
+export class CopySelection {
   readonly copied: CopiedKey[] = [];
   readonly failures: KeyFailure[] = [];
   readonly #linked = new Map<string, KeyName>();

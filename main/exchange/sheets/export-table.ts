@@ -6,7 +6,7 @@
 import { deserialize, serialize } from 'node:v8';
 import { constants, deflateRawSync, inflateRawSync } from 'node:zlib';
 import { ApiError } from '../../contract/api-error.ts';
-import { OfflineDevices } from '../../base/engine/away.ts';
+import { OfflineDeviceCollector } from '../../base/engine/away.ts';
 import { everyKey, listIndexPages, readKeysInGroups, type Walk } from '../../base/engine/every-key.ts';
 import { createYielder, expectWithRetry } from '../../base/engine/backoff.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
@@ -89,7 +89,7 @@ export async function exportTable(
   bucket: string,
   { only, view, me = null, mayRead, titles, base, fallback = false, onRecord }: TableExport = {},
 ): Promise<ExportedTable> {
-  const away = new OfflineDevices();
+  const away = new OfflineDeviceCollector();
   const records = new PackedRows();
   const columns = new Set<string>();
   let count = 0;

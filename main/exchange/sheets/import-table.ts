@@ -5,7 +5,7 @@
 import { randomUUID } from 'node:crypto';
 import { createWriteId } from '../../../p2p/write-id.ts';
 import { ApiError, errorWithPhrase } from '../../contract/api-error.ts';
-import { OfflineDevices } from '../../base/engine/away.ts';
+import { OfflineDeviceCollector } from '../../base/engine/away.ts';
 import type { ColumnSpec, KeyName, SheetReport } from '../../contract/index.ts';
 import type { Phrase } from '../../contract/phrase.ts';
 import type { CellConflict, ReplacedRow, SheetWarning } from '../../contract/exchange/sheet-report.ts';
@@ -123,7 +123,7 @@ export async function importTable(
   const onWarning = (row: number, code: SheetWarning['code'], phrase: Phrase): void =>
     void warnings.push({ row, code, message: phrase.text, phrase });
   const giveWay = createYielder();
-  const away = new OfflineDevices();
+  const away = new OfflineDeviceCollector();
   const reach = openKeys(engine, { batched: true, fallback });
   const batched = reach.engine;
   const listing = (): NewKeys => new NewKeys(engine, (page) => away.note(page));
@@ -423,7 +423,7 @@ interface RowContext extends ImportOptions {
   readonly engine: Engine;
   readonly ports: MovePorts;
   readonly ids: Registry;
-  readonly away: OfflineDevices;
+  readonly away: OfflineDeviceCollector;
   readonly links: LinkCells;
   readonly declared: readonly ColumnSpec[];
   /** The keys of all rows' records, and those among them that a match has given. */

@@ -25,7 +25,7 @@ export const KEPT_MS = 7 * 24 * 60 * 60_000;
 /** File system events within this time cause one scan. */
 const DEBOUNCE_MS = 50;
 
-export class CopyFolder {
+export class WorkingCopyFolder {
   readonly team: string;
   readonly #ports: CopyPorts;
   readonly #onChange: () => void;

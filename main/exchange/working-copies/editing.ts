@@ -14,7 +14,7 @@ import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { type Cancel, within } from '../../base/runtime/clock.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { checkOut, INCOMPLETE, type Checkout } from './checkout.ts';
-import { CopyFolder } from './copy-folder.ts';
+import { WorkingCopyFolder } from './copy-folder.ts';
 import type { Copy } from './copy.ts';
 import { readJournal, type Journal } from './journal.ts';
 import type { EditingPorts, EditingTeam } from './ports.ts';
@@ -44,7 +44,7 @@ export class Editing {
   readonly #roomBytes: EditingInit['roomBytes'];
   readonly #ports: EditingPorts;
   readonly #scope: Scope;
-  readonly #folders = new Set<CopyFolder>();
+  readonly #folders = new Set<WorkingCopyFolder>();
   readonly #openings = new Map<string, Opening>();
   readonly #presence = new Presence();
   #reported: readonly WorkingCopy[] = [];
@@ -159,8 +159,8 @@ export class Editing {
     return copy;
   }
 
-  #add(path: string, journal: Journal): CopyFolder {
-    const folder = new CopyFolder(this.#ports, path, journal, () => this.#onChange());
+  #add(path: string, journal: Journal): WorkingCopyFolder {
+    const folder = new WorkingCopyFolder(this.#ports, path, journal, () => this.#onChange());
     this.#folders.add(folder);
     this.#ticks ??= this.#scope.every(TICK_MS, () => void this.scan());
     return folder;
@@ -192,12 +192,12 @@ export class Editing {
     this.#notices = { engine: team.engine, stop };
   }
 
-  #ownFolders(): readonly CopyFolder[] {
+  #ownFolders(): readonly WorkingCopyFolder[] {
     const id = this.#ports.team()?.id;
     return [...this.#folders].filter(({ team }) => team === id);
   }
 
-  #foldersOf(name: KeyName): readonly CopyFolder[] {
+  #foldersOf(name: KeyName): readonly WorkingCopyFolder[] {
     return this.#ownFolders().filter(({ copies }) => copies.some(({ record }) => isSameKey(record.name, name)));
   }
 
@@ -205,7 +205,7 @@ export class Editing {
     return this.#copiesIn(this.#ownFolders()).filter(({ record }) => isSameKey(record.name, name));
   }
 
-  #copiesIn(folders: readonly CopyFolder[]): readonly Copy[] {
+  #copiesIn(folders: readonly WorkingCopyFolder[]): readonly Copy[] {
     // A deleted copy is still scanned while its folder has other files.
     const isShown = ({ exists, isStored, info }: Copy): boolean => exists || !isStored || info.open !== 'no';
     return folders.flatMap(({ copies }) => copies.filter(isShown)).sort((a, b) => b.record.usedAt - a.record.usedAt);

@@ -76,7 +76,7 @@ export interface Link {
   waiting: ((admitted: boolean) => void)[];
 }
 
-export class Links {
+export class PeerLinks {
   readonly #init: LinksInit;
   readonly #byConnection = new Map<string, Link>();
   /** Ready links only, the one in use first. */

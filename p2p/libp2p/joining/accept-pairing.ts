@@ -1,7 +1,7 @@
 /** Lets devices without a team find this member by mDNS and request pairing, for a limited time. */
 import type { MemberId } from '../../types.ts';
 import type { RingleafNode } from '../libp2p-node.ts';
-import type { Links } from '../connections/links.ts';
+import type { PeerLinks } from '../connections/links.ts';
 import type { NetLog } from '../log.ts';
 import { advertisePairing } from '../discovery/pairing-discovery.ts';
 import type { Offer } from '../discovery/pairing-discovery.ts';
@@ -10,7 +10,7 @@ import type { PairingApprover } from './pairing.ts';
 
 export interface PairingParts {
   readonly node: RingleafNode;
-  readonly links: Links;
+  readonly links: PeerLinks;
   readonly self: MemberId;
   /** Whether to advertise by mDNS. */
   readonly mdns: boolean;

@@ -1,13 +1,13 @@
 /**
  * Relays for the team. An admitted member gets a reservation, and circuits to other members. A guest with a pass gets
  * one short circuit to its inviter (`guest-pass.ts`). Nobody else gets anything. Circuits are streams of the members'
- * connections, so they end when `Links` closes the connection of a removed member.
+ * connections, so they end when `PeerLinks` closes the connection of a removed member.
  */
 import type { Connection, Stream } from '@libp2p/interface';
 import type { Gate } from '../../ports.ts';
 import type { MemberId } from '../../types.ts';
 import { guardedHandler } from '../connections/guard.ts';
-import type { Links } from '../connections/links.ts';
+import type { PeerLinks } from '../connections/links.ts';
 import { CIRCUITS_MAX, GUEST_BYTES_MAX, GUEST_CIRCUIT_MS } from '../limits.ts';
 import { relayOf } from './circuit-addresses.ts';
 import type { CircuitServer } from './circuits.ts';
@@ -17,7 +17,7 @@ import { STOP_PROTOCOL } from './protocols.ts';
 export interface RelayServerInit {
   /** The node's components. */
   readonly components: object;
-  readonly links: Links;
+  readonly links: PeerLinks;
   readonly gate: Gate;
   readonly lifetimeMs: number;
 }

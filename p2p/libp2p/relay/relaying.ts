@@ -5,7 +5,7 @@ import { isRelayMark } from '../../membership/listen-addresses.ts';
 import type { Gate } from '../../ports.ts';
 import type { MemberId } from '../../types.ts';
 import { guardedHandler } from '../connections/guard.ts';
-import type { Links } from '../connections/links.ts';
+import type { PeerLinks } from '../connections/links.ts';
 import type { DialAddress } from '../dialling/dial-first.ts';
 import type { RingleafNode } from '../libp2p-node.ts';
 import { CIRCUITS_PER_MEMBER_MAX, RELAYS_PER_DIAL_MAX } from '../limits.ts';
@@ -16,11 +16,11 @@ import { PASS_PROTOCOL, serveVouch, VOUCH_PROTOCOL } from './guest-pass.ts';
 import type { Voucher } from './guest-pass.ts';
 import { HOP_PROTOCOL, STOP_PROTOCOL } from './protocols.ts';
 import { RelayServer } from './relay-server.ts';
-import { Reservations } from './reservations.ts';
+import { RelayReservations } from './reservations.ts';
 
 export interface RelayingInit {
   readonly node: RingleafNode;
-  readonly links: Links;
+  readonly links: PeerLinks;
   readonly gate: Gate;
   readonly voucher: Voucher;
   readonly lifetimeMs: number;
@@ -39,13 +39,13 @@ export interface RelaySeen {
 export class Relaying {
   readonly server: RelayServer;
   readonly #init: RelayingInit;
-  readonly #reservations: Reservations;
+  readonly #reservations: RelayReservations;
   readonly #relays = new Set<MemberId>();
   #transport: Promise<CircuitTransport> | undefined;
 
   constructor(init: RelayingInit) {
     this.#init = init;
-    this.#reservations = new Reservations(init);
+    this.#reservations = new RelayReservations(init);
     this.server = new RelayServer({ ...init, components: init.node.services.addresses.components });
   }
 

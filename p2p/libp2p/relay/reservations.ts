@@ -37,7 +37,7 @@ interface Reservation {
   dueMs: number;
 }
 
-export class Reservations {
+export class RelayReservations {
   readonly #init: ReservationsInit;
   readonly #byRelay = new Map<MemberId, Reservation>();
 

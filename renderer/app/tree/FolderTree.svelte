@@ -11,7 +11,7 @@
   import { getFolderTables } from '../folder-tables.svelte.ts';
   import { liveRowTitles } from '../row-titles.svelte.ts';
   import { t } from './messages.ts';
-  import { Tree } from './tree.svelte.ts';
+  import { FolderTreeState } from './tree.svelte.ts';
   import TreeView from './TreeView.svelte';
 
   interface Props {
@@ -27,7 +27,7 @@
   tables.watch();
   const rowTitles = liveRowTitles(app, tables, () => favourites.all);
   const favouriteTitle = (name: KeyName): string => rowTitles(name) ?? visibleTitle(movableTitleOf(name));
-  const tree = new Tree(app, tables, favourites, favouriteTitle);
+  const tree = new FolderTreeState(app, tables, favourites, favouriteTitle);
 
   // This component loads late, so the drawer may be open before the effect first runs.
   let isMounted = false;

@@ -10,10 +10,10 @@
   import { LAYOUT_ICONS } from '../../workspace/table/views/layouts.ts';
   import { t } from './messages.ts';
   import { isFolderRow, type TreeRow } from './tree-rows.ts';
-  import { placeOfRow, type Tree } from './tree.svelte.ts';
+  import { placeOfRow, type FolderTreeState } from './tree.svelte.ts';
 
   interface Props {
-    tree: Tree;
+    tree: FolderTreeState;
     row: TreeRow;
     onOpen: () => void;
     /** Opens the row's menu at an element. Absent if the row has no menu. */

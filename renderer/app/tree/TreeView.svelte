@@ -9,11 +9,11 @@
   import { contentTypeAt, linkedItem } from '../linked-item.ts';
   import { t } from './messages.ts';
   import { isFolderRow, type TreeRow } from './tree-rows.ts';
-  import type { Tree } from './tree.svelte.ts';
+  import type { FolderTreeState } from './tree.svelte.ts';
   import TreeItem from './TreeItem.svelte';
 
   interface Props {
-    tree: Tree;
+    tree: FolderTreeState;
     /** Called after a row has opened its place. */
     onOpened?: () => void;
   }

@@ -20,7 +20,7 @@ const THROTTLE_MS = 500;
 /** Deleted folders stay in the stored list until newer ones displace them. */
 const EXPANDED_MAX = 500;
 
-export class Tree {
+export class FolderTreeState {
   readonly #app: App;
   readonly #storageKey: string;
   readonly #subfolders = new SvelteMap<string, Subfolders>();
@@ -53,7 +53,7 @@ export class Tree {
     app: App,
     tables: TreeSource['tables'],
     favourites: { readonly all: readonly KeyName[] },
-    favouriteTitle: Tree['favouriteTitle'],
+    favouriteTitle: FolderTreeState['favouriteTitle'],
   ) {
     this.favouriteTitle = favouriteTitle;
     this.#app = app;

@@ -8,7 +8,7 @@ import { titleForAddedFile } from './file-title.ts';
 import { visible } from '../../../main/shared/visible.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { displayMessageOf, type Client } from '../../client/client.ts';
-import type { Uploads } from './uploads.svelte.ts';
+import type { UploadQueue } from './uploads.svelte.ts';
 import { t } from './messages.ts';
 import { encodedPart, fromHere } from '../../../main/shared/links/targets.ts';
 import { newWriteId } from '../../../main/shared/write-id.ts';
@@ -20,7 +20,7 @@ import { sendFile } from './send-file.ts';
 
 export interface AttachPorts {
   readonly client: App['client'];
-  readonly uploads: Pick<Uploads, 'add' | 'attaching'>;
+  readonly uploads: Pick<UploadQueue, 'add' | 'attaching'>;
   readonly notify: (kind: 'error' | 'info', words: string) => void;
 }
 

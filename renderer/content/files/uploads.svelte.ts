@@ -83,7 +83,7 @@ export interface UploadsInit {
   readonly app?: Pick<App, 'client' | 'moves' | 'undo'>;
 }
 
-export class Uploads {
+export class UploadQueue {
   readonly #init: UploadsInit;
   readonly #jobs = new Map<number, Job>();
   readonly #lost = new Map<number, UnfinishedUpload>();
@@ -294,4 +294,4 @@ export class Uploads {
   }
 }
 
-export const [getUploads, setUploads] = createContext<Uploads>();
+export const [getUploads, setUploads] = createContext<UploadQueue>();

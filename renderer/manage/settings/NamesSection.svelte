@@ -7,13 +7,13 @@
   import { writerAt, writerText } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { notify } from '../../ui/feedback/notices.ts';
-  import { OwnNames } from './own-names.svelte.ts';
+  import { OwnNamesForm } from './own-names.svelte.ts';
   import SamePersonDialog from './SamePersonDialog.svelte';
   import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';
 
   const app = getApp();
-  const names = new OwnNames({
+  const names = new OwnNamesForm({
     client: app.client,
     onSaved: () => {
       app.undo.pushFinal('settings');

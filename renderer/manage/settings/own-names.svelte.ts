@@ -10,7 +10,7 @@ export interface OwnNamesInit {
   readonly onSaved: () => void;
 }
 
-export class OwnNames {
+export class OwnNamesForm {
   readonly #init: OwnNamesInit;
   name = $state('');
   person = $state('');

@@ -9,7 +9,7 @@ type DoorClient = Pick<Client, 'door' | 'openDoor' | 'closeDoor' | 'answerDoor'>
 
 const CLOSED: DoorInfo = { openUntil: null, asking: null };
 
-export class PairingHost {
+export class PairingHostState {
   readonly #client: DoorClient;
   info = $state.raw<DoorInfo>(CLOSED);
   readonly change = action(async (call: () => Promise<DoorInfo>) => (this.info = await call()));
@@ -54,4 +54,4 @@ export class PairingHost {
   }
 }
 
-export const [getPairingHost, setPairingHost] = createContext<PairingHost>();
+export const [getPairingHost, setPairingHost] = createContext<PairingHostState>();

@@ -28,11 +28,11 @@ const GATHER_MS = 200;
 const POLL_MS = 3_000;
 const AT_ONCE_MAX = 64;
 
-const instances = new WeakMap<LocalPorts, LocalFiles>();
+const instances = new WeakMap<LocalPorts, LocalFilesModel>();
 
 /** Returns the window's one instance. */
-export function localFilesOf(app: LocalPorts): LocalFiles {
-  const local = instances.get(app) ?? new LocalFiles(app);
+export function localFilesOf(app: LocalPorts): LocalFilesModel {
+  const local = instances.get(app) ?? new LocalFilesModel(app);
   instances.set(app, local);
   return local;
 }
@@ -41,7 +41,7 @@ export function movableOfPlace(place: KeptPlace): Movable {
   return 'key' in place ? { ...place, isFolder: false } : { bucket: place.bucket, key: place.prefix, isFolder: true };
 }
 
-export class LocalFiles {
+export class LocalFilesModel {
   readonly #app: LocalPorts;
   readonly #files = new SvelteMap<string, LocalFile>();
   readonly #shown = new Map<string, { readonly name: KeyName; readonly views: number }>();

@@ -9,7 +9,7 @@
   import { writerShort, writerText } from '../../client/writer.ts';
   import { writersShort } from '../../client/writer-lists.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { isAutoMergeable, type Inbox } from './inbox.svelte.ts';
+  import { isAutoMergeable, type ConflictInbox } from './inbox.svelte.ts';
   import OpenQuestion from './OpenQuestion.svelte';
   import { hrefOf } from '../../context/router.svelte.ts';
   import { getMergePresence } from './merge-presence.svelte.ts';
@@ -19,7 +19,7 @@
   interface Props {
     row: ConflictRow;
     index: number;
-    inbox: Inbox;
+    inbox: ConflictInbox;
   }
   let { row, index, inbox }: Props = $props();
   const app = getApp();

@@ -4,7 +4,7 @@
   import { Virtualizer } from 'virtua/svelte';
   import type { ConflictRow } from '../../../main/contract/index.ts';
   import { rowId } from './model/conflict-summary.ts';
-  import type { Inbox } from './inbox.svelte.ts';
+  import type { ConflictInbox } from './inbox.svelte.ts';
   import { notify } from '../../ui/feedback/notices.ts';
   import { displayMessageOf } from '../../client/client.ts';
   import { getApp } from '../../context/app.svelte.ts';
@@ -13,7 +13,7 @@
   import { t } from './messages.ts';
 
   interface Props {
-    inbox: Inbox;
+    inbox: ConflictInbox;
   }
   let { inbox }: Props = $props();
   const app = getApp();

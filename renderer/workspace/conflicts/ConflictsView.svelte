@@ -10,7 +10,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { provideFieldLabels } from '../../content/columns/field-labels.ts';
   import { Bulk } from './bulk-merge.svelte.ts';
-  import { Inbox } from './inbox.svelte.ts';
+  import { ConflictInbox } from './inbox.svelte.ts';
   import { isForScreen } from '../../context/shortcuts.ts';
   import ConflictRows from './ConflictRows.svelte';
   import MergedLately from './RecentAutoMerges.svelte';
@@ -22,7 +22,11 @@
   let { showsEmpty }: { showsEmpty: boolean } = $props();
 
   const app = getApp();
-  const inbox = new Inbox({ api: app.client, onEvent: (handler) => app.onEvent(handler), first: () => app.conflicts });
+  const inbox = new ConflictInbox({
+    api: app.client,
+    onEvent: (handler) => app.onEvent(handler),
+    first: () => app.conflicts,
+  });
   onDestroy(() => inbox.close());
   provideFieldLabels(app);
 

@@ -11,7 +11,7 @@ import type { Api, Job, RecordMerge } from '../../../main/contract/index.ts';
 import { CALL_CHARS, startInPieces } from '../../../main/shared/table-change.ts';
 import type { FollowJob } from '../../client/follow-job.ts';
 import { rowId, type ConflictSummary } from './model/conflict-summary.ts';
-import { isAutoMergeable, type Inbox } from './inbox.svelte.ts';
+import { isAutoMergeable, type ConflictInbox } from './inbox.svelte.ts';
 
 export type BulkPhase = 'looking' | 'review' | 'saving' | 'done' | 'undoing' | 'undone';
 
@@ -21,7 +21,7 @@ type JobApi = Pick<Api, 'startTableChange' | 'stopJob' | 'undoJob'>;
 const SAFE_MAX = 500;
 
 export class Bulk {
-  readonly #inbox: Inbox;
+  readonly #inbox: ConflictInbox;
   readonly #jobs: JobApi;
   readonly #follow: FollowJob;
   #closed = false;
@@ -37,7 +37,7 @@ export class Bulk {
 
   readonly chosen = $derived(this.mergeable.filter(({ row }) => !this.#deselected.has(rowId(row))));
 
-  constructor(inbox: Inbox, jobs: JobApi, follow: FollowJob) {
+  constructor(inbox: ConflictInbox, jobs: JobApi, follow: FollowJob) {
     this.#inbox = inbox;
     this.#jobs = jobs;
     this.#follow = follow;

@@ -15,7 +15,7 @@ export interface InboxPorts {
 const AT_ONCE_MAX = 4;
 const SUMMARIES_MAX = 1_000;
 
-export class Inbox {
+export class ConflictInbox {
   readonly #ports: InboxPorts;
   readonly #unsubscribe: () => void;
   readonly #summaries = new SvelteMap<string, ConflictSummary | 'unknown'>();

@@ -3,14 +3,14 @@ import type { KeyName } from '../../../main/contract/index.ts';
 import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
 import { readKey } from '../../../main/shared/reads.ts';
 import { contentTypeOf } from '../../content/files/file-type.ts';
-import type { Uploads } from '../../content/files/uploads.svelte.ts';
+import type { UploadQueue } from '../../content/files/uploads.svelte.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { changedNotice } from '../../context/undo/own-writes.ts';
 import { notify } from '../../ui/feedback/notices.ts';
 import { t } from './messages.ts';
 
 /** A version that a teammate saves during the upload survives as a conflict. */
-export async function replaceFile({ client, moves, undo }: App, uploads: Uploads, name: KeyName): Promise<void> {
+export async function replaceFile({ client, moves, undo }: App, uploads: UploadQueue, name: KeyName): Promise<void> {
   const title = visibleTitle(name.key);
   const ending = /\.[a-z][a-z\d]*$/i.exec(name.key)?.[0].toLowerCase() ?? '';
   const file = await pickFile(ending);

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { DataKey } from '../../../../storage/cipher/data-key.ts';
 import { syncFolder } from '../../../base/disk/durable.ts';
 import { codeOf, unlessMissing } from '../../../base/disk/local-file.ts';
-import { CopyFolder, LOCAL_DIR } from './copy-folder.ts';
+import { LocalCopyFolder, LOCAL_DIR } from './copy-folder.ts';
 
 export interface CopiesConversion {
   /** The folder that contains `local/`. */
@@ -19,8 +19,8 @@ export interface CopiesConversion {
 }
 
 interface Folders {
-  readonly from: CopyFolder;
-  readonly to: CopyFolder;
+  readonly from: LocalCopyFolder;
+  readonly to: LocalCopyFolder;
 }
 
 /** Matches the names that copy-folder.ts describes, and no unfinished file. */
@@ -39,7 +39,7 @@ export async function convertLocalCopies({
   await mkdir(join(to, LOCAL_DIR), { recursive: true, mode: 0o700 });
   const items: { readonly folders: Folders; readonly item: string }[] = [];
   for (const team of (await unlessLost(readdir(join(from, LOCAL_DIR)))) ?? []) {
-    const folders = { from: new CopyFolder(from, team, fromKey), to: new CopyFolder(to, team, toKey) };
+    const folders = { from: new LocalCopyFolder(from, team, fromKey), to: new LocalCopyFolder(to, team, toKey) };
     for (const item of await listDecodedNames(folders.from, [])) items.push({ folders, item });
   }
   for (const [index, { folders, item }] of items.entries()) {
@@ -80,7 +80,7 @@ async function convertFile({ from, to }: Folders, path: readonly string[]): Prom
 }
 
 /** Unlike `CopyFolder.list`, throws if the folder cannot be read at present. */
-async function listDecodedNames(folder: CopyFolder, path: readonly string[]): Promise<readonly string[]> {
+async function listDecodedNames(folder: LocalCopyFolder, path: readonly string[]): Promise<readonly string[]> {
   const names = (await unlessLost(readdir(folder.pathOf(...path)))) ?? [];
   return names.flatMap((name) => folder.format.decodeName(name) ?? []);
 }

@@ -49,7 +49,7 @@ export function sizeOfPart(name: string): number {
   return Number(PART_NAME.exec(name)?.[1] ?? 0);
 }
 
-export class CopyFolder {
+export class LocalCopyFolder {
   readonly #dataDir: string;
   readonly #team: string;
   readonly #dir: string;

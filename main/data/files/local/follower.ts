@@ -45,7 +45,7 @@ interface Refresh extends KeyName {
 const QUEUED_MAX = 10_000;
 const MOVES_MAX = 8;
 
-export class Follower {
+export class LocalCopyFollower {
   readonly queue: KeyQueue<Refresh>;
   readonly #signal: AbortSignal;
   readonly #init: FollowerInit;

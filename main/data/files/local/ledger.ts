@@ -17,7 +17,7 @@ export interface KeyRecord extends KeyName {
   readonly files: readonly string[];
 }
 
-export class Ledger {
+export class LocalCopyIndex {
   readonly #isKept: (name: KeyName) => boolean;
   readonly #sizes = new Map<string, number>();
   /** The items that are not kept, least recently used first. */

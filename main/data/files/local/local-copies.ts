@@ -11,13 +11,21 @@ import { eachLimit } from '../../../shared/each-limit.ts';
 import { dotOf } from '../../../base/formats/versions.ts';
 import { Semaphore } from '../semaphore.ts';
 import type { Clock } from '../../../base/runtime/clock.ts';
-import { type CopyFolder, fileItemName, isKeyItem, keyItem, partName, sizeOfPart, UPLOAD_MARK } from './copy-folder.ts';
+import {
+  type LocalCopyFolder,
+  fileItemName,
+  isKeyItem,
+  keyItem,
+  partName,
+  sizeOfPart,
+  UPLOAD_MARK,
+} from './copy-folder.ts';
 import { encodeKeyCopy, keyHeadOf, type KeyCopy } from './key-copy.ts';
-import { Ledger } from './ledger.ts';
+import { LocalCopyIndex } from './ledger.ts';
 import type { OwnStore } from '../../../base/engine/own-store.ts';
 
 export interface CopiesInit {
-  readonly folder: CopyFolder;
+  readonly folder: LocalCopyFolder;
   readonly own: Pick<OwnStore, 'listStoredPartKeys'>;
   readonly ownership: Pick<Ownership, 'owns'>;
   readonly self: string;
@@ -49,7 +57,7 @@ const UNOPENED_MS = Date.UTC(1990, 0);
 const LOADED_AT_ONCE = 4;
 
 export class LocalCopies {
-  readonly ledger: Ledger;
+  readonly ledger: LocalCopyIndex;
   /** Resolves when the ledger describes the folder. Reads do not wait for it. */
   readonly loaded: Promise<void>;
   readonly #init: CopiesInit;
@@ -63,7 +71,7 @@ export class LocalCopies {
 
   constructor(init: CopiesInit) {
     this.#init = init;
-    this.ledger = new Ledger(init.isKept);
+    this.ledger = new LocalCopyIndex(init.isKept);
     this.loaded = this.#lock.take(() => this.#load());
   }
 

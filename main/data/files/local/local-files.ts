@@ -19,12 +19,12 @@ import { Parts } from '../parts.ts';
 import { keyId } from '../../../shared/same-key.ts';
 import { OBSTACLES, UPDATE_FAILED } from './key-queue.ts';
 import { Choices } from './choices.ts';
-import { CopyFolder } from './copy-folder.ts';
+import { LocalCopyFolder } from './copy-folder.ts';
 import { KEEPER_STATE } from './copy-queries.ts';
 import { CopyServer } from './copy-server.ts';
 import { Fetcher } from './fetcher.ts';
 import { Filler } from './filler.ts';
-import { Follower } from './follower.ts';
+import { LocalCopyFollower } from './follower.ts';
 import { LocalCopies } from './local-copies.ts';
 import { localCopiesStep } from './offline-engine.ts';
 import { OwnStore } from '../../../base/engine/own-store.ts';
@@ -75,8 +75,8 @@ export class LocalFiles {
   readonly own: OwnStore;
   readonly #init: LocalFilesInit;
   readonly #choices: Choices;
-  readonly #folder: CopyFolder;
-  readonly #follower: Follower;
+  readonly #folder: LocalCopyFolder;
+  readonly #follower: LocalCopyFollower;
   readonly #fetcher: Fetcher;
   readonly #filler: Filler;
   #coverage: Coverage = { hasAllBuckets: false };
@@ -94,7 +94,7 @@ export class LocalFiles {
     this.#scope = scope;
     this.#init = init;
     this.#choices = choices;
-    this.#folder = new CopyFolder(init.dataDir, team.id, scope.files.key);
+    this.#folder = new LocalCopyFolder(init.dataDir, team.id, scope.files.key);
     const own = new OwnStore({ store, partitions: team.partitions, engine });
     const onChange = (): void => this.#changed();
     const copies = new LocalCopies({
@@ -134,7 +134,7 @@ export class LocalFiles {
       isKept: (name) => choices.keptAs(name) !== null,
       onLost: (name) => this.#follower.queue.add({ ...name, isLost: true }),
     });
-    this.#follower = new Follower(scope, {
+    this.#follower = new LocalCopyFollower(scope, {
       ...shared,
       engine,
       choices,

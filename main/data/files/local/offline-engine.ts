@@ -12,7 +12,7 @@ import { isFileType } from '../../../base/formats/manifest.ts';
 import { KEYS_LIMIT_MAX } from '../../../base/formats/schemas.ts';
 import { essenceOf, isFile } from '../../../shared/content-type.ts';
 import { exportedPart } from '../parts.ts';
-import type { Follower } from './follower.ts';
+import type { LocalCopyFollower } from './follower.ts';
 import type { LocalCopies } from './local-copies.ts';
 import type { TeamCopies } from './team-copies.ts';
 
@@ -20,7 +20,7 @@ export interface OfflineInit {
   readonly engine: Engine;
   readonly copies: LocalCopies;
   readonly team: TeamCopies;
-  readonly follower: Follower;
+  readonly follower: LocalCopyFollower;
   readonly partitions: number;
 }
 

@@ -5,7 +5,7 @@ import type { ExportOutcome } from '../../../../p2p/index.ts';
 import type { LastBackup } from '../../../contract/index.ts';
 import { syncFolder, temporaryIn, writeDurably } from '../../../base/disk/durable.ts';
 import { hashOfFile } from '../../../base/disk/local-file.ts';
-import { OfflineDevices } from '../../../base/engine/away.ts';
+import { OfflineDeviceCollector } from '../../../base/engine/away.ts';
 import { expectWithRetry } from '../../../base/engine/backoff.ts';
 import type { Engine } from '../../../base/engine/engine.ts';
 import { sha256 } from '../../../data/files/parts.ts';
@@ -134,7 +134,7 @@ class BackupLines {
   async *chunks(): AsyncGenerator<Buffer, void> {
     const { engine, signal, onKey } = this.#order;
     const signedOff = await signedOffMembers(engine);
-    const offline = new OfflineDevices();
+    const offline = new OfflineDeviceCollector();
     let text = '';
     for await (const line of exportLines(engine, undefined, {
       isReachable: true,

@@ -1,6 +1,6 @@
 /** Groups the team's computers and phones by person. */
 import type { DeviceSelection, MemberInfo, Person, PersonDevice, PhoneInfo } from '../../../../main/contract/index.ts';
-import type { People } from '../../../context/people.svelte.ts';
+import type { PeopleState } from '../../../context/people.svelte.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 
 export interface Phone extends Pick<PersonDevice, 'name' | 'memberId' | 'pending'> {
@@ -22,7 +22,7 @@ export interface DeviceGroup {
  * @param localPhones This computer's phones. They include unscanned codes, which `people` lacks.
  */
 export function groupDevices(
-  people: Pick<People, 'all' | 'unnamed' | 'me' | 'find'>,
+  people: Pick<PeopleState, 'all' | 'unnamed' | 'me' | 'find'>,
   members: readonly MemberInfo[],
   localPhones: readonly PhoneInfo[],
 ): readonly DeviceGroup[] {

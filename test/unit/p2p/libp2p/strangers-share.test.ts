@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import type { Connection } from '@libp2p/interface';
 import { multiaddr } from '@multiformats/multiaddr';
 import { networkOf } from '../../../../p2p/libp2p/dialling/addresses.ts';
-import { Links } from '../../../../p2p/libp2p/connections/links.ts';
+import { PeerLinks } from '../../../../p2p/libp2p/connections/links.ts';
 import { fakeGate, quiet } from './harness.ts';
 
 const ROOM = 4;
@@ -37,7 +37,7 @@ class Knock extends EventTarget {
 }
 
 function door(members = new Set<string>()) {
-  const links = new Links({
+  const links = new PeerLinks({
     self: 'host',
     teamSecret: new Uint8Array(32),
     bootNonce: 'n',

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { ApiError } from '../../../../../main/contract/api-error.ts';
 import { convertLocalCopies } from '../../../../../main/data/files/local/convert-copies.ts';
-import { CopyFolder, fileItemName, keyItem, partName } from '../../../../../main/data/files/local/copy-folder.ts';
+import { LocalCopyFolder, fileItemName, keyItem, partName } from '../../../../../main/data/files/local/copy-folder.ts';
 import { Fetcher } from '../../../../../main/data/files/local/fetcher.ts';
 import { LocalCopies, MARGIN_BYTES } from '../../../../../main/data/files/local/local-copies.ts';
 import { readLocalPresence } from '../../../../../main/data/files/local/presence.ts';
@@ -51,7 +51,7 @@ async function device(t: TestContext, dataKey?: DataKey) {
   const start = (): LocalCopies =>
     new LocalCopies({
       ...ports,
-      folder: new CopyFolder(dir, 'team', state.dataKey),
+      folder: new LocalCopyFolder(dir, 'team', state.dataKey),
       self: 'me',
       bytesMax: () => state.bytesMax,
       roomBytes: () => Promise.resolve(MARGIN_BYTES + state.diskBytes - self.copies.ledger.bytes),
@@ -98,7 +98,7 @@ async function device(t: TestContext, dataKey?: DataKey) {
 for (const [kind, dataKey] of Object.entries({ plain: undefined, encrypted: KEY })) {
   test(`an opened file is read from its ${kind} copies after a restart, unless they are damaged`, async (t) => {
     const ada = await device(t, dataKey);
-    const folder = new CopyFolder(ada.dir, 'team', dataKey);
+    const folder = new LocalCopyFolder(ada.dir, 'team', dataKey);
     const file = fileOf('a');
     await ada.open(file);
     const { bytes } = ada.copies.ledger;
@@ -122,7 +122,7 @@ test('a conversion keeps every copy and its time of use, and hides titles, conte
   await ada.keepParts(upload, 'upload');
   await ada.copies.markUnopened(longHead);
   const part = file.parts[0] ?? assert.fail();
-  await new CopyFolder(ada.dir, 'team', undefined).prepare(part.bytes);
+  await new LocalCopyFolder(ada.dir, 'team', undefined).prepare(part.bytes);
   const markers = [file.key, keyItem(file), fileItemName(file.id), part.hash, part.bytes.subarray(-16)];
   const { bytes } = ada.copies.ledger;
   for (const toKey of [KEY, undefined]) {
@@ -153,7 +153,7 @@ test('a copy in the first encrypted format stays readable', async (t) => {
     'lbRiOzx8DCNtC1R6K4n/0pSg6Ffi2hrBRAF/z2y1mgaeiGmV57j7MIbQZJsc/g==',
     'base64',
   );
-  assert.equal(String(await new CopyFolder(dir, 'team', KEY).read('0a1b-6')), 'secret');
+  assert.equal(String(await new LocalCopyFolder(dir, 'team', KEY).read('0a1b-6')), 'secret');
 });
 
 test('an owned part is not copied, and its copy goes once the store has it', async (t) => {

@@ -1,7 +1,7 @@
 /** When the index applies changes, using an empty store. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Follower, type FollowerInit } from '../../../../../main/data/search/follower.ts';
+import { SearchIndexFollower, type FollowerInit } from '../../../../../main/data/search/follower.ts';
 import { testScope, VirtualClock } from '../../../../virtual-time.ts';
 
 /** The number of checks during which a pending change must stay unindexed. */
@@ -18,7 +18,7 @@ test('a busy member indexes pending changes at a query', async () => {
   };
   const clock = new VirtualClock();
   const scope = testScope(clock);
-  const follower = new Follower(scope, {
+  const follower = new SearchIndexFollower(scope, {
     store: {
       leaves: () => Promise.resolve([]),
       leafEntries: () => Promise.resolve([]),

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { CallError, type Client } from '../../../../../renderer/client/client.ts';
 import { linksIn } from '../../../../../main/shared/links/field-links.ts';
 import { previewKindOf } from '../../../../../renderer/content/files/kinds.ts';
-import type { Uploads as UploadsType } from '../../../../../renderer/content/files/uploads.svelte.ts';
+import type { UploadQueue as UploadsType } from '../../../../../renderer/content/files/uploads.svelte.ts';
 import type { App } from '../../../../../renderer/context/app.svelte.ts';
 import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { mergeModel } from '../../../../../renderer/workspace/conflicts/model/merge-model.ts';
@@ -13,7 +13,7 @@ import '../../svelte-modules.ts';
 
 const { HEARTBEAT_TIMEOUT_MS, UnfinishedUploads } =
   await import('../../../../../renderer/content/files/unfinished-uploads.ts');
-const { Uploads } = await import('../../../../../renderer/content/files/uploads.svelte.ts');
+const { UploadQueue } = await import('../../../../../renderer/content/files/uploads.svelte.ts');
 const { UndoStack } = await import('../../../../../renderer/context/undo/undo-stack.svelte.ts');
 
 const WRITTEN = { context: 'c', acks: 1, needed: 1, copies: [], siblings: 1, hereOnly: false };
@@ -28,7 +28,7 @@ function uploadsWith(put: (key: string) => Promise<unknown>, isWithoutFolders = 
       Promise.resolve({ keys: [{ key: 'scans/a.png' }].filter(({ key }) => key.startsWith(prefix)) }),
     put: ({ key }: { key: string }) => put(key),
   } as unknown as Client;
-  return new Uploads({ client, beginBucket: () => Promise.resolve(), isWithoutFolders: () => isWithoutFolders });
+  return new UploadQueue({ client, beginBucket: () => Promise.resolve(), isWithoutFolders: () => isWithoutFolders });
 }
 
 test('files are uploaded one at a time, under unused names', async () => {
@@ -64,7 +64,7 @@ test('an undo cancels waiting uploads and discards the unchanged ones', async ()
   };
   const app = { client, moves, undo: new UndoStack((_, text) => void notices.push(text)) } as unknown as App;
   const beginBucket = () => Promise.resolve();
-  const uploads = new Uploads({ client: app.client, app, beginBucket, isWithoutFolders: () => false });
+  const uploads = new UploadQueue({ client: app.client, app, beginBucket, isWithoutFolders: () => false });
   uploads.add(PLACE, ['done', 'edited', 'slow', 'waiting'].map(fileOf));
   await started.promise;
   contexts.set('scans/edited', 'later');
@@ -173,7 +173,7 @@ test('a window lists the unfinished uploads of a closed window', async (context)
       keys: () => Promise.resolve({ keys: [] }),
       put: () => (isStuck ? new Promise(() => undefined) : Promise.resolve(WRITTEN)),
     } as unknown as Client;
-    return new Uploads({
+    return new UploadQueue({
       client,
       beginBucket: () => Promise.resolve(),
       isWithoutFolders: () => false,

@@ -8,17 +8,17 @@ const SVELTE_RUNTIME = 'svelte/internal/client';
 const { effect_root: effectRoot } = (await import(SVELTE_RUNTIME)) as {
   readonly effect_root: (create: () => void) => () => void;
 };
-const { OwnNames } = await import('../../../../../renderer/manage/settings/own-names.svelte.ts');
+const { OwnNamesForm } = await import('../../../../../renderer/manage/settings/own-names.svelte.ts');
 const { RelayForm } = await import('../../../../../renderer/manage/settings/relay-form.svelte.ts');
 
 const answer = (): Promise<never> => Promise.resolve({ name: 'Desk', person: null, address: null } as never);
 
 test('a form that closes before its answer reads no destroyed state', async (t) => {
   const warn = t.mock.method(console, 'warn', () => undefined);
-  const forms: (InstanceType<typeof OwnNames> | InstanceType<typeof RelayForm>)[] = [];
+  const forms: (InstanceType<typeof OwnNamesForm> | InstanceType<typeof RelayForm>)[] = [];
   const destroy = effectRoot(() => {
     forms.push(
-      new OwnNames({ client: { rename: answer }, onSaved: () => undefined }),
+      new OwnNamesForm({ client: { rename: answer }, onSaved: () => undefined }),
       new RelayForm({ relay: answer, setRelay: answer }),
     );
   });

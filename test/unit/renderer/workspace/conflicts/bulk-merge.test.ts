@@ -6,7 +6,7 @@ import type { ApiEvent, ConflictPage, ConflictRow, Job, Params } from '../../../
 import { FakeApi } from './fake-api.ts';
 import { json } from './support.ts';
 
-const { Inbox } = await import('../../../../../renderer/workspace/conflicts/inbox.svelte.ts');
+const { ConflictInbox } = await import('../../../../../renderer/workspace/conflicts/inbox.svelte.ts');
 const { Bulk } = await import('../../../../../renderer/workspace/conflicts/bulk-merge.svelte.ts');
 
 const BASE = json('r:1', { a: 1, b: 1 });
@@ -39,7 +39,7 @@ function setUp(fakes: Readonly<Record<string, FakeApi>>) {
     schema: () => Promise.resolve({ columns: [], views: [] }),
     conflicts: ({ after = '0' }: Params<'conflicts'>) => Promise.resolve(page(Number(after))),
   };
-  const inbox = new Inbox({
+  const inbox = new ConflictInbox({
     api,
     first: () => page(0),
     onEvent(handler) {
