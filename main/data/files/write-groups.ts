@@ -13,6 +13,12 @@ import type { Clock } from '../../base/runtime/clock.ts';
 const WRITTEN_AT_ONCE = 4;
 /** Writes are grouped while the latest one took less than this. */
 const SLOW_MS = 500;
+/**
+ * After a write that took this long, the window narrows. On 2 Mbit/s, the copies of four parts would queue until the
+ * last one times out and is sent again.
+ */
+const CONGESTED_MS = 3_000;
+const CONGESTED_AT_ONCE = 2;
 
 type Write = () => Promise<void>;
 
@@ -22,6 +28,7 @@ export class WriteGroups {
   /** These promises never reject. */
   readonly #running = new Set<Promise<void>>();
   #isFast = false;
+  #atOnce = WRITTEN_AT_ONCE;
   #failure: { readonly error: unknown } | undefined;
 
   constructor(clock: Pick<Clock, 'nowMs'>) {
@@ -47,12 +54,12 @@ export class WriteGroups {
   }
 
   #isFull(): boolean {
-    return (this.#isFast ? this.#waiting.length : this.#running.size) >= WRITTEN_AT_ONCE;
+    return (this.#isFast ? this.#waiting.length : this.#running.size) >= this.#atOnce;
   }
 
   #startDue(): void {
     if (this.#failure !== undefined || (this.#isFast && this.#running.size > 0)) return;
-    for (const write of this.#waiting.splice(0, WRITTEN_AT_ONCE - this.#running.size)) {
+    for (const write of this.#waiting.splice(0, this.#atOnce - this.#running.size)) {
       const running = this.#run(write).then(() => {
         this.#running.delete(running);
         this.#startDue();
@@ -65,7 +72,9 @@ export class WriteGroups {
     const beganMs = this.#clock.nowMs();
     try {
       await write();
-      this.#isFast = this.#clock.nowMs() - beganMs < SLOW_MS;
+      const tookMs = this.#clock.nowMs() - beganMs;
+      this.#isFast = tookMs < SLOW_MS;
+      this.#atOnce = tookMs < CONGESTED_MS ? WRITTEN_AT_ONCE : CONGESTED_AT_ONCE;
     } catch (error) {
       this.#failure ??= { error };
     }

@@ -44,7 +44,17 @@ test('slow writes return to a sliding window', async () => {
   void upload.add(100);
   await upload.end(3);
   await upload.end(1);
-  assert.deepEqual([await upload.end(1, 5_000), await upload.end(3), await upload.end(1, 5_000)], [4, 4, 4]);
+  assert.deepEqual([await upload.end(1, 1_000), await upload.end(3), await upload.end(1, 1_000)], [4, 4, 4]);
+});
+
+test('writes that take seconds run two at a time, until they are faster again', async () => {
+  const upload = new Upload();
+  void upload.add(100);
+  const running: number[] = [];
+  for (let write = 0; write < 4; write += 1) running.push(await upload.end(1, 5_000));
+  assert.deepEqual(running, [3, 2, 2, 2]);
+  await upload.end(1);
+  assert.equal(await upload.end(1, 1_000), 4);
 });
 
 test('an incomplete group is written without further parts', async () => {
