@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
-import { OWN_MACHINE_FILE } from '../../main/base/device/own-machine.ts';
+import { OWN_MACHINE_FILE } from '../../main/base/device/data-dir.ts';
 import { TIMEOUT } from '../patience.ts';
 import { loadRelease } from './releases.ts';
 import { type Device, formTeam, type Release, type VirtualTeam } from './virtual-team.ts';

@@ -11,6 +11,9 @@ import { socketPath } from './data-dir-name.ts';
 import { writeDurably, makeFolder } from '../disk/durable.ts';
 import { renameWithRetry } from '../disk/rename.ts';
 
+/** Never encrypted, so that a conversion by a release that does not know the file leaves it readable. */
+export const OWN_MACHINE_FILE = 'own-machine-id.json';
+
 /** The active store. Archived stores have a suffix. */
 export const STORE_DIR = 'store';
 /** Matches the names that `archivePath` gives a store. */

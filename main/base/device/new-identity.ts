@@ -8,8 +8,7 @@ import { join } from 'node:path';
 import type { Mutation, Store } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { t } from '../../shared/messages/membership.ts';
-import { archivePath } from './data-dir.ts';
-import { OWN_MACHINE_FILE } from './own-machine.ts';
+import { archivePath, OWN_MACHINE_FILE } from './data-dir.ts';
 
 /** The team credentials are kept both in the store and in a file beside it. */
 export const CREDENTIALS_ROW = 'team';

@@ -12,9 +12,7 @@ import { writeDurably } from '../disk/durable.ts';
 import { isMissing } from '../disk/local-file.ts';
 import { parseJsonOrNull } from '../formats/parse.ts';
 import type { Log } from '../runtime/scope.ts';
-
-/** Never encrypted, so that a conversion by a release that does not know the file leaves it readable. */
-export const OWN_MACHINE_FILE = 'own-machine-id.json';
+import { OWN_MACHINE_FILE } from './data-dir.ts';
 
 const savedId = v.object({
   version: v.literal(1),
