@@ -116,6 +116,8 @@ export class LightStore {
           entries: entries.map(({ ref, hash }) => ({ ref, hash: this.#written.get(ref.id)?.hash ?? hash })),
         };
       }
+      case 'hint-targets':
+        return { kind: 'hint-targets', members: [] };
       case 'hints':
         return { kind: 'hints', hints: [] };
       // Returns an empty history, because this store keeps no earlier versions.
