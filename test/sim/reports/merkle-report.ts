@@ -133,6 +133,8 @@ class Pair {
       ]),
     );
     for (const name of NAMES) this.#perform(name, this.#node(name).start(this.#now()));
+    // The check of the store after a start ends here without a peer, so that its frames are not counted.
+    this.#queue.runUntil(this.#queue.nowMs + HOP_MS);
   }
 
   /** Bypasses the connection event, which would make the nodes start their own exchange. */
