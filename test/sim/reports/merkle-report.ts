@@ -60,8 +60,7 @@ export function printMerkleReport(counts: readonly number[]): void {
 
 /** ada has n keys; ben has newer versions of k of them; ada repairs. */
 export function exchangeCost(keys: ManyKeys, k: number): ExchangeCost {
-  const pair = new Pair(keys);
-  for (let index = 0; index < k; index += 1) pair.stores.ben.rewrite(Math.floor((index * keys.count) / k));
+  const pair = new Pair(keys, k);
   pair.connect();
   const first = pair.repair();
   const { treeBytes, objectBytes, frames, tookMs } = pair;
@@ -88,8 +87,10 @@ class Pair {
   readonly #nodes: ReadonlyMap<string, Node>;
   #repaired: number | undefined;
 
-  constructor(keys: ManyKeys) {
+  constructor(keys: ManyKeys, k: number) {
     this.stores = { ada: new LightStore(keys), ben: new LightStore(keys) };
+    // A node caches its trees from its start on.
+    for (let index = 0; index < k; index += 1) this.stores.ben.rewrite(Math.floor((index * keys.count) / k));
     const team = foundTeam({ name: 'T', partitions: keys.partitions, founder: 'ada', nonce: new Uint8Array(16) });
     const records = NAMES.map((name): MemberRecord => {
       const admission = admitMember(team, fakeSigner('ada'), name, 0);
