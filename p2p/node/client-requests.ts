@@ -132,7 +132,7 @@ const PROMOTED: Refusal = {
 };
 const OVERLOADED: Refusal = { kind: 'overloaded', message: 'too many requests are under way; try again' };
 /** So many of the largest values fit in a peer's send queue, which drops what exceeds 24 MiB. */
-const WHOLE_READS_PER_PEER = 16;
+export const WHOLE_READS_PER_PEER = 16;
 
 export class ClientRequests {
   readonly #kernel: Kernel;

@@ -5,8 +5,9 @@
  *     pause    the process is frozen; its events are queued and delivered late
  *     suspend  the machine is frozen; its connections close and its monotonic clock stops
  */
-import type { BatchCommand, Command, Notice, Outcome } from '../../../p2p/kernel/commands.ts';
+import type { BatchCommand, Command, KeyCommand, Notice, Outcome } from '../../../p2p/kernel/commands.ts';
 import type { Effect, Event, Now, StoreFailure } from '../../../p2p/kernel/events.ts';
+import { WHOLE_READS_PER_PEER } from '../../../p2p/node/client-requests.ts';
 import type { NodeInit } from '../../../p2p/node/node.ts';
 import { Node, REMEMBERED_ROWS } from '../../../p2p/node/node.ts';
 import { OWNERSHIP_ROW } from '../../../p2p/handoff/partition-fetcher.ts';
@@ -292,7 +293,7 @@ export class SimMember {
       return { kind: 'client', token, command };
     }
     const slots = command.commands.map((one) => Math.ceil(timeoutOf(one) / DEFAULT_TIMEOUT_MS));
-    const total = slots.reduce((sum, count) => sum + count, 0);
+    const total = command.commands.reduce((sum, one, at) => sum + slots[at]! * this.#placesOf(one), 0);
     const before = this.#batchKeys.answered;
     this.#batchKeys.sent += total;
     this.#answers.set(token, (outcome) => {
@@ -304,6 +305,14 @@ export class SimMember {
       Math.ceil((this.#batchKeys.sent - before) / this.#init.nodeInit.config.batchKeysAtOnce);
     this.#expect(token, command.kind, () => (rounds() + Math.max(1, ...slots) - 1) * DEFAULT_TIMEOUT_MS);
     return { kind: 'client', token, command };
+  }
+
+  /** How many of `batchKeysAtOnce` a key takes at most. A read of a key that is stored elsewhere takes several. */
+  #placesOf({ kind, bucket, key }: KeyCommand): number {
+    const { team } = this;
+    if (team === undefined || kind === 'put' || kind === 'import') return 1;
+    if (team.preferenceList(team.keyRef(bucket, key)).primaries.includes(team.self)) return 1;
+    return Math.ceil(this.#init.nodeInit.config.batchKeysAtOnce / WHOLE_READS_PER_PEER);
   }
 
   /** Requires a reply within the limit. For a frozen machine, the limit restarts when it thaws. */
