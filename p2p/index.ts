@@ -19,7 +19,7 @@ export type { CausalContext } from './causality/causal-context.ts';
 export { EARLIER_TOKEN_CHARS_MAX } from './bounds.ts';
 export { copyWithHeadroom } from './bytes/headroom.ts';
 export { compareText } from './bytes/text-order.ts';
-export { parseDot } from './causality/dot.ts';
+export { dotName, parseDot } from './causality/dot.ts';
 export { EXPIRED_TYPE, isExpiry } from './causality/expiry.ts';
 export { SKEW_MAX_MS } from './causality/hybrid-clock.ts';
 export { asLastChanged, withLastChange } from './causality/last-change.ts';

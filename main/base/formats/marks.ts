@@ -11,6 +11,7 @@ export const MARKS = {
   deletion: { prefix: '@x', means: 'the record was deleted' },
   otherTeam: { prefix: '@/', means: 'the record moved to another team' },
   carried: { prefix: '@+', means: 'a move copied this version here' },
+  rewritten: { prefix: '@r', means: 'the version that several link rewrites began with' },
   numbered: { prefix: '@&', means: 'the record was renamed before it followed its folder, and keeps its `@~`' },
   question: { prefix: '@?', means: 'the record got two titles concurrently' },
   answer: { prefix: '@!', means: 'a user chose one of those titles' },

@@ -1,8 +1,10 @@
 import { isAscii, isUtf8 } from 'node:buffer';
+import { union } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { relinked, type Rewrite } from '../../shared/links/rewrites.ts';
 import { covering } from '../../base/formats/versions.ts';
 import type { MovePorts } from '../moves/ports.ts';
+import { marksToRewrite } from '../moves/record/rewrites.ts';
 import { writeStep } from '../moves/moving/writes.ts';
 
 type Relinked = 'changed' | 'same' | 'skipped';
@@ -43,7 +45,7 @@ async function relinkSiblings(
       ports,
       name,
       { ...sibling, value },
-      { id: [sibling.dot], past: covering([sibling]), kind: 'relink' },
+      { id: [sibling.dot], past: union(covering([sibling]), marksToRewrite(sibling)), kind: 'relink' },
     );
     results.add('changed');
   }

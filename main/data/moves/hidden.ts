@@ -16,7 +16,7 @@ import { contextOf, covering, dotOf } from '../../base/formats/versions.ts';
 import { arrivalsIn, departureMark, departuresIn, hasCarried, hasMark, isBirth } from './record/marks.ts';
 import { type Move, readLog } from './record/move-log.ts';
 import { type MovePorts, movePortsOf } from './ports.ts';
-import { isMovedBy } from './moving/writes.ts';
+import { isWrittenBy } from './moving/writes.ts';
 
 type VersionFilter = (version: Pick<Sibling, 'dot'>) => boolean;
 
@@ -123,7 +123,7 @@ function isCopiedBase(version: ReadSibling, move: Move | undefined, own: readonl
   if (writeKind({ writeId }) === 'follow') return isFirst === true && !hasCarried(past);
   if (!hasCarried(past) || move?.versions.length === 1) return false;
   const isSibling = (one: ReadSibling): boolean =>
-    move?.versions.some((moved) => isMovedBy(one, [move.id, moved])) === true;
+    move?.versions.some((moved) => isWrittenBy(one, 'move', [move.id, moved])) === true;
   if (origin === 'moved') return !isSibling(version);
   return own.some((one) => covers(one.past, dotOf(dot)) && isSibling(one));
 }

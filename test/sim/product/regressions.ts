@@ -900,4 +900,14 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     1,
     '1 ada create office/a/N1.md; 2 ada create office/N2.md; 4 ada link t1 t2; 5 ben separate; 6 ben move-folder office/a/ office/b/; 7 ben edit t1; 8 ben move t2 office/N8.md; 9 ada delete t1; 10 ben month-apart',
   ],
+  [
+    'a deletion beats three rewrites of a link after the history has expired',
+    1,
+    '1 ada create office/a/N1.md; 2 ada create office/N2.md; 4 ada link t1 t2; 5 ben separate; 6 ben move t2 office/N6.md; 7 ben move t2 office/N7.md; 8 ben move t2 office/N8.md; 9 ada delete t1; 10 ben month-apart',
+  ],
+  [
+    'an edit between rewrites of a link outlives a deletion after the history has expired',
+    1,
+    '1 ada create office/a/N1.md; 2 ada create office/N2.md; 4 ada link t1 t2; 5 ben separate; 6 ben move t2 office/N6.md; 7 ben move t2 office/N7.md; 8 ben edit t1; 9 ben move t2 office/N9.md; 10 ben move t2 office/N10.md; 11 ada delete t1; 12 ben month-apart',
+  ],
 ];

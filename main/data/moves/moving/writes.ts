@@ -1,6 +1,6 @@
 /** Performs the writes of moves. Write ids are deterministic, so a step that several members repeat is stored once. */
 import { contextOfToken, union, withLastChange, type CausalContext, type ReadSibling } from '../../../../p2p/index.ts';
-import { createWriteId } from '../../../../p2p/write-id.ts';
+import { createWriteId, writeKind } from '../../../../p2p/write-id.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { MOVED_TYPE } from '../../../base/formats/values.ts';
 import { hashOfParts, isLive } from '../../../base/formats/versions.ts';
@@ -42,11 +42,12 @@ export function writeStep(
   return keys.write({ bucket, key, value, contentType, writeId, context, past: marked });
 }
 
-/** Whether the `move` step with this id wrote the version. Compares a prefix, as `withLastChange` may shorten ids. */
-export function isMovedBy({ writeId, contentType, value, origin }: ReadSibling, id: Step['id']): boolean {
+/** Whether the step of this kind and id wrote the version. Compares a prefix, as `withLastChange` may shorten ids. */
+export function isWrittenBy(version: ReadSibling, kind: 'move' | 'relink', id: Step['id']): boolean {
+  const { writeId, contentType, value, origin } = version;
   const [own = ''] = writeId.split(' ');
-  if (origin === undefined) return false;
-  return createWriteId(origin === 'apart' ? 'apart' : 'move', hashOfParts(...id, contentType, value)).startsWith(own);
+  if (origin !== 'apart' && writeKind(version) !== kind) return false;
+  return createWriteId(origin === 'apart' ? 'apart' : kind, hashOfParts(...id, contentType, value)).startsWith(own);
 }
 
 export function isDeletion(content: Content): boolean {

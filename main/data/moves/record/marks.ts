@@ -9,6 +9,7 @@
  *     @x  stay     the record of this stay was deleted. The next value raises the odd counter to an even one.
  *     @/  stay     the record's nth deletion moved it to another team
  *     @+  hash     a move carried this version here
+ *     @r  hash     the counter and the hashed actor are the dot that a chain of link rewrites began with (`rewrites.ts`)
  *     @&           the record was numbered, or renamed before it had followed its folder, and keeps its folder marks
  *     @?  log id   *title question*: a concurrent move gave the record another title
  *     @!  id       a user has chosen between the two titles
@@ -18,7 +19,7 @@
  * retries at another member `@w`.
  */
 import { EMPTY_CONTEXT, markEntries, union, unionOf } from '../../../../p2p/index.ts';
-import type { CausalContext, ReadSibling } from '../../../../p2p/index.ts';
+import type { CausalContext, Dot, ReadSibling } from '../../../../p2p/index.ts';
 import { MARKS } from '../../../base/formats/marks.ts';
 import { HASH_CHARS, hashOfParts, hashOfKey } from '../../../base/formats/versions.ts';
 
@@ -39,6 +40,7 @@ const ENDED = MARKS.ended.prefix;
 const DELETION = MARKS.deletion.prefix;
 const OTHER_TEAM = MARKS.otherTeam.prefix;
 const CARRIED = MARKS.carried.prefix;
+const REWRITTEN = MARKS.rewritten.prefix;
 const QUESTION = MARKS.question.prefix;
 const ANSWER = MARKS.answer.prefix;
 const ORIGIN = MARKS.origin.prefix;
@@ -127,6 +129,15 @@ export function carriedMark(
   { writeId, dot, value }: Pick<ReadSibling, 'writeId' | 'dot' | 'value'>,
 ): CausalContext {
   return mark(CARRIED + hashOfParts(id, writeId === '' ? dot : writeId, value));
+}
+
+export function rewrittenMark(lastChange: string, { actor, counter }: Dot): CausalContext {
+  return mark(REWRITTEN + hashOfParts(lastChange, actor), counter);
+}
+
+/** Returns 0 if the context has no such `rewrittenMark`. */
+export function rewrittenCounterIn({ upper }: CausalContext, lastChange: string, actor: string): number {
+  return upper.get(REWRITTEN + hashOfParts(lastChange, actor)) ?? 0;
 }
 
 export function numberedMark(): CausalContext {
