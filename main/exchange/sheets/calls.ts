@@ -19,6 +19,7 @@ import type { JobRunner, Jobs } from '../../base/runtime/jobs.ts';
 import { CONFLICT_OPTIONS } from './changes/conflict-options.ts';
 import { LAYOUT_OPTIONS } from './layout-options.ts';
 import { openImport, SHEET_BYTES_MAX, appendSheetUpload, type SheetState } from './sheet-job.ts';
+import { CELL_CHARS_MAX } from './sheet.ts';
 
 export interface SheetsHost extends EngineHost {
   readonly session: ActorHost['session'] & {
@@ -28,9 +29,8 @@ export interface SheetsHost extends EngineHost {
   };
 }
 
-/** Excel's limits for a row and a cell. */
+/** Excel's limit for a row. */
 const COLUMNS_MAX = 16_384;
-const CELL_CHARS_MAX = 32_767;
 
 const cellText = text(CELL_CHARS_MAX);
 const columnChoice = v.strictObject({

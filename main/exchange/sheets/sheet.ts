@@ -4,6 +4,8 @@ import { CalendarDate, type Cell } from '../../shared/fields/cell.ts';
 
 /** The maximum length of each list of rows in a report. */
 export const REPORTED_ROWS_MAX = 100;
+/** Excel's limit for a cell. */
+export const CELL_CHARS_MAX = 32_767;
 
 /** How a column shows its numbers. */
 export type AmountFormat = Pick<ColumnSpec, 'decimals' | 'currency'> & {

@@ -17,7 +17,7 @@ import { type Cell, cellToText } from '../../../shared/fields/cell.ts';
 import { isRecordId } from '../../../shared/record-id.ts';
 import { fieldHash } from '../../import-bases/field-hashes.ts';
 import { toExportedCell, cellOfJson, isJsonShown, recordIn, storedCell, valueForColumn } from '../record-row.ts';
-import { withDecimals } from '../sheet.ts';
+import { CELL_CHARS_MAX, withDecimals } from '../sheet.ts';
 import type { Column } from '../table.ts';
 import { matchesText } from '../text-readings.ts';
 
@@ -31,8 +31,6 @@ const NAME_CHARS = 4;
 const VERBATIM_CHARS_MAX = 40;
 const LABEL_PAIRS = new RegExp(`.{${2 * NAME_CHARS}}`, 'g');
 const NUMERIC = /^[\d.,+-]+$/;
-/** Excel's limit for a cell. */
-const CELL_CHARS_MAX = 32_767;
 
 /** A record, and its origin if that is known. */
 export type Identity = KeyName & { readonly origin: string | undefined };

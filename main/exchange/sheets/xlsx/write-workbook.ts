@@ -7,11 +7,10 @@ import { inChunks } from '../chunks.ts';
 import { escapeInWorkbook } from '../formula-escape.ts';
 import { CalendarDate, cellToText, type Cell } from '../../../shared/fields/cell.ts';
 import { symbolOf } from '../columns/currencies.ts';
-import { columnLetters, type AmountFormat, type Rows } from '../sheet.ts';
+import { CELL_CHARS_MAX, columnLetters, type AmountFormat, type Rows } from '../sheet.ts';
 import { t } from '../../../shared/messages/sheets.ts';
 import { dateMs, DAY_MS, timePart } from '../../../shared/time-of-day.ts';
 
-const CELL_CHARS_MAX = 32_767;
 /** Spreadsheets disagree on the serial numbers of earlier dates, so those are written as text. */
 const FIRST_DATE = '1900-03-01';
 const SERIAL_ZERO_MS = Date.UTC(1899, 11, 30);
