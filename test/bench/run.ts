@@ -29,6 +29,7 @@ const BENCHMARKS = new Map<string, readonly [script: string, subject: string]>([
   ['query', ['query.ts', 'table queries, beside SQLite']],
   ['commonmark', ['commonmark.ts', 'the CommonMark examples that a note shows correctly']],
   ['start', ['desktop-start.ts', "the desktop app's start"]],
+  ['screens', ['screens.ts', "each screen's first requests, at 20,000 and 200,000 rows"]],
   ['window', ['window.ts', 'the window with 100,000 keys']],
   ['table', ['table.ts', 'a table of 20,000 rows in the window']],
   ['typing', ['typing-together.ts', "a keystroke's latency to a teammate"]],
