@@ -1,5 +1,13 @@
 /** Derives what is due from the declared reminders and the dates in the search index. */
-import type { ColumnSpec, DueItem, PeopleList, Reminder, TableSchema } from '../../contract/index.ts';
+import type {
+  ColumnSpec,
+  DueItem,
+  PeopleList,
+  Reminder,
+  ReminderCondition,
+  TableSchema,
+} from '../../contract/index.ts';
+import { formerNames } from '../../shared/columns/choices.ts';
 import { conditionColumn, intervalColumn, meetsCondition, repeatOfRow } from '../../shared/columns/reminder-rules.ts';
 import { titleCell } from '../../shared/meaning/rows.ts';
 import { titleColumn } from '../../shared/columns/roles.ts';
@@ -56,7 +64,7 @@ export async function dueItems(
   // The reminders of somebody without a device go to everybody.
   const known = new Set(people.flatMap(({ name, devices }) => (devices.length > 0 ? name : [])));
   const byColumn = columns.map(async (column) => {
-    const { bucket, field, label, daysBefore = 0, repeat, reads } = column;
+    const { bucket, field, label, daysBefore = 0, repeat, when, reads } = column;
     const fields = [column.person, ...Object.values(reads).map((one) => one?.field)].filter((one) => one !== undefined);
     const rows = await dated({
       bucket,
@@ -64,6 +72,7 @@ export async function dueItems(
       until: addDays(today, Math.max(days, daysBefore)),
       fields,
       ...(repeat === undefined && { unless: { field: stateField(field), prefix: DONE } }),
+      ...(when && reads.condition && { except: failingCells(when, reads.condition) }),
     });
     const found = new Map<string, Derived>();
     for (const { key, day, time, values } of rows) {
@@ -82,6 +91,12 @@ export async function dueItems(
     return [...found.values()];
   });
   return (await Promise.all(byColumn)).flat().sort(({ item: a }, { item: b }) => compare(a, b));
+}
+
+/** The column's known values that fail the condition. The index omits their rows, such as years of finished tasks. */
+function failingCells(when: ReminderCondition, column: ColumnSpec): NonNullable<DateQuery['except']> {
+  const values = column.kind === 'boolean' ? [true, false] : [...(column.choices ?? []), ...formerNames(column).keys()];
+  return values.filter((value) => !meetsCondition(when, column, value)).map((value) => [column.field, value]);
 }
 
 function readRow(

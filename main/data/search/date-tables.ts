@@ -69,17 +69,18 @@ export class DateTables {
     return isChanged;
   }
 
-  find({ bucket, field, until, fields, unless }: DateQuery): readonly DatedRow[] {
+  find({ bucket, field, until, fields, unless, except }: DateQuery): readonly DatedRow[] {
     const watched = this.#watched.get(bucket) ?? new Map<string, readonly string[]>();
     this.#watched.set(bucket, watched.set(field, unless === undefined ? fields : [...fields, unless.field]));
     // The JSON of the pair up to the day. Quotes inside a text are escaped, so only a whole pair matches.
     const omitted = unless === undefined ? null : JSON.stringify([unless.field, unless.prefix]).slice(0, -2);
     const rows = this.#sql.all<{ readonly key: string; readonly day: string; readonly json: string }>(
-      `SELECT key, day, json FROM dates CROSS JOIN dated USING (id, sibling) CROSS JOIN keys USING (id) WHERE dates.bucket = ? AND field = ? AND day <= ? AND ifnull(instr(json, ? || day || '"]'), 0) = 0`,
+      `SELECT key, day, json FROM dates CROSS JOIN dated USING (id, sibling) CROSS JOIN keys USING (id) WHERE dates.bucket = ?1 AND field = ?2 AND day <= ?3 AND ifnull(instr(json, ?4 || day || '"]'), 0) = 0 AND (?5 IS NULL OR NOT EXISTS (SELECT 1 FROM json_each(dated.json) WHERE value IN (SELECT value FROM json_each(?5))))`,
       bucket,
       field,
       until,
       omitted,
+      except === undefined ? null : JSON.stringify(except),
     );
     return rows.map(({ key, day, json }) => {
       const short = new Map(JSON.parse(json) as Pairs);

@@ -78,6 +78,8 @@ export interface DateQuery {
   readonly fields: readonly string[];
   /** Omits the records in which this field holds `prefix` followed by the day. */
   readonly unless?: { readonly field: string; readonly prefix: string };
+  /** Omits the records in which one of these fields holds exactly that value. */
+  readonly except?: readonly (readonly [field: string, value: string | boolean])[];
 }
 
 export interface DatedRow {

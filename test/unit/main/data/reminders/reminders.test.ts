@@ -218,6 +218,34 @@ test('done ends a single reminder for its date only', async (t) => {
   assert.deepEqual(await ada.listed(), ['ended -2', 'again -1']);
 });
 
+test('the index omits the rows whose choice or checkbox fails the condition', async (t) => {
+  const status: ColumnSpec = {
+    field: 'st"ate',
+    label: 'Status',
+    kind: 'choice',
+    choices: ['Open', 'Done ✓\n'],
+    formerChoices: [{ name: 'Finished', choice: 'Done ✓\n' }],
+  };
+  const paid: ColumnSpec = { field: 'paid', label: 'Paid', kind: 'boolean' };
+  const ada = device(t, []);
+  for (let at = 0; at < 40; at += 1)
+    ada.put(`old ${at}`, { service: '2027-04-01', 'st"ate': at < 20 ? 'Done ✓\n' : 'Finished', paid: true });
+  ada.put('open', { service: '2027-04-02', 'st"ate': 'Open', tags: ['st"ate', 'Finished'], paid: 'true' });
+  ada.put('both', { service: '2027-04-03', 'st"ate': 'Finished', paid: true }, { service: '2027-04-03' });
+  for (const [when, listed] of [
+    [{ field: status.field, values: ['Done ✓\n'], not: true }, ['open -1', 'both 0']],
+    [{ field: status.field, values: ['Open'] }, ['open -1']],
+    [{ field: paid.field, values: ['false'] }, ['open -1', 'both 0']],
+  ] as const) {
+    ada.declare(service({ when }), status, paid);
+    ada.state.rowsRead = 0;
+    assert.deepEqual(await ada.listed(), listed);
+    assert.equal(ada.state.rowsRead, 2);
+  }
+  ada.declare(service({ when: { field: status.field, values: ['Open'] } }), { ...status, deleted: true });
+  assert.equal((await ada.due()).total, 42);
+});
+
 test('an occurrence is shown once, from midnight', async (t) => {
   const ada = device(t, [service({ daysBefore: 2 })]);
   ada.put('lathe', { service: '2027-04-06' });
