@@ -22,7 +22,7 @@ import { requestsOf, TRASH, type Request } from './screens/requests.ts';
 
 const SIZES = [20_000, 200_000] as const;
 const REPEATS = 9;
-/** A request is not repeated once it has taken this long in all. */
+/** A request is repeated at least once, and no more after it has taken this long in all. */
 const REPEAT_MS_MAX = 2_000;
 const TRASH_PAGES_MAX = 1_000;
 const HERE = join(import.meta.dirname, '../..');
@@ -35,7 +35,7 @@ interface Cost {
 
 interface Line extends Cost {
   readonly name: string;
-  /** The median of the repeats, or the first CPU time if there were none. */
+  /** The median CPU time of the repeats. */
   readonly againMs: number;
   readonly isTrash: boolean;
 }
@@ -109,7 +109,7 @@ async function measure(member: RunningMember, screens: Record<string, readonly R
   await once(socket, 'open');
   const cost = async (request: Request): Promise<Cost> => {
     const [cpuBefore, began] = [threadTimes(pid), performance.now()];
-    const bytes = request === TRASH ? await listTrash(socket) : (await call(socket, ...request)).bytes;
+    const bytes = request === TRASH ? await listTrash(socket) : (await call(socket, request[0], request[1])).bytes;
     const wallMs = performance.now() - began;
     const cpuMs = [...threadTimes(pid)].reduce((sum, [thread, ms]) => sum + ms - (cpuBefore.get(thread) ?? 0), 0);
     return { cpuMs, wallMs, bytes };
@@ -120,10 +120,10 @@ async function measure(member: RunningMember, screens: Record<string, readonly R
       const first = await cost(request);
       const repeats: number[] = [];
       const endMs = performance.now() + REPEAT_MS_MAX - first.wallMs;
-      while (repeats.length < REPEATS && performance.now() < endMs) repeats.push((await cost(request)).cpuMs);
+      do repeats.push((await cost(request)).cpuMs);
+      while (repeats.length < REPEATS && performance.now() < endMs);
       const name = `${screen}: ${request[0]} ${Object.values(request[1]).filter(isShown).join(' ')}`;
-      const againMs = repeats.length === 0 ? first.cpuMs : median(repeats);
-      lines.push({ ...first, name, againMs, isTrash: request === TRASH });
+      lines.push({ ...first, name, againMs: median(repeats), isTrash: request === TRASH });
     }
   socket.close();
   return lines;

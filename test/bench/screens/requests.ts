@@ -79,6 +79,7 @@ export function requestsOf(
     large: [
       ['keys', { ...inventory, limit: 200, here: true }],
       ['localExpiry', inventory],
+      ['titles', { ...inventory, order: 'changed', limit: 200 }],
       ['rows', { ...inventory, limit: 100 }],
       ['rows', { ...inventory, limit: 1_000, after: 'INV-000100' }],
     ],
