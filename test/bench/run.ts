@@ -10,6 +10,7 @@ const BENCHMARKS = new Map<string, readonly [script: string, subject: string]>([
   ['requests', ['requests.ts', 'puts and gets, beside a minimal replicated store']],
   ['peers', ['peers.ts', 'puts, gets and YCSB, beside etcd']],
   ['beside', ['beside.ts', 'puts, gets and YCSB, beside another checkout']],
+  ['saving', ['saving.ts', 'a note that is saved once a second, beside another checkout']],
   ['overload', ['overload.ts', 'a member under ten times the writes that it can carry']],
   ['encryption', ['encryption.ts', 'encrypted members, beside plain ones']],
   ['transport', ['transport-bench.ts', 'requests between two processes']],

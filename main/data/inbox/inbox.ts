@@ -1,6 +1,6 @@
 /** Derives a person's inbox from the search index, and records what they have read and been notified of. */
 import * as v from 'valibot';
-import { COLUMNS_BUCKET, type MemberId, type Store } from '../../../p2p/index.ts';
+import { COLUMNS_BUCKET, isInternalBucket, type MemberId, type Store } from '../../../p2p/index.ts';
 import type { InboxItem, InboxList, InboxNotice, KeyName, NewComments, Params } from '../../contract/index.ts';
 import { isReader } from '../../base/engine/access.ts';
 import type { Phone } from '../../base/engine/call.ts';
@@ -178,7 +178,7 @@ export class Inbox {
   async #rows(phone?: Phone, waitMs = INDEX_WAIT_MS): Promise<Rows> {
     if (!hasComments(this.#init.engine)) return { rows: [], notices: [], complete: true };
     const index = this.#init.search.linkIndex();
-    const complete = await index.catchUp(waitMs);
+    const complete = await index.catchUp(waitMs, isRecord);
     if (!complete) this.#events.add();
     const names = this.#names(phone);
     const local = await this.#localMarks.all();
@@ -234,7 +234,7 @@ export class Inbox {
     const { engine, search, people, self } = this.#init;
     if (isReader(engine)) return 'done';
     const index = search.linkIndex();
-    if (!(await index.catchUp(INDEX_WAIT_MS))) return 'retry';
+    if (!(await index.catchUp(INDEX_WAIT_MS, isRecord))) return 'retry';
     const own = people.all.filter(({ devices }) => devices.some(({ memberId }) => memberId === self));
     const names = [...this.#names(), ...own.flatMap(({ name, aliases }) => [name, ...aliases].map(personKey))];
     const keys = await index.obsoleteMarks(names, toIso(engine.earliestMs() - NOTICE_LIFE_MS));
@@ -252,6 +252,11 @@ async function buildInboxPage<Row extends InboxRow | NoticeRow, Item>(
   const unread = await find(rows.filter(isUnread), INBOX_ITEMS_MAX);
   const read = onlyUnread === true ? [] : rows.filter((row) => !isUnread(row));
   return { page: [...unread.slice(0, limit), ...(await find(read, limit - unread.length))], unread: unread.length };
+}
+
+/** The index builds inboxes from internal buckets only. */
+function isRecord({ bucket }: KeyName): boolean {
+  return !isInternalBucket(bucket);
 }
 
 function isUnread({ isRead }: InboxRow | NoticeRow): boolean {

@@ -9,8 +9,8 @@ import { writeKind, writeTraits } from '../../../p2p/write-id.ts';
 import { isReader } from '../../base/engine/access.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
-import { openKeys } from '../../base/engine/keys.ts';
-import type { EngineStep } from '../../base/engine/steps.ts';
+import { openKeys, readLocal } from '../../base/engine/keys.ts';
+import type { EngineStep, KeyEngine } from '../../base/engine/steps.ts';
 import { savedRows, type SavedRows, savedValueOrUndefined } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { type Progress, repeat, WorkQueue } from '../../base/runtime/work-queue.ts';
@@ -22,7 +22,7 @@ import { isSameKey, keyId, keyNameOf } from '../../shared/same-key.ts';
 import { locate, movesFrom, resolveRecordOrigin, loadHistoryTrail, type TrailVersion } from '../moves/identity.ts';
 import { dotOf, hashOfParts, hashOfKey, isLive } from '../../base/formats/versions.ts';
 import { isFollowedIn, type MovePorts, movePortsOf } from '../moves/ports.ts';
-import { hasSeen, latestOf } from './link-author.ts';
+import { hasSeen, latestOf, replacesExactly } from './link-author.ts';
 import type { Links } from './links.ts';
 import { type LineFilter, relink } from './relink.ts';
 import { DAY_MS } from '../../shared/time-of-day.ts';
@@ -40,8 +40,13 @@ const WRITTEN_LINK = v.object({
 });
 type WrittenLink = v.InferOutput<typeof WRITTEN_LINK>;
 
-/** A write of this device, and the hash of its value. */
-type Write = KeyName & { readonly hash: string };
+/** A write of this device. */
+interface Write extends KeyName {
+  /** The hash of its value. */
+  readonly hash: string;
+  /** The versions that the write has probably replaced, if they are known. */
+  readonly before?: Promise<readonly ReadSibling[] | undefined> | undefined;
+}
 export type WriteListeners = Set<(write: Write) => void>;
 
 interface LateLinksInit {
@@ -55,6 +60,10 @@ interface LateLinksInit {
 
 const KEPT_MS = 180 * DAY_MS;
 const LINKS_MAX = 20_000;
+/** While more writes than this wait, further ones drop their earlier values, to bound memory. */
+const WRITES_WITH_VALUES_MAX = 32;
+/** Bounds the share of the engine's capacity that reading before writes takes from a burst of writes. */
+const EARLY_READS_MAX = 4;
 /** The move's own job has usually rewritten the link by then. */
 const DELAY_MS = 4_000;
 const QUEUE = { failure: 'A link could not follow its target; it is tried again.', isDetached: true };
@@ -62,16 +71,35 @@ const LINK_SIGNS = ['[[', '](', ']:'];
 
 /** Reports the writes that may add links, in buckets that merge automatically. */
 export function reportLinkWrites(listeners: WriteListeners): EngineStep {
-  return (command, next) => {
-    const result = next.execute(command);
-    if (command.kind !== 'put' || !isFollowedIn(next, command.bucket)) return result;
-    const { bucket, key, value, contentType } = command;
-    if (value === undefined || isInternalBucket(bucket) || languageOf(contentType) === 'text') return result;
-    const bytes = Buffer.from(value.buffer, value.byteOffset, value.length);
-    if (!writeTraits(command).watchesLinks || !LINK_SIGNS.some((sign) => bytes.includes(sign))) return result;
-    // A write that misses its quorum may be stored too.
-    return result.finally(() => listeners.forEach((listener) => listener({ bucket, key, hash: hashOfParts(value) })));
+  let reads = 0;
+  const readBefore = async (engine: KeyEngine, name: KeyName): Promise<readonly ReadSibling[] | undefined> => {
+    if (reads >= EARLY_READS_MAX) return undefined;
+    reads += 1;
+    return siblingsHere(engine, name).finally(() => (reads -= 1));
   };
+  return (command, next) => {
+    if (command.kind !== 'put' || !isFollowedIn(next, command.bucket)) return next.execute(command);
+    const { bucket, key, value, contentType, context = '' } = command;
+    if (value === undefined || isInternalBucket(bucket) || languageOf(contentType) === 'text')
+      return next.execute(command);
+    const bytes = Buffer.from(value.buffer, value.byteOffset, value.length);
+    if (!writeTraits(command).watchesLinks || !LINK_SIGNS.some((sign) => bytes.includes(sign)))
+      return next.execute(command);
+    // The write does not wait for this read. `replacesExactly` rejects a result that came too late.
+    const before = context === '' ? Promise.resolve([]) : readBefore(next, { bucket, key });
+    // A write that misses its quorum may be stored too.
+    return next
+      .execute(command)
+      .finally(() => listeners.forEach((listener) => listener({ bucket, key, hash: hashOfParts(value), before })));
+  };
+}
+
+/** Returns `undefined` if the read fails. */
+function siblingsHere(engine: KeyEngine, name: KeyName): Promise<readonly ReadSibling[] | undefined> {
+  return readLocal(engine, name).then(
+    ({ siblings }) => siblings,
+    () => undefined,
+  );
 }
 
 export function followLateLinks(scope: Scope, init: LateLinksInit): void {
@@ -107,7 +135,9 @@ class LateLinks {
       // A later attempt could find other records than the writer saw.
       run: (write) => unlessRefused(this.#remember(write)).then(() => 'done'),
     });
-    init.linkWrites.add((write) => writes.add(write));
+    init.linkWrites.add((write) =>
+      writes.add(writes.size < WRITES_WITH_VALUES_MAX ? write : { ...write, before: undefined }),
+    );
     scope.onStop(engine.onKeyChange(MOVES_BUCKET, (log) => this.#changed(log)));
     // The deletion at the old key may arrive after the log's entry, and inside a later write.
     scope.onStop(
@@ -124,15 +154,26 @@ class LateLinks {
     for (const id of this.#watched.get(log) ?? []) this.#checks.add(id);
   }
 
-  async #remember({ hash, ...name }: Write): Promise<void> {
-    const { ports, links, store, self } = this.#init;
+  /** Finds the version that a write has made, and its parents. Only a write that met another one needs the history. */
+  async #findVersion({ hash, before, ...name }: Write) {
+    const { engine, ports, self } = this.#init;
+    const isOwn = ({ writtenBy, value }: ReadSibling): boolean => writtenBy === self && hashOfParts(value) === hash;
+    const replaced = await before;
+    const current = replaced && (await siblingsHere(engine, name))?.find(isOwn);
+    if (replaced && current && replacesExactly(current, replaced)) return { own: current, parents: latestOf(replaced) };
     const find = async (isHere: boolean) => {
       const { siblings, versions } = await ports.keys.history({ ...name, isHere });
       const all = [...siblings, ...versions];
-      const own = all.find(({ writtenBy, value }) => writtenBy === self && hashOfParts(value) === hash);
+      const own = all.find(isOwn);
       return own && { own, parents: parentsOf(own, all) };
     };
-    const { own, parents = [] } = (await find(true)) ?? (await find(false)) ?? {};
+    return (await find(true)) ?? find(false);
+  }
+
+  async #remember(write: Write): Promise<void> {
+    const { ports, links, store } = this.#init;
+    const name = keyNameOf(write);
+    const { own, parents = [] } = (await this.#findVersion(write)) ?? {};
     if (own?.value === undefined) return;
     const isRewrite = writeKind(own) === 'relink';
     if (isRewrite) this.#changed(hashOfKey(name));

@@ -49,10 +49,18 @@ function isEdit(version: ReadSibling): boolean {
   return writeTraits(version).authorsLinks;
 }
 
+/** Whether the version has seen all of `siblings` and nothing later, so that they are its parents. */
+export function replacesExactly(version: ReadSibling, siblings: readonly ReadSibling[]): boolean {
+  return siblings.every((one) => hasSeen(version, one)) && actorsBeyond(version, siblings).length === 0;
+}
+
 /** Whether the version has seen a write by another actor that came after all of `ancestors`. */
-function hasForeignGap({ dot, past }: ReadSibling, ancestors: readonly ReadSibling[]): boolean {
+function hasForeignGap(version: ReadSibling, ancestors: readonly ReadSibling[]): boolean {
+  return actorsBeyond(version, ancestors).some((actor) => actor !== dotOf(version.dot).actor);
+}
+
+/** The actors of which the version has seen a write that came after all of `ancestors`. */
+function actorsBeyond({ past }: ReadSibling, ancestors: readonly ReadSibling[]): readonly string[] {
   const known = covering(ancestors);
-  return [...withoutMarks(past).upper].some(
-    ([actor, counter]) => actor !== dotOf(dot).actor && !covers(known, { actor, counter }),
-  );
+  return [...withoutMarks(past).upper].flatMap(([actor, counter]) => (covers(known, { actor, counter }) ? [] : actor));
 }

@@ -60,15 +60,20 @@ export class PendingLinks {
     this.#engine = engine;
   }
 
-  async mayLeadTo(index: IdIndex, tables: Tables, buckets: ReadonlySet<string>): Promise<boolean> {
+  /** Ignores the cells of the keys among `items`, since `findLinkingRows` omits those rows. */
+  async mayLeadTo(index: IdIndex, tables: Tables, items: readonly DeletionItem[]): Promise<boolean> {
+    const buckets = new Set(items.map(({ bucket }) => bucket));
+    const keys = new Set(items.map(keyId));
     const ids = new Ids(this.#engine);
     const unchecked = (await index.idsInCells()).filter((id) => !this.#listed.has(id));
     await eachLimit(unchecked, UNSIZED_KEYS, async (id) => {
       if ((await unlessUnreachable(ids.isListed(id))) === true) this.#listed.add(id);
     });
     const cells = await index.cellsWithIds(unchecked.filter((id) => !this.#listed.has(id)));
-    return cells.some(({ bucket, field }) =>
-      (tables.get(bucket) ?? []).some((column) => column.field === field && linksTo(column, buckets)),
+    return cells.some(
+      ({ bucket, key, field }) =>
+        !keys.has(keyId({ bucket, key })) &&
+        (tables.get(bucket) ?? []).some((column) => column.field === field && linksTo(column, buckets)),
     );
   }
 }

@@ -42,6 +42,7 @@ import type { FolderTitles } from '../../shared/folder-titles.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
 import { bodyColumn, titleColumn } from '../../shared/columns/roles.ts';
 import { listSchemas, readSchema } from '../columns/schemas.ts';
+import { EditedLinks } from './edited-links.ts';
 import { findLinkingRows, isLink, PendingLinks, tablesLinkingTo, type Tables } from './linking-rows.ts';
 import { jsonOf } from '../../base/formats/values.ts';
 
@@ -71,6 +72,7 @@ export class Links {
   readonly #search: LinksInit['search'];
   readonly #readTitles: LinksInit['readTitles'];
   readonly #pending: PendingLinks;
+  readonly #edited = new EditedLinks();
   /** The last result of `#scanBucket` for each bucket, by version and key. */
   readonly #scanned = new Map<string, ReadonlyMap<string, KnownKey>>();
 
@@ -88,12 +90,17 @@ export class Links {
     const values = await this.#readValues(name);
     if (values.length === 0) throw new ApiError('NOT_FOUND', 'There is no record with this key.');
     const scanned = await this.scan(name.bucket, values);
-    const complete = await index.catchUp(WAIT_MS);
     const entry = { ...name, ...scanned };
     const folders = (await listTitles(this.#engine)).filter(isVisible);
     const tables = new Map([...(await this.#tables())].filter(([bucket]) => isVisible({ bucket })));
-    const keys = [entry, ...(await this.#unindexed(namesIn(entry, folders).filter(isVisible), complete))];
-    const known = { keys, folders, bodies: bodiesOf(tables), buckets: grant?.buckets };
+    const bodies = bodiesOf(tables);
+    // Only the index has the link cells of other rows.
+    const isScannable = (one: KeyName): boolean =>
+      isVisible(one) && !isSameKey(one, name) && !hasLinkColumn(tables, one);
+    const edited = await this.#edited.scan(index, index.edited().filter(isScannable), bodies);
+    const complete = await index.catchUp(WAIT_MS, isAmong([name, ...edited]));
+    const read = [entry, ...(await this.#unindexed(namesIn(entry, folders).filter(isVisible), complete))];
+    const known = { keys: withOthers(read, edited), folders, bodies, buckets: grant?.buckets };
     const [{ resolved }, texts, { rows, partial }] = await Promise.all([
       this.#resolve(name, scanned.links, known),
       this.#backlinks(name, values, tables, known),
@@ -112,7 +119,11 @@ export class Links {
     const tables = await this.#tables();
     // A deletion in a team without link columns does not wait for the index.
     if (![...tables.values()].flat().some(isLink)) return { rows: [], complete: true };
-    const complete = await this.#search.linkIndex().catchUp(WAIT_MS);
+    // The ids of a folder's records are looked up among all cells.
+    const hasFolder = items.some(({ folder }) => folder === true);
+    const isItem = isAmong(items);
+    const mayLag = (name: KeyName): boolean => !hasFolder && (isItem(name) || !hasLinkColumn(tables, name));
+    const complete = await this.#search.linkIndex().catchUp(WAIT_MS, mayLag);
     return { ...(await this.#linkingRows(items, tables)), complete };
   }
 
@@ -130,8 +141,10 @@ export class Links {
     const index = this.#search.linkIndex();
     const folders = await listTitles(this.#engine);
     const attempt = async (waitMs: number): Promise<Result<'resolveLinks'>> => {
-      const complete = await index.catchUp(waitMs);
-      const keys = await this.#unindexed(namesIn({ ...note, links: targets }, folders), complete);
+      // Resolving needs only the names and aliases of other keys, so body columns do not matter.
+      const edited = await this.#edited.scan(index, index.edited());
+      const complete = await index.catchUp(waitMs, isAmong(edited));
+      const keys = withOthers(await this.#unindexed(namesIn({ ...note, links: targets }, folders), complete), edited);
       if (!byTitle) return { resolved: await index.resolve(note, targets, { keys, folders }, deleted), complete };
       return { ...(await this.#resolve(note, targets, { keys, folders }, deleted)), complete };
     };
@@ -359,13 +372,14 @@ export class Links {
     // This check comes first, so that an id which arrives meanwhile is not missed by both.
     const mayLack =
       !sources.every((bucket) => holdsAll(this.#engine, bucket)) ||
-      (sources.length > 0 && (await this.#pending.mayLeadTo(index, tables, buckets)));
+      (sources.length > 0 && (await this.#pending.mayLeadTo(index, tables, items)));
     const { rows, isPartial } = await findLinkingRows(this.#engine, index, tables, items);
     return { rows, ...((isPartial || mayLack) && { partial: true }) };
   }
 
   async #indexed(bucket: string | undefined): Promise<Indexed> {
-    const complete = await this.#search.linkIndex().catchUp(WAIT_MS);
+    const isElsewhere = (name: KeyName): boolean => bucket !== undefined && name.bucket !== bucket;
+    const complete = await this.#search.linkIndex().catchUp(WAIT_MS, isElsewhere);
     return { complete, ...(bucket !== undefined && !holdsAll(this.#engine, bucket) && { partial: true }) };
   }
 
@@ -405,6 +419,21 @@ export class Links {
 
 function valuesIn({ siblings }: ReadOutcome): readonly Value[] {
   return siblings.flatMap(({ value, contentType }) => (value === undefined ? [] : [{ bytes: value, contentType }]));
+}
+
+function isAmong(names: readonly KeyName[]): (name: KeyName) => boolean {
+  const ids = new Set(names.map(keyId));
+  return (name) => ids.has(keyId(name));
+}
+
+/** Appends those of `others` whose names `keys` lacks. */
+function withOthers(keys: readonly KnownKey[], others: readonly KnownKey[]): readonly KnownKey[] {
+  const isKnown = isAmong(keys);
+  return [...keys, ...others.filter((one) => !isKnown(one))];
+}
+
+function hasLinkColumn(tables: Tables, { bucket }: KeyName): boolean {
+  return tables.get(bucket)?.some(isLink) === true;
 }
 
 function bodiesOf(tables: Tables): ReadonlyMap<string, string> {

@@ -14,6 +14,7 @@ import type { People } from '../people/people.ts';
 import type { LinkIndex } from '../search/search.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { dueItems, remindersIn, type Derived, type ReminderColumn } from './due-items.ts';
+import { EditedDates } from './edited-dates.ts';
 import { NotificationTimer, NOTIFICATION_TICK_MS } from './notification-timer.ts';
 import { Shown, type ShownPorts } from './shown.ts';
 
@@ -21,7 +22,7 @@ export interface RemindersInit extends ShownPorts {
   readonly engine: Pick<Engine, 'onNotice' | 'members'>;
   readonly people: Pick<People, 'list' | 'onChange'>;
   /** Opens the index, which a team without reminders does not need. */
-  readonly index: () => Pick<LinkIndex, 'catchUp' | 'dated' | 'takeDatedChange'>;
+  readonly index: () => Pick<LinkIndex, 'catchUp' | 'dated' | 'edited' | 'read' | 'takeDatedChange'>;
   readonly listSchemas: () => Promise<readonly { readonly bucket: string; readonly schema: TableSchema }[]>;
   readonly onSchemaChange: (handler: () => void) => () => void;
   /** Whether this device stores every key of the bucket. */
@@ -38,6 +39,7 @@ export class Reminders {
   readonly #shown: Shown;
   readonly #timer: NotificationTimer;
   readonly #scope: Scope;
+  readonly #edited = new EditedDates();
   /** Read on first use, and again after a schema or the team has changed. */
   #columns: Promise<readonly ReminderColumn[]> | undefined;
   #buckets: ReadonlySet<string> = new Set();
@@ -111,8 +113,14 @@ export class Reminders {
     const columns = (await this.#readColumns()).filter(({ bucket }) => mayRead(bucket));
     const today = localDay(this.#scope.clock.wallMs());
     if (columns.length === 0) return { today, columns, found: [], complete: true };
-    const { catchUp, dated } = this.#init.index();
-    const complete = await catchUp(INDEX_WAIT_MS);
+    const index = this.#init.index();
+    const complete = await index.catchUp(INDEX_WAIT_MS, (name) =>
+      columns.every(({ bucket }) => bucket !== name.bucket),
+    );
+    const dated: LinkIndex['dated'] = (query) => {
+      this.#edited.watch(query);
+      return index.dated(query);
+    };
     this.#isChanged ||= !complete;
     const { people, me } = await this.#init.people.list(phone);
     const found = await dueItems(columns, days, { today, dated, people, me });
@@ -165,10 +173,14 @@ export class Reminders {
     this.#isWritten = false;
     this.#isChecking = true;
     try {
-      const { catchUp, takeDatedChange } = this.#init.index();
-      if (!(await catchUp(INDEX_WAIT_MS))) this.#isWritten = true;
-      if (await takeDatedChange()) this.#isChanged = true;
+      const index = this.#init.index();
+      const isCurrent = await index.catchUp(INDEX_WAIT_MS, await this.#edited.check(index));
+      const isChanged = await index.takeDatedChange();
+      if (isChanged || !isCurrent) this.#edited.forget();
+      this.#isWritten ||= !isCurrent;
+      this.#isChanged ||= isChanged;
     } catch {
+      this.#edited.forget();
       // The queries that follow the event report the index's error.
       this.#isChanged = true;
     } finally {

@@ -13,6 +13,7 @@ import {
 } from '../../../p2p/index.ts';
 import { within } from '../../base/runtime/clock.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
+import type { KeyName } from '../../contract/index.ts';
 import { isAboutComments } from './comment-tables.ts';
 import type { Index } from './index-thread.ts';
 import type { Document, Leaves } from './protocol.ts';
@@ -30,6 +31,9 @@ export interface FollowerInit {
   readonly isBusy: () => boolean;
 }
 
+/** Whether a query's answer is the same with an outdated index entry for this key. */
+export type MayLag = (name: KeyName) => boolean;
+
 /** Changes within this time are indexed together. */
 const SETTLE_MS = 300;
 /**
@@ -38,6 +42,10 @@ const SETTLE_MS = 300;
  */
 const BUSY_CHANGES = 3;
 const LATE_MS_MAX = 60_000;
+/** A key that changes again within this time is being edited. Continuous typing is saved every 5 s. */
+const EDITED_MS = 7_000;
+/** The most recently changed keys to track. Further keys are indexed without waiting for their editing to end. */
+const RECENT_MAX = 64;
 /** How long a query waits for pending changes to be indexed. */
 const SOUGHT_MS_MAX = 250;
 /** The most pending keys to track. Beyond that, the Merkle leaves are compared instead. */
@@ -51,6 +59,15 @@ const BATCH_KEYS = 500;
 /** After this much work, indexing pauses for as long, to favour interactive requests. */
 const WORK_MS = 20;
 const REST_MS_MAX = 200;
+/** While the member is busy and no query needs the index, a pause is extended by up to this time. */
+const YIELD_MS_MAX = 1_000;
+const YIELD_STEP_MS = 100;
+
+interface RecentChange extends KeyName {
+  readonly atMs: number;
+  /** The key had also changed within `EDITED_MS` before. */
+  readonly isRepeated: boolean;
+}
 
 interface Changed {
   readonly ref: KeyRef;
@@ -61,6 +78,7 @@ interface Changed {
 export class SearchIndexFollower {
   readonly #init: FollowerInit;
   readonly #changed = new Map<KeyRef['id'], KeyRef>();
+  readonly #recent = new Map<KeyRef['id'], RecentChange>();
   readonly #scope: Scope;
   /** True once the initial comparison has finished. */
   #isWhole = false;
@@ -70,8 +88,10 @@ export class SearchIndexFollower {
   #changes = 0;
   /** When pending changes were last indexed. */
   #tookMs = 0;
-  /** Callbacks of the queries that wait for pending changes. */
-  #waitingQueries: (() => void)[] = [];
+  /** The queries that wait for pending changes. */
+  #waitingQueries: { readonly mayLag: MayLag; readonly resolve: () => void }[] = [];
+  /** True from a query that found the index behind until the index has caught up, even if that query has given up. */
+  #isSought = false;
   #isTaking = false;
   #endPause: () => void = () => undefined;
   /** Time worked since the last pause. */
@@ -81,7 +101,11 @@ export class SearchIndexFollower {
   constructor(scope: Scope, init: FollowerInit) {
     this.#scope = scope;
     this.#init = init;
-    const onReady = ({ bucket, key }: KeyRef): void => this.changed(bucket, key);
+    const onReady = (ref: KeyRef): void => {
+      // The arrival of a document's text is not an edit.
+      this.#recent.delete(ref.id);
+      this.changed(ref.bucket, ref.key);
+    };
     this.#texts =
       init.documents && new TextQueue(scope, { source: init.documents, read: (ref) => this.#read(ref), onReady });
     const running = this.#goOn();
@@ -105,6 +129,15 @@ export class SearchIndexFollower {
     // `keyRef` is cheap here, because the write has just computed it for the same key.
     const ref = keyRef(bucket, key, this.#init.partitions);
     this.#changed.set(ref.id, ref);
+    const earlier = this.#recent.get(ref.id);
+    if ((earlier === undefined && this.#recent.size >= RECENT_MAX) || isInternalBucket(bucket)) return;
+    const atMs = this.#scope.clock.nowMs();
+    this.#recent.set(ref.id, { bucket, key, atMs, isRepeated: atMs - (earlier?.atMs ?? -Infinity) < EDITED_MS });
+  }
+
+  /** The keys whose indexing waits for their editing to end. Each change of a key yields a new object. */
+  edited(): readonly KeyName[] {
+    return [...this.#recent].flatMap(([id, change]) => (change.isRepeated && this.#changed.has(id) ? change : []));
   }
 
   /** Marks the index as incomplete until it has been compared with the store. */
@@ -113,12 +146,18 @@ export class SearchIndexFollower {
     this.#endPause();
   }
 
-  /** Indexes pending changes now, for a query. @returns whether the index is up to date. */
-  async catchUp(): Promise<boolean> {
-    if (!this.#isWhole) return false;
-    if (this.#changed.size === 0 && !this.#isTaking) return !this.#isBehind;
+  /**
+   * Indexes pending changes now, for a query.
+   * @param mayLag Asked only about keys that are being edited.
+   * @returns whether the index is up to date, apart from the keys that may lag.
+   */
+  async catchUp(mayLag: MayLag = () => false): Promise<boolean> {
+    const isIdle = !this.#isTaking && this.#changed.size === this.edited().filter(mayLag).length;
+    if (isIdle && this.#isCurrent()) return true;
+    this.#isSought = true;
+    if (isIdle || !this.#isWhole) return false;
     const { promise, resolve } = Promise.withResolvers<boolean>();
-    this.#waitingQueries.push(() => resolve(true));
+    this.#waitingQueries.push({ mayLag, resolve: () => resolve(true) });
     this.#endPause();
     const isIndexed = (await within(this.#scope.clock, SOUGHT_MS_MAX, promise)) === true;
     // A rebuild may have begun meanwhile.
@@ -165,17 +204,17 @@ export class SearchIndexFollower {
       this.#scope.clock.nowMs() < untilMs
     ) {
       this.#changes = 0;
-      await this.#pause();
+      await this.#pause(SETTLE_MS);
       // Call `isBusy` on every iteration, because it measures the time since its previous call.
       isBusy = this.#init.isBusy() || this.#changes > BUSY_CHANGES;
       if (this.#changed.size === 0) return;
     }
   }
 
-  async #pause(): Promise<void> {
+  async #pause(ms: number): Promise<void> {
     const { promise, resolve } = Promise.withResolvers<void>();
     this.#endPause = resolve;
-    const cancel = this.#scope.clock.after(SETTLE_MS, resolve);
+    const cancel = this.#scope.clock.after(ms, resolve);
     await promise;
     cancel();
   }
@@ -196,16 +235,22 @@ export class SearchIndexFollower {
   }
 
   async #takeChanged(): Promise<void> {
-    // Sorting in index order makes each batch touch few pages.
-    const refs = [...this.#changed.values()].sort((a, b) => a.partition - b.partition || a.leaf - b.leaf);
     const sought = this.#waitingQueries;
-    this.#changed.clear();
+    const nowMs = this.#scope.clock.nowMs();
+    for (const [id, { atMs }] of this.#recent) if (nowMs - atMs >= EDITED_MS) this.#recent.delete(id);
+    const mayWait = (ref: KeyRef): boolean =>
+      this.#recent.get(ref.id)?.isRepeated === true && sought.every(({ mayLag }) => mayLag(ref));
+    const refs = [...this.#changed.values()].filter((ref) => !mayWait(ref));
+    // Sorting in index order makes each batch touch few pages.
+    refs.sort((a, b) => a.partition - b.partition || a.leaf - b.leaf);
+    for (const { id } of refs) this.#changed.delete(id);
     this.#waitingQueries = [];
     this.#isTaking = true;
     await this.#add(refs.map((ref) => ({ ref })));
     this.#isTaking = false;
     this.#tookMs = this.#scope.clock.nowMs();
-    for (const tell of sought) tell();
+    for (const { resolve } of sought) resolve();
+    if (this.#isCurrent() && this.#waitingQueries.length === 0) this.#isSought = false;
     if (this.#isWhole && refs.length > 0) await this.#init.index.save();
   }
 
@@ -235,10 +280,16 @@ export class SearchIndexFollower {
     }
   }
 
+  /** Pauses between batches. The member's load is measured during the pause, so indexing does not count as load. */
   async #rest(): Promise<void> {
+    const { clock, signal } = this.#scope;
     const restMs = Math.min(REST_MS_MAX, this.#workedMs);
     this.#workedMs = 0;
-    await this.#scope.clock.sleep(restMs, this.#scope.signal);
+    this.#init.isBusy();
+    await clock.sleep(restMs, signal);
+    const untilMs = clock.nowMs() + YIELD_MS_MAX;
+    while (!this.#isSought && !signal.aborted && clock.nowMs() < untilMs && this.#init.isBusy())
+      await this.#pause(YIELD_STEP_MS);
   }
 
   /** Returns `undefined` for a corrupt record. Its repair triggers a new change notice. */

@@ -13,7 +13,7 @@ import { looseQueryOf } from '../../shared/search/loose.ts';
 import { splitQueryWords } from '../../shared/search/words.ts';
 import { commentHits, NO_COMMENT_HITS } from './comment-hits.ts';
 import { isAboutComments } from './comment-tables.ts';
-import { SearchIndexFollower, type FollowerInit } from './follower.ts';
+import { SearchIndexFollower, type FollowerInit, type MayLag } from './follower.ts';
 import { startIndex, type Index } from './index-thread.ts';
 import type { LinkIndexCalls, Query } from './protocol.ts';
 import type { Found } from './texts.ts';
@@ -30,8 +30,14 @@ export interface LinkIndex extends Pick<
   Index,
   keyof LinkIndexCalls | 'dated' | 'takeDatedChange' | 'inbox' | 'notices' | 'obsoleteMarks'
 > {
-  /** Indexes pending changes, waiting up to about `waitMs`. @returns whether the index is up to date. */
-  catchUp(waitMs: number): Promise<boolean>;
+  /**
+   * Indexes pending changes, waiting up to about `waitMs`.
+   * @param mayLag Spares keys that are being edited. By default, all are indexed.
+   * @returns whether the index is up to date, apart from the spared keys.
+   */
+  catchUp(waitMs: number, mayLag?: MayLag): Promise<boolean>;
+  /** The keys whose indexing waits for their editing to end. Each change of a key yields a new object. */
+  edited(): readonly KeyName[];
   /** Reads a key's values on this device. */
   read(name: KeyName): Promise<Stored>;
 }
@@ -121,17 +127,17 @@ function openIndexOf(
         comments.onKeyChange(bucket, (key) => isAboutComments({ bucket, key }) && follower.changed(bucket, key)),
       );
 
-  const read = async (name: KeyName): Promise<Stored> => {
-    const object = await store.read(keyRef(name.bucket, name.key, partitions)).catch((error: unknown) => {
+  const read = async ({ bucket, key }: KeyName): Promise<Stored> => {
+    const object = await store.read(keyRef(bucket, key, partitions)).catch((error: unknown) => {
       if (error instanceof CorruptRecordError) return undefined;
       throw error;
     });
-    return { ...name, stored: object === undefined ? [] : storedValues(object, showsLatest(name.bucket)) };
+    return { bucket, key, stored: object === undefined ? [] : storedValues(object, showsLatest(bucket)) };
   };
 
-  const catchUp = async (waitMs: number): Promise<boolean> => {
+  const catchUp = async (waitMs: number, mayLag?: MayLag): Promise<boolean> => {
     const untilMs = scope.clock.nowMs() + waitMs;
-    while (!(await follower.catchUp())) {
+    while (!(await follower.catchUp(mayLag))) {
       if (scope.signal.aborted || scope.clock.nowMs() >= untilMs) return false;
       await scope.clock.sleep(CATCH_UP_POLL_MS);
     }
@@ -139,7 +145,7 @@ function openIndexOf(
   };
 
   return {
-    linkIndex: { ...index, catchUp, read },
+    linkIndex: { ...index, catchUp, read, edited: () => follower.edited() },
     async purge() {
       if (!(await catchUp(PURGE_WAIT_MS))) throw new Error('The search index is not up to date.');
       // Queries run between the slices.

@@ -70,6 +70,8 @@ function device(t: TestContext, firstColumns: readonly ColumnSpec[]) {
         state.queries += 1;
         return {
           catchUp: () => Promise.resolve(true),
+          edited: () => [],
+          read: () => assert.fail('no key is being edited'),
           dated: (query) => {
             const found = index.dated(query);
             state.rowsRead += found.length;

@@ -1,29 +1,34 @@
 /** When the index applies changes, using an empty store. */
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test, type TestContext } from 'node:test';
 import { SearchIndexFollower, type FollowerInit } from '../../../../../main/data/search/follower.ts';
 import { testScope, VirtualClock } from '../../../../virtual-time.ts';
 
 /** The number of checks during which a pending change must stay unindexed. */
 const LOOKS = 3;
 
+const EMPTY_STORE: FollowerInit['store'] = {
+  leaves: () => Promise.resolve([]),
+  leafEntries: () => Promise.resolve([]),
+  read: () => Promise.resolve(undefined),
+};
+const EMPTY_INDEX: Omit<FollowerInit['index'], 'add'> = {
+  sums: () => Promise.resolve(new Map()),
+  compare: () => Promise.resolve([]),
+  save: () => Promise.resolve(),
+};
+
 test('a busy member indexes pending changes at a query', async () => {
   const taken: string[] = [];
   let looks = 0;
   const index: FollowerInit['index'] = {
-    sums: () => Promise.resolve(new Map()),
-    compare: () => Promise.resolve([]),
+    ...EMPTY_INDEX,
     add: (documents) => Promise.resolve(void taken.push(...documents.map(({ key }) => key))),
-    save: () => Promise.resolve(),
   };
   const clock = new VirtualClock();
   const scope = testScope(clock);
   const follower = new SearchIndexFollower(scope, {
-    store: {
-      leaves: () => Promise.resolve([]),
-      leafEntries: () => Promise.resolve([]),
-      read: () => Promise.resolve(undefined),
-    },
+    store: EMPTY_STORE,
     index,
     partitions: 1,
     showsLatest: () => false,
@@ -38,4 +43,78 @@ test('a busy member indexes pending changes at a query', async () => {
   assert.ok(await follower.catchUp());
   assert.deepEqual([taken, scope.warnings], [['plan'], []]);
   await scope.stop();
+});
+
+const KEYS = 5_000;
+const BATCH_MS = 50;
+
+/** Starts a long run of indexing on an idle member, which then becomes busy. */
+async function startLongRun(t: TestContext) {
+  const clock = new VirtualClock();
+  const scope = testScope(clock);
+  const state = { indexed: 0, isBusy: false };
+  const follower = new SearchIndexFollower(scope, {
+    store: EMPTY_STORE,
+    index: {
+      ...EMPTY_INDEX,
+      async add(documents) {
+        state.isBusy ||= state.indexed === 0;
+        await clock.sleep(BATCH_MS, scope.signal);
+        state.indexed += documents.length;
+      },
+    },
+    partitions: 1,
+    showsLatest: () => false,
+    isBusy: () => state.isBusy,
+  });
+  t.after(() => scope.stop());
+  await clock.advance(0);
+  for (let at = 0; at < KEYS; at += 1) follower.changed('notes', `key ${at}`);
+  await clock.advance(3_000);
+  return { clock, state, follower };
+}
+
+test('a long run of indexing yields to requests, but goes on', async (t) => {
+  const { clock, state } = await startLongRun(t);
+  assert.ok(state.indexed > 0 && state.indexed <= 1_500, `${state.indexed} keys are indexed`);
+  await clock.advance(10_000);
+  assert.equal(state.indexed, KEYS);
+});
+
+test('indexing stops yielding when the requests end', async (t) => {
+  const { clock, state } = await startLongRun(t);
+  state.isBusy = false;
+  await clock.advance(1_000);
+  assert.equal(state.indexed, KEYS);
+});
+
+test('indexing stops yielding for a query, also after that query has given up', async (t) => {
+  const { clock, state, follower } = await startLongRun(t);
+  const answer = follower.catchUp();
+  await clock.advance(1_000);
+  assert.deepEqual([await answer, state.indexed], [false, KEYS]);
+});
+
+test('an idle member indexes a key at its first change, and when its editing has ended', async (t) => {
+  const clock = new VirtualClock();
+  const scope = testScope(clock);
+  t.after(() => scope.stop());
+  const taken: string[] = [];
+  const follower = new SearchIndexFollower(scope, {
+    store: EMPTY_STORE,
+    index: { ...EMPTY_INDEX, add: async (documents) => void taken.push(...documents.map(({ key }) => key)) },
+    partitions: 1,
+    showsLatest: () => false,
+    isBusy: () => false,
+  });
+  await clock.advance(0);
+  for (let at = 0; at < 30; at += 1) {
+    follower.changed('notes', 'plan');
+    await clock.advance(5_000);
+  }
+  follower.changed('notes', 'other');
+  assert.ok(await follower.catchUp(() => true));
+  assert.deepEqual(taken, ['plan', 'other']);
+  await clock.advance(3_000);
+  assert.deepEqual(taken, ['plan', 'other', 'plan']);
 });
