@@ -1,6 +1,7 @@
 /** What saving a note again and again costs, counted in indexed documents and reads of history. */
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
+import { Links } from '../../main/data/links/links.ts';
 import { LinkTables } from '../../main/data/search/link-tables.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam } from './virtual-team.ts';
@@ -107,6 +108,9 @@ test('a save reads no history, and the link that it adds still follows a move', 
   await save(ada, 'Wall.md', 'Bricks');
   await team.pass(REST_MS);
   const reads = [ada, ben].map(({ store }) => t.mock.method(store, 'history'));
+  const scans = t.mock.method(Links.prototype, 'scan');
+  await edit('Plan.md', (at) => `[[Roof]]\n\nStep ${at}`);
+  assert.equal(scans.mock.callCount(), 0);
   await edit('Plan.md', (at) => `[[Roof]] ${at}`);
   assert.deepEqual(
     reads.map(({ mock }) => mock.callCount()),

@@ -177,8 +177,9 @@ class LateLinks {
     if (own?.value === undefined) return;
     const isRewrite = writeKind(own) === 'relink';
     if (isRewrite) this.#changed(hashOfKey(name));
-    const scanned = await links.scan(name.bucket, [{ bytes: own.value, contentType: own.contentType }]);
     const [text, before] = [textOf(own), parents.map(textOf)];
+    if (before.map(linkLinesOf).includes(linkLinesOf(text))) return;
+    const scanned = await links.scan(name.bucket, [{ bytes: own.value, contentType: own.contentType }]);
     const targets = scanned.links.filter((link) => isAdded(link, text, before));
     const origin = targets.length === 0 ? undefined : await resolveRecordOrigin(this.#local, name, own);
     if (origin === undefined) return;
@@ -387,6 +388,14 @@ function parentsOf(version: ReadSibling, all: readonly ReadSibling[]): readonly 
 /** Whether a text has the link more often than each of the texts that it replaces. */
 function isAdded(link: WrittenTarget, text: string, before: readonly string[]): boolean {
   return countOf(link, text) > Math.max(0, ...before.map((one) => countOf(link, one)));
+}
+
+/** The lines on which a link's target can be written. An edit that keeps them adds no link, and needs no parsing. */
+function linkLinesOf(text: string): string {
+  const lines = linesOf(text).filter((line) => line.trim() !== '');
+  return lines
+    .filter((line, at) => LINK_SIGNS.some((sign) => line.includes(sign) || lines[at - 1]?.trimEnd().endsWith(sign)))
+    .join('\n');
 }
 
 /** Counts without parsing, so the result includes links in code. */
