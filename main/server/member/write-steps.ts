@@ -51,7 +51,7 @@ export const WRITE_STEPS: readonly WriteStep[] = [
   {
     file: 'main/data/links/late-links.ts',
     does: 'Reports a write that may add links, so that they can follow a concurrent move.',
-    why: 'It acts only after the write, and is independent of the other steps.',
+    why: 'It neither changes nor delays the write, and is independent of the other steps.',
     create: ({ linkWrites }) => reportLinkWrites(linkWrites),
   },
   {
