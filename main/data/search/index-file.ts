@@ -2,10 +2,11 @@
  * The search index is a contentless SQLite FTS5 file: it maps words to keys and stores no texts. It is derived from the
  * store, so it may be deleted at any time, and is rebuilt if damaged or of another version.
  *
- *     keys     one row per key, with the hash of its siblings and its word count
- *     leaves   the XOR of those hashes, one row per partition; equal to the store's Merkle leaves when in sync
- *     words    the words of a key's name and texts, by row id
- *     names    the words of its name only, so that words common in texts do not slow name matching
+ *     keys           one row per key, with the hash of its siblings and its word count
+ *     leaves         the XOR of those hashes; equal to the store's Merkle leaves when in sync
+ *     words          the words of a key's name and texts, by row id
+ *     names          the words of its name only, so that words common in texts do not slow name matching
+ *     binary_names   the name of a key without text, which would be the same row in `words` and `names`
  *
  * `link-tables.ts` adds tables for links and tags, `id-table.ts` for link columns, `date-tables.ts` for dates,
  * `comment-tables.ts` for inboxes, and `vocabulary.ts` for loose search.
@@ -25,16 +26,17 @@ import { keyId } from '../../shared/same-key.ts';
 import { COMMENT_TABLES, CommentTables, isAboutComments } from './comment-tables.ts';
 import { DATE_TABLES, DateTables } from './date-tables.ts';
 import { ID_TABLE, IdTable } from './id-table.ts';
-import { LeafSums } from './leaf-sums.ts';
-import { type Bound, LINK_TABLES, LinkTables } from './link-tables.ts';
+import { LEAF_TABLE, leafPositionOf, LeafSums } from './leaf-sums.ts';
+import { type Bound, hashOf, LINK_TABLES, LinkTables } from './link-tables.ts';
 import { looseMatchesOf, mayMatchExactly } from './loose-matches.ts';
+import { unpackDocuments } from './packed-documents.ts';
 import type { Document, IndexCalls, Query } from './protocol.ts';
-import { decodeValueText, findIn, findLooselyIn, searchableTextOf } from './texts.ts';
+import { type Decoded, decodeValueText, findIn, findLooselyIn, searchableTextOf } from './texts.ts';
 import { TEXT_TABLE, TextTable } from './text-table.ts';
 import { Vocabulary, VOCABULARY_TABLES } from './vocabulary.ts';
 
 /** Increase this when the tables, the tokenization, the texts of documents or the scanning of notes change. */
-const VERSION = 19;
+const VERSION = 20;
 /** The suffix of a marker file written after an error. It triggers an integrity check at the next opening. */
 const DOUBTED = '-doubted';
 /** A transaction is committed after this many keys at the latest. */
@@ -49,6 +51,8 @@ const NAMED_MAX = 200;
 /** Enough hex digits to avoid collisions between folders. */
 const PLACE_DIGITS = 24;
 const PLACES_MAX = 1_000;
+/** A key's slot is its leaf's position and a hash of its name, so one index finds both a key and a range of leaves. */
+const SLOTS_PER_LEAF = 256;
 /**
  * Stores only which words occur in which row. Prefixes of up to four letters are indexed, since each may match
  * thousands of words.
@@ -56,11 +60,12 @@ const PLACES_MAX = 1_000;
 const WORDS = `content='', contentless_delete=1, detail=none, prefix='1 2 3 4', tokenize="unicode61 remove_diacritics 0 categories 'L* N* M* Co'"`;
 
 const TABLES = `
-  CREATE TABLE keys(id INTEGER PRIMARY KEY, partition INTEGER NOT NULL, leaf INTEGER NOT NULL, bucket TEXT NOT NULL, key TEXT NOT NULL, hash BLOB NOT NULL, length INTEGER NOT NULL, title INTEGER, written_at INTEGER, is_file INTEGER NOT NULL);
-  CREATE INDEX by_leaf ON keys(partition, leaf);
-  CREATE TABLE leaves(partition INTEGER PRIMARY KEY, sums BLOB NOT NULL);
+  CREATE TABLE keys(id INTEGER PRIMARY KEY, slot INTEGER NOT NULL, bucket TEXT NOT NULL, key TEXT NOT NULL, hash BLOB NOT NULL, length INTEGER NOT NULL, is_binary INTEGER NOT NULL, title INTEGER, written_at INTEGER, is_file INTEGER NOT NULL);
+  CREATE INDEX by_slot ON keys(slot);
+  ${LEAF_TABLE}
   CREATE VIRTUAL TABLE words USING fts5(text, ${WORDS});
   CREATE VIRTUAL TABLE names USING fts5(text, ${WORDS});
+  CREATE VIRTUAL TABLE binary_names USING fts5(text, ${WORDS});
   CREATE VIRTUAL TABLE comment_words USING fts5(text, ${WORDS});
   ${COMMENT_TABLES}
   ${LINK_TABLES}
@@ -70,7 +75,7 @@ const TABLES = `
   ${TEXT_TABLE}
   PRAGMA user_version = ${VERSION};`;
 
-const FTS_TABLES = ['words', 'names', 'comment_words', 'grams'];
+const FTS_TABLES = ['words', 'names', 'binary_names', 'comment_words', 'grams'];
 /** The folder of a rewritten index. An encrypted file is valid only under its own name. */
 const REWRITTEN = 'rewritten';
 
@@ -79,12 +84,13 @@ const MATCHING_THREADS = `
   WHERE comments.id IN (SELECT rowid FROM comment_words WHERE comment_words MATCH ?)
   GROUP BY record ORDER BY newest DESC LIMIT ?`;
 
-interface KeyRow {
+const KEY_ROWS = 'SELECT id, slot, bucket, key, hash, is_binary AS isBinary FROM keys';
+
+interface KeyRow extends KeyName {
   readonly id: number;
-  readonly leaf: number;
-  readonly bucket: string;
-  readonly key: string;
+  readonly slot: number;
   readonly hash: Uint8Array;
+  readonly isBinary: 0 | 1;
 }
 
 interface FoundRow extends KeyName {
@@ -124,73 +130,88 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
   const vocabulary = new Vocabulary({ all, run });
   /** Keys added in the current transaction. */
   let added = 0;
-  const forget = (partition: number, { id, leaf, hash, ...name }: KeyRow): void => {
+  const forget = ({ id, slot, hash, isBinary, ...name }: KeyRow): void => {
     if (isAboutComments(name)) {
       run('DELETE FROM comment_words WHERE rowid = ?', id);
       comments.forget(id);
     }
-    run('DELETE FROM words WHERE rowid = ?', id);
-    run('DELETE FROM names WHERE rowid = ?', id);
+    if (isBinary === 1) run('DELETE FROM binary_names WHERE rowid = ?', id);
+    else {
+      run('DELETE FROM words WHERE rowid = ?', id);
+      run('DELETE FROM names WHERE rowid = ?', id);
+      links.forget(id);
+      ids.forget(id);
+      dates.forget(id);
+      texts.forget(id);
+    }
     run('DELETE FROM keys WHERE id = ?', id);
-    links.forget(id);
-    ids.forget(id);
-    dates.forget(id);
     vocabulary.noteRemovedKey();
-    texts.forget(id);
-    sums.fold(partition, leaf, hash);
+    sums.fold(Math.floor(slot / SLOTS_PER_LEAF), hash);
   };
   const under = (partition: number, first: number, last: number): ReadonlyMap<string, KeyRow> =>
     new Map(
       all<KeyRow>(
-        'SELECT id, leaf, bucket, key, hash FROM keys WHERE partition = ? AND leaf BETWEEN ? AND ?',
-        partition,
-        first,
-        last,
+        `${KEY_ROWS} WHERE slot >= ? AND slot < ?`,
+        leafPositionOf(partition, first) * SLOTS_PER_LEAF,
+        leafPositionOf(partition, last + 1) * SLOTS_PER_LEAF,
       ).map((row) => [keyId(row), row]),
     );
-  const replace = (document: Document): void => {
+  const insert = (document: Document, values: readonly Decoded[]): void => {
     const { partition, leaf, bucket, key, hash } = document;
-    const values = isAboutComments(document) ? [] : document.values.map(decodeValueText);
-    const old = all<Pick<KeyRow, 'id' | 'hash'>>(
-      'SELECT id, hash FROM keys WHERE partition = ? AND leaf = ? AND key = ? AND bucket = ?',
-      partition,
-      leaf,
-      key,
-      bucket,
-    );
-    dates.noteChange(bucket, old[0]?.id, values);
-    for (const row of old) forget(partition, { ...row, leaf, bucket, key });
     // The key is no longer in the store.
     if (hash === undefined) return;
+    const isBinary = values.length > 0 && values.every(({ text }) => text === undefined);
     const text = searchableTextOf(values);
     const scopes = placesOf(bucket, key);
     const name = termsOf(key);
-    const words = [...new Set(name.concat(termsOf(text)))];
+    const words = [...new Set(isBinary ? name : name.concat(termsOf(text)))];
     const id = run(
-      'INSERT INTO keys(partition, leaf, bucket, key, hash, length, title, written_at, is_file) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)',
-      partition,
-      leaf,
+      'INSERT INTO keys(slot, bucket, key, hash, length, is_binary, title, written_at, is_file) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)',
+      slotOf(document),
       bucket,
       key,
       hash,
       scopes.length + words.length,
+      Number(isBinary),
       ...links.columnsOf(document),
     );
+    sums.fold(leafPositionOf(partition, leaf), hash);
     const comment = isAboutComments(document) ? comments.add(id, document) : undefined;
     if (comment !== undefined)
       run('INSERT INTO comment_words(rowid, text) VALUES (?, ?)', id, termsOf(comment).join(' '));
-    if (values.length > 0) {
-      const joinedName = [...joinedTermsOf(key).keys()];
-      const terms = words.concat(joinedName, [...joinedTermsOf(text).keys()]);
-      run('INSERT INTO words(rowid, text) VALUES (?, ?)', id, scopes.concat(terms).join(' '));
-      run('INSERT INTO names(rowid, text) VALUES (?, ?)', id, scopes.concat(name, joinedName).join(' '));
-      vocabulary.add(terms);
-      links.add(id, document, values);
-      ids.add(id, values);
-      dates.add(id, bucket, values);
-      texts.add(id, document);
+    if (values.length === 0) return;
+    const joinedName = [...joinedTermsOf(key).keys()];
+    const nameTerms = name.concat(joinedName);
+    const nameRow = `${scopes.join(' ')} ${nameTerms.join(' ')}`;
+    if (isBinary) {
+      run('INSERT INTO binary_names(rowid, text) VALUES (?, ?)', id, nameRow);
+      vocabulary.add(nameTerms);
+      return;
     }
-    sums.fold(partition, leaf, hash);
+    const terms = words.concat(joinedName, [...joinedTermsOf(text).keys()]);
+    run('INSERT INTO words(rowid, text) VALUES (?, ?)', id, scopes.concat(terms).join(' '));
+    run('INSERT INTO names(rowid, text) VALUES (?, ?)', id, nameRow);
+    vocabulary.add(terms);
+    links.add(id, document, values);
+    ids.add(id, values);
+    dates.add(id, bucket, values);
+    texts.add(id, document);
+  };
+  /** FTS5 writes a segment whenever a row id is lower than the previous one, so old rows go first, in ascending order. */
+  const replace = (documents: readonly Document[]): void => {
+    const latest = new Map<string, { readonly document: Document; readonly values: readonly Decoded[] }>();
+    for (const document of documents) {
+      const name = keyId(document);
+      latest.delete(name);
+      latest.set(name, { document, values: isAboutComments(document) ? [] : document.values.map(decodeValueText) });
+    }
+    const slots = JSON.stringify(documents.map(slotOf));
+    const old = new Map<string, KeyRow>();
+    for (const row of all<KeyRow>(`${KEY_ROWS} WHERE slot IN (SELECT value FROM json_each(?)) ORDER BY +id`, slots))
+      if (latest.has(keyId(row))) old.set(keyId(row), row);
+    for (const [name, { document, values }] of latest) dates.noteChange(document.bucket, old.get(name)?.id, values);
+    for (const row of old.values()) forget(row);
+    for (const { document, values } of latest.values()) insert(document, values);
   };
   /**
    * An error rolls back the whole transaction. The next comparison of Merkle leaves finds the keys that were not
@@ -218,6 +239,11 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
       added = 0;
     });
   };
+  const addAll = (documents: readonly Document[]): void => {
+    inTransaction(() => replace(documents));
+    added += documents.length;
+    if (added >= TRANSACTION_KEYS) save();
+  };
   const close = (): void => {
     for (const statement of statements.values()) statement.finalize();
     statements.clear();
@@ -225,7 +251,9 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
   };
   /** Deleted words stay in FTS5's segments until those are merged, and then in free pages and the write-ahead log. */
   const rewrite = (): void => {
+    save();
     inTransaction(() => {
+      sums.merge();
       for (const table of FTS_TABLES) database.exec(`INSERT INTO ${table}(${table}) VALUES ('optimize')`);
     });
     save();
@@ -268,17 +296,14 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
       const there = new Set(entries.map(keyId));
       const gone = [...known].flatMap(([id, row]) => (there.has(id) ? [] : [row]));
       for (const { bucket, id } of gone) dates.noteChange(bucket, id, []);
-      if (gone.length > 0) inTransaction(() => gone.forEach((row) => forget(partition, row)));
+      if (gone.length > 0) inTransaction(() => gone.sort((a, b) => a.id - b.id).forEach(forget));
       return entries.flatMap((entry, at) => {
         const row = known.get(keyId(entry));
         return row !== undefined && Buffer.compare(row.hash, entry.hash) === 0 ? [] : [at];
       });
     },
-    add(documents) {
-      inTransaction(() => documents.forEach(replace));
-      added += documents.length;
-      if (added >= TRANSACTION_KEYS) save();
-    },
+    add: addAll,
+    addPacked: (packed) => addAll(unpackDocuments(packed)),
     save,
     removeUnusedTerms(after) {
       save();
@@ -291,7 +316,10 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
       const { from, limit } = query;
       const rows = (table: 'names' | 'words', match: string, most: number): readonly FoundRow[] =>
         all(
-          `SELECT bucket, key, length FROM (SELECT rowid FROM ${table} WHERE ${table} MATCH ? ORDER BY rowid DESC LIMIT ?) JOIN keys ON id = rowid`,
+          `SELECT bucket, key, length FROM (
+            SELECT rowid FROM ${table} WHERE ${table} MATCH ?1
+            UNION ALL SELECT rowid FROM binary_names WHERE binary_names MATCH ?1 ORDER BY rowid DESC LIMIT ?2
+          ) AS found CROSS JOIN keys ON id = found.rowid`,
           match + scopeOf(query),
           most,
         );
@@ -402,6 +430,10 @@ function matchesOf({ words }: Query): readonly string[] {
 function scopeOf({ buckets, bucket, folder }: Query): string {
   if (bucket !== undefined) return ` AND "${placeOf(bucket, folder)}"`;
   return buckets === undefined ? '' : ` AND (${buckets.map((one) => `"${placeOf(one)}"`).join(' OR ')})`;
+}
+
+function slotOf({ partition, leaf, bucket, key }: Document): number {
+  return leafPositionOf(partition, leaf) * SLOTS_PER_LEAF + ((hashOf(bucket, key) >>> 0) % SLOTS_PER_LEAF);
 }
 
 /** The scope tokens for a key's bucket and each folder above it. */

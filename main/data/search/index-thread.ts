@@ -1,8 +1,9 @@
 /** The member's proxy for the index. Each call is a message to the worker thread. */
 import { openThread, threadScript } from '../../base/runtime/thread.ts';
+import { packDocuments } from './packed-documents.ts';
 import { INDEX_DAMAGED, type IndexCalls, type IndexInit } from './protocol.ts';
 
-type Op = keyof IndexCalls;
+type Op = Exclude<keyof IndexCalls, 'addPacked'>;
 
 export type Index = { readonly [O in Op]: (...args: Parameters<IndexCalls[O]>) => Promise<ReturnType<IndexCalls[O]>> };
 
@@ -14,17 +15,21 @@ const HEAP = { youngMib: 6, heapMib: 512 };
 /** After a crash of the thread, the next call opens the file again. */
 export function startIndex(workerData: IndexInit, onDamage: () => void): Index {
   const thread = openThread<IndexCalls>(SCRIPT, { ...HEAP, workerData });
+  const fail = (error: unknown): never => {
+    if (error instanceof Error && error.message === INDEX_DAMAGED) onDamage();
+    throw error;
+  };
   const ask =
     <O extends Op>(op: O) =>
     (...args: Parameters<IndexCalls[O]>) =>
-      thread.call(op, args).catch((error: unknown) => {
-        if (error instanceof Error && error.message === INDEX_DAMAGED) onDamage();
-        throw error;
-      });
+      thread.call(op, args).catch(fail);
   return {
     sums: ask('sums'),
     compare: ask('compare'),
-    add: ask('add'),
+    add(documents) {
+      const packed = packDocuments(documents);
+      return thread.call('addPacked', [packed], { transfer: [packed.bytes.buffer] }).catch(fail);
+    },
     save: ask('save'),
     removeUnusedTerms: ask('removeUnusedTerms'),
     rewrite: ask('rewrite'),

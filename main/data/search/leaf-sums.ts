@@ -1,21 +1,30 @@
 /**
- * The index's Merkle leaves: the XOR of its keys' hashes, one row per partition. A burst of changes touches most
- * partitions many times, so rows are buffered until the transaction ends.
+ * The index's Merkle leaves: the XOR of its keys' hashes. A burst of changes touches most partitions, so a transaction
+ * appends one row with its changes instead of updating a row for each partition. The leaves are the XOR of all rows.
  */
 import type { Sql } from './link-tables.ts';
 
-interface Row {
-  readonly partition: number;
-  readonly sums: Uint8Array;
-}
+/** `entries` is a sequence of `position:4 · hash:8`. */
+export const LEAF_TABLE = 'CREATE TABLE leaves(id INTEGER PRIMARY KEY, entries BLOB NOT NULL);';
 
 const LEAVES = 64;
+const POSITION_BYTES = 4;
 const HASH_BYTES = 8;
-const ROW_BYTES_MAX = LEAVES * (1 + HASH_BYTES);
+const ENTRY_BYTES = POSITION_BYTES + HASH_BYTES;
+/** The rows are merged into one when there are this many, or when the rows after the first have this many entries. */
+const ROWS_MAX = 512;
+const APPENDED_MAX = 65_536;
+const BUFFERED_ENTRIES = 1_024;
+
+/** Numbers the leaves of all partitions consecutively. */
+export function leafPositionOf(partition: number, leaf: number): number {
+  return partition * LEAVES + leaf;
+}
 
 export class LeafSums {
   readonly #sql: Sql;
-  readonly #changed = new Map<number, Uint8Array>();
+  readonly #buffer = Buffer.alloc(BUFFERED_ENTRIES * ENTRY_BYTES);
+  #end = 0;
 
   constructor(sql: Sql) {
     this.#sql = sql;
@@ -23,55 +32,66 @@ export class LeafSums {
 
   /** The saved leaves by partition. */
   all(): ReadonlyMap<number, Uint8Array> {
-    const rows = this.#sql.all<Row>('SELECT partition, sums FROM leaves');
-    return new Map(rows.map(({ partition, sums }) => [partition, unpacked(sums)]));
+    const partitions = new Map<number, Uint8Array>();
+    for (const { entries } of this.#sql.all<{ readonly entries: Uint8Array }>('SELECT entries FROM leaves')) {
+      const view = new DataView(entries.buffer, entries.byteOffset, entries.length);
+      for (let at = 0; at + ENTRY_BYTES <= entries.length; at += ENTRY_BYTES) {
+        const position = view.getUint32(at);
+        const partition = Math.floor(position / LEAVES);
+        let sums = partitions.get(partition);
+        if (sums === undefined) partitions.set(partition, (sums = new Uint8Array(LEAVES * HASH_BYTES)));
+        const from = (position % LEAVES) * HASH_BYTES;
+        for (let byte = 0; byte < HASH_BYTES; byte += 1)
+          sums[from + byte] = (sums[from + byte] ?? 0) ^ (entries[at + POSITION_BYTES + byte] ?? 0);
+      }
+    }
+    return partitions;
   }
 
-  /** Adds a hash to its leaf or removes it, since XOR is its own inverse. */
-  fold(partition: number, leaf: number, hash: Uint8Array): void {
-    let sums = this.#changed.get(partition);
-    if (sums === undefined) {
-      const [row] = this.#sql.all<Row>('SELECT partition, sums FROM leaves WHERE partition = ?', partition);
-      sums = unpacked(row?.sums ?? new Uint8Array());
-      this.#changed.set(partition, sums);
-    }
-    const from = leaf * HASH_BYTES;
-    for (let at = 0; at < HASH_BYTES; at += 1) sums[from + at] = (sums[from + at] ?? 0) ^ (hash[at] ?? 0);
+  /** Adds a hash to its leaf or removes it, since XOR is its own inverse. Call this within a transaction. */
+  fold(position: number, hash: Uint8Array): void {
+    if (this.#end === this.#buffer.length) this.#append();
+    this.#end = writeEntry(this.#buffer, this.#end, position, hash, 0);
   }
 
   /** Call this before committing. */
   save(): void {
-    for (const [partition, sums] of this.#changed)
-      this.#sql.run('INSERT OR REPLACE INTO leaves(partition, sums) VALUES (?, ?)', partition, packed(sums));
-    this.#changed.clear();
+    if (this.#end === 0) return;
+    this.#append();
+    const tooMany = 'SELECT 1 FROM leaves WHERE id > 1 GROUP BY NULL HAVING count(*) >= ? OR sum(length(entries)) >= ?';
+    if (this.#sql.all(tooMany, ROWS_MAX, APPENDED_MAX * ENTRY_BYTES).length > 0) this.merge();
+  }
+
+  /** Replaces the saved rows by one, which has only the leaves that are not empty. Call this within a transaction. */
+  merge(): void {
+    const partitions = this.all();
+    const entries = Buffer.alloc(partitions.size * LEAVES * ENTRY_BYTES);
+    let end = 0;
+    for (const [partition, sums] of partitions)
+      for (let leaf = 0; leaf < LEAVES; leaf += 1) {
+        const from = leaf * HASH_BYTES;
+        let some = 0;
+        for (let byte = 0; byte < HASH_BYTES; byte += 1) some |= sums[from + byte] ?? 0;
+        if (some !== 0) end = writeEntry(entries, end, leafPositionOf(partition, leaf), sums, from);
+      }
+    this.#sql.run('DELETE FROM leaves');
+    this.#sql.run('INSERT INTO leaves VALUES (1, ?)', entries.subarray(0, end));
   }
 
   /** Call this after a rollback. */
   forget(): void {
-    this.#changed.clear();
+    this.#end = 0;
+  }
+
+  #append(): void {
+    this.#sql.run('INSERT INTO leaves(entries) VALUES (?)', this.#buffer.subarray(0, this.#end));
+    this.#end = 0;
   }
 }
 
-/** Stores only non-empty leaves, each after its number. In a small store, the empty ones would outweigh the texts. */
-function packed(sums: Uint8Array): Uint8Array {
-  const row = new Uint8Array(ROW_BYTES_MAX);
-  let end = 0;
-  for (let leaf = 0; leaf < LEAVES; leaf += 1) {
-    const from = leaf * HASH_BYTES;
-    let some = 0;
-    for (let at = 0; at < HASH_BYTES; at += 1) some |= sums[from + at] ?? 0;
-    if (some === 0) continue;
-    row[end] = leaf;
-    for (let at = 0; at < HASH_BYTES; at += 1) row[end + 1 + at] = sums[from + at] ?? 0;
-    end += 1 + HASH_BYTES;
-  }
-  return row.subarray(0, end);
-}
-
-function unpacked(row: Uint8Array): Uint8Array {
-  const sums = new Uint8Array(LEAVES * HASH_BYTES);
-  // The modulo keeps a corrupt leaf number in range. The comparison with the store then finds the mismatch.
-  for (let at = 0; at < row.length; at += 1 + HASH_BYTES)
-    sums.set(row.subarray(at + 1, at + 1 + HASH_BYTES), ((row[at] ?? 0) % LEAVES) * HASH_BYTES);
-  return sums;
+/** Writes the hash that starts at `from` in `hashes`. @returns the offset after the entry. */
+function writeEntry(entries: Buffer, at: number, position: number, hashes: Uint8Array, from: number): number {
+  entries.writeUInt32BE(position, at);
+  for (let byte = 0; byte < HASH_BYTES; byte += 1) entries[at + POSITION_BYTES + byte] = hashes[from + byte] ?? 0;
+  return at + ENTRY_BYTES;
 }

@@ -214,8 +214,8 @@ function scanValues(values: readonly Decoded[]): ScannedFields {
   }
 }
 
-/** FNV-1a. A collision only adds a candidate that the resolver rejects. */
-function hashOf(bucket: string, title: string): number {
+/** FNV-1a. A collision only adds a candidate that the caller rejects. */
+export function hashOf(bucket: string, title: string): number {
   const text = `${bucket}\0${title}`;
   let hash = 0x811c9dc5;
   for (let at = 0; at < text.length; at += 1) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);

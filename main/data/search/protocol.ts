@@ -30,7 +30,13 @@ export interface Document extends KeyName {
   /** Empty for a deleted key, which is tracked but never matches. */
   readonly values: readonly Value[];
   /** The wall time of the newest value, in ms. */
-  readonly writtenAt?: number;
+  readonly writtenAt?: number | undefined;
+}
+
+/** The result of `packDocuments`. `bytes` holds all hashes and values, and `fields` the rest with their lengths. */
+export interface PackedDocuments {
+  readonly fields: readonly (string | number | undefined)[];
+  readonly bytes: Uint8Array<ArrayBuffer>;
 }
 
 export interface Sought {
@@ -151,6 +157,7 @@ export interface IndexCalls extends LinkIndexCalls {
   readonly compare: (leaves: Leaves, entries: readonly Entry[]) => readonly number[];
   /** Documents are searchable immediately, and durable after the next `save`. */
   readonly add: (documents: readonly Document[]) => void;
+  readonly addPacked: (documents: PackedDocuments) => void;
   /** Lists the records whose field holds a day, in no order. */
   readonly dated: (query: DateQuery) => readonly DatedRow[];
   /** Whether a record has changed, since the last call, in a field that `dated` was asked for. */

@@ -1,7 +1,7 @@
 /**
  * The part of the index that expands a query word into the indexed terms that contain it or differ by a slip.
  *
- *     terms    one row for each distinct term of `words`
+ *     terms    one row for each distinct term of `words` and `binary_names`
  *     blocks   the same terms, several in a row with spaces between them
  *     grams    by block, the trigrams of its terms, and their halves with their lengths
  *     sweep    the last block that was checked for unused terms
@@ -18,6 +18,10 @@ export const VOCABULARY_TABLES = `
   CREATE TABLE sweep(id INTEGER NOT NULL);
   INSERT INTO sweep VALUES (0);`;
 
+const STORED_POSITIONS = 'SELECT json_group_array(key) AS positions FROM json_each(?) CROSS JOIN terms ON term = value';
+const FIRST_KEY = `
+  SELECT rowid FROM words WHERE words MATCH ?1
+  UNION ALL SELECT rowid FROM binary_names WHERE binary_names MATCH ?1 LIMIT 1`;
 const BLOCKS_WITH_GRAMS = 'SELECT terms FROM grams CROSS JOIN blocks ON id = grams.rowid WHERE grams MATCH ?';
 
 /** The most terms to remember as stored, which saves a look-up for each common word. */
@@ -40,9 +44,9 @@ export type Terms = Pick<Vocabulary, 'beginning' | 'containing' | 'slipsOf'>;
 
 export class Vocabulary {
   readonly #sql: Sql;
-  /** Terms that are stored or pending. */
+  /** Stored terms that have occurred again. Most numbers and generated names never do. */
   readonly #known = new Set<string>();
-  #pending: string[] = [];
+  readonly #pending = new Set<string>();
   #removedKeys = 0;
 
   constructor(sql: Sql) {
@@ -53,12 +57,10 @@ export class Vocabulary {
   add(terms: readonly string[]): void {
     for (const term of terms) {
       // A shorter term can match only by its beginning.
-      if (term.length <= INSIDE_CHARS_MIN || this.#known.has(term)) continue;
-      if (this.#known.size >= KNOWN_MAX) this.#known.clear();
+      if (term.length <= INSIDE_CHARS_MIN || this.#known.has(term) || this.#pending.has(term)) continue;
       // V8 keeps a whole text alive for as long as a substring of it, so the term is copied.
-      const copy = ` ${term}`.slice(1);
-      this.#known.add(copy);
-      if (this.#pending.push(copy) >= PENDING_MAX) this.flush();
+      this.#pending.add(` ${term}`.slice(1));
+      if (this.#pending.size >= PENDING_MAX) this.flush();
     }
   }
 
@@ -68,15 +70,18 @@ export class Vocabulary {
 
   /** Stores the pending terms. They are batched because a statement of many rows makes FTS5 write a segment. */
   flush(): void {
-    if (this.#pending.length === 0) return;
-    const pending = JSON.stringify(this.#pending.sort());
-    this.#pending = [];
-    const added = this.#sql
-      .all<{ readonly term: string }>(
-        'INSERT OR IGNORE INTO terms SELECT value FROM json_each(?) RETURNING term',
-        pending,
-      )
-      .map(({ term }) => term);
+    if (this.#pending.size === 0) return;
+    const pending = [...this.#pending].sort();
+    this.#pending.clear();
+    const [row] = this.#sql.all<{ readonly positions: string }>(STORED_POSITIONS, JSON.stringify(pending));
+    const stored = new Set(JSON.parse(row?.positions ?? '[]') as readonly number[]);
+    if (this.#known.size + stored.size > KNOWN_MAX) this.#known.clear();
+    const added: string[] = [];
+    for (const [at, term] of pending.entries())
+      if (stored.has(at)) this.#known.add(term);
+      else added.push(term);
+    if (added.length === 0) return;
+    this.#sql.run('INSERT OR IGNORE INTO terms SELECT value FROM json_each(?)', JSON.stringify(added));
     for (let at = 0; at < added.length; at += BLOCK_TERMS) this.#addBlock(null, added.slice(at, at + BLOCK_TERMS));
   }
 
@@ -90,7 +95,7 @@ export class Vocabulary {
   /** Call this after a rollback. */
   forget(): void {
     this.#known.clear();
-    this.#pending = [];
+    this.#pending.clear();
   }
 
   /** Lists terms that begin with the word, which must be longer than `INSIDE_CHARS_MIN`. The word itself is first. */
@@ -144,7 +149,7 @@ export class Vocabulary {
   }
 
   #isUsed(term: string, restriction = ''): boolean {
-    return this.#sql.all('SELECT rowid FROM words WHERE words MATCH ? LIMIT 1', `"${term}"${restriction}`).length > 0;
+    return this.#sql.all(FIRST_KEY, `"${term}"${restriction}`).length > 0;
   }
 
   /** @param id `null` for a new block. */
@@ -188,7 +193,9 @@ function termsIn(blocks: readonly Pick<Block, 'terms'>[]): readonly string[] {
 function gramsOf(term: string): string {
   const word = unmarked(term);
   const letters = Array.from(word);
-  return [...trigramsOf(letters).slice(1), ...(maySlip(word) ? halfTokensOf(letters, letters.length) : [])].join(' ');
+  let grams = maySlip(word) ? halfTokensOf(letters, letters.length).join(' ') : '';
+  for (let at = 3; at < letters.length; at += 1) grams += ` ${letters[at - 2]}${letters[at - 1]}${letters[at]}`;
+  return grams;
 }
 
 function trigramsOf(letters: readonly string[]): readonly string[] {
