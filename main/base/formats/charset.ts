@@ -58,6 +58,8 @@ const TEXT_SHARE = 0.7;
 const LETTER_BYTES_MAX = 4;
 /** Enough bytes to distinguish text from binary data. */
 const LOOKED_AT_BYTES = 4_096;
+/** Compressed and encrypted data nearly always has a control character within this many bytes. */
+const GLANCED_AT_BYTES = 64;
 
 /** Decodes bytes, or returns `undefined` if they are not text. @param language The author's likely BCP 47 language. */
 export function readText(bytes: Uint8Array, contentType = '', language?: string): TextReading | undefined {
@@ -66,7 +68,7 @@ export function readText(bytes: Uint8Array, contentType = '', language?: string)
   const essence = essenceOf(contentType);
   if (!MAYBE_TEXT.test(essence)) return undefined;
   const isWide = detectUtf16(bytes);
-  if (isWide === undefined && hasControls(bytes)) return undefined;
+  if (isWide === undefined && hasControls(bytes, LOOKED_AT_BYTES)) return undefined;
   const plain = isWide === undefined ? decoded(bytes, 'utf-8', false) : undefined;
   if (plain !== undefined) return plain;
   const declared = charsetOf(contentType);
@@ -79,6 +81,13 @@ export function readText(bytes: Uint8Array, contentType = '', language?: string)
     .map((charset) => decoded(bytes, charset, true))
     .find((text) => text !== undefined);
   return guess !== undefined && (!UNTOLD.includes(essence) || isMostlyText(guess.value)) ? guess : undefined;
+}
+
+/** A quick test that decodes nothing. If it is true, `readText` returns `undefined`. */
+export function isSurelyBinary(bytes: Uint8Array, contentType: string): boolean {
+  if (markedCharset(bytes) !== undefined) return false;
+  if (hasControls(bytes, GLANCED_AT_BYTES) && detectUtf16(bytes) === undefined) return true;
+  return !MAYBE_TEXT.test(essenceOf(contentType));
 }
 
 /** Like `readText` for the start of a longer text, whose last character may be cut off. */
@@ -100,11 +109,14 @@ export function markedCharset(bytes: Uint8Array): string | undefined {
 
 /** Detects mostly Latin UTF-16 without a byte order mark, which would otherwise pass as UTF-8 with zero bytes. */
 export function detectUtf16(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
-  const zeros = [0, 0];
   const looked = Math.min(bytes.length, LOOKED_AT_BYTES);
   if (looked < 2 || bytes.length % 2 === 1) return undefined;
-  for (let at = 0; at < looked; at += 1) if (bytes[at] === 0) zeros[at % 2] = (zeros[at % 2] ?? 0) + 1;
-  const [high = 0, low = 0] = zeros;
+  let high = 0;
+  let low = 0;
+  for (let at = 0; at < looked && (high === 0 || low === 0); at += 2) {
+    if (bytes[at] === 0) high += 1;
+    if (bytes[at + 1] === 0) low += 1;
+  }
   if (low > looked / 4 && high === 0) return 'utf-16le';
   return high > looked / 4 && low === 0 ? 'utf-16be' : undefined;
 }
@@ -134,8 +146,8 @@ function decoded(bytes: Uint8Array, charset: string, isGuess: boolean): TextRead
 }
 
 /** No code page uses these bytes within a character, so this rejects most binary data before decoding. */
-function hasControls(bytes: Uint8Array): boolean {
-  const looked = Math.min(bytes.length, LOOKED_AT_BYTES);
+function hasControls(bytes: Uint8Array, limit: number): boolean {
+  const looked = Math.min(bytes.length, limit);
   for (let at = 0; at < looked; at += 1) {
     const byte = bytes[at] ?? 0;
     if (byte < 0x20 && !TEXT_CONTROLS.includes(byte)) return true;

@@ -1,7 +1,12 @@
 /** Documents in a form that crosses threads cheaply. Cloning a typed array costs more than reading a small record. */
+import { isSurelyBinary } from '../../base/formats/charset.ts';
+import { isAboutComments } from './comment-tables.ts';
 import type { Document, PackedDocuments } from './protocol.ts';
 import type { Value } from './texts.ts';
 
+const NO_BYTES = new Uint8Array();
+
+/** Leaves out the bytes of binary values. */
 export function packDocuments(documents: readonly Document[]): PackedDocuments {
   const fields: (string | number | undefined)[] = [];
   const parts: Uint8Array[] = [];
@@ -11,9 +16,13 @@ export function packDocuments(documents: readonly Document[]): PackedDocuments {
     size += part.length;
     return part.length;
   };
-  for (const { bucket, key, partition, leaf, writtenAt, hash, values } of documents) {
+  for (const document of documents) {
+    const { bucket, key, partition, leaf, writtenAt, hash, values } = document;
     fields.push(bucket, key, partition, leaf, writtenAt, hash && append(hash), values.length);
-    for (const { bytes, contentType, text } of values) fields.push(append(bytes), contentType, text);
+    for (const { bytes, contentType, text } of values) {
+      const isBinary = text === undefined && !isAboutComments(document) && isSurelyBinary(bytes, contentType);
+      fields.push(isBinary ? undefined : append(bytes), contentType, text);
+    }
   }
   const bytes = new Uint8Array(size);
   let end = 0;
@@ -30,18 +39,24 @@ export function unpackDocuments({ fields, bytes }: PackedDocuments): readonly Do
   let end = 0;
   const string = (): string => fields[at++] as string;
   const number = (): number => fields[at++] as number;
-  const take = (length: number): Uint8Array => bytes.subarray(end, (end += length));
+  const take = (): Uint8Array | undefined => {
+    const length = fields[at++] as number | undefined;
+    return length === undefined ? undefined : bytes.subarray(end, (end += length));
+  };
   while (at < fields.length) {
     const bucket = string();
     const key = string();
     const partition = number();
     const leaf = number();
     const writtenAt = fields[at++] as number | undefined;
-    const hashBytes = fields[at++] as number | undefined;
-    const hash = hashBytes === undefined ? undefined : take(hashBytes);
+    const hash = take();
     const values: Value[] = [];
-    for (let left = number(); left > 0; left -= 1)
-      values.push({ bytes: take(number()), contentType: string(), text: fields[at++] as string | undefined });
+    for (let left = number(); left > 0; left -= 1) {
+      const taken = take();
+      const contentType = string();
+      const text = fields[at++] as string | undefined;
+      values.push({ bytes: taken ?? NO_BYTES, contentType, text, isBinary: taken === undefined });
+    }
     documents.push({ bucket, key, partition, leaf, hash, values, writtenAt });
   }
   return documents;

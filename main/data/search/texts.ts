@@ -9,6 +9,8 @@ export interface Value {
   readonly contentType: string;
   /** The extracted text of a document such as a PDF. */
   readonly text?: string | undefined;
+  /** The value has no text, and `bytes` may be empty. */
+  readonly isBinary?: boolean;
 }
 
 /** A value with its text, which is `undefined` if the value is binary. */
@@ -37,8 +39,8 @@ const SNIPPET_CHARS = 160;
 /** Characters of context before the match. */
 const SNIPPET_LEAD = 40;
 
-export function decodeValueText({ bytes, contentType, text }: Value): Decoded {
-  return { text: text ?? readText(bytes, contentType)?.value, contentType };
+export function decodeValueText({ bytes, contentType, text, isBinary = false }: Value): Decoded {
+  return { text: isBinary ? undefined : (text ?? readText(bytes, contentType)?.value), contentType };
 }
 
 /** Returns nothing for binary values. */
