@@ -314,12 +314,12 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
     rewrite,
     find(query) {
       const { from, limit } = query;
+      // Parsing a long expansion takes time even for an empty table.
+      const hasBinary = all('SELECT id FROM binary_names_docsize LIMIT 1').length > 0;
+      const binary = hasBinary ? 'UNION ALL SELECT rowid FROM binary_names WHERE binary_names MATCH ?1' : '';
       const rows = (table: 'names' | 'words', match: string, most: number): readonly FoundRow[] =>
         all(
-          `SELECT bucket, key, length FROM (
-            SELECT rowid FROM ${table} WHERE ${table} MATCH ?1
-            UNION ALL SELECT rowid FROM binary_names WHERE binary_names MATCH ?1 ORDER BY rowid DESC LIMIT ?2
-          ) AS found CROSS JOIN keys ON id = found.rowid`,
+          `SELECT bucket, key, length FROM (SELECT rowid FROM ${table} WHERE ${table} MATCH ?1 ${binary} ORDER BY rowid DESC LIMIT ?2) AS found CROSS JOIN keys ON id = found.rowid`,
           match + scopeOf(query),
           most,
         );

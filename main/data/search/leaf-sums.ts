@@ -11,7 +11,7 @@ const LEAVES = 64;
 const POSITION_BYTES = 4;
 const HASH_BYTES = 8;
 const ENTRY_BYTES = POSITION_BYTES + HASH_BYTES;
-/** The rows are merged into one when there are this many, or when the rows after the first have this many entries. */
+/** The rows are merged into one when there are this many, or after this many entries have been appended. */
 const ROWS_MAX = 512;
 const APPENDED_MAX = 65_536;
 const BUFFERED_ENTRIES = 1_024;
@@ -25,6 +25,8 @@ export class LeafSums {
   readonly #sql: Sql;
   readonly #buffer = Buffer.alloc(BUFFERED_ENTRIES * ENTRY_BYTES);
   #end = 0;
+  /** Entries since the last merge or the opening of the file. */
+  #appended = 0;
 
   constructor(sql: Sql) {
     this.#sql = sql;
@@ -58,8 +60,8 @@ export class LeafSums {
   save(): void {
     if (this.#end === 0) return;
     this.#append();
-    const tooMany = 'SELECT 1 FROM leaves WHERE id > 1 GROUP BY NULL HAVING count(*) >= ? OR sum(length(entries)) >= ?';
-    if (this.#sql.all(tooMany, ROWS_MAX, APPENDED_MAX * ENTRY_BYTES).length > 0) this.merge();
+    const hasManyRows = this.#sql.all('SELECT id FROM leaves WHERE id = ?', ROWS_MAX).length > 0;
+    if (hasManyRows || this.#appended >= APPENDED_MAX) this.merge();
   }
 
   /** Replaces the saved rows by one, which has only the leaves that are not empty. Call this within a transaction. */
@@ -76,6 +78,7 @@ export class LeafSums {
       }
     this.#sql.run('DELETE FROM leaves');
     this.#sql.run('INSERT INTO leaves VALUES (1, ?)', entries.subarray(0, end));
+    this.#appended = 0;
   }
 
   /** Call this after a rollback. */
@@ -85,6 +88,7 @@ export class LeafSums {
 
   #append(): void {
     this.#sql.run('INSERT INTO leaves(entries) VALUES (?)', this.#buffer.subarray(0, this.#end));
+    this.#appended += this.#end / ENTRY_BYTES;
     this.#end = 0;
   }
 }
