@@ -197,7 +197,7 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
     dates.add(id, bucket, values);
     texts.add(id, document);
   };
-  /** FTS5 writes a segment whenever a row id is lower than the previous one, so old rows go first, in ascending order. */
+  /** FTS5 writes a segment whenever a row id is lower than the last, so old rows go first, in ascending order. */
   const replace = (documents: readonly Document[]): void => {
     const latest = new Map<string, { readonly document: Document; readonly values: readonly Decoded[] }>();
     for (const document of documents) {
