@@ -88,7 +88,7 @@ function fieldsOf({ value, contentType, context, ...rest }: Write): BatchPut | B
 async function sendChunk<T>(
   { connection, bucket }: Keys<T>,
   chunk: readonly Encoded[],
-  { w, r, sloppy, timeoutMs, fallback }: ReadOptions & WriteOptions,
+  { w, r, base, sloppy, timeoutMs, fallback }: ReadOptions & WriteOptions,
   operation: Operation,
 ): Promise<RingleafError | undefined> {
   // A chunk has only writes or only gets.
@@ -102,7 +102,10 @@ async function sendChunk<T>(
     const send = () =>
       connection
         .json<BatchResult>(
-          { ...request, query: { w, r, sloppy, timeoutMs, fallback, failover: failover?.since } },
+          {
+            ...request,
+            query: { w, r, base: failover ? undefined : base, sloppy, timeoutMs, fallback, failover: failover?.since },
+          },
           operation.signal,
         )
         .catch((error: unknown) => {

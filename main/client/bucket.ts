@@ -4,7 +4,7 @@ import { beginWrite, normalizedKeyId } from './calls.ts';
 import type { Operation } from './connection.ts';
 import type { Contexts } from './contexts.ts';
 import { createBucketExpiry } from './expiry.ts';
-import { resolveEntryValue, type Keys } from './keys.ts';
+import { forValue, resolveEntryValue, type Keys } from './keys.ts';
 import { streamListedKeys } from './list.ts';
 import { streamQueriedRecords } from './query.ts';
 import type { Turns } from './turns.ts';
@@ -45,7 +45,7 @@ export function bucketOf<T>(keys: Keys<T>, contexts: Contexts, turns: Turns, def
         const use = contexts.read(normalizedKeyId(bucket, key));
         let seen: string | undefined;
         try {
-          const entry = await keys.read(key, options, operation);
+          const entry = await keys.read(key, forValue(options), operation);
           const value = await resolveEntryValue(key, entry, options.resolve);
           seen = entry.context;
           return value;
@@ -61,7 +61,7 @@ export function bucketOf<T>(keys: Keys<T>, contexts: Contexts, turns: Turns, def
     update: (key, change, given) =>
       call(given, (options, operation) =>
         turns.run(normalizedKeyId(bucket, key), operation.signal, async () => {
-          const entry = await keys.read(key, options, operation, options);
+          const entry = await keys.read(key, forValue(options), operation, options);
           const value = await change(await resolveEntryValue(key, entry, options.resolve));
           if (value === undefined) throw new TypeError('The function given to update returned no value.');
           operation.signal.throwIfAborted();
@@ -70,7 +70,9 @@ export function bucketOf<T>(keys: Keys<T>, contexts: Contexts, turns: Turns, def
         }),
       ),
     batch: (batch, given) =>
-      call(given, (options, operation) => runClientBatch({ keys, contexts, options, operation }, batch)),
+      call(given, (options, operation) =>
+        runClientBatch({ keys, contexts, options: forValue(options), operation }, batch),
+      ),
     list: (options) => streamListedKeys(connection, bucket, { retryForMs: defaults.retryForMs, ...options }),
     query: (options) => streamQueriedRecords(connection, bucket, { retryForMs: defaults.retryForMs, ...options }),
     watch: ((options = {}) => streamWatchEvents(connection, bucket, options)) as Bucket<T>['watch'],

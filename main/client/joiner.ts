@@ -156,7 +156,7 @@ export class Joiner {
       const request = {
         method: 'POST',
         path: ['buckets', path[1], 'joined'],
-        query,
+        query: { ...query, base: declinesBase(attempts) ? false : undefined },
         headers: JSON_HEADERS,
         body: JSON.stringify({ calls: attempts.map((attempt) => callOf(attempt.request)) }),
       } as const;
@@ -197,7 +197,14 @@ function groupOf({ method, path: [, bucket, , key], query = {}, headers = {}, bo
     (body?.length ?? 0) <= VALUE_BYTES_MAX &&
     key.length <= KEY_CHARS_MAX &&
     Object.values(headers).every((value) => typeof value === 'string' && PLAIN_HEADER.test(value));
-  return isJoinable ? `${searchOf(query)} ${bucket}` : undefined;
+  // `base` does not split a group, so that reads still share a request with writes.
+  return isJoinable ? `${searchOf({ ...query, base: undefined })} ${bucket}` : undefined;
+}
+
+/** Whether there are reads, and none of them wants its base. */
+function declinesBase(attempts: readonly Attempt[]): boolean {
+  const reads = attempts.filter(({ request }) => (request.method ?? 'GET') === 'GET');
+  return reads.length > 0 && reads.every(({ request }) => request.query?.['base'] === false);
 }
 
 function callOf({

@@ -117,9 +117,11 @@ export class Keys<T> {
   async decodeEntry(key: string, result: Found, options: ReadOptions, operation: Operation): Promise<Entry<T>> {
     const siblings: Version<T>[] = [];
     for (const sibling of result.siblings) siblings.push(await this.#decodeSibling(key, sibling, options, operation));
+    // A declined base still arrives from release 0.5, and in a request shared with reads that want theirs.
+    const { base: found, baseIsOld = false }: Partial<Found> = options.base === false ? {} : result;
     // An ancestor in another format must not make the key unreadable.
-    const base = result.base && (await this.#decodeSibling(key, result.base, options, operation).catch(unlessBadValue));
-    const { context, etag, baseIsOld = false, maybeStale = false } = result;
+    const base = found && (await this.#decodeSibling(key, found, options, operation).catch(unlessBadValue));
+    const { context, etag, maybeStale = false } = result;
     return { siblings, base, baseIsOld, context, ...(etag !== undefined && { etag }), maybeStale };
   }
 
@@ -150,8 +152,13 @@ export class Keys<T> {
   }
 }
 
-function readQuery({ r, sloppy, timeoutMs, ownCopy }: ReadOptions & OwnCopy) {
-  return { r, sloppy, timeoutMs, ownCopy };
+function readQuery({ r, sloppy, timeoutMs, ownCopy, base }: ReadOptions & OwnCopy) {
+  return { r, sloppy, timeoutMs, ownCopy, base };
+}
+
+/** The options for a read whose caller gets only a value. Without `resolve`, nothing can see the base. */
+export function forValue<O extends ReadOptions & { readonly resolve?: unknown }>(options: O): O {
+  return options.resolve === undefined ? { ...options, base: false } : options;
 }
 
 export type Found = Pick<ReadResult, 'siblings' | 'context' | 'etag' | 'base' | 'baseIsOld' | 'maybeStale'>;

@@ -72,6 +72,8 @@ export interface RequestOptions extends RetryOptions {
 
 export interface ReadOptions extends RequestOptions {
   readonly r?: Quorum | undefined;
+  /** `false` omits the siblings' common ancestor, which makes a read of siblings cheaper. */
+  readonly base?: boolean | undefined;
 }
 
 export interface OwnCopy {

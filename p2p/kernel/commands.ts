@@ -63,6 +63,8 @@ export type Command =
       readonly isThorough?: boolean;
       /** Report "not found" without the word of slow owners. Only for callers that may treat those as offline. */
       readonly skipsSlow?: boolean;
+      /** `false` skips the search for the siblings' merge base. */
+      readonly base?: boolean;
     }
   /** See `reads/scan.ts`. */
   | {

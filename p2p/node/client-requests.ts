@@ -423,6 +423,7 @@ export class ClientRequests {
     const deadlineMs = this.#kernel.now.nowMs + timeoutMs;
     const show = (reading: Reading | Refusal): void => {
       if (reading.kind !== 'reading') return respond(reading);
+      if (command.base === false) return respond(toReadOutcome(this.#team, ref, reading, undefined));
       this.#parts.histories.base(ref, reading, deadlineMs, (base) =>
         respond(toReadOutcome(this.#team, ref, reading, base)),
       );

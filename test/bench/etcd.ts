@@ -69,12 +69,15 @@ export async function startEtcd(dir: string): Promise<PeerSystem> {
     call(session(index), 'Txn', Buffer.concat(requests.map((request) => message(SUCCESS, message(kind, request)))));
   const put = async (index: number, key: string, value: Buffer): Promise<void> =>
     void (await call(session(index), 'Put', putRequest(key, value)));
+  const get = (index: number, key: string): Promise<number> => call(session(index), 'Range', message(KEY, key));
   return {
     pids: children.flatMap(({ pid }) => pid ?? []),
     client: {
       put,
       update: put,
-      get: (index, key) => call(session(index), 'Range', message(KEY, key)),
+      get,
+      readFirst: { get, update: (index, key, value) => get(index, key).then(() => put(index, key, value)) },
+      blind: { get, update: put },
       batches: {
         async put(index, entries) {
           const requests = entries.map(({ key, value }) => putRequest(key, value));

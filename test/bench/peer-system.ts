@@ -19,7 +19,13 @@ export interface PeerClient {
   /** @returns the number of bytes received, including any framing. */
   get(member: number, key: string): Promise<number>;
   readonly batches?: Batches;
+  /** The same requests for every system: each update reads its key first. */
+  readonly readFirst?: Updates;
+  /** The same requests for every system: an update is one put, and the last one wins. It has its own keys. */
+  readonly blind?: Updates;
 }
+
+export type Updates = Pick<PeerClient, 'update' | 'get'>;
 
 export interface Batches {
   put(member: number, entries: readonly { readonly key: string; readonly value: Buffer }[]): Promise<void>;

@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { isUtf8 } from 'node:buffer';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Client, connect } from '../../main/client/index.ts';
-import { startTeam, type RunningMember } from '../cluster/harness/member-harness.ts';
+import type { Client, connect, ReadOptions } from '../../main/client/index.ts';
+import { startTeam, until, type RunningMember } from '../cluster/harness/member-harness.ts';
 import { KeptConnections, type HttpAnswer } from './kept-connections.ts';
 import { MEMBERS, type PeerClient, type PeerSystem } from './peer-system.ts';
 
@@ -19,6 +19,7 @@ export const RINGLEAF_CLIENTS = [
 ];
 
 const BUCKET = 'bench';
+const LWW_BUCKET = 'bench-lww';
 const SUCCEEDED = Buffer.from('"status":200');
 const HAS_SIBLINGS = 300;
 
@@ -28,6 +29,7 @@ export async function startRingleaf(
   contentType = 'application/octet-stream',
 ): Promise<Ringleaf> {
   const members = await startTeam(dir, MEMBERS, 'Test', () => [], join(checkout, 'dist/main/cli.js'));
+  await createLwwBucket(members);
   const endpoints = members.map(({ port, token }) => ({
     connections: new KeptConnections(port),
     headers: `Host: 127.0.0.1:${port}\r\nAuthorization: Bearer ${token}\r\n`,
@@ -52,6 +54,17 @@ export async function startRingleaf(
   };
 }
 
+async function createLwwBucket(members: readonly RunningMember[]): Promise<void> {
+  const path = `/v1/buckets/${LWW_BUCKET}`;
+  const answer = await members[0]?.ask('PUT', path, {
+    body: JSON.stringify({ resolution: 'lww' }),
+    headers: { 'content-type': 'application/json' },
+  });
+  assert.equal(answer?.status, 200, answer?.text);
+  for (const member of members)
+    await until('the settings have spread', async () => (await member.ask('GET', path)).json().resolution === 'lww');
+}
+
 /** A search makes the member index its pending changes at once. */
 async function isIndexed(member: RunningMember): Promise<boolean> {
   const answer = await member.ask('GET', '/v1/search?q=matchesnothing');
@@ -60,18 +73,21 @@ async function isIndexed(member: RunningMember): Promise<boolean> {
 }
 
 function typedClient(clients: readonly Client[], contentType: string): PeerClient {
-  const buckets = clients.map((client) =>
-    client.bucket(BUCKET, { as: 'bytes', contentType, resolve: ([first]) => first }),
-  );
-  const at = (member: number) => buckets[member] ?? assert.fail('no such member');
-  return {
-    put: async (member, key, value) => void (await at(member).put(key, value)),
-    async update(member, key, value) {
-      const { context } = await at(member).read(key);
-      await at(member).put(key, value, { context });
-    },
-    get: async (member, key) => (await at(member).get(key))?.length ?? 0,
+  const open = (name: string, options: Pick<ReadOptions, 'base'> = {}): PeerClient => {
+    const buckets = clients.map((client) =>
+      client.bucket(name, { as: 'bytes', contentType, resolve: ([first]) => first, ...options }),
+    );
+    const at = (member: number) => buckets[member] ?? assert.fail('no such member');
+    return {
+      put: async (member, key, value) => void (await at(member).put(key, value)),
+      async update(member, key, value) {
+        const context = name === LWW_BUCKET ? '' : (await at(member).read(key)).context;
+        await at(member).put(key, value, { context });
+      },
+      get: async (member, key) => (await at(member).get(key))?.length ?? 0,
+    };
   };
+  return { ...open(BUCKET), readFirst: open(BUCKET, { base: false }), blind: open(LWW_BUCKET) };
 }
 
 function httpClient(
@@ -82,27 +98,36 @@ function httpClient(
     const { connections, headers } = endpoints[member] ?? assert.fail('no such member');
     const type = method === 'POST' ? 'application/json' : contentType;
     const content = body === undefined ? '' : `Content-Type: ${type}\r\nContent-Length: ${body.length}\r\n`;
-    const head = Buffer.from(`${method} /v1/buckets/${BUCKET}/${path} HTTP/1.1\r\n${headers}${content}${extra}\r\n`);
+    const head = Buffer.from(`${method} /v1/buckets/${path} HTTP/1.1\r\n${headers}${content}${extra}\r\n`);
     const answer = await connections.call(body === undefined ? head : Buffer.concat([head, body]));
     if (answer.status === 200 || answer.status === HAS_SIBLINGS) return answer;
     throw new Error(`${method} ${path}: ${answer.status} ${String(answer.body)}`);
   };
   /** Counts the statuses instead of parsing the answer, as the client of etcd does not decode its answers either. */
   const batch = async (member: number, request: object, keys: number): Promise<number> => {
-    const { body } = await call(member, 'POST', 'batch', Buffer.from(JSON.stringify(request)));
+    const { body } = await call(member, 'POST', `${BUCKET}/batch`, Buffer.from(JSON.stringify(request)));
     let succeeded = 0;
     for (let at = body.indexOf(SUCCEEDED); at >= 0; at = body.indexOf(SUCCEEDED, at + 1)) succeeded += 1;
     if (succeeded === keys) return body.length;
     throw new Error(`${keys - succeeded} keys of a batch failed: ${/"code":[^}]*/.exec(String(body))?.[0]}`);
   };
+  const open = (bucket: string, query = ''): PeerClient => {
+    const read = (member: number, key: string) => call(member, 'GET', `${bucket}/keys/${key}${query}`);
+    return {
+      put: async (member, key, value) => void (await call(member, 'PUT', `${bucket}/keys/${key}`, value)),
+      async update(member, key, value) {
+        const { head } = await read(member, key);
+        const context = /^x-causal-context:.*/im.exec(head)?.[0] ?? assert.fail('a read has no context');
+        await call(member, 'PUT', `${bucket}/keys/${key}`, value, `${context}\r\n`);
+      },
+      get: async (member, key) => (await read(member, key)).body.length,
+    };
+  };
+  const lww = open(LWW_BUCKET);
   return {
-    put: async (member, key, value) => void (await call(member, 'PUT', `keys/${key}`, value)),
-    async update(member, key, value) {
-      const { head } = await call(member, 'GET', `keys/${key}`);
-      const context = /^x-causal-context:.*/im.exec(head)?.[0] ?? assert.fail('a read has no context');
-      await call(member, 'PUT', `keys/${key}`, value, `${context}\r\n`);
-    },
-    get: async (member, key) => (await call(member, 'GET', `keys/${key}`)).body.length,
+    ...open(BUCKET),
+    readFirst: open(BUCKET, '?base=false'),
+    blind: { get: lww.get, update: lww.put },
     batches: {
       async put(member, entries) {
         const puts = entries.map(({ key, value }) => {

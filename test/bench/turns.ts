@@ -50,6 +50,7 @@ export async function runLine(
   spread = MEMBERS,
 ): Promise<Round[]> {
   if (!contenders.some(({ client }) => supports(client, line))) return [];
+  await runPreload(contenders, line.preload ?? []);
   const startMs = performance.now();
   const rounds: Round[] = [];
   const nextRoundFits = (): boolean => (performance.now() - startMs) * (1 + 1 / rounds.length) < seconds * 1_000;
@@ -58,8 +59,8 @@ export async function runLine(
   return rounds.slice(1);
 }
 
-function supports({ batches }: PeerClient, { keysPerRequest }: Line): boolean {
-  return keysPerRequest === 1 || batches !== undefined;
+function supports(client: PeerClient, { needs }: Line): boolean {
+  return needs === undefined || client[needs] !== undefined;
 }
 
 /** The order reverses in each round. The first member rotates, because only one member of etcd is the leader. */

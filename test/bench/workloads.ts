@@ -5,10 +5,12 @@
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { SeededRandom } from '../sim/world/random.ts';
-import type { PeerClient } from './peer-system.ts';
+import type { PeerClient, Updates } from './peer-system.ts';
 
 /** @param prefix Separates the keys of clients that share a system. */
 export type Request = (client: PeerClient, member: number, prefix: string) => Promise<void>;
+
+type UpdateStyle = 'readFirst' | 'blind';
 
 export interface Line {
   /** The name in `--lines`. */
@@ -17,6 +19,10 @@ export interface Line {
   readonly inFlight: number;
   readonly keysPerRequest: number;
   readonly writes: boolean;
+  /** Clients without this part skip the line. */
+  readonly needs?: 'batches' | UpdateStyle;
+  /** Writes the keys that only this line uses. */
+  readonly preload?: readonly Line[];
   readonly nextTurn: () => readonly Request[];
 }
 
@@ -83,7 +89,21 @@ export function workloads(scale: number, isText = false): Workloads {
     Array.from({ length: Math.ceil(requests * scale) }, () => next());
   const lone = { inFlight: 1, keysPerRequest: 1 };
   const concurrent = { inFlight: 64, keysPerRequest: 1 };
-  const batched = { inFlight: 6, keysPerRequest: BATCH_KEYS };
+  const batched = { inFlight: 6, keysPerRequest: BATCH_KEYS, needs: 'batches' } as const;
+  /** YCSB A on keys of its own, so that it meets no siblings or versions of another line. */
+  const alike = (name: string, title: string, needs: UpdateStyle): Line => {
+    const through =
+      (request: Request): Request =>
+      (client, member, prefix) => {
+        const updates: Updates = client[needs] ?? assert.fail();
+        // A new key has no context to read.
+        const put = needs === 'blind' ? updates.update : client.put;
+        return request({ ...updates, put }, member, `${prefix}${name}-`);
+      };
+    const line = { name, title, needs, ...concurrent, writes: true };
+    const load = () => Array.from({ length: existing }, (_, index) => through(write('put', keyAt(index))));
+    return { ...line, preload: [{ ...line, nextTurn: load }], nextTurn: turns(500, () => through(mix(0.5)())) };
+  };
   return {
     preload: [
       { name: 'load', title: 'load', ...concurrent, writes: true, nextTurn: turns(EXISTING_KEYS, put) },
@@ -98,6 +118,8 @@ export function workloads(scale: number, isText = false): Workloads {
       { name: 'getbatch', title: 'get, batches of 64', ...batched, writes: false, nextTurn: turns(60, getBatch) },
       { name: 'a', title: 'YCSB A', ...concurrent, writes: true, nextTurn: turns(500, mix(0.5)) },
       { name: 'b', title: 'YCSB B', ...concurrent, writes: true, nextTurn: turns(1_000, mix(0.05)) },
+      alike('aread', 'YCSB A, both read first', 'readFirst'),
+      alike('ablind', 'YCSB A, both blind', 'blind'),
     ],
   };
 }

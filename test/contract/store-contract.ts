@@ -459,7 +459,26 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       assert.deepEqual([versions.length, isWhole], [2, false]);
       assert.equal((await store.history(ref, 'version 1'.length * 3)).isWhole, true);
       const [, ...newer] = (await store.versionDots([ref]))[0] ?? [];
-      assert.deepEqual((await store.history(ref, 'version 1'.length, newer)).keptAt, [1]);
+      assert.deepEqual((await store.history(ref, 'version 1'.length, { except: newer })).keptAt, [1]);
+    });
+
+    it('selects the latest versions that some contexts share, including concurrent ones of one actor', async () => {
+      const ref = keyRef('history', 'common');
+      const upTo = (counter: number) => ({ upper: new Map(counter > 0 ? [['x', counter]] : []), except: [] });
+      // 3 and 4 are concurrent.
+      for (const [index, parent] of [0, 1, 2, 2, 4].entries()) {
+        const dot = { actor: 'x', counter: index + 1 };
+        const facts = { contentType: '', writtenBy: 'ada', writtenAt: 0, writeId: '' };
+        const sibling = encodeSibling({ dot, seen: upTo(parent), value: bytesOf('text'), ...facts });
+        await store.commit([{ ...version(ref, dot.counter), added: [{ dot, sibling }] }]);
+      }
+      const commonTo = async (...counters: readonly number[]) =>
+        (await store.history(ref, Infinity, { commonTo: counters.map(upTo) })).keptAt;
+      assert.deepEqual(await commonTo(5, 6), [5]);
+      assert.deepEqual(await commonTo(5, 4), [4, 3]);
+      assert.deepEqual(await commonTo(2, 5), [2]);
+      assert.deepEqual(await commonTo(0, 5), []);
+      await store.commit([{ kind: 'history', ref, added: [], keptAt: 10, retention: DROP }]);
     });
 
     it('pages through keys with earlier versions', async () => {

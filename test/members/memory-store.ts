@@ -93,7 +93,7 @@ function storeOn(disk: Disk, queue: EventQueue, logRows: Map<string, Buffer>, wa
     scanPartition: () => Promise.reject(new Error('the member does not scan partitions')),
     scan: (from, recordsMax) => query({ kind: 'scan', from, recordsMax }),
     hints: async (page) => (await query({ ...page, kind: 'hints' })).hints,
-    history: (ref, bytesMax, except) => query({ kind: 'history', ref, bytesMax, ...(except && { except }) }),
+    history: (ref, bytesMax, selection) => query({ ...selection, kind: 'history', ref, bytesMax }),
     versionDots: async (refs) => (await query({ kind: 'version-dots', refs })).dots,
     histories: async (afterId, limit) => (await query({ kind: 'histories', afterId, limit })).rows,
     deletions: async (afterId, limit) => (await query({ kind: 'deletions', afterId, limit })).notes,

@@ -41,6 +41,8 @@ for (const [kind, hasMovements] of [
       await Promise.all([ada, ben].map((device) => set(device, 8, { ifMatch })));
       await team.pass(30_000);
       assert.deepEqual(await numbersAt(ada), [8, 8]);
+      const declined = await ada.call('get', { ...name, base: false });
+      assert.deepEqual([declined.siblings.length, declined.base], [2, undefined], 'a read without the base');
       await take(ben);
       await team.pass(30_000);
       assert.deepEqual(await numbersAt(ada), [7, 7]);

@@ -14,6 +14,7 @@ import { decoded } from './checkers/decoded.ts';
 import { checkKept, findOtherAccess } from './checkers/access.ts';
 import { checkAcknowledged } from './checkers/acknowledged.ts';
 import { checkAnnounced } from './checkers/announced.ts';
+import { watchBases } from './checkers/bases.ts';
 import { Bounds, checkAtRest } from './checkers/bounds.ts';
 import { Closing } from './checkers/closing.ts';
 import { SafeToClose } from './checkers/safe-to-close.ts';
@@ -133,6 +134,7 @@ export class Run {
           this.merging.started(process);
           this.#safeToClose.started(process);
           checkAnnounced(this.sim, process);
+          watchBases(this.sim, process);
         },
         stepped: (process, effects) => this.bounds.stepped(process, effects),
       },

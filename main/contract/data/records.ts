@@ -196,6 +196,8 @@ export interface ReadOptions {
   readonly here?: boolean;
   /** Returns the local copy if there is one, or fails with `OVERLOADED` if it cannot be read. For the change feed. */
   readonly ownCopy?: boolean;
+  /** `false` omits `base` and `baseIsOld`, which makes a read of siblings cheaper. Default: `true`. */
+  readonly base?: boolean;
   /** Reports a missing key without waiting for slow devices. For the window, before it creates the key. Not in HTTP. */
   readonly skipsSlow?: boolean;
 }
@@ -270,7 +272,7 @@ export interface WriteResult {
   readonly hereOnly: boolean;
 }
 
-export interface BatchParams extends Omit<WriteOptions, 'writeId'>, Pick<ReadOptions, 'r'> {
+export interface BatchParams extends Omit<WriteOptions, 'writeId'>, Pick<ReadOptions, 'r' | 'base'> {
   readonly bucket: string;
   readonly puts?: readonly BatchPut[];
   readonly deletes?: readonly BatchDelete[];

@@ -34,7 +34,11 @@ export async function readCounted(engine: Engine, params: Params<'get'>): Promis
     await unlessRefused(mergeExpired(movePortsOf(openKeys(engine, { timeoutMs: params.timeoutMs })), name));
     read = await readKeyOutcome(engine, params);
   }
-  return needsAligning(read) ? withCounts(withTimeLimit(engine, params), params, read) : read;
+  if (!needsAligning(read)) return read;
+  if (params.base !== false) return withCounts(withTimeLimit(engine, params), params, read);
+  // Only the base tells equal stocktakings from counts that can be added up.
+  const { rounds: _, isBaseOld: __, ...summed } = await readCounted(engine, { ...params, base: true });
+  return { ...summed, base: undefined };
 }
 
 /** Returns the read unchanged if members do not merge in this bucket, or if a move is still arriving. */

@@ -32,6 +32,7 @@ export const batchParams = v.strictObject({
   bucket,
   ...options,
   r: optional(quorum),
+  base: optionalFlag,
   puts: optional(v.array(put)),
   deletes: optional(v.array(deletion)),
   gets: optional(v.array(anyText)),

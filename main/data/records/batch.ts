@@ -44,7 +44,7 @@ type InBucket<Options> = Options & { readonly bucket: string };
 
 /** @throws ApiError `NO_TEAM`, or `OVERLOADED` if the engine took none of the first keys. */
 export async function runBatch(host: WriteHost, params: BatchParams): Promise<BatchResult> {
-  const { puts = [], deletes = [], gets = [], r, w, fallback, failover, ...shared } = params;
+  const { puts = [], deletes = [], gets = [], r, base, w, fallback, failover, ...shared } = params;
   const engine = inBatches(engineOf(host));
   const batching = { engine: () => engine, session: host.session };
   const writing = {
@@ -62,7 +62,11 @@ export async function runBatch(host: WriteHost, params: BatchParams): Promise<Ba
     ...deletes.map((item) => run(item, (through) => deleteOne(through, writing, item))),
   ]);
   checkAdmitted(written);
-  const read = await getAll(engine, { ...shared, ...(r !== undefined && { r }) }, gets);
+  const read = await getAll(
+    engine,
+    { ...shared, ...(r !== undefined && { r }), ...(base !== undefined && { base }) },
+    gets,
+  );
   checkAdmitted([...written, ...read]);
   return { puts: written.slice(0, puts.length), deletes: written.slice(puts.length), gets: read };
 }

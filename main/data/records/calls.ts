@@ -100,6 +100,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
       here: optionalFlag,
       ownCopy: optionalFlag,
       skipsSlow: optionalFlag,
+      base: optionalFlag,
     }),
     phone: true,
     scoped: readWithin,

@@ -38,7 +38,7 @@ export async function withStoredAt(
   // After one failed quorum, the remaining groups do not wait for another timeout.
   let hasQuorum = true;
   const fromOwners = async (key: string): Promise<number | undefined> => {
-    const get = { kind: 'get', ...source, key } as const;
+    const get = { kind: 'get', ...source, key, base: false } as const;
     let read = hasQuorum ? await executeWithRetry(batched, get) : undefined;
     if (read?.kind !== 'read') {
       hasQuorum = false;

@@ -9,6 +9,7 @@ import { TIMEOUT } from '../../patience.ts';
 import { startProxy, type FaultyProxy } from '../harness/faulty-proxy.ts';
 import { removeDir, samePlace, startMember, startTeam, temporaryDir, until } from '../harness/member-harness.ts';
 import type { RunningMember } from '../harness/member-harness.ts';
+import { checkDeclinedBase, CONFLICT } from './declined-base.ts';
 
 const MIB = 1024 * 1024;
 const union = (siblings: readonly (string[] | undefined)[]): string[] =>
@@ -47,6 +48,26 @@ describe('the client', TIMEOUT, () => {
     await assert.rejects(connect({ url: first.url, token: 'wrong' }), { code: 'UNAUTHORIZED', status: 401 });
     await assert.rejects(connect({ url: first.url }), TypeError);
     await assert.rejects(connect({ dataDir: dir, url: first.url, token: first.token }), TypeError);
+  });
+
+  it('`base: false` declines the base, as `base=false` does in each route', async () => {
+    await checkDeclinedBase(client);
+    const { bucket, key } = CONFLICT;
+    const post = (route: string, body: object) =>
+      first.ask('POST', `/v1/buckets/${bucket}/${route}`, { body: JSON.stringify(body) });
+    for (const [query, expected] of [
+      ['', 'first'],
+      ['?base=true', 'first'],
+      ['?base=false', undefined],
+    ] as const) {
+      const reads = [
+        (await first.ask('GET', `/v1/buckets/${bucket}/keys/${key}${query}`)).json(),
+        (await post(`batch${query}`, { gets: [key] })).json().gets[0],
+        (await post(`joined${query}`, { calls: [{ method: 'GET', key }] })).json().body,
+      ];
+      for (const read of reads) assert.deepEqual([read.siblings.length, read.base?.value], [2, expected], query);
+    }
+    assert.equal((await first.ask('GET', `/v1/buckets/${bucket}/keys/${key}?base=maybe`)).status, 400);
   });
 
   it('JSON, text, bytes and files read back as written', async () => {

@@ -34,6 +34,7 @@ import {
   keepsNoLedger,
   keepsPeerWork,
   leaksRequests,
+  loadsOneAncestorPerActor,
   mergedAcrossKeys,
   namesItsMerge,
   neverExchanges,
@@ -651,6 +652,13 @@ export const MUTANTS: readonly Mutant[] = [
       faults: { 'disk-full': 2_000 },
     },
     suits: ({ members, faults }) => members === 3 && Object.keys(faults).length <= 4,
+  },
+  {
+    name: 'a base ignores concurrent ancestors by one actor',
+    breaks: 'an old base is not flagged, so a merge undoes a revert',
+    caughtBy: ['I9'],
+    atSeed: 1,
+    tamper: { node: loadsOneAncestorPerActor },
   },
   ...ACCESS_MUTANTS,
 ];

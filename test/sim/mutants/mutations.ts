@@ -1,7 +1,7 @@
 /** Implements the defects of `mutants.ts` by altering effects, events, messages and nodes. */
 import { difference } from '../../../p2p/causality/causal-context.ts';
 import { EMPTY_OBJECT } from '../../../p2p/causality/key-object.ts';
-import { clockHash, decodeObject, encodeObject } from '../../../p2p/causality/object-codec.ts';
+import { clockHash, decodeObject, decodeSibling, encodeObject } from '../../../p2p/causality/object-codec.ts';
 import type { KeyObject } from '../../../p2p/causality/sibling.ts';
 import { OWNERSHIP_ROW } from '../../../p2p/handoff/partition-fetcher.ts';
 import type { Effect, Event } from '../../../p2p/kernel/events.ts';
@@ -387,3 +387,15 @@ export const trustsOnlyCopy = misreportsSafety((said) =>
   said.hasOnlyCopy ? { hasOnlyCopy: false, isChecked: true } : {},
 );
 export const ignoresW = misreportsSafety(({ hereOnly }) => ({ unconfirmed: hereOnly }));
+
+/** The search for a base sees only the newest common ancestor of each actor. */
+export function loadsOneAncestorPerActor({ core: { kernel } }: Node): void {
+  const query = kernel.query.bind(kernel);
+  kernel.query = (asked, done) =>
+    query(asked, (answer) => {
+      if (asked.kind !== 'history' || asked.commonTo === undefined || answer?.kind !== 'history') return done(answer);
+      const dots = answer.versions.map((bytes) => decodeSibling(bytes).dot);
+      const isNewest = dots.map((dot) => !dots.some((one) => one.actor === dot.actor && one.counter > dot.counter));
+      done({ ...answer, versions: answer.versions.filter((_, index) => isNewest[index]) });
+    });
+}

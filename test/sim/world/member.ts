@@ -258,6 +258,7 @@ export class SimMember {
     try {
       effects = node.stepAll(changed, this.now());
     } catch (error) {
+      if (error instanceof Violation) throw error;
       throw new Violation(
         'no step throws',
         `${this.name} at ${changed[0]?.kind}: ${error instanceof Error ? error.stack : String(error)}`,

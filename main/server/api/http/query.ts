@@ -20,7 +20,13 @@ export function parseQueryParameters(
   return picked;
 }
 
-export const READ_QUERY = { r: 'quorum', sloppy: 'boolean', timeoutMs: 'number', here: 'boolean' } as const;
+export const READ_QUERY = {
+  r: 'quorum',
+  sloppy: 'boolean',
+  timeoutMs: 'number',
+  here: 'boolean',
+  base: 'boolean',
+} as const;
 export const WRITE_QUERY = {
   w: 'quorum',
   sloppy: 'boolean',

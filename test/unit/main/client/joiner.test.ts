@@ -57,6 +57,24 @@ test('a lone call is sent singly, before the event loop continues', async () => 
   assert.equal(await joiner.json({ path: ['buckets', 'b', 'keys', 'k'] }, new AbortController().signal), false);
 });
 
+test('a request declines the base if none of its callers can see it', TIMEOUT, async (t) => {
+  const { bucket, held, requests, arrived } = await setUp(t, () => Promise.reject(new ApiError('NOT_FOUND', 'none')));
+  const urlsOf = async (...calls: readonly Promise<unknown>[]) => {
+    await Promise.allSettled(calls);
+    return requests.splice(0).map(({ url }) => url?.replace('/v1/buckets/b/', ''));
+  };
+  const resolve = (): undefined => undefined;
+  assert.deepEqual(await urlsOf(bucket.get('a')), ['keys/a?base=false']);
+  assert.deepEqual(await urlsOf(bucket.update('a', resolve)), ['keys/a?base=false']);
+  assert.deepEqual(await urlsOf(bucket.batch({ gets: ['a'] })), ['batch?base=false']);
+  assert.deepEqual(await urlsOf(bucket.get('a', { resolve })), ['keys/a']);
+  assert.deepEqual(await urlsOf(bucket.get('a'), bucket.read('b')), ['joined']);
+  const calls = [bucket.put('c', 1), bucket.get('a'), bucket.read('b', { base: false })];
+  await arrived(1);
+  held[0]!.end();
+  assert.deepEqual(await urlsOf(...calls), ['joined?base=false']);
+});
+
 test('a slow, failed or aborted call does not affect the others in its request', TIMEOUT, async (t) => {
   const { bucket, held, requests, logged, arrived } = await setUp(t);
   const stop = new AbortController();

@@ -8,7 +8,7 @@ import { json } from '../operation.ts';
 import { parseQueryParameters, READ_QUERY, WRITE_QUERY } from '../query.ts';
 import type { Route } from '../router.ts';
 
-const QUERY = { ...WRITE_QUERY, r: READ_QUERY.r };
+const QUERY = { ...WRITE_QUERY, r: READ_QUERY.r, base: READ_QUERY.base };
 
 export function batchRoute(dispatch: Dispatch): Route {
   return {

@@ -112,10 +112,10 @@ export function keyRoutes(dispatch: Dispatch, inTurn?: Limit): readonly Route[] 
       async handle(exchange, args) {
         const { version, ...options } = parseQueryParameters(exchange.query, GET_QUERY);
         const read = await dispatch
-          .read({ ...args, ...options })
+          .read({ ...args, ...options, ...(version !== undefined && { base: false }) })
           .catch((error: unknown) => rethrowWithAdvice(error, options['r']));
         if (typeof version === 'string') {
-          const { r: _, sloppy: __, here: ___, ownCopy: ____, ...name } = read.params;
+          const { r: _r, sloppy: _sloppy, here: _here, ownCopy: _ownCopy, base: _base, ...name } = read.params;
           await transfers.sendVersion(exchange, name, version, (await read.result()).siblings);
         } else if (!sendPlain(exchange, read.outcome)) await sendRead(exchange, await read.result(), transfers);
       },
