@@ -118,7 +118,8 @@ export class Keys<T> {
     const siblings: Version<T>[] = [];
     for (const sibling of result.siblings) siblings.push(await this.#decodeSibling(key, sibling, options, operation));
     // A declined base still arrives from release 0.5, and in a request shared with reads that want theirs.
-    const { base: found, baseIsOld = false }: Partial<Found> = options.base === false ? {} : result;
+    const found = options.base === false ? undefined : result.base;
+    const baseIsOld = options.base !== false && result.baseIsOld === true;
     // An ancestor in another format must not make the key unreadable.
     const base = found && (await this.#decodeSibling(key, found, options, operation).catch(unlessBadValue));
     const { context, etag, maybeStale = false } = result;
