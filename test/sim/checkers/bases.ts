@@ -15,21 +15,27 @@ export function watchBases(sim: Simulator, process: string): void {
   if (member?.node === undefined) return;
   const { histories, core } = member.node;
   const { kernel, team } = core;
+  /** The search that is about to query its own store. */
+  let starting: { isAnswering: boolean } | undefined;
+  const query = kernel.query.bind(kernel);
+  kernel.query = (asked, done) => {
+    const own = starting;
+    if (own === undefined) return query(asked, done);
+    query(asked, (answer) => {
+      own.isAnswering = answer !== undefined;
+      done(answer);
+      own.isAnswering = false;
+    });
+  };
   const baseOf = histories.baseOf.bind(histories);
   histories.baseOf = (search, siblings, done) => {
     const { ref } = search;
     const kept = member.disk.versionsOf(ref.id);
-    const query = kernel.query.bind(kernel);
-    let isLocal = false;
-    kernel.query = (asked, answered) =>
-      query(asked, (answer) => {
-        isLocal = answer !== undefined;
-        answered(answer);
-        isLocal = false;
-      });
+    const own = { isAnswering: false };
+    starting = own;
     baseOf(search, siblings, (base) => {
       // If the history has changed meanwhile, it is unknown which state the store has read.
-      if (isLocal && kept === member.disk.versionsOf(ref.id)) {
+      if (own.isAnswering && kept === member.disk.versionsOf(ref.id)) {
         const { primaries } = team.placement.preferenceList(ref.partition, team.buckets.settings(ref.bucket).n);
         const peers = primaries.flatMap((name) => sim.members.get(name) ?? []);
         const contexts = siblings.map(({ seen }) => seen);
@@ -39,7 +45,7 @@ export function watchBases(sim: Simulator, process: string): void {
       }
       done(base);
     });
-    kernel.query = query;
+    starting = undefined;
   };
 }
 
