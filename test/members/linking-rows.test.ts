@@ -1,7 +1,11 @@
 /** Backlinks from link columns and from the bodies of rows, among whole members. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { openKeys } from '../../main/base/engine/keys.ts';
+import { hashOfKey } from '../../main/base/formats/versions.ts';
+import { Registry } from '../../main/data/ids/registry.ts';
 import { BODY_FIELD } from '../../main/shared/merge/body-field.ts';
+import { IDS_BUCKET } from '../../p2p/index.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
@@ -91,6 +95,47 @@ test('a row that arrives before its id makes the backlinks partial', TIMEOUT, as
   await team.heal();
   await team.until(async () => assert.deepEqual(await state(), [['Pads'], undefined, undefined]));
 });
+
+test('the first backlinks after a start read no id of another record', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada']);
+  const keys = Array.from({ length: 20 }, (_, at) => `S${at}`);
+  for (const key of keys) await write(ada, `Suppliers/${key}`, {});
+  const { ids } = await ada.call('recordIds', { bucket: 'Suppliers', keys });
+  for (const [at, id] of ids.entries()) await write(ada, `Stock/P${at}`, { s: id });
+  await ada.call('setColumns', {
+    bucket: 'Stock',
+    columns: [{ field: 's', label: 'S', kind: 'link', folder: 'Suppliers' }],
+  });
+  await ada.stop();
+  await ada.start();
+  await team.pass(30_000);
+  const { mock } = t.mock.method(Registry.prototype, 'read');
+  const { backlinks: rows, partial, complete } = await ada.call('links', nameOf('Suppliers/S3'));
+  assert.deepEqual([rows, partial, complete], [[nameOf('Stock/P3')], undefined, true]);
+  assert.deepEqual([...new Set(mock.calls.map(({ arguments: [id] }) => id))], [ids[3]]);
+});
+
+for (const lost of ['entry', 'list'])
+  test(`backlinks are partial while the ${lost} of a linked id is missing`, TIMEOUT, async (t) => {
+    const { team, ada } = await formTeam(t, ['ada']);
+    await write(ada, 'Suppliers/Velo', {});
+    await write(ada, 'Suppliers/Other', {});
+    const id = await idOf(ada);
+    await write(ada, 'Stock/Pads', { s: id });
+    await ada.call('setColumns', {
+      bucket: 'Stock',
+      columns: [{ field: 's', label: 'S', kind: 'link', folder: 'Suppliers' }],
+    });
+    const isPartial = async () => (await ada.call('links', nameOf('Suppliers/Other'))).partial === true;
+    await team.pass(30_000);
+    assert.equal(await isPartial(), false);
+    const key = lost === 'entry' ? `id/${id}` : `at/${hashOfKey(nameOf('Suppliers/Velo'))}`;
+    const keys = openKeys(ada.member.backend.activeSession.engine);
+    await team.run(keys.write({ bucket: IDS_BUCKET, key, value: Buffer.from(''), contentType: 'text/plain' }));
+    assert.equal(await isPartial(), true);
+    await ada.call('deleteRecord', nameOf('Stock/Pads'));
+    assert.equal(await isPartial(), false);
+  });
 
 for (const time of ['before', 'after'])
   // @tier ci

@@ -5,38 +5,17 @@
  *     at/HASH         the ids at the key with this hash, separated by spaces
  *     of/ORIGIN/ID    empty: the id is pinned to the record with this origin
  */
-import * as v from 'valibot';
-import { IDS_BUCKET, parseDot } from '../../../p2p/index.ts';
+import { IDS_BUCKET } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { listPages } from '../../base/engine/every-key.ts';
 import { isSetUp, setUp } from '../../base/engine/internal-buckets.ts';
 import { type Keys, openKeys } from '../../base/engine/keys.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
-import { hashOfKey, storedContext, contextJsonReplacer } from '../../base/formats/versions.ts';
+import { contextJsonReplacer } from '../../base/formats/versions.ts';
 import { type MovePorts, movePortsOf, withHiddenContexts } from '../moves/ports.ts';
 import type { Sighting } from '../moves/identity.ts';
-import { isRecordId } from '../../shared/record-id.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-
-const FORMAT = 1;
-const ENTRY = 'id/';
-const LIST = 'at/';
-const PIN = 'of/';
-const stored = v.pipe(
-  v.string(),
-  v.parseJson(),
-  v.object({
-    version: v.literal(FORMAT),
-    bucket: v.string(),
-    key: v.string(),
-    context: storedContext,
-    dot: v.pipe(
-      v.string(),
-      v.check((text) => parseDot(text) !== undefined),
-    ),
-    isReplaced: v.exactOptional(v.literal(true)),
-  }),
-);
+import { ENTRY, FORMAT, listKeyOf, parseEntry, parseIdList, PIN } from './registry-format.ts';
 
 export class Registry {
   /** Reads prefer this device's copy, and their `withHidden` is always the key's whole context. */
@@ -70,8 +49,7 @@ export class Registry {
 
   /** Returns `undefined` if the id is unknown, or its entry has a later format. */
   async read(id: string): Promise<Sighting | undefined> {
-    const parsed = v.safeParse(stored, await this.#text(ENTRY + id));
-    return parsed.success ? parsed.output : undefined;
+    return parseEntry(await this.#text(ENTRY + id));
   }
 
   /** The key's list is written first, so that a move does not overlook the entry. */
@@ -86,7 +64,7 @@ export class Registry {
 
   /** The ids whose entries may name this key, in order. */
   async idsAt(name: KeyName): Promise<readonly string[]> {
-    return this.exists ? (await this.#text(LIST + hashOfKey(name))).split(' ').filter(isRecordId) : [];
+    return this.exists ? parseIdList(await this.#text(listKeyOf(name))) : [];
   }
 
   /** Adds an id to a key's list if it is missing, and then drops the ids of records that have left the key. */
@@ -95,7 +73,7 @@ export class Registry {
     if (listed.includes(id)) return;
     const ids = [id];
     for (const other of listed) if (isSameKey((await this.read(other)) ?? name, name)) ids.push(other);
-    await this.#put(LIST + hashOfKey(name), ids.sort().join(' '), 'text/plain');
+    await this.#put(listKeyOf(name), ids.sort().join(' '), 'text/plain');
   }
 
   /** Unlike a key's list, a pin is neither outdated by a move nor lost in a concurrent write. */
@@ -127,9 +105,4 @@ export class Registry {
   async #put(key: string, text: string, contentType: string): Promise<void> {
     await this.#access.write({ bucket: IDS_BUCKET, key, value: Buffer.from(text), contentType });
   }
-}
-
-/** Returns `undefined` for the other keys of the registry. */
-export function idOfEntry(key: string): string | undefined {
-  return key.startsWith(ENTRY) ? key.slice(ENTRY.length) : undefined;
 }

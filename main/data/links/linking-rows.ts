@@ -11,7 +11,7 @@ import type { KeyEngine } from '../../base/engine/steps.ts';
 
 /** The declared columns, by bucket. */
 export type Tables = ReadonlyMap<string, readonly ColumnSpec[]>;
-type IdIndex = Pick<LinkIndex, 'cellsWithIds' | 'idsInCells'>;
+type IdIndex = Pick<LinkIndex, 'cellsWithIds' | 'idsInCells' | 'unlistedIds'>;
 
 /** Omits the rows that are among `items`. `isPartial` means that the record of some id is arriving, or on offline devices. */
 export async function findLinkingRows(
@@ -62,7 +62,7 @@ export class PendingLinks {
 
   async mayLeadTo(index: IdIndex, tables: Tables, buckets: ReadonlySet<string>): Promise<boolean> {
     const ids = new Ids(this.#engine);
-    const unchecked = (await index.idsInCells()).filter((id) => !this.#listed.has(id));
+    const unchecked = (await index.unlistedIds()).filter((id) => !this.#listed.has(id));
     await eachLimit(unchecked, UNSIZED_KEYS, async (id) => {
       if ((await unlessUnreachable(ids.isListed(id))) === true) this.#listed.add(id);
     });

@@ -55,9 +55,9 @@ const OBSOLETE_MARKS = `${WITH_ME}
   WHERE person IN me AND (SELECT max(author IS NOT NULL) FROM comments c WHERE c.comment = r.comment) = 0
   UNION ALL SELECT key FROM notices JOIN keys USING (id) WHERE person IN me AND at < ?`;
 
-/** Whether these tables need the value of an internal key. */
-export function isAboutComments({ bucket, key }: KeyName): boolean {
-  return bucket === COMMENTS_BUCKET || (bucket === IDS_BUCKET && PIN.test(key));
+/** Whether the index needs the value of an internal key: a comment, or a key of the ids that comments and links name. */
+export function isAboutComments({ bucket }: KeyName): boolean {
+  return bucket === COMMENTS_BUCKET || bucket === IDS_BUCKET;
 }
 
 export class CommentTables {

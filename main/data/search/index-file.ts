@@ -34,7 +34,7 @@ import { TEXT_TABLE, TextTable } from './text-table.ts';
 import { Vocabulary, VOCABULARY_TABLES } from './vocabulary.ts';
 
 /** Increase this when the tables, the tokenization, the texts of documents or the scanning of notes change. */
-const VERSION = 19;
+const VERSION = 20;
 /** The suffix of a marker file written after an error. It triggers an integrity check at the next opening. */
 const DOUBTED = '-doubted';
 /** A transaction is committed after this many keys at the latest. */
@@ -127,6 +127,7 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
   const forget = (partition: number, { id, leaf, hash, ...name }: KeyRow): void => {
     if (isAboutComments(name)) {
       run('DELETE FROM comment_words WHERE rowid = ?', id);
+      ids.forgetListings(id);
       comments.forget(id);
     }
     run('DELETE FROM words WHERE rowid = ?', id);
@@ -177,6 +178,7 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
       ...links.columnsOf(document),
     );
     const comment = isAboutComments(document) ? comments.add(id, document) : undefined;
+    ids.addListings(id, document);
     if (comment !== undefined)
       run('INSERT INTO comment_words(rowid, text) VALUES (?, ?)', id, termsOf(comment).join(' '));
     if (values.length > 0) {
@@ -253,6 +255,7 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
     ...links.calls(),
     cellsWithIds: (targets) => ids.cellsWith(targets),
     idsInCells: () => ids.targets(),
+    unlistedIds: () => ids.unlistedTargets(),
     inbox: (names) => comments.inbox(names),
     notices: (names) => comments.notices(names),
     obsoleteMarks: (names, before) => comments.obsoleteMarks(names, before),

@@ -36,6 +36,7 @@ export function startIndex(workerData: IndexInit, onDamage: () => void): Index {
     backlinks: ask('backlinks'),
     cellsWithIds: ask('cellsWithIds'),
     idsInCells: ask('idsInCells'),
+    unlistedIds: ask('unlistedIds'),
     planRelink: ask('planRelink'),
     attachments: ask('attachments'),
     linkedFiles: ask('linkedFiles'),

@@ -90,7 +90,7 @@ export class LinkTables {
     for (const table of ['scans', 'mentions', 'aliases', 'tags']) run(`DELETE FROM ${table} WHERE id = ?`, id);
   }
 
-  calls(): Omit<LinkIndexCalls, 'cellsWithIds' | 'idsInCells'> {
+  calls(): Omit<LinkIndexCalls, 'cellsWithIds' | 'idsInCells' | 'unlistedIds'> {
     const graphWith = ({ keys, folders, bodies, buckets, rows }: Known, withDeleted = false): Graph =>
       withKnown({ ...this.#graph(withDeleted, bodies, buckets), folders, rows: rows && new LinkableRows(rows) }, keys);
     return {

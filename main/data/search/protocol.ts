@@ -138,6 +138,8 @@ export interface LinkIndexCalls {
   readonly backlinks: (name: KeyName, known: Known) => readonly KeyName[];
   readonly cellsWithIds: (ids: readonly string[]) => readonly IdCell[];
   readonly idsInCells: () => readonly string[];
+  /** The ids in cells for which `Ids.isListed` is false, according to the indexed keys of the registry. */
+  readonly unlistedIds: () => readonly string[];
   readonly planRelink: (moves: readonly Move[], known: Known) => readonly RelinkSource[];
   readonly attachments: (notes: readonly KeyName[], known: Known) => readonly (readonly KeyName[])[];
   readonly linkedFiles: (files: readonly KeyName[], without: readonly KeyName[], known: Known) => readonly KeyName[];
