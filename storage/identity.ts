@@ -27,8 +27,8 @@ export const IDENTITY_KEY = systemKey('identity');
 const ID_BYTES = 8;
 /** The prefix of a file whose name records the number of an open that could not write its identity. */
 const BOOT_FILE = 'ringleaf-boot-';
-/** A new store has no keys, and writes always maintain the index of the Trash. */
-const NEW_INDEXES: CompleteIndexes = { live: [], trash: true };
+/** A new store has no keys, and writes always maintain the indexes of the Trash and of files. */
+const NEW_INDEXES: CompleteIndexes = { live: [], trash: true, filesExcept: [] };
 
 /** The identity row. */
 export interface SavedIdentity {

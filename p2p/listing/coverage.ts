@@ -14,6 +14,7 @@ import {
 } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
+import { mayHoldFile } from '../causality/file-keys.ts';
 import type { ConflictsQuery, Narrowing } from '../ports.ts';
 import { absentOwners, demotedOwners } from '../quorum/absent-owners.ts';
 import { quorumSize } from '../quorum/quorum-size.ts';
@@ -47,6 +48,8 @@ export interface ListRequest {
   readonly withDigest?: boolean | undefined;
   /** With `withDeleted`: keys that cannot have a record in the Trash may be omitted. */
   readonly forTrash?: boolean | undefined;
+  /** Without `withDeleted`: lists only the keys that may hold a file. */
+  readonly forFiles?: boolean | undefined;
 }
 
 export interface CoverageParts {
@@ -105,7 +108,7 @@ export class Coverage {
       after: after === undefined ? undefined : { bucket, key: after },
       limit,
       belongs: ({ entry }) => entry.key.startsWith(prefix),
-      isWanted: ({ entry }) => withDeleted || entry.live > 0,
+      isWanted: ({ entry }) => withDeleted || (request.forFiles === true ? mayHoldFile(entry) : entry.live > 0),
       isOpen: ({ entry }) => entry.siblings > 1 && this.#team.isLatestOnly(bucket),
       // If a peer has to help out, a key that only the peer lists may be deleted here.
       mustBeOnAllOwners: liveOnly,
@@ -360,7 +363,7 @@ function goesOn(after: BucketName | undefined, page: readonly BucketName[]): boo
   return last !== undefined && (after === undefined || compareText(last, after) > 0);
 }
 
-function narrowingOf({ withDeleted, forTrash = false }: ListRequest): Narrowing | undefined {
-  if (!withDeleted) return 'live';
+function narrowingOf({ withDeleted, forTrash = false, forFiles = false }: ListRequest): Narrowing | undefined {
+  if (!withDeleted) return forFiles ? 'files' : 'live';
   return forTrash ? 'trash' : undefined;
 }

@@ -1,7 +1,7 @@
 /**
  * Lists a page without reading the keys that it would not show. It takes up to three scans (`range-scan.ts`):
  *
- *     all rows     a list of live keys begins as usual, and usually ends here
+ *     all rows     a list of live keys or files begins as usual, and ends here unless it skips many keys
  *     narrowed     each member omits the keys that it knows to be unwanted
  *     found keys   each member sends its rows of those keys, whatever they are
  *
@@ -21,7 +21,7 @@ export interface Narrower {
   readonly isUnderstood: () => boolean;
 }
 
-/** Reading fewer tombstones costs less than the further scans. */
+/** Reading fewer unwanted keys costs less than the further scans. */
 const SKIPPED_MIN = 64;
 
 export function scanNarrowed(narrower: Narrower, request: ScanRequest, narrowTo: Narrowing): void {

@@ -402,13 +402,12 @@ export class ClientRequests {
       partition,
       withDigest,
       forTrash,
+      forFiles,
     }: CommandOf<'list'>,
     respond: (outcome: Outcome) => void,
   ): void {
-    this.#parts.coverage.list(
-      { bucket, prefix, after, limit, withDeleted, isThorough, isHere, ownCopy, partition, withDigest, forTrash },
-      respond,
-    );
+    const range = { bucket, prefix, after, limit, withDeleted, forTrash, forFiles };
+    this.#parts.coverage.list({ ...range, isThorough, isHere, ownCopy, partition, withDigest }, respond);
   }
 
   #get(command: CommandOf<'get'>, respond: (outcome: Outcome) => void): void {

@@ -8,6 +8,7 @@
  *   c bucket \0 key                                     a copy of the index row while the key has siblings
  *   a bucket \0 key                                     marks a live key of some buckets (`rows/key-indexes.ts`)
  *   t bucket \0 key                                     marks a key that may have a record in the Trash
+ *   b bucket \0 key                                     marks a key that may hold a file
  *   h target \0 bucket \0 key                           a hint for an offline member
  *   w bucket \0 key                                     the list of earlier versions, oldest first
  *   v bucket \0 key \0 slot:2                           one earlier version; slots are reused
@@ -87,11 +88,12 @@ export function leafRowsRange(partition: PartitionId): KeyRange {
 export const indexKey = (id: string): Buffer => Buffer.from(`i${id}`);
 export const liveKey = (id: string): Buffer => Buffer.from(`a${id}`);
 export const trashKey = (id: string): Buffer => Buffer.from(`t${id}`);
+export const fileMarkKey = (id: string): Buffer => Buffer.from(`b${id}`);
 export const deletionKey = (id: string): Buffer => Buffer.from(`d${id}`);
 export const conflictKey = (id: string): Buffer => Buffer.from(`c${id}`);
 
-/** The index rows (`i`), conflict rows (`c`) or marks (`a`, `t`) of a bucket whose keys start with `prefix`. */
-export function rowsRange(family: 'i' | 'c' | 'a' | 't', bucket: string, prefix: string): KeyRange {
+/** The index rows (`i`), conflict rows (`c`) or marks (`a`, `t`, `b`) of a bucket whose keys start with `prefix`. */
+export function rowsRange(family: 'i' | 'c' | 'a' | 't' | 'b', bucket: string, prefix: string): KeyRange {
   return prefixRange(Buffer.from(`${family}${bucket}\0${prefix}`));
 }
 
@@ -100,7 +102,7 @@ export function bucketsRange(prefix: string): KeyRange {
   return prefixRange(Buffer.from(`i${prefix}`));
 }
 
-export function familyRange(family: 'i' | 'c' | 'd' | 'o' | 'p' | 'h' | 'w' | 'l' | 'f' | 't'): KeyRange {
+export function familyRange(family: 'i' | 'c' | 'd' | 'o' | 'p' | 'h' | 'w' | 'l' | 'f' | 't' | 'b'): KeyRange {
   return prefixRange(Buffer.from(family));
 }
 

@@ -1,10 +1,12 @@
 /**
- * Two indexes that let a listing skip the keys that it would not show.
+ * Three indexes that let a listing skip the keys that it would not show.
  *
  *     live    the live keys of a bucket. A bucket gets it when a listing meets many tombstones, so writes to other
  *             buckets pay nothing.
  *     trash   the keys of all user buckets that may have a record in the Trash, less the emptied ones without earlier
  *             versions. Other keys have no row.
+ *     files   the keys of user buckets that may hold a file. A bucket that gets many untyped values drops out, so that
+ *             a program's plain puts write no further row.
  *
  * Invariant: a complete index has a row for each of its keys. Further rows are harmless. A build first deletes the old
  * rows and then reads the keys, while writes maintain the index, so it needs no lock.
@@ -15,7 +17,8 @@
 import { performance } from 'node:perf_hooks';
 import { setTimeout } from 'node:timers/promises';
 import { isInternalBucket } from '../../p2p/buckets.ts';
-import type { EmptiedDeletion, IndexEntry, ListQuery, Mutation, Narrowing } from '../../p2p/ports.ts';
+import type { EmptiedDeletion, IndexEntry, KeySummary, ListQuery, Mutation, Narrowing } from '../../p2p/ports.ts';
+import { mayHoldFile } from '../../p2p/causality/file-keys.ts';
 import { mayBeInTrash } from '../../p2p/causality/stays.ts';
 import type { BucketName, KeyRef } from '../../p2p/types.ts';
 import * as keyspace from '../base/keyspace.ts';
@@ -27,6 +30,8 @@ import { asEmptiedNote, decodeSummary, isEmptiedNote, payloadManifest, payloadOb
 export interface CompleteIndexes {
   readonly live: readonly BucketName[];
   readonly trash: boolean;
+  /** The buckets that the index of files omits. Absent if that index is incomplete. */
+  readonly filesExcept?: readonly BucketName[];
 }
 
 /** A shorter scan is not worth an index. */
@@ -34,8 +39,14 @@ export const INDEXED_FROM_ROWS = 64;
 const CHUNK_ROWS = 256;
 /** The rows that a build reads between two pauses, which take a few milliseconds. */
 const SLICE_ROWS = 1_024;
-/** Names the index of the Trash. The others have their bucket's name, which is never empty. */
+/** A live index has its bucket's name, which is never empty and has no control character. */
 const TRASH = '';
+const FILES = '\0';
+const FAMILIES = { live: 'a', trash: 't', files: 'b' } as const;
+/** The types of a value that was put without one. It counts as a file. */
+const UNTYPED: readonly string[] = ['', 'application/octet-stream'];
+/** A bucket that gets this many untyped values in one run leaves the index of files, until that is next rebuilt. */
+export const UNTYPED_MAX = 256;
 
 type ObjectMutation = Extract<Mutation, { readonly kind: 'object' }>;
 type RowOf = (key: Buffer, payload: Buffer | undefined) => Operation | undefined;
@@ -47,17 +58,26 @@ export class KeyIndexes {
   /** By index, the value of `#faults` for which it is complete. Writes maintain every live index in this map. */
   readonly #completeAt = new Map<string, number | undefined>();
   readonly #pending = new Set<string>();
+  /** By bucket, the untyped values that were indexed in this run. */
+  readonly #untyped = new Map<BucketName, number>();
   #builds = Promise.resolve();
 
   constructor(database: Database, complete: CompleteIndexes | undefined) {
     this.#database = database;
     for (const bucket of complete?.live ?? []) this.#completeAt.set(bucket, this.#faults);
     if (complete?.trash === true) this.#completeAt.set(TRASH, this.#faults);
+    if (complete?.filesExcept !== undefined) this.#completeAt.set(FILES, this.#faults);
+    for (const bucket of complete?.filesExcept ?? []) this.#untyped.set(bucket, UNTYPED_MAX);
   }
 
   get complete(): CompleteIndexes {
     const names = [...this.#completeAt.keys()].filter((name) => this.#isComplete(name));
-    return { live: names.filter((name) => name !== TRASH), trash: names.includes(TRASH) };
+    const filesExcept = [...this.#untyped.keys()].filter((bucket) => !this.#indexesFilesOf(bucket));
+    return {
+      live: names.filter((name) => name !== TRASH && name !== FILES),
+      trash: names.includes(TRASH),
+      ...(names.includes(FILES) && { filesExcept }),
+    };
   }
 
   /** Grows whenever rows may have been lost. */
@@ -68,11 +88,12 @@ export class KeyIndexes {
   /** Returns `undefined` if the index is incomplete, and the caller has to scan the bucket. */
   async list(index: Narrowing, { bucket, prefix, after, limit }: ListQuery): Promise<IndexEntry[] | undefined> {
     const isLive = index === 'live';
-    if (!this.#isComplete(isLive ? bucket : TRASH) || (!isLive && isInternalBucket(bucket)) || limit <= 0)
+    if (!this.#isComplete(nameOf(index, bucket)) || (!isLive && isInternalBucket(bucket)) || limit <= 0)
       return undefined;
+    if (index === 'files' && !this.#indexesFilesOf(bucket)) return undefined;
     const faults = this.#faults;
     const entries: IndexEntry[] = [];
-    const family = isLive ? 'a' : 't';
+    const family = FAMILIES[index];
     const from = after === undefined ? undefined : Buffer.from(`${family}${bucket}\0${after}`);
     const range = keyspace.startAfter(keyspace.rowsRange(family, bucket, prefix), from);
     await this.#database.walk(range, Math.min(limit, CHUNK_ROWS), (key) => {
@@ -88,7 +109,7 @@ export class KeyIndexes {
 
   /** Builds in the background, one index at a time. If that fails, as on a full disk, the next request starts over. */
   requestBuild(index: Narrowing, bucket: BucketName): void {
-    const name = index === 'live' ? bucket : TRASH;
+    const name = nameOf(index, bucket);
     if (this.#pending.has(name) || this.#isComplete(name)) return;
     this.#pending.add(name);
     this.#builds = this.#builds
@@ -97,7 +118,7 @@ export class KeyIndexes {
       .finally(() => this.#pending.delete(name));
   }
 
-  /** A key that had siblings has a row in the index of the Trash, and one that was deleted may have one. */
+  /** A key that had siblings is in the indexes of the Trash and of files. One that was deleted may be in the first. */
   addObject(
     batch: Operation[],
     from: ObjectMutation,
@@ -109,11 +130,15 @@ export class KeyIndexes {
     if (isInternalBucket(bucket) || (was.inConflict && from.summary.siblings > 1)) return;
     if (mayBeInTrash(from.object, isLive)) batch.push(putOperation(keyspace.trashKey(id)));
     else if (was.inConflict || was.deleted) batch.push(deleteOperation(keyspace.trashKey(id)));
+    // A file that is overwritten with text keeps its row, so that a put of text need not delete one.
+    if (this.#admitFile(bucket, from.summary)) batch.push(putOperation(keyspace.fileMarkKey(id)));
+    else if (was.inConflict || !isLive) batch.push(deleteOperation(keyspace.fileMarkKey(id)));
   }
 
   /** Also deletes the rows of incomplete indexes, which would keep the key's name. */
   addDrop(batch: Operation[], { id }: KeyRef): void {
-    batch.push(deleteOperation(keyspace.liveKey(id)), deleteOperation(keyspace.trashKey(id)));
+    for (const keyOf of [keyspace.liveKey, keyspace.trashKey, keyspace.fileMarkKey])
+      batch.push(deleteOperation(keyOf(id)));
   }
 
   /** Also notes the emptying in the key's deletion mark, for later builds. Each further write replaces that mark. */
@@ -133,6 +158,17 @@ export class KeyIndexes {
     if (row !== undefined && decodeSummary(row).live === 0) batch.push(putOperation(keyspace.trashKey(id)));
   }
 
+  /** Whether the key gets a row in the index of files. Counts it if it is untyped. */
+  #admitFile(bucket: BucketName, summary: KeySummary): boolean {
+    if (!mayHoldFile(summary) || !this.#indexesFilesOf(bucket)) return false;
+    if (UNTYPED.includes(summary.contentType)) this.#untyped.set(bucket, (this.#untyped.get(bucket) ?? 0) + 1);
+    return true;
+  }
+
+  #indexesFilesOf(bucket: BucketName): boolean {
+    return (this.#untyped.get(bucket) ?? 0) < UNTYPED_MAX;
+  }
+
   #hasVersions(id: KeyRef['id']): boolean {
     return this.#database.find(keyspace.marksKey(id)) !== undefined;
   }
@@ -144,11 +180,15 @@ export class KeyIndexes {
   async #build(name: string): Promise<void> {
     const faults = this.#faults;
     this.#completeAt.set(name, undefined);
+    if (name === FILES) this.#untyped.clear();
     // Waits for a batch that was built before the index was maintained.
     await this.write([NO_ROW]);
     if (name === TRASH) {
       await this.#writeForEach(keyspace.familyRange('t'), deleteOperation);
       await this.#writeForEach(keyspace.familyRange('o'), (key, payload) => this.#trashRowOf(key, payload));
+    } else if (name === FILES) {
+      await this.#writeForEach(keyspace.familyRange('b'), deleteOperation);
+      await this.#writeForEach(keyspace.familyRange('i'), (key, payload) => this.#fileRowOf(key, payload));
     } else {
       await this.#writeForEach(keyspace.rowsRange('a', name, ''), deleteOperation);
       await this.#writeForEach(keyspace.rowsRange('i', name, ''), liveRowOf);
@@ -165,6 +205,13 @@ export class KeyIndexes {
     const note = this.#database.get(keyspace.deletionKey(ref.id));
     const isEmptied = note !== undefined && isEmptiedNote(note) && !this.#hasVersions(ref.id);
     return isEmptied ? undefined : putOperation(keyspace.trashKey(ref.id));
+  }
+
+  #fileRowOf(key: Buffer, payload: Buffer | undefined): Operation | undefined {
+    const bucket = keyspace.parseRowKey(key)?.bucket;
+    if (bucket === undefined || isInternalBucket(bucket)) return undefined;
+    const isFile = payload === undefined || this.#admitFile(bucket, decodeSummary(payload));
+    return isFile ? putOperation(keyspace.fileMarkKey(key.toString('utf8', 1))) : undefined;
   }
 
   /** Pauses after each slice for as long as reading it took. @throws once the store is closed. */
@@ -186,6 +233,10 @@ export class KeyIndexes {
       if (read === SLICE_ROWS) await setTimeout(tookMs, undefined, { ref: false });
     }
   }
+}
+
+function nameOf(index: Narrowing, bucket: BucketName): string {
+  return { live: bucket, trash: TRASH, files: FILES }[index];
 }
 
 const liveRowOf: RowOf = (key, payload) =>

@@ -102,6 +102,16 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       assert.ok((await list({ narrowTo: 'trash' })).includes('b'));
     });
 
+    it('omits no file and no key with siblings from a list that is narrowed to files', async () => {
+      const summaries = { a: { contentType: 'image/png' }, b: {}, c: { live: 2, siblings: 2 }, d: { contentType: '' } };
+      await store.commit(Object.entries(summaries).map(([key, one]) => objectMutation(keyRef('files', key), key, one)));
+      const listed = await store.list({ ...ALL, bucket: 'files', narrowTo: 'files' });
+      assert.deepEqual(
+        listed.map(({ key }) => key).filter((key) => key !== 'b'),
+        ['a', 'c', 'd'],
+      );
+    });
+
     it('keeps buckets with similar names apart', async () => {
       await store.commit([objectMutation(keyRef('ab', 'x'), '1'), objectMutation(keyRef('abc', 'y'), '2')]);
       assert.deepEqual(

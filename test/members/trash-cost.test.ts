@@ -1,16 +1,41 @@
 // @tier ci
-/** Counts the rows that real stores read for a list and for the Trash, while a member stays away. */
+/** Counts the rows that real stores read for a list, the Trash and Disk space. */
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test, type TestContext } from 'node:test';
+import { KEYS_LIMIT_MAX } from '../../main/base/formats/schemas.ts';
 import { Database } from '../../storage/level/database.ts';
 import { soon } from '../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../patience.ts';
 import { withDiskStores } from './disk-stores.ts';
 import { loadRelease } from './releases.ts';
-import { formTeam } from './virtual-team.ts';
+import { type Device, formTeam } from './virtual-team.ts';
 
 const bucket = 'shop';
 const KEYS = 200;
+
+const filesOf = async (device: Device) => (await device.call('space', {})).largest.map(({ key }) => key).sort();
+
+/** Collects the numbered keys of the bucket whose rows any store reads. */
+function watchReads(t: TestContext): Set<string> {
+  const rows = new Set<string>();
+  const note = (key: Buffer): void => {
+    const name = /shop\0(.+\/\d+)/.exec(key.toString('latin1'))?.[1];
+    if (name !== undefined) rows.add(name);
+  };
+  const [walk, find] = [Reflect.get(Database.prototype, 'walk'), Reflect.get(Database.prototype, 'find')];
+  t.mock.method(Database.prototype, 'find', function (this: Database, key: Buffer) {
+    note(key);
+    return find.call(this, key);
+  });
+  t.mock.method(
+    Database.prototype,
+    'walk',
+    function (this: Database, ...[range, chunk, visit]: Parameters<typeof walk>) {
+      return walk.call(this, range, chunk, (key, row) => (note(key), visit(key, row)));
+    },
+  );
+  return rows;
+}
 
 test('CQ-173 the Trash and a list read no live, deleted or emptied key that they omit', TIMEOUT, async (t) => {
   const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo'], { adapt: withDiskStores });
@@ -33,24 +58,7 @@ test('CQ-173 the Trash and a list read no live, deleted or emptied key that they
   await team.run(save('old/reused', 'another'));
   await team.pass(30_000);
 
-  const rows = new Set<string>();
-  const note = (key: Buffer): void => {
-    const name = /shop\0(.+\/\d+)/.exec(key.toString('latin1'))?.[1];
-    if (name !== undefined) rows.add(name);
-  };
-  const [walk, find] = [Reflect.get(Database.prototype, 'walk'), Reflect.get(Database.prototype, 'find')];
-  t.mock.method(Database.prototype, 'find', function (this: Database, key: Buffer) {
-    note(key);
-    return find.call(this, key);
-  });
-  t.mock.method(
-    Database.prototype,
-    'walk',
-    function (this: Database, ...[range, chunk, visit]: Parameters<typeof walk>) {
-      return walk.call(this, range, chunk, (key, row) => (note(key), visit(key, row)));
-    },
-  );
-
+  const rows = watchReads(t);
   for (const device of [ada, ben]) {
     // The first listing asks the peers which messages they understand.
     await device.call('trashItems', { bucket });
@@ -75,8 +83,31 @@ test('CQ-173 the Trash and a list read no live, deleted or emptied key that they
   });
 });
 
+test('Disk space reads no row beyond the first page of a folder', TIMEOUT, async (t) => {
+  const { team, ada, ben } = await formTeam(t, ['ada', 'ben'], { adapt: withDiskStores });
+  const save = (key: string, contentType: string) =>
+    ada.member.dispatch.call('put', { bucket, key, value: '{}', encoding: 'utf8', contentType });
+  await ada.call('beginBucket', { bucket });
+  for (let from = 0; from < KEYS_LIMIT_MAX + KEYS; from += 20)
+    await team.run(
+      Promise.all(Array.from({ length: 20 }, (_, at) => save(`row/${10_000 + from + at}`, 'application/json'))),
+    );
+  for (const key of ['a.png', 'z.png', 'z.gone']) await team.run(save(key, 'image/png'));
+  await ada.call('deleteRecord', { bucket, key: 'z.gone' });
+  await team.pass(30_000);
+
+  const rows = watchReads(t);
+  for (const device of [ada, ben]) {
+    // The first listing asks the peers which messages they understand.
+    await device.call('trashItems', { bucket });
+    rows.clear();
+    assert.deepEqual(await filesOf(device), ['a.png', 'z.png']);
+    assert.ok(rows.size < KEYS_LIMIT_MAX + KEYS / 2, `${rows.size} keys`);
+  }
+});
+
 // @needs history
-test('CQ-172 lists and the Trash are whole beside a member of 0.5', TIMEOUT, async (t) => {
+test('CQ-172 lists, the Trash and Disk space are whole beside a member of 0.5', TIMEOUT, async (t) => {
   const release = await loadRelease('b5f3b76e');
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
   await ben.stop();
@@ -87,7 +118,12 @@ test('CQ-172 lists and the Trash are whole beside a member of 0.5', TIMEOUT, asy
   for (const key of keys)
     await ada.call('put', { bucket, key, value: 'text', encoding: 'utf8', contentType: 'text/plain' });
   for (const key of keys.slice(0, -1)) await ada.call('deleteRecord', { bucket, key });
+  for (const key of [...keys, 'z.png']) {
+    const contentType = key === 'z.png' ? 'image/png' : 'text/plain';
+    await ada.call('put', { bucket: 'files', key, value: 'text', encoding: 'utf8', contentType });
+  }
   for (const device of [ada, ben, ada]) {
+    assert.deepEqual(await filesOf(device), ['z.png']);
     const page = await device.call('keys', { bucket, limit: 70 });
     assert.deepEqual(
       [page.keys.map(({ key }) => key), page.partial, page.maybeStale],

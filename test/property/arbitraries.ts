@@ -269,7 +269,7 @@ const fields: { readonly [K in MessageKind]: fc.Arbitrary<Omit<MessageOf<K>, 'ki
       prefix: key,
       after: optional(key),
       limit: fc.nat(1_000),
-      narrowTo: optional(fc.constantFrom('live', 'trash')),
+      narrowTo: optional(fc.constantFrom('live', 'trash', 'files')),
       keys: optional(list(key)),
     },
     plain,

@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
+import { isFile } from '../../main/shared/content-type.ts';
+import { mayHoldFile } from '../../p2p/causality/file-keys.ts';
 import type { Command, ListOutcome } from '../../p2p/kernel/commands.ts';
 import type { IndexEntry } from '../../p2p/ports.ts';
 import { makeRow, writtenOver } from '../sim/disk/row-store.ts';
@@ -50,12 +52,25 @@ for (const members of [1, 3, 6])
     }
   });
 
+test('the engine and the member agree on the content types of files', () => {
+  const { entry } = makeRow(BUCKET, 'key', PARTITIONS);
+  const words = ['application/json', 'text/Markdown', 'text/plain', 'image/png', '+json', ';', ' ', 'x'];
+  fc.assert(
+    fc.property(fc.string({ unit: fc.constantFrom(...words), maxLength: 4 }), (contentType) => {
+      assert.equal(mayHoldFile({ ...entry, contentType }), isFile(contentType));
+    }),
+    { numRuns: 2_000 },
+  );
+});
+
 test('CQ-172 a stale owner or fallback changes nothing that a list of all rows shows', () => {
+  const type = fc.constantFrom('text/plain', 'image/png');
   /** Each member has the key's old state, its new one, or its usual share of the new one. */
   const change = fc.record({
     index: fc.nat(299),
     was: fc.nat(2),
     live: fc.nat(1),
+    types: fc.tuple(type, type),
     copies: fc.array(fc.constantFrom('old', 'new', 'usual'), { minLength: 6, maxLength: 6 }),
   });
   const changes = fc.uniqueArray(change, { selector: ({ index }) => index, minLength: 5, maxLength: 30 });
@@ -70,9 +85,9 @@ test('CQ-172 a stale owner or fallback changes nothing that a list of all rows s
         let calls = 0;
         listPeers.accepts = () => (calls += 1) % 7 !== 0;
       }
-      for (const { index, was, live, copies } of all) {
-        const old = makeRow(BUCKET, nameOf(index), PARTITIONS, was);
-        const now = writtenOver(old, live);
+      for (const { index, was, live, types, copies } of all) {
+        const old = makeRow(BUCKET, nameOf(index), PARTITIONS, was, types[0]);
+        const now = writtenOver(old, live, types[1]);
         team.put(now);
         for (const [at, name] of team.names.entries())
           if (copies[at] !== 'usual') team.store(name).put(copies[at] === 'old' ? old : now);
@@ -83,6 +98,7 @@ test('CQ-172 a stale owner or fallback changes nothing that a list of all rows s
         listAll(team, { limit: rows }).entries,
         entries.filter(({ live }) => live > 0),
       );
+      assert.deepEqual(listAll(team, { limit: rows, forFiles: true }).entries, entries.filter(mayHoldFile));
       assert.deepEqual(deleted(listAll(team, { withDeleted: true, forTrash: true }).entries), deleted(entries));
     }),
     { numRuns: 20 },

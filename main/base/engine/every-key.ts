@@ -15,6 +15,8 @@ export interface Walk<T> {
   readonly withDeleted: boolean;
   /** Keys that cannot have a record in the Trash may be omitted. */
   readonly forTrash?: boolean;
+  /** Without `withDeleted`: omits the keys whose only value is a note, checklist or record. */
+  readonly forFiles?: boolean;
   /** Continues even if too few owners reply to guarantee a complete list. */
   readonly acceptsStale: boolean;
   /** If true, fail when some keys may exist only on offline devices. */
@@ -65,7 +67,11 @@ export async function* listIndexPages(
   const { bucket, prefix = '', withDeleted, acceptsStale, requiresAllOwners, onAway, only = () => true } = walk;
   const execute = requiresAllOwners ? executeRequiringAllOwners : executeWithRetry;
   const sources = walk.isHere === true ? { isHere: true } : { isThorough: true };
-  const range = { bucket, prefix, withDeleted, ...sources, ...(walk.forTrash === true && { forTrash: true }) };
+  const narrowing = {
+    ...(walk.forTrash === true && { forTrash: true }),
+    ...(walk.forFiles === true && { forFiles: true }),
+  };
+  const range = { bucket, prefix, withDeleted, ...sources, ...narrowing };
   for await (const page of listPages(engine, range, execute)) {
     if (!acceptsStale) requireCompleteListing(page.partial, page.isMaybeStale, page.away);
     onAway?.(page);

@@ -30,7 +30,7 @@ export class FolderQuota {
   async usage(bucket: string): Promise<FolderFiles> {
     return {
       bucket,
-      ...(await this.#sumBucketSizes({ bucket, key: '' })),
+      ...(await this.#sumBucketSizes({ bucket, key: '' }, false)),
       bytesMax: await this.#readQuotaLimit(bucket),
     };
   }
@@ -53,7 +53,7 @@ export class FolderQuota {
   async mustFit(name: KeyName, size: number): Promise<number> {
     const bytesMax = await this.#readQuotaLimit(name.bucket, PROMPT);
     if (bytesMax === null) return Infinity;
-    const room = Math.max(0, bytesMax - (await this.#sumBucketSizes(name)).bytes);
+    const room = Math.max(0, bytesMax - (await this.#sumBucketSizes(name, true)).bytes);
     if (size > room)
       throw new ApiError(
         'VALUE_TOO_LARGE',
@@ -71,10 +71,13 @@ export class FolderQuota {
     return parseOrNull(LIMIT, (await this.#parts.reachableNote(noteOf(bucket), reach))?.facts)?.bytesMax ?? null;
   }
 
-  /** Sums the sizes of the bucket's values, except the one under `key`. */
-  async #sumBucketSizes({ bucket, key: but }: KeyName): Promise<Pick<FolderFiles, 'bytes' | 'totalBytes'>> {
+  /** Sums the sizes of the bucket's values, except the one under `key`. With `forFiles`, only `bytes` is complete. */
+  async #sumBucketSizes(
+    { bucket, key: but }: KeyName,
+    forFiles: boolean,
+  ): Promise<Pick<FolderFiles, 'bytes' | 'totalBytes'>> {
     const sizes = { bytes: 0, totalBytes: 0 };
-    for await (const { entries } of listPages(this.#engine, { bucket, prefix: '' }))
+    for await (const { entries } of listPages(this.#engine, { bucket, prefix: '', forFiles }))
       for (const { contentType, size } of entries.filter(({ key }) => key !== but)) {
         const file = fileFactsOf(contentType);
         sizes.bytes += file?.size ?? 0;

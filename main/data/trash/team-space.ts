@@ -45,7 +45,7 @@ export async function teamSpace(engine: Engine, isEmptied: IsEmptied): Promise<O
       );
       return { current: footprintOf(siblings), earlier: footprintOf(versions) };
     };
-    const walk = { bucket, withDeleted: false, acceptsStale: true, requiresAllOwners: false };
+    const walk = { bucket, withDeleted: false, forFiles: true, acceptsStale: true, requiresAllOwners: false };
     for await (const { found: file } of everyKey(engine, { ...walk, onAway, only, read, readsHistory: true }))
       for (const use of ['current', 'earlier'] as const) found.push({ bucket, use, footprint: file[use] });
     for (const { footprint } of await trashItems(engine, isEmptied, { bucket }, onAway)) {

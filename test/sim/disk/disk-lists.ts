@@ -1,7 +1,8 @@
 /** The listings of the Store port, over the objects of a simulated disk. */
 import { compareText } from '../../../p2p/bytes/text-order.ts';
 import type { StoreAnswer, StoreQuery } from '../../../p2p/kernel/events.ts';
-import type { IndexEntry } from '../../../p2p/ports.ts';
+import type { IndexEntry, KeySummary } from '../../../p2p/ports.ts';
+import { mayHoldFile } from '../../../p2p/causality/file-keys.ts';
 import { mayBeInTrash } from '../../../p2p/causality/stays.ts';
 import type { StoredObject } from './disk-image.ts';
 
@@ -17,7 +18,7 @@ export function listOf(objects: readonly StoredObject[], query: ListQuery): read
       ({ ref, summary }) =>
         ref.bucket === bucket && ref.key.startsWith(prefix) && (!conflictsOnly || summary.siblings > 1),
     )
-    .filter(({ ref, summary, bytes }) => isSelected(ref.key, summary.live, bytes))
+    .filter(({ ref, summary, bytes }) => isSelected(ref.key, summary, bytes))
     .map(rowOf)
     .filter(({ key }) => after === undefined || compareText(key, after) > 0)
     .sort((a, b) => compareText(a.key, b.key))
@@ -27,10 +28,11 @@ export function listOf(objects: readonly StoredObject[], query: ListQuery): read
 /** Selects as a store does whose indexes are complete. */
 export function selectionOf({ liveOnly = false, narrowTo, keys }: ListQuery) {
   const named = keys && new Set(keys);
-  return (key: string, live: number, object: Uint8Array): boolean => {
-    if (live === 0 && liveOnly) return false;
+  return (key: string, summary: KeySummary, object: Uint8Array): boolean => {
+    if (summary.live === 0 && liveOnly) return false;
     if (named !== undefined) return named.has(key);
-    return narrowTo === 'trash' ? mayBeInTrash(object) : narrowTo === undefined || live > 0;
+    if (narrowTo === 'files') return mayHoldFile(summary);
+    return narrowTo === 'trash' ? mayBeInTrash(object) : narrowTo === undefined || summary.live > 0;
   };
 }
 

@@ -67,7 +67,7 @@ export class RowStore {
         const rows =
           (query.narrowTo ?? query.keys) === undefined
             ? this.#sorted()
-            : this.#sorted().filter(({ entry, object }) => isSelected(entry.key, entry.live, object));
+            : this.#sorted().filter(({ entry, object }) => isSelected(entry.key, entry, object));
         return {
           kind: 'list',
           entries: this.#page(rows, { bucket, ...from, limit, isMine }).map(({ entry }) => entry),
@@ -165,18 +165,18 @@ function named({ ref, entry }: Row): NamedEntry {
 }
 
 /** Creates the row of a new key. @param live The number of concurrent values; 0 for a deletion. */
-export function makeRow(bucket: string, key: string, partitions: number, live = 1): Row {
-  return rowOf(keyRef(bucket, key, partitions), EMPTY_OBJECT, 1, live);
+export function makeRow(bucket: string, key: string, partitions: number, live = 1, contentType?: string): Row {
+  return rowOf(keyRef(bucket, key, partitions), EMPTY_OBJECT, 1, live, contentType);
 }
 
 /** Overwrites a row with a write that has seen all of it but has an earlier timestamp. */
-export function writtenOver({ ref, object, entry }: Row, live = 1): Row {
-  return rowOf(ref, decodeObject(object), 1 - entry.writtenAt, live);
+export function writtenOver({ ref, object, entry }: Row, live = 1, contentType?: string): Row {
+  return rowOf(ref, decodeObject(object), 1 - entry.writtenAt, live, contentType);
 }
 
-function rowOf(ref: KeyRef, before: KeyObject, version: number, live: number): Row {
+function rowOf(ref: KeyRef, before: KeyObject, version: number, live: number, contentType = 'text/plain'): Row {
   const sibling = {
-    contentType: 'text/plain',
+    contentType,
     writtenBy: 'm1',
     writtenAt: -version,
     writeId: '',

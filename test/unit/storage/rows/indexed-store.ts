@@ -17,20 +17,25 @@ export const DELETED_AT = 7;
 export const refOf = (key: string) => keyRef(BUCKET, key, 8);
 export const keysFrom = (first: number, count: number) => Array.from({ length: count }, (_, at) => `k${first + at}`);
 
-type State = 'live' | 'deleted' | 'moved' | 'reused';
+type State = 'live' | 'deleted' | 'moved' | 'reused' | 'file' | 'untyped';
+const TYPES: Partial<Record<State, string>> = {
+  moved: MOVED_TYPE,
+  file: 'image/png',
+  untyped: 'application/octet-stream',
+};
 const MARKS: Partial<Record<State, string>> = { moved: '@x>', reused: '@x' };
 
 /** The mutations that the engine commits for such a write. */
 export function writeOf(key: string, state: State, wasDeleted = false): readonly Mutation[] {
   const [ref, mark] = [refOf(key), MARKS[state]];
-  const isLive = state === 'live' || state === 'reused';
+  const isLive = state !== 'deleted' && state !== 'moved';
   const { object } = applyWrite(
     EMPTY_OBJECT,
     { upper: new Map(mark === undefined ? [] : [[mark, 1]]), except: [] },
     {
       dot: { actor: 'AAAAAAAAAAA', counter: 1 },
       value: isLive ? new Uint8Array(100) : undefined,
-      contentType: state === 'moved' ? MOVED_TYPE : '',
+      contentType: TYPES[state] ?? 'text/plain',
       writtenBy: 'ada',
       writtenAt: DELETED_AT,
       writeId: '',

@@ -4,6 +4,7 @@ import { ClassicLevel } from 'classic-level';
 import { liveKey, trashKey } from '../../../../storage/base/keyspace.ts';
 import { openStore, type StoreOptions } from '../../../../storage/index.ts';
 import { Database } from '../../../../storage/level/database.ts';
+import { UNTYPED_MAX } from '../../../../storage/rows/key-indexes.ts';
 import { FORMATS } from '../../../contract/store-formats.ts';
 import { version } from '../../../contract/store-samples.ts';
 import { copyStore } from '../copy-store.ts';
@@ -65,7 +66,41 @@ for (const { name, key, codec } of FORMATS) {
     const { mock } = t.mock.method(Database.prototype, 'write');
     await write(['new'], 'live');
     const families = mock.calls.flatMap(({ arguments: [rows] }) => rows.map((row) => row.key.toString('latin1', 0, 1)));
-    assert.deepEqual([families.includes('i'), families.includes('a'), families.includes('t')], [true, false, false]);
+    assert.deepEqual(
+      ['i', 'a', 't', 'b'].filter((family) => families.includes(family)),
+      ['i'],
+    );
+  });
+
+  test(`listing files reads no other key, also after a restart or a crash (${name})`, async (t) => {
+    const { dir, list, write, reopen } = await indexedStore(t, (at) => openStore({ dir: at, key }));
+    await write(keysFrom(100, 200), 'live');
+    await write(['deleted', 'file'], 'file');
+    await write(['untyped'], 'untyped');
+    await write(['deleted'], 'deleted');
+    await reopen();
+    const rows = countRows(t);
+    assert.deepEqual([await list({ narrowTo: 'files' }), rows()], [['file', 'untyped'], 2]);
+    const crashed = await indexedStore(t, (to) => {
+      copyStore(dir, to);
+      return openStore({ dir: to, key });
+    });
+    await crashed.assertNarrows('files', ['file', 'untyped']);
+  });
+
+  test(`a bucket of untyped values writes no row of the index of files, and hides none (${name})`, async (t) => {
+    const { list, write, reopen } = await indexedStore(t, (dir) => openStore({ dir, key }));
+    const keys = keysFrom(1_000, UNTYPED_MAX);
+    await write(keys, 'untyped');
+    const { mock } = t.mock.method(Database.prototype, 'write');
+    for (const added of ['x', 'y']) {
+      await write([added], 'untyped');
+      keys.push(added);
+      assert.deepEqual(await list({ narrowTo: 'files' }), keys);
+      await reopen();
+    }
+    const families = mock.calls.flatMap(({ arguments: [rows] }) => rows.map((row) => row.key.toString('latin1', 0, 1)));
+    assert.ok(!families.includes('b'));
   });
 
   test(`CQ-161 a damaged index hides no key (${name})`, async (t) => {

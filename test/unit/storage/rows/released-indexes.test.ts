@@ -29,7 +29,8 @@ for (const format of ['plain', 'encrypted'])
     const count = (key: string) => store().commit([objectMutation(keyRef(COUNTS_BUCKET, key), 'x')]);
     const counts = () => list({ bucket: COUNTS_BUCKET, liveOnly: true });
     await write(keysFrom(100, 100), 'moved');
-    await write(['a', 'b'], 'live');
+    await write(['a'], 'file');
+    await write(['b'], 'live');
     await write(['x', 'y', 'z'], 'deleted');
     await count('first');
     assert.deepEqual(await counts(), ['first']);
@@ -37,6 +38,7 @@ for (const format of ['plain', 'encrypted'])
     await reopen({ as: newer });
     await assertNarrows('live', ['a', 'b']);
     await assertNarrows('trash', ['x', 'y', 'z']);
+    await assertNarrows('files', ['a']);
     await store().markEmptied(['y', 'z'].map((key) => ({ bucket: BUCKET, key, deletedAt: DELETED_AT })));
     await count('second');
     await reopen({ as: newer });
@@ -50,6 +52,7 @@ for (const format of ['plain', 'encrypted'])
     const { damaged, unlisted } = await store().scan(undefined, 1_000);
     assert.deepEqual([damaged, unlisted, store().counts().corrupt, store().identity.warnings], [[], [], 0, []]);
     await write(['a'], 'deleted');
+    await write(['b'], 'file');
     await write(['c'], 'reused');
     await write(['x'], 'live', true);
     await store().commit([version(refOf('y'), 1)]);
@@ -58,4 +61,5 @@ for (const format of ['plain', 'encrypted'])
     assert.deepEqual(await list({ liveOnly: true }), ['b', 'c', 'x']);
     await assertNarrows('live', ['b', 'c', 'x']);
     await assertNarrows('trash', ['a', 'c', 'y']);
+    await assertNarrows('files', ['b']);
   });
