@@ -133,6 +133,7 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
   const forget = ({ id, slot, hash, isBinary, ...name }: KeyRow): void => {
     if (isAboutComments(name)) {
       run('DELETE FROM comment_words WHERE rowid = ?', id);
+      ids.forgetListings(id);
       comments.forget(id);
     }
     if (isBinary === 1) run('DELETE FROM binary_names WHERE rowid = ?', id);
@@ -177,6 +178,7 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
     );
     sums.fold(leafPositionOf(partition, leaf), hash);
     const comment = isAboutComments(document) ? comments.add(id, document) : undefined;
+    ids.addListings(id, document);
     if (comment !== undefined)
       run('INSERT INTO comment_words(rowid, text) VALUES (?, ?)', id, termsOf(comment).join(' '));
     if (values.length === 0) return;
@@ -281,6 +283,7 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
     ...links.calls(),
     cellsWithIds: (targets) => ids.cellsWith(targets),
     idsInCells: () => ids.targets(),
+    unlistedIds: () => ids.unlistedTargets(),
     inbox: (names) => comments.inbox(names),
     notices: (names) => comments.notices(names),
     obsoleteMarks: (names, before) => comments.obsoleteMarks(names, before),
