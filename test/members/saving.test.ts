@@ -83,6 +83,19 @@ test('every query sees the last save of a note that is being edited', TIMEOUT, a
   assert.deepEqual(await backlinksOf(ada, 'Roof.md'), []);
 });
 
+test('the last save is found after a stop or a crash during the editing', TIMEOUT, async (t) => {
+  const { team, ben, edit } = await withNotes(t);
+  for (const end of ['stop', 'crash'] as const) {
+    await edit('Plan.md', (at) => `${end}${at}`);
+    await ben[end]();
+    await ben.start();
+    await team.until(async () => {
+      const { hits, complete } = await ben.call('search', { q: `${end}${SAVES - 1}` });
+      assert.deepEqual([hits.map(({ key }) => key), complete], [['Plan.md'], true]);
+    });
+  }
+});
+
 test('a row with a reminder is indexed while it is edited only if its date changes', TIMEOUT, async (t) => {
   const { team, ada, ben, indexed, edit } = await withNotes(t);
   const column = { field: 'service', label: 'Service', kind: 'date', reminder: { daysBefore: 1 } } as const;

@@ -44,7 +44,7 @@ const BUSY_CHANGES = 3;
 const LATE_MS_MAX = 60_000;
 /** A key that changes again within this time is being edited. Continuous typing is saved every 5 s. */
 const EDITED_MS = 7_000;
-/** The most recently changed keys to track. Further keys are indexed without waiting for their editing to end. */
+/** The limit of keys that are tracked for edits. Further keys are indexed without waiting for their editing to end. */
 const RECENT_MAX = 64;
 /** How long a query waits for pending changes to be indexed. */
 const SOUGHT_MS_MAX = 250;
@@ -124,6 +124,8 @@ export class SearchIndexFollower {
     this.#changes += 1;
     if (this.#changed.size >= CHANGED_MAX) {
       this.#isBehind = true;
+      // A query must not reuse its scan of a key whose change is dropped here.
+      this.#recent.clear();
       return;
     }
     // `keyRef` is cheap here, because the write has just computed it for the same key.

@@ -32,8 +32,8 @@ export interface LinkIndex extends Pick<
 > {
   /**
    * Indexes pending changes, waiting up to about `waitMs`.
-   * @param mayLag Spares keys that are being edited. By default, all are indexed.
-   * @returns whether the index is up to date, apart from the spared keys.
+   * @param mayLag Selects, among the keys that are being edited, those that may stay unindexed. By default, none may.
+   * @returns whether the index is up to date, apart from those keys.
    */
   catchUp(waitMs: number, mayLag?: MayLag): Promise<boolean>;
   /** The keys whose indexing waits for their editing to end. Each change of a key yields a new object. */

@@ -118,3 +118,26 @@ test('an idle member indexes a key at its first change, and when its editing has
   await clock.advance(3_000);
   assert.deepEqual(taken, ['plan', 'other', 'plan']);
 });
+
+test('a key whose change is dropped among too many others does not keep its scan', async (t) => {
+  const clock = new VirtualClock();
+  const scope = testScope(clock);
+  t.after(() => scope.stop());
+  const follower = new SearchIndexFollower(scope, {
+    store: EMPTY_STORE,
+    index: { ...EMPTY_INDEX, add: () => Promise.resolve() },
+    partitions: 1,
+    showsLatest: () => false,
+    isBusy: () => false,
+  });
+  await clock.advance(0);
+  follower.changed('notes', 'plan');
+  follower.changed('notes', 'plan');
+  const [scanned] = follower.edited();
+  for (let at = 0; at < 20_000; at += 1) follower.changed('rows', `key ${at}`);
+  follower.changed('notes', 'plan');
+  await clock.advance(2_000);
+  assert.ok(await follower.catchUp(() => true));
+  // A link query would reuse its scan of the earlier text.
+  assert.ok(scanned !== undefined && !follower.edited().includes(scanned));
+});
