@@ -92,6 +92,24 @@ test('a row that arrives before its id makes the backlinks partial', TIMEOUT, as
   await team.until(async () => assert.deepEqual(await state(), [['Pads'], undefined, undefined]));
 });
 
+test('an id that has not arrived leaves the backlinks of its own row complete', TIMEOUT, async (t) => {
+  const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
+  await write(ada, 'Suppliers/Velo', {});
+  await ada.call('setColumns', {
+    bucket: 'Suppliers',
+    columns: [{ field: 's', label: 'S', kind: 'link', folder: 'Suppliers' }],
+  });
+  await team.pass(5_000);
+  await team.separate([ada], [ben]);
+  await write(ada, 'Suppliers/Branch', { s: await idOf(ben) });
+  const partials = async (place: string) => [
+    (await ada.call('links', nameOf(place))).partial,
+    (await ada.call('linkingRows', { items: [nameOf(place)] })).partial,
+  ];
+  assert.deepEqual(await partials('Suppliers/Velo'), [true, true]);
+  assert.deepEqual(await partials('Suppliers/Branch'), [undefined, undefined]);
+});
+
 for (const time of ['before', 'after'])
   // @tier ci
   test(`a restore to ${time} its move brings back a replaced record`, TIMEOUT, async (t) => {
