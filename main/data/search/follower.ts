@@ -93,6 +93,7 @@ export class SearchIndexFollower {
   /** True from a query that found the index behind until the index has caught up, even if that query has given up. */
   #isSought = false;
   #isTaking = false;
+  #isAsleep = false;
   #endPause: () => void = () => undefined;
   /** Time worked since the last pause. */
   #workedMs = 0;
@@ -130,6 +131,8 @@ export class SearchIndexFollower {
     const ref = keyRef(bucket, key, this.#init.partitions);
     this.#changed.set(ref.id, ref);
     const earlier = this.#recent.get(ref.id);
+    // A sleep ends by itself when a recent key is due.
+    if (this.#isAsleep && earlier === undefined) this.#endPause();
     if ((earlier === undefined && this.#recent.size >= RECENT_MAX) || isInternalBucket(bucket)) return;
     const atMs = this.#scope.clock.nowMs();
     this.#recent.set(ref.id, { bucket, key, atMs, isRepeated: atMs - (earlier?.atMs ?? -Infinity) < EDITED_MS });
@@ -188,13 +191,21 @@ export class SearchIndexFollower {
       const untilMs = this.#scope.clock.nowMs() + COMPARE_AGAIN_MS;
       do {
         await this.#takeChanged();
-        await this.#settle();
+        await this.#settle(untilMs);
       } while (!signal.aborted && !this.#isBehind && this.#scope.clock.nowMs() < untilMs);
       this.#isWhole = !this.#isBehind;
     }
   }
 
-  async #settle(): Promise<void> {
+  /** Waits until there is work, and then until the member is no longer busy. */
+  async #settle(compareAtMs: number): Promise<void> {
+    this.#changes = 0;
+    if (this.#maySleep()) {
+      await this.#sleep(compareAtMs);
+      if (this.#changed.size === 0) return;
+      // Restart the measurement, because the sleep would hide load that has just begun.
+      this.#init.isBusy();
+    }
     const untilMs = this.#scope.clock.nowMs() + LATE_MS_MAX;
     let isBusy = true;
     while (
@@ -203,12 +214,26 @@ export class SearchIndexFollower {
       !this.#scope.signal.aborted &&
       this.#scope.clock.nowMs() < untilMs
     ) {
-      this.#changes = 0;
       await this.#pause(SETTLE_MS);
       // Call `isBusy` on every iteration, because it measures the time since its previous call.
       isBusy = this.#init.isBusy() || this.#changes > BUSY_CHANGES;
+      this.#changes = 0;
       if (this.#changed.size === 0) return;
     }
+  }
+
+  /** Whether no query waits, and all pending keys are being edited. */
+  #maySleep(): boolean {
+    if (this.#scope.signal.aborted || this.#isBehind || this.#waitingQueries.length > 0) return false;
+    return this.#changed.size === this.edited().length;
+  }
+
+  /** Sleeps until `untilMs`, a query, a change of a key that is not recent, or the end of a key's editing. */
+  async #sleep(untilMs: number): Promise<void> {
+    const dueMs = Math.min(untilMs, ...[...this.#recent.values()].map(({ atMs }) => atMs + EDITED_MS));
+    this.#isAsleep = true;
+    await this.#pause(Math.max(0, Math.ceil(dueMs - this.#scope.clock.nowMs())));
+    this.#isAsleep = false;
   }
 
   async #pause(ms: number): Promise<void> {

@@ -118,3 +118,30 @@ test('an idle member indexes a key at its first change, and when its editing has
   await clock.advance(3_000);
   assert.deepEqual(taken, ['plan', 'other', 'plan']);
 });
+
+test('the follower does not poll while nothing is pending, or only a key that is being edited', async (t) => {
+  const clock = new VirtualClock();
+  const scope = testScope(clock);
+  t.after(() => scope.stop());
+  const taken: string[] = [];
+  let looks = 0;
+  const follower = new SearchIndexFollower(scope, {
+    store: EMPTY_STORE,
+    index: { ...EMPTY_INDEX, add: async (documents) => void taken.push(...documents.map(({ key }) => key)) },
+    partitions: 1,
+    showsLatest: () => false,
+    isBusy: () => (looks += 1) < 0,
+  });
+  await clock.advance(60_000);
+  assert.equal(looks, 0);
+  for (let at = 0; at < 60; at += 1) {
+    follower.changed('notes', 'plan');
+    await clock.advance(1_000);
+  }
+  assert.ok(looks < 60, `${looks} checks of the load`);
+  follower.changed('notes', 'other');
+  await clock.advance(1_000);
+  assert.deepEqual(taken, ['plan', 'other']);
+  await clock.advance(6_000);
+  assert.deepEqual(taken, ['plan', 'other', 'plan']);
+});
