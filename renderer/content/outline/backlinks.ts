@@ -64,17 +64,20 @@ async function readBacklinks(client: Client, name: KeyName): Promise<Backlinks> 
     if (hasCode(error, 'NOT_FOUND')) return { backlinks: [], complete: true, partial: false };
     throw error;
   });
-  const byColumn = new Set(backlinks.length === 0 ? [] : (await client.linkingRows({ items: [name] })).rows.map(keyId));
+  let byColumn: ReadonlySet<string> | undefined;
   const groups: BacklinkGroup[] = [];
   for (const [bucket, names] of groupBy<KeyName, string>(backlinks, (source) => source.bucket)) {
     const keys = names.slice(0, LISTED_MAX).map(({ key }) => key);
     const { columns } = await client.schema({ bucket });
+    if (columns.some(({ kind }) => kind === 'link'))
+      byColumn ??= new Set((await client.linkingRows({ items: [name] })).rows.map(keyId));
     const rows = columns.length === 0 ? [] : await fetchRecordRows(client, bucket, keys);
     const texts = new Map(rows.map(({ key, text }) => [key, text]));
     const sources = keys.map((key) => {
       const values = valuesIn(texts.get(key));
       const title = titleCell(columns, values) ?? titleOf(key);
-      return { key, values, title, isByColumn: byColumn.has(keyId({ bucket, key })), isUnreadable: !texts.get(key) };
+      const isByColumn = byColumn?.has(keyId({ bucket, key })) === true;
+      return { key, values, title, isByColumn, isUnreadable: !texts.get(key) };
     });
     groups.push({
       bucket,
