@@ -141,3 +141,30 @@ test('a key whose change is dropped among too many others does not keep its scan
   // A link query would reuse its scan of the earlier text.
   assert.ok(scanned !== undefined && !follower.edited().includes(scanned));
 });
+
+test('the follower does not poll while nothing is pending, or only a key that is being edited', async (t) => {
+  const clock = new VirtualClock();
+  const scope = testScope(clock);
+  t.after(() => scope.stop());
+  const taken: string[] = [];
+  let looks = 0;
+  const follower = new SearchIndexFollower(scope, {
+    store: EMPTY_STORE,
+    index: { ...EMPTY_INDEX, add: async (documents) => void taken.push(...documents.map(({ key }) => key)) },
+    partitions: 1,
+    showsLatest: () => false,
+    isBusy: () => (looks += 1) < 0,
+  });
+  await clock.advance(60_000);
+  assert.equal(looks, 0);
+  for (let at = 0; at < 60; at += 1) {
+    follower.changed('notes', 'plan');
+    await clock.advance(1_000);
+  }
+  assert.ok(looks < 60, `${looks} checks of the load`);
+  follower.changed('notes', 'other');
+  await clock.advance(1_000);
+  assert.deepEqual(taken, ['plan', 'other']);
+  await clock.advance(6_000);
+  assert.deepEqual(taken, ['plan', 'other', 'plan']);
+});
