@@ -56,7 +56,7 @@ const OBSOLETE_MARKS = `${WITH_ME}
   UNION ALL SELECT key FROM notices JOIN keys USING (id) WHERE person IN me AND at < ?`;
 
 /** Whether the index needs the value of an internal key: a comment, or a key of the ids that comments and links name. */
-export function isAboutComments({ bucket }: KeyName): boolean {
+export function isIndexedInternalKey({ bucket }: KeyName): boolean {
   return bucket === COMMENTS_BUCKET || bucket === IDS_BUCKET;
 }
 

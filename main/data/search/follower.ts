@@ -14,7 +14,7 @@ import {
 import { within } from '../../base/runtime/clock.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { isAboutComments } from './comment-tables.ts';
+import { isIndexedInternalKey } from './comment-tables.ts';
 import type { Index } from './index-thread.ts';
 import type { Document, Leaves } from './protocol.ts';
 import { TextQueue, type StoredKey, type TextSource } from './text-queue.ts';
@@ -325,7 +325,7 @@ export class SearchIndexFollower {
     const { ref, hash } = changed;
     const { bucket, key, partition, leaf } = ref;
     // Other internal keys are not searchable, and file parts may total gigabytes, so they are not read.
-    if (isInternalBucket(bucket) && !isAboutComments(ref))
+    if (isInternalBucket(bucket) && !isIndexedInternalKey(ref))
       return hash && { bucket, key, partition, leaf, hash, values: [] };
     try {
       const stored = await this.#read(ref);

@@ -23,7 +23,7 @@ import type { KeyName } from '../../contract/index.ts';
 import { joinedTermsOf } from '../../shared/search/loose.ts';
 import { termsOf } from '../../shared/search/words.ts';
 import { keyId } from '../../shared/same-key.ts';
-import { COMMENT_TABLES, CommentTables, isAboutComments } from './comment-tables.ts';
+import { COMMENT_TABLES, CommentTables, isIndexedInternalKey } from './comment-tables.ts';
 import { DATE_TABLES, DateTables } from './date-tables.ts';
 import { ID_TABLE, IdTable } from './id-table.ts';
 import { LEAF_TABLE, leafPositionOf, LeafSums } from './leaf-sums.ts';
@@ -131,7 +131,7 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
   /** Keys added in the current transaction. */
   let added = 0;
   const forget = ({ id, slot, hash, isBinary, ...name }: KeyRow): void => {
-    if (isAboutComments(name)) {
+    if (isIndexedInternalKey(name)) {
       run('DELETE FROM comment_words WHERE rowid = ?', id);
       ids.forgetListings(id);
       comments.forget(id);
@@ -177,7 +177,7 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
       ...links.columnsOf(document),
     );
     sums.fold(leafPositionOf(partition, leaf), hash);
-    const comment = isAboutComments(document) ? comments.add(id, document) : undefined;
+    const comment = isIndexedInternalKey(document) ? comments.add(id, document) : undefined;
     ids.addListings(id, document);
     if (comment !== undefined)
       run('INSERT INTO comment_words(rowid, text) VALUES (?, ?)', id, termsOf(comment).join(' '));
@@ -205,7 +205,10 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
     for (const document of documents) {
       const name = keyId(document);
       latest.delete(name);
-      latest.set(name, { document, values: isAboutComments(document) ? [] : document.values.map(decodeValueText) });
+      latest.set(name, {
+        document,
+        values: isIndexedInternalKey(document) ? [] : document.values.map(decodeValueText),
+      });
     }
     const slots = JSON.stringify(documents.map(slotOf));
     const old = new Map<string, KeyRow>();

@@ -1,6 +1,6 @@
 /** Documents in a form that crosses threads cheaply. Cloning a typed array costs more than reading a small record. */
 import { isSurelyBinary } from '../../base/formats/charset.ts';
-import { isAboutComments } from './comment-tables.ts';
+import { isIndexedInternalKey } from './comment-tables.ts';
 import type { Document, PackedDocuments } from './protocol.ts';
 import type { Value } from './texts.ts';
 
@@ -20,7 +20,7 @@ export function packDocuments(documents: readonly Document[]): PackedDocuments {
     const { bucket, key, partition, leaf, writtenAt, hash, values } = document;
     fields.push(bucket, key, partition, leaf, writtenAt, hash && append(hash), values.length);
     for (const { bytes, contentType, text } of values) {
-      const isBinary = text === undefined && !isAboutComments(document) && isSurelyBinary(bytes, contentType);
+      const isBinary = text === undefined && !isIndexedInternalKey(document) && isSurelyBinary(bytes, contentType);
       fields.push(isBinary ? undefined : append(bytes), contentType, text);
     }
   }

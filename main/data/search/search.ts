@@ -12,7 +12,7 @@ import type { Scope } from '../../base/runtime/scope.ts';
 import { looseQueryOf } from '../../shared/search/loose.ts';
 import { splitQueryWords } from '../../shared/search/words.ts';
 import { commentHits, NO_COMMENT_HITS } from './comment-hits.ts';
-import { isAboutComments } from './comment-tables.ts';
+import { isIndexedInternalKey } from './comment-tables.ts';
 import { SearchIndexFollower, type FollowerInit, type MayLag } from './follower.ts';
 import { startIndex, type Index } from './index-thread.ts';
 import type { LinkIndexCalls, Query } from './protocol.ts';
@@ -124,7 +124,7 @@ function openIndexOf(
   if (comments !== undefined)
     for (const bucket of [COMMENTS_BUCKET, IDS_BUCKET])
       scope.onStop(
-        comments.onKeyChange(bucket, (key) => isAboutComments({ bucket, key }) && follower.changed(bucket, key)),
+        comments.onKeyChange(bucket, (key) => isIndexedInternalKey({ bucket, key }) && follower.changed(bucket, key)),
       );
 
   const read = async ({ bucket, key }: KeyName): Promise<Stored> => {
