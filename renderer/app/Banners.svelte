@@ -88,10 +88,6 @@
       {archive}
     />{/await}
 {/if}
-{#if app.people.isNewcomer && app.status?.team}
-  {#await import('../manage/team/people/NewcomerBanner.svelte') then { default: NewcomerBanner }}<NewcomerBanner
-    />{/await}
-{/if}
 {#if keptCount > 0 && !app.isPhone}
   {#await import('../exchange/transfer/kept/KeptBanner.svelte') then { default: KeptBanner }}<KeptBanner
       count={keptCount}

@@ -31,6 +31,7 @@
   /** These are needed only when joining a team, so they load lazily. */
   const welcome = () => import('../manage/team/WelcomeView.svelte');
   const firstSync = () => import('../manage/team/FirstSyncView.svelte');
+  const newcomer = () => import('../manage/team/people/NewcomerView.svelte');
   const joinLink = () => import('../manage/team/JoinLinkDialog.svelte');
   const switcher = () => import('../exchange/other-teams/TeamSwitcher.svelte');
   const teamDown = () => import('../exchange/other-teams/TeamDownView.svelte');
@@ -65,6 +66,8 @@
   <Later load={firstSync}>
     {#snippet children(FirstSyncView)}<FirstSyncView {banners} />{/snippet}
   </Later>
+{:else if app.people.isNewcomer}
+  <Later load={newcomer}>{#snippet children(NewcomerView)}<NewcomerView {banners} />{/snippet}</Later>
 {:else}
   <Shell><Screen /></Shell>
 {/if}

@@ -12,6 +12,7 @@
     ShieldCheck,
   } from '@lucide/svelte';
   import { Popover } from 'bits-ui';
+  import { getUploads } from '../content/files/uploads.svelte.ts';
   import { getApp } from '../context/app.svelte.ts';
   import { newerRelease } from '../manage/team/updates.ts';
   import { getIsolation } from '../status/copies/isolated.svelte.ts';
@@ -42,6 +43,7 @@
   const offlineDevices = getOfflineDevices();
   const everywhere = getEverywhere();
   const isolation = getIsolation();
+  const uploads = getUploads();
   // A browser cannot fetch the panel once the member has stopped, so it is fetched right after the start.
   const panel = import('./indicator/StatusPanel.svelte');
   panel.catch(() => undefined);
@@ -99,7 +101,9 @@
         {#if running[0] !== undefined}
           <span class="fine-print" data-testid="job-progress">{progressText(running[0], running.length - 1)}</span>
         {:else}
-          <span class="fine-print" role="status" data-testid="members-alive">{safety.inTeam ?? devices}</span>
+          <span class="fine-print" role="status" data-testid="members-alive">
+            {safety.inTeam ?? (uploads.added > 0 ? t('filesAdded', { count: uploads.added }) : devices)}
+          </span>
         {/if}
         {#if tone === 'warn'}
           <span class="fine-print warn" role="status" data-testid="status-hint">{t('checkBackup')}</span>

@@ -12,6 +12,10 @@ export default {
     checkBackup: 'Sicherung prüfen',
     keepEverywhere: 'Alles auf jedem Gerät aufbewahren?',
     updateAvailable: 'Ein neueres Ringleaf ist verfügbar',
+    filesAdded: `{ $count ->
+      [one] 1 Datei hinzugefügt
+     *[other] { $count } Dateien hinzugefügt
+    }`,
     undoing: 'Wird rückgängig gemacht',
     jobsRunning: '{ $count } Aufträge laufen',
     progress: `{ $total ->

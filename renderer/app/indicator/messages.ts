@@ -10,6 +10,10 @@ export const t = translator('indicator', {
   checkBackup: 'Check the backup',
   keepEverywhere: 'Keep everything on every device?',
   updateAvailable: 'A newer Ringleaf is available',
+  filesAdded: `{ $count ->
+    [one] 1 file added
+   *[other] { $count } files added
+  }`,
   undoing: 'Undoing',
   jobsRunning: '{ $count } jobs are running',
   progress: `{ $total ->

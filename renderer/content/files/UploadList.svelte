@@ -1,11 +1,10 @@
 <script lang="ts">
-  /** The upload list. It sits below the screen's content instead of covering it. */
-  import { Check, Pause, Play, X } from '@lucide/svelte';
+  /** The unfinished uploads, below the screen's content. The status reports the finished ones. */
+  import { Pause, Play, X } from '@lucide/svelte';
   import IconButton from '../../ui/controls/IconButton.svelte';
   import { formatSize } from '../../ui/format/size.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { hrefOf } from '../../context/router.svelte.ts';
   import type { Upload } from './uploads.svelte.ts';
   import { getUploads } from './uploads.svelte.ts';
   import { t } from './messages.ts';
@@ -13,52 +12,35 @@
   const { desktop } = getApp();
   const uploads = getUploads();
   $effect(() => desktop.setUploading(uploads.isBusy));
-  const left = $derived(uploads.all.filter(({ stage }) => stage !== 'done' && stage !== 'lost').length);
-  const lost = $derived(uploads.all.filter(({ stage }) => stage === 'lost').length);
+  const unfinished = $derived(uploads.all.filter(({ stage }) => stage !== 'done'));
+  const lost = $derived(unfinished.filter(({ stage }) => stage === 'lost').length);
+  const left = $derived(unfinished.length - lost);
 
-  /** Finished uploads are dismissed after this time; they remain visible in their folder. */
+  /** How long the status reports finished uploads. */
   const DONE_SHOWN_MS = 20_000;
   $effect(() => {
-    if (left > 0 || uploads.all.length === lost) return undefined;
+    if (uploads.isBusy || uploads.added === 0) return undefined;
     const timer = setTimeout(() => uploads.dismissDone(), DONE_SHOWN_MS);
     return () => clearTimeout(timer);
   });
 
   function words({ stage, sent, size, error: trouble }: Upload): string {
     if (stage === 'waiting') return t('uploadWaiting');
-    if (stage === 'done') return formatSize(size);
     if (stage === 'failed' || stage === 'lost') return trouble;
     return t(stage === 'stopped' ? 'uploadStopped' : 'progress', { done: formatSize(sent), total: formatSize(size) });
   }
 </script>
 
-{#if uploads.all.length > 0}
+{#if unfinished.length > 0}
   <section aria-label={t('uploads')} data-testid="uploads">
-    <header>
-      <p role="status">
-        {left > 0
-          ? t('uploadsRunning', { count: left })
-          : lost > 0
-            ? t('uploadsLost', { count: lost })
-            : t('uploadsDone')}
-      </p>
-      {#if left + lost < uploads.all.length}<button type="button" onclick={() => uploads.dismissDone()}>
-          {t('uploadsClear')}
-        </button>{/if}
-    </header>
+    <p role="status">{left > 0 ? t('uploadsRunning', { count: left }) : t('uploadsLost', { count: lost })}</p>
     <ul>
-      {#each uploads.all as upload (upload.id)}
+      {#each unfinished as upload (upload.id)}
         {const title = $derived(visible(upload.title))}
         <li class={upload.stage} data-testid="upload">
-          {#if upload.stage === 'done' && upload.name !== null}
-            <a class="title truncate" href={hrefOf({ screen: 'keys', ...upload.name })}>{title}</a>
-          {:else}
-            <span class="title truncate">{title}</span>
-          {/if}
+          <span class="title truncate">{title}</span>
           <span class="words small-print">{words(upload)}</span>
-          {#if upload.stage === 'done'}
-            <span class="end"><Check size={16} aria-hidden="true" /></span>
-          {:else if upload.stage === 'lost'}
+          {#if upload.stage === 'lost'}
             <IconButton label={t('uploadDismiss', { title })} onclick={() => uploads.dismiss(upload.id)}>
               <X />
             </IconButton>
@@ -100,27 +82,17 @@
     border-top: 1px solid var(--line);
     background: var(--surface);
   }
-  header,
+  p,
   li {
     display: flex;
     align-items: center;
     gap: var(--space-3);
     padding: 0 var(--space-4);
   }
-  header {
-    justify-content: space-between;
-    padding-top: var(--space-2);
-  }
   p {
+    padding-top: var(--space-2);
     font-size: var(--size-s);
     font-weight: var(--weight-medium);
-  }
-  header button {
-    border: 0;
-    background: none;
-    color: var(--text-muted);
-    font-size: var(--size-s);
-    cursor: pointer;
   }
   ul {
     padding: 0 0 var(--space-2);
@@ -142,14 +114,10 @@
     width: 8rem;
   }
   @media (max-width: 37.4375rem) and (min-height: 30rem) {
-    header,
+    p,
     li {
       gap: var(--space-2);
       padding: 0 var(--space-3);
-    }
-    header button {
-      min-width: var(--control-height);
-      min-height: var(--control-height);
     }
     .title {
       flex: 1;
@@ -164,9 +132,5 @@
     progress {
       width: 3rem;
     }
-  }
-  .end {
-    display: grid;
-    color: var(--accent);
   }
 </style>

@@ -83,8 +83,6 @@ export default {
       [one] 1 Datei wurde nicht hinzugefügt
      *[other] { $count } Dateien wurden nicht hinzugefügt
     }`,
-    uploadsDone: 'Alle Dateien sind da',
-    uploadsClear: 'Leeren',
     uploadWaiting: 'Wartet',
     uploadStopped: 'Angehalten bei { $done } von { $total }',
     uploadLost:

@@ -79,8 +79,6 @@ export const t = translator('files', {
     [one] 1 file was not added
    *[other] { $count } files were not added
   }`,
-  uploadsDone: 'All files are here',
-  uploadsClear: 'Clear',
   uploadWaiting: 'Waits for its turn',
   uploadStopped: 'Stopped at { $done } of { $total }',
   uploadLost: 'Ringleaf was closed before all of it was there. Add it to “{ $folder }” again: it goes on from there.',

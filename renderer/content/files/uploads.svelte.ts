@@ -100,6 +100,7 @@ export class UploadQueue {
   /** The open folder, or the default folder if the team has none. `null` if folders exist but none is open. */
   readonly place = $derived.by(() => this.#dropTarget ?? (this.#init.isWithoutFolders() ? FIRST_PLACE : null));
 
+  readonly added = $derived(this.all.filter(({ stage }) => stage === 'done').length);
   readonly isBusy = $derived(
     this.all.some(({ stage }) => stage === 'waiting' || stage === 'sending') || this.#attaching > 0,
   );

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { Check, Copy, UserCheck } from '@lucide/svelte';
+  import { Check, Copy, UserCheck, Wifi } from '@lucide/svelte';
   import { onDestroy } from 'svelte';
   import Button from '../../ui/controls/Button.svelte';
   import Dialog from '../../ui/dialogs/Dialog.svelte';
@@ -11,6 +11,7 @@
   import { Grant } from '../../status/access/grant.svelte.ts';
   import { Invitation } from './invitation.svelte.ts';
   import { getPairingHost } from './pairing-host.svelte.ts';
+  import PairingPanel from './PairingPanel.svelte';
   import Later from '../../ui/Lazy.svelte';
   import Message from '../../ui/Message.svelte';
   import TimeMessage from './TimeMessage.svelte';
@@ -21,64 +22,95 @@
   const invitation = new Invitation(app.client);
   const grant = new Grant(app);
   const access = $derived(grant.isPossible ? grant.access : null);
-  $effect(() => void invitation.replace(access));
+  const isNearby = $derived(pairingHost.isActive);
+  /** A link that was shown may have been sent, so it stays valid during pairing. */
+  let needsLink = $state(false);
+  $effect(() => {
+    if (!isNearby) needsLink = true;
+  });
+  $effect(() => void (needsLink && invitation.replace(access)));
   onDestroy(app.onEvent(({ type }) => void (type === 'members' && invitation.refresh())));
 
   const joiner = $derived(app.members.find(({ memberId }) => memberId === invitation.used?.by) ?? null);
   const qrCode = () => import('../../ui/qr/QrCode.svelte');
-
-  function letIn(): void {
-    app.overlays.close();
-    app.router.go({ screen: 'team' });
-    void pairingHost.open();
-  }
 </script>
 
 <Dialog
   open
   title={t('inviteTitle', { team: app.status?.team?.name ?? t('theTeam') })}
-  description={t('inviteText')}
+  step={isNearby ? 'nearby' : invitation.used === null ? 'link' : 'used'}
   testid="invite-dialog"
   onClose={() => app.overlays.close()}
 >
-  <AccessChoice bind:value={grant.access} />
-  {#if invitation.made !== null}
-    <div class="link">
-      <input
-        readonly
-        value={invitation.made.invite}
-        aria-label={t('inviteLink')}
-        data-testid="invite-link"
-        onfocus={(event) => event.currentTarget.select()}
-      />
-      <Button variant="primary" data-testid="copy-invite" onclick={() => void invitation.copy()}>
-        {#if invitation.copied}<Check aria-hidden="true" />{t('copied')}{:else}<Copy aria-hidden="true" />{t(
-            'copy',
-          )}{/if}
+  {#if isNearby}
+    <PairingPanel access={grant.access} />
+  {:else if invitation.used !== null}
+    <p class="came inline-s" id="invite-used" data-testid="invite-used">
+      <UserCheck size={16} aria-hidden="true" /><span>
+        <Message parts={t.rich('inviteUsedBy', { name: joiner?.name ?? t('yourTeammate') })} />
+      </span>
+    </p>
+    {#if joiner !== null}
+      <div>
+        <p class="fine-print">{t('deviceWords')}</p>
+        <MemberWords words={joiner.words} testid="comer-words" />
+      </div>
+    {/if}
+    <div class="again">
+      <Button
+        aria-describedby="invite-used"
+        data-testid="invite-another"
+        data-autofocus
+        onclick={() => void invitation.replace(access)}
+      >
+        {t('inviteAnother')}
       </Button>
     </div>
-    <div class="picture">
-      <div class="code">
-        <Later load={qrCode}>
-          {#snippet children(QrCode)}<QrCode text={invitation.made?.invite ?? ''} label={t('inviteQrCode')} />{/snippet}
-        </Later>
+  {:else}
+    <p class="intro">{t('inviteText')}</p>
+    <AccessChoice bind:value={grant.access} />
+    {#if invitation.made !== null}
+      <div class="link">
+        <input
+          readonly
+          value={invitation.made.invite}
+          aria-label={t('inviteLink')}
+          data-testid="invite-link"
+          onfocus={(event) => event.currentTarget.select()}
+        />
+        <Button variant="primary" data-testid="copy-invite" onclick={() => void invitation.copy()}>
+          {#if invitation.copied}<Check aria-hidden="true" />{t('copied')}{:else}<Copy aria-hidden="true" />{t(
+              'copy',
+            )}{/if}
+        </Button>
       </div>
-      <div class="stack-s">
-        <p class="small-print">
-          <Message parts={t.rich('inviteByPicture')} />
-        </p>
-        <p class="small-print">{t('pairingClosed')}</p>
-        <Button data-testid="invite-nearby" onclick={letIn}>{t('letSomebodyIn')}</Button>
+      <div class="picture">
+        <div class="code">
+          <Later load={qrCode}>
+            {#snippet children(QrCode)}<QrCode
+                text={invitation.made?.invite ?? ''}
+                label={t('inviteQrCode')}
+              />{/snippet}
+          </Later>
+        </div>
+        <div class="stack-s">
+          <p class="small-print">
+            {t('inviteByPicture')}
+          </p>
+          <p class="small-print">{t('nearbyHint')}</p>
+          <Button data-testid="invite-nearby" busy={pairingHost.change.isBusy} onclick={() => void pairingHost.open()}>
+            <Wifi aria-hidden="true" />{t('addNearby')}
+          </Button>
+          <ErrorText error={pairingHost.change.error} small />
+        </div>
       </div>
-    </div>
-    {#if app.self !== null}
-      <section class="stack-s" aria-labelledby="own-words">
-        <h3 class="form-label" id="own-words">{t('ownWords')}</h3>
-        <MemberWords words={app.self.words} large testid="own-words" />
-      </section>
-    {/if}
-    <div role="status">
-      {#if invitation.used === null}
+      {#if app.self !== null}
+        <section class="stack-s" aria-labelledby="own-words">
+          <h3 class="form-label" id="own-words">{t('ownWords')}</h3>
+          <MemberWords words={app.self.words} large testid="own-words" />
+        </section>
+      {/if}
+      <div role="status">
         <p class="small-print" data-testid="invite-expiry">
           <TimeMessage parts={t.rich('inviteExpiry')} at={invitation.made.expiresAt} />
           {t('inviteReplaced')}
@@ -88,27 +120,19 @@
             {t('inviteNeedsRelease', { release: app.status.version })}
           </p>
         {/if}
-      {:else}
-        <p class="came inline-s" data-testid="invite-used">
-          <UserCheck size={16} aria-hidden="true" /><span>
-            <Message parts={t.rich('inviteUsedBy', { name: joiner?.name ?? t('yourTeammate') })} />
-          </span>
-        </p>
-        {#if joiner !== null}<MemberWords words={joiner.words} testid="comer-words" />{/if}
-      {/if}
-    </div>
-  {:else if invitation.error === null && grant.isPossible}
-    <p class="small-print"><Spinner /> {t('creatingInvite')}</p>
-  {/if}
-  <ErrorText error={invitation.error} />
-  {#if invitation.used !== null}
-    <div class="again">
-      <Button data-testid="invite-another" onclick={() => void invitation.replace(access)}>{t('inviteAnother')}</Button>
-    </div>
+      </div>
+    {:else if invitation.error === null && grant.isPossible}
+      <p class="small-print"><Spinner /> {t('creatingInvite')}</p>
+    {/if}
+    <ErrorText error={invitation.error} />
   {/if}
 </Dialog>
 
 <style>
+  .intro {
+    margin-top: calc(-1 * var(--space-2));
+    color: var(--text-muted);
+  }
   .picture :global(.button) {
     height: auto;
     min-height: var(--control-height);

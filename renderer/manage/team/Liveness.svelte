@@ -21,13 +21,6 @@
       ? t('neverSeen')
       : t('lastSeen', { when: formatLastSeen(app.clock.nowMs - member.lastHeardMs, app.clock.nowMs) });
   });
-  const route = $derived.by(() => {
-    const { connection, liveness } = member;
-    if (connection === null || liveness !== 'alive') return null;
-    if (connection.kind === 'direct') return t('connectedDirectly');
-    const name = app.members.find(({ memberId }) => memberId === connection.via)?.name ?? t('relay');
-    return t('connectedThrough', { name });
-  });
 </script>
 
 <div class={['liveness', !isConnecting && member.liveness]}>
@@ -37,7 +30,9 @@
       {isConnecting ? t('connecting') : t('liveness', { liveness: member.liveness })}
     </span>
     <span class="heard fine-print" data-testid="last-heard">{heard}</span>
-    {#if route !== null}<span class="heard fine-print" data-testid="route">{route}</span>{/if}
+    {#if member.hintsFor > 0}
+      <span class="heard fine-print" data-testid="hints-for">{t('hintsQueued', { count: member.hintsFor })}</span>
+    {/if}
   </span>
 </div>
 
@@ -66,6 +61,7 @@
     color: var(--text-muted);
   }
   .heard {
+    display: block;
     font-variant-numeric: tabular-nums;
   }
 </style>

@@ -1,9 +1,10 @@
 <script lang="ts">
-  import { Laptop } from '@lucide/svelte';
+  import { ChevronDown, ChevronUp, Laptop } from '@lucide/svelte';
   import type { MemberInfo } from '../../../main/contract/index.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Badge from '../../ui/feedback/Badge.svelte';
   import Button from '../../ui/controls/Button.svelte';
+  import IconButton from '../../ui/controls/IconButton.svelte';
   import MemberWords from '../../ui/words/MemberWords.svelte';
   import { clockWarning } from '../../client/doctor-text.ts';
   import { writerAt, writerText } from '../../client/writer.ts';
@@ -18,10 +19,12 @@
     member: MemberInfo;
     /** Whether the member's release is below the level of this one. */
     isBehind: boolean;
+    /** Whether an invited person may be comparing this device's words now. The details then start unfolded. */
+    isCompared: boolean;
     /** `undefined` if this device cannot remove members. */
     onRemove: (() => void) | undefined;
   }
-  let { member, isBehind, onRemove }: Props = $props();
+  let { member, isBehind, isCompared, onRemove }: Props = $props();
 
   const app = getApp();
 
@@ -29,15 +32,24 @@
   const writer = $derived(writerAt(member));
 
   const warning = $derived(member.self ? null : clockWarning(member));
+  const route = $derived.by(() => {
+    const { connection, liveness } = member;
+    if (connection === null || liveness !== 'alive') return null;
+    if (connection.kind === 'direct') return t('connectedDirectly');
+    const name = app.members.find(({ memberId }) => memberId === connection.via)?.name ?? t('relay');
+    return t('connectedThrough', { name });
+  });
+
+  let chosen = $state<boolean>();
+  const isUnfolded = $derived(chosen ?? isCompared);
 </script>
 
 <li data-testid="member" data-member={member.memberId} data-liveness={member.liveness}>
   <Laptop size={16} aria-hidden="true" />
-  <div class="who">
+  <div class="device">
     <h3>
       <span class="visually-hidden">{writerText(writer)}</span>
       <span aria-hidden="true">{member.name}</span>
-      {#if member.role === 'founder'}<Badge>{t('founder')}</Badge>{/if}
       {#if member.relay}<Badge data-testid="relays">{t('relay')}</Badge>{/if}
       {#if member.self}<Badge tone="ok">{t('thisDevice')}</Badge>{/if}
       {#if member.status !== 'up'}<Badge tone="warn">{t('memberStatus', { status: member.status })}</Badge>{/if}
@@ -52,112 +64,69 @@
         <a href={hrefOf({ screen: 'settings' })} data-testid="say-person">{t('addName')}</a>
       </p>{/if}
   </div>
-  <div class="alive"><Liveness {member} /></div>
-  {#if warning !== null}<p class="warning" data-testid="clock-warning">{warning}</p>{/if}
-  <div class={['rest', { wide: isAccessOn && app.isAdmin }]}>
-    {#if member.hintsFor > 0}<Badge data-testid="hints-for">
-        {t('hintsQueued', { count: member.hintsFor })}
-      </Badge>{/if}
-    {#if isAccessOn}<MemberAccess {member} />{/if}
+  <div class="cells">
+    <div class="state"><Liveness {member} /></div>
+    {#if isAccessOn}<div class="access"><MemberAccess {member} /></div>{/if}
     {#if !member.self && onRemove !== undefined}
-      <Button
-        variant="ghost"
-        data-testid="remove-member"
-        aria-label={t('removeMember', { name: writerText(writer) })}
-        onclick={onRemove}
-      >
-        {t('removeButton')}
-      </Button>
+      <div class="removal">
+        <Button
+          variant="ghost"
+          data-testid="remove-member"
+          aria-label={t('removeMember', { name: writerText(writer) })}
+          onclick={onRemove}
+        >
+          {t('removeButton')}
+        </Button>
+      </div>
     {/if}
   </div>
-  <div class="words"><MemberWords words={member.words} /><DeviceEncryption {member} /></div>
+  <div class="more">
+    <IconButton
+      label={t('detailsOf', { name: writerText(writer) })}
+      aria-expanded={isUnfolded}
+      data-testid="member-details"
+      onclick={() => (chosen = !isUnfolded)}
+    >
+      {#if isUnfolded}<ChevronUp />{:else}<ChevronDown />{/if}
+    </IconButton>
+  </div>
+  {#if isUnfolded}
+    <div class="details stack-s">
+      <div>
+        <p class="fine-print">{t(member.self ? 'ownWords' : 'deviceWords')}</p>
+        <MemberWords words={member.words} />
+      </div>
+      <div class="facts small-print">
+        <DeviceEncryption {member} />
+        {#if route !== null}<span data-testid="route">{route}</span>{/if}
+        {#if member.role === 'founder'}<span>{t('founder')}</span>{/if}
+      </div>
+    </div>
+  {/if}
+  {#if warning !== null}<p class="warning" data-testid="clock-warning">{warning}</p>{/if}
   <MemberNotices {member} />
 </li>
 
 <style>
-  li {
-    display: grid;
-    grid-template-columns: 1.75rem minmax(8rem, 1fr) 10rem auto;
-    gap: 0 var(--space-3);
-    align-items: center;
-    padding-block: var(--space-2);
-  }
-  li > :global(svg) {
-    justify-self: center;
-    color: var(--text-muted);
-  }
-  .who {
-    min-width: 0;
-  }
-  h3 {
-    font: inherit;
-    display: flex;
-    flex-wrap: wrap;
-    overflow-wrap: anywhere;
-    align-items: center;
-    gap: var(--space-1) var(--space-2);
-  }
   .nobody {
     font-size: var(--size-s);
   }
-  .rest {
-    display: flex;
-    flex-wrap: wrap;
-    grid-row: 1;
-    grid-column: 4;
-    align-items: center;
-    justify-content: flex-end;
-    gap: var(--space-1);
-    min-width: 8rem;
-  }
-  .words {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 0 var(--space-4);
+  .details {
     grid-column: 2 / -1;
+    margin-block: var(--space-2);
+    padding: var(--space-2) var(--space-3);
+    border-radius: var(--radius-m);
+    background: var(--bg-sunken);
+  }
+  .facts {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 0 var(--space-4);
   }
   .warning {
     grid-column: 2 / -1;
     color: var(--warn);
     font-size: var(--size-s);
-  }
-  /* Room for the menu of access, so that the rows' columns line up. */
-  @media (min-width: 60.0625rem) {
-    .wide {
-      min-width: 16rem;
-    }
-  }
-
-  @media (max-width: 60rem) {
-    li {
-      grid-template-columns: 1.75rem minmax(0, 1fr) auto;
-      grid-auto-flow: dense;
-    }
-    .alive {
-      justify-self: end;
-    }
-    /* Place this beside the verification words. */
-    .rest {
-      grid-row: auto;
-      grid-column: 3;
-      min-width: 0;
-    }
-    .rest:empty {
-      display: none;
-    }
-    .words {
-      grid-column: 2;
-    }
-  }
-  @media (max-width: 37.4375rem) {
-    .who,
-    .alive,
-    .rest,
-    .words {
-      grid-column: 2 / -1;
-      justify-self: start;
-      margin-bottom: var(--space-1);
-    }
   }
 </style>

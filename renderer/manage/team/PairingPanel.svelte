@@ -1,6 +1,7 @@
 <script lang="ts">
-  /** Lets a nearby computer ask to join, and shows the verification words. */
-  import { DoorOpen } from '@lucide/svelte';
+  /** Waits for a nearby computer to ask to join, and shows the verification words. */
+  import { untrack } from 'svelte';
+  import type { Access } from '../../../main/contract/index.ts';
   import Button from '../../ui/controls/Button.svelte';
   import ErrorText from '../../ui/feedback/ErrorText.svelte';
   import MemberWords from '../../ui/words/MemberWords.svelte';
@@ -13,9 +14,15 @@
   import Message from '../../ui/Message.svelte';
   import { t } from './messages.ts';
 
+  /** `access` presets the choice for the new device. */
+  let { access }: { access?: Access } = $props();
+
   const app = getApp();
   const pairingHost = getPairingHost();
   const grant = new Grant(app);
+  untrack(() => {
+    if (access !== undefined && access !== grant.access) grant.access = access;
+  });
   const asking = $derived(pairingHost.info.asking);
   const who = $derived(asking === null ? null : writerParts(writerAt(asking)));
   const minutes = $derived(
@@ -30,27 +37,23 @@
 
 {#snippet name(text: string)}<bdi>{text}</bdi>{/snippet}
 
-<section class={{ asked: asking !== null }} aria-label={t('letSomebodyIn')} data-testid="let-in">
-  <span class="icon" aria-hidden="true"><DoorOpen /></span>
+<section class={{ asked: asking !== null }} aria-label={t('addNearby')} data-testid="let-in">
   <div class="text" role="status">
     {#if asking !== null && who !== null}
       <h2><Message parts={t.rich('wantsToJoin', who)} {name} /></h2>
       <p>{t('compareWithGuest')}</p>
-    {:else if pairingHost.info.openUntil !== null}
+    {:else}
       <h2>{t('pairingOpen')}</h2>
       <p>
         {t('pairingOpenText', { team: app.status?.team?.name ?? '', minutes })}
       </p>
-    {:else}
-      <h2>{t('pairingClosed')}</h2>
-      <p>{t('pairingClosedText')}</p>
     {/if}
     <ErrorText error={pairingHost.change.error} small testid="let-in-error" />
   </div>
   {#if asking !== null}
     <div class="words"><MemberWords words={asking.words} large testid="let-in-words" /></div>
-    <div class="grant"><AccessChoice bind:value={grant.access} /></div>
-    <p class="warning">{t('refuseGuestHint')}</p>
+    <div><AccessChoice bind:value={grant.access} /></div>
+    <p>{t('refuseGuestHint')}</p>
   {/if}
   <div class="actions button-row">
     {#if asking !== null}
@@ -65,13 +68,13 @@
       >
         {t('sameWordsAdmit')}
       </Button>
-    {:else if pairingHost.info.openUntil !== null}
-      <Button data-testid="let-in-stop" disabled={pairingHost.change.isBusy} onclick={() => void pairingHost.close()}>
-        {t('stop')}
-      </Button>
     {:else}
-      <Button data-testid="let-in-open" busy={pairingHost.change.isBusy} onclick={() => void pairingHost.open()}>
-        {t('letSomebodyIn')}
+      <Button
+        data-testid="let-in-stop"
+        data-autofocus
+        onclick={() => void (pairingHost.change.isBusy || pairingHost.close())}
+      >
+        {t('stop')}
       </Button>
     {/if}
   </div>
@@ -79,23 +82,17 @@
 
 <style>
   section {
-    display: grid;
-    grid-template-columns: auto minmax(0, 1fr) auto;
-    gap: var(--space-3) var(--space-4);
+    display: flex;
+    flex-wrap: wrap;
     align-items: center;
-    max-width: 60rem;
-    margin-top: var(--space-5);
-    padding: var(--space-3) var(--space-4);
-    border: 1px solid var(--line);
-    border-radius: var(--radius-l);
-    background: var(--surface);
+    gap: var(--space-3) var(--space-4);
   }
-  .asked {
-    border-color: var(--accent);
-    box-shadow: var(--shadow-l);
+  .text {
+    flex: 1 1 16rem;
   }
-  .icon {
-    color: var(--accent);
+  .asked > * {
+    flex: 1 1 100%;
+    min-width: 0;
   }
   h2 {
     font-size: var(--size-m);
@@ -110,25 +107,12 @@
     text-wrap: pretty;
   }
   .words {
-    grid-column: 1 / -1;
     /* Both devices use the same layout. The size leaves room for the longest word on a phone. */
     --words-across: 2;
     --words-size: clamp(1.25rem, 6vw, var(--size-2xl));
   }
-  .grant {
-    grid-column: 1 / -1;
-  }
-
-  .asked .warning {
-    grid-column: 1 / 3;
-  }
   .actions {
     justify-content: flex-end;
-  }
-  @media (max-width: 40rem) {
-    .actions,
-    .asked .warning {
-      grid-column: 1 / -1;
-    }
+    margin-left: auto;
   }
 </style>

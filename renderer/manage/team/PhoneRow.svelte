@@ -27,16 +27,22 @@
 
 <li data-testid="phone">
   <Smartphone size={16} aria-hidden="true" />
-  <div>
+  <div class="device">
     <h3>{name}</h3>
-    <span class="seen small-print">
+    <ErrorText error={change.error} small />
+  </div>
+  <div class="cells">
+    <span class="state small-print">
       {#if local === undefined}{t('through', { device: app.nameOf(phone.memberId) })}
       {:else if local.isHere}<Badge tone="ok">{t('phoneOnline')}</Badge>
       {:else if local.seenAt === null}{t('phoneNotScanned')}
       {:else}<TimeMessage parts={t.rich('phoneLastSeen')} at={local.seenAt} />{/if}
+      {#if phone.pending !== undefined}
+        <Badge tone="warn" data-testid="phone-pending">{t('phonePending', { change: phone.pending })}</Badge>
+      {/if}
     </span>
     {#if local !== undefined}
-      {#if !app.isReader}<label class="inline-s">
+      {#if !app.isReader}<label class="access inline-s">
           <input
             type="checkbox"
             bind:checked={
@@ -47,6 +53,23 @@
             data-testid="set-phone-read-only"
           />{t('phoneReadOnly')}
         </label>{/if}
+      <div class="removal">
+        <Button
+          variant="ghost"
+          busy={change.isBusy}
+          data-testid="take-phone-back"
+          aria-label={t('revokePhone', { name })}
+          onclick={() => void change.run(phoneId, () => app.client.removePhone({ phoneId }))}
+        >
+          {t('revokePhoneButton')}
+        </Button>
+      </div>
+    {:else if phone.readOnly && phone.pending === undefined}
+      <div class="access"><Badge>{t('phoneReadOnly')}</Badge></div>
+    {/if}
+  </div>
+  {#if local !== undefined}
+    <div class="more">
       <IconButton
         label={t('changePhonePerson', { name })}
         data-testid="change-phone-person"
@@ -54,48 +77,14 @@
       >
         <Pencil />
       </IconButton>
-      {#if isEditing}<PhonePersonDialog phone={local} onClose={() => (isEditing = false)} />{/if}
-      <Button
-        variant="ghost"
-        busy={change.isBusy}
-        data-testid="take-phone-back"
-        aria-label={t('revokePhone', { name })}
-        onclick={() => void change.run(phoneId, () => app.client.removePhone({ phoneId }))}
-      >
-        {t('revokePhoneButton')}
-      </Button>
-    {:else if phone.pending !== undefined}
-      <Badge tone="warn" data-testid="phone-pending">{t('phonePending', { change: phone.pending })}</Badge>
-    {:else if phone.readOnly}<Badge>{t('phoneReadOnly')}</Badge>
-    {/if}
-    <ErrorText error={change.error} small />
-  </div>
+    </div>
+    {#if isEditing}<PhonePersonDialog phone={local} onClose={() => (isEditing = false)} />{/if}
+  {/if}
 </li>
 
 <style>
-  li {
-    display: grid;
-    grid-template-columns: 1.75rem minmax(0, 1fr);
-    align-items: center;
-    gap: var(--space-3);
-    padding-block: var(--space-2);
-  }
-  li > :global(svg) {
-    justify-self: center;
-    color: var(--text-muted);
-  }
-  div {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-1) var(--space-3);
-    overflow-wrap: anywhere;
-  }
-  h3 {
-    font: inherit;
-  }
-  .seen {
-    flex: auto;
+  .state :global(*) {
+    white-space: normal;
   }
   label {
     font-size: var(--size-s);

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { MemberInfo } from '../../../main/contract/index.ts';
-  import { CircleDashed, Fingerprint, LogOut, MailOpen, Stethoscope, UserPlus } from '@lucide/svelte';
+  import { CircleDashed, LogOut, MailOpen, Stethoscope, UserPlus } from '@lucide/svelte';
   import { liveQuery } from '../../client/live-query.svelte.ts';
   import Badge from '../../ui/feedback/Badge.svelte';
   import Button from '../../ui/controls/Button.svelte';
@@ -16,18 +16,21 @@
   import DepartureDialog from './DepartureDialog.svelte';
   import FileAvailability from './FileAvailability.svelte';
   import FormerMembers from './FormerMembers.svelte';
-  import LetInPanel from './PairingPanel.svelte';
+  import PairingPanel from './PairingPanel.svelte';
+  import { getPairingHost } from './pairing-host.svelte.ts';
   import LevelNotices from './LevelNotices.svelte';
   import MemberRow from './MemberRow.svelte';
   import { groupDevices } from './people/groups.ts';
   import MergeDialog from './people/MergeDialog.svelte';
   import PersonCard from './people/PersonCard.svelte';
+  import PersonQuestion from './people/PersonQuestion.svelte';
   import PhoneRow from './PhoneRow.svelte';
   import PhoneSection from './PhoneSection.svelte';
   import Unanswered from '../../context/LoadingState.svelte';
   import { t } from './messages.ts';
 
   const app = getApp();
+  const pairingHost = getPairingHost();
   const departure = new Departure(app, (words) => notify('success', words));
   const isFormer = (member: MemberInfo): boolean => member.status === 'left' || member.status === 'removed';
   const members = $derived(app.members.filter((member) => !isFormer(member)));
@@ -47,6 +50,9 @@
   /** Refresh when an overlay closes, because it may have created or withdrawn an invitation. */
   $effect(() => void (app.overlays.open === null && canAdmit && invitations.refresh()));
   const open = $derived(invitations.value?.filter(({ used }) => used === null).length ?? 0);
+
+  /** The dialog shows the words and the pairing itself. */
+  const isInviting = $derived(app.overlays.open === 'invite');
 
   function onkeydown(event: KeyboardEvent): void {
     if (!isForScreen(app, event)) return;
@@ -111,7 +117,7 @@
       {/if}
     </div>
   </header>
-  {#if canAdmit}<LetInPanel />{/if}
+  {#if canAdmit && pairingHost.isActive && !isInviting}<div class="pairing outlined"><PairingPanel /></div>{/if}
   <LevelNotices />
   {#if !isOut}<SharedMachine />{/if}
   <div class="absent"><AbsentDevices /></div>
@@ -124,7 +130,7 @@
       onRetry={() => void app.refreshTeam()}
     />
   {/if}
-  <ul class="stack-s" aria-label={t('members')}>
+  <ul class={{ outlined: groups.length > 0 }} aria-label={t('members')}>
     {#each groups as group (group.person?.name ?? '')}
       <PersonCard
         {group}
@@ -134,17 +140,14 @@
         {#each group.members as member (member.memberId)}<MemberRow
             {member}
             isBehind={app.status?.level?.behind.some(({ memberId }) => memberId === member.memberId) ?? false}
+            isCompared={member.self && open > 0 && !isInviting}
             onRemove={canAdmit ? () => departure.ask({ kind: 'remove', member }) : undefined}
           />{/each}
         {#each group.phones as phone (phone.memberId + phone.phoneId)}<PhoneRow {phone} list={phones} />{/each}
       </PersonCard>
     {/each}
   </ul>
-  {#if members.length > 0}
-    <p class="meaning" data-testid="words-meaning">
-      <Fingerprint size={14} aria-hidden="true" />{t('sixWordsHint')}
-    </p>
-  {/if}
+  {#if !isOut}<PersonQuestion />{/if}
   {#if former.length > 0}<FormerMembers members={former} />{/if}
   {#if alone && !isOut}
     <!-- The wrapper keeps the empty state from filling the page, since more content follows. -->
@@ -200,20 +203,18 @@
   }
   .absent,
   .alone,
-  .meaning {
+  .pairing {
     max-width: 60rem;
   }
-  .meaning {
-    display: flex;
-    gap: var(--space-2);
-    padding-top: var(--space-3);
-    font-size: var(--size-s);
+  .pairing {
+    margin-top: var(--space-5);
+    padding: var(--space-3) var(--space-4);
+    border-color: var(--accent);
   }
-  .meaning :global(svg) {
-    flex: none;
-    margin-top: 0.2em;
-  }
+  /* Icon, name, state, access, removal and details. People and their devices share these columns. */
   ul {
-    padding-top: var(--space-5);
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr) repeat(4, auto);
+    margin-top: var(--space-5);
   }
 </style>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { Link, Users } from '@lucide/svelte';
-  import { onDestroy, onMount, type Snippet } from 'svelte';
+  import { onDestroy, type Snippet } from 'svelte';
   import Button from '../../ui/controls/Button.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { Neighbours } from './neighbours.svelte.ts';
@@ -19,7 +19,10 @@
   const doctor = () => import('../../status/diagnostics/DoctorDrawer.svelte');
   const welcome = new Welcome(app);
   const neighbours = new Neighbours(app);
-  onMount(() => void (app.people.isNewcomer = true));
+  $effect(() => {
+    // Whoever starts a team has no names to choose from.
+    app.people.isNewcomer = !(welcome.mode === 'create' && welcome.submission.isBusy);
+  });
   onDestroy(() => neighbours.query.close());
   const asked = $derived(neighbours.info.asked);
 

@@ -59,7 +59,7 @@ export default {
 
     teamsNearby: 'Teams in der Nähe',
     noTeamsNearby:
-      'Noch keine. Wählt ein Teammitglied neben Ihnen <strong>Team</strong>, <strong>Jemanden hereinlassen</strong>, erscheint das Team hier.',
+      'Noch keine. Bitten Sie ein Teammitglied, <strong>Einladen</strong> und dann <strong>Gerät in der Nähe hinzufügen</strong> zu wählen.',
     letsYouIn: '<name>{ $person }</name> lässt Sie herein',
     duplicateTeam: 'Zwei Geräte melden dasselbe. Vergleichen Sie die Wörter genau.',
     askToJoin: 'Beitritt anfragen',
@@ -73,9 +73,8 @@ export default {
     askAgain: 'Erneut anfragen',
     sameWordsJoin: 'Gleiche Wörter: beitreten',
 
-    letSomebodyIn: 'Jemanden hereinlassen',
-    pairingClosed: 'Ist jemand neben Ihnen?',
-    pairingClosedText: 'Ein Computer im selben Netzwerk kann ohne Link beitreten.',
+    addNearby: 'Gerät in der Nähe hinzufügen',
+    nearbyHint: 'Ein Computer im selben Netzwerk braucht keinen Link.',
     pairingOpen: 'Warten auf einen Computer in der Nähe',
     pairingOpenText: `Er findet „{ $team }“ unter „Teams in der Nähe“, wenn Ringleaf dort startet. { $minutes ->
       [one] Noch 1 Minute offen.
@@ -140,8 +139,8 @@ export default {
     filesNotKept:
       'Bei zugeklappten Laptops können Dateien fehlen, weil kein laufendes Gerät alles behält. Wählen Sie „Alles auf diesem Gerät behalten“ auf einem Computer, der eingeschaltet bleibt.',
     filesKeepHere: 'Diese Einstellung öffnen',
-    sixWordsHint:
-      'Die sechs Wörter unter einem Gerät gehören nur ihm. Wer beitritt, sieht die Wörter des einladenden Geräts und kann sie mit diesen vergleichen.',
+    detailsOf: 'Details zu { $name }',
+    deviceWords: 'Prüfwörter des Geräts',
     alone: 'Noch sind Sie allein',
     aloneText:
       'Mit einem zweiten Gerät hat alles eine Kopie, die dieses überlebt. Laden Sie ein Teammitglied oder Ihren zweiten Computer ein.',
@@ -153,8 +152,8 @@ export default {
       [link-slow] Langsame Verbindung
      *[silent] App reagiert nicht
     }`,
-    connectedDirectly: 'Direkt',
-    connectedThrough: 'Über { $name }',
+    connectedDirectly: 'Direkt verbunden',
+    connectedThrough: 'Verbunden über { $name }',
     thisDevice: 'Dieses Gerät',
     addName: 'Namen hinzufügen',
     memberStatus: `{ $status ->
@@ -259,9 +258,8 @@ export default {
     }`,
     inviteLink: 'Einladungslink',
     inviteQrCode: 'QR-Code des Einladungslinks',
-    inviteByPicture:
-      'Oder zeigen Sie dieses Bild: Ein Foto oder Screenshot davon genügt zum Beitreten. Auch der Teil des Links nach <code>join/</code> reicht allein.',
-    ownWords: 'Ihr Teammitglied sollte diese Wörter sehen',
+    inviteByPicture: 'Oder zeigen Sie diesen QR-Code. Ein Foto oder Screenshot davon genügt.',
+    ownWords: 'Eingeladene sollten diese Wörter sehen',
     inviteExpiry: 'Der Link läuft <time/> ab. Lassen Sie dieses Gerät an, bis die Person beigetreten ist.',
     inviteUsedBy: '<strong>{ $name }</strong> ist damit beigetreten.',
     creatingInvite: 'Link wird erstellt…',
@@ -317,6 +315,8 @@ export default {
     namesake: '{ $name } ist schon mit { $devices } in diesem Team. Sind Sie das?',
     thatIsMe: 'Das bin ich',
     notMe: 'Jemand anderes…',
+    notNamesake: 'Sie sind nicht { $name }?',
+    whoHint: 'Geräte derselben Person teilen Erinnerungen und Erwähnungen.',
     whoTitle: 'Wer benutzt diesen Computer?',
     yourName: 'Ihr Name',
     knownPeople: 'Oder wählen Sie sich aus, wenn Sie schon im Team sind',

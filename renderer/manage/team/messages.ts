@@ -56,7 +56,7 @@ export const t = translator('team', {
 
   teamsNearby: 'Teams near you',
   noTeamsNearby:
-    'None yet. A teammate beside you chooses <strong>Team</strong>, <strong>Let somebody in</strong>, and the team is listed here.',
+    'None yet. Ask a teammate to choose <strong>Invite</strong>, then <strong>Add a nearby device</strong>.',
   letsYouIn: '<name>{ $person }</name> lets you in',
   duplicateTeam: 'Two devices say this. Compare the words well.',
   askToJoin: 'Ask to join',
@@ -70,9 +70,8 @@ export const t = translator('team', {
   askAgain: 'Ask again',
   sameWordsJoin: 'Same words: join',
 
-  letSomebodyIn: 'Let somebody in',
-  pairingClosed: 'Is somebody beside you?',
-  pairingClosedText: 'Their computer can join without a link, as long as both are in the same network.',
+  addNearby: 'Add a nearby device',
+  nearbyHint: 'A computer on the same network needs no link.',
   pairingOpen: 'Waiting for a computer nearby',
   pairingOpenText: `It finds “{ $team }” under “Teams near you” when Ringleaf starts there. { $minutes ->
     [one] Open for 1 more minute.
@@ -136,8 +135,8 @@ export const t = translator('team', {
   filesNotKept:
     'Some files may not open when the laptops are closed, because no running device keeps everything. On a computer that stays on, switch on “Keep everything on this device”.',
   filesKeepHere: 'Open this setting',
-  sixWordsHint:
-    'The six words under a device are its own. Whoever joins sees those of the device that invited, and can compare them with these.',
+  detailsOf: 'Details of { $name }',
+  deviceWords: 'Verification words of the device',
   alone: 'You are alone so far',
   aloneText:
     'With a second device, everything has a copy that survives this one. Invite a teammate, or your own other computer.',
@@ -149,8 +148,8 @@ export const t = translator('team', {
     [link-slow] Slow connection
    *[silent] App not responding
   }`,
-  connectedDirectly: 'Directly',
-  connectedThrough: 'Through { $name }',
+  connectedDirectly: 'Connected directly',
+  connectedThrough: 'Connected through { $name }',
   thisDevice: 'This device',
   addName: 'Add your name',
   memberStatus: `{ $status ->
@@ -254,11 +253,10 @@ export const t = translator('team', {
   }`,
   inviteLink: 'Invitation link',
   inviteQrCode: 'QR code of the invitation link',
-  inviteByPicture:
-    'Or show this picture: a photo or a screenshot of it is enough to join. The part of the link after <code>join/</code> works alone, too.',
-  ownWords: 'Your teammate should see these words',
+  inviteByPicture: 'Or show this QR code. A photo or screenshot of it works too.',
+  ownWords: 'People you invite should see these words',
   inviteExpiry: 'It stops working <time/>. Keep this device on until your teammate is in.',
-  inviteUsedBy: '<strong>{ $name }</strong> came in by it.',
+  inviteUsedBy: '<strong>{ $name }</strong> joined with this invite.',
   creatingInvite: 'Making a link…',
   inviteAnother: 'Invite another',
   copy: 'Copy',
@@ -312,6 +310,8 @@ export const t = translator('team', {
   namesake: '{ $name } is already in this team, on { $devices }. Is that you?',
   thatIsMe: 'That’s me',
   notMe: 'Somebody else…',
+  notNamesake: 'Not { $name }?',
+  whoHint: 'Devices of the same person share reminders and mentions.',
   whoTitle: 'Who uses this computer?',
   yourName: 'Your name',
   knownPeople: 'Or choose yourself, if you are already in the team',

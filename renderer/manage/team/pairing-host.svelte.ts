@@ -18,6 +18,10 @@ export class PairingHostState {
     this.#client = client;
   }
 
+  get isActive(): boolean {
+    return this.info.openUntil !== null || this.info.asking !== null;
+  }
+
   /** Fetches the pairing state. Call on each `door` event. */
   async refresh(): Promise<void> {
     try {

@@ -68,7 +68,7 @@
       <Button type="submit" disabled={!canSave} data-testid="local-limit-save">{t('saveLimit')}</Button>
     </form>
     {#if !report.keepsEverything && report.kept.length === 0}
-      <p>{t('nothingKept')}</p>
+      {#if !report.storesAllParts}<p>{t('nothingKept')}</p>{/if}
     {:else if !report.keepsEverything}
       <ul>
         {#each report.kept.map(movableOfPlace) as item (JSON.stringify(item))}

@@ -28,7 +28,7 @@
     {const Icon = $derived(ICONS[markOf(file)])}
     <Icon size={16} aria-hidden="true" />
     <p>{localFileStateText(file)} {file.state === 'fetching' ? blockedText(local.report) : ''}</p>
-    {#if file.kept !== 'folder'}
+    {#if action !== undefined && file.kept !== 'folder'}
       <Button variant="ghost" data-testid="keep-file" onclick={action.run}>{action.label}</Button>
     {/if}
   {/if}

@@ -1,5 +1,5 @@
 /** Which files are on this device, and which ones it keeps. Only the files that are shown are queried. */
-import { SvelteMap } from 'svelte/reactivity';
+import { SvelteMap, SvelteSet } from 'svelte/reactivity';
 import type { ApiEvent, KeptPlace, KeyName, LocalCopies, LocalFile } from '../../../main/contract/index.ts';
 import { keyId } from '../../../main/shared/same-key.ts';
 import { isChange, displayMessageOf } from '../../client/client.ts';
@@ -9,10 +9,10 @@ import { movableContains, type Movable } from '../../context/movable.ts';
 import { notify } from '../../ui/feedback/notices.ts';
 import { t } from './messages.ts';
 
-type LocalPorts = Pick<App, 'onEvent' | 'onReconnect'> & {
+type LocalPorts = Pick<App, 'onEvent' | 'onReconnect' | 'status'> & {
   readonly client: Pick<
     App['client'],
-    'localFiles' | 'localCopies' | 'keepLocal' | 'limitLocalCopies' | 'keepEverything'
+    'localFiles' | 'localCopies' | 'keepLocal' | 'limitLocalCopies' | 'keepEverything' | 'getBucket'
   >;
 };
 
@@ -45,6 +45,9 @@ export class LocalFilesModel {
   readonly #app: LocalPorts;
   readonly #files = new SvelteMap<string, LocalFile>();
   readonly #shown = new Map<string, { readonly name: KeyName; readonly views: number }>();
+  /** Buckets with fewer copies than the team has devices. */
+  readonly #spread = new SvelteSet<string>();
+  readonly #checking = new Set<string>();
   readonly #query: LiveQuery<void>;
   #polling: ReturnType<typeof setTimeout> | undefined;
   /** `null` until the first answer. */
@@ -80,11 +83,11 @@ export class LocalFilesModel {
     return this.#isChosen(item) || this.#kept.some((kept) => kept.isFolder && movableContains(kept, item));
   }
 
-  /** The menu item that keeps the items, or stops keeping them. */
-  actionFor(items: readonly Movable[]): KeepAction {
+  /** The menu item that keeps the items, or stops keeping them. `undefined` if this device has them in any case. */
+  actionFor(items: readonly Movable[]): KeepAction | undefined {
     const id = 'keep-local';
-    if (this.report?.keepsEverything === true)
-      return { id, label: t('kept'), run: () => notify('info', t('keptByEverything')) };
+    if (this.report === null || this.report.keepsEverything) return undefined;
+    if (items.every((item) => !this.#isChosen(item) && this.#storesAllOf(item.bucket))) return undefined;
     const [loose, chosen] = [items.filter((item) => !this.isKept(item)), items.filter((item) => this.#isChosen(item))];
     if (loose.length > 0) return { id, label: t('keep'), run: () => void this.keep(loose, true) };
     if (chosen.length > 0) return { id, label: t('stopKeeping'), run: () => void this.keep(chosen, false) };
@@ -119,6 +122,22 @@ export class LocalFilesModel {
 
   get #kept(): readonly Movable[] {
     return this.report?.kept.map(movableOfPlace) ?? [];
+  }
+
+  /** No event reports a change of a bucket's settings, so each call checks them in the background. */
+  #storesAllOf(bucket: string): boolean {
+    if (this.report?.storesAllParts !== true) return false;
+    void this.#checkCopies(bucket);
+    return !this.#spread.has(bucket);
+  }
+
+  async #checkCopies(bucket: string): Promise<void> {
+    if (this.#checking.has(bucket)) return;
+    this.#checking.add(bucket);
+    const n = (await this.#app.client.getBucket({ bucket }).catch(() => null))?.n ?? 0;
+    this.#checking.delete(bucket);
+    if (n === 'all' || n >= (this.#app.status?.counts.members ?? 1)) this.#spread.delete(bucket);
+    else this.#spread.add(bucket);
   }
 
   #isChosen({ bucket, key, isFolder }: Movable): boolean {

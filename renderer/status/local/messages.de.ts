@@ -24,7 +24,6 @@ export default {
     nowKept: 'Bleibt auf diesem Gerät. Fehlende Dateien werden im Hintergrund geholt.',
     noLongerKept: 'Wird nicht mehr behalten. Kopien bleiben, bis der Platz gebraucht wird.',
     keptByFolder: 'Ein übergeordneter Ordner wird behalten. Ändern Sie das bei diesem Ordner.',
-    keptByEverything: 'Dieses Gerät behält alles. Ändern Sie das in den Einstellungen unter „Speicherplatz“.',
     everything: 'Alles auf diesem Gerät behalten',
     everythingHint:
       'Für einen Computer, der eingeschaltet bleibt. Er holt alle Dateien und stellt sie bereit, wenn die anderen Geräte aus sind.',

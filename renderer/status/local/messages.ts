@@ -22,7 +22,6 @@ export const t = translator('localFiles', {
   nowKept: 'Kept on this device. Missing files are fetched in the background.',
   noLongerKept: 'No longer kept. Copies stay until the space is needed.',
   keptByFolder: 'A folder above it is kept. Stop keeping that folder instead.',
-  keptByEverything: 'This device keeps everything. Change that in Settings, under Disk space.',
   everything: 'Keep everything on this device',
   everythingHint:
     'For a computer that stays on. It fetches all files, and serves them while the other devices are off.',

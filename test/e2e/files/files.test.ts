@@ -37,8 +37,8 @@ test('a photo is added, shown and downloaded unchanged', TIMEOUT, async () => {
     { name: 'Apple tree.png', mimeType: 'image/png', buffer: PHOTO },
     { name: 'notes.txt', mimeType: 'text/plain', buffer: Buffer.from('Prune in March') },
   ]);
-  await page.getByTestId('uploads').getByText('All files are here').waitFor();
-  await page.getByTestId('uploads').getByRole('link', { name: 'Apple tree.png' }).click();
+  await page.getByTestId('status-footer').getByText('2 files added').waitFor();
+  await page.getByTestId('key-row').filter({ hasText: 'Apple tree.png' }).click();
   const picture = page.getByTestId('file-preview').locator('img');
   await picture.waitFor();
   await page.getByTestId('file-kind').filter({ hasText: 'Picture · 2.5 MB' }).waitFor();
@@ -147,7 +147,7 @@ test('a PDF renders without a built-in viewer', TIMEOUT, async (t) => {
   await page
     .getByTestId('add-files')
     .setInputFiles([{ name: 'Plan.pdf', mimeType: 'application/pdf', buffer: Buffer.from(await hostilePdf(t)) }]);
-  await page.getByTestId('uploads').getByRole('link', { name: 'Plan.pdf' }).click();
+  await page.getByTestId('key-row').filter({ hasText: 'Plan.pdf' }).click();
   const canvas = page.getByTestId('pdf-pages').locator('canvas[data-state=drawn]');
   assert.deepEqual(await shadesOf(canvas), [0, 255]);
   assert.equal((await letters).status(), 200, 'without it, Japanese words are left out');
@@ -166,7 +166,7 @@ test('a single spreadsheet can be added as a plain file', TIMEOUT, async () => {
     .getByTestId('add-files')
     .setInputFiles([{ name: 'Budget.csv', mimeType: 'text/csv', buffer: Buffer.from('Item,Cost\nOil,=1+1\n') }]);
   await page.getByTestId('sheet-keep').click();
-  await page.getByTestId('uploads').getByRole('link', { name: 'Budget.csv' }).waitFor();
+  await page.getByTestId('key-row').filter({ hasText: 'Budget.csv' }).waitFor();
   assert.equal((await stage.member().ask('GET', '/v1/buckets/garden/keys/Budget.csv')).text, 'Item,Cost\nOil,=1+1\n');
   await close(opened);
 });

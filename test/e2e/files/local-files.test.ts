@@ -67,7 +67,7 @@ test('the window shows which files are here, keeps them, and opens them alone', 
   await screenshotThemes(page, 'kept-files');
   await assertUsable(page, 'the kept files');
   await page.getByRole('button', { name: 'Stop keeping Plans/Garden/' }).click();
-  await page.getByTestId('kept-files').filter({ hasText: 'Nothing is kept' }).waitFor();
+  await page.getByTestId('kept-place').waitFor({ state: 'detached' });
 
   await goTo(page, '#/team');
   await page.getByTestId('file-availability').filter({ hasText: 'Every device stores all files' }).waitFor();

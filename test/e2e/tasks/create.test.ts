@@ -55,8 +55,8 @@ test("a folder's short menu imports and exports its rows", TIMEOUT, async () => 
   await goTo(page, '#/keys/Stock');
   await page.getByRole('columnheader', { name: 'Minimum' }).waitFor();
   await click(page, 'bucket-menu');
-  await page.getByTestId('keep-bucket').waitFor();
-  assert.equal(await page.getByRole('menuitem').count(), 8);
+  await page.getByTestId('open-import').waitFor();
+  assert.equal(await page.getByRole('menuitem').count(), 7);
   await screenshot(page, 'folder-menu');
   await click(page, 'open-import');
   const buffer = Buffer.from('Name,In stock,Minimum,Price,Supplier\nBell,4,4,5,Velo Trade\nPads,3,5,12.5,Velo Trade\n');

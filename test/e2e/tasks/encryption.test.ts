@@ -34,7 +34,9 @@ test("Status and Team show each disk's encryption, also after a removal", TIMEOU
   await page.keyboard.press('Escape');
   await advice.waitFor({ state: 'detached' });
 
-  await page.locator(`[data-member="${lost.memberId}"]`).getByTestId('disk-encryption').press('Enter');
+  const row = page.locator(`[data-member="${lost.memberId}"]`);
+  await row.getByTestId('member-details').click();
+  await row.getByTestId('disk-encryption').press('Enter');
   await advice.getByText(/Reported by the computer/).waitFor();
   assert.equal(await advice.getByRole('listitem').count(), state === 'on' ? 0 : 3);
   await assertUsable(page, 'the steps to encrypt a disk');

@@ -39,15 +39,7 @@ const named = (page: Page, testid: string, hasText: string) => page.getByTestId(
 const rightClick = (target: Locator) => target.click({ button: 'right' });
 
 async function assertMenu(page: Page, ...more: string[]): Promise<void> {
-  for (const name of [
-    'Rename or move',
-    'Duplicate',
-    'favourites',
-    'Copy link',
-    'Keep on this device',
-    'Delete',
-    ...more,
-  ])
+  for (const name of ['Rename or move', 'Duplicate', 'favourites', 'Copy link', 'Delete', ...more])
     await page.getByRole('menuitem', { name }).waitFor();
 }
 

@@ -85,7 +85,6 @@ test('a second computer chooses its person, and shares a corrected name', TIMEOU
   await page.getByTestId('invite-input').fill((await stage.member().ask('POST', '/v1/invites')).json().invite);
   await page.getByTestId('welcome-person').fill('Anna Berg');
   await page.getByTestId('welcome-submit').click();
-  await page.getByTestId('nav-keys').waitFor();
   await page.getByText('Anna Berg is already in this team, on Front desk. Is that you?').waitFor();
   await page.getByRole('button', { name: 'Somebody else…' }).click();
   const dialog = page.getByTestId('who-dialog');
@@ -95,7 +94,7 @@ test('a second computer chooses its person, and shares a corrected name', TIMEOU
   await assertUsable(page, 'choosing a person');
   await dialog.getByRole('radio', { name: /Ben Itō/ }).check();
   await dialog.getByRole('button', { name: 'Save' }).click();
-  await page.getByTestId('newcomer').waitFor({ state: 'detached' });
+  await page.getByTestId('nav-keys').waitFor();
   await goTo(page, '#/team');
   await card(page, 'Ben Itō').getByTestId('member').nth(1).waitFor();
   assert.equal(await card(page, 'Anna Berg').getByTestId('member').count(), 1);

@@ -60,7 +60,7 @@ test('new pages, files and duplicates are undone unless they have changed', TIME
     buffer: Buffer.alloc(size, 255),
   }));
   await page.getByTestId('add-files').setInputFiles(files);
-  await page.getByText('All files are here').waitFor();
+  await page.getByText('3 files added').waitFor();
   await page.getByTestId('new-key').click();
   await page.getByTestId('new-choice-note').click();
   await page.getByTestId('new-key-name').fill('Plan');

@@ -67,8 +67,11 @@ test('a teammate joins by QR picture after comparing the six words', TIMEOUT, as
   await screenshotThemes(page, 'welcome-join');
   await assertAccessible(page, 'welcome with an invitation');
   await page.getByTestId('welcome-submit').click();
+  await page.getByTestId('newcomer-done').click();
   await page.getByTestId('nav-keys').waitFor();
   await team.page.getByTestId('invite-used').filter({ hasText: 'ben' }).waitFor();
+  assert.equal(await team.page.getByTestId('own-words').count(), 0);
+  await screenshotThemes(team.page, 'invite-used');
   await assertAccessible(team.page, 'invite that was used');
   await close(opened);
   await close(team);
@@ -119,6 +122,7 @@ test('an invite link shows its details before joining', TIMEOUT, async () => {
   await screenshotThemes(page, 'join-link');
   await assertAccessible(page, 'a link that was followed');
   await page.getByTestId('join-link-submit').click();
+  await page.getByTestId('newcomer-done').click();
   await page.getByTestId('nav-keys').waitFor();
   await soon(async () => assert.equal((await member.ask('GET', '/v1/status')).json().team?.name, TEAM_NAME));
   await goTo(page, `#/welcome?invite=${code}`);
@@ -143,6 +147,8 @@ test('the Team screen shows words and founder, and withdraws invitations', TIMEO
   }[];
   for (const { memberId, words, role } of known) {
     const row = page.locator(`[data-testid=member][data-member="${memberId}"]`);
+    // An open invitation unfolds this device's words.
+    if (memberId !== founder().memberId) await row.getByTestId('member-details').click();
     await soon(async () =>
       assert.match(await row.getByTestId('member-words').innerText(), new RegExp(words.join(' '))),
     );

@@ -20,7 +20,7 @@ import {
 import { NamespaceLab } from '../../cluster/harness/namespace-lab.ts';
 import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
 import { provideChromium, provideNamespaces } from '../../provide/index.ts';
-import { assertAccessible, close, openWindow, type OpenWindow } from '../harness/browser.ts';
+import { assertAccessible, close, goTo, openWindow, type OpenWindow } from '../harness/browser.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
 const PORT = 4_800;
@@ -68,7 +68,7 @@ async function sitAt(seat: string, name: string): Promise<OpenWindow> {
   return opened;
 }
 
-test('two new computers share a note after seven clicks', TIMEOUT, async (t) => {
+test('two new computers share a note after eight clicks', TIMEOUT, async (t) => {
   const [here, there] = [anna, ben].map((opened) => (opened ?? assert.fail('no window')).page) as [Page, Page];
   let clicks = 0;
   const click = async (target: Locator): Promise<void> => {
@@ -120,15 +120,16 @@ test('two new computers share a note after seven clicks', TIMEOUT, async (t) => 
   await look(there, 'asked-words');
   await click(there.getByTestId('same-words'));
   await click(here.getByTestId('let-in-yes'));
+  await click(there.getByTestId('newcomer-done'));
   await click(there.getByTestId('key-row').filter({ hasText: 'Bins' }));
   await there.getByTestId('editor-text').filter({ hasText: NOTE }).waitFor();
   t.diagnostic(`${clicks} clicks, ${((performance.now() - beganMs - lookedMs) / 1_000).toFixed(1)} s`);
-  assert.equal(clicks, 7);
+  assert.equal(clicks, 8);
+  await here.keyboard.press('Escape');
+  await goTo(here, '#/team');
   await here.getByTestId('member').filter({ hasText: 'Workshop' }).waitFor();
-  await click(here.getByTestId('let-in-stop'));
-  await here.getByTestId('let-in-open').waitFor();
-  await look(here, 'let-in-closed');
-  await here.getByTestId('let-in-open').click();
-  await here.getByTestId('let-in-stop').waitFor();
+  await look(here, 'let-in-on-team');
+  await here.getByTestId('let-in-stop').click();
+  await here.getByTestId('let-in').waitFor({ state: 'detached' });
   for (const opened of [anna, ben]) if (opened !== undefined) await close(opened);
 });

@@ -103,7 +103,7 @@ test('a phone ticks a list, adds a photo, and loses access at once when removed'
   const chooser = page.waitForEvent('filechooser');
   await page.getByTestId('take-photo').tap();
   await (await chooser).setFiles({ name: 'Apple tree.png', mimeType: 'image/png', buffer: PIXEL });
-  await page.getByTestId('uploads').getByText('All files are here').waitFor();
+  await page.getByTestId('status-footer').getByText('1 file added').waitFor({ state: 'attached' });
   await page.getByTestId('key-row').filter({ hasText: 'Apple tree.png' }).tap();
   await assertForThumbs(page, 'file', page.getByTestId('file-preview').locator('img'));
   assert.ok((await answered(() => other.ask('GET', '/v1/buckets/Garden/keys/Apple%20tree.png'))).bytes.equals(PIXEL));

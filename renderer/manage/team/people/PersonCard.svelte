@@ -27,7 +27,7 @@
   const canChangeAll = $derived(app.canInvite && (members.length > 1 || phones.length > 0));
 </script>
 
-<li class="outlined" data-testid="team-person" data-person={person?.name}>
+<li data-testid="team-person" data-person={person?.name}>
   <header>
     {#if person !== null}<Avatar {name} />{/if}
     <div class="name">
@@ -61,15 +61,86 @@
 </li>
 
 <style>
+  li,
+  ul,
+  ul > :global(li) {
+    display: grid;
+    grid-template-columns: subgrid;
+    grid-column: 1 / -1;
+    align-items: center;
+  }
   li {
-    min-width: 0;
     padding: var(--space-3) var(--space-4) var(--space-1);
+  }
+  li:not(:first-child) {
+    border-top: 1px solid var(--line);
+  }
+  /* The cells of `MemberRow` and `PhoneRow`. */
+  ul :global {
+    > li {
+      padding-block: var(--space-1);
+    }
+    > li > svg {
+      box-sizing: content-box;
+      padding-inline: 0.375rem calc(0.375rem + var(--space-3));
+      color: var(--text-muted);
+    }
+    h3 {
+      display: flex;
+      flex-wrap: wrap;
+      align-items: center;
+      gap: var(--space-1) var(--space-2);
+      font: inherit;
+      overflow-wrap: anywhere;
+    }
+    .cells {
+      display: contents;
+    }
+    .cells > * {
+      margin-left: var(--space-3);
+    }
+    .state {
+      grid-column: 3;
+      width: 12rem;
+    }
+    .access {
+      grid-column: 4;
+    }
+    .removal {
+      grid-column: 5;
+      justify-self: end;
+    }
+    .more {
+      grid-area: 1 / 6;
+    }
+    @media (max-width: 64rem) {
+      .device {
+        grid-column: 2 / 6;
+      }
+      .cells {
+        display: flex;
+        flex-wrap: wrap;
+        grid-column: 2 / -1;
+        align-items: center;
+        gap: var(--space-1) var(--space-2);
+      }
+      .cells > * {
+        margin-left: 0;
+      }
+      .state {
+        flex: 1 1 12rem;
+      }
+    }
   }
   header {
     display: flex;
+    grid-column: 1 / -1;
     flex-wrap: wrap;
     align-items: center;
     gap: var(--space-1) var(--space-3);
+  }
+  h2 {
+    font-size: var(--size-m);
   }
   .name {
     flex: 1 1 7rem;

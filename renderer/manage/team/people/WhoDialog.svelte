@@ -9,10 +9,11 @@
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
   import Field from '../../../ui/controls/Field.svelte';
   import { preventDefault } from '../../../ui/prevent-default.ts';
+  import type { KnownPerson } from './groups.ts';
   import { t } from '../messages.ts';
 
   interface Props {
-    known: readonly { readonly name: string; readonly devices: readonly string[] }[];
+    known: readonly KnownPerson[];
     onDone: () => void;
     onClose: () => void;
   }

@@ -58,7 +58,17 @@ export function selectionOf({ members, phones }: DeviceGroup): DeviceSelection {
   };
 }
 
-/** The displayed names of a person's devices, without the computer `self` and its phones. */
-export function otherDevices(person: Person, self: string | undefined): readonly string[] {
-  return person.devices.filter(({ memberId }) => memberId !== self).map(({ name }) => visible(name));
+export interface KnownPerson {
+  readonly name: string;
+  readonly devices: readonly string[];
+}
+
+/** The people who have a device other than the computer `self` and its phones. */
+export function knownPeople(people: readonly Person[], self: string | undefined): readonly KnownPerson[] {
+  return people
+    .map(({ name, devices }) => ({
+      name,
+      devices: devices.filter(({ memberId }) => memberId !== self).map((device) => visible(device.name)),
+    }))
+    .filter(({ devices }) => devices.length > 0);
 }
