@@ -111,7 +111,7 @@ function globalActions(
       : [
           admitting('invite', t('invite'), t('teamGroup'), () => overlays.show('invite')),
           admitting('let-in', t('letIn'), t('letInDetail'), () => {
-            router.go({ screen: 'team' });
+            overlays.show('invite');
             void pairingHost.open();
           }),
           admitting('invitations', t('openInvitations'), t('teamGroup'), () => overlays.show('invitations')),

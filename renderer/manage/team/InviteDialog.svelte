@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { Check, Copy, UserCheck, Wifi } from '@lucide/svelte';
+  import { Check, Copy, UserCheck } from '@lucide/svelte';
   import { onDestroy } from 'svelte';
   import Button from '../../ui/controls/Button.svelte';
   import Dialog from '../../ui/dialogs/Dialog.svelte';
@@ -29,6 +29,7 @@
     if (!isNearby) needsLink = true;
   });
   $effect(() => void (needsLink && invitation.replace(access)));
+  onDestroy(() => pairingHost.change.clearError());
   onDestroy(app.onEvent(({ type }) => void (type === 'members' && invitation.refresh())));
 
   const joiner = $derived(app.members.find(({ memberId }) => memberId === invitation.used?.by) ?? null);
@@ -99,9 +100,9 @@
           </p>
           <p class="small-print">{t('nearbyHint')}</p>
           <Button data-testid="invite-nearby" busy={pairingHost.change.isBusy} onclick={() => void pairingHost.open()}>
-            <Wifi aria-hidden="true" />{t('addNearby')}
+            {t('addNearby')}
           </Button>
-          <ErrorText error={pairingHost.change.error} small />
+          <ErrorText error={pairingHost.change.error} small testid="let-in-error" />
         </div>
       </div>
       {#if app.self !== null}

@@ -20,7 +20,7 @@ import {
 import { NamespaceLab } from '../../cluster/harness/namespace-lab.ts';
 import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
 import { provideChromium, provideNamespaces } from '../../provide/index.ts';
-import { assertAccessible, close, goTo, openWindow, type OpenWindow } from '../harness/browser.ts';
+import { assertAccessible, assertUsable, close, goTo, openWindow, type OpenWindow } from '../harness/browser.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
 const PORT = 4_800;
@@ -100,8 +100,13 @@ test('two new computers share a note after eight clicks', TIMEOUT, async (t) => 
   await here.locator('[data-testid=editor-text]:focus-within').waitFor();
   await here.keyboard.type(NOTE);
   await click(here.getByTestId('nav-invite'));
+  const link = await here.getByTestId('invite-link').inputValue();
+  await here.getByTestId('invite-nearby').press('Enter');
+  await here.getByTestId('invite-dialog').locator('[data-testid=let-in-stop]:focus').press('Enter');
+  assert.equal(await here.getByTestId('invite-link').inputValue(), link, 'the link outlasts pairing');
   await click(here.getByTestId('invite-nearby'));
   await here.getByTestId('let-in-stop').waitFor();
+  assert.equal(await here.getByTestId('own-words').count(), 0);
   await look(here, 'let-in-open');
 
   await there.getByTestId('neighbour').filter({ hasText: 'Orchard' }).filter({ hasText: 'Anna Berg' }).waitFor();
@@ -117,6 +122,7 @@ test('two new computers share a note after eight clicks', TIMEOUT, async (t) => 
     assert.deepEqual(await words(there, 'asked-words'), shown);
   });
   await look(here, 'let-in-words');
+  await assertUsable(here, 'the words of a nearby device');
   await look(there, 'asked-words');
   await click(there.getByTestId('same-words'));
   await click(here.getByTestId('let-in-yes'));
