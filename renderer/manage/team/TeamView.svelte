@@ -53,6 +53,8 @@
 
   /** The dialog shows the words and the pairing itself. */
   const isInviting = $derived(app.overlays.open === 'invite');
+  /** A nearby device that asks has other words, and only one set is shown at a time. */
+  const showsOwnWords = $derived(open > 0 && !isInviting && pairingHost.info.asking === null);
 
   function onkeydown(event: KeyboardEvent): void {
     if (!isForScreen(app, event)) return;
@@ -140,7 +142,7 @@
         {#each group.members as member (member.memberId)}<MemberRow
             {member}
             isBehind={app.status?.level?.behind.some(({ memberId }) => memberId === member.memberId) ?? false}
-            isCompared={member.self && open > 0 && !isInviting}
+            isCompared={member.self && showsOwnWords}
             onRemove={canAdmit ? () => departure.ask({ kind: 'remove', member }) : undefined}
           />{/each}
         {#each group.phones as phone (phone.memberId + phone.phoneId)}<PhoneRow {phone} list={phones} />{/each}
