@@ -72,6 +72,7 @@ test('creating or joining a team asks for an optional name', TIMEOUT, async () =
   await goTo(third.opened.page, `#/welcome?invite=${String(another).slice('ringleaf://join/'.length)}`);
   await third.opened.page.getByTestId('join-link-dialog').getByTestId('welcome-person').waitFor();
   await third.opened.page.getByTestId('join-link-submit').click();
+  await third.opened.page.getByTestId('newcomer-done').click();
   await memberRow(page, 'NAS').waitFor();
   await soon(async () => assert.equal(await person(third.member), null));
   await allSeeAll([founder, second.member, third.member]);
