@@ -1,108 +1,140 @@
-/** Sample tables with declared columns: the stock of a workshop, its suppliers, and its machines with their service dates. */
-import type { ColumnSpec, SavedView } from '../contract/index.ts';
-import type { SampleMember } from './sample-member.ts';
+/** The tables of a sample joinery. Each is one of the window's ready tables, filled with rows. */
+import type { ColumnSpec, TableSchema } from '../contract/index.ts';
+import { bookingsTable, readyTable, stockTable, suppliersTable } from '../shared/ready-tables/schemas.ts';
 import { DAY_MS } from '../shared/time-of-day.ts';
+import type { SampleMember } from './sample-member.ts';
 
-const STOCK_COLUMNS: readonly ColumnSpec[] = [
-  { field: 'stock', label: 'In stock', kind: 'count' },
-  { field: 'minimum', label: 'Minimum', kind: 'number', summary: 'none' },
-  { field: 'low', label: 'Reorder', kind: 'formula', formula: 'stock < minimum' },
-  { field: 'price', label: 'Price', kind: 'money', currency: 'EUR', summary: 'none' },
-  { field: 'value', label: 'Value', kind: 'formula', formula: 'stock * price' },
-  { field: 'supplier', label: 'Supplier', kind: 'link', folder: 'suppliers' },
-  { field: 'shelf', label: 'Shelf', kind: 'choice', choices: ['Abrasives', 'Blades', 'Fasteners', 'Fluids'] },
-  { field: 'machine', label: 'For', kind: 'link', folder: 'machines' },
-];
-const STOCK_VIEWS: readonly SavedView[] = [
-  { id: 'low', name: 'Below minimum', layout: 'table', filters: [{ field: 'low', kind: 'values', values: ['true'] }] },
-  { id: 'shelves', name: 'By shelf', layout: 'table', groupBy: 'shelf' },
-];
-const STOCK: readonly (readonly [
-  name: string,
-  stock: number,
-  minimum: number,
-  price: number,
-  shelf: string,
-  machine?: string,
-])[] = [
-  ['Band saw blade, 12 mm', 3, 2, 18.9, 'Blades', 'Band saw'],
-  ['Compressor oil, 1 l', 1, 2, 12.5, 'Fluids', 'Compressor'],
-  ['Hex bolt M6 × 30', 240, 100, 0.09, 'Fasteners'],
-  ['Planer knives, pair', 2, 1, 34, 'Blades', 'Planer'],
-  ['Sanding belt P120', 4, 10, 2.35, 'Abrasives', 'Belt sander'],
-  ['Sanding belt P80', 14, 10, 2.35, 'Abrasives', 'Belt sander'],
-  ['Wood glue, 750 g', 6, 3, 9.95, 'Fluids'],
-  ['Wood screw 4 × 40', 85, 200, 0.04, 'Fasteners'],
-];
+type Members = readonly [SampleMember, SampleMember, SampleMember];
+/** Records by key. */
+type Rows = Readonly<Record<string, object>>;
 
-const SUPPLIER_COLUMNS: readonly ColumnSpec[] = [
-  { field: 'days', label: 'Delivery days', kind: 'number', summary: 'none' },
-  { field: 'parts', label: 'Parts', kind: 'formula', formula: 'COUNT(stock[supplier])' },
-  { field: 'value', label: 'Value in stock', kind: 'formula', formula: 'SUM(stock[supplier].value)' },
-  { field: 'body', label: 'Text', kind: 'text', role: 'body' },
-];
-const SUPPLIERS = {
-  'Tool service': { days: 2, body: 'Sharpens blades on **Thursdays**.\n\n- [ ] Ask for the new price list\n' },
-  'Hardware wholesaler': { days: 5, body: 'Order by Friday noon.\n' },
-};
+// The README's commands name these two records. The first bucket sorts first, so a new window opens on it.
+export const TOUR_RECORD = { bucket: 'bookings', key: 'Oak stairs' } as const;
+export const DISPUTED_ITEM = { bucket: 'inventory', key: 'desk-lamp' } as const;
 
-const MACHINE_COLUMNS: readonly ColumnSpec[] = [
-  { field: 'status', label: 'Status', kind: 'choice', choices: ['In use', 'In service', 'Out of order'] },
-  {
-    field: 'service',
-    label: 'Next service',
-    kind: 'date',
-    reminder: { person: 'person', daysBefore: 7, repeat: { every: 6, unit: 'month' } },
-  },
-  { field: 'person', label: 'Responsible', kind: 'person' },
+const STOCK = DISPUTED_ITEM.bucket;
+const CURRENCY = 'EUR';
+/** The tour edits these fields. */
+const JOB_COLUMNS: readonly ColumnSpec[] = [
+  { field: 'status', label: 'Status', kind: 'choice', choices: ['Quoted', 'Confirmed', 'Delivered'] },
+  { field: 'price', label: 'Price', kind: 'money', currency: CURRENCY },
+  { field: 'customer', label: 'Customer', kind: 'text', hidden: true },
+  { field: 'finish', label: 'Finish', kind: 'choice', choices: ['Lacquer', 'Oil', 'Paint', 'Wax'], hidden: true },
 ];
-const MACHINE_VIEWS: readonly SavedView[] = [
-  { id: 'status', name: 'By status', layout: 'board', by: 'status' },
-  { id: 'services', name: 'Services', layout: 'calendar', by: 'service' },
-];
-const MACHINES: readonly (readonly [name: string, status: string, daysToService: number])[] = [
-  ['Band saw', 'In use', -2],
-  ['Belt sander', 'In use', 3],
-  ['Compressor', 'In service', 0],
-  ['Planer', 'Out of order', 20],
-];
+/** Gives the disputed item a title other than its key. */
+const NAME_COLUMN: ColumnSpec = { field: 'Name', label: 'Name', kind: 'text', role: 'title' };
 
 /** The first member writes the tables, and each member takes something from the stock. */
-export async function writeWorkshop(members: readonly [SampleMember, ...SampleMember[]]): Promise<void> {
+export async function writeWorkshop(members: Members): Promise<void> {
   const [first] = members;
-  const recordPath = (bucket: string, key: string): string => `/v1/buckets/${bucket}/keys/${encodeURIComponent(key)}`;
-
-  await first.json('PUT', '/v1/buckets/machines/columns', { columns: MACHINE_COLUMNS });
-  await first.json('PUT', '/v1/buckets/machines/views', { views: MACHINE_VIEWS });
-  for (const [at, [name, status, days]] of MACHINES.entries()) {
-    const service = new Date(Date.now() + days * DAY_MS).toISOString().slice(0, 10);
-    await first.json('PUT', recordPath('machines', name), {
-      status,
-      service,
-      person: members[at % members.length]?.person,
-    });
-  }
-
-  await first.json('PUT', '/v1/buckets/suppliers/columns', { columns: SUPPLIER_COLUMNS });
-  for (const [name, record] of Object.entries(SUPPLIERS))
-    await first.json('PUT', recordPath('suppliers', name), record);
-
-  const fetchRecordIds = async (bucket: string, keys: readonly string[]): Promise<readonly string[]> =>
-    (await first.json<{ ids: readonly string[] }>('POST', `/v1/buckets/${bucket}/ids`, { keys })).ids;
-  const machines = MACHINES.map(([name]) => name);
-  const ids = await fetchRecordIds('machines', machines);
-  const [toolService, wholesaler] = await fetchRecordIds('suppliers', Object.keys(SUPPLIERS));
-  await first.json('PUT', '/v1/buckets/stock/columns', { columns: STOCK_COLUMNS });
-  await first.json('PUT', '/v1/buckets/stock/views', { views: STOCK_VIEWS });
-  for (const [name, stock, minimum, price, shelf, machine = ''] of STOCK)
-    await first.json('PUT', recordPath('stock', name), {
-      stock,
-      minimum,
-      price,
-      shelf,
-      supplier: machine === '' ? wholesaler : toolService,
-      machine: ids[machines.indexOf(machine)],
-    });
+  await writeBookings(members);
+  await writeMachines(members);
+  await writeTasks(members);
+  await writeStock(first);
   for (const member of members)
-    await member.json('PATCH', recordPath('stock', 'Sanding belt P80'), { add: { stock: -1 } });
+    await member.json('PATCH', recordPath(STOCK, 'Sanding belt P80'), { add: { 'In stock': -1 } });
+}
+
+function writeBookings([anna, ben, cleo]: Members): Promise<void> {
+  const jobs = [
+    ['Garden bench', 'Bench 2', -8, -6, ben, 'Delivered', 640, 'Parish hall', 'Oil'],
+    ['Library shelves', 'Bench 1', -2, 1, cleo, 'Confirmed', 2900, 'Hill School', 'Wax'],
+    [TOUR_RECORD.key, 'Bench 1', 5, 9, anna, 'Quoted', 4200, 'Mill House', 'Lacquer'],
+    ['Shop counter', 'Spray booth', 0, 1, ben, 'Confirmed', 3150, 'Corner bakery', 'Paint'],
+    ['Walnut table', 'Bench 2', 2, 6, anna, 'Quoted', 1800, 'Harbour café', 'Oil'],
+  ] as const;
+  const rows = jobs.map(([Purpose, Resource, start, end, { person }, status, price, customer, finish]) => [
+    Purpose,
+    { Purpose, Resource, Start: dayIn(start), End: dayIn(end), 'Booked by': person, status, price, customer, finish },
+  ]);
+  const { columns, views } = bookingsTable(['Bench 1', 'Bench 2', 'Spray booth']);
+  const schema = { columns: [...columns, ...JOB_COLUMNS], views };
+  return writeTable(anna, TOUR_RECORD.bucket, 'Bookings', schema, Object.fromEntries(rows));
+}
+
+function writeMachines([anna, ben, cleo]: Members): Promise<void> {
+  const machine = (days: number, { person }: SampleMember, Location: string): object => ({
+    'Next service': dayIn(days),
+    'Interval in months': 12,
+    'Last service': dayIn(days - 365),
+    Responsible: person,
+    Location,
+  });
+  return writeTable(anna, 'machines', 'Machines', readyTable('service'), {
+    'Band saw': machine(-2, anna, 'Machine room'),
+    'Belt sander': machine(3, ben, 'Bench 2'),
+    Compressor: machine(90, cleo, 'Spray booth'),
+    Planer: machine(20, ben, 'Machine room'),
+  });
+}
+
+function writeTasks([anna, ben, cleo]: Members): Promise<void> {
+  const task = (Status: string, { person }: SampleMember, days: number): object => ({
+    Status,
+    Responsible: person,
+    Due: dayIn(days),
+  });
+  return writeTable(anna, 'tasks', 'Tasks', readyTable('tasks'), {
+    'Invoice the garden bench': task('Done', cleo, -3),
+    'Measure the stairwell': task('To do', anna, 2),
+    'Order oak boards': task('To do', cleo, 3),
+    'Paint the shop counter': task('In progress', ben, 1),
+  });
+}
+
+async function writeStock(member: SampleMember): Promise<void> {
+  const suppliers = {
+    'Tool service': { Contact: 'Dan Example', Phone: '202-555-0142', Email: 'tools@example.com' },
+    Ironmonger: { Contact: 'Eva Example', Phone: '202-555-0178', Email: 'orders@example.org' },
+  };
+  await writeTable(member, 'suppliers', 'Suppliers', suppliersTable(STOCK), suppliers);
+  const { ids } = await member.json<{ ids: readonly [string, string] }>('POST', '/v1/buckets/suppliers/ids', {
+    keys: Object.keys(suppliers),
+  });
+  const [toolService, ironmonger] = ids;
+  const item = (Name: string, count: number, Minimum: number, Price: number, Supplier: string, days?: number) => ({
+    Name,
+    'In stock': count,
+    Minimum,
+    Price,
+    Supplier,
+    ...(days !== undefined && { Expires: dayIn(days) }),
+  });
+  const items = [
+    item('Band saw blade', 3, 2, 18.9, toolService),
+    item('Hardwax oil, 1 l', 4, 2, 32.5, ironmonger, -10),
+    item('Hex bolt M6 × 30', 240, 100, 0.09, ironmonger),
+    item('Planer knives', 2, 1, 34, toolService),
+    item('Sanding belt P120', 4, 10, 2.35, toolService),
+    item('Sanding belt P80', 14, 10, 2.35, toolService),
+    item('Wood glue, 750 g', 6, 3, 9.95, ironmonger, 200),
+    item('Wood screw 4 × 40', 85, 200, 0.04, ironmonger),
+  ];
+  const { columns, views } = stockTable({ currency: CURRENCY, suppliers: 'suppliers' });
+  const schema = { columns: [NAME_COLUMN, ...columns], views };
+  await writeTable(member, STOCK, 'Stock', schema, {
+    ...Object.fromEntries(items.map((row) => [row.Name, row])),
+    [DISPUTED_ITEM.key]: item('Desk lamp', 12, 4, 24, ironmonger),
+  });
+}
+
+async function writeTable(
+  member: SampleMember,
+  bucket: string,
+  title: string,
+  { columns, views }: TableSchema,
+  rows: Rows,
+): Promise<void> {
+  await member.json('PUT', `/v1/buckets/${bucket}/columns`, { columns });
+  await member.json('PUT', `/v1/buckets/${bucket}/views`, { views });
+  for (const [key, row] of Object.entries(rows)) await member.json('PUT', recordPath(bucket, key), row);
+  await member.json('PUT', `/v1/buckets/${bucket}/title`, { title });
+}
+
+function recordPath(bucket: string, key: string): string {
+  return `/v1/buckets/${bucket}/keys/${encodeURIComponent(key)}`;
+}
+
+function dayIn(days: number): string {
+  return new Date(Date.now() + days * DAY_MS).toISOString().slice(0, 10);
 }

@@ -2,34 +2,29 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { writeBookings } from './demo-bookings.ts';
-import { countryRecords } from './demo-countries.ts';
-import { writeWorkshop } from './demo-workshop.ts';
+import { DISPUTED_ITEM, writeWorkshop } from './demo-workshop.ts';
 import { SampleMember } from './sample-member.ts';
 import { messageOf } from '../shared/message-of.ts';
 
 const SETTLE_TIMEOUT_MS = 60_000;
 const POLL_MS = 200;
-const WRITE_CONCURRENCY = 32;
 const NOTE_KEY = 'notes/shopping.md';
 const NOTE = 'Shopping\n\n- Coffee\n- Paper\n';
 const MEETING =
-  '## To order\n\n![Below minimum](view:stock/low)\n\n## To do\n\n- [x] Empty the dust extractor\n- [ ] Service the [[/machines/Band saw|band saw]]\n';
+  '## To order\n\n![Below minimum](view:inventory/below-minimum)\n\n## To do\n\n- [x] Empty the dust extractor\n- [ ] Service the [[/machines/Band saw|band saw]]\n';
 /** The author's index, the record and the comment. */
 const COMMENTS = [
-  [0, 'stock/Sanding belt P120', { text: '@Ben Ito only four are left. Shall I order 20?', mentions: ['Ben Ito'] }],
-  [1, 'stock/Sanding belt P120', { text: 'Make it 30, please. We start on the oak stairs next week.' }],
-  [1, 'machines/Planer', { text: '@Cleo Diaz is the motor still under warranty?', mentions: ['Cleo Diaz'] }],
+  [
+    0,
+    'inventory/Sanding belt P120',
+    { text: '@Ben Example only four are left. Shall I order 20?', mentions: ['Ben Example'] },
+  ],
+  [1, 'inventory/Sanding belt P120', { text: 'Make it 30, please. We start on the oak stairs next week.' }],
+  [1, 'machines/Planer', { text: '@Cleo Example is the motor still under warranty?', mentions: ['Cleo Example'] }],
   [2, 'notes/Monday meeting.md', { text: 'That was the last bag.', quote: 'Empty the dust extractor' }],
 ] as const;
-const TITLES = ['Bookings', 'Countries', 'Inventory', 'Machines', 'Notes', 'Stock', 'Suppliers'];
-const STOCK_KEY = 'inventory/desk-lamp';
-const STOCK = { item: 'Desk lamp', count: 12, shelf: 'A3' };
-const STOCK_COLUMNS = [
-  { field: 'item', label: 'Item', kind: 'text' },
-  { field: 'count', label: 'Count', kind: 'count' },
-  { field: 'shelf', label: 'Shelf', kind: 'text' },
-];
+const STOCK_KEY = `${DISPUTED_ITEM.bucket}/${DISPUTED_ITEM.key}`;
+const CLOSING_UP = ['Switch off the compressor', 'Put oily rags in the metal bin', 'Lock the timber store'];
 
 export class SampleTeam {
   readonly members: readonly [SampleMember, SampleMember, SampleMember];
@@ -54,9 +49,9 @@ export class SampleTeam {
       });
     };
     this.members = [
-      member(0, 'Front desk', 'Anna Berg'),
-      member(1, 'Workshop', 'Ben Ito'),
-      member(2, 'Office', 'Cleo Diaz'),
+      member(0, 'Front desk', 'Anna Example'),
+      member(1, 'Workshop', 'Ben Example'),
+      member(2, 'Office', 'Cleo Example'),
     ];
   }
 
@@ -64,13 +59,10 @@ export class SampleTeam {
     console.log('Starting three members on this machine…');
     if (existsSync(this.#addressFile)) return this.restart();
     await this.#create();
-    await this.#writeRecords();
-    await writeBookings(this.members[0]);
+    await writeWorkshop(this.members);
+    await this.#writeNotes();
     // With fewer copies than members, a write can go to a fallback.
     await this.members[0].json('PUT', '/v1/buckets/pairs', { n: 2 });
-    await writeWorkshop(this.members);
-    for (const title of TITLES)
-      await this.members[0].json('PUT', `/v1/buckets/${title.toLowerCase()}/title`, { title });
     for (const [author, record, comment] of COMMENTS)
       await this.members[author].json('POST', `${pathOf(record)}/comments`, comment);
     await this.#writeConflicts();
@@ -107,7 +99,7 @@ export class SampleTeam {
   async #create(): Promise<void> {
     for (const index of this.members.keys()) rmSync(this.#dirOf(index), { recursive: true, force: true });
     const [founder, ...joiners] = this.members;
-    await this.#start(founder, ['--create-team', 'Demo', '--partitions', '256']);
+    await this.#start(founder, ['--create-team', 'Demo joinery', '--partitions', '256']);
     for (const joiner of joiners) {
       const { invite } = await founder.json<{ invite: string }>('POST', '/v1/invites');
       await this.#start(joiner, ['--join', invite]);
@@ -115,18 +107,13 @@ export class SampleTeam {
     await this.#untilConnected();
   }
 
-  async #writeRecords(): Promise<void> {
+  async #writeNotes(): Promise<void> {
     const [first] = this.members;
-    const records = await countryRecords();
-    console.log(`Writing ${records.length} records…`);
-    for (let from = 0; from < records.length; from += WRITE_CONCURRENCY) {
-      const batch = records.slice(from, from + WRITE_CONCURRENCY);
-      await Promise.all(batch.map(({ name, text, contentType }) => write(first, name, text, contentType)));
-    }
     await write(first, NOTE_KEY, NOTE, 'text/markdown');
     await write(first, 'notes/Monday meeting.md', MEETING, 'text/markdown');
-    await write(first, STOCK_KEY, JSON.stringify(STOCK), 'application/json');
-    await first.json('PUT', '/v1/buckets/inventory/columns', { columns: STOCK_COLUMNS });
+    const items = CLOSING_UP.map((text, at) => ({ id: `step-${at}`, text, done: at === 0 }));
+    await first.json('PUT', pathOf('notes/Closing up'), { items });
+    await first.json('PUT', '/v1/buckets/notes/title', { title: 'Notes' });
   }
 
   /** Two members change the same keys on opposite sides of a network partition. */
@@ -135,11 +122,12 @@ export class SampleTeam {
     const [first, second] = this.members;
     const note = await readContext(first, NOTE_KEY);
     const stock = await readContext(first, STOCK_KEY);
+    const item = await first.json<object>('GET', pathOf(STOCK_KEY));
     await this.setCut(second, true);
     await write(first, NOTE_KEY, `${NOTE}- Tea\n`, 'text/markdown', note);
-    await write(first, STOCK_KEY, JSON.stringify({ ...STOCK, count: 10 }), 'application/json', stock);
+    await write(first, STOCK_KEY, JSON.stringify({ ...item, 'In stock': 10 }), 'application/json', stock);
     await write(second, NOTE_KEY, `${NOTE}- Envelopes\n`, 'text/markdown', note);
-    await write(second, STOCK_KEY, JSON.stringify({ ...STOCK, count: 9, shelf: 'B1' }), 'application/json', stock);
+    await write(second, STOCK_KEY, JSON.stringify({ ...item, 'In stock': 9, Minimum: 6 }), 'application/json', stock);
     await this.setCut(second, false);
     await this.#untilConnected();
     await until('every member lists both conflicts', async () => {

@@ -65,13 +65,20 @@ function watch<Item>(app: App, source: Source<Item>): () => void {
   };
   // The Inbox lists the same items, and a toast would cover their buttons.
   const isInInbox = (): boolean => app.router.route.screen === 'inbox';
-  const onNavigate = (): void => dismissUnless(() => !isInInbox());
+  // A toast would cover the result of a merge. New items wait until the merge is left.
+  const isMerging = (): boolean => app.router.route.screen === 'merge';
+  let wasMerging = isMerging();
+  const onNavigate = (): void => {
+    dismissUnless(() => !isInInbox() && !isMerging());
+    if (wasMerging) check();
+    wasMerging = isMerging();
+  };
   const show = async (): Promise<void> => {
     // Items wait in the member until somebody can see them.
-    if (document.hidden) return;
+    if (document.hidden || isMerging()) return;
     if (shown.size > 0) dismissUnless(await source.waiting([...shown.values()].flat()));
     const fresh = await source.take();
-    if (fresh.count === 0 || isInInbox()) return;
+    if (fresh.count === 0 || isInInbox() || isMerging()) return;
     const { title, body, route } = source.text(fresh, true);
     const id = toast.info(title, {
       description: body.replaceAll('\n', '; '),

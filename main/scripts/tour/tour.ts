@@ -1,7 +1,7 @@
 /** The state and commands of the "Start here" page. It reads and writes through the members' public HTTP API. */
 import * as v from 'valibot';
 import type { MemberInfo, ReadResult } from '../../contract/index.ts';
-import { TOUR_RECORD } from '../demo-bookings.ts';
+import { TOUR_RECORD } from '../demo-workshop.ts';
 import type { SampleMember } from '../sample-member.ts';
 import type { SampleTeam } from '../sample-team.ts';
 import { advance, type MemberState, type Progress, type Report, START } from './progress.ts';

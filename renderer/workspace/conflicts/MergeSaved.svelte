@@ -7,6 +7,7 @@
   import { getMerge } from './merge.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import { t } from './messages.ts';
+  import { isTourMerge } from './tour.ts';
 
   interface Props {
     /** The number of other conflicts. */
@@ -44,6 +45,8 @@
   {/if}
   {#if saved !== null && saved.others > 0}
     <Button variant="primary" data-testid="merge-again" onclick={() => void merge.load()}>{t('mergeAgain')}</Button>
+  {:else if isTourMerge(merge.name)}
+    <Button variant="primary" onclick={onNext}>{t('backToTour')} <Kbd keys={['n']} /></Button>
   {:else if waiting > 0}
     <Button variant="primary" data-testid="merge-go-next" onclick={onNext}>{t('next')} <Kbd keys={['n']} /></Button>
   {:else}

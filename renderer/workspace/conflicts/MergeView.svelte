@@ -18,6 +18,7 @@
   import Unanswered from '../../context/LoadingState.svelte';
   import { getMergePresence } from './merge-presence.svelte.ts';
   import { t } from './messages.ts';
+  import { isTourMerge } from './tour.ts';
   import { windowStorage } from '../../client/window-storage.ts';
 
   interface Props {
@@ -84,6 +85,7 @@
   }
 
   function next(step: 1 | -1): void {
+    if (step === 1 && merge.phase === 'saved' && isTourMerge(merge.name)) return window.close();
     const start = place < 0 && step === -1 ? 0 : place;
     const row = rows[(start + step + rows.length) % rows.length];
     if (row !== undefined) app.router.go({ screen: 'merge', bucket: row.bucket, key: row.key });

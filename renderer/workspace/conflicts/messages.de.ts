@@ -267,6 +267,7 @@ export default {
     openMerged: 'Öffnen',
     mergeAgain: 'Jetzt zusammenführen',
     next: 'Weiter',
+    backToTour: 'Zurück zur Tour',
     commandGroup: 'Zusammenführen',
     commandSave: 'Ergebnis speichern',
     commandLayout: 'Spalten oder Varianten',

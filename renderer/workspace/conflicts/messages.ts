@@ -263,6 +263,7 @@ export const t = translator('conflicts', {
   openMerged: 'Open it',
   mergeAgain: 'Merge it now',
   next: 'Next',
+  backToTour: 'Back to the tour',
   commandGroup: 'Merging',
   commandSave: 'Save the merge',
   commandLayout: 'Columns or variants',

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Names a new table. A stock list also gets the table of its suppliers. */
   import { untrack } from 'svelte';
+  import { bookingsTable, readyTable, stockTable, suppliersTable } from '../../../main/shared/ready-tables/schemas.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { folderTitle, visibleFolder } from '../../client/folder-names.ts';
   import { validateName } from '../../client/key-name.ts';
@@ -13,7 +14,7 @@
   import { createFolders } from './create-folders.ts';
   import { t } from './messages.ts';
   import type { TableChoice } from './new-commands.ts';
-  import { readyTable, stockTable, suppliersTable } from './ready-tables.ts';
+  import ResourcesField from './ResourcesField.svelte';
 
   let { choice }: { choice: TableChoice } = $props();
   const app = getApp();
@@ -24,6 +25,7 @@
   /** Empty for a new table. */
   let suppliers = $state(buckets.find((one) => folderTitle(one).toLowerCase() === t('suppliers').toLowerCase()) ?? '');
   let currency = $state(localCurrency());
+  let resourcesField = $state<{ validate(): readonly string[] | null }>();
   let tried = $state(false);
   const title = $derived(name.trim().normalize('NFC'));
   const suppliersTitle = $derived(freeName(t('suppliers'), [...titles, title]));
@@ -39,9 +41,12 @@
   export async function create(): Promise<void> {
     tried = true;
     if (nameError !== null) return;
+    const resources = resourcesField?.validate();
+    if (resources === null) return;
     // The dialog may close during the calls, and its derived state with it.
     const wanted = { choice, suppliersTitle };
     const bucket = await claim(title);
+    if (wanted.choice === 'bookings') return createFolders(app, { bucket, schema: bookingsTable(resources ?? []) });
     if (wanted.choice !== 'stock') return createFolders(app, { bucket, schema: readyTable(wanted.choice) });
     const linked =
       suppliers === '' ? [{ bucket: await claim(wanted.suppliersTitle), schema: suppliersTable(bucket) }] : [];
@@ -64,4 +69,6 @@
     {#each buckets as bucket (bucket)}<option value={bucket}>{visibleFolder(bucket)}</option>{/each}
   </SelectField>
   <CurrencyField bind:value={currency} data-testid="new-currency" />
+{:else if choice === 'bookings'}
+  <ResourcesField bind:this={resourcesField} />
 {/if}

@@ -1,12 +1,12 @@
 /** Creates top-level folders and tables, and offers their undo. */
 import type { TableSchema } from '../../../main/contract/index.ts';
+import { withPlainReminders } from '../../../main/shared/ready-tables/schemas.ts';
 import { hasCode } from '../../../main/shared/reads.ts';
 import { visibleFolder } from '../../client/folder-names.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { saveViewSettings } from '../table/view-settings.ts';
 import { notify } from '../../ui/feedback/notices.ts';
 import { t } from './messages.ts';
-import { withPlainReminders } from './ready-tables.ts';
 import { windowStorage } from '../../client/window-storage.ts';
 
 export interface NewFolder {

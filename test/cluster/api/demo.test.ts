@@ -5,6 +5,8 @@ import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
+import type { TableSchema } from '../../../main/contract/index.ts';
+import { stockTable } from '../../../main/shared/ready-tables/schemas.ts';
 import { TIMEOUT } from '../../patience.ts';
 
 const DEMO = fileURLToPath(new URL('../../../main/scripts/demo.ts', import.meta.url));
@@ -31,16 +33,11 @@ test('the demo shows three members and two conflicts, and stops', TIMEOUT, async
         conflicts.map(({ bucket, key }) => `${bucket}/${key}`),
         ['inventory/desk-lamp', 'notes/shopping.md'],
       );
-      const { keys } = (await ask('/v1/buckets/countries/keys?limit=1000')) as { keys: unknown[] };
-      assert.equal(keys.length, 250);
-      const { 'Area in km²': area } = (await ask('/v1/buckets/countries/keys/Austria')) as Record<string, unknown>;
-      assert.equal(area, 83_871);
-      const { items } = (await ask('/v1/buckets/notes/keys/Capitals%20of%20Europe')) as { items: unknown[] };
-      assert.ok(items.length > 40);
-      const { columns } = (await ask('/v1/buckets/stock/columns')) as { columns: { kind: string }[] };
-      assert.ok(['count', 'money', 'formula', 'link'].every((kind) => columns.some((column) => column.kind === kind)));
-      const { stock } = (await ask('/v1/buckets/stock/keys/Sanding%20belt%20P80')) as Record<string, unknown>;
-      assert.equal(stock, 11, 'each member took one of 14');
+      const { columns } = (await ask('/v1/buckets/inventory/columns')) as TableSchema;
+      assert.partialDeepStrictEqual(columns, stockTable({ currency: 'EUR', suppliers: 'suppliers' }).columns);
+      const belt = (await ask('/v1/buckets/inventory/keys/Sanding%20belt%20P80')) as Record<string, unknown>;
+      assert.equal(belt['In stock'], 11, 'each member took one of 14');
+      assert.partialDeepStrictEqual(await ask('/v1/buckets/bookings/keys/Oak%20stairs?r=3'), { price: 4200 });
     }
     demo.kill('SIGINT');
     assert.equal(await ended, 0);

@@ -59,7 +59,7 @@ describe('npm run dev', TIMEOUT, () => {
     page = await browser.newPage();
     page.setDefaultTimeout(PATIENCE_MS);
     await page.goto(url.href);
-    await page.getByTestId('sidebar').getByText('countries').waitFor();
+    await page.getByTestId('sidebar').getByText('Suppliers').waitFor();
     page.on('load', () => (pageLoads += 1));
   });
   after(async () => {

@@ -32,7 +32,7 @@ async function openCalendar(page: Page): Promise<void> {
 async function book(page: Page, title: string, instrument: string, end: readonly [string, string]): Promise<void> {
   const dialog = page.getByTestId('booking-dialog');
   await dialog.getByTestId('new-row-title').fill(title);
-  await dialog.getByLabel('Instrument').selectOption({ label: instrument });
+  await dialog.getByLabel('Resource').selectOption({ label: instrument });
   await dialog.getByLabel(end[0], { exact: true }).fill(end[1]);
 }
 
@@ -95,17 +95,23 @@ test('an instrument is booked for four days or two hours, and overlaps are marke
   const opened = await stage.open();
   const { page } = opened;
   for (const id of ['nav-new', 'new-choice-bookings', 'new-folder-make']) await page.getByTestId(id).click();
+  await page.getByRole('alert').getByText('Enter at least one').waitFor();
+  await assertUsable(page, 'the question of what is booked');
+  await page.getByTestId('new-folder-make').click();
+  await page.keyboard.type('Microscope, Centrifuge');
+  await screenshotThemes(page, 'calendar-resources');
+  await page.keyboard.press('Enter');
   await page.getByTestId('view-tab').getByText('Calendar').waitFor();
   await openCalendar(page);
   await place(page, '2027-04-12').getByTestId('day-add').press('Enter');
-  await book(page, 'Time lapse', 'Instrument 1', ['End', '2027-04-15']);
+  await book(page, 'Time lapse', 'Microscope', ['End', '2027-04-15']);
   await submit(page);
   await place(page, '2027-04-13T09:00').click();
-  await book(page, 'Staining', 'Instrument 1', ['End time', '11:00']);
+  await book(page, 'Staining', 'Microscope', ['End time', '11:00']);
   await page.getByText('Overlaps with “Time lapse”').waitFor();
   await screenshotThemes(page, 'calendar-dialog');
   await assertUsable(page, 'a new booking');
-  await book(page, 'Staining', 'Instrument 2', ['End time', '11:00']);
+  await book(page, 'Staining', 'Centrifuge', ['End time', '11:00']);
   await submit(page);
 
   const sourcePosition = { x: ((await card(page, 'Time lapse').boundingBox())?.width ?? 0) - 20, y: 10 };
@@ -122,7 +128,7 @@ test('an instrument is booked for four days or two hours, and overlaps are marke
 
   await Promise.all([stage.member(0).stop(), stage.member(1).stop()]);
   const apart = await stage.startAgain(2);
-  const row = { Instrument: 'Instrument 2', Start: '2027-04-14T12:00', End: '2027-04-14T14:00' };
+  const row = { Resource: 'Centrifuge', Start: '2027-04-14T12:00', End: '2027-04-14T14:00' };
   await put('Bookings/keys/Training', JSON.stringify(row), 'application/json', 2);
   await stage.startAgain(
     0,

@@ -10,10 +10,12 @@ import { after, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import type { Locator, Page } from 'playwright-core';
 import { TIMEOUT } from '../../patience.ts';
-import { assertAccessible, newContext } from '../harness/browser.ts';
+import { assertAccessible, goTo, newContext } from '../harness/browser.ts';
 import { setStage } from '../harness/stage.ts';
+import { screenshotThemes } from '../harness/story.ts';
 
 const DEMO = fileURLToPath(new URL('../../../main/scripts/demo.ts', import.meta.url));
+const TOAST = '[data-sonner-toast]';
 
 const stage = setStage(0);
 let demo: ChildProcess;
@@ -69,7 +71,7 @@ test('the tour leads through a cut, two edits, a restart and hinted handoff to a
   await assertAccessible(page, 'hints wait');
 
   // The address, the cut, the edit and the hints survive a restart.
-  const link = card('Workshop').getByRole('link', { name: 'Ben Ito’s window' });
+  const link = card('Workshop').getByRole('link', { name: 'Ben Example’s window' });
   const url = (await link.getAttribute('href'))!;
   const power = page.getByRole('switch', { name: 'Power of Workshop' });
   await power.press('Space');
@@ -93,7 +95,11 @@ test('the tour leads through a cut, two edits, a restart and hinted handoff to a
   await merge.getByTestId('merge-cell').filter({ hasText: '4,600' }).click();
   await merge.getByTestId('merge-save').click();
   await merge.getByTestId('merge-saved').waitFor();
-  await merge.close();
+  const back = merge.getByRole('button', { name: 'Back to the tour' });
+  await back.waitFor();
+  assert.equal(await merge.locator(TOAST).count(), 0);
+  await screenshotThemes(merge, 'demo-merged');
+  await Promise.all([merge.waitForEvent('close'), back.click()]);
   await done(4);
   await allShow('€4,600.00');
   await allShow('Confirmed · Oil');
@@ -114,6 +120,38 @@ test('the tour leads through a cut, two edits, a restart and hinted handoff to a
   await network.click();
   await done(0);
   await page.context().close();
+});
+
+test('toasts wait for a merge, other merges lead on as usual, and every table fits', TIMEOUT, async () => {
+  const tour = await openTour();
+  const link = tour.getByRole('link', { name: 'Cleo Example’s window' });
+  await link.evaluate((anchor: HTMLAnchorElement) => (anchor.hash = '#/conflicts/inventory/desk-lamp'));
+  const page = await follow(link);
+  await page.getByTestId('merge-cell').filter({ hasText: '10' }).click();
+  await page.getByTestId('merge-save').click();
+  await page.getByTestId('merge-go-next').waitFor();
+  assert.equal(await page.locator(TOAST).count(), 0);
+  await goTo(page, '#/keys/inventory');
+  await page.locator(TOAST).first().waitFor();
+  await goTo(page, '#/conflicts/notes/shopping.md');
+  await page.locator(TOAST).first().waitFor({ state: 'detached' });
+
+  for (const [bucket, text] of [
+    ['inventory', 'Expired'],
+    ['bookings', 'Spray booth'],
+    ['machines', 'Due soon'],
+    ['suppliers', 'tools@example.com'],
+    ['tasks', 'In progress'],
+  ] as const) {
+    await goTo(page, `#/keys/${bucket}`);
+    await page.getByRole('grid').getByText(text).first().waitFor();
+    const edges = await page
+      .getByRole('columnheader')
+      .evaluateAll((headers) => headers.map((header) => header.getBoundingClientRect().right - innerWidth));
+    assert.ok(edges.length > 3 && Math.max(...edges) <= 0, `${bucket}: ${edges.join()}`);
+    await screenshotThemes(page, `demo-${bucket}`);
+  }
+  await tour.context().close();
 });
 
 test('the page’s server requires its own Host and Origin, and the token', TIMEOUT, async () => {

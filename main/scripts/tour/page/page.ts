@@ -63,8 +63,8 @@ function showMember(member: MemberState, index: number, record: string): void {
   setText(find('h3', card), name);
   setText(find('.state', card), label);
   setText(find('.window', card), `${person}’s window`);
-  setLink(find('.window', card), member, '');
-  setLink(find('.record', card), member, `#/keys/${record}`);
+  setLink(find('.window', card), member, record);
+  setLink(find('.record', card), member, record, 'keys');
 
   const showSwitch = (selector: string, title: string, isOn: boolean, [on, off]: readonly string[]): void => {
     const input = find<HTMLInputElement>(selector, card);
@@ -88,10 +88,14 @@ function showMember(member: MemberState, index: number, record: string): void {
   setText(find('.siblings', card), versions.length > 1 ? `${versions.length} siblings` : '');
 }
 
-/** Links to a route of a member's window, if the member is running. */
-function setLink(link: Element, member: MemberState | undefined, route: string): void {
-  if (member?.power === 'on') link.setAttribute('href', member.url + route);
-  else link.removeAttribute('href');
+/**
+ * Links to a route of a member's window, if the member is running. Each member has one tab, whose name tells the window
+ * which merge leads back to the tour (`renderer/workspace/conflicts/tour.ts`).
+ */
+function setLink(link: Element, member: MemberState | undefined, record: string, screen?: string): void {
+  if (member?.power !== 'on') return link.removeAttribute('href');
+  link.setAttribute('href', screen === undefined ? member.url : `${member.url}#/${screen}/${record}`);
+  link.setAttribute('target', `ringleaf-tour ${member.name} #/conflicts/${record}`);
 }
 
 function showSteps({ step }: TourState): void {
@@ -130,8 +134,8 @@ function showActions({ members, record, agreed }: TourState): void {
   }
   const waiting = members.flatMap(({ report }) => report?.peers ?? []).reduce((sum, { hints }) => sum + hints, 0);
   setText(find('#waiting'), `${countHints(waiting)} waiting`);
-  setLink(find('#merge'), connected ?? isolated, `#/conflicts/${record}`);
-  setLink(find('#ring'), connected ?? isolated, `#/ring/${record}`);
+  setLink(find('#merge'), connected ?? isolated, record, 'conflicts');
+  setLink(find('#ring'), connected ?? isolated, record, 'ring');
 }
 
 async function request(method: string, path: string): Promise<string> {

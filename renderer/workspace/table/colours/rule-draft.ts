@@ -1,6 +1,7 @@
 /** Converts between stored colour rules and the form that edits them. */
 import type { ColourRule, RowColour, ViewFilter } from '../../../../main/contract/index.ts';
 import { quoteName } from '../../../../main/shared/formula/tokens.ts';
+import { comparisonFormula, pastFormula, soonFormula } from '../../../../main/shared/table/colour-formulas.ts';
 import { filterKindOf } from '../../../../main/shared/table/column-filter.ts';
 import type { TableColumn } from '../../../../main/shared/table/columns.ts';
 import { NAME_COLUMN, type TableRow } from '../../../../main/shared/table/rows.ts';
@@ -23,18 +24,6 @@ interface Table {
 }
 
 const SOON_DAYS = [7, 30];
-
-export function pastFormula(field: string): string {
-  return `${quoteName(field)} < TODAY()`;
-}
-
-export function soonFormula(field: string, days: number): string {
-  return `AND(${quoteName(field)} >= TODAY(), ${quoteName(field)} <= TODAY() + ${days})`;
-}
-
-export function comparisonFormula(field: string, operator: '<' | '>', other: string): string {
-  return `${quoteName(field)} ${operator} ${quoteName(other)}`;
-}
 
 export function ruleColumns({ allColumns }: Table): readonly TableColumn[] {
   return allColumns.filter(({ name }) => name !== NAME_COLUMN);

@@ -5,7 +5,7 @@ import { withRenamedReferences } from '../../../../../../main/data/columns/choic
 import { compileFormulas } from '../../../../../../main/shared/formula/formulas.ts';
 import { colourRules } from '../../../../../../main/shared/table/colour-rules.ts';
 import { undeclaredColumn } from '../../../../../../main/shared/table/columns.ts';
-import { pastFormula, soonFormula } from '../../../../../../renderer/workspace/table/colours/rule-draft.ts';
+import { pastFormula, soonFormula } from '../../../../../../main/shared/table/colour-formulas.ts';
 import { gridWidths } from '../../../../../../renderer/workspace/table/columns.ts';
 
 test('settings of another shape have no effect, and survive the rename of a choice', () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readyTable, withPlainReminders } from '../../../../../renderer/workspace/new/ready-tables.ts';
+import { bookingsTable, readyTable, withPlainReminders } from '../../../../../main/shared/ready-tables/schemas.ts';
 
 test('with older devices, service dates have no interval column', () => {
   const { columns } = withPlainReminders(readyTable('service'));
@@ -13,4 +13,9 @@ test('with older devices, service dates have no interval column', () => {
 
 test('with older devices, tasks remind without a condition', () => {
   assert.deepEqual(withPlainReminders(readyTable('tasks')).columns.at(-1)?.reminder, { person: 'Responsible' });
+});
+
+test('bookings offer the given resources, and their calendar marks overlaps by resource', () => {
+  const { columns, views } = bookingsTable(['Van', 'Room 2']);
+  assert.deepEqual(columns.find(({ field }) => field === views[0]?.resource)?.choices, ['Van', 'Room 2']);
 });

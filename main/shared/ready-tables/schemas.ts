@@ -1,11 +1,13 @@
-/** The columns and views of new tables, in the window's language. As in a column that people add, the field is the label. */
-import type { ColourRule, ColumnSpec, SavedView, TableSchema } from '../../../main/contract/index.ts';
-import { quoteText } from '../../../main/shared/formula/tokens.ts';
-import { bracketName } from '../../../main/shared/formula/bracket-name.ts';
-import { ALL_VIEW } from '../../../main/shared/table/colour-rules.ts';
-import { comparisonFormula, pastFormula, soonFormula } from '../table/colours/rule-draft.ts';
+/**
+ * The columns and views of the ready tables, in the current language. The window and the demo create their tables from
+ * them. As in a column that people add, the field is the label.
+ */
+import type { ColourRule, ColumnSpec, SavedView, TableSchema } from '../../contract/index.ts';
+import { quoteText } from '../formula/tokens.ts';
+import { bracketName } from '../formula/bracket-name.ts';
+import { ALL_VIEW } from '../table/colour-rules.ts';
+import { comparisonFormula, pastFormula, soonFormula } from '../table/colour-formulas.ts';
 import { t } from './messages.ts';
-import type { TableChoice } from './new-commands.ts';
 
 export interface StockOptions {
   readonly currency: string;
@@ -13,14 +15,9 @@ export interface StockOptions {
   readonly suppliers: string;
 }
 
-export function readyTable(choice: Exclude<TableChoice, 'stock'>): TableSchema {
-  return {
-    table: emptyTable,
-    tasks: tasksTable,
-    service: serviceTable,
-    bookings: bookingsTable,
-    contacts: contactsTable,
-  }[choice]();
+/** The tables that need no options. */
+export function readyTable(choice: 'table' | 'tasks' | 'service' | 'contacts'): TableSchema {
+  return { table: emptyTable, tasks: tasksTable, service: serviceTable, contacts: contactsTable }[choice]();
 }
 
 export function stockTable({ currency, suppliers }: StockOptions): TableSchema {
@@ -130,11 +127,12 @@ function serviceTable(): TableSchema {
   };
 }
 
-function bookingsTable(): TableSchema {
+/** @param resources The rooms, machines or other things that people book. */
+export function bookingsTable(resources: readonly string[]): TableSchema {
   return {
     columns: [
       column(t('purpose'), 'text', { role: 'title' }),
-      column(t('instrument'), 'choice', { choices: [1, 2].map((number) => t('sampleInstrument', { number })) }),
+      column(t('resource'), 'choice', { choices: resources }),
       column(t('start'), 'date'),
       column(t('end'), 'date'),
       column(t('bookedBy'), 'person', { default: { dynamic: 'me' } }),
@@ -146,7 +144,7 @@ function bookingsTable(): TableSchema {
         layout: 'calendar',
         by: t('start'),
         until: t('end'),
-        resource: t('instrument'),
+        resource: t('resource'),
         period: 'week',
       },
     ],
