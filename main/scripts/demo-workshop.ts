@@ -24,18 +24,18 @@ const JOB_COLUMNS: readonly ColumnSpec[] = [
 /** Gives the disputed item a title other than its key. */
 const NAME_COLUMN: ColumnSpec = { field: 'Name', label: 'Name', kind: 'text', role: 'title' };
 
-/** The first member writes the tables, and each member takes something from the stock. */
+/** Writes the tables. Then each member takes something from the stock. */
 export async function writeWorkshop(members: Members): Promise<void> {
-  const [first] = members;
   await writeBookings(members);
   await writeMachines(members);
   await writeTasks(members);
-  await writeStock(first);
+  await writeStock(members);
   for (const member of members)
     await member.json('PATCH', recordPath(STOCK, 'Sanding belt P80'), { add: { 'In stock': -1 } });
 }
 
-function writeBookings([anna, ben, cleo]: Members): Promise<void> {
+function writeBookings(members: Members): Promise<void> {
+  const [anna, ben, cleo] = members;
   const jobs = [
     ['Garden bench', 'Bench 2', -8, -6, ben, 'Delivered', 640, 'Parish hall', 'Oil'],
     ['Library shelves', 'Bench 1', -2, 1, cleo, 'Confirmed', 2900, 'Hill School', 'Wax'],
@@ -49,10 +49,11 @@ function writeBookings([anna, ben, cleo]: Members): Promise<void> {
   ]);
   const { columns, views } = bookingsTable(['Bench 1', 'Bench 2', 'Spray booth']);
   const schema = { columns: [...columns, ...JOB_COLUMNS], views };
-  return writeTable(anna, TOUR_RECORD.bucket, 'Bookings', schema, Object.fromEntries(rows));
+  return writeTable(members, TOUR_RECORD.bucket, 'Bookings', schema, Object.fromEntries(rows));
 }
 
-function writeMachines([anna, ben, cleo]: Members): Promise<void> {
+function writeMachines(members: Members): Promise<void> {
+  const [anna, ben, cleo] = members;
   const machine = (days: number, { person }: SampleMember, Location: string): object => ({
     'Next service': dayIn(days),
     'Interval in months': 12,
@@ -60,7 +61,7 @@ function writeMachines([anna, ben, cleo]: Members): Promise<void> {
     Responsible: person,
     Location,
   });
-  return writeTable(anna, 'machines', 'Machines', readyTable('service'), {
+  return writeTable(members, 'machines', 'Machines', readyTable('service'), {
     'Band saw': machine(-2, anna, 'Machine room'),
     'Belt sander': machine(3, ben, 'Bench 2'),
     Compressor: machine(90, cleo, 'Spray booth'),
@@ -68,13 +69,14 @@ function writeMachines([anna, ben, cleo]: Members): Promise<void> {
   });
 }
 
-function writeTasks([anna, ben, cleo]: Members): Promise<void> {
+function writeTasks(members: Members): Promise<void> {
+  const [anna, ben, cleo] = members;
   const task = (Status: string, { person }: SampleMember, days: number): object => ({
     Status,
     Responsible: person,
     Due: dayIn(days),
   });
-  return writeTable(anna, 'tasks', 'Tasks', readyTable('tasks'), {
+  return writeTable(members, 'tasks', 'Tasks', readyTable('tasks'), {
     'Invoice the garden bench': task('Done', cleo, -3),
     'Measure the stairwell': task('To do', anna, 2),
     'Order oak boards': task('To do', cleo, 3),
@@ -82,13 +84,13 @@ function writeTasks([anna, ben, cleo]: Members): Promise<void> {
   });
 }
 
-async function writeStock(member: SampleMember): Promise<void> {
+async function writeStock(members: Members): Promise<void> {
   const suppliers = {
-    'Tool service': { Contact: 'Dan Example', Phone: '202-555-0142', Email: 'tools@example.com' },
-    Ironmonger: { Contact: 'Eva Example', Phone: '202-555-0178', Email: 'orders@example.org' },
+    'Tool service': { Contact: 'Dan Demo', Phone: '202-555-0142', Email: 'tools@example.com' },
+    Ironmonger: { Contact: 'Eva Demo', Phone: '202-555-0178', Email: 'orders@example.org' },
   };
-  await writeTable(member, 'suppliers', 'Suppliers', suppliersTable(STOCK), suppliers);
-  const { ids } = await member.json<{ ids: readonly [string, string] }>('POST', '/v1/buckets/suppliers/ids', {
+  await writeTable(members, 'suppliers', 'Suppliers', suppliersTable(STOCK), suppliers);
+  const { ids } = await members[0].json<{ ids: readonly [string, string] }>('POST', '/v1/buckets/suppliers/ids', {
     keys: Object.keys(suppliers),
   });
   const [toolService, ironmonger] = ids;
@@ -112,23 +114,28 @@ async function writeStock(member: SampleMember): Promise<void> {
   ];
   const { columns, views } = stockTable({ currency: CURRENCY, suppliers: 'suppliers' });
   const schema = { columns: [NAME_COLUMN, ...columns], views };
-  await writeTable(member, STOCK, 'Stock', schema, {
+  await writeTable(members, STOCK, 'Stock', schema, {
     ...Object.fromEntries(items.map((row) => [row.Name, row])),
     [DISPUTED_ITEM.key]: item('Desk lamp', 12, 4, 24, ironmonger),
   });
 }
 
+/** People write the rows that name them, because a row from somebody else would be an assignment in their Inbox. */
 async function writeTable(
-  member: SampleMember,
+  members: Members,
   bucket: string,
   title: string,
   { columns, views }: TableSchema,
   rows: Rows,
 ): Promise<void> {
-  await member.json('PUT', `/v1/buckets/${bucket}/columns`, { columns });
-  await member.json('PUT', `/v1/buckets/${bucket}/views`, { views });
-  for (const [key, row] of Object.entries(rows)) await member.json('PUT', recordPath(bucket, key), row);
-  await member.json('PUT', `/v1/buckets/${bucket}/title`, { title });
+  const [first] = members;
+  await first.json('PUT', `/v1/buckets/${bucket}/columns`, { columns });
+  await first.json('PUT', `/v1/buckets/${bucket}/views`, { views });
+  for (const [key, row] of Object.entries(rows)) {
+    const author = members.find(({ person }) => Object.values(row).includes(person)) ?? first;
+    await author.json('PUT', recordPath(bucket, key), row);
+  }
+  await first.json('PUT', `/v1/buckets/${bucket}/title`, { title });
 }
 
 function recordPath(bucket: string, key: string): string {

@@ -17,7 +17,7 @@ await runUntilStopped(
   async () => {
     await team.open();
     const page = await serveTour(new Tour(team));
-    for (const { person, name, url } of team.members) console.log(`${`${person}, ${name}`.padEnd(26)} ${url}`);
+    for (const { person, name, url } of team.members) console.log(`${`${person}, ${name}`.padEnd(24)} ${url}`);
     console.log('Look at the tables Stock, Bookings and Machines, and at "Monday meeting" in Notes.');
     console.log('Two conflicts wait in the Inbox, and a comment for each person. Ctrl-C stops all.');
     // Programs read the members' URLs from the lines above, so further output belongs below.

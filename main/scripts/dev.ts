@@ -44,7 +44,7 @@ async function main(): Promise<void> {
       memberPort: () => Number(member.url.port),
     });
     const { port } = proxy.address() as AddressInfo;
-    console.log(`${`${member.person}, ${member.name}`.padEnd(26)} http://${LOOPBACK}:${port}/${member.url.search}`);
+    console.log(`${`${member.person}, ${member.name}`.padEnd(24)} http://${LOOPBACK}:${port}/${member.url.search}`);
   }
   console.log(`Watching for changes. Delete ${DATA_DIR} to reset the team. Ctrl-C stops all.`);
 }

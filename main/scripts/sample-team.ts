@@ -17,10 +17,10 @@ const COMMENTS = [
   [
     0,
     'inventory/Sanding belt P120',
-    { text: '@Ben Example only four are left. Shall I order 20?', mentions: ['Ben Example'] },
+    { text: '@Ben Demo only four are left. Shall I order 20?', mentions: ['Ben Demo'] },
   ],
   [1, 'inventory/Sanding belt P120', { text: 'Make it 30, please. We start on the oak stairs next week.' }],
-  [1, 'machines/Planer', { text: '@Cleo Example is the motor still under warranty?', mentions: ['Cleo Example'] }],
+  [1, 'machines/Planer', { text: '@Cleo Demo is the motor still under warranty?', mentions: ['Cleo Demo'] }],
   [2, 'notes/Monday meeting.md', { text: 'That was the last bag.', quote: 'Empty the dust extractor' }],
 ] as const;
 const STOCK_KEY = `${DISPUTED_ITEM.bucket}/${DISPUTED_ITEM.key}`;
@@ -49,9 +49,9 @@ export class SampleTeam {
       });
     };
     this.members = [
-      member(0, 'Front desk', 'Anna Example'),
-      member(1, 'Workshop', 'Ben Example'),
-      member(2, 'Office', 'Cleo Example'),
+      member(0, 'Front desk', 'Anna Demo'),
+      member(1, 'Workshop', 'Ben Demo'),
+      member(2, 'Office', 'Cleo Demo'),
     ];
   }
 

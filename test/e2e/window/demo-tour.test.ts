@@ -71,7 +71,7 @@ test('the tour leads through a cut, two edits, a restart and hinted handoff to a
   await assertAccessible(page, 'hints wait');
 
   // The address, the cut, the edit and the hints survive a restart.
-  const link = card('Workshop').getByRole('link', { name: 'Ben Example’s window' });
+  const link = card('Workshop').getByRole('link', { name: 'Ben Demo’s window' });
   const url = (await link.getAttribute('href'))!;
   const power = page.getByRole('switch', { name: 'Power of Workshop' });
   await power.press('Space');
@@ -99,6 +99,9 @@ test('the tour leads through a cut, two edits, a restart and hinted handoff to a
   await back.waitFor();
   assert.equal(await merge.locator(TOAST).count(), 0);
   await screenshotThemes(merge, 'demo-merged');
+  await merge.setViewportSize({ width: 390, height: 844 });
+  await screenshotThemes(merge, 'demo-merged-phone');
+  await assertAccessible(merge, 'the saved merge at 390 px');
   await Promise.all([merge.waitForEvent('close'), back.click()]);
   await done(4);
   await allShow('€4,600.00');
@@ -124,9 +127,11 @@ test('the tour leads through a cut, two edits, a restart and hinted handoff to a
 
 test('toasts wait for a merge, other merges lead on as usual, and every table fits', TIMEOUT, async () => {
   const tour = await openTour();
-  const link = tour.getByRole('link', { name: 'Cleo Example’s window' });
-  await link.evaluate((anchor: HTMLAnchorElement) => (anchor.hash = '#/conflicts/inventory/desk-lamp'));
-  const page = await follow(link);
+  const link = tour.getByRole('link', { name: 'Cleo Demo’s window' });
+  const [page] = await Promise.all([
+    tour.context().waitForEvent('page'),
+    link.evaluate(({ href, target }: HTMLAnchorElement) => void open(`${href}#/conflicts/inventory/desk-lamp`, target)),
+  ]);
   await page.getByTestId('merge-cell').filter({ hasText: '10' }).click();
   await page.getByTestId('merge-save').click();
   await page.getByTestId('merge-go-next').waitFor();
