@@ -132,7 +132,7 @@ test('toasts wait for a merge, other merges lead on as usual, and every table fi
     tour.context().waitForEvent('page'),
     link.evaluate(({ href, target }: HTMLAnchorElement) => void open(`${href}#/conflicts/inventory/desk-lamp`, target)),
   ]);
-  await page.getByTestId('merge-cell').filter({ hasText: '10' }).click();
+  await page.getByTestId('merge-cell').getByText('10').click();
   await page.getByTestId('merge-save').click();
   await page.getByTestId('merge-go-next').waitFor();
   assert.equal(await page.locator(TOAST).count(), 0);
