@@ -94,22 +94,21 @@ async function writeStock(members: Members): Promise<void> {
     keys: Object.keys(suppliers),
   });
   const [toolService, ironmonger] = ids;
-  const item = (Name: string, count: number, Minimum: number, Price: number, Supplier: string, days?: number) => ({
+  const item = (Name: string, count: number, Minimum: number, Price: number, Supplier: string) => ({
     Name,
     'In stock': count,
     Minimum,
     Price,
     Supplier,
-    ...(days !== undefined && { Expires: dayIn(days) }),
   });
   const items = [
     item('Band saw blade', 3, 2, 18.9, toolService),
-    item('Hardwax oil, 1 l', 4, 2, 32.5, ironmonger, -10),
+    { ...item('Hardwax oil, 1 l', 4, 2, 32.5, ironmonger), Expires: dayIn(-10) },
     item('Hex bolt M6 × 30', 240, 100, 0.09, ironmonger),
     item('Planer knives', 2, 1, 34, toolService),
     item('Sanding belt P120', 4, 10, 2.35, toolService),
     item('Sanding belt P80', 14, 10, 2.35, toolService),
-    item('Wood glue, 750 g', 6, 3, 9.95, ironmonger, 200),
+    { ...item('Wood glue, 750 g', 6, 3, 9.95, ironmonger), Expires: dayIn(200) },
     item('Wood screw 4 × 40', 85, 200, 0.04, ironmonger),
   ];
   const { columns, views } = stockTable({ currency: CURRENCY, suppliers: 'suppliers' });
