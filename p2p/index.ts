@@ -23,6 +23,7 @@ export { dotName, parseDot } from './causality/dot.ts';
 export { EXPIRED_TYPE, isExpiry } from './causality/expiry.ts';
 export { SKEW_MAX_MS } from './causality/hybrid-clock.ts';
 export { asLastChanged, withLastChange } from './causality/last-change.ts';
+export { hasKnownParents } from './causality/gapless-history.ts';
 export { markEntries, withoutMarks } from './causality/marks.ts';
 export { sharedVector } from './causality/vector-codec.ts';
 export { STAMP_MAX } from './causality/stamp.ts';

@@ -128,7 +128,6 @@ test('Home shows each person’s changes, also after a rename, and none of a del
   const api: Parameters<typeof readRowChanges>[0] = {
     get: (params) => ada.call('get', params),
     history: (params) => ada.call('history', params),
-    getBucket: (params) => ada.call('getBucket', params),
   };
   const shown = async () => (await readRowChanges(api, name, { ...entry, until: entry.writtenAt })).fields;
   const expected = [{ path: 'price', before: 89, after: 95 }];

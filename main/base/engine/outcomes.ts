@@ -148,11 +148,12 @@ export function toReadResult(outcome: CountedRead, whoIs: WhoIs): ReadResult {
   };
 }
 
-export function toHistoryResult(outcome: HistoryOutcome, whoIs: WhoIs): HistoryResult {
-  const { context, versions, unbroken, replies, silent, isWhole, away, merge } = outcome;
+export function toHistoryResult(outcome: HistoryOutcome & { readonly current?: readonly ReadSibling[] }, whoIs: WhoIs): HistoryResult {
+  const { context, current, versions, unbroken, replies, silent, isWhole, away, merge } = outcome;
   return {
     context,
     versions: versions.map((version) => toSibling(version, whoIs)),
+    ...(current && { current: current.map((version) => toSibling(version, whoIs)) }),
     replies: replies.map(({ member, role }) => ({ member, role })),
     ...(silent.length === 0 && isWhole ? {} : { partial: { silent, cut: !isWhole } }),
     ...(unbroken === 0 && versions.length > 0 && silent.length > 0 && { gap: true }),
@@ -173,11 +174,11 @@ type ShownValue = Pick<Sibling, 'value' | 'encoding' | 'text'>;
 const NO_VALUE: ShownValue = { value: null, encoding: 'utf8' };
 
 function toSibling(
-  sibling: ReadSibling & Pick<Sibling, 'at' | 'otherRecord'>,
+  sibling: ReadSibling & Pick<Sibling, 'at' | 'otherRecord' | 'parents' | 'skipsVersions'>,
   whoIs: WhoIs,
   { writtenBy, writtenAt }: ReadSibling = sibling,
 ): Sibling {
-  const { value, contentType, dot, origin, at, otherRecord } = sibling;
+  const { value, contentType, dot, origin, at, otherRecord, parents, skipsVersions } = sibling;
   const { name, person } = whoIs(writtenBy);
   const file = value && decodeManifest(value, contentType);
   const shown = value === undefined ? NO_VALUE : shownValue(value, contentType);
@@ -197,6 +198,8 @@ function toSibling(
     ...(origin && { origin }),
     ...(at && { at }),
     ...(otherRecord && { otherRecord }),
+    ...(parents && { parents }),
+    ...(skipsVersions && { skipsVersions }),
     ...(file && { file: { size: file.size, contentType: file.contentType } }),
   };
 }

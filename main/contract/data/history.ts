@@ -10,6 +10,8 @@ export interface HistoryCalls {
       Pick<ReadOptions, 'r' | 'timeoutMs'> & {
         /** Adds the landmarks that are kept beyond the recent versions. */
         readonly withOlder?: boolean;
+        /** Adds `current`, and the `parents` of each version. */
+        readonly parents?: boolean;
         /** The `version` of a replaced record in the Trash. Lists that record's versions instead. */
         readonly version?: string;
       },
@@ -65,6 +67,8 @@ export interface HistoryResult {
   readonly context: string;
   /** Retained earlier versions, newest first; the current siblings are not among them. */
   readonly versions: readonly Sibling[];
+  /** With `parents`: the current siblings, each as it was written. */
+  readonly current?: readonly Sibling[];
   readonly replies: readonly Reply[];
   /** Present if the list may be incomplete: some replicas did not reply, or the result was truncated. */
   readonly partial?: { readonly silent: readonly string[]; readonly cut: boolean };

@@ -153,6 +153,10 @@ export interface Sibling {
   readonly at?: KeyName;
   /** In a history: the version belongs to a deleted record that had this key before. Such versions come last. */
   readonly otherRecord?: true;
+  /** In a history with `parents`: the dots of the latest listed versions that the writer had seen. A merge has several. */
+  readonly parents?: readonly string[];
+  /** In a history with `parents`: the writer had seen a version that is not listed, and is newer than `parents`. */
+  readonly skipsVersions?: true;
   /**
    * Present for a file. `value` and `contentType` then describe its manifest; writing these to another key copies the
    * file.

@@ -78,6 +78,7 @@ export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost & RestoresHost>()
       r: optional(quorum),
       timeoutMs: optional(timeoutMs),
       withOlder: optionalFlag,
+      parents: optionalFlag,
       version: optional(dot),
     }),
     phone: true,

@@ -6,6 +6,7 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { Api, KeyName, Params, ReadResult, Result, Sibling, UndeletedKey } from '../../contract/index.ts';
 import type { Links } from '../links/links.ts';
 import { locateVersionRecord } from '../moves/identity.ts';
+import { listParents } from '../moves/lookup/parents.ts';
 import { alignedDeleted } from '../moves/record/counted.ts';
 import { type Remains, replacedAt } from '../moves/deleted/deleted-records.ts';
 import { hashOfParts } from '../../base/formats/versions.ts';
@@ -88,7 +89,7 @@ export async function undeleteVersion(
 /** The history of the replaced record whose last version is `dot`. It is empty once the record has left the Trash. */
 export async function replacedHistory(
   engine: Engine,
-  { bucket, key }: KeyName,
+  { bucket, key, parents }: Params<'history'>,
   dot: string,
 ): Promise<Result<'history'>> {
   const name = { bucket, key };
@@ -97,7 +98,8 @@ export async function replacedHistory(
   const remains = await remainsWith(ports, name, history, dot);
   const keys = new Map(remains.flatMap((at) => at.versions.map((one) => [one, { bucket: at.bucket, key: at.key }])));
   const versions = [...keys].map(([one, at]) => (isSameKey(at, name) ? one : { ...one, at }));
-  return toHistoryResult({ ...history, versions, unbroken: versions.length }, whoIn(engine));
+  const listed = parents === true ? listParents({ siblings: [], versions }) : { versions };
+  return toHistoryResult({ ...history, ...listed, unbroken: versions.length }, whoIn(engine));
 }
 
 async function remainsWith(

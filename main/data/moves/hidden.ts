@@ -60,18 +60,19 @@ export async function batchWithin(
 }
 
 export async function historyWithin(
-  { merge, ...result }: HistoryResult,
+  { merge, current, ...result }: HistoryResult,
   grant: Grant,
   engine: Engine,
   params: Params<'history'>,
 ): Promise<HistoryResult> {
   const ports = movePortsOf(openKeys(engine, { timeoutMs: params.timeoutMs }));
   const filters = new Map<string, VersionFilter>();
-  for (const { at = params } of result.versions)
+  for (const { at = params } of [...(current ?? []), ...result.versions])
     if (grant.mayRead(at.bucket) && !filters.has(keyId(at))) filters.set(keyId(at), await shownAt(ports, at, grant));
   const isShown = (version: Sibling): boolean => filters.get(keyId(version.at ?? params))?.(version) === true;
   const showsMerge = merge !== undefined && [merge.base, ...merge.versions].every(isShown);
-  return { ...result, versions: result.versions.filter(isShown), ...(showsMerge && { merge }) };
+  const shown = { versions: result.versions.filter(isShown), ...(current && { current: current.filter(isShown) }) };
+  return { ...result, ...shown, ...(showsMerge && { merge }) };
 }
 
 /**

@@ -21,6 +21,7 @@ import { contextOf } from '../../base/formats/versions.ts';
 import { hasQuestions } from './record/marks.ts';
 import { isFollowedIn, type MovePorts, movePortsOf } from './ports.ts';
 import { movedTo, findRivalMoveTarget, loadHistoryTrail } from './lookup/trail.ts';
+import { listParents } from './lookup/parents.ts';
 import { isDeparture } from './moving/writes.ts';
 
 type Merge = NonNullable<HistoryOutcome['merge']>;
@@ -65,7 +66,7 @@ export async function withMoves(engine: Engine, params: Params<'get'>, read: Cou
   return { ...toReadResult(read, whoIn(engine)), ...(to && { movedTo: to }), ...(otherTitle && { otherTitle }) };
 }
 
-export async function readHistoryAcrossMoves(engine: Engine, params: Params<'history'>): Promise<HistoryResult> {
+export async function readHistoryAcrossMoves(engine: Engine, { parents, ...params }: Params<'history'>): Promise<HistoryResult> {
   const history = await execute(engine, { kind: 'history', ...params }, 'history');
   const ports = movePortsOf(openKeys(engine, { timeoutMs: params.timeoutMs }));
   const name = { bucket: params.bucket, key: params.key };
@@ -74,7 +75,7 @@ export async function readHistoryAcrossMoves(engine: Engine, params: Params<'his
     versions: await alignedDeleted(ports, name, history),
   });
   const merge = trail.merge && (await withAlignedInputs(ports, name, trail.merge));
-  return toHistoryResult({ ...trail, ...(merge && { merge }) }, whoIn(engine));
+  return toHistoryResult({ ...trail, ...(merge && { merge }), ...(parents === true && listParents(trail)) }, whoIn(engine));
 }
 
 /** Aligns the inputs of a merge. Undoing the merge writes them again, which must not revert any movement. */

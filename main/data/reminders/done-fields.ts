@@ -42,12 +42,14 @@ export async function changesInHistory(
   occurrence: { readonly isOpen: (version: Fields) => boolean; readonly fields: readonly string[] },
 ): Promise<DoneChange[] | undefined> {
   if (occurrence.isOpen(record)) return [];
-  let after = record;
-  for (const { value, otherRecord } of (await readHistory(api, name)).versions) {
-    const before = otherRecord === true ? undefined : parseRecord(value ?? '')?.fields;
-    if (before === undefined) continue;
-    if (occurrence.isOpen(before)) return doneChangesBetween(before, after, occurrence.fields);
-    after = before;
+  const { current = [], versions } = await readHistory(api, name, { parents: true });
+  const own = [...current, ...versions].filter(({ otherRecord }) => otherRecord !== true);
+  const fields = new Map(own.map(({ dot, value }) => [dot, parseRecord(value ?? '')?.fields]));
+  for (const { dot, parents = [] } of own) {
+    const after = fields.get(dot);
+    const seen = parents.flatMap((parent) => fields.get(parent) ?? []);
+    if (after !== undefined && seen[0] !== undefined && !occurrence.isOpen(after) && seen.every(occurrence.isOpen))
+      return doneChangesBetween(seen[0], after, occurrence.fields);
   }
   return undefined;
 }

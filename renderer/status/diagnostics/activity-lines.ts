@@ -21,7 +21,7 @@ export interface KeyLink {
   readonly title?: string;
   /** Opens the merge view instead of the editor. */
   readonly merges: boolean;
-  /** Present if a person wrote the key. */
+  /** Present if a person wrote the key, or if it was merged. */
   readonly saves?: Saves;
 }
 
@@ -30,6 +30,8 @@ export interface Saves {
   readonly by: string;
   readonly until: string;
   readonly count: number;
+  /** The last save resolved a conflict. */
+  readonly isMerge?: true;
 }
 
 export interface Line {
@@ -102,7 +104,7 @@ export function buildActivityLines(
   sought = '',
 ): readonly Line[] {
   const words = sought.toLowerCase().split(/\s+/).filter(Boolean);
-  return bundles(unsettled(movesOnce(entries)).filter((entry) => topics.size === 0 || topics.has(topicOf(entry))))
+  return bundles(movesOnce(unsettled(entries)).filter((entry) => topics.size === 0 || topics.has(topicOf(entry))))
     .map((bundle) => lineOf(bundle, names))
     .filter((line) => {
       const text =
@@ -121,11 +123,11 @@ export function countAutoMerged(entries: readonly ActivityEntry[]): number {
   return new Set(entries.flatMap((entry) => (isMerged(entry) ? [keyId(entry)] : []))).size;
 }
 
-/** Omits conflicts that were later merged automatically. */
+/** Omits the conflicts that a later write has settled. */
 function unsettled(entries: readonly ActivityEntry[]): readonly ActivityEntry[] {
   const settled = new Set<string>();
   return entries.filter((entry) => {
-    if (isMerged(entry)) settled.add(keyId(entry));
+    if ('key' in entry && entry.kind !== 'conflict') settled.add(keyId(entry));
     return entry.kind !== 'conflict' || !settled.has(keyId(entry));
   });
 }
@@ -192,7 +194,7 @@ function lineOf(bundle: Bundle, names: Names): Line {
         if (!('key' in entry)) return [];
         const { bucket, key } = entry.move?.to ?? entry;
         const title = names.titleOf?.({ bucket, key });
-        const saves = savesByKey.get(key);
+        const saves = savesByKey.get(keyId(entry));
         return [
           [
             keyId(entry),
@@ -221,9 +223,10 @@ function lineOf(bundle: Bundle, names: Names): Line {
 function savesIn(bundle: Bundle): ReadonlyMap<string, Saves> {
   const found = new Map<string, Saves>();
   for (const entry of bundle) {
-    if (entry.kind !== 'put' || entry.byItself === true || entry.moved === true) continue;
-    const later = found.get(entry.key) ?? { by: entry.by, until: entry.writtenAt, count: 0 };
-    found.set(entry.key, { ...later, count: later.count + entry.count });
+    if ((entry.kind !== 'put' && entry.kind !== 'resolved') || entry.moved === true || entry.deleted === true) continue;
+    const isMerge = entry.kind === 'resolved' || entry.byItself === true;
+    const later = found.get(keyId(entry)) ?? { by: entry.by, until: entry.writtenAt, count: 0 };
+    found.set(keyId(entry), { ...later, count: later.count + entry.count, ...(isMerge && { isMerge }) });
   }
   return found;
 }

@@ -26,11 +26,17 @@
 
 <ul data-testid="history-save">
   {#if save.isOfMany}<li class="more">{t('upToThen')}</li>{/if}
-  {#each save.fields.slice(0, SHOWN_MAX) as { path, before, after }, index (index)}
+  {#each save.fields.slice(0, SHOWN_MAX) as { path, before, after, isMerged }, index (index)}
     <li>
       <span class="name">{path === '' ? t('allOfIt') : visible(labels.label(path))}</span>
       {#if labels.isBody(path)}
         <span>{columnText('edited')}</span>
+      {:else if isMerged === true}
+        <span>
+          <Message parts={t.rich('fieldMerged')}>
+            {#snippet value()}<ins>{@render shown(path, after ?? '')}</ins>{/snippet}
+          </Message>
+        </span>
       {:else if after === undefined}
         <span>
           <Message parts={t.rich('fieldRemoved')}>

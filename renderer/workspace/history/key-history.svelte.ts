@@ -85,10 +85,7 @@ export class KeyHistory {
   readonly comparison = $derived(this.chosen === null ? null : compareWithCurrent(this.chosen, this.current));
   /** The fields changed by each save. Empty unless the key holds a record. */
   readonly saves = $derived(
-    recordSaves(
-      [...(this.current === null ? [] : [this.current]), ...this.versions],
-      this.loaded?.kept?.historyVersions ?? 0,
-    ),
+    recordSaves([...(this.loaded?.history.current ?? []), ...(this.loaded?.history.versions ?? [])]),
   );
   readonly moves = $derived.by(() =>
     moveLabels(this.name, [...(this.current === null ? [] : [this.current]), ...this.versions]),
@@ -130,12 +127,12 @@ export class KeyHistory {
     const { api } = this.#ports;
     if (this.#replaced !== undefined)
       return {
-        history: await api.history({ ...this.name, version: this.#replaced }),
+        history: await api.history({ ...this.name, version: this.#replaced, parents: true }),
         current: NOTHING_READ,
         kept: null,
       };
     const [history, found, kept] = await Promise.all([
-      readHistory(api, this.name),
+      readHistory(api, this.name, { parents: true }),
       // If the only copy of the current version is damaged, an earlier version can still be restored.
       readKey(api, this.name).catch((error: unknown) =>
         isCode(error, 'QUORUM_UNREACHABLE') ? null : Promise.reject(error),

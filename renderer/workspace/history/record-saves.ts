@@ -1,41 +1,52 @@
-/** Computes which fields each save of a record changed. */
+/** Computes which fields each save of a record changed, compared with the versions that its author saw. */
 import type { Sibling } from '../../../main/contract/index.ts';
+import { canonical } from '../../../main/shared/merge/json-value.ts';
 import { compareWithCurrent } from './compare.ts';
-import type { FieldDiff } from './field-diff.ts';
+import type { FieldChange, FieldDiff } from './field-diff.ts';
+
+export interface SavedField extends FieldChange {
+  /** The author saw several values, and `after` is the result of their merge. `before` is only one of them. */
+  readonly isMerged?: true;
+}
 
 export interface RecordSave extends FieldDiff {
-  /** True if intermediate versions were pruned, so the diff may span several saves. */
+  readonly fields: readonly SavedField[];
+  /** True if the version that the author saw is no longer kept, so the diff spans several saves. */
   readonly isOfMany: boolean;
 }
 
 /**
- * How far back to search for a version's parent. Merged siblings are adjacent in the history, but neither is the
- * other's parent.
+ * Returns the changes by dot. Texts, files and versions without a kept ancestor have no entry.
+ * @param versions The current and the earlier versions, with their `parents`.
  */
-const SIDES_MAX = 8;
-
-/**
- * Returns the changes by dot. The oldest version, automatic merges, texts and files have no entry.
- * @param versions The current version, then the earlier ones, newest first.
- * @param keptEach The number of recent versions that are retained without gaps.
- */
-export function recordSaves(versions: readonly Sibling[], keptEach: number): ReadonlyMap<string, RecordSave> {
+export function recordSaves(versions: readonly Sibling[]): ReadonlyMap<string, RecordSave> {
+  const live = new Map(versions.filter(({ deleted }) => !deleted).map((version) => [version.dot, version]));
   const saves = new Map<string, RecordSave>();
-  let isMerged = false;
-  for (const [index, version] of versions.entries()) {
-    isMerged ||= version.origin === 'merged';
-    if (version.deleted || version.origin === 'merged') continue;
-    const changed = leastChanged(version, versions.slice(index + 1, index + 1 + (isMerged ? SIDES_MAX : 1)));
-    if (changed !== undefined) saves.set(version.dot, { ...changed, isOfMany: index >= keptEach });
+  for (const version of live.values()) {
+    const diffs = (version.parents ?? [])
+      .flatMap((dot) => live.get(dot) ?? [])
+      .map((parent) => {
+        const { difference } = compareWithCurrent(parent, version);
+        return difference.kind === 'fields' ? difference : { fields: [], cut: 0 };
+      });
+    const fields = joinFields(diffs);
+    const cut = Math.max(0, ...diffs.map((diff) => diff.cut));
+    if (fields.length > 0) saves.set(version.dot, { fields, cut, isOfMany: version.skipsVersions === true });
   }
   return saves;
 }
 
-/** Diffs `version` against the earlier version with the fewest differing fields, which is assumed to be its parent. */
-function leastChanged(version: Sibling, earlier: readonly Sibling[]): FieldDiff | undefined {
-  const diffs = earlier.flatMap((before) => {
-    const { difference } = compareWithCurrent(before, version);
-    return before.deleted || difference.kind !== 'fields' ? [] : [{ fields: difference.fields, cut: difference.cut }];
+/** A field in which all parents agree is an ordinary change. */
+function joinFields(diffs: readonly FieldDiff[]): readonly SavedField[] {
+  if (diffs.length < 2) return diffs[0]?.fields ?? [];
+  const all = diffs.flatMap(({ fields }) => fields);
+  const textOf = ({ before }: FieldChange): string => (before === undefined ? '' : canonical(before));
+  // The order of the parents must not show.
+  const paths = [...new Set(all.map(({ path }) => path))].sort();
+  return paths.flatMap((path) => {
+    const [first, ...others] = all.filter((change) => change.path === path);
+    if (first === undefined) return [];
+    const isAgreed = others.length === diffs.length - 1 && others.every((one) => textOf(one) === textOf(first));
+    return isAgreed ? first : { ...first, isMerged: true };
   });
-  return diffs.toSorted((a, b) => a.fields.length + a.cut - b.fields.length - b.cut)[0];
 }

@@ -108,12 +108,12 @@ test('fields: only those that differ, rows by their id', () => {
 
 test('the history of a record says what each save changed', () => {
   const versions = [
-    json('d:1', { room: 'B14', owner: 'Ada' }),
-    json('c:1', { room: 'B14' }),
-    json('b:1', { room: 'B12', done: false }),
+    { ...json('d:1', { room: 'B14', owner: 'Ada' }), parents: ['c:1'] },
+    { ...json('c:1', { room: 'B14' }), parents: ['b:1'], skipsVersions: true as const },
+    { ...json('b:1', { room: 'B12', done: false }), parents: ['a:1'] },
     sibling('a:1', null),
   ];
-  const saves = recordSaves(versions, 1);
+  const saves = recordSaves(versions);
   const words = [...saves].map(([dot, { fields, isOfMany }]) => [
     dot,
     isOfMany,
@@ -123,25 +123,22 @@ test('the history of a record says what each save changed', () => {
     ['d:1', false, 'owner: none → Ada'],
     ['c:1', true, 'room: B12 → B14', 'done: no → none'],
   ]);
-  assert.equal(recordSaves([sibling('b:1', 'x'), sibling('a:1', 'y')], 9).size, 0, 'a note has no fields');
+  assert.equal(recordSaves([{ ...sibling('b:1', 'x'), parents: ['a:1'] }, sibling('a:1', 'y')]).size, 0, 'a note has no fields');
   assert.equal(formatChangedValue([{ name: 'Lamp', n: 1 }, null]), 'name Lamp, n 1, empty');
   assert.equal(formatChangedValue('ab🎉c', 3), 'ab…', 'no half of a character');
 });
 
 test('a concurrent save is not shown as reverting the other', () => {
-  const merged = { ...json('d:1', { room: 'B14', count: 4 }), origin: 'merged' as const };
-  const saves = recordSaves(
-    [
-      merged,
-      json('c:1', { room: 'B14', count: 3 }),
-      json('b:1', { room: 'B12', count: 4 }),
-      json('a:1', { room: 'B12', count: 3 }),
-    ],
-    9,
-  );
+  const saves = recordSaves([
+    { ...json('d:1', { room: 'B14', count: 4, note: 'new' }), parents: ['c:1', 'b:1'] },
+    { ...json('c:1', { room: 'B14', count: 3 }), parents: ['a:1'] },
+    { ...json('b:1', { room: 'B12', count: 4 }), parents: ['a:1'] },
+    json('a:1', { room: 'B12', count: 3 }),
+  ]);
   assert.deepEqual(
-    [...saves].map(([dot, { fields }]) => [dot, ...fields.map(({ path }) => path)]),
+    [...saves].map(([dot, { fields }]) => [dot, ...fields.map(({ path, isMerged }) => (isMerged ? `merged ${path}` : path))]),
     [
+      ['d:1', 'merged count', 'note', 'merged room'],
       ['c:1', 'room'],
       ['b:1', 'count'],
     ],
