@@ -276,7 +276,7 @@ If the folder or many of its files are gone, the mirror pauses until --answer de
   }),
   defineCommand('inbox', {
     does: 'list your mentions, and the replies in your threads',
-    options: ['unread', 'limit', 'notices'],
+    options: ['unread', 'limit', 'notices', 'clashes'],
     load: async () => (await import('./records/comment-commands.ts')).inbox,
   }),
   defineCommand('mark-read', {

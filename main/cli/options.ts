@@ -44,6 +44,7 @@ export const OPTIONS = {
   add: { value: 'F=N', help: 'add N to a number; concurrent additions all count. Repeatable', multiple: true },
   unset: { value: 'F', help: 'remove a field. Repeatable', multiple: true },
   unread: { help: 'only what you have not read' },
+  clashes: { help: 'also your bookings that overlap another one' },
   notices: { help: 'also assignments, mentions in notes, and your versions that were not taken' },
   mention: { value: 'NAME', help: 'notify this person. Repeatable', multiple: true },
   quote: { value: 'TEXT', help: 'the passage that the comment is about' },

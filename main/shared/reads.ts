@@ -23,7 +23,11 @@ export async function readKey(api: Pick<Api, 'get'>, name: KeyName, choice: Read
 }
 
 /** Returns all retained versions, including those beyond the folder's limit. The result names devices that did not answer. */
-export async function readHistory(api: Pick<Api, 'history'>, { bucket, key }: KeyName, options?: { readonly parents: true }): Promise<HistoryResult> {
+export async function readHistory(
+  api: Pick<Api, 'history'>,
+  { bucket, key }: KeyName,
+  options?: { readonly parents: true },
+): Promise<HistoryResult> {
   const params = { bucket, key, withOlder: true, ...options } as const;
   try {
     return await api.history(params);

@@ -27,7 +27,10 @@ export function gaplessPrefix(
 }
 
 /** Whether the latest writes in the version's context are all in `known`, or covered by a known ancestor. */
-export function hasKnownParents({ seen }: Pick<StoredSibling, 'seen'>, known: readonly Pick<StoredSibling, 'dot' | 'seen'>[]): boolean {
+export function hasKnownParents(
+  { seen }: Pick<StoredSibling, 'seen'>,
+  known: readonly Pick<StoredSibling, 'dot' | 'seen'>[],
+): boolean {
   const before = known.filter(({ dot }) => covers(seen, dot));
   const unshared = changedEntries(withoutMarks(before[0]?.seen ?? EMPTY_CONTEXT).upper, withoutMarks(seen).upper);
   return [...unshared].every(([actor, counter]) =>

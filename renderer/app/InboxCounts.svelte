@@ -13,7 +13,7 @@
     when: ({ type }) => type === 'due' || type === 'team',
   });
   const dueCount = $derived(due.value?.reminding ?? 0);
-  const inbox = liveQuery(app, () => app.client.inbox({ limit: 1, unread: true, notices: true }), {
+  const inbox = liveQuery(app, () => app.client.inbox({ limit: 1, unread: true, notices: true, clashes: true }), {
     when: ({ type }) => type === 'inbox' || type === 'team',
   });
   const unread = $derived(inbox.value?.unread ?? 0);

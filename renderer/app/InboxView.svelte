@@ -8,6 +8,7 @@
   import { SCREENS } from '../context/screens.ts';
   import ConflictsView from '../workspace/conflicts/ConflictsView.svelte';
   import HistoryDrawer from '../workspace/history/HistoryDrawer.svelte';
+  import ClashesView from './ClashesView.svelte';
   import { getFolderTables } from './folder-tables.svelte.ts';
   import { liveRowTitles } from './row-titles.svelte.ts';
   import ScreenPage from './ScreenPage.svelte';
@@ -15,12 +16,16 @@
   const app = getApp();
   const due = new DueScreen(app);
   let limit = $state(50);
-  const mentions = liveQuery(app, () => app.client.inbox({ limit, notices: true }), {
+  const mentions = liveQuery(app, () => app.client.inbox({ limit, notices: true, clashes: true }), {
     when: ({ type }) => type === 'inbox',
   });
   const items = $derived([...(mentions.value?.items ?? []), ...(mentions.value?.notices ?? [])]);
+  const clashes = $derived(mentions.value?.clashes ?? []);
   let overruled = $state.raw<InboxNotice>();
-  const titleOf = liveRowTitles(app, getFolderTables(), () => items);
+  const titleOf = liveRowTitles(app, getFolderTables(), () => [
+    ...items,
+    ...clashes.flatMap(({ bucket, key, other }) => [key, other.key].map((one) => ({ bucket, key: one }))),
+  ]);
 
   function showMore(count: number): void {
     limit = count;
@@ -30,8 +35,9 @@
 
 <ScreenPage title={SCREENS.inbox.label()} testid="inbox">
   {#if !app.isReader}<ConflictsView
-      showsEmpty={due.query.value !== null && due.rows.length === 0 && items.length === 0}
+      showsEmpty={due.query.value !== null && due.rows.length === 0 && items.length + clashes.length === 0}
     />{/if}
+  <ClashesView {clashes} count={mentions.value?.clashCount ?? 0} {titleOf} />
   <DueView screen={due} />
   <MentionsView query={mentions} {limit} {titleOf} onMore={showMore} onVersion={(notice) => (overruled = notice)} />
 </ScreenPage>

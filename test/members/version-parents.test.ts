@@ -122,3 +122,12 @@ test('Home does not add a change in between to the saves of one person', TIMEOUT
   await save(ben, 510, 'Quoted');
   assert.equal((await home(ada))[0], 'put: price 500 → 510');
 });
+
+test('each addition to a count follows the one before it', TIMEOUT, async (t) => {
+  const { team, ada, ben } = await setUp(t);
+  for (const device of [ada, ben, ada]) {
+    await device.call('patch', { ...ROW, fields: [], add: [{ field: 'price', amount: '1' }] });
+    await team.pass(2_000);
+  }
+  assert.deepEqual(await history(ben), ['price 422 → 423', 'price 421 → 422', 'price 420 → 421']);
+});

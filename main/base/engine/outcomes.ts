@@ -148,7 +148,10 @@ export function toReadResult(outcome: CountedRead, whoIs: WhoIs): ReadResult {
   };
 }
 
-export function toHistoryResult(outcome: HistoryOutcome & { readonly current?: readonly ReadSibling[] }, whoIs: WhoIs): HistoryResult {
+export function toHistoryResult(
+  outcome: HistoryOutcome & { readonly current?: readonly ReadSibling[] },
+  whoIs: WhoIs,
+): HistoryResult {
   const { context, current, versions, unbroken, replies, silent, isWhole, away, merge } = outcome;
   return {
     context,

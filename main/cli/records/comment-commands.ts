@@ -43,9 +43,11 @@ export async function inbox(call: Invocation): Promise<ExitCode> {
     unread: call.has('unread'),
     limit: call.option('limit'),
     ...(call.has('notices') && { notices: true }),
+    ...(call.has('clashes') && { clashes: true }),
   });
-  const { notices = [] } = list;
-  const keyText = await keyTexts(call, [...list.items, ...notices]);
+  const { notices = [], clashes = [] } = list;
+  const others = clashes.map(({ bucket, other }) => ({ bucket, ...other }));
+  const keyText = await keyTexts(call, [...list.items, ...notices, ...clashes, ...others]);
   const headed = list.items.map(
     (item) =>
       `${item.isRead ? '' : 'unread '}${item.reason} in ${showName(item.bucket)} ${showName(keyText(item))}\n${showComment(item)}`,
@@ -53,6 +55,13 @@ export async function inbox(call: Invocation): Promise<ExitCode> {
   for (const one of notices) {
     const heading = `${one.isRead ? '' : 'unread '}${one.reason} in ${showName(one.bucket)} ${showName(keyText(one))}`;
     headed.push(`${heading}\n${one.id}  ${showName(one.by)}  ${one.at}  ${showName(one.version ?? one.text)}\n`);
+  }
+  for (const { other, resource, ...own } of clashes) {
+    const { bucket } = own;
+    const line = ({ key, start, end }: Pick<typeof other, 'key' | 'start' | 'end'>): string =>
+      `${showName(keyText({ bucket, key }))}  ${showName(end === undefined ? start : `${start} to ${end}`)}`;
+    const heading = `clash in ${showName(bucket)}${resource === undefined ? '' : ` for ${showName(resource)}`}`;
+    headed.push(`${heading}\n${line(own)}\n${line(other)}  ${other.by.map(showName).join(', ')}\n`);
   }
   if (!list.complete) call.warn('The search index is being built, so comments may be missing.');
   return call.print(list, () => headed.join('\n'));

@@ -9,6 +9,8 @@ export interface InboxCalls {
     readonly unread?: boolean;
     /** Also lists and counts notices. */
     readonly notices?: boolean;
+    /** Also lists and counts double bookings. */
+    readonly clashes?: boolean;
     /** 50 by default, at most 1,000. */
     readonly limit?: number;
   }) => InboxList;
@@ -38,11 +40,33 @@ export interface InboxNotice extends KeyName {
   readonly isRead: boolean;
 }
 
+/** A booking of the user's that overlaps another one of the same resource. It is listed until it no longer does. */
+export interface InboxClash extends KeyName {
+  /** The id of the calendar view that marks the overlap. */
+  readonly view: string;
+  /** What is booked. Absent if that is a linked record. */
+  readonly resource?: string;
+  /** The dates, as the row has them. */
+  readonly start: string;
+  readonly end?: string;
+  /** One of the overlapping rows in the same bucket, and the people who booked it. */
+  readonly other: {
+    readonly key: string;
+    readonly start: string;
+    readonly end?: string;
+    readonly by: readonly string[];
+  };
+}
+
 export interface InboxList {
   /** Unread items come first, and newer before older ones. */
   readonly items: readonly InboxItem[];
   /** Present on request, in the same order and with the same limit. */
   readonly notices?: readonly InboxNotice[];
+  /** Present on request, earliest first and with the same limit. A clash counts as unread while it lasts. */
+  readonly clashes?: readonly InboxClash[];
+  /** Present with `clashes`. Their number without the limit. */
+  readonly clashCount?: number;
   /** Counts up to 1,000. */
   readonly unread: number;
   /** False while the search index is being built. */

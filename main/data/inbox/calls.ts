@@ -13,13 +13,14 @@ export const INBOX_CALLS = defineCalls<InboxHost>()({
     params: v.strictObject({
       unread: optionalFlag,
       notices: optionalFlag,
+      clashes: optionalFlag,
       limit: optional(integer(1, INBOX_ITEMS_MAX)),
     }),
     http: {
       method: 'GET',
       path: '/v1/inbox',
       summary: "List the user's mentions, and the replies in their threads",
-      query: { unread: 'boolean', limit: 'number', notices: 'boolean' },
+      query: { unread: 'boolean', limit: 'number', notices: 'boolean', clashes: 'boolean' },
     },
     phone: true,
     handle: (host, query, phone) => host.session.inbox.list(query, phone),

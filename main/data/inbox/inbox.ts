@@ -28,6 +28,7 @@ import { NotificationTimer, NOTIFICATION_TICK_MS } from '../reminders/notificati
 import type { InboxRow, NoticeRow } from '../search/protocol.ts';
 import type { Search } from '../search/search.ts';
 import { parseJsonRow } from './addressees.ts';
+import { Clashes } from './clashes.ts';
 import { NoticeReader } from './notice-reader.ts';
 
 export interface InboxInit {
@@ -63,6 +64,7 @@ export class Inbox {
   readonly #notified: SavedRows<true>;
   readonly #timer: NotificationTimer;
   readonly #events: WorkQueue;
+  readonly #clashes: Clashes;
   /** The keys of the records that were looked up. A write to one may change an inbox. */
   readonly #watched = new Set<string>();
 
@@ -73,7 +75,9 @@ export class Inbox {
     this.#notified = savedRows(store, 'inbox/notified/', FLAG);
     this.#events = reportComments(scope, engine, 'inbox');
     this.#timer = new NotificationTimer(scope, engine, QUIET_MS);
+    this.#clashes = new Clashes(scope, init);
     scope.every(NOTIFICATION_TICK_MS, () => {
+      this.#clashes.checkDay();
       if (this.#timer.takePrompt() && hasComments(engine)) this.#events.add(undefined, 0);
     });
     const cleanup = new WorkQueue(scope, {
@@ -103,6 +107,19 @@ export class Inbox {
   }
 
   async list(params: Params<'inbox'>, phone?: Phone): Promise<InboxList> {
+    const list = await this.#listMessages(params, phone);
+    if (params.clashes !== true) return list;
+    const { found, complete } = await this.#clashes.list(this.#names(phone));
+    return {
+      ...list,
+      clashes: found.slice(0, params.limit ?? LIMIT_DEFAULT),
+      clashCount: found.length,
+      unread: Math.min(list.unread + found.length, INBOX_ITEMS_MAX),
+      complete: list.complete && complete,
+    };
+  }
+
+  async #listMessages(params: Params<'inbox'>, phone?: Phone): Promise<InboxList> {
     const { rows, notices, complete } = await this.#rows(phone);
     const comments = await buildInboxPage(rows, params, (some, most) => this.#locate(some, most));
     const list = { items: await this.#items(comments.page), unread: comments.unread, complete };

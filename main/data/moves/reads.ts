@@ -66,7 +66,10 @@ export async function withMoves(engine: Engine, params: Params<'get'>, read: Cou
   return { ...toReadResult(read, whoIn(engine)), ...(to && { movedTo: to }), ...(otherTitle && { otherTitle }) };
 }
 
-export async function readHistoryAcrossMoves(engine: Engine, { parents, ...params }: Params<'history'>): Promise<HistoryResult> {
+export async function readHistoryAcrossMoves(
+  engine: Engine,
+  { parents, ...params }: Params<'history'>,
+): Promise<HistoryResult> {
   const history = await execute(engine, { kind: 'history', ...params }, 'history');
   const ports = movePortsOf(openKeys(engine, { timeoutMs: params.timeoutMs }));
   const name = { bucket: params.bucket, key: params.key };
@@ -75,7 +78,10 @@ export async function readHistoryAcrossMoves(engine: Engine, { parents, ...param
     versions: await alignedDeleted(ports, name, history),
   });
   const merge = trail.merge && (await withAlignedInputs(ports, name, trail.merge));
-  return toHistoryResult({ ...trail, ...(merge && { merge }), ...(parents === true && listParents(trail)) }, whoIn(engine));
+  return toHistoryResult(
+    { ...trail, ...(merge && { merge }), ...(parents === true && listParents(trail)) },
+    whoIn(engine),
+  );
 }
 
 /** Aligns the inputs of a merge. Undoing the merge writes them again, which must not revert any movement. */

@@ -10,8 +10,9 @@
 import { isJsonType } from '../../base/formats/charset.ts';
 import { parseJson } from '../../base/formats/parse.ts';
 import type { Sql } from './link-tables.ts';
-import type { DatedRow, DateQuery } from './protocol.ts';
+import type { DatedRecord, DatedRow, DateQuery, SinceQuery } from './protocol.ts';
 import type { Decoded } from './texts.ts';
+import { groupBy } from '../../shared/group-by.ts';
 import { dayPart, ISO_DATE, timePart } from '../../shared/time-of-day.ts';
 
 export const DATE_TABLES = `
@@ -67,6 +68,21 @@ export class DateTables {
     const isChanged = this.#isChanged;
     this.#isChanged = false;
     return isChanged;
+  }
+
+  findSince({ bucket, dates, since, fields }: SinceQuery): readonly DatedRecord[] {
+    const rows = this.#sql.all<{ readonly key: string; readonly json: string }>(
+      'SELECT key, json FROM (SELECT DISTINCT id, sibling FROM dates INDEXED BY by_day WHERE bucket = ? AND field IN (SELECT value FROM json_each(?)) AND day >= ?) CROSS JOIN dated USING (id, sibling) CROSS JOIN keys USING (id)',
+      bucket,
+      JSON.stringify(dates),
+      since,
+    );
+    const cellsOf = (json: string): DatedRecord['siblings'][number] =>
+      Object.fromEntries((JSON.parse(json) as Pairs).filter(([field]) => fields.includes(field)));
+    return [...groupBy(rows, ({ key }) => key)].map(([key, all]) => ({
+      key,
+      siblings: all.map(({ json }) => cellsOf(json)),
+    }));
   }
 
   find({ bucket, field, until, fields, unless, except }: DateQuery): readonly DatedRow[] {

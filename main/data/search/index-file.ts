@@ -292,6 +292,7 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
     obsoleteMarks: (names, before) => comments.obsoleteMarks(names, before),
     findComments: (query, limit) => all(MATCHING_THREADS, matchesOf(query).at(-1) ?? '', limit),
     dated: (query) => dates.find(query),
+    datedSince: (query) => dates.findSince(query),
     takeDatedChange: () => dates.takeChange(),
     sums() {
       save();

@@ -52,6 +52,7 @@ export function startIndex(workerData: IndexInit, onDamage: () => void): Index {
     obsoleteMarks: ask('obsoleteMarks'),
     findComments: ask('findComments'),
     dated: ask('dated'),
+    datedSince: ask('datedSince'),
     takeDatedChange: ask('takeDatedChange'),
     close: () => thread.call('close', []).finally(() => thread.close()),
   };

@@ -97,6 +97,21 @@ export interface DatedRow {
   readonly values: readonly unknown[];
 }
 
+export interface SinceQuery {
+  readonly bucket: string;
+  /** A record matches if any of these fields holds the day `since`, or a later one. */
+  readonly dates: readonly string[];
+  readonly since: string;
+  /** The fields to return. */
+  readonly fields: readonly string[];
+}
+
+export interface DatedRecord {
+  readonly key: string;
+  /** The query's `fields` in each matching sibling, as far as they have short values. */
+  readonly siblings: readonly Readonly<Record<string, unknown>>[];
+}
+
 /** The facts that a link query needs and the index lacks. */
 export interface Known {
   /** Keys that were read from other devices. They take the place of the index's own entries. */
@@ -164,6 +179,8 @@ export interface IndexCalls extends LinkIndexCalls {
   readonly addPacked: (documents: PackedDocuments) => void;
   /** Lists the records whose field holds a day, in no order. */
   readonly dated: (query: DateQuery) => readonly DatedRow[];
+  /** Lists the records with a day that is not past, in no order. */
+  readonly datedSince: (query: SinceQuery) => readonly DatedRecord[];
   /** Whether a record has changed, since the last call, in a field that `dated` was asked for. */
   readonly takeDatedChange: () => boolean;
   /** Lists the inbox of the person with these names, newest first. */

@@ -30,12 +30,7 @@
   let { query, limit, titleOf, onMore, onVersion }: Props = $props();
 
   const app = getApp();
-  const {
-    items: comments = [],
-    notices = [],
-    unread = 0,
-    complete = true,
-  }: Partial<InboxList> = $derived(query.value ?? {});
+  const { items: comments = [], notices = [], complete = true }: Partial<InboxList> = $derived(query.value ?? {});
   const items = $derived(
     [...comments, ...notices]
       .sort((a, b) => Number(a.isRead) - Number(b.isRead) || b.at.localeCompare(a.at))
@@ -63,7 +58,7 @@
   <div class="stack one-column" data-testid="mentions">
     <header class="inline-s">
       <h2 bind:this={heading} tabindex="-1">{t('mentions')}</h2>
-      {#if unread > 0}
+      {#if items.some(({ isRead }) => !isRead)}
         <Button variant="ghost" data-testid="mentions-read" onclick={() => markRead.run(heading)}>
           {t('markAllRead')}
         </Button>

@@ -12,7 +12,10 @@ type WithParents = Version & { readonly parents: readonly string[]; readonly ski
 export function listParents({
   siblings,
   versions,
-}: Readonly<Record<'siblings' | 'versions', readonly Version[]>>): Record<'current' | 'versions', readonly WithParents[]> {
+}: Readonly<Record<'siblings' | 'versions', readonly Version[]>>): Record<
+  'current' | 'versions',
+  readonly WithParents[]
+> {
   const all = withParents([...siblings, ...versions]);
   return { current: all.slice(0, siblings.length), versions: all.slice(siblings.length) };
 }

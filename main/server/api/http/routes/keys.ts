@@ -43,7 +43,13 @@ const GET_QUERY = { ...READ_QUERY, ownCopy: 'boolean', version: 'text' } as cons
 const UPLOAD_QUERY = { upload: 'text' } as const;
 const PUT_QUERY = { ...WRITE_QUERY, ...UPLOAD_QUERY, defaults: 'boolean' } as const;
 const PATCH_QUERY = { ...WRITE_QUERY, labels: 'boolean' } as const;
-const HISTORY_QUERY = { r: READ_QUERY.r, timeoutMs: 'number', withOlder: 'boolean', version: 'text', parents: 'boolean' } as const;
+const HISTORY_QUERY = {
+  r: READ_QUERY.r,
+  timeoutMs: 'number',
+  withOlder: 'boolean',
+  version: 'text',
+  parents: 'boolean',
+} as const;
 
 const UPLOAD_PARAMETER = { upload: { description: 'The id of a resumable upload. Default: the `Idempotency-Key`.' } };
 const WRITE_HEADERS = { 'Idempotency-Key': 'optional', 'If-Match': 'optional', 'If-None-Match': 'optional' } as const;

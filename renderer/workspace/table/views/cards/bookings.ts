@@ -1,57 +1,18 @@
 /** The time that each row occupies in a calendar. Times have no zone, and are computed as if they were in UTC. */
-import { isEmptyValue } from '../../../../../main/shared/fields/column-types.ts';
+import { type Booking, intersects, type Span, spanOf } from '../../../../../main/shared/table/bookings.ts';
 import type { TableColumn } from '../../../../../main/shared/table/columns.ts';
-import { rowFieldValue, type TableRow } from '../../../../../main/shared/table/rows.ts';
+import type { TableRow } from '../../../../../main/shared/table/rows.ts';
 import { DAY_MS, formatTime, HOUR_MS, timeMs } from '../../../../../main/shared/time-of-day.ts';
 import { dayAt } from '../../../../../main/shared/days.ts';
-import { dayOf, formatDay, UNDATED_DAY, timePartOrEmpty, withDay } from './days.ts';
+import { dayOf, formatDay, timePartOrEmpty, withDay } from './days.ts';
+
+export type { Booking, Span };
+export { byStart, intersects, overlapsOf, resourcesOf, spanOf } from '../../../../../main/shared/table/bookings.ts';
 
 /** The step by which a booking moves within a day. */
 export const SLOT_MS = HOUR_MS / 2;
 
-export interface Span {
-  readonly startMs: number;
-  /** Exclusive, and greater than `startMs`. */
-  readonly endMs: number;
-  readonly firstDay: string;
-  readonly lastDay: string;
-  /** Each is a `timePart`, or `''` for a whole day. */
-  readonly startTime: string;
-  readonly endTime: string;
-  /** The stored end precedes the start, and is ignored. */
-  readonly isReversed: boolean;
-}
-
-export interface Booking extends Span {
-  readonly row: TableRow;
-}
-
 type Values = Pick<TableColumn, 'valueOf'>;
-type Resource = Pick<TableColumn, 'name' | 'spec' | 'type' | 'valueOf'>;
-
-/** An end without a time includes its day. Without an end, a day lasts all day and a time is an instant. */
-export function spanOf(start: unknown, end: unknown): Span | undefined {
-  const [firstDay, startTime, endDay, endTime] = [
-    dayOf(start),
-    timePartOrEmpty(start),
-    dayOf(end),
-    timePartOrEmpty(end),
-  ];
-  if (firstDay === UNDATED_DAY) return undefined;
-  const startMs = Date.parse(firstDay) + timeMs(startTime);
-  const endMs = Date.parse(endDay) + (endTime === '' ? DAY_MS : timeMs(endTime));
-  if (endMs > startMs)
-    return { startMs, endMs, firstDay, lastDay: dayAt(endMs - 1), startTime, endTime, isReversed: false };
-  return {
-    startMs,
-    endMs: startMs + (startTime === '' ? DAY_MS : 1),
-    firstDay,
-    lastDay: firstDay,
-    startTime,
-    endTime: '',
-    isReversed: endDay !== UNDATED_DAY && (endDay < firstDay || endMs < startMs),
-  };
-}
 
 /** The rows that have a start, by key. */
 export function bookingsOf(rows: readonly TableRow[], start: Values, end?: Values): ReadonlyMap<string, Booking> {
@@ -63,53 +24,15 @@ export function bookingsOf(rows: readonly TableRow[], start: Values, end?: Value
   return bookings;
 }
 
-/** The earlier start comes first, then the longer span. */
-export function byStart(a: Span, b: Span): number {
-  return a.startMs - b.startMs || b.endMs - a.endMs;
-}
-
 /** The bookings that touch any of these consecutive days. */
 export function during(bookings: readonly Booking[], days: readonly string[]): readonly Booking[] {
   const span = { startMs: Date.parse(days[0] ?? ''), endMs: Date.parse(days.at(-1) ?? '') + DAY_MS };
   return bookings.filter((booking) => intersects(booking, span));
 }
 
-export function intersects(a: Span, b: Pick<Span, 'startMs' | 'endMs'>): boolean {
-  return a.startMs < b.endMs && b.startMs < a.endMs;
-}
-
 /** Whether a week shows the span among its hours rather than above them. */
 export function isHourly({ startTime, startMs, endMs }: Span): boolean {
   return startTime !== '' && endMs - startMs < DAY_MS;
-}
-
-/** Identifies what a row books. Links are compared by id, because two linked rows may share a title. */
-export function resourcesOf(column: Resource, row: TableRow): readonly string[] {
-  const isLink = column.spec?.kind === 'link';
-  const value = isLink ? rowFieldValue(row, column.name) : column.valueOf(row);
-  const names = [value].flat().flatMap((one) => {
-    if (isEmptyValue(one) || (typeof one !== 'string' && typeof one !== 'number')) return [];
-    if (isLink) return String(one);
-    // Formatting resolves the former name of a renamed choice.
-    const name = column.type?.format(Array.isArray(value) ? [one] : one) ?? String(one);
-    return column.spec?.choices === undefined ? name.trim().toLowerCase() || [] : name;
-  });
-  return [...new Set(names)];
-}
-
-/** Maps the key of each booking that overlaps others of its resource to one of them. */
-export function overlapsOf(bookings: Iterable<Booking>, column: Resource): ReadonlyMap<string, Booking> {
-  const overlaps = new Map<string, Booking>();
-  const lastToEnd = new Map<string, Booking>();
-  for (const booking of [...bookings].sort(byStart)) {
-    for (const resource of resourcesOf(column, booking.row)) {
-      const other = lastToEnd.get(resource);
-      if (other !== undefined && intersects(other, booking))
-        overlaps.set(booking.row.key, other).set(other.row.key, booking);
-      if (other === undefined || booking.endMs > other.endMs) lastToEnd.set(resource, booking);
-    }
-  }
-  return overlaps;
 }
 
 /** Moves a date by whole minutes, and keeps its spelling. */

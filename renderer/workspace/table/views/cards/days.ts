@@ -1,14 +1,12 @@
 /** Calendar arithmetic. A day is `2027-04-03` and a month is `2027-04`. It uses UTC, where all days are equally long. */
 import { dateFormat } from '../../../../ui/format/date-format.ts';
-import { ISO_DATE, timePart } from '../../../../../main/shared/time-of-day.ts';
+import { UNDATED_DAY } from '../../../../../main/shared/table/bookings.ts';
 import { addDays, dayAt } from '../../../../../main/shared/days.ts';
 
-/** Stands for the day of records whose value is empty or no date. */
-export const UNDATED_DAY = '';
+export { dayOf, timePartOrEmpty, UNDATED_DAY, withDay } from '../../../../../main/shared/table/bookings.ts';
+
 export const WEEK_DAYS = 7;
 const MONDAY = 1;
-/** Matches a date, or the date part of a timestamp such as `2026-03-02T14:30`. */
-const DAY = /^\d{4}-\d{2}-\d{2}(?![^T ])/;
 
 export const monthOf = (day: string): string => day.slice(0, -3);
 
@@ -35,23 +33,6 @@ export function weeksOf(month: string, firstDay: number): readonly (readonly str
   return Array.from({ length: Math.ceil((before + length) / WEEK_DAYS) }, (_week, week) =>
     Array.from({ length: WEEK_DAYS }, (_day, day) => addDays(first, week * WEEK_DAYS + day - before)),
   );
-}
-
-export function dayOf(value: unknown): string {
-  const [day] = (typeof value === 'string' ? DAY.exec(value) : null) ?? [];
-  if (day === undefined) return UNDATED_DAY;
-  // `Date.parse` rolls 30 February over into March.
-  return new Date(day).getUTCDate() === Number(day.slice(-2)) ? day : UNDATED_DAY;
-}
-
-/** The value after a move to another day. A timestamp keeps its time. */
-export function withDay(value: unknown, day: string): string {
-  return typeof value === 'string' && dayOf(value) !== UNDATED_DAY ? value.replace(DAY, day) : day;
-}
-
-/** The `timePart` of a date, or `''` for any other value. */
-export function timePartOrEmpty(value: unknown): string {
-  return typeof value === 'string' && ISO_DATE.test(value) ? timePart(value) : '';
 }
 
 /** The months with records that are closest before and after a month. */

@@ -123,7 +123,11 @@ test('the history of a record says what each save changed', () => {
     ['d:1', false, 'owner: none → Ada'],
     ['c:1', true, 'room: B12 → B14', 'done: no → none'],
   ]);
-  assert.equal(recordSaves([{ ...sibling('b:1', 'x'), parents: ['a:1'] }, sibling('a:1', 'y')]).size, 0, 'a note has no fields');
+  assert.equal(
+    recordSaves([{ ...sibling('b:1', 'x'), parents: ['a:1'] }, sibling('a:1', 'y')]).size,
+    0,
+    'a note has no fields',
+  );
   assert.equal(formatChangedValue([{ name: 'Lamp', n: 1 }, null]), 'name Lamp, n 1, empty');
   assert.equal(formatChangedValue('ab🎉c', 3), 'ab…', 'no half of a character');
 });
@@ -136,7 +140,10 @@ test('a concurrent save is not shown as reverting the other', () => {
     json('a:1', { room: 'B12', count: 3 }),
   ]);
   assert.deepEqual(
-    [...saves].map(([dot, { fields }]) => [dot, ...fields.map(({ path, isMerged }) => (isMerged ? `merged ${path}` : path))]),
+    [...saves].map(([dot, { fields }]) => [
+      dot,
+      ...fields.map(({ path, isMerged }) => (isMerged ? `merged ${path}` : path)),
+    ]),
     [
       ['d:1', 'merged count', 'note', 'merged room'],
       ['c:1', 'room'],
