@@ -98,3 +98,18 @@ test('only a write that changes a booking announces the inbox', TIMEOUT, async (
   await shows(ada, 'Saw Stairs × Shelf Ben');
   assert.equal(await announced(() => ben.call('deleteRecord', { bucket, key: 'Shelf' })), true);
 });
+
+test('a change that one window has already seen is announced to the others', TIMEOUT, async (t) => {
+  const { team, ada, at, book, shows } = await setUp(t);
+  await book(ada, 'Stairs', { from: at(10), to: at(12) });
+  await shows(ada);
+  await team.pass(15_000);
+  ada.events.length = 0;
+  await book(ada, 'Shelf', { from: at(11), to: at(13) });
+  await ada.call('inbox', { clashes: true });
+  await team.pass(5_000);
+  assert.ok(ada.events.splice(0).some(({ type }) => type === 'inbox'));
+  await ada.call('inbox', { clashes: true });
+  await team.pass(5_000);
+  assert.ok(ada.events.every(({ type }) => type !== 'inbox'));
+});

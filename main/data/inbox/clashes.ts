@@ -2,6 +2,7 @@
  * Derives a person's double bookings from the dates in the search index. Nothing is stored, so a clash ends with its
  * overlap. A write costs at most one read of its own row, which tells whether open inboxes must ask again.
  */
+import { isDeepStrictEqual } from 'node:util';
 import { asLastChanged, COLUMNS_BUCKET } from '../../../p2p/index.ts';
 import type { InboxClash, KeyName } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -27,7 +28,7 @@ interface ClashesInit {
 /** A calendar with the bookings that the last query found, by key. */
 interface Watched {
   readonly calendar: BookingCalendar;
-  bookings: ReadonlyMap<string, OpenBooking>;
+  bookings?: ReadonlyMap<string, OpenBooking>;
 }
 
 const INDEX_WAIT_MS = 3_000;
@@ -118,7 +119,7 @@ export class Clashes {
     const [{ calendarsIn }, schemas] = await Promise.all([import('./bookings.ts'), listSchemas(engine)]);
     return schemas
       .flatMap(({ bucket, schema }) => calendarsIn(bucket, schema, (name) => people.resolve(name)))
-      .map((calendar) => ({ calendar, bookings: new Map() }));
+      .map((calendar) => ({ calendar }));
   }
 
   async #clashesIn(watched: Watched, names: readonly string[], today: string): Promise<readonly InboxClash[]> {
@@ -127,12 +128,14 @@ export class Clashes {
     const rows = await this.#init.search.linkIndex().datedSince({ bucket, dates, since: today, fields });
     const bookings = new Map<string, OpenBooking>();
     for (const { key, siblings } of rows) {
-      const [known, booking] = [watched.bookings.get(key), agreedBooking(calendar, key, siblings, today)];
+      const [known, booking] = [watched.bookings?.get(key), agreedBooking(calendar, key, siblings, today)];
       if (booking === undefined) continue;
       bookings.set(key, booking);
       const author = known?.slot === booking.slot ? this.#authors.get(known) : undefined;
       if (author !== undefined) this.#authors.set(booking, author);
     }
+    // The check of a write compares with this result, so it would tell no other window of the change.
+    if (watched.bookings !== undefined && !isSameSet(watched.bookings, bookings)) this.#outdate();
     watched.bookings = bookings;
     const clashes = new Map<string, InboxClash>();
     for (const [own, other] of calendar.pair(bookings)) {
@@ -206,11 +209,10 @@ export class Clashes {
     const { stored } = await this.#init.search.linkIndex().read(name);
     const siblings = stored.map((one) => parseJsonRow(one) ?? {});
     const today = localDay(this.#scope.clock.wallMs());
-    const textOf = (booking: OpenBooking | undefined): string => JSON.stringify([booking?.slot, booking?.named]);
     return this.#watched.some(
       ({ calendar, bookings }) =>
         calendar.bucket === name.bucket &&
-        textOf(agreedBooking(calendar, name.key, siblings, today)) !== textOf(bookings.get(name.key)),
+        !isSame(agreedBooking(calendar, name.key, siblings, today), bookings?.get(name.key)),
     );
   }
 }
@@ -226,6 +228,14 @@ function agreedBooking(
   const [first] = all;
   if (first === undefined || all.some(({ slot }) => slot !== first.slot)) return undefined;
   return { ...first, named: [...new Set(all.flatMap(({ named }) => named))].sort() };
+}
+
+function isSame(a: OpenBooking | undefined, b: OpenBooking | undefined): boolean {
+  return a?.slot === b?.slot && isDeepStrictEqual(a?.named, b?.named);
+}
+
+function isSameSet(a: ReadonlyMap<string, OpenBooking>, b: ReadonlyMap<string, OpenBooking>): boolean {
+  return a.size === b.size && [...a].every(([key, booking]) => isSame(booking, b.get(key)));
 }
 
 function slotOf({ row: { key }, start, end }: OpenBooking): Pick<InboxClash, 'key' | 'start' | 'end'> {

@@ -123,12 +123,14 @@ export function countAutoMerged(entries: readonly ActivityEntry[]): number {
   return new Set(entries.flatMap((entry) => (isMerged(entry) ? [keyId(entry)] : []))).size;
 }
 
-/** Omits the conflicts that a later write has settled. */
+/** Keeps a conflict only if it is its key's last entry. A later one has settled or repeated it. */
 function unsettled(entries: readonly ActivityEntry[]): readonly ActivityEntry[] {
-  const settled = new Set<string>();
+  const written = new Set<string>();
   return entries.filter((entry) => {
-    if ('key' in entry && entry.kind !== 'conflict') settled.add(keyId(entry));
-    return entry.kind !== 'conflict' || !settled.has(keyId(entry));
+    if (!('key' in entry)) return true;
+    const isLast = !written.has(keyId(entry));
+    written.add(keyId(entry));
+    return isLast || entry.kind !== 'conflict';
   });
 }
 

@@ -16,7 +16,8 @@
 
   const SHOWN_MAX = 6;
   const CHARS_MAX = 40;
-  const more = $derived(save.fields.length + save.cut - SHOWN_MAX);
+  const fields = $derived(save.isRepeat === true ? [] : save.fields);
+  const more = $derived(fields.length === 0 ? 0 : fields.length + save.cut - SHOWN_MAX);
   const labels = getFieldLabels();
 </script>
 
@@ -25,8 +26,10 @@
 {/snippet}
 
 <ul data-testid="history-save">
-  {#if save.isOfMany}<li class="more">{t('upToThen')}</li>{/if}
-  {#each save.fields.slice(0, SHOWN_MAX) as { path, before, after, isMerged }, index (index)}
+  {#if save.isRepeat === true || save.isOfMany}
+    <li class="more">{t(save.isRepeat === true ? 'sameEdit' : 'upToThen')}</li>
+  {/if}
+  {#each fields.slice(0, SHOWN_MAX) as { path, before, after, isMerged }, index (index)}
     <li>
       <span class="name">{path === '' ? t('allOfIt') : visible(labels.label(path))}</span>
       {#if labels.isBody(path)}

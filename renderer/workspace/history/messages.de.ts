@@ -11,6 +11,7 @@ export default {
     deletedValue: 'gelöscht',
     binaryNote: 'Diese Daten lassen sich nicht als Text anzeigen. Gleiche Fingerabdrücke bedeuten gleichen Inhalt.',
     upToThen: 'Einschließlich früherer Änderungen:',
+    sameEdit: 'Dieselbe Änderung, in eine weitere Version des Konflikts übernommen',
     allOfIt: 'Alles',
     fieldRemoved: 'entfernt, war <value/>',
     fieldAdded: 'neu: <value/>',

@@ -9,6 +9,7 @@ export const t = translator('history', {
   deletedValue: 'deleted',
   binaryNote: 'These bytes cannot be shown as text. Equal fingerprints mean equal contents.',
   upToThen: 'Including earlier edits:',
+  sameEdit: 'Same edit, applied to another conflicting version',
   allOfIt: 'All of it',
   fieldRemoved: 'removed, was <value/>',
   fieldAdded: 'new: <value/>',

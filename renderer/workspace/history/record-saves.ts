@@ -13,16 +13,22 @@ export interface RecordSave extends FieldDiff {
   readonly fields: readonly SavedField[];
   /** True if the version that the author saw is no longer kept, so the diff spans several saves. */
   readonly isOfMany: boolean;
+  /** The author made one edit to several versions of a conflict, and another entry lists it. */
+  readonly isRepeat?: true;
 }
 
 /**
  * Returns the changes by dot. Texts, files and versions without a kept ancestor have no entry.
- * @param versions The current and the earlier versions, with their `parents`.
+ * @param versions The current and the earlier versions, newest first, with their `parents`.
  */
 export function recordSaves(versions: readonly Sibling[]): ReadonlyMap<string, RecordSave> {
   const live = new Map(versions.filter(({ deleted }) => !deleted).map((version) => [version.dot, version]));
   const saves = new Map<string, RecordSave>();
-  for (const version of live.values()) {
+  /** The newest version so far that has each edit. */
+  const edits = new Map<string, Sibling>();
+  for (const version of [...live.values()].reverse()) {
+    // Such a write only gives one sibling the changes of another.
+    if (version.origin === 'merged' && version.parents?.length === 1) continue;
     const diffs = (version.parents ?? [])
       .flatMap((dot) => live.get(dot) ?? [])
       .map((parent) => {
@@ -31,22 +37,43 @@ export function recordSaves(versions: readonly Sibling[]): ReadonlyMap<string, R
       });
     const fields = joinFields(diffs);
     const cut = Math.max(0, ...diffs.map((diff) => diff.cut));
-    if (fields.length > 0) saves.set(version.dot, { fields, cut, isOfMany: version.skipsVersions === true });
+    if (fields.length === 0) continue;
+    const changes = fields.map(({ path, before, after }) => [path, textOf(before), textOf(after)]);
+    const edit = JSON.stringify([version.writtenBy, version.at, changes]);
+    const twin = edits.get(edit);
+    const isRepeat = twin !== undefined && areSiblings(version, twin, live);
+    edits.set(edit, version);
+    saves.set(version.dot, { fields, cut, isOfMany: version.skipsVersions === true, ...(isRepeat && { isRepeat }) });
   }
-  return saves;
+  return new Map([...saves].reverse());
+}
+
+/** Whether both versions have a common ancestor, and neither descends from the other. */
+function areSiblings(a: Sibling, b: Sibling, live: ReadonlyMap<string, Sibling>): boolean {
+  const ancestorsOf = ({ parents }: Sibling): ReadonlySet<string> => {
+    const found = new Set(parents);
+    for (const dot of found) for (const parent of live.get(dot)?.parents ?? []) found.add(parent);
+    return found;
+  };
+  const [ofA, ofB] = [ancestorsOf(a), ancestorsOf(b)];
+  return !ofA.has(b.dot) && !ofB.has(a.dot) && [...ofA].some((dot) => ofB.has(dot));
+}
+
+function textOf(value: FieldChange['before']): string {
+  return value === undefined ? '' : canonical(value);
 }
 
 /** A field in which all parents agree is an ordinary change. */
 function joinFields(diffs: readonly FieldDiff[]): readonly SavedField[] {
   if (diffs.length < 2) return diffs[0]?.fields ?? [];
   const all = diffs.flatMap(({ fields }) => fields);
-  const textOf = ({ before }: FieldChange): string => (before === undefined ? '' : canonical(before));
   // The order of the parents must not show.
   const paths = [...new Set(all.map(({ path }) => path))].sort();
   return paths.flatMap((path) => {
     const [first, ...others] = all.filter((change) => change.path === path);
     if (first === undefined) return [];
-    const isAgreed = others.length === diffs.length - 1 && others.every((one) => textOf(one) === textOf(first));
+    const isAgreed =
+      others.length === diffs.length - 1 && others.every((one) => textOf(one.before) === textOf(first.before));
     return isAgreed ? first : { ...first, isMerged: true };
   });
 }

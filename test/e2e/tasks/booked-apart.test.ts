@@ -54,8 +54,9 @@ test('a merge shows its result, and a double booking waits in the Inbox', TIMEOU
   const at = (hour: number) => `${addDays(dayAt(Date.now()), 3)}T${hour}:00`;
   await put(0, pathOf('Machines', 'Oak stairs'), { Machine: 'Bandsaw', From: at(10), To: at(12) });
   await put(1, pathOf('Machines', 'Shelves'), { Machine: 'Bandsaw', From: at(11), To: at(13) });
-  const clash = page.getByTestId('clash-row').filter({ hasText: /Oak stairs.*Overlaps with Shelves \(Ben Ito/s });
+  const clash = page.getByTestId('clash-row');
   await clash.waitFor();
+  assert.match(await clash.innerText(), /Oak stairs.*Bandsaw.*Overlaps with Shelves \(Ben Ito/s);
   await page.getByTestId('nav-inbox-count').filter({ hasText: '1' }).waitFor();
   await screenshotThemes(page, 'clash-inbox');
   await assertUsable(page, 'a double booking in the Inbox');

@@ -132,6 +132,23 @@ test('the history of a record says what each save changed', () => {
   assert.equal(formatChangedValue('ab🎉c', 3), 'ab…', 'no half of a character');
 });
 
+test('one edit of all siblings is listed once, and an edit that is made again twice', () => {
+  const row = (dot: string, price: number, note: string, ...parents: string[]) => ({
+    ...json(dot, { price, note }),
+    writtenBy: 'ada',
+    parents,
+  });
+  const repeats = (versions: Parameters<typeof recordSaves>[0]) =>
+    [...recordSaves(versions)].flatMap(([dot, { isRepeat }]) => (isRepeat ? dot : []));
+  const base = row('a:1', 420, '');
+  const siblings = [row('c:1', 460, '', 'a:1'), row('b:1', 435, '', 'a:1')];
+  assert.deepEqual(repeats([row('a:3', 460, 'oak', 'c:1'), row('a:2', 435, 'oak', 'b:1'), ...siblings, base]), ['a:3']);
+  assert.deepEqual(
+    repeats([row('a:4', 420, 'oak', 'a:3'), row('a:3', 420, '', 'a:2'), row('a:2', 420, 'oak', 'a:1'), base]),
+    [],
+  );
+});
+
 test('a concurrent save is not shown as reverting the other', () => {
   const saves = recordSaves([
     { ...json('d:1', { room: 'B14', count: 4, note: 'new' }), parents: ['c:1', 'b:1'] },
