@@ -69,6 +69,12 @@ export type JobSubject =
       /** `changed` is the number of records that were rewritten. */
       readonly details: { readonly field: string; readonly renames: readonly ChoiceRename[]; readonly changed: number };
     }
+  | {
+      readonly kind: 'keep-both';
+      readonly items: readonly DeletionItem[];
+      /** `keys` are the new keys of the other versions. */
+      readonly details: { readonly keys: readonly string[] };
+    }
   | { readonly kind: 'copy'; readonly items: readonly DeletionItem[]; readonly details: TeamCopy }
   | { readonly kind: 'export'; readonly items: readonly DeletionItem[]; readonly details: FolderExport };
 

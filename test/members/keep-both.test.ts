@@ -16,6 +16,23 @@ async function keep(device: Device, room: string) {
   return (await device.call('keepBoth', { ...NAME, dot })).keys;
 }
 
+async function undo(device: Device) {
+  const { id } = (await device.call('jobs', { all: true })).jobs.find(({ kind }) => kind === 'keep-both')!;
+  await device.call('undoJob', { id });
+  const { state, failed, kept = 0 } = await device.call('awaitJob', { id });
+  assert.deepEqual([state, failed], ['undone', 0]);
+  return kept;
+}
+
+/** The conflict as the merge view shows it. */
+async function versionsAt(device: Device) {
+  const { siblings, base, baseIsOld } = await read(device);
+  const versions = siblings.map(({ value, writtenBy, writtenAt }) => `${value} ${writtenBy} ${writtenAt}`);
+  return { versions: versions.toSorted(), base: baseIsOld === true ? undefined : base?.value };
+}
+
+const keysAt = async (device: Device) => (await device.call('keys', { bucket })).keys.map(({ key }) => key);
+
 async function rowAt(device: Device, key: string): Promise<string> {
   const { siblings } = await read(device, key);
   return siblings.map(({ value }) => Object.values(JSON.parse(value ?? '{}') as object).join(' ')).join();
@@ -62,7 +79,7 @@ async function setUp(t: TestContext, deleted?: string) {
       }
     }, 60_000);
   }
-  return { team, ada, ben, expect };
+  return { team, ada, ben, cleo, ids, expect };
 }
 
 test('a row that is kept beside another takes along its id, comments, history and count', TIMEOUT, async (t) => {
@@ -88,6 +105,90 @@ for (const [when, deleted] of Object.entries(DELETED))
     }
     await expect(['A 7', 'B 48']);
   });
+
+for (const [when, deleted] of Object.entries(DELETED))
+  test(`an undo restores the conflict, and both rows can be kept again, ${when}`, TIMEOUT, async (t) => {
+    const { team, ada, ben, expect } = await setUp(t, deleted);
+    const before = await versionsAt(ada);
+    await keep(ada, 'A');
+    await team.pass(30_000);
+    assert.equal(await undo(ada), 0);
+    await team.pass(120_000);
+    for (const device of [ada, ben]) {
+      const { versions, base } = await versionsAt(device);
+      assert.deepEqual([await keysAt(device), base], [[NAME.key], undefined]);
+      // Rows that share an origin are shown with the sum of their movements until they are separated.
+      const without = (all: readonly string[]) => all.map((one) => one.replace(/"n":\d+/, ''));
+      assert.deepEqual(without(versions), without(before.versions));
+    }
+    assert.match((await keep(ben, 'A')).join(), /\(ben\)/);
+    await expect(['A 9', 'B 48']);
+  });
+
+test('an undo takes a separate row back with its id, comments and later edits', TIMEOUT, async (t) => {
+  const { team, ada, ben, ids, expect } = await setUp(t, 'Scrap');
+  const [key = ''] = await keep(ada, 'A');
+  await team.pass(30_000);
+  await ben.call('patch', { bucket, key, fields: [], add: [{ field: 'n', amount: '-8' }], fallback: true });
+  await team.pass(30_000);
+  await undo(ada);
+  await team.pass(30_000);
+  assert.deepEqual((await rowAt(ben, NAME.key)).split(',').toSorted(), ['A 9', 'B 40']);
+  for (const id of ids) {
+    const record = await ben.call('findRecord', { id });
+    assert.equal(record.state === 'found' && record.key, NAME.key);
+  }
+  assert.equal((await ben.call('comments', NAME)).comments.length, 1);
+  assert.deepEqual(await keep(ada, 'A'), [key]);
+  await expect(['A 9', 'B 40']);
+});
+
+test('a merge after an undo leaves one row with both ids', TIMEOUT, async (t) => {
+  const { team, ada, ben, ids } = await setUp(t, 'Scrap');
+  await keep(ada, 'A');
+  await undo(ada);
+  await ada.call('put', { ...NAME, ...JSON_VALUE, value: '{"room":"C","n":5}', context: (await read(ada)).context });
+  await team.pass(60_000);
+  assert.deepEqual([await keysAt(ben), await rowAt(ben, NAME.key)], [[NAME.key], 'C 5']);
+  for (const id of ids) assert.equal((await ben.call('findRecord', { id })).state, 'found');
+});
+
+test('an edit of the separate row that had not seen the undo follows that row', TIMEOUT, async (t) => {
+  const { team, ada, ben, expect } = await setUp(t, 'Scrap');
+  const [key = ''] = await keep(ada, 'A');
+  await team.pass(30_000);
+  await team.separate([ada], [ben]);
+  await undo(ada);
+  await ben.call('patch', { bucket, key, fields: [], add: [{ field: 'n', amount: '-8' }], fallback: true });
+  await team.heal();
+  await team.pass(60_000);
+  assert.deepEqual((await rowAt(ada, NAME.key)).split(',').toSorted(), ['A 9', 'B 40']);
+  await keep(ada, 'A');
+  await expect(['A 9', 'B 40']);
+});
+
+test('an undo leaves a row that was renamed since', TIMEOUT, async (t) => {
+  const { ada, expect } = await setUp(t, 'Scrap');
+  const [key = ''] = await keep(ada, 'A');
+  const { id } = await ada.call('startMove', { items: [{ from: { bucket, key }, to: { bucket, key: 'Reader' } }] });
+  await ada.call('awaitJob', { id });
+  assert.equal(await undo(ada), 1);
+  await expect(['A 9', 'B 48']);
+});
+
+test('an undo leaves the copy if the kept row was edited since', TIMEOUT, async (t) => {
+  const { ada, expect } = await setUp(t);
+  await keep(ada, 'A');
+  await take(ada, 1);
+  assert.equal(await undo(ada), 2);
+  await expect(['A 8', 'B 48']);
+});
+
+test('a refused request leaves no job', TIMEOUT, async (t) => {
+  const { ada } = await setUp(t);
+  await assert.rejects(ada.call('keepBoth', { ...NAME, dot: 'AAAAAAAAAAA:9' }), { code: 'CHANGED_MEANWHILE' });
+  assert.deepEqual((await ada.call('jobs', { all: true })).jobs, []);
+});
 
 test('two people who each give their own row the name, apart, get two rows', TIMEOUT, async (t) => {
   const { team, ada, ben, expect } = await setUp(t, 'Scrap');

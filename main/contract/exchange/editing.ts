@@ -24,6 +24,8 @@ export interface EditingCalls {
    */
   keepBoth: (params: KeyName & { readonly dot: string; readonly others?: readonly string[] }) => {
     readonly keys: readonly string[];
+    /** The id of the finished job, whose undo restores the conflict. */
+    readonly job: string;
   };
 }
 

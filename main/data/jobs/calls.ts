@@ -13,7 +13,14 @@ export interface JobsHost {
 }
 
 /** The kinds that a phone can start. The details of other jobs may name paths on this device. */
-const ON_PHONES: readonly Job['kind'][] = ['move', 'deletion', 'undeletion', 'table-change', 'choice-rename'];
+const ON_PHONES: readonly Job['kind'][] = [
+  'move',
+  'deletion',
+  'undeletion',
+  'table-change',
+  'choice-rename',
+  'keep-both',
+];
 /** The ended jobs in a list without `all`. */
 const ENDED_MAX = 21;
 

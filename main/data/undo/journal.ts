@@ -49,7 +49,15 @@ const writeEntry = v.object({
   /** The write changes only these fields of a record, to this JSON. An undo then keeps later edits of the others. */
   fields: v.exactOptional(v.array(v.object({ field: v.string(), to: v.nullable(v.string()) }))),
   /** The write merges the siblings in `before`, and a deletion if `hasDeletion`. `base` is their common ancestor. */
-  merge: v.exactOptional(v.object({ writeId: v.string(), hasDeletion: v.boolean(), base: v.optional(stored) })),
+  merge: v.exactOptional(
+    v.object({
+      writeId: v.string(),
+      hasDeletion: v.boolean(),
+      base: v.optional(stored),
+      /** The author and time of each value in `before`. Without them, the restored versions are the undo's own. */
+      changes: v.exactOptional(v.array(v.object({ writtenBy: v.string(), writtenAt: v.number() }))),
+    }),
+  ),
 });
 /** Columns and views that the bucket did not have. */
 const schemaEntry = v.object({

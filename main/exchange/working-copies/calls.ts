@@ -1,15 +1,14 @@
 /** Calls for editing files in place. Phones have none of the first three, which concern this computer's disk. */
 import * as v from 'valibot';
-import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
+import { defineCalls, type EngineHost } from '../../base/engine/call.ts';
 import { dataBucket, dot, key, list, noParams, optional, timeoutMs } from '../../base/formats/schemas.ts';
 import { withoutPhrases } from '../../data/jobs/calls.ts';
-import type { MovePorts } from '../../data/moves/ports.ts';
 import type { Editing } from './editing.ts';
-import { keepBoth } from './keep-both.ts';
+import { type KeepBothJobs, runKeepBoth } from './keep-both-job.ts';
 
 export interface EditingHost extends EngineHost {
   readonly editing: Pick<Editing, 'open' | 'end' | 'list'>;
-  readonly session: { readonly moves: MovePorts };
+  readonly session: { readonly keepBothJobs: KeepBothJobs };
 }
 
 const SIBLINGS_MAX = 1_000;
@@ -59,10 +58,6 @@ export const EDITING_CALLS = defineCalls<EditingHost>()({
       errors: ['CHANGED_MEANWHILE', 'KEY_EXISTS'],
     },
     phone: true,
-    async handle(host, params) {
-      const engine = engineOf(host);
-      const writerOf = (member: string): string => engine.personOf(member) ?? engine.nameOf(member);
-      return { keys: await engine.keyOrder.run(params, () => keepBoth(host.session.moves, params, writerOf)) };
-    },
+    handle: ({ session }, params) => runKeepBoth(session.keepBothJobs, params),
   },
 });

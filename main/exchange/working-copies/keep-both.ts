@@ -9,12 +9,24 @@ import { alignedApart } from '../../data/moves/record/counted.ts';
 import { followAndSeparate, separateRecord } from '../../data/moves/moving/move-key.ts';
 import { covering, isLive } from '../../base/formats/versions.ts';
 import type { MovePorts } from '../../data/moves/ports.ts';
-import { writeStep } from '../../data/moves/moving/writes.ts';
+import { stepWriteId, writeStep } from '../../data/moves/moving/writes.ts';
+import { withCounts } from '../../data/moves/reads.ts';
+import { entryOf, storedOf, type WriteEntry } from '../../data/undo/journal.ts';
 import { t } from '../../shared/messages/errors.ts';
 
 export interface KeepBoth extends KeyName {
   readonly dot: string;
   readonly others?: readonly string[];
+}
+
+/** Lets a job follow the work. */
+export interface KeepBothObserver {
+  /** Called before the first write, with the siblings that will leave the key. */
+  begin(others: readonly string[]): Promise<void>;
+  /** Called before each write that is no move; the move log records those. */
+  journal(entry: WriteEntry): Promise<void>;
+  /** Called with each new key. It throws to stop the work. */
+  added(key: string): void;
 }
 
 /**
@@ -28,6 +40,7 @@ export async function keepBoth(
   ports: MovePorts,
   { dot, others, ...name }: KeepBoth,
   writerOf: (member: string) => string,
+  observer?: KeepBothObserver,
 ): Promise<readonly string[]> {
   const read = await ports.keys.read(name);
   const { siblings } = read;
@@ -36,6 +49,7 @@ export async function keepBoth(
   if (kept === undefined || others?.some((other) => !siblings.some((one) => one.dot === other)) === true)
     throw new ApiError('CHANGED_MEANWHILE', t.phrase('changedMeanwhile'));
   if (rest.length === 0) return [];
+  await observer?.begin(rest.map((one) => one.dot));
   const [stem, extension] = splitExtension(name.key);
   const keys: string[] = [];
   const own = await alignedApart(ports, name, read, kept);
@@ -50,18 +64,39 @@ export async function keepBoth(
     const separated = await separateRecord(ports, name, read, { version: sibling, wanted, movable: rest });
     if (separated === undefined) copied.push(version);
     else moved.push(...separated.siblings);
-    keys.push((separated?.to ?? (await writeCopy(ports, wanted, version))).key);
+    const { key } = separated?.to ?? (await writeCopy(ports, wanted, version, observer));
+    keys.push(key);
+    observer?.added(key);
   }
   const replaced = [kept, ...rest.filter((one) => !moved.includes(one))];
-  if (replaced.length > 1)
-    await writeStep(ports, name, contentOf(own), { id: replaced.map((one) => one.dot), past: covering(replaced) });
+  if (replaced.length > 1) {
+    const id = replaced.map((one) => one.dot);
+    const { base, isBaseOld } = await withCounts(ports.keys.engine, name, read);
+    await observer?.journal({
+      ...entryOf(name, read.siblings, own),
+      before: storedOf(copied),
+      merge: {
+        writeId: stepWriteId(contentOf(own), id),
+        hasDeletion: !replaced.every(isLive),
+        base: storedOf(base === undefined || isBaseOld === true ? [] : [base])[0],
+        changes: copied.map(asLastChanged).map(({ writtenBy, writtenAt }) => ({ writtenBy, writtenAt })),
+      },
+    });
+    await writeStep(ports, name, contentOf(own), { id, past: covering(replaced) });
+  }
   // A move leaves its deletion beside the kept version.
   if (moved.length > 0) await followAndSeparate(ports, name, await ports.keys.read(name));
   return keys;
 }
 
-async function writeCopy(ports: MovePorts, wanted: KeyName, version: ReadSibling): Promise<KeyName> {
+async function writeCopy(
+  ports: MovePorts,
+  wanted: KeyName,
+  version: ReadSibling,
+  observer?: KeepBothObserver,
+): Promise<KeyName> {
   const copy = await unusedKey(ports, wanted, (found) => found.every((one) => hasSameValue(one, version)));
+  await observer?.journal(entryOf(copy, [], version));
   await writeStep(ports, copy, contentOf(version), { id: ['both', version.dot], past: EMPTY_CONTEXT });
   return copy;
 }

@@ -27,6 +27,7 @@ import { type FolderExports, startFolderExports } from '../../exchange/exports/f
 import { type Imports, startImports } from '../../exchange/imports/imports.ts';
 import { type Bulk, startBulk } from '../../data/bulk/bulk.ts';
 import { repairReturnedRows } from '../../exchange/import-bases/returned-rows.ts';
+import { type KeepBothJobs, keepBothKind } from '../../exchange/working-copies/keep-both-job.ts';
 import { Mirrors } from '../../exchange/mirror/mirrors.ts';
 import { sharedFollowing } from '../../base/engine/shared-following.ts';
 import { delayPacking } from '../../team/level.ts';
@@ -83,6 +84,7 @@ export interface TeamSession extends OpenTeam {
   readonly bulk: Bulk;
   readonly tableChanges: JobRunner<TableChangeState>;
   readonly choiceRenames: ChoiceRenames;
+  readonly keepBothJobs: KeepBothJobs;
   readonly sheets: JobRunner<SheetState>;
   readonly imports: Imports;
   readonly restores: Restores;
@@ -184,13 +186,14 @@ async function startJobs(scope: Scope, parts: WithRecords, backups: BackupSource
   const undoPorts = { engine: withLocalCopies, files, links, level, log: scope.log };
   const tableChanges = await jobs.open(tableChangeKind(undoPorts));
   const choiceRenames = await openChoiceRenames(jobs, undoPorts);
+  const keepBothJobs = await jobs.open(keepBothKind({ ...undoPorts, moves }));
   const sheets = await jobs.open(sheetImportKind({ ...undoPorts, rows, moves, folderMoves }));
   const restores = await Restores.open(jobs, { ...undoPorts, folderMoves, forwarder });
   const backupRestores = await BackupRestores.open(jobs, { ...undoPorts, ...backups, expiry, roomBytes });
   const imports = await startImports(jobs, { ...undoPorts, self: device.self });
   const folderExports = await startFolderExports(jobs, { engine: withLocalCopies, files, level });
   const exchange = { sheets, backupRestores, imports, folderExports };
-  return { ...exchange, jobs, forwarder, bulk, expiry, tableChanges, choiceRenames, restores };
+  return { ...exchange, jobs, forwarder, bulk, expiry, tableChanges, choiceRenames, keepBothJobs, restores };
 }
 
 /** The features that watch the data or the clock. */

@@ -188,8 +188,7 @@ async function separateOne(ports: MovePorts, name: KeyName, read: ReadOutcome): 
     const [arrival] = lineage.arrivalsOf(past);
     const hasCome =
       arrival === undefined ||
-      !isBirth(arrival) ||
-      isReturn(name, arrival, past) ||
+      (!hasRejoined(lineage, arrival) && (!isBirth(arrival) || isReturn(name, arrival, past))) ||
       values.some((one) => isEnded(one.past, arrival));
     // A record without an arrival must be the one to leave: another's departure would change the name of its stay.
     return { arrival, record, hasCome, order: arrival ? folderMarksIn(past).upper.size : -1 };
@@ -204,6 +203,33 @@ async function separateOne(ports: MovePorts, name: KeyName, read: ReadOutcome): 
   for (const { record } of stays)
     if ((await moveApart(ports, { name, read, lineage, records }, record, name)) !== undefined) return true;
   return false;
+}
+
+/** Whether `rejoinRecord` made this arrival. Its record then waits for a person, as it did before it was separated. */
+function hasRejoined(lineage: Lineage, { log, depth }: Arrival): boolean {
+  return lineage.moves.some(
+    ({ to, folder, arrival }) => folder === NO_JOB && logOf(to) === log && depthAfter([arrival], 'forward') === depth,
+  );
+}
+
+/**
+ * Reverts a move of `separateRecord`: the record returns with its later edits, as a sibling of the values at its old
+ * key. It can be repeated.
+ * @returns False if the record has been renamed or deleted since, or its old key has no value.
+ */
+export async function rejoinRecord(ports: MovePorts, { from, to, arrival }: Move): Promise<boolean> {
+  const source = await readFollowed(ports, to);
+  const lineage = await loadLineage(ports, to, source);
+  const onward = lineage.moves.find(({ context }) => lineage.hasArrival(context, arrival));
+  if (onward !== undefined) return logOf(onward.to) === logOf(from);
+  const isWhole = source.siblings.every((one) => isLive(one) && lineage.hasArrival(one.past, arrival));
+  const target = await ports.keys.read(from);
+  if (!isWhole || source.siblings.length === 0 || !target.siblings.some(isLive)) return false;
+  // The copies have seen nothing of the old key, so they replace nothing there.
+  const unseen = { ...target, siblings: [], context: '', withHidden: EMPTY_CONTEXT };
+  const marks = folderMarksIn(covering(source.siblings));
+  await moveSiblings(ports, to, from, [source, unseen], { folder: NO_JOB, marks });
+  return true;
 }
 
 /**
@@ -267,7 +293,13 @@ async function moveApart(
         one.depth > (arrival?.depth ?? 0) &&
         isSameRecord({ origins }, { origins: originsIn(there, stayOf(one)) }),
     );
-  const to = await unusedKey(ports, wanted, (there) => there.length === 0 || isBegun(covering(there)));
+  const isFormerKey = (there: readonly ReadSibling[], key: KeyName): boolean =>
+    arrival?.log === logOf(key) && hasRejoined(lineage, arrival) && there.every(isDeparture);
+  const to = await unusedKey(
+    ports,
+    wanted,
+    (there, key) => there.length === 0 || isFormerKey(there, key) || isBegun(covering(there)),
+  );
   const shared = siblings.reduce((all, { past }) => intersection(all, past), context);
   const base = latestIn(shared, (await ports.keys.history(name)).versions);
   const source = { siblings, withHidden: contextOf(read), context: '', base };

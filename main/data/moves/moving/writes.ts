@@ -31,15 +31,20 @@ export function writeStep(
   content: Content | ReadSibling,
   { id, kind, past, context = '', isCopy = kind === 'move' || kind === 'relink' }: Step,
 ): Promise<string> {
-  const { value, contentType, origin } = content;
-  const usual = kind ?? (contentType === MOVED_TYPE ? 'move' : 'follow');
-  // A version that a user took out of a merge must not be merged automatically at another key either.
-  const own = createWriteId(origin === 'apart' ? 'apart' : usual, hashOfParts(...id, contentType, value));
+  const { value, contentType } = content;
+  const own = stepWriteId(content, id, kind);
   const writeId = isCopy && isLive(content) && 'writeId' in content ? withLastChange(own, content) : own;
   // Close open deletions here, or `births.ts` would treat this write as the creation of a new record.
   const seen = context === '' ? past : union(past, contextOfToken(bucket, key, context));
   const marked = value === undefined ? past : union(past, closingMarks(seen));
   return keys.write({ bucket, key, value, contentType, writeId, context, past: marked });
+}
+
+/** The write id of a step, without the last change that a copy adds. */
+export function stepWriteId({ value, contentType, origin }: Content, id: Step['id'], kind?: Step['kind']): string {
+  const usual = kind ?? (contentType === MOVED_TYPE ? 'move' : 'follow');
+  // A version that a user took out of a merge must not be merged automatically at another key either.
+  return createWriteId(origin === 'apart' ? 'apart' : usual, hashOfParts(...id, contentType, value));
 }
 
 /** Whether the step of this kind and id wrote the version. Compares a prefix, as `withLastChange` may shorten ids. */

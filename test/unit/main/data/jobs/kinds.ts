@@ -30,6 +30,9 @@ export interface KindEntry {
   readonly output?: (place: Place) => number;
 }
 
+const JSON_TYPE = 'application/json';
+const COPIES = 13;
+
 const whole = (bucket: string) => ({ bucket, key: '' });
 
 /** The previews that wait for their start, by bucket. */
@@ -87,6 +90,23 @@ export const KINDS: readonly KindEntry[] = [
     },
     start: ({ call, bucket }) => call('renameChoices', { bucket, field: 'n', renames: [{ from: 'a', to: 'b' }] }),
     changes: 1,
+  },
+  {
+    kind: 'keep-both',
+    async prepare({ call, bucket }) {
+      for (let n = 2; n <= COPIES + 1; n += 1) {
+        // Siblings of one millisecond have no newest one for a row to show.
+        const at = Date.now();
+        await soon(async () => assert.ok(Date.now() > at));
+        await call('put', { bucket, key: KEYS[0], value: `{"n":${n}}`, encoding: 'utf8', contentType: JSON_TYPE });
+      }
+    },
+    async start({ call, bucket }) {
+      const { siblings } = await call('get', { bucket, key: KEYS[0] });
+      const dot = siblings.find(({ value }) => value === `{"n":${COPIES + 1}}`)?.dot;
+      return call('keepBoth', { bucket, key: KEYS[0], dot });
+    },
+    changes: COPIES / KEYS.length,
   },
   {
     kind: 'copy',
