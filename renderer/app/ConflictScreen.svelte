@@ -22,5 +22,5 @@
 {#if app.isReader}
   <VersionsView {bucket} {key} {comments} />
 {:else}
-  <MergeView {bucket} {key} {comments} onAsk={(question) => void thread?.suggest(question)} />
+  <MergeView {bucket} {key} {comments} onAsk={(mentions) => void thread?.suggest(mentions)} />
 {/if}

@@ -12,7 +12,6 @@ export const FINAL_CALLS: Readonly<Partial<Record<CallName, FinalKind>>> = {
   createToken: 'access',
   emptyTrash: 'trash',
   enableAccess: 'access',
-  keepBoth: 'version',
   keepTitle: 'version',
   limitFiles: 'settings',
   removeExpiry: 'settings',

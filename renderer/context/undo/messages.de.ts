@@ -23,6 +23,7 @@ export default {
       [sheet-import] Import einer Tabellendatei
       [table-change] Änderung vieler Einträge
       [choice-rename] Umbenennen von Auswahlwerten
+      [keep-both] Beide behalten
       [restore] Rückkehr zu einem früheren Zeitpunkt
       [backup-restore] Wiederherstellen einer Sicherung
       [copy] Kopie in ein anderes Team

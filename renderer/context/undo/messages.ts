@@ -21,6 +21,7 @@ export const t = translator('undo', {
     [sheet-import] Import of a spreadsheet
     [table-change] Change of many records
     [choice-rename] Renaming of choices
+    [keep-both] Keep both
     [restore] Return to an earlier time
     [backup-restore] Restore of a backup
     [copy] Copy to another team

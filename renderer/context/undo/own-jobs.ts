@@ -9,6 +9,8 @@ export function jobStartedBy(answer: Answer): { readonly id: string; readonly ne
     case 'runBackupRestore':
     case 'runTeamCopy':
       return { id: answer.result.id, needsStep: true };
+    case 'keepBoth':
+      return { id: answer.result.job, needsStep: true };
     case 'openSheetImport':
       return { id: answer.result.id, needsStep: !answer.params.dryRun };
     case 'startTableChange': {

@@ -7,13 +7,13 @@
   import { formatTimestamp } from '../../client/timestamps.ts';
   import { clockEvidence } from './model/clock-evidence.ts';
   import type { Column } from './model/siblings.ts';
-  import { isOwn } from './model/column-names.ts';
   import { writerShort, writerText } from '../../client/writer.ts';
   import { devicesText } from '../../client/writer-lists.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { getMerge } from './merge.svelte.ts';
   import ColumnLabel from './ColumnLabel.svelte';
-  import { clockEvidenceText, isClockOff, clockOffsetText } from './labels.ts';
+  import { clockEvidenceText, isClockOff, clockOffsetText, versionColor } from './labels.ts';
+  import VersionKey from './VersionKey.svelte';
   import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';
 
@@ -30,14 +30,10 @@
 
   const first = $derived(column.authors[0]);
   const device = $derived(devicesText(column.authors));
-  const isMine = $derived(number > 0 && isOwn(column, app.status?.memberId ?? ''));
   const name = $derived(merge.names[number] ?? '');
   /** "Take all" is only useful with several decisions. */
   const canTakeAll = $derived(merge.phase === 'merging' && (merge.model?.decisions.length ?? 0) > 1);
-  const takeAllLabel = $derived.by(() => {
-    if (number === 0) return t.rich('takeAllBefore');
-    return number - 1 === merge.ownColumn ? t.rich('takeAllYours') : t.rich('takeAllOf', { name });
-  });
+  const takeAllLabel = $derived(number === 0 ? t.rich('takeAllBefore') : t.rich('takeAllOf', { name }));
   const clock = $derived(
     clockEvidence(first, number === 0 ? undefined : merge.model?.base?.authors[0], app.clock.nowMs),
   );
@@ -52,11 +48,11 @@
 </script>
 
 <div class="head" data-testid="merge-column" {title}>
-  <ColumnLabel {number} />
+  {#if number === 0}<ColumnLabel {number} />{:else}<span class="ink" style:--ink={versionColor(number)}></span>{/if}
   {#if roomy && number > 0}<Avatar name={writerShort(first)} size="small" />{/if}
   <span class="who">
     <span class="names line-clamp">
-      {#if column.deleted}<Message parts={isMine ? t.rich('deletedByYou') : t.rich('deletedBy', { name })}>
+      {#if column.deleted}<Message parts={t.rich('deletedBy', { name })}>
           {#snippet deletion(text)}<span class="deletion">
               <Trash2 size={12} aria-hidden="true" />
               {text}
@@ -87,6 +83,7 @@
       </button>
     {/if}
   </span>
+  {#if number > 0 && merge.phase === 'merging'}<VersionKey {number} />{/if}
 </div>
 
 <style>
@@ -98,12 +95,25 @@
     min-width: 0;
     text-align: left;
   }
-  /* Wraps below the label and avatar when the space beside them is too narrow. */
+  .ink {
+    flex: none;
+    align-self: stretch;
+    width: 3px;
+    border-radius: var(--radius-round);
+    background: var(--ink);
+  }
+  .head:has(.ink) {
+    flex-wrap: nowrap;
+  }
+  /* Wraps below the base's label when the space beside it is too narrow. */
   .who {
     display: grid;
     flex: 1 1 6rem;
     min-width: 0;
     line-height: 1.35;
+  }
+  .ink ~ .who {
+    flex: 0 1 auto;
   }
   .names {
     font-weight: var(--weight-medium);

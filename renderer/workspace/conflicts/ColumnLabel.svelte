@@ -1,20 +1,21 @@
 <script lang="ts">
-  /** A version's number, which is also its shortcut key. Each version keeps one colour throughout the screen. */
+  /** A version's name, in the colour that the version keeps throughout the screen. */
   import { versionColor } from './labels.ts';
   import { t } from './messages.ts';
 
   interface Props {
-    /** 0 is the base. */
+    /** 0 is the base, which needs no `name`. */
     number: number;
+    name?: string | undefined;
   }
-  let { number }: Props = $props();
+  let { number, name = '' }: Props = $props();
 </script>
 
-<span class="label" style:--ink={versionColor(number)}>{number === 0 ? t('before') : number}</span>
+<span class="label" style:--ink={versionColor(number)}>{number === 0 ? t('before') : name}</span>
 
 <style>
   .label {
-    flex: none;
+    min-width: 0;
     padding: 0 0.3125rem;
     border: 1px solid currentcolor;
     border-radius: var(--radius-s);
@@ -24,6 +25,6 @@
     font-size: 0.6875rem;
     font-weight: var(--weight-strong);
     line-height: 1.125rem;
-    white-space: nowrap;
+    overflow-wrap: anywhere;
   }
 </style>

@@ -17,12 +17,7 @@
 <details open={hasRoom && columns.length <= OPEN_MAX} data-testid="merge-legend">
   <summary class="fine-print">{t('legend', { count: columns.length })}</summary>
   <ul>
-    <li>
-      {#if base === undefined}<span class="unknown">{t('noBase')}</span>{:else}<ColumnHead
-          column={base}
-          number={0}
-        />{/if}
-    </li>
+    {#if base !== undefined}<li><ColumnHead column={base} number={0} /></li>{/if}
     {#each columns as column, index (index)}<li><ColumnHead {column} number={index + 1} /></li>{/each}
   </ul>
 </details>
@@ -50,8 +45,5 @@
     summary {
       padding: 0.75rem 0;
     }
-  }
-  .unknown {
-    color: var(--warn);
   }
 </style>

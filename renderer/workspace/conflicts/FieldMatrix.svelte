@@ -39,7 +39,7 @@
   <!-- svelte-ignore a11y_no_redundant_roles (a table that is laid out as cards has no roles of its own) -->
   <div
     class={['scroller outlined', { narrow: model.columns.length > FEW }]}
-    style:--versions={model.columns.length + 1}
+    style:--versions={model.columns.length + (model.base === undefined ? 0 : 1)}
   >
     <table class={merge.layout} role="grid" aria-label={t('differences')} data-testid="merge-grid">
       <thead role="rowgroup">
@@ -48,11 +48,9 @@
           {#if merge.layout === 'variants'}
             <th role="columnheader" scope="col">{t('versions')}</th>
           {:else}
-            <th role="columnheader" scope="col">
-              {#if model.base === undefined}<span class="unknown">
-                  {t('noBase')}
-                </span>{:else}<ColumnHead column={model.base} number={0} {roomy} />{/if}
-            </th>
+            {#if model.base !== undefined}
+              <th role="columnheader" scope="col"><ColumnHead column={model.base} number={0} {roomy} /></th>
+            {/if}
             {#each model.columns as column, index (index)}
               <th role="columnheader" scope="col"><ColumnHead {column} number={index + 1} {roomy} /></th>
             {/each}
@@ -133,9 +131,5 @@
   }
   .layout {
     margin-bottom: var(--space-2);
-  }
-  .unknown {
-    color: var(--warn);
-    font-weight: var(--weight-medium);
   }
 </style>

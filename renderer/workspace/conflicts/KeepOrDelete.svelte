@@ -6,11 +6,11 @@
   import { writersShort } from '../../client/writer-lists.ts';
   import Button from '../../ui/controls/Button.svelte';
   import BytesShown from './BinaryPreview.svelte';
-  import ColumnLabel from './ColumnLabel.svelte';
   import { getMerge } from './merge.svelte.ts';
   import type { MergeModel } from './model/merge-model.ts';
   import NoteText from './passages/NoteText.svelte';
   import RecordFields from './RecordFields.svelte';
+  import VersionKey from './VersionKey.svelte';
   import { t } from './messages.ts';
 
   interface Props {
@@ -59,7 +59,7 @@
         data-testid={deleted ? 'merge-delete' : 'merge-keep'}
         onclick={() => merge.choose(decision.id, { take: 'sibling', dot: authors[0].dot })}
       >
-        <span aria-hidden="true"><ColumnLabel number={index + 1} /></span>{t(deleted ? 'deleteIt' : 'keepIt')}
+        {t(deleted ? 'deleteIt' : 'keepIt')}<VersionKey number={index + 1} />
       </Button>
     {/each}
   </div>

@@ -23,6 +23,7 @@
   const tabindex = $derived(focused ? 0 : -1);
   const editable = $derived(isEditable(decision) && merge.phase === 'merging');
   const parts = $derived(decision.label.split(' › '));
+  const hasBase = $derived(merge.model?.base !== undefined);
   const result = $derived(merge.cellOf(decision));
 </script>
 
@@ -50,18 +51,19 @@
   </th>
   {#if merge.layout === 'variants'}
     <td role="gridcell" data-testid="merge-cell">
-      {#if decision.base === undefined}<span class="unknown small-print">{t('noBase')}</span>{/if}
       <VariantList {decision} {tabindex} dense />
     </td>
   {:else}
-    <td role="gridcell" data-testid="merge-cell">
-      {#if decision.base === undefined}<span class="unknown small-print">{t('unknown')}</span>{:else}<TakeButton
-          {decision}
-          cell={decision.base}
-          number={0}
-          {tabindex}
-        />{/if}
-    </td>
+    {#if hasBase}
+      <td role="gridcell" data-testid="merge-cell">
+        {#if decision.base === undefined}<span class="unknown small-print">{t('unknown')}</span>{:else}<TakeButton
+            {decision}
+            cell={decision.base}
+            number={0}
+            {tabindex}
+          />{/if}
+      </td>
+    {/if}
     {#each decision.cells as cell, index (index)}
       <td role="gridcell" data-testid="merge-cell"><TakeButton {decision} {cell} number={index + 1} {tabindex} /></td>
     {/each}
@@ -91,7 +93,7 @@
     data-place={decision.id}
     onfocusin={() => (merge.focused = decision.id)}
   >
-    <td role="gridcell" colspan={merge.layout === 'variants' ? 3 : decision.cells.length + 3}>
+    <td role="gridcell" colspan={merge.layout === 'variants' ? 3 : decision.cells.length + (hasBase ? 3 : 2)}>
       <PhraseChooser {decision} {tabindex} />
     </td>
   </tr>

@@ -40,9 +40,7 @@
 
   function keepsTitle([first]: readonly Column[]): string {
     const column = columnByDot(merge.model?.columns ?? [], first?.authors[0].dot ?? '');
-    return column === merge.ownColumn
-      ? t('yoursKeepsTitle')
-      : t('versionKeepsTitle', { name: merge.names[column + 1] ?? '' });
+    return t('versionKeepsTitle', { name: merge.names[column + 1] ?? '' });
   }
 </script>
 
@@ -66,7 +64,8 @@
       <Kbd keys={['1']} />–<Kbd keys={[String(Math.max(2, merge.model?.columns.length ?? 2))]} />
       {t('keyTake')}
     </span>
-    {#if merge.onlyEdit === undefined}<span><Kbd keys={['0']} /> {t('keyBefore')}</span>
+    {#if merge.onlyEdit === undefined}
+      {#if merge.model?.base !== undefined}<span><Kbd keys={['0']} /> {t('keyBefore')}</span>{/if}
       {#if offersBoth}<span><Kbd keys={['b']} /> {t('keyBoth')}</span>{/if}
       {#if focused !== undefined && isEditable(focused)}<span><Kbd keys={['e']} /> {t('keyEdit')}</span>{/if}{/if}
   </span>

@@ -19,8 +19,8 @@
     place: number;
     count: number;
     onNext: (step: 1 | -1) => void;
-    /** Begins a comment with the given text. */
-    onAsk: (question: string) => void;
+    /** Begins a comment with these mentions. */
+    onAsk: (mentions: string) => void;
   }
   let { place, count, onNext, onAsk }: Props = $props();
   const { people } = getApp();
@@ -65,10 +65,7 @@
       </IconButton>
     {/if}
     {#if merge.phase === 'merging'}
-      <Button
-        data-testid="merge-ask"
-        onclick={() => onAsk([...others.map((name) => `@${name}`), t('askText')].join(' '))}
-      >
+      <Button data-testid="merge-ask" onclick={() => onAsk(others.map((name) => `@${name} `).join(''))}>
         <MessageSquare aria-hidden="true" /><span class="asked truncate">
           {t('ask', { count: others.length, name: visible(others[0] ?? '') })}
         </span>

@@ -24,7 +24,7 @@
     bucket: string;
     key: string;
     comments: Snippet<[onHidden: () => void]>;
-    onAsk: (question: string) => void;
+    onAsk: (mentions: string) => void;
   }
   let { bucket, key, comments, onAsk }: Props = $props();
   const app = getApp();
@@ -62,6 +62,12 @@
   const place = $derived(rows.findIndex((row) => row.bucket === bucket && row.key === key));
   const waiting = $derived(rows.length - (place < 0 ? 0 : 1));
   const open = $derived(['merging', 'saving', 'saved', 'undoing'].includes(merge.phase));
+  /** "Keep both rows" has led here. Until the first choice, Ctrl+Z reverts that step. */
+  const followsKeptRows = $derived(
+    merge.phase === 'merging' &&
+      merge.resolution.past.length === 0 &&
+      app.moves.jobs.get(app.undo.last?.job ?? '')?.kind === 'keep-both',
+  );
   let root = $state<HTMLElement>();
 
   onMount(() => void begin());
@@ -129,7 +135,7 @@
       {
         id: 'merge-undo',
         label: t('undo'),
-        can: () => open,
+        can: () => open && !followsKeptRows,
         run: () => void (merge.phase === 'saved' ? merge.undoSave() : merge.undoChoice()),
       },
       { id: 'merge-layout', label: t('commandLayout'), can: () => open, run: () => merge.switchLayout() },

@@ -57,7 +57,6 @@
     {/if}
   </header>
   {#if expanded}
-    {#if decision.base === undefined}<p class="unknown">{t('noBase')}</p>{/if}
     <VariantList {decision} />
     <PhraseChooser {decision} />
   {/if}
@@ -112,11 +111,6 @@
     .result {
       grid-template-columns: minmax(0, 1fr);
     }
-  }
-  .unknown {
-    padding: var(--space-2) var(--space-4) 0;
-    font-size: var(--size-xs);
-    color: var(--warn);
   }
   .result {
     display: grid;

@@ -1,10 +1,12 @@
 <script lang="ts">
   /** The distinct variants of a decision, each labelled with the versions that contain it. */
   import type { Decision } from '../../../main/shared/merge/decision.ts';
+  import { joinNames } from './model/column-names.ts';
   import { variantsOf, type Variant } from './model/variants.ts';
   import { getMerge } from './merge.svelte.ts';
   import ColumnLabel from './ColumnLabel.svelte';
   import TakeButton from './TakeButton.svelte';
+  import VersionKey from './VersionKey.svelte';
   import { t } from './messages.ts';
 
   interface Props {
@@ -16,15 +18,11 @@
   let { decision, tabindex = 0, dense = false }: Props = $props();
   const merge = getMerge();
 
-  const LABELS_MAX = 4;
   const variants = $derived(variantsOf(decision));
 
   function whoOf({ columns, unchanged }: Variant): string {
     if (unchanged && columns.length === 0) return t(decision.cells.length === 2 ? 'bothChanged' : 'allChanged');
-    const [first = '', second, ...rest] = columns.map((column) => merge.names[column + 1] ?? '');
-    let names = first;
-    if (rest.length > 0) names = t('nameAndMore', { name: first, count: rest.length + 1 });
-    else if (second !== undefined) names = t('twoNames', { first, second });
+    const names = joinNames(columns.map((column) => merge.names[column + 1] ?? ''));
     return unchanged ? t('unchangedBy', { names }) : names;
   }
 
@@ -36,15 +34,14 @@
 
 <div class={['variants', { dense }]}>
   {#each variants as variant (numberOf(variant))}
-    {const labels = $derived(variant.columns.slice(0, LABELS_MAX))}
     <div class="variant" data-testid="merge-variant">
       <div class="by inline-s">
-        {#if variant.unchanged}<ColumnLabel number={0} />{/if}
-        {#each labels as column (column)}<ColumnLabel number={column + 1} />{/each}
-        {#if variant.columns.length > labels.length}<span class="fine-print">
-            +{variant.columns.length - labels.length}
-          </span>{/if}
-        <span class="who fine-print">{whoOf(variant)}</span>
+        {#if variant.unchanged}
+          <ColumnLabel number={0} /><span class="who fine-print">{whoOf(variant)}</span>
+        {:else}
+          <ColumnLabel number={numberOf(variant)} name={whoOf(variant)} />
+          {#if merge.phase === 'merging'}<VersionKey number={numberOf(variant)} />{/if}
+        {/if}
       </div>
       <TakeButton {decision} cell={variant.cell} number={numberOf(variant)} {tabindex} />
     </div>

@@ -51,7 +51,7 @@ export interface MergePorts {
   readonly onEvent: (handler: (event: ApiEvent) => void) => () => void;
   /** The team id, which keeps the drafts of different teams separate. */
   readonly team: string;
-  /** This device's member id. Its versions are labelled "Yours". */
+  /** This device's member id. Its versions come first. */
   readonly self: string;
 }
 
@@ -111,7 +111,7 @@ export class Merge {
     t('before'),
     ...columnNames(this.model?.columns ?? [], this.#ports.self),
   ]);
-  /** Index of the column named "Yours", or -1. */
+  /** Index of this device's column, or -1. */
   readonly ownColumn = $derived.by(
     () => this.model?.columns.findIndex((column) => isOwn(column, this.#ports.self)) ?? -1,
   );
@@ -176,7 +176,7 @@ export class Merge {
     if (json !== undefined && this.resolution.choices[id] === before) this.choose(id, { take: 'edit', text: '', json });
   }
 
-  /** Chooses one version for every decision. `number` is the displayed number; 0 is the base. */
+  /** Chooses one version for every decision. `number` is its shortcut key; 0 is the base. */
   takeAll(number: number): void {
     if (this.model !== null) this.#act({ type: 'choose-all', choices: choicesForColumn(this.model, number - 1) });
   }

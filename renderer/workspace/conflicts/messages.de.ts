@@ -111,7 +111,6 @@ export default {
     oneAuthor: '{ $name } hat jede Version geschrieben, ohne die andere gesehen zu haben.',
     severalAuthors: '{ $names } haben dies geändert, ohne die Version der anderen zu sehen.',
     noBaseNothingChosen: 'Der vorherige Stand ist unbekannt, daher ist nichts vorausgewählt.',
-    noBase: 'Der vorherige Stand ist unbekannt',
     nothingLost: 'Nichts ging verloren; Ihre Auswahl bleibt als Entwurf erhalten.',
     draftStorageFull:
       'Dieses Gerät kann keinen Entwurf ablegen: Der Speicher ist voll. Speichern Sie, bevor Sie die Seite verlassen.',
@@ -133,7 +132,8 @@ export default {
     startOver: 'Neu beginnen',
     dismiss: 'OK',
     before: 'Vorher',
-    yours: 'Ihre Version',
+    nameOfYou: '{ $name } (Sie)',
+    letteredVersion: '{ $name }, Version { $letter }',
     twoNames: '{ $first } und { $second }',
     nameAndMore: `{ $count ->
       [one] { $name } und eine weitere Person
@@ -144,11 +144,9 @@ export default {
      *[other] Wer was geschrieben hat: { $count } verschiedene Versionen
     }`,
     deletedBy: '<deletion>gelöscht</deletion> von { $name }',
-    deletedByYou: '<deletion>gelöscht</deletion> von Ihnen',
     alikeCount: '{ $count } gleiche',
     takeAllTitle: 'Alles davon übernehmen (Umschalt { $number })',
     takeAllBefore: 'Alles übernehmen<hidden>, wie es vorher war</hidden>',
-    takeAllYours: 'Alles übernehmen<hidden> aus Ihrer Version</hidden>',
     takeAllOf: 'Alles übernehmen<hidden> von { $name }</hidden>',
     clockOwn: 'eigene Uhr',
     clockUnknown: 'Uhrzeit unbekannt',
@@ -201,7 +199,7 @@ export default {
     whyEditedDeleted: 'bearbeitet und gelöscht',
     whySameNumber: 'auf dieselbe Zahl geändert: Zählt das einmal oder je Person?',
     whyInterdependent: 'passt vielleicht nicht zur Änderung in der anderen Version',
-    whyNoBase: 'der vorherige Stand ist unbekannt',
+    whyNoBase: 'die Versionen unterscheiden sich',
     taken: 'übernommen: { $name }',
     anotherVersion: 'eine andere Version',
     choseBase: 'wie vorher',
@@ -234,7 +232,6 @@ export default {
     }`,
     askText: 'Welche Version ist richtig?',
     undecided: '⟨noch zu wählen⟩',
-    yoursKeepsTitle: 'Ihre Version behält diesen Titel.',
     versionKeepsTitle: 'Die Version von { $name } behält diesen Titel.',
     othersGetTitles: `{ $count ->
       [one] Die andere erhält einen eigenen Titel mit dem Namen der Person, von der sie stammt.

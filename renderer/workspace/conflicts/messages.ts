@@ -108,7 +108,6 @@ export const t = translator('conflicts', {
   oneAuthor: '{ $name } wrote each version without having seen the other.',
   severalAuthors: "{ $names } changed this without seeing each other's version.",
   noBaseNothingChosen: 'We cannot tell what it was before, so nothing is chosen for you.',
-  noBase: 'We cannot tell what it was before',
   nothingLost: 'Nothing was lost; your choices are kept as a draft.',
   draftStorageFull: 'This device cannot keep a draft: its storage is full. Save before you leave.',
   othersMerging: `{ $count ->
@@ -129,7 +128,8 @@ export const t = translator('conflicts', {
   startOver: 'Start over',
   dismiss: 'Fine',
   before: 'Before',
-  yours: 'Yours',
+  nameOfYou: '{ $name } (you)',
+  letteredVersion: '{ $name }, version { $letter }',
   twoNames: '{ $first } and { $second }',
   nameAndMore: '{ $name } and { $count } more',
   legend: `{ $count ->
@@ -137,11 +137,9 @@ export const t = translator('conflicts', {
    *[other] Who wrote what: { $count } different versions
   }`,
   deletedBy: '<deletion>deleted</deletion> by { $name }',
-  deletedByYou: '<deletion>deleted</deletion> by you',
   alikeCount: '{ $count } alike',
   takeAllTitle: 'Take all of it (Shift { $number })',
   takeAllBefore: 'Take all<hidden> as it was before</hidden>',
-  takeAllYours: 'Take all<hidden> of yours</hidden>',
   takeAllOf: 'Take all<hidden> of { $name }</hidden>',
   clockOwn: 'own clock',
   clockUnknown: 'clock not known',
@@ -194,7 +192,7 @@ export const t = translator('conflicts', {
   whyEditedDeleted: 'edited and deleted',
   whySameNumber: 'changed to the same number: once, or by each?',
   whyInterdependent: 'may not fit with what the other version changed',
-  whyNoBase: 'we cannot tell what it was before',
+  whyNoBase: 'the versions differ',
   taken: 'taken: { $name }',
   anotherVersion: 'another version',
   choseBase: 'as it was before',
@@ -227,8 +225,7 @@ export const t = translator('conflicts', {
   }`,
   askText: 'Which version is right?',
   undecided: '⟨to be chosen⟩',
-  yoursKeepsTitle: 'Yours stays under this title.',
-  versionKeepsTitle: 'That of { $name } stays under this title.',
+  versionKeepsTitle: 'The version by { $name } keeps this title.',
   othersGetTitles: `{ $count ->
     [one] The other gets a title of its own, named after who wrote it.
    *[other] The other { $count } get titles of their own, named after who wrote them.

@@ -93,10 +93,10 @@ test('a question leads a colleague to the merge, where number keys move on', TIM
   await anna.getByTestId('comments').getByRole('button', { name: 'Cancel' }).click();
   await focused(anna, 'merge-ask').press('Enter');
   await focused(anna, 'comment-input').waitFor();
-  await anna.keyboard.type(' Lot 2 is urgent.');
+  await anna.keyboard.type('Lot 2 is urgent.');
   await anna.keyboard.press('Control+Enter');
 
-  const question = '@Ben Ito Which version is right? Lot 2 is urgent.';
+  const question = '@Ben Ito Lot 2 is urgent.';
   await ben.getByTestId('mention-row').filter({ hasText: question }).getByRole('link').click();
   await ben.getByTestId('merge-view').locator('[data-testid=comment]:focus').waitFor();
   await ben.getByTestId('add-comment').click();

@@ -58,7 +58,8 @@ test('rows may share a name, and a paste creates its suppliers and choices', TIM
   await put(0, 'Instruments', { merging: 'auto' });
   await put(0, 'Instruments/columns', { columns: COLUMNS });
   await put(0, 'Suppliers/keys/Leica', {});
-  for (const at of [0, 1]) await put(at, 'Instruments/keys/Plate%20reader', { Room: `Lab ${at + 1}` });
+  for (const key of ['Plate%20reader', 'Shaker'])
+    for (const at of [0, 1]) await put(at, `Instruments/keys/${key}`, { Room: `Lab ${at + 1}` });
   const opened = await stage.open('#/conflicts/Instruments/Plate%20reader');
   const { page } = opened;
   const row = (text: RegExp) => page.getByTestId('record').filter({ hasText: text });
@@ -67,7 +68,32 @@ test('rows may share a name, and a paste creates its suppliers and choices', TIM
 
   await page.getByTestId('merge-keep-rows').waitFor();
   await inspect(page, 'merge');
-  await page.getByRole('button', { name: 'Keep both rows' }).press('Enter');
+  assert.equal(await page.getByText(/cannot tell what it was before/i).count(), 1);
+  const keep = page.getByRole('button', { name: 'Keep both rows' });
+  const merging = (title: string) => page.getByTestId('merge-key').getByText(title).waitFor();
+  const assertAuthors = () =>
+    soon(async () => {
+      const heads = await page.getByTestId('merge-column').allInnerTexts();
+      assert.match(heads.join('|'), /^[^|]*Anna Berg \(you\)[^|]*\|[^|]*Ben Ito[^|]*$/);
+    });
+  await assertAuthors();
+  await page.getByTestId('merge-next').waitFor();
+  await keep.press('Enter');
+  await merging('Shaker');
+  await inspect(page, 'next');
+  await page.keyboard.press('Control+z');
+  await merging('Plate reader');
+  await assertAuthors();
+  await keep.click();
+  await merging('Shaker');
+  await keep.click();
+  await row(/Shaker \(Ben Ito\)/).waitFor();
+  await page
+    .locator('[data-sonner-toast]', { hasText: 'Shaker (Ben Ito)' })
+    .getByRole('button', { name: 'Undo' })
+    .click();
+  await merging('Shaker');
+  await keep.click();
   await row(/Plate reader \(Ben Ito\).*Lab 2/s).waitFor();
   await row(/Plate reader.*Lab 1/s).waitFor();
 

@@ -186,7 +186,7 @@ test('merges and the inbox name people with their devices', TIMEOUT, async () =>
   await close(other);
   const column = (words: string) => page.getByTestId('merge-column').filter({ hasText: words });
   await column('on Workshop').filter({ hasText: 'Ben Ōtani' }).first().waitFor();
-  await column('deleted by you').filter({ hasText: 'on Front desk laptop' }).waitFor();
+  await column('(you)').filter({ hasText: 'deleted by' }).filter({ hasText: 'on Front desk laptop' }).waitFor();
   await column('NAS').first().waitFor();
   await soon(async () =>
     assert.match((await column('deleted by').getAttribute('title')) ?? '', new RegExp(`^${ANNA}, `)),

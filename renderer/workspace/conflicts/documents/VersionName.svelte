@@ -6,5 +6,5 @@
 </script>
 
 <p class="inline-s fine-print">
-  <ColumnLabel number={version.number} />{#if version.number > 0}<span class="truncate">{version.label}</span>{/if}
+  <ColumnLabel number={version.number} name={version.label} />
 </p>

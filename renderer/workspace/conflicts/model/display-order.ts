@@ -1,6 +1,6 @@
 /**
- * The display order of versions, which also sets their numbers: this device's first, then the others by name. Results
- * are still built in dot order, so that the same choices give the same bytes on every device.
+ * The display order of versions, which also sets their shortcut keys: this device's first, then the others by name.
+ * Results are still built in dot order, so that the same choices give the same bytes on every device.
  */
 import type { Decision } from '../../../../main/shared/merge/decision.ts';
 import { compareNames } from '../../../ui/format/name-order.ts';

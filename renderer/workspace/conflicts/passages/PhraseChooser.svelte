@@ -12,6 +12,7 @@
   import { focusPlace, nextOpen } from '../merge-keys.ts';
   import { getMerge } from '../merge.svelte.ts';
   import type { NamedDecision } from '../model/merge-model.ts';
+  import VersionKey from '../VersionKey.svelte';
   import { phraseOf, plainTextOf, type Part } from './excerpt.ts';
   import { t } from './messages.ts';
   import { phrasingOf, picksFor } from './phrases.ts';
@@ -109,7 +110,6 @@
         type="button"
         {tabindex}
         style:--ink={versionColor(number)}
-        title={merge.names[number]}
         aria-pressed={picks[index] === wording}
         data-testid="take-phrase"
         onmousedown={(event) => event.preventDefault()}
@@ -120,13 +120,14 @@
         }}
         onkeydown={(event) => onDigit(event, index)}
       >
-        <span class="badge" aria-hidden="true"><ColumnLabel {number} /></span>
+        <span class="badge" aria-hidden="true"><ColumnLabel {number} name={merge.names[number]} /></span>
         <span class="visually-hidden">{merge.names[number]}:</span>
         {#if text.trim() === ''}
           <i>{t(text === '' ? 'nothing' : text.includes('\n') ? 'newLine' : 'space')}</i>
         {:else}
           <span {@attach drawn(parts)}></span>
         {/if}
+        <span class="key"><VersionKey {number} /></span>
         <Check size={12} strokeWidth={3} aria-hidden="true" />
       </button>
     {/each}
@@ -160,6 +161,10 @@
     display: flex;
     flex: none;
     align-self: center;
+    max-width: 8rem;
+  }
+  .phrase:not(:has(:focus-visible)) .key {
+    display: none;
   }
   .shared {
     white-space: pre-wrap;

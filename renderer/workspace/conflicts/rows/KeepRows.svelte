@@ -3,6 +3,7 @@
   import { Rows3 } from '@lucide/svelte';
   import { formatNames } from '../../../client/format-names.ts';
   import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
+  import { isSameKey } from '../../../../main/shared/same-key.ts';
   import { toTableRow } from '../../../../main/shared/table/rows.ts';
   import { action } from '../../../client/action.svelte.ts';
   import { getApp } from '../../../context/app.svelte.ts';
@@ -37,10 +38,34 @@
       .toSorted((a, b) => (a.writtenAt + a.dot < b.writtenAt + b.dot ? -1 : 1))
       .map((sibling) => sibling.dot);
     const { route } = app.router;
-    const { keys } = await app.client.keepBoth({ ...name, dot, others });
-    notify('success', t('kept', { names: formatNames([name.key, ...keys].map(visibleTitle)) }));
-    if (app.router.route === route) app.router.go({ screen: 'keys', bucket: name.bucket });
+    // The list loses this conflict, and with it the position.
+    const queue = app.conflicts?.conflicts ?? [];
+    const place = queue.findIndex((row) => isSameKey(row, name));
+    const next = [...queue.slice(place + 1), ...queue].find((row) => !isSameKey(row, name));
+    const { keys, job } = await app.client.keepBoth({ ...name, dot, others });
+    announce(job, t('kept', { names: formatNames([name.key, ...keys].map(visibleTitle)) }));
+    if (app.router.route !== route) return;
+    app.router.go(
+      next === undefined
+        ? { screen: 'keys', bucket: name.bucket }
+        : { screen: 'merge', bucket: next.bucket, key: next.key },
+    );
   });
+
+  /** Replaces the job's undo step with one that also reopens the conflict. */
+  function announce(job: string, label: string): void {
+    const step = app.undo.stepOfJob(job);
+    if (step === undefined) return notify('success', label);
+    app.undo.announce({
+      ...step,
+      label,
+      async undo() {
+        const shortfall = await step.undo();
+        if (!shortfall) app.router.go({ screen: 'merge', ...name });
+        return shortfall;
+      },
+    });
+  }
 </script>
 
 {#if isOffered}

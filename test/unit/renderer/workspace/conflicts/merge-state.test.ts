@@ -47,7 +47,7 @@ test('this device’s version comes first, the others by name', async () => {
   ] as const) {
     const { merge } = setUp(undefined, new FakeApi(versions, json('r:1', { a: 1 })), `id-${self}`);
     await merge.load();
-    assert.deepEqual(numbers(merge), [['Yours', `${self}:1`], ...others.map((name) => [name, `${name}:1`])]);
+    assert.deepEqual(numbers(merge), [[`${self} (you)`, `${self}:1`], ...others.map((name) => [name, `${name}:1`])]);
     merge.takeAll(1);
     await merge.save();
     assert.deepEqual(merge.saved?.newKeys, []);
@@ -70,7 +70,7 @@ test('a new version does not reorder those on screen', async () => {
   merge.loadNewer();
   assert.deepEqual(
     numbers(merge)?.map(([name]) => name),
-    ['Yours', 'zora', 'zoe'],
+    ['di (you)', 'zora', 'zoe'],
   );
 });
 

@@ -187,12 +187,23 @@ test('after a save, n goes on to the next record', () => {
   assert.deepEqual(asked, ['room', 'record 1']);
 });
 
-test('versions are named after their authors, this device’s as "Yours"', () => {
+test('versions are named after their authors, also on the author’s device', () => {
   const { columns } = mergeModel(jsonReading({ n: 1 }, [{ n: 2 }, { n: 3 }, { n: 4 }]));
-  assert.deepEqual(columnNames(columns, 'id-bo'), ['ada', 'Yours', 'cy']);
+  assert.deepEqual(columnNames(columns, 'id-bo'), ['ada', 'bo (you)', 'cy']);
   const twice = mergeModel(jsonReading({ n: 1 }, [{ n: 'x' }, { n: 'x' }, { n: 4 }]));
-  assert.deepEqual(columnNames(twice.columns, 'id-bo'), ['Yours', 'cy']);
-  assert.deepEqual(columnNames(twice.columns, ''), ['ada and 1 more', 'cy']);
+  assert.deepEqual(columnNames(twice.columns, 'id-bo'), ['ada and bo (you)', 'cy']);
+  assert.deepEqual(columnNames(twice.columns, ''), ['ada and bo', 'cy']);
+});
+
+test('versions of one author get letters by their time, in any display order', () => {
+  const [first, second] = mergeModel(jsonReading({ n: 1 }, [{ n: 2 }, { n: 3 }])).columns;
+  assert.ok(first !== undefined && second !== undefined);
+  const early = { ...first, authors: [author(NOON)] } as const;
+  const late = { ...first, authors: [{ ...author('2026-11-20T13:00:00.000Z'), dot: 'a:0' }] } as const;
+  assert.deepEqual(columnNames([late, second, early], 'id-bo'), ['Ada, version B', 'bo (you)', 'Ada, version A']);
+  assert.deepEqual(columnNames([early, late, second], 'a'), ['Ada (you), version A', 'Ada (you), version B', 'bo']);
+  const many = Array.from({ length: 28 }, (_, at) => ({ ...first, authors: [author(`${100 + at}`)] }) as const);
+  assert.deepEqual(columnNames(many, '').slice(25), ['Ada, version Z', 'Ada, version AA', 'Ada, version AB']);
 });
 
 test('versions and deletions can be taken as a whole', () => {
