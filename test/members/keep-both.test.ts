@@ -110,7 +110,7 @@ for (const [when, deleted] of Object.entries(DELETED))
   test(`an undo restores the conflict, and both rows can be kept again, ${when}`, TIMEOUT, async (t) => {
     const { team, ada, ben, expect } = await setUp(t, deleted);
     const before = await versionsAt(ada);
-    await keep(ada, 'A');
+    const keys = await keep(ada, 'A');
     await team.pass(30_000);
     assert.equal(await undo(ada), 0);
     await team.pass(120_000);
@@ -121,9 +121,26 @@ for (const [when, deleted] of Object.entries(DELETED))
       const without = (all: readonly string[]) => all.map((one) => one.replace(/"n":\d+/, ''));
       assert.deepEqual(without(versions), without(before.versions));
     }
-    assert.match((await keep(ben, 'A')).join(), /\(ben\)/);
+    assert.deepEqual(await keep(ben, 'A'), keys);
+    assert.deepEqual([await undo(ben), await keysAt(ben)], [0, [NAME.key]]);
+    assert.deepEqual(await keep(ben, 'A'), keys);
     await expect(['A 9', 'B 48']);
   });
+
+test('an undo gives rows that were written without a context no common ancestor', TIMEOUT, async (t) => {
+  const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
+  await ada.call('beginBucket', { bucket });
+  for (const device of [ada, ben])
+    await device.call('put', { ...NAME, ...JSON_VALUE, value: `{"room":"${device.name}"}` });
+  await team.pass(30_000);
+  const before = await versionsAt(ada);
+  for (let round = 0; round < 2; round += 1) {
+    assert.deepEqual(await keep(ada, 'ada'), ['Plate reader (ben)']);
+    assert.equal(await undo(ada), 0);
+    await team.pass(30_000);
+    assert.deepEqual([await versionsAt(ben), await keysAt(ben)], [before, [NAME.key]]);
+  }
+});
 
 test('an undo takes a separate row back with its id, comments and later edits', TIMEOUT, async (t) => {
   const { team, ada, ben, ids, expect } = await setUp(t, 'Scrap');

@@ -6,7 +6,8 @@
  *
  * M is replaced last, so an interrupted undo loses no edit, and the key's siblings show how far it has come.
  */
-import { contextOfToken, type ReadSibling, union, unionOf, withLastChange } from '../../../p2p/index.ts';
+import { contextOfToken, difference, type ReadSibling, union, unionOf } from '../../../p2p/index.ts';
+import { withLastChange, withoutMarks } from '../../../p2p/index.ts';
 import { createWriteId, isByUndo } from '../../../p2p/write-id.ts';
 import { covering, hashOfParts } from '../../base/formats/versions.ts';
 import { DELETION, dotsOf, hashOfVersion, decodeJournalVersion, versionsBefore, type WriteEntry } from './journal.ts';
@@ -46,6 +47,8 @@ export async function revertMerge(
     const context = await keys.write({ ...name, ...decodeJournalVersion(merge.base), past, writeId: idOf('base') });
     past = contextOfToken(name.bucket, name.key, context);
   }
+  // Without a base, only the last version may descend from S1 and S2, or one of them would pass for the base.
+  if (merge.base === undefined && !merge.hasDeletion) past = difference(past, withoutMarks(past));
   for (const [at, { version }] of versions.entries()) {
     if (at === versions.length - 1) past = union(past, covering(merged));
     if (!own.some(({ writeId }) => writeId === idOf(at)))

@@ -1,5 +1,6 @@
 /** Resolves a conflict by giving versions keys of their own. A large file's new key refers to the same parts. */
-import { asLastChanged, EMPTY_CONTEXT, type ReadSibling } from '../../../p2p/index.ts';
+import { asLastChanged, type ReadSibling } from '../../../p2p/index.ts';
+import { writeKind } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { splitExtension } from '../../base/formats/name-type.ts';
@@ -72,14 +73,16 @@ export async function keepBoth(
   if (replaced.length > 1) {
     const id = replaced.map((one) => one.dot);
     const { base, isBaseOld } = await withCounts(ports.keys.engine, name, read);
+    // An undo writes the last version over the result, so that one continues the record.
+    const before = copied.toReversed();
     await observer?.journal({
       ...entryOf(name, read.siblings, own),
-      before: storedOf(copied),
+      before: storedOf(before),
       merge: {
         writeId: stepWriteId(contentOf(own), id),
         hasDeletion: !replaced.every(isLive),
         base: storedOf(base === undefined || isBaseOld === true ? [] : [base])[0],
-        changes: copied.map(asLastChanged).map(({ writtenBy, writtenAt }) => ({ writtenBy, writtenAt })),
+        changes: before.map(asLastChanged).map(({ writtenBy, writtenAt }) => ({ writtenBy, writtenAt })),
       },
     });
     await writeStep(ports, name, contentOf(own), { id, past: covering(replaced) });
@@ -89,15 +92,20 @@ export async function keepBoth(
   return keys;
 }
 
+/** Reuses the key of a copy that an undo has deleted. */
 async function writeCopy(
   ports: MovePorts,
   wanted: KeyName,
   version: ReadSibling,
   observer?: KeepBothObserver,
 ): Promise<KeyName> {
-  const copy = await unusedKey(ports, wanted, (found) => found.every((one) => hasSameValue(one, version)));
-  await observer?.journal(entryOf(copy, [], version));
-  await writeStep(ports, copy, contentOf(version), { id: ['both', version.dot], past: EMPTY_CONTEXT });
+  const isUndone = (one: ReadSibling): boolean => !isLive(one) && writeKind(one) === 'undo';
+  const copy = await unusedKey(ports, wanted, (found) =>
+    found.every((one) => hasSameValue(one, version) || isUndone(one)),
+  );
+  const undone = (await ports.keys.read(copy)).siblings.filter(isUndone);
+  await observer?.journal(entryOf(copy, undone, version));
+  await writeStep(ports, copy, contentOf(version), { id: ['both', version.dot], past: covering(undone) });
   return copy;
 }
 
