@@ -64,6 +64,7 @@
       <time datetime={first.at}>{formatTimestamp(first.at, app.clock.nowMs)}</time>{#if column.authors.length > 1}<span>
           · {t('alikeCount', { count: column.authors.length })}
         </span>{/if}
+      {#if number > 0 && merge.phase === 'merging'}<VersionKey {number} />{/if}
     </span>
     {#if clock !== undefined || isClockOff(about(first.memberId))}
       <span class="clock" data-testid="merge-clock">
@@ -83,7 +84,6 @@
       </button>
     {/if}
   </span>
-  {#if number > 0 && merge.phase === 'merging'}<VersionKey {number} />{/if}
 </div>
 
 <style>
@@ -111,9 +111,6 @@
     flex: 1 1 6rem;
     min-width: 0;
     line-height: 1.35;
-  }
-  .ink ~ .who {
-    flex: 0 1 auto;
   }
   .names {
     font-weight: var(--weight-medium);
