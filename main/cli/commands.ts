@@ -138,6 +138,12 @@ Each key succeeds or fails on its own. --json prints the values in full.`,
     does: 'copy a key to an unused name beside it',
     load: async () => (await import('./records/job-commands.ts')).duplicateCommand,
   }),
+  defineCommand('duplicate-folder', {
+    words: 'BUCKET [TITLE]',
+    does: 'copy a table or folder to a new one',
+    isBulk: true,
+    load: async () => (await import('./records/job-commands.ts')).duplicateFolder,
+  }),
   defineCommand('del-all', {
     words: 'BUCKET PREFIX',
     does: 'delete every key that starts with PREFIX',

@@ -16,6 +16,11 @@ export interface JobCalls {
     readonly field: string;
     readonly renames: readonly ChoiceRename[];
   }) => Job;
+  /**
+   * Starts copying a table or top-level folder, with its columns, views and settings, to a new one. Without `title`, the
+   * copy is numbered: `Stock 2`.
+   */
+  duplicateFolder: (params: { readonly bucket: string; readonly title?: string }) => Job;
   /** Lists the running and the latest moves and deletions, newest first. With `all`, lists every job of every kind. */
   jobs: (params: { readonly all?: boolean }) => { readonly jobs: readonly Job[] };
   /** Returns a job as it is now. With `wait`, it first waits up to half a second for the job to end. */
@@ -68,6 +73,12 @@ export type JobSubject =
       readonly items: readonly DeletionItem[];
       /** `changed` is the number of records that were rewritten. */
       readonly details: { readonly field: string; readonly renames: readonly ChoiceRename[]; readonly changed: number };
+    }
+  | {
+      readonly kind: 'duplicate';
+      readonly items: readonly DeletionItem[];
+      /** The bucket and the title of the copy. */
+      readonly details: { readonly bucket: string; readonly title: string };
     }
   | { readonly kind: 'copy'; readonly items: readonly DeletionItem[]; readonly details: TeamCopy }
   | { readonly kind: 'export'; readonly items: readonly DeletionItem[]; readonly details: FolderExport };

@@ -49,7 +49,9 @@
       customAnchor={{ getBoundingClientRect: () => point }}
       data-testid="key-menu"
     >
-      <MenuItems items={menuOf([item], { contentType, open: () => link.click() })} />
+      <MenuItems
+        items={menuOf([item], { contentType, isTable: tables.isTable(item.bucket), open: () => link.click() })}
+      />
     </DropdownMenu.Content>
   </DropdownMenu.Root>
 {/if}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { ArrowRight, Search, Zap } from '@lucide/svelte';
+  import { ArrowRight, ChevronsDown, Search, Zap } from '@lucide/svelte';
   import { Dialog } from 'bits-ui';
   import { onDestroy } from 'svelte';
   import { getApp } from '../context/app.svelte.ts';
@@ -13,6 +13,7 @@
   import { getPairingHost } from '../manage/team/pairing-host.svelte.ts';
   import { t } from './messages.ts';
 
+  const ICONS = { screen: ArrowRight, action: Zap, key: Zap, more: ChevronsDown };
   const app = getApp();
   const pairingHost = getPairingHost();
   const offlineDevices = getOfflineDevices();
@@ -59,7 +60,13 @@
           data-testid="palette-input"
         />
       </div>
-      <div class="items" id="palette-list" role="listbox" aria-label={t('results')} aria-busy={palette.isSearching}>
+      <div
+        class={['items', { expanded: palette.isExpanded }]}
+        id="palette-list"
+        role="listbox"
+        aria-label={t('results')}
+        aria-busy={palette.isSearching}
+      >
         {#each palette.items as item, index (item.id)}
           <!-- The input above keeps the focus and handles the keyboard. -->
           <!-- svelte-ignore a11y_click_events_have_key_events -->
@@ -80,7 +87,7 @@
             {#if item.thing !== undefined}
               <ThingIcon thing={item.thing} size={15} />
             {:else}
-              {const Icon = $derived(item.kind === 'screen' ? ArrowRight : Zap)}
+              {const Icon = $derived(ICONS[item.kind])}
               <Icon size={15} aria-hidden="true" />
             {/if}
             <span class="label truncate">
@@ -141,12 +148,25 @@
     max-height: 22rem;
     padding: var(--space-2);
     overflow-y: auto;
+    scroll-padding-bottom: 3rem;
+  }
+  .expanded {
+    max-height: 70vh;
   }
   .item {
     padding: var(--space-2) var(--space-3);
     border-radius: var(--radius-m);
     color: var(--text-muted);
     cursor: pointer;
+  }
+  /* It stays in sight while the results scroll. */
+  .item[data-kind='more'] {
+    position: sticky;
+    bottom: 0;
+    background: var(--surface-raised);
+    box-shadow:
+      0 var(--space-2) 0 var(--space-2) var(--surface-raised),
+      0 calc(var(--space-2) - 1px) 0 var(--space-2) var(--line);
   }
   .item[aria-selected='true'] {
     background: var(--surface-selected);

@@ -5,11 +5,11 @@
   import { isScreenOnPhone } from '../context/on-phone.ts';
   import { globalShortcuts } from '../context/shortcuts.ts';
   import Later from '../ui/Lazy.svelte';
+  import { chunk } from '../ui/lazy-import.ts';
   import { getPanes } from '../context/panes.svelte.ts';
   import FileDrop from '../content/files/FileDrop.svelte';
   import type { Overlay } from '../context/overlays.svelte.ts';
   import Banners from './Banners.svelte';
-  import PaletteDialog from './PaletteDialog.svelte';
   import Sidebar from './Sidebar.svelte';
 
   interface Props {
@@ -19,6 +19,9 @@
   const app = getApp();
   const uploadList = import('../content/files/UploadList.svelte');
   const linkMenu = import('./LinkMenu.svelte').catch(() => null);
+  const palette = chunk(() => import('./PaletteDialog.svelte'));
+  // Preloaded, so that it receives the letters typed right after Ctrl+K. Opening it retries a failed load.
+  Promise.resolve(palette()).catch(() => undefined);
   const panes = getPanes();
   const { route } = $derived(app.router);
   const isWide = $derived(panes.wide.isOn && route.screen === 'keys' && route.key !== undefined);
@@ -106,7 +109,9 @@
   </Later>
 {/if}
 {#if app.overlays.open === 'palette'}
-  <PaletteDialog />
+  <Later load={palette}>
+    {#snippet children(PaletteDialog)}<PaletteDialog />{/snippet}
+  </Later>
 {:else if plain !== undefined}
   {#key plain}
     <Later load={plain}>

@@ -1,6 +1,5 @@
 /** The palette's commands in display order: navigation, the open view's actions, then global actions. */
 import { accessOf, isAllowed, type Restricted } from '../context/access.ts';
-import { TEMPLATES } from '../content/forms/templates.ts';
 import type { App } from '../context/app.svelte.ts';
 import { isCommandOnPhone } from '../context/on-phone.ts';
 import { ALL_SCREENS, routeTo, bucketIn, type Route, type Screen } from '../context/screens.ts';
@@ -9,6 +8,8 @@ import type { RecordKind } from '../../main/shared/content-type.ts';
 import type { ThemeChoice } from '../ui/theme.svelte.ts';
 import { visible } from '../../main/shared/visible.ts';
 import type { PairingHostState } from '../manage/team/pairing-host.svelte.ts';
+import { t as folderText } from '../workspace/folders/messages.ts';
+import { t as menuText } from '../workspace/menus/messages.ts';
 import { newCommands } from '../workspace/new/new-commands.ts';
 import type { FolderTables } from './folder-tables.svelte.ts';
 import { t } from './messages.ts';
@@ -18,7 +19,7 @@ export interface Command extends Restricted {
   readonly id: string;
   readonly label: string;
   readonly detail: string;
-  readonly kind: 'screen' | 'action' | 'key';
+  readonly kind: 'screen' | 'action' | 'key' | 'more';
   /** Further words that find the command. They are not shown. */
   readonly keywords?: string;
   /** Selects the icon of a search result. */
@@ -27,6 +28,8 @@ export interface Command extends Restricted {
   readonly line?: string;
   /** The search result matches only loosely, so it is listed after the commands. */
   readonly isLoose?: boolean;
+  /** The command is listed only if the query matches it. */
+  readonly isFolded?: boolean;
   readonly run: () => void;
 }
 
@@ -47,20 +50,19 @@ export function commandsOf(
   tables?: Tables,
 ): readonly Command[] {
   const bucket = bucketIn(app);
+  const isTable = bucket !== '' && tables?.isTable(bucket) === true;
   const viewActions = app.actions.available.map((action): Command => ({ ...action, kind: 'action' }));
   const all = [
     ...folders(app, tables),
-    ...screens(app, bucket),
+    ...screens(app, bucket, isTable),
     ...viewActions,
-    ...globalActions(app, pairingHost, bucket),
-    ...savedViews(app, tables),
-    ...folderSettings(app),
-    ...replication(app),
+    ...globalActions(app, pairingHost, bucket, isTable),
+    ...[...savedViews(app, tables), ...replication(app)].map((command) => ({ ...command, isFolded: true })),
   ].filter((command) => isAllowed(accessOf(app.status), command));
   return app.status?.phone === undefined ? all : all.filter(isCommandOnPhone);
 }
 
-function screens({ router }: CommandApp, open: string): readonly Command[] {
+function screens({ router }: CommandApp, open: string, isTable: boolean): readonly Command[] {
   return ALL_SCREENS.flatMap(({ screen, takes, label }): readonly Command[] => {
     // Pass the open bucket only to screens that require a bucket.
     const route = routeTo(screen, takes === 'bucket' ? open : '');
@@ -68,7 +70,7 @@ function screens({ router }: CommandApp, open: string): readonly Command[] {
     return [
       {
         id: screen,
-        label: label(),
+        label: screen === 'folder' && isTable ? menuText('tableSettings') : label(),
         detail: takes === 'bucket' ? visibleFolder(open) : t(DETAILS[screen] ?? 'goTo'),
         ...(screen === 'inbox' && { keywords: t('inboxKeywords') }),
         kind: 'screen',
@@ -82,6 +84,7 @@ function globalActions(
   { overlays, theme, status, router }: CommandApp,
   pairingHost: Pick<PairingHostState, 'open'>,
   bucket: string,
+  isTable: boolean,
 ): readonly Command[] {
   const isRemoved = status?.membership?.status === 'removed';
   const action = (id: string, label: string, detail: string, run: () => void): Command => ({
@@ -93,11 +96,15 @@ function globalActions(
   });
   const writing = (...args: Parameters<typeof action>): Command => ({ ...action(...args), needs: 'editor' });
   const admitting = (...args: Parameters<typeof action>): Command => ({ ...action(...args), needs: 'admin' });
+  // A table would not show a note, so the blank page asks for its folder.
+  const create = (id: string, kind: 'note' | 'checklist' | 'record'): Command =>
+    writing(id, folderText('newKind', { kind }), t('writeGroup'), () =>
+      overlays.showNewKey(isTable && kind !== 'record' ? '' : bucket, kind),
+    );
   return [
-    writing('new-key', t('newNote'), t('writeGroup'), () => overlays.showNewKey(bucket)),
-    ...TEMPLATES.map(({ kind }) =>
-      writing(`new-${kind}`, t('newOfKind', { kind }), t('writeGroup'), () => overlays.showNewKey(bucket, kind)),
-    ),
+    create('new-key', 'note'),
+    create('new-checklist', 'checklist'),
+    ...(isTable ? [create('new-record', 'record')] : []),
     ...newCommands(overlays, bucket).map((command): Command => ({ ...command, kind: 'action' })),
     action('export', t('exportFile'), t('exportFileDetail'), () => overlays.show('export')),
     ...(bucket === ''
@@ -146,7 +153,10 @@ function replication({ buckets, router, overlays }: CommandApp): readonly Comman
       label: t('quorums'),
       detail: folder === undefined ? t('advancedGroup') : visibleFolder(folder),
       kind: 'screen',
-      run: () => router.go(routeTo('folder', folder) ?? { screen: 'advanced' }),
+      run: () => {
+        overlays.showsQuorums = folder !== undefined;
+        router.go(routeTo('folder', folder) ?? { screen: 'advanced' });
+      },
     },
   ];
 }
@@ -175,14 +185,4 @@ function savedViews(app: CommandApp, tables?: Tables): readonly Command[] {
         run: () => app.router.enter({ bucket, view: id }),
       })),
     );
-}
-
-function folderSettings({ buckets, router }: CommandApp): readonly Command[] {
-  return (buckets ?? []).map((bucket) => ({
-    id: `settings:${bucket}`,
-    label: t('folderSettings', { folder: visibleFolder(bucket) }),
-    detail: t('advancedGroup'),
-    kind: 'screen',
-    run: () => router.go({ screen: 'folder', bucket }),
-  }));
 }

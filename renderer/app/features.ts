@@ -36,7 +36,7 @@ export class Features {
     const { client } = app;
     this.mergingNow = new MergePresence(client);
     this.everywhere = new Everywhere(client);
-    this.favourites = new Favourites(client, windowStorage);
+    this.favourites = new Favourites(client, windowStorage, (bucket) => app.buckets?.includes(bucket) === true);
     this.tables = new FolderTables(app);
     this.offlineDevices = new OfflineDevices(client);
     this.leftDrafts = new UnsavedDrafts(client);

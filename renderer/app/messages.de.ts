@@ -42,8 +42,6 @@ export default {
     dismissArchived: 'Dort lassen',
     newerRelease: '{ $summary }. Aktualisieren Sie bei Gelegenheit auch hier; bis dahin geht nichts verloren.',
 
-    newNote: 'Neue Notiz',
-
     foldersLoading: 'Ordner werden gelesen…',
     foldersFailed: 'Die Ordner konnten nicht gelesen werden',
     firstNote: 'Schreiben Sie die erste Notiz Ihres Teams',
@@ -80,7 +78,6 @@ export default {
     searching: 'Suche läuft…',
     searchFailed: 'Ihre Notizen konnten nicht durchsucht werden. { $reason }',
     indexing: 'Der Index wird erstellt: Gleich gibt es vielleicht mehr Treffer.',
-    moreResults: 'Es gibt mehr Treffer als angezeigt: Ein weiteres Wort grenzt sie ein.',
     noResults: 'Nichts auf diesem Gerät enthält „{ $query }“.',
 
     mainNavigation: 'Hauptmenü',
@@ -122,12 +119,6 @@ export default {
       [dark] Dunkles Design
      *[system] Design des Systems
     }`,
-    newOfKind: `{ $kind ->
-      [checklist] Neue Checkliste
-      [record] Neuer Eintrag
-      [json] Neues JSON
-     *[note] Neue Notiz
-    }`,
     goTo: 'Gehe zu',
     writeGroup: 'Schreiben',
     teamGroup: 'Team',
@@ -166,6 +157,5 @@ export default {
     connectionHelpDetail: 'Warum kommen Änderungen nicht an?',
     openGuide: 'Wie geht …? Die Anleitung',
     shortcuts: 'Tastenkürzel',
-    folderSettings: 'Wie { $folder } aufbewahrt wird',
   },
 } satisfies Translation<typeof t>;

@@ -36,8 +36,6 @@ export const t = translator('app', {
   dismissArchived: 'Leave them where they are',
   newerRelease: '{ $summary }. Install it here too when it suits you; nothing is lost meanwhile.',
 
-  newNote: 'New note',
-
   foldersLoading: 'Reading the folders…',
   foldersFailed: 'The folders could not be read',
   firstNote: "Write your team's first note",
@@ -74,7 +72,6 @@ export const t = translator('app', {
   searching: 'Searching…',
   searchFailed: 'Your notes could not be searched. { $reason }',
   indexing: 'The index is being made: there may be more in a minute.',
-  moreResults: 'More notes have these words than are listed: one more word finds them.',
   noResults: 'Nothing on this device has “{ $query }” in it.',
 
   mainNavigation: 'Main',
@@ -115,12 +112,6 @@ export const t = translator('app', {
     [dark] Dark theme
    *[system] Theme of the system
   }`,
-  newOfKind: `{ $kind ->
-    [checklist] New checklist
-    [record] New record
-    [json] New JSON
-   *[note] New note
-  }`,
   goTo: 'Go to',
   writeGroup: 'Write',
   teamGroup: 'Team',
@@ -159,5 +150,4 @@ export const t = translator('app', {
   connectionHelpDetail: 'Why do changes not arrive?',
   openGuide: 'How do I …? The guide',
   shortcuts: 'Keyboard shortcuts',
-  folderSettings: 'How { $folder } is kept',
 });

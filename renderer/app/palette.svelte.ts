@@ -5,6 +5,8 @@ import { visibleTitle, withoutKeyMarks } from '../../main/shared/meaning/rows.ts
 import { visible } from '../../main/shared/visible.ts';
 import type { App } from '../context/app.svelte.ts';
 import { displayMessageOf } from '../client/client.ts';
+import { nextLimit, searchUpTo } from '../client/search-rows.ts';
+import { t as folderText } from '../workspace/folders/messages.ts';
 import { commandsOf, type Command } from './commands.ts';
 import { essenceOf, recordKindOf, type RecordKind } from '../../main/shared/content-type.ts';
 import { toSearchQuery } from '../../main/shared/search-query.ts';
@@ -21,7 +23,7 @@ import { folderName, visibleFolder } from '../client/folder-names.ts';
 const DEBOUNCE_MS = 120;
 /** How long to wait before repeating a search while the index is incomplete. */
 const RETRY_MS = 1_000;
-const HITS_MAX = 12;
+const FIRST_HITS = 12;
 /** Limits the prefix search, which also finds titles that contain no word. */
 const KEYS_PER_BUCKET = 5;
 const BUCKETS_MAX = 12;
@@ -41,7 +43,10 @@ interface Hit extends Typed {
 interface Found {
   readonly hits: readonly Hit[];
   readonly tags?: readonly TagCount[];
+  /** The search has a further page. */
   readonly isMore: boolean;
+  /** The search has skipped loose matches, which only a longer word finds. */
+  readonly isCut?: boolean;
   readonly complete: boolean;
   readonly failure: string;
 }
@@ -63,6 +68,10 @@ export class Palette {
   #isComplete = $state(true);
   /** The search has more hits than are listed. */
   #hasMore = $state(false);
+  #isCut = $state(false);
+  /** The number of hits to fetch, and the number that `#found` was fetched with. */
+  #limit = FIRST_HITS;
+  #foundLimit = $state(FIRST_HITS);
   /** The error of the last search, or empty. */
   #error = $state('');
   /** Offline devices that may hold further matches. */
@@ -79,8 +88,14 @@ export class Palette {
     const commands = [
       ...commandsOf(this.#app, this.#features.pairingHost, this.#features.tables),
       ...this.#templates,
-    ].filter(has);
-    return [...found.filter(({ isLoose }) => !isLoose), ...commands, ...found.filter(({ isLoose }) => isLoose)];
+    ].filter((command) => (words.length === 0 ? command.isFolded !== true : has(command)));
+    const more = this.#hasMore && !this.isSearching ? [this.#moreCommand()] : [];
+    return [
+      ...found.filter(({ isLoose }) => !isLoose),
+      ...commands,
+      ...found.filter(({ isLoose }) => isLoose),
+      ...more,
+    ];
   });
 
   /** The status line below the list. It reports "nothing found" only after the search has finished. */
@@ -89,7 +104,7 @@ export class Palette {
     if (this.isSearching) return isEmpty ? t('searching') : '';
     if (this.#error !== '') return t('searchFailed', { reason: this.#error });
     if (!this.#isComplete) return t('indexing');
-    if (this.#hasMore) return t('moreResults');
+    if (this.#isCut && !this.#hasMore) return folderText('moreFound');
     return isEmpty ? t('noResults', { query: visible(this.query) }) : '';
   });
 
@@ -104,9 +119,15 @@ export class Palette {
     return this.#foundFor !== this.query.trim();
   }
 
+  /** Whether the user has asked for all results. */
+  get isExpanded(): boolean {
+    return this.#foundLimit > FIRST_HITS;
+  }
+
   setQuery(query: string): void {
     this.query = query;
     this.active = 0;
+    this.#limit = FIRST_HITS;
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => void this.#find(query.trim()), DEBOUNCE_MS);
   }
@@ -123,8 +144,24 @@ export class Palette {
 
   run(item: Command | undefined): void {
     if (item === undefined) return;
-    this.#app.overlays.close();
+    if (item.kind !== 'more') this.#app.overlays.close();
     item.run();
+  }
+
+  #moreCommand(): Command {
+    const label = folderText(this.isExpanded ? 'showMoreResults' : 'showAllResults');
+    return { id: 'more-results', label, detail: '', kind: 'more', run: () => void this.#showMore() };
+  }
+
+  /** Lists further hits, and selects the first of them. */
+  async #showMore(): Promise<void> {
+    const query = this.#foundFor;
+    const listed = new Set(this.items.map(({ id }) => id));
+    this.#limit = nextLimit(this.#foundLimit);
+    clearTimeout(this.#timer);
+    await this.#find(query);
+    const first = this.items.findIndex(({ id }) => !listed.has(id));
+    if (first >= 0 && this.query.trim() === query) this.active = first;
   }
 
   async #loadRecent(): Promise<void> {
@@ -158,8 +195,8 @@ export class Palette {
   }
 
   async #find(query: string): Promise<void> {
-    const search = ++this.#search;
-    const [{ hits, tags = [], isMore, complete, failure }, names] = await Promise.all([
+    const [search, limit] = [++this.#search, this.#limit];
+    const [{ hits, tags = [], isMore, isCut = false, complete, failure }, names] = await Promise.all([
       this.#hits(query),
       this.#names(query),
     ]);
@@ -170,8 +207,8 @@ export class Palette {
     const found = [...notes, ...tags.map((tag) => this.#tagCommand(tag))];
     if (search !== this.#search) return;
     this.offline = this.#features.offlineDevices.among({ maybeStale: true, away: names.away });
-    [this.#hasMore, this.#isComplete, this.#error] = [isMore, complete, failure];
-    this.#keepingSelection(() => ([this.#found, this.#foundFor] = [found, query]));
+    [this.#hasMore, this.#isCut, this.#isComplete, this.#error] = [isMore, isCut, complete, failure];
+    this.#keepingSelection(() => ([this.#found, this.#foundFor, this.#foundLimit] = [found, query, limit]));
     if (!complete) this.#timer = setTimeout(() => void this.#find(query), RETRY_MS);
   }
 
@@ -196,7 +233,7 @@ export class Palette {
         next,
         complete,
         cut = false,
-      } = await this.#app.client.search({ q: toSearchQuery(q), loose: true, limit: HITS_MAX });
+      } = await searchUpTo(this.#app.client, { q: toSearchQuery(q), loose: true }, this.#limit);
       return {
         hits: hits.map((hit) => ({
           ...hit,
@@ -204,7 +241,8 @@ export class Palette {
           isLoose: hit.matched !== undefined,
           ...(hit.where === 'text' && { words: hit.matched?.[0] ?? q }),
         })),
-        isMore: cut || next !== undefined,
+        isMore: next !== undefined,
+        isCut: cut,
         complete: cut || complete,
         failure: '',
       };
@@ -218,9 +256,9 @@ export class Palette {
     const { client } = this.#app;
     const { tags: all, complete } = await client.tags({});
     const wanted = typed.normalize('NFC').toLowerCase();
-    const tags = all.filter(({ tag }) => tag.toLowerCase().includes(wanted)).slice(0, HITS_MAX);
+    const tags = all.filter(({ tag }) => tag.toLowerCase().includes(wanted)).slice(0, FIRST_HITS);
     if (tags.length === 0) return undefined;
-    const hits = typed === '' ? [] : (await client.tagged({ tag: typed, limit: HITS_MAX })).keys;
+    const hits = typed === '' ? [] : (await client.tagged({ tag: typed, limit: FIRST_HITS })).keys;
     return { hits, tags, isMore: false, complete, failure: '' };
   }
 

@@ -7,6 +7,7 @@ import { visible } from '../../main/shared/visible.ts';
 import { isChange } from '../client/client.ts';
 import { liveQuery } from '../client/live-query.svelte.ts';
 import type { App } from '../context/app.svelte.ts';
+import { KEYS_PER_CALL } from '../workspace/folders/record-kinds.ts';
 import type { FolderTables } from './folder-tables.svelte.ts';
 
 /** Returns a title that is safe to display, or `undefined` if the key is the title. */
@@ -14,8 +15,6 @@ export type RowTitles = (name: KeyName) => string | undefined;
 
 type Tables = Pick<FolderTables, 'columnsOf'>;
 
-/** The most keys that one `summaries` call accepts. */
-const KEYS_PER_CALL = 64;
 const THROTTLE_MS = 500;
 
 export async function fetchRowTitles(
@@ -57,5 +56,5 @@ export function liveRowTitles(app: App, tables: Tables, names: () => readonly Ke
 }
 
 function titled(tables: Tables, names: readonly KeyName[]): readonly KeyName[] {
-  return names.filter(({ bucket }) => titleColumn(tables.columnsOf(bucket)) !== undefined);
+  return names.filter(({ bucket, key }) => key !== '' && titleColumn(tables.columnsOf(bucket)) !== undefined);
 }

@@ -16,7 +16,7 @@ export default {
     tagsScreen: 'Tags',
     teamScreen: 'Team',
     trashScreen: 'Papierkorb',
-    folderScreen: 'Wie dieser Ordner aufbewahrt wird',
+    folderScreen: 'Ordnereinstellungen',
     settingsScreen: 'Einstellungen',
     spaceScreen: 'Speicherplatz',
     advancedScreen: 'Erweiterte Einstellungen',

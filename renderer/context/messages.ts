@@ -14,7 +14,7 @@ export const t = translator('context', {
   tagsScreen: 'Tags',
   teamScreen: 'Team',
   trashScreen: 'Trash',
-  folderScreen: 'How this folder is kept',
+  folderScreen: 'Folder settings',
   settingsScreen: 'Settings',
   spaceScreen: 'Disk space',
   advancedScreen: 'Advanced settings',

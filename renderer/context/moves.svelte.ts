@@ -203,6 +203,8 @@ export class Moves {
       await this.#saveBeforeMove(items);
       return client.undoJob({ id });
     });
+    if (ended?.kind === 'duplicate' && !ended.kept && ended.failed === 0)
+      await this.#afterDeletion(ended.details.bucket);
     return ended && undoShortfall(ended);
   }
 

@@ -86,6 +86,10 @@ export class Overlays {
   sheet = $state.raw<{ readonly folder: string; readonly file: File } | null>(null);
   /** The part of the Ring screen that a command leads to, until that part has the focus. */
   ringSection = $state<'replicas' | 'hints' | 'repair' | null>(null);
+  /** A command leads to a folder's quorums, so its settings open with them unfolded. */
+  showsQuorums = $state(false);
+  /** The table to print as soon as it is shown. */
+  tableToPrint = $state<string | null>(null);
   /** The search query that led to a note. The editor scrolls to its first match. */
   searchTarget = $state.raw<{ readonly name: KeyName; readonly words: string } | null>(null);
   /** The heading or block that a link led to. The editor scrolls to it. */

@@ -60,6 +60,12 @@ export async function duplicateCommand(call: Invocation): Promise<ExitCode> {
   return call.print(copy, () => `${showName(copy.key)}\n`);
 }
 
+export async function duplicateFolder(call: Invocation): Promise<ExitCode> {
+  const [, title] = call.words;
+  const params = { bucket: call.word(0, 'BUCKET'), ...(title !== undefined && { title }) };
+  return awaitJob(call, await call.api.duplicateFolder(params));
+}
+
 export async function jobs(call: Invocation): Promise<ExitCode> {
   const [action] = call.words;
   if (action === 'stop' || action === 'undo')
@@ -80,7 +86,8 @@ export async function jobs(call: Invocation): Promise<ExitCode> {
 async function awaitJob(call: Invocation, { id }: Pick<Job, 'id'>): Promise<ExitCode> {
   const job = await followJobInTerminal(call, id);
   const kept = (job.kept ?? 0) > 0 ? `, kept ${job.kept}` : '';
-  const code = finish(call, job, `${DONE[job.kind] ?? job.state} ${job.done} of ${job.total}${kept}; job ${id}`);
+  const copy = job.kind === 'duplicate' ? `; bucket ${showName(job.details.bucket)}` : '';
+  const code = finish(call, job, `${DONE[job.kind] ?? job.state} ${job.done} of ${job.total}${kept}${copy}; job ${id}`);
   if (job.error !== undefined) throw new CliError(exitCodeOf(job.error.code), job.error.message);
   return code;
 }

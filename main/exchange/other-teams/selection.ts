@@ -6,7 +6,7 @@ import { unless } from '../../base/disk/local-file.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
 import { setUpUsed } from '../../base/engine/fetch-missed.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
-import { isOneOffline, TeamSource, type Version } from '../exports/source.ts';
+import { isOneOffline, type Team, TeamSource, type Version } from '../exports/source.ts';
 import type { Item, ValueItem } from '../imports/reader.ts';
 import { streamed } from '../imports/sources/entry.ts';
 import type { KeyFailure } from '../../base/runtime/job-progress.ts';
@@ -28,18 +28,21 @@ export function copyDestinationOf({ bucket, key }: KeyName, selected: Pick<Selec
   return { bucket: bucket === selected.bucket ? selected.toBucket : bucket, key };
 }
 
+/** Without `links`, attachments outside the selection are not read. */
+type SourceTeam = Team & Partial<Pick<CopyTeam, 'links'>>;
+
 export class CopySelection {
   readonly copied: CopiedKey[] = [];
   readonly failures: KeyFailure[] = [];
   readonly #linked = new Map<string, KeyName>();
-  readonly #team: CopyTeam;
+  readonly #team: SourceTeam;
   readonly #selected: Selected;
   readonly #source: TeamSource;
   readonly #signal: AbortSignal;
   readonly #ids = new Map<string, string[]>();
   #hasRecords = false;
 
-  constructor(team: CopyTeam, selected: Selected, signal: AbortSignal) {
+  constructor(team: SourceTeam, selected: Selected, signal: AbortSignal) {
     this.#team = team;
     this.#selected = selected;
     this.#signal = signal;
@@ -124,7 +127,7 @@ export class CopySelection {
     const text = Buffer.from(bytes).toString();
     if (!text.includes('[') || !mayHaveLinks(text, contentType)) return;
     // The key may have been deleted after it was read.
-    const found = await this.#team.links.links(name).catch(unless('NOT_FOUND'));
+    const found = await this.#team.links?.links(name).catch(unless('NOT_FOUND'));
     for (const { to } of found?.links ?? []) if (to !== null) this.#linked.set(keyId(to), to);
   }
 

@@ -24,6 +24,7 @@ import { type ChoiceRenames, openChoiceRenames } from '../../data/bulk/choice-re
 import { tableChangeKind, type TableChangeState } from '../../data/bulk/table-change.ts';
 import { sheetImportKind, type SheetState } from '../../exchange/sheets/sheet-job.ts';
 import { type FolderExports, startFolderExports } from '../../exchange/exports/folder-exports.ts';
+import { type Duplicates, openDuplicates } from '../../exchange/imports/duplicates.ts';
 import { type Imports, startImports } from '../../exchange/imports/imports.ts';
 import { type Bulk, startBulk } from '../../data/bulk/bulk.ts';
 import { repairReturnedRows } from '../../exchange/import-bases/returned-rows.ts';
@@ -85,6 +86,7 @@ export interface TeamSession extends OpenTeam {
   readonly choiceRenames: ChoiceRenames;
   readonly sheets: JobRunner<SheetState>;
   readonly imports: Imports;
+  readonly duplicates: Duplicates;
   readonly restores: Restores;
   readonly backupRestores: BackupRestores;
   readonly folderExports: FolderExports;
@@ -188,8 +190,9 @@ async function startJobs(scope: Scope, parts: WithRecords, backups: BackupSource
   const restores = await Restores.open(jobs, { ...undoPorts, folderMoves, forwarder });
   const backupRestores = await BackupRestores.open(jobs, { ...undoPorts, ...backups, expiry, roomBytes });
   const imports = await startImports(jobs, { ...undoPorts, self: device.self });
+  const duplicates = await openDuplicates(jobs, { ...undoPorts, folderMoves, self: device.self });
   const folderExports = await startFolderExports(jobs, { engine: withLocalCopies, files, level });
-  const exchange = { sheets, backupRestores, imports, folderExports };
+  const exchange = { sheets, backupRestores, imports, duplicates, folderExports };
   return { ...exchange, jobs, forwarder, bulk, expiry, tableChanges, choiceRenames, restores };
 }
 

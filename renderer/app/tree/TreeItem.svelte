@@ -38,7 +38,7 @@
     return visible(view?.name ?? withSlashes(movableTitleOf(row)));
   });
   const refusal = $derived(
-    key === '' ? t(kind === 'table' ? 'tableStays' : 'folderStays', { title: label }) : undefined,
+    key === '' ? t(kind === 'folder' ? 'folderStays' : 'tableStays', { title: label }) : undefined,
   );
   const testid = $derived(isFolder && key === '' ? 'bucket' : kind === 'favourite' ? kind : `tree-${kind}`);
 
@@ -87,7 +87,7 @@
   data-drop-folder={isFolder ? key : undefined}
   {onclick}
   onfocus={() => (tree.focusedId = id)}
-  ondragstart={(event) => isMovable && startDrag(event, [{ bucket, key, isFolder }], refusal)}
+  ondragstart={(event) => isMovable && startDrag(event, [{ bucket, key, isFolder: isFolder || key === '' }], refusal)}
   ondragover={expandSoon}
   ondragleave={cancelExpansion}
   ondrop={cancelExpansion}

@@ -37,7 +37,7 @@
     const { id, kind, bucket, key } = row;
     if (kind === 'view' || kind === 'more') return [];
     const item = isFolderRow(row) ? { bucket, key, isFolder: true } : linkedItem(tables, row);
-    const place = { contentType: contentTypes.get(id), open: () => open(row) };
+    const place = { contentType: contentTypes.get(id), isTable: tables.isTable(bucket), open: () => open(row) };
     return menuOfItems([item], place).filter((one) => app.allows(one));
   }
 

@@ -88,7 +88,7 @@ export class FolderTreeState {
   open(row: TreeRow): void {
     const { bucket, key, kind } = row;
     if (kind === 'more') this.#pages.set(folderId(row), this.#pagesOf(folderId(row)) * MORE_FACTOR);
-    else if (kind === 'favourite') this.#app.router.go({ screen: 'keys', bucket, key });
+    else if (kind === 'favourite' && key !== '') this.#app.router.go({ screen: 'keys', bucket, key });
     else this.#app.router.enter(placeOfRow(row));
   }
 

@@ -3,15 +3,6 @@ import type { t } from './messages.ts';
 
 export default {
   forms: {
-    note: 'Notiz',
-    noteDescription: 'Text mit Überschriften, Listen, Tabellen und Bildern',
-    checklist: 'Checkliste',
-    checklistDescription: 'Punkte zum Abhaken',
-    record: 'Eintrag',
-    recordDescription: 'Felder mit Namen',
-    json: 'JSON',
-    jsonDescription: 'Als Quelltext',
-
     itemAdded: 'Neuer Punkt',
     itemAddedAbove: 'Neuer Punkt darüber',
     itemsPasted: '{ $count } Punkte eingefügt',

@@ -1,15 +1,6 @@
 import { translator } from '../../../main/shared/i18n/translator.ts';
 
 export const t = translator('forms', {
-  note: 'Note',
-  noteDescription: 'Text with headings, lists, tables and pictures',
-  checklist: 'Checklist',
-  checklistDescription: 'Things to tick off',
-  record: 'Record',
-  recordDescription: 'Fields with names',
-  json: 'JSON',
-  jsonDescription: 'As source',
-
   itemAdded: 'New item',
   itemAddedAbove: 'New item above',
   itemsPasted: '{ $count } items pasted',

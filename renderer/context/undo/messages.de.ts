@@ -25,6 +25,7 @@ export default {
       [choice-rename] Umbenennen von Auswahlwerten
       [restore] Rückkehr zu einem früheren Zeitpunkt
       [backup-restore] Wiederherstellen einer Sicherung
+      [duplicate] Duplizieren
       [copy] Kopie in ein anderes Team
      *[export] Export
     }`,

@@ -23,6 +23,7 @@ export const t = translator('undo', {
     [choice-rename] Renaming of choices
     [restore] Return to an earlier time
     [backup-restore] Restore of a backup
+    [duplicate] Duplicate
     [copy] Copy to another team
    *[export] Export
   }`,

@@ -8,6 +8,7 @@ export function jobStartedBy(answer: Answer): { readonly id: string; readonly ne
     case 'runRestore':
     case 'runBackupRestore':
     case 'runTeamCopy':
+    case 'duplicateFolder':
       return { id: answer.result.id, needsStep: true };
     case 'openSheetImport':
       return { id: answer.result.id, needsStep: !answer.params.dryRun };

@@ -7,8 +7,9 @@
   interface Props {
     form: BucketSettingsForm;
     draft: BucketSettings;
+    part: 'editing' | 'replication';
   }
-  let { form, draft }: Props = $props();
+  let { form, draft, part }: Props = $props();
 
   type Quorum = BucketSettings['w'];
   const COPIES_OFFERED = 7;
@@ -49,97 +50,100 @@
 </script>
 
 <div class="fields">
-  <SettingRow label={t('copies')} short="n" error={form.problems.n}>
-    {#snippet control(ids)}
-      <select
-        {...ids}
-        bind:value={() => String(draft.n), (text) => form.change({ n: specOf<BucketSettings['n']>(text) })}
-        data-testid="setting-n"
-      >
-        {#each copies as count (count)}<option value={String(count)}>
-            {t('deviceCount', { count })}
-          </option>{/each}
-        <option value="all">{t('everyDevice')}</option>
-      </select>
-    {/snippet}
-  </SettingRow>
-  <SettingRow label={t('writeQuorum')} short="w" error={form.problems.w}>
-    {#snippet control(ids)}
-      <select
-        {...ids}
-        bind:value={() => String(draft.w), (text) => form.change({ w: specOf<BucketSettings['w']>(text) })}
-        data-testid="setting-w"
-      >
-        {#each writes as [value, words] (value)}<option {value}>{words}</option>{/each}
-      </select>
-    {/snippet}
-  </SettingRow>
-  <SettingRow label={t('readQuorum')} short="r" error={form.problems.r}>
-    {#snippet control(ids)}
-      <select
-        {...ids}
-        bind:value={() => String(draft.r), (text) => form.change({ r: specOf<BucketSettings['r']>(text) })}
-        data-testid="setting-r"
-      >
-        {#each reads as [value, words] (value)}<option {value}>{words}</option>{/each}
-      </select>
-    {/snippet}
-  </SettingRow>
-  <SettingRow label={t('whileOffline')} short="sloppy">
-    {#snippet control(ids)}
-      <select
-        {...ids}
-        bind:value={() => (draft.sloppy ? 'sloppy' : 'strict'), (text) => form.change({ sloppy: text === 'sloppy' })}
-        data-testid="setting-sloppy"
-      >
-        <option value="sloppy">{t('sloppy')}</option>
-        <option value="strict">{t('strict')}</option>
-      </select>
-    {/snippet}
-  </SettingRow>
-  <SettingRow label={t('concurrentEdits')} short="resolution">
-    {#snippet control(ids)}
-      <select
-        {...ids}
-        bind:value={
-          () => (draft.resolution === 'lww' ? 'lww' : draft.merging),
-          (choice) =>
-            form.change(choice === 'lww' ? { resolution: 'lww' } : { resolution: 'siblings', merging: choice })
-        }
-        data-testid="setting-resolution"
-      >
-        <option value="auto">{t('mergeAutomatically')}</option>
-        <option value="people">{t('mergeByHand')}</option>
-        <option value="lww">{t('lastWriteWins')}</option>
-      </select>
-    {/snippet}
-  </SettingRow>
-  <SettingRow label={t('historyVersions')} short="historyVersions" error={form.problems.historyVersions}>
-    {#snippet control(ids)}
-      <input
-        {...ids}
-        class="text-box"
-        type="number"
-        min="0"
-        max={HISTORY_VERSIONS_INPUT_MAX}
-        bind:value={() => draft.historyVersions, (count) => form.change({ historyVersions: count ?? NaN })}
-        data-testid="setting-history-versions"
-      />
-    {/snippet}
-  </SettingRow>
-  <SettingRow label={t('historyDays')} short="historyDays" error={form.problems.historyDays}>
-    {#snippet control(ids)}
-      <input
-        {...ids}
-        class="text-box"
-        type="number"
-        min="1"
-        max={HISTORY_DAYS_INPUT_MAX}
-        bind:value={() => draft.historyDays, (days) => form.change({ historyDays: days ?? NaN })}
-        data-testid="setting-history-days"
-      />
-    {/snippet}
-  </SettingRow>
+  {#if part === 'replication'}
+    <SettingRow label={t('copies')} short="n" error={form.problems.n}>
+      {#snippet control(ids)}
+        <select
+          {...ids}
+          bind:value={() => String(draft.n), (text) => form.change({ n: specOf<BucketSettings['n']>(text) })}
+          data-testid="setting-n"
+        >
+          {#each copies as count (count)}<option value={String(count)}>
+              {t('deviceCount', { count })}
+            </option>{/each}
+          <option value="all">{t('everyDevice')}</option>
+        </select>
+      {/snippet}
+    </SettingRow>
+    <SettingRow label={t('writeQuorum')} short="w" error={form.problems.w}>
+      {#snippet control(ids)}
+        <select
+          {...ids}
+          bind:value={() => String(draft.w), (text) => form.change({ w: specOf<BucketSettings['w']>(text) })}
+          data-testid="setting-w"
+        >
+          {#each writes as [value, words] (value)}<option {value}>{words}</option>{/each}
+        </select>
+      {/snippet}
+    </SettingRow>
+    <SettingRow label={t('readQuorum')} short="r" error={form.problems.r}>
+      {#snippet control(ids)}
+        <select
+          {...ids}
+          bind:value={() => String(draft.r), (text) => form.change({ r: specOf<BucketSettings['r']>(text) })}
+          data-testid="setting-r"
+        >
+          {#each reads as [value, words] (value)}<option {value}>{words}</option>{/each}
+        </select>
+      {/snippet}
+    </SettingRow>
+    <SettingRow label={t('whileOffline')} short="sloppy">
+      {#snippet control(ids)}
+        <select
+          {...ids}
+          bind:value={() => (draft.sloppy ? 'sloppy' : 'strict'), (text) => form.change({ sloppy: text === 'sloppy' })}
+          data-testid="setting-sloppy"
+        >
+          <option value="sloppy">{t('sloppy')}</option>
+          <option value="strict">{t('strict')}</option>
+        </select>
+      {/snippet}
+    </SettingRow>
+  {:else}
+    <SettingRow label={t('concurrentEdits')}>
+      {#snippet control(ids)}
+        <select
+          {...ids}
+          bind:value={
+            () => (draft.resolution === 'lww' ? 'lww' : draft.merging),
+            (choice) =>
+              form.change(choice === 'lww' ? { resolution: 'lww' } : { resolution: 'siblings', merging: choice })
+          }
+          data-testid="setting-resolution"
+        >
+          <option value="auto">{t('mergeAutomatically')}</option>
+          <option value="people">{t('mergeByHand')}</option>
+          <option value="lww">{t('lastWriteWins')}</option>
+        </select>
+      {/snippet}
+    </SettingRow>
+    <SettingRow label={t('historyVersions')} error={form.problems.historyVersions}>
+      {#snippet control(ids)}
+        <input
+          {...ids}
+          class="text-box"
+          type="number"
+          min="0"
+          max={HISTORY_VERSIONS_INPUT_MAX}
+          bind:value={() => draft.historyVersions, (count) => form.change({ historyVersions: count ?? NaN })}
+          data-testid="setting-history-versions"
+        />
+      {/snippet}
+    </SettingRow>
+    <SettingRow label={t('historyDays')} error={form.problems.historyDays}>
+      {#snippet control(ids)}
+        <input
+          {...ids}
+          class="text-box"
+          type="number"
+          min="1"
+          max={HISTORY_DAYS_INPUT_MAX}
+          bind:value={() => draft.historyDays, (days) => form.change({ historyDays: days ?? NaN })}
+          data-testid="setting-history-days"
+        />
+      {/snippet}
+    </SettingRow>
+  {/if}
 </div>
 
 <style>

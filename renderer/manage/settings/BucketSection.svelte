@@ -1,12 +1,12 @@
 <script lang="ts">
-  /** A folder's replication settings and their consequences. */
+  /** The settings of a table or folder, and their consequences. Copies and quorums are folded away. */
   import { Info, TriangleAlert } from '@lucide/svelte';
   import { onDestroy, untrack } from 'svelte';
   import Button from '../../ui/controls/Button.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { whomToAsk } from '../../status/access/access-text.ts';
   import { BucketSettingsForm } from './bucket-settings.svelte.ts';
-  import { explainSettings } from './bucket-text.ts';
+  import { explainSettings, type BucketSettings } from './bucket-text.ts';
   import { notify } from '../../ui/feedback/notices.ts';
   import BucketFields from './BucketFields.svelte';
   import FolderFiles from './FolderFiles.svelte';
@@ -49,13 +49,30 @@
   );
   const words = $derived(form.draft === null ? null : explainSettings(form.draft, Math.max(1, machines)));
   const names = $derived([...new Set([...(app.buckets ?? []), bucket])]);
+
+  let isUnfolded = $state(false);
+  $effect(() => {
+    if (app.overlays.showsQuorums) [isUnfolded, app.overlays.showsQuorums] = [true, false];
+  });
 </script>
+
+{#snippet group(part: 'editing' | 'replication', draft: BucketSettings, sentences: readonly string[])}
+  <div class={['group', { fixed: !app.isAdmin }]}>
+    {#if app.isAdmin}<BucketFields {form} {draft} {part} />{/if}
+    <div class="meaning" aria-live="polite" data-testid="settings-{part}">
+      <h3 class="inline-s"><Info size={15} aria-hidden="true" />{t('meaning')}</h3>
+      <ul class="stack-s">
+        {#each sentences as sentence, index (index)}<li>{sentence}</li>{/each}
+      </ul>
+    </div>
+  </div>
+{/snippet}
 
 <section aria-labelledby="settings-bucket" data-testid="settings-bucket">
   <header>
     <h2 id="settings-bucket">{t('folderSettings')}</h2>
     <label class="small-print inline-s">
-      {t('folder')}
+      {t('settingsFor')}
       <select
         bind:value={() => bucket, (name) => app.router.go({ screen: 'folder', bucket: name })}
         data-testid="settings-bucket-select"
@@ -74,19 +91,13 @@
       testid="settings-retry"
     />
   {:else}
-    <form
-      class={{ fixed: !app.isAdmin }}
-      onsubmit={preventDefault(() => form.save())}
-      aria-labelledby="settings-bucket"
-    >
-      {#if app.isAdmin}
-        <BucketFields {form} draft={form.draft} />
-      {/if}
-      <div class="meaning" aria-live="polite" data-testid="settings-meaning">
-        <h3 class="inline-s"><Info size={15} aria-hidden="true" />{t('meaning')}</h3>
-        <ul class="stack-s">
-          {#each words.meaning as sentence, index (index)}<li>{sentence}</li>{/each}
-        </ul>
+    <form onsubmit={preventDefault(() => form.save())} aria-labelledby="settings-bucket">
+      {@render group('editing', form.draft, words.editing)}
+      <details bind:open={isUnfolded}>
+        <summary data-testid="settings-quorums">{t('replication')}</summary>
+        {@render group('replication', form.draft, words.replication)}
+      </details>
+      <div aria-live="polite">
         {#each words.warnings as warning (warning)}
           <p class="warning" data-testid="settings-warning">
             <TriangleAlert size={15} aria-hidden="true" /><span>{warning}</span>
@@ -127,18 +138,38 @@
 <style>
   header {
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
     justify-content: space-between;
-    gap: var(--space-4);
+    gap: var(--space-2) var(--space-4);
     padding-bottom: var(--space-3);
   }
   select {
     max-width: 16rem;
     color: var(--text);
   }
-  form {
+  .group {
     display: grid;
     grid-template-columns: minmax(0, 1fr) minmax(16rem, 22rem);
+  }
+  details {
+    border-top: 1px solid var(--line);
+  }
+  summary {
+    padding: var(--space-3) var(--space-4);
+    font-weight: var(--weight-medium);
+    cursor: pointer;
+  }
+  summary:focus-visible {
+    box-shadow: none;
+    outline: 2px solid var(--accent);
+    outline-offset: -2px;
+  }
+  details[open] summary {
+    border-bottom: 1px solid var(--line);
+  }
+  form {
+    overflow: hidden;
     border: 1px solid var(--line);
     border-radius: var(--radius-l);
     background: var(--surface);
@@ -147,7 +178,6 @@
     padding: var(--space-4);
     border-left: 1px solid var(--line);
     background: var(--bg-sunken);
-    border-radius: 0 var(--radius-l) 0 0;
   }
   h3 {
     font-size: var(--size-s);
@@ -159,7 +189,7 @@
   .warning {
     display: flex;
     gap: var(--space-2);
-    margin-top: var(--space-2);
+    margin: 0 var(--space-4) var(--space-3);
     padding: var(--space-2) var(--space-3);
     border-radius: var(--radius-m);
     background: var(--warn-soft);
@@ -172,7 +202,6 @@
   }
   footer {
     flex-wrap: wrap;
-    grid-column: 1 / -1;
     justify-content: flex-end;
     padding: var(--space-3) var(--space-4);
     border-top: 1px solid var(--line);
@@ -181,17 +210,19 @@
     flex: 1;
   }
   @media (max-width: 64rem) {
-    form {
+    .group {
       grid-template-columns: minmax(0, 1fr);
     }
     .meaning {
       border-top: 1px solid var(--line);
       border-left: 0;
-      border-radius: 0;
     }
   }
 
   .fixed {
     display: block;
+  }
+  .fixed .meaning {
+    border: 0;
   }
 </style>

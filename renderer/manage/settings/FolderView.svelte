@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { visibleFolder } from '../../client/folder-names.ts';
   import MirrorSection from '../../exchange/mirror/MirrorSection.svelte';
   import ExpirySection from '../expiry/ExpirySection.svelte';
   import BucketSection from './BucketSection.svelte';
@@ -12,9 +13,9 @@
 </script>
 
 <SettingsPage
-  title={t('folders')}
+  title={t('settingsOf', { name: visibleFolder(bucket) })}
   testid="settings-folder"
-  parent={{ route: { screen: 'advanced' }, label: t('advanced') }}
+  parent={{ route: { screen: 'keys', bucket }, label: visibleFolder(bucket) }}
 >
   <BucketSection {bucket} />
   {#key bucket}<ExpirySection {bucket} />{/key}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A setting's label, followed in small print by its name in the command line and the HTTP API. */
+  /** A setting's label, and for an advanced one its name in the command line and the HTTP API. */
   import type { Snippet } from 'svelte';
 
   interface Ids {
@@ -9,7 +9,7 @@
   }
   interface Props {
     label: string;
-    short: string;
+    short?: string;
     error?: string | undefined;
     control: Snippet<[Ids]>;
   }
@@ -24,7 +24,10 @@
 </script>
 
 <div class="row">
-  <label for={id}>{label} <code class="fine-print">{short}</code></label>
+  <label for={id}>
+    {label}
+    {#if short !== undefined}<code class="fine-print">{short}</code>{/if}
+  </label>
   <div>
     {@render control(ids)}
     {#if error !== undefined}<p id="{id}-error" role="alert">{error}</p>{/if}
@@ -38,6 +41,13 @@
     gap: var(--space-3);
     align-items: center;
     min-height: 2.75rem;
+  }
+  @media (max-width: 30rem) {
+    .row {
+      grid-template-columns: minmax(0, 1fr);
+      gap: var(--space-1);
+      padding-bottom: var(--space-2);
+    }
   }
   label {
     font-weight: var(--weight-medium);

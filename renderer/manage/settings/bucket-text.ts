@@ -5,8 +5,10 @@ import { t } from './messages.ts';
 export type BucketSettings = Omit<BucketInfo, 'bucket'>;
 
 export interface SettingsText {
-  /** The consequences, a sentence each. */
-  readonly meaning: readonly string[];
+  /** The consequences for conflicts and history, a sentence each. */
+  readonly editing: readonly string[];
+  /** The consequences of copies and quorums, a sentence each. */
+  readonly replication: readonly string[];
   /** The risks, a sentence each. */
   readonly warnings: readonly string[];
 }
@@ -36,7 +38,7 @@ export function explainSettings(settings: BucketSettings, machines: number): Set
   const readQuorum = quorumSizeOf(r, copies);
   // A read with R above 1 waits for enough replies to overlap every write quorum.
   const readReplies = readQuorum === 1 ? 1 : Math.max(readQuorum, copies - writeQuorum + 1);
-  const meaning = [
+  const replication = [
     copiesText(n, machines, copies),
     w === 'any'
       ? t('savesAnywhere')
@@ -45,10 +47,9 @@ export function explainSettings(settings: BucketSettings, machines: number): Set
     t('openingWaits', { needed: readReplies, copies }) + toleranceText(readQuorum, copies, sloppy, 'open'),
     freshnessText(settings, writeQuorum + readReplies > copies),
     sloppy ? t('sloppyMeaning') : t('strictMeaning'),
-    concurrencyText(settings),
-    historyText(settings),
   ];
-  return { meaning, warnings: warningsOf(settings, copies, writeQuorum, readQuorum) };
+  const editing = [concurrencyText(settings), historyText(settings)];
+  return { editing, replication, warnings: warningsOf(settings, copies, writeQuorum, readQuorum) };
 }
 
 function concurrencyText({ resolution, merging }: BucketSettings): string {

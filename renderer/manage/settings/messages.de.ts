@@ -177,8 +177,9 @@ export default {
      *[nothing] Der Schlüssel ist nicht mehr verschlüsselt. Ringleaf startet ohne Nachfrage.
     }`,
 
-    folderSettings: 'Wie Einträge aufbewahrt werden',
-    folder: 'Ordner',
+    settingsOf: 'Einstellungen für { $name }',
+    settingsFor: 'Tabelle oder Ordner',
+    folderSettings: 'Konflikte und Verlauf',
     folderSettingsSaved: 'Einstellungen von { $folder } gespeichert. Sie gelten auf jedem Gerät.',
     folderSettingsLoading: 'Einstellungen werden abgefragt…',
     folderSettingsFailed: 'Die Einstellungen sind nicht bekannt',
@@ -187,14 +188,15 @@ export default {
     discardChanges: 'Änderungen verwerfen',
     saveForTeam: 'Für das Team speichern',
 
+    replication: 'Erweitert: Kopien und Quoren',
     copies: 'Kopien',
     deviceCount: `{ $count ->
       [one] Ein Gerät
      *[other] { $count } Geräte
     }`,
     everyDevice: 'Jedes Gerät',
-    writeQuorum: 'Speichern ist fertig mit',
-    readQuorum: 'Öffnen wartet auf',
+    writeQuorum: 'Schreibquorum',
+    readQuorum: 'Lesequorum',
     quorumAny: 'Irgendein Gerät, auch nur dieses',
     quorumOne: 'Eine Kopie',
     quorumMajority: 'Die Mehrheit der Kopien',

@@ -168,8 +168,9 @@ export const t = translator('settings', {
    *[nothing] The key is no longer encrypted. Ringleaf starts without asking.
   }`,
 
-  folderSettings: 'How records are kept',
-  folder: 'Folder',
+  settingsOf: 'Settings for { $name }',
+  settingsFor: 'Table or folder',
+  folderSettings: 'Conflicts and history',
   folderSettingsSaved: 'Settings of { $folder } saved. Every device follows them.',
   folderSettingsLoading: 'Asking for the settings…',
   folderSettingsFailed: 'The settings are not known',
@@ -178,14 +179,15 @@ export const t = translator('settings', {
   discardChanges: 'Discard changes',
   saveForTeam: 'Save for the team',
 
+  replication: 'Advanced: copies and quorums',
   copies: 'Copies',
   deviceCount: `{ $count ->
     [one] One device
    *[other] { $count } devices
   }`,
   everyDevice: 'Every device',
-  writeQuorum: 'A save is done with',
-  readQuorum: 'Opening waits for',
+  writeQuorum: 'Write quorum',
+  readQuorum: 'Read quorum',
   quorumAny: 'Any one device, even this one alone',
   quorumOne: 'One copy',
   quorumMajority: 'A majority of the copies',

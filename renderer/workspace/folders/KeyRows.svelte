@@ -132,9 +132,15 @@
     {/snippet}
   </EmptyState>
 {/if}
-{#if browser.search !== '' && browser.entries.length > 0 && (browser.isMoreFound || !browser.isSearched)}
+{#if browser.search !== '' && browser.isMoreFound}
+  <p class="partial in-notes">
+    <Button variant="ghost" busy={browser.finding} data-testid="keys-show-all" onclick={() => void browser.findMore()}>
+      {t(browser.hitsLimit === undefined ? 'showAllResults' : 'showMoreResults')}
+    </Button>
+  </p>
+{:else if browser.search !== '' && browser.entries.length > 0 && (browser.isSearchCut || !browser.isSearched)}
   <p class="partial in-notes" role="status" data-testid="keys-more-found">
-    {browser.isMoreFound ? t('moreFound') : t('searchIncomplete')}
+    {browser.isSearchCut ? t('moreFound') : t('searchIncomplete')}
   </p>
 {/if}
 {#if browser.embeddedPictureCount > 0}

@@ -1,7 +1,7 @@
 <script lang="ts">
   /**
-   * The blank page for a new note, checklist or record. Nothing is written before the title is confirmed. In a folder
-   * of records it defaults to a record with the same fields.
+   * The blank page for a new note, checklist or row. It asks only for the title, and writes nothing before that is
+   * confirmed. If no kind was chosen, a folder of rows gets a row with the same fields.
    */
   import { Braces, CornerDownLeft, FileText, ListChecks, Rows3 } from '@lucide/svelte';
   import { titleOf } from '../../../main/shared/links/targets.ts';
@@ -13,7 +13,7 @@
   import { freeKey } from '../../client/free-key.ts';
   import { findSameTitleKey, titledKey } from '../../client/typed-keys.ts';
   import { fieldsIn, isAmongRecords, recordTemplate } from '../../content/forms/record-template.ts';
-  import { kindOfName, templateOf, TEMPLATES } from '../../content/forms/templates.ts';
+  import { FIRST_TEXTS, kindOfName } from '../../content/forms/templates.ts';
   import { displayMessageOf } from '../../client/client.ts';
   import { isSameKey } from '../../../main/shared/same-key.ts';
   import { visible } from '../../../main/shared/visible.ts';
@@ -51,23 +51,18 @@
   /** The typed name in NFC, the form in which members store names. */
   const asked = $derived({ bucket: bucket.normalize('NFC'), key: overlays.newKeyPath + storedTitle(title) });
   const isTaken = $derived(taken !== null && isSameKey(taken.wanted, asked));
-  let chosen = $derived<KeyKind | null>(overlays.newKeyKind);
+  const chosen = $derived(overlays.newKeyKind);
   let neighbours = $state.raw(NO_NEIGHBOURS);
   const source = $derived(overlays.newKeyTemplate);
   const kind = $derived(kindOf(chosen, source));
 
-  /** Raw JSON is offered only if the title or the command that opened the page asks for it. */
-  const offered = $derived(
-    TEMPLATES.filter(
-      (template) => template.kind !== 'json' || [kind, kindOfName(title), overlays.newKeyKind].includes('json'),
-    ),
-  );
   const fields = $derived(kind === 'record' ? [...neighbours.labels, ...fieldsIn(neighbours.record)] : []);
 
   const icons = { note: FileText, checklist: ListChecks, record: Rows3, json: Braces } as const satisfies Record<
     KeyKind,
     unknown
   >;
+  const Icon = $derived(icons[kind]);
   const bucketFault = $derived(validateName('bucket', bucket));
   const titleFault = $derived(title === '' ? null : validateName('key', storedTitle(title)));
 
@@ -77,7 +72,9 @@
   });
 
   function kindOf(picked: KeyKind | null, template: typeof source): KeyKind {
-    return template === null ? (picked ?? (neighbours.areRecords ? 'record' : kindOfName(title))) : 'note';
+    if (template !== null) return 'note';
+    const wanted = picked ?? (neighbours.areRecords ? 'record' : 'note');
+    return wanted === 'note' ? kindOfName(title) : wanted;
   }
 
   async function loadNeighbours(of: string, prefix: string): Promise<void> {
@@ -157,7 +154,7 @@
     typedAhead.rename(name);
     overlays.close();
     overlays.beginKey(name, firstKind, text);
-    pushCreation(app, name, text ?? templateOf(firstKind).text);
+    pushCreation(app, name, text ?? FIRST_TEXTS[firstKind]);
     app.router.go({ screen: 'keys', ...name });
   }
 
@@ -289,23 +286,9 @@
       <div><Button data-testid="new-key-namesake" onclick={() => addNamesake(table)}>{t('addNamesake')}</Button></div>
     {/if}
   {/if}
-  <fieldset class="button-row">
-    <legend class="visually-hidden">{t('kindLegend')}</legend>
-    {#each offered as template (template.kind)}
-      {const Icon = $derived(icons[template.kind])}
-      <label title={template.description}>
-        <input
-          type="radio"
-          name="kind"
-          value={template.kind}
-          checked={kind === template.kind}
-          onchange={() => ([chosen, overlays.newKeyTemplate] = [template.kind, null])}
-          data-testid={`new-key-kind-${template.kind}`}
-        />
-        <Icon size={15} aria-hidden="true" />{template.kind === 'note' ? t('kindPage') : template.label}
-      </label>
-    {/each}
-  </fieldset>
+  <p class="small-print inline-s" data-testid="new-key-kind" data-kind={kind}>
+    <Icon size={15} aria-hidden="true" />{t('newKind', { kind })}
+  </p>
   {#if source !== null}<p class="small-print" data-testid="new-key-template">
       {t('template', { name: visible(titleOf(source.key)) })}
     </p>{/if}
@@ -362,37 +345,6 @@
   .error {
     color: var(--danger);
     font-size: var(--size-s);
-  }
-  fieldset label {
-    position: relative;
-    display: inline-flex;
-    align-items: center;
-    gap: var(--space-1);
-    min-height: var(--control-height);
-    padding: 0 var(--space-3);
-    border: 1px solid var(--line);
-    border-radius: var(--radius-round);
-    background: var(--surface);
-    color: var(--text-muted);
-    font-size: var(--size-s);
-    cursor: pointer;
-  }
-  fieldset label:has(:checked) {
-    border-color: var(--accent);
-    background: var(--accent-soft);
-    color: var(--text);
-  }
-  fieldset label:has(:focus-visible) {
-    box-shadow: var(--focus-ring);
-  }
-  fieldset input {
-    position: absolute;
-    inset: 0;
-    width: 100%;
-    height: 100%;
-    margin: 0;
-    opacity: 0;
-    cursor: inherit;
   }
   @media (max-width: 37.4375rem) and (min-height: 30rem) {
     .page {

@@ -95,7 +95,7 @@
 >
   <form class="stack" id="rename-folder" {onsubmit}>
     <Field
-      label={t('folder')}
+      label={t('name')}
       bind:value={typed}
       error={moves.error ?? rename.error ?? (tried ? nameError : null)}
       {oninput}

@@ -19,7 +19,7 @@ import { parentOf } from '../../../main/shared/links/resolve.ts';
 import { NO_RECENT_ROWS, sortByChange, withRecentPage, type ListOrder, type RecentRows } from './list-order.ts';
 import { NOTHING_LISTED, withPage, type LoadedPages } from './loaded-pages.ts';
 import { NotePictures } from './note-pictures.ts';
-import { searchRows } from '../../client/search-rows.ts';
+import { nextLimit, searchRows } from '../../client/search-rows.ts';
 
 /** Later pages are larger, because a user who scrolls this far tends to scroll much further. */
 const LATER_PAGE_ROWS = 1_000;
@@ -66,6 +66,10 @@ export class BucketBrowser {
   #found = $state.raw<readonly KeyRow[]>([]);
   /** False if the search index was incomplete. */
   isSearched = $state(true);
+  /** The search has skipped loose matches. */
+  isSearchCut = $state(false);
+  /** The search for which the user has asked for more results, and their number. */
+  #expanded = $state.raw<{ readonly search: string; readonly limit: number }>();
   /** The search had more results than are listed. */
   isMoreFound = $state(false);
   /** A full-text search is running, so an empty list is not final. */
@@ -180,16 +184,28 @@ export class BucketBrowser {
     const { bucket, folder, search } = this;
     if (search === '') return;
     this.finding = true;
-    const { rows, hasMore, complete } = await searchRows(this.#app.client, { bucket, folder, query: search });
+    const query = { bucket, folder, query: search, limit: this.hitsLimit };
+    const { rows, hasMore, isCut, complete } = await searchRows(this.#app.client, query);
     this.finding = false;
     if (folder !== this.folder || search !== this.search) return;
     this.#found = rows;
     this.isSearched = complete;
     this.isMoreFound = hasMore;
+    this.isSearchCut = isCut;
     this.#show();
     clearTimeout(this.#wordsTimer);
     if (!complete && !this.#isClosed) this.#wordsTimer = setTimeout(() => void this.#findWords(), SEARCH_RETRY_MS);
   });
+
+  /** `undefined` until the user asks for more results of the current search. */
+  get hitsLimit(): number | undefined {
+    return this.#expanded?.search === this.search ? this.#expanded.limit : undefined;
+  }
+
+  findMore(): Promise<void> {
+    this.#expanded = { search: this.search, limit: nextLimit(this.hitsLimit) };
+    return this.#findWords();
+  }
 
   get next(): string | undefined {
     return this.#read.next;

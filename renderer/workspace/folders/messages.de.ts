@@ -4,13 +4,13 @@ import type { t } from './messages.ts';
 export default {
   folders: {
     kindNote: 'Notiz',
-    kindPage: 'Seite',
     kindChecklist: 'Checkliste',
     kindRecord: 'Eintrag',
     kindPicture: 'Bild',
     kindFile: 'Datei',
     kindFolder: 'Ordner',
     folder: 'Ordner',
+    name: 'Name',
     title: 'Titel',
     cancel: 'Abbrechen',
     tryAgain: 'Erneut versuchen',
@@ -46,7 +46,9 @@ export default {
     notFoundYetText:
       'Kein Titel beginnt mit „{ $query }“. Noch sind nicht alle Texte durchsuchbar: Versuchen Sie es in einer Minute erneut.',
     clearSearch: 'Alle Notizen anzeigen',
-    moreFound: 'Es gibt mehr Treffer als angezeigt: Ein weiteres Wort grenzt die Suche ein.',
+    showAllResults: 'Alle Ergebnisse anzeigen',
+    showMoreResults: 'Weitere Ergebnisse anzeigen',
+    moreFound: 'Es gibt möglicherweise weitere Ergebnisse. Geben Sie ein längeres Wort ein.',
     searchIncomplete: 'Noch sind nicht alle Texte durchsuchbar: In einer Minute kann es mehr Treffer geben.',
     picturesInNotes: `{ $count ->
       [one] Ein Bild steht in Notizen
@@ -69,9 +71,22 @@ export default {
     commandCopies: 'Wo die Kopien der gewählten Notiz liegen',
     commandMove: 'Auswahl umbenennen oder verschieben',
     commandDelete: 'Auswahl löschen',
-    commandRenameFolder: 'Diesen Ordner umbenennen',
-    commandDeleteFolder: 'Diesen Ordner löschen',
-    folderMenu: 'Mehr zu diesem Ordner',
+    commandRenameFolder: `{ $kind ->
+      [table] Diese Tabelle umbenennen
+     *[folder] Diesen Ordner umbenennen
+    }`,
+    commandDeleteFolder: `{ $kind ->
+      [table] Diese Tabelle löschen
+     *[folder] Diesen Ordner löschen
+    }`,
+    commandDuplicateTable: 'Diese Tabelle duplizieren',
+    commandStarTable: 'Diese Tabelle zu Favoriten hinzufügen',
+    commandUnstarTable: 'Diese Tabelle aus Favoriten entfernen',
+    commandCopyTableLink: 'Link zu dieser Tabelle kopieren',
+    folderMenu: `{ $kind ->
+      [table] Tabellenaktionen
+     *[folder] Ordneraktionen
+    }`,
     mirrorFolder: 'Mit einem Ordner auf diesem Computer abgleichen…',
     removeFolder: 'Diesen Ordner entfernen',
     folderRemoved: '{ $folder } wurde entfernt.',
@@ -81,8 +96,13 @@ export default {
     template: 'Vorlage: { $name }',
     templateGone: 'Diese Vorlage gibt es nicht mehr.',
     templateFailed: 'Die Vorlage konnte nicht gelesen werden. { $reason }',
-    kindLegend: 'Was soll es werden?',
-    inheritedFields: 'Mit den Feldern dieses Ordners: { $fields }',
+    newKind: `{ $kind ->
+      [checklist] Neue Checkliste
+      [record] Neue Zeile
+      [json] Neue JSON-Datei
+     *[note] Neue Notiz
+    }`,
+    inheritedFields: 'Spalten: { $fields }',
     titleTaken: '„{ $title }“ gibt es hier schon. <link>Öffnen Sie es</link> oder wählen Sie einen anderen Titel.',
     addNamesake: 'Weitere Zeile mit diesem Namen anlegen',
     titleChanged: '„{ $wanted }“ gibt es schon, daher heißt dieser Eintrag „{ $title }“.',

@@ -2,13 +2,13 @@ import { translator } from '../../../main/shared/i18n/translator.ts';
 
 export const t = translator('folders', {
   kindNote: 'Note',
-  kindPage: 'Page',
   kindChecklist: 'Checklist',
   kindRecord: 'Record',
   kindPicture: 'Picture',
   kindFile: 'File',
   kindFolder: 'Folder',
   folder: 'Folder',
+  name: 'Name',
   title: 'Title',
   cancel: 'Cancel',
   tryAgain: 'Try again',
@@ -42,7 +42,9 @@ export const t = translator('folders', {
   notFoundYet: 'Nothing found yet',
   notFoundYetText: 'No title begins with “{ $query }”. Not all texts can be searched yet: try again in a minute.',
   clearSearch: 'Show all notes',
-  moreFound: 'More notes have these words than are listed: one more word finds them.',
+  showAllResults: 'Show all results',
+  showMoreResults: 'Show more results',
+  moreFound: 'There may be more results. Type a longer word to find them.',
   searchIncomplete: 'Not all texts can be searched yet: there may be more in a minute.',
   picturesInNotes: `{ $count ->
     [one] One picture is in notes
@@ -65,9 +67,22 @@ export const t = translator('folders', {
   commandCopies: 'Where the copies of the chosen note are',
   commandMove: 'Rename or move what is chosen',
   commandDelete: 'Delete what is chosen',
-  commandRenameFolder: 'Rename this folder',
-  commandDeleteFolder: 'Delete this folder',
-  folderMenu: 'More of this folder',
+  commandRenameFolder: `{ $kind ->
+    [table] Rename this table
+   *[folder] Rename this folder
+  }`,
+  commandDeleteFolder: `{ $kind ->
+    [table] Delete this table
+   *[folder] Delete this folder
+  }`,
+  commandDuplicateTable: 'Duplicate this table',
+  commandStarTable: 'Add this table to favourites',
+  commandUnstarTable: 'Remove this table from favourites',
+  commandCopyTableLink: 'Copy link to this table',
+  folderMenu: `{ $kind ->
+    [table] Table actions
+   *[folder] Folder actions
+  }`,
   mirrorFolder: 'Keep in step with a folder on this computer…',
   removeFolder: 'Remove this folder',
   folderRemoved: '{ $folder } is gone.',
@@ -77,8 +92,13 @@ export const t = translator('folders', {
   template: 'Template: { $name }',
   templateGone: 'This template no longer exists.',
   templateFailed: 'The template could not be read. { $reason }',
-  kindLegend: 'What is it?',
-  inheritedFields: 'With the fields of this folder: { $fields }',
+  newKind: `{ $kind ->
+    [checklist] New checklist
+    [record] New row
+    [json] New JSON file
+   *[note] New note
+  }`,
+  inheritedFields: 'Columns: { $fields }',
   titleTaken: 'There is a “{ $title }” here already. <link>Open it</link>, or give this one another title.',
   addNamesake: 'Add another row with this name',
   titleChanged: 'There is a “{ $wanted }” already, so this one is “{ $title }”.',

@@ -9,6 +9,9 @@ export interface Typed extends KeyName {
   readonly contentType: string;
 }
 
+/** The most keys that one `summaries` call accepts. */
+export const KEYS_PER_CALL = 64;
+
 /** Returns the kinds in the order of `pages`. */
 export async function fetchRecordKinds(
   client: Pick<Api, 'summaries'>,
@@ -19,8 +22,14 @@ export async function fetchRecordKinds(
   const lists = await Promise.all(
     buckets.map(async (bucket) => {
       const keys = unsure.filter((page) => page.bucket === bucket).map(({ key }) => key);
-      const { summaries } = await client.summaries({ bucket, keys }).catch(() => ({ summaries: [] }));
-      return summaries.filter(({ isChecklist }) => isChecklist === true).map(({ key }) => keyId({ bucket, key }));
+      const ids: string[] = [];
+      for (let start = 0; start < keys.length; start += KEYS_PER_CALL) {
+        const { summaries } = await client
+          .summaries({ bucket, keys: keys.slice(start, start + KEYS_PER_CALL) })
+          .catch(() => ({ summaries: [] }));
+        for (const { key, isChecklist } of summaries) if (isChecklist === true) ids.push(keyId({ bucket, key }));
+      }
+      return ids;
     }),
   );
   const checklists = new Set(lists.flat());

@@ -1,4 +1,4 @@
-/** The notes that the user marked as favourites on this device. */
+/** The notes, rows and tables that the user marked as favourites on this device. A table has the empty key. */
 import { createContext } from 'svelte';
 import type { Api, ApiEvent, KeyName } from '../../../main/contract/index.ts';
 import { readKey } from '../../../main/shared/reads.ts';
@@ -13,15 +13,19 @@ type FavouritesStorage = Pick<Storage, 'getItem' | 'setItem'>;
 export class Favourites {
   readonly #api: FavouritesApi;
   readonly #storage: FavouritesStorage;
+  readonly #isListed: (bucket: string) => boolean;
   #team = '';
   #stored = $state.raw<readonly KeyName[]>([]);
   /** Deleted favourites stay stored, so that they reappear when they are restored. */
   #deleted = $state.raw<readonly KeyName[]>([]);
 
-  readonly all = $derived(this.#stored.filter((name) => !includes(this.#deleted, name)));
+  readonly all = $derived(
+    this.#stored.filter((name) => (name.key === '' ? this.#isListed(name.bucket) : !includes(this.#deleted, name))),
+  );
 
-  constructor(api: FavouritesApi, storage: FavouritesStorage) {
-    [this.#api, this.#storage] = [api, storage];
+  /** @param isListed Whether the sidebar lists a table. It reads reactive state. */
+  constructor(api: FavouritesApi, storage: FavouritesStorage, isListed: (bucket: string) => boolean) {
+    [this.#api, this.#storage, this.#isListed] = [api, storage, isListed];
   }
 
   /** Loads a team's favourites and checks whether they were moved or deleted. */
@@ -50,7 +54,7 @@ export class Favourites {
 
   readonly #check = oneAtATime(async () => {
     // A favourite that cannot be read stays as it is.
-    for (const name of this.#stored) await this.#checkOne(name).catch(() => undefined);
+    for (const name of this.#stored) if (name.key !== '') await this.#checkOne(name).catch(() => undefined);
   });
 
   async #checkOne(name: KeyName): Promise<void> {

@@ -1,22 +1,32 @@
 /** The actions for a top-level folder or a table, shared by the header's menu and the tree. */
 import {
+  Copy,
   FileInput,
   FileOutput,
   FolderOutput,
   FolderX,
   History,
+  Link,
   PencilLine,
   Pin,
+  Printer,
   SlidersHorizontal,
+  Star,
   Trash2,
 } from '@lucide/svelte';
+import type { KeyName } from '../../../main/contract/index.ts';
+import { displayMessageOf } from '../../client/client.ts';
+import { folderName } from '../../client/folder-names.ts';
+import { viewLink } from '../../content/notes/view-links.ts';
 import type { App } from '../../context/app.svelte.ts';
 import type { Movable } from '../../context/movable.ts';
 import { localParts } from '../../status/local/lazy.svelte.ts';
+import { copyAndNotify, notify } from '../../ui/feedback/notices.ts';
+import type { Favourites } from './favourites.svelte.ts';
 import { present, type MenuItem } from './menu-item.ts';
 import { t } from './messages.ts';
 
-export function folderActions(app: App, bucket: string): readonly MenuItem[] {
+export function folderActions(app: App, favourites: Favourites, bucket: string, isTable: boolean): readonly MenuItem[] {
   if (app.isPhone) return [];
   const { moves, overlays, router } = app;
   const folder = { bucket, key: '', isFolder: true };
@@ -28,6 +38,7 @@ export function folderActions(app: App, bucket: string): readonly MenuItem[] {
       label: t('renameFolder'),
       run: () => moves.openDialog(folder),
     },
+    ...(isTable ? tableActions(app, favourites, bucket) : []),
     // Another team is the only destination of a top-level folder.
     app.copyTargets.length > 0 && {
       id: 'to-team',
@@ -37,6 +48,7 @@ export function folderActions(app: App, bucket: string): readonly MenuItem[] {
     },
     { ...importAction(app, bucket, ''), startsGroup: true },
     { id: 'open-export', icon: FileOutput, label: t('export'), run: () => exportFolder(app, bucket) },
+    isTable && { id: 'print-table', icon: Printer, label: t('print'), run: () => printTable(app, bucket) },
     {
       id: 'open-back',
       needs: 'editor',
@@ -50,18 +62,45 @@ export function folderActions(app: App, bucket: string): readonly MenuItem[] {
     {
       id: 'bucket-settings',
       icon: SlidersHorizontal,
-      label: t('folderSettings'),
+      label: t(isTable ? 'tableSettings' : 'folderSettings'),
       run: () => router.go({ screen: 'folder', bucket }),
     },
     {
       id: 'delete-folder',
       needs: 'editor',
-      icon: FolderX,
-      label: t('deleteFolder'),
+      icon: isTable ? Trash2 : FolderX,
+      label: t(isTable ? 'deleteTable' : 'deleteFolder'),
       startsGroup: true,
       run: () => moves.askFor('deletion', [folder]),
     },
   ]);
+}
+
+function tableActions(app: App, favourites: Favourites, bucket: string): readonly MenuItem[] {
+  return [
+    {
+      id: 'duplicate-table',
+      needs: 'editor',
+      icon: Copy,
+      label: t('menuDuplicate'),
+      run: () =>
+        void app.undo
+          .expect(import('./duplicate-table.ts').then(({ duplicateTable }) => duplicateTable(app, bucket)))
+          .catch((error: unknown) => notify('error', displayMessageOf(error))),
+    },
+    { ...favouriteAction(favourites, [{ bucket, key: '' }]), id: 'favourite-table' },
+    { id: 'copy-table-link', icon: Link, label: t('menuCopyLink'), run: () => copyTableLink(bucket) },
+  ];
+}
+
+export function favouriteAction(favourites: Favourites, names: readonly KeyName[]): MenuItem {
+  const areFavourites = names.every((name) => favourites.has(name));
+  return {
+    id: 'favourite',
+    icon: Star,
+    label: t(areFavourites ? 'menuRemoveFavourite' : 'menuAddFavourite'),
+    run: () => favourites.set(names, !areFavourites),
+  };
 }
 
 export function importAction({ overlays }: App, bucket: string, folder: string): MenuItem {
@@ -77,6 +116,20 @@ export function importAction({ overlays }: App, bucket: string, folder: string):
 export function keepAction(app: App, items: readonly Movable[]): MenuItem | undefined {
   const action = localParts()?.localFilesOf(app).actionFor(items);
   return action && { ...action, icon: Pin };
+}
+
+/** Without its leading `!`, an embedded view is a link. */
+function copyTableLink(bucket: string): void {
+  const link = viewLink({ bucket, view: '', label: folderName(bucket) }).slice(1);
+  void copyAndNotify(link, t('linkCopied'), t('linkNotCopied'));
+}
+
+/** Opens the table first, and closes its open row, which would be printed instead. */
+function printTable({ router, overlays }: App, bucket: string): void {
+  const { route } = router;
+  if (route.screen !== 'keys' || route.bucket !== bucket || route.key !== undefined)
+    router.go({ screen: 'keys', bucket });
+  overlays.tableToPrint = bucket;
 }
 
 /** The dialog exports the open folder. */

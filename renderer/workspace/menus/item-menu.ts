@@ -1,5 +1,5 @@
 /** The menu of notes, rows, files and folders. Every place that shows one of them builds its menu here. */
-import { ArrowRight, Copy, FileUp, FolderOutput, Link, PencilLine, Plus, QrCode, Star, Trash2 } from '@lucide/svelte';
+import { ArrowRight, Copy, FileUp, FolderOutput, Link, PencilLine, Plus, QrCode, Trash2 } from '@lucide/svelte';
 import type { KeyName } from '../../../main/contract/index.ts';
 import { isFile, languageOf } from '../../../main/shared/content-type.ts';
 import { linkTo } from '../../../main/shared/links/targets.ts';
@@ -11,13 +11,15 @@ import type { Movable } from '../../context/movable.ts';
 import { copyAndNotify, notify } from '../../ui/feedback/notices.ts';
 import { duplicateNotes } from './duplicate.ts';
 import { getFavourites } from './favourites.svelte.ts';
-import { folderActions, importAction, keepAction } from './folder-actions.ts';
+import { favouriteAction, folderActions, importAction, keepAction } from './folder-actions.ts';
 import { present, type MenuItem, type OptionalItems } from './menu-item.ts';
 import { t } from './messages.ts';
 
 interface MenuPlace {
   /** The content type of a single record. */
   readonly contentType?: string | undefined;
+  /** The top-level folder is shown as a table. */
+  readonly isTable?: boolean;
   /** Absent if the item is open already. */
   readonly open?: () => void;
   /** These replace the defaults in a place that has a selection to update. */
@@ -40,7 +42,6 @@ export function itemMenu(): (items: readonly Movable[], place?: MenuPlace) => re
 
   function ofRecords(items: readonly Movable[], place: MenuPlace): OptionalItems {
     const names = items.map(({ bucket, key }) => ({ bucket, key }));
-    const areFavourites = names.every((name) => favourites.has(name));
     return [
       {
         id: 'duplicate',
@@ -49,12 +50,7 @@ export function itemMenu(): (items: readonly Movable[], place?: MenuPlace) => re
         label: t('menuDuplicate'),
         run: place.duplicate ?? (() => void duplicateNotes(app, names)),
       },
-      {
-        id: 'favourite',
-        icon: Star,
-        label: t(areFavourites ? 'menuRemoveFavourite' : 'menuAddFavourite'),
-        run: () => favourites.set(names, !areFavourites),
-      },
+      favouriteAction(favourites, names),
     ];
   }
 
@@ -79,10 +75,12 @@ export function itemMenu(): (items: readonly Movable[], place?: MenuPlace) => re
     ];
   }
 
-  function ofFolder({ bucket, key }: KeyName): OptionalItems {
+  function ofFolder({ bucket, key }: KeyName, isTable = false): OptionalItems {
     return [
       { id: 'new', needs: 'editor', icon: Plus, label: t('new'), run: () => overlays.showNew(bucket, key) },
-      ...(key === '' ? folderActions(app, bucket) : [!app.isPhone && importAction(app, bucket, key)]),
+      ...(key === ''
+        ? folderActions(app, favourites, bucket, isTable)
+        : [!app.isPhone && importAction(app, bucket, key)]),
     ];
   }
 
@@ -90,7 +88,7 @@ export function itemMenu(): (items: readonly Movable[], place?: MenuPlace) => re
     const count = items.length;
     const only = count === 1 ? items[0] : undefined;
     if (count === 0) return [];
-    if (only?.key === '') return present(ofFolder(only));
+    if (only?.key === '') return present(ofFolder(only, place.isTable));
     return present([
       only && place.open && { id: 'open', icon: ArrowRight, label: t('menuOpen'), run: place.open },
       ...(only?.isFolder === true ? ofFolder(only) : []),

@@ -17,12 +17,19 @@ export default {
       [one] Die Kopie heißt „{ $title }“.
      *[other] { $count } Kopien wurden angelegt.
     }`,
+    rowsNotCopied: `{ $count ->
+      [one] 1 Zeile wurde nicht kopiert.
+     *[other] { $count } Zeilen wurden nicht kopiert.
+    }`,
     renameFolder: 'Umbenennen…',
     importFile: 'Importieren…',
     export: 'Exportieren…',
     restoreFolder: 'Auf einen Zeitpunkt zurücksetzen…',
+    print: 'Drucken…',
     trash: 'Papierkorb',
+    tableSettings: 'Tabelleneinstellungen',
     folderSettings: 'Ordnereinstellungen',
+    deleteTable: 'Tabelle löschen…',
     deleteFolder: 'Ordner löschen…',
     printLabel: 'Dieses Etikett drucken',
     dropIntoItself: 'Ein Ordner kann nicht in sich selbst verschoben werden.',

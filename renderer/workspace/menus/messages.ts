@@ -15,12 +15,19 @@ export const t = translator('menus', {
     [one] The copy is called “{ $title }”.
    *[other] { $count } copies are made.
   }`,
+  rowsNotCopied: `{ $count ->
+    [one] 1 row was not copied.
+   *[other] { $count } rows were not copied.
+  }`,
   renameFolder: 'Rename…',
   importFile: 'Import…',
   export: 'Export…',
   restoreFolder: 'Go back to a time…',
+  print: 'Print…',
   trash: 'Trash',
+  tableSettings: 'Table settings',
   folderSettings: 'Folder settings',
+  deleteTable: 'Delete table…',
   deleteFolder: 'Delete folder…',
   printLabel: 'Print this label',
   dropIntoItself: 'A folder cannot be moved into itself.',

@@ -20,6 +20,7 @@
   import { visible } from '../../../main/shared/visible.ts';
   import { liveQuery } from '../../client/live-query.svelte.ts';
   import { getUploads } from '../../content/files/uploads.svelte.ts';
+  import { isAmongRecords } from '../../content/forms/record-template.ts';
   import { findTemplates } from '../../content/templates/find-templates.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { readViewSettings } from '../table/view-settings.ts';
@@ -50,6 +51,7 @@
     bookings: CalendarRange,
     contacts: Contact,
   };
+  const NEIGHBOURS = 20;
   const STEPS: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 };
 
   let list = $state<HTMLElement>();
@@ -63,9 +65,16 @@
       ? schema.value?.columns.some(({ deleted, role }) => deleted !== true && role !== 'body') === true
       : view === 'table',
   );
+  /** A list of rows has no columns, but takes further rows. */
+  const neighbours = liveQuery(app, async () =>
+    bucket === '' ? undefined : app.client.rows({ bucket, limit: NEIGHBOURS, ...(path !== '' && { prefix: path }) }),
+  );
+  const takesRows = $derived(
+    isTable || (neighbours.value ? isAmongRecords(neighbours.value.rows, neighbours.value.others) : false),
+  );
   const templates = untrack(() => findTemplates(app.client, app.buckets ?? [], bucket));
 
-  /** A table would not show the page, so the page asks for its folder. */
+  /** A table would not show the note, so the blank page asks for its folder. */
   function beginPage(kind: 'note' | 'checklist', template: KeyName | null = null): void {
     if (isTable) overlays.showNewKey('', kind);
     else overlays.showNewKey(bucket, kind, path);
@@ -110,7 +119,7 @@
       {@render choice('files', addFiles)}
     {/if}
   </div>
-  {#if isTable}{@render choice('record', () => overlays.showNewKey(bucket, 'record'))}{/if}
+  {#if takesRows}{@render choice('record', () => overlays.showNewKey(bucket, 'record', isTable ? '' : path))}{/if}
   {#if !app.isPhone}
     <h3>{t('readyTables')}</h3>
     {#each READY_TABLES as id (id)}{@render choice(id, () => onName(id), t(`${id}Detail`))}{/each}

@@ -3,9 +3,9 @@ import type { t } from './messages.ts';
 
 export default {
   new: {
-    note: 'Seite',
+    note: 'Notiz',
     checklist: 'Checkliste',
-    record: 'Zeile in dieser Tabelle',
+    record: 'Zeile',
     table: 'Tabelle',
     folder: 'Ordner',
     files: 'Dateien hinzufügen…',
@@ -47,7 +47,7 @@ export default {
     inside: 'In { $name }',
     folderHint: 'Alle im Team sehen ihn',
     folderHintAlone: 'Nur Sie sehen ihn, solange Sie niemanden einladen',
-    subfolderHint: 'Ein Unterordner entsteht mit seiner ersten Seite, die Sie gleich benennen',
+    subfolderHint: 'Ein Unterordner entsteht mit seiner ersten Notiz, die Sie gleich benennen',
     suppliersFrom: 'Mit den Lieferanten verknüpfen aus',
     newSuppliers: 'Neue Tabelle „{ $name }“',
     back: 'Zurück',

@@ -1,9 +1,9 @@
 import { translator } from '../../../main/shared/i18n/translator.ts';
 
 export const t = translator('new', {
-  note: 'Page',
+  note: 'Note',
   checklist: 'Checklist',
-  record: 'Row in this table',
+  record: 'Row',
   table: 'Table',
   folder: 'Folder',
   files: 'Add files…',
@@ -44,7 +44,7 @@ export const t = translator('new', {
   inside: 'Inside { $name }',
   folderHint: 'Everybody in the team sees it',
   folderHintAlone: 'Only you see it, unless you invite somebody',
-  subfolderHint: 'A subfolder appears with its first page, which you name next',
+  subfolderHint: 'A subfolder appears with its first note, which you name next',
   suppliersFrom: 'Link to the suppliers in',
   newSuppliers: 'A new table “{ $name }”',
   back: 'Back',

@@ -8,12 +8,16 @@ export const READY_TABLES = ['stock', 'tasks', 'service', 'bookings', 'contacts'
 export const NAMED_CHOICES = ['table', 'folder', ...READY_TABLES] as const;
 export type TableChoice = Exclude<(typeof NAMED_CHOICES)[number], 'folder'>;
 
-export function newCommands(overlays: Pick<Overlays, 'showNew'>, bucket: string): readonly Action[] {
+export function newCommands(
+  overlays: Pick<Overlays, 'showNew'>,
+  bucket: string,
+): readonly (Action & { readonly isFolded: boolean })[] {
   return ['', ...NAMED_CHOICES].map((choice) => ({
     id: choice === '' ? 'new' : `new-${choice}`,
     needs: 'editor',
     label: t('commandNew', { choice }),
     detail: t('newPage'),
+    isFolded: READY_TABLES.some((one) => one === choice),
     run: () => overlays.showNew(bucket, '', choice),
   }));
 }

@@ -50,7 +50,7 @@
     </Button>
   {/if}
   {#if !(app.isPhone && app.isReader)}
-    <BucketMenu bucket={table.bucket} />
+    <BucketMenu bucket={table.bucket} isTable />
   {/if}
 </header>
 

@@ -347,6 +347,9 @@ test('responses fit the document: search, links and moves', TIMEOUT, async () =>
   for (const name of ['tags', 'tags/harvest', 'titles?limit=1']) await send(`GET /v1/${name}`);
   for (const key of ['Index.md', 'Plan.md']) await send(`GET ${NOTES}/keys/${key}/links`);
 
+  await send(`POST ${NOTES}/duplicate?title=notes`, { status: 409 });
+  await send('PUT /v1/buckets/blank/columns', { body: { columns: [{ field: 'n', kind: 'number' }] } });
+  await send('POST /v1/buckets/blank/duplicate');
   const copy = await json(`POST ${NOTES}/keys/Index.md/duplicate`);
   await send('POST /v1/move', { body: { from: copy, to: place('Plan.md') }, status: 409 });
   const { job } = await json('POST /v1/move', { body: { from: place('Plan.md'), to: place('Goal.md') } });

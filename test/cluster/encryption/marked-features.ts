@@ -103,6 +103,7 @@ export const FEATURES: Readonly<Record<string, (use: Use) => Promise<void>>> = {
     const to = { bucket: use.word, key: `${use.word}/moved.md` };
     await use.call('move', { from, to });
     await use.call('keepTitle', to);
+    await reaches(use, await use.call('duplicateFolder', { bucket: use.word }), 'done');
     await reaches(use, await use.call('startMove', { items: [{ from: to, to: from }] }), 'done');
   },
 

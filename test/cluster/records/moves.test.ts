@@ -138,6 +138,8 @@ test('a restore keeps the new titles and uses the history from before the move',
 test('a folder is deleted with one undo, and a note is duplicated', TIMEOUT, async () => {
   await write('junk/a.md', 'a');
   assert.equal(cli('duplicate', 'notes', 'junk/a.md').stdout, 'junk/a 2.md\n');
+  assert.match(cli('duplicate-folder', 'notes', 'spare').stdout, /^done (\d+) of \1; bucket spare; job \w+\n$/);
+  assert.equal(cli('del-all', 'spare', '').status, 0);
   const { id, done } = JSON.parse(cli('del-all', 'notes', 'junk/', '--json').stdout) as Job;
   assert.deepEqual([done, await keysIn('junk')], [2, []]);
   assert.equal(cli('jobs', 'undo', id).status, 0);

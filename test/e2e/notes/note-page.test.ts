@@ -107,7 +107,8 @@ test('a note starts from a template, whose picture lists it', TIMEOUT, async () 
   await page.getByTestId('new-key').click();
   await page.getByTestId('new-choice-template').click();
   await page.getByTestId('new-key-template').waitFor();
-  await page.getByTestId('new-key-kind-checklist').check();
+  await page.getByTestId('nav-new').click();
+  await page.getByTestId('new-choice-checklist').click();
   await page.getByTestId('new-key-template').waitFor({ state: 'detached' });
   await page.keyboard.press('Control+k');
   await page.getByTestId('palette-item').filter({ hasText: 'from template: Visit' }).click();

@@ -209,8 +209,9 @@ test('a new page among records starts with their fields', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/bench');
   const { page } = opened;
   await page.getByText('Saw', { exact: true }).waitFor();
-  await runCommand(page, 'New note');
-  await page.locator('[data-testid=new-key-kind-record]:checked').waitFor();
+  await page.getByTestId('nav-new').click();
+  await page.getByTestId('new-choice-record').click();
+  await page.locator('[data-testid=new-key-kind][data-kind=record]').waitFor();
   await page.locator('[data-testid=new-key-name]:focus').waitFor();
   await page.keyboard.type('Spanner');
   await page.keyboard.press('Enter');

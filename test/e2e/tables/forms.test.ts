@@ -38,11 +38,11 @@ async function openKey(key: string, opened?: OpenWindow): Promise<OpenWindow> {
 
 async function begin(page: Page, key: string, kind: string): Promise<void> {
   await page.getByTestId('nav-new').click();
-  await page.getByTestId('new-choice-note').click();
+  await page.getByTestId(kind === 'checklist' ? 'new-choice-checklist' : 'new-choice-note').click();
   await page.getByTestId('new-key-name').waitFor();
   if (await page.getByTestId('new-key-bucket').isVisible()) await page.getByTestId('new-key-bucket').fill('desk');
   await page.getByTestId('new-key-name').fill(key);
-  await page.getByTestId(`new-key-kind-${kind}`).check();
+  await page.locator(`[data-testid=new-key-kind][data-kind=${kind}]`).waitFor();
   await page.getByTestId('new-key-submit').click();
 }
 
@@ -79,8 +79,8 @@ async function paste(page: Page, text: string): Promise<void> {
 test('a checklist can be created, edited and saved by keyboard', TIMEOUT, async () => {
   const opened = await stage.open();
   const { page } = opened;
-  await page.getByTestId('new-key').first().click();
-  await page.getByTestId('new-key-kind-checklist').check();
+  await page.getByTestId('nav-new').click();
+  await page.getByTestId('new-choice-checklist').click();
   await screenshotThemes(page, 'new-key');
   await assertAccessible(page, 'new key');
   await page.keyboard.press('Escape');
@@ -391,7 +391,7 @@ test('the palette runs page commands, and help lists every shortcut', TIMEOUT, a
   await page.locator('[data-testid=saved-state][data-state=safe]').waitFor();
   await soon(async () => assert.equal(await valueOf('palette'), '{"a": 2}'));
   await run('new checklist');
-  await soon(async () => assert.equal(await page.getByTestId('new-key-kind-checklist').isChecked(), true));
+  await page.locator('[data-testid=new-key-kind][data-kind=checklist]').waitFor();
   await page.keyboard.press('Escape');
   await run('delete this note');
   await page.getByTestId('confirm-delete').waitFor();

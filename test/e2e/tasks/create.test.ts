@@ -192,7 +192,7 @@ test('New adds rows with the same title, and starts a page away from the table',
   );
   await page.getByTestId('record').nth(1).waitFor();
   await click(page, 'nav-new', 'new-choice-note');
-  await page.getByRole('radio', { name: 'Page', checked: true }).waitFor();
+  await page.locator('[data-testid=new-key-kind][data-kind=note]').waitFor();
   await page.getByTestId('table-grid').waitFor({ state: 'hidden' });
   await close(opened);
 });

@@ -1,169 +1,149 @@
-// @tier full
+// @tier ci
 // @needs browser
-/** Menus, the focus, web addresses and refused drops, in a team of three with one device off. */
+/** A table's menu, the palette and New, in a team of three with one device off. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Locator, Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { soon } from '../../cluster/harness/member-harness.ts';
-import { writeToAll } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { pathOf } from '../harness/apart.ts';
-import { assertAccessible, close, goTo, runCommand } from '../harness/browser.ts';
+import { assertUsable, close, goTo, runCommand } from '../harness/browser.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
 
-const ADDRESS = 'https://shop.test/tris';
-/** Large enough to be stored in parts. */
-const FIRST_SCAN = '\0a'.repeat(600_000);
-
 const stage = setStage(3, async () => {
-  const write = (bucket: string, key: string, type: string, body: string) =>
-    writeToAll(stage.member(), pathOf(bucket, key), { headers: { 'content-type': type }, body });
-  for (const key of ['Agar', 'Ethanol', 'Tris'])
-    await write('Stock', key, 'application/json', JSON.stringify({ shop: `See ${ADDRESS}.`, state: 'Low' }));
-  for (const key of ['Monday', 'Protocol']) await write('Notes', key, 'text/markdown', 'Text');
-  await write('Notes', 'Scan.bin', 'application/octet-stream', FIRST_SCAN);
-  const columns = [
-    { field: 'shop', kind: 'text' },
-    { field: 'state', kind: 'choice', choices: ['Low'] },
-  ];
-  await soon(async () => {
-    const answer = await stage.member().ask('PUT', '/v1/buckets/Stock/columns', { body: JSON.stringify({ columns }) });
-    assert.equal(answer.status, 200, answer.text);
-  });
+  const send = async (method: string, path: string, body: object): Promise<void> => {
+    const headers = { 'content-type': 'application/json' };
+    const { status, text } = await stage
+      .member()
+      .ask(method, `/v1/buckets/${path}`, { headers, body: JSON.stringify(body) });
+    assert.equal(status, 200, text);
+  };
+  await send('PUT', 'Stock/columns', { columns: [{ field: 'count', label: 'In stock', kind: 'number' }] });
+  const rows = ['Glue', 'Hinges'].map((key) => ({ key, value: '{"count":3}', contentType: 'application/json' }));
+  await send('POST', 'Stock/batch?w=all', { puts: rows });
+  const notes = Array.from({ length: 60 }, (_, n) => ({
+    key: `Job ${n}`,
+    value: 'In oak',
+    contentType: 'text/markdown',
+  }));
+  await send('POST', 'Jobs/batch?w=all', { puts: notes });
   await stage.member(2).kill();
 });
 
-const hasFocus = (target: Locator) => target.and(target.page().locator(':focus')).waitFor();
-const named = (page: Page, testid: string, hasText: string) => page.getByTestId(testid).filter({ hasText });
-const rightClick = (target: Locator) => target.click({ button: 'right' });
-
-async function assertMenu(page: Page, ...more: string[]): Promise<void> {
-  for (const name of [
-    'Rename or move',
-    'Duplicate',
-    'favourites',
-    'Copy link',
-    'Keep on this device',
-    'Delete',
-    ...more,
-  ])
-    await page.getByRole('menuitem', { name }).waitFor();
+async function check(page: Page, name: string): Promise<void> {
+  await screenshotThemes(page, name);
+  await assertUsable(page, name);
+  const size = page.viewportSize();
+  await page.setViewportSize({ width: 390, height: 800 });
+  await screenshot(page, `${name}-narrow`);
+  if (size !== null) await page.setViewportSize(size);
 }
 
-async function choose(page: Page, name: string): Promise<void> {
-  await page.getByRole('menuitem', { name }).press('Enter');
-  await page.getByRole('menu').waitFor({ state: 'detached' });
+async function choose(page: Page, item: string): Promise<void> {
+  await page.getByTestId('bucket-menu').click();
+  await page.getByRole('menuitem', { name: item }).click();
 }
 
-test('the focus follows a jump, a rename, a deletion and Esc', TIMEOUT, async () => {
+test('a table is duplicated, starred, linked and printed from its menu', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/Stock');
-  const { page } = opened;
-  const [editor, grid] = [page.getByTestId('editor'), page.getByRole('grid')];
-  await named(page, 'record-name', 'Agar').click();
-  await page.getByTestId('field-value').first().press('Escape');
-  await editor.waitFor({ state: 'detached' });
-  await hasFocus(grid);
-
-  await page.keyboard.press('Control+k');
-  await page.getByTestId('palette-input').fill('Protocol');
-  await page.locator('[data-kind=key][aria-selected=true]', { hasText: 'Protocol' }).waitFor();
-  await page.keyboard.press('Enter');
-  await hasFocus(editor);
-  await page.getByTestId('editor-text').waitFor();
-  await screenshot(page, 'menus-focus');
-  await page.keyboard.press('Enter');
-  await hasFocus(page.getByTestId('editor-text'));
-  await page.keyboard.press('F2');
-  await page.getByTestId('title-edit').fill('Method');
-  await page.keyboard.press('Enter');
-  await hasFocus(named(page, 'title', 'Method'));
-  await runCommand(page, 'Delete this note');
-  await page.getByTestId('confirm-delete').press('Enter');
-  await hasFocus(page.getByTestId('key-rows'));
-  await close(opened);
-});
-
-test('a file has one menu everywhere, which replaces it', TIMEOUT, async () => {
-  const opened = await stage.open('#/keys/Notes/Scan.bin');
-  const { page } = opened;
-  const holds = (text: string) =>
-    soon(async () => assert.ok((await stage.member(1).ask('GET', pathOf('Notes', 'Scan.bin'))).text === text));
-  const replaceWith = async (name: string, mimeType: string): Promise<void> => {
-    await assertMenu(page, 'Replace file');
-    const [chooser] = await Promise.all([page.waitForEvent('filechooser'), choose(page, 'Replace file')]);
-    await chooser.setFiles({ name, mimeType, buffer: Buffer.from('\0second') });
-  };
-  await rightClick(named(page, 'key-row', 'Scan'));
-  await assertMenu(page, 'Replace file');
-  await screenshotThemes(page, 'menus-list');
+  const { page, context } = opened;
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.getByRole('button', { name: 'Table actions' }).click();
+  await page.getByRole('menuitem', { name: 'Delete table…' }).waitFor();
+  await check(page, 'table-menu');
+  await page.getByRole('menuitem', { name: 'Duplicate' }).click();
+  await page.getByRole('heading', { name: 'Stock 2' }).waitFor();
+  await page.getByRole('grid').getByText('Hinges').waitFor();
   await choose(page, 'Add to favourites');
-  await rightClick(page.getByTestId('favourite'));
-  await replaceWith('Photo.png', 'image/png');
-  await page.getByText('Choose a .bin file').waitFor();
-  await page.getByTestId('editor-menu').click();
-  await replaceWith('Newer.bin', 'application/octet-stream');
-  await page.getByText('Replaced “Scan.bin”').waitFor();
-  await holds('\0second');
-  await page.keyboard.press('Control+z');
-  await holds(FIRST_SCAN);
+  await page.getByTestId('favourite').filter({ hasText: 'Stock 2' }).waitFor();
+  await screenshot(page, 'table-copy');
+  await runCommand(page, 'Undo');
+  await page.getByTestId('favourite').waitFor({ state: 'detached' });
+  await soon(async () => assert.deepEqual(await page.getByTestId('bucket').allInnerTexts(), ['Jobs', 'Stock']));
 
-  await goTo(page, '#/home');
-  const recent = named(page, 'recent', 'Scan');
-  await recent.press('Shift+F10');
-  await assertMenu(page, 'Replace file');
-  await assertAccessible(page, 'the menu of a link');
-  await choose(page, 'Remove from favourites');
-  await hasFocus(recent);
+  await goTo(page, '#/keys/Stock');
+  await choose(page, 'Copy link');
+  await goTo(page, '#/keys/Jobs/Job%201');
+  await page.getByTestId('editor-text').click();
+  await page.keyboard.press('ControlOrMeta+End');
+  await page.keyboard.press('Enter');
+  await page.keyboard.press('ControlOrMeta+v');
+  await page.keyboard.press('Enter');
+  await screenshot(page, 'table-link');
+  await page.getByTestId('editor-text').getByText('Stock', { exact: true }).click();
+  await page.getByTestId('record-table').waitFor();
+
+  await goTo(page, '#/keys/Jobs/Job%202');
+  await page.evaluate(() => {
+    window.print = () => {
+      window.dispatchEvent(new Event('beforeprint'));
+      document.documentElement.dataset['printed'] = document.body.lastElementChild?.textContent ?? '';
+      window.dispatchEvent(new Event('afterprint'));
+    };
+  });
+  await page.getByTestId('bucket').filter({ hasText: 'Stock' }).click({ button: 'right' });
+  await page.getByRole('menuitem', { name: 'Print…' }).click();
+  await page.locator('html[data-printed*=Hinges]').waitFor();
   await close(opened);
 });
 
-test('a row has one menu in the table and on its card', TIMEOUT, async () => {
+test('settings open without quorums, unless a command asks for them', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/Stock');
   const { page } = opened;
-  await rightClick(named(page, 'record-name', 'Ethanol'));
-  await assertMenu(page);
-  await choose(page, 'Duplicate');
-  await page.getByTestId('view-options').click();
-  await page.getByTestId('layout-board').click();
-  await page.keyboard.press('Escape');
-  await page.getByTestId('view-options-card').waitFor({ state: 'detached' });
-  const card = named(page, 'card', 'Ethanol 2');
-  await rightClick(card);
-  await assertMenu(page);
-  await screenshot(page, 'menus-card');
-  await choose(page, 'Open');
-  await page.getByTestId('field-value').first().press('Escape');
-  await hasFocus(card);
-  await page.keyboard.press('Shift+F10');
-  await choose(page, 'Delete');
-  await page.getByTestId('delete-count').getByText(/1|One/).waitFor();
-  await page.getByTestId('confirm-delete').click();
-  await card.waitFor({ state: 'detached' });
-  await hasFocus(page.getByTestId('card'));
+  await choose(page, 'Table settings');
+  await page.getByTestId('setting-resolution').waitFor();
+  assert.equal(await page.getByTestId('setting-w').isVisible(), false);
+  await check(page, 'table-settings');
+  await page.getByTestId('settings-above').click();
+  await page.getByTestId('record-table').waitFor();
+  await runCommand(page, 'quorums');
+  await page.getByTestId('setting-w').waitFor();
+  await check(page, 'table-quorums');
   await close(opened);
 });
 
-test('web addresses are links, and a dropped table says why it stays', TIMEOUT, async () => {
-  const opened = await stage.open('#/keys/Stock');
+test('the palette has each action once, and a search shows all results', TIMEOUT, async () => {
+  const opened = await stage.open();
   const { page } = opened;
-  await named(page, 'record-name', 'Tris').click();
-  await page.getByTestId('add-comment').click();
-  await page.getByTestId('comment-input').fill(`Cheaper (${ADDRESS}), not file:///prices`);
-  await page.getByTestId('comment-send').click();
-  for (const link of [
-    named(page, 'record', 'Agar').getByTestId('web-link'),
-    page.getByTestId('field-link'),
-    page.getByTestId('comment-text').getByRole('link'),
-  ])
-    assert.deepEqual([await link.getAttribute('href'), await link.getAttribute('target')], [ADDRESS, '_blank']);
-  await assertAccessible(page, 'web addresses');
-  await named(page, 'bucket', 'Stock').dragTo(named(page, 'bucket', 'Notes'));
-  await page.getByText('“Stock” was not moved. A table').waitFor();
-  await screenshotThemes(page, 'menus-links');
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.getByTestId('editor-menu').click();
-  await assertMenu(page);
-  await screenshot(page, 'menus-390');
+  for (const [hash, ready] of [
+    ['#/keys/Stock', 'record-table'],
+    ['#/keys/Jobs', 'key-rows'],
+  ] as const) {
+    await goTo(page, hash);
+    await page.getByTestId(ready).waitFor();
+    await page.keyboard.press('ControlOrMeta+k');
+    await page.getByTestId('palette-item').first().waitFor();
+    const labels = await page.locator('[data-testid=palette-item] .label').allInnerTexts();
+    console.log(labels.length, labels.join(' | '));
+    assert.deepEqual(labels, [...new Set(labels)]);
+    await page.keyboard.press('Escape');
+  }
+  await page.getByTestId('key-search').fill('oak');
+  await page.getByTestId('keys-show-all').waitFor();
+  await screenshot(page, 'list-search');
+  await page.getByTestId('keys-show-all').click();
+  await page.getByTestId('keys-show-all').waitFor({ state: 'detached' });
+
+  await page.keyboard.press('ControlOrMeta+k');
+  await page.getByTestId('palette-input').fill('oak');
+  await page.getByRole('option', { name: 'Show all results' }).waitFor();
+  await check(page, 'palette-results');
+  await page.keyboard.press('ArrowUp');
+  await page.keyboard.press('Enter');
+  await soon(async () => assert.equal(await page.getByTestId('palette-item').count(), 60));
+  await check(page, 'palette-all');
+  await close(opened);
+});
+
+test('New asks once what to create', TIMEOUT, async () => {
+  const opened = await stage.open('#/keys/Jobs');
+  const { page } = opened;
+  await page.getByTestId('nav-new').click();
+  await page.getByTestId('new-choice-checklist').click();
+  await page.getByTestId('new-key-name').fill('Closing up');
+  assert.equal(await page.getByTestId('new-page').getByRole('radio').count(), 0);
+  await check(page, 'new-checklist');
+  await page.getByTestId('new-key-name').press('Enter');
+  await page.getByTestId('checklist').waitFor();
   await close(opened);
 });

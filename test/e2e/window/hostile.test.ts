@@ -362,7 +362,7 @@ test('names in team, ring, activity, settings and palette stay distinct', TIMEOU
   await soon(async () => assert.equal(await page.getByTestId('own-person').inputValue(), PERSONS[0]));
   await calm('the settings');
   await go(page, 'settings', BUCKET);
-  await page.getByTestId('settings-meaning').waitFor();
+  await page.getByTestId('settings-editing').waitFor();
   await calm('how a folder is kept');
   await page.getByTestId('setting-history-versions').fill('7');
   await page.getByTestId('settings-save').click();

@@ -168,7 +168,8 @@ test('settings change the theme and the replication settings', TIMEOUT, async ()
   await assertAccessible(page, 'advanced settings');
   await page.getByTestId('open-folder-settings').click();
   await page.getByTestId('settings-bucket-select').selectOption('notes');
-  await page.getByTestId('settings-meaning').filter({ hasText: 'done when 2 of its 3 devices' }).waitFor();
+  await page.getByTestId('settings-quorums').click();
+  await page.getByTestId('settings-replication').filter({ hasText: 'done when 2 of its 3 devices' }).waitFor();
   await soon(async () => assert.equal(await page.getByTestId('settings-save').isDisabled(), true));
   await screenshotThemes(page, 'settings-folder');
   await assertAccessible(page, 'settings of a folder');
@@ -257,6 +258,7 @@ test('settings work without a bucket and report a stopped member', TIMEOUT, asyn
   await page.getByTestId('no-folder').waitFor();
   await assertAccessible(page, 'advanced settings without a folder');
   await goTo(page, '#/settings/later');
+  await page.getByTestId('settings-quorums').click();
   await page.getByTestId('setting-n').selectOption('1');
   await alone.kill();
   await page.getByTestId('engine-lost').waitFor();

@@ -127,7 +127,7 @@ const SCREENS: readonly Screen[] = [
     call: 'getBucket',
     waiting: 'Asking for the settings…',
     failed: 'The settings are not known',
-    ready: 'settings-meaning',
+    ready: 'settings-editing',
   },
 ];
 

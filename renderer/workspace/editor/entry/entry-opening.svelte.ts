@@ -6,7 +6,7 @@ import { merged, readOrBegin } from '../../../client/reading.ts';
 import type { KeyKind, NewKey } from '../../../context/overlays.svelte.ts';
 import { oneAtATime } from '../../../ui/one-at-a-time.ts';
 import { unreadableText, type Unreadable } from '../../../status/copies/unreadable.ts';
-import { templateOf, newKeyContentType } from '../../../content/forms/templates.ts';
+import { FIRST_TEXTS, newKeyContentType } from '../../../content/forms/templates.ts';
 import type { ClosedEntry } from '../saving/closed-entries.ts';
 import type { EntryContext } from './entry-context.ts';
 import type { EntryCopies } from './entry-copies.svelte.ts';
@@ -88,7 +88,7 @@ export class EntryOpening {
     const { kind, savesAtOnce } = begun;
     this.startedAs = kind;
     text.showTemplate(
-      { text: begun.text ?? templateOf(kind).text, contentType: newKeyContentType(kind, text.contentType) },
+      { text: begun.text ?? FIRST_TEXTS[kind], contentType: newKeyContentType(kind, text.contentType) },
       savesAtOnce,
     );
     saving.setMustExist(savesAtOnce);

@@ -5,7 +5,7 @@
   import { getApp } from '../../../context/app.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import EmptyState from '../../../ui/feedback/EmptyState.svelte';
-  import { templateOf } from '../../../content/forms/templates.ts';
+  import { FIRST_TEXTS } from '../../../content/forms/templates.ts';
   import type { Form } from './form.svelte.ts';
   import { getTypedAhead } from '../text/typed-ahead.ts';
   import { t } from './messages.ts';
@@ -18,7 +18,7 @@
   const app = getApp();
   const typedAhead = getTypedAhead();
   onMount(() => typedAhead.end());
-  const begin = (kind: 'checklist' | 'record'): void => form.edit('all', () => templateOf(kind).text);
+  const begin = (kind: 'checklist' | 'record'): void => form.edit('all', () => FIRST_TEXTS[kind]);
 </script>
 
 <EmptyState title={t('blankTitle')} {...!app.isReader && { text: t('blankText') }}>

@@ -4,7 +4,6 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join, sep } from 'node:path';
 import { test } from 'node:test';
-import { TEMPLATES } from '../../../../renderer/content/forms/templates.ts';
 import { commandsOf, type CommandApp } from '../../../../renderer/app/commands.ts';
 import { ALL_SCREENS, type Route } from '../../../../renderer/context/screens.ts';
 import { newCommands } from '../../../../renderer/workspace/new/new-commands.ts';
@@ -196,13 +195,14 @@ test('the palette leads to every screen and opens every dialog', () => {
   assert.ok(offered().includes('open-mirror'));
   for (const overlay of overlays.filter((one) => !['palette', 'labels', 'mirror'].includes(one)))
     assert.match(all, new RegExp(overlay === 'new-key' ? '^new notes' : `^show ${overlay}`, 'm'), overlay);
-  for (const { kind } of TEMPLATES) assert.match(all, new RegExp(`^new notes ${kind}`, 'm'));
+  for (const kind of ['note', 'checklist']) assert.match(all, new RegExp(`^new notes ${kind}`, 'm'));
   assert.match(all, /^back notes$/m);
   assert.match(all, /^theme light\ntheme dark$/m);
 });
 
 test("every shortcut's command exists in the palette", () => {
-  const ids = commandsOf(appAt({ screen: 'keys', bucket: 'notes' }).app, pairingHost).map(({ id }) => id);
+  const tables = { isTable: () => true, viewsOf: () => [] };
+  const ids = commandsOf(appAt({ screen: 'keys', bucket: 'notes' }).app, pairingHost, tables).map(({ id }) => id);
   const known = new Set([...ids, ...offered()]);
   assert.equal(new Set(ids).size, ids.length, 'each id once');
   for (const { title, rows } of SHORTCUTS) {
@@ -220,7 +220,7 @@ test('the palette offers only the commands that the access allows', () => {
   assert.deepEqual(lost('admin', 'editor'), ['invite', 'let-in', 'invitations']);
   assert.deepEqual(lost('editor', 'reader'), [
     'new-key',
-    ...TEMPLATES.map(({ kind }) => `new-${kind}`),
+    'new-checklist',
     ...newCommands({ showNew: () => undefined }, '').map(({ id }) => id),
     'go-back',
     'import',
@@ -243,4 +243,14 @@ test('a view offers its actions while it is open', () => {
   assert.deepEqual(ids(), ['a']);
   takeBack();
   assert.deepEqual(ids(), []);
+});
+
+test('the palette has each action once, however many folders there are', () => {
+  const actionsWith = (buckets: readonly string[]): readonly string[] =>
+    commandsOf(appAt({ screen: 'keys', bucket: 'notes' }, { buckets }).app, pairingHost)
+      .filter(({ id }) => !id.startsWith('bucket:'))
+      .map(({ label }) => label);
+  const labels = actionsWith(['notes']);
+  assert.deepEqual(labels, [...new Set(labels)]);
+  assert.deepEqual(actionsWith(['notes', 'a', 'b', 'c']), labels);
 });

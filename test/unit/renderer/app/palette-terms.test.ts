@@ -11,7 +11,7 @@ const { Palette } = await import('../../../../renderer/app/palette.svelte.ts');
 const OPEN = { bucket: 'b', key: 'k' };
 const TERMS = [
   ['ring', 'Ring', { screen: 'ring' }],
-  ['quorum', 'Quorum', { screen: 'folder', bucket: 'b' }],
+  ['quorum', 'Quorum', { screen: 'folder', bucket: 'b', showsQuorums: true }],
   ['replica', 'Replikat', { screen: 'ring', ...OPEN, ringSection: 'replicas' }],
   ['hint', 'Hinweis', { screen: 'ring', ...OPEN, ringSection: 'hints' }],
   ['repair', 'reparieren', { screen: 'ring', ...OPEN, ringSection: 'repair' }],

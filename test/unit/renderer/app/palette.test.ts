@@ -73,22 +73,6 @@ test('a long query is truncated', async () => {
   );
 });
 
-test('the palette reports that there are more hits', async () => {
-  const hit: SearchHit = {
-    bucket: 'b',
-    key: 'Lamp',
-    contentType: 'text/markdown',
-    where: 'name',
-    snippet: '',
-    writtenAt: '',
-  };
-  await says(
-    'lamp',
-    () => Promise.resolve({ hits: [hit], next: '12', complete: true }),
-    /^More notes have these words than are listed/,
-  );
-});
-
 test('a checklist hit is shown without a field name', async () => {
   const found = {
     bucket: 'b',
@@ -129,7 +113,31 @@ test('loose hits follow the commands, and a cut answer asks for another word', a
   const hits = [hit, { ...hit, key: 'Sofa', matched: ['settlings'] }];
   const palette = await ask('settings', ({ loose }) => Promise.resolve({ hits, complete: false, cut: loose === true }));
   t.after(() => palette.close());
-  await soon(async () => assert.match(palette.statusText, /^More notes have these words/));
+  await soon(async () => assert.match(palette.statusText, /^There may be more results/));
   const labels = palette.items.map(({ label }) => label);
   assert.deepEqual([labels[0], labels.length > 2, labels.at(-1)], ['Bins', true, 'Sofa']);
+});
+
+test('"Show all results" lists the remaining hits, and selects the first of them', async (t) => {
+  const all = Array.from({ length: 330 }, (_, n): SearchHit => {
+    return { bucket: 'b', key: `Oak ${n}`, contentType: 'text/markdown', where: 'name', snippet: '', writtenAt: '' };
+  });
+  const palette = await ask('oak', ({ limit = 20, after = '0' }) => {
+    assert.ok(limit <= 100);
+    const end = Number(after) + limit;
+    const hits = all.slice(Number(after), end);
+    return Promise.resolve({ hits, complete: true, ...(end < all.length && { next: String(end) }) });
+  });
+  t.after(() => palette.close());
+  const lists = (count: number, last: string) =>
+    soon(async () => assert.deepEqual([palette.items.length, palette.items.at(-1)?.label], [count, last]));
+  await lists(13, 'Show all results');
+  palette.move(-1);
+  palette.run(palette.items[palette.active]);
+  await lists(301, 'Show more results');
+  assert.equal(palette.items[palette.active]?.label, 'Oak 12');
+  palette.run(palette.items.at(-1));
+  await lists(330, 'Oak 329');
+  palette.setQuery('oa');
+  await soon(async () => assert.equal(palette.items.filter(({ kind }) => kind === 'key').length, 12));
 });

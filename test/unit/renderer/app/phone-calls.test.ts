@@ -27,6 +27,7 @@ const ON_COMPUTERS = [
   'closeDoor',
   'dataEncryption',
   'door',
+  'duplicateFolder',
   'edit',
   'edits',
   'endEdit',

@@ -34,11 +34,11 @@ test('the search is limited to the folder and reports more hits', async () => {
   );
 });
 
-test('a cut answer has more hits, and is not repeated', async () => {
+test('a cut answer is reported, and is not repeated', async () => {
   const search: Api['search'] = ({ loose }) => Promise.resolve({ hits: [], complete: false, cut: loose === true });
   const keys: Api['keys'] = () => Promise.resolve({ keys: [] });
   const found = await searchRows({ search, keys }, { bucket: 'b', folder: '', query: 'ung' });
-  assert.deepEqual(found, { rows: [], hasMore: true, complete: true });
+  assert.deepEqual(found, { rows: [], hasMore: false, isCut: true, complete: true });
 });
 
 test('a failed or partial search is marked incomplete', async () => {
@@ -48,7 +48,7 @@ test('a failed or partial search is marked incomplete', async () => {
     () => Promise.resolve({ hits: [], complete: false }),
     () => Promise.reject(new Error('busy')),
   ]) {
-    assert.deepEqual(await searchRows({ search, keys }, sought), { rows: [], hasMore: false, complete: false });
+    assert.deepEqual(await searchRows({ search, keys }, sought), { rows: [], hasMore: false, isCut: false, complete: false });
   }
   const hit = {
     bucket: 'b',

@@ -9,9 +9,9 @@ import { FINAL_CALLS } from '../../../../renderer/context/undo/final-calls.ts';
 const RENDERER = join(import.meta.dirname, '../../../../renderer');
 
 /** The caller or `jobStartedBy` adds a step. */
-const WITH_STEP = `addComment changeSchema delete deleteComment deleteRecord duplicate editComment keepFolder markDone
-  mergePeople openSheetImport patch put putFile renameChoices restoreVersion runBackupRestore runFileImport runRestore
-  setBucket setFolderTitle startDeletion startMove startTableChange undelete`;
+const WITH_STEP = `addComment changeSchema delete deleteComment deleteRecord duplicate duplicateFolder editComment
+  keepFolder markDone mergePeople openSheetImport patch put putFile renameChoices restoreVersion runBackupRestore
+  runFileImport runRestore setBucket setFolderTitle startDeletion startMove startTableChange undelete`;
 /** These prepare, announce, preview, stop or undo a change. */
 const NO_CHANGE = `beginBucket beginFile claimFolder edit invite mergeItself openBackupRestore openDoor openFileImport
   previewBackupRestore previewFileImport previewRestore putPart restoreChanges restoreComment sayMerging sayTyping

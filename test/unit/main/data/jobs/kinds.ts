@@ -89,6 +89,11 @@ export const KINDS: readonly KindEntry[] = [
     changes: 1,
   },
   {
+    kind: 'duplicate',
+    start: ({ call, bucket }) => call('duplicateFolder', { bucket, title: `${bucket}-to` }),
+    changes: 1,
+  },
+  {
     kind: 'copy',
     start: ({ call, bucket, otherTeam }) =>
       call('startTeamCopy', { team: otherTeam, bucket, folders: [''], move: true }),

@@ -30,12 +30,7 @@ import {
 import { convert, fieldNameError, parseInput, initialValue } from '../../../../../main/shared/fields/field-input.ts';
 import { shapeOf } from '../../../../../renderer/content/forms/shape.ts';
 import { fromField } from '../../../../../main/shared/fields/text-field.ts';
-import {
-  kindOfName,
-  templateOf,
-  TEMPLATES,
-  newKeyContentType,
-} from '../../../../../renderer/content/forms/templates.ts';
+import { kindOfName, FIRST_TEXTS, newKeyContentType } from '../../../../../renderer/content/forms/templates.ts';
 import { replacement } from '../../../../../main/shared/merge/changes.ts';
 import { edited, opened, undoEditStep } from '../../../../../renderer/content/text/undo-history.ts';
 
@@ -374,7 +369,7 @@ test('a date is typed as year, month and day', () => {
 });
 
 test('each template opens in its own form', () => {
-  const forms = TEMPLATES.map(({ kind, text }) => [kind, shapeOf(text).form]);
+  const forms = Object.entries(FIRST_TEXTS).map(([kind, text]) => [kind, shapeOf(text).form]);
   assert.deepEqual(forms, [
     ['note', 'none'],
     ['checklist', 'checklist'],
@@ -390,7 +385,7 @@ test('each template opens in its own form', () => {
     ],
     ['text/plain', 'text/markdown', 'application/json'],
   );
-  assert.equal(templateOf('note').text, '');
+  assert.equal(FIRST_TEXTS.note, '');
 });
 
 test('continuous typing is one undo step, and steps are bounded', () => {

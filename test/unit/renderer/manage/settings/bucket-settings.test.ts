@@ -22,8 +22,10 @@ const DEFAULTS: BucketSettings = {
   historyDays: 30,
   merging: 'people',
 };
-const said = (change: Partial<BucketSettings>, machines = 5): string =>
-  explainSettings({ ...DEFAULTS, ...change }, machines).meaning.join('\n');
+const said = (change: Partial<BucketSettings>, machines = 5): string => {
+  const { replication, editing } = explainSettings({ ...DEFAULTS, ...change }, machines);
+  return [...replication, ...editing].join('\n');
+};
 const warned = (change: Partial<BucketSettings>, machines = 5): string =>
   explainSettings({ ...DEFAULTS, ...change }, machines).warnings.join('\n');
 

@@ -20,10 +20,11 @@ async function setUp() {
     get: async ({ key }: KeyName) => ({ siblings: [], movedTo: world.moves.get(key) }),
   };
   const open = async (team = 't') => {
-    const favourites = new Favourites(api as never, {
-      getItem: (key) => stored.get(key) ?? null,
-      setItem: (key, value) => void stored.set(key, value),
-    });
+    const favourites = new Favourites(
+      api as never,
+      { getItem: (key) => stored.get(key) ?? null, setItem: (key, value) => void stored.set(key, value) },
+      () => true,
+    );
     await favourites.load(team);
     return favourites;
   };
