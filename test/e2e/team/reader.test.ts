@@ -160,7 +160,7 @@ async function watchCalls(page: Page): Promise<{ readonly all: string[]; readonl
 
 /** Favourites and a private team belong to the device, so a reader may add them. */
 const WRITING_COMMAND =
-  /^(new|add(?! to fav| “Only me”)|delete|rename|move|duplicate|import|restore|bring|go back|empty|merge|invite|let|change|save$|save as a view)/i;
+  /^(new|add(?!( this table)? to fav| “Only me”)|delete|rename|move|duplicate|import|restore|bring|go back|empty|merge|invite|let|change|save$|save as a view)/i;
 const visited = new Set<Screen>(['welcome']);
 
 /** Opens a reader's window. `end` fails if it has offered a control or a command that writes, or has sent a write. */

@@ -140,6 +140,7 @@ async function* tour(page: Page): AsyncGenerator<string> {
   for (const { id, label } of dialogCommands()) {
     await visit(['keys', FOLDER], 'key-list');
     await page.getByTestId('open-palette').click();
+    await page.getByTestId('palette-input').fill(label);
     await page.getByTestId('palette-item').getByText(label, { exact: true }).first().click();
     await page.locator('[role=dialog]:not([data-testid=palette]), [data-testid=new-page]').waitFor();
     yield id;

@@ -246,7 +246,7 @@ test('a view offers its actions while it is open', () => {
 });
 
 test('the palette has each action once, however many folders there are', () => {
-  const actionsWith = (buckets: readonly string[]): readonly string[] =>
+  const actionsWith = (buckets: readonly string[]): string[] =>
     commandsOf(appAt({ screen: 'keys', bucket: 'notes' }, { buckets }).app, pairingHost)
       .filter(({ id }) => !id.startsWith('bucket:'))
       .map(({ label }) => label);
