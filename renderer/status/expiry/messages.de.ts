@@ -3,7 +3,7 @@ import type { t } from './messages.ts';
 
 export default {
   expiryRule: {
-    noRule: 'In diesem Ordner wird nichts automatisch gelöscht.',
+    noRule: 'Hier wird nichts automatisch gelöscht.',
     byDate:
       'Eine Zeile kommt in den Papierkorb, wenn das Datum in „{ $column }“ vorbei ist. Wenn Sie sie zurückholen, bleibt sie.',
     byDays: `{ $count ->

@@ -1,7 +1,7 @@
 import { translator } from '../../../main/shared/i18n/translator.ts';
 
 export const t = translator('expiryRule', {
-  noRule: 'Nothing in this folder is deleted automatically.',
+  noRule: 'Nothing here is deleted automatically.',
   byDate: 'A row goes to the trash after the date in “{ $column }” has passed. If you bring it back, it stays.',
   byDays: `{ $count ->
     [one] Everything in this folder goes to the trash after one day without a change.

@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { soon } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { assertAccessible, close, runCommand } from '../harness/browser.ts';
+import { assertAccessible, close } from '../harness/browser.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 

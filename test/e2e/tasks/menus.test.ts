@@ -114,7 +114,6 @@ test('the palette has each action once, and a search shows all results', TIMEOUT
     await page.keyboard.press('ControlOrMeta+k');
     await page.getByTestId('palette-item').first().waitFor();
     const labels = await page.locator('[data-testid=palette-item] .label').allInnerTexts();
-    console.log(labels.length, labels.join(' | '));
     assert.deepEqual(labels, [...new Set(labels)]);
     await page.keyboard.press('Escape');
   }
