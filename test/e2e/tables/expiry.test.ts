@@ -45,7 +45,7 @@ test('an administrator sets a rule after a preview, and the Trash names the caus
   await screenshotThemes(page, 'expiry');
   await page.getByTestId('expiry-choice').selectOption('never');
   await page.getByTestId('expiry-save').click();
-  await rule.filter({ hasText: 'Nothing in this folder' }).waitFor();
+  await rule.filter({ hasText: 'Nothing here is deleted' }).waitFor();
   await assert.rejects(passes.expiry.run(), { code: 'NOT_FOUND' });
 
   assert.match(await command('--field', 'until'), /"until"/);
