@@ -48,7 +48,12 @@ test('a failed or partial search is marked incomplete', async () => {
     () => Promise.resolve({ hits: [], complete: false }),
     () => Promise.reject(new Error('busy')),
   ]) {
-    assert.deepEqual(await searchRows({ search, keys }, sought), { rows: [], hasMore: false, isCut: false, complete: false });
+    assert.deepEqual(await searchRows({ search, keys }, sought), {
+      rows: [],
+      hasMore: false,
+      isCut: false,
+      complete: false,
+    });
   }
   const hit = {
     bucket: 'b',
