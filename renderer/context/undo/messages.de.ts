@@ -26,6 +26,7 @@ export default {
       [keep-both] Beide behalten
       [restore] Rückkehr zu einem früheren Zeitpunkt
       [backup-restore] Wiederherstellen einer Sicherung
+      [duplicate] Duplizieren
       [copy] Kopie in ein anderes Team
      *[export] Export
     }`,

@@ -24,6 +24,7 @@ export const t = translator('undo', {
     [keep-both] Keep both
     [restore] Return to an earlier time
     [backup-restore] Restore of a backup
+    [duplicate] Duplicate
     [copy] Copy to another team
    *[export] Export
   }`,

@@ -73,7 +73,8 @@ const READING = new Set(
     'key-search list-options editor-menu print-key bucket-menu toggle-wide toggle-side-panel open-history hide-done',
     'view-form view-source save-file find-words history-source chosen-all chosen-clear choose-several sort-title sort-changed',
     'menu-open menu-favourite menu-copy-link menu-copies menu-choose menu-open-trash menu-open-export menu-bucket-settings',
-    'open-export open-trash bucket-settings reader-dismiss',
+    'open-export open-trash bucket-settings reader-dismiss settings-quorums',
+    'favourite-table copy-table-link print-table menu-favourite-table menu-copy-table-link menu-print-table',
     'table-filter view-options column column-menu column-sort-up column-sort-down column-group save-chosen view-reset',
     'view-tab layout-table layout-board layout-calendar due-for due-days trash-folder trash-history',
     'activity-export activity-search activity-topic settings-bucket-select settings-mirror',
@@ -159,7 +160,7 @@ async function watchCalls(page: Page): Promise<{ readonly all: string[]; readonl
 
 /** Favourites and a private team belong to the device, so a reader may add them. */
 const WRITING_COMMAND =
-  /^(new|add(?! to fav| “Only me”)|delete|rename|move|duplicate|import|restore|bring|go back|empty|merge|invite|let|change|save$|save as a view)/i;
+  /^(new|add(?!( this table)? to fav| “Only me”)|delete|rename|move|duplicate|import|restore|bring|go back|empty|merge|invite|let|change|save$|save as a view)/i;
 const visited = new Set<Screen>(['welcome']);
 
 /** Opens a reader's window. `end` fails if it has offered a control or a command that writes, or has sent a write. */
