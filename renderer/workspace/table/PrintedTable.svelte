@@ -102,7 +102,7 @@
       if (isGroup(line)) addSums(line.label || t('emptyChoice'), shown.slice(line.from, line.from + line.count));
       else addLine(body, 'td', cellsOf(line));
     }
-    if (groups.length > 0) addSums(t('total'), shown);
+    addSums(t('total'), shown);
     return printSheet(
       shown.length < rows.length
         ? t('printedPart', { folder: visibleFolder(bucket), shown: String(shown.length), count: String(rows.length) })

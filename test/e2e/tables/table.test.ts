@@ -115,7 +115,7 @@ test('a table prints every row that matches its filter', TIMEOUT, async () => {
   await page.keyboard.press('Control+p');
   const sheet = page.locator('[data-print-sheet]');
   await sheet.getByText('inventory: 30 of 60').waitFor({ state: 'attached' });
-  assert.equal(await sheet.locator('tbody tr').count(), 30);
+  assert.equal(await sheet.locator('tbody tr:has(td)').count(), 30);
   await page.evaluate(() => window.dispatchEvent(new Event('afterprint')));
   assert.equal(await sheet.count(), 0);
   await close(opened);
