@@ -108,6 +108,7 @@ export default {
     boardAndCalendar: 'Board und Kalender',
     otherCard: 'Zu einer anderen Karte',
     moveCardAcross: 'Karte um eine Bahn oder einen Tag verschieben',
+    resizeBooking: 'Ende einer Buchung ändern',
     moveCardByWeek: 'Karte um eine Woche verschieben',
     cancelDrag: 'Ziehen abbrechen oder die Liste eines Tages schließen',
     historyAndTrash: 'Verlauf und Papierkorb',

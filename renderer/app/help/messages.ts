@@ -106,6 +106,7 @@ export const t = translator('help', {
   boardAndCalendar: 'Board and calendar',
   otherCard: 'Go to another card',
   moveCardAcross: 'Move the card by a lane or a day',
+  resizeBooking: 'Change the end of a booking',
   moveCardByWeek: 'Move the card by a week',
   cancelDrag: 'Cancel dragging, or close the list of a day',
   historyAndTrash: 'History and trash',

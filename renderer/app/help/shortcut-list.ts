@@ -172,6 +172,7 @@ export const shortcutGroups = (): readonly ShortcutGroup[] => [
       row('Enter', t('open')),
       edit('Alt ← →', t('moveCardAcross')),
       edit('Alt ↑ ↓', t('moveCardByWeek')),
+      edit('Shift ↑ ↓ ← →', t('resizeBooking')),
       edit('Mod Z', t('undo')),
       edit('Esc', t('cancelDrag')),
     ],

@@ -24,6 +24,8 @@
     records: SelectionCommands;
     /** The day or the time that the user chose. */
     date: string;
+    /** The end of the range that the user selected. */
+    until: string | undefined;
     start: Column;
     end: Column;
     resource: Column | undefined;
@@ -31,14 +33,14 @@
     overlapText: (other: Booking) => string;
     onClose: (addedKey?: string) => void;
   }
-  let { table, records, date, start, end, resource, bookings, overlapText, onClose }: Props = $props();
+  let { table, records, date, until, start, end, resource, bookings, overlapText, onClose }: Props = $props();
 
   const uid = $props.id();
   const partsOf = (one: string) => ({ day: dayPart(one), time: timePart(one).slice(1) });
   const joined = ({ day, time }: ReturnType<typeof partsOf>): string => (time === '' ? day : `${day}T${time}`);
   let title = $state('');
   const from = $state(untrack(() => partsOf(date)));
-  const to = $state(untrack(() => partsOf(timePart(date) === '' ? date : shiftDateTime(date, HOUR_MS))));
+  const to = $state(untrack(() => partsOf(until ?? (timePart(date) === '' ? date : shiftDateTime(date, HOUR_MS)))));
   const options = untrack(() => (resource === undefined ? [] : [...optionsOf(resource)]));
   const initial = untrack(() => {
     const defaults = defaultsOf(table.schema.columns, { today: from.day, me: null });

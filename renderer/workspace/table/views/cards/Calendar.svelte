@@ -9,6 +9,7 @@
   import { today as localToday } from '../../../../content/forms/today.ts';
   import type { Column } from '../../columns.ts';
   import { NAME_COLUMN, type TableRow } from '../../../../../main/shared/table/rows.ts';
+  import type { StepNotice } from '../../saving/cell-editing.svelte.ts';
   import type { TableSession } from '../../saving/table-session.svelte.ts';
   import type { SelectionCommands } from '../../selection-commands.svelte.ts';
   import { dateMs, DAY_MS, formatTime } from '../../../../../main/shared/time-of-day.ts';
@@ -20,16 +21,23 @@
   import {
     bookingsOf,
     byStart,
+    datesBetween,
     during,
+    endAt,
     formatSpan,
+    intersects,
     isHourly,
     overlapsOf,
+    resizedEnd,
     shiftDateTime,
     shiftedEnd,
     SLOT_MS,
+    spanOf,
     type Booking,
+    type Span,
   } from './bookings.ts';
   import type { CardBox } from './card-boxes.ts';
+  import type { Dragged } from './card-drag.svelte.ts';
   import { CardMoves } from './card-moves.svelte.ts';
   import CardList from './CardList.svelte';
   import CardSurface from './CardSurface.svelte';
@@ -70,8 +78,8 @@
   });
   /** A day of the month or week on the screen. */
   let anchor = $state(localToday());
-  /** The start of the booking that is being added. */
-  let adding = $state<string | null>(null);
+  /** The dates of the booking that is being added. */
+  let adding = $state.raw<readonly [start: string, end?: string] | null>(null);
   /** The panel's subject: a day, `UNDATED_DAY` or `OVERLAPS`. */
   let listed = $state<string | null>(null);
   let panel = $state<HTMLElement>();
@@ -163,8 +171,12 @@
   function step(row: TableRow, across: number, down: number): void {
     const booking = all.get(row.key);
     if (booking === undefined) return drop(row, days.includes(today) ? today : (days[0] ?? anchor));
-    shift(row, across * DAY_MS + down * (isWeek && isHourly(booking) ? SLOT_MS : WEEK_DAYS * DAY_MS));
+    shift(row, stepMs(booking, across, down));
     reveal(row.key);
+  }
+
+  function stepMs(booking: Booking, across: number, down: number): number {
+    return across * DAY_MS + down * (isWeek && isHourly(booking) ? SLOT_MS : WEEK_DAYS * DAY_MS);
   }
 
   function reveal(key: string): void {
@@ -176,13 +188,75 @@
   const canAdd = $derived(!app.isReader && column.spec?.kind !== 'formula');
 
   function addOn(date: string): void {
-    if (end !== undefined && end.spec?.kind !== 'formula') adding = date;
+    if (end !== undefined && end.spec?.kind !== 'formula') adding = [date];
     else
       records.newRow = {
         place: placeLabel(date),
         preset: [[column.name, JSON.stringify(date)]],
         onAdded: ({ key }) => (moves.lastKey = key),
       };
+  }
+
+  const hasRanges = $derived(canAdd && end !== undefined && end.spec?.kind !== 'formula');
+
+  /** The start and the end that a drag selects, or gives to its booking. */
+  function datesOf({ kind, key, from, place }: Dragged): readonly [start: string, end: string] | undefined {
+    if (from === undefined || place === undefined) return undefined;
+    if (kind === 'select') return datesBetween(from, place);
+    const booking = all.get(key);
+    const until = booking && endAt(booking, end?.valueOf(booking.row), place);
+    return booking && until !== undefined ? [booking.firstDay + booking.startTime, until] : undefined;
+  }
+
+  function spanOfDrag(dragged: Dragged | undefined): Span | undefined {
+    const dates = dragged && datesOf(dragged);
+    return dates && spanOf(...dates);
+  }
+
+  function spanLabel(span: Span | undefined): string {
+    return span === undefined ? '' : formatSpan(span) || placeLabel(span.firstDay, 'long');
+  }
+
+  /** A drag among hours marks slots, and a drag among days marks days. */
+  function markerOf(dragged: Dragged | undefined): (place: string) => boolean {
+    const span = spanOfDrag(dragged);
+    const isTimed = timePartOrEmpty(dragged?.from) !== '';
+    return (place) =>
+      span !== undefined &&
+      isTimed === (timePartOrEmpty(place) !== '') &&
+      intersects(span, { startMs: dateMs(place), endMs: dateMs(place) + (isTimed ? SLOT_MS : DAY_MS) });
+  }
+
+  async function resize(booking: Booking | undefined, value: string | undefined): Promise<StepNotice | null> {
+    if (booking === undefined || value === undefined || end === undefined) return null;
+    const label = spanLabel(spanOf(booking.firstDay + booking.startTime, value));
+    return moves.resize(booking.row, end, { label, value });
+  }
+
+  const ranges = {
+    label: (dragged: Dragged): string => spanLabel(spanOfDrag(dragged)) || t('reversed'),
+    onDrop(dragged: Dragged): void {
+      const dates = datesOf(dragged);
+      if (dragged.kind === 'select') adding = dates ?? null;
+      else if (dragged.place !== dragged.from) void records.report(resize(all.get(dragged.key), dates?.[1]));
+    },
+    /** A notice for each keystroke would cover the calendar, so success is only announced. */
+    async onStep(row: TableRow, across: number, down: number): Promise<void> {
+      const booking = all.get(row.key);
+      const notice = await resize(
+        booking,
+        booking && resizedEnd(booking, end?.valueOf(row), stepMs(booking, across, down)),
+      );
+      if (notice?.tone === 'success') moves.announcement = notice.text;
+      else await records.report(Promise.resolve(notice));
+    },
+  };
+
+  /** Of a booking that has several cards, only the last can be resized. */
+  function endEdge(day: string, { booking, width }: CardBox): 'bottom' | 'right' | undefined {
+    if (!hasRanges) return undefined;
+    if (isWeek && isHourly(booking)) return day === booking.lastDay ? 'bottom' : undefined;
+    return addDays(day, width - 1) === booking.lastDay ? 'right' : undefined;
   }
 
   function closeDialog(addedKey?: string): void {
@@ -233,6 +307,7 @@
     {openKey}
     keptKey={moves.lastKey}
     {boxes}
+    endEdge={(box) => endEdge(place, box)}
   />
 {/snippet}
 
@@ -254,7 +329,8 @@
   <BookingDialog
     {table}
     {records}
-    date={adding}
+    date={adding[0]}
+    until={adding[1]}
     start={column}
     {end}
     {resource}
@@ -266,13 +342,14 @@
 
 <CardSurface
   label={t('calendarOf', { column: visible(column.label) })}
-  keysHint={t(isWeek ? 'weekKeys' : 'calendarKeys')}
+  keysHint={[t(isWeek ? 'weekKeys' : 'calendarKeys'), ...(hasRanges ? [t('resizeKeys')] : [])].join(' ')}
   {table}
   {moves}
   onDrop={drop}
   onStep={step}
+  ranges={hasRanges ? ranges : undefined}
 >
-  {#snippet children(overPlace)}
+  {#snippet children(overPlace, rangeDrag)}
     <div class={['toolbar', { narrow: isAgenda }]} bind:clientWidth={widthPx}>
       <h3 aria-live="polite" data-testid="calendar-month">{isWeek ? weekLabel() : monthLabel(month)}</h3>
       <div class="tools">
@@ -330,8 +407,20 @@
         {:else}
           {const onMore = $derived((day: string) => void list(day))}
           {const onAdd = $derived(canAdd ? addOn : undefined)}
+          {const isMarked = $derived(markerOf(rangeDrag))}
           {#if isWeek}
-            <WeekGrid week={days} {today} {bookings} keptKey={moves.lastKey} {overPlace} {cards} {onAdd} {onMore} />
+            <WeekGrid
+              week={days}
+              {today}
+              {bookings}
+              keptKey={moves.lastKey}
+              {overPlace}
+              {hasRanges}
+              {isMarked}
+              {cards}
+              {onAdd}
+              {onMore}
+            />
           {:else}
             <MonthGrid
               {month}
@@ -340,6 +429,8 @@
               {bookings}
               keptKey={moves.lastKey}
               {overPlace}
+              {hasRanges}
+              {isMarked}
               {cards}
               {onAdd}
               {onMore}

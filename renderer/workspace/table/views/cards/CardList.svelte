@@ -28,8 +28,10 @@
     keptKey: string | null;
     /** The position of each row's card in a calendar's grid. */
     boxes?: readonly CardBox[] | undefined;
+    /** The edge of a card that resizes it, if any. */
+    endEdge?: (box: CardBox) => 'bottom' | 'right' | undefined;
   }
-  let { table, label, rows, columns = [], describe, openKey, keptKey, boxes }: Props = $props();
+  let { table, label, rows, columns = [], describe, openKey, keptKey, boxes, endEdge }: Props = $props();
 
   const PAGE = 50;
   let pages = $state(1);
@@ -54,6 +56,7 @@
       {const { time, resource, warning } = $derived(describe?.(row) ?? { time: '', resource: '', warning: '' })}
       {const rule = $derived(table.colourOf(row))}
       {const box = $derived(boxes?.[at])}
+      {const edge = $derived(box && endEdge?.(box))}
       {const isLine = $derived(box !== undefined && box.height < 2)}
       <!-- A range of times would leave the title no room. -->
       {const isTimeFirst = $derived(
@@ -111,6 +114,7 @@
               </span>
             {/if}
           {/each}
+          {#if edge !== undefined}<span data-card-end={edge} data-testid="card-end"></span>{/if}
         </a>
       </li>
     {/each}
@@ -241,5 +245,44 @@
   }
   .compact .warned {
     background: var(--warn-soft);
+  }
+  [data-card-end] {
+    --grip: 0.5rem;
+    position: absolute;
+    display: grid;
+    place-items: center;
+  }
+  [data-card-end='bottom'] {
+    inset: auto 0 0;
+    height: min(var(--grip), 35%);
+    cursor: ns-resize;
+  }
+  [data-card-end='right'] {
+    inset: 0 0 0 auto;
+    width: var(--grip);
+    cursor: ew-resize;
+  }
+  [data-card-end]::after {
+    content: '';
+    width: min(1.5rem, 30%);
+    height: min(0.75rem, 50%);
+    border-radius: var(--radius-round);
+    background: var(--text-muted);
+  }
+  @media (hover: hover) {
+    a:not(:hover, :focus-visible) [data-card-end]::after {
+      opacity: 0;
+    }
+  }
+  @media (pointer: coarse) {
+    [data-card-end] {
+      --grip: 1.25rem;
+    }
+    [data-card-end='bottom']::after {
+      height: 3px;
+    }
+    [data-card-end='right']::after {
+      width: 3px;
+    }
   }
 </style>

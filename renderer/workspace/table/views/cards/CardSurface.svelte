@@ -3,7 +3,7 @@
   import { tick, type Snippet } from 'svelte';
   import { getApp } from '../../../../context/app.svelte.ts';
   import type { TableRow } from '../../../../../main/shared/table/rows.ts';
-  import { CardDrag } from './card-drag.svelte.ts';
+  import { CardDrag, type Dragged } from './card-drag.svelte.ts';
   import type { CardMoves } from './card-moves.svelte.ts';
   import type { RecordTable } from '../../record-table.svelte.ts';
 
@@ -16,10 +16,18 @@
     onDrop: (row: TableRow, place: string, from: string | undefined) => void;
     /** Moves a card by keyboard. One of `across` and `down` is -1 or 1, and the other is 0. */
     onStep: (row: TableRow, across: number, down: number) => void;
-    /** Receives the place under a dragged card. */
-    children: Snippet<[string | undefined]>;
+    /** Handles the drags that select or resize, and Shift with an arrow key. */
+    ranges?:
+      | {
+          readonly label: (dragged: Dragged) => string;
+          readonly onDrop: (dragged: Dragged) => void;
+          readonly onStep: Props['onStep'];
+        }
+      | undefined;
+    /** Receives the place under a moved card, and a drag that selects or resizes. */
+    children: Snippet<[string | undefined, Dragged | undefined]>;
   }
-  let { label, keysHint, table, moves, onDrop, onStep, children }: Props = $props();
+  let { label, keysHint, table, moves, onDrop, onStep, ranges, children }: Props = $props();
 
   const app = getApp();
 
@@ -32,14 +40,17 @@
   const rows = $derived(table.shown);
   const uid = $props.id();
   let root = $state<HTMLElement>();
-  const drag = new CardDrag((key, place, from) => {
+  const drag = new CardDrag((dragged, place) => {
+    const { kind, key, from } = dragged;
     const row = rows.find((other) => other.key === key);
-    if (row !== undefined) onDrop(row, place, from);
-    void focusCard(key);
+    if (kind !== 'move') ranges?.onDrop(dragged);
+    else if (row !== undefined) onDrop(row, place, from);
+    if (kind !== 'select') void focusCard(key);
   });
   const draggedKey = $derived(drag.dragged?.key);
   const draggedRow = $derived(rows.find(({ key }) => key === draggedKey));
-  const overPlace = $derived(drag.dragged?.place);
+  const rangeDrag = $derived(drag.dragged === null || drag.dragged.kind === 'move' ? undefined : drag.dragged);
+  const overPlace = $derived(rangeDrag === undefined ? drag.dragged?.place : undefined);
   const cardsIn = (parent: Element | undefined): readonly HTMLElement[] => [
     ...(parent?.querySelectorAll<HTMLElement>('[data-card]') ?? []),
   ];
@@ -73,16 +84,17 @@
     if (step === undefined || card.matches('[data-drag-scrolls][tabindex]')) return;
     if (row === undefined) cardsIn(root)[0]?.focus();
     else if (event.altKey && !app.isReader) onStep(row, ...step);
+    else if (event.shiftKey && ranges !== undefined) ranges.onStep(row, ...step);
     else focusNeighbour(card, ...step);
     event.preventDefault();
-    if (row !== undefined && event.altKey) void focusCard(row.key);
+    if (row !== undefined && (event.altKey || (event.shiftKey && ranges !== undefined))) void focusCard(row.key);
   }
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
 <div
   bind:this={root}
-  class={['surface pane-column', { dragging: drag.dragged !== null }]}
+  class={['surface pane-column', { dragging: drag.dragged !== null, ranging: rangeDrag !== undefined }]}
   role="group"
   tabindex="-1"
   aria-label={label}
@@ -90,13 +102,13 @@
   {onkeydown}
   {@attach !app.isReader && drag.attach}
 >
-  {@render children(overPlace)}
+  {@render children(overPlace, rangeDrag)}
   <p id={uid} hidden>{keysHint}</p>
   <p class="visually-hidden" role="status" data-testid="card-moved">{moves.announcement}</p>
   {#if drag.dragged !== null}
     {const { x, y } = $derived(drag.dragged)}
     <div class="ghost truncate" style:translate="{x}px {y}px" aria-hidden="true" data-testid="card-dragged">
-      {draggedRow && table.titleOf(draggedRow)}
+      {rangeDrag === undefined ? draggedRow && table.titleOf(draggedRow) : ranges?.label(rangeDrag)}
     </div>
   {/if}
 </div>
@@ -113,6 +125,18 @@
   .dragging :global(*) {
     cursor: grabbing;
     user-select: none;
+  }
+  .surface :global([data-range]) {
+    user-select: none;
+  }
+  .surface :global([data-place][data-marked]) {
+    background: color-mix(in srgb, var(--accent) 25%, transparent);
+  }
+  .ranging :global([data-card]) {
+    opacity: 0.5;
+  }
+  .ranging .ghost {
+    max-width: none;
   }
   .ghost {
     position: fixed;

@@ -16,12 +16,17 @@
     keptKey: string | null;
     /** The day under a dragged card. */
     overPlace: string | undefined;
+    /** Whether a drag can select places or resize a card. */
+    hasRanges: boolean;
+    /** Whether such a drag covers a place. */
+    isMarked: (place: string) => boolean;
     cards: Snippet<[day: string, boxes: readonly CardBox[]]>;
     /** Lists all records of a day. */
     onMore: (day: string) => void;
     onAdd: ((day: string) => void) | undefined;
   }
-  let { month, today, weeks, bookings, keptKey, overPlace, cards, onMore, onAdd }: Props = $props();
+  let { month, today, weeks, bookings, keptKey, overPlace, hasRanges, isMarked, cards, onMore, onAdd }: Props =
+    $props();
 
   /** The lines of a day, including the button for more. */
   const LINES = 3;
@@ -63,6 +68,8 @@
             aria-current={day === today ? 'date' : undefined}
             data-place={day}
             data-drop={overPlace === day ? '' : undefined}
+            data-range={hasRanges ? 'days' : undefined}
+            data-marked={isMarked(day) ? '' : undefined}
           >
             {#if onAdd !== undefined}
               <button

@@ -17,11 +17,15 @@
     keptKey: string | null;
     /** The day or the time under a dragged card. */
     overPlace: string | undefined;
+    /** Whether a drag can select places or resize a card. */
+    hasRanges: boolean;
+    /** Whether such a drag covers a place. */
+    isMarked: (place: string) => boolean;
     cards: Snippet<[day: string, boxes: readonly CardBox[]]>;
     onMore: (day: string) => void;
     onAdd: ((date: string) => void) | undefined;
   }
-  let { week, today, bookings, keptKey, overPlace, cards, onMore, onAdd }: Props = $props();
+  let { week, today, bookings, keptKey, overPlace, hasRanges, isMarked, cards, onMore, onAdd }: Props = $props();
 
   const LINES_MAX = 6;
   /** The slot of 8:00. */
@@ -56,7 +60,13 @@
   <div class="head">
     <span></span>
     {#each bars as { day, boxes }, at (day)}
-      <div class="day" data-place={day} data-drop={overPlace === day ? '' : undefined}>
+      <div
+        class="day"
+        data-place={day}
+        data-drop={overPlace === day ? '' : undefined}
+        data-range={hasRanges ? 'days' : undefined}
+        data-marked={isMarked(day) ? '' : undefined}
+      >
         <div class="heading">
           <h4 class="small-print truncate" aria-current={day === today ? 'date' : undefined}>
             {formatDay(day, { weekday: 'short' })}
@@ -102,6 +112,8 @@
             role="presentation"
             data-place={day + time}
             data-drop={overPlace === day + time ? '' : undefined}
+            data-range={hasRanges ? 'hours' : undefined}
+            data-marked={isMarked(day + time) ? '' : undefined}
             onclick={() => onAdd?.(day + time)}
           ></div>
         {/each}

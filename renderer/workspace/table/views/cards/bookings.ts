@@ -2,7 +2,7 @@
 import { isEmptyValue } from '../../../../../main/shared/fields/column-types.ts';
 import type { TableColumn } from '../../../../../main/shared/table/columns.ts';
 import { rowFieldValue, type TableRow } from '../../../../../main/shared/table/rows.ts';
-import { DAY_MS, formatTime, HOUR_MS, timeMs } from '../../../../../main/shared/time-of-day.ts';
+import { dateMs, DAY_MS, formatTime, HOUR_MS, timeMs } from '../../../../../main/shared/time-of-day.ts';
 import { dayAt } from '../../../../../main/shared/days.ts';
 import { dayOf, formatDay, UNDATED_DAY, timePartOrEmpty, withDay } from './days.ts';
 
@@ -123,6 +123,37 @@ export function shiftDateTime(date: string, byMs: number): string {
 /** An end without a time stands for the midnight after its day. */
 export function shiftedEnd(date: string, byMs: number): string {
   return shiftDateTime(date, timePartOrEmpty(date) === '' && byMs % DAY_MS !== 0 ? byMs + DAY_MS : byMs);
+}
+
+/** The start and the end that cover two slots or two days, in either order, and all between them. */
+export function datesBetween(one: string, other: string): readonly [start: string, end: string] {
+  const [first, last] = one < other ? [one, other] : [other, one];
+  return [first, timePartOrEmpty(last) === '' ? last : shiftDateTime(last, SLOT_MS)];
+}
+
+/** Whether the span has no length of its own: it is a time without an end, or its end is ignored. */
+function isOpenEnded(span: Span): boolean {
+  return span.isReversed || span.endMs - span.startMs === 1;
+}
+
+/**
+ * Moves only the end of a span.
+ * @param stored The value of the end column.
+ * @returns `undefined` if the span would not end after its start.
+ */
+export function resizedEnd(span: Span, stored: unknown, byMs: number): string | undefined {
+  const start = span.firstDay + span.startTime;
+  const end = shiftedEnd(isOpenEnded(span) || dayOf(stored) === UNDATED_DAY ? start : String(stored), byMs);
+  const resized = spanOf(start, end);
+  return dayOf(end) === UNDATED_DAY || resized === undefined || isOpenEnded(resized) ? undefined : end;
+}
+
+/** Like `resizedEnd`, so that the span ends in a slot or on a day. It keeps at least its first slot or day. */
+export function endAt(span: Span, stored: unknown, place: string): string | undefined {
+  if (timePartOrEmpty(place) === '')
+    return resizedEnd(span, stored, Math.max(dateMs(place), dateMs(span.firstDay)) - dateMs(span.lastDay));
+  const endMs = Math.max(dateMs(place), span.startMs) + SLOT_MS;
+  return resizedEnd(span, stored, endMs - (isOpenEnded(span) ? span.startMs : span.endMs));
 }
 
 /** The times of a span, with its days if it has several. `''` for one whole day. */

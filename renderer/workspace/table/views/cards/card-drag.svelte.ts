@@ -1,6 +1,9 @@
 /**
  * Drags a card (`data-card`) to a place (`data-place`). It uses pointer events, because HTML drag and drop does not work
  * with touch in every browser. A finger must rest on the card first, so that a swipe still scrolls.
+ *
+ * A calendar also drags a card's end (`data-card-end`), or selects a range of places. Both stay among the places with
+ * the same `data-range`, so hours and days do not mix.
  */
 
 const START_PX = 6;
@@ -10,15 +13,18 @@ const EDGE_PX = 40;
 const SCROLL_PX = 12;
 
 export interface Dragged {
+  readonly kind: 'move' | 'resize' | 'select';
+  /** The card's key; empty for `select`. */
   readonly key: string;
+  /** The place where the drag began. A card may span several places. */
+  readonly from: string | undefined;
   readonly x: number;
   readonly y: number;
   /** The place under the pointer. */
   readonly place: string | undefined;
 }
 
-/** @param from The place where the card was picked up. A card may span several places. */
-type OnDrop = (key: string, place: string, from: string | undefined) => void;
+type OnDrop = (dragged: Dragged, place: string) => void;
 
 export class CardDrag {
   readonly #onDrop: OnDrop;
@@ -55,14 +61,17 @@ export class CardDrag {
   #onPress(down: PointerEvent, root: HTMLElement): void {
     this.#end();
     this.#hasDragged = false;
-    const key = closest(down.target, '[data-card]')?.dataset['card'];
-    if (key === undefined || down.button !== 0 || !down.isPrimary) return;
+    const kind = kindOf(down.target);
+    const key = closest(down.target, '[data-card]')?.dataset['card'] ?? '';
+    if (kind === undefined || down.button !== 0 || !down.isPrimary) return;
     const { signal } = (this.#press = new AbortController());
     const isTouch = down.pointerType === 'touch';
     let { clientX: x, clientY: y } = down;
-    const from = placeAt(x, y);
+    const { place: from, range } = placeAt(x, y);
     const update = (): void => {
-      this.dragged = { key, x, y, place: placeAt(x, y) };
+      const over = placeAt(x, y);
+      const place = kind === 'move' || over.range === range ? over.place : (this.dragged?.place ?? from);
+      this.dragged = { kind, key, from, x, y, place };
     };
     const onFrame = (): void => {
       if (signal.aborted) return;
@@ -79,9 +88,9 @@ export class CardDrag {
     };
     const onRelease = (): void => {
       if (this.dragged !== null) update();
-      const place = this.dragged?.place;
+      const { dragged } = this;
       this.#end();
-      if (place !== undefined) this.#onDrop(key, place, from);
+      if (dragged?.place !== undefined) this.#onDrop(dragged, dragged.place);
     };
     if (isTouch) setTimeout(onFrame, HOLD_MS);
     window.addEventListener('pointermove', onMove, { signal });
@@ -96,9 +105,16 @@ export class CardDrag {
   }
 }
 
-function placeAt(x: number, y: number): string | undefined {
+function kindOf(target: EventTarget | null): Dragged['kind'] | undefined {
+  if (closest(target, '[data-card-end]') !== null) return 'resize';
+  if (closest(target, '[data-card]') !== null) return 'move';
+  return closest(target, 'button, [data-range]')?.hasAttribute('data-range') === true ? 'select' : undefined;
+}
+
+/** The `data-place` and `data-range` at a point. */
+function placeAt(x: number, y: number): DOMStringMap {
   const place = document.elementsFromPoint(x, y).find((element) => element.hasAttribute('data-place'));
-  return place?.getAttribute('data-place') ?? undefined;
+  return place instanceof HTMLElement ? place.dataset : {};
 }
 
 function closest(target: EventTarget | null, selector: string): HTMLElement | null {

@@ -3,6 +3,7 @@ import { visible } from '../../../../../main/shared/visible.ts';
 import { notify } from '../../../../ui/feedback/notices.ts';
 import type { Column } from '../../columns.ts';
 import type { TableRow } from '../../../../../main/shared/table/rows.ts';
+import type { StepNotice } from '../../saving/cell-editing.svelte.ts';
 import { rowFieldJson } from '../../saving/save-field.ts';
 import type { TableSession } from '../../saving/table-session.svelte.ts';
 import type { Place } from './lanes.ts';
@@ -25,10 +26,7 @@ export class CardMoves {
    */
   move(row: TableRow, column: Column, { label, value }: Place, end?: { column: string; written: string }): boolean {
     const written = value === undefined ? undefined : JSON.stringify(value);
-    if (column.spec?.kind === 'formula') notify('info', t('moveFormula'));
-    else if (row.inConflict) notify('info', t('moveConflict'));
-    else if (row.text === undefined) notify('info', t('moveOffline'));
-    else if (written !== rowFieldJson(row, column.name)) {
+    if (checkEditable(row, column) && written !== rowFieldJson(row, column.name)) {
       const changes = [{ seen: row, column: column.name, written }, ...(end ? [{ seen: row, ...end }] : [])];
       void this.#session.editing.changeMany({ changes, leftOut: 0 }).then((notice) => {
         if (notice?.tone === 'info') notify('info', notice.text);
@@ -39,4 +37,27 @@ export class CardMoves {
     }
     return false;
   }
+
+  /**
+   * Sets the end of a booking.
+   * @returns The notice to show, with the step for its Undo button.
+   */
+  async resize(row: TableRow, column: Column, { label, value }: Place): Promise<StepNotice | null> {
+    const { editing, table } = this.#session;
+    const written = JSON.stringify(value);
+    if (!checkEditable(row, column) || written === rowFieldJson(row, column.name)) return null;
+    const text = t('resized', { record: table.titleOf(row), time: label });
+    this.lastKey = row.key;
+    const notice = await editing.run(editing.stepOf([{ seen: row, column: column.name, written }]));
+    return notice?.tone === 'success' ? { ...notice, text } : notice;
+  }
+}
+
+/** Tells the user why a cell cannot be changed. */
+function checkEditable(row: TableRow, column: Column): boolean {
+  if (column.spec?.kind === 'formula') notify('info', t('moveFormula'));
+  else if (row.inConflict) notify('info', t('moveConflict'));
+  else if (row.text === undefined) notify('info', t('moveOffline'));
+  else return true;
+  return false;
 }

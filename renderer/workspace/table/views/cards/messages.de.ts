@@ -8,6 +8,8 @@ export default {
     boardKeys: 'Alt+Links und Alt+Rechts verschieben die Karte in eine andere Bahn.',
     calendarKeys: 'Alt+Links und Alt+Rechts verschieben die Zeile um einen Tag, Alt+Auf und Alt+Ab um eine Woche.',
     moved: '{ $record } verschoben nach: { $place }.',
+    resizeKeys: 'Umschalt mit einer Pfeiltaste verschiebt nur das Ende.',
+    resized: '{ $record } geändert auf { $time }.',
     moveConflict: 'Zwei Personen haben diese Zeile geändert. Sie lässt sich erst nach dem Zusammenführen verschieben.',
     moveOffline: 'Die Geräte, die diese Zeile haben, sind nicht da.',
     moveFormula: 'Eine Formel berechnet dieses Datum, daher lässt sich die Zeile nicht verschieben.',

@@ -8,9 +8,12 @@ import { toTableRow } from '../../../../../../main/shared/table/rows.ts';
 import {
   bookingsOf,
   byStart,
+  datesBetween,
   during,
+  endAt,
   intersects,
   overlapsOf,
+  resizedEnd,
   shiftDateTime,
   shiftedEnd,
   SLOT_MS,
@@ -108,4 +111,26 @@ test('each booking is drawn or counted on each of its days, and no card covers a
       }
     }),
   );
+});
+
+test('a selection covers its first and last slot or day, in either direction', () => {
+  assert.deepEqual(datesBetween(`${DAY}T23:30`, `${DAY}T09:00`), [`${DAY}T09:00`, '2027-03-29T00:00']);
+  assert.deepEqual(datesBetween('2027-03-30', DAY), [DAY, '2027-03-30']);
+});
+
+test('a dragged end keeps its spelling, and never reaches the start', () => {
+  const nine = `${DAY}T09:00`;
+  for (const [start, end, place, expected] of [
+    [nine, `${DAY} 10:15`, `${DAY}T11:00`, `${DAY} 11:30`],
+    [nine, `${DAY}T12:00`, `${DAY}T07:00`, `${DAY}T09:30`],
+    [nine, undefined, `${DAY}T10:00`, `${DAY}T10:30`],
+    [nine, '2027-03-01', `${DAY}T10:00`, `${DAY}T10:30`],
+    [nine, DAY, `${DAY}T22:00`, `${DAY}T22:30`],
+    [nine, '2027-03-30T08:00', DAY, undefined],
+    [DAY, undefined, '2027-03-30', '2027-03-30'],
+    [DAY, '2027-03-30', '2027-03-01', DAY],
+  ] as const)
+    assert.equal(endAt(spanOf(start, end) ?? assert.fail(), end, place), expected, `${start} ${end} ${place}`);
+  const half = `${DAY}T09:30`;
+  assert.equal(resizedEnd(spanOf(nine, half) ?? assert.fail(), half, -SLOT_MS), undefined);
 });
