@@ -62,14 +62,19 @@ export async function attachAll(
   }
 }
 
+/** A key in the note's folder. Its suffix is random, because a device that is apart may attach a file of that name. */
+export function attachmentKey({ key }: KeyName, title: string): string {
+  return suffixedFile(fittingParts(key.slice(0, key.lastIndexOf('/') + 1) + title).join(''), newWriteId());
+}
+
 /**
- * Uploads a file into the note's folder. The key gets a random suffix, because a device that is apart may attach another
- * file of that name. While the member is unreachable the upload waits, since a photo may exist nowhere else.
+ * Uploads a file into the note's folder. While the member is unreachable the upload waits, since a photo may exist
+ * nowhere else.
  * @returns Markdown: `![name](address)` for a picture, `[name](address)` for any other file.
  */
 export async function attachFile(client: Client, note: KeyName, file: File): Promise<string> {
   const folder = note.key.slice(0, note.key.lastIndexOf('/') + 1);
-  const key = suffixedFile(fittingParts(folder + titleForAddedFile(file)).join(''), newWriteId());
+  const key = attachmentKey(note, titleForAddedFile(file));
   const contentType = contentTypeOf(file);
   const sending = { name: { bucket: note.bucket, key }, file, contentType, writeId: newWriteId() };
   await retryUntilReachable(() => sendFile(client, sending));

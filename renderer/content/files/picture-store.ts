@@ -11,6 +11,8 @@ import { sizedWords, type SizedWords } from './picture-size.ts';
 
 /** Printing waits at most this long for pictures. */
 const PRINT_WAIT_MS = 5_000;
+/** The longer side of a picture on the clipboard, so that a photo fits into a mail. */
+const INLINE_PX_MAX = 1_600;
 /** Each try waits a few seconds for the member's index. */
 const INDEXING_TRIES = 40;
 
@@ -20,6 +22,8 @@ export interface Embed {
   /** Resolves when the content can be printed. */
   ready(): Promise<unknown>;
   close(): void;
+  /** Only for pictures: draws them with their bytes, for other programs. `undefined` until they are decoded. */
+  inline?(look: SizedWords): readonly HTMLElement[] | undefined;
 }
 
 export interface PictureParts {
@@ -42,6 +46,7 @@ export class Pictures {
   readonly #note: KeyName;
   readonly #parts: PictureParts;
   readonly #loaded = new Map<string, Loaded>();
+  readonly #failed = new Set<string>();
   #isClosed = false;
 
   constructor(client: Client, note: KeyName, parts: PictureParts) {
@@ -69,6 +74,19 @@ export class Pictures {
     return frame;
   }
 
+  /** Returns a picture that contains its bytes, or `null` if the target is no picture. */
+  inline(target: WrittenTarget, written: string): HTMLElement | 'loading' | null {
+    if (isExternal(target)) return null;
+    const { embed } = this.#load(target);
+    if (embed === undefined) return this.#failed.has(idOf(target)) ? null : 'loading';
+    if (embed.inline === undefined) return null;
+    const images = embed.inline(sizedWords(target.kind, written));
+    if (images === undefined) return 'loading';
+    const frame = document.createElement('span');
+    frame.append(...images);
+    return images.length === 0 ? null : frame;
+  }
+
   /** Resolves when all pictures are decoded, or after `PRINT_WAIT_MS`. */
   async ready(targets: readonly WrittenTarget[]): Promise<void> {
     const all = targets
@@ -88,7 +106,7 @@ export class Pictures {
   }
 
   #load(target: WrittenTarget): Loaded {
-    const id = `${target.kind} ${target.target}`;
+    const id = idOf(target);
     const known = this.#loaded.get(id);
     if (known !== undefined) return known;
     const fetched = this.#parts.view?.(target)?.() ?? this.#fetch(target);
@@ -96,8 +114,10 @@ export class Pictures {
     this.#loaded.set(id, loaded);
     void loaded.result.then((one) => {
       // Failures are not cached, because the picture may arrive later.
-      if (typeof one === 'string') this.#loaded.delete(id);
-      else loaded.embed = one;
+      if (typeof one === 'string') {
+        this.#loaded.delete(id);
+        this.#failed.add(id);
+      } else loaded.embed = one;
     });
     return loaded;
   }
@@ -120,7 +140,7 @@ export class Pictures {
       one instanceof Error
         ? failure(target, one)
         : previewUrl(one).then(
-            (src) => Object.assign(new Image(), { src }),
+            (src) => imageOf(src, one.type),
             (error: unknown) => failure(target, error),
           );
     return pictureEmbed(target, await Promise.all(blobs.map(loadPreviewImage)));
@@ -153,8 +173,36 @@ function pictureEmbed(target: WrittenTarget, pictures: readonly (HTMLImageElemen
   return {
     draw: (look) => [...heading(), ...pictures.map((one) => (typeof one === 'string' ? one : sized(one.src, look)))],
     ready: () => Promise.all(images.map((one) => one.decode().catch(() => undefined))),
+    inline: (look) =>
+      images.every(({ complete }) => complete) ? images.flatMap((one) => inlined(one, look) ?? []) : undefined,
     close: () => images.forEach(({ src }) => URL.revokeObjectURL(src)),
   };
+}
+
+function idOf({ kind, target }: WrittenTarget): string {
+  return `${kind} ${target}`;
+}
+
+function imageOf(src: string, type: string): HTMLImageElement {
+  const image = Object.assign(new Image(), { src });
+  image.dataset['type'] = type;
+  return image;
+}
+
+/**
+ * Encodes a picture as a `data:` URL. It uses a canvas, because a copy event cannot wait for a blob's bytes, and mail
+ * programs show only JPEG and PNG reliably.
+ */
+function inlined(image: HTMLImageElement, look: SizedWords): HTMLImageElement | undefined {
+  const { naturalWidth, naturalHeight } = image;
+  if (naturalWidth === 0) return undefined;
+  const scale = Math.min(1, INLINE_PX_MAX / Math.max(naturalWidth, naturalHeight));
+  const [width, height] = [Math.ceil(naturalWidth * scale), Math.ceil(naturalHeight * scale)];
+  const canvas = Object.assign(document.createElement('canvas'), { width, height });
+  canvas.getContext('2d')?.drawImage(image, 0, 0, width, height);
+  const copy = sized(canvas.toDataURL(image.dataset['type'] === 'image/jpeg' ? 'image/jpeg' : 'image/png'), look);
+  copy.style.maxWidth = '100%';
+  return copy;
 }
 
 /** The picture fits into the given size and keeps its proportions. */

@@ -16,7 +16,7 @@ const end = StateEffect.define<UploadPlaceholder>();
 export const chosenFiles = StateEffect.define<readonly File[]>();
 
 /** Placeholders for running uploads. They follow edits, but are not part of the text. */
-const waiting = StateField.define<DecorationSet>({
+export const waiting = StateField.define<DecorationSet>({
   create: () => Decoration.none,
   update(found, { changes, effects }) {
     let next = found.map(changes);
@@ -33,17 +33,17 @@ const waiting = StateField.define<DecorationSet>({
 });
 
 class UploadPlaceholder extends WidgetType {
-  readonly #name: string;
+  readonly #label: string;
 
-  constructor(name: string) {
+  constructor(label: string) {
     super();
-    this.#name = name;
+    this.#label = label;
   }
 
   override toDOM(): HTMLElement {
     const words = document.createElement('span');
     words.className = 'note-waiting';
-    words.textContent = t('adding', { name: visible(this.#name) });
+    words.textContent = this.#label;
     return words;
   }
 }
@@ -142,18 +142,33 @@ function linesFor(
   return { insert: before + '\n'.repeat(files), first: before.length };
 }
 
-export async function putFile(view: EditorView, file: File, at: number, attach: Attach): Promise<void> {
-  const widget = new UploadPlaceholder(file.name);
+export function putFile(view: EditorView, file: File, at: number, attach: Attach): Promise<void> {
+  const label = t('adding', { name: visible(file.name) });
+  return putWhenReady(view, at, { label, markdown: attach.upload(file), fit: separated }, attach);
+}
+
+interface Pending {
+  /** The text of the placeholder. */
+  readonly label: string;
+  /** Resolves to `null` if there is nothing to insert. */
+  readonly markdown: Promise<string | null>;
+  /** Adapts the Markdown to its final position. */
+  readonly fit: (state: EditorState, at: number, markdown: string) => string;
+}
+
+/** Shows a placeholder, and inserts the Markdown there in one edit. */
+export async function putWhenReady(view: EditorView, at: number, pending: Pending, attach: Attach): Promise<void> {
+  const widget = new UploadPlaceholder(pending.label);
   view.dispatch({ effects: begin.of({ at, widget }) });
-  const markdown = await attach.upload(file);
+  const markdown = await pending.markdown;
   const { state } = view;
   let place: number | undefined;
   state
     .field(waiting, false)
     ?.between(0, state.doc.length, (from, _to, { spec }) => void (spec.widget === widget && (place = from)));
-  // The source view has no placeholders, so it inserts at the cursor.
+  // Without its placeholder, the Markdown goes to the cursor.
   const from = outsideTable(state, place ?? state.selection.main.head);
-  const insert = markdown === null ? '' : separated(state, from, markdown);
+  const insert = markdown === null ? '' : pending.fit(state, from, markdown);
   const isLeft = !view.dom.isConnected;
   // A conflict may have made the editor read-only meanwhile, so an edit here would not be saved.
   const isLate = isLeft || state.readOnly;

@@ -52,6 +52,9 @@ export default {
     removed: 'entfernt:',
     added: 'neu:',
     adding: '{ $name } wird hinzugefügt…',
+    pasting: 'Wird eingefügt…',
+    picturesLoading:
+      'Einige Bilder werden noch geladen. Kopieren Sie gleich erneut, um sie in eine andere App einzufügen.',
     picturesLinked: `{ $count ->
       [one] Ein Bild bleibt auf seiner Webseite und ist in der Notiz verlinkt.
      *[other] { $count } Bilder bleiben auf ihrer Webseite und sind in der Notiz verlinkt.

@@ -49,6 +49,8 @@ export const t = translator('notes', {
   removed: 'gone:',
   added: 'new:',
   adding: 'Adding { $name }…',
+  pasting: 'Pasting…',
+  picturesLoading: 'Some pictures are still loading. To paste them into another app, copy again in a moment.',
   picturesLinked: `{ $count ->
     [one] One picture stays on its web page, with a link in the note.
    *[other] { $count } pictures stay on their web page, with links in the note.

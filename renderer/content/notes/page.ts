@@ -12,7 +12,7 @@ import { isWritingIn, pageDecorations } from './marks.ts';
 import { completions, type CompletionParts } from './completions.ts';
 import { pageKeys } from './page-keys.ts';
 import { pageTheme } from './page-theme.ts';
-import { pasting } from './pasting.ts';
+import { copying, pasting, type CopiedPictures } from './pasting.ts';
 import { targetsIn } from '../../../main/shared/links/target-places.ts';
 import { CELL_SCOPE } from './table-cell.ts';
 import { tables } from './tables.ts';
@@ -23,6 +23,9 @@ export interface PageParts extends CompletionParts {
   readonly onFormats: (formats: Formats) => void;
   readonly onFollow: (target: WrittenTarget) => void;
   readonly picture: DrawParts['picture'];
+  readonly pictures: CopiedPictures;
+  /** Whether pasted text was copied in another team. */
+  readonly isForeign: (data: DataTransfer | null) => boolean;
   /** Uploads attached files. */
   readonly attach: Attach;
   /** Shows a notice about pasted content. */
@@ -43,7 +46,8 @@ export function notePage({ onFormats, onFollow, picture, attach, tell, ...parts 
     pageTheme,
     marks(picture),
     attaching(attach),
-    pasting(attach, tell),
+    copying(parts.pictures, tell),
+    pasting(attach, tell, parts.isForeign),
     completions(parts),
     hiddenRanges.of(targetsIn),
     EditorView.contentAttributes.of({ spellcheck: 'true', autocorrect: 'on', autocapitalize: 'sentences' }),

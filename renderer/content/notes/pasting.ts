@@ -2,10 +2,12 @@
  * Clipboard handling for the formatted view. Pasted HTML becomes Markdown, and copied Markdown also gets an HTML
  * version.
  */
-import type { Extension } from '@codemirror/state';
+import type { EditorState, Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { putFile, type Attach } from './attaching.ts';
 import { toWritten } from '../../../main/shared/markdown-table.ts';
+import { picturesIn } from '../../../main/shared/links/pictures-in.ts';
+import type { Pictures } from '../files/picture-store.ts';
 import { isInCell } from './commands.ts';
 import { convertPastedHtml, type Pasted } from './from-html.ts';
 import { renderForPrint } from './print.ts';
@@ -15,41 +17,83 @@ import { t } from './messages.ts';
 
 /** Longer HTML is pasted as plain text, because converting it takes too long. Embedded pictures do not count. */
 const HTML_CHARS_MAX = 4_000_000;
+/** Further pictures are copied as their names, because encoding them blocks the window. */
+const COPIED_PICTURES_MAX = 100;
 const PICTURES = /data:image\/[\w.+-]+;base64,[\w+/=]+/g;
 
 /** This clipboard type holds the Markdown from a note, so the HTML can be ignored. */
-const OWN = 'text/markdown';
+export const OWN = 'text/markdown';
 
-/** @param tell Shows a notice about pictures that were not pasted. */
-export const pasting = (attach: Attach, tell: (words: string) => void): Extension =>
+/** The pictures that the HTML of copied text contains. */
+export type CopiedPictures = Pick<Pictures, 'inline' | 'ready'>;
+
+/** @param tell Shows a notice about pictures that were not copied. */
+export function copying(pictures: CopiedPictures, tell: (words: string) => void): Extension {
+  const write = (data: DataTransfer | null, state: EditorState): boolean => {
+    const text = selectedText(state);
+    if (text === '' || data === null) return false;
+    const inlined: ReturnType<CopiedPictures['inline']>[] = [];
+    const page = document.createElement('div');
+    page.append(
+      ...renderForPrint(text, (target, words) => {
+        const picture = inlined.length < COPIED_PICTURES_MAX ? pictures.inline(target, words) : null;
+        inlined.push(picture);
+        return picture === 'loading' ? null : picture;
+      }),
+    );
+    data.setData('text/plain', state.selection.ranges.map((range) => copiedText(state, range)).join('\n'));
+    data.setData(OWN, text);
+    data.setData('text/html', page.innerHTML);
+    if (inlined.includes('loading')) tell(t('picturesLoading'));
+    return true;
+  };
+  return [
+    // The editor loads only visible pictures, and a copy event cannot wait for the others.
+    EditorView.updateListener.of(({ selectionSet, state }) => {
+      const targets = selectionSet ? picturesIn(selectedText(state)) : [];
+      if (targets.length > 0) void pictures.ready(targets.slice(0, COPIED_PICTURES_MAX));
+    }),
+    EditorView.domEventHandlers({
+      copy: (event, { state }) => write(event.clipboardData, state),
+      cut(event, view) {
+        if (!write(event.clipboardData, view.state)) return false;
+        if (!view.state.readOnly)
+          view.dispatch(view.state.replaceSelection(''), { userEvent: 'delete.cut', scrollIntoView: true });
+        return true;
+      },
+      dragstart: (event, { state }) => void write(event.dataTransfer, state),
+    }),
+  ];
+}
+
+function selectedText(state: EditorState): string {
+  const ranges = state.selection.ranges.filter(({ empty }) => !empty);
+  return ranges.map(({ from, to }) => state.sliceDoc(from, to)).join('\n');
+}
+
+/**
+ * @param tell Shows a notice about pictures that were not pasted.
+ * @param isForeign Whether the text was copied in another team.
+ */
+export const pasting = (
+  attach: Attach,
+  tell: (words: string) => void,
+  isForeign: (data: DataTransfer | null) => boolean,
+): Extension =>
   EditorView.domEventHandlers({
-    copy(event, { state }) {
-      const text = state.selection.ranges.map(({ from, to }) => state.sliceDoc(from, to)).join('\n');
-      if (text === '' || event.clipboardData === null) return false;
-      const page = document.createElement('div');
-      page.append(...renderForPrint(text, () => null));
-      event.clipboardData.setData(
-        'text/plain',
-        state.selection.ranges.map((range) => copiedText(state, range)).join('\n'),
-      );
-      event.clipboardData.setData(OWN, text);
-      event.clipboardData.setData('text/html', page.innerHTML);
-      event.preventDefault();
-      return true;
-    },
     paste(event, view) {
       const { state } = view;
       const data = event.clipboardData;
       const html = textIn(data, 'text/html');
       const line = state.doc.lineAt(state.selection.main.from);
       const isCode = lineSyntaxOf(state, line).block === 'code';
-      // The plain text of a copy may lack the escapes of its Markdown.
-      const own = textIn(data, OWN);
+      // The plain text of a copy may lack the escapes of its Markdown. Another team's pictures are only in the HTML.
+      const own = isForeign(data) && html.search(PICTURES) >= 0 ? '' : textIn(data, OWN);
       if (own !== '' && !own.includes('\n') && !state.readOnly && !isCode) {
         view.dispatch(state.replaceSelection(own), { userEvent: 'input.paste', scrollIntoView: true });
         return true;
       }
-      const isHtml = !isCode && isConvertible(data, html);
+      const isHtml = !isCode && own === '' && isConvertible(data, html);
       const isCell = isInCell(state, state.selection.main);
       if (state.readOnly || !(isHtml || isCell)) return false;
       const converted = isHtml ? convertPastedHtml(html, data?.getData('text/rtf')) : null;
@@ -93,7 +137,7 @@ function textIn(data: DataTransfer | null, type: string): string {
 
 /** Code editors add HTML with syntax colours, so their plain text is used. */
 function isConvertible(data: DataTransfer | null, html: string): boolean {
-  const isText = ['vscode-editor-data', OWN].some((type) => data?.types.includes(type) === true);
+  const isText = data?.types.includes('vscode-editor-data') === true;
   return !isText && html !== '' && html.replaceAll(PICTURES, '').length <= HTML_CHARS_MAX;
 }
 

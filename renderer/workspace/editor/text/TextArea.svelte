@@ -131,12 +131,16 @@
       notePage,
       othersTyping,
       noteTags,
+      carrying,
     }: Awaited<ReturnType<typeof textEditor>>): void => {
       if (gone) return;
+      const carried = carrying({ client: app.client, home, teamId: () => app.status?.team?.teamId, attach });
       page = notePage({
         onFormats: (formats) => (note.formats = formats),
         onFollow: (target) => void followLink(app, target, entry),
         picture: (target, words) => pictures.element(target, words),
+        pictures,
+        isForeign: carried.isForeign,
         note: entry,
         people: () => app.people.names,
         notesFor: (typed) => notesFor(app, typed, entry),
@@ -159,6 +163,7 @@
         onRedo: () => turned(edited.redo()),
         onSave: () => void entry.save(),
         remoteTyping: others.extension,
+        markdown: carried.extension,
         onLeave: () => leavePage(app, entry),
       });
       onReady?.(editor);

@@ -72,6 +72,8 @@ export interface TextEditorOptions {
   readonly onLeave: () => void;
   /** An extension that draws other people's typing. */
   readonly remoteTyping: Extension;
+  /** An extension for Markdown, in both the formatted and the source view. */
+  readonly markdown: Extension;
 }
 
 export interface TextEditorState {
@@ -96,6 +98,7 @@ const PARSING_MS_MAX = 500;
 export class TextEditor {
   readonly #view: EditorView;
   readonly #position: TextPosition;
+  readonly #markdown: Extension;
   readonly #language = new Compartment();
   readonly #readOnly = new Compartment();
   readonly #find = new TextFind((target, find) => {
@@ -111,6 +114,7 @@ export class TextEditor {
 
   constructor(options: TextEditorOptions) {
     this.#position = new TextPosition(options.id);
+    this.#markdown = options.markdown;
     this.#view = new EditorView({
       parent: options.parent,
       state: EditorState.create({
@@ -127,7 +131,7 @@ export class TextEditor {
       // The source view has no cells to keep the focus.
       if (isTableFocused(this.#view)) this.#view.focus();
       this.#view.dispatch({
-        effects: this.#language.reconfigure([next.page ?? source, languageExtension(next.language)]),
+        effects: this.#language.reconfigure([next.page ?? source, languageExtension(next.language, this.#markdown)]),
       });
     }
     if (next.readOnly !== this.#shown.readOnly || next.isViewer !== this.#shown.isViewer) {
@@ -341,10 +345,10 @@ function nonceExtension(): Extension {
   return nonce === '' ? [] : EditorView.cspNonce.of(nonce);
 }
 
-function languageExtension(language: EditorLanguage): Extension {
+function languageExtension(language: EditorLanguage, markdown: Extension): Extension {
   switch (language) {
     case 'markdown':
-      return markdownSupport();
+      return [markdownSupport(), markdown];
     case 'json':
       return json();
     case 'text':
