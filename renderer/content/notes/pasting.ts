@@ -87,8 +87,8 @@ export const pasting = (
       const html = textIn(data, 'text/html');
       const line = state.doc.lineAt(state.selection.main.from);
       const isCode = lineSyntaxOf(state, line).block === 'code';
-      // The plain text of a copy may lack the escapes of its Markdown. Another team's pictures are only in the HTML.
-      const own = isForeign(data) && html.search(PICTURES) >= 0 ? '' : textIn(data, OWN);
+      // The plain text of a copy may lack the escapes of its Markdown.
+      const own = ownMarkdown(data, isForeign(data));
       if (own !== '' && !own.includes('\n') && !state.readOnly && !isCode) {
         view.dispatch(state.replaceSelection(own), { userEvent: 'input.paste', scrollIntoView: true });
         return true;
@@ -130,6 +130,11 @@ export const pasting = (
       return true;
     },
   });
+
+/** Empty for another team's text with pictures, because only its HTML has their bytes. */
+function ownMarkdown(data: DataTransfer | null, isForeign: boolean): string {
+  return isForeign && textIn(data, 'text/html').search(PICTURES) >= 0 ? '' : textIn(data, OWN);
+}
 
 function textIn(data: DataTransfer | null, type: string): string {
   return data?.getData(type) ?? '';

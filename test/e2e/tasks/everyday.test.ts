@@ -12,7 +12,7 @@ import { screenshot, screenshotThemes } from '../harness/story.ts';
 
 const PHOTO =
   '<svg xmlns="http://www.w3.org/2000/svg" width="200" height="120"><circle cx="99" cy="60" r="50" fill="teal"/></svg>';
-const TEXT = 'The joint:\n\n![Joint](Joint.svg)\n\nSee [the plan](Plan%20~0123456789ab.pdf) and [[Glue]].';
+const TEXT = 'The joint:\n\n![Joint](Joint.svg)\n\nSee [the plan](Plan%20~0123456789ab.pdf) and [[Glue#Use]].';
 
 const stage = setStage(3, async () => void (await stage.member(2).stop()));
 
@@ -82,7 +82,7 @@ test('pictures and files come along with cut, copied and dragged text', TIMEOUT,
   await page.keyboard.press('ControlOrMeta+v');
   await shown(editor);
   await screenshotThemes(page, 'everyday-pasted');
-  const carried = /^The joint:\n\n!\[Joint]\((Joint.+)\)\n\nSee \[the plan]\((Plan.+)\) and \[\[\/Shop\/Glue]]\.$/;
+  const carried = /^The joint:\n\n!\[Joint]\((Joint.+)\)\n\nSee \[the plan]\((Plan.+)\) and \[\[\/Shop\/Glue#Use]]\.$/;
   const assertCarried = async (bucket: string, text: string): Promise<void> => {
     const [, photo, plan] = carried.exec(text) ?? assert.fail(text);
     assert.equal((await read(`${bucket}/keys/${photo}`)).text, PHOTO);
@@ -100,6 +100,16 @@ test('pictures and files come along with cut, copied and dragged text', TIMEOUT,
   await soon(async () =>
     assert.match((await read('Office/keys/Foreign.md')).text, /\(Picture.+\.png\)\s+See the plan/),
   );
+
+  await put('Shop/keys/Parts.md', 'Parts\n\n| Photo |\n| --- |\n| ![[Joint.svg]] |\n');
+  await goTo(page, '#/keys/Shop/Parts.md');
+  const cell = editor.locator('td textarea');
+  await cell.focus();
+  for (const key of ['a', 'x']) await page.keyboard.press(`ControlOrMeta+${key}`);
+  await soon(async () => assert.doesNotMatch((await read('Shop/keys/Parts.md')).text, /Joint/));
+  await open('#/keys/Office/Offer.md', 'Offer');
+  await page.keyboard.press('ControlOrMeta+v');
+  await shown(editor);
 
   await goTo(page, '#/keys/Jobs/Chair');
   const body = page.getByTestId('page-text');
@@ -144,6 +154,10 @@ test('a drag across hours books them, and a drag of the end resizes the booking'
       const { Start, End } = (await read(`Bookings/keys/${key}`)).json();
       assert.deepEqual([Start, End], ['2027-04-14T09:30', `2027-04-${end}`]);
     });
+  await assertEnd('14T11:30');
+  await page.keyboard.press('ControlOrMeta+z');
+  await card.waitFor({ state: 'detached' });
+  await page.keyboard.press('ControlOrMeta+Shift+z');
   await assertEnd('14T11:30');
   const handle = card.getByTestId('card-end');
   await drag(page, handle, place('14T12:30'), 'everyday-resizing');

@@ -107,7 +107,12 @@
   <p class="visually-hidden" role="status" data-testid="card-moved">{moves.announcement}</p>
   {#if drag.dragged !== null}
     {const { x, y } = $derived(drag.dragged)}
-    <div class="ghost truncate" style:translate="{x}px {y}px" aria-hidden="true" data-testid="card-dragged">
+    <div
+      class="ghost truncate"
+      style:translate="min({x}px, 100vw - 100%) {y}px"
+      aria-hidden="true"
+      data-testid="card-dragged"
+    >
       {rangeDrag === undefined ? draggedRow && table.titleOf(draggedRow) : ranges?.label(rangeDrag)}
     </div>
   {/if}
