@@ -11,8 +11,6 @@ import { sizedWords, type SizedWords } from './picture-size.ts';
 
 /** Printing waits at most this long for pictures. */
 const PRINT_WAIT_MS = 5_000;
-/** The longer side of a picture on the clipboard, so that a photo fits into a mail. */
-const INLINE_PX_MAX = 1_600;
 /** Each try waits a few seconds for the member's index. */
 const INDEXING_TRIES = 40;
 
@@ -22,8 +20,8 @@ export interface Embed {
   /** Resolves when the content can be printed. */
   ready(): Promise<unknown>;
   close(): void;
-  /** Only for pictures: draws them with their bytes, for other programs. `undefined` until they are decoded. */
-  inline?(look: SizedWords): readonly HTMLElement[] | undefined;
+  /** Set if the content is a picture. */
+  readonly images?: readonly HTMLImageElement[];
 }
 
 export interface PictureParts {
@@ -74,17 +72,11 @@ export class Pictures {
     return frame;
   }
 
-  /** Returns a picture that contains its bytes, or `null` if the target is no picture. */
-  inline(target: WrittenTarget, written: string): HTMLElement | 'loading' | null {
-    if (isExternal(target)) return null;
+  /** Returns `undefined` while the target loads, and no images if it is not a picture. */
+  imagesOf(target: WrittenTarget): readonly HTMLImageElement[] | undefined {
+    if (isExternal(target)) return [];
     const { embed } = this.#load(target);
-    if (embed === undefined) return this.#failed.has(idOf(target)) ? null : 'loading';
-    if (embed.inline === undefined) return null;
-    const images = embed.inline(sizedWords(target.kind, written));
-    if (images === undefined) return 'loading';
-    const frame = document.createElement('span');
-    frame.append(...images);
-    return images.length === 0 ? null : frame;
+    return embed?.images ?? (embed !== undefined || this.#failed.has(idOf(target)) ? [] : undefined);
   }
 
   /** Resolves when all pictures are decoded, or after `PRINT_WAIT_MS`. */
@@ -173,8 +165,7 @@ function pictureEmbed(target: WrittenTarget, pictures: readonly (HTMLImageElemen
   return {
     draw: (look) => [...heading(), ...pictures.map((one) => (typeof one === 'string' ? one : sized(one.src, look)))],
     ready: () => Promise.all(images.map((one) => one.decode().catch(() => undefined))),
-    inline: (look) =>
-      images.every(({ complete }) => complete) ? images.flatMap((one) => inlined(one, look) ?? []) : undefined,
+    images,
     close: () => images.forEach(({ src }) => URL.revokeObjectURL(src)),
   };
 }
@@ -189,24 +180,8 @@ function imageOf(src: string, type: string): HTMLImageElement {
   return image;
 }
 
-/**
- * Encodes a picture as a `data:` URL. It uses a canvas, because a copy event cannot wait for a blob's bytes, and mail
- * programs show only JPEG and PNG reliably.
- */
-function inlined(image: HTMLImageElement, look: SizedWords): HTMLImageElement | undefined {
-  const { naturalWidth, naturalHeight } = image;
-  if (naturalWidth === 0) return undefined;
-  const scale = Math.min(1, INLINE_PX_MAX / Math.max(naturalWidth, naturalHeight));
-  const [width, height] = [Math.ceil(naturalWidth * scale), Math.ceil(naturalHeight * scale)];
-  const canvas = Object.assign(document.createElement('canvas'), { width, height });
-  canvas.getContext('2d')?.drawImage(image, 0, 0, width, height);
-  const copy = sized(canvas.toDataURL(image.dataset['type'] === 'image/jpeg' ? 'image/jpeg' : 'image/png'), look);
-  copy.style.maxWidth = '100%';
-  return copy;
-}
-
 /** The picture fits into the given size and keeps its proportions. */
-function sized(src: string, { words, width, height }: SizedWords): HTMLImageElement {
+export function sized(src: string, { words, width, height }: SizedWords): HTMLImageElement {
   const image = Object.assign(new Image(width), { alt: words, src });
   if (width !== undefined) Object.assign(image.style, { objectFit: 'contain', objectPosition: 'left' });
   if (height !== undefined) image.style.maxHeight = `${height}px`;

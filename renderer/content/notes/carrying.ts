@@ -11,7 +11,7 @@ import { putWhenReady, waiting, type Attach } from './attaching.ts';
 import { carryLinks, linksToCarry } from './carry-links.ts';
 import { isInCell } from './commands.ts';
 import { lineSyntaxOf } from './line-syntax.ts';
-import { t } from './messages.ts';
+import { t } from './clipboard/messages.ts';
 import { OWN } from './pasting.ts';
 
 const ORIGIN = 'application/x-ringleaf-origin';

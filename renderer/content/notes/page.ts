@@ -19,6 +19,8 @@ import { tables } from './tables.ts';
 import { shownTarget, type WrittenTarget } from '../../../main/shared/links/targets.ts';
 import { linkAt, pictureBeside } from './editor-syntax.ts';
 
+export { carrying } from './carrying.ts';
+
 export interface PageParts extends CompletionParts {
   readonly onFormats: (formats: Formats) => void;
   readonly onFollow: (target: WrittenTarget) => void;

@@ -13,7 +13,8 @@ import { convertPastedHtml, type Pasted } from './from-html.ts';
 import { renderForPrint } from './print.ts';
 import { copiedText } from './typed-text.ts';
 import { lineSyntaxOf } from './line-syntax.ts';
-import { t } from './messages.ts';
+import { inlinePicture } from './clipboard/inline-picture.ts';
+import { t } from './clipboard/messages.ts';
 
 /** Longer HTML is pasted as plain text, because converting it takes too long. Embedded pictures do not count. */
 const HTML_CHARS_MAX = 4_000_000;
@@ -25,18 +26,18 @@ const PICTURES = /data:image\/[\w.+-]+;base64,[\w+/=]+/g;
 export const OWN = 'text/markdown';
 
 /** The pictures that the HTML of copied text contains. */
-export type CopiedPictures = Pick<Pictures, 'inline' | 'ready'>;
+export type CopiedPictures = Pick<Pictures, 'imagesOf' | 'ready'>;
 
 /** @param tell Shows a notice about pictures that were not copied. */
 export function copying(pictures: CopiedPictures, tell: (words: string) => void): Extension {
   const write = (data: DataTransfer | null, state: EditorState): boolean => {
     const text = selectedText(state);
     if (text === '' || data === null) return false;
-    const inlined: ReturnType<CopiedPictures['inline']>[] = [];
+    const inlined: ReturnType<typeof inlinePicture>[] = [];
     const page = document.createElement('div');
     page.append(
       ...renderForPrint(text, (target, words) => {
-        const picture = inlined.length < COPIED_PICTURES_MAX ? pictures.inline(target, words) : null;
+        const picture = inlined.length < COPIED_PICTURES_MAX ? inlinePicture(pictures, target, words) : null;
         inlined.push(picture);
         return picture === 'loading' ? null : picture;
       }),
