@@ -20,6 +20,8 @@ export interface Embed {
   /** Resolves when the content can be printed. */
   ready(): Promise<unknown>;
   close(): void;
+  /** Set if the content is a picture. */
+  readonly images?: readonly HTMLImageElement[];
 }
 
 export interface PictureParts {
@@ -42,6 +44,7 @@ export class Pictures {
   readonly #note: KeyName;
   readonly #parts: PictureParts;
   readonly #loaded = new Map<string, Loaded>();
+  readonly #failed = new Set<string>();
   #isClosed = false;
 
   constructor(client: Client, note: KeyName, parts: PictureParts) {
@@ -69,6 +72,13 @@ export class Pictures {
     return frame;
   }
 
+  /** Returns `undefined` while the target loads, and no images if it is not a picture. */
+  imagesOf(target: WrittenTarget): readonly HTMLImageElement[] | undefined {
+    if (isExternal(target)) return [];
+    const { embed } = this.#load(target);
+    return embed?.images ?? (embed !== undefined || this.#failed.has(idOf(target)) ? [] : undefined);
+  }
+
   /** Resolves when all pictures are decoded, or after `PRINT_WAIT_MS`. */
   async ready(targets: readonly WrittenTarget[]): Promise<void> {
     const all = targets
@@ -88,7 +98,7 @@ export class Pictures {
   }
 
   #load(target: WrittenTarget): Loaded {
-    const id = `${target.kind} ${target.target}`;
+    const id = idOf(target);
     const known = this.#loaded.get(id);
     if (known !== undefined) return known;
     const fetched = this.#parts.view?.(target)?.() ?? this.#fetch(target);
@@ -96,8 +106,10 @@ export class Pictures {
     this.#loaded.set(id, loaded);
     void loaded.result.then((one) => {
       // Failures are not cached, because the picture may arrive later.
-      if (typeof one === 'string') this.#loaded.delete(id);
-      else loaded.embed = one;
+      if (typeof one === 'string') {
+        this.#loaded.delete(id);
+        this.#failed.add(id);
+      } else loaded.embed = one;
     });
     return loaded;
   }
@@ -120,7 +132,7 @@ export class Pictures {
       one instanceof Error
         ? failure(target, one)
         : previewUrl(one).then(
-            (src) => Object.assign(new Image(), { src }),
+            (src) => imageOf(src, one.type),
             (error: unknown) => failure(target, error),
           );
     return pictureEmbed(target, await Promise.all(blobs.map(loadPreviewImage)));
@@ -153,12 +165,23 @@ function pictureEmbed(target: WrittenTarget, pictures: readonly (HTMLImageElemen
   return {
     draw: (look) => [...heading(), ...pictures.map((one) => (typeof one === 'string' ? one : sized(one.src, look)))],
     ready: () => Promise.all(images.map((one) => one.decode().catch(() => undefined))),
+    images,
     close: () => images.forEach(({ src }) => URL.revokeObjectURL(src)),
   };
 }
 
+function idOf({ kind, target }: WrittenTarget): string {
+  return `${kind} ${target}`;
+}
+
+function imageOf(src: string, type: string): HTMLImageElement {
+  const image = Object.assign(new Image(), { src });
+  image.dataset['type'] = type;
+  return image;
+}
+
 /** The picture fits into the given size and keeps its proportions. */
-function sized(src: string, { words, width, height }: SizedWords): HTMLImageElement {
+export function sized(src: string, { words, width, height }: SizedWords): HTMLImageElement {
   const image = Object.assign(new Image(width), { alt: words, src });
   if (width !== undefined) Object.assign(image.style, { objectFit: 'contain', objectPosition: 'left' });
   if (height !== undefined) image.style.maxHeight = `${height}px`;

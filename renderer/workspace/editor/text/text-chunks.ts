@@ -3,11 +3,11 @@ import { chunk } from '../../../ui/lazy-import.ts';
 
 export const noteBar = chunk(() => import('./NoteBar.svelte'));
 export const textEditor = chunk(async () => {
-  const [{ TextEditor }, { notePage }, { othersTyping }, { noteTags }] = await Promise.all([
+  const [{ TextEditor }, { notePage, carrying }, { othersTyping }, { noteTags }] = await Promise.all([
     import('./codemirror.ts'),
     import('../../../content/notes/page.ts'),
     import('../remote/remote-typing.ts'),
     import('../../../content/tags/note-tags.ts'),
   ]);
-  return { TextEditor, notePage, othersTyping, noteTags };
+  return { TextEditor, notePage, othersTyping, noteTags, carrying };
 });
