@@ -241,6 +241,8 @@ export const WRITE_KINDS = {
   erase: { prefix: 'erased-', forms: [UUID], traits: EDIT },
   /** An addition to a count. */
   count: { prefix: 'counted-', forms: [HASH], traits: EDIT },
+  /** A change of undisputed fields in one sibling of a conflict. It keeps that sibling's last change. */
+  amend: { prefix: 'field-', forms: [HASH], traits: EDIT },
   /** An entry in a count's ledger. */
   ledger: { prefix: 'ledger-', forms: [HASH], traits: EDIT },
   /** An entry in the log of moves. */

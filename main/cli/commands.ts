@@ -28,7 +28,7 @@ Each put prints the context for the next one; "ringleaf resolve" replaces all va
   defineCommand('patch', {
     words: 'BUCKET KEY',
     does: 'change fields of a record',
-    options: ['set', 'unset', 'add', 'labels', ...CONDITIONS, ...WRITING],
+    options: ['set', 'unset', 'add', 'labels', 'in-conflict', ...CONDITIONS, ...WRITING],
     load: async () => (await import('./records/key-commands.ts')).patchCommand,
   }),
   defineCommand('batch', {

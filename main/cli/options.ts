@@ -25,6 +25,7 @@ export const OPTIONS = {
   base: { help: 'add a column from which an import knows the edited cells' },
   titles: { help: 'name rows by their titles, as the window does' },
   'as-new': { help: 'add every row as a new record, and replace nothing' },
+  'in-conflict': { help: 'also change a record in conflict, unless one of these fields is disputed' },
   labels: { help: 'read fields as column labels, values as typed text, and links as titles' },
   defaults: { help: 'give new records the defaults of the columns that they lack' },
   at: { value: 'TIME', help: 'as it was then' },

@@ -76,9 +76,11 @@ export class Keys<T> {
   }
 
   async patch(key: string, patch: Patch<T>, options: PatchOptions, operation: Operation): Promise<Patched> {
-    const { labels, writeId = randomUUID(), ifMatch } = options;
+    const { labels, inConflict, writeId = randomUUID(), ifMatch } = options;
     const body = Buffer.from(JSON.stringify({ labels, ...patch }));
-    const request = { method: 'PATCH', path: this.#path(key), headers: JSON_HEADERS, body } as const;
+    // A member of an earlier release refuses the parameter.
+    const query = inConflict === true ? { inConflict } : {};
+    const request = { method: 'PATCH', path: this.#path(key), headers: JSON_HEADERS, query, body } as const;
     const result = await this.#send(request, { writeId, ifMatch }, options, operation);
     return { ...writtenOf(result), ...(result.warnings && { warnings: result.warnings }) };
   }
@@ -101,7 +103,7 @@ export class Keys<T> {
     const failover = new Failover(this.connection);
     const send = async (): Promise<Patched> => {
       if (ifMatch !== undefined || ifAbsent) await this.connection.requireConditions(signal);
-      const query = { w, sloppy, timeoutMs, fallback, failover: failover.since };
+      const query = { ...request.query, w, sloppy, timeoutMs, fallback, failover: failover.since };
       return this.#joiner.json<Patched>({ ...request, headers, query }, signal).catch((error: unknown) => {
         throw failover.failed(error);
       });

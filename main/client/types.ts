@@ -167,6 +167,8 @@ export interface PatchOptions
   extends Omit<WriteOptions, 'contentType'>, Pick<WriteIdentity, 'writeId'>, Pick<Conditions, 'ifMatch'> {
   /** Reads names as the columns' labels, and values as typed text. */
   readonly labels?: boolean | undefined;
+  /** Also changes a record in conflict, unless one of these fields is disputed. The conflict stays. */
+  readonly inConflict?: boolean | undefined;
 }
 
 export interface Patched extends Written {

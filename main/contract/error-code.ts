@@ -56,6 +56,8 @@ export interface ApiErrorBody {
   readonly away?: readonly string[];
   /** With `NOT_FOUND` for a deleted key: the deletion's context, for writing the key again. */
   readonly context?: string;
+  /** With `HAS_SIBLINGS` for a patch with `inConflict`: its fields that are disputed. Absent if the row is locked. */
+  readonly disputed?: readonly string[];
   /** With `NEEDS_UPDATE`: ids of the members that must be updated, or be online once. */
   readonly behind?: readonly string[];
   /** Why the member does not meet the request's header `X-Require`. The request has not run. */

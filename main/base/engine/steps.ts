@@ -3,7 +3,8 @@ import type { Command, Outcome } from '../../../p2p/index.ts';
 import type { Engine } from './engine.ts';
 
 /** The parts of an engine that reading and writing keys needs. */
-export type KeyEngine = Pick<Engine, 'execute' | 'clock' | 'keyOrder' | 'bucketSettings'>;
+export type KeyEngine = Pick<Engine, 'execute' | 'clock' | 'keyOrder' | 'bucketSettings'> &
+  Partial<Pick<Engine, 'members'>>;
 
 /**
  * Handles a command on its way to the engine. `next` runs the later steps, also for the step's own reads. A step with

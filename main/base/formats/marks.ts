@@ -17,6 +17,7 @@ export const MARKS = {
   answer: { prefix: '@!', means: 'a user chose one of those titles' },
   origin: { prefix: '@=', means: "the record's origin" },
   movement: { prefix: '@#', means: 'the movements of a count' },
+  amended: { prefix: '@f', means: 'a field was changed while the record was in conflict' },
   folderMove: { prefix: '@~', means: "the writer had seen a folder's move" },
   imported: { prefix: '@i', means: 'the version came from a backup' },
   expired: { prefix: '@e', means: 'the record has expired, or was restored afterwards' },

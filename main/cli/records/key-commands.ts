@@ -80,8 +80,9 @@ export function patchCommand(call: Invocation): Promise<ExitCode> {
     throw new CliError(1, '--set, --unset or --add is missing');
   const add = assignments(call, 'add').map(({ field, to }) => ({ field, amount: to }));
   const body = patchBody({ fields: givenFields(call), add }, call.has('labels'));
+  const query = { ...writeQuery(call), ...(call.has('in-conflict') && { inConflict: 'true' }) };
   const send = ({ bucket, key }: KeyName): Promise<ExitCode> =>
-    sendWrite(call, { method: 'PATCH', path: at('buckets', bucket, 'keys', key), query: writeQuery(call), body });
+    sendWrite(call, { method: 'PATCH', path: at('buckets', bucket, 'keys', key), query, body });
   return call.has('labels') ? byKeyOrTitle(call, name, send) : send(name);
 }
 

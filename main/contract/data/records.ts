@@ -4,7 +4,13 @@ import type { Summary } from './summary.ts';
 import type { TypingWindow, Unsaved } from '../collaboration/typing.ts';
 
 export interface RecordCalls {
-  get: (params: KeyName & ReadOptions) => ReadResult;
+  get: (
+    params: KeyName &
+      ReadOptions & {
+        /** Adds `disputed` and `merged` for a record in conflict. For the window. Not in HTTP. */
+        readonly inConflict?: boolean;
+      },
+  ) => ReadResult;
   /** Without `context` or a condition, adds a sibling instead of overwriting. */
   put: (
     params: KeyName &
@@ -110,6 +116,11 @@ export interface RecordCalls {
         readonly fields: readonly FieldPatch[];
         /** Adds to numbers, after `fields` were changed. Concurrent additions all count. */
         readonly add?: readonly FieldAddition[];
+        /**
+         * Also changes a record in conflict, in all its siblings, unless a field is disputed or the row is locked. The
+         * conflict stays.
+         */
+        readonly inConflict?: boolean;
         /** The version that the user edited. A field that has changed since is then written as a sibling, not skipped. */
         readonly seen?: { readonly text: string; readonly context: string };
       },
@@ -202,7 +213,18 @@ export interface ReadOptions {
   readonly skipsSlow?: boolean;
 }
 
-export interface ReadResult {
+/**
+ * A record in conflict whose other fields a patch with `inConflict` can change. Both are absent if the row is locked: its
+ * siblings have no usable base, or include a deletion or another record.
+ */
+export interface DisputedFields {
+  /** The fields that a user has to decide. Empty if the siblings merge without a question. */
+  readonly disputed: readonly string[];
+  /** The record's JSON with the merged values of the other fields. Disputed fields are those of the newest sibling. */
+  readonly merged: string;
+}
+
+export interface ReadResult extends Partial<DisputedFields> {
   /** Covers exactly `siblings`. Empty when nothing was ever written. */
   readonly context: string;
   /** Includes deletions. Empty if the key was never written; only deletions means "not found". */
@@ -474,7 +496,7 @@ export interface EverywhereOffer {
   readonly isWhole: boolean;
 }
 
-export interface RecordRow {
+export interface RecordRow extends Partial<DisputedFields> {
   readonly key: string;
   /** The JSON of the newest sibling. Absent if no holder is reachable. */
   readonly text?: string;
@@ -537,7 +559,10 @@ export interface PatchResult extends FieldWarnings {
   readonly applied: readonly string[];
   /** The resulting record, or `null` if the key does not hold one. */
   readonly text: string | null;
+  /** After a write in a conflict, it covers only one sibling. Read the key before resolving or deleting it. */
   readonly context: string;
+  /** Present if `inConflict` has changed a record that stays in conflict. `text` is then as `merged` in a read. */
+  readonly disputed?: readonly string[];
   /** Absent if a conditional patch had nothing to change. */
   readonly write?: WriteResult;
 }

@@ -12,6 +12,7 @@ import {
   EMPTY_CONTEXT,
   union,
   unionOf,
+  withLastChange,
   withoutMarks,
 } from '../../../p2p/index.ts';
 import type { CausalContext, Command, ReadOutcome } from '../../../p2p/index.ts';
@@ -59,6 +60,8 @@ interface Target extends Counted {
   /** Covers the siblings that the write replaces. */
   readonly past: CausalContext;
   readonly stay: string;
+  /** Other siblings remain, so the version keeps its author. */
+  readonly isDisputed: boolean;
 }
 
 /**
@@ -169,7 +172,8 @@ async function findMovementTarget(
     sum === undefined
       ? covering([record.version])
       : union(covering(read.siblings), read.withHidden ? EMPTY_CONTEXT : gapless);
-  return { ...record, text, past, stay: await stayAt(ports, name, past) };
+  const isDisputed = sum === undefined && records.length > 1;
+  return { ...record, text, past, stay: await stayAt(ports, name, past), isDisputed };
 }
 
 /** Lets late edits follow their record first. @throws ApiError unless a record remains that can be added to. */
@@ -189,20 +193,21 @@ async function settledRead(ports: MovePorts, name: KeyName, first: ReadOutcome):
 }
 
 function putOf({ bucket, key }: KeyName, target: Target, attempts: readonly Attempt[]): RecordPut {
-  const { version, text, movements, past, stay } = target;
+  const { version, text, movements, past, stay, isDisputed } = target;
   const net = netMovements(attempts);
   const names = attempts.flatMap(({ changes }) => changes.map(({ field }) => field));
   const value = withMovements(text, difference(net, movements), names);
   const marks = countedRecordMarks(stay, { ...target, movements: union(movements, net) });
   // The client's write id would hide one of two attempts, and with it the marks that its number includes.
   const id = hashOfParts(value, JSON.stringify([[...past.upper], [...marks.upper], marks.except]));
+  const writeId = createWriteId(version.origin === 'apart' ? 'apart' : isDisputed ? 'amend' : 'count', id);
   return {
     bucket,
     key,
     value: Buffer.from(value),
     contentType: version.contentType,
     past: unionOf([past, marks]),
-    writeId: createWriteId(version.origin === 'apart' ? 'apart' : 'count', id),
+    writeId: isDisputed ? withLastChange(writeId, version) : writeId,
   };
 }
 

@@ -58,6 +58,11 @@ export class Counts {
     });
   }
 
+  /** This member's id. */
+  get self(): string {
+    return this.#init.self;
+  }
+
   /** Calls for one key must not overlap. @param base The read to build on. Default: a new one. @throws ApiError. */
   async add(
     { bucket, key, writeId = randomUUID(), ...options }: KeyName & WriteOptions,

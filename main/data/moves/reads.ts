@@ -16,6 +16,8 @@ import type { KeyEngine } from '../../base/engine/steps.ts';
 import type { CountedRead } from '../../base/formats/entity-tags.ts';
 import { hasMovements } from '../../base/formats/movements.ts';
 import { aligned, alignedDeleted, alignedRead, counted, needsAligning } from './record/counted.ts';
+import { withSides } from '../records/disputes/dispute.ts';
+import { hasAmendments } from '../records/disputes/field-marks.ts';
 import { mergeExpired } from './deleted/expired.ts';
 import { contextOf } from '../../base/formats/versions.ts';
 import { hasQuestions } from './record/marks.ts';
@@ -25,8 +27,8 @@ import { isDeparture } from './moving/writes.ts';
 
 type Merge = NonNullable<HistoryOutcome['merge']>;
 
-/** Reads a key. Concurrent changes of counts are added up, before any member has merged them. */
-export async function readCounted(engine: Engine, params: Params<'get'>): Promise<CountedRead> {
+/** Reads a key as it is stored, after merging its expiries. */
+export async function readSettled(engine: Engine, params: Params<'get'>): Promise<ReadOutcome> {
   let read = await readKeyOutcome(engine, params);
   if (read.expiries !== undefined && params.here !== true && params.ownCopy !== true) {
     // No notice announces an expiry that release 0.4 has left unmerged.
@@ -34,19 +36,31 @@ export async function readCounted(engine: Engine, params: Params<'get'>): Promis
     await unlessRefused(mergeExpired(movePortsOf(openKeys(engine, { timeoutMs: params.timeoutMs })), name));
     read = await readKeyOutcome(engine, params);
   }
-  if (!needsAligning(read)) return read;
+  return read;
+}
+
+/** Reads a key. Concurrent changes of counts are added up, before any member has merged them. */
+export async function readCounted(engine: Engine, params: Params<'get'>): Promise<CountedRead> {
+  const read = await readSettled(engine, params);
+  if (!needsAligning(read) && !hasAmendments(read)) return read;
   if (params.base !== false) return withCounts(withTimeLimit(engine, params), params, read);
   // Only the base tells equal stocktakings from counts that can be added up.
   const { rounds: _, isBaseOld: __, ...summed } = await readCounted(engine, { ...params, base: true });
   return { ...summed, base: undefined };
 }
 
-/** Returns the read unchanged if members do not merge in this bucket, or if a move is still arriving. */
+/** Gives each sibling the movements of counts and the amendments that it lacks. */
 export async function withCounts(engine: KeyEngine, { bucket, key }: KeyName, read: ReadOutcome): Promise<CountedRead> {
-  if (!needsAligning(read)) return read;
+  if (!needsAligning(read) && !hasAmendments(read)) return read;
   const ports = movePortsOf(openKeys(engine));
-  if (!isFollowedIn(ports, bucket)) return read;
-  const aligned = await alignedRead(ports, { bucket, key }, read).catch(() => undefined);
+  const shown = await withMovements(ports, { bucket, key }, read);
+  return shown.summed ? shown : ((await withSides(ports, { bucket, key }, read, shown)) ?? shown);
+}
+
+/** Returns the read unchanged if members do not merge in this bucket, or if a move is still arriving. */
+async function withMovements(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<CountedRead> {
+  if (!needsAligning(read) || !isFollowedIn(ports, name.bucket)) return read;
+  const aligned = await alignedRead(ports, name, read).catch(() => undefined);
   if (aligned?.sum === undefined) return aligned?.read ?? read;
   const { rounds: _, isBaseOld: __, ...rest } = read;
   const summed = read.siblings.map(({ dot }) => dot);

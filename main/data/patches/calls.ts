@@ -6,6 +6,9 @@ import { openKeys } from '../../base/engine/keys.ts';
 import { bucket, context, optionalFlag, keyName, list, optional, writeOptions } from '../../base/formats/schemas.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Params, PatchResult } from '../../contract/index.ts';
+import { withField } from '../../shared/fields/record.ts';
+import { type ReadChoice, readForWrite, readOptionsOf } from '../../shared/reads.ts';
+import { amendRecord } from '../records/disputes/amend.ts';
 import { titleOfRow } from '../../shared/meaning/rows.ts';
 import { defaultsOf, withFields } from '../../shared/columns/auto-values.ts';
 import { type ActorHost, autoContext } from '../columns/auto-context.ts';
@@ -49,6 +52,7 @@ export const PATCH_CALLS = defineCalls<PatchHost>()({
       ...conditions,
       ...changes,
       labels: optionalFlag,
+      inConflict: optionalFlag,
       seen: optional(v.strictObject({ text: v.string(), context: v.union([v.literal(''), context]) })),
     }),
     phone: true,
@@ -140,15 +144,27 @@ async function patchIf(host: PatchHost, params: Params<'patch'>): Promise<PatchR
 /** The two writes are not atomic, but a retry completes them. @param base The read that the first write builds on. */
 async function patchAndAdd(
   host: PatchHost,
-  { add = [], ...params }: Params<'patch'>,
+  { add = [], inConflict = false, ...params }: Params<'patch'>,
   base?: Comparison,
 ): Promise<PatchResult> {
-  const api = { ...recordApi(host), ...(base && { get: () => Promise.resolve(base.shown) }) };
-  if (add.length === 0) return applyRecordPatch(api, params);
   const { fields, seen: _, ...write } = params;
   const names = [...fields, ...add.map(toAddition)].map(({ field }) => field);
   if (new Set(names).size < names.length) throw new ApiError('BAD_REQUEST', 'add: each field only once');
-  const set = fields.length === 0 ? [] : (await applyRecordPatch(api, params)).applied;
-  const added = await host.session.counts.add(write, add, fields.length === 0 ? base?.stored : undefined);
-  return { ...added, applied: [...set, ...added.applied] };
+  const get = (choice: ReadChoice = {}) =>
+    recordApi(host).get({ bucket: params.bucket, key: params.key, ...readOptionsOf(write), ...choice });
+  const shown = base?.shown ?? (inConflict ? await readForWrite(write, get) : undefined);
+  const api = { ...recordApi(host), ...(shown && { get: () => Promise.resolve(shown) }) };
+  const member = { engine: engineOf(host), self: host.session.counts.self };
+  const amended =
+    inConflict && shown ? await amendRecord(member, params, shown, names.slice(fields.length)) : undefined;
+  if (add.length === 0) return amended ?? applyRecordPatch(api, params);
+  const set = fields.length === 0 ? [] : (amended ?? (await applyRecordPatch(api, params))).applied;
+  const isFirstWrite = fields.length === 0 && amended === undefined;
+  const added = await host.session.counts.add(write, add, isFirstWrite ? base?.stored : undefined);
+  const applied = [...set, ...added.applied];
+  if (amended?.disputed === undefined || amended.text === null) return { ...added, applied };
+  // The sibling that was added to lacks the changes of the others.
+  const sums = [...(parseRecord(added.text ?? '')?.fields ?? [])].filter(([field]) => added.applied.includes(field));
+  const text = sums.reduce((source, [field, sum]) => withField(source, field, sum), amended.text);
+  return { ...added, applied, text, disputed: amended.disputed };
 }

@@ -1,10 +1,13 @@
 /** Calls that read, write and list records, and that configure their buckets. */
 import * as v from 'valibot';
 import { ALL_KEYS, isInternalBucket, type BucketSettings, type IndexEntry } from '../../../p2p/index.ts';
-import type { BucketInfo, Api, Params } from '../../contract/index.ts';
+import type { BucketInfo, Api, Params, ReadResult } from '../../contract/index.ts';
 import { execute, toConflictPage, toKeyPage } from '../../base/engine/outcomes.ts';
 import { requireAccess } from '../../base/engine/access.ts';
 import { defineCalls, engineOf } from '../../base/engine/call.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { withTimeLimit } from '../../base/engine/time-limit.ts';
+import { readDisputedFields } from './disputes/dispute.ts';
 import type { WriteHost } from '../files/calls.ts';
 import { requireNoRule } from '../expiry/rules.ts';
 import { fromCursor } from '../../base/formats/cursor.ts';
@@ -32,7 +35,7 @@ import { followRecord } from '../moves/lookup/follow-record.ts';
 import { batchWithin, readWithin } from '../moves/hidden.ts';
 import { withoutLateEdits } from '../moves/late/late-edits.ts';
 import { movePortsOf } from '../moves/ports.ts';
-import { readCounted, readHistoryAcrossMoves, withMoves } from '../moves/reads.ts';
+import { readCounted, readHistoryAcrossMoves, readSettled, withCounts, withMoves } from '../moves/reads.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
 import type { AutoMerge } from './auto-merge.ts';
 import { batchParams, checkBatchSize } from './batch-params.ts';
@@ -101,10 +104,12 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
       ownCopy: optionalFlag,
       skipsSlow: optionalFlag,
       base: optionalFlag,
+      inConflict: optionalFlag,
     }),
     phone: true,
     scoped: readWithin,
-    handle: (host, params) => recordApi(host).get(params),
+    handle: (host, { inConflict, ...params }) =>
+      inConflict === true ? readWithDisputed(engineOf(host), params) : recordApi(host).get(params),
   },
   put: { needs: 'editor', params: putParams, phone: true, handle: (host, params) => recordApi(host).put(params) },
   delete: {
@@ -379,6 +384,16 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     },
   },
 });
+
+/** Both parts of the result come from one read. */
+async function readWithDisputed(engine: Engine, params: Params<'get'>): Promise<ReadResult> {
+  const name = { bucket: params.bucket, key: params.key };
+  const stored = await readSettled(engine, { ...params, base: true });
+  const limited = withTimeLimit(engine, params);
+  const read = await withMoves(engine, params, await withCounts(limited, name, stored));
+  if (read.siblings.length < 2) return read;
+  return { ...read, ...(await readDisputedFields(movePortsOf(openKeys(limited)), name, stored)) };
+}
 
 function requireContext(params: unknown): void {
   const given: Partial<Params<'delete'>> = typeof params === 'object' && params !== null ? params : {};

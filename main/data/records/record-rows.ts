@@ -4,7 +4,7 @@
  */
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import type { ListOutcome, ReadOutcome } from '../../../p2p/index.ts';
+import { asLastChanged, type ListOutcome, type ReadOutcome } from '../../../p2p/index.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
 import type { KeyName, RecordPage, RecordRow } from '../../contract/index.ts';
@@ -16,6 +16,7 @@ import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import { type ListedKey, toListedKey } from './key-index.ts';
 import { jsonOf } from '../../base/formats/values.ts';
+import { readDisputedFields } from './disputes/dispute.ts';
 import type { RowCache } from './row-cache.ts';
 
 /** A page ends with the first record that crosses this limit. One record has at most 1 MiB. */
@@ -51,8 +52,12 @@ export async function recordPage(
   const rows: RecordRow[] = [];
   for (const group of groupsOf(records, ({ size }) => size)) {
     const read = await cache.read(bucket, group, (key) => readRow(batched, { bucket, key }));
-    for (const { key, text, context, siblings } of read)
-      rows.push(text === undefined ? { key, context, siblings } : { key, text, context, siblings });
+    for (const row of read) {
+      const { key, text, context, siblings } = row;
+      // Only rows without siblings come from the cache, and have its fields.
+      if (siblings > 1) rows.push(row);
+      else rows.push(text === undefined ? { key, context, siblings } : { key, text, context, siblings });
+    }
   }
   const files = shown.filter(({ contentType }) => !isJsonType(contentType)).map(({ key }) => key);
   const end = shown.length < entries.length ? shown.at(-1)?.key : next;
@@ -93,7 +98,10 @@ function isReadLocally(engine: Engine, bucket: string): boolean {
 
 async function readRow(engine: Engine, name: KeyName): Promise<RecordRow | undefined> {
   const stored = await readReachable(engine, { ...name, isHere: isReadLocally(engine, name.bucket) });
-  return stored === undefined ? { key: name.key, context: '', siblings: 1 } : toRow(engine, name, stored);
+  if (stored === undefined) return { key: name.key, context: '', siblings: 1 };
+  const row = await toRow(engine, name, stored);
+  if (row === undefined || row.siblings < 2) return row;
+  return { ...row, ...(await readDisputedFields(movePortsOf(openKeys(engine, { reads: 'local' })), name, stored)) };
 }
 
 /** Reads with the bucket's quorum, or else from one owner. Returns `undefined` if no owner replies. */
@@ -115,7 +123,10 @@ export async function toRow(engine: Engine, name: KeyName, stored: ReadOutcome):
   // The context covers the move's deletion, so an edit of this row would create a second record.
   if (read.siblings.length > 1 && (await isLateEdit(movePortsOf(openKeys(engine)), name, read))) return undefined;
   const living = read.siblings.filter(({ value }) => value !== undefined);
-  const newest = living.toSorted((a, b) => a.writtenAt - b.writtenAt).at(-1);
+  const newest = living
+    .map(asLastChanged)
+    .toSorted((a, b) => a.writtenAt - b.writtenAt)
+    .at(-1);
   const text = newest && jsonOf(newest);
   return text === undefined ? undefined : { key, text, context: read.context, siblings: read.siblings.length };
 }

@@ -36,26 +36,39 @@ export function autoMerge(
   specs: readonly ColumnSpec[] = [],
 ): Merged | undefined {
   if (versions.length < 2 || base === undefined || [base, ...versions].some(({ deleted }) => deleted)) return undefined;
+  const model = automaticModelOf(versions, base, specs);
+  const contentType = typeIn(model);
+  const isNote = model.kind === 'text' && [base, ...versions].every((version) => isProse(version.contentType));
+  const text = textIn(model, isNote);
+  return text === undefined || contentType === undefined ? undefined : { value: text, contentType };
+}
+
+export function automaticModelOf(
+  versions: readonly Version[],
+  base: Version,
+  specs: readonly ColumnSpec[],
+): MergeModel {
   const kind = mergeKindOf([base, ...versions]);
   const current = (version: Version): Version => (kind === 'json' ? withCurrentNames(version, specs) : version);
   const before = current(base);
   const columns = groupAgreeing(versions.map(current), kind, before, specs).map((group) =>
     columnOf(representativeOf(group, before), kind),
   );
-  const model = modelOf({ kind, columns, base: columnOf(before, kind) }, { ...UNDECLARED, body: bodyFieldOf(specs) });
-  const contentType = typeIn(model);
-  const isNote = kind === 'text' && [base, ...versions].every((version) => isProse(version.contentType));
-  const text = textIn(model, isNote);
-  return text === undefined || contentType === undefined ? undefined : { value: text, contentType };
+  return modelOf({ kind, columns, base: columnOf(before, kind) }, { ...UNDECLARED, body: bodyFieldOf(specs) });
 }
 
-function textIn(model: MergeModel, isNote: boolean): string | undefined {
-  const { body, decisions } = model;
-  const taken = ({ verdict, kind }: Decision): Cell | undefined => {
+/** The result of each decision; `undefined` if a user has to decide. */
+export function takenAutomatically({ body }: MergeModel, isNote: boolean): (decision: Decision) => Cell | undefined {
+  return ({ verdict, kind }) => {
     if (verdict.state === 'auto') return verdict.take;
     const isRecordBody = body.kind === 'json' && kind === 'text';
     return (isNote || isRecordBody) && verdict.why === 'changed-differently' ? verdict.joined : undefined;
   };
+}
+
+function textIn(model: MergeModel, isNote: boolean): string | undefined {
+  const { body, decisions } = model;
+  const taken = takenAutomatically(model, isNote);
   if (body.kind === 'binary' || decisions.some((decision) => taken(decision) === undefined)) return undefined;
   return buildMergedText({ ...model, body }, (decision) => taken(decision) ?? ABSENT);
 }

@@ -87,6 +87,7 @@ export default {
     noSuchRecord: 'Unter diesem Schlüssel gibt es keinen Datensatz.',
     recordOffline: 'Die Geräte, die diesen Datensatz haben könnten, sind offline.',
     mergeFirst: 'Dieser Eintrag hat mehrere Fassungen. Führen Sie sie zuerst zusammen.',
+    fieldsDisputed: 'Lösen Sie zuerst den Konflikt in { $fields }. Die anderen Felder können Sie weiter bearbeiten.',
     notARecord: 'Der Wert ist kein JSON-Objekt mit eindeutigen Feldnamen.',
     noReminder: 'Die Spalte „{ $field }“ hat keine Erinnerung.',
     noNextDate: 'Der nächste Termin läge nach dem Jahr 9999.',

@@ -85,6 +85,7 @@ export const t = translator('memberErrors', {
   noSuchRecord: 'There is no record with this key.',
   recordOffline: 'The devices that may have this record are offline.',
   mergeFirst: 'This key has several versions. Merge them first.',
+  fieldsDisputed: 'Resolve the conflict in { $fields } first. You can still edit the other fields.',
   notARecord: 'The value is not a JSON object with unique field names.',
   noReminder: 'The column "{ $field }" has no reminder.',
   noNextDate: 'The next date would be after the year 9999.',

@@ -38,6 +38,7 @@ const RELEASED: Record<Exclude<WriteKind, 'edit'>, readonly string[]> = {
   undo: [`undo-${JOB}`, `undo-${JOB}-0`],
   erase: [`erased-${UUID}`],
   count: [`counted-${HASH}`],
+  amend: [`field-${HASH}`],
   ledger: [`ledger-${HASH}`],
   moveLog: [`log-${HASH}`],
   expire: [`expired-${HASH}`],

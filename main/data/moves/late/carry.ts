@@ -1,8 +1,9 @@
 /** To *carry* a late edit is to write it to the record's new key: merged into the value there, or else as a sibling. */
-import { covers, intersection, isExpiry, union, unionOf, withoutMarks } from '../../../../p2p/index.ts';
+import { covers, EMPTY_CONTEXT, intersection, isExpiry, union, unionOf, withoutMarks } from '../../../../p2p/index.ts';
 import type { CausalContext, ReadSibling } from '../../../../p2p/index.ts';
-import { isByMember } from '../../../../p2p/write-id.ts';
+import { isByMember, writeKind } from '../../../../p2p/write-id.ts';
 import { isSameKey } from '../../../shared/same-key.ts';
+import { amendmentsSince, includes } from '../../records/disputes/field-marks.ts';
 import { Acts, type VersionAt, writesOf } from '../record/acts.ts';
 import {
   aligned,
@@ -18,7 +19,7 @@ import { homeAfter, type Home } from '../record/lineage.ts';
 import { contextOf, covering, dotOf, isLive } from '../../../base/formats/versions.ts';
 import { arrivalMark, carriedMark, hasLeftTeam, hasMark, logOf, originsIn, questionMark } from '../record/marks.ts';
 import { traceAncestry, findLateEditBase, mergedOf, tracedBase } from './merge-base.ts';
-import type { Move } from '../record/move-log.ts';
+import { lastChangeOf, type Move } from '../record/move-log.ts';
 import { isFollowedIn, type MovePorts } from '../ports.ts';
 import { stayOf } from '../record/origin.ts';
 import { DELETED_CONTENT, isSame, writeStep } from '../moving/writes.ts';
@@ -55,8 +56,10 @@ export async function carryLateEdit(
     return shared && counted(ports, earlier.includes(shared) ? move.from : (move.fork?.at ?? move.from), shared);
   };
   const record = union(arrivalMark(home.arrival), countedRecordMarks(stayOf(home.arrival), late));
+  const amendments = amendmentsSince(edit, move.context);
   const marks = unionOf([
     record,
+    amendments,
     carried,
     ...(isDisputed ? [questionMark({ log: logOf(move.from), id: move.id })] : []),
   ]);
@@ -85,7 +88,8 @@ export async function carryLateEdit(
       }
     }
   }
-  if ((await mergeInto(ports, home, holders, { late, sharedWith, id, marks })) !== undefined) return 'written';
+  if ((await mergeInto(ports, home, holders, { late, sharedWith, id, marks, amendments })) !== undefined)
+    return 'written';
   // In a last-writer-wins bucket, the edit would overwrite the record, so the conflict stays at the old key.
   if (ports.bucketSettings(home.name.bucket).resolution === 'lww') return 'waiting';
   const [holder] = holders;
@@ -130,6 +134,8 @@ interface Carried {
   readonly sharedWith: (holder: ReadSibling) => Promise<Counted | undefined>;
   readonly id: readonly string[];
   readonly marks: CausalContext;
+  /** The marks of the fields that the edit has amended in a conflict. */
+  readonly amendments?: CausalContext;
 }
 
 /** Adds a late edit to a deleted record's last version, which the Trash restores. Returns the token of the write. */
@@ -147,7 +153,7 @@ async function mergeInto(
   ports: MovePorts,
   home: Home,
   holders: readonly ReadSibling[],
-  { late, sharedWith, id, marks }: Carried,
+  { late, sharedWith, id, marks, amendments = EMPTY_CONTEXT }: Carried,
 ): Promise<string | undefined> {
   const mayMerge = isFollowedIn(ports, home.name.bucket);
   for (const holder of holders) {
@@ -158,14 +164,20 @@ async function mergeInto(
     const align = (one: Counted): ReadSibling => aligned(one, [held, late]).version;
     const shared = await sharedWith(holder);
     const mergeFrom = (base: ReadSibling | undefined) => mergedOf(align(held), align(late), base, mayMerge);
+    const isAmendment = amendments.upper.size > 0 || writeKind(late.version) === 'amend';
+    const repeats = (other: ReadSibling): boolean => isAmendment && lastChangeOf(other) === lastChangeOf(late.version);
+    // Each sibling has the same amendments, and another may have brought them.
+    const hasAmendments = shared !== undefined && repeats(shared.version) && includes(holder.past, amendments);
     const merged =
+      (hasAmendments && isSameRecord(held, late) ? align(held) : undefined) ??
       mergeFrom(shared && align(shared)) ??
       (mayMerge && !isSame(align(held), align(late))
         ? mergeFrom(await tracedBase(ports, { ...held, name: home.name }, late))
         : undefined);
     if (merged === undefined) continue;
     const step = { id: [...id, holder.dot], past: union(covering([holder]), marks), isCopy: merged === holder };
-    return writeStep(ports, home.name, merged, step);
+    if (!repeats(holder)) return writeStep(ports, home.name, merged, step);
+    return writeStep(ports, home.name, { ...holder, value: merged.value }, { ...step, isCopy: true });
   }
   return undefined;
 }

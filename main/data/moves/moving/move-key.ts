@@ -8,6 +8,8 @@ import { isByMember, writeKind } from '../../../../p2p/write-id.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { t } from '../../../shared/messages/errors.ts';
+import { sharedBaseOf, storeSides } from '../../records/disputes/dispute.ts';
+import { hasAmendments } from '../../records/disputes/field-marks.ts';
 import { Acts, writesOf } from '../record/acts.ts';
 import { aligned, counted, type Counted, isSameRecord, countedRecordMarks } from '../record/counted.ts';
 import { depthAfter } from '../record/fate.ts';
@@ -331,11 +333,17 @@ async function readEnds(
  */
 async function readFollowed(ports: MovePorts, name: KeyName): Promise<ReadOutcome> {
   const read = await ports.keys.read(name);
-  if (!needsFollowing(read)) return read;
+  if (!needsFollowing(read)) return hasAmendments(read) ? readAmended(ports, name, read) : read;
   if (!isFollowedIn(ports, name.bucket)) return { ...read, base: undefined };
   const followed = await followAndSeparate(ports, name, read);
   if (followed.state === 'waiting') throw stillArriving();
   return followed.state === 'one-note' ? followed.read : { ...followed.read, base: undefined };
+}
+
+/** The marks of amendments stay behind, so the copies of the siblings and of their base must include them all. */
+async function readAmended(ports: MovePorts, name: KeyName, first: ReadOutcome): Promise<ReadOutcome> {
+  const { read, dispute } = await storeSides(ports, name, first, true);
+  return dispute === undefined ? read : { ...read, base: sharedBaseOf(dispute), isBaseOld: false };
 }
 
 /** Finds an interrupted move: its copy is at the new key, but the old key has no departure mark. */

@@ -15,8 +15,8 @@
  *     @!  id       a user has chosen between the two titles
  *     @=  origin stay   the record of this stay began at `origin` (`origin.ts`); counter 2: a secondary one
  *
- * Counts use `@#`, moves of prefixes `@~`, imports of backups `@i`, expiry `@e`, packed contexts `@s`, and
- * retries at another member `@w`.
+ * Counts use `@#`, moves of prefixes `@~`, imports of backups `@i`, expiry `@e`, packed contexts `@s`,
+ * amendments `@f`, and retries at another member `@w`.
  */
 import { EMPTY_CONTEXT, markEntries, union, unionOf } from '../../../../p2p/index.ts';
 import type { CausalContext, Dot, ReadSibling } from '../../../../p2p/index.ts';

@@ -42,7 +42,7 @@ const UNSEEN = Uint8Array.of(0xff);
 const GET_QUERY = { ...READ_QUERY, ownCopy: 'boolean', version: 'text' } as const;
 const UPLOAD_QUERY = { upload: 'text' } as const;
 const PUT_QUERY = { ...WRITE_QUERY, ...UPLOAD_QUERY, defaults: 'boolean' } as const;
-const PATCH_QUERY = { ...WRITE_QUERY, labels: 'boolean' } as const;
+const PATCH_QUERY = { ...WRITE_QUERY, labels: 'boolean', inConflict: 'boolean' } as const;
 const HISTORY_QUERY = { r: READ_QUERY.r, timeoutMs: 'number', withOlder: 'boolean', version: 'text' } as const;
 
 const UPLOAD_PARAMETER = { upload: { description: 'The id of a resumable upload. Default: the `Idempotency-Key`.' } };

@@ -1,0 +1,172 @@
+/** Reads a record's conflict as sides and disputed fields, and writes the sides that the siblings lag behind. */
+import { createHash } from 'node:crypto';
+import { asLastChanged, type CausalContext, EMPTY_CONTEXT, only, union, unionOf } from '../../../../p2p/index.ts';
+import { type ReadOutcome, type ReadSibling, withLastChange } from '../../../../p2p/index.ts';
+import { createWriteId } from '../../../../p2p/write-id.ts';
+import { unlessRefused } from '../../../base/engine/outcomes.ts';
+import { isJsonType } from '../../../base/formats/charset.ts';
+import type { CountedRead } from '../../../base/formats/entity-tags.ts';
+import { mergeVersionOf } from '../../../base/formats/values.ts';
+import { contextOf, covering, dotOf, hashOfParts } from '../../../base/formats/versions.ts';
+import type { DisputedFields, KeyName } from '../../../contract/index.ts';
+import { fieldsOfText } from '../../../shared/fields/resolved-record.ts';
+import { disputedFieldsOf } from '../../../shared/merge/disputed-fields.ts';
+import { readSchema } from '../../columns/schemas.ts';
+import { isOneNote, needsFollowing } from '../../moves/late/follow.ts';
+import { isFollowedIn, type MovePorts } from '../../moves/ports.ts';
+import { aligned, counted, isSameRecord, marksFor, utf8TextOf } from '../../moves/record/counted.ts';
+import { loadLineage } from '../../moves/record/lineage.ts';
+import { hasAmendments } from './field-marks.ts';
+import { beyond, sharesMoreThanBase, type Side, type Sides, sidesOf } from './sides.ts';
+
+/** One round of writes is enough unless amendments keep arriving. */
+const ROUNDS_MAX = 4;
+
+export interface Dispute extends Sides {
+  /** The read as it is stored. */
+  readonly stored: ReadOutcome;
+  /** The siblings and their base, with all movements of counts. */
+  readonly siblings: readonly ReadSibling[];
+  readonly base: ReadSibling;
+  /** The marks of those movements. */
+  readonly countMarks: CausalContext;
+}
+
+/**
+ * @returns `undefined` unless the siblings are one record with a base. `unclear` if that base cannot be used.
+ * @throws ApiError if the log of moves or the history cannot be read.
+ */
+export async function readDispute(
+  ports: MovePorts,
+  name: KeyName,
+  stored: ReadOutcome,
+): Promise<Dispute | 'unclear' | undefined> {
+  if (stored.siblings.length < 2 || stored.base === undefined) return undefined;
+  if (![stored.base, ...stored.siblings].every(isRecord)) return undefined;
+  if (needsFollowing(stored) && !isOneNote(await loadLineage(ports, name, stored), stored)) return undefined;
+  const records = await Promise.all(stored.siblings.map((one) => counted(ports, name, one)));
+  const [first] = records;
+  if (first === undefined || !records.every((one) => isSameRecord(one, first))) return undefined;
+  const isAligned = isFollowedIn(ports, name.bucket);
+  const align = async (version: ReadSibling): Promise<ReadSibling> =>
+    isAligned ? aligned(await counted(ports, name, version), records).version : version;
+  const [base, siblings] = await Promise.all([align(stored.base), Promise.all(stored.siblings.map(align))]);
+  const countMarks = isAligned
+    ? await marksFor(ports, name, covering(siblings), aligned(first, records))
+    : EMPTY_CONTEXT;
+  const found = { stored, siblings, base, countMarks };
+  if (!hasAmendments(stored)) {
+    const sides = siblings.map((head) => ({ head, siblings: [head], text: textOf(head), marks: EMPTY_CONTEXT }));
+    return stored.isBaseOld === true ? 'unclear' : { ...found, sides, baseText: textOf(base) };
+  }
+  const history = sharesMoreThanBase(siblings, base) ? (await ports.keys.history(name)).versions : [];
+  const later = history.filter((one) => isRecord(one) && beyond(only(dotOf(one.dot)), base).upper.size > 0);
+  const members = (ports.keys.engine.members?.() ?? []).map(({ record }) => record.member);
+  const sides = sidesOf({ siblings, base, earlier: await Promise.all(later.map(align)), members });
+  return sides === undefined ? 'unclear' : { ...found, ...sides };
+}
+
+/** Returns `undefined` if the row is locked. */
+export async function readDisputedFields(
+  ports: MovePorts,
+  name: KeyName,
+  stored: ReadOutcome,
+): Promise<DisputedFields | undefined> {
+  const dispute = await unlessRefused(readDispute(ports, name, stored));
+  return typeof dispute === 'object' ? disputedFieldsIn(ports, name, dispute) : undefined;
+}
+
+export async function disputedFieldsIn(
+  ports: MovePorts,
+  { bucket }: KeyName,
+  { sides, base, baseText }: Dispute,
+): Promise<DisputedFields | undefined> {
+  const schema = await unlessRefused(readSchema(ports.keys.engine, bucket));
+  const versions = oldestFirst(sides).map(({ head, text }) => ({ ...mergeVersionOf(head), value: text }));
+  return disputedFieldsOf(versions, { ...mergeVersionOf(base), value: baseText }, schema?.columns);
+}
+
+export function oldestFirst(sides: readonly Side[]): readonly Side[] {
+  return sides.toSorted((a, b) => asLastChanged(a.head).writtenAt - asLastChanged(b.head).writtenAt);
+}
+
+/**
+ * The read as clients see it: a sibling for each side. Returns `undefined` if the siblings are no amended record.
+ * @param shown The read with aligned counts.
+ */
+export async function withSides(
+  ports: MovePorts,
+  name: KeyName,
+  stored: ReadOutcome,
+  shown: ReadOutcome,
+): Promise<CountedRead | undefined> {
+  const dispute = hasAmendments(stored) ? await unlessRefused(readDispute(ports, name, stored)) : undefined;
+  if (dispute === undefined) return undefined;
+  // A side without a sibling has no dot that a client could refer to.
+  if (dispute === 'unclear' || dispute.sides.some(({ siblings }) => siblings.length === 0))
+    return { ...shown, isBaseOld: true };
+  const { rounds: _, isBaseOld: __, ...rest } = stored;
+  const siblings = dispute.sides.map(({ head, text }) => ({ ...head, value: Buffer.from(text) }));
+  const read = { ...rest, siblings, withHidden: contextOf(stored) };
+  return siblings.length > 1
+    ? { ...read, base: sharedBaseOf(dispute) }
+    : { ...read, base: undefined, summed: stored.siblings.map(({ dot }) => dot) };
+}
+
+/** The base with the movements and amendments of all sides. */
+export function sharedBaseOf({ base, baseText, countMarks }: Dispute): ReadSibling {
+  return { ...base, value: Buffer.from(baseText), past: union(base.past, countMarks) };
+}
+
+/**
+ * Writes each side that is not stored as one sibling. Any member may repeat this, also after an interruption.
+ * @param withCounts Also writes the sides that lack only movements.
+ * @returns The read after the writes, and its dispute.
+ */
+export async function storeSides(
+  ports: MovePorts,
+  name: KeyName,
+  stored: ReadOutcome,
+  withCounts: boolean,
+): Promise<{ readonly read: ReadOutcome; readonly dispute: Dispute | undefined }> {
+  let read = stored;
+  for (let round = 0; round < ROUNDS_MAX; round += 1) {
+    const dispute = await readDispute(ports, name, read);
+    if (typeof dispute !== 'object') break;
+    const current = withCounts ? read.siblings : dispute.siblings;
+    const isStored = ({ siblings: [first, second], text }: Side): boolean =>
+      second === undefined && current.some((one) => one.dot === first?.dot && textOf(one) === text);
+    const lagging = dispute.sides.filter((side) => !isStored(side));
+    if (lagging.length === 0) return { read, dispute };
+    // A rival value gets its own sibling before the others give it up.
+    for (const side of lagging.toSorted((a, b) => Number(b.hasRival === true) - Number(a.hasRival === true)))
+      await writeSide(ports, name, dispute, side);
+    read = await ports.keys.read(name);
+  }
+  return { read, dispute: undefined };
+}
+
+async function writeSide(ports: MovePorts, name: KeyName, dispute: Dispute, side: Side): Promise<void> {
+  const { head, siblings, text, marks } = side;
+  const dots = dispute.siblings.map(({ dot }) => dot).toSorted();
+  const hash = createHash('sha256').update(JSON.stringify([dots, head.dot, text]));
+  const id =
+    head.origin === 'apart' && siblings.length > 0
+      ? createWriteId('apart', hashOfParts(hash.digest()))
+      : createWriteId('merge', hash.digest('base64url'));
+  await ports.keys.write({
+    ...name,
+    value: Buffer.from(text),
+    contentType: head.contentType,
+    past: unionOf([covering([dispute.base, ...siblings]), dispute.countMarks, marks]),
+    writeId: dispute.sides.length > 1 ? withLastChange(id, head) : id,
+  });
+}
+
+function isRecord(version: ReadSibling): boolean {
+  return isJsonType(version.contentType) && fieldsOfText(textOf(version)) !== undefined;
+}
+
+export function textOf(version: ReadSibling): string {
+  return utf8TextOf(version) ?? '';
+}
