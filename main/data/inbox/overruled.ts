@@ -3,6 +3,7 @@ import { asLastChanged, type CausalContext, covers, isExpiry } from '../../../p2
 import type { ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import type { ColumnSpec } from '../../contract/index.ts';
 import { dotOf, isLive } from '../../base/formats/versions.ts';
+import { isRepetition } from '../records/disputes/field-marks.ts';
 import { isDeparture } from '../moves/moving/writes.ts';
 import type { Content } from './addressees.ts';
 import { hasSameBytes, losesChange } from './lost-changes.ts';
@@ -17,8 +18,9 @@ interface Overruling {
 }
 
 /** Whether an automatic merge, or the undo of a merge, wrote the version. Its writer is then not its author. */
-export function isDerived({ origin }: ReadSibling): boolean {
-  return origin === 'merged' || origin === 'apart';
+export function isDerived(version: ReadSibling): boolean {
+  // A merge of amendments names the author of its side.
+  return version.origin === 'apart' || (version.origin === 'merged' && !isRepetition(version));
 }
 
 /** Returns each dropped version as its author wrote it, with the sibling that carried it. */

@@ -5,9 +5,9 @@ import { defineCalls, engineOf } from '../../base/engine/call.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import { bucket, context, optionalFlag, keyName, list, optional, writeOptions } from '../../base/formats/schemas.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import type { Params, PatchResult } from '../../contract/index.ts';
+import type { Params, PatchResult, ReadResult } from '../../contract/index.ts';
 import { withField } from '../../shared/fields/record.ts';
-import { type ReadChoice, readForWrite, readOptionsOf } from '../../shared/reads.ts';
+import { readForWrite, readOptionsOf } from '../../shared/reads.ts';
 import { amendRecord } from '../records/disputes/amend.ts';
 import { titleOfRow } from '../../shared/meaning/rows.ts';
 import { defaultsOf, withFields } from '../../shared/columns/auto-values.ts';
@@ -150,21 +150,35 @@ async function patchAndAdd(
   const { fields, seen: _, ...write } = params;
   const names = [...fields, ...add.map(toAddition)].map(({ field }) => field);
   if (new Set(names).size < names.length) throw new ApiError('BAD_REQUEST', 'add: each field only once');
-  const get = (choice: ReadChoice = {}) =>
-    recordApi(host).get({ bucket: params.bucket, key: params.key, ...readOptionsOf(write), ...choice });
-  const shown = base?.shown ?? (inConflict ? await readForWrite(write, get) : undefined);
+  const { amended, shown = base?.shown } = inConflict
+    ? await amendOrRead(host, params, names.slice(fields.length), base?.shown)
+    : {};
   const api = { ...recordApi(host), ...(shown && { get: () => Promise.resolve(shown) }) };
-  const member = { engine: engineOf(host), self: host.session.counts.self };
-  const amended =
-    inConflict && shown ? await amendRecord(member, params, shown, names.slice(fields.length)) : undefined;
   if (add.length === 0) return amended ?? applyRecordPatch(api, params);
   const set = fields.length === 0 ? [] : (amended ?? (await applyRecordPatch(api, params))).applied;
   const isFirstWrite = fields.length === 0 && amended === undefined;
   const added = await host.session.counts.add(write, add, isFirstWrite ? base?.stored : undefined);
-  const applied = [...set, ...added.applied];
-  if (amended?.disputed === undefined || amended.text === null) return { ...added, applied };
-  // The sibling that was added to lacks the changes of the others.
+  return { ...withDispute(added, amended), applied: [...set, ...added.applied] };
+}
+
+/** @returns The result of a patch in a conflict, or else the read of a single version, which the patch can build on. */
+async function amendOrRead(
+  host: PatchHost,
+  params: Omit<Params<'patch'>, 'add' | 'inConflict'>,
+  counts: readonly string[],
+  compared: ReadResult | undefined,
+): Promise<{ readonly amended?: PatchResult; readonly shown?: ReadResult }> {
+  const get = { bucket: params.bucket, key: params.key, ...readOptionsOf(params) };
+  const shown = compared ?? (await readForWrite(params, (choice) => recordApi(host).get({ ...get, ...choice })));
+  const amended = await amendRecord({ engine: engineOf(host), self: host.session.counts.self }, params, shown, counts);
+  if (amended !== undefined) return { amended };
+  return shown.siblings.length < 2 ? { shown } : {};
+}
+
+/** The sibling that was added to lacks the changes of the others. */
+function withDispute(added: PatchResult, amended: PatchResult | undefined): PatchResult {
+  if (amended?.disputed === undefined || amended.text === null) return added;
   const sums = [...(parseRecord(added.text ?? '')?.fields ?? [])].filter(([field]) => added.applied.includes(field));
   const text = sums.reduce((source, [field, sum]) => withField(source, field, sum), amended.text);
-  return { ...added, applied, text, disputed: amended.disputed };
+  return { ...added, text, disputed: amended.disputed };
 }

@@ -2,6 +2,7 @@
 import { CATCH_UP } from './catching-up.ts';
 import { COLLISION_OPERATIONS } from './collisions.ts';
 import { DEVICE_OPERATIONS } from './devices.ts';
+import { DISPUTE_OPERATIONS } from './disputes.ts';
 import { LABELLED_PATCH } from './labels.ts';
 import { UPLOAD } from './large-files.ts';
 import type { Operation } from './operation.ts';
@@ -15,6 +16,7 @@ export const ALL_OPERATIONS: Readonly<Record<string, Operation>> = {
   ...OPERATIONS,
   ...COLLISION_OPERATIONS,
   ...DEVICE_OPERATIONS,
+  ...DISPUTE_OPERATIONS,
   ...ROUND_TRIP_OPERATIONS,
   ...STOPPING_OPERATIONS,
   ...TABLE_OPERATIONS,

@@ -14,6 +14,10 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
     '4 ada create shop/N4.json; 5 ada create shop/N5.json; 6 ada fill-column shop/ crash=1; 7 ben edit t4; 8 ben move t4 shop/A.json; 9 ada undo-fill 6',
   'a script that is apart links a moved row by its title':
     '4 ada create shop/N4.json; 5 ada create shop/N5.json; 6 ada move t5 shop/A.json; 7 ben separate; 8 ben patch-by-label t4 t5; 9 ada take t4',
+  'edits and takings made apart leave a dispute as it is':
+    '4 ada create shop/N4.json; 5 ben separate; 6 ada quote t4; 7 ben quote t4; 8 ada heal; 9 ben separate; 10 ada edit-in-conflict t4; 11 ben edit-in-conflict t4; 12 ben take-in-conflict t4; 13 ada heal; 14 cleo take-in-conflict t4; 15 cleo edit-in-conflict t4; 16 ada resolve t4',
+  'edits of a disputed row follow its move and its resolution':
+    '4 ada create shop/N4.json; 5 ben separate; 6 ada quote t4; 7 ben quote t4; 8 ada heal; 9 ben separate; 10 ada move t4 shop/A.json; 11 ben edit-in-conflict t4; 12 ben take-in-conflict t4; 13 ada resolve t4',
   'deleted rows return with an undo': '4 ada create shop/N4.json; 5 ada delete-rows shop/; 6 ada undo 5',
   'a stopped job reports what it has changed':
     '4 ada create shop/a/N4.md; 5 ada create shop/a/N5.md; 6 ada link t4 t5; 7 ada stop-move shop/a/ shop/b/ 2; 8 ada stop-deletion shop/ 1',

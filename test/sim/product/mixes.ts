@@ -23,6 +23,19 @@ export const MIXES: Readonly<Record<string, Readonly<Record<string, number>>>> =
     'catch-up': 2,
     'move-to-same': 2,
   },
+  /** People disagree about a field, and go on working on the row. */
+  disputes: {
+    create: 1,
+    quote: 10,
+    'edit-in-conflict': 30,
+    'take-in-conflict': 15,
+    edit: 2,
+    take: 1,
+    resolve: 2,
+    move: 2,
+    separate: 7,
+    heal: 5,
+  },
   /** One device runs the previous release until it is updated. */
   older: {
     create: 1,

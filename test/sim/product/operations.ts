@@ -24,7 +24,7 @@ import { apiOf, filesIn, type Item, itemOf, nameOf, placeOf, textsOf, threadsOf,
 /** Covers the time for which a saved file must stay unchanged. */
 const SAVE_MS = 4_000;
 /** An amount has at most 15 digits. */
-const TAKINGS_MAX = 30;
+export const TAKINGS_MAX = 30;
 /** Numbers of saves in one edit. A history keeps the newest 10 versions, and up to 13 older ones. */
 const BURSTS = [3, 12, 30];
 

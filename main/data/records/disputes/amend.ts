@@ -14,7 +14,15 @@ import { withTimeLimit } from '../../../base/engine/time-limit.ts';
 import { hasMovementsOf } from '../../../base/formats/movements.ts';
 import { covering, dotOf, HASH_CHARS, hashOfParts } from '../../../base/formats/versions.ts';
 import { ApiError } from '../../../contract/api-error.ts';
-import type { FieldPatch, KeyName, Params, PatchResult, ReadResult, WriteResult } from '../../../contract/index.ts';
+import type {
+  DisputedFields,
+  FieldPatch,
+  KeyName,
+  Params,
+  PatchResult,
+  ReadResult,
+  WriteResult,
+} from '../../../contract/index.ts';
 import { withField } from '../../../shared/fields/record.ts';
 import { isSameJson } from '../../../shared/merge/disputed-fields.ts';
 import { t } from '../../../shared/messages/errors.ts';
@@ -28,6 +36,16 @@ import { beyond } from './sides.ts';
 
 type Patch = Omit<Params<'patch'>, 'add' | 'inConflict'>;
 type Put = Pick<ReadSibling, 'contentType' | 'past' | 'writeId'> & { readonly text: string };
+
+interface Attempt {
+  readonly patch: Patch;
+  /** Begins the hash in the id of each write. */
+  readonly patchId: string;
+  readonly shown: ReadResult;
+  readonly put: (put: Put) => Promise<WriteResult>;
+  readonly self: string;
+  readonly nowMs: number;
+}
 
 /** An author leaves room for ten characters of an id's hash. The first name the patch, and the rest its sibling. */
 const PATCH_CHARS = 7;
@@ -49,21 +67,20 @@ export async function amendRecord(
   shown: ReadResult,
   counts: readonly string[],
 ): Promise<PatchResult | undefined> {
-  const { bucket, key, fields, seen, writeId: given, ...options } = patch;
+  const { bucket, key, fields, seen: _, writeId, ...options } = patch;
   const name = { bucket, key };
-  const isConditional = fields.every(({ ifOneOf }) => ifOneOf !== undefined);
-  const isAmended = shown.context !== '' && hasFieldMarks(contextOfToken(bucket, key, shown.context));
-  const mayBeRetry = given !== undefined && !isConditional;
-  if (shown.siblings.length < 2 && !(isAmended && mayBeRetry)) return undefined;
+  const isAmended = hasFieldMarks(contextOfToken(bucket, key, shown.context));
+  // Conditions make it safe to apply a patch again.
+  const retryId = writeId === undefined || isConditional(fields) ? undefined : patchWriteId(writeId, fields);
+  if (shown.siblings.length < 2 && (!isAmended || retryId === undefined)) return undefined;
 
   const ports = movePortsOf(openKeys(withTimeLimit(engine, options)));
   const get = { kind: 'get', ...name, ...readOptionsOf(options) } as const;
   const first = await readForWrite(options, (choice) => execute(engine, { ...get, ...choice }, 'read'));
-  // Conditions make it safe to apply a patch again.
-  const patchId = hashOfParts(mayBeRetry ? patchWriteId(given, fields) : randomUUID()).slice(0, PATCH_CHARS);
+  const patchId = hashOfParts(retryId ?? randomUUID()).slice(0, PATCH_CHARS);
   const isRetry =
-    mayBeRetry &&
-    (hasWrite({ ...name, writeId: patchWriteId(given, fields) }, first) ||
+    retryId !== undefined &&
+    (hasWrite({ ...name, writeId: retryId }, first) ||
       (isAmended && (await hasAmendment(ports, name, first, patchId))));
   if (shown.siblings.length < 2 && !isRetry) return undefined;
 
@@ -75,29 +92,49 @@ export async function amendRecord(
     withFallback({ ...options, ...name, ...write, value: Buffer.from(text) }, async (command) =>
       toWriteResult(await execute(engine, { kind: 'put', ...command }, 'written')),
     );
+  const attempt = { patch, patchId, shown, put, self, nowMs: engine.clock.wallMs() };
+  if (isRetry) return repeat(attempt, read, state);
+  if (dispute !== undefined && state !== undefined) return amend(attempt, dispute, state, counts);
+  // A write with such a context would decide the conflict.
+  if (read.siblings.filter(({ dot }) => covers(seenBy(patch), dotOf(dot))).length > 1)
+    throw new ApiError('HAS_SIBLINGS', t.phrase('mergeFirst'));
+  return undefined;
+}
 
-  if (isRetry) {
-    // Repeating a stored write waits for its quorum. Applying the patch again could undo a later write.
-    const own = read.siblings.find((one) => isPartOf(one, patchId));
-    const write = own
-      ? await put({ text: textOf(own), contentType: own.contentType, past: own.past, writeId: own.writeId })
-      : { context: '', acks: 0, needed: 0, copies: [], siblings: read.siblings.length, hereOnly: false };
-    const [sole, other] = shown.siblings;
-    const context = own === undefined && other === undefined ? shown.context : write.context;
-    const text = state?.merged ?? (other === undefined ? sole?.value : undefined) ?? null;
-    const applied = fields.map(({ field }) => field);
-    return { applied, text, context, write: { ...write, context }, ...(state && { disputed: state.disputed }) };
-  }
+/** Repeats a stored write, to wait for its quorum. Applying the patch again could undo a later write. */
+async function repeat(
+  { patch, patchId, shown, put }: Attempt,
+  { siblings }: ReadOutcome,
+  state: DisputedFields | undefined,
+): Promise<PatchResult> {
+  const [sole] = shown.siblings.length === 1 ? shown.siblings : [];
+  const own = siblings.find((one) => isPartOf(one, patchId));
+  const write = own
+    ? await put({ text: textOf(own), contentType: own.contentType, past: own.past, writeId: own.writeId })
+    : {
+        context: sole ? shown.context : '',
+        acks: 0,
+        needed: 0,
+        copies: [],
+        siblings: siblings.length,
+        hereOnly: false,
+      };
+  return {
+    applied: patch.fields.map(({ field }) => field),
+    text: state?.merged ?? sole?.value ?? null,
+    context: write.context,
+    write,
+    ...(state && { disputed: state.disputed }),
+  };
+}
 
-  const seenContext = seen && seen.context !== '' ? contextOfToken(bucket, key, seen.context) : undefined;
-  if (dispute === undefined || state === undefined) {
-    // A write with this context would decide the conflict.
-    if (seenContext && read.siblings.filter(({ dot }) => covers(seenContext, dotOf(dot))).length > 1)
-      throw new ApiError('HAS_SIBLINGS', t.phrase('mergeFirst'));
-    return undefined;
-  }
-
-  const { disputed, merged } = state;
+async function amend(
+  attempt: Attempt,
+  dispute: Dispute,
+  { disputed, merged }: DisputedFields,
+  counts: readonly string[],
+): Promise<PatchResult | undefined> {
+  const { fields, seen } = attempt.patch;
   const [now, before] = [merged, textOf(dispute.base)].map((text) => parseRecord(text)?.fields);
   const holds = ({ field, ifOneOf }: FieldPatch): boolean => ifOneOf?.includes(now?.get(field) ?? null) ?? true;
   const isChange = ({ field, to }: FieldPatch): boolean => (now?.get(field) ?? null) !== to;
@@ -109,12 +146,12 @@ export async function amendRecord(
   ];
   if (refused.length > 0) {
     // The user has not seen the conflict, so the edit joins it.
-    if (seen !== undefined && counts.length === 0 && sidesSeen(dispute, seenContext) < 2) return undefined;
+    if (seen !== undefined && counts.length === 0 && sidesSeen(dispute, seenBy(attempt.patch)) < 2) return undefined;
     throw fieldsDisputed([...new Set(refused)]);
   }
 
-  const changes = fields.filter((one) => holds(one) && (isChange(one) || !isConditional));
-  const writes = amendmentsOf(dispute, changes, { patchId, self, nowMs: engine.clock.wallMs() });
+  const changes = fields.filter((one) => holds(one) && (isChange(one) || !isConditional(fields)));
+  const writes = amendmentsOf(dispute, changes, attempt);
   if (rivals.length > 0)
     writes.push({
       text: withChanges(textOf(dispute.base), rivals),
@@ -123,24 +160,32 @@ export async function amendRecord(
       writeId: randomUUID(),
     });
   let write: WriteResult | undefined;
-  for (const one of writes) write = await put(one);
+  for (const one of writes) write = await attempt.put(one);
   return {
     applied: (seen === undefined ? fields.filter(holds) : fields).map(({ field }) => field),
     text: withChanges(merged, [...changes, ...rivals]),
-    context: write?.context ?? shown.context,
+    context: write?.context ?? attempt.shown.context,
     disputed: [...disputed, ...rivals.map(({ field }) => field)],
     ...(write && { write }),
   };
 }
 
+function isConditional(fields: readonly FieldPatch[]): boolean {
+  return fields.every(({ ifOneOf }) => ifOneOf !== undefined);
+}
+
+function seenBy({ bucket, key, seen }: Patch): CausalContext {
+  return contextOfToken(bucket, key, seen?.context ?? '');
+}
+
 function amendmentsOf(
   { sides, stored, base }: Dispute,
   changes: readonly FieldPatch[],
-  { patchId, ...writer }: { readonly patchId: string; readonly self: string; readonly nowMs: number },
+  { patchId, self, nowMs }: Attempt,
 ): Put[] {
   if (changes.length === 0) return [];
   const fields = changes.map(({ field }) => field);
-  const marks = amendmentMarks(fields, covering(stored.siblings), writer);
+  const marks = amendmentMarks(fields, covering(stored.siblings), { self, nowMs });
   const before = parseRecord(textOf(base))?.fields;
   const hasChanged = (text: string): boolean =>
     fields.some((field) => !isSameJson(parseRecord(text)?.fields.get(field), before?.get(field)));
@@ -164,8 +209,7 @@ function withChanges(text: string, changes: readonly FieldPatch[]): string {
 }
 
 /** The number of sides of which the context has any write. */
-function sidesSeen({ sides, base }: Dispute, context: CausalContext | undefined): number {
-  if (context === undefined) return 0;
+function sidesSeen({ sides, base }: Dispute, context: CausalContext): number {
   return sides.filter(({ siblings }) => beyond(intersection(covering(siblings), context), base).upper.size > 0).length;
 }
 

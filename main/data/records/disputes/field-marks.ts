@@ -15,6 +15,7 @@ const ID_CHARS = 8;
 const FIELD_END = PREFIX.length + ID_CHARS;
 /** Takes the place of a device when rival values have moved to siblings of their own. */
 const RELEASED = '';
+const NO_FIELD = '.'.repeat(ID_CHARS);
 
 /** Whether the version repeats another one, apart from amendments. Only such an id has a space, before the author. */
 export function isRepetition({ writeId }: ReadSibling): boolean {
@@ -71,6 +72,19 @@ export function amendmentMarks(
 /** The mark after which a field's value is its sibling's own again, to be compared with the base. */
 export function releaseMark(vector: CausalContext, fieldId: string): CausalContext {
   return { upper: new Map([[fieldId + RELEASED, lastOf(vector)[1] + 1]]), except: [] };
+}
+
+/**
+ * A mark that only the sibling of this rival value has. Every release takes a merge for the base if all other siblings
+ * have its whole context.
+ */
+export function rivalMark(vector: CausalContext): CausalContext {
+  const [actor, counter] = lastOf(vector);
+  return { upper: new Map([[PREFIX + NO_FIELD + idOf(actor), counter]]), except: [] };
+}
+
+export function rivalMarksIn(context: CausalContext): CausalContext {
+  return vectorOf(context, PREFIX + NO_FIELD);
 }
 
 export function isReleased(vector: CausalContext): boolean {

@@ -16,7 +16,7 @@ import { isSameJson } from '../../../shared/merge/disputed-fields.ts';
 import { utf8TextOf } from '../../moves/record/counted.ts';
 import { lastChangeOf } from '../../moves/record/move-log.ts';
 import { fieldIdOf, includes, isReleased, isRepetition, lastAmendmentOf } from './field-marks.ts';
-import { markedFieldsIn, releaseMark, vectorOf } from './field-marks.ts';
+import { markedFieldsIn, releaseMark, rivalMark, rivalMarksIn, vectorOf } from './field-marks.ts';
 
 export interface Side {
   /** Has the side's author, time and content type. */
@@ -91,12 +91,11 @@ export function sidesOf(versions: Versions): Sides | undefined {
     const author = lastAmendmentOf(vector, versions.members);
     if (author === undefined) return undefined;
     const head = { ...base, ...author, writeId: '' };
-    let draft = drafts.find((one) => lastChangeOf(one.head) === lastChangeOf(head));
-    if (draft === undefined)
-      drafts.push((draft = { ...draftOf(head), own: [], values: new Map(shared), marks: sharedMarks }));
+    let draft = drafts.find((one) => isRival(one) && lastChangeOf(one.head) === lastChangeOf(head));
+    if (draft === undefined) drafts.push((draft = { ...draftOf(head), values: new Map(shared), marks: sharedMarks }));
     draft.values.set(field, value);
     draft.hasRival = true;
-    draft.marks = unionOf([draft.marks, vector, releaseMark(vector, fieldIdOf(field))]);
+    draft.marks = unionOf([draft.marks, vector, releaseMark(vector, fieldIdOf(field)), rivalMark(vector)]);
   }
   if (!drafts.every(isOneChange)) return undefined;
   const baseText = withValues(base, shared);
@@ -128,16 +127,26 @@ function shareMore(contexts: readonly CausalContext[], base: ReadSibling): boole
   return contexts.some((a, at) => contexts.slice(0, at).some((b) => beyond(intersection(a, b), base).upper.size > 0));
 }
 
+function isRival({ own, marks }: Draft): boolean {
+  return rivalMarksIn(union(covering(own), marks)).upper.size > 0;
+}
+
 function draftOf(head: ReadSibling): Draft {
   return { head, own: [], late: [], replaced: [], values: new Map(), marks: EMPTY_CONTEXT };
 }
 
 /** Groups the siblings by the change that they repeat. */
-function draftsOf({ siblings, earlier }: Versions): Draft[] {
-  const sorted = siblings.toSorted((a, b) => (a.dot < b.dot ? -1 : 1));
-  const drafts = [...groupBy(sorted, lastChangeOf).values()].flatMap((own) =>
-    own[0] === undefined ? [] : [{ ...draftOf(own[0]), own }],
-  );
+function draftsOf({ siblings, base, earlier }: Versions): Draft[] {
+  // One device can write two changes within a millisecond, as an undo does.
+  const isSameChange = (a: ReadSibling, b: ReadSibling): boolean =>
+    lastChangeOf(a) === lastChangeOf(b) &&
+    (shareMore([a.past, b.past], base) || rivalMarksIn(intersection(a.past, b.past)).upper.size > 0);
+  const drafts: Draft[] = [];
+  for (const one of siblings.toSorted((a, b) => (a.dot < b.dot ? -1 : 1))) {
+    const draft = drafts.find(({ head }) => isSameChange(head, one));
+    if (draft === undefined) drafts.push({ ...draftOf(one), own: [one] });
+    else draft.own.push(one);
+  }
   const seenOf = (draft: Draft, by: Draft): readonly ReadSibling[] => {
     const [context, change] = [covering(by.own), lastChangeOf(draft.head)];
     return earlier.filter((one) => lastChangeOf(one) === change && covers(context, dotOf(one.dot)));
