@@ -1,3 +1,4 @@
+// @tier ci
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import type { Params } from '../../main/contract/index.ts';

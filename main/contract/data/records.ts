@@ -224,7 +224,11 @@ export interface DisputedFields {
   readonly merged: string;
 }
 
-export interface ReadResult extends Partial<DisputedFields> {
+export interface ReadResult {
+  /** @internal With `inConflict`: see `DisputedFields`. */
+  readonly disputed?: readonly string[];
+  /** @internal With `inConflict`: see `DisputedFields`. */
+  readonly merged?: string;
   /** Covers exactly `siblings`. Empty when nothing was ever written. */
   readonly context: string;
   /** Includes deletions. Empty if the key was never written; only deletions means "not found". */
