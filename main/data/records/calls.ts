@@ -7,7 +7,7 @@ import { requireAccess } from '../../base/engine/access.ts';
 import { defineCalls, engineOf } from '../../base/engine/call.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { withTimeLimit } from '../../base/engine/time-limit.ts';
-import { readDisputedFields } from './disputes/dispute.ts';
+import { readDisputedFields } from './disputes/disputed.ts';
 import type { WriteHost } from '../files/calls.ts';
 import { requireNoRule } from '../expiry/rules.ts';
 import { fromCursor } from '../../base/formats/cursor.ts';

@@ -16,7 +16,7 @@ import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import { type ListedKey, toListedKey } from './key-index.ts';
 import { jsonOf } from '../../base/formats/values.ts';
-import { readDisputedFields } from './disputes/dispute.ts';
+import { readDisputedFields } from './disputes/disputed.ts';
 import type { RowCache } from './row-cache.ts';
 
 /** A page ends with the first record that crosses this limit. One record has at most 1 MiB. */

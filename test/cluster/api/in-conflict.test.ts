@@ -14,7 +14,7 @@ test('programs change the undisputed fields of a record only with an option', TI
   const member = await startMember(await temporaryDir(), 'shop', ['--create-team', 'Shop', '--partitions', '16']);
   const client = await connect({ url: member.url, token: member.token });
   t.after(async () => {
-    await client.close();
+    client.close();
     await member.kill();
     await removeDir(member.dataDir);
   });

@@ -3,7 +3,7 @@ import { covers, EMPTY_CONTEXT, intersection, isExpiry, union, unionOf, withoutM
 import type { CausalContext, ReadSibling } from '../../../../p2p/index.ts';
 import { isByMember, writeKind } from '../../../../p2p/write-id.ts';
 import { isSameKey } from '../../../shared/same-key.ts';
-import { amendmentsSince, includes } from '../../records/disputes/field-marks.ts';
+import { amendmentsSince, includes } from '../disputes/field-marks.ts';
 import { Acts, type VersionAt, writesOf } from '../record/acts.ts';
 import {
   aligned,

@@ -1,4 +1,4 @@
-/** Reads a record's conflict as sides and disputed fields, and writes the sides that the siblings lag behind. */
+/** Reads a record's conflict as sides, and writes the sides that the siblings lag behind. */
 import { createHash } from 'node:crypto';
 import { asLastChanged, type CausalContext, EMPTY_CONTEXT, only, union, unionOf } from '../../../../p2p/index.ts';
 import { type ReadOutcome, type ReadSibling, withLastChange } from '../../../../p2p/index.ts';
@@ -6,16 +6,13 @@ import { createWriteId } from '../../../../p2p/write-id.ts';
 import { unlessRefused } from '../../../base/engine/outcomes.ts';
 import { isJsonType } from '../../../base/formats/charset.ts';
 import type { CountedRead } from '../../../base/formats/entity-tags.ts';
-import { mergeVersionOf } from '../../../base/formats/values.ts';
 import { contextOf, covering, dotOf, hashOfParts } from '../../../base/formats/versions.ts';
-import type { DisputedFields, KeyName } from '../../../contract/index.ts';
+import type { KeyName } from '../../../contract/index.ts';
 import { fieldsOfText } from '../../../shared/fields/resolved-record.ts';
-import { disputedFieldsOf } from '../../../shared/merge/disputed-fields.ts';
-import { readSchema } from '../../columns/schemas.ts';
-import { isOneNote, needsFollowing } from '../../moves/late/follow.ts';
-import { isFollowedIn, type MovePorts } from '../../moves/ports.ts';
-import { aligned, counted, isSameRecord, marksFor, utf8TextOf } from '../../moves/record/counted.ts';
-import { loadLineage } from '../../moves/record/lineage.ts';
+import { isOneNote, needsFollowing } from '../late/follow.ts';
+import { isFollowedIn, type MovePorts } from '../ports.ts';
+import { aligned, counted, isSameRecord, marksFor, utf8TextOf } from '../record/counted.ts';
+import { loadLineage } from '../record/lineage.ts';
 import { hasAmendments } from './field-marks.ts';
 import { beyond, sharesMoreThanBase, type Side, type Sides, sidesOf } from './sides.ts';
 
@@ -64,26 +61,6 @@ export async function readDispute(
   const members = (ports.keys.engine.members?.() ?? []).map(({ record }) => record.member);
   const sides = sidesOf({ siblings, base, earlier: await Promise.all(later.map(align)), members });
   return sides === undefined ? 'unclear' : { ...found, ...sides };
-}
-
-/** Returns `undefined` if the row is locked. */
-export async function readDisputedFields(
-  ports: MovePorts,
-  name: KeyName,
-  stored: ReadOutcome,
-): Promise<DisputedFields | undefined> {
-  const dispute = await unlessRefused(readDispute(ports, name, stored));
-  return typeof dispute === 'object' ? disputedFieldsIn(ports, name, dispute) : undefined;
-}
-
-export async function disputedFieldsIn(
-  ports: MovePorts,
-  { bucket }: KeyName,
-  { sides, base, baseText }: Dispute,
-): Promise<DisputedFields | undefined> {
-  const schema = await unlessRefused(readSchema(ports.keys.engine, bucket));
-  const versions = oldestFirst(sides).map(({ head, text }) => ({ ...mergeVersionOf(head), value: text }));
-  return disputedFieldsOf(versions, { ...mergeVersionOf(base), value: baseText }, schema?.columns);
 }
 
 export function oldestFirst(sides: readonly Side[]): readonly Side[] {

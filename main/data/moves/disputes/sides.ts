@@ -13,8 +13,8 @@ import { withField } from '../../../shared/fields/record.ts';
 import { fieldsOfText } from '../../../shared/fields/resolved-record.ts';
 import { groupBy } from '../../../shared/group-by.ts';
 import { isSameJson } from '../../../shared/merge/disputed-fields.ts';
-import { utf8TextOf } from '../../moves/record/counted.ts';
-import { lastChangeOf } from '../../moves/record/move-log.ts';
+import { utf8TextOf } from '../record/counted.ts';
+import { lastChangeOf } from '../record/move-log.ts';
 import { fieldIdOf, includes, isReleased, isRepetition, lastAmendmentOf } from './field-marks.ts';
 import { markedFieldsIn, releaseMark, rivalMark, rivalMarksIn, vectorOf } from './field-marks.ts';
 
