@@ -4,8 +4,7 @@ import type { KeyName } from '../../contract/index.ts';
 import type { Followed } from '../moves/late/follow.ts';
 import type { MovePorts } from '../moves/ports.ts';
 import { settleMoves } from '../moves/late/settle.ts';
-import { sharedBaseOf, storeSides } from '../moves/disputes/dispute.ts';
-import { hasAmendments } from '../moves/disputes/field-marks.ts';
+import { hasAmendments, sharedBaseOf, storeSides } from '../moves/disputes/dispute.ts';
 import { settleEntry } from './add.ts';
 
 export function settle(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<Followed> | undefined {

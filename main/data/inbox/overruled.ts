@@ -3,7 +3,7 @@ import { asLastChanged, type CausalContext, covers, isExpiry } from '../../../p2
 import type { ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import type { ColumnSpec } from '../../contract/index.ts';
 import { dotOf, isLive } from '../../base/formats/versions.ts';
-import { isRepetition } from '../moves/disputes/field-marks.ts';
+import { isRepetition } from '../moves/disputes/dispute.ts';
 import { isDeparture } from '../moves/moving/writes.ts';
 import type { Content } from './addressees.ts';
 import { hasSameBytes, losesChange } from './lost-changes.ts';

@@ -16,6 +16,9 @@ import { loadLineage } from '../record/lineage.ts';
 import { hasAmendments } from './field-marks.ts';
 import { beyond, sharesMoreThanBase, type Side, type Sides, sidesOf } from './sides.ts';
 
+export { amendmentMarks, hasFieldMarks, isRepetition } from './field-marks.ts';
+export { beyond, hasAmendments };
+
 /** One round of writes is enough unless amendments keep arriving. */
 const ROUNDS_MAX = 4;
 

@@ -30,9 +30,15 @@ import { readForWrite, readOptionsOf } from '../../../shared/reads.ts';
 import { type MovePorts, movePortsOf } from '../../moves/ports.ts';
 import { hasWrite } from '../conditions.ts';
 import { parseRecord, patchWriteId } from '../patch.ts';
-import { type Dispute, oldestFirst, storeSides, textOf } from '../../moves/disputes/dispute.ts';
-import { amendmentMarks, hasFieldMarks } from '../../moves/disputes/field-marks.ts';
-import { beyond } from '../../moves/disputes/sides.ts';
+import {
+  amendmentMarks,
+  beyond,
+  type Dispute,
+  hasFieldMarks,
+  oldestFirst,
+  storeSides,
+  textOf,
+} from '../../moves/disputes/dispute.ts';
 import { disputedFieldsIn } from './disputed.ts';
 
 type Patch = Omit<Params<'patch'>, 'add' | 'inConflict'>;
