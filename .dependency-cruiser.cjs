@@ -54,6 +54,8 @@ const MOVES_API = [
   'moves/(late/(follow|settle|late-edits)|deleted/revive|backups/note-walk)',
   // The parts of backups, counts, expiry and the Trash that decode marks.
   'moves/(backups/(backed-up|copies)|record/counted|deleted/(expired|deleted-records))',
+  // The sides of a conflict, and the marks for a patch of its undisputed fields.
+  'moves/disputes/dispute',
   'folder-moves/(entries|folder-moves|forwarder|routes|targets)',
   // The steps of a write and the background work, which the member starts.
   'moves/(record/births|lookup/departures|late/late-deletions)',
@@ -148,11 +150,14 @@ module.exports = {
     ),
     forbid(
       'storage-imports-ports',
-      'Storage implements a port. It needs only the port, the types, the codecs and the rules for retention and chunking.',
+      'Storage implements a port. It needs only the port, the types, the codecs and the rules that select and chunk rows.',
       { path: '^storage/' },
       {
         path: '^(p2p|main|renderer)/',
-        pathNot: '^p2p/((buckets|ports|rename|types)\\.ts|bytes/|causality/(retention|stays|object-pieces)\\.ts)',
+        pathNot: [
+          '^p2p/((buckets|ports|rename|types)\\.ts|bytes/)',
+          '^p2p/causality/(retention|version-selection|stays|file-keys|object-pieces)\\.ts',
+        ],
       },
     ),
 

@@ -13,7 +13,7 @@ import { type Progress, WorkQueue } from '../../base/runtime/work-queue.ts';
 import { personKey } from '../../shared/people/names.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { listSchemas } from '../columns/schemas.ts';
-import { listParents } from '../moves/lookup/parents.ts';
+import { listParents } from '../moves/identity.ts';
 import type { People } from '../people/people.ts';
 import type { Search } from '../search/search.ts';
 import { parseJsonRow } from './addressees.ts';

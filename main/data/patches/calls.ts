@@ -5,7 +5,10 @@ import { defineCalls, engineOf } from '../../base/engine/call.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import { bucket, context, optionalFlag, keyName, list, optional, writeOptions } from '../../base/formats/schemas.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import type { Params, PatchResult } from '../../contract/index.ts';
+import type { Params, PatchResult, ReadResult } from '../../contract/index.ts';
+import { withField } from '../../shared/fields/record.ts';
+import { readForWrite, readOptionsOf } from '../../shared/reads.ts';
+import { amendRecord } from '../records/disputes/amend.ts';
 import { titleOfRow } from '../../shared/meaning/rows.ts';
 import { defaultsOf, withFields } from '../../shared/columns/auto-values.ts';
 import { type ActorHost, autoContext } from '../columns/auto-context.ts';
@@ -49,6 +52,7 @@ export const PATCH_CALLS = defineCalls<PatchHost>()({
       ...conditions,
       ...changes,
       labels: optionalFlag,
+      inConflict: optionalFlag,
       seen: optional(v.strictObject({ text: v.string(), context: v.union([v.literal(''), context]) })),
     }),
     phone: true,
@@ -140,15 +144,41 @@ async function patchIf(host: PatchHost, params: Params<'patch'>): Promise<PatchR
 /** The two writes are not atomic, but a retry completes them. @param base The read that the first write builds on. */
 async function patchAndAdd(
   host: PatchHost,
-  { add = [], ...params }: Params<'patch'>,
+  { add = [], inConflict = false, ...params }: Params<'patch'>,
   base?: Comparison,
 ): Promise<PatchResult> {
-  const api = { ...recordApi(host), ...(base && { get: () => Promise.resolve(base.shown) }) };
-  if (add.length === 0) return applyRecordPatch(api, params);
   const { fields, seen: _, ...write } = params;
   const names = [...fields, ...add.map(toAddition)].map(({ field }) => field);
   if (new Set(names).size < names.length) throw new ApiError('BAD_REQUEST', 'add: each field only once');
-  const set = fields.length === 0 ? [] : (await applyRecordPatch(api, params)).applied;
-  const added = await host.session.counts.add(write, add, fields.length === 0 ? base?.stored : undefined);
-  return { ...added, applied: [...set, ...added.applied] };
+  const { amended, shown = base?.shown } = inConflict
+    ? await amendOrRead(host, params, names.slice(fields.length), base?.shown)
+    : {};
+  const api = { ...recordApi(host), ...(shown && { get: () => Promise.resolve(shown) }) };
+  if (add.length === 0) return amended ?? applyRecordPatch(api, params);
+  const set = fields.length === 0 ? [] : (amended ?? (await applyRecordPatch(api, params))).applied;
+  const isFirstWrite = fields.length === 0 && amended === undefined;
+  const added = await host.session.counts.add(write, add, isFirstWrite ? base?.stored : undefined);
+  return { ...withDispute(added, amended), applied: [...set, ...added.applied] };
+}
+
+/** @returns The result of a patch in a conflict, or else the read of a single version, which the patch can build on. */
+async function amendOrRead(
+  host: PatchHost,
+  params: Omit<Params<'patch'>, 'add' | 'inConflict'>,
+  counts: readonly string[],
+  compared: ReadResult | undefined,
+): Promise<{ readonly amended?: PatchResult; readonly shown?: ReadResult }> {
+  const get = { bucket: params.bucket, key: params.key, ...readOptionsOf(params) };
+  const shown = compared ?? (await readForWrite(params, (choice) => recordApi(host).get({ ...get, ...choice })));
+  const amended = await amendRecord({ engine: engineOf(host), self: host.session.counts.self }, params, shown, counts);
+  if (amended !== undefined) return { amended };
+  return shown.siblings.length < 2 ? { shown } : {};
+}
+
+/** The sibling that was added to lacks the changes of the others. */
+function withDispute(added: PatchResult, amended: PatchResult | undefined): PatchResult {
+  if (amended?.disputed === undefined || amended.text === null) return added;
+  const sums = [...(parseRecord(added.text ?? '')?.fields ?? [])].filter(([field]) => added.applied.includes(field));
+  const text = sums.reduce((source, [field, sum]) => withField(source, field, sum), amended.text);
+  return { ...added, text, disputed: amended.disputed };
 }
