@@ -7,6 +7,7 @@ import type { ApiEvent, ColourRule, RecordPage, SchemaChange } from '../../../ma
 import { filterFor, passes, type ColumnFilter } from '../../../main/shared/table/column-filter.ts';
 import { clampWidth, fittingWidth, type Column } from './columns.ts';
 import type { ViewSettings } from './view-settings.ts';
+import type { FieldValues } from '../editor/saving/field-values.ts';
 import { withRowFields } from './saving/save-field.ts';
 import {
   BY_NAME,
@@ -119,6 +120,8 @@ export class RecordTable {
   readonly #changed = new Set<string>();
   /** Unsaved edits by key and column. They are applied on top of every row that is fetched. */
   readonly #unsaved = new Map<string, Map<string, UnsavedCell>>();
+  /** The unsaved fields of open pages, by key. `#unsaved` takes precedence. */
+  readonly #onPages = new Map<string, FieldValues>();
   #settledTimer: ReturnType<typeof setTimeout> | undefined;
   readonly #settled = new Map<string, TableRow>();
   /** Reloads after a membership change, because missing records may be reachable now. */
@@ -291,6 +294,24 @@ export class RecordTable {
     else this.#settledTimer ??= setTimeout(() => this.#showSettled(), SETTLED_PAUSE_MS);
   }
 
+  /** Shows edits from a record's page until `endPageEdits`. They replace the unsaved edits of the same cells. */
+  showPageEdits(key: string, fields: FieldValues): void {
+    this.#onPages.set(key, new Map([...(this.#onPages.get(key) ?? []), ...fields]));
+    const unsaved = this.#unsaved.get(key);
+    for (const column of fields.keys()) unsaved?.delete(column);
+    if (unsaved?.size === 0) this.#unsaved.delete(key);
+    this.#showFields(key, fields);
+  }
+
+  /** @param fields The values that the page has saved or returned to. */
+  endPageEdits(key: string, fields: FieldValues): void {
+    const rest = [...(this.#onPages.get(key) ?? [])].filter(([column]) => !fields.has(column));
+    if (rest.length === 0) this.#onPages.delete(key);
+    else this.#onPages.set(key, new Map(rest));
+    this.#showFields(key, fields);
+    this.#scheduleRefresh(key);
+  }
+
   get order(): Order {
     return this.#order;
   }
@@ -394,9 +415,15 @@ export class RecordTable {
   }
 
   #withUnsaved(row: TableRow): TableRow {
-    const unsaved = this.#unsaved.get(row.key);
-    if (unsaved === undefined || row.inConflict) return row;
-    return withRowFields(row, new Map([...unsaved.values()].map(({ column, written }) => [column, written])));
+    const [unsaved, onPage] = [this.#unsaved.get(row.key), this.#onPages.get(row.key)];
+    if ((unsaved ?? onPage) === undefined || row.inConflict) return row;
+    const cells = [...(unsaved?.values() ?? [])].map(({ column, written }) => [column, written] as const);
+    return withRowFields(row, new Map([...(onPage ?? []), ...cells]));
+  }
+
+  #showFields(key: string, fields: FieldValues): void {
+    const row = this.rows.find((one) => one.key === key);
+    if (row?.text !== undefined && !row.inConflict) this.#replace([], [withRowFields(row, fields)]);
   }
 
   /** Resets the filter's exemptions when it changes. Only the record that is being edited stays exempt. */
@@ -435,7 +462,7 @@ export class RecordTable {
   }
 
   #replace(requested: readonly string[], found: readonly TableRow[]): void {
-    const rows = this.#unsaved.size === 0 ? found : found.map((row) => this.#withUnsaved(row));
+    const rows = found.map((row) => this.#withUnsaved(row));
     const gone = new Set(requested);
     // A fetched row is at least as new as a saved row that awaits display.
     for (const key of requested) this.#settled.delete(key);

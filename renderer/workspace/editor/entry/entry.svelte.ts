@@ -6,13 +6,14 @@
  *   key-text        text and versions        move-follower    a move by someone else
  *   entry-saving    saves and retries        entry-copies     which devices have a copy
  *   entry-draft     unsaved edits on disk    closed-entries   unsaved edits after closing
- *   entry-undo      the window's undo steps
+ *   entry-undo      the window's undo steps  row-patches      a table's edits of the record
  *
  * A save carries the context of the version that was read, so it replaces that version and nothing newer. Only the
  * user's own edits start a save; loading and merging never do.
  */
-import type { ApiEvent, KeyName, ReadResult, Sibling } from '../../../../main/contract/index.ts';
+import type { ApiEvent, KeyName, Params, PatchResult, ReadResult, Sibling } from '../../../../main/contract/index.ts';
 import type { Changes } from '../../../../main/shared/merge/changes.ts';
+import { isSameKey } from '../../../../main/shared/same-key.ts';
 import { isChange, type Unsubscribe } from '../../../client/client.ts';
 import { newest } from '../../../client/sibling.ts';
 import type { App } from '../../../context/app.svelte.ts';
@@ -27,6 +28,9 @@ import { EntryCopies } from './entry-copies.svelte.ts';
 import { EntryDraft, type UndoDiscard } from '../drafts/entry-draft.svelte.ts';
 import { EntryOpening } from './entry-opening.svelte.ts';
 import { EntrySaving } from '../saving/entry-saving.svelte.ts';
+import type { FieldValues } from '../saving/field-values.ts';
+import { openRowsOf } from '../saving/open-rows.ts';
+import { RowPatches, type RowTurn } from '../saving/row-patches.ts';
 import { EntryUndo } from './entry-undo.ts';
 import { KeyText, type Collaborators } from './key-text.svelte.ts';
 import { MoveFollower } from '../remote/move-follower.ts';
@@ -46,8 +50,9 @@ export class Entry {
   readonly #rename: UnmarkedRename;
   readonly #opening: Readonly<EntryOpening>;
   readonly #undo: EntryUndo;
+  readonly #patches: RowPatches;
   readonly #unsubscribes: readonly Unsubscribe[];
-  #isClosed = false;
+  #isClosed = $state(false);
 
   /** Set by `LiveTyping` while the text is on screen. */
   collaborators: Collaborators | null = null;
@@ -133,6 +138,8 @@ export class Entry {
       onEdit: () => this.#onEdit(),
       settle: () => this.settle(),
     });
+    this.#patches = new RowPatches({ ...context, saving });
+    openRowsOf(app).addPage(this);
     this.#unsubscribes = [
       app.onEvent((event) => this.#onEvent(event)),
       app.onReconnect(() => void this.refresh()),
@@ -247,6 +254,14 @@ export class Entry {
     return this.#text.dirty;
   }
 
+  get unsavedFields(): FieldValues {
+    return this.#text.unsavedFields;
+  }
+
+  get isFinished(): boolean {
+    return this.#isClosed && !this.#saving.needsSave && !this.saving;
+  }
+
   get draftRestored(): boolean {
     return this.draft.isRestored;
   }
@@ -287,6 +302,21 @@ export class Entry {
     if (this.readOnly) return;
     this.#undo.edit(change, place, typing);
     this.#onEdit();
+  }
+
+  /** Call when the user edits the record in a table. */
+  takeTurn(): RowTurn {
+    return this.#patches.takeTurn();
+  }
+
+  /** Adds to a count, and shows the result on the page and in the window's tables. */
+  async addTo(params: Params<'patch'>): Promise<PatchResult> {
+    const send = (patch: Params<'patch'>): Promise<PatchResult> => this.#app.client.patch(patch);
+    const turn = this.takeTurn();
+    // An undo follows a record that has moved since the page closed.
+    const result = await (isSameKey(params, this) ? turn.patch(params, send) : send(params)).finally(turn.end);
+    for (const table of openRowsOf(this.#app).tablesOf(params.bucket)) table.onAdded(params.key, result);
+    return result;
   }
 
   /** Skips the autosave delay. Call after an edit that is complete, such as a click. */
@@ -383,6 +413,7 @@ export class Entry {
 
   #onEdit(): void {
     this.#saving.onEdit();
+    this.#patches.onEdit();
     this.draft.storeSoon();
   }
 

@@ -1,12 +1,14 @@
 /** The text of an open key: the versions that were read, the edits on top of them, and their merge. It does no I/O. */
 import type { ReadResult, Sibling } from '../../../../main/contract/index.ts';
-import { essenceOf, guessContentType } from '../../../../main/shared/content-type.ts';
+import { essenceOf, guessContentType, languageOf } from '../../../../main/shared/content-type.ts';
+import { withField } from '../../../../main/shared/fields/record.ts';
 import { NOTHING_READ } from '../../../../main/shared/reads.ts';
 import { asText, newest } from '../../../client/sibling.ts';
 import { EditedText } from '../../../content/text/edited-text.svelte.ts';
 import { mergeValue, mergeEditorText, type Sides } from '../../../content/text/merge-text.ts';
 import type { Draft, InvalidInput } from '../drafts/drafts.ts';
 import { splitBom } from '../drafts/was-saved.ts';
+import { changedFields, type FieldValues } from '../saving/field-values.ts';
 
 export type Authored = Pick<Sibling, 'writtenBy' | 'origin'>;
 
@@ -89,6 +91,11 @@ export class KeyText {
 
   get dirty(): boolean {
     return this.text !== this.savedText || this.contentType !== this.#savedType || this.invalidReason !== null;
+  }
+
+  /** Empty unless the text is a record. */
+  get unsavedFields(): FieldValues {
+    return languageOf(this.contentType) === 'json' ? changedFields(this.savedText, this.text) : new Map();
   }
 
   setContentType(contentType: string): void {
@@ -224,6 +231,18 @@ export class KeyText {
   markSaved(saved: TypedText): void {
     for (const { dot } of this.read?.siblings ?? []) this.#replaced.add(dot);
     this.setBase(saved);
+  }
+
+  /**
+   * Call when a table of this window has saved a field, so that an unsaved edit of it does not conflict with that save.
+   * @param keepsEdit Whether the edit is the later one.
+   */
+  markFieldSaved(field: string, written: string | undefined, keepsEdit: boolean): void {
+    if (!this.unsavedFields.has(field)) return;
+    const { text, savedText, contentType, declared } = this;
+    const theirs = withField(text, field, written);
+    if (!keepsEdit) this.body.receive({ common: text, theirs, contentType, declared }, theirs);
+    this.savedText = withField(savedText, field, written);
   }
 
   /**

@@ -178,6 +178,18 @@ export class EntrySaving {
     return !this.#isUnsaved;
   }
 
+  /** Runs another write of the key in the save queue, after the edits that are ready to be saved. */
+  runAfterEdits<T>(write: () => Promise<T>): Promise<T> {
+    const result = this.#queue.run(async () => {
+      const isReady = this.needsSave && this.canAutosave && this.unconfirmed === null && !this.#autosave.isSuspended;
+      if (isReady && this.#isUnsaved) await this.#write();
+      this.#isRefreshDue = true;
+      return write();
+    });
+    this.lastSave = result.catch(() => undefined).then(() => this.#resumeAfterWrite());
+    return result;
+  }
+
   /** Saves the same bytes with a declared charset, so that every device decodes them alike and the choice is reversible. */
   async chooseCharset(charset: string): Promise<void> {
     const { current, read, dirty } = this.#text;
@@ -214,8 +226,12 @@ export class EntrySaving {
   }
 
   async #run(): Promise<void> {
-    const { isClosed, refresh } = this.#context;
     await this.#queue.run(() => this.#write());
+    await this.#resumeAfterWrite();
+  }
+
+  async #resumeAfterWrite(): Promise<void> {
+    const { isClosed, refresh } = this.#context;
     if (this.needsSave && this.error === null) await (isClosed() ? this.autosave() : this.#autosave.soon());
     if (this.#isRefreshDue && !isClosed()) await refresh();
   }

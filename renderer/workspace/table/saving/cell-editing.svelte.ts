@@ -372,13 +372,7 @@ export class CellEditing {
   /** Applies changes as one job of the member. */
   changeInJob(cells: readonly FieldChange[], leftOut = 0): Promise<StepNotice | null> {
     const earlier = this.#pending.filter(({ isRunning, failed }) => isRunning || failed > 0);
-    const records = recordChanges(cells, (key, column) =>
-      earlier.flatMap((step) => {
-        if (step instanceof CellStep) return step.handOver(key, column);
-        step.yieldTo({ changes: (other, field) => other === key && field === column });
-        return [];
-      }),
-    );
+    const records = recordChanges(cells, (key, column) => handOver(earlier, key, column));
     this.#dropLatePicks((late) =>
       cells.some(({ seen, column }) => seen.key === late.seen.key && column === late.column),
     );
@@ -395,6 +389,23 @@ export class CellEditing {
   /** Resolves when the changes that were made so far are saved or have failed. */
   written(): Promise<void> {
     return this.#writes.alone(() => Promise.resolve());
+  }
+
+  /** Like `written`, for one record. `undefined` if it has no queued writes. */
+  writtenRow(key: string): Promise<unknown> | undefined {
+    return this.#writes.written(key);
+  }
+
+  /** Call when the user has edited a field on the record's page. That edit replaces the cell's unsaved ones. */
+  yieldToPage(key: string, column: string): void {
+    handOver(this.#pending, key, column);
+    this.#dropLatePicks((late) => late.seen.key === key && late.column === column);
+    const cell = this.#cell;
+    if (cell?.seen.key !== key || cell.column !== column) return;
+    const isUntouched = this.isTyping && !this.isChanged;
+    const seen = this.#table.rows.find((row) => row.key === key) ?? cell.seen;
+    this.#cell = { ...cell, seen };
+    if (isUntouched) this.typed = editorText(seen.fields.get(column), cell.kind);
   }
 
   stepOf(changes: readonly FieldChange[]): CellStep {
@@ -636,6 +647,19 @@ export class CellEditing {
     if (step instanceof CellStep) this.#dropLatePicks(({ seen, column }) => step.changes(seen.key, column));
     this.#pending = [...this.#pending.filter((one) => one !== step && (one.isRunning || one.failed > 0)), step];
   }
+}
+
+/** Makes the steps give up a cell that is edited again. @returns the values that the cell may have. */
+function handOver(
+  steps: readonly (CellStep | CountStep)[],
+  key: string,
+  column: string,
+): readonly (string | undefined)[] {
+  return steps.flatMap((step) => {
+    if (step instanceof CellStep) return step.handOver(key, column);
+    step.yieldTo({ changes: (other, field) => other === key && field === column });
+    return [];
+  });
 }
 
 function isSameCell(one: OpenCell, other: OpenCell | undefined): boolean {

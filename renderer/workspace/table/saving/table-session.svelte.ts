@@ -8,6 +8,7 @@ import { followJob } from '../../../client/follow-job.ts';
 import type { App } from '../../../context/app.svelte.ts';
 import { DraftSlot } from '../../editor/drafts/draft-slot.svelte.ts';
 import { cellsPrefix, type DraftStorage } from '../../editor/drafts/drafts.ts';
+import { openRowsOf } from '../../editor/saving/open-rows.ts';
 import type { ViewSettings } from '../view-settings.ts';
 import { RecordTable } from '../record-table.svelte.ts';
 import type { FieldChange } from './save-field.ts';
@@ -15,6 +16,7 @@ import { CELLS_FORMAT } from './cell-drafts.ts';
 import { CellEditing, type StepNotice } from './cell-editing.svelte.ts';
 import { CellSelection } from './cell-selection.svelte.ts';
 import { t } from './messages.ts';
+import { followPages } from './page-edits.svelte.ts';
 import { TableSaving } from './table-saving.svelte.ts';
 import { windowStep } from './window-step.ts';
 import { visibleFolder } from '../../../client/folder-names.ts';
@@ -76,20 +78,35 @@ export class TableSession {
       const step = notice?.step;
       if (notice !== null) onLateResult(notice, step === undefined ? null : () => void editing.undoStep(step));
     };
+    const openRows = openRowsOf(app);
     const editing: CellEditing = (this.editing = new CellEditing(table, this.selection, {
       // A demoted device keeps its unsaved cells as failed ones.
       patch: (params) => (app.isReader ? Promise.reject(new Error(t('mayOnlyRead'))) : this.saving.patch(params)),
       jobs: {
-        startTableChange: (params) => app.client.startTableChange(params),
+        startTableChange: async (params) => {
+          // The job's conditions name the values that the pages show.
+          await Promise.all(
+            openRows.pagesIn(bucket).flatMap((open) => (open.unsavedFields.size > 0 ? [open.settle()] : [])),
+          );
+          return app.client.startTableChange(params);
+        },
         stopJob: (params) => app.client.stopJob(params),
         undoJob: (params) => app.client.undoJob(params),
         follow: (job, onChange) => followJob(app, job.id, onChange),
       },
       hold: (text) => app.moves.hold(text),
+      takeTurn: (key) =>
+        openRows
+          .pagesIn(bucket)
+          .find((open) => open.key === key)
+          ?.takeTurn(),
       onNotice: this.#report,
       onStep: (step) => void app.undo.push(windowStep(table, editing, step)),
       onUndone: (step) => app.undo.offerRedo(windowStep(table, editing, step)),
     }));
+    $effect(() => {
+      if (!this.#isClosed) followPages(openRows, table, editing);
+    });
     const drafts = (this.#drafts = new DraftSlot({
       storage,
       life: app.presence,

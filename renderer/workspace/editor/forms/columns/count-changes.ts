@@ -4,8 +4,6 @@
  * receives a teammate's save. An undo adds the opposite amount, which keeps what others have added since.
  */
 import type { Api, ColumnSpec, KeyName, Params } from '../../../../../main/contract/index.ts';
-import { readRecord } from '../../../../../main/shared/fields/record.ts';
-import { parseSource } from '../../../../../main/shared/merge/json-source.ts';
 import { visible } from '../../../../../main/shared/visible.ts';
 import { newWriteId } from '../../../../../main/shared/write-id.ts';
 import { retryUntilReachable } from '../../../../content/files/retry-until-reachable.ts';
@@ -17,11 +15,11 @@ import { SaveQueue } from '../../saving/saving.svelte.ts';
 
 export type CountEntry = Pick<
   Entry,
-  'bucket' | 'key' | 'title' | 'text' | 'savedText' | 'isNew' | 'save' | 'settle' | 'refresh'
+  'bucket' | 'key' | 'title' | 'unsavedFields' | 'isNew' | 'save' | 'settle' | 'refresh' | 'addTo'
 >;
 
 interface CountPorts {
-  readonly client: Pick<Api, 'followRecord' | 'patch'>;
+  readonly client: Pick<Api, 'followRecord'>;
   readonly undo: UndoStack;
 }
 
@@ -61,7 +59,7 @@ export class CountChanges {
       try {
         await entry.settle();
         if (entry.isNew) await entry.save();
-        if (entry.isNew || writtenIn(entry.text, field) !== writtenIn(entry.savedText, field)) return false;
+        if (entry.isNew || entry.unsavedFields.has(field)) return false;
         changed = await this.#send(entry, field, amount, newWriteId());
         return true;
       } finally {
@@ -91,13 +89,8 @@ export class CountChanges {
 
   async #send({ bucket, key }: KeyName, field: string, amount: string, writeId: string): Promise<Sighting> {
     const patch = { bucket, key, fields: [], add: [{ field, amount }], writeId, fallback: true };
-    const { context } = await retryUntilReachable(() => this.#app.client.patch(patch));
+    const { context } = await retryUntilReachable(() => this.#entry.addTo(patch));
     await this.#entry.refresh();
     return { bucket, key, context };
   }
-}
-
-function writtenIn(text: string, field: string): string | undefined {
-  const parsed = parseSource(text);
-  return 'root' in parsed ? readRecord(text, parsed.root)?.find(({ name }) => name === field)?.written : undefined;
 }

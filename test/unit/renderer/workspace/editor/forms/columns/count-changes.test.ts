@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import type { Params } from '../../../../../../../main/contract/index.ts';
 import { NOTHING_READ } from '../../../../../../../main/shared/reads.ts';
 import { CallError } from '../../../../../../../renderer/client/client.ts';
+import { changedFields } from '../../../../../../../renderer/workspace/editor/saving/field-values.ts';
 
 const { CountChanges } = await import('../../../../../../../renderer/workspace/editor/forms/columns/count-changes.ts');
 const { UndoStack } = await import('../../../../../../../renderer/context/undo/undo-stack.svelte.ts');
@@ -19,8 +20,7 @@ function setUp(text: string, failures = 0) {
   const entry = {
     ...name,
     title: name.key,
-    text,
-    savedText: '{"n": 10}',
+    unsavedFields: changedFields('{"n": 10}', text),
     isNew: false,
     save: done,
     refresh: done,
@@ -32,7 +32,7 @@ function setUp(text: string, failures = 0) {
   };
   const followRecord = async () => ({ found: { name: { ...name, key: 'Renamed' }, read: NOTHING_READ } });
   const undo = new UndoStack(() => undefined);
-  return { sent, undo, counts: new CountChanges({ client: { followRecord, patch }, undo }, entry) };
+  return { sent, undo, counts: new CountChanges({ client: { followRecord }, undo }, { ...entry, addTo: patch }) };
 }
 
 test('a movement is refused after an unsaved stocktaking, but not after other unsaved edits', async () => {
