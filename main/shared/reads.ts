@@ -9,6 +9,8 @@ export interface ReadChoice {
   readonly here?: true;
   /** Report a missing key without waiting for slow devices. */
   readonly skipsSlow?: boolean;
+  /** For a record in conflict, also return its disputed fields and the merged values of the others. */
+  readonly inConflict?: true;
 }
 
 /** Returns `NOTHING_READ` for a key that does not exist. */

@@ -1,17 +1,23 @@
 /** The window's reads for special cases. The basic ones are in `main/shared/reads.ts`. */
 import type { KeyName, ReadResult } from '../../main/contract/index.ts';
+import { languageOf } from '../../main/shared/content-type.ts';
 import { hasCode, NOTHING_READ, readKey } from '../../main/shared/reads.ts';
 import type { Client } from './client.ts';
 
-/** Asks the member to merge the siblings now, and reads again if that succeeds. A reader cannot merge. */
+/**
+ * Asks the member to merge the siblings now, and reads again if that succeeds. A reader cannot merge. A record that stays
+ * in conflict is read again for its disputed fields.
+ */
 export async function merged(
   { client, isReader }: { readonly client: Pick<Client, 'get' | 'mergeItself'>; readonly isReader: boolean },
   { bucket, key }: KeyName,
   read: ReadResult,
 ): Promise<ReadResult> {
-  if (read.siblings.length < 2 || isReader) return read;
-  const { isOne } = await client.mergeItself({ bucket, key }).catch(() => ({ isOne: false }));
-  return isOne ? readKey(client, { bucket, key }) : read;
+  if (read.siblings.length < 2) return read;
+  const merging = isReader ? undefined : await client.mergeItself({ bucket, key }).catch(() => undefined);
+  if (read.siblings.every(({ contentType }) => languageOf(contentType) === 'json'))
+    return readKey(client, { bucket, key }, { inConflict: true });
+  return merging?.isOne === true ? readKey(client, { bucket, key }) : read;
 }
 
 /**

@@ -13,6 +13,8 @@ export interface TableRow {
   /** The causal context with which the record was read. */
   readonly context: string;
   readonly inConflict: boolean;
+  /** The fields in conflict, if the others can be edited. `text` then has their merged values. */
+  readonly disputed?: readonly string[] | undefined;
   /** The parsed values, for sorting and filtering. */
   readonly values: Values;
   /** The fields with their exact JSON. */
@@ -37,8 +39,9 @@ export const BY_NAME: Order = { column: NAME_COLUMN, isDown: false };
 
 /** Returns `undefined` if the JSON is not a record, such as an array or an object with duplicate names. */
 export function toTableRow(record: RecordRow): TableRow | undefined {
-  const { key, text, context, siblings } = record;
-  const plain = { key, text, context, inConflict: siblings > 1 };
+  const { key, context, siblings, disputed } = record;
+  const text = record.merged ?? record.text;
+  const plain = { key, text, context, inConflict: siblings > 1, ...(disputed && { disputed }) };
   if (text === undefined)
     return { ...plain, values: {}, fields: new Map(), sought: foldCaseAndAccents(withSlashes(key)) };
   const flat = readFlat(text);
@@ -63,15 +66,17 @@ class FlatRow implements TableRow {
   readonly text: string;
   readonly context: string;
   readonly inConflict: boolean;
+  readonly disputed: readonly string[] | undefined;
   readonly values: Values;
   #fields: ReadonlyMap<string, RecordField> | undefined;
   #sought: string | undefined;
 
-  constructor({ key, context, siblings }: RecordRow, text: string, values: Values) {
+  constructor({ key, context, siblings, disputed }: RecordRow, text: string, values: Values) {
     this.key = key;
     this.text = text;
     this.context = context;
     this.inConflict = siblings > 1;
+    this.disputed = disputed;
     this.values = values;
   }
 

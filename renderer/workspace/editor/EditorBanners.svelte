@@ -2,6 +2,8 @@
   import { GitMerge } from '@lucide/svelte';
   import { languageOf } from '../../../main/shared/content-type.ts';
   import { plainFileName } from '../../../main/shared/meaning/rows.ts';
+  import { specsOf } from '../../../main/shared/merge/json-merge.ts';
+  import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Banner from '../../ui/feedback/Banner.svelte';
   import Button from '../../ui/controls/Button.svelte';
@@ -25,6 +27,11 @@
 
   const app = getApp();
   const other = $derived(entry.remoteVersion?.siblings.at(-1));
+  const disputed = $derived.by(() => {
+    const specs = specsOf(entry.declared);
+    const labelOf = (name: string): string => specs.find(({ field }) => field === name)?.label ?? name;
+    return (entry.disputed ?? []).map((name) => visible(labelOf(name))).join(', ');
+  });
   const charsets = $derived(
     entry.readAs !== null && entry.current?.encoding === 'base64'
       ? charsetChoices(fromBase64(entry.current.value ?? ''))
@@ -68,7 +75,9 @@
   <Banner tone="conflict" testid="conflict-banner">
     {#snippet icon()}<GitMerge />{/snippet}
     <Message
-      parts={t.rich(app.isReader ? 'inConflictReader' : 'inConflict', { count: entry.read?.siblings.length ?? 0 })}
+      parts={disputed === '' || app.isReader
+        ? t.rich(app.isReader ? 'inConflictReader' : 'inConflict', { count: entry.read?.siblings.length ?? 0 })
+        : t.rich('fieldsInConflict', { fields: disputed })}
     />
     {#snippet actions()}
       <a href={hrefOf({ screen: 'merge', bucket: entry.bucket, key: entry.key })} data-testid="open-conflict">

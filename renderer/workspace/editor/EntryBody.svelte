@@ -71,7 +71,7 @@
 
   $effect(() =>
     app.actions.offerGroup(t('commandGroup'), [
-      { id: 'save', label: t('save'), can: () => !entry.readOnly, run: () => void entry.save() },
+      { id: 'save', label: t('save'), can: () => !entry.isLocked(), run: () => void entry.save() },
       { id: 'form-or-source', label: t('formOrSource'), can: () => form.hasForm || isNote, run: turn },
       { id: 'print', label: t('print'), can: () => !entry.binary, run: () => void print() },
       {

@@ -52,6 +52,9 @@ export default {
     savedAsUtf8: 'Sobald Sie ihn ändern und speichern, ist er UTF-8.',
     inConflict:
       '<strong>{ $count } Versionen wurden gleichzeitig geschrieben.</strong> Alle bleiben erhalten. Führen Sie sie zusammen, um weiterzuschreiben.',
+    fieldConflict: 'Konflikt',
+    conflictIn: 'Konflikt in { $fields }',
+    fieldsInConflict: '<strong>Konflikt in { $fields }.</strong> Die anderen Felder können Sie weiter bearbeiten.',
     inConflictReader:
       '<strong>{ $count } Versionen wurden gleichzeitig geschrieben.</strong> Sie sehen die neueste, bis jemand sie zusammenführt.',
     showVersions: 'Alle anzeigen',

@@ -50,6 +50,9 @@ export const t = translator('editor', {
   savedAsUtf8: 'Once you change and save it, it is UTF-8.',
   inConflict:
     '<strong>{ $count } versions were written at the same time.</strong> All are kept; merge them to go on writing.',
+  fieldConflict: 'Conflict',
+  conflictIn: 'Conflict in { $fields }',
+  fieldsInConflict: '<strong>Conflict in { $fields }.</strong> You can still edit the other fields.',
   inConflictReader:
     '<strong>{ $count } versions were written at the same time.</strong> You see the newest until somebody merges them.',
   showVersions: 'Show all',

@@ -133,6 +133,7 @@
       {const field = $derived(mark?.isRemoved ? undefined : (mark?.field ?? row.fields.get(column.name)))}
       {const view = $derived(cellView(column, row, field, table.links))}
       {const isEdited = $derived(active === at && editing.typed !== null)}
+      {const isDisputed = $derived(row.disputed?.includes(column.name) === true)}
       {const people = $derived(mark === undefined ? [] : app.othersAmong(mark.here))}
       <div
         id={idOf(index, at)}
@@ -148,6 +149,7 @@
             numeric: column.isNumeric,
             theirs: mark?.by !== undefined,
             others: people.length > 0,
+            disputed: isDisputed,
           },
         ]}
         style:--ink={people[0] === undefined ? undefined : colorOf(people[0])}
@@ -161,6 +163,18 @@
       >
         {#if isEdited && editing.control !== 'picker'}
           {@render editor(column.label, column.spec !== undefined)}
+        {:else if isDisputed}
+          <a
+            class="dispute"
+            href={hrefOf({ screen: 'merge', bucket, key: row.key })}
+            tabindex="-1"
+            title={t('conflict')}
+            aria-label={t('conflict')}
+            data-testid="cell-conflict"
+          >
+            <GitMerge size={13} aria-hidden="true" />
+          </a>
+          <span class="words truncate"><CellValue {view} {record} isActive={false} /></span>
         {:else if people.length > 0}
           <span class="words truncate">
             <CellValue {view} {record} isActive={active === at} />
@@ -217,6 +231,18 @@
     gap: var(--space-1);
     padding-right: var(--space-1);
     box-shadow: inset 0 0 0 2px var(--ink);
+  }
+  .disputed {
+    display: flex;
+    padding-left: 0;
+    background: var(--conflict-soft);
+  }
+  .dispute {
+    display: grid;
+    flex: none;
+    place-items: center;
+    width: 1.5rem;
+    color: var(--conflict);
   }
   .words {
     flex: 1;

@@ -4,7 +4,7 @@ import { t } from './cells/messages.ts';
 import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
 import { plus } from '../../../main/shared/fields/additions.ts';
 import { rowFieldValue, type TableRow } from '../../../main/shared/table/rows.ts';
-import { rowFieldJson, type FieldChange } from './saving/save-field.ts';
+import { isCellLocked, rowFieldJson, type FieldChange } from './saving/save-field.ts';
 
 export interface Changes {
   readonly changes: readonly FieldChange[];
@@ -56,7 +56,7 @@ export function planTyped(
 /** False for the cells that `planChanges` skips. */
 function holdsNoNumber({ row, column, kind }: CellTarget): boolean {
   const field = row?.fields.get(column);
-  return row?.inConflict === false && field?.kind !== 'number' && fitsCell(field, kind);
+  return row !== undefined && !isCellLocked(row, column) && field?.kind !== 'number' && fitsCell(field, kind);
 }
 
 export function planChanges(aims: readonly CellTarget[]): Changes {
@@ -64,7 +64,7 @@ export function planChanges(aims: readonly CellTarget[]): Changes {
   let [leftOut, fault] = [0, null as string | null];
   for (const { row, column, kind, typed } of aims) {
     const field = row?.fields.get(column);
-    if (row?.text === undefined || row.inConflict || !fitsCell(field, kind)) {
+    if (row?.text === undefined || isCellLocked(row, column) || !fitsCell(field, kind)) {
       leftOut += 1;
       continue;
     }
@@ -80,12 +80,14 @@ export function planChanges(aims: readonly CellTarget[]): Changes {
 /** Copies the first row's exact JSON into the other rows. */
 export function filledDown([first, ...others]: readonly TableRow[], columns: readonly string[]): Changes {
   if (first?.text === undefined) return { changes: [], leftOut: 0, fault: null };
-  const open = others.filter((row) => row.text !== undefined && !row.inConflict);
+  let leftOut = 0;
   const changes = columns.flatMap((column) => {
     const written = rowFieldJson(first, column);
+    const open = others.filter((row) => row.text !== undefined && !isCellLocked(row, column));
+    leftOut += others.length - open.length;
     return open.filter((row) => rowFieldJson(row, column) !== written).map((seen) => ({ seen, column, written }));
   });
-  return { changes, leftOut: (others.length - open.length) * columns.length, fault: null };
+  return { changes, leftOut, fault: null };
 }
 
 /** The editor text that all rows share in this field, or `''` if they differ. */

@@ -119,6 +119,7 @@ export default {
 
     cellLabel: '{ $column } von { $record }',
     fillAll: '<keys/> füllt alle { $count } Zellen',
+    editDisputed: 'Diese Zelle hat einen Konflikt. Drücken Sie die Eingabetaste, um ihn zu lösen.',
     editConflict: 'Zwei Personen haben diese Zeile geändert. Mit der Eingabetaste führen Sie sie zusammen.',
     editInRecord: 'Das lässt sich nur auf der Seite der Zeile bearbeiten. Die Eingabetaste öffnet sie.',
     unsaved: `{ $count ->

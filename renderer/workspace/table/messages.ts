@@ -114,6 +114,7 @@ export const t = translator('table', {
 
   cellLabel: '{ $column } of { $record }',
   fillAll: '<keys/> fills all { $count } cells',
+  editDisputed: 'This cell has a conflict. Press Enter to resolve it.',
   editConflict: 'Two people changed this row. Enter leads to merging it.',
   editInRecord: 'This is edited on the row’s page. Enter opens it.',
   unsaved: `{ $count ->

@@ -8,7 +8,7 @@ import { filterFor, passes, type ColumnFilter } from '../../../main/shared/table
 import { clampWidth, fittingWidth, type Column } from './columns.ts';
 import type { ViewSettings } from './view-settings.ts';
 import type { FieldValues } from '../editor/saving/field-values.ts';
-import { withRowFields } from './saving/save-field.ts';
+import { isRowLocked, withContextOf, withRowFields } from './saving/save-field.ts';
 import {
   BY_NAME,
   looseRowMatcherOf,
@@ -416,14 +416,14 @@ export class RecordTable {
 
   #withUnsaved(row: TableRow): TableRow {
     const [unsaved, onPage] = [this.#unsaved.get(row.key), this.#onPages.get(row.key)];
-    if ((unsaved ?? onPage) === undefined || row.inConflict) return row;
+    if ((unsaved ?? onPage) === undefined || isRowLocked(row)) return row;
     const cells = [...(unsaved?.values() ?? [])].map(({ column, written }) => [column, written] as const);
     return withRowFields(row, new Map([...(onPage ?? []), ...cells]));
   }
 
   #showFields(key: string, fields: FieldValues): void {
     const row = this.rows.find((one) => one.key === key);
-    if (row?.text !== undefined && !row.inConflict) this.#replace([], [withRowFields(row, fields)]);
+    if (row?.text !== undefined && !isRowLocked(row)) this.#replace([], [withRowFields(row, fields)]);
   }
 
   /** Resets the filter's exemptions when it changes. Only the record that is being edited stays exempt. */
@@ -474,7 +474,7 @@ export class RecordTable {
       const now = read.get(row.key);
       if (now === undefined) return gone.has(row.key) ? [] : [row];
       read.delete(row.key);
-      return [now];
+      return [withContextOf(now, row)];
     });
     const compare = this.#comparing();
     for (const row of read.values()) next = inserted(next, row, compare);

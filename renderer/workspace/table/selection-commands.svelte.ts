@@ -22,6 +22,7 @@ import { RECORDS_AT_ONCE } from './saving/cell-writes.ts';
 import { addRecords, CreatedRecords, planRecords, type NewRecordPorts } from './saving/new-record.ts';
 import { notify } from '../../ui/feedback/notices.ts';
 import { readKey } from '../../../main/shared/reads.ts';
+import { isRowLocked } from './saving/save-field.ts';
 import type { TableSession } from './saving/table-session.svelte.ts';
 import { t } from './messages.ts';
 import { filterPreset, type Preset } from './adding/presets.ts';
@@ -114,7 +115,8 @@ export class SelectionCommands {
     if (selection.row === undefined || begun === 'editing') return;
     if (begun === 'computed') return notify('info', cellText('computed'));
     // Typing a character must not navigate unexpectedly, so it only shows a hint.
-    if (typed !== undefined) notify('info', t(begun === 'in-conflict' ? 'editConflict' : 'editInRecord'));
+    const conflict = isRowLocked(selection.row) ? 'editConflict' : 'editDisputed';
+    if (typed !== undefined) notify('info', t(begun === 'in-conflict' ? conflict : 'editInRecord'));
     else
       this.#app.router.go({
         screen: begun === 'in-conflict' ? 'merge' : 'keys',
@@ -148,7 +150,7 @@ export class SelectionCommands {
     const { table, selection } = this.#session;
     if (selection.row !== undefined)
       this.#app.router.go({
-        screen: selection.row.inConflict && !this.#app.isReader ? 'merge' : 'keys',
+        screen: isRowLocked(selection.row) && !this.#app.isReader ? 'merge' : 'keys',
         bucket: table.bucket,
         key: selection.row.key,
       });

@@ -129,7 +129,12 @@ export class EntryDraft {
   }
 
   restorePostponed(read: ReadResult): void {
-    if (this.#postponed !== null && this.#text.isEditable) this.#restore(this.#postponed, read);
+    if (this.#postponed !== null && this.#canShow(this.#postponed)) this.#restore(this.#postponed, read);
+  }
+
+  /** A postponed draft must not replace the edits that were made in other fields meanwhile. */
+  #canShow(draft: Draft): boolean {
+    return !this.#text.dirty && this.#text.canShowDraft(draft);
   }
 
   #newSlot(): DraftSlot<Draft> {
@@ -147,7 +152,7 @@ export class EntryDraft {
     const { saving, isClosed } = this.#context;
     // Edits made since the discard become a version of their own.
     if (!(await saving.settle())) throw new Error(t('newerEditsUnsaved'));
-    if (!this.#text.isEditable) this.#postponed = draft;
+    if (!this.#text.canShowDraft(draft)) this.#postponed = draft;
     else if (this.#text.read !== null) this.#show(draft, this.#text.read);
     this.#slot.storeSoon(() => (isClosed() ? draft : this.unsaved));
     if (isClosed()) this.flush();
@@ -155,8 +160,9 @@ export class EntryDraft {
 
   #restore(draft: Draft | null, read: ReadResult): void {
     const { saving } = this.#context;
-    this.#postponed = this.#text.isEditable ? null : draft;
-    if (!this.#text.isEditable) return;
+    const canShow = draft === null ? this.#text.isEditable : this.#text.canShowDraft(draft);
+    this.#postponed = canShow ? null : draft;
+    if (!canShow) return;
     const previous = this.#previous;
     this.#previous = undefined;
     if (draft === null) {

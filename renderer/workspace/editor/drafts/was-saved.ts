@@ -28,10 +28,11 @@ export async function isSavedOrCurrent(
   api: Pick<Api, 'history'>,
   name: KeyName,
   sent: DraftText,
-  read: Pick<ReadResult, 'context' | 'siblings'>,
+  read: Pick<ReadResult, 'context' | 'siblings' | 'merged'>,
 ): Promise<boolean> {
   if (sent.context === read.context) return false;
   return (
+    (read.merged !== undefined && splitBom(read.merged)[1] === sent.text) ||
     read.siblings.some(({ value }) => value !== null && splitBom(value)[1] === sent.text) ||
     wasSaved(api, name, sent, read)
   );

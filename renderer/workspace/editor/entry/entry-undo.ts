@@ -5,6 +5,7 @@
 import type { Params, Result } from '../../../../main/contract/index.ts';
 import type { Changes } from '../../../../main/shared/merge/changes.ts';
 import { specsOf } from '../../../../main/shared/merge/json-merge.ts';
+import { readKey } from '../../../../main/shared/reads.ts';
 import { isSameKey } from '../../../../main/shared/same-key.ts';
 import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
 import { visible } from '../../../../main/shared/visible.ts';
@@ -17,6 +18,7 @@ import type { ClosedEntries } from '../saving/closed-entries.ts';
 import type { EntryContext } from './entry-context.ts';
 import { t } from '../messages.ts';
 import { titleFieldOf } from '../page/title-field.ts';
+import { fieldPatches, keepsDisputed } from '../saving/field-values.ts';
 import { IdempotentWriter } from '../saving/saving.svelte.ts';
 import { splitBom } from '../drafts/was-saved.ts';
 
@@ -63,7 +65,8 @@ export class EntryUndo {
     const { app, text, isReadOnly, onEdit, settle } = this.#context;
     const step = app.undo.ready(direction);
     const id = step && this.#ids.get(step);
-    const at = id === undefined || isReadOnly() ? undefined : text.body[direction](id);
+    const at =
+      id === undefined || isReadOnly() || !this.#isAllowed(direction, id) ? undefined : text.body[direction](id);
     if (step === undefined || at === undefined) return undefined;
     onEdit();
     app.undo.markApplied(step, direction, text.body.nextId(direction) === id);
@@ -82,6 +85,15 @@ export class EntryUndo {
     );
     this.#ids.set(step, id);
     return step;
+  }
+
+  /** A step must not change a disputed field. */
+  #isAllowed(direction: Direction, id: number): boolean {
+    const { text } = this.#context;
+    if (!text.inConflict) return true;
+    const trial = text.body.copy();
+    applyWhole(trial, direction, id);
+    return text.allows(trial.text);
   }
 
   #sighting(): Sighting {
@@ -106,7 +118,8 @@ export class EntryUndo {
     if (!isClosed()) await refresh();
     if (isClosed()) return this.#applyToStored(direction, id, edited);
     const isOutdated = text.remoteVersion !== null && !text.dirty;
-    if (isReadOnly() || isOutdated || !applyWhole(text.body, direction, id)) return false;
+    if (isReadOnly() || isOutdated || !this.#isAllowed(direction, id)) return false;
+    if (!applyWhole(text.body, direction, id)) return false;
     onEdit();
     await settle();
     return true;
@@ -119,16 +132,23 @@ export class EntryUndo {
     if (closedEntries.names.some((one) => isSameKey(one, closedAs))) throw new Error(t('newerEditsUnsaved'));
     const { found } = await this.#follow(edited ?? this.#sighting());
     if (found === undefined) return false;
-    const { siblings, context } = found.read;
+    const isOne = found.read.siblings.length < 2;
+    const { siblings, context, merged, disputed } = isOne
+      ? found.read
+      : await readKey(app.client, found.name, { inConflict: true });
     const [only] = siblings;
-    if (siblings.length > 1 || only?.encoding !== 'utf8' || only.value === null) return false;
+    if ((siblings.length > 1 && merged === undefined) || only?.encoding !== 'utf8' || only.value === null) return false;
     const { contentType } = only;
-    const [bom, theirs] = splitBom(only.value);
+    const [bom, theirs] = splitBom(merged ?? only.value);
     const body = (this.#stored ?? text.body).copy();
     body.receive({ common: body.text, theirs, contentType, declared: text.declared }, theirs);
     if (!applyWhole(body, direction, id)) return false;
-    const value = bom + body.text;
-    await new IdempotentWriter(app.client).put({ ...found.name, value, encoding: 'utf8', contentType, context });
+    const writer = new IdempotentWriter(app.client);
+    if (disputed === undefined)
+      await writer.put({ ...found.name, value: bom + body.text, encoding: 'utf8', contentType, context });
+    else if (!keepsDisputed(theirs, body.text, disputed)) return false;
+    else
+      await writer.patch({ ...found.name, fields: fieldPatches(theirs, body.text), seen: { text: theirs, context } });
     this.#stored = body;
     return true;
   }

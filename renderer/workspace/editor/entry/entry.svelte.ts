@@ -61,10 +61,14 @@ export class Entry {
   readonly isNew = $derived.by(() => this.read !== null && this.current === null);
   /** The charset and decoded text of a value that is not UTF-8. */
   readonly readAs = $derived.by(() => (this.inConflict ? null : (this.current?.text ?? null)));
-  /** A key is also read-only while it moves: edits would stay behind under the old name. */
-  readonly readOnly = $derived.by(() => this.#app.isReader || !this.#text.isEditable || this.#app.moves.isMoving(this));
+  /** A key is also locked while it moves: edits would stay behind under the old name. */
+  readonly #isLocked = $derived.by(
+    () => this.#app.isReader || !this.#text.isEditable || this.#app.moves.isMoving(this),
+  );
+  /** Whether the text as a whole is read-only. In a conflict, `isLocked` tells which fields can still be edited. */
+  readonly readOnly = $derived.by(() => this.#isLocked || this.inConflict);
   readonly canSave = $derived.by(
-    () => !this.readOnly && !this.saving && this.invalidReason === null && (this.dirty || this.isNew),
+    () => !this.#isLocked && !this.saving && this.invalidReason === null && (this.dirty || this.isNew),
   );
   readonly saved = $derived.by(() =>
     savedState({
@@ -99,7 +103,7 @@ export class Entry {
       ...context,
       collaborators,
       onWritten: (text, result) => {
-        copies.set(result.copies);
+        if (result !== undefined) copies.set(result.copies);
         this.draft.onSaved(text);
         if (!this.#saving.needsSave) closedEntries.remove(this);
       },
@@ -134,7 +138,7 @@ export class Entry {
     this.#undo = new EntryUndo({
       ...context,
       closedEntries,
-      isReadOnly: () => this.readOnly,
+      isReadOnly: () => this.#isLocked,
       onEdit: () => this.#onEdit(),
       settle: () => this.settle(),
     });
@@ -202,6 +206,15 @@ export class Entry {
 
   get inConflict(): boolean {
     return this.#text.inConflict;
+  }
+
+  get disputed(): readonly string[] | undefined {
+    return this.#text.disputed;
+  }
+
+  /** Whether this field of the record cannot be edited. Without `field`, whether no field can. */
+  isLocked(field?: string): boolean {
+    return this.#isLocked || (field !== undefined && this.disputed?.includes(field) === true);
   }
 
   get binary(): boolean {
@@ -299,7 +312,7 @@ export class Entry {
    * @param place Names the edited part. With `typing`, consecutive edits of the same place form one undo step.
    */
   edit(change: Changes | string, place: string, typing: boolean): void {
-    if (this.readOnly) return;
+    if (this.#isLocked || (this.inConflict && (typeof change !== 'string' || !this.#text.allows(change)))) return;
     this.#undo.edit(change, place, typing);
     this.#onEdit();
   }

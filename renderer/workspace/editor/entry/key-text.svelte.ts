@@ -8,7 +8,7 @@ import { EditedText } from '../../../content/text/edited-text.svelte.ts';
 import { mergeValue, mergeEditorText, type Sides } from '../../../content/text/merge-text.ts';
 import type { Draft, InvalidInput } from '../drafts/drafts.ts';
 import { splitBom } from '../drafts/was-saved.ts';
-import { changedFields, type FieldValues } from '../saving/field-values.ts';
+import { changedFields, keepsDisputed, type FieldValues } from '../saving/field-values.ts';
 
 export type Authored = Pick<Sibling, 'writtenBy' | 'origin'>;
 
@@ -70,6 +70,11 @@ export class KeyText {
     return (this.read?.siblings.length ?? 0) > 1;
   }
 
+  /** The fields in conflict, if the record's other fields can be edited. The text then has their merged values. */
+  get disputed(): readonly string[] | undefined {
+    return this.inConflict ? this.read?.disputed : undefined;
+  }
+
   /** A PDF counts as binary even if its bytes are valid UTF-8. */
   get binary(): boolean {
     const { current } = this;
@@ -77,7 +82,19 @@ export class KeyText {
   }
 
   get isEditable(): boolean {
-    return this.read !== null && !this.inConflict && !this.binary;
+    return this.read !== null && (!this.inConflict || this.disputed !== undefined) && !this.binary;
+  }
+
+  /** Whether an edit may result in this text. */
+  allows(text: string): boolean {
+    return this.disputed === undefined || keepsDisputed(this.savedText, text, this.disputed);
+  }
+
+  /** A draft waits for the end of a conflict unless it changes only undisputed fields. */
+  canShowDraft({ text, saved, contentType }: Draft): boolean {
+    const { disputed } = this;
+    if (disputed === undefined) return this.isEditable;
+    return saved !== undefined && contentType === this.#savedType && keepsDisputed(saved, text, disputed);
   }
 
   get text(): string {
@@ -136,7 +153,7 @@ export class KeyText {
     this.#keptBeside = new Set();
     this.invalidReason = null;
     this.invalidInputs = [];
-    const shown = this.current === null ? null : asText(this.current);
+    const shown = mergedVersionOf(read) ?? (this.current === null ? null : asText(this.current));
     const [bom, text] = splitBom(shown?.encoding === 'utf8' ? (shown.value ?? '') : '');
     const contentType = shown?.contentType ?? this.#defaultType;
     this.#bom = bom;
@@ -168,10 +185,11 @@ export class KeyText {
 
   /**
    * Merges a newer version into the text. Joined siblings count as one version, and the next save replaces them.
-   * @returns false if `read` is not a single text, or conflicts with the edits.
+   * @returns false if `read` is neither a single text nor a record with undisputed fields, or conflicts with the edits.
    */
   merge(read: ReadResult, collaborators: Collaborators | null): boolean {
-    const only = read.siblings.length > 1 ? collaborators?.join(read) : read.siblings[0];
+    const joined = read.siblings.length > 1 ? collaborators?.join(read) : read.siblings[0];
+    const only = joined ?? (this.#canEditBeside(read, collaborators) ? mergedVersionOf(read) : undefined);
     if (only === undefined || this.binary) return false;
     const remote = asText(only);
     if (remote.value === null || remote.encoding !== 'utf8') return false;
@@ -186,9 +204,17 @@ export class KeyText {
     this.#bom = bom;
     this.contentType = contentType;
     this.setBase({ text: theirs, contentType: remote.contentType });
-    if (read.siblings.length > 1) for (const { dot } of read.siblings) this.#replaced.add(dot);
-    this.#advanceTo({ ...read, siblings: [only] });
+    if (joined !== undefined && read.siblings.length > 1) for (const { dot } of read.siblings) this.#replaced.add(dot);
+    this.#advanceTo(joined === undefined ? read : { ...read, siblings: [joined] });
     return true;
+  }
+
+  /** Whether the edits leave a conflict's disputed fields alone, and no other window is about to end the conflict. */
+  #canEditBeside(read: ReadResult, collaborators: Collaborators | null): boolean {
+    const { disputed } = read;
+    if (disputed === undefined || this.contentType !== this.#savedType) return false;
+    if (this.invalidInputs.some(({ field }) => disputed.includes(field))) return false;
+    return keepsDisputed(this.savedText, this.text, disputed) && collaborators?.awaitJoin(read) !== true;
   }
 
   /** Whether `read` may replace the text without asking. A deletion may not: the text would vanish while being read. */
@@ -233,6 +259,12 @@ export class KeyText {
     this.setBase(saved);
   }
 
+  /** Call when the undisputed fields of a conflict have been saved. The siblings stay until the next read. */
+  markAmended(saved: TypedText): void {
+    if (this.read !== null) this.read = { ...this.read, merged: this.#bom + saved.text };
+    this.setBase(saved);
+  }
+
   /**
    * Call when a table of this window has saved a field, so that an unsaved edit of it does not conflict with that save.
    * @param keepsEdit Whether the edit is the later one.
@@ -264,6 +296,12 @@ export class KeyText {
     this.read = read;
     this.remoteVersion = null;
   }
+}
+
+/** A record in conflict as one version, with the merged values of its undisputed fields. */
+function mergedVersionOf({ siblings, merged }: ReadResult): Sibling | undefined {
+  const version = siblings.length > 1 ? newest(siblings) : null;
+  return version === null || merged === undefined ? undefined : { ...version, value: merged, encoding: 'utf8' };
 }
 
 function isPdf({ contentType, value }: Sibling): boolean {

@@ -12,6 +12,7 @@
   import { markTracked } from '../../../ui/keyboard/undo-command.ts';
   import type { Form } from './form.svelte.ts';
   import ErrorText from '../../../ui/feedback/ErrorText.svelte';
+  import DisputedLink from './DisputedLink.svelte';
   import FieldValue from './FieldValue.svelte';
   import { today } from '../../../content/forms/today.ts';
   import { t } from './messages.ts';
@@ -31,7 +32,7 @@
   const id = $props.id();
   const mark = $derived(form.marks.fields.get(field.name));
   const people = $derived(app.othersAmong(mark?.here ?? []));
-  const readOnly = $derived(form.entry.readOnly || isRemoved);
+  const readOnly = $derived(form.entry.isLocked(field.name) || isRemoved);
   // eslint-disable-next-line ringleaf/no-bare-text -- an id that is never shown
   const namePlace = $derived(`name of ${field.key}`);
   // eslint-disable-next-line ringleaf/no-bare-text -- an id that is never shown
@@ -91,13 +92,14 @@
   </div>
   <div class="value">
     <FieldValue {form} {field} {isRemoved} place={valuePlace} whyId={`${id}-why`} />
+    <DisputedLink entry={form.entry} field={field.name} label={visible(field.name)} />
     <ErrorText id="{id}-why" error={why} />
   </div>
   {#if !app.isReader}
     <select
       class="small-print"
       bind:value={() => field.shown, turnInto}
-      disabled={form.entry.readOnly}
+      disabled={form.entry.isLocked(field.name)}
       aria-label={t('fieldKind', { name: visible(field.name) })}
       data-testid="field-kind"
     >

@@ -66,7 +66,7 @@
   const formatted = $derived(
     held === undefined && remoteText === undefined && column?.view?.text !== ownText ? column?.view : undefined,
   );
-  const readOnly = $derived(form.entry.readOnly || isRemoved);
+  const readOnly = $derived(form.entry.isLocked(field.name) || isRemoved);
   const common = $derived({
     'aria-label': label,
     'aria-invalid': held !== undefined,
@@ -195,7 +195,7 @@
       type="checkbox"
       role="switch"
       checked={now.written === 'true'}
-      disabled={form.entry.readOnly}
+      disabled={form.entry.isLocked(field.name)}
       aria-label={label}
       aria-describedby={common['aria-describedby']}
       data-testid="field-value"

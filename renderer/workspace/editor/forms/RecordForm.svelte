@@ -34,7 +34,7 @@
   const declared = $derived(record?.takenFields ?? new Set<string>());
   const fields = $derived(allFields.filter(({ name }) => !declared.has(name)));
   const shown = $derived(form.shownFields(fields).filter(({ name }) => !declared.has(name)));
-  const names = $derived([...declared, ...fields.map(({ name }) => name)]);
+  const names = $derived([...declared, ...fields.map(({ name }) => name), ...(form.entry.disputed ?? [])]);
   /** The name of the focused field, if a teammate has removed it. */
   const removed = $derived(
     shown.length === fields.length ? undefined : shown.find(({ name }) => !names.includes(name))?.name,
@@ -123,7 +123,7 @@
   {#if isBlank && !app.isReader}
     <p class="hint">{t('recordHint')}</p>
   {/if}
-  {#if !form.entry.readOnly}
+  {#if !form.entry.isLocked()}
     <FieldAdder
       {form}
       {names}

@@ -23,6 +23,8 @@ export type FormEntry = Pick<
   | 'text'
   | 'contentType'
   | 'readOnly'
+  | 'isLocked'
+  | 'disputed'
   | 'binary'
   | 'invalidReason'
   | 'edit'
@@ -138,7 +140,7 @@ export class Form {
   /** `what` names the edited part. With `typing`, consecutive edits of that part form one undo step. */
   edit(what: string, change: (source: string) => string, typing = false): void {
     const { entry } = this;
-    const after = entry.readOnly ? entry.text : change(entry.text);
+    const after = entry.isLocked() ? entry.text : change(entry.text);
     if (after === entry.text) return;
     this.setFocus(null);
     entry.edit(after, what, typing);

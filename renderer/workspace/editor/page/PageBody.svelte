@@ -7,6 +7,8 @@
   import { noteBar } from '../text/text-chunks.ts';
   import type { TextEditor } from '../text/codemirror.ts';
   import type { DeclaredRecord } from '../forms/columns/declared-record.svelte.ts';
+  import DisputedLink from '../forms/DisputedLink.svelte';
+  import { t } from '../forms/messages.ts';
   import type { LiveTyping } from '../remote/live-typing.svelte.ts';
   import TextArea from '../text/TextArea.svelte';
   import { BodyText } from './body-text.svelte.ts';
@@ -31,16 +33,17 @@
   function onkeydowncapture(event: KeyboardEvent & { readonly currentTarget: HTMLElement }): void {
     if (event.key !== 'Tab' || event.currentTarget.querySelector('.cm-tooltip-autocomplete') !== null) return;
     const { line, isInCell } = note.formats;
-    if (entry.readOnly || !(isInCell || ['bullet', 'number', 'tick'].includes(line))) event.stopPropagation();
+    if (body.readOnly || !(isInCell || ['bullet', 'number', 'tick'].includes(line))) event.stopPropagation();
   }
 </script>
 
 <div class="page-body" data-testid="page-body" {onkeydowncapture}>
+  <DisputedLink {entry} field={record.bodyField} label={t('bodyLabel')} />
   <TextArea {entry} {live} {body} {note} {pictures} {takesTyping} focus={false} onReady={(ready) => (editor = ready)} />
   {#if !app.isReader}
     <div class="format">
       {#await noteBar() then { default: NoteBar }}
-        <NoteBar {note} readOnly={entry.readOnly} onDo={(command) => editor?.run(command)} />
+        <NoteBar {note} readOnly={body.readOnly} onDo={(command) => editor?.run(command)} />
       {/await}
     </div>
   {/if}

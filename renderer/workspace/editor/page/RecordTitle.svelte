@@ -9,6 +9,7 @@
   import { focusFirstOf } from '../../../ui/keyboard/focus.ts';
   import { undoCommandOf } from '../../../ui/keyboard/undo-command.ts';
   import type { Entry } from '../entry/entry.svelte.ts';
+  import DisputedLink from '../forms/DisputedLink.svelte';
   import { syncText } from '../forms/sync-text.ts';
   import { t } from '../messages.ts';
   import { isRenameKey } from '../title/rename-key.ts';
@@ -46,7 +47,7 @@
   }
 
   function onscreenkey(event: KeyboardEvent): void {
-    if (entry.readOnly || !isRenameKey(app, event)) return;
+    if (entry.isLocked(spec.field) || !isRenameKey(app, event)) return;
     event.preventDefault();
     begin();
   }
@@ -54,7 +55,7 @@
   $effect(() =>
     app.actions.offerGroup(t('commandGroup'), [
       // The palette holds the focus until it is removed.
-      { id: 'rename', label: t('rename'), can: () => !entry.readOnly, run: () => void tick().then(begin) },
+      { id: 'rename', label: t('rename'), can: () => !entry.isLocked(spec.field), run: () => void tick().then(begin) },
     ]),
   );
 </script>
@@ -68,7 +69,7 @@
     class="bare-input"
     rows="1"
     placeholder={visibleTitle(entry.key)}
-    readonly={entry.readOnly}
+    readonly={entry.isLocked(spec.field)}
     aria-label={visible(spec.label)}
     data-testid="page-title"
     {@attach syncText(text)}
@@ -77,6 +78,7 @@
     onbeforeinput={undoOrRedo}
     {onkeydown}></textarea>
 {/if}
+<DisputedLink {entry} field={spec.field} label={visible(spec.label)} />
 
 <style>
   h2,

@@ -42,6 +42,10 @@ export class BodyText {
     this.client = bodyClient(client, this.#field);
   }
 
+  get readOnly(): boolean {
+    return this.#record.entry.isLocked(this.#field);
+  }
+
   /** `LiveTyping.remoteEdit`, as an edit of the body. */
   get remoteEdit(): KnownEdit | undefined {
     const from = this.#live.remoteEdit;
@@ -55,7 +59,7 @@ export class BodyText {
 
   edit(changes: Changes, place: string, typing: boolean): void {
     const { entry, body } = this.#record;
-    if (body === undefined || entry.readOnly) return;
+    if (body === undefined || this.readOnly) return;
     this.#declare();
     entry.edit(withBody(entry.text, this.#field, apply(body.text, changes)), place, typing);
   }

@@ -176,7 +176,7 @@ export class LiveTyping implements Collaborators {
 
   /** Hide other users' edits during a conflict, because their offsets refer to a different text. */
   get #showsMarks(): boolean {
-    return this.#entry.remoteVersion === null && this.#awaited === null && !this.#entry.readOnly && this.hasOthers;
+    return this.#entry.remoteVersion === null && this.#awaited === null && !this.#entry.isLocked() && this.hasOthers;
   }
 
   /** Returns this member only for a save of this window that others could see being typed. */

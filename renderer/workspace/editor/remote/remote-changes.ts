@@ -48,7 +48,8 @@ export class RemoteChanges {
     if (saving.isRunning || text.read !== before) return this.refresh();
     if (isSentSaved) saving.onArrived();
     if (move !== null) return isClosed() ? undefined : follower.follow(move);
-    if (read.context === before?.context) return text.confirm(read);
+    if (read.context === before?.context && (!text.inConflict || read.merged === before.merged))
+      return text.confirm(read);
     if (text.isStale(read)) return;
     this.apply(read);
     onNewVersion();
@@ -65,12 +66,12 @@ export class RemoteChanges {
     else if (!text.isDecided(read)) text.setRemoteVersion(read);
   }
 
-  /** @returns false if `read` is not a single text, or conflicts with the edits. */
+  /** @returns false if `read` cannot be edited, or conflicts with the edits. */
   merge(read: ReadResult): boolean {
     const { text, copies, saving, draft, collaborators, onAllSaved } = this.#context;
     if (!text.merge(read, collaborators())) return false;
     copies.set(null);
-    if (read.siblings.length > 1) {
+    if (read.siblings.length > 1 && !text.inConflict) {
       draft.storeSoon();
       saving.onJoined();
     } else if (text.dirty) {

@@ -7,12 +7,13 @@ import { declaredAs } from '../../../client/sibling.ts';
 import { Autosave } from './autosave.ts';
 import type { EntryContext } from '../entry/entry-context.ts';
 import type { Collaborators, KeyText, TypedText } from '../entry/key-text.svelte.ts';
+import { fieldPatches } from './field-values.ts';
 import { IdempotentWriter, SaveQueue } from './saving.svelte.ts';
 
 interface SavingContext extends EntryContext {
   readonly collaborators: () => Collaborators | null;
-  /** Called when a write has succeeded. */
-  readonly onWritten: (text: string, result: WriteResult) => void;
+  /** Called when a save has succeeded. `result` is absent if it had nothing to write. */
+  readonly onWritten: (text: string, result: WriteResult | undefined) => void;
   /** Called when the key has been read back after that write. */
   readonly onReadBack: () => void;
 }
@@ -236,9 +237,15 @@ export class EntrySaving {
     if (this.#isRefreshDue && !isClosed()) await refresh();
   }
 
+  /** A teammate's concurrent change of one of the fields survives as a sibling. */
+  async #saveFields(saved: string, text: string, context: string): Promise<WriteResult | undefined> {
+    const fields = fieldPatches(saved, text);
+    return (await this.#writer.patch({ ...this.#context.name(), fields, seen: { text: saved, context } })).write;
+  }
+
   async #write(): Promise<void> {
     const { app, name, collaborators, onWritten, onReadBack } = this.#context;
-    const { text, value, contentType, read } = this.#text;
+    const { text, value, savedText, contentType, read, inConflict } = this.#text;
     const context = read?.context ?? '';
     const put = { ...name(), value, encoding: 'utf8' as const, contentType, ...(context !== '' && { context }) };
     this.runningText = text;
@@ -248,16 +255,21 @@ export class EntrySaving {
     try {
       // Turns on automatic merging for a new bucket. If that fails, its conflicts are left to people.
       if (context === '') await app.beginBucket(put.bucket).catch(() => undefined);
-      const result = await this.#writer.put(put);
+      // A put with the context of all siblings would decide the conflict.
+      const result = inConflict ? await this.#saveFields(savedText, text, context) : await this.#writer.put(put);
       this.unconfirmed = null;
       this.mustExist = false;
       this.error = null;
-      this.#text.markSaved({ text, contentType });
+      if (inConflict) this.#text.markAmended({ text, contentType });
+      else this.#text.markSaved({ text, contentType });
       this.#autosave.succeeded();
       this.needsSave = this.#text.dirty;
       onWritten(text, result);
-      const readBack = await readKey(app.client, name(), { r: 'one', here: true }).catch(() => null);
-      if (!this.#text.confirmSaved(readBack, result.context)) this.#isRefreshDue = true;
+      if (inConflict || result === undefined) this.#isRefreshDue = true;
+      else {
+        const readBack = await readKey(app.client, name(), { r: 'one', here: true }).catch(() => null);
+        if (!this.#text.confirmSaved(readBack, result.context)) this.#isRefreshDue = true;
+      }
       onReadBack();
     } catch (error) {
       // The edits may have been discarded meanwhile.

@@ -82,13 +82,15 @@ export class RowPatches {
 
   #continueFrom({ edited }: Turn, { fields, add }: Params<'patch'>, result: PatchResult): void {
     const { app, text, merge } = this.#context;
-    const { text: value, context, write } = result;
+    const { text: value, context, write, disputed } = result;
     if (value === null) return;
     if (add !== undefined) for (const { own } of this.#turns) own.push(value);
     for (const { field, to } of fields)
       if (result.applied.includes(field)) text.markFieldSaved(field, to ?? undefined, edited.has(field));
     const { read, current } = text;
-    if (read === null || current === null || write?.siblings !== 1) return;
+    if (read === null || current === null) return;
+    if (disputed !== undefined && text.inConflict) merge({ ...read, disputed, merged: value });
+    if (disputed !== undefined || write?.siblings !== 1) return;
     // The read that follows may fail, and the next save needs this context. That read also supplies the real dot.
     const { contentType } = current;
     const author = { writtenBy: app.status?.memberId ?? '', writtenByName: '', writtenByPerson: null };

@@ -45,7 +45,7 @@ export class IdempotentWriter {
 
   patch(params: Params<'patch'>): Promise<PatchResult> {
     return this.#withWriteId(params, async (writeId) => {
-      const result = await this.#client.patch({ writeId, ...params, fallback: true });
+      const result = await this.#client.patch({ writeId, ...params, fallback: true, inConflict: true });
       if (result.write !== undefined) rememberWrite(this.#client, params, result.write);
       return result;
     });

@@ -173,7 +173,7 @@
       const language = languageOf(edited.contentType);
       const shownPage = language === 'markdown' && (note.isPage || body !== undefined) ? page : null;
       editor?.show(
-        { text: edited.text, language, readOnly: entry.readOnly, isViewer: app.isReader, page: shownPage },
+        { text: edited.text, language, readOnly: edited.readOnly, isViewer: app.isReader, page: shownPage },
         shared.remoteEdit,
       );
     });

@@ -21,7 +21,7 @@ import { isToggle, withField } from '../../../../main/shared/fields/record.ts';
 import { planChanges, planTyped, filledDown, type Addition, type CellTarget, type Changes } from '../bulk-edit.ts';
 import type { PasteConverter } from '../pasted-values.ts';
 import { NAME_COLUMN, rowFieldValue, type TableRow } from '../../../../main/shared/table/rows.ts';
-import { rowFieldJson, type FieldChange } from './save-field.ts';
+import { isCellLocked, rowFieldJson, withContextOf, type FieldChange } from './save-field.ts';
 import type { CellSelection } from './cell-selection.svelte.ts';
 import { CellStep } from './cell-step.svelte.ts';
 import { CellWrites, RECORDS_AT_ONCE, type CellPorts } from './cell-writes.ts';
@@ -140,7 +140,7 @@ export class CellEditing {
     const { row } = this.#selection;
     const { column, kind, isTitle } = this.#activeField;
     const field = row?.fields.get(column);
-    if (row?.inConflict === true) return 'in-conflict';
+    if (row !== undefined && isCellLocked(row, column)) return 'in-conflict';
     if (!fitsCell(undefined, kind)) return 'computed';
     if (row?.text === undefined || column === NAME_COLUMN || !fitsCell(field, kind)) return 'elsewhere';
     // A title is edited alone, so it cannot fill the other selected cells.
@@ -242,7 +242,7 @@ export class CellEditing {
   }
 
   /**
-   * Adds to the active cell, also in a record with siblings: the member applies an addition to all of them.
+   * Adds to the active cell, also in a locked row: the member applies an addition to all its siblings.
    * @returns false unless the cell is a count that is a number or empty.
    */
   addToCount(amount: number): boolean {
@@ -290,10 +290,11 @@ export class CellEditing {
   toggle(): Promise<StepNotice | null> {
     const { row } = this.#selection;
     const field = row?.fields.get(this.#column);
-    if (row === undefined || row.inConflict || !this.canToggle) return Promise.resolve(null);
+    if (row === undefined || isCellLocked(row, this.#column) || !this.canToggle) return Promise.resolve(null);
     const written = field?.written === 'true' ? 'false' : 'true';
     const flags = this.#targetsWith('').filter(
-      (aim) => aim.row?.text !== undefined && !aim.row.inConflict && isSwitch(aim.row, aim.column, aim.kind),
+      (aim) =>
+        aim.row?.text !== undefined && !isCellLocked(aim.row, aim.column) && isSwitch(aim.row, aim.column, aim.kind),
     );
     const changes = flags.flatMap(({ row: seen, column }) =>
       seen === undefined || seen.fields.get(column)?.written === written ? [] : [{ seen, column, written }],
@@ -606,7 +607,7 @@ export class CellEditing {
   #rebaseOpenCell(saved: TableRow): void {
     const cell = this.#cell;
     if (cell?.seen.key === saved.key && rowFieldJson(saved, cell.column) === rowFieldJson(cell.seen, cell.column))
-      this.#cell = { ...cell, seen: saved };
+      this.#cell = { ...cell, seen: withContextOf(saved, cell.seen) };
   }
 
   #change(change: FieldChange): void {

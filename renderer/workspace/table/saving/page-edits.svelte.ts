@@ -1,11 +1,11 @@
 /** Connects a table to the pages of its rows that are open in the same window. */
 import { untrack } from 'svelte';
 import { bodyFieldOf } from '../../../../main/shared/merge/body-field.ts';
-import { toTableRow } from '../../../../main/shared/table/rows.ts';
 import { fieldValuesOf, type FieldValues } from '../../editor/saving/field-values.ts';
 import type { OpenPage, OpenRows } from '../../editor/saving/open-rows.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
 import type { CellEditing } from './cell-editing.svelte.ts';
+import { rowAfter } from './save-field.ts';
 
 interface PageEdits {
   readonly key: string;
@@ -19,9 +19,8 @@ export function followPages(rows: OpenRows, table: RecordTable, editing: CellEdi
     rows.addTable({
       bucket,
       written: (key) => editing.writtenRow(key),
-      onAdded: (key, { text, context, write }) => {
-        const row =
-          text === null || write?.siblings !== 1 ? undefined : toTableRow({ key, text, context, siblings: 1 });
+      onAdded: (key, result) => {
+        const row = rowAfter(key, result);
         if (row !== undefined) table.showSaved([row]);
       },
     }),

@@ -50,7 +50,7 @@ export async function saveField(
 ): Promise<Saved> {
   const before = rowFieldJson(seen, column);
   // The earlier write may have picked up a teammate's change of this field, which the user has not seen.
-  const known = earlier !== undefined && rowFieldJson(earlier, column) === before ? earlier : seen;
+  const known = earlier?.inConflict === false && rowFieldJson(earlier, column) === before ? earlier : seen;
   const result = await patch({
     bucket,
     key: seen.key,
@@ -90,8 +90,11 @@ export async function addToField(
   return rowAfter(name.key, await patch({ ...name, writeId, fields: [], add: [{ field, amount: String(amount) }] }));
 }
 
-function rowAfter(key: string, { text, context, write }: PatchResult): TableRow | undefined {
-  return text === null ? undefined : toTableRow({ key, text, context, siblings: write?.siblings ?? 1 });
+/** A row that stays in conflict gets no context, because the result's context covers only one of its siblings. */
+export function rowAfter(key: string, { text, context, write, disputed }: PatchResult): TableRow | undefined {
+  if (text === null) return undefined;
+  if (disputed !== undefined) return toTableRow({ key, text, context: '', siblings: 2, disputed });
+  return toTableRow({ key, text, context, siblings: write?.siblings ?? 1 });
 }
 
 /** Returns the row with the given fields changed. @param fields JSON by field name; `undefined` removes the field. */
@@ -99,7 +102,27 @@ export function withRowFields(row: TableRow, fields: ReadonlyMap<string, string 
   const changes = [...fields].filter(([name, written]) => rowFieldJson(row, name) !== written);
   if (changes.length === 0) return row;
   const text = changes.reduce((source, [name, written]) => withField(source, name, written), row.text ?? '{}');
-  return toTableRow({ key: row.key, text, context: row.context, siblings: 1 }) ?? row;
+  return rowWith(row, text, row.context);
+}
+
+/** A row without a context of its own keeps the one of the row that it replaces. */
+export function withContextOf(row: TableRow, replaced: TableRow): TableRow {
+  return row.context === '' && row.text !== undefined ? rowWith(row, row.text, replaced.context) : row;
+}
+
+function rowWith(row: TableRow, text: string, context: string): TableRow {
+  const { key, inConflict, disputed } = row;
+  return toTableRow({ key, text, context, siblings: inConflict ? 2 : 1, ...(disputed && { disputed }) }) ?? row;
+}
+
+/** Whether the row is in a conflict that blocks all its fields, such as one with a deletion. */
+export function isRowLocked({ inConflict, disputed }: TableRow): boolean {
+  return inConflict && disputed === undefined;
+}
+
+/** Whether the cell cannot be edited until its row is merged. */
+export function isCellLocked(row: TableRow, column: string): boolean {
+  return isRowLocked(row) || row.disputed?.includes(column) === true;
 }
 
 /** A field's value as JSON. */

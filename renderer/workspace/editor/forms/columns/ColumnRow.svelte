@@ -13,6 +13,7 @@
   import { colorOf } from '../../../../ui/people/hue.ts';
   import PeopleHere from '../../../../ui/people/PeopleHere.svelte';
   import type { Form } from '../form.svelte.ts';
+  import DisputedLink from '../DisputedLink.svelte';
   import FieldValue from '../FieldValue.svelte';
   import { t } from '../messages.ts';
   import ErrorText from '../../../../ui/feedback/ErrorText.svelte';
@@ -105,6 +106,7 @@
         column={{ spec, view, parse, toInput }}
       />
     {/if}
+    <DisputedLink entry={form.entry} field={spec.field} label={visible(spec.label)} />
     {#if spec.kind === 'date' && spec.reminder !== undefined && typeof value === 'string'}
       <ReminderState entry={record.entry} field={spec.field} date={value} />
     {/if}

@@ -37,7 +37,9 @@
   const name = $derived(visible(spec.label));
   const held = $derived(form.invalidAt(place));
   /** While another version awaits the user's decision, the form could not show the result of a movement. */
-  const isBlocked = $derived(form.entry.readOnly || !fits || held !== undefined || record.entry.remoteVersion !== null);
+  const isBlocked = $derived(
+    form.entry.isLocked(spec.field) || !fits || held !== undefined || record.entry.remoteVersion !== null,
+  );
   /** A number that is being typed. It stays out of the record, where the 1 of 120 would be saved as a stocktaking. */
   let typed = $state<string>();
   /** Whether a leading minus was typed, and is not the sign of a negative count that is being corrected. */
@@ -133,7 +135,7 @@
       type="text"
       inputmode="decimal"
       placeholder="0"
-      readonly={form.entry.readOnly}
+      readonly={form.entry.isLocked(spec.field)}
       aria-label={name}
       aria-invalid={held !== undefined}
       aria-describedby={`${id}-hint ${whyId}`}

@@ -68,12 +68,12 @@
     const written = await finding;
     if (lookup !== finding || written === undefined) return;
     // An undo or a teammate can change the value too.
-    if (target?.isConnected === true && !entry.readOnly && value === before) write(written);
+    if (target?.isConnected === true && !entry.isLocked(spec.field) && value === before) write(written);
     else notify('info', t('linkNotSet', { column }));
   }
 
   function onkeydown(event: KeyboardEvent): void {
-    if (event.ctrlKey || event.metaKey || event.altKey || entry.readOnly) return;
+    if (event.ctrlKey || event.metaKey || event.altKey || entry.isLocked(spec.field)) return;
     if (event.key === 'Delete' || event.key === 'Backspace') write(undefined);
     else if (event.key === 'ArrowDown') typed = '';
     else if (/^\S$/u.test(event.key)) typed = (typed ?? '') + event.key;
@@ -92,11 +92,11 @@
 
   function ondrop(event: DragEvent): void {
     const dropped = [...(event.dataTransfer?.files ?? [])];
-    if (spec.kind !== 'file' || entry.readOnly || dropped.length === 0) return;
+    if (spec.kind !== 'file' || entry.isLocked(spec.field) || dropped.length === 0) return;
     event.preventDefault();
     const target = button;
     void attachOne({ client: app.client, uploads, notify }, entry, dropped, (written) => {
-      if (target?.isConnected !== true || entry.readOnly) return false;
+      if (target?.isConnected !== true || entry.isLocked(spec.field)) return false;
       write(written);
       return true;
     });
@@ -117,7 +117,7 @@
     bind:this={button}
     type="button"
     role="combobox"
-    disabled={entry.readOnly}
+    disabled={entry.isLocked(spec.field)}
     aria-haspopup="dialog"
     aria-expanded={typed !== undefined}
     aria-controls={typed === undefined ? undefined : id}
@@ -163,7 +163,7 @@
 </div>
 {#if linked === null}<p class="field-note">{t('linkGone')}</p>{/if}
 {#if spec.kind === 'file'}<FieldPicture {text} record={entry} />{/if}
-{#if typed !== undefined && button && !entry.readOnly}
+{#if typed !== undefined && button && !entry.isLocked(spec.field)}
   <ValuePicker
     {id}
     {spec}

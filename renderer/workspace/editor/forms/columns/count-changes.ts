@@ -88,7 +88,7 @@ export class CountChanges {
   }
 
   async #send({ bucket, key }: KeyName, field: string, amount: string, writeId: string): Promise<Sighting> {
-    const patch = { bucket, key, fields: [], add: [{ field, amount }], writeId, fallback: true };
+    const patch = { bucket, key, fields: [], add: [{ field, amount }], writeId, fallback: true, inConflict: true };
     const { context } = await retryUntilReachable(() => this.#entry.addTo(patch));
     await this.#entry.refresh();
     return { bucket, key, context };

@@ -13,6 +13,7 @@
   import RuleMark from '../../colours/RuleMark.svelte';
   import { tintOf } from '../../colours/tints.ts';
   import { cellView } from '../../cells/cell-view.ts';
+  import { isRowLocked } from '../../saving/save-field.ts';
   import type { RecordTable } from '../../record-table.svelte.ts';
 
   interface Props {
@@ -63,7 +64,7 @@
         <a
           class={['one-column', { line: isLine, warned: warning !== '' }]}
           style:background={rule && warning === '' ? tintOf(rule.colour).fill : undefined}
-          href={hrefOf({ screen: row.inConflict ? 'merge' : 'keys', bucket: table.bucket, key: row.key })}
+          href={hrefOf({ screen: isRowLocked(row) ? 'merge' : 'keys', bucket: table.bucket, key: row.key })}
           tabindex={at === 0 ? 0 : -1}
           draggable="false"
           title={box && [table.titleOf(row), resource, time, warning].filter(Boolean).join('\n')}
@@ -104,7 +105,12 @@
             <span class="warning"><TriangleAlert size={13} aria-hidden="true" />{warning}</span>
           {/if}
           {#each columns as column (column.name)}
-            {#if column.textOf(row) !== ''}
+            {#if row.disputed?.includes(column.name) === true}
+              <span class="value" data-testid="card-conflict">
+                <span class="label">{visible(column.label)}</span>
+                <span class="conflict">{t('conflict')}</span>
+              </span>
+            {:else if column.textOf(row) !== ''}
               <span class="value">
                 <span class="label">{visible(column.label)}</span>
                 <span><Value view={cellView(column, row, row.fields.get(column.name), table.links)} /></span>

@@ -3,7 +3,7 @@ import { visible } from '../../../../../main/shared/visible.ts';
 import { notify } from '../../../../ui/feedback/notices.ts';
 import type { Column } from '../../columns.ts';
 import type { TableRow } from '../../../../../main/shared/table/rows.ts';
-import { rowFieldJson } from '../../saving/save-field.ts';
+import { isRowLocked, rowFieldJson } from '../../saving/save-field.ts';
 import type { TableSession } from '../../saving/table-session.svelte.ts';
 import type { Place } from './lanes.ts';
 import { t } from './messages.ts';
@@ -25,8 +25,14 @@ export class CardMoves {
    */
   move(row: TableRow, column: Column, { label, value }: Place, end?: { column: string; written: string }): boolean {
     const written = value === undefined ? undefined : JSON.stringify(value);
+    const disputed = row.disputed?.find((field) => field === column.name || field === end?.column);
     if (column.spec?.kind === 'formula') notify('info', t('moveFormula'));
-    else if (row.inConflict) notify('info', t('moveConflict'));
+    else if (isRowLocked(row)) notify('info', t('moveConflict'));
+    else if (disputed !== undefined)
+      notify(
+        'info',
+        t('moveDisputed', { column: visible(this.#session.table.schema.column(disputed)?.label ?? disputed) }),
+      );
     else if (row.text === undefined) notify('info', t('moveOffline'));
     else if (written !== rowFieldJson(row, column.name)) {
       const changes = [{ seen: row, column: column.name, written }, ...(end ? [{ seen: row, ...end }] : [])];

@@ -8,6 +8,7 @@ export default {
     boardKeys: 'Alt+Links und Alt+Rechts verschieben die Karte in eine andere Bahn.',
     calendarKeys: 'Alt+Links und Alt+Rechts verschieben die Zeile um einen Tag, Alt+Auf und Alt+Ab um eine Woche.',
     moved: '{ $record } verschoben nach: { $place }.',
+    moveDisputed: '{ $column } hat einen Konflikt. Lösen Sie ihn, bevor Sie diese Karte verschieben.',
     moveConflict: 'Zwei Personen haben diese Zeile geändert. Sie lässt sich erst nach dem Zusammenführen verschieben.',
     moveOffline: 'Die Geräte, die diese Zeile haben, sind nicht da.',
     moveFormula: 'Eine Formel berechnet dieses Datum, daher lässt sich die Zeile nicht verschieben.',

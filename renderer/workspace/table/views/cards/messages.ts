@@ -6,6 +6,7 @@ export const t = translator('tableCards', {
   boardKeys: 'Alt+Left and Alt+Right move the card to another lane.',
   calendarKeys: 'Alt+Left and Alt+Right move the row by a day, Alt+Up and Alt+Down by a week.',
   moved: '{ $record } moved to { $place }.',
+  moveDisputed: '{ $column } has a conflict. Resolve it before moving this card.',
   moveConflict: 'Two people changed this row. Merge it before moving it.',
   moveOffline: 'The devices that have this row are not here.',
   moveFormula: 'A formula computes this date, so the row cannot be moved.',

@@ -22,6 +22,8 @@ function setUp(text: string, over: Given = {}) {
     },
     contentType: 'application/json',
     readOnly: false,
+    disputed: undefined,
+    isLocked: () => entry.readOnly,
     binary: false,
     invalidReason: null,
     invalidInputs: [],
