@@ -18,8 +18,6 @@
   import { noteBar } from './text/text-chunks.ts';
   import type { TextEditor } from './text/codemirror.ts';
   import Comments from './comments/Comments.svelte';
-  import FaultBar from './forms/JsonErrorBar.svelte';
-  import FormBar from './forms/FormBar.svelte';
   import { bodyOf, printSheet } from './text/print-sheet.ts';
   import TextArea from './text/TextArea.svelte';
   import { t } from './messages.ts';
@@ -175,14 +173,16 @@
       />
     {/if}
   </WithSidePanel>
-  {#if fault !== null && form.view !== 'form'}<FaultBar
-      text={entry.text}
-      {fault}
-      onGo={() => editor?.goTo(fault.at)}
-    />{/if}
+  {#if fault !== null && form.view !== 'form'}
+    {#await formArea() then { JsonErrorBar }}
+      <JsonErrorBar text={entry.text} {fault} onGo={() => editor?.goTo(fault.at)} />
+    {/await}
+  {/if}
   <!-- A record's page contains its comments. -->
   {#if form.view !== 'form' || form.shape?.form !== 'record'}<Comments {entry} isDocked />{/if}
-  {#if hasFormBar}<FormBar {form} onHeld={focusHeld} />{/if}
+  {#if hasFormBar}
+    {#await formArea() then { FormBar }}<FormBar {form} onHeld={focusHeld} />{/await}
+  {/if}
 </div>
 
 <style>

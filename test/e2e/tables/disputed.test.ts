@@ -15,7 +15,7 @@ const COLUMNS = [
   { field: 'price', label: 'Price', kind: 'money', currency: 'EUR' },
   { field: 'remarks', label: 'Remarks', kind: 'text' },
   { field: 'stock', label: 'In stock', kind: 'count' },
-  { field: 'status', label: 'Status', kind: 'choice', choices: [{ value: 'Quoted' }, { value: 'Confirmed' }] },
+  { field: 'status', label: 'Status', kind: 'choice', choices: ['Quoted', 'Confirmed'] },
 ];
 const ROW = { price: 420, remarks: 'Oak', stock: 5, status: 'Quoted' };
 
