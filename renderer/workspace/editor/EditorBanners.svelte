@@ -2,7 +2,6 @@
   import { GitMerge } from '@lucide/svelte';
   import { languageOf } from '../../../main/shared/content-type.ts';
   import { plainFileName } from '../../../main/shared/meaning/rows.ts';
-  import { specsOf } from '../../../main/shared/merge/json-merge.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Banner from '../../ui/feedback/Banner.svelte';
@@ -27,10 +26,15 @@
 
   const app = getApp();
   const other = $derived(entry.remoteVersion?.siblings.at(-1));
-  const disputed = $derived.by(() => {
-    const specs = specsOf(entry.declared);
-    const labelOf = (name: string): string => specs.find(({ field }) => field === name)?.label ?? name;
-    return (entry.disputed ?? []).map((name) => visible(labelOf(name))).join(', ');
+  const conflictText = $derived.by(() => {
+    const { disputed, declared } = entry;
+    const count = entry.read?.siblings.length ?? 0;
+    if (app.isReader) return t.rich('inConflictReader', { count });
+    // Only a record's page declares columns. A checklist stays read-only.
+    if (disputed === undefined || declared === undefined) return t.rich('inConflict', { count });
+    if (disputed.length === 0) return t.rich('editableConflict', { count });
+    const labels = disputed.map((field) => visible(declared.get(field)?.spec.label ?? field));
+    return t.rich('fieldsInConflict', { fields: labels.join(', ') });
   });
   const charsets = $derived(
     entry.readAs !== null && entry.current?.encoding === 'base64'
@@ -74,11 +78,7 @@
 {#if entry.inConflict}
   <Banner tone="conflict" testid="conflict-banner">
     {#snippet icon()}<GitMerge />{/snippet}
-    <Message
-      parts={disputed === '' || app.isReader
-        ? t.rich(app.isReader ? 'inConflictReader' : 'inConflict', { count: entry.read?.siblings.length ?? 0 })
-        : t.rich('fieldsInConflict', { fields: disputed })}
-    />
+    <Message parts={conflictText} />
     {#snippet actions()}
       <a href={hrefOf({ screen: 'merge', bucket: entry.bucket, key: entry.key })} data-testid="open-conflict">
         {t(app.isReader ? 'showVersions' : 'merge')}

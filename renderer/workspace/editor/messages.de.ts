@@ -55,6 +55,8 @@ export default {
     fieldConflict: 'Konflikt',
     conflictIn: 'Konflikt in { $fields }',
     fieldsInConflict: '<strong>Konflikt in { $fields }.</strong> Die anderen Felder können Sie weiter bearbeiten.',
+    editableConflict:
+      '<strong>{ $count } Versionen wurden gleichzeitig geschrieben.</strong> Sie können alle Felder weiter bearbeiten.',
     inConflictReader:
       '<strong>{ $count } Versionen wurden gleichzeitig geschrieben.</strong> Sie sehen die neueste, bis jemand sie zusammenführt.',
     showVersions: 'Alle anzeigen',

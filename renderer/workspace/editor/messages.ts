@@ -53,6 +53,8 @@ export const t = translator('editor', {
   fieldConflict: 'Conflict',
   conflictIn: 'Conflict in { $fields }',
   fieldsInConflict: '<strong>Conflict in { $fields }.</strong> You can still edit the other fields.',
+  editableConflict:
+    '<strong>{ $count } versions were written at the same time.</strong> You can still edit all fields.',
   inConflictReader:
     '<strong>{ $count } versions were written at the same time.</strong> You see the newest until somebody merges them.',
   showVersions: 'Show all',
