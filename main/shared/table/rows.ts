@@ -13,7 +13,7 @@ export interface TableRow {
   /** The causal context with which the record was read. */
   readonly context: string;
   readonly inConflict: boolean;
-  /** The fields in conflict, if the others can be edited. `text` then has their merged values. */
+  /** The fields in conflict, if the others can be edited. */
   readonly disputed?: readonly string[] | undefined;
   /** The parsed values, for sorting and filtering. */
   readonly values: Values;
@@ -39,8 +39,7 @@ export const BY_NAME: Order = { column: NAME_COLUMN, isDown: false };
 
 /** Returns `undefined` if the JSON is not a record, such as an array or an object with duplicate names. */
 export function toTableRow(record: RecordRow): TableRow | undefined {
-  const { key, context, siblings, disputed } = record;
-  const text = record.merged ?? record.text;
+  const { key, text, context, siblings, disputed } = record;
   const plain = { key, text, context, inConflict: siblings > 1, ...(disputed && { disputed }) };
   if (text === undefined)
     return { ...plain, values: {}, fields: new Map(), sought: foldCaseAndAccents(withSlashes(key)) };

@@ -396,7 +396,7 @@ export class RecordTable {
       for (const key of fresh) this.#refreshedIn.set(key, refresh);
       this.#replace(
         [...fresh],
-        rows.filter(({ key }) => fresh.has(key)).flatMap((row) => toTableRow(row) ?? []),
+        rows.filter(({ key }) => fresh.has(key)).flatMap((row) => shownRow(row) ?? []),
       );
     }
   }
@@ -527,6 +527,11 @@ export class RecordTable {
   }
 }
 
+/** A row in conflict shows the merged values of its undisputed fields. */
+function shownRow(record: RecordPage['rows'][number]): TableRow | undefined {
+  return toTableRow(record.merged === undefined ? record : { ...record, text: record.merged });
+}
+
 function nextTask(): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve));
 }
@@ -542,7 +547,7 @@ async function parseInSlices(
   const rows: TableRow[] = [];
   let beganMs = performance.now();
   for (const record of records) {
-    const row = toTableRow(record);
+    const row = shownRow(record);
     if (row !== undefined) {
       rows.push(row);
       compute?.(row);
