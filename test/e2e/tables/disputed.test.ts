@@ -20,8 +20,10 @@ const COLUMNS = [
 const ROW = { price: 420, remarks: 'Oak', stock: 5, status: 'Quoted' };
 
 const stage = setStage(3, async () => {
-  await send('/v1/buckets/Orders', { n: 'all', merging: 'auto' });
-  await send('/v1/buckets/Orders/columns', { columns: COLUMNS });
+  for (const bucket of ['Orders', 'Parts']) {
+    await send(`/v1/buckets/${bucket}`, { n: 'all', merging: 'auto' });
+    await send(`/v1/buckets/${bucket}/columns`, { columns: COLUMNS });
+  }
   await send(pathOf('Orders', 'Bench'), ROW);
   const prices = [435, 460].map((price) => JSON.stringify({ ...ROW, price }));
   const base = { bucket: 'Orders', contentType: 'application/json', base: JSON.stringify(ROW) };
@@ -38,9 +40,9 @@ async function send(path: string, body: unknown): Promise<void> {
 }
 
 /** Waits until the row has one version for each price, and all have these changes. */
-function assertVersions(key: string, prices: readonly number[], changes: object): Promise<void> {
+function assertVersions(key: string, prices: readonly number[], changes: object, bucket = 'Orders'): Promise<void> {
   return soon(async () => {
-    const answer = await stage.member(1).ask('GET', pathOf('Orders', key), { headers: { accept: 'application/json' } });
+    const answer = await stage.member(1).ask('GET', pathOf(bucket, key), { headers: { accept: 'application/json' } });
     const { siblings } = answer.json() as { siblings: { value: string }[] };
     assert.deepEqual(
       siblings.map(({ value }) => JSON.parse(value) as typeof ROW).toSorted((a, b) => a.price - b.price),
@@ -100,6 +102,32 @@ test('the grid and the board edit the undisputed cells of a row', TIMEOUT, async
   await screenshotThemes(page, 'disputed-board');
   await page.keyboard.press('Control+z');
   await assertVersions('Shelf', [435, 460], {});
+  await close(opened);
+});
+
+test('a paste into many rows includes the one in conflict, and is undone at once', TIMEOUT, async () => {
+  const keys = Array.from({ length: 32 }, (_, at) => `Part ${at + 1}`);
+  await Promise.all(keys.map((key) => send(pathOf('Parts', key), ROW)));
+  const versions = [435, 460].map((price) => JSON.stringify({ ...ROW, price }));
+  const path = pathOf('Parts', 'Part 1');
+  const context = String((await stage.member().ask('GET', path)).headers['x-causal-context']);
+  const headers = { 'content-type': 'application/json', 'x-causal-context': context };
+  for (const body of versions) await stage.member().ask('PUT', path, { headers, body });
+  const opened = await stage.open('#/keys/Parts');
+  const { page } = opened;
+  await page.getByTestId('table-count').getByText('32 rows').waitFor();
+  await cell(page, 'Part 1', 'remarks').click();
+  await page.evaluate((text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', text);
+    document.activeElement?.dispatchEvent(
+      new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }),
+    );
+  }, 'Ash\n'.repeat(keys.length));
+  await page.getByText('32 rows changed.').waitFor();
+  await assertVersions('Part 1', [435, 460], { remarks: 'Ash' }, 'Parts');
+  await page.keyboard.press('Control+z');
+  await assertVersions('Part 1', [435, 460], {}, 'Parts');
   await close(opened);
 });
 

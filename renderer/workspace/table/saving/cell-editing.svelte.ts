@@ -351,7 +351,8 @@ export class CellEditing {
 
   /** Applies changes as one undo step. @returns a notice, or `null` for a single cell. */
   changeMany({ changes, leftOut }: Pick<Changes, 'changes' | 'leftOut'>): Promise<StepNotice | null> {
-    if (new Set(changes.map(({ seen }) => seen.key)).size > RECORDS_AT_ONCE) return this.changeInJob(changes, leftOut);
+    const keys = new Set(changes.flatMap(({ seen }) => (seen.inConflict ? [] : [seen.key])));
+    if (keys.size > RECORDS_AT_ONCE) return this.changeInJob(changes, leftOut);
     const [only, ...others] = changes;
     if (only !== undefined && others.length === 0 && leftOut === 0) this.#change(only);
     else if (only !== undefined || leftOut > 0) return this.run(this.stepOf(changes), leftOut);
@@ -370,14 +371,25 @@ export class CellEditing {
     void apply('run');
   }
 
-  /** Applies changes as one job of the member. */
-  changeInJob(cells: readonly FieldChange[], leftOut = 0): Promise<StepNotice | null> {
+  /** Applies changes as one job of the member. Rows in conflict are patched beside it, in the same undo step. */
+  changeInJob(changes: readonly FieldChange[], leftOut = 0): Promise<StepNotice | null> {
+    const cells = changes.filter(({ seen }) => !seen.inConflict);
+    const disputed = this.stepOf(changes.filter(({ seen }) => seen.inConflict));
+    if (cells.length === 0 && disputed.size > 0) return this.run(disputed, leftOut);
+    this.#takeOver(disputed);
     const earlier = this.#pending.filter(({ isRunning, failed }) => isRunning || failed > 0);
     const records = recordChanges(cells, (key, column) => handOver(earlier, key, column));
     this.#dropLatePicks((late) =>
       cells.some(({ seen, column }) => seen.key === late.seen.key && column === late.column),
     );
-    return this.runJob({ message: 'recordsChanged', records: () => records, cells, leftOut });
+    const writeDisputed = async (isUndo: boolean): Promise<number> => {
+      const writing = isUndo ? disputed.undo() : disputed.run();
+      this.#track(disputed);
+      await writing;
+      return disputed.savedRows;
+    };
+    const plan = { message: 'recordsChanged', records: () => records, cells, leftOut } as const;
+    return this.runJob(disputed.size === 0 ? plan : { ...plan, writeDisputed });
   }
 
   runJob(plan: JobPlan): Promise<StepNotice | null> {
@@ -629,15 +641,18 @@ export class CellEditing {
   }
 
   #remember(step: CellStep | CountStep): void {
-    if (step instanceof CellStep)
-      for (const one of this.#pending) {
-        if (one instanceof CountStep) one.yieldTo(step);
-        else step.takeOver(one);
-      }
+    if (step instanceof CellStep) this.#takeOver(step);
     this.#undone = [];
     this.#done = [...this.#done, step].slice(-UNDO_STEPS_MAX);
     this.#onStep?.(step);
     this.#track(step);
+  }
+
+  #takeOver(step: CellStep): void {
+    for (const one of this.#pending) {
+      if (one instanceof CountStep) one.yieldTo(step);
+      else step.takeOver(one);
+    }
   }
 
   #dropLatePicks(isDropped: (cell: OpenCell) => boolean): void {

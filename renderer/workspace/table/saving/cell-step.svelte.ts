@@ -82,6 +82,12 @@ export class CellStep {
     return this.#cells.map(({ change }) => change);
   }
 
+  /** The number of records in which the last run or undo has taken effect. */
+  get savedRows(): number {
+    const cells = this.#cells.filter(({ isApplied }) => isApplied !== this.#pass.isUndo);
+    return new Set(cells.map(({ change }) => change.seen.key)).size;
+  }
+
   get isRunning(): boolean {
     return this.phase === 'running' || this.phase === 'undoing';
   }

@@ -23,6 +23,8 @@ export interface JobPlan {
   readonly cells?: readonly FieldChange[];
   /** The number of cells that the plan has left out. */
   readonly leftOut?: number;
+  /** Changes or reverts the rows in conflict, which a job refuses. @returns the number of rows that it has written. */
+  readonly writeDisputed?: (isUndo: boolean) => Promise<number>;
 }
 
 type JobTable = Pick<RecordTable, 'bucket' | 'showUnsaved' | 'settle' | 'refresh'>;
@@ -51,16 +53,17 @@ export class JobStep implements RecordStep {
 
   /** Whether there is nothing to undo. */
   get isSuperseded(): boolean {
-    return !this.isRunning && this.job?.canUndo !== true;
+    return !this.isRunning && this.job?.canUndo !== true && this.#plan.writeDisputed === undefined;
   }
 
   redo(): Promise<StepResult | null> {
     this.#isStopped = false;
+    const disputed = this.#plan.writeDisputed?.(false);
     return this.#pass(false, async () => {
       this.job = null;
       const job = await this.#follow(await this.#start());
       const { message, leftOut = 0 } = this.#plan;
-      const count = job.kind === 'table-change' ? job.details.changed : 0;
+      const count = (job.kind === 'table-change' ? job.details.changed : 0) + ((await disputed) ?? 0);
       const skipped = leftOut === 0 ? [] : [t('cellsSkipped', { count: leftOut })];
       return { ...noticeOf(job, t(message, { count }), skipped), ...(job.canUndo && { step: this }) };
     });
@@ -68,9 +71,10 @@ export class JobStep implements RecordStep {
 
   undo(): Promise<StepResult | null> {
     this.stop();
+    const disputed = this.#plan.writeDisputed?.(true);
     return this.#pass(true, async () => {
       if (this.job?.canUndo !== true) return null;
-      return undoNotice(await this.#follow(await this.#ports.undoJob({ id: this.job.id })));
+      return undoNotice(await this.#follow(await this.#ports.undoJob({ id: this.job.id })), await disputed);
     });
   }
 
@@ -128,10 +132,11 @@ export function recordChanges(
   return [...byKey].map(([key, fields]) => ({ key, fields }));
 }
 
-export function undoNotice(job: Job): StepResult {
+/** @param others The number of rows that were reverted outside the job. */
+export function undoNotice(job: Job, others = 0): StepResult {
   const { done, failed, kept = 0 } = job;
   const left = kept === 0 ? [] : [t('recordsKept', { count: kept })];
-  return noticeOf(job, t('recordsUndone', { count: done - failed - kept }), left);
+  return noticeOf(job, t('recordsUndone', { count: done - failed - kept + others }), left);
 }
 
 function noticeOf({ state, failed, failures: [first], error }: Job, text: string, more: readonly string[]): StepResult {
