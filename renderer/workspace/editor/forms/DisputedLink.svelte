@@ -31,6 +31,7 @@
     align-items: center;
     align-self: center;
     gap: var(--space-1);
+    margin-block: var(--space-1);
     padding: 0 var(--space-2);
     border-radius: var(--radius-round);
     background: var(--conflict-soft);
