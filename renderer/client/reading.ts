@@ -5,8 +5,8 @@ import { hasCode, NOTHING_READ, readKey } from '../../main/shared/reads.ts';
 import type { Client } from './client.ts';
 
 /**
- * Asks the member to merge the siblings now, and reads again if that succeeds. A reader cannot merge. A record that stays
- * in conflict is read again for its disputed fields.
+ * Asks the member to merge the siblings now, and reads again if that succeeds. A reader cannot merge. A record that
+ * stays in conflict is read again for its disputed fields.
  */
 export async function merged(
   { client, isReader }: { readonly client: Pick<Client, 'get' | 'mergeItself'>; readonly isReader: boolean },

@@ -1,4 +1,4 @@
-/** The pages and tables that one window has open. They share the state of a row, so the user never conflicts with herself. */
+/** The open pages and tables of one window. They share each row's state, so a user's own edits never conflict. */
 import { SvelteSet } from 'svelte/reactivity';
 import type { KeyName, PatchResult } from '../../../../main/contract/index.ts';
 import { isSameKey } from '../../../../main/shared/same-key.ts';

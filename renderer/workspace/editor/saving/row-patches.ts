@@ -1,6 +1,6 @@
 /**
- * Patches of the open record, from a table or a count of the same window. They share the page's save queue, and the page
- * continues from their result. Of two edits of one field, the user's later one wins.
+ * Patches of the open record, from a table or a count of the same window. They share the page's save queue, and the
+ * page continues from their result. Of two edits of one field, the user's later one wins.
  */
 import type { Api, FieldPatch, Params, PatchResult } from '../../../../main/contract/index.ts';
 import type { EntryContext } from '../entry/entry-context.ts';

@@ -145,7 +145,7 @@ export class CellStep {
     if (!earlier.isRunning) earlier.#dropSuperseded();
   }
 
-  /** Gives up an unsaved cell that a job or the record's page changes again. @returns the values that the cell may have. */
+  /** Gives up an unsaved cell that a job or a page changes again. @returns the values that the cell may have. */
   handOver(key: string, column: string): readonly (string | undefined)[] {
     const cell = [...this.#pass.pending].find(({ change }) => change.seen.key === key && change.column === column);
     if (cell === undefined) return [];
