@@ -50,7 +50,8 @@ export async function saveField(
 ): Promise<Saved> {
   const before = rowFieldJson(seen, column);
   // The earlier write may have picked up a teammate's change of this field, which the user has not seen.
-  const known = earlier?.inConflict === false && rowFieldJson(earlier, column) === before ? earlier : seen;
+  const known =
+    earlier !== undefined && earlier.context !== '' && rowFieldJson(earlier, column) === before ? earlier : seen;
   const result = await patch({
     bucket,
     key: seen.key,
