@@ -6,13 +6,14 @@
  *   key-text        text and versions        move-follower    a move by someone else
  *   entry-saving    saves and retries        entry-copies     which devices have a copy
  *   entry-draft     unsaved edits on disk    closed-entries   unsaved edits after closing
- *   entry-undo      the window's undo steps
+ *   entry-undo      the window's undo steps  row-patches      a table's edits of the record
  *
  * A save carries the context of the version that was read, so it replaces that version and nothing newer. Only the
  * user's own edits start a save; loading and merging never do.
  */
-import type { ApiEvent, KeyName, ReadResult, Sibling } from '../../../../main/contract/index.ts';
+import type { ApiEvent, KeyName, Params, PatchResult, ReadResult, Sibling } from '../../../../main/contract/index.ts';
 import type { Changes } from '../../../../main/shared/merge/changes.ts';
+import { isSameKey } from '../../../../main/shared/same-key.ts';
 import { isChange, type Unsubscribe } from '../../../client/client.ts';
 import { newest } from '../../../client/sibling.ts';
 import type { App } from '../../../context/app.svelte.ts';
@@ -27,6 +28,9 @@ import { EntryCopies } from './entry-copies.svelte.ts';
 import { EntryDraft, type UndoDiscard } from '../drafts/entry-draft.svelte.ts';
 import { EntryOpening } from './entry-opening.svelte.ts';
 import { EntrySaving } from '../saving/entry-saving.svelte.ts';
+import type { FieldValues } from '../saving/field-values.ts';
+import { openRowsOf } from '../saving/open-rows.ts';
+import { RowPatches, type RowTurn } from '../saving/row-patches.ts';
 import { EntryUndo } from './entry-undo.ts';
 import { KeyText, type Collaborators } from './key-text.svelte.ts';
 import { MoveFollower } from '../remote/move-follower.ts';
@@ -46,8 +50,9 @@ export class Entry {
   readonly #rename: UnmarkedRename;
   readonly #opening: Readonly<EntryOpening>;
   readonly #undo: EntryUndo;
+  readonly #patches: RowPatches;
   readonly #unsubscribes: readonly Unsubscribe[];
-  #isClosed = false;
+  #isClosed = $state(false);
 
   /** Set by `LiveTyping` while the text is on screen. */
   collaborators: Collaborators | null = null;
@@ -56,10 +61,14 @@ export class Entry {
   readonly isNew = $derived.by(() => this.read !== null && this.current === null);
   /** The charset and decoded text of a value that is not UTF-8. */
   readonly readAs = $derived.by(() => (this.inConflict ? null : (this.current?.text ?? null)));
-  /** A key is also read-only while it moves: edits would stay behind under the old name. */
-  readonly readOnly = $derived.by(() => this.#app.isReader || !this.#text.isEditable || this.#app.moves.isMoving(this));
+  /** A key is also locked while it moves: edits would stay behind under the old name. */
+  readonly #isLocked = $derived.by(
+    () => this.#app.isReader || !this.#text.isEditable || this.#app.moves.isMoving(this),
+  );
+  /** Whether the text as a whole is read-only. In a conflict, `isLocked` tells which fields can still be edited. */
+  readonly readOnly = $derived.by(() => this.#isLocked || this.inConflict);
   readonly canSave = $derived.by(
-    () => !this.readOnly && !this.saving && this.invalidReason === null && (this.dirty || this.isNew),
+    () => !this.#isLocked && !this.saving && this.invalidReason === null && (this.dirty || this.isNew),
   );
   readonly saved = $derived.by(() =>
     savedState({
@@ -94,7 +103,7 @@ export class Entry {
       ...context,
       collaborators,
       onWritten: (text, result) => {
-        copies.set(result.copies);
+        if (result !== undefined) copies.set(result.copies);
         this.draft.onSaved(text);
         if (!this.#saving.needsSave) closedEntries.remove(this);
       },
@@ -129,10 +138,12 @@ export class Entry {
     this.#undo = new EntryUndo({
       ...context,
       closedEntries,
-      isReadOnly: () => this.readOnly,
+      isReadOnly: () => this.#isLocked,
       onEdit: () => this.#onEdit(),
       settle: () => this.settle(),
     });
+    this.#patches = new RowPatches({ ...context, saving });
+    openRowsOf(app).addPage(this);
     this.#unsubscribes = [
       app.onEvent((event) => this.#onEvent(event)),
       app.onReconnect(() => void this.refresh()),
@@ -197,6 +208,15 @@ export class Entry {
     return this.#text.inConflict;
   }
 
+  get disputed(): readonly string[] | undefined {
+    return this.#text.disputed;
+  }
+
+  /** Whether this field of the record cannot be edited. Without `field`, whether no field can. */
+  isLocked(field?: string): boolean {
+    return this.#isLocked || (field !== undefined && this.disputed?.includes(field) === true);
+  }
+
   get binary(): boolean {
     return this.#text.binary;
   }
@@ -247,6 +267,14 @@ export class Entry {
     return this.#text.dirty;
   }
 
+  get unsavedFields(): FieldValues {
+    return this.#text.unsavedFields;
+  }
+
+  get isFinished(): boolean {
+    return this.#isClosed && !this.#saving.needsSave && !this.saving;
+  }
+
   get draftRestored(): boolean {
     return this.draft.isRestored;
   }
@@ -284,9 +312,24 @@ export class Entry {
    * @param place Names the edited part. With `typing`, consecutive edits of the same place form one undo step.
    */
   edit(change: Changes | string, place: string, typing: boolean): void {
-    if (this.readOnly) return;
+    if (this.#isLocked || (this.inConflict && (typeof change !== 'string' || !this.#text.allows(change)))) return;
     this.#undo.edit(change, place, typing);
     this.#onEdit();
+  }
+
+  /** Call when the user edits the record in a table. */
+  takeTurn(): RowTurn {
+    return this.#patches.takeTurn();
+  }
+
+  /** Adds to a count, and shows the result on the page and in the window's tables. */
+  async addTo(params: Params<'patch'>): Promise<PatchResult> {
+    const send = (patch: Params<'patch'>): Promise<PatchResult> => this.#app.client.patch(patch);
+    const turn = this.takeTurn();
+    // An undo follows a record that has moved since the page closed.
+    const result = await (isSameKey(params, this) ? turn.patch(params, send) : send(params)).finally(turn.end);
+    for (const table of openRowsOf(this.#app).tablesOf(params.bucket)) table.onAdded(params.key, result);
+    return result;
   }
 
   /** Skips the autosave delay. Call after an edit that is complete, such as a click. */
@@ -383,6 +426,7 @@ export class Entry {
 
   #onEdit(): void {
     this.#saving.onEdit();
+    this.#patches.onEdit();
     this.draft.storeSoon();
   }
 

@@ -21,7 +21,7 @@ import { isToggle, withField } from '../../../../main/shared/fields/record.ts';
 import { planChanges, planTyped, filledDown, type Addition, type CellTarget, type Changes } from '../bulk-edit.ts';
 import type { PasteConverter } from '../pasted-values.ts';
 import { NAME_COLUMN, rowFieldValue, type TableRow } from '../../../../main/shared/table/rows.ts';
-import { rowFieldJson, type FieldChange } from './save-field.ts';
+import { isCellLocked, rowFieldJson, withContextOf, type FieldChange } from './save-field.ts';
 import type { CellSelection } from './cell-selection.svelte.ts';
 import { CellStep } from './cell-step.svelte.ts';
 import { CellWrites, RECORDS_AT_ONCE, type CellPorts } from './cell-writes.ts';
@@ -140,7 +140,7 @@ export class CellEditing {
     const { row } = this.#selection;
     const { column, kind, isTitle } = this.#activeField;
     const field = row?.fields.get(column);
-    if (row?.inConflict === true) return 'in-conflict';
+    if (row !== undefined && isCellLocked(row, column)) return 'in-conflict';
     if (!fitsCell(undefined, kind)) return 'computed';
     if (row?.text === undefined || column === NAME_COLUMN || !fitsCell(field, kind)) return 'elsewhere';
     // A title is edited alone, so it cannot fill the other selected cells.
@@ -242,7 +242,7 @@ export class CellEditing {
   }
 
   /**
-   * Adds to the active cell, also in a record with siblings: the member applies an addition to all of them.
+   * Adds to the active cell, also in a locked row: the member applies an addition to all its siblings.
    * @returns false unless the cell is a count that is a number or empty.
    */
   addToCount(amount: number): boolean {
@@ -290,10 +290,11 @@ export class CellEditing {
   toggle(): Promise<StepNotice | null> {
     const { row } = this.#selection;
     const field = row?.fields.get(this.#column);
-    if (row === undefined || row.inConflict || !this.canToggle) return Promise.resolve(null);
+    if (row === undefined || isCellLocked(row, this.#column) || !this.canToggle) return Promise.resolve(null);
     const written = field?.written === 'true' ? 'false' : 'true';
     const flags = this.#targetsWith('').filter(
-      (aim) => aim.row?.text !== undefined && !aim.row.inConflict && isSwitch(aim.row, aim.column, aim.kind),
+      (aim) =>
+        aim.row?.text !== undefined && !isCellLocked(aim.row, aim.column) && isSwitch(aim.row, aim.column, aim.kind),
     );
     const changes = flags.flatMap(({ row: seen, column }) =>
       seen === undefined || seen.fields.get(column)?.written === written ? [] : [{ seen, column, written }],
@@ -350,7 +351,8 @@ export class CellEditing {
 
   /** Applies changes as one undo step. @returns a notice, or `null` for a single cell. */
   changeMany({ changes, leftOut }: Pick<Changes, 'changes' | 'leftOut'>): Promise<StepNotice | null> {
-    if (new Set(changes.map(({ seen }) => seen.key)).size > RECORDS_AT_ONCE) return this.changeInJob(changes, leftOut);
+    const keys = new Set(changes.flatMap(({ seen }) => (seen.inConflict ? [] : [seen.key])));
+    if (keys.size > RECORDS_AT_ONCE) return this.changeInJob(changes, leftOut);
     const [only, ...others] = changes;
     if (only !== undefined && others.length === 0 && leftOut === 0) this.#change(only);
     else if (only !== undefined || leftOut > 0) return this.run(this.stepOf(changes), leftOut);
@@ -369,20 +371,25 @@ export class CellEditing {
     void apply('run');
   }
 
-  /** Applies changes as one job of the member. */
-  changeInJob(cells: readonly FieldChange[], leftOut = 0): Promise<StepNotice | null> {
+  /** Applies changes as one job of the member. Rows in conflict are patched beside it, in the same undo step. */
+  changeInJob(changes: readonly FieldChange[], leftOut = 0): Promise<StepNotice | null> {
+    const cells = changes.filter(({ seen }) => !seen.inConflict);
+    const disputed = this.stepOf(changes.filter(({ seen }) => seen.inConflict));
+    if (cells.length === 0 && disputed.size > 0) return this.run(disputed, leftOut);
+    this.#takeOver(disputed);
     const earlier = this.#pending.filter(({ isRunning, failed }) => isRunning || failed > 0);
-    const records = recordChanges(cells, (key, column) =>
-      earlier.flatMap((step) => {
-        if (step instanceof CellStep) return step.handOver(key, column);
-        step.yieldTo({ changes: (other, field) => other === key && field === column });
-        return [];
-      }),
-    );
+    const records = recordChanges(cells, (key, column) => handOver(earlier, key, column));
     this.#dropLatePicks((late) =>
       cells.some(({ seen, column }) => seen.key === late.seen.key && column === late.column),
     );
-    return this.runJob({ message: 'recordsChanged', records: () => records, cells, leftOut });
+    const writeDisputed = async (isUndo: boolean): Promise<number> => {
+      const writing = isUndo ? disputed.undo() : disputed.run();
+      this.#track(disputed);
+      await writing;
+      return disputed.savedRows;
+    };
+    const plan = { message: 'recordsChanged', records: () => records, cells, leftOut } as const;
+    return this.runJob(disputed.size === 0 ? plan : { ...plan, writeDisputed });
   }
 
   runJob(plan: JobPlan): Promise<StepNotice | null> {
@@ -395,6 +402,23 @@ export class CellEditing {
   /** Resolves when the changes that were made so far are saved or have failed. */
   written(): Promise<void> {
     return this.#writes.alone(() => Promise.resolve());
+  }
+
+  /** Like `written`, for one record. `undefined` if it has no queued writes. */
+  writtenRow(key: string): Promise<unknown> | undefined {
+    return this.#writes.written(key);
+  }
+
+  /** Call when the user has edited a field on the record's page. That edit replaces the cell's unsaved ones. */
+  yieldToPage(key: string, column: string): void {
+    handOver(this.#pending, key, column);
+    this.#dropLatePicks((late) => late.seen.key === key && late.column === column);
+    const cell = this.#cell;
+    if (cell?.seen.key !== key || cell.column !== column) return;
+    const isUntouched = this.isTyping && !this.isChanged;
+    const seen = this.#table.rows.find((row) => row.key === key) ?? cell.seen;
+    this.#cell = { ...cell, seen };
+    if (isUntouched) this.typed = editorText(seen.fields.get(column), cell.kind);
   }
 
   stepOf(changes: readonly FieldChange[]): CellStep {
@@ -595,7 +619,7 @@ export class CellEditing {
   #rebaseOpenCell(saved: TableRow): void {
     const cell = this.#cell;
     if (cell?.seen.key === saved.key && rowFieldJson(saved, cell.column) === rowFieldJson(cell.seen, cell.column))
-      this.#cell = { ...cell, seen: saved };
+      this.#cell = { ...cell, seen: withContextOf(saved, cell.seen) };
   }
 
   #change(change: FieldChange): void {
@@ -617,15 +641,18 @@ export class CellEditing {
   }
 
   #remember(step: CellStep | CountStep): void {
-    if (step instanceof CellStep)
-      for (const one of this.#pending) {
-        if (one instanceof CountStep) one.yieldTo(step);
-        else step.takeOver(one);
-      }
+    if (step instanceof CellStep) this.#takeOver(step);
     this.#undone = [];
     this.#done = [...this.#done, step].slice(-UNDO_STEPS_MAX);
     this.#onStep?.(step);
     this.#track(step);
+  }
+
+  #takeOver(step: CellStep): void {
+    for (const one of this.#pending) {
+      if (one instanceof CountStep) one.yieldTo(step);
+      else step.takeOver(one);
+    }
   }
 
   #dropLatePicks(isDropped: (cell: OpenCell) => boolean): void {
@@ -636,6 +663,19 @@ export class CellEditing {
     if (step instanceof CellStep) this.#dropLatePicks(({ seen, column }) => step.changes(seen.key, column));
     this.#pending = [...this.#pending.filter((one) => one !== step && (one.isRunning || one.failed > 0)), step];
   }
+}
+
+/** Makes the steps give up a cell that is edited again. @returns the values that the cell may have. */
+function handOver(
+  steps: readonly (CellStep | CountStep)[],
+  key: string,
+  column: string,
+): readonly (string | undefined)[] {
+  return steps.flatMap((step) => {
+    if (step instanceof CellStep) return step.handOver(key, column);
+    step.yieldTo({ changes: (other, field) => other === key && field === column });
+    return [];
+  });
 }
 
 function isSameCell(one: OpenCell, other: OpenCell | undefined): boolean {

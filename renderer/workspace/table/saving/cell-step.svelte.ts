@@ -82,6 +82,12 @@ export class CellStep {
     return this.#cells.map(({ change }) => change);
   }
 
+  /** The number of records in which the last run or undo has taken effect. */
+  get savedRows(): number {
+    const cells = this.#cells.filter(({ isApplied }) => isApplied !== this.#pass.isUndo);
+    return new Set(cells.map(({ change }) => change.seen.key)).size;
+  }
+
   get isRunning(): boolean {
     return this.phase === 'running' || this.phase === 'undoing';
   }
@@ -139,7 +145,7 @@ export class CellStep {
     if (!earlier.isRunning) earlier.#dropSuperseded();
   }
 
-  /** Gives up an unsaved cell that a job changes again. @returns the values that the cell may have. */
+  /** Gives up an unsaved cell that a job or a page changes again. @returns the values that the cell may have. */
   handOver(key: string, column: string): readonly (string | undefined)[] {
     const cell = [...this.#pass.pending].find(({ change }) => change.seen.key === key && change.column === column);
     if (cell === undefined) return [];

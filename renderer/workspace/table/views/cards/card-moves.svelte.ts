@@ -4,7 +4,7 @@ import { notify } from '../../../../ui/feedback/notices.ts';
 import type { Column } from '../../columns.ts';
 import type { TableRow } from '../../../../../main/shared/table/rows.ts';
 import type { StepNotice } from '../../saving/cell-editing.svelte.ts';
-import { rowFieldJson } from '../../saving/save-field.ts';
+import { isRowLocked, rowFieldJson } from '../../saving/save-field.ts';
 import type { TableSession } from '../../saving/table-session.svelte.ts';
 import type { Place } from './lanes.ts';
 import { t } from './messages.ts';
@@ -26,7 +26,7 @@ export class CardMoves {
    */
   move(row: TableRow, column: Column, { label, value }: Place, end?: { column: string; written: string }): boolean {
     const written = value === undefined ? undefined : JSON.stringify(value);
-    if (checkEditable(row, column) && written !== rowFieldJson(row, column.name)) {
+    if (this.#checkEditable(row, column, end?.column) && written !== rowFieldJson(row, column.name)) {
       const changes = [{ seen: row, column: column.name, written }, ...(end ? [{ seen: row, ...end }] : [])];
       void this.#session.editing.changeMany({ changes, leftOut: 0 }).then((notice) => {
         if (notice?.tone === 'info') notify('info', notice.text);
@@ -45,19 +45,22 @@ export class CardMoves {
   async resize(row: TableRow, column: Column, { label, value }: Place): Promise<StepNotice | null> {
     const { editing, table } = this.#session;
     const written = JSON.stringify(value);
-    if (!checkEditable(row, column) || written === rowFieldJson(row, column.name)) return null;
+    if (!this.#checkEditable(row, column) || written === rowFieldJson(row, column.name)) return null;
     const text = t('resized', { record: table.titleOf(row), time: label });
     this.lastKey = row.key;
     const notice = await editing.run(editing.stepOf([{ seen: row, column: column.name, written }]));
     return notice?.tone === 'success' ? { ...notice, text } : notice;
   }
-}
 
-/** Tells the user why a cell cannot be changed. */
-function checkEditable(row: TableRow, column: Column): boolean {
-  if (column.spec?.kind === 'formula') notify('info', t('moveFormula'));
-  else if (row.inConflict) notify('info', t('moveConflict'));
-  else if (row.text === undefined) notify('info', t('moveOffline'));
-  else return true;
-  return false;
+  /** Tells the user why a cell, or the end that moves with it, cannot be changed. */
+  #checkEditable(row: TableRow, column: Column, endField?: string): boolean {
+    const disputed = row.disputed?.find((field) => field === column.name || field === endField);
+    const label = disputed && (this.#session.table.schema.column(disputed)?.label ?? disputed);
+    if (column.spec?.kind === 'formula') notify('info', t('moveFormula'));
+    else if (isRowLocked(row)) notify('info', t('moveConflict'));
+    else if (label !== undefined) notify('info', t('moveDisputed', { column: visible(label) }));
+    else if (row.text === undefined) notify('info', t('moveOffline'));
+    else return true;
+    return false;
+  }
 }

@@ -10,6 +10,7 @@ export default {
     moved: '{ $record } verschoben nach: { $place }.',
     resizeKeys: 'Umschalt mit einer Pfeiltaste verschiebt nur das Ende.',
     resized: '{ $record } geändert auf { $time }.',
+    moveDisputed: '{ $column } hat einen Konflikt. Lösen Sie ihn, bevor Sie diese Karte verschieben.',
     moveConflict: 'Zwei Personen haben diese Zeile geändert. Sie lässt sich erst nach dem Zusammenführen verschieben.',
     moveOffline: 'Die Geräte, die diese Zeile haben, sind nicht da.',
     moveFormula: 'Eine Formel berechnet dieses Datum, daher lässt sich die Zeile nicht verschieben.',

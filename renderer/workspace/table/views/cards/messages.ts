@@ -8,6 +8,7 @@ export const t = translator('tableCards', {
   moved: '{ $record } moved to { $place }.',
   resizeKeys: 'Shift with an arrow key moves only the end.',
   resized: '{ $record } changed to { $time }.',
+  moveDisputed: '{ $column } has a conflict. Resolve it before moving this card.',
   moveConflict: 'Two people changed this row. Merge it before moving it.',
   moveOffline: 'The devices that have this row are not here.',
   moveFormula: 'A formula computes this date, so the row cannot be moved.',
