@@ -37,10 +37,10 @@ export type CommandApp = Pick<App, 'actions' | 'buckets' | 'router' | 'overlays'
 
 type Tables = Pick<FolderTables, 'isTable' | 'viewsOf'>;
 
-const DETAILS: Partial<Record<Screen, 'homeDetail' | 'inboxDetail' | 'ringDetail'>> = {
+const DETAILS: Partial<Record<Screen, 'homeDetail' | 'inboxDetail' | 'ringScreenDetail'>> = {
   home: 'homeDetail',
   inbox: 'inboxDetail',
-  ring: 'ringDetail',
+  ring: 'ringScreenDetail',
 };
 const THEMES: readonly ThemeChoice[] = ['light', 'dark', 'system'];
 

@@ -3,71 +3,70 @@ import type { t } from './messages.ts';
 
 export default {
   app: {
-    everywhereAccepted: 'Jedes Gerät erhält jetzt seine Kopien.',
+    everywhereAccepted: 'Alles wird auf alle Geräte synchronisiert',
     lostOnPhone:
-      'Ihre Eingaben bleiben auf diesem Handy. Es geht von selbst weiter, sobald beide im selben Netzwerk sind.',
-    lostOnComputer: 'Ihre Eingaben bleiben erhalten. Es wird von selbst neu gestartet.',
-    lostInBrowser: 'Ihre Eingaben bleiben erhalten. Falls Ringleaf beendet wurde, starten Sie es neu.',
-    tryNow: 'Jetzt versuchen',
+      'Ihre Eingaben bleiben auf diesem Handy und werden synchronisiert, sobald beide Geräte im selben Netzwerk sind.',
+    lostOnComputer: 'Ihre Eingaben bleiben erhalten. Ringleaf startet automatisch neu.',
+    lostInBrowser: 'Ihre Eingaben bleiben in diesem Browser. Starten Sie Ringleaf neu, um fortzufahren.',
+    tryNow: 'Erneut versuchen',
     wantsToJoin: '{ $person } möchte beitreten.',
     compareWords: 'Wörter vergleichen',
-    readOnly: 'Dieses Gerät kann zurzeit nicht speichern: { $reason }',
+    readOnly: 'Dieses Gerät kann keine Änderungen speichern: { $reason }',
     backups: 'Sicherungen',
-    backupsDetail: 'In den Einstellungen',
+    backupsDetail: 'Einstellungen',
     restoreBackup: 'Sicherung wiederherstellen…',
-    freeSpace: 'Platz schaffen',
-    everywhereOffer: 'Alles auf jedem Gerät aufbewahren? { $size }',
-    everywhereOfferAtLeast: 'Alles auf jedem Gerät aufbewahren? Über { $size }',
+    freeSpace: 'Speicherplatz freigeben',
+    everywhereOffer: 'Alles auf jedem Gerät behalten ({ $size })?',
+    everywhereOfferAtLeast: 'Alles auf jedem Gerät behalten (über { $size })?',
     everywhereHint:
-      'Dann lässt sich alles öffnen und ändern, auch wenn andere Geräte aus sind. Die Antwort gilt für das ganze Team.',
-    everywhereAccept: 'Alles aufbewahren',
-    everywhereDecline: 'So lassen',
+      'So können Sie alles öffnen und bearbeiten, auch wenn andere Geräte offline sind. Das gilt für das ganze Team.',
+    everywhereAccept: 'Alles behalten',
+    everywhereDecline: 'Nein, danke',
     askLater: 'Später fragen',
     unsavedDrafts: `{ $others ->
-      [0] Ihre Eingaben in { $title } wurden vor dem Schließen von Ringleaf nicht gespeichert.
-      [one] Ihre Eingaben in { $title } und einer weiteren Notiz wurden vor dem Schließen von Ringleaf nicht gespeichert.
-     *[other] Ihre Eingaben in { $title } und { $others } weiteren Notizen wurden vor dem Schließen von Ringleaf nicht gespeichert.
+      [0] Ringleaf wurde beendet, bevor Ihre Änderungen an { $title } gespeichert waren.
+      [one] Ringleaf wurde beendet, bevor Ihre Änderungen an { $title } und einer weiteren Notiz gespeichert waren.
+     *[other] Ringleaf wurde beendet, bevor Ihre Änderungen an { $title } und { $others } weiteren Notizen gespeichert waren.
     }`,
     readerDrafts: `{ $others ->
-      [0] Was Sie in { $title } geschrieben haben, ist nicht für das Team gespeichert.
-     *[other] Was Sie in { $title } und { $others } weiteren geschrieben haben, ist nicht für das Team gespeichert.
+      [0] Ihre Änderungen an { $title } sind nicht im Team gespeichert.
+     *[other] Ihre Änderungen an { $title } und { $others } weiteren sind nicht im Team gespeichert.
     }`,
-    openDraft: 'Öffnen',
-    archived: 'Auf diesem Computer liegen Einträge von früher.',
-    archivedOfTeam: 'Auf diesem Computer liegen frühere Einträge des Teams „{ $team }“.',
-    archivedWithoutTeam:
-      'Sie bleiben erhalten. Gründen Sie ein Team oder treten Sie einem bei, um sie wiederherzustellen.',
-    archivedHint: 'Manche davon gibt es vielleicht nur hier.',
+    openDraft: 'Entwurf öffnen',
+    archived: 'Auf diesem Gerät gibt es archivierte Daten.',
+    archivedOfTeam: 'Auf diesem Gerät gibt es archivierte Daten des Teams „{ $team }“.',
+    archivedWithoutTeam: 'Erstellen Sie ein Team oder treten Sie einem bei, um sie wiederherzustellen.',
+    archivedHint: 'Möglicherweise ist das die einzige Kopie.',
     restoreArchived: 'Wiederherstellen…',
-    dismissArchived: 'Dort lassen',
-    newerRelease: '{ $summary }. Aktualisieren Sie bei Gelegenheit auch hier; bis dahin geht nichts verloren.',
+    dismissArchived: 'Ausblenden',
+    newerRelease: '{ $summary }. Aktualisieren Sie dieses Gerät bei Gelegenheit. Bis dahin geht nichts verloren.',
 
-    foldersLoading: 'Ordner werden gelesen…',
-    foldersFailed: 'Die Ordner konnten nicht gelesen werden',
+    foldersLoading: 'Ordner werden geladen…',
+    foldersFailed: 'Ordner konnten nicht geladen werden',
     firstNote: 'Schreiben Sie die erste Notiz Ihres Teams',
     firstNoteHint:
-      'Sie speichert sich selbst und ist kurz darauf auf den Geräten Ihres Teams. Für den Umzug aus einer anderen App ziehen Sie deren Export oder einen Ordner hierher.',
+      'Notizen werden automatisch gespeichert und mit Ihrem Team synchronisiert. Zum Importieren aus einer anderen App ziehen Sie deren Export oder einen Ordner hierher.',
     firstNoteAlone: 'Schreiben Sie Ihre erste Notiz',
     firstNoteHintAlone:
-      'Ihre Notizen hier sind privat: Sie bleiben auf diesem Gerät, solange Sie niemanden einladen. Für den Umzug aus einer anderen App ziehen Sie deren Export oder einen Ordner hierher.',
-    writeNote: 'Notiz schreiben',
-    startTable: 'Tabelle anlegen…',
-    inviteFirst: 'Jemanden einladen…',
+      'Ihre Notizen bleiben privat auf diesem Gerät, bis Sie jemanden einladen. Zum Importieren aus einer anderen App ziehen Sie deren Export oder einen Ordner hierher.',
+    writeNote: 'Neue Notiz',
+    startTable: 'Neue Tabelle…',
+    inviteFirst: 'Einladen…',
     importFirstFile: 'Importieren…',
-    nothingToRead: 'Noch nichts zu lesen',
-    nothingToReadHint: 'Was Ihr Team schreibt, erscheint hier.',
+    nothingToRead: 'Noch keine Notizen',
+    nothingToReadHint: 'Die Notizen Ihres Teams erscheinen hier.',
     chooseToRead: 'Wählen Sie eine Notiz aus der Liste.',
     readerKeys: '<choose/> zum Auswählen, <open/> zum Öffnen',
-    readOnlyMark: 'Nur lesen',
+    readOnlyMark: 'Schreibgeschützt',
     recentWork: 'Zuletzt verwendet',
     noRecentWork: 'Machen Sie weiter, wo Sie aufgehört haben',
-    noRecentWorkHint: 'Seiten, die Sie öffnen, erscheinen hier.',
-    nothingOpen: 'Nichts geöffnet',
-    nothingOpenHint: 'Wählen Sie eine Notiz aus der Liste oder beginnen Sie eine neue.',
-    listKeys: '<choose/> zum Auswählen, <open/> zum Öffnen, <create/> für eine neue',
+    noRecentWorkHint: 'Elemente, die Sie öffnen, erscheinen hier.',
+    nothingOpen: 'Keine Notiz ausgewählt',
+    nothingOpenHint: 'Wählen Sie eine Notiz aus der Liste oder erstellen Sie eine neue.',
+    listKeys: '<choose/> zum Auswählen, <open/> zum Öffnen, <create/> zum Erstellen',
 
     palette: 'Suche und Befehle',
-    palettePlaceholder: 'Wort suchen oder Befehl ausführen…',
+    palettePlaceholder: 'Suchen oder Befehl ausführen…',
     results: 'Ergebnisse',
 
     newFromTemplate: 'Neue Notiz aus Vorlage: { $name }',
@@ -76,86 +75,89 @@ export default {
      *[other] { $count } Notizen
     }`,
     searching: 'Suche läuft…',
-    searchFailed: 'Ihre Notizen konnten nicht durchsucht werden. { $reason }',
-    indexing: 'Der Index wird erstellt: Gleich gibt es vielleicht mehr Treffer.',
-    noResults: 'Nichts auf diesem Gerät enthält „{ $query }“.',
+    searchFailed: 'Die Suche ist fehlgeschlagen. { $reason }',
+    indexing: 'Die Indexierung läuft noch. Die Ergebnisse sind möglicherweise unvollständig.',
+    noResults: 'Keine Ergebnisse für „{ $query }“ auf diesem Gerät.',
 
     mainNavigation: 'Hauptmenü',
     search: 'Suchen',
     inOtherTeam: 'In „{ $team }“',
-    conflictCountUnit: 'zusammenzuführen',
+    conflictCountUnit: 'mit Konflikt',
     unreadCountUnit: 'ungelesen',
     inComment: 'Kommentar: { $text }',
     dueCountUnit: 'fällig',
     new: 'Neu',
     folders: 'Ordner',
     newFolder: 'Neuer Ordner',
-    guide: 'Wie geht …?',
+    guide: 'Hilfe',
     switchTheme: `{ $theme ->
-      [light] Design: hell
-      [dark] Design: dunkel
-     *[system] Design: wie das System
+      [light] Design: Hell
+      [dark] Design: Dunkel
+     *[system] Design: System
     }`,
 
     startFailedOnPhone:
-      'Er muss eingeschaltet und im selben Netzwerk wie dieses Gerät sein. Es wird von selbst erneut versucht.',
-    startFailed: 'Es wird von selbst erneut versucht. Wenn das so bleibt, starten Sie Ringleaf neu.',
-    tryAgainNow: 'Jetzt erneut versuchen',
+      'Prüfen Sie, ob der Computer eingeschaltet und im selben Netzwerk ist. Die Verbindung wird automatisch erneut versucht.',
+    startFailed:
+      'Die Verbindung wird automatisch erneut versucht. Falls das Problem bestehen bleibt, starten Sie Ringleaf neu.',
+    tryAgainNow: 'Erneut versuchen',
     starting: 'Ringleaf wird gestartet',
 
     unsavedTyping: 'Noch nicht gespeichert',
-    unsavedTypingHint: 'Noch nicht. Eine Eingabe ist nicht gespeichert und deshalb nur ein Entwurf auf diesem Gerät.',
-    safeToClose: 'Kann dieses Gerät ausgeschaltet werden?',
+    unsavedTypingHint:
+      'Ihre letzten Änderungen sind noch nicht gespeichert. Sie liegen nur als Entwurf auf diesem Gerät.',
+    safeToClose: 'Kann Ringleaf beendet werden?',
     stopped: 'Ringleaf läuft nicht',
     devicesOnline: `{ $count ->
-      [one] { $online } von 1 Gerät da
-     *[other] { $online } von { $count } Geräten da
+      [one] { $online } von 1 Gerät online
+     *[other] { $online } von { $count } Geräten online
     }`,
     stoppedHint:
-      'Ringleaf läuft auf diesem Computer nicht, daher ist das unbekannt. Gespeichertes liegt auf dieser Festplatte; wartende Kopien werden gesendet, sobald es wieder läuft.',
+      'Der Status ist nicht verfügbar, weil Ringleaf nicht läuft. Gespeicherte Änderungen liegen auf diesem Gerät und werden nach dem Neustart synchronisiert.',
 
     setTheme: `{ $theme ->
       [light] Helles Design
       [dark] Dunkles Design
-     *[system] Design des Systems
+     *[system] Systemdesign
     }`,
     goTo: 'Gehe zu',
-    writeGroup: 'Schreiben',
+    writeGroup: 'Erstellen',
     teamGroup: 'Team',
-    appearanceGroup: 'Aussehen',
+    appearanceGroup: 'Darstellung',
     helpGroup: 'Hilfe',
     folderGroup: 'Ordner',
     tableGroup: 'Tabelle',
-    viewOf: 'Ansicht von { $table }',
+    viewOf: 'Ansicht in { $table }',
     homeDetail: 'Zuletzt verwendet, Änderungen',
-    inboxDetail: 'Konflikte, fällig',
-    inboxKeywords: 'conflicts, siblings',
+    inboxDetail: 'Konflikte und Fälligkeiten',
+    inboxKeywords: 'conflicts, siblings, zusammenführen',
+    ringScreenDetail: 'Wo Kopien liegen',
     ringDetail: 'Ring',
     ringSection: `{ $section ->
       [replicas] Replikate und Versionsvektoren
-      [hints] Hints für abwesende Geräte
-     *[repair] Reparatur der Kopien
+      [hints] Hints für Offline-Geräte
+     *[repair] Reparatur von Replikaten
     }`,
     ringKeywords: `{ $section ->
       [replicas] Replikation, Vektoruhren, replicas
       [hints] Hinweise, hinted handoff
      *[repair] jetzt reparieren, Abgleich, repair, Merkle
     }`,
-    quorums: 'Quorum für Lesen und Schreiben',
+    quorums: 'Lese- und Schreibquorum',
     advancedGroup: 'Erweitert',
-    exportFile: 'In eine Datei exportieren',
+    exportFile: 'Exportieren',
     exportFileDetail: 'Alles oder einen Ordner',
-    restoreToTime: 'Auf einen Zeitpunkt zurücksetzen',
+    restoreToTime: 'Früheren Stand wiederherstellen',
     importFile: 'Importieren',
     importFileDetail: 'Ordner, andere Apps, Sicherungen',
-    rejoin: 'Dem Team wieder beitreten',
+    rejoin: 'Team erneut beitreten',
     invite: 'Ins Team einladen',
     letIn: 'Gerät in der Nähe hinzufügen',
     letInDetail: 'Ohne Link einladen',
     openInvitations: 'Offene Einladungen',
     connectionHelp: 'Verbindungshilfe',
-    connectionHelpDetail: 'Warum kommen Änderungen nicht an?',
-    openGuide: 'Wie geht …? Die Anleitung',
+    connectionHelpDetail: 'Probleme beim Synchronisieren beheben',
+    openGuide: 'Anleitung öffnen',
     shortcuts: 'Tastenkürzel',
   },
 } satisfies Translation<typeof t>;

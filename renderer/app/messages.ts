@@ -1,67 +1,68 @@
 import { translator } from '../../main/shared/i18n/translator.ts';
 
 export const t = translator('app', {
-  everywhereAccepted: 'Every device gets its copies now.',
-  lostOnPhone: 'What you type is kept on this phone. It goes on by itself once both are in one network.',
-  lostOnComputer: 'What you type is kept here. It is started again by itself.',
-  lostInBrowser: 'What you type is kept here. If Ringleaf was stopped, start it again.',
-  tryNow: 'Try now',
+  everywhereAccepted: 'Syncing everything to every device',
+  lostOnPhone: 'Your edits are kept on this phone and will sync when both devices are on the same network.',
+  lostOnComputer: 'Your edits are kept on this device. Ringleaf will restart automatically.',
+  lostInBrowser: 'Your edits are kept in this browser. Start Ringleaf again to continue.',
+  tryNow: 'Try again',
   wantsToJoin: '{ $person } wants to join.',
   compareWords: 'Compare words',
-  readOnly: 'This device takes no writes now: { $reason }',
+  readOnly: 'This device can’t save changes: { $reason }',
   backups: 'Backups',
-  backupsDetail: 'In Settings',
+  backupsDetail: 'Settings',
   restoreBackup: 'Restore a backup…',
   freeSpace: 'Free up space',
-  everywhereOffer: 'Keep everything on every device? { $size }',
-  everywhereOfferAtLeast: 'Keep everything on every device? Over { $size }',
-  everywhereHint: 'Then all of it opens and can be changed while others are off. The answer is for the whole team.',
+  everywhereOffer: 'Keep everything on every device ({ $size })?',
+  everywhereOfferAtLeast: 'Keep everything on every device (over { $size })?',
+  everywhereHint:
+    'You can then open and edit everything while other devices are offline. This applies to the whole team.',
   everywhereAccept: 'Keep everything',
-  everywhereDecline: 'Leave it as it is',
+  everywhereDecline: 'No thanks',
   askLater: 'Ask me later',
   unsavedDrafts: `{ $others ->
-    [0] What you typed in { $title } was not saved before Ringleaf was closed.
-   *[other] What you typed in { $title } and { $others } more was not saved before Ringleaf was closed.
+    [0] Ringleaf closed before your changes to { $title } were saved.
+   *[other] Ringleaf closed before your changes to { $title } and { $others } more were saved.
   }`,
   readerDrafts: `{ $others ->
-    [0] What you typed in { $title } is not saved for the team.
-   *[other] What you typed in { $title } and { $others } more is not saved for the team.
+    [0] Your changes to { $title } aren’t saved to the team.
+   *[other] Your changes to { $title } and { $others } more aren’t saved to the team.
   }`,
-  openDraft: 'Open it',
-  archived: 'This computer has records from before.',
-  archivedOfTeam: 'This computer has records from before, of the team “{ $team }”.',
-  archivedWithoutTeam: 'They are kept. Start a team or join one: then they can be brought back.',
-  archivedHint: 'Some of them may be nowhere else.',
-  restoreArchived: 'Bring them back…',
-  dismissArchived: 'Leave them where they are',
-  newerRelease: '{ $summary }. Install it here too when it suits you; nothing is lost meanwhile.',
+  openDraft: 'Open draft',
+  archived: 'This device has archived data.',
+  archivedOfTeam: 'This device has archived data from the team “{ $team }”.',
+  archivedWithoutTeam: 'Create or join a team to restore it.',
+  archivedHint: 'This may be the only copy.',
+  restoreArchived: 'Restore…',
+  dismissArchived: 'Dismiss',
+  newerRelease: '{ $summary }. Update this device when you’re ready. Nothing will be lost in the meantime.',
 
-  foldersLoading: 'Reading the folders…',
-  foldersFailed: 'The folders could not be read',
-  firstNote: "Write your team's first note",
+  foldersLoading: 'Loading folders…',
+  foldersFailed: 'Couldn’t load folders',
+  firstNote: 'Write your team’s first note',
   firstNoteHint:
-    "It saves itself, and is on your teammates' devices a moment later. To move in from another app, drop its export or a folder here.",
+    'Notes save automatically and sync to your team. To import from another app, drop its export or a folder here.',
   firstNoteAlone: 'Write your first note',
   firstNoteHintAlone:
-    'Your notes here are private: they stay on this device unless you invite somebody. To move in from another app, drop its export or a folder here.',
-  writeNote: 'Write a note',
-  startTable: 'Start a table…',
-  inviteFirst: 'Invite somebody…',
+    'Your notes stay private on this device until you invite someone. To import from another app, drop its export or a folder here.',
+  writeNote: 'New note',
+  startTable: 'New table…',
+  inviteFirst: 'Invite…',
   importFirstFile: 'Import…',
-  nothingToRead: 'Nothing to read yet',
-  nothingToReadHint: 'What your team writes appears here.',
-  chooseToRead: 'Choose a note from the list.',
-  readerKeys: '<choose/> to choose, <open/> to open',
-  readOnlyMark: 'Read only',
-  recentWork: 'Your recent work',
+  nothingToRead: 'No notes yet',
+  nothingToReadHint: 'Your team’s notes will appear here.',
+  chooseToRead: 'Select a note from the list.',
+  readerKeys: '<choose/> to select, <open/> to open',
+  readOnlyMark: 'Read-only',
+  recentWork: 'Recent',
   noRecentWork: 'Pick up where you left off',
-  noRecentWorkHint: 'The pages that you open appear here.',
-  nothingOpen: 'Nothing is open',
-  nothingOpenHint: 'Choose a note from the list, or begin a new one.',
-  listKeys: '<choose/> to choose, <open/> to open, <create/> for a new one',
+  noRecentWorkHint: 'Items you open will appear here.',
+  nothingOpen: 'No note selected',
+  nothingOpenHint: 'Select a note from the list or create a new one.',
+  listKeys: '<choose/> to select, <open/> to open, <create/> to create',
 
   palette: 'Search and commands',
-  palettePlaceholder: 'Find any word, or do something…',
+  palettePlaceholder: 'Search or run a command…',
   results: 'Results',
 
   newFromTemplate: 'New note from template: { $name }',
@@ -70,64 +71,65 @@ export const t = translator('app', {
    *[other] { $count } notes
   }`,
   searching: 'Searching…',
-  searchFailed: 'Your notes could not be searched. { $reason }',
-  indexing: 'The index is being made: there may be more in a minute.',
-  noResults: 'Nothing on this device has “{ $query }” in it.',
+  searchFailed: 'Couldn’t search your notes. { $reason }',
+  indexing: 'Still indexing. Results may be incomplete.',
+  noResults: 'No results for “{ $query }” on this device.',
 
   mainNavigation: 'Main',
   search: 'Search',
   inOtherTeam: 'In “{ $team }”',
-  conflictCountUnit: 'to merge',
+  conflictCountUnit: 'in conflict',
   unreadCountUnit: 'unread',
   inComment: 'Comment: { $text }',
   dueCountUnit: 'due',
   new: 'New',
   folders: 'Folders',
   newFolder: 'New folder',
-  guide: 'How do I …?',
+  guide: 'Help',
   switchTheme: `{ $theme ->
-    [light] Theme: light
-    [dark] Theme: dark
-   *[system] Theme: as the system
+    [light] Theme: Light
+    [dark] Theme: Dark
+   *[system] Theme: System
   }`,
 
-  startFailedOnPhone: 'It has to be on, and in the same network as this device. It is tried again by itself.',
-  startFailed: 'It is tried again by itself. If this stays, start Ringleaf anew.',
-  tryAgainNow: 'Try again now',
+  startFailedOnPhone: 'Check that the computer is on and connected to the same network. Retrying automatically…',
+  startFailed: 'Retrying automatically. If the problem continues, restart Ringleaf.',
+  tryAgainNow: 'Try again',
   starting: 'Starting Ringleaf',
 
   unsavedTyping: 'Not saved yet',
-  unsavedTypingHint: 'Not yet. Something that was typed here is not saved, so it is only a draft on this device.',
-  safeToClose: 'Safe to close this device?',
+  unsavedTypingHint: 'Your latest changes aren’t saved yet. They’re only a draft on this device.',
+  safeToClose: 'Safe to close?',
   stopped: 'Ringleaf has stopped',
   devicesOnline: `{ $count ->
-    [one] { $online } of 1 device here
-   *[other] { $online } of { $count } devices here
+    [one] { $online } of 1 device online
+   *[other] { $online } of { $count } devices online
   }`,
   stoppedHint:
-    'Ringleaf has stopped on this computer, so this is not known. What was saved is on this disk; copies that waited go out once it runs again.',
+    'Sync status is unavailable because Ringleaf has stopped. Saved changes are on this device and will sync when it restarts.',
 
   setTheme: `{ $theme ->
     [light] Light theme
     [dark] Dark theme
-   *[system] Theme of the system
+   *[system] System theme
   }`,
   goTo: 'Go to',
-  writeGroup: 'Write',
+  writeGroup: 'Create',
   teamGroup: 'Team',
-  appearanceGroup: 'Look',
+  appearanceGroup: 'Appearance',
   helpGroup: 'Help',
   folderGroup: 'Folder',
   tableGroup: 'Table',
-  viewOf: 'View of { $table }',
-  homeDetail: 'Recent work, changes',
-  inboxDetail: 'Conflicts to merge, due',
-  inboxKeywords: 'siblings',
+  viewOf: 'View in { $table }',
+  homeDetail: 'Recent items and changes',
+  inboxDetail: 'Conflicts and due dates',
+  inboxKeywords: 'siblings, merge',
+  ringScreenDetail: 'Where copies are stored',
   ringDetail: 'Ring',
   ringSection: `{ $section ->
     [replicas] Replicas and version vectors
-    [hints] Hints waiting for absent devices
-   *[repair] Repair of copies
+    [hints] Hints for offline devices
+   *[repair] Replica repair
   }`,
   ringKeywords: `{ $section ->
     [replicas] replication, vector clocks
@@ -136,18 +138,18 @@ export const t = translator('app', {
   }`,
   quorums: 'Read and write quorums',
   advancedGroup: 'Advanced',
-  exportFile: 'Export to a file',
-  exportFileDetail: 'Everything, or a folder',
-  restoreToTime: 'Go back to a time',
+  exportFile: 'Export',
+  exportFileDetail: 'Everything or one folder',
+  restoreToTime: 'Restore to an earlier time',
   importFile: 'Import',
   importFileDetail: 'Folders, other apps, backups',
-  rejoin: 'Join the team again',
-  invite: 'Invite to the team',
+  rejoin: 'Rejoin team',
+  invite: 'Invite to team',
   letIn: 'Add a nearby device',
   letInDetail: 'Invite without a link',
-  openInvitations: 'Open invitations',
+  openInvitations: 'Pending invites',
   connectionHelp: 'Connection help',
-  connectionHelpDetail: 'Why do changes not arrive?',
-  openGuide: 'How do I …? The guide',
+  connectionHelpDetail: 'Troubleshoot sync',
+  openGuide: 'Open the guide',
   shortcuts: 'Keyboard shortcuts',
 });

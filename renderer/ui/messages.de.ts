@@ -7,27 +7,26 @@ export default {
     close: 'Schließen',
     currency: 'Währung',
 
-    opening: 'Wird geöffnet',
+    opening: 'Wird geladen',
     loadFailed: 'Diese Ansicht konnte nicht geladen werden',
-    loadFailedHint:
-      'Ihre Dateien haben sich vielleicht seit dem Öffnen des Fensters geändert. Schließen Sie das Fenster und öffnen Sie es erneut.',
+    loadFailedHint: 'Ringleaf wurde möglicherweise aktualisiert. Schließen Sie das Fenster und öffnen Sie es erneut.',
 
     sixWords: 'Wörter:',
 
     peopleHere: `{ $count ->
-      [one] { $names } ist hier
-     *[other] { $names } sind hier
+      [one] { $names } sieht sich das gerade an
+     *[other] { $names } sehen sich das gerade an
     }`,
 
-    pictureUnreadable: 'Das Bild lässt sich nicht lesen.',
+    pictureUnreadable: 'Das Bild konnte nicht gelesen werden.',
 
-    qrFileTooLarge: 'Diese Datei ist zu groß für ein Bild eines QR-Codes.',
-    qrWrongFormat: 'Das ist kein PNG- oder JPEG-Bild.',
-    qrTooManyPixels: 'Dieses Bild hat zu viele Pixel. Schneiden Sie den QR-Code aus.',
+    qrFileTooLarge: 'Diese Datei ist zu groß. Wählen Sie ein kleineres Bild.',
+    qrWrongFormat: 'Wählen Sie ein PNG- oder JPEG-Bild.',
+    qrTooManyPixels: 'Dieses Bild ist zu groß. Schneiden Sie es auf den QR-Code zu.',
 
-    qrNotFound: 'In diesem Bild wurde kein QR-Code gefunden. Nehmen Sie ihn vollständig, gerade und scharf auf.',
+    qrNotFound: 'Kein QR-Code gefunden. Der Code muss vollständig, gerade und scharf zu sehen sein.',
     pictureDamaged: 'Dieses Bild ist beschädigt.',
-    picturesUnsupported: 'Dieses Fenster kann keine Bilder lesen.',
+    picturesUnsupported: 'Dieser Browser kann keine Bilder lesen.',
 
     bytes: '{ $size } B',
     kilobytes: '{ $size } KB',

@@ -5,26 +5,26 @@ export const t = translator('ui', {
   close: 'Close',
   currency: 'Currency',
 
-  opening: 'Opening',
-  loadFailed: 'This screen could not be loaded',
-  loadFailedHint: 'Its files may have changed since the window was opened. Close the window and open it again.',
+  opening: 'Loading',
+  loadFailed: 'Couldn’t load this screen',
+  loadFailedHint: 'Ringleaf may have been updated. Close this window and open it again.',
 
   sixWords: 'Words:',
 
   peopleHere: `{ $count ->
-    [one] { $names } is here
-   *[other] { $names } are here
+    [one] { $names } is viewing
+   *[other] { $names } are viewing
   }`,
 
-  pictureUnreadable: 'The picture cannot be read.',
+  pictureUnreadable: 'Couldn’t read the image.',
 
-  qrFileTooLarge: 'This file is too large for a picture of a QR code.',
-  qrWrongFormat: 'This is no PNG or JPEG picture.',
-  qrTooManyPixels: 'This picture has too many pixels. Cut out the QR code.',
+  qrFileTooLarge: 'This file is too large. Choose a smaller image.',
+  qrWrongFormat: 'Choose a PNG or JPEG image.',
+  qrTooManyPixels: 'This image is too large. Crop it to the QR code.',
 
-  qrNotFound: 'No QR code was found in this picture. Take all of it in, straight and sharp.',
-  pictureDamaged: 'This picture is damaged.',
-  picturesUnsupported: 'This window cannot read pictures.',
+  qrNotFound: 'No QR code found. Make sure the whole code is visible, straight and in focus.',
+  pictureDamaged: 'This image is damaged.',
+  picturesUnsupported: 'This browser can’t read images.',
 
   bytes: '{ $size } B',
   kilobytes: '{ $size } KB',
@@ -40,15 +40,15 @@ export const t = translator('ui', {
    *[other] { $count }d ago
   }`,
   weeksAgo: `{ $count ->
-    [one] last wk.
+    [one] last week
    *[other] { $count }w ago
   }`,
   monthsAgo: `{ $count ->
-    [one] last mo.
+    [one] last month
    *[other] { $count }mo ago
   }`,
   yearsAgo: `{ $count ->
-    [one] last yr.
+    [one] last year
    *[other] { $count }y ago
   }`,
   inMinutes: 'in { $count }m',
@@ -58,15 +58,15 @@ export const t = translator('ui', {
    *[other] in { $count }d
   }`,
   inWeeks: `{ $count ->
-    [one] next wk.
+    [one] next week
    *[other] in { $count }w
   }`,
   inMonths: `{ $count ->
-    [one] next mo.
+    [one] next month
    *[other] in { $count }mo
   }`,
   inYears: `{ $count ->
-    [one] next yr.
+    [one] next year
    *[other] in { $count }y
   }`,
   underASecond: 'under 1 s',

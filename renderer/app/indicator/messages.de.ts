@@ -3,15 +3,15 @@ import type { t } from './messages.ts';
 
 export default {
   indicator: {
-    title: 'Abgleich, Sicherungen und Aufträge',
-    status: 'Zustand',
+    title: 'Synchronisierung, Sicherungen und Aufträge',
+    status: 'Status',
     connected: 'Verbunden',
     notConnected: 'Nicht verbunden',
     away: '{ $name } ist offline',
     catchUp: '{ $name } wird später synchronisiert',
     checkBackup: 'Sicherung prüfen',
-    keepEverywhere: 'Alles auf jedem Gerät aufbewahren?',
-    updateAvailable: 'Ein neueres Ringleaf ist verfügbar',
+    keepEverywhere: 'Alles auf jedem Gerät behalten?',
+    updateAvailable: 'Update verfügbar',
     filesAdded: `{ $count ->
       [one] 1 Datei hinzugefügt
      *[other] { $count } Dateien hinzugefügt

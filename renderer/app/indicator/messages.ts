@@ -5,17 +5,17 @@ export const t = translator('indicator', {
   status: 'Status',
   connected: 'Connected',
   notConnected: 'Not connected',
-  away: '{ $name } is away',
-  catchUp: '{ $name } will catch up',
-  checkBackup: 'Check the backup',
+  away: '{ $name } is offline',
+  catchUp: '{ $name } will sync later',
+  checkBackup: 'Check backup',
   keepEverywhere: 'Keep everything on every device?',
-  updateAvailable: 'A newer Ringleaf is available',
+  updateAvailable: 'Update available',
   filesAdded: `{ $count ->
     [one] 1 file added
    *[other] { $count } files added
   }`,
   undoing: 'Undoing',
-  jobsRunning: '{ $count } jobs are running',
+  jobsRunning: '{ $count } jobs running',
   progress: `{ $total ->
     [0] { $name }…
    *[other] { $name }: { $done } of { $total }

@@ -4,14 +4,14 @@ import type { t } from './messages.ts';
 export default {
   tree: {
     tree: 'Favoriten, Ordner und Tabellen',
-    noFolders: 'Noch keine',
-    moreSubfolders: 'Weitere Unterordner suchen',
+    noFolders: 'Noch keine Ordner',
+    moreSubfolders: 'Weitere Unterordner laden',
     hasConflict: 'Enthält Konflikte',
-    options: 'Menü',
+    options: 'Weitere Aktionen',
     favourites: 'Favoriten',
     tableStays:
-      '„{ $title }“ wurde nicht verschoben. Eine Tabelle hat eigene Spalten und Ansichten und kann daher nicht in einem Ordner oder einer anderen Tabelle liegen.',
+      '„{ $title }“ konnte nicht verschoben werden. Tabellen können nicht in Ordnern oder anderen Tabellen liegen.',
     folderStays:
-      '„{ $title }“ wurde nicht verschoben. Ein Ordner der obersten Ebene hat eigene Einstellungen und kann daher nicht in einem anderen liegen. Sie können seinen Inhalt verschieben.',
+      '„{ $title }“ konnte nicht verschoben werden. Ordner der obersten Ebene können nicht in anderen Ordnern liegen. Verschieben Sie stattdessen den Inhalt.',
   },
 } satisfies Translation<typeof t>;
