@@ -3,62 +3,62 @@ import type { t } from './messages.ts';
 
 export default {
   client: {
-    encoding: 'Zeichenkodierung des Textes',
-    guessedEncoding: 'Wie erkannt',
+    encoding: 'Textkodierung',
+    guessedEncoding: 'Automatisch erkennen',
 
     textTooLong:
-      'Ein Text darf höchstens 1 MB groß sein. Teilen Sie ihn auf oder legen Sie ihn als Datei in den Ordner.',
+      'Text darf höchstens 1 MB groß sein. Teilen Sie ihn auf oder fügen Sie ihn dem Ordner als Datei hinzu.',
     timedOut: 'Ringleaf hat nicht rechtzeitig geantwortet.',
     unknownError: 'Etwas ist schiefgegangen.',
 
     BAD_REQUEST: 'Die Eingabe ist ungültig.',
     CONTEXT_MISMATCH: 'Diese Änderung gehört zu einer anderen Notiz. Öffnen Sie die Notiz erneut.',
-    NOT_LATER: 'Es gibt eine spätere Version, daher wurde diese nicht gespeichert.',
+    NOT_LATER: 'Speichern nicht möglich, weil es eine neuere Version gibt.',
     UNAUTHORIZED: 'Dieses Fenster hat keinen Zugriff. Öffnen Sie Ringleaf erneut.',
-    FORBIDDEN: 'Das ist nicht erlaubt.',
-    NOT_FOUND: 'Das wurde nicht gefunden.',
-    METHOD_NOT_ALLOWED: 'Das ist hier nicht möglich.',
-    VALUE_TOO_LARGE: 'Das ist zu groß.',
-    CONTEXT_REQUIRED: 'Öffnen Sie es erneut, bevor Sie es löschen.',
+    FORBIDDEN: 'Dafür fehlt Ihnen die Berechtigung.',
+    NOT_FOUND: 'Das Element wurde nicht gefunden.',
+    METHOD_NOT_ALLOWED: 'Diese Aktion wird nicht unterstützt.',
+    VALUE_TOO_LARGE: 'Dieses Element ist zu groß.',
+    CONTEXT_REQUIRED: 'Öffnen Sie das Element erneut, bevor Sie es löschen.',
     OVERLOADED: 'Ringleaf ist ausgelastet. Versuchen Sie es gleich noch einmal.',
-    QUORUM_UNREACHABLE: 'Zu wenige Geräte sind erreichbar.',
-    NO_TEAM: 'Dieses Gerät ist in keinem Team.',
-    STORE_READ_ONLY: 'Dieses Gerät kann zurzeit nicht speichern.',
+    QUORUM_UNREACHABLE: 'Es sind nicht genug Geräte online.',
+    NO_TEAM: 'Dieses Gerät gehört zu keinem Team.',
+    STORE_READ_ONLY: 'Dieses Gerät kann zurzeit keine Änderungen speichern.',
     CONVERTING: 'Dieser Computer ver- oder entschlüsselt gerade seine Daten.',
     TEAM_UNAVAILABLE: 'Dieses Team ist nicht geöffnet.',
-    QUARANTINED: 'Dieses Gerät ist gesperrt, weil anderswo eine Kopie seines Datenordners läuft.',
+    QUARANTINED: 'Dieses Gerät ist gesperrt, weil anderswo eine Kopie seines Datenordners verwendet wird.',
     ALREADY_IN_TEAM: 'Dieses Gerät ist bereits in einem Team.',
-    FOREIGN_RECORDS: 'Auf diesem Gerät liegen Einträge eines anderen Teams.',
+    FOREIGN_RECORDS: 'Auf diesem Gerät liegen Daten eines anderen Teams.',
     INVITE_INVALID: 'Diese Einladung ist ungültig. Prüfen Sie, ob sie vollständig und nicht abgelaufen ist.',
     INVITE_REFUSED: 'Die Einladung wurde abgelehnt.',
-    HAS_SIBLINGS: 'Dieser Eintrag hat mehrere Versionen. Führen Sie sie zuerst zusammen.',
+    HAS_SIBLINGS: 'Dieses Element hat einen Konflikt. Lösen Sie ihn zuerst.',
     KEY_EXISTS: 'Dieser Titel ist schon vergeben.',
-    CHANGED_MEANWHILE: 'Es wurde inzwischen geändert oder verschoben.',
-    PRECONDITION_FAILED: 'Der Eintrag ist nicht im erwarteten Zustand.',
+    CHANGED_MEANWHILE: 'Dieses Element wurde inzwischen geändert oder verschoben.',
+    PRECONDITION_FAILED: 'Das Element ist nicht im erwarteten Zustand.',
     INVITE_USED: 'Diese Einladung wurde schon verwendet. Bitten Sie um eine neue.',
     INVITER_UNREACHABLE:
       'Das einladende Gerät ist nicht erreichbar. Es muss eingeschaltet und im selben Netzwerk oder über einen Vermittler erreichbar sein.',
     NEEDS_UPDATE: 'Aktualisieren Sie Ringleaf zuerst auf allen Geräten.',
     CURSOR_EXPIRED: 'Diese Änderungen sind nicht mehr verfügbar.',
-    PARTIAL_FEED: 'Dieses Gerät hat nur einen Teil der Einträge.',
-    MDNS_OFF: 'Die Suche nach Geräten in der Nähe ist ausgeschaltet. Verwenden Sie eine Einladung.',
+    PARTIAL_FEED: 'Dieses Gerät speichert nur einen Teil der Daten.',
+    MDNS_OFF: 'Die Suche nach Geräten in der Nähe ist deaktiviert. Verwenden Sie eine Einladung.',
     CANNOT_LISTEN: 'Ringleaf kann unter dieser Adresse keine Verbindungen annehmen.',
     KEYCHAIN_UNAVAILABLE: 'Der Schlüsselbund ist nicht verfügbar.',
-    NOT_YET: 'Das ist noch nicht möglich.',
+    NOT_YET: 'Diese Aktion ist noch nicht verfügbar.',
     INTERNAL: 'Ein interner Fehler ist aufgetreten.',
 
     deviceUnreachable: '{ $device } ist nicht erreichbar.',
-    computerUnreachable: 'Der Computer mit Ihren Notizen ist nicht erreichbar.',
+    computerUnreachable: 'Ihr Computer ist nicht erreichbar.',
     stopped: 'Ringleaf läuft auf diesem Computer nicht mehr.',
 
     nameMissing: `{ $kind ->
-      [bucket] Geben Sie dem Ordner einen Namen.
+      [bucket] Geben Sie einen Namen ein.
      *[key] Geben Sie einen Titel ein.
     }`,
     earlierFolder: '{ $name } (früher)',
-    ambiguousFolder: 'Mehrere Ordner heißen so. Geben Sie einen davon ein: { $names }.',
-    nameHasSpace: 'Am Anfang oder Ende steht ein Leerzeichen.',
-    nameTooLong: 'Das sind { $bytes } Bytes; höchstens { $max } passen.',
+    ambiguousFolder: 'Mehrere Ordner haben diesen Namen. Geben Sie einen davon ein: { $names }.',
+    nameHasSpace: 'Namen dürfen nicht mit einem Leerzeichen beginnen oder enden.',
+    nameTooLong: 'Dieser Name ist zu lang ({ $bytes } Bytes, höchstens { $max }).',
 
     layerProcess: 'Ringleaf',
     layerFolder: 'Datenordner',
@@ -70,75 +70,74 @@ export default {
     layerMdns: 'Gerätesuche (mDNS)',
     layerFirewall: 'Firewall oder WLAN-Isolierung',
     layerAddress: 'Adresse',
-    layerAdmission: 'Aufnahme',
+    layerAdmission: 'Mitgliedschaft',
     layerClock: 'Uhr',
-    layerSync: 'Abgleich',
+    layerSync: 'Synchronisierung',
     layerRelease: 'Version',
-    severityOk: 'In Ordnung',
+    severityOk: 'OK',
     severityNote: 'Hinweis',
-    severityWarning: 'Bitte prüfen',
+    severityWarning: 'Warnung',
     severityProblem: 'Problem',
     milliseconds: '{ $amount } ms',
     seconds: '{ $amount } s',
-    clockAgrees: 'stimmt',
+    clockAgrees: 'synchron',
     clockAhead: '{ $span } vor',
     clockBehind: '{ $span } nach',
-    clockAheadWarning:
-      'Die Uhr von { $device } geht { $span } vor: Die Zeiten seiner Änderungen werden falsch angezeigt.',
+    clockAheadWarning: 'Die Uhr von { $device } geht { $span } vor. Änderungen von dort zeigen daher die falsche Zeit.',
     clockBehindWarning:
-      'Die Uhr von { $device } geht { $span } nach: Die Zeiten seiner Änderungen werden falsch angezeigt.',
+      'Die Uhr von { $device } geht { $span } nach. Änderungen von dort zeigen daher die falsche Zeit.',
 
     historyPartial: `{ $count ->
-      [one] { $devices } war nicht erreichbar. Dort liegen vielleicht Versionen, die hier fehlen.
-     *[other] { $devices } waren nicht erreichbar. Dort liegen vielleicht Versionen, die hier fehlen.
+      [one] { $devices } war nicht erreichbar und hat möglicherweise weitere Versionen.
+     *[other] { $devices } waren nicht erreichbar und haben möglicherweise weitere Versionen.
     }`,
     historyStale: `{ $count ->
-      [one] { $devices } war nicht erreichbar. Dort liegen vielleicht neuere Änderungen und Versionen, die hier fehlen.
-     *[other] { $devices } waren nicht erreichbar. Dort liegen vielleicht neuere Änderungen und Versionen, die hier fehlen.
+      [one] { $devices } war nicht erreichbar und hat möglicherweise neuere Änderungen und weitere Versionen.
+     *[other] { $devices } waren nicht erreichbar und haben möglicherweise neuere Änderungen und weitere Versionen.
     }`,
-    historyCut: 'Es gibt mehr ältere Versionen, als sich auf einmal zeigen lassen.',
-    historyFull: `Frühere Versionen sind vielleicht nicht mehr da: Jedes Gerät behält { $versions ->
-      [one] die letzte ersetzte Version
-     *[other] die letzten { $versions } ersetzten Versionen
-    } und ältere in wachsenden Abständen, { $days ->
+    historyCut: 'Es gibt zu viele ältere Versionen, um alle anzuzeigen.',
+    historyFull: `Ältere Versionen wurden möglicherweise entfernt. Jedes Gerät behält { $versions ->
+      [one] die vorherige Version
+     *[other] die vorherigen { $versions } Versionen
+    } und eine Auswahl älterer { $days ->
       [one] einen Tag
      *[other] { $days } Tage
     } lang.`,
     historyRule: `Jedes Gerät behält { $versions ->
-      [one] die letzte ersetzte Version
-     *[other] die letzten { $versions } ersetzten Versionen
-    } und ältere in wachsenden Abständen, { $days ->
+      [one] die vorherige Version
+     *[other] die vorherigen { $versions } Versionen
+    } und eine Auswahl älterer { $days ->
       [one] einen Tag
      *[other] { $days } Tage
     } lang.`,
-    historyOff: 'Dieser Ordner behält keine früheren Versionen',
-    historyOffHint:
-      'Wie viele behalten werden, ist eine Einstellung des Ordners. Was ab jetzt behalten wird, erscheint hier.',
-    historyUnreachable: 'Keine frühere Version greifbar',
-    historyUnreachableHint: 'Die erreichbaren Geräte haben keine. Andere vielleicht schon, sobald sie wieder da sind.',
-    historyExpired: 'Keine frühere Version mehr vorhanden',
-    historyExpiredHint: 'Das Gelöschte wird nirgends mehr aufbewahrt.',
-    historyEmpty: 'Keine frühere Version',
-    historyEmptyHint: 'Es wurde noch nichts ersetzt, oder es ist zu lange her.',
+    historyOff: 'Der Versionsverlauf ist für diesen Ordner deaktiviert',
+    historyOffHint: 'Aktivieren Sie ihn in den Ordnereinstellungen, um künftige Versionen zu behalten.',
+    historyUnreachable: 'Keine früheren Versionen verfügbar',
+    historyUnreachableHint: 'Geräte, die offline sind, haben möglicherweise frühere Versionen.',
+    historyExpired: 'Keine früheren Versionen mehr vorhanden',
+    historyExpiredHint: 'Das gelöschte Element ist auf keinem Gerät mehr gespeichert.',
+    historyEmpty: 'Keine früheren Versionen',
+    historyEmptyHint: 'Dieses Element wurde noch nicht bearbeitet, oder seine früheren Versionen sind abgelaufen.',
     listOfAll: '{ $names } und { $last }',
     listOfSome: '{ $names } und { $count } weitere',
     nobody: 'niemand',
 
     exportMaybeStale: `{ $count ->
-      [0] Die neueste Arbeit von ausgeschalteten Geräten fehlt vielleicht.
-     *[other] Die neueste Arbeit von { $devices } (aus oder nicht erreichbar) fehlt vielleicht.
+      [0] Neueste Änderungen von Offline-Geräten fehlen möglicherweise.
+      [one] { $devices } ist offline. Neueste Änderungen von dort fehlen möglicherweise.
+     *[other] { $devices } sind offline. Neueste Änderungen von dort fehlen möglicherweise.
     }`,
     exportWithoutContents: `{ $count ->
-      [one] Von einer Datei ist nur der Name enthalten.
-     *[other] Von { $count } Dateien sind nur die Namen enthalten.
+      [one] 1 Datei wurde ohne Inhalt exportiert.
+     *[other] { $count } Dateien wurden ohne Inhalt exportiert.
     }`,
-    notCompared: `Die neueste Arbeit von { $devices } ist hier nicht bekannt, weil { $count ->
-      [one] das Gerät aus oder nicht erreichbar ist
-     *[other] die Geräte aus oder nicht erreichbar sind
-    }. Sie bleibt erhalten und steht dann vielleicht daneben.`,
+    notCompared: `{ $devices } { $count ->
+      [one] ist
+     *[other] sind
+    } offline. Nicht synchronisierte Änderungen bleiben erhalten und können zu Konflikten führen.`,
     lineOnOfflineDevices: `{ $count ->
-      [one] Der Eintrag liegt auf { $devices }. Importieren Sie die Datei erneut, wenn dieses Gerät wieder erreichbar ist.
-     *[other] Der Eintrag liegt auf { $devices }. Importieren Sie die Datei erneut, wenn eines dieser Geräte wieder erreichbar ist.
+      [one] Dieses Element liegt auf { $devices }. Importieren Sie die Datei erneut, wenn das Gerät online ist.
+     *[other] Dieses Element liegt auf { $devices }. Importieren Sie die Datei erneut, wenn eines der Geräte online ist.
     }`,
 
     today: `{ $position ->
@@ -155,50 +154,51 @@ export default {
     }`,
 
     backupDamaged:
-      'Diese Sicherung ist beschädigt. Der Rest lässt sich wiederherstellen, und die Sicherung eines anderen Tages enthält vielleicht das Verlorene.',
+      'Ein Teil dieser Sicherung ist beschädigt. Sie können den Rest wiederherstellen. Die Sicherung eines anderen Tages enthält möglicherweise die fehlenden Elemente.',
     backupUnverified:
-      'Diese Sicherung ist beschädigt, und Ringleaf kann den Rest nicht prüfen. Es kann mehr fehlen, und ein wiederhergestellter Wert kann verfälscht sein. Wählen Sie möglichst einen anderen Tag.',
-    lostContents: 'Verloren: Der Inhalt fehlt',
-    lostLine: 'Verloren: beschädigt',
-    lostSettings: 'Einstellungen von { $folder }',
-    fileEmpty: 'Die Datei ist leer',
-    fileEmptyHint: 'Sie enthält keine Zeile. Wählen Sie eine andere Datei.',
-    nothingImportable: 'Nichts davon lässt sich importieren',
-    notAnExport: 'Das ist kein Export von Ringleaf',
+      'Diese Sicherung ist beschädigt und lässt sich nicht prüfen. Weitere Elemente können fehlen, und wiederhergestellte Daten können fehlerhaft sein. Wählen Sie möglichst die Sicherung eines anderen Tages.',
+    lostContents: 'Inhalt fehlt',
+    lostLine: 'Beschädigt',
+    lostSettings: 'Einstellungen für { $folder }',
+    fileEmpty: 'Diese Datei ist leer',
+    fileEmptyHint: 'Wählen Sie eine andere Datei.',
+    nothingImportable: 'Diese Datei konnte nicht importiert werden',
+    notAnExport: 'Diese Datei ist kein Ringleaf-Export',
     notAnExportHint: `{ $count ->
-      [one] Die einzige Zeile ist kein Eintrag.
-     *[other] Keine der ersten { $count } Zeilen ist ein Eintrag.
-    } Wählen Sie eine Sicherung von Ringleaf, eine Tabelle, ein Word-Dokument, einen Ordner oder eine ZIP-Datei mit Notizen oder einen Export aus Notion, Evernote, Joplin oder Google Keep.`,
-    tooFewDevices: 'Zu wenige Geräte sind erreichbar',
+      [one] Die einzige Zeile ist nicht lesbar.
+     *[other] Die ersten { $count } Zeilen sind nicht lesbar.
+    } Wählen Sie eine Ringleaf-Sicherung, eine Tabelle, ein Word-Dokument, einen Ordner oder eine ZIP-Datei mit Notizen oder einen Export aus Notion, Evernote, Joplin oder Google Keep.`,
+    tooFewDevices: 'Nicht genug Geräte online',
     tooFewDevicesHint:
-      'Die Einträge dieser Datei liegen auf Geräten, die aus oder nicht erreichbar sind. Prüfen Sie die Datei erneut, wenn eines davon wieder da ist.',
+      'Die Geräte, die diese Elemente speichern, sind offline. Versuchen Sie es erneut, wenn eines davon online ist.',
     transferInterrupted: 'Ringleaf wurde auf diesem Computer beendet',
     transferInterruptedHint:
-      'Was bis dahin geschrieben wurde, bleibt. Prüfen Sie die Datei erneut, sobald Ringleaf wieder läuft: Vorhandenes bleibt unverändert.',
-    transferExpired: 'Der Vorgang wurde abgebrochen',
+      'Der bisherige Fortschritt ist gespeichert. Versuchen Sie es nach dem Neustart erneut. Vorhandene Elemente bleiben unverändert.',
+    transferExpired: 'Übertragung unterbrochen',
     transferExpiredHint:
-      'Ringleaf wurde neu gestartet oder hat eine Minute lang nichts empfangen. Prüfen Sie die Datei erneut: Vorhandenes bleibt unverändert.',
-    tooManyTransfers: 'Es läuft gerade zu viel',
+      'Ringleaf wurde neu gestartet oder hat eine Minute lang keine Daten empfangen. Versuchen Sie es erneut. Vorhandene Elemente bleiben unverändert.',
+    tooManyTransfers: 'Ringleaf ist ausgelastet',
     tooManyTransfersHint: 'Auf diesem Gerät laufen andere Exporte oder Importe. Versuchen Sie es danach erneut.',
-    noTeam: 'Dieses Gerät ist in keinem Team',
-    noTeamHint: 'Seine Daten lassen sich exportieren. Um Einträge zu schreiben, treten Sie zuerst einem Team bei.',
-    diskReadOnly: 'Die Festplatte lässt sich nicht beschreiben',
-    diskReadOnlyHint: 'Schaffen Sie Platz oder beheben Sie den Fehler, und prüfen Sie die Datei erneut.',
-    fileNotWritten: 'Die Datei konnte nicht geschrieben werden',
+    noTeam: 'Dieses Gerät gehört zu keinem Team',
+    noTeamHint: 'Sie können seine Daten exportieren. Zum Importieren treten Sie zuerst einem Team bei.',
+    diskReadOnly: 'Schreiben auf die Festplatte fehlgeschlagen',
+    diskReadOnlyHint:
+      'Geben Sie Speicherplatz frei oder prüfen Sie die Festplatte auf Fehler, und versuchen Sie es erneut.',
+    fileNotWritten: 'Die Datei konnte nicht gespeichert werden',
     fileNotWrittenHint:
-      'Unter { $path } wurde nichts gespeichert. Vielleicht fehlt Ihnen der Zugriff auf den Ordner, oder der Datenträger ist voll oder entfernt: Speichern Sie an einem anderen Ort.',
-    figureToWrite: 'zu schreiben',
-    figureWritten: 'geschrieben',
-    figurePresent: 'schon vorhanden',
-    figureSuperseded: 'seit dem Export ersetzt: ausgelassen',
-    figureToRestore: 'seither geändert oder gelöscht: wiederherzustellen',
+      'Unter { $path } wurde nichts gespeichert. Möglicherweise fehlt die Berechtigung, oder der Datenträger ist voll oder getrennt. Wählen Sie einen anderen Speicherort.',
+    figureToWrite: 'zu importieren',
+    figureWritten: 'importiert',
+    figurePresent: 'bereits vorhanden',
+    figureSuperseded: 'übersprungen (seit dem Export geändert)',
+    figureToRestore: 'wiederherzustellen (seither geändert oder gelöscht)',
     figureRestored: 'wiederhergestellt',
-    figureSettingsToWrite: 'Ordner würden ihre Einstellungen erhalten',
-    figureSettingsWritten: 'Ordner haben ihre Einstellungen erhalten',
-    figureSettingsKept: 'Ordner behalten eigene Einstellungen',
+    figureSettingsToWrite: 'Ordnereinstellungen zu importieren',
+    figureSettingsWritten: 'Ordnereinstellungen importiert',
+    figureSettingsKept: 'Ordnereinstellungen unverändert',
     figureFailures: `{ $count ->
-      [one] Zeile ist unbrauchbar
-     *[other] Zeilen sind unbrauchbar
+      [one] Zeile nicht importierbar
+     *[other] Zeilen nicht importierbar
     }`,
     lines: `{ $count ->
       [one] 1 Zeile
@@ -208,6 +208,6 @@ export default {
     unknownDevice: 'unbekanntes Gerät ({ $id })',
     onDevices: 'auf { $devices }',
     unknownWriter: 'unbekannt',
-    noFreeName: 'Kein freier Name für eine weitere Kopie von { $key }.',
+    noFreeName: 'Für eine Kopie von { $key } wurde kein freier Name gefunden.',
   },
 } satisfies Translation<typeof t>;

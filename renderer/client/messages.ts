@@ -1,61 +1,61 @@
 import { translator } from '../../main/shared/i18n/translator.ts';
 
 export const t = translator('client', {
-  encoding: 'Encoding of the text',
-  guessedEncoding: 'As it was guessed',
+  encoding: 'Text encoding',
+  guessedEncoding: 'Auto-detect',
 
-  textTooLong: 'A text has at most 1 MB. Take it apart, or add it to the folder as a file.',
-  timedOut: 'Ringleaf did not answer in time.',
+  textTooLong: 'Text can’t exceed 1 MB. Split it up or add it to the folder as a file.',
+  timedOut: 'Ringleaf took too long to respond.',
   unknownError: 'Something went wrong.',
 
-  BAD_REQUEST: 'The input is not valid.',
+  BAD_REQUEST: 'The input isn’t valid.',
   CONTEXT_MISMATCH: 'This change belongs to another note. Open the note again.',
-  NOT_LATER: 'A later version exists, so this one was not saved.',
-  UNAUTHORIZED: 'This window has no access. Open Ringleaf again.',
-  FORBIDDEN: 'That is not allowed.',
-  NOT_FOUND: 'It was not found.',
-  METHOD_NOT_ALLOWED: 'That is not possible here.',
-  VALUE_TOO_LARGE: 'That is too large.',
-  CONTEXT_REQUIRED: 'Open it again before you delete it.',
+  NOT_LATER: 'Couldn’t save because a newer version exists.',
+  UNAUTHORIZED: 'This window doesn’t have access. Reopen Ringleaf.',
+  FORBIDDEN: 'You don’t have permission to do this.',
+  NOT_FOUND: 'Couldn’t find this item.',
+  METHOD_NOT_ALLOWED: 'This action isn’t supported.',
+  VALUE_TOO_LARGE: 'This item is too large.',
+  CONTEXT_REQUIRED: 'Reopen this item before deleting it.',
   OVERLOADED: 'Ringleaf is busy. Try again in a moment.',
-  QUORUM_UNREACHABLE: 'Too few devices are reachable.',
-  NO_TEAM: 'This device is in no team.',
-  STORE_READ_ONLY: 'This device cannot save at the moment.',
+  QUORUM_UNREACHABLE: 'Not enough devices are online.',
+  NO_TEAM: 'This device isn’t in a team.',
+  STORE_READ_ONLY: 'This device can’t save changes right now.',
   CONVERTING: 'This computer is encrypting or decrypting its data.',
-  TEAM_UNAVAILABLE: 'This team is not open.',
-  QUARANTINED: 'This device is locked, because a copy of its data folder runs elsewhere.',
-  ALREADY_IN_TEAM: 'This device is in a team already.',
-  FOREIGN_RECORDS: 'This device has records of another team.',
-  INVITE_INVALID: 'This invitation is not valid. Check that it is complete and has not expired.',
-  INVITE_REFUSED: 'The invitation was refused.',
-  HAS_SIBLINGS: 'This record has several versions. Merge them first.',
+  TEAM_UNAVAILABLE: 'This team isn’t open.',
+  QUARANTINED: 'This device is locked because a copy of its data folder is in use elsewhere.',
+  ALREADY_IN_TEAM: 'This device is already in a team.',
+  FOREIGN_RECORDS: 'This device has data from another team.',
+  INVITE_INVALID: 'This invite isn’t valid. Check that it’s complete and hasn’t expired.',
+  INVITE_REFUSED: 'The invite was rejected.',
+  HAS_SIBLINGS: 'This item has a conflict. Resolve it first.',
   KEY_EXISTS: 'This title is already taken.',
-  CHANGED_MEANWHILE: 'It has been changed or moved since.',
-  PRECONDITION_FAILED: 'The record is not in the expected state.',
-  INVITE_USED: 'This invitation was used already. Ask for a new one.',
+  CHANGED_MEANWHILE: 'This item has since been changed or moved.',
+  PRECONDITION_FAILED: 'This item isn’t in the expected state.',
+  INVITE_USED: 'This invite has already been used. Ask for a new one.',
   INVITER_UNREACHABLE:
-    'The inviting device is not reachable. It has to be on, and in the same network or reachable through a relay.',
+    'Couldn’t reach the device that invited you. Check that it’s online, on the same network or through a relay.',
   NEEDS_UPDATE: 'Update Ringleaf on all devices first.',
   CURSOR_EXPIRED: 'These changes are no longer available.',
-  PARTIAL_FEED: 'This device has only a part of the records.',
-  MDNS_OFF: 'Discovery of nearby devices is turned off. Use an invitation.',
-  CANNOT_LISTEN: 'Ringleaf cannot accept connections at this address.',
-  KEYCHAIN_UNAVAILABLE: 'The keychain is not available.',
-  NOT_YET: 'That is not possible yet.',
+  PARTIAL_FEED: 'This device stores only part of the data.',
+  MDNS_OFF: 'Nearby device discovery is turned off. Use an invite instead.',
+  CANNOT_LISTEN: 'Ringleaf can’t accept connections at this address.',
+  KEYCHAIN_UNAVAILABLE: 'The keychain isn’t available.',
+  NOT_YET: 'This action isn’t available yet.',
   INTERNAL: 'An internal error occurred.',
 
-  deviceUnreachable: '{ $device } is not reached.',
-  computerUnreachable: 'The computer with your notes is not reached.',
+  deviceUnreachable: 'Can’t connect to { $device }.',
+  computerUnreachable: 'Can’t connect to your computer.',
   stopped: 'Ringleaf has stopped on this computer.',
 
   nameMissing: `{ $kind ->
-    [bucket] Give the bucket a name.
-   *[key] Give the key a name.
+    [bucket] Enter a name.
+   *[key] Enter a title.
   }`,
   earlierFolder: '{ $name } (earlier)',
-  ambiguousFolder: 'Several folders have that name. Type one of these: { $names }.',
-  nameHasSpace: 'It begins or ends with a space.',
-  nameTooLong: 'That is { $bytes } bytes; at most { $max } fit.',
+  ambiguousFolder: 'Several folders have this name. Enter one of these: { $names }.',
+  nameHasSpace: 'Names can’t start or end with a space.',
+  nameTooLong: 'This name is too long ({ $bytes } bytes, maximum { $max }).',
 
   layerProcess: 'Ringleaf',
   layerFolder: 'Data folder',
@@ -67,73 +67,73 @@ export const t = translator('client', {
   layerMdns: 'Discovery (mDNS)',
   layerFirewall: 'Firewall or Wi-Fi isolation',
   layerAddress: 'Address',
-  layerAdmission: 'Admission',
+  layerAdmission: 'Membership',
   layerClock: 'Clock',
   layerSync: 'Sync',
   layerRelease: 'Version',
-  severityOk: 'Well',
-  severityNote: 'Note',
-  severityWarning: 'Look at this',
+  severityOk: 'OK',
+  severityNote: 'Info',
+  severityWarning: 'Warning',
   severityProblem: 'Problem',
   milliseconds: '{ $amount } ms',
   seconds: '{ $amount } s',
-  clockAgrees: 'agrees',
+  clockAgrees: 'in sync',
   clockAhead: '{ $span } ahead',
   clockBehind: '{ $span } behind',
-  clockAheadWarning: 'The clock of { $device } is { $span } ahead of this one: times of its changes are shown wrong.',
-  clockBehindWarning: 'The clock of { $device } is { $span } behind this one: times of its changes are shown wrong.',
+  clockAheadWarning: 'The clock on { $device } is { $span } ahead of this device, so its changes show the wrong time.',
+  clockBehindWarning: 'The clock on { $device } is { $span } behind this device, so its changes show the wrong time.',
 
   historyPartial: `{ $count ->
-    [one] { $devices } could not be asked. It may keep versions that are not listed here.
-   *[other] { $devices } could not be asked. They may keep versions that are not listed here.
+    [one] Couldn’t reach { $devices }, which may have more versions.
+   *[other] Couldn’t reach { $devices }. They may have more versions.
   }`,
   historyStale: `{ $count ->
-    [one] { $devices } could not be asked. It may have newer changes, and keep versions that are not listed here.
-   *[other] { $devices } could not be asked. They may have newer changes, and keep versions that are not listed here.
+    [one] Couldn’t reach { $devices }, which may have newer changes and more versions.
+   *[other] Couldn’t reach { $devices }. They may have newer changes and more versions.
   }`,
-  historyCut: 'There are older versions than one answer holds.',
-  historyFull: `What was before these may be gone: each device keeps { $versions ->
-    [one] the last version
-   *[other] the last { $versions } versions
-  } that it saw replaced, and older ones further and further apart, for { $days ->
-    [one] one day
+  historyCut: 'There are too many older versions to show them all.',
+  historyFull: `Older versions may have been removed. Each device keeps { $versions ->
+    [one] the previous version
+   *[other] the previous { $versions } versions
+  }, plus a selection of older ones, for { $days ->
+    [one] 1 day
    *[other] { $days } days
   }.`,
   historyRule: `Each device keeps { $versions ->
-    [one] the last version
-   *[other] the last { $versions } versions
-  } that it saw replaced, and older ones further and further apart, for { $days ->
-    [one] one day
+    [one] the previous version
+   *[other] the previous { $versions } versions
+  }, plus a selection of older ones, for { $days ->
+    [one] 1 day
    *[other] { $days } days
   }.`,
-  historyOff: 'This folder keeps no earlier versions',
-  historyOffHint: 'How many are kept is a setting of the folder. What is kept from now on shows here.',
-  historyUnreachable: 'No earlier version at hand',
-  historyUnreachableHint: 'Those who could be asked keep none. Others may, once they are back.',
-  historyExpired: 'No earlier version is left',
-  historyExpiredHint: 'What was deleted is kept nowhere any more.',
-  historyEmpty: 'No earlier version',
-  historyEmptyHint: 'Nothing was replaced yet, or it is too long ago.',
+  historyOff: 'Version history is off for this folder',
+  historyOffHint: 'Turn it on in Folder settings to keep future versions.',
+  historyUnreachable: 'No earlier versions available',
+  historyUnreachableHint: 'Devices that are offline may have earlier versions.',
+  historyExpired: 'No earlier versions left',
+  historyExpiredHint: 'The deleted item is no longer stored on any device.',
+  historyEmpty: 'No earlier versions',
+  historyEmptyHint: 'This item hasn’t been edited, or its earlier versions have expired.',
   listOfAll: '{ $names } and { $last }',
   listOfSome: '{ $names } and { $count } more',
   nobody: 'nobody',
 
   exportMaybeStale: `{ $count ->
-    [0] It may lack the latest work from devices that are off.
-    [one] It may lack the latest work from { $devices }, which is off or out of reach.
-   *[other] It may lack the latest work from { $devices }, which are off or out of reach.
+    [0] Recent changes from offline devices may be missing.
+    [one] { $devices } is offline, so its recent changes may be missing.
+   *[other] { $devices } are offline, so their recent changes may be missing.
   }`,
   exportWithoutContents: `{ $count ->
-    [one] Of one file it has the name alone.
-   *[other] Of { $count } files it has the names alone.
+    [one] 1 file was exported without its contents.
+   *[other] { $count } files were exported without their contents.
   }`,
-  notCompared: `The latest work from { $devices }, which { $count ->
+  notCompared: `{ $devices } { $count ->
     [one] is
    *[other] are
-  } off or out of reach, is not known here. It is kept, and may stand beside this.`,
+  } offline. Unsynced changes will be kept and may cause conflicts.`,
   lineOnOfflineDevices: `{ $count ->
-    [one] It is kept on { $devices }, which is off or out of reach. Import the file again when that device is back.
-   *[other] It is kept on { $devices }, which are off or out of reach. Import the file again when one of them is back.
+    [one] This item is stored on { $devices }. Import the file again when that device is online.
+   *[other] This item is stored on { $devices }. Import the file again when one of them is online.
   }`,
 
   today: `{ $position ->
@@ -149,50 +149,50 @@ export const t = translator('client', {
    *[start] Unknown time
   }`,
 
-  backupDamaged: 'This backup is damaged. The rest can be restored, and another day’s backup may have what is lost.',
+  backupDamaged:
+    'Part of this backup is damaged. You can restore the rest, and another day’s backup may have the missing items.',
   backupUnverified:
-    'This backup is damaged, and Ringleaf cannot check the rest. More may be lost, and a restored value may be altered. Choose another day if you can.',
-  lostContents: 'Lost: its contents are missing',
-  lostLine: 'Lost: damaged',
-  lostSettings: 'Settings of { $folder }',
-  fileEmpty: 'The file is empty',
-  fileEmptyHint: 'There is no line in it. Choose another file.',
-  nothingImportable: 'None of it can be imported',
-  notAnExport: 'This is no export of Ringleaf',
+    'This backup is damaged and can’t be verified. More items may be missing, and restored data may be incorrect. Choose another day’s backup if you can.',
+  lostContents: 'Contents missing',
+  lostLine: 'Damaged',
+  lostSettings: 'Settings for { $folder }',
+  fileEmpty: 'This file is empty',
+  fileEmptyHint: 'Choose another file.',
+  nothingImportable: 'Couldn’t import this file',
+  notAnExport: 'This file isn’t a Ringleaf export',
   notAnExportHint: `{ $count ->
-    [one] Its only line is no record.
-   *[other] None of its first { $count } lines is a record.
-  } Choose a backup of Ringleaf, a spreadsheet, a Word document, a folder or zip of notes, or an export of Notion, Evernote, Joplin or Google Keep.`,
-  tooFewDevices: 'Too few devices are reachable',
-  tooFewDevicesHint:
-    'The records of this file are kept on devices that are off or out of reach. Check the file again when one of them is back.',
+    [one] Couldn’t read its only line.
+   *[other] Couldn’t read its first { $count } lines.
+  } Choose a Ringleaf backup, a spreadsheet, a Word document, a folder or ZIP file of notes, or an export from Notion, Evernote, Joplin or Google Keep.`,
+  tooFewDevices: 'Not enough devices online',
+  tooFewDevicesHint: 'The devices that store these items are offline. Try again when one of them is online.',
   transferInterrupted: 'Ringleaf stopped on this computer',
   transferInterruptedHint:
-    'What was written until then stays. Once it is back, check the file again: what is there already is left as it is.',
-  transferExpired: 'It was given up',
+    'Progress so far is saved. Try again when Ringleaf restarts. Existing items won’t be changed.',
+  transferExpired: 'Transfer interrupted',
   transferExpiredHint:
-    'Ringleaf has started anew, or heard nothing for a minute. Check the file again: what is there already is left as it is.',
-  tooManyTransfers: 'There is too much going on',
-  tooManyTransfersHint: 'Other exports or imports are under way on this device. Try again when they are done.',
-  noTeam: 'This device is in no team',
-  noTeamHint: 'What it has can be exported. To write records, join a team first.',
-  diskReadOnly: 'The disk takes no writes',
-  diskReadOnlyHint: 'Make room on it, or see what is wrong with it, and check the file again.',
-  fileNotWritten: 'The file could not be written',
+    'Ringleaf restarted or received no data for a minute. Try again. Existing items won’t be changed.',
+  tooManyTransfers: 'Ringleaf is busy',
+  tooManyTransfersHint: 'Other exports or imports are running on this device. Try again when they finish.',
+  noTeam: 'This device isn’t in a team',
+  noTeamHint: 'You can still export its data. To import, join a team first.',
+  diskReadOnly: 'Couldn’t write to disk',
+  diskReadOnlyHint: 'Free up space or check the disk for errors, then try again.',
+  fileNotWritten: 'Couldn’t save the file',
   fileNotWrittenHint:
-    'Nothing of it is at { $path }. That folder may be closed to you, or its disk full or gone: save it somewhere else.',
-  figureToWrite: 'would be written',
-  figureWritten: 'written',
-  figurePresent: 'there already',
-  figureSuperseded: 'replaced since the export: left out',
-  figureToRestore: 'changed or deleted since: would be brought back',
-  figureRestored: 'brought back',
-  figureSettingsToWrite: 'folders would get their settings',
-  figureSettingsWritten: 'folders got their settings',
-  figureSettingsKept: 'folders keep settings of their own',
+    'Nothing was saved to { $path }. You may not have permission, or the disk may be full or disconnected. Choose another location.',
+  figureToWrite: 'to import',
+  figureWritten: 'imported',
+  figurePresent: 'already present',
+  figureSuperseded: 'skipped (changed since export)',
+  figureToRestore: 'to restore (since changed or deleted)',
+  figureRestored: 'restored',
+  figureSettingsToWrite: 'folder settings to import',
+  figureSettingsWritten: 'folder settings imported',
+  figureSettingsKept: 'folder settings unchanged',
   figureFailures: `{ $count ->
-    [one] line cannot be used
-   *[other] lines cannot be used
+    [one] line can’t be imported
+   *[other] lines can’t be imported
   }`,
   lines: `{ $count ->
     [one] 1 line
@@ -202,5 +202,5 @@ export const t = translator('client', {
   unknownDevice: 'a device not known here ({ $id })',
   onDevices: 'on { $devices }',
   unknownWriter: 'unknown',
-  noFreeName: 'No free name for another copy of { $key }.',
+  noFreeName: 'Couldn’t find an unused name for a copy of { $key }.',
 });

@@ -50,13 +50,14 @@ export function firstFailureText({ failures: [first] }: Job): string {
 }
 
 export function jobOutcomeText(job: Job): string {
-  const sentences = [
-    isComplete(job) ? successOf(job) : shortfallOf(job),
+  const remarks = [
     firstFailureText(job),
     job.relinked === 0 ? '' : t('linksUpdated', { count: job.relinked }),
     job.linksIncomplete === true ? t('linksMaybeStale') : '',
-  ];
-  return sentences.filter((sentence) => sentence !== '').join(' ');
+  ].filter((remark) => remark !== '');
+  if (!isComplete(job)) return [shortfallOf(job), ...remarks].join(' ');
+  // A success text has no full stop of its own.
+  return remarks.length === 0 ? successOf(job) : `${successOf(job)}. ${remarks.join(' ')}`;
 }
 
 function shortfallOf({ kind, undoes, done, total, failed }: Job): string {

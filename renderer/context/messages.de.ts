@@ -3,53 +3,53 @@ import type { t } from './messages.ts';
 
 export default {
   context: {
-    phoneLocked: 'Dieses Handy hat keinen Zugang',
+    phoneLocked: 'Dieses Handy hat keinen Zugriff',
     phoneLockedText:
-      'Sein Schlüssel wurde entzogen, sein Code ist verbraucht oder zu alt, oder es war 30 Tage nicht verbunden. Wählen Sie am Computer „Team“, dann „Handy verwenden“, und scannen Sie den neuen Code.',
+      'Der Zugriff wurde widerrufen, der Code ist abgelaufen oder wurde schon verwendet, oder das Handy war 30 Tage nicht verbunden. Wählen Sie am Computer „Team“, dann „Handy verbinden“, und scannen Sie den neuen Code.',
     newerRelease: `{ $count ->
-      [one] 1 von { $total } Geräten hat ein neueres Ringleaf
-     *[other] { $count } von { $total } Geräten haben ein neueres Ringleaf
+      [one] 1 von { $total } Geräten hat eine neuere Version von Ringleaf
+     *[other] { $count } von { $total } Geräten haben eine neuere Version von Ringleaf
     }`,
     homeScreen: 'Start',
-    inboxScreen: 'Eingang',
-    notesScreen: 'Notizen & Listen',
+    inboxScreen: 'Posteingang',
+    notesScreen: 'Notizen',
     tagsScreen: 'Tags',
     teamScreen: 'Team',
     trashScreen: 'Papierkorb',
     folderScreen: 'Ordnereinstellungen',
     settingsScreen: 'Einstellungen',
     spaceScreen: 'Speicherplatz',
-    advancedScreen: 'Erweiterte Einstellungen',
-    ringScreen: 'Wo Kopien liegen',
+    advancedScreen: 'Erweitert',
+    ringScreen: 'Ring',
 
     chooseDiskFolder: 'Auswählen…',
-    diskFolderHint: 'Der vollständige Pfad eines Ordners auf diesem Computer.',
+    diskFolderHint: 'Geben Sie den vollständigen Pfad eines Ordners auf diesem Computer ein.',
 
-    notifications: 'Mitteilungen',
-    closeNotification: 'Mitteilung schließen',
+    notifications: 'Benachrichtigungen',
+    closeNotification: 'Benachrichtigung schließen',
 
-    reloadsWhenBack: 'Der Inhalt erscheint von selbst, sobald die Verbindung wieder steht.',
+    reloadsWhenBack: 'Diese Ansicht wird automatisch neu geladen.',
     tryAgain: 'Erneut versuchen',
 
-    movedOne: '{ $title } liegt jetzt in { $folder }.',
-    movedMany: '{ $count } Elemente liegen jetzt in { $folder }.',
+    movedOne: '{ $title } nach { $folder } verschoben',
+    movedMany: '{ $count } Elemente nach { $folder } verschoben',
     deletedOne: '{ $title } gelöscht',
     deletedMany: `{ $count ->
       [one] 1 Element gelöscht
      *[other] { $count } Elemente gelöscht
     }`,
-    renamed: '{ $from } heißt jetzt { $to }.',
-    moveUnsaved: 'Die Eingaben in { $title } sind noch nicht gespeichert, daher bleibt der Titel vorerst.',
-    folderExists: 'Es gibt schon einen Ordner mit diesem Namen. Wählen Sie einen anderen.',
+    renamed: '{ $from } in { $to } umbenannt',
+    moveUnsaved: '{ $title } hat ungespeicherte Änderungen. Versuchen Sie es nach dem Speichern erneut.',
+    folderExists: 'Ein Ordner mit diesem Namen ist bereits vorhanden.',
     partlyMoved: '{ $done } verschoben, { $stayed } nicht.',
     partlyDeleted: '{ $done } gelöscht, { $stayed } nicht.',
     partlyUndone: '{ $done } wiederhergestellt, { $stayed } nicht.',
     linksUpdated: `{ $count ->
-      [one] Die Links in einer Notiz wurden angepasst.
-     *[other] Die Links in { $count } Notizen wurden angepasst.
+      [one] Links in 1 Notiz aktualisiert.
+     *[other] Links in { $count } Notizen aktualisiert.
     }`,
-    linksMaybeStale: 'Einige Links haben vielleicht noch den alten Namen.',
+    linksMaybeStale: 'Einige Links verwenden möglicherweise noch den alten Namen.',
     renamedByOther: '{ $person } hat { $from } in { $to } umbenannt.',
-    movedByOther: '{ $person } hat { $from } verschoben: jetzt { $to } in { $folder }.',
+    movedByOther: '{ $person } hat { $from } nach { $folder } / { $to } verschoben.',
   },
 } satisfies Translation<typeof t>;

@@ -1,52 +1,52 @@
 import { translator } from '../../main/shared/i18n/translator.ts';
 
 export const t = translator('context', {
-  phoneLocked: 'This phone is not let in',
+  phoneLocked: 'This phone doesn’t have access',
   phoneLockedText:
-    'Its key was taken back, its code was used or is too old, or it has not been here for 30 days. On the computer, choose Team, then Use a phone, and scan the new code.',
+    'Access was revoked, the code has expired or was already used, or the phone hasn’t connected in 30 days. On your computer, go to Team, select Connect a phone and scan the new code.',
   newerRelease: `{ $count ->
-    [one] 1 of { $total } devices runs a newer Ringleaf
-   *[other] { $count } of { $total } devices run a newer Ringleaf
+    [one] 1 of { $total } devices has a newer version of Ringleaf
+   *[other] { $count } of { $total } devices have a newer version of Ringleaf
   }`,
   homeScreen: 'Home',
   inboxScreen: 'Inbox',
-  notesScreen: 'Notes & lists',
+  notesScreen: 'Notes',
   tagsScreen: 'Tags',
   teamScreen: 'Team',
   trashScreen: 'Trash',
   folderScreen: 'Folder settings',
   settingsScreen: 'Settings',
   spaceScreen: 'Disk space',
-  advancedScreen: 'Advanced settings',
-  ringScreen: 'Where copies are',
+  advancedScreen: 'Advanced',
+  ringScreen: 'Ring',
 
   chooseDiskFolder: 'Choose…',
-  diskFolderHint: 'The full path of a folder on this computer.',
+  diskFolderHint: 'Enter the full path to a folder on this computer.',
 
   notifications: 'Notifications',
-  closeNotification: 'Close toast',
+  closeNotification: 'Dismiss notification',
 
-  reloadsWhenBack: 'This fills in by itself once it is back.',
+  reloadsWhenBack: 'This view will reload automatically.',
   tryAgain: 'Try again',
 
-  movedOne: '{ $title } is in { $folder } now.',
-  movedMany: '{ $count } items are in { $folder } now.',
+  movedOne: 'Moved { $title } to { $folder }',
+  movedMany: 'Moved { $count } items to { $folder }',
   deletedOne: 'Deleted { $title }',
   deletedMany: `{ $count ->
     [one] Deleted 1 item
    *[other] Deleted { $count } items
   }`,
-  renamed: '{ $from } is now { $to }.',
-  moveUnsaved: 'What is typed in { $title } is not saved yet, so it keeps its title for now.',
-  folderExists: 'There is a folder of that name. Choose another one.',
-  partlyMoved: '{ $done } moved, { $stayed } stayed.',
-  partlyDeleted: '{ $done } deleted, { $stayed } stayed.',
-  partlyUndone: '{ $done } are back, { $stayed } are not.',
+  renamed: 'Renamed { $from } to { $to }',
+  moveUnsaved: '{ $title } has unsaved changes. Try again once they’re saved.',
+  folderExists: 'A folder with this name already exists.',
+  partlyMoved: '{ $done } moved, { $stayed } not moved.',
+  partlyDeleted: '{ $done } deleted, { $stayed } not deleted.',
+  partlyUndone: '{ $done } restored, { $stayed } not restored.',
   linksUpdated: `{ $count ->
-    [one] The links in one note follow.
-   *[other] The links in { $count } notes follow.
+    [one] Updated links in 1 note.
+   *[other] Updated links in { $count } notes.
   }`,
-  linksMaybeStale: 'Some links may still have the old name.',
-  renamedByOther: '{ $person } renamed { $from }: it is { $to } now.',
-  movedByOther: '{ $person } moved { $from }: it is { $to } in { $folder } now.',
+  linksMaybeStale: 'Some links may still use the old name.',
+  renamedByOther: '{ $person } renamed { $from } to { $to }.',
+  movedByOther: '{ $person } moved { $from } to { $folder } / { $to }.',
 });

@@ -5,12 +5,12 @@ export default {
   undo: {
     undo: 'Rückgängig',
     undone: 'Rückgängig gemacht: { $label }',
-    nothingToUndo: 'Es gibt nichts rückgängig zu machen.',
+    nothingToUndo: 'Nichts rückgängig zu machen',
     redo: 'Wiederholen',
     redone: 'Wiederholt: { $label }',
-    nothingToRedo: 'Es gibt nichts zu wiederholen.',
-    redoFailed: 'Das ließ sich nicht wiederholen: { $reason }',
-    undoFailed: 'Das ließ sich nicht rückgängig machen: { $reason }',
+    nothingToRedo: 'Nichts zu wiederholen',
+    redoFailed: 'Wiederholen fehlgeschlagen. { $reason }',
+    undoFailed: 'Rückgängigmachen fehlgeschlagen. { $reason }',
     tryAgain: 'Erneut versuchen',
     undoStep: 'Rückgängig: { $label }',
     lastChange: 'Ihre letzte Änderung',
@@ -18,16 +18,16 @@ export default {
       [move] Verschieben
       [rename] Umbenennen
       [deletion] Löschen
-      [undeletion] Wiederherstellen aus dem Papierkorb
+      [undeletion] Aus dem Papierkorb wiederherstellen
       [import] Import
-      [sheet-import] Import einer Tabellendatei
-      [table-change] Änderung vieler Einträge
-      [choice-rename] Umbenennen von Auswahlwerten
+      [sheet-import] Tabellenimport
+      [table-change] Mehrere Zeilen bearbeiten
+      [choice-rename] Optionen umbenennen
       [keep-both] Beide behalten
-      [restore] Rückkehr zu einem früheren Zeitpunkt
-      [backup-restore] Wiederherstellen einer Sicherung
+      [restore] Früheren Stand wiederherstellen
+      [backup-restore] Sicherung wiederherstellen
       [duplicate] Duplizieren
-      [copy] Kopie in ein anderes Team
+      [copy] In anderes Team kopieren
      *[export] Export
     }`,
     jobTitle: `{ $others ->
@@ -35,25 +35,25 @@ export default {
      *[other] { $job } · { $name } und { $others } weitere
     }`,
     partlyUndone: 'Teilweise rückgängig gemacht: { $label }.',
-    kept: 'Wegen späterer Arbeit behalten: { $count }.',
-    failed: 'Fehler: { $count }.',
+    kept: '{ $count } wegen späterer Änderungen übersprungen.',
+    failed: '{ $count } fehlgeschlagen.',
     changedSince: `{ $others ->
-      [0] Nicht rückgängig gemacht: { $title } wurde inzwischen geändert.
-     *[other] Nicht rückgängig gemacht: { $title } und { $others } weitere wurden inzwischen geändert.
+      [0] Rückgängigmachen ist nicht möglich, weil { $title } inzwischen geändert wurde.
+     *[other] Rückgängigmachen ist nicht möglich, weil { $title } und { $others } weitere inzwischen geändert wurden.
     }`,
-    final: 'Das lässt sich nicht rückgängig machen: { $label }. Ein weiteres Rückgängig gilt dem Schritt davor.',
+    final: '„{ $label }“ lässt sich nicht rückgängig machen. Wählen Sie erneut „Rückgängig“ für die Änderung davor.',
     finalChange: `{ $kind ->
-      [access] Änderung der Rechte
-      [attachment] Anhang an eine geschlossene Notiz
-      [format] Änderung von Dateityp oder Kodierung
-      [members] Änderung der Geräte im Team
-      [trash] Leeren des Papierkorbs
-      [version] Wahl zwischen Versionen
-     *[settings] Änderung von Einstellungen
+      [access] Berechtigungen ändern
+      [attachment] Datei an geschlossene Notiz anhängen
+      [format] Dateityp oder Kodierung ändern
+      [members] Geräte des Teams ändern
+      [trash] Papierkorb leeren
+      [version] Version wählen
+     *[settings] Einstellungen ändern
     }`,
     edited: '{ $title } bearbeitet',
-    choiceAdded: 'Auswahl { $choice } hinzugefügt',
-    created: '{ $title } angelegt',
+    choiceAdded: 'Option { $choice } hinzugefügt',
+    created: '{ $title } erstellt',
     merged: '{ $title } zusammengeführt',
     uploaded: `{ $others ->
       [0] { $title } hinzugefügt
@@ -61,6 +61,6 @@ export default {
     }`,
     cellChange: '{ $column } von { $record }',
     inTable: '{ $label } ({ $folder })',
-    tableChange: 'Änderung in { $folder }',
+    tableChange: '{ $folder } bearbeitet',
   },
 } satisfies Translation<typeof t>;

@@ -3,27 +3,27 @@ import { translator } from '../../../main/shared/i18n/translator.ts';
 export const t = translator('undo', {
   undo: 'Undo',
   undone: 'Undone: { $label }',
-  nothingToUndo: 'Nothing to undo.',
+  nothingToUndo: 'Nothing to undo',
   redo: 'Redo',
   redone: 'Redone: { $label }',
-  nothingToRedo: 'Nothing to redo.',
-  redoFailed: 'Could not redo it: { $reason }',
-  undoFailed: 'Could not take it back: { $reason }',
+  nothingToRedo: 'Nothing to redo',
+  redoFailed: 'Couldn’t redo. { $reason }',
+  undoFailed: 'Couldn’t undo. { $reason }',
   tryAgain: 'Try again',
   undoStep: 'Undo: { $label }',
   lastChange: 'Your last change',
   jobName: `{ $kind ->
     [move] Move
     [rename] Rename
-    [deletion] Deletion
-    [undeletion] Return from the trash
+    [deletion] Delete
+    [undeletion] Restore from Trash
     [import] Import
-    [sheet-import] Import of a spreadsheet
-    [table-change] Change of many records
-    [choice-rename] Renaming of choices
+    [sheet-import] Spreadsheet import
+    [table-change] Bulk edit
+    [choice-rename] Rename choices
     [keep-both] Keep both
-    [restore] Return to an earlier time
-    [backup-restore] Restore of a backup
+    [restore] Restore to an earlier time
+    [backup-restore] Restore from backup
     [duplicate] Duplicate
     [copy] Copy to another team
    *[export] Export
@@ -33,24 +33,24 @@ export const t = translator('undo', {
    *[other] { $job } · { $name } and { $others } more
   }`,
   partlyUndone: 'Partly undone: { $label }.',
-  kept: 'Kept because of later work: { $count }.',
-  failed: 'Failures: { $count }.',
+  kept: '{ $count } skipped because of later edits.',
+  failed: '{ $count } failed.',
   changedSince: `{ $others ->
-    [0] Not undone: { $title } has changed since.
-   *[other] Not undone: { $title } and { $others } more have changed since.
+    [0] Couldn’t undo because { $title } has since changed.
+   *[other] Couldn’t undo because { $title } and { $others } more have since changed.
   }`,
-  final: 'This cannot be undone: { $label }. Undo again for the step before.',
+  final: '{ $label } can’t be undone. Undo again to skip to the previous change.',
   finalChange: `{ $kind ->
-    [access] Change of access
-    [attachment] File added to a closed note
-    [format] Change of the file type or encoding
-    [members] Change of the team’s devices
-    [trash] Emptying the trash
-    [version] Choice between versions
-   *[settings] Change of settings
+    [access] Changing permissions
+    [attachment] Attaching a file to a closed note
+    [format] Changing the file type or encoding
+    [members] Changing the team’s devices
+    [trash] Emptying the Trash
+    [version] Choosing a version
+   *[settings] Changing settings
   }`,
   edited: 'Edited { $title }',
-  choiceAdded: 'Added the choice { $choice }',
+  choiceAdded: 'Added choice { $choice }',
   created: 'Created { $title }',
   merged: 'Merged { $title }',
   uploaded: `{ $others ->
@@ -59,5 +59,5 @@ export const t = translator('undo', {
   }`,
   cellChange: '{ $column } of { $record }',
   inTable: '{ $label } ({ $folder })',
-  tableChange: 'Change in { $folder }',
+  tableChange: 'Edited { $folder }',
 });
