@@ -13,10 +13,10 @@ export default {
     settings: 'Einstellungen…',
     newNote: 'Neue Notiz',
     import: 'Importieren…',
-    exportRecords: 'Einträge exportieren…',
+    exportRecords: 'Exportieren…',
     print: 'Drucken…',
-    palette: 'Suchen oder ausführen…',
-    guide: 'Wie kann ich …?',
+    palette: 'Suche und Befehle…',
+    guide: 'Ringleaf-Hilfe',
     shortcuts: 'Tastenkürzel',
     saveDiagnostics: 'Diagnosedaten speichern…',
     showLog: 'Protokoll anzeigen',
@@ -60,7 +60,7 @@ export default {
     zoom: 'Zoomen',
     front: 'Alle nach vorne bringen',
 
-    contextPastePlain: 'Ohne Formatierung einfügen',
+    contextPastePlain: 'Als reinen Text einfügen',
     contextSelectAll: 'Alles auswählen',
     noSuggestions: 'Keine Vorschläge',
     addToDictionary: 'Zum Wörterbuch hinzufügen',
@@ -69,119 +69,119 @@ export default {
     trayOpen: 'Ringleaf öffnen',
     trayPause: 'Benachrichtigungen pausieren',
     inTeam: '{ $team }: { $text }',
-    teamLocked: 'Wartet auf die Passphrase',
-    teamFailed: 'Konnte nicht starten',
+    teamLocked: 'Passphrase erforderlich',
+    teamFailed: 'Start fehlgeschlagen',
     trayQuit: 'Beenden',
     trayConflicts: `{ $count ->
       [one] 1 Konflikt
      *[other] { $count } Konflikte
     }`,
-    starting: 'Startet…',
+    starting: 'Wird gestartet…',
     stopped: 'Angehalten',
     noTeam: 'Noch in keinem Team',
     hintsQueued: `Kann beendet werden. { $count ->
-      [one] 1 Änderung wird später synchronisiert
-     *[other] { $count } Änderungen werden später synchronisiert
+      [one] 1 Änderung zu synchronisieren
+     *[other] { $count } Änderungen zu synchronisieren
     }`,
-    alone: 'Noch ist niemand sonst im Team',
-    isolated: 'Kein anderes Gerät ist erreichbar',
-    fetching: 'Holt die Daten des Teams',
+    alone: 'Noch keine anderen Geräte',
+    isolated: 'Keine anderen Geräte online',
+    fetching: 'Teamdaten werden synchronisiert…',
     inSync: `{ $count ->
-      [one] Mit 1 anderen Gerät abgeglichen
-     *[other] Mit { $count } anderen Geräten abgeglichen
+      [one] Mit 1 anderen Gerät synchronisiert
+     *[other] Mit { $count } anderen Geräten synchronisiert
     }`,
-    removed: 'Dieses Gerät wurde aus seinem Team entfernt',
-    readOnly: 'Dieses Gerät speichert zurzeit nichts',
+    removed: 'Dieses Gerät wurde aus dem Team entfernt',
+    readOnly: 'Dieses Gerät kann keine Änderungen speichern',
 
     conflictTitle: `{ $count ->
-      [one] Ein Eintrag wurde von zwei Personen geändert
-     *[other] { $count } Einträge wurden von zwei Personen geändert
+      [one] 1 neuer Konflikt
+     *[other] { $count } neue Konflikte
     }`,
-    unstoredTitle: 'Ihr letzter Stand ist nicht übernommen',
-    unstoredBody: 'Öffnen Sie Ringleaf, um den Grund zu sehen.',
-    conflictBody: 'Öffnen Sie Ringleaf zum Zusammenführen.',
+    unstoredTitle: 'Ihre letzten Änderungen konnten nicht gespeichert werden',
+    unstoredBody: 'Details finden Sie in Ringleaf.',
+    conflictBody: 'Öffnen Sie Ringleaf, um die Versionen zu prüfen.',
     conflictMore: 'und { $count } weitere',
-    notificationFailed: 'Das System hat eine Benachrichtigung nicht angezeigt.',
+    notificationFailed: 'Eine Benachrichtigung konnte nicht angezeigt werden.',
 
-    closeToTray: 'Soll Ringleaf weiterlaufen, wenn das Fenster geschlossen wird?',
+    closeToTray: 'Soll Ringleaf weiterlaufen, wenn Sie das Fenster schließen?',
     closeToTrayDetail:
-      'Es bleibt im Infobereich, damit Änderungen Ihres Teams weiter ankommen und Ihre die anderen erreichen. Sie können das in den Einstellungen ändern.',
+      'Ringleaf bleibt im Infobereich und synchronisiert weiter mit Ihrem Team. Sie können das in den Einstellungen ändern.',
     keepRunning: 'Weiterlaufen lassen',
     quitWhenClosed: 'Beim Schließen beenden',
     cancel: 'Abbrechen',
     diagnosticsTitle: 'Diagnosedaten speichern',
-    diagnosticsSaved: 'Die Diagnosedaten wurden gespeichert. Sehen Sie sie durch, bevor Sie sie weitergeben.',
+    diagnosticsSaved: 'Diagnosedaten gespeichert. Prüfen Sie die Datei, bevor Sie sie weitergeben.',
     diagnosticsFailed: 'Die Diagnosedaten konnten nicht gespeichert werden.',
     settingFailed: 'Die Einstellung konnte nicht gespeichert werden.',
-    loginNeedsDefaultFolder: 'macOS startet bei der Anmeldung nur den üblichen Datenordner',
+    loginNeedsDefaultFolder: 'Unter macOS kann Ringleaf nur mit dem Standard-Datenordner bei der Anmeldung starten',
     saveFile: '{ $name } speichern',
     fileTruncated: 'Die Datei ist unvollständig.',
-    memberStarting: 'Ringleaf startet gerade. Versuchen Sie es erneut.',
-    copiesChanged: 'Dateien, die Sie aus Ringleaf geöffnet haben, wurden geändert',
+    memberStarting: 'Ringleaf wird noch gestartet. Versuchen Sie es gleich erneut.',
+    copiesChanged: 'Aus Ringleaf geöffnete Dateien haben nicht synchronisierte Änderungen',
     copiesChangedDetail:
-      'Ihr Team hat diese Änderungen nicht. Um sie zu teilen, fügen Sie die Dateien erneut zu Ringleaf hinzu. Sie bleiben hier, bis Sie sie löschen:',
+      'Um die Änderungen mit Ihrem Team zu teilen, fügen Sie die Dateien erneut zu Ringleaf hinzu. Diese Kopien bleiben auf diesem Gerät, bis Sie sie löschen:',
     showFiles: 'Dateien anzeigen',
     remindLater: 'Beim nächsten Start erinnern',
 
-    keyring: 'Schlüsselbund dieser Sitzung',
+    keyring: 'System-Schlüsselbund',
     kwallet: 'KWallet',
-    macKeychain: 'Schlüsselbund von macOS',
-    windowsKeychain: 'Datenschutz-API von Windows',
+    macKeychain: 'macOS-Schlüsselbund',
+    windowsKeychain: 'Windows-Datenschutz-API',
     noKeychain: 'In dieser Sitzung wurde kein Schlüsselbund gefunden.',
     keychainDenied:
-      'Kein Zugriff ({ $keychain }): Der Dienst läuft nicht, ist gesperrt, oder der Zugriff wurde abgelehnt.',
+      'Kein Zugriff ({ $keychain }). Der Dienst ist gesperrt oder läuft nicht, oder der Zugriff wurde verweigert.',
     keychainFailed:
-      'Der Schlüsselbund hat nichts gespeichert. Versuchen Sie es erneut oder wählen Sie eine Passphrase.',
-    keychainUnreliable: 'Der Schlüsselbund hat den Schlüssel nicht behalten. Wählen Sie eine Passphrase.',
+      'Der Schlüssel konnte nicht im Schlüsselbund gespeichert werden. Versuchen Sie es erneut oder verwenden Sie eine Passphrase.',
+    keychainUnreliable:
+      'Der Schlüsselbund hat den Schlüssel nicht korrekt gespeichert. Verwenden Sie stattdessen eine Passphrase.',
 
     quitTitle: 'Ringleaf wird beendet',
     quitting: 'Wird beendet…',
-    handingOver: 'Übergabe',
+    handingOver: 'Wird synchronisiert',
     wait: 'Warten',
     quitAnyway: 'Trotzdem beenden',
     keepOpen: 'Geöffnet lassen',
     quitDeadline:
-      'Ringleaf beendet sich spätestens in { $limit }; der Rest bleibt hier und wird beim nächsten Start übergeben.',
-    unsavedTyping: 'Ihre Eingabe ist noch nicht gespeichert',
+      'Ringleaf wird spätestens in { $limit } beendet. Übrige Änderungen bleiben auf diesem Gerät und werden beim nächsten Start synchronisiert.',
+    unsavedTyping: 'Ihre Änderungen sind noch nicht gespeichert',
     unsavedTypingDetail:
-      'Ringleaf beendet sich, sobald sie gespeichert ist, spätestens in { $limit }. Bis dahin ist sie nur ein Entwurf auf diesem Gerät.',
-    converting: 'Die Verschlüsselung wird umgestellt',
+      'Ringleaf wird nach dem Speichern beendet, spätestens in { $limit }. Ungespeicherte Änderungen liegen nur als Entwurf auf diesem Gerät.',
+    converting: 'Verschlüsselung wird umgestellt',
     convertingDetail:
-      'Beim Beenden bleiben alle gespeicherten Daten erhalten, aber Sie müssen vielleicht noch einmal umstellen. Ringleaf beendet sich danach, spätestens in { $limit }.',
+      'Ringleaf wird danach beendet, spätestens in { $limit }. Wenn Sie jetzt beenden, gehen keine gespeicherten Daten verloren, aber Sie müssen die Verschlüsselung möglicherweise erneut umstellen.',
     filesInTransit: 'Es werden noch Dateien übertragen',
     filesInTransitDetail:
-      'Was beim Beenden unvollständig ist, muss erneut hinzugefügt oder gespeichert werden. Ringleaf beendet sich, sobald alles übertragen ist, spätestens in { $limit }.',
+      'Ringleaf wird nach der Übertragung beendet, spätestens in { $limit }. Unvollständige Dateien müssen Sie erneut hinzufügen oder speichern.',
     minutes: '{ $count } Minuten',
     seconds: '{ $count } Sekunden',
 
-    safeModeTitle: 'Ringleaf: abgesicherter Modus',
+    safeModeTitle: 'Ringleaf (abgesicherter Modus)',
     cannotStart: 'Ringleaf kann auf diesem Gerät nicht starten',
-    safeModeIntro: 'Ihre Einträge sind unverändert. Bis das Problem behoben ist, wird nichts gesendet oder empfangen.',
+    safeModeIntro: 'Ihre Daten sind unverändert. Die Synchronisierung pausiert, bis das Problem behoben ist.',
     reason: 'Ursache',
-    noReason: 'Keine mehr: Versuchen Sie es erneut.',
+    noReason: 'Das Problem scheint behoben zu sein. Versuchen Sie es erneut.',
     dataFolder: 'Datenordner: <code>{ $path }</code>',
     dataFolderUnusable: 'Der Datenordner lässt sich nicht verwenden: { $reason }',
     tryAgain: 'Erneut versuchen',
     showDataFolder: 'Datenordner anzeigen',
 
-    unlockTitle: 'Ringleaf: entsperren',
+    unlockTitle: 'Ringleaf entsperren',
     unlockHeading: 'Dieses Gerät entsperren',
-    unlockIntro:
-      'Der Schlüssel, an dem Ihr Team dieses Gerät erkennt, ist geschützt. Ringleaf startet, sobald er entsperrt ist.',
+    unlockIntro: 'Geben Sie Ihre Passphrase ein, um den Schlüssel dieses Geräts zu entsperren und Ringleaf zu starten.',
     passphrase: 'Passphrase',
     unlock: 'Entsperren',
-    unlocking: 'Schlüssel wird entsperrt…',
-    wrongPassphrase: 'Die Passphrase ist falsch. Nichts wurde geändert: Versuchen Sie es erneut.',
-    lostHeading: 'Wenn die Passphrase verloren ist',
+    unlocking: 'Wird entsperrt…',
+    wrongPassphrase: 'Falsche Passphrase. Versuchen Sie es erneut.',
+    lostHeading: 'Passphrase vergessen?',
     lostEncrypted:
-      'Die Einträge auf diesem Computer sind verschlüsselt. Seine 12 Entsperrwörter öffnen sie, und Sie wählen eine neue Passphrase.',
+      'Die Daten auf diesem Computer sind verschlüsselt. Mit Ihren 12 Entsperrwörtern können Sie sie entsperren und eine neue Passphrase festlegen.',
     useWords: 'Entsperrwörter verwenden…',
     lostWords:
-      'Ohne die Wörter kann niemand sie lesen. Beenden Sie Ringleaf, benennen Sie den Datenordner um und treten Sie Ihrem Team mit einer neuen Einladung bei. Sie erhalten alles, was die anderen Geräte haben.',
-    lostIntro: 'Niemand kann sie wiederherstellen, aber die Einträge auf diesem Gerät sind auch ohne sie lesbar:',
+      'Ohne diese Wörter lassen sich die Daten nicht wiederherstellen. Beenden Sie Ringleaf, benennen Sie den Datenordner um und treten Sie Ihrem Team mit einer neuen Einladung bei. Alles, was die anderen Geräte haben, wird dann synchronisiert.',
+    lostIntro: 'Ihre Passphrase lässt sich nicht wiederherstellen, die Daten auf diesem Gerät aber schon:',
     lostQuit: 'Öffnen Sie den Datenordner und beenden Sie Ringleaf.',
     lostRename: 'Benennen Sie die Datei <code>identity.key</code> um, etwa in <code>identity.key.old</code>.',
     lostRejoin:
-      'Starten Sie Ringleaf. Treten Sie Ihrem Team mit einer neuen Einladung bei oder gründen Sie eines, falls dies Ihr einziges Gerät war. Ringleaf bietet dann an, Ihre Einträge zurückzuholen.',
+      'Starten Sie Ringleaf und treten Sie Ihrem Team mit einer neuen Einladung bei. Falls dies Ihr einziges Gerät war, erstellen Sie ein Team. Ringleaf bietet dann an, Ihre Daten wiederherzustellen.',
   },
 } satisfies Translation<typeof t>;
