@@ -24,7 +24,7 @@ async function acquire(file: string): Promise<void> {
     if (holderIsGone(file)) rmSync(file, { force: true });
     else await sleep(POLL_MS);
   }
-  throw new Error(`another build holds ${file}; delete it if none runs`);
+  throw new Error(`another build holds ${file}; delete it if no build is running`);
 }
 
 function tryCreate(file: string): boolean {

@@ -18,12 +18,12 @@ await runUntilStopped(
     await team.open();
     const page = await serveTour(new Tour(team));
     for (const { person, name, url } of team.members) console.log(`${`${person}, ${name}`.padEnd(24)} ${url}`);
-    console.log('Look at the tables Stock, Bookings and Machines, and at "Monday meeting" in Notes.');
-    console.log('Two conflicts wait in the Inbox, and a comment for each person. Ctrl-C stops all.');
+    console.log('Explore the Stock, Bookings and Machines tables, and "Monday meeting" in Notes.');
+    console.log('Each Inbox has two conflicts and a comment. Press Ctrl-C to stop the demo.');
     // Programs read the members' URLs from the lines above, so further output belongs below.
     const [first] = team.members;
     const assign = process.platform === 'win32' ? '$env:' : 'export ';
-    console.log(`\nTo aim "npx ringleaf" at ${first.name}: ${assign}RINGLEAF_DATA_DIR=${shellWord(first.dir)}`);
+    console.log(`\nTo use "npx ringleaf" with ${first.name}: ${assign}RINGLEAF_DATA_DIR=${shellWord(first.dir)}`);
     console.log(`\nStart here: ${page}`);
     if (values['no-open'] !== true) openBrowser(page);
   },

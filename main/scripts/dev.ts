@@ -46,7 +46,7 @@ async function main(): Promise<void> {
     const { port } = proxy.address() as AddressInfo;
     console.log(`${`${member.person}, ${member.name}`.padEnd(24)} http://${LOOPBACK}:${port}/${member.url.search}`);
   }
-  console.log(`Watching for changes. Delete ${DATA_DIR} to reset the team. Ctrl-C stops all.`);
+  console.log(`Watching for changes. Delete ${DATA_DIR} to reset the team. Press Ctrl-C to stop.`);
 }
 
 /** In middleware mode, because Vite otherwise exits on SIGTERM before the members have stopped. */

@@ -22,7 +22,7 @@ export function electronPath(root: string): string {
 export async function findElectron(root: string): Promise<ElectronSearch> {
   const path = electronPath(root);
   if (existsSync(path)) return { found: true, path };
-  const why = 'no Electron binary could be had (try `npx install-electron`)';
+  const why = 'Electron could not be downloaded (try `npx install-electron`)';
   const installer = join(root, 'node_modules/electron/install.js');
   if (process.env['ELECTRON_OVERRIDE_DIST_PATH'] !== undefined || !existsSync(installer)) return { found: false, why };
   const marker = join(root, '.cache/electron-download-failed');

@@ -72,7 +72,7 @@ function install() {
     .map((name) => join(FOLDER, 'node_modules', name, IS_WINDOWS ? 'bin/node.exe' : 'bin/node'))
     .find((file) => inspect(file) !== undefined);
   if (node === undefined) {
-    console.error(`npm provided no Node that runs on this system. Install ${REQUIREMENT} from https://nodejs.org.`);
+    console.error(`npm has no Node build that runs on this system. Install ${REQUIREMENT} from https://nodejs.org.`);
     process.exit(1);
   }
   if (IS_WINDOWS) {

@@ -9,10 +9,10 @@ const NO_LIBRARY = /error while loading shared libraries: ([^\s:]+)/;
 export function diagnoseCrash(stderr: string, sandbox: string): string {
   if (NO_SANDBOX.test(stderr)) {
     const file = `'${sandbox.replaceAll("'", "'\\''")}'`;
-    return `this system lets programs make no user namespaces, which Electron's sandbox needs; for a window, run: sudo chown root:root ${file} && sudo chmod 4755 ${file}`;
+    return `Electron's sandbox needs user namespaces, which are disabled on this system. To use the desktop app, run: sudo chown root:root ${file} && sudo chmod 4755 ${file}`;
   }
   const library = NO_LIBRARY.exec(stderr)?.[1];
   if (library !== undefined)
-    return `Electron needs the library ${library}; for a window, install the package that has it`;
-  return 'Electron could not start here, for the reason that it gives above';
+    return `Electron needs the library ${library}. To use the desktop app, install the package that provides it.`;
+  return 'Electron failed to start. See the error above.';
 }

@@ -118,7 +118,7 @@ export class SampleTeam {
 
   /** Two members change the same keys on opposite sides of a network partition. */
   async #writeConflicts(): Promise<void> {
-    console.log('Two members now write the same keys while they are apart…');
+    console.log('Creating sample conflicts between two disconnected members…');
     const [first, second] = this.members;
     const note = await readContext(first, NOTE_KEY);
     const stock = await readContext(first, STOCK_KEY);

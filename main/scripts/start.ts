@@ -29,7 +29,7 @@ async function start(args: readonly string[]): Promise<number> {
     ? await startDesktop(args)
     : 'there is no display (neither DISPLAY nor WAYLAND_DISPLAY is set)';
   if (typeof why === 'number') return why;
-  console.error(`Ringleaf opens in a browser instead of a window: ${why}`);
+  console.error(`Opening Ringleaf in a browser instead of a window: ${why}`);
   const http = args.some((one) => one === '--http' || one.startsWith('--http=')) ? [] : ['--http', '127.0.0.1:0'];
   const cli = join(PROJECT_ROOT, 'main/cli/index.ts');
   return exitCodeOf(await run(process.execPath, [cli, 'start', '--open', ...http, ...args], 'inherit'));
@@ -40,7 +40,7 @@ async function startDesktop(args: readonly string[]): Promise<number | string> {
   const electron = await findElectron(PROJECT_ROOT);
   if (!electron.found) return electron.why;
   const asRoot = process.platform === 'linux' && process.getuid?.() === 0;
-  if (asRoot) console.error('Ringleaf runs as root: Electron starts without its sandbox (--no-sandbox).');
+  if (asRoot) console.error('Running as root, so Electron starts without its sandbox (--no-sandbox).');
   const exit = await run(electron.path, [...(asRoot ? ['--no-sandbox'] : []), DESKTOP_APP, ...args], 'pipe');
   const died = FATAL_SIGNALS.includes(exit.signal) || exit.code === MISSING_LIBRARY_EXIT;
   return died && exit.afterMs < FAILED_START_MS

@@ -41,7 +41,7 @@ export async function serveTour(tour: Pick<Tour, 'state' | 'run'>): Promise<stri
     if (method === 'GET' && url === '/state') return json(await tour.state());
     const [, action, member] = /^\/(\w+)(?:\/(\d))?$/.exec(url) ?? [];
     const command = v.safeParse(COMMAND, { action, member: Number(member) });
-    if (method !== 'POST' || !command.success) throw new ApiError('NOT_FOUND', 'There is no such command.');
+    if (method !== 'POST' || !command.success) throw new ApiError('NOT_FOUND', 'Unknown command.');
     await tour.run(command.output);
     return json({});
   };

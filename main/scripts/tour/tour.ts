@@ -111,7 +111,7 @@ async function fetchMemberReport(member: SampleMember): Promise<Report> {
 async function read(member: SampleMember): Promise<Partial<ReadResult>> {
   const response = await member.request('GET', `${RECORD_PATH}?r=one`, { headers: { accept: 'application/json' } });
   if (![200, 300, 404].includes(response.status))
-    throw new Error(`${member.name} cannot read: ${await response.text()}`);
+    throw new Error(`Couldn’t read from ${member.name}: ${await response.text()}`);
   return (await response.json()) as Partial<ReadResult>;
 }
 
@@ -120,7 +120,7 @@ async function edit(member: SampleMember, { raise, set }: (typeof EDITS)[number]
   if (member.power !== 'on') throw new Error(`${member.name} is off. Turn it on first.`);
   const [current] = (await read(member)).siblings ?? [];
   if (current === undefined)
-    throw new Error(`“${TOUR_RECORD.key}” was deleted or renamed. Undo that in a window first.`);
+    throw new Error(`“${TOUR_RECORD.key}” was deleted or renamed. Undo that change in Ringleaf first.`);
   const price = (Number(v.parse(FIELDS, current.value)['price']) || 0) + raise;
   await member.json('PATCH', `${RECORD_PATH}?fallback=true`, { set: { ...set, price } });
 }

@@ -48,8 +48,8 @@ function versionRow({ author, fields: { price, status, finish } }: Version): HTM
 
 function statusOf({ power, isCut, report }: MemberState): readonly [label: string, tone: string] {
   if (power !== 'on') return [POWER_LABELS[power], 'neutral'];
-  if (isCut) return ['Cut off', 'danger'];
-  return report === null ? ['No answer', 'warn'] : ['Online', 'ok'];
+  if (isCut) return ['Disconnected', 'danger'];
+  return report === null ? ['Not responding', 'warn'] : ['Online', 'ok'];
 }
 
 function showMember(member: MemberState, index: number, record: string): void {
@@ -68,7 +68,7 @@ function showMember(member: MemberState, index: number, record: string): void {
 
   const showSwitch = (selector: string, title: string, isOn: boolean, [on, off]: readonly string[]): void => {
     const input = find<HTMLInputElement>(selector, card);
-    input.ariaLabel = `${title} of ${name}`;
+    input.ariaLabel = `${title} for ${name}`;
     input.checked = isOn;
     input.dataset['command'] = `${isOn ? off : on}/${index}`;
   };
@@ -115,7 +115,7 @@ function showSteps({ step }: TourState): void {
 /** Aims the steps' buttons at the sides of whichever cut the user has made. */
 function showActions({ members, record, agreed }: TourState): void {
   const isOn = members[1]?.power === 'on';
-  setText(find('#cut'), isOn ? 'Cut off Workshop' : 'Turn on Workshop first');
+  setText(find('#cut'), isOn ? 'Disconnect Workshop' : 'Turn on Workshop first');
   find('#cut').dataset['command'] = isOn ? 'cut/1' : 'on/1';
 
   const running = members.filter(({ power }) => power === 'on');
@@ -133,7 +133,7 @@ function showActions({ members, record, agreed }: TourState): void {
     button.classList.toggle('used', member.report?.versions.some(({ dot }) => !agreed.includes(dot)) === true);
   }
   const waiting = members.flatMap(({ report }) => report?.peers ?? []).reduce((sum, { hints }) => sum + hints, 0);
-  setText(find('#waiting'), `${countHints(waiting)} waiting`);
+  setText(find('#waiting'), `${countHints(waiting)} pending`);
   setLink(find('#merge'), connected ?? isolated, record, 'conflicts');
   setLink(find('#ring'), connected ?? isolated, record, 'ring');
 }
@@ -141,9 +141,9 @@ function showActions({ members, record, agreed }: TourState): void {
 async function request(method: string, path: string): Promise<string> {
   const headers = { authorization: `Bearer ${location.hash.slice(1)}` };
   const response = await fetch(`/${path}`, { method, headers }).catch(() => {
-    throw new Error('The demo has stopped. “npm run demo” starts a new one.');
+    throw new Error('The demo has stopped. Run “npm run demo” to start it again.');
   });
-  if (response.status === 401) throw new Error('Open the whole address that “npm run demo” printed.');
+  if (response.status === 401) throw new Error('Open the full URL printed by “npm run demo”.');
   if (!response.ok) throw new Error(((await response.json()) as Error).message);
   return response.text();
 }
