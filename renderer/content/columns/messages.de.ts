@@ -6,8 +6,8 @@ export default {
     pageText: 'Seitentext',
     edited: 'bearbeitet',
     namesake: '{ $place } von { $count }',
-    linkGone: 'Eintrag nicht gefunden',
-    linkGoneReason: 'Der verlinkte Eintrag wurde gelöscht oder hat dieses Gerät noch nicht erreicht.',
+    linkGone: 'Zeile nicht gefunden',
+    linkGoneReason: 'Die verknüpfte Zeile wurde gelöscht oder noch nicht mit diesem Gerät synchronisiert.',
     recordGone: '„{ $key }“ wurde inzwischen gelöscht oder umbenannt.',
   },
 } satisfies Translation<typeof t>;

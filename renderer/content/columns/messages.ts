@@ -4,7 +4,7 @@ export const t = translator('linkedRecords', {
   pageText: 'Page text',
   edited: 'edited',
   namesake: '{ $place } of { $count }',
-  linkGone: 'Record not found',
-  linkGoneReason: 'The linked record was deleted, or has not reached this device yet.',
-  recordGone: '“{ $key }” was deleted or renamed meanwhile.',
+  linkGone: 'Row not found',
+  linkGoneReason: 'The linked row was deleted or hasn’t synced to this device yet.',
+  recordGone: '“{ $key }” has been deleted or renamed.',
 });

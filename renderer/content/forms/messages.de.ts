@@ -3,16 +3,16 @@ import type { t } from './messages.ts';
 
 export default {
   forms: {
-    itemAdded: 'Neuer Punkt',
-    itemAddedAbove: 'Neuer Punkt darüber',
+    itemAdded: 'Punkt hinzugefügt',
+    itemAddedAbove: 'Punkt darüber hinzugefügt',
     itemsPasted: '{ $count } Punkte eingefügt',
     itemRemoved: 'Punkt entfernt',
     itemPosition: 'Position { $position } von { $count }',
 
-    tooLong: 'Das ist zu lang für ein Formular.',
+    tooLong: 'Dieses Element ist zu lang für ein Formular.',
     tooManyFields: 'Ein Formular zeigt bis zu { $max } Felder, hier sind es { $count }.',
-    tooManyItems: 'Ein Formular zeigt bis zu { $max } Punkte, hier sind es { $count }.',
-    duplicateName: 'Ein Name kommt doppelt vor, daher ist kein Formular möglich.',
-    otherShape: 'Ein Formular zeigt eine Checkliste oder einen Eintrag. Dies ist etwas anderes.',
+    tooManyItems: 'Eine Checkliste zeigt bis zu { $max } Punkte, hier sind es { $count }.',
+    duplicateName: 'Das Formular kann nicht angezeigt werden, weil zwei Felder denselben Namen haben.',
+    otherShape: 'Nur Checklisten und JSON-Objekte können als Formular angezeigt werden.',
   },
 } satisfies Translation<typeof t>;

@@ -1,15 +1,15 @@
 import { translator } from '../../../main/shared/i18n/translator.ts';
 
 export const t = translator('forms', {
-  itemAdded: 'New item',
-  itemAddedAbove: 'New item above',
+  itemAdded: 'Item added',
+  itemAddedAbove: 'Item added above',
   itemsPasted: '{ $count } items pasted',
   itemRemoved: 'Item removed',
-  itemPosition: 'Place { $position } of { $count }',
+  itemPosition: 'Position { $position } of { $count }',
 
-  tooLong: 'This is too long for a form.',
-  tooManyFields: 'A form shows up to { $max } fields; this has { $count }.',
-  tooManyItems: 'A form shows up to { $max } items; this has { $count }.',
-  duplicateName: 'A name stands in this twice, so a form cannot say which is meant.',
-  otherShape: 'A form shows a checklist or a record; this is another shape.',
+  tooLong: 'This item is too long to show as a form.',
+  tooManyFields: 'Forms can show up to { $max } fields. This one has { $count }.',
+  tooManyItems: 'Checklists can show up to { $max } items. This one has { $count }.',
+  duplicateName: 'Can’t show a form because two fields have the same name.',
+  otherShape: 'Only checklists and JSON objects can be shown as a form.',
 });

@@ -4,7 +4,7 @@ import type { t } from './messages.ts';
 export default {
   labels: {
     title: 'Etiketten drucken',
-    format: 'Etiketten',
+    format: 'Etikettenformat',
     sheetFormat: `{ $paper ->
       [letter] Letter
      *[a4] A4
@@ -19,13 +19,13 @@ export default {
       [single-57] Dymo 11354
       [single-89] Dymo 99012
     }`,
-    column: 'Zusätzlich drucken',
-    noColumn: 'Keine Spalte',
+    column: 'Zusätzliche Spalte',
+    noColumn: 'Keine',
     start: 'Bei Etikett beginnen',
-    startHint: 'Auf einem angebrochenen Bogen, zeilenweise gezählt.',
+    startHint: 'Für angebrochene Bögen. Zählen Sie zeilenweise.',
     startInvalid: 'Geben Sie eine Zahl von 1 bis { $limit } ein.',
     preview: 'Vorschau der ersten Seite',
-    preparing: 'Etiketten werden vorbereitet: { $done } von { $count }',
+    preparing: 'Etiketten werden vorbereitet ({ $done } von { $count })…',
     count: `{ $count ->
       [one] Ein Etikett.
      *[other] { $count } Etiketten.
@@ -38,21 +38,20 @@ export default {
      *[other] { $sheets } Bögen
     }.`,
     omitted: `{ $count ->
-      [one] Einen Datensatz gibt es nicht mehr.
-     *[other] { $count } Datensätze gibt es nicht mehr.
+      [one] 1 Element existiert nicht mehr.
+     *[other] { $count } Elemente existieren nicht mehr.
     }`,
     scaleHint: 'Drucken Sie mit 100 % und ohne Ränder.',
     tooMany:
-      'Bis zu { $limit } Etiketten lassen sich auf einmal drucken, dies sind { $count }. Wählen Sie weniger Datensätze aus.',
+      'Sie können bis zu { $limit } Etiketten auf einmal drucken, haben aber { $count } ausgewählt. Wählen Sie weniger Elemente aus.',
     failed: 'Die Etiketten konnten nicht vorbereitet werden. { $reason }',
     print: 'Drucken',
     close: 'Schließen',
-    deleted: 'Dieses Etikett gehört zu „{ $title }“ in { $folder }. Der Datensatz wurde gelöscht.',
-    showTrash: 'Papierkorb anzeigen',
+    deleted: 'Dieses Etikett gehört zu „{ $title }“. Das Element wurde aus { $folder } gelöscht.',
+    showTrash: 'Papierkorb öffnen',
     unknown:
-      'Kein Datensatz hat dieses Etikett. Es kann zu einem anderen Team gehören oder zu einem Gerät, das noch nicht abgeglichen ist.',
-    arriving:
-      'Der Datensatz dieses Etiketts wurde verschoben, und dieses Gerät empfängt das noch. Scannen Sie es gleich noch einmal.',
+      'Kein Element passt zu diesem Etikett. Es gehört möglicherweise zu einem anderen Team oder wurde noch nicht synchronisiert.',
+    arriving: 'Dieses Element wurde verschoben und wird noch synchronisiert. Scannen Sie das Etikett gleich erneut.',
     lookupFailed: 'Das Etikett konnte nicht nachgeschlagen werden. { $reason }',
   },
 } satisfies Translation<typeof t>;

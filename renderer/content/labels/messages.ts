@@ -2,11 +2,11 @@ import { translator } from '../../../main/shared/i18n/translator.ts';
 
 export const t = translator('labels', {
   title: 'Print labels',
-  format: 'Labels',
+  format: 'Label size',
   sheetFormat: `{ $paper ->
     [letter] Letter
    *[a4] A4
-  }, { $count } of { $width } × { $height } mm ({ $product })`,
+  }, { $count } per sheet, { $width } × { $height } mm ({ $product })`,
   singleFormat: 'Label printer, { $width } × { $height } mm ({ $product })',
   product: `{ $id ->
    *[a4-21] Avery L7160
@@ -17,36 +17,36 @@ export const t = translator('labels', {
     [single-57] Dymo 11354
     [single-89] Dymo 99012
   }`,
-  column: 'Also print',
-  noColumn: 'No column',
+  column: 'Extra column',
+  noColumn: 'None',
   start: 'Start at label',
-  startHint: 'On a used sheet, counted row by row.',
+  startHint: 'For partly used sheets. Count row by row.',
   startInvalid: 'Enter a number from 1 to { $limit }.',
   preview: 'Preview of the first page',
-  preparing: 'Preparing the labels: { $done } of { $count }',
+  preparing: 'Preparing labels ({ $done } of { $count })…',
   count: `{ $count ->
-    [one] One label.
+    [one] 1 label.
    *[other] { $count } labels.
   }`,
   onSheets: `{ $count ->
-    [one] One label
+    [one] 1 label
    *[other] { $count } labels
   } on { $sheets ->
-    [one] one sheet
+    [one] 1 sheet
    *[other] { $sheets } sheets
   }.`,
   omitted: `{ $count ->
-    [one] One record no longer exists.
-   *[other] { $count } records no longer exist.
+    [one] 1 item no longer exists.
+   *[other] { $count } items no longer exist.
   }`,
-  scaleHint: 'Print at 100 %, without margins.',
-  tooMany: 'Up to { $limit } labels can be printed at once, and these are { $count }. Select fewer records.',
-  failed: 'The labels could not be prepared. { $reason }',
+  scaleHint: 'Print at 100% scale with no margins.',
+  tooMany: 'You can print up to { $limit } labels at a time, but you selected { $count }. Select fewer items.',
+  failed: 'Couldn’t prepare the labels. { $reason }',
   print: 'Print',
   close: 'Close',
-  deleted: 'This label belongs to “{ $title }” in { $folder }, which was deleted.',
-  showTrash: 'Show Trash',
-  unknown: 'No record has this label. It may belong to another team, or to a device that has not synced yet.',
-  arriving: 'The record of this label was moved, and this device is still receiving the move. Scan it again shortly.',
-  lookupFailed: 'The label could not be looked up. { $reason }',
+  deleted: 'This label is for “{ $title }”, which was deleted from { $folder }.',
+  showTrash: 'Open Trash',
+  unknown: 'No item matches this label. The item may belong to another team or may not have synced yet.',
+  arriving: 'This item was moved and is still syncing. Scan the label again in a moment.',
+  lookupFailed: 'Couldn’t look up the label. { $reason }',
 });

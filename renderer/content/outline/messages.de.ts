@@ -5,7 +5,7 @@ export default {
   outline: {
     panel: 'Gliederung und Links',
     outline: 'Gliederung',
-    noHeadings: 'Diese Notiz hat keine Überschriften.',
+    noHeadings: 'Noch keine Überschriften',
     linkedFrom: 'Verlinkt von',
     count: '· { $count }',
     sumOf: 'Summe von { $column }',
@@ -17,9 +17,9 @@ export default {
        [one] 1 Zeile in { $table } verweist darauf: { $names }.
       *[other] { $count } Zeilen in { $table } verweisen darauf: { $names }.
     }`,
-    linksPartial: 'Auf anderen Geräten kann es weitere geben.',
-    linksLoading: 'Links werden gesucht …',
-    linksFailed: 'Die Links konnten nicht gelesen werden. { $reason }',
-    noLinks: 'Nichts auf diesem Gerät verlinkt hierher.',
+    linksPartial: 'Auf anderen Geräten kann es weitere Links geben.',
+    linksLoading: 'Links werden geladen…',
+    linksFailed: 'Links konnten nicht geladen werden. { $reason }',
+    noLinks: 'Keine Backlinks auf diesem Gerät',
   },
 } satisfies Translation<typeof t>;

@@ -3,20 +3,20 @@ import { translator } from '../../../main/shared/i18n/translator.ts';
 export const t = translator('outline', {
   panel: 'Outline and links',
   outline: 'Outline',
-  noHeadings: 'This note has no headings.',
+  noHeadings: 'No headings yet',
   linkedFrom: 'Linked from',
   count: '· { $count }',
   sumOf: 'Sum of { $column }',
   showMore: 'Show more',
-  showFewer: 'Show fewer',
+  showFewer: 'Show less',
   moreIn: '{ $count } more in { $table }',
   andMore: '{ $names } and { $more } more',
   losesLink: `{ $count ->
-     [one] 1 row in { $table } links to this: { $names }.
-    *[other] { $count } rows in { $table } link to this: { $names }.
+     [one] 1 row in { $table } links to this item: { $names }.
+    *[other] { $count } rows in { $table } link to this item: { $names }.
   }`,
-  linksPartial: 'There may be more on other devices.',
-  linksLoading: 'Looking for links…',
-  linksFailed: 'The links could not be read. { $reason }',
-  noLinks: 'Nothing on this device links here.',
+  linksPartial: 'Other devices may have more links.',
+  linksLoading: 'Loading links…',
+  linksFailed: 'Couldn’t load links. { $reason }',
+  noLinks: 'No backlinks on this device',
 });

@@ -3,16 +3,16 @@ import type { t } from './messages.ts';
 
 export default {
   tags: {
-    loading: 'Tags werden gelesen …',
-    failed: 'Die Tags konnten nicht gelesen werden',
+    loading: 'Tags werden geladen…',
+    failed: 'Tags konnten nicht geladen werden',
     noTags: 'Noch keine Tags',
-    noTagsHint: 'Schreiben Sie ein Wort wie #dringend in eine Notiz, dann steht es hier.',
+    noTagsHint: 'Fügen Sie einer Notiz einen Tag wie #dringend hinzu, damit er hier erscheint.',
     noteCount: `{ $count ->
       [one] { $count } Notiz
      *[other] { $count } Notizen
     }`,
-    notesLoading: 'Notizen werden gesucht …',
-    notesFailed: 'Die Notizen konnten nicht aufgelistet werden. { $reason }',
+    notesLoading: 'Notizen werden geladen…',
+    notesFailed: 'Notizen konnten nicht geladen werden. { $reason }',
     noNotes: 'Keine Notiz auf diesem Gerät hat diesen Tag.',
     showMore: 'Mehr anzeigen',
   },

@@ -1,16 +1,16 @@
 import { translator } from '../../../main/shared/i18n/translator.ts';
 
 export const t = translator('tags', {
-  loading: 'Reading the tags…',
-  failed: 'The tags could not be read',
+  loading: 'Loading tags…',
+  failed: 'Couldn’t load tags',
   noTags: 'No tags yet',
-  noTagsHint: 'Write a word such as #urgent in a note, and it is listed here.',
+  noTagsHint: 'Add a tag such as #urgent to a note to see it here.',
   noteCount: `{ $count ->
     [one] { $count } note
    *[other] { $count } notes
   }`,
-  notesLoading: 'Looking for notes…',
-  notesFailed: 'The notes could not be listed. { $reason }',
-  noNotes: 'No note on this device has this tag.',
+  notesLoading: 'Loading notes…',
+  notesFailed: 'Couldn’t load notes. { $reason }',
+  noNotes: 'No notes on this device have this tag.',
   showMore: 'Show more',
 });

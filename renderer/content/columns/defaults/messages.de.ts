@@ -3,14 +3,14 @@ import type { t } from './messages.ts';
 
 export default {
   autoValues: {
-    default: 'Vorgabe für neue Zeilen',
+    default: 'Standardwert',
     empty: 'Leer',
-    unchanged: 'Bleibt unverändert',
+    unchanged: 'Keine Änderung',
     today: 'Heute',
-    me: 'Ich (wer es gerade tut)',
-    ticked: 'Angekreuzt',
-    notTicked: 'Nicht angekreuzt',
-    onDone: '„Erledigt“ setzt außerdem',
-    endsRepeat: 'Nach „Erledigt“ hat „{ $label }“ einen Wert, mit dem an den nächsten Termin nicht erinnert wird.',
+    me: 'Aktuelle Person',
+    ticked: 'Abgehakt',
+    notTicked: 'Nicht abgehakt',
+    onDone: 'Beim Erledigen festlegen',
+    endsRepeat: 'Dieser Wert für „{ $label }“ deaktiviert die nächste Erinnerung.',
   },
 } satisfies Translation<typeof t>;

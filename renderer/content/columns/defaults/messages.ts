@@ -1,13 +1,13 @@
 import { translator } from '../../../../main/shared/i18n/translator.ts';
 
 export const t = translator('autoValues', {
-  default: 'Default for new rows',
+  default: 'Default value',
   empty: 'Empty',
-  unchanged: 'Stays as it is',
+  unchanged: 'No change',
   today: 'Today',
-  me: 'Me (whoever does it)',
-  ticked: 'Ticked',
-  notTicked: 'Not ticked',
-  onDone: 'Done also sets',
-  endsRepeat: 'After Done, “{ $label }” has a value that stops the reminder for the next date.',
+  me: 'Current user',
+  ticked: 'Checked',
+  notTicked: 'Unchecked',
+  onDone: 'When marked as done, set',
+  endsRepeat: 'This value for “{ $label }” turns off the next reminder.',
 });

@@ -3,27 +3,27 @@ import type { t } from './messages.ts';
 
 export default {
   reminderFields: {
-    remind: 'An dieses Datum erinnern',
-    who: 'Wer erinnert wird',
+    remind: 'Erinnerung senden',
+    who: 'Empfänger',
     everybody: 'Alle',
-    personIn: 'Die Person in „{ $label }“',
-    noPersonColumn: 'Um je Zeile eine Person zu erinnern, fügen Sie eine Spalte der Art Person hinzu.',
+    personIn: 'Person in „{ $label }“',
+    noPersonColumn: 'Um je Zeile eine andere Person zu erinnern, fügen Sie eine Spalte vom Typ Person hinzu.',
     daysBefore: 'Tage vorher',
-    rows: 'Welche Zeilen',
+    rows: 'Gilt für',
     allRows: 'Alle Zeilen',
     dependingOn: 'Abhängig von „{ $label }“',
     condition: 'Bedingung',
     unless: 'Nicht bei diesen Werten in „{ $label }“',
     onlyIf: 'Nur bei diesen Werten in „{ $label }“',
-    ticked: 'Angehakt',
-    notTicked: 'Nicht angehakt',
+    ticked: 'Abgehakt',
+    notTicked: 'Nicht abgehakt',
     interval: 'Intervall',
     sameInterval: 'Für alle Zeilen gleich',
-    numberIn: 'Die Zahl in „{ $label }“',
-    noNumberColumn: 'Für ein eigenes Intervall je Zeile fügen Sie eine Spalte der Art Zahl hinzu.',
-    everyIfEmpty: 'Abstand, wenn leer',
+    numberIn: 'Zahl in „{ $label }“',
+    noNumberColumn: 'Für ein eigenes Intervall je Zeile fügen Sie eine Spalte vom Typ Zahl hinzu.',
+    everyIfEmpty: 'Standardintervall',
     repeat: 'Wiederholen',
-    fromDone: 'Ab dem Tag der Erledigung zählen',
+    fromDone: 'Ab Erledigungsdatum wiederholen',
     every: 'Abstand',
     unit: 'Einheit',
     day: `{ $count ->
@@ -42,7 +42,7 @@ export default {
       [one] Jahr
      *[other] Jahre
     }`,
-    singleHint: 'Ein Datum bleibt im Eingang, bis jemand es als erledigt markiert.',
-    repeatHint: 'Wird ein Datum im Eingang als erledigt markiert, rückt es auf den nächsten Termin.',
+    singleHint: 'Die Erinnerung bleibt im Posteingang, bis jemand sie als erledigt markiert.',
+    repeatHint: 'Wird die Erinnerung im Posteingang als erledigt markiert, wird der nächste Termin eingetragen.',
   },
 } satisfies Translation<typeof t>;

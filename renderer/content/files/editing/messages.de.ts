@@ -8,31 +8,31 @@ export default {
      *[other] { $names } haben diese Datei geöffnet.
     }`,
     maybeOpenBy: 'Bei { $names } ist diese Datei vielleicht noch geöffnet.',
-    noLock: 'Wenn Sie ebenfalls Änderungen speichern, gibt es zwei Versionen zur Auswahl.',
+    noLock: 'Wenn Sie ebenfalls Änderungen speichern, müssen Sie zwischen zwei Versionen wählen.',
     openHere: 'Sie haben diese Datei geöffnet.',
-    openedHere: 'Sie haben diese Datei in ihrem Programm geöffnet.',
-    eachSave: 'Jedes Speichern dort ergibt eine neue Version.',
-    storing: 'Ihre Änderungen werden übernommen …',
-    stored: 'Ihr letzter Stand ist übernommen.',
-    openInProgram: 'Im zugehörigen Programm öffnen',
+    openedHere: 'Sie haben diese Datei in einer anderen App geöffnet.',
+    eachSave: 'Jedes Speichern erstellt eine neue Version.',
+    storing: 'Wird in Ringleaf gespeichert…',
+    stored: 'In Ringleaf gespeichert.',
+    openInProgram: 'In Standard-App öffnen',
     done: 'Fertig',
-    notStored: 'Ihr letzter Stand ist nicht übernommen.',
-    keptAt: 'Ringleaf versucht es weiter. Ihre Änderungen bleiben in { $path }',
-    showCopy: 'Datei anzeigen',
+    notStored: 'Ihre letzten Änderungen konnten nicht in Ringleaf gespeichert werden.',
+    keptAt: 'Ringleaf versucht es weiter. Ihre Änderungen liegen in { $path }',
+    showCopy: 'Im Ordner anzeigen',
     retry: 'Erneut versuchen',
-    versions: 'Versionen dieser Datei',
+    versions: 'Dateiversionen',
     openReadOnly: 'Schreibgeschützt öffnen',
     download: 'Herunterladen',
-    choose: 'Diese behalten',
-    chosen: 'Diese Version wurde behalten.',
+    choose: 'Diese Version behalten',
+    chosen: 'Version beibehalten',
     keepBoth: `{ $count ->
       [2] Beide behalten
      *[other] Alle behalten
     }`,
     keepBothHint: `{ $count ->
-      [2] Die erste Version behält den Namen, die zweite wird eine eigene Datei daneben.
-     *[other] Die erste Version behält den Namen, die anderen werden eigene Dateien daneben.
+      [2] Die erste Version behält ihren Namen. Die zweite wird als eigene Datei gespeichert.
+     *[other] Die erste Version behält ihren Namen. Die anderen werden als eigene Dateien gespeichert.
     }`,
-    keptAs: 'Außerdem behalten als { $names }',
+    keptAs: 'Auch gespeichert als { $names }',
   },
 } satisfies Translation<typeof t>;

@@ -7,16 +7,16 @@ export default {
     picturesLoading:
       'Einige Bilder werden noch geladen. Kopieren Sie gleich erneut, um sie in eine andere App einzufügen.',
     picturesLinked: `{ $count ->
-      [one] Ein Bild bleibt auf seiner Webseite und ist in der Notiz verlinkt.
-     *[other] { $count } Bilder bleiben auf ihrer Webseite und sind in der Notiz verlinkt.
+      [one] 1 Bild aus dem Web wurde als Link eingefügt.
+     *[other] { $count } Bilder aus dem Web wurden als Links eingefügt.
     }`,
     picturesMissing: `{ $count ->
-      [one] Ein Bild wurde nicht mit dem Text übernommen.
-     *[other] { $count } Bilder wurden nicht mit dem Text übernommen.
+      [one] 1 Bild konnte nicht eingefügt werden.
+     *[other] { $count } Bilder konnten nicht eingefügt werden.
     }`,
     copyPictureAlone: `{ $count ->
-      [one] Um es hier zu speichern, kopieren Sie das Bild einzeln.
-     *[other] Um ein Bild hier zu speichern, kopieren Sie es einzeln.
+      [one] Kopieren Sie das Bild einzeln, um es hinzuzufügen.
+     *[other] Kopieren Sie die Bilder einzeln, um sie hinzuzufügen.
     }`,
   },
 } satisfies Translation<typeof t>;
