@@ -5,7 +5,7 @@ export default {
   folders: {
     kindNote: 'Notiz',
     kindChecklist: 'Checkliste',
-    kindRecord: 'Eintrag',
+    kindRecord: 'Zeile',
     kindPicture: 'Bild',
     kindFile: 'Datei',
     kindFolder: 'Ordner',
@@ -19,83 +19,82 @@ export default {
     notesUnit: 'Notizen',
     parentFolder: 'Übergeordneter Ordner',
     newNote: 'Neue Notiz',
-    showList: 'Als Liste anzeigen',
-    showTable: 'Als Tabelle anzeigen',
+    showList: 'Listenansicht',
+    showTable: 'Tabellenansicht',
     sortBy: `{ $order ->
       [changed] Nach letzter Änderung sortieren
      *[title] Nach Titel sortieren
     }`,
-    sortOrder: 'Reihenfolge',
+    sortOrder: 'Sortierung',
     search: 'In diesem Ordner suchen',
     conflictTitle: 'Konflikt',
-    conflictLabel: 'mit Konflikt',
-    writtenBy: 'Geschrieben von { $name }',
-    copiesTitle: 'Wo Kopien liegen (c)',
-    copiesKeyHint: 'Wo sie liegen: c',
+    conflictLabel: 'Konflikt',
+    writtenBy: 'Bearbeitet von { $name }',
+    copiesTitle: 'Kopien anzeigen (C)',
+    copiesKeyHint: 'Drücken Sie C für Details.',
     loading: 'Notizen werden geladen…',
-    loadFailed: 'Die Notizen konnten nicht gelesen werden',
-    stale: 'Zuletzt gelesener Stand: { $reason }',
-    partial:
-      'Es können Notizen fehlen: Sie liegen auf Geräten, die gerade nicht erreichbar sind, und erscheinen später von selbst.',
-    emptyTitle: 'Noch nichts da',
-    emptyTextAlone: 'Was Sie hier schreiben, ist privat, solange Sie niemanden einladen.',
-    emptyText: 'Was Sie hier schreiben, ist gleich darauf auf den Geräten Ihres Teams.',
-    notFound: 'Nichts gefunden',
-    notFoundText: '„{ $query }“ steht in keinem Titel dieses Ordners und in keinem seiner Texte auf diesem Gerät.',
-    notFoundYet: 'Noch nichts gefunden',
+    loadFailed: 'Notizen konnten nicht geladen werden',
+    stale: 'Diese Liste ist möglicherweise veraltet. { $reason }',
+    partial: 'Möglicherweise fehlen Notizen, bis alle Geräte wieder online sind.',
+    emptyTitle: 'Noch keine Notizen',
+    emptyTextAlone: 'Ihre Notizen sind privat, bis Sie jemanden einladen.',
+    emptyText: 'Notizen in diesem Ordner werden mit Ihrem Team synchronisiert.',
+    notFound: 'Keine Ergebnisse',
+    notFoundText: '„{ $query }“ kommt weder in den Titeln dieses Ordners noch in seinen Inhalten auf diesem Gerät vor.',
+    notFoundYet: 'Noch keine Ergebnisse',
     notFoundYetText:
-      'Kein Titel beginnt mit „{ $query }“. Noch sind nicht alle Texte durchsuchbar: Versuchen Sie es in einer Minute erneut.',
-    clearSearch: 'Alle Notizen anzeigen',
+      'Kein Titel beginnt mit „{ $query }“. Notizen werden noch indexiert. Versuchen Sie es in einer Minute erneut.',
+    clearSearch: 'Suche zurücksetzen',
     showAllResults: 'Alle Ergebnisse anzeigen',
     showMoreResults: 'Weitere Ergebnisse anzeigen',
-    moreFound: 'Es gibt möglicherweise weitere Ergebnisse. Geben Sie ein längeres Wort ein.',
-    searchIncomplete: 'Noch sind nicht alle Texte durchsuchbar: In einer Minute kann es mehr Treffer geben.',
+    moreFound: 'Es gibt möglicherweise weitere Ergebnisse. Versuchen Sie einen längeren Suchbegriff.',
+    searchIncomplete: 'Die Indexierung läuft noch. In einer Minute kann es weitere Ergebnisse geben.',
     picturesInNotes: `{ $count ->
-      [one] Ein Bild steht in Notizen
-     *[other] { $count } Bilder stehen in Notizen
+      [one] 1 Bild in Notizen verwendet
+     *[other] { $count } Bilder in Notizen verwendet
     }`,
     showPictures: 'Anzeigen',
     hidePictures: 'Ausblenden',
-    menuCopies: 'Wo Kopien liegen',
+    menuCopies: 'Kopien anzeigen',
     menuDelete: 'Löschen…',
-    chooseSeveral: 'Mehrere auswählen',
+    chooseSeveral: 'Elemente auswählen',
     chooseAll: 'Alle auswählen',
-    chooseNone: 'Auswahl beenden',
+    chooseNone: 'Auswahl aufheben',
     selection: 'Auswahl',
     chosenCount: '{ $count } ausgewählt',
     itemCount: `{ $count ->
       [one] 1 Element
      *[other] { $count } Elemente
     }`,
-    commandGroup: 'Notizen & Listen',
-    commandCopies: 'Wo die Kopien der gewählten Notiz liegen',
+    commandGroup: 'Notizen und Listen',
+    commandCopies: 'Kopien der ausgewählten Notiz anzeigen',
     commandMove: 'Auswahl umbenennen oder verschieben',
     commandDelete: 'Auswahl löschen',
     commandRenameFolder: `{ $kind ->
-      [table] Diese Tabelle umbenennen
-     *[folder] Diesen Ordner umbenennen
+      [table] Tabelle umbenennen
+     *[folder] Ordner umbenennen
     }`,
     commandDeleteFolder: `{ $kind ->
-      [table] Diese Tabelle löschen
-     *[folder] Diesen Ordner löschen
+      [table] Tabelle löschen
+     *[folder] Ordner löschen
     }`,
-    commandDuplicateTable: 'Diese Tabelle duplizieren',
-    commandStarTable: 'Diese Tabelle zu Favoriten hinzufügen',
-    commandUnstarTable: 'Diese Tabelle aus Favoriten entfernen',
-    commandCopyTableLink: 'Link zu dieser Tabelle kopieren',
+    commandDuplicateTable: 'Tabelle duplizieren',
+    commandStarTable: 'Tabelle zu Favoriten hinzufügen',
+    commandUnstarTable: 'Tabelle aus Favoriten entfernen',
+    commandCopyTableLink: 'Link zur Tabelle kopieren',
     folderMenu: `{ $kind ->
       [table] Tabellenaktionen
      *[folder] Ordneraktionen
     }`,
-    mirrorFolder: 'Mit einem Ordner auf diesem Computer abgleichen…',
-    removeFolder: 'Diesen Ordner entfernen',
-    folderRemoved: '{ $folder } wurde entfernt.',
-    folderNotRemoved: '{ $folder } wurde nicht entfernt. { $reason }',
+    mirrorFolder: 'Spiegelordner auf diesem Computer einrichten…',
+    removeFolder: 'Ordner entfernen',
+    folderRemoved: '{ $folder } entfernt',
+    folderNotRemoved: '{ $folder } konnte nicht entfernt werden. { $reason }',
     newPage: 'Neu',
-    folderPlaceholder: 'Name des Ordners',
+    folderPlaceholder: 'Ordnername',
     template: 'Vorlage: { $name }',
     templateGone: 'Diese Vorlage gibt es nicht mehr.',
-    templateFailed: 'Die Vorlage konnte nicht gelesen werden. { $reason }',
+    templateFailed: 'Die Vorlage konnte nicht geladen werden. { $reason }',
     newKind: `{ $kind ->
       [checklist] Neue Checkliste
       [record] Neue Zeile
@@ -103,39 +102,40 @@ export default {
      *[note] Neue Notiz
     }`,
     inheritedFields: 'Spalten: { $fields }',
-    titleTaken: '„{ $title }“ gibt es hier schon. <link>Öffnen Sie es</link> oder wählen Sie einen anderen Titel.',
-    addNamesake: 'Weitere Zeile mit diesem Namen anlegen',
-    titleChanged: '„{ $wanted }“ gibt es schon, daher heißt dieser Eintrag „{ $title }“.',
-    startWriting: 'Schreiben',
+    titleTaken:
+      '„{ $title }“ existiert bereits. <link>Öffnen Sie das Element</link> oder wählen Sie einen anderen Titel.',
+    addNamesake: 'Weitere Zeile mit diesem Namen hinzufügen',
+    titleChanged: '„{ $wanted }“ existiert bereits, daher heißt dieses Element „{ $title }“.',
+    startWriting: 'Erstellen',
     moveTitle: 'Umbenennen oder verschieben',
     moveManyTitle: '{ $count } Elemente verschieben',
     renameFolderTitle: '{ $folder } umbenennen',
-    moveOneText: 'Links darauf werden angepasst.',
-    moveManyText: 'Sie behalten ihre Namen, und Links darauf werden angepasst.',
+    moveOneText: 'Links zu diesem Element funktionieren weiterhin.',
+    moveManyText: 'Die Elemente behalten ihre Namen, und Links zu ihnen funktionieren weiterhin.',
     renameFolderText: 'Links auf den Inhalt funktionieren weiter.',
-    joinFolders: 'Ordner zusammenlegen',
-    joinFoldersText: 'Oder legen Sie beide zusammen: Der ganze Inhalt dieses Ordners zieht nach { $folder } um.',
-    moveFolderText: 'Der ganze Inhalt zieht mit um, und Links darauf werden angepasst.',
-    moveToSubfolder: 'Neuer Unterordner, falls gewünscht',
+    joinFolders: 'Ordner zusammenführen',
+    joinFoldersText: 'Oder führen Sie die Ordner zusammen, um den gesamten Inhalt nach { $folder } zu verschieben.',
+    moveFolderText: 'Der Ordner wird samt Inhalt verschoben. Links funktionieren weiterhin.',
+    moveToSubfolder: 'Neuer Unterordner (optional)',
     sameFolder: 'Die Elemente liegen schon in diesem Ordner, oder er gehört zur Auswahl. Wählen Sie einen anderen.',
-    moveIn: 'In',
+    moveIn: 'Speicherort',
     rename: 'Umbenennen',
     move: 'Verschieben',
     deleteOneTitle: '{ $name } löschen?',
-    deleteManyTitle: '{ $count } Einträge löschen?',
+    deleteManyTitle: '{ $count } Elemente löschen?',
     deleteOneText:
-      'Der Eintrag kommt auf allen Geräten des Teams in den Papierkorb. Was jemand inzwischen darin schreibt, geht nicht verloren: Sie werden gefragt, was gelten soll.',
+      'Das Element wird für das ganze Team in den Papierkorb verschoben. Falls es inzwischen jemand bearbeitet, werden Sie gefragt, ob die Änderungen erhalten bleiben sollen.',
     deleteManyText:
-      'Die Einträge kommen auf allen Geräten des Teams in den Papierkorb. Was jemand inzwischen in einen davon schreibt, geht nicht verloren: Sie werden gefragt, was gelten soll.',
+      'Die Elemente werden für das ganze Team in den Papierkorb verschoben. Falls inzwischen jemand eines bearbeitet, werden Sie gefragt, ob die Änderungen erhalten bleiben sollen.',
     deleteItemsTitle: 'Auswahl löschen?',
     counting: 'Wird gezählt…',
     deleteCount: `{ $count ->
-      [one] 1 Element kommt auf allen Geräten des Teams in den Papierkorb.
-     *[other] { $count } Elemente kommen auf allen Geräten des Teams in den Papierkorb.
+      [one] 1 Element wird für das ganze Team in den Papierkorb verschoben.
+     *[other] { $count } Elemente werden für das ganze Team in den Papierkorb verschoben.
     }`,
-    deleteAtLeast: 'Mindestens { $count } Elemente kommen auf allen Geräten des Teams in den Papierkorb.',
-    deleteFolderTitle: '{ $folder } mit dem ganzen Inhalt löschen?',
-    namesAndMore: '{ $names } und { $count } mehr',
+    deleteAtLeast: 'Mindestens { $count } Elemente werden für das ganze Team in den Papierkorb verschoben.',
+    deleteFolderTitle: '{ $folder } samt Inhalt löschen?',
+    namesAndMore: '{ $names } und { $count } weitere',
     delete: 'Löschen',
     commandNew: `{ $choice ->
       [bookings] Neue Tabelle für Buchungen
@@ -148,7 +148,7 @@ export default {
      *[other] Neu…
     }`,
     listOptions: 'Sortieren und auswählen',
-    moveTeamText: 'Sie sehen zuerst eine Vorschau und können auch kopieren.',
+    moveTeamText: 'Im nächsten Schritt sehen Sie eine Vorschau und können verschieben oder kopieren.',
     moveToNew: 'Neuer Ordner…',
     otherTeams: 'Andere Teams',
     subfolder: 'Unterordner',

@@ -3,8 +3,8 @@ import { translator } from '../../../main/shared/i18n/translator.ts';
 export const t = translator('folders', {
   kindNote: 'Note',
   kindChecklist: 'Checklist',
-  kindRecord: 'Record',
-  kindPicture: 'Picture',
+  kindRecord: 'Row',
+  kindPicture: 'Image',
   kindFile: 'File',
   kindFolder: 'Folder',
   folder: 'Folder',
@@ -15,83 +15,83 @@ export const t = translator('folders', {
   notes: 'Notes',
   notesIn: 'Notes in { $folder }',
   notesUnit: 'notes',
-  parentFolder: 'Folder above',
+  parentFolder: 'Parent folder',
   newNote: 'New note',
-  showList: 'Show as a list',
-  showTable: 'Show as a table',
+  showList: 'List view',
+  showTable: 'Table view',
   sortBy: `{ $order ->
-    [changed] Sort by last change
+    [changed] Sort by last edited
    *[title] Sort by title
   }`,
-  sortOrder: 'Order',
-  search: 'Find in this folder',
-  conflictTitle: 'To merge',
-  conflictLabel: 'to merge',
-  writtenBy: 'Written by { $name }',
-  copiesTitle: 'Where its copies are (c)',
-  copiesKeyHint: 'Where they are: c',
-  loading: 'Reading the notes…',
-  loadFailed: 'The notes could not be read',
-  stale: 'As last read: { $reason }',
-  partial: 'Some notes may be missing: they are on devices that are away now. They show up here by themselves.',
-  emptyTitle: 'Nothing here yet',
-  emptyTextAlone: 'What you write here is private, unless you invite somebody.',
-  emptyText: "What you write here is on your teammates' devices a moment later.",
-  notFound: 'Nothing found',
-  notFoundText: 'No title in this folder has “{ $query }” in it, and none of its texts on this device.',
-  notFoundYet: 'Nothing found yet',
-  notFoundYetText: 'No title begins with “{ $query }”. Not all texts can be searched yet: try again in a minute.',
-  clearSearch: 'Show all notes',
+  sortOrder: 'Sort order',
+  search: 'Search this folder',
+  conflictTitle: 'Conflict',
+  conflictLabel: 'Conflict',
+  writtenBy: 'Edited by { $name }',
+  copiesTitle: 'Show copies (C)',
+  copiesKeyHint: 'Press C for details.',
+  loading: 'Loading notes…',
+  loadFailed: 'Couldn’t load notes',
+  stale: 'This list may be out of date. { $reason }',
+  partial: 'Some notes may be missing until offline devices reconnect.',
+  emptyTitle: 'No notes yet',
+  emptyTextAlone: 'Your notes are private until you invite someone.',
+  emptyText: 'Notes in this folder sync with your team.',
+  notFound: 'No results',
+  notFoundText: '“{ $query }” isn’t in this folder’s titles, or in its content on this device.',
+  notFoundYet: 'No results yet',
+  notFoundYetText: 'No titles start with “{ $query }”. Notes are still being indexed. Try again in a minute.',
+  clearSearch: 'Clear search',
   showAllResults: 'Show all results',
   showMoreResults: 'Show more results',
-  moreFound: 'There may be more results. Type a longer word to find them.',
-  searchIncomplete: 'Not all texts can be searched yet: there may be more in a minute.',
+  moreFound: 'There may be more results. Try a longer search term.',
+  searchIncomplete: 'Still indexing. More results may appear in a minute.',
   picturesInNotes: `{ $count ->
-    [one] One picture is in notes
-   *[other] { $count } pictures are in notes
+    [one] 1 image used in notes
+   *[other] { $count } images used in notes
   }`,
-  showPictures: 'List',
-  hidePictures: 'Leave out',
-  menuCopies: 'Where its copies are',
+  showPictures: 'Show',
+  hidePictures: 'Hide',
+  menuCopies: 'Show copies',
   menuDelete: 'Delete…',
-  chooseSeveral: 'Choose several',
-  chooseAll: 'Choose all',
-  chooseNone: 'Stop choosing',
-  selection: 'Chosen items',
-  chosenCount: '{ $count } chosen',
+  chooseSeveral: 'Select items',
+  chooseAll: 'Select all',
+  chooseNone: 'Clear selection',
+  selection: 'Selected items',
+  chosenCount: '{ $count } selected',
   itemCount: `{ $count ->
     [one] 1 item
    *[other] { $count } items
   }`,
-  commandGroup: 'Notes & lists',
-  commandCopies: 'Where the copies of the chosen note are',
-  commandMove: 'Rename or move what is chosen',
-  commandDelete: 'Delete what is chosen',
+  commandGroup: 'Notes and lists',
+  commandCopies: 'Show copies of selected note',
+  commandMove: 'Rename or move selection',
+  commandDelete: 'Delete selection',
   commandRenameFolder: `{ $kind ->
-    [table] Rename this table
-   *[folder] Rename this folder
+    [table] Rename table
+   *[folder] Rename folder
   }`,
   commandDeleteFolder: `{ $kind ->
-    [table] Delete this table
-   *[folder] Delete this folder
+    [table] Delete table
+   *[folder] Delete folder
   }`,
-  commandDuplicateTable: 'Duplicate this table',
-  commandStarTable: 'Add this table to favourites',
-  commandUnstarTable: 'Remove this table from favourites',
-  commandCopyTableLink: 'Copy link to this table',
+  commandDuplicateTable: 'Duplicate table',
+  commandStarTable: 'Add table to favourites',
+  commandUnstarTable: 'Remove table from favourites',
+  commandCopyTableLink: 'Copy link to table',
   folderMenu: `{ $kind ->
     [table] Table actions
    *[folder] Folder actions
   }`,
-  mirrorFolder: 'Keep in step with a folder on this computer…',
-  removeFolder: 'Remove this folder',
-  folderRemoved: '{ $folder } is gone.',
-  folderNotRemoved: '{ $folder } stays. { $reason }',
+  mirrorFolder: 'Mirror to a folder on this computer…',
+  removeFolder: 'Remove folder',
+  folderRemoved: 'Removed { $folder }',
+  folderNotRemoved: 'Couldn’t remove { $folder }. { $reason }',
   newPage: 'New',
-  folderPlaceholder: 'Name of the folder',
+  folderPlaceholder: 'Folder name',
   template: 'Template: { $name }',
   templateGone: 'This template no longer exists.',
-  templateFailed: 'The template could not be read. { $reason }',
+  templateFailed: 'Couldn’t load the template. { $reason }',
   newKind: `{ $kind ->
     [checklist] New checklist
     [record] New row
@@ -99,53 +99,53 @@ export const t = translator('folders', {
    *[note] New note
   }`,
   inheritedFields: 'Columns: { $fields }',
-  titleTaken: 'There is a “{ $title }” here already. <link>Open it</link>, or give this one another title.',
+  titleTaken: '“{ $title }” already exists. <link>Open it</link> or choose another title.',
   addNamesake: 'Add another row with this name',
-  titleChanged: 'There is a “{ $wanted }” already, so this one is “{ $title }”.',
-  startWriting: 'Write',
+  titleChanged: 'Named “{ $title }” because “{ $wanted }” already exists.',
+  startWriting: 'Create',
   moveTitle: 'Rename or move',
   moveManyTitle: 'Move { $count } items',
   renameFolderTitle: 'Rename { $folder }',
-  moveOneText: 'Links to it follow.',
-  moveManyText: 'They keep their names, and links to them follow.',
-  renameFolderText: 'Links to what is in it keep working.',
-  joinFolders: 'Join folders',
-  joinFoldersText: 'Or join the two: all that is in this folder moves into { $folder }.',
-  moveFolderText: 'All that is in it goes along, and links to it follow.',
-  moveToSubfolder: 'New subfolder, if any',
-  sameFolder: 'They are in this folder, or it is one of them. Choose another one.',
-  moveIn: 'In',
+  moveOneText: 'Links to this item will keep working.',
+  moveManyText: 'The items keep their names, and links to them will keep working.',
+  renameFolderText: 'Links to its contents will keep working.',
+  joinFolders: 'Merge folders',
+  joinFoldersText: 'Or merge the folders to move everything into { $folder }.',
+  moveFolderText: 'The folder moves with its contents. Links will keep working.',
+  moveToSubfolder: 'New subfolder (optional)',
+  sameFolder: 'This folder is selected or already contains these items. Choose another folder.',
+  moveIn: 'Location',
   rename: 'Rename',
   move: 'Move',
   deleteOneTitle: 'Delete { $name }?',
-  deleteManyTitle: 'Delete { $count } records?',
+  deleteManyTitle: 'Delete { $count } items?',
   deleteOneText:
-    'It goes to the trash, on every device of the team. What somebody writes in it meanwhile is not lost: you are asked which of the two counts.',
+    'This item will move to the Trash for the whole team. If someone edits it in the meantime, you’ll be asked whether to keep their changes.',
   deleteManyText:
-    'They go to the trash, on every device of the team. What somebody writes in one of them meanwhile is not lost: you are asked which of the two counts.',
-  deleteItemsTitle: 'Delete what is chosen?',
+    'These items will move to the Trash for the whole team. If someone edits one in the meantime, you’ll be asked whether to keep their changes.',
+  deleteItemsTitle: 'Delete selected items?',
   counting: 'Counting…',
   deleteCount: `{ $count ->
-    [one] 1 item goes to the trash, on every device of the team.
-   *[other] { $count } items go to the trash, on every device of the team.
+    [one] 1 item will move to the Trash for the whole team.
+   *[other] { $count } items will move to the Trash for the whole team.
   }`,
-  deleteAtLeast: 'At least { $count } items go to the trash, on every device of the team.',
-  deleteFolderTitle: 'Delete { $folder } and all that is in it?',
+  deleteAtLeast: 'At least { $count } items will move to the Trash for the whole team.',
+  deleteFolderTitle: 'Delete { $folder } and its contents?',
   namesAndMore: '{ $names } and { $count } more',
   delete: 'Delete',
   commandNew: `{ $choice ->
-    [bookings] New table of bookings
+    [bookings] New bookings table
     [table] New table
     [folder] New folder
     [stock] New stock list
     [tasks] New task board
-    [service] New table of service dates
-    [contacts] New table of contacts
+    [service] New service dates table
+    [contacts] New contacts table
    *[other] New…
   }`,
-  listOptions: 'Sort and choose',
-  moveTeamText: 'You see a preview first, and can also copy.',
-  moveToNew: 'A new folder…',
+  listOptions: 'Sort and select',
+  moveTeamText: 'Next, you’ll see a preview and can choose to move or copy.',
+  moveToNew: 'New folder…',
   otherTeams: 'Other teams',
   subfolder: 'Subfolder',
   noSubfolder: 'None',

@@ -4,34 +4,34 @@ import type { t } from './messages.ts';
 export default {
   menus: {
     menuOpen: 'Öffnen',
-    toTeam: 'In ein anderes Team…',
+    toTeam: 'An anderes Team senden…',
     menuDuplicate: 'Duplizieren',
     menuCopyLink: 'Link kopieren',
     menuMoveMany: 'Verschieben…',
     menuAddFavourite: 'Zu Favoriten hinzufügen',
     menuRemoveFavourite: 'Aus Favoriten entfernen',
-    linkCopied: 'Kopiert. Fügen Sie den Link in eine Notiz ein.',
+    linkCopied: 'Link kopiert. Fügen Sie ihn in eine Notiz ein.',
     linkNotCopied: 'Der Link konnte nicht kopiert werden.',
     notDuplicated: '{ $title } konnte nicht dupliziert werden. { $reason }',
     duplicated: `{ $count ->
-      [one] Die Kopie heißt „{ $title }“.
-     *[other] { $count } Kopien wurden angelegt.
+      [one] Als „{ $title }“ dupliziert.
+     *[other] { $count } Elemente dupliziert.
     }`,
     rowsNotCopied: `{ $count ->
-      [one] 1 Zeile wurde nicht kopiert.
-     *[other] { $count } Zeilen wurden nicht kopiert.
+      [one] 1 Zeile konnte nicht kopiert werden.
+     *[other] { $count } Zeilen konnten nicht kopiert werden.
     }`,
     renameFolder: 'Umbenennen…',
     importFile: 'Importieren…',
     export: 'Exportieren…',
-    restoreFolder: 'Auf einen Zeitpunkt zurücksetzen…',
+    restoreFolder: 'Früheren Stand wiederherstellen…',
     print: 'Drucken…',
     trash: 'Papierkorb',
     tableSettings: 'Tabelleneinstellungen',
     folderSettings: 'Ordnereinstellungen',
     deleteTable: 'Tabelle löschen…',
     deleteFolder: 'Ordner löschen…',
-    printLabel: 'Dieses Etikett drucken',
+    printLabel: 'Etikett drucken',
     dropIntoItself: 'Ein Ordner kann nicht in sich selbst verschoben werden.',
     commandDuplicate: 'Auswahl duplizieren',
     new: 'Neu…',
@@ -45,7 +45,7 @@ export default {
     }`,
     replaceFile: 'Datei ersetzen…',
     replaced: '„{ $title }“ ersetzt',
-    replaceConflict: '„{ $title }“ hat mehrere Versionen. Führen Sie sie zuerst zusammen.',
+    replaceConflict: '„{ $title }“ hat einen Konflikt. Lösen Sie ihn zuerst.',
     replaceGone: '„{ $title }“ wurde verschoben oder gelöscht.',
     replaceOtherKind: 'Wählen Sie eine { $ending }-Datei, um „{ $title }“ zu ersetzen.',
   },

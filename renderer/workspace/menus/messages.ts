@@ -2,36 +2,36 @@ import { translator } from '../../../main/shared/i18n/translator.ts';
 
 export const t = translator('menus', {
   menuOpen: 'Open',
-  toTeam: 'To another team…',
+  toTeam: 'Send to another team…',
   menuDuplicate: 'Duplicate',
   menuCopyLink: 'Copy link',
   menuMoveMany: 'Move…',
   menuAddFavourite: 'Add to favourites',
   menuRemoveFavourite: 'Remove from favourites',
-  linkCopied: 'Copied. Paste it into a note.',
-  linkNotCopied: 'The link could not be copied.',
-  notDuplicated: '{ $title } could not be duplicated. { $reason }',
+  linkCopied: 'Link copied. Paste it into a note.',
+  linkNotCopied: 'Couldn’t copy the link.',
+  notDuplicated: 'Couldn’t duplicate { $title }. { $reason }',
   duplicated: `{ $count ->
-    [one] The copy is called “{ $title }”.
-   *[other] { $count } copies are made.
+    [one] Duplicated as “{ $title }”.
+   *[other] Duplicated { $count } items.
   }`,
   rowsNotCopied: `{ $count ->
-    [one] 1 row was not copied.
-   *[other] { $count } rows were not copied.
+    [one] Couldn’t copy 1 row.
+   *[other] Couldn’t copy { $count } rows.
   }`,
   renameFolder: 'Rename…',
   importFile: 'Import…',
   export: 'Export…',
-  restoreFolder: 'Go back to a time…',
+  restoreFolder: 'Restore to an earlier time…',
   print: 'Print…',
   trash: 'Trash',
   tableSettings: 'Table settings',
   folderSettings: 'Folder settings',
   deleteTable: 'Delete table…',
   deleteFolder: 'Delete folder…',
-  printLabel: 'Print this label',
-  dropIntoItself: 'A folder cannot be moved into itself.',
-  commandDuplicate: 'Duplicate what is chosen',
+  printLabel: 'Print label',
+  dropIntoItself: 'You can’t move a folder into itself.',
+  commandDuplicate: 'Duplicate selection',
   new: 'New…',
   move: `{ $count ->
     [one] Rename or move…
@@ -43,7 +43,7 @@ export const t = translator('menus', {
   }`,
   replaceFile: 'Replace file…',
   replaced: 'Replaced “{ $title }”',
-  replaceConflict: '“{ $title }” has several versions. Merge them first.',
+  replaceConflict: '“{ $title }” has a conflict. Resolve it first.',
   replaceGone: '“{ $title }” was moved or deleted.',
   replaceOtherKind: 'Choose a { $ending } file to replace “{ $title }”.',
 });
