@@ -7,15 +7,15 @@ export default {
     valueMissing: 'Hier fehlt ein Wert.',
     quoteOpen: 'Dem Text fehlt das schließende Anführungszeichen.',
     bracketOpen: 'Dem Spaltennamen fehlt die schließende eckige Klammer.',
-    parenthesisOpen: 'Diese Klammer wird nicht geschlossen.',
+    parenthesisOpen: 'Die schließende Klammer fehlt.',
     decimalComma: 'Schreiben Sie Dezimalzahlen mit Punkt, wie in 1.5.',
     mixedSeparators:
       'Trennen Sie Argumente entweder mit Kommas oder mit Semikolons, und schreiben Sie Dezimalzahlen mit Punkt.',
 
-    probablyMeant: 'Vermutlich meinen Sie: { $formula }',
+    probablyMeant: 'Vorschlag: { $formula }',
     unquotedDate: 'Ohne Anführungszeichen ist { $text } eine Subtraktion und kein Datum.',
     quotedName: 'In Anführungszeichen ist „{ $name }“ ein Text und nicht die Spalte.',
-    chainedComparison: 'Ein Vergleich hat nur zwei Seiten. Verbinden Sie mehrere mit AND.',
+    chainedComparison: 'Vergleiche lassen sich nicht verketten. Verbinden Sie sie mit AND.',
     comparedDate:
       '{ $name } ist ein Datum, aber { $text } wird nicht als Datum gelesen. Schreiben Sie es wie in "2027-12-31".',
     comparedNumber:
@@ -27,14 +27,14 @@ export default {
 
     unknownColumn: 'Es gibt keine Spalte „{ $name }“.',
     deletedColumn: 'Die Spalte „{ $name }“ wurde gelöscht.',
-    notLink: '„{ $name }“ ist keine Verknüpfung mit einem Eintrag.',
+    notLink: '„{ $name }“ ist keine Verknüpfungsspalte.',
     keyNeedsLink: 'Das Argument von KEY muss eine Verknüpfungsspalte sein, etwa KEY(Lieferant).',
-    deletedRecord: 'Der Eintrag, auf den „{ $name }“ verweist, wurde gelöscht.',
-    unavailableRecord: 'Der Eintrag, auf den „{ $name }“ verweist, ist noch nicht verfügbar.',
+    deletedRecord: 'Die in „{ $name }“ verknüpfte Zeile wurde gelöscht.',
+    unavailableRecord: 'Die in „{ $name }“ verknüpfte Zeile ist noch nicht verfügbar.',
     unknownFunction: 'Es gibt keine Funktion { $name }. Funktionen haben englische Namen, etwa IF und SUM.',
-    argumentCount: 'Die Anzahl der Argumente stimmt nicht. Schreiben Sie { $signature }.',
-    cycle: 'Die Formel hängt von sich selbst ab: { $path }.',
-    linkCycle: '„{ $name }“ hängt über verknüpfte Einträge von sich selbst ab.',
+    argumentCount: 'Falsche Anzahl von Argumenten. Verwenden Sie { $signature }.',
+    cycle: 'Zirkelbezug: { $path }.',
+    linkCycle: '„{ $name }“ hat einen Zirkelbezug über verknüpfte Zeilen.',
 
     divisionByZero: 'Die Formel teilt durch null.',
     notNumber: '„{ $text }“ ist keine Zahl.',
@@ -46,17 +46,17 @@ export default {
     noCondition: 'Keine der Bedingungen trifft zu.',
     numberRange: 'Das Ergebnis ist zu groß oder keine reelle Zahl.',
     dateRange: 'Das Datum liegt außerhalb der Jahre 1 bis 9999.',
-    argumentRange: '„{ $text }“ ist als dieses Argument nicht erlaubt.',
+    argumentRange: '„{ $text }“ liegt außerhalb des gültigen Bereichs für dieses Argument.',
 
     unknownTable: 'Es gibt keine Tabelle „{ $name }“ mit einer Verknüpfungsspalte.',
     rollupColumn: 'Ergänzen Sie einen Punkt und eine Spalte der verknüpften Zeilen, wie in Lager[Lieferant].Preis.',
     rollupAlone:
       'Schließen Sie hier die Klammer. Um je verknüpfter Zeile zu rechnen, legen Sie in deren Tabelle eine Formelspalte an.',
-    rowsLoading: 'Die Zeilen, die hierher verweisen, werden geladen.',
+    rowsLoading: 'Verknüpfte Zeilen werden geladen…',
     rowsIncomplete:
-      'Einige Zeilen, die hierher verweisen könnten, sind gerade nicht lesbar. Das Ergebnis erscheint, sobald sie es sind.',
+      'Einige verknüpfte Zeilen sind möglicherweise nicht verfügbar. Das Ergebnis erscheint, sobald sie geladen sind.',
     linkPending:
-      '„{ $name }“ verweist auf einen Eintrag, den dieses Gerät noch nicht kennt. Warten Sie auf die anderen Geräte, oder wählen Sie die Verknüpfung neu.',
+      'Die in „{ $name }“ verknüpfte Zeile wurde noch nicht mit diesem Gerät synchronisiert. Versuchen Sie es später erneut oder wählen Sie die Zeile neu aus.',
     inRow: 'Bei „{ $name }“: { $reason }',
     tooManyRows:
       'Eine Formel kann eine verknüpfte Tabelle mit höchstens { $rows } Zeilen und { $chars } Zeichen verwenden.',

@@ -14,21 +14,21 @@ export default {
     }`,
     withTime: '{ $day } (um { $time })',
     commentCount: `{ $count ->
-      [one] Ein neuer Kommentar
+      [one] 1 neuer Kommentar
      *[other] { $count } neue Kommentare
     }`,
     commentLine: '{ $by } zu { $title }: { $text }',
     noticeCount: `{ $count ->
-      [one] Neu in Ihrem Eingang
-     *[other] { $count } neue Einträge in Ihrem Eingang
+      [one] 1 neues Element im Posteingang
+     *[other] { $count } neue Elemente im Posteingang
     }`,
     assignedLine: '{ $by } hat Ihnen { $title } zugewiesen',
     overruledLine: '{ $by } hat { $title } ohne eine Ihrer Änderungen zusammengeführt',
     commentsWithoutNames: 'Öffnen Sie Ringleaf, um mehr zu lesen.',
     line: '{ $title }: { $column }, { $when }',
     count: `{ $count ->
-      [one] Ein Termin steht an
-     *[other] { $count } Termine stehen an
+      [one] 1 Erinnerung
+     *[other] { $count } Erinnerungen
     }`,
     more: 'und { $count } weitere',
     withoutNames: 'Öffnen Sie Ringleaf, um zu sehen, was fällig ist.',

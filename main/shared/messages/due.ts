@@ -12,22 +12,22 @@ export const t = translator('dueText', {
   }`,
   withTime: '{ $day } ({ $time })',
   commentCount: `{ $count ->
-    [one] A new comment
+    [one] 1 new comment
    *[other] { $count } new comments
   }`,
   commentLine: '{ $by } on { $title }: { $text }',
   noticeCount: `{ $count ->
-    [one] New in your Inbox
-   *[other] { $count } new in your Inbox
+    [one] 1 new item in your Inbox
+   *[other] { $count } new items in your Inbox
   }`,
   assignedLine: '{ $by } assigned { $title } to you',
-  overruledLine: '{ $by } merged { $title } without a change of yours',
+  overruledLine: '{ $by } merged { $title } without one of your changes',
   commentsWithoutNames: 'Open Ringleaf to read more.',
   line: '{ $title }: { $column }, { $when }',
   count: `{ $count ->
-    [one] One date is due
-   *[other] { $count } dates are due
+    [one] 1 reminder
+   *[other] { $count } reminders
   }`,
   more: 'and { $count } more',
-  withoutNames: 'Open Ringleaf to see what is due.',
+  withoutNames: 'Open Ringleaf to see what’s due.',
 });
