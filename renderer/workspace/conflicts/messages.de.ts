@@ -5,133 +5,132 @@ export default {
   conflicts: {
     title: 'Konflikte',
     conflictCount: `{ $count ->
-      [one] { $count } Eintrag wurde von zwei Personen gleichzeitig geändert.
-     *[other] { $count } Einträge wurden von zwei Personen gleichzeitig geändert.
+      [one] { $count } Element hat widersprüchliche Änderungen.
+     *[other] { $count } Elemente haben widersprüchliche Änderungen.
     }`,
     conflictCountAtLeast: `{ $count ->
-      [one] Mindestens { $count } Eintrag wurde von zwei Personen gleichzeitig geändert.
-     *[other] Mindestens { $count } Einträge wurden von zwei Personen gleichzeitig geändert.
+      [one] Mindestens { $count } Element hat widersprüchliche Änderungen.
+     *[other] Mindestens { $count } Elemente haben widersprüchliche Änderungen.
     }`,
-    versionsKept: 'Alle Versionen bleiben erhalten, bis jemand entscheidet.',
-    listPartial:
-      'Einige Einträge des Teams konnten noch nicht geprüft werden. Es kann mehr Konflikte geben als hier aufgeführt.',
-    listLoading: 'Das Team wird gefragt…',
-    listFailed: 'Die Konflikte konnten nicht geladen werden',
+    versionsKept: 'Alle Versionen bleiben erhalten, bis jemand den Konflikt löst.',
+    listPartial: 'Einige Elemente konnten noch nicht geprüft werden. Möglicherweise gibt es weitere Konflikte.',
+    listLoading: 'Konflikte werden geladen…',
+    listFailed: 'Konflikte konnten nicht geladen werden',
     listEmpty: 'Keine Konflikte',
     listEmptyText:
-      'Ändern zwei Personen gleichzeitig dieselbe Stelle, bleiben beide Versionen erhalten und warten hier auf eine Entscheidung.',
+      'Wenn zwei Personen gleichzeitig dieselbe Stelle bearbeiten, erscheinen beide Versionen hier zur Prüfung.',
     mergedLately: `{ $count ->
-      [one] Ein Eintrag wurde automatisch zusammengeführt, da verschiedene Stellen geändert wurden.
-     *[other] { $count } Einträge wurden automatisch zusammengeführt, da verschiedene Stellen geändert wurden.
+      [one] { $count } Element wurde automatisch zusammengeführt, da sich die Änderungen nicht überschnitten.
+     *[other] { $count } Elemente wurden automatisch zusammengeführt, da sich die Änderungen nicht überschnitten.
     }`,
     seeMerged: `{ $count ->
-      [one] Eintrag ansehen
-     *[other] Einträge ansehen
+      [one] Element anzeigen
+     *[other] Elemente anzeigen
     }`,
     beingMergedBy: 'in Arbeit bei { $names }',
     versionCount: '{ $count } Versionen',
-    unreadable: 'gerade nicht lesbar',
-    checking: 'wird geprüft…',
-    autoMergeable: 'geht automatisch',
-    justMerged: 'soeben gelöst',
+    unreadable: 'Nicht verfügbar',
+    checking: 'Wird geprüft…',
+    autoMergeable: 'Automatisch lösbar',
+    justMerged: 'Soeben gelöst',
     questionCount: '{ $count } offen',
-    autoCount: `{ $count ->
-      [one] { $count } geht automatisch
-     *[other] { $count } gehen automatisch
-    }`,
-    askExistence: 'behalten oder löschen',
-    askFile: 'welche Datei ist die richtige',
+    autoCount: '{ $count } automatisch lösbar',
+    askExistence: 'Behalten oder löschen?',
+    askFile: 'Wählen Sie, welche Datei bleibt',
     or: 'oder',
     quoted: '„{ $text }“',
-    bulkOpen: 'Eindeutiges zusammenführen…',
-    bulkOpenTitle: 'Mit Vorschau vor dem Speichern (a)',
-    bulkTitle: 'Eindeutiges zusammenführen',
-    bulkSearching: 'Suche nach eindeutigen Fällen: { $checked } geprüft, { $found } gefunden.',
-    bulkNothing: 'Nichts lässt sich ohne Rückfrage zusammenführen. In jedem Eintrag muss jemand etwas entscheiden.',
+    bulkOpen: 'Automatisch zusammenführen…',
+    bulkOpenTitle: 'Änderungen ohne Überschneidung prüfen und zusammenführen (a)',
+    bulkTitle: 'Automatisch zusammenführen',
+    bulkSearching: 'Konflikte werden geprüft… { $checked } geprüft, { $found } automatisch lösbar.',
+    bulkNothing: 'Diese Konflikte lassen sich nicht automatisch lösen. Öffnen Sie sie einzeln.',
     bulkReview: `{ $count ->
-      [one] In { $count } Eintrag widersprechen sich die Änderungen nicht. Das würde gespeichert.
-     *[other] In { $count } Einträgen widersprechen sich die Änderungen nicht. Das würde gespeichert.
+      [one] { $count } Element kann automatisch zusammengeführt werden. Prüfen Sie vorher das Ergebnis.
+     *[other] { $count } Elemente können automatisch zusammengeführt werden. Prüfen Sie vorher die Ergebnisse.
     }`,
-    bulkMoreLeft: 'Weitere bleiben für eine zweite Runde.',
-    bulkList: 'Was gespeichert würde',
+    bulkMoreLeft: 'Danach können Sie weitere zusammenführen.',
+    bulkList: 'Vorschau der Ergebnisse',
     versionsBy: '{ $count } Versionen von { $names }',
-    staysDeleted: 'Bleibt gelöscht: Alle haben den Eintrag gelöscht.',
-    bulkAllAlike: 'Alle Versionen sind gleich.',
-    onlyChangedFile: 'die einzige geänderte Datei',
-    moreRows: 'und { $count } mehr',
+    staysDeleted: 'Dieses Element wurde in allen Versionen gelöscht und bleibt gelöscht.',
+    bulkAllAlike: 'Alle Versionen sind identisch.',
+    onlyChangedFile: 'die einzige geänderte Version',
+    moreRows: 'und { $count } weitere',
     bulkSave: `{ $count ->
-      [one] { $count } Eintrag zusammenführen
-     *[other] { $count } Einträge zusammenführen
+      [one] { $count } Element zusammenführen
+     *[other] { $count } Elemente zusammenführen
     }`,
     notNow: 'Jetzt nicht',
-    bulkSaving: 'Wird gespeichert. Ersetzt werden genau die hier gezeigten Versionen.',
+    bulkSaving: 'Wird zusammengeführt… Nur die geprüften Versionen werden ersetzt.',
     progress: '{ $done } von { $total }',
     progressLabel: 'Fortschritt',
     bulkMerged: `{ $count ->
-      [one] { $count } Eintrag zusammengeführt.
-     *[other] { $count } Einträge zusammengeführt.
+      [one] { $count } Element zusammengeführt.
+     *[other] { $count } Elemente zusammengeführt.
     }`,
     bulkSavedLocally: `{ $count ->
-      [one] { $count } Eintrag liegt bisher nur auf diesem Gerät; die anderen erhalten ihn, sobald sie erreichbar sind.
-     *[other] { $count } Einträge liegen bisher nur auf diesem Gerät; die anderen erhalten sie, sobald sie erreichbar sind.
+      [one] { $count } Element ist nur auf diesem Gerät gespeichert und wird synchronisiert, sobald andere Geräte online sind.
+     *[other] { $count } Elemente sind nur auf diesem Gerät gespeichert und werden synchronisiert, sobald andere Geräte online sind.
     }`,
     bulkNewVersions: `{ $count ->
-      [one] { $count } Eintrag hat inzwischen eine weitere Version: Sie bleibt erhalten und muss noch zusammengeführt werden.
-     *[other] { $count } Einträge haben inzwischen eine weitere Version: Sie bleibt erhalten und muss noch zusammengeführt werden.
+      [one] { $count } Element wurde inzwischen bearbeitet und hat weiterhin einen Konflikt.
+     *[other] { $count } Elemente wurden inzwischen bearbeitet und haben weiterhin Konflikte.
     }`,
-    bulkFailed: 'Fehlgeschlagen: { $names }. Dabei ging nichts verloren.',
+    bulkFailed: 'Fehlgeschlagen: { $names }. Es ging nichts verloren.',
     bulkRestorable: 'Jede ersetzte Version lässt sich wiederherstellen.',
-    bulkUndo: 'Alles rückgängig',
-    bulkUndoing: 'Die früheren Versionen werden wiederhergestellt.',
-    bulkUndone: 'Rückgängig gemacht: Die früheren Versionen stehen wieder unter „Konflikte“.',
+    bulkUndo: 'Alles rückgängig machen',
+    bulkUndoing: 'Vorherige Versionen werden wiederhergestellt…',
+    bulkUndone: 'Zusammenführen rückgängig gemacht. Die vorherigen Versionen stehen wieder unter „Konflikte“.',
     bulkKept: `{ $count ->
-      [one] { $count } Eintrag wurde inzwischen geändert und bleibt, wie er ist.
-     *[other] { $count } Einträge wurden inzwischen geändert und bleiben, wie sie sind.
+      [one] { $count } Element wurde übersprungen, da es inzwischen geändert wurde.
+     *[other] { $count } Elemente wurden übersprungen, da sie inzwischen geändert wurden.
     }`,
     stop: 'Anhalten',
     bulkUndoFailed: `{ $count ->
-      [one] Bei { $count } Eintrag ließ sich das noch nicht rückgängig machen.
-     *[other] Bei { $count } Einträgen ließ sich das noch nicht rückgängig machen.
+      [one] Das Zusammenführen konnte für { $count } Element nicht rückgängig gemacht werden.
+     *[other] Das Zusammenführen konnte für { $count } Elemente nicht rückgängig gemacht werden.
     }`,
     tryAgain: 'Erneut versuchen',
     done: 'Fertig',
-    mergeLoading: 'Alle Versionen werden vom Team geladen…',
-    mergeFailed: 'Die Versionen konnten nicht gelesen werden',
-    readerVersions: 'Diese Versionen wurden gleichzeitig geschrieben. Wer schreiben darf, kann sie zusammenführen.',
-    noConflict: 'Hier gibt es keinen Konflikt',
-    noConflictText: 'Es gibt nur eine Version. Falls es mehrere gab, hat sie schon jemand zusammengeführt.',
-    backToList: 'Zurück zur Liste',
+    mergeLoading: 'Versionen werden geladen…',
+    mergeFailed: 'Versionen konnten nicht geladen werden',
+    readerVersions: 'Diese Versionen stehen im Konflikt. Bearbeiter und Administratoren können sie zusammenführen.',
+    noConflict: 'Kein Konflikt',
+    noConflictText: 'Dieses Element hat nur eine Version. Möglicherweise hat jemand den Konflikt bereits gelöst.',
+    backToList: 'Zurück zu den Konflikten',
     breadcrumb: 'Navigationspfad',
-    kindRecord: 'Eintrag',
+    kindRecord: 'Zeile',
     kindText: 'Text',
     kindFile: 'Datei',
-    waitingCount: '{ $count } Konflikte',
+    waitingCount: `{ $count ->
+      [one] { $count } Konflikt
+     *[other] { $count } Konflikte
+    }`,
     previousWithKey: 'Vorheriger Konflikt ( [ )',
     nextWithKey: 'Nächster Konflikt ( ] )',
-    oneAuthor: '{ $name } hat jede Version geschrieben, ohne die andere gesehen zu haben.',
-    severalAuthors: '{ $names } haben dies geändert, ohne die Version der anderen zu sehen.',
-    noBaseNothingChosen: 'Der vorherige Stand ist unbekannt, daher ist nichts vorausgewählt.',
-    nothingLost: 'Nichts ging verloren; Ihre Auswahl bleibt als Entwurf erhalten.',
+    oneAuthor: '{ $name } hat diese Versionen getrennt gespeichert, bevor sie synchronisiert wurden.',
+    severalAuthors: '{ $names } haben dieses Element unabhängig voneinander bearbeitet.',
+    noBaseNothingChosen: 'Das Original ist nicht verfügbar, daher ist nichts vorausgewählt.',
+    nothingLost: 'Es ging nichts verloren. Ihre Auswahl bleibt als Entwurf erhalten.',
     draftStorageFull:
-      'Dieses Gerät kann keinen Entwurf ablegen: Der Speicher ist voll. Speichern Sie, bevor Sie die Seite verlassen.',
+      'Der Entwurf konnte nicht gespeichert werden, da der Gerätespeicher voll ist. Speichern Sie das Ergebnis, bevor Sie die Ansicht verlassen.',
     othersMerging: `{ $count ->
-      [one] { $names } führt dies ebenfalls zusammen. Wenn Sie beide Verschiedenes speichern, bleiben beide Ergebnisse als Konflikt erhalten.
-     *[other] { $names } führen dies ebenfalls zusammen. Wenn Sie Verschiedenes speichern, bleiben alle Ergebnisse als Konflikt erhalten.
+      [one] { $names } löst diesen Konflikt ebenfalls. Unterschiedliche Ergebnisse führen beim Speichern zu einem neuen Konflikt.
+     *[other] { $names } lösen diesen Konflikt ebenfalls. Unterschiedliche Ergebnisse führen beim Speichern zu einem neuen Konflikt.
     }`,
     resolvedElsewhere:
-      'Jemand anderes hat diesen Konflikt inzwischen gelöst. Wenn Sie trotzdem speichern, bleibt dieses Ergebnis neben Ihrem erhalten.',
+      'Jemand hat diesen Konflikt inzwischen gelöst. Wenn Sie trotzdem speichern, bleiben beide Ergebnisse erhalten.',
     changedElsewhere:
-      'Jemand anderes hat dies inzwischen geändert. Wenn Sie trotzdem speichern, bleibt diese Version hier als Konflikt stehen.',
-    loadNewer: 'Laden',
-    ignoreNewer: 'Behalten und weitermachen',
-    draftKept: 'Ihr Entwurf ist erhalten; es geht dort weiter, wo Sie aufgehört haben.',
+      'Jemand hat dieses Element inzwischen bearbeitet. Wenn Sie trotzdem speichern, bleibt diese Version als Konflikt erhalten.',
+    loadNewer: 'Aktuellen Stand laden',
+    ignoreNewer: 'Trotzdem fortfahren',
+    draftKept: 'Entwurf wiederhergestellt. Machen Sie dort weiter, wo Sie aufgehört haben.',
     draftPartlyKept: `{ $count ->
-      [one] Ihr Entwurf ist erhalten. Die Versionen haben sich seither geändert, daher ist { $count } Frage wieder offen.
-     *[other] Ihr Entwurf ist erhalten. Die Versionen haben sich seither geändert, daher sind { $count } Fragen wieder offen.
+      [one] Entwurf wiederhergestellt. Die Versionen haben sich geändert, daher ist { $count } Entscheidung wieder offen.
+     *[other] Entwurf wiederhergestellt. Die Versionen haben sich geändert, daher sind { $count } Entscheidungen wieder offen.
     }`,
     startOver: 'Neu beginnen',
-    dismiss: 'OK',
-    before: 'Vorher',
+    dismiss: 'Schließen',
+    before: 'Original',
     nameOfYou: '{ $name } (Sie)',
     letteredVersion: '{ $name }, Version { $letter }',
     twoNames: '{ $first } und { $second }',
@@ -140,126 +139,129 @@ export default {
      *[other] { $name } und { $count } weitere
     }`,
     legend: `{ $count ->
-      [one] Wer was geschrieben hat: { $count } Version
-     *[other] Wer was geschrieben hat: { $count } verschiedene Versionen
+      [one] Verfasser von { $count } Version
+     *[other] Verfasser von { $count } verschiedenen Versionen
     }`,
     deletedBy: '<deletion>gelöscht</deletion> von { $name }',
-    alikeCount: '{ $count } gleiche',
-    takeAllTitle: 'Alles davon übernehmen (Umschalt { $number })',
-    takeAllBefore: 'Alles übernehmen<hidden>, wie es vorher war</hidden>',
+    alikeCount: '{ $count } identisch',
+    takeAllTitle: 'Ganze Version übernehmen (Umschalt+{ $number })',
+    takeAllBefore: 'Alles übernehmen<hidden> aus dem Original</hidden>',
     takeAllOf: 'Alles übernehmen<hidden> von { $name }</hidden>',
-    clockOwn: 'eigene Uhr',
-    clockUnknown: 'Uhrzeit unbekannt',
-    clockAgrees: 'Uhr stimmt überein',
+    clockOwn: 'Uhr dieses Geräts',
+    clockUnknown: 'Genauigkeit der Uhr unbekannt',
+    clockAgrees: 'Uhr synchron',
     clockOff: 'Uhr derzeit { $offset }',
     clockAhead: 'Uhr geht mindestens { $span } vor',
-    clockBeforeBase: '{ $span } vor der gemeinsamen Version datiert',
+    clockBeforeBase: '{ $span } vor dem Original datiert',
     differences: 'Unterschiede',
-    nothingDiffers: 'Alle Versionen sind gleich. Beim Speichern werden sie wieder zu einer.',
-    layoutTitle: 'Spalten oder Varianten (v)',
-    layoutColumns: 'Eine Spalte je Version',
-    layoutVariants: 'Jede Variante einmal',
+    nothingDiffers: 'Alle Versionen sind identisch. Speichern Sie, um sie zusammenzuführen.',
+    layoutTitle: 'Darstellung wechseln (v)',
+    layoutColumns: 'Nebeneinander anzeigen',
+    layoutVariants: 'Gleiche Werte gruppieren',
     field: 'Feld',
     versions: 'Versionen',
     result: 'Ergebnis',
     passage: 'Abschnitt, { $label }',
-    showVersions: 'Versionen zeigen',
+    showVersions: 'Versionen anzeigen',
     hideVersions: 'Versionen ausblenden',
-    sharedLines: '{ $count } weitere gemeinsame Zeilen',
+    sharedLines: `{ $count ->
+      [one] { $count } weitere Zeile anzeigen
+     *[other] { $count } weitere Zeilen anzeigen
+    }`,
     picture: 'Bild: { $name }',
-    stateAuto: 'automatisch',
-    stateChosen: 'gewählt',
-    stateOpen: 'offen',
-    stateInvalid: 'ungültig',
+    stateAuto: 'Automatisch',
+    stateChosen: 'Gelöst',
+    stateOpen: 'Offen',
+    stateInvalid: 'Ungültig',
     take: '{ $label } übernehmen:',
     takeUnchanged: '{ $label } übernehmen, unverändert:',
     unknown: 'unbekannt',
     deleted: 'gelöscht',
     empty: 'leer',
     removed: 'entfernt',
-    leftOut: 'weggelassen',
-    noSuchField: 'Feld fehlt',
-    deletedHere: 'hier gelöscht',
-    keepOrDelete: 'Behalten oder löschen?',
-    youDeleted: 'Sie haben den Eintrag gelöscht. Inzwischen wurde er von { $names } geändert.',
-    youEdited: 'Sie haben den Eintrag geändert. Inzwischen wurde er von { $names } gelöscht.',
-    deletedAndEdited: 'Der Eintrag wurde von { $deleters } gelöscht und inzwischen von { $editors } geändert.',
+    leftOut: 'geleert',
+    noSuchField: 'nicht gesetzt',
+    deletedHere: 'in dieser Version gelöscht',
+    keepOrDelete: 'Element behalten oder löschen?',
+    youDeleted: 'Sie haben dieses Element gelöscht. Gleichzeitig wurde es von { $names } bearbeitet.',
+    youEdited: 'Sie haben dieses Element bearbeitet. Gleichzeitig wurde es von { $names } gelöscht.',
+    deletedAndEdited: 'Dieses Element wurde von { $deleters } gelöscht und gleichzeitig von { $editors } bearbeitet.',
     keepIt: 'Behalten',
     deleteIt: 'Löschen',
-    bothChanged: 'von beiden geändert',
-    allChanged: 'von allen geändert',
+    bothChanged: 'in beiden Versionen geändert',
+    allChanged: 'in allen Versionen geändert',
     unchangedBy: '{ $names }: unverändert',
     onlyYouChanged: 'nur von Ihnen geändert',
     onlyOneChanged: 'nur von { $names } geändert',
     partsChanged: 'an verschiedenen Stellen geändert von { $names }',
-    changedAlike: 'gleich geändert von { $names }',
-    changedAlikeByOne: '{ $count }-mal gleich geändert von { $names }',
-    whyChangedDifferently: 'unterschiedlich geändert',
+    changedAlike: 'gleiche Änderung von { $names }',
+    changedAlikeByOne: 'gleiche Änderung von { $names } in { $count } Versionen',
+    whyChangedDifferently: 'widersprüchliche Änderungen',
     whyEditedRemoved: 'bearbeitet und entfernt',
     whyEditedDeleted: 'bearbeitet und gelöscht',
-    whySameNumber: 'auf dieselbe Zahl geändert: Zählt das einmal oder je Person?',
-    whyInterdependent: 'passt vielleicht nicht zur Änderung in der anderen Version',
-    whyNoBase: 'die Versionen unterscheiden sich',
-    taken: 'übernommen: { $name }',
+    whySameNumber: 'gleiche Zahl eingegeben (Änderung einmal oder je Person zählen?)',
+    whyInterdependent: 'widerspricht möglicherweise einer Änderung in der anderen Version',
+    whyNoBase: 'Versionen unterscheiden sich',
+    taken: 'ausgewählt: { $name }',
     anotherVersion: 'eine andere Version',
-    choseBase: 'wie vorher',
-    choseSum: 'vorheriger Wert plus alle Änderungen',
+    choseBase: 'Original behalten',
+    choseSum: 'Original plus alle Änderungen',
     choseBoth: 'beide behalten',
-    choseEdit: 'hier bearbeitet',
-    choseSplit: 'jede unter eigenem Titel',
+    choseEdit: 'manuell bearbeitet',
+    choseSplit: 'als einzelne Elemente behalten',
     sumOfMany: '{ $base } mit { $count } Änderungen = { $result }',
-    keepBoth: 'beide behalten',
-    keepAll: 'alle behalten',
-    keepAllSplit: 'alle behalten, unter eigenen Titeln',
-    leaveOut: 'weglassen',
-    resetToAuto: 'wie von Ringleaf vorgeschlagen',
-    clearChoice: 'zurücknehmen',
-    resultAll: 'alle',
-    resultOne: 'eine gewählt',
-    resultOpen: 'noch nichts gewählt',
-    resultInvalid: 'noch ungültig',
+    keepBoth: 'Beide behalten',
+    keepAll: 'Alle behalten',
+    keepAllSplit: 'Alle als einzelne Elemente behalten',
+    leaveOut: 'Leeren',
+    resetToAuto: 'Auf Vorschlag zurücksetzen',
+    clearChoice: 'Zurücksetzen',
+    resultAll: 'Alle Versionen',
+    resultOne: 'Ausgewählte Version',
+    resultOpen: 'Nichts ausgewählt',
+    resultInvalid: 'Ungültiger Wert',
     resultOf: 'Ergebnis für { $label }',
     resultOfAsJson: 'Ergebnis für { $label }, als JSON',
     editResult: 'Ergebnis für { $label } bearbeiten:',
-    cannotAdd: 'Beim Zusammenführen fehlt eine eindeutige Zahl zum Addieren. Geben Sie das Ergebnis ein.',
-    invalidJson: 'Noch kein gültiges JSON. Text braucht "Anführungszeichen".',
-    preview: 'Vorschau des Ergebnisses',
-    previewDelete: 'Der Eintrag wird gelöscht. Das lässt sich nach dem Speichern rückgängig machen.',
+    cannotAdd: 'Beim Zusammenführen können Sie nicht addieren oder subtrahieren. Geben Sie den Endwert ein.',
+    invalidJson: 'Geben Sie gültiges JSON ein. Setzen Sie Text in "Anführungszeichen".',
+    preview: 'Ergebnisvorschau',
+    previewDelete: 'Dieses Element wird gelöscht. Sie können das nach dem Speichern rückgängig machen.',
     ask: `{ $count ->
       [0] Jemanden fragen
       [one] { $name } fragen
      *[other] Die anderen fragen
     }`,
     askText: 'Welche Version ist richtig?',
-    undecided: '⟨noch zu wählen⟩',
+    undecided: '⟨offen⟩',
     versionKeepsTitle: 'Die Version von { $name } behält diesen Titel.',
     othersGetTitles: `{ $count ->
-      [one] Die andere erhält einen eigenen Titel mit dem Namen der Person, von der sie stammt.
-     *[other] Die anderen { $count } erhalten eigene Titel mit den Namen der Personen, von denen sie stammen.
+      [one] Die andere Version wird separat gespeichert, mit dem Namen des Verfassers im Titel.
+     *[other] Die anderen { $count } Versionen werden separat gespeichert, mit dem Namen des Verfassers im Titel.
     }`,
-    decided: 'Entschieden',
-    allAlike: 'Alle Versionen sind gleich',
-    allDecided: 'Alles entschieden',
-    openCount: 'noch { $count } offen',
-    openOfTotal: '{ $count } von { $total } noch offen',
-    autoMergedCount: '{ $count } automatisch gelöst',
-    keyTake: 'übernehmen',
-    keyBefore: 'vorher',
+    decided: 'Gelöst',
+    allAlike: 'Alle Versionen sind identisch',
+    allDecided: 'Alles gelöst',
+    openCount: '{ $count } offen',
+    openOfTotal: '{ $count } von { $total } offen',
+    autoMergedCount: '{ $count } automatisch zusammengeführt',
+    keyTake: 'auswählen',
+    keyBefore: 'Original',
     keyBoth: 'beide',
     keyEdit: 'bearbeiten',
-    resetAllToAuto: 'Rest wie vorgeschlagen',
+    resetAllToAuto: 'Vorschläge übernehmen',
     undo: 'Rückgängig',
     undoTitle: 'Rückgängig (u)',
-    nextQuestion: 'Nächste Frage',
-    nextQuestionTitle: 'Nächste Frage (n)',
-    later: 'Später',
-    laterTitle: 'Verlassen und Entwurf behalten (Esc)',
+    nextQuestion: 'Nächste offene Stelle',
+    nextQuestionTitle: 'Nächste offene Stelle (n)',
+    later: 'Später fortsetzen',
+    laterTitle: 'Entwurf behalten und schließen (Esc)',
     save: 'Speichern',
     saveTitle: 'Speichern ({ $mod }+Eingabe)',
     saved: 'Gespeichert.',
-    savedLocally: 'Gespeichert, bisher nur auf diesem Gerät.',
-    othersGetItLater: 'Die anderen erhalten es, sobald sie erreichbar sind.',
-    newVersionWaits: 'Inzwischen kam eine weitere Version hinzu, die noch zusammengeführt werden muss.',
+    savedLocally: 'Nur auf diesem Gerät gespeichert.',
+    othersGetItLater: 'Ihre Änderungen werden synchronisiert, sobald andere Geräte online sind.',
+    newVersionWaits: 'Inzwischen wurde eine neue Version gespeichert, daher besteht weiterhin ein Konflikt.',
     keptAsWell: 'Ebenfalls behalten: { $names }.',
     openMerged: 'Öffnen',
     mergeAgain: 'Jetzt zusammenführen',
@@ -267,7 +269,7 @@ export default {
     backToTour: 'Zurück zur Tour',
     commandGroup: 'Zusammenführen',
     commandSave: 'Ergebnis speichern',
-    commandLayout: 'Spalten oder Varianten',
+    commandLayout: 'Darstellung wechseln',
     commandPrevious: 'Vorheriger Konflikt',
     commandNext: 'Nächster Konflikt',
   },

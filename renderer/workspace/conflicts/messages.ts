@@ -1,269 +1,266 @@
 import { translator } from '../../../main/shared/i18n/translator.ts';
 
 export const t = translator('conflicts', {
-  title: 'To merge',
+  title: 'Conflicts',
   conflictCount: `{ $count ->
-    [one] { $count } was changed by two people at once.
-   *[other] { $count } were changed by two people at once.
+    [one] { $count } item has conflicting changes.
+   *[other] { $count } items have conflicting changes.
   }`,
   conflictCountAtLeast: `{ $count ->
-    [one] { $count } or more was changed by two people at once.
-   *[other] { $count } or more were changed by two people at once.
+    [one] At least { $count } item has conflicting changes.
+   *[other] At least { $count } items have conflicting changes.
   }`,
-  versionsKept: 'Every version is kept until somebody decides.',
-  listPartial: "Some of the team's records could not be checked yet. More may be waiting than is listed here.",
-  listLoading: 'Asking the team…',
-  listFailed: 'What is to merge is not known',
-  listEmpty: 'Nothing to merge',
-  listEmptyText:
-    'When two people change the same words at once, both versions are kept and wait here for somebody to decide.',
+  versionsKept: 'All versions are kept until someone resolves the conflict.',
+  listPartial: "Some items couldn't be checked yet, so there may be more conflicts.",
+  listLoading: 'Loading conflicts…',
+  listFailed: "Couldn't load conflicts",
+  listEmpty: 'No conflicts',
+  listEmptyText: 'When two people edit the same text at the same time, both versions appear here for review.',
   mergedLately: `{ $count ->
-    [one] One was merged by itself, as people had changed different places.
-   *[other] { $count } were merged by themselves, as people had changed different places.
+    [one] { $count } item was merged automatically because the changes didn't overlap.
+   *[other] { $count } items were merged automatically because the changes didn't overlap.
   }`,
   seeMerged: `{ $count ->
-    [one] See it
-   *[other] See them
+    [one] View item
+   *[other] View items
   }`,
-  beingMergedBy: '{ $names } merging it',
+  beingMergedBy: 'being merged by { $names }',
   versionCount: '{ $count } versions',
-  unreadable: 'cannot be read now',
-  checking: 'looking…',
-  autoMergeable: 'merges by itself',
-  justMerged: 'merged just now',
-  questionCount: '{ $count } to choose',
-  autoCount: `{ $count ->
-    [one] { $count } merges by itself
-   *[other] { $count } merge by themselves
-  }`,
-  askExistence: 'keep it or delete it',
-  askFile: 'which file is right',
+  unreadable: 'Unavailable',
+  checking: 'Checking…',
+  autoMergeable: 'Ready to merge',
+  justMerged: 'Just merged',
+  questionCount: '{ $count } to resolve',
+  autoCount: '{ $count } can be merged automatically',
+  askExistence: 'Keep or delete?',
+  askFile: 'Choose which file to keep',
   or: 'or',
   quoted: '“{ $text }”',
-  bulkOpen: 'Merge what has no question…',
-  bulkOpenTitle: 'After a look at what would be saved (a)',
-  bulkTitle: 'Merge what has no question',
-  bulkSearching: 'Looking for what merges without a question: { $checked } looked at, { $found } found.',
-  bulkNothing: 'Nothing merges without a question. Each of these has something that only a person can choose.',
+  bulkOpen: 'Merge automatically…',
+  bulkOpenTitle: "Preview and merge changes that don't overlap (a)",
+  bulkTitle: 'Merge automatically',
+  bulkSearching: 'Checking conflicts… { $checked } checked, { $found } ready to merge.',
+  bulkNothing: "These conflicts can't be merged automatically. Open each one to resolve it.",
   bulkReview: `{ $count ->
-    [one] In { $count } record nobody's edit stands against another's. This is what would be saved.
-   *[other] In { $count } records nobody's edit stands against another's. This is what would be saved.
+    [one] { $count } item can be merged automatically. Review the result before merging.
+   *[other] { $count } items can be merged automatically. Review the results before merging.
   }`,
-  bulkMoreLeft: 'More are left for a second round.',
-  bulkList: 'What would be saved',
+  bulkMoreLeft: 'You can merge more after this batch.',
+  bulkList: 'Merge preview',
   versionsBy: '{ $count } versions by { $names }',
-  staysDeleted: 'Stays deleted: all of them deleted it.',
-  bulkAllAlike: 'All versions say the same.',
-  onlyChangedFile: 'the only one that changed',
+  staysDeleted: 'Deleted in every version, so this item stays deleted.',
+  bulkAllAlike: 'All versions are identical.',
+  onlyChangedFile: 'the only changed version',
   moreRows: 'and { $count } more',
   bulkSave: `{ $count ->
-    [one] Merge { $count } record
-   *[other] Merge { $count } records
+    [one] Merge { $count } item
+   *[other] Merge { $count } items
   }`,
   notNow: 'Not now',
-  bulkSaving: 'Saving. Exactly the versions shown here are replaced.',
+  bulkSaving: 'Merging… Only the versions you reviewed will be replaced.',
   progress: '{ $done } of { $total }',
-  progressLabel: 'Done',
+  progressLabel: 'Progress',
   bulkMerged: `{ $count ->
-    [one] { $count } record merged.
-   *[other] { $count } records merged.
+    [one] { $count } item merged.
+   *[other] { $count } items merged.
   }`,
   bulkSavedLocally: `{ $count ->
-    [one] { $count } record so far on this device only; the others get them when they can be reached.
-   *[other] { $count } records so far on this device only; the others get them when they can be reached.
+    [one] { $count } item is saved only on this device and will sync when other devices are online.
+   *[other] { $count } items are saved only on this device and will sync when other devices are online.
   }`,
   bulkNewVersions: `{ $count ->
-    [one] { $count } record got another version meanwhile: it was kept, and waits to be merged.
-   *[other] { $count } records got another version meanwhile: it was kept, and waits to be merged.
+    [one] { $count } item was edited during the merge and still has a conflict.
+   *[other] { $count } items were edited during the merge and still have conflicts.
   }`,
-  bulkFailed: 'Failed: { $names }. Nothing was lost there.',
-  bulkRestorable: 'Every version that was replaced can be brought back.',
+  bulkFailed: "Couldn't finish for { $names }. Nothing was lost.",
+  bulkRestorable: 'You can restore any replaced version.',
   bulkUndo: 'Undo all',
-  bulkUndoing: 'Writing the former versions again.',
-  bulkUndone: 'Taken back: the former versions wait to be merged again.',
+  bulkUndoing: 'Restoring previous versions…',
+  bulkUndone: 'Merge undone. The previous versions are back in Conflicts.',
   bulkKept: `{ $count ->
-    [one] { $count } record was changed since, and stays as it is.
-   *[other] { $count } records were changed since, and stay as they are.
+    [one] { $count } item was skipped because it changed after the merge.
+   *[other] { $count } items were skipped because they changed after the merge.
   }`,
   stop: 'Stop',
   bulkUndoFailed: `{ $count ->
-    [one] { $count } record could not be taken back yet.
-   *[other] { $count } records could not be taken back yet.
+    [one] Couldn't undo the merge for { $count } item.
+   *[other] Couldn't undo the merge for { $count } items.
   }`,
   tryAgain: 'Try again',
   done: 'Done',
-  mergeLoading: 'Reading every version from the team…',
-  mergeFailed: 'The versions could not be read',
-  readerVersions: 'These versions were written at the same time. Somebody who may write can merge them.',
-  noConflict: 'Nothing to merge here',
-  noConflictText: 'There is one version. If there were more, somebody has merged them already.',
-  backToList: 'Back to the list',
-  breadcrumb: 'Where you are',
-  kindRecord: 'record',
-  kindText: 'text',
-  kindFile: 'file',
-  waitingCount: '{ $count } to merge',
-  previousWithKey: 'The one before ( [ )',
-  nextWithKey: 'The next one ( ] )',
-  oneAuthor: '{ $name } wrote each version without having seen the other.',
-  severalAuthors: "{ $names } changed this without seeing each other's version.",
-  noBaseNothingChosen: 'We cannot tell what it was before, so nothing is chosen for you.',
-  nothingLost: 'Nothing was lost; your choices are kept as a draft.',
-  draftStorageFull: 'This device cannot keep a draft: its storage is full. Save before you leave.',
-  othersMerging: `{ $count ->
-    [one] { $names } is merging this too. If both of you save, and not alike, both results stay for somebody to merge.
-   *[other] { $names } are merging this too. If both of you save, and not alike, both results stay for somebody to merge.
+  mergeLoading: 'Loading versions…',
+  mergeFailed: "Couldn't load versions",
+  readerVersions: 'These versions conflict. An Editor or Admin can merge them.',
+  noConflict: 'No conflict',
+  noConflictText: 'This item has only one version. Someone may have already resolved the conflict.',
+  backToList: 'Back to Conflicts',
+  breadcrumb: 'Breadcrumb',
+  kindRecord: 'Row',
+  kindText: 'Text',
+  kindFile: 'File',
+  waitingCount: `{ $count ->
+    [one] { $count } conflict
+   *[other] { $count } conflicts
   }`,
-  resolvedElsewhere:
-    'Somebody else resolved this while you were merging. If you save anyway, theirs stays beside yours.',
-  changedElsewhere:
-    'Somebody else changed this while you were merging. If you save anyway, their version waits here to be merged.',
-  loadNewer: 'Load it',
-  ignoreNewer: 'Go on, keep it',
-  draftKept: 'Your draft of this merge was kept; it goes on where you stopped.',
+  previousWithKey: 'Previous conflict ( [ )',
+  nextWithKey: 'Next conflict ( ] )',
+  oneAuthor: '{ $name } saved these versions separately, before they synced.',
+  severalAuthors: "{ $names } edited this item without seeing each other's changes.",
+  noBaseNothingChosen: "The original version isn't available, so nothing is preselected.",
+  nothingLost: 'Nothing was lost. Your choices are kept as a draft.',
+  draftStorageFull: "Couldn't save a draft because this device's storage is full. Save the merge before you leave.",
+  othersMerging: `{ $count ->
+    [one] { $names } is also resolving this conflict. Saving different results will create a new conflict.
+   *[other] { $names } are also resolving this conflict. Saving different results will create a new conflict.
+  }`,
+  resolvedElsewhere: 'Someone else just resolved this conflict. If you save anyway, both results will be kept.',
+  changedElsewhere: 'Someone else just edited this item. If you save anyway, their version will remain as a conflict.',
+  loadNewer: 'Load latest',
+  ignoreNewer: 'Continue anyway',
+  draftKept: 'Draft restored. Continue where you left off.',
   draftPartlyKept: `{ $count ->
-    [one] Your draft was kept. The versions changed since, so { $count } of your answers is asked again.
-   *[other] Your draft was kept. The versions changed since, so { $count } of your answers are asked again.
+    [one] Draft restored. The versions have changed, so { $count } of your choices needs another review.
+   *[other] Draft restored. The versions have changed, so { $count } of your choices need another review.
   }`,
   startOver: 'Start over',
-  dismiss: 'Fine',
-  before: 'Before',
+  dismiss: 'Dismiss',
+  before: 'Original',
   nameOfYou: '{ $name } (you)',
   letteredVersion: '{ $name }, version { $letter }',
   twoNames: '{ $first } and { $second }',
   nameAndMore: '{ $name } and { $count } more',
   legend: `{ $count ->
-    [one] Who wrote what: { $count } version
-   *[other] Who wrote what: { $count } different versions
+    [one] Authors of { $count } version
+   *[other] Authors of { $count } different versions
   }`,
   deletedBy: '<deletion>deleted</deletion> by { $name }',
-  alikeCount: '{ $count } alike',
-  takeAllTitle: 'Take all of it (Shift { $number })',
-  takeAllBefore: 'Take all<hidden> as it was before</hidden>',
-  takeAllOf: 'Take all<hidden> of { $name }</hidden>',
-  clockOwn: 'own clock',
-  clockUnknown: 'clock not known',
-  clockAgrees: 'clock agrees',
-  clockOff: 'clock { $offset } now',
+  alikeCount: '{ $count } identical',
+  takeAllTitle: 'Use this entire version (Shift+{ $number })',
+  takeAllBefore: 'Use all<hidden> from the original</hidden>',
+  takeAllOf: 'Use all<hidden> from { $name }</hidden>',
+  clockOwn: "this device's clock",
+  clockUnknown: 'clock accuracy unknown',
+  clockAgrees: 'clock in sync',
+  clockOff: 'clock currently { $offset }',
   clockAhead: 'clock at least { $span } ahead',
-  clockBeforeBase: 'dated { $span } before the common version',
-  differences: 'What differs',
-  nothingDiffers: 'All versions say the same. Saving makes them one again.',
-  layoutTitle: 'Columns or variants (v)',
-  layoutColumns: 'A column for each version',
-  layoutVariants: 'Each variant once',
+  clockBeforeBase: 'dated { $span } before the original',
+  differences: 'Differences',
+  nothingDiffers: 'All versions are identical. Save to merge them.',
+  layoutTitle: 'Switch layout (v)',
+  layoutColumns: 'Show side by side',
+  layoutVariants: 'Group identical values',
   field: 'Field',
   versions: 'Versions',
   result: 'Result',
   passage: 'Passage, { $label }',
-  showVersions: 'show versions',
-  hideVersions: 'hide versions',
-  sharedLines: '{ $count } more lines that all share',
-  picture: 'The picture: { $name }',
-  stateAuto: 'by itself',
-  stateChosen: 'chosen',
-  stateOpen: 'choose',
-  stateInvalid: 'not valid',
-  take: 'Take { $label }:',
-  takeUnchanged: 'Take { $label }, unchanged:',
+  showVersions: 'Show versions',
+  hideVersions: 'Hide versions',
+  sharedLines: `{ $count ->
+    [one] Show { $count } more line
+   *[other] Show { $count } more lines
+  }`,
+  picture: 'Image: { $name }',
+  stateAuto: 'Automatic',
+  stateChosen: 'Resolved',
+  stateOpen: 'Unresolved',
+  stateInvalid: 'Invalid',
+  take: 'Use { $label }:',
+  takeUnchanged: 'Use { $label }, unchanged:',
   unknown: 'unknown',
   deleted: 'deleted',
   empty: 'empty',
   removed: 'removed',
-  leftOut: 'left out',
-  noSuchField: 'no such field',
-  deletedHere: 'deleted here',
-  keepOrDelete: 'Keep it or delete it?',
-  youDeleted: 'You deleted it. Meanwhile it was changed by { $names }.',
-  youEdited: 'You changed it. Meanwhile it was deleted by { $names }.',
-  deletedAndEdited: 'It was deleted by { $deleters }, and meanwhile changed by { $editors }.',
-  keepIt: 'Keep it',
-  deleteIt: 'Delete it',
-  bothChanged: 'both changed it',
-  allChanged: 'all changed it',
-  unchangedBy: '{ $names }: as it was',
-  onlyYouChanged: 'only you changed it',
-  onlyOneChanged: 'only { $names } changed it',
+  leftOut: 'cleared',
+  noSuchField: 'not set',
+  deletedHere: 'deleted in this version',
+  keepOrDelete: 'Keep or delete this item?',
+  youDeleted: 'You deleted this item while { $names } edited it.',
+  youEdited: 'You edited this item while { $names } deleted it.',
+  deletedAndEdited: '{ $deleters } deleted this item while { $editors } edited it.',
+  keepIt: 'Keep',
+  deleteIt: 'Delete',
+  bothChanged: 'changed in both versions',
+  allChanged: 'changed in all versions',
+  unchangedBy: '{ $names }: unchanged',
+  onlyYouChanged: 'changed only by you',
+  onlyOneChanged: 'changed only by { $names }',
   partsChanged: '{ $names } changed different parts',
-  changedAlike: '{ $names } changed it alike',
-  changedAlikeByOne: '{ $names } changed it, { $count } times alike',
-  whyChangedDifferently: 'changed differently',
+  changedAlike: 'same change by { $names }',
+  changedAlikeByOne: 'same change by { $names } in { $count } versions',
+  whyChangedDifferently: 'conflicting changes',
   whyEditedRemoved: 'edited and removed',
   whyEditedDeleted: 'edited and deleted',
-  whySameNumber: 'changed to the same number: once, or by each?',
-  whyInterdependent: 'may not fit with what the other version changed',
-  whyNoBase: 'the versions differ',
-  taken: 'taken: { $name }',
+  whySameNumber: 'same number entered (count the change once or for each person?)',
+  whyInterdependent: 'may conflict with a change in the other version',
+  whyNoBase: 'versions differ',
+  taken: 'selected: { $name }',
   anotherVersion: 'another version',
-  choseBase: 'as it was before',
-  choseSum: 'what was before, plus all changes',
+  choseBase: 'original kept',
+  choseSum: 'original plus all changes',
   choseBoth: 'both kept',
-  choseEdit: 'edited here',
-  choseSplit: 'each under a title of its own',
+  choseEdit: 'edited manually',
+  choseSplit: 'kept as separate items',
   sumOfMany: '{ $base } with { $count } changes = { $result }',
-  keepBoth: 'keep both',
-  keepAll: 'keep all',
-  keepAllSplit: 'keep all, under titles of their own',
-  leaveOut: 'leave out',
-  resetToAuto: 'as Ringleaf would',
-  clearChoice: 'take back',
-  resultAll: 'all of them',
-  resultOne: 'one chosen',
-  resultOpen: 'nothing chosen yet',
-  resultInvalid: 'not valid yet',
-  resultOf: 'Result of { $label }',
-  resultOfAsJson: 'Result of { $label }, as JSON',
-  editResult: 'Edit the result of { $label }:',
-  cannotAdd: 'A merge has no single number to add to. Type the result.',
-  invalidJson: 'Not valid JSON yet. Text needs "quotes".',
-  preview: 'Preview of the result',
-  previewDelete: 'It will be deleted. That can be undone after saving.',
+  keepBoth: 'Keep both',
+  keepAll: 'Keep all',
+  keepAllSplit: 'Keep all as separate items',
+  leaveOut: 'Clear',
+  resetToAuto: 'Reset to automatic',
+  clearChoice: 'Reset',
+  resultAll: 'All versions',
+  resultOne: 'Selected version',
+  resultOpen: 'Nothing selected',
+  resultInvalid: 'Invalid value',
+  resultOf: 'Result for { $label }',
+  resultOfAsJson: 'Result for { $label }, as JSON',
+  editResult: 'Edit result for { $label }:',
+  cannotAdd: "You can't add or subtract while merging. Enter the final number.",
+  invalidJson: 'Enter valid JSON. Put text in "double quotes".',
+  preview: 'Result preview',
+  previewDelete: 'This item will be deleted. You can undo this after saving.',
   ask: `{ $count ->
-    [0] Ask somebody
+    [0] Ask someone
     [one] Ask { $name }
    *[other] Ask the others
   }`,
   askText: 'Which version is right?',
-  undecided: '⟨to be chosen⟩',
+  undecided: '⟨unresolved⟩',
   versionKeepsTitle: 'The version by { $name } keeps this title.',
   othersGetTitles: `{ $count ->
-    [one] The other gets a title of its own, named after who wrote it.
-   *[other] The other { $count } get titles of their own, named after who wrote them.
+    [one] The other version is saved separately, with the author's name in the title.
+   *[other] The other { $count } versions are saved separately, with the author's name in the title.
   }`,
-  decided: 'Decided',
-  allAlike: 'All versions say the same',
-  allDecided: 'Everything is decided',
-  openCount: '{ $count } still to choose',
-  openOfTotal: '{ $count } of { $total } still to choose',
-  autoMergedCount: `{ $count ->
-    [one] { $count } merged by itself
-   *[other] { $count } merged by themselves
-  }`,
-  keyTake: 'take',
-  keyBefore: 'before',
+  decided: 'Resolved',
+  allAlike: 'All versions are identical',
+  allDecided: 'All resolved',
+  openCount: '{ $count } unresolved',
+  openOfTotal: '{ $count } of { $total } unresolved',
+  autoMergedCount: '{ $count } merged automatically',
+  keyTake: 'select',
+  keyBefore: 'original',
   keyBoth: 'both',
   keyEdit: 'edit',
-  resetAllToAuto: 'The rest as Ringleaf would',
+  resetAllToAuto: 'Use automatic results',
   undo: 'Undo',
   undoTitle: 'Undo (u)',
-  nextQuestion: 'Next question',
-  nextQuestionTitle: 'Next question (n)',
-  later: 'Later',
-  laterTitle: 'Leave, keeping the draft (Esc)',
+  nextQuestion: 'Next unresolved',
+  nextQuestionTitle: 'Next unresolved (n)',
+  later: 'Finish later',
+  laterTitle: 'Keep draft and close (Esc)',
   save: 'Save',
   saveTitle: 'Save ({ $mod }+Enter)',
   saved: 'Saved.',
-  savedLocally: 'Saved, on this device only.',
-  othersGetItLater: 'The others get it when they can be reached.',
-  newVersionWaits: 'A version that came while you were merging waits to be merged.',
-  keptAsWell: 'Kept as well: { $names }.',
-  openMerged: 'Open it',
-  mergeAgain: 'Merge it now',
+  savedLocally: 'Saved on this device only.',
+  othersGetItLater: 'Your changes will sync when other devices are online.',
+  newVersionWaits: "A new version was saved while you were merging, so there's still a conflict.",
+  keptAsWell: 'Also kept: { $names }.',
+  openMerged: 'Open',
+  mergeAgain: 'Merge now',
   next: 'Next',
-  backToTour: 'Back to the tour',
-  commandGroup: 'Merging',
-  commandSave: 'Save the merge',
-  commandLayout: 'Columns or variants',
-  commandPrevious: 'The one before',
-  commandNext: 'The next one',
+  backToTour: 'Back to tour',
+  commandGroup: 'Merge',
+  commandSave: 'Save merge',
+  commandLayout: 'Switch layout',
+  commandPrevious: 'Previous conflict',
+  commandNext: 'Next conflict',
 });

@@ -3,21 +3,22 @@ import type { t } from './messages.ts';
 
 export default {
   documents: {
-    reading: 'Die Dateien werden gelesen…',
+    reading: 'Dateien werden geladen…',
     differences: `{ $count ->
       [0] Keine Unterschiede im Text
       [one] Ein Unterschied im Text
      *[other] { $count } Unterschiede im Text
     }`,
     onlyText: 'Bilder, Formatierungen und Formeln werden nicht verglichen.',
-    cut: 'Nur die ersten { $size } Text werden gezeigt und verglichen.',
+    cut: 'Nur die ersten { $size } Text werden angezeigt und verglichen.',
     after: 'Nach „{ $text }“',
-    nothing: 'hier steht nichts',
+    nothing: 'Kein Text',
     more: 'Weitere Unterschiede anzeigen',
-    noText: '{ $label }: Es ließ sich kein Text lesen. Die Datei ist vielleicht gescannt, geschützt oder beschädigt.',
-    notRead: '{ $label }: Die Datei ließ sich nicht lesen. { $reason }',
+    noText:
+      'Es konnte kein Text gelesen werden ({ $label }). Die Datei ist möglicherweise gescannt, geschützt oder beschädigt.',
+    notRead: 'Die Datei konnte nicht gelesen werden ({ $label }). { $reason }',
     tryAgain: 'Erneut versuchen',
     previews: 'Vorschau',
-    textOf: 'Text der Datei: { $label }',
+    textOf: 'Dateitext: { $label }',
   },
 } satisfies Translation<typeof t>;

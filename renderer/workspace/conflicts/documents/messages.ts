@@ -1,20 +1,20 @@
 import { translator } from '../../../../main/shared/i18n/translator.ts';
 
 export const t = translator('documents', {
-  reading: 'Reading the files…',
+  reading: 'Loading files…',
   differences: `{ $count ->
-    [0] No differences in the text
-    [one] One difference in the text
-   *[other] { $count } differences in the text
+    [0] No text differences
+    [one] { $count } text difference
+   *[other] { $count } text differences
   }`,
-  onlyText: 'Pictures, formatting and formulas are not compared.',
+  onlyText: "Images, formatting and formulas aren't compared.",
   cut: 'Only the first { $size } of text are shown and compared.',
   after: 'After “{ $text }”',
-  nothing: 'nothing here',
+  nothing: 'No text',
   more: 'Show more differences',
-  noText: '{ $label }: no text could be read. The file may be a scan, protected or damaged.',
-  notRead: '{ $label }: the file could not be read. { $reason }',
+  noText: "Couldn't read any text ({ $label }). The file may be scanned, protected or damaged.",
+  notRead: "Couldn't read the file ({ $label }). { $reason }",
   tryAgain: 'Try again',
   previews: 'Previews',
-  textOf: 'Text of the file: { $label }',
+  textOf: 'File text: { $label }',
 });

@@ -3,15 +3,15 @@ import type { t } from './messages.ts';
 
 export default {
   passages: {
-    chooseEach: 'Oder jede Änderung einzeln wählen',
+    chooseEach: 'Oder Änderungen einzeln prüfen',
     change: 'Änderung { $number } von { $count }',
-    nothing: 'nichts',
-    newLine: 'neue Zeile',
+    nothing: 'kein Text',
+    newLine: 'Zeilenumbruch',
     space: 'Leerzeichen',
-    combined: 'jede Änderung einzeln',
+    combined: 'einzeln ausgewählt',
     changesLeft: `{ $count ->
-      [one] noch eine Änderung offen
-     *[other] noch { $count } Änderungen offen
+      [one] { $count } offene Änderung
+     *[other] { $count } offene Änderungen
     }`,
   },
 } satisfies Translation<typeof t>;

@@ -1,14 +1,14 @@
 import { translator } from '../../../../main/shared/i18n/translator.ts';
 
 export const t = translator('passages', {
-  chooseEach: 'Or choose change by change',
+  chooseEach: 'Or review each change',
   change: 'Change { $number } of { $count }',
-  nothing: 'nothing',
-  newLine: 'new line',
+  nothing: 'no text',
+  newLine: 'line break',
   space: 'space',
-  combined: 'change by change',
+  combined: 'selected individually',
   changesLeft: `{ $count ->
-    [one] one change still to choose
-   *[other] { $count } changes still to choose
+    [one] { $count } unresolved change
+   *[other] { $count } unresolved changes
   }`,
 });

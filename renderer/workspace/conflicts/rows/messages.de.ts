@@ -3,11 +3,11 @@ import type { t } from './messages.ts';
 
 export default {
   keepRows: {
-    question: 'Sind das verschiedene Dinge mit demselben Namen?',
+    question: 'Sind das verschiedene Zeilen mit demselben Namen?',
     keep: `{ $count ->
     [2] Beide Zeilen behalten
    *[other] Alle { $count } Zeilen behalten
   }`,
-    kept: 'Als eigene Zeilen behalten: { $names }',
+    kept: 'Als separate Zeilen behalten: { $names }',
   },
 } satisfies Translation<typeof t>;

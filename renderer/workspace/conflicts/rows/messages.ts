@@ -1,7 +1,7 @@
 import { translator } from '../../../../main/shared/i18n/translator.ts';
 
 export const t = translator('keepRows', {
-  question: 'Are these different things with the same name?',
+  question: 'Are these different rows with the same name?',
   keep: `{ $count ->
     [2] Keep both rows
    *[other] Keep all { $count } rows
