@@ -3,174 +3,179 @@ import type { t } from './messages.ts';
 
 export default {
   history: {
-    then: 'Damals',
-    now: 'Jetzt',
+    then: 'Diese Version',
+    now: 'Aktuell',
     size: 'Größe',
     type: 'Typ',
-    fingerprint: 'Fingerabdruck',
-    deletedValue: 'gelöscht',
-    binaryNote: 'Diese Daten lassen sich nicht als Text anzeigen. Gleiche Fingerabdrücke bedeuten gleichen Inhalt.',
+    fingerprint: 'Prüfsumme',
+    deletedValue: 'Gelöscht',
+    binaryNote: 'Dieser Inhalt lässt sich nicht als Text anzeigen. Gleiche Prüfsummen bedeuten gleichen Inhalt.',
     upToThen: 'Einschließlich früherer Änderungen:',
     sameEdit: 'Dieselbe Änderung, in eine weitere Version des Konflikts übernommen',
-    allOfIt: 'Alles',
-    fieldRemoved: 'entfernt, war <value/>',
-    fieldAdded: 'neu: <value/>',
+    allOfIt: 'Gesamter Wert',
+    fieldRemoved: 'entfernt (vorher <value/>)',
+    fieldAdded: 'auf <value/> gesetzt',
     fieldMerged: 'zusammengeführt zu <value/>',
     andMore: 'und { $count } weitere',
-    deletedBoth: 'Das war eine Löschung, und es ist auch jetzt gelöscht',
-    deletedThen: 'Das war eine Löschung. All dies wurde seitdem geschrieben',
-    deletedNow: 'Seitdem gelöscht. Das stand vorher da',
-    sameAsNow: 'Das ist der aktuelle Stand',
-    onlyTypeChanged: 'Seitdem hat sich nur der Typ geändert',
-    contentsChanged: 'Der Inhalt hat sich seitdem geändert',
+    deletedBoth: 'In dieser und in der aktuellen Version gelöscht',
+    deletedThen: 'In dieser Version gelöscht. Alles Folgende kam später hinzu',
+    deletedNow: 'Inhalt vor dem Löschen',
+    sameAsNow: 'Identisch mit der aktuellen Version',
+    onlyTypeChanged: 'Seit dieser Version hat sich nur der Typ geändert',
+    contentsChanged: 'Der Inhalt hat sich seit dieser Version geändert',
     comparisonLabel: 'Änderungen seit dieser Version',
     source: 'Quelltext',
-    legendNow: 'jetzt',
+    legendNow: 'Aktuelle Version',
     typeLabel: 'Typ:',
     linesChanged: `{ $removed ->
-      [one] Seitdem geändert: { $removed } Zeile entfernt, { $added } neu
-     *[other] Seitdem geändert: { $removed } Zeilen entfernt, { $added } neu
+      [one] Seit dieser Version { $removed } Zeile entfernt und { $added } hinzugefügt
+     *[other] Seit dieser Version { $removed } Zeilen entfernt und { $added } hinzugefügt
     }`,
     fieldsChanged: `{ $count ->
-      [one] Seitdem geändert: { $count } Feld
-     *[other] Seitdem geändert: { $count } Felder
+      [one] Seit dieser Version { $count } Feld geändert
+     *[other] Seit dieser Version { $count } Felder geändert
     }`,
-    legendThen: 'damals ({ $version })',
-    wholeValue: 'Der ganze Wert',
-    notThere: 'nicht vorhanden',
+    legendThen: 'Diese Version ({ $version })',
+    wholeValue: 'Gesamter Wert',
+    notThere: 'nicht gesetzt',
     removed: 'entfernt',
     moreFields: `{ $count ->
-      [one] Ein weiteres Feld weicht ab.
-     *[other] { $count } weitere Felder weichen ab.
+      [one] { $count } weiteres Feld geändert.
+     *[other] { $count } weitere Felder geändert.
     }`,
     hourAgo: 'Vor einer Stunde',
     dayAgo: 'Vor einem Tag',
     weekAgo: 'Vor einer Woche',
-    becomesEarlier: 'wie es war',
-    becomesBack: 'kommt aus dem Papierkorb zurück',
-    becomesDeleted: 'kommt in den Papierkorb: später entstanden',
-    titleChoose: 'Auf einen Zeitpunkt zurücksetzen',
-    titleLooking: 'Früherer Stand wird gesucht',
-    titleReview: 'Zurücksetzen?',
-    titleRunning: 'Wird zurückgesetzt',
-    titleDone: 'Zurückgesetzt',
-    titleUndoing: 'Wird rückgängig gemacht',
-    titleUndone: 'Rückgängig gemacht',
+    becomesEarlier: 'wird zurückgesetzt',
+    becomesBack: 'wird aus dem Papierkorb wiederhergestellt',
+    becomesDeleted: 'wird in den Papierkorb verschoben (später erstellt)',
+    titleChoose: 'Früheren Stand wiederherstellen',
+    titleLooking: 'Änderungen werden gesucht…',
+    titleReview: 'Änderungen prüfen',
+    titleRunning: 'Wird wiederhergestellt…',
+    titleDone: 'Wiederhergestellt',
+    titleUndoing: 'Wird rückgängig gemacht…',
+    titleUndone: 'Wiederherstellung rückgängig gemacht',
     timeHint: 'Zum Beispiel „vor 10 Minuten“, „gestern 16:40“ oder „letzten Montag“',
     time: 'Zeitpunkt',
-    bulkEdits: 'Bevor viele Einträge geändert wurden',
+    bulkEdits: 'Vor einer Massenänderung',
     stop: 'Anhalten',
     cancel: 'Abbrechen',
-    preview: 'Änderungen ansehen',
-    anotherTime: 'Anderer Zeitpunkt',
-    goBack: 'Zurücksetzen',
+    preview: 'Vorschau anzeigen',
+    anotherTime: 'Zeitpunkt ändern',
+    goBack: 'Wiederherstellen',
     undo: 'Rückgängig',
     close: 'Schließen',
     records: `{ $count ->
-      [one] { $count } Eintrag
-     *[other] { $count } Einträge
+      [one] { $count } Element
+     *[other] { $count } Elemente
     }`,
-    countEarlier: '{ $count } wie zuvor',
-    countBack: '{ $count } zurück aus dem Papierkorb',
-    countDeleted: '{ $count } in den Papierkorb',
+    countEarlier: '{ $count } zurückgesetzt',
+    countBack: '{ $count } aus dem Papierkorb wiederhergestellt',
+    countDeleted: '{ $count } in den Papierkorb verschoben',
     namesAndMore: '{ $names } und { $count } weitere',
-    restoreIntro: '{ $what } im damaligen Stand. Bevor etwas geschrieben wird, sehen Sie, was sich ändern würde.',
+    restoreIntro:
+      'Wählen Sie einen Zeitpunkt für die Wiederherstellung von { $what }. Bevor sich etwas ändert, sehen Sie eine Vorschau.',
     beforeBulkEdit: `{ $count ->
-      [one] Bevor { $name } { $count } Eintrag geändert hat
-     *[other] Bevor { $name } { $count } Einträge geändert hat
+      [one] Bevor { $name } { $count } Element geändert hat
+     *[other] Bevor { $name } { $count } Elemente geändert hat
     }`,
     scanned: `{ $count ->
-      [one] { $count } Eintrag durchsucht
-     *[other] { $count } Einträge durchsucht
+      [one] { $count } Element geprüft
+     *[other] { $count } Elemente geprüft
     }`,
-    nothingDifferent: '<strong>{ $time }:</strong> Nichts war anders.',
-    columnsReturn: 'Gelöschte Spalten, die zurückkommen: { $names }',
-    columnsReturned: 'Spalten, die wieder da sind: { $names }',
+    nothingDifferent: '<strong>{ $time }:</strong> Es gibt nichts wiederherzustellen.',
+    columnsReturn: 'Diese gelöschten Spalten werden wiederhergestellt: { $names }',
+    columnsReturned: 'Wiederhergestellte Spalten: { $names }',
     wouldChange: `{ $count ->
-      [0] <strong>{ $time }:</strong> Nur Spalten würden sich ändern.
-      [one] <strong>{ $time }:</strong> { $count } Eintrag würde sich ändern. Der jetzige Stand bleibt im Verlauf.
-     *[other] <strong>{ $time }:</strong> { $count } Einträge würden sich ändern. Der jetzige Stand bleibt im Verlauf.
+      [0] <strong>{ $time }:</strong> Nur Spalten werden geändert.
+      [one] <strong>{ $time }:</strong> { $count } Element wird geändert. Der aktuelle Stand bleibt im Versionsverlauf.
+     *[other] <strong>{ $time }:</strong> { $count } Elemente werden geändert. Der aktuelle Stand bleibt im Versionsverlauf.
     }`,
     wouldChangeInDetail:
-      '<strong>{ $time }:</strong> { $count } Einträge würden sich ändern: { $detail }. Der jetzige Stand bleibt im Verlauf.',
+      '<strong>{ $time }:</strong> { $count } Elemente werden geändert ({ $detail }). Der aktuelle Stand bleibt im Versionsverlauf.',
     restoredRecords: `{ $count ->
-      [0] Kein Eintrag in { $folder } wurde geändert.
-      [one] { $count } Eintrag in { $folder } auf dem Stand von { $time }.
-     *[other] { $count } Einträge in { $folder } auf dem Stand von { $time }.
+      [0] In { $folder } wurden keine Elemente geändert.
+      [one] { $count } Element in { $folder } wiederhergestellt (Stand: { $time }).
+     *[other] { $count } Elemente in { $folder } wiederhergestellt (Stand: { $time }).
     }`,
-    undoNote:
-      '„Rückgängig“ stellt den vorigen Stand wieder her, außer wo seitdem jemand geschrieben hat. Sie finden es sieben Tage lang auch im Status.',
+    undoNote: 'Sie können das 7 Tage lang auch im Status rückgängig machen. Spätere Änderungen bleiben erhalten.',
     undoneRecords: `{ $count ->
-      [0] Kein Eintrag wurde geändert.
-      [one] { $count } Eintrag wie zuvor.
-     *[other] { $count } Einträge wie zuvor.
+      [0] Es wurden keine Elemente geändert.
+      [one] Wiederherstellung für { $count } Element rückgängig gemacht.
+     *[other] Wiederherstellung für { $count } Elemente rückgängig gemacht.
     }`,
     endedEarly: `{ $count ->
-      [one] Vorzeitig beendet: { $count } Eintrag nicht fertig.
-     *[other] Vorzeitig beendet: { $count } Einträge nicht fertig.
+      [one] Die Wiederherstellung wurde vorzeitig beendet. { $count } Element steht noch aus.
+     *[other] Die Wiederherstellung wurde vorzeitig beendet. { $count } Elemente stehen noch aus.
     }`,
-    changedSincePreview: 'Diese wurden seit der Vorschau geändert und bleiben deshalb: { $names }',
+    changedSincePreview: 'Wegen Änderungen seit der Vorschau übersprungen: { $names }',
     changedSinceRestore: `{ $count ->
-      [one] { $count } Eintrag bleibt, weil er seitdem geändert wurde oder gebraucht wird.
-     *[other] { $count } Einträge bleiben, weil sie seitdem geändert wurden oder gebraucht werden.
+      [one] { $count } Element wurde übersprungen, da es inzwischen geändert wurde oder benötigt wird.
+     *[other] { $count } Elemente wurden übersprungen, da sie inzwischen geändert wurden oder benötigt werden.
     }`,
-    unknownThen:
-      'Diese bleiben, wie sie sind: Sie haben einen Konflikt, oder ihr damaliger Stand ist nicht mehr bekannt. { $names }',
-    brokeOff: 'Abgebrochen: { $reason }',
-    maybeOld: 'Das ist vielleicht veraltet.',
-    notAllBack: 'Nicht alle Versionen sind zurück.',
-    notAllBackDetail: 'Der vorige Stand ist noch da, neben den schon zurückgeholten Versionen.',
+    unknownThen: 'Wegen eines Konflikts oder fehlenden Versionsverlaufs übersprungen: { $names }',
+    brokeOff: 'Der Vorgang konnte nicht abgeschlossen werden. { $reason }',
+    maybeOld: 'Dieser Verlauf ist möglicherweise veraltet.',
+    notAllBack: 'Einige Versionen wurden nicht wiederhergestellt.',
+    notAllBackDetail: 'Der vorherige Inhalt bleibt neben den wiederhergestellten Versionen erhalten.',
     resume: 'Fortsetzen',
-    takeApart: 'Wieder trennen',
-    historyUnreadable: 'Der Verlauf kann gerade nicht gelesen werden',
+    takeApart: 'Zusammenführen rückgängig machen',
+    historyUnreadable: 'Versionsverlauf konnte nicht geladen werden',
     tryAgain: 'Erneut versuchen',
-    loadingHistory: 'Die Geräte mit Kopien werden gefragt',
-    restoreThis: 'Auf diese Version zurücksetzen',
-    historyTitle: 'Verlauf von { $name }',
+    loadingHistory: 'Versionsverlauf wird geladen',
+    restoreThis: 'Diese Version wiederherstellen',
+    historyTitle: 'Versionsverlauf von { $name }',
     inFolder: 'In { $folder }',
     versionCount: `{ $count ->
-      [one] Eine frühere Version in { $folder }. Jede galt von ihrem Zeitpunkt bis zur nächsten Änderung.
-     *[other] { $count } frühere Versionen in { $folder }. Jede galt von ihrem Zeitpunkt bis zur nächsten Änderung.
+      [one] { $count } frühere Version in { $folder }
+     *[other] { $count } frühere Versionen in { $folder }
     }`,
     autoMerged:
       '<strong>Automatisch zusammengeführt.</strong> Gleichzeitige Änderungen an verschiedenen Stellen von: { $names }.',
     siblingsNow:
-      'Zurzeit gibt es { $count } Versionen zugleich. Hier wird mit der neuesten verglichen; das Zurücksetzen ersetzt alle { $count }.',
-    historyKeys: '<move/> zum Auswählen, <restore/> zum Zurücksetzen',
+      'Dieses Element hat { $count } Versionen im Konflikt. Verglichen wird mit der neuesten. Das Wiederherstellen ersetzt alle { $count }.',
+    historyKeys: '<move/> zum Auswählen, <restore/> zum Wiederherstellen',
     lineRemoved: 'entfernt:',
-    lineAdded: 'neu:',
-    equalLines: '{ $count } gleiche Zeilen',
+    lineAdded: 'hinzugefügt:',
+    equalLines: `{ $count ->
+      [one] { $count } unveränderte Zeile
+     *[other] { $count } unveränderte Zeilen
+    }`,
     moreLines: `{ $count ->
       [one] Eine weitere Zeile wird nicht angezeigt.
      *[other] { $count } weitere Zeilen werden nicht angezeigt.
     }`,
     deletedByYou: 'Von Ihnen gelöscht',
     deletedBy: 'Gelöscht von { $name }',
-    titleReused: 'Gelöscht, der Titel wurde neu vergeben',
+    titleReused: 'Gelöscht (Titel inzwischen neu vergeben)',
     rowHistory: 'Verlauf<hidden> von { $name }</hidden>',
     rowUndelete: '<hidden>{ $name } </hidden>Wiederherstellen',
     trash: 'Papierkorb',
     lookFurther: 'Weitersuchen',
-    scannedSoFar: 'Bisher { $count } Notizen durchsucht.',
-    undeleteSelected: 'Gewählte Notiz wiederherstellen',
-    historyOfSelected: 'Verlauf der gewählten Notiz',
+    scannedSoFar: `{ $count ->
+      [one] Bisher { $count } Element geprüft.
+     *[other] Bisher { $count } Elemente geprüft.
+    }`,
+    undeleteSelected: 'Ausgewähltes Element wiederherstellen',
+    historyOfSelected: 'Versionsverlauf des ausgewählten Elements',
     backShortcut: 'Zurück (d)',
-    trashIntro: 'Gelöschtes ist für alle weg und lässt sich etwa 30 Tage lang wiederherstellen.',
+    trashIntro: 'Elemente werden für alle gelöscht und lassen sich etwa 30 Tage lang wiederherstellen.',
     folder: 'Ordner',
     allFolders: 'Alle Ordner',
-    loadingTrash: 'Gelöschtes wird gesucht …',
-    trashUnreadable: 'Der Papierkorb konnte nicht gelesen werden',
-    nothingDeletedYet: 'Bisher nichts Gelöschtes gefunden',
+    loadingTrash: 'Papierkorb wird geladen…',
+    trashUnreadable: 'Papierkorb konnte nicht geladen werden',
+    nothingDeletedYet: 'Noch keine gelöschten Elemente gefunden',
     trashEmpty: 'Der Papierkorb ist leer',
-    trashEmptyDetail: 'Was jemand löscht, liegt hier und lässt sich wiederherstellen.',
-    trashPartial: 'Es kann etwas fehlen: Es liegt auf Geräten, die gerade nicht erreichbar sind.',
+    trashEmptyDetail: 'Gelöschte Elemente erscheinen hier und lassen sich wiederherstellen.',
+    trashPartial: 'Möglicherweise fehlen Elemente, da Geräte offline sind.',
     scanning: `{ $count ->
-      [one] { $count } Notiz durchsucht …
-     *[other] { $count } Notizen durchsucht …
+      [one] { $count } Element geprüft…
+     *[other] { $count } Elemente geprüft…
     }`,
     scannedWithMore: `{ $count ->
-      [one] { $count } Notiz durchsucht; es gibt weitere.
-     *[other] { $count } Notizen durchsucht; es gibt weitere.
+      [one] { $count } Element geprüft. Weitere stehen noch aus.
+     *[other] { $count } Elemente geprüft. Weitere stehen noch aus.
     }`,
     backToFolder: 'Zurück zu { $folder }',
     trashKeys: '<move/> zum Auswählen, <undelete/> zum Wiederherstellen, <open/> für den Verlauf',
@@ -178,10 +183,10 @@ export default {
     renamedFrom: 'Umbenannt, vorher { $title }',
     movedFrom: 'Verschoben aus { $place }',
     mergedByItself: 'Automatisch zusammengeführt',
-    deletion: 'Löschung',
+    deletion: 'Gelöscht',
     currentDeletedBy: 'gelöscht von { $name }',
-    earlierFile: 'die damalige Datei',
-    asItIsNow: 'wie jetzt',
+    earlierFile: 'frühere Version der Datei',
+    asItIsNow: 'wie aktuelle Version',
     anotherType: 'anderer Typ',
     valueNone: 'fehlt',
     valueEmpty: 'leer',
@@ -189,27 +194,28 @@ export default {
     valueNo: 'nein',
     moreChanges: '{ $count } weitere',
     linesBack: `{ $count ->
-      [one] 1 Zeile zurück
-     *[other] { $count } Zeilen zurück
+      [one] { $count } Zeile wiederhergestellt
+     *[other] { $count } Zeilen wiederhergestellt
     }`,
     linesGone: `{ $count ->
-      [one] 1 Zeile entfällt
-     *[other] { $count } Zeilen entfallen
+      [one] { $count } Zeile entfernt
+     *[other] { $count } Zeilen entfernt
     }`,
-    timeUnknown: 'Schreiben Sie etwa „vor 10 Minuten“, „gestern 16:40“, „letzten Montag“ oder „2026-12-20 16:40“.',
-    timeInvalid: 'Diesen Zeitpunkt gibt es nicht.',
-    timeInFuture: 'Das liegt in der Zukunft.',
-    todayNeedsTime: 'Heute ist noch nicht vorbei: Geben Sie auch eine Uhrzeit an, etwa „heute 9:00“.',
-    alreadyBack: '{ $name } ist wieder da: Jemand hat es neu geschrieben',
+    timeUnknown:
+      'Geben Sie einen Zeitpunkt ein, etwa „vor 10 Minuten“, „gestern 16:40“, „letzten Montag“ oder „2026-12-20 16:40“.',
+    timeInvalid: 'Geben Sie einen gültigen Zeitpunkt ein.',
+    timeInFuture: 'Geben Sie einen Zeitpunkt in der Vergangenheit ein.',
+    todayNeedsTime: 'Geben Sie auch eine Uhrzeit an, etwa „heute 9:00“.',
+    alreadyBack: '{ $name } wurde bereits wiederhergestellt oder neu erstellt',
     undeleted: '{ $name } wiederhergestellt',
     undeletedMaybeOld:
-      '{ $name } im letzten Stand dieses Geräts wiederhergestellt. Eine neuere Version liegt vielleicht bei: { $devices }',
-    nothingBack: 'Nichts wurde wiederhergestellt: { $reason }',
-    partlyBack: 'Nicht alle Versionen sind zurück: { $reason }',
-    otherRecord: 'Gelöschter Eintrag mit demselben Titel',
+      '{ $name } aus der letzten Kopie dieses Geräts wiederhergestellt. Auf { $devices } gibt es möglicherweise eine neuere Version.',
+    nothingBack: 'Es konnte keine Version wiederhergestellt werden. { $reason }',
+    partlyBack: 'Nicht alle Versionen konnten wiederhergestellt werden. { $reason }',
+    otherRecord: 'Gelöschtes Element mit demselben Titel',
     restoredBeside:
-      '{ $name } neben einer neueren Version wiederhergestellt: Beide bleiben zum Zusammenführen erhalten',
-    restored: '{ $name } auf den Stand von { $time } zurückgesetzt',
-    notRestored: 'Nicht zurückgesetzt: { $reason }',
+      '{ $name } wiederhergestellt. Es gibt auch eine neuere Version, daher bleiben beide als Konflikt erhalten.',
+    restored: '{ $name } wiederhergestellt (Stand: { $time })',
+    notRestored: 'Diese Version konnte nicht wiederhergestellt werden. { $reason }',
   },
 } satisfies Translation<typeof t>;

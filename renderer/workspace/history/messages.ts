@@ -1,205 +1,216 @@
 import { translator } from '../../../main/shared/i18n/translator.ts';
 
 export const t = translator('history', {
-  then: 'Then',
-  now: 'Now',
+  then: 'This version',
+  now: 'Current',
   size: 'Size',
   type: 'Type',
-  fingerprint: 'Fingerprint',
-  deletedValue: 'deleted',
-  binaryNote: 'These bytes cannot be shown as text. Equal fingerprints mean equal contents.',
+  fingerprint: 'Checksum',
+  deletedValue: 'Deleted',
+  binaryNote: "This content can't be shown as text. Matching checksums mean the content is identical.",
   upToThen: 'Including earlier edits:',
   sameEdit: 'Same edit, applied to another conflicting version',
-  allOfIt: 'All of it',
-  fieldRemoved: 'removed, was <value/>',
-  fieldAdded: 'new: <value/>',
+  allOfIt: 'Entire value',
+  fieldRemoved: 'removed (was <value/>)',
+  fieldAdded: 'set to <value/>',
   fieldMerged: 'merged to <value/>',
   andMore: 'and { $count } more',
-  deletedBoth: 'This was a deletion, and it is deleted now',
-  deletedThen: 'This was a deletion. All of this was written since',
-  deletedNow: 'Deleted since. This is what was there',
-  sameAsNow: 'This is what is there now',
-  onlyTypeChanged: 'Only the type has changed since',
-  contentsChanged: 'The contents have changed since',
-  comparisonLabel: 'What changed since this version',
+  deletedBoth: 'Deleted in both this version and the current one',
+  deletedThen: 'Deleted in this version. Everything below was added later',
+  deletedNow: 'Content before this item was deleted',
+  sameAsNow: 'Same as the current version',
+  onlyTypeChanged: 'Only the type has changed since this version',
+  contentsChanged: 'The content has changed since this version',
+  comparisonLabel: 'Changes since this version',
   source: 'Source',
-  legendNow: 'now',
+  legendNow: 'Current version',
   typeLabel: 'Type:',
   linesChanged: `{ $removed ->
-    [one] Changed since: { $removed } line gone, { $added } new
-   *[other] Changed since: { $removed } lines gone, { $added } new
+    [one] { $removed } line removed and { $added } added since this version
+   *[other] { $removed } lines removed and { $added } added since this version
   }`,
   fieldsChanged: `{ $count ->
-    [one] Changed since: { $count } field
-   *[other] Changed since: { $count } fields
+    [one] { $count } field changed since this version
+   *[other] { $count } fields changed since this version
   }`,
-  legendThen: 'then ({ $version })',
-  wholeValue: 'The whole value',
-  notThere: 'not there',
+  legendThen: 'This version ({ $version })',
+  wholeValue: 'Entire value',
+  notThere: 'not set',
   removed: 'removed',
-  moreFields: '{ $count } more fields differ.',
-  hourAgo: 'An hour ago',
-  dayAgo: 'A day ago',
-  weekAgo: 'A week ago',
-  becomesEarlier: 'as it was',
-  becomesBack: 'comes back from the trash',
-  becomesDeleted: 'goes to the trash: it came later',
-  titleChoose: 'Go back to a time',
-  titleLooking: 'Looking what was there',
-  titleReview: 'Go back?',
-  titleRunning: 'Going back',
-  titleDone: 'Gone back',
-  titleUndoing: 'Taking it back',
-  titleUndone: 'Taken back',
-  timeHint: 'Such as “10 minutes ago”, “yesterday 16:40” or “last Monday”',
+  moreFields: `{ $count ->
+    [one] { $count } more field changed.
+   *[other] { $count } more fields changed.
+  }`,
+  hourAgo: '1 hour ago',
+  dayAgo: '1 day ago',
+  weekAgo: '1 week ago',
+  becomesEarlier: 'will be reverted',
+  becomesBack: 'will be restored from Trash',
+  becomesDeleted: 'will move to Trash (created later)',
+  titleChoose: 'Restore to an earlier time',
+  titleLooking: 'Finding changes…',
+  titleReview: 'Review changes',
+  titleRunning: 'Restoring…',
+  titleDone: 'Restored',
+  titleUndoing: 'Undoing restore…',
+  titleUndone: 'Restore undone',
+  timeHint: 'For example, “10 minutes ago”, “yesterday 16:40” or “last Monday”',
   time: 'Time',
-  bulkEdits: 'Before many records changed',
+  bulkEdits: 'Before a bulk edit',
   stop: 'Stop',
   cancel: 'Cancel',
-  preview: 'See what would change',
-  anotherTime: 'Another time',
-  goBack: 'Go back',
+  preview: 'Preview changes',
+  anotherTime: 'Change time',
+  goBack: 'Restore',
   undo: 'Undo',
   close: 'Close',
   records: `{ $count ->
-    [one] { $count } record
-   *[other] { $count } records
+    [one] { $count } item
+   *[other] { $count } items
   }`,
-  countEarlier: '{ $count } as before',
-  countBack: '{ $count } back from the trash',
-  countDeleted: '{ $count } to the trash',
+  countEarlier: '{ $count } reverted',
+  countBack: '{ $count } restored from Trash',
+  countDeleted: '{ $count } moved to Trash',
   namesAndMore: '{ $names } and { $count } more',
-  restoreIntro: '{ $what } as it was then. You see what would change before anything is written.',
+  restoreIntro: "Choose a time to restore { $what } to. You'll see a preview before anything changes.",
   beforeBulkEdit: `{ $count ->
-    [one] Before { $name } changed { $count } record
-   *[other] Before { $name } changed { $count } records
+    [one] Before { $name } changed { $count } item
+   *[other] Before { $name } changed { $count } items
   }`,
   scanned: `{ $count ->
-    [one] { $count } record looked through
-   *[other] { $count } records looked through
+    [one] { $count } item checked
+   *[other] { $count } items checked
   }`,
-  nothingDifferent: '<strong>{ $time }:</strong> nothing was different.',
-  columnsReturn: 'Deleted columns that come back: { $names }',
-  columnsReturned: 'Columns that are back: { $names }',
+  nothingDifferent: '<strong>{ $time }:</strong> No changes to restore.',
+  columnsReturn: 'Deleted columns to restore: { $names }',
+  columnsReturned: 'Restored columns: { $names }',
   wouldChange: `{ $count ->
-    [0] <strong>{ $time }:</strong> Only columns would change.
-    [one] <strong>{ $time }:</strong> { $count } record would change. What is there now stays in the history.
-   *[other] <strong>{ $time }:</strong> { $count } records would change. What is there now stays in the history.
+    [0] <strong>{ $time }:</strong> Only columns will change.
+    [one] <strong>{ $time }:</strong> { $count } item will change. Current versions are kept in version history.
+   *[other] <strong>{ $time }:</strong> { $count } items will change. Current versions are kept in version history.
   }`,
   wouldChangeInDetail:
-    '<strong>{ $time }:</strong> { $count } records would change: { $detail }. What is there now stays in the history.',
+    '<strong>{ $time }:</strong> { $count } items will change ({ $detail }). Current versions are kept in version history.',
   restoredRecords: `{ $count ->
-    [0] No record of { $folder } was changed.
-    [one] { $count } record of { $folder } as of { $time }.
-   *[other] { $count } records of { $folder } as of { $time }.
+    [0] No items in { $folder } were changed.
+    [one] Restored { $count } item in { $folder } to { $time }.
+   *[other] Restored { $count } items in { $folder } to { $time }.
   }`,
   undoNote: `{ $count ->
-    [one] Undo gives it back what was there before, except where somebody has written since. You find it in the status too, for seven days.
-   *[other] Undo gives them back what was there before, except where somebody has written since. You find it in the status too, for seven days.
+    [one] You can also undo this from the status panel for 7 days. Later edits to the item are kept.
+   *[other] You can also undo this from the status panel for 7 days. Later edits to these items are kept.
   }`,
   undoneRecords: `{ $count ->
-    [0] No record was changed.
-    [one] { $count } record as before.
-   *[other] { $count } records as before.
+    [0] No items were changed.
+    [one] Restore undone for { $count } item.
+   *[other] Restore undone for { $count } items.
   }`,
   endedEarly: `{ $count ->
-    [one] It ended early: { $count } record not finished.
-   *[other] It ended early: { $count } records not finished.
+    [one] The restore stopped with { $count } item remaining.
+   *[other] The restore stopped with { $count } items remaining.
   }`,
-  changedSincePreview: 'These have changed since you looked, so they stay: { $names }',
+  changedSincePreview: 'Skipped because of changes since the preview: { $names }',
   changedSinceRestore: `{ $count ->
-    [one] { $count } record stays, because later work has changed it or needs it.
-   *[other] { $count } records stay, because later work has changed them or needs them.
+    [one] { $count } item was skipped because later edits changed or depend on it.
+   *[other] { $count } items were skipped because later edits changed or depend on them.
   }`,
-  unknownThen:
-    'These stay as they are: they wait to be merged, or it is no longer known what they were then. { $names }',
-  brokeOff: 'It broke off: { $reason }',
-  maybeOld: 'This may be old.',
-  notAllBack: 'Not all versions are back.',
-  notAllBackDetail: 'What was there before is still there, beside those that are.',
-  resume: 'Go on',
-  takeApart: 'Take it apart',
-  historyUnreadable: 'The history cannot be read now',
+  unknownThen: 'Skipped because of a conflict or missing version history: { $names }',
+  brokeOff: "Couldn't finish. { $reason }",
+  maybeOld: 'This history may be out of date.',
+  notAllBack: "Some versions weren't restored.",
+  notAllBackDetail: 'The previous content is kept alongside the restored versions.',
+  resume: 'Resume',
+  takeApart: 'Undo merge',
+  historyUnreadable: "Couldn't load version history",
   tryAgain: 'Try again',
-  loadingHistory: 'Asking those who keep it',
-  restoreThis: 'Go back to this',
-  historyTitle: 'History of { $name }',
+  loadingHistory: 'Loading version history',
+  restoreThis: 'Restore this version',
+  historyTitle: 'Version history of { $name }',
   inFolder: 'In { $folder }',
   versionCount: `{ $count ->
-    [one] One earlier version in { $folder }. Each was there from its time until the next change.
-   *[other] { $count } earlier versions in { $folder }. Each was there from its time until the next change.
+    [one] { $count } earlier version in { $folder }
+   *[other] { $count } earlier versions in { $folder }
   }`,
-  autoMerged: '<strong>Merged by itself.</strong> { $names } changed different places at the same time.',
+  autoMerged: '<strong>Merged automatically.</strong> { $names } edited different parts at the same time.',
   siblingsNow:
-    '{ $count } versions are there at once now. The newest is compared here; restoring replaces all { $count }.',
-  historyKeys: '<move/> to choose, <restore/> to go back',
-  lineRemoved: 'gone:',
-  lineAdded: 'new:',
-  equalLines: '{ $count } equal lines',
-  moreLines: '{ $count } more lines are not shown.',
+    'This item has { $count } conflicting versions. The comparison uses the newest, and restoring replaces all { $count }.',
+  historyKeys: '<move/> to select, <restore/> to restore',
+  lineRemoved: 'removed:',
+  lineAdded: 'added:',
+  equalLines: `{ $count ->
+    [one] { $count } unchanged line
+   *[other] { $count } unchanged lines
+  }`,
+  moreLines: `{ $count ->
+    [one] { $count } more line not shown.
+   *[other] { $count } more lines not shown.
+  }`,
   deletedByYou: 'Deleted by you',
   deletedBy: 'Deleted by { $name }',
-  titleReused: 'Deleted, and its title was used again',
+  titleReused: 'Deleted (title since reused)',
   rowHistory: 'History<hidden> of { $name }</hidden>',
-  rowUndelete: 'Bring back<hidden> { $name }</hidden>',
+  rowUndelete: 'Restore<hidden> { $name }</hidden>',
   trash: 'Trash',
-  lookFurther: 'Look further',
-  scannedSoFar: 'Looked through { $count } notes so far.',
-  undeleteSelected: 'Bring the chosen note back',
-  historyOfSelected: 'History of the chosen note',
+  lookFurther: 'Keep searching',
+  scannedSoFar: `{ $count ->
+    [one] { $count } item checked so far.
+   *[other] { $count } items checked so far.
+  }`,
+  undeleteSelected: 'Restore selected item',
+  historyOfSelected: 'Version history of selected item',
   backShortcut: 'Back (d)',
-  trashIntro: 'What is deleted is gone for everybody, and can be brought back for about 30 days.',
+  trashIntro: 'Items are deleted for everyone and can be restored for about 30 days.',
   folder: 'Folder',
   allFolders: 'All folders',
-  loadingTrash: 'Looking for what was deleted…',
-  trashUnreadable: 'The trash could not be read',
-  nothingDeletedYet: 'Nothing deleted so far',
-  trashEmpty: 'The trash is empty',
-  trashEmptyDetail: 'What somebody deletes waits here, to be brought back.',
-  trashPartial: 'Something may be missing: it is on devices that are away now.',
+  loadingTrash: 'Loading Trash…',
+  trashUnreadable: "Couldn't load Trash",
+  nothingDeletedYet: 'No deleted items found yet',
+  trashEmpty: 'Trash is empty',
+  trashEmptyDetail: 'Deleted items appear here so you can restore them.',
+  trashPartial: 'Some items may be missing because devices that store them are offline.',
   scanning: `{ $count ->
-    [one] Looked through { $count } note…
-   *[other] Looked through { $count } notes…
+    [one] Checked { $count } item…
+   *[other] Checked { $count } items…
   }`,
   scannedWithMore: `{ $count ->
-    [one] Looked through { $count } note; there are more.
-   *[other] Looked through { $count } notes; there are more.
+    [one] { $count } item checked, with more to search.
+   *[other] { $count } items checked, with more to search.
   }`,
   backToFolder: 'Back to { $folder }',
-  trashKeys: '<move/> to choose, <undelete/> to bring back, <open/> for the history',
+  trashKeys: '<move/> to select, <undelete/> to restore, <open/> to view history',
   earlierVersions: 'Earlier versions, newest first',
   renamedFrom: 'Renamed from { $title }',
   movedFrom: 'Moved from { $place }',
-  mergedByItself: 'Merged by itself',
-  deletion: 'Deletion',
+  mergedByItself: 'Merged automatically',
+  deletion: 'Deleted',
   currentDeletedBy: 'deleted by { $name }',
-  earlierFile: 'the file that was there',
-  asItIsNow: 'as it is now',
-  anotherType: 'another type',
+  earlierFile: 'earlier version of the file',
+  asItIsNow: 'same as current version',
+  anotherType: 'different type',
   valueNone: 'none',
   valueEmpty: 'empty',
   valueYes: 'yes',
   valueNo: 'no',
   moreChanges: '{ $count } more',
   linesBack: `{ $count ->
-    [one] 1 line back
-   *[other] { $count } lines back
+    [one] { $count } line restored
+   *[other] { $count } lines restored
   }`,
   linesGone: `{ $count ->
-    [one] 1 line gone
-   *[other] { $count } lines gone
+    [one] { $count } line removed
+   *[other] { $count } lines removed
   }`,
-  timeUnknown: 'Type it like “10 minutes ago”, “yesterday 16:40”, “last Monday” or “2026-12-20 16:40”.',
-  timeInvalid: 'There is no such time.',
-  timeInFuture: 'That is still to come.',
-  todayNeedsTime: 'Today is not over: type a time as well, like “today 9:00”.',
-  alreadyBack: '{ $name } is there again: somebody wrote it',
-  undeleted: 'Brought { $name } back',
-  undeletedMaybeOld: 'Brought { $name } back as this device last had it. { $devices } may keep a newer version',
-  nothingBack: 'Nothing was brought back: { $reason }',
-  partlyBack: 'Not all versions are back: { $reason }',
+  timeUnknown: 'Enter a time such as “10 minutes ago”, “yesterday 16:40”, “last Monday” or “2026-12-20 16:40”.',
+  timeInvalid: 'Enter a valid date and time.',
+  timeInFuture: 'Enter a time in the past.',
+  todayNeedsTime: 'Include a time, such as “today 9:00”.',
+  alreadyBack: 'Someone already restored or recreated { $name }',
+  undeleted: 'Restored { $name }',
+  undeletedMaybeOld: "Restored { $name } from this device's latest copy. { $devices } may have a newer version.",
+  nothingBack: "Couldn't restore any versions. { $reason }",
+  partlyBack: "Couldn't restore all versions. { $reason }",
   otherRecord: 'Deleted item with the same title',
-  restoredBeside: 'Restored { $name } beside a newer version: both are kept to be merged',
-  restored: 'Restored { $name } as of { $time }',
-  notRestored: 'Not restored: { $reason }',
+  restoredBeside: 'Restored { $name }. A newer version also exists, so both are kept as a conflict.',
+  restored: 'Restored { $name } to the version from { $time }',
+  notRestored: "Couldn't restore this version. { $reason }",
 });

@@ -4,12 +4,12 @@ import type { t } from './messages.ts';
 export default {
   deletion: {
     deleteOffline:
-      'Löschen ist gerade nicht möglich: Die Geräte, die es haben, sind aus oder nicht erreichbar. Versuchen Sie es erneut, wenn eines zurück ist.',
+      'Das Element konnte nicht gelöscht werden, da die Geräte mit einer Kopie offline sind. Versuchen Sie es erneut, sobald eines online ist.',
     undeleteFailed: '{ $name } konnte nicht wiederhergestellt werden.',
-    recordStays: '{ $name } bleibt: { $reason }',
-    changedSince: 'Es wurde seitdem geändert.',
+    recordStays: '{ $name } konnte nicht gelöscht werden. { $reason }',
+    changedSince: 'Das Element wurde inzwischen bearbeitet.',
     deleted: '{ $name } gelöscht',
     undo: 'Rückgängig',
-    deletedByRule: 'Nach der Regel des Ordners automatisch gelöscht',
+    deletedByRule: 'Automatisch durch eine Ordnerregel gelöscht',
   },
 } satisfies Translation<typeof t>;

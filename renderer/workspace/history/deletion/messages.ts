@@ -2,11 +2,11 @@ import { translator } from '../../../../main/shared/i18n/translator.ts';
 
 export const t = translator('deletion', {
   deleteOffline:
-    'It cannot be deleted now: the devices that have it are off or out of reach. Try again when one of them is back.',
-  undeleteFailed: 'Could not bring { $name } back.',
-  recordStays: '{ $name } stays: { $reason }',
-  changedSince: 'it has been changed since.',
+    "Couldn't delete this item because the devices that store it are offline. Try again when one is online.",
+  undeleteFailed: "Couldn't restore { $name }.",
+  recordStays: "Couldn't delete { $name }. { $reason }",
+  changedSince: 'The item has been edited in the meantime.',
   deleted: 'Deleted { $name }',
   undo: 'Undo',
-  deletedByRule: 'Deleted automatically by the folder’s rule',
+  deletedByRule: 'Deleted automatically by a folder rule',
 });
