@@ -9,18 +9,19 @@ export default {
     saveAgain: 'Erneut speichern',
 
     recordsIn: 'Zeilen in { $folder }',
-    loading: 'Zeilen werden gelesen…',
-    loadFailed: 'Die Zeilen konnten nicht gelesen werden',
-    noRecords: 'Hier gibt es noch keine Zeilen',
-    noRecordsText: 'Legen Sie eine Zeile oder eine Spalte an, oder fügen Sie Zellen aus einer Tabelle ein.',
-    noRecordsBesideNotes: 'Eine Zeile hat benannte Felder. Notizen und Dateien dieses Ordners finden Sie in der Liste.',
+    loading: 'Zeilen werden geladen…',
+    loadFailed: 'Zeilen konnten nicht geladen werden',
+    noRecords: 'Noch keine Zeilen',
+    noRecordsText:
+      'Fügen Sie eine Zeile oder Spalte hinzu, oder kopieren Sie Zellen aus einer Tabellenkalkulation hierher.',
+    noRecordsBesideNotes: 'Notizen und Dateien dieses Ordners finden Sie in der Listenansicht.',
     showList: 'Liste anzeigen',
     name: 'Name',
-    columnTitleReader: '{ $column }: sortieren. Alt+← und Alt+→: schmaler, breiter',
-    columnTitle: '{ $column }: sortieren. Alt+← und Alt+→: schmaler, breiter; mit Umschalt: nach links, nach rechts',
+    columnTitleReader: 'Nach { $column } sortieren. Alt+←/→ ändert die Breite.',
+    columnTitle: 'Nach { $column } sortieren. Alt+←/→ ändert die Breite, Alt+Umschalt+←/→ verschiebt die Spalte.',
     conflict: 'Konflikt',
-    offline: 'Nicht erreichbar',
-    offlineTitle: 'Die Geräte mit dieser Zeile sind nicht erreichbar. Sie erscheint, sobald die Geräte zurück sind.',
+    offline: 'Nicht verfügbar',
+    offlineTitle: 'Diese Zeile wird geladen, sobald ein Gerät mit einer Kopie online ist.',
     print: 'Drucken',
     table: 'Tabelle',
     total: 'Gesamt',
@@ -32,30 +33,30 @@ export default {
     }`,
     rowsShown: '{ $shown } von { $count }',
     firstRows: 'Die ersten { $shown } von { $count } Zeilen',
-    tableGone: 'Diese Tabelle wurde gelöscht oder hat dieses Gerät noch nicht erreicht.',
-    viewGone: 'Diese Ansicht wurde gelöscht oder hat dieses Gerät noch nicht erreicht.',
+    tableGone: 'Diese Tabelle wurde gelöscht oder noch nicht mit diesem Gerät synchronisiert.',
+    viewGone: 'Diese Ansicht wurde gelöscht oder noch nicht mit diesem Gerät synchronisiert.',
     rows: `{ $count ->
      [one] 1 Zeile
     *[other] { $count } Zeilen
   }`,
-    similarShown: 'Kein genauer Treffer, daher ähnliche Schreibweisen',
-    exportShown: 'Diese als Excel speichern…',
-    loadingMore: 'Weitere werden gelesen…',
+    similarShown: 'Keine genauen Treffer. Ähnliche Ergebnisse werden angezeigt',
+    exportShown: 'Nach Excel exportieren…',
+    loadingMore: 'Weitere werden geladen…',
     notRecords: `{ $count ->
-       [one] 1 Notiz oder Datei steht nur in der Liste
-      *[other] { $count } Notizen und Dateien stehen nur in der Liste
+      [one] { $count } Notiz oder Datei erscheint nur in der Listenansicht
+     *[other] { $count } Notizen und Dateien erscheinen nur in der Listenansicht
     }`,
     hiddenFields: `{ $count ->
-       [one] 1 weiteres Feld auf den Seiten der Zeilen
-      *[other] { $count } weitere Felder auf den Seiten der Zeilen
+      [one] { $count } weiteres Feld beim Öffnen einer Zeile sichtbar
+     *[other] { $count } weitere Felder beim Öffnen einer Zeile sichtbar
     }`,
-    truncated: 'Nur die ersten { $count } werden angezeigt',
-    partial: 'Es können Zeilen fehlen: Geräte sind nicht erreichbar',
-    stale: 'Zuletzt gelesener Stand: { $reason }',
+    truncated: 'Nur die ersten { $count } Zeilen werden angezeigt',
+    partial: 'Möglicherweise fehlen Zeilen, da Geräte offline sind',
+    stale: 'Diese Zeilen sind möglicherweise veraltet. { $reason }',
 
-    searchLabel: 'Zeilen nach Wörtern filtern',
-    searchPlaceholder: 'Nach Wörtern filtern',
-    noMatch: 'Keine Zeile passt',
+    searchLabel: 'Zeilen durchsuchen',
+    searchPlaceholder: 'Zeilen durchsuchen',
+    noMatch: 'Keine passenden Zeilen',
     noMatchText: `{ $count ->
        [one] 1 Zeile wurde durchsucht.
       *[other] { $count } Zeilen wurden durchsucht.
@@ -63,21 +64,21 @@ export default {
     showAll: 'Alle Zeilen anzeigen',
     filters: 'Filter',
     filterColumn: 'Nach { $column } filtern',
-    filterTitle: 'Nur anzeigen',
+    filterTitle: 'Filter',
     untilToday: 'Bis heute',
     nextDays: 'Nächste { $count } Tage',
     from: 'Von',
     to: 'Bis',
-    rangeReversed: 'Dieser Bereich endet vor seinem Anfang, daher passt keine Zeile.',
+    rangeReversed: 'Es gibt keine Treffer, da der Bereich vor seinem Anfang endet.',
     swapEnds: 'Anfang und Ende tauschen',
-    notANumber: 'Das ist keine Zahl.',
-    findValue: 'Wert suchen',
+    notANumber: 'Geben Sie eine Zahl ein.',
+    findValue: 'Werte suchen',
     emptyChoice: 'Leer',
     empty: 'leer',
-    moreValues: 'und { $count } weitere: Tippen Sie einen Teil des gesuchten Werts',
+    moreValues: '{ $count } weitere. Grenzen Sie die Liste mit der Suche ein.',
     me: 'Ich',
-    clearFilter: 'Wieder alle anzeigen',
-    removeFilter: 'Diesen Filter entfernen',
+    clearFilter: 'Filter zurücksetzen',
+    removeFilter: 'Filter entfernen',
     filterValues: '{ $count } Werte',
     filterUntil: 'bis { $to }',
     filterFrom: 'ab { $from }',
@@ -89,16 +90,16 @@ export default {
     newRowInGroup: 'Neue Zeile in dieser Gruppe (Umschalt+Eingabe)',
     add: 'Hinzufügen',
     numberedColumn: 'Spalte { $number }',
-    pasteTooWide: 'Am Telefon lassen sich höchstens { $count } Spalten einfügen.',
+    pasteTooWide: 'Auf dem Handy können Sie höchstens { $count } Spalten einfügen.',
     columnsAdded: `{ $count ->
      [one] 1 Spalte hinzugefügt.
     *[other] { $count } Spalten hinzugefügt.
   }`,
     newRecordTitle: 'Neue Zeile (n)',
-    newRecordName: '{ $column } einer neuen Zeile',
+    newRecordName: '{ $column } für neue Zeile',
     cellsAfterLastColumn: `{ $count ->
-       [one] 1 Zelle liegt hinter der letzten Spalte. Neue Spalten importieren Sie mit einer Tabellendatei.
-      *[other] { $count } Zellen liegen hinter der letzten Spalte. Neue Spalten importieren Sie mit einer Tabellendatei.
+      [one] { $count } Zelle passt nicht in die vorhandenen Spalten. Importieren Sie eine Tabellendatei, um Spalten hinzuzufügen.
+     *[other] { $count } Zellen passen nicht in die vorhandenen Spalten. Importieren Sie eine Tabellendatei, um Spalten hinzuzufügen.
     }`,
     addWithoutCell: `{ $count ->
        [one] 1 Zeile ohne diese Zelle hinzufügen
@@ -113,33 +114,39 @@ export default {
       *[other] { $count } Zeilen hinzugefügt.
     }`,
     recordsPartlyAdded: `{ $count ->
-       [one] 1 Zeile hinzugefügt, { $failed } nicht: { $reason }
-      *[other] { $count } Zeilen hinzugefügt, { $failed } nicht: { $reason }
+      [one] { $count } Zeile hinzugefügt, { $failed } fehlgeschlagen. { $reason }
+     *[other] { $count } Zeilen hinzugefügt, { $failed } fehlgeschlagen. { $reason }
     }`,
 
     cellLabel: '{ $column } von { $record }',
     fillAll: '<keys/> füllt alle { $count } Zellen',
     editDisputed: 'Diese Zelle hat einen Konflikt. Drücken Sie die Eingabetaste, um ihn zu lösen.',
-    editConflict: 'Zwei Personen haben diese Zeile geändert. Mit der Eingabetaste führen Sie sie zusammen.',
-    editInRecord: 'Das lässt sich nur auf der Seite der Zeile bearbeiten. Die Eingabetaste öffnet sie.',
+    editConflict: 'Diese Zeile hat einen Konflikt. Drücken Sie die Eingabetaste, um ihn zu lösen.',
+    editInRecord: 'Drücken Sie die Eingabetaste, um die Zeile zu öffnen und dieses Feld zu bearbeiten.',
     unsaved: `{ $count ->
-       [one] Eine Änderung ist noch nicht gespeichert: { $reason }
-      *[other] { $count } Änderungen sind noch nicht gespeichert: { $reason }
+      [one] { $count } Änderung ist noch nicht gespeichert. { $reason }
+     *[other] { $count } Änderungen sind noch nicht gespeichert. { $reason }
     }`,
 
-    selected: '{ $count } Zeilen ausgewählt',
-    selectedWithSum: '{ $count } Zeilen ausgewählt, Summe { $sum }',
+    selected: `{ $count ->
+      [one] { $count } Zeile ausgewählt
+     *[other] { $count } Zeilen ausgewählt
+    }`,
+    selectedWithSum: `{ $count ->
+      [one] { $count } Zeile ausgewählt · Summe: { $sum }
+     *[other] { $count } Zeilen ausgewählt · Summe: { $sum }
+    }`,
     printLabels: 'Etiketten drucken',
-    exportSelected: 'Als Excel speichern…',
-    restoreSelected: 'Zurücksetzen…',
-    changeAll: 'Ein Feld bei allen ändern…',
+    exportSelected: 'Nach Excel exportieren…',
+    restoreSelected: 'Früheren Stand wiederherstellen…',
+    changeAll: 'Feld bearbeiten…',
     move: 'Verschieben…',
     delete: 'Löschen…',
-    clearInstead: 'Nur die Zellen leeren',
+    clearInstead: 'Stattdessen Zellen leeren',
 
     changeRecords: `{ $count ->
-       [one] 1 Zeile ändern
-      *[other] { $count } Zeilen ändern
+      [one] { $count } Zeile bearbeiten
+     *[other] { $count } Zeilen bearbeiten
     }`,
     pasteCells: `{ $count ->
        [one] 1 Zelle einfügen
@@ -152,14 +159,14 @@ export default {
     field: 'Feld',
     newValue: 'Neuer Wert',
     andMore: 'und { $count } weitere',
-    nothingChanges: 'Es ändert sich nichts: Das steht schon da.',
+    nothingChanges: 'Es werden keine Zellen geändert.',
     cellsSkipped: `{ $count ->
-       [one] 1 Zelle bleibt: Sie hat einen Konflikt, wird berechnet oder lässt sich nur auf der Seite der Zeile bearbeiten.
-      *[other] { $count } Zellen bleiben: Sie haben Konflikte, werden berechnet oder lassen sich nur auf der Seite der Zeile bearbeiten.
+      [one] { $count } Zelle wird übersprungen (im Konflikt, berechnet oder nur in der geöffneten Zeile bearbeitbar).
+     *[other] { $count } Zellen werden übersprungen (im Konflikt, berechnet oder nur in der geöffneten Zeile bearbeitbar).
     }`,
     cellsOutside: `{ $count ->
-       [one] 1 Zelle liegt außerhalb der Tabelle oder auf dem Namen einer Zeile und wird ausgelassen. Neue Zeilen importieren Sie mit einer Tabellendatei.
-      *[other] { $count } Zellen liegen außerhalb der Tabelle oder auf dem Namen einer Zeile und werden ausgelassen. Neue Zeilen importieren Sie mit einer Tabellendatei.
+      [one] { $count } Zelle außerhalb der Tabelle oder in der Namensspalte wird übersprungen. Importieren Sie eine Tabellendatei, um Zeilen hinzuzufügen.
+     *[other] { $count } Zellen außerhalb der Tabelle oder in der Namensspalte werden übersprungen. Importieren Sie eine Tabellendatei, um Zeilen hinzuzufügen.
     }`,
   },
 } satisfies Translation<typeof t>;

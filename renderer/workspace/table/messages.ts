@@ -7,18 +7,18 @@ export const t = translator('table', {
   saveAgain: 'Save again',
 
   recordsIn: 'Rows in { $folder }',
-  loading: 'Reading the rows…',
-  loadFailed: 'The rows could not be read',
-  noRecords: 'No rows here yet',
+  loading: 'Loading rows…',
+  loadFailed: "Couldn't load rows",
+  noRecords: 'No rows yet',
   noRecordsText: 'Add a row or a column, or paste cells from a spreadsheet.',
-  noRecordsBesideNotes: 'A row has fields with names. Notes and files of this folder are in its list.',
-  showList: 'Show the list',
+  noRecordsBesideNotes: 'Notes and files in this folder appear in the list view.',
+  showList: 'Show list',
   name: 'Name',
-  columnTitleReader: '{ $column }: sort. Alt+← and Alt+→: narrower, wider',
-  columnTitle: '{ $column }: sort. Alt+← and Alt+→: narrower, wider; with Shift: to the left, to the right',
-  conflict: 'To merge',
-  offline: 'Not here now',
-  offlineTitle: 'The devices that have it are not here. It fills in when they are.',
+  columnTitleReader: 'Sort by { $column }. Alt+←/→ to resize.',
+  columnTitle: 'Sort by { $column }. Alt+←/→ to resize, Alt+Shift+←/→ to move.',
+  conflict: 'Conflict',
+  offline: 'Unavailable',
+  offlineTitle: 'This row will load when a device that stores it is online.',
   print: 'Print',
   table: 'Table',
   total: 'Total',
@@ -29,52 +29,55 @@ export const t = translator('table', {
     *[other] { $shown } of { $count } rows
   }`,
   rowsShown: '{ $shown } of { $count }',
-  firstRows: 'The first { $shown } of { $count } rows',
-  tableGone: 'This table was deleted, or has not reached this device yet.',
-  viewGone: 'This view was deleted, or has not reached this device yet.',
+  firstRows: 'First { $shown } of { $count } rows',
+  tableGone: "This table was deleted or hasn't synced to this device yet.",
+  viewGone: "This view was deleted or hasn't synced to this device yet.",
   rows: `{ $count ->
      [one] 1 row
     *[other] { $count } rows
   }`,
-  similarShown: 'No exact match, so similar spellings are shown',
-  exportShown: 'Save these as Excel…',
-  loadingMore: 'Reading on…',
+  similarShown: 'No exact matches. Showing similar results',
+  exportShown: 'Export to Excel…',
+  loadingMore: 'Loading more…',
   notRecords: `{ $count ->
-     [one] 1 note or file is in the list only
-    *[other] { $count } notes and files are in the list only
+    [one] { $count } note or file appears only in the list view
+   *[other] { $count } notes and files appear only in the list view
   }`,
   hiddenFields: `{ $count ->
-     [one] 1 more field on the rows’ pages
-    *[other] { $count } more fields on the rows’ pages
+    [one] { $count } more field shown when you open a row
+   *[other] { $count } more fields shown when you open a row
   }`,
-  truncated: 'Only the first { $count } are shown',
-  partial: 'Some may be missing: devices that have them are not here',
-  stale: 'As last read: { $reason }',
+  truncated: 'Showing only the first { $count } rows',
+  partial: 'Some rows may be missing because devices are offline',
+  stale: 'These rows may be out of date. { $reason }',
 
-  searchLabel: 'Filter the rows by words',
-  searchPlaceholder: 'Filter by words',
-  noMatch: 'No row matches',
-  noMatchText: '{ $count } rows were looked through.',
+  searchLabel: 'Search rows',
+  searchPlaceholder: 'Search rows',
+  noMatch: 'No matching rows',
+  noMatchText: `{ $count ->
+    [one] Searched { $count } row.
+   *[other] Searched { $count } rows.
+  }`,
   showAll: 'Show all rows',
   filters: 'Filters',
-  filterColumn: 'Show only some of { $column }',
-  filterTitle: 'Show only',
-  untilToday: 'Until today',
+  filterColumn: 'Filter by { $column }',
+  filterTitle: 'Filter',
+  untilToday: 'Today or earlier',
   nextDays: 'Next { $count } days',
   from: 'From',
   to: 'To',
-  rangeReversed: 'This range ends before it begins, so no row matches.',
+  rangeReversed: 'No rows match because the range ends before it starts.',
   swapEnds: 'Swap start and end',
-  notANumber: 'This is no number.',
-  findValue: 'Find a value',
+  notANumber: 'Enter a number.',
+  findValue: 'Search values',
   emptyChoice: 'Empty',
   empty: 'empty',
-  moreValues: 'and { $count } more: type a part of the one you want',
+  moreValues: '{ $count } more. Search to narrow the list.',
   me: 'Me',
-  clearFilter: 'Show all again',
-  removeFilter: 'Take this filter away',
+  clearFilter: 'Clear filter',
+  removeFilter: 'Remove filter',
   filterValues: '{ $count } values',
-  filterUntil: 'until { $to }',
+  filterUntil: 'up to { $to }',
   filterFrom: 'from { $from }',
   filterRange: '{ $from } to { $to }',
 
@@ -84,76 +87,82 @@ export const t = translator('table', {
   newRowInGroup: 'New row in this group (Shift+Enter)',
   add: 'Add',
   numberedColumn: 'Column { $number }',
-  pasteTooWide: 'A phone can paste at most { $count } columns.',
+  pasteTooWide: 'You can paste up to { $count } columns on a phone.',
   columnsAdded: `{ $count ->
      [one] 1 column added.
     *[other] { $count } columns added.
   }`,
   newRecordTitle: 'New row (n)',
-  newRecordName: '{ $column } of a new row',
+  newRecordName: '{ $column } for new row',
   cellsAfterLastColumn: `{ $count ->
-     [one] 1 cell lies beyond the last column. New columns come in with a spreadsheet.
-    *[other] { $count } cells lie beyond the last column. New columns come in with a spreadsheet.
+    [one] { $count } cell doesn't fit in the existing columns. Import a spreadsheet to add columns.
+   *[other] { $count } cells don't fit in the existing columns. Import a spreadsheet to add columns.
   }`,
   addWithoutCell: `{ $count ->
-     [one] Add 1 row without it
-    *[other] Add { $count } rows without it
+    [one] Add { $count } row without this cell
+   *[other] Add { $count } rows without this cell
   }`,
   addWithoutCells: `{ $count ->
-     [one] Add 1 row without them
-    *[other] Add { $count } rows without them
+    [one] Add { $count } row without these cells
+   *[other] Add { $count } rows without these cells
   }`,
   recordsAdded: `{ $count ->
      [one] 1 row added.
     *[other] { $count } rows added.
   }`,
   recordsPartlyAdded: `{ $count ->
-     [one] 1 row added. { $failed } not: { $reason }
-    *[other] { $count } rows added. { $failed } not: { $reason }
+    [one] { $count } row added. Couldn't add { $failed } more. { $reason }
+   *[other] { $count } rows added. Couldn't add { $failed } more. { $reason }
   }`,
 
   cellLabel: '{ $column } of { $record }',
   fillAll: '<keys/> fills all { $count } cells',
   editDisputed: 'This cell has a conflict. Press Enter to resolve it.',
-  editConflict: 'Two people changed this row. Enter leads to merging it.',
-  editInRecord: 'This is edited on the row’s page. Enter opens it.',
+  editConflict: 'This row has a conflict. Press Enter to resolve it.',
+  editInRecord: 'Press Enter to open the row and edit this field.',
   unsaved: `{ $count ->
-     [one] A change is not saved yet: { $reason }
-    *[other] { $count } changes are not saved yet: { $reason }
+    [one] { $count } change isn't saved yet. { $reason }
+   *[other] { $count } changes aren't saved yet. { $reason }
   }`,
 
-  selected: '{ $count } rows are chosen',
-  selectedWithSum: '{ $count } rows are chosen, together { $sum }',
+  selected: `{ $count ->
+    [one] { $count } row selected
+   *[other] { $count } rows selected
+  }`,
+  selectedWithSum: `{ $count ->
+    [one] { $count } row selected · Sum: { $sum }
+   *[other] { $count } rows selected · Sum: { $sum }
+  }`,
   printLabels: 'Print labels',
-  exportSelected: 'Save them as Excel…',
-  restoreSelected: 'Go back to a time…',
-  changeAll: 'Change a field of all…',
+  exportSelected: 'Export to Excel…',
+  restoreSelected: 'Restore to an earlier time…',
+  changeAll: 'Edit field…',
   move: 'Move…',
   delete: 'Delete…',
-  clearInstead: 'Only empty their cells',
+  clearInstead: 'Clear cells instead',
 
   changeRecords: `{ $count ->
-     [one] Change 1 row
-    *[other] Change { $count } rows
+    [one] Edit { $count } row
+   *[other] Edit { $count } rows
   }`,
   pasteCells: `{ $count ->
      [one] Paste 1 cell
     *[other] Paste { $count } cells
   }`,
   changeCells: `{ $count ->
-     [one] Change 1 cell
-    *[other] Change { $count } cells
+    [one] Update { $count } cell
+   *[other] Update { $count } cells
   }`,
   field: 'Field',
   newValue: 'New value',
   andMore: 'and { $count } more',
-  nothingChanges: 'Nothing changes: it is there already.',
+  nothingChanges: 'No cells will change.',
   cellsSkipped: `{ $count ->
-     [one] 1 cell stays: to merge first, computed, or edited on the row’s page.
-    *[other] { $count } cells stay: to merge first, computed, or edited on the row’s page.
+    [one] { $count } cell will be skipped because it's in conflict, calculated, or editable only in the opened row.
+   *[other] { $count } cells will be skipped because they're in conflict, calculated, or editable only in the opened row.
   }`,
   cellsOutside: `{ $count ->
-     [one] 1 cell lies beyond the table, or on the name of a row, and is left out. New rows come in with a spreadsheet.
-    *[other] { $count } cells lie beyond the table, or on the name of a row, and are left out. New rows come in with a spreadsheet.
+    [one] { $count } cell outside the table or in the name column will be skipped. Import a spreadsheet to add rows.
+   *[other] { $count } cells outside the table or in the name column will be skipped. Import a spreadsheet to add rows.
   }`,
 });

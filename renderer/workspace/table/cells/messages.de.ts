@@ -3,15 +3,15 @@ import type { t } from './messages.ts';
 
 export default {
   tableCells: {
-    takeOne: 'Eins entnehmen',
-    addOne: 'Eins hinzufügen',
-    adds: '{ $amount } dazu, ergibt { $sum }',
-    takes: '{ $amount } weniger, ergibt { $sum }',
+    takeOne: 'Um 1 verringern',
+    addOne: 'Um 1 erhöhen',
+    adds: 'Plus { $amount } (neuer Wert: { $sum })',
+    takes: 'Minus { $amount } (neuer Wert: { $sum })',
     noNumberToAddTo:
-      'Bei „{ $name }“ steht keine Zahl zum Addieren. Korrigieren Sie die Zelle oder lassen Sie sie aus.',
-    tooManyCounts: 'Wählen Sie höchstens { $count } Bestände aus, um sie auf einmal zu ändern.',
-    fileMissing: '„{ $name }“ wurde gelöscht oder hat dieses Gerät noch nicht erreicht.',
-    computed: 'Eine Formel berechnet diese Spalte. Ändern Sie sie im Spaltenkopf.',
+      'Die Zelle in „{ $name }“ enthält keine Zahl. Korrigieren Sie sie oder heben Sie ihre Auswahl auf.',
+    tooManyCounts: 'Sie können höchstens { $count } Bestände auf einmal ändern.',
+    fileMissing: '„{ $name }“ wurde gelöscht oder noch nicht mit diesem Gerät synchronisiert.',
+    computed: 'Diese Spalte wird berechnet. Bearbeiten Sie die Formel im Spaltenkopf.',
     notACount: 'Nur eine Zahl in einer Bestandsspalte lässt sich erhöhen oder verringern.',
   },
 } satisfies Translation<typeof t>;

@@ -3,19 +3,19 @@ import type { t } from './messages.ts';
 
 export default {
   tableColours: {
-    title: 'Zeilen färben',
+    title: 'Zeilenfarben',
     hint: 'In dieser Ansicht erhält eine Zeile Farbe und Beschriftung der ersten Regel, die auf sie zutrifft.',
     save: 'Speichern',
     add: 'Regel hinzufügen',
     newRule: 'Neue Regel',
-    moveUp: '„{ $name }“ nach oben',
+    moveUp: '„{ $name }“ nach oben verschieben',
     remove: '„{ $name }“ entfernen',
     matches: `{ $count ->
     [one] 1 Zeile
    *[other] { $count } Zeilen
   }`,
     name: 'Beschriftung',
-    nameMissing: 'Geben Sie eine Beschriftung ein, etwa „Knapp“. Sie erklärt die Farbe.',
+    nameMissing: 'Geben Sie eine Beschriftung für die Farbe ein, etwa „Knapp“.',
     conditionMissing: 'Vervollständigen Sie die Bedingung dieser Regel.',
     colour: 'Farbe',
     red: 'Rot',
@@ -24,16 +24,16 @@ export default {
     blue: 'Blau',
     grey: 'Grau',
     when: 'Wenn',
-    formula: 'Eine Formel zutrifft',
-    deletedColumn: 'Eine gelöschte Spalte',
+    formula: 'Formel zutrifft',
+    deletedColumn: 'Gelöschte Spalte',
     condition: 'Bedingung',
     oneOf: 'ist eines von…',
-    between: 'liegt im Bereich…',
+    between: 'liegt zwischen…',
     isEmpty: 'ist leer',
     isPast: 'liegt vor heute',
     isToday: 'ist heute',
     isSoon: 'liegt in den nächsten { $count } Tagen',
-    isBelow: 'liegt unter { $column }',
-    isAbove: 'liegt über { $column }',
+    isBelow: 'ist kleiner als { $column }',
+    isAbove: 'ist größer als { $column }',
   },
 } satisfies Translation<typeof t>;

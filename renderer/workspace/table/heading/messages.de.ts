@@ -4,8 +4,8 @@ import type { t } from './messages.ts';
 export default {
   tableHeading: {
     add: 'Spalte hinzufügen',
-    menu: 'Menü von { $column }',
-    menuTitle: 'Spaltenmenü (Alt+M)',
+    menu: 'Optionen für { $column }',
+    menuTitle: 'Spaltenoptionen (Alt+M)',
     edit: 'Spalte bearbeiten…',
     commandEdit: 'Diese Spalte bearbeiten',
     rename: 'Umbenennen…',
@@ -20,83 +20,83 @@ export default {
     moveLeft: 'Nach links verschieben',
     moveRight: 'Nach rechts verschieben',
     hide: 'Ausblenden',
-    restoreColumns: 'Ausgeblendete oder gelöschte Spalten zeigen…',
+    restoreColumns: 'Ausgeblendete oder gelöschte Spalten anzeigen…',
     delete: 'Spalte löschen…',
 
     added: 'Spalte „{ $column }“ hinzugefügt.',
     edited: 'Spalte „{ $column }“ geändert.',
     renamed: '„{ $before }“ in „{ $column }“ umbenannt.',
-    titled: 'Die Zeilen erhalten ihre Titel aus „{ $column }“.',
-    untitled: 'Die Zeilen zeigen wieder ihre eigenen Namen.',
+    titled: '„{ $column }“ ist jetzt die Titelspalte.',
+    untitled: 'Die Zeilen verwenden wieder ihre eigenen Namen als Titel.',
     choicesRenamed: `{ $count ->
-       [one] Auswahlwert „{ $from }“ in „{ $to }“ umbenannt.
-      *[other] { $count } Auswahlwerte umbenannt.
+      [one] Option „{ $from }“ in „{ $to }“ umbenannt.
+     *[other] { $count } Optionen umbenannt.
     }`,
-    renameStopped: 'Das Umbenennen wurde angehalten.',
-    rowsNotRenamed: 'In einigen Zeilen steht noch der vorige Name: { $reason }',
+    renameStopped: 'Umbenennen angehalten.',
+    rowsNotRenamed: 'Einige Zeilen verwenden noch den alten Namen. { $reason }',
     moved: 'Spalte „{ $column }“ verschoben.',
-    hidden: 'Die Spalte „{ $column }“ ist für alle ausgeblendet.',
-    hiddenInView: 'Die Spalte „{ $column }“ ist in dieser Ansicht ausgeblendet.',
+    hidden: 'Spalte „{ $column }“ für alle ausgeblendet.',
+    hiddenInView: 'Spalte „{ $column }“ in dieser Ansicht ausgeblendet.',
     deleted: 'Spalte „{ $column }“ gelöscht.',
     restored: 'Die Spalte „{ $column }“ wird wieder angezeigt.',
-    undone: 'Die Änderung der Spalte ist zurückgenommen.',
-    changedSince: 'Die Spalte wurde inzwischen geändert und bleibt deshalb so.',
-    changeFailed: 'Die Spalte konnte nicht geändert werden: { $reason }',
+    undone: 'Spaltenänderung rückgängig gemacht.',
+    changedSince: 'Rückgängig machen ist nicht möglich, da die Spalte inzwischen geändert wurde.',
+    changeFailed: 'Die Spalte konnte nicht geändert werden. { $reason }',
 
     close: 'Schließen',
     save: 'Speichern',
     addColumn: 'Spalte hinzufügen',
     editTitle: '„{ $column }“ bearbeiten',
     renameTitle: '„{ $column }“ umbenennen',
-    label: 'Name der Spalte',
-    labelMissing: 'Geben Sie der Spalte einen Namen.',
+    label: 'Spaltenname',
+    labelMissing: 'Geben Sie einen Spaltennamen ein.',
     labelTaken: 'Es gibt bereits eine Spalte „{ $column }“.',
-    fieldName: 'Für Programme heißt das Feld weiterhin „{ $field }“.',
-    kind: 'Art',
+    fieldName: 'In der API heißt das Feld weiterhin „{ $field }“.',
+    kind: 'Typ',
     aboutText: 'Beliebiger Text, etwa ein Name, eine Notiz oder eine Seriennummer.',
-    aboutNumber: 'Ein Messwert oder eine andere Zahl, die man eintippt.',
+    aboutNumber: 'Eine beliebige Zahl, etwa ein Messwert.',
     aboutMoney: 'Ein Betrag in einer Währung, etwa ein Preis.',
-    aboutCount: 'Ein Bestand mit − und +. Getrennt gemachte Änderungen zählen alle.',
-    aboutDate: 'Ein Tag, auf Wunsch mit Erinnerung.',
-    aboutBoolean: 'Ein Kästchen zum Abhaken.',
+    aboutCount: 'Eine Menge mit − und +, etwa ein Bestand. Änderungen verschiedener Geräte werden addiert.',
+    aboutDate: 'Ein Datum, optional mit Erinnerung.',
+    aboutBoolean: 'Ein Kontrollkästchen für Ja oder Nein.',
     aboutChoice: 'Ein Wert aus einer Liste, etwa ein Status.',
-    aboutChoices: 'Beliebig viele Werte aus einer Liste, etwa Schlagwörter.',
+    aboutChoices: 'Beliebig viele Werte aus einer Liste, etwa Tags.',
     aboutPerson: 'Jemand aus dem Team.',
-    aboutLink: 'Eine Zeile in diesem oder einem anderen Ordner. Der Verweis übersteht Umbenennen.',
+    aboutLink: 'Ein Link zu einer Zeile einer beliebigen Tabelle. Er bleibt beim Umbenennen erhalten.',
     aboutFile: 'Ein Foto, eine Anleitung oder eine andere Datei.',
     aboutFormula: 'Aus anderen Spalten berechnet, wie in einer Tabellenkalkulation.',
     decimals: 'Nachkommastellen',
     automatic: 'Automatisch',
-    linkedFolder: 'Ordner der verknüpften Zeilen',
-    choices: 'Auswahlwerte',
-    newChoice: 'Neuer Auswahlwert',
-    addChoice: 'Auswahlwert hinzufügen',
-    choiceName: 'Auswahlwert { $place }',
-    choiceMissing: 'Geben Sie jedem Auswahlwert einen Namen, oder entfernen Sie ihn.',
+    linkedFolder: 'Verknüpfte Tabelle',
+    choices: 'Optionen',
+    newChoice: 'Neue Option',
+    addChoice: 'Option hinzufügen',
+    choiceName: 'Option { $place }',
+    choiceMissing: 'Geben Sie jeder Option einen Namen oder entfernen Sie leere Optionen.',
     choiceReserved:
-      '„{ $name }“ bleibt ein Name des Auswahlwerts „{ $choice }“, weil ältere Zeilen ihn noch enthalten können. Wählen Sie einen anderen Namen.',
-    choiceTaken: 'Es gibt schon einen Auswahlwert „{ $name }“.',
+      '„{ $name }“ ist ein früherer Name von „{ $choice }“, den ältere Zeilen noch verwenden können. Geben Sie einen anderen Namen ein.',
+    choiceTaken: 'Es gibt bereits eine Option „{ $name }“.',
     renameHint: `{ $count ->
-       [0] Ansichten, Formeln und Erinnerungen folgen dem neuen Namen.
-       [one] 1 Zeile erhält den neuen Namen. Ansichten, Formeln und Erinnerungen folgen.
-      *[other] { $count } Zeilen erhalten den neuen Namen. Ansichten, Formeln und Erinnerungen folgen.
+      [0] Ansichten, Formeln und Erinnerungen übernehmen den neuen Namen.
+      [one] { $count } Zeile sowie Ansichten, Formeln und Erinnerungen werden aktualisiert.
+     *[other] { $count } Zeilen sowie Ansichten, Formeln und Erinnerungen werden aktualisiert.
     }`,
     choiceUp: '{ $name } nach oben verschieben',
     choiceDown: '{ $name } nach unten verschieben',
     choiceRemove: '{ $name } entfernen',
     tooManyValues:
-      'Die Spalte hat { $count } verschiedene Werte. Nur bis zu { $max } werden als Auswahlwerte vorgeschlagen.',
+      'Diese Spalte hat { $count } verschiedene Werte. Optionen werden nur bei bis zu { $max } Werten vorgeschlagen.',
 
-    stillLoading: 'Die Zeilen werden noch gelesen…',
+    stillLoading: 'Zeilen werden geladen…',
     misfits: `{ $count ->
-       [one] 1 Wert passt nicht zu dieser Art. Er bleibt erhalten und wird markiert.
-      *[other] { $count } Werte passen nicht zu dieser Art. Sie bleiben erhalten und werden markiert.
+      [one] { $count } Wert passt nicht zu diesem Typ. Er bleibt erhalten und wird markiert.
+     *[other] { $count } Werte passen nicht zu diesem Typ. Sie bleiben erhalten und werden markiert.
     }`,
     convert: `{ $count ->
-       [one] Den 1 Wert umwandeln, bei dem das eindeutig geht. Zuerst kommt eine Vorschau.
-      *[other] Die { $count } umwandeln, bei denen das eindeutig geht. Zuerst kommt eine Vorschau.
+      [one] { $count } kompatiblen Wert umwandeln (mit Vorschau)
+     *[other] { $count } kompatible Werte umwandeln (mit Vorschau)
     }`,
-    convertTitle: 'Werte von „{ $column }“ umwandeln',
+    convertTitle: 'Werte in „{ $column }“ umwandeln',
     valuesCovered: `{ $count ->
        [one] 1 gespeicherter Wert bleibt in der Zeile, die Tabelle zeigt aber das Ergebnis der Formel.
       *[other] { $count } gespeicherte Werte bleiben in den Zeilen, die Tabelle zeigt aber die Ergebnisse der Formel.
@@ -104,17 +104,17 @@ export default {
 
     deleteTitle: '„{ $column }“ löschen?',
     deleteText:
-      'Die Spalte verschwindet für alle aus Tabelle, Formularen und exportierten Tabellendateien. Ihre Werte bleiben in den Zeilen, sodass Sie sie zurückholen können.',
+      'Die Spalte wird für alle aus der Tabelle, aus Formularen und aus exportierten Tabellendateien entfernt. Ihre Werte bleiben erhalten, sodass Sie sie wiederherstellen können.',
     clearValues: `{ $count ->
-       [one] Auch ihren 1 Wert aus der Zeile entfernen
-      *[other] Auch ihre { $count } Werte aus den Zeilen entfernen
+      [one] Auch { $count } Wert dieser Spalte entfernen
+     *[other] Auch { $count } Werte dieser Spalte entfernen
     }`,
     deleteColumn: 'Spalte löschen',
-    clearTitle: 'Werte von „{ $column }“ entfernen',
+    clearTitle: 'Werte in „{ $column }“ entfernen',
     restoreTitle: 'Ausgeblendete und gelöschte Spalten',
-    isHidden: 'ausgeblendet',
-    isDeleted: 'gelöscht',
-    show: 'Zeigen',
-    showColumn: '{ $column } zeigen',
+    isHidden: 'Ausgeblendet',
+    isDeleted: 'Gelöscht',
+    show: 'Einblenden',
+    showColumn: '{ $column } einblenden',
   },
 } satisfies Translation<typeof t>;

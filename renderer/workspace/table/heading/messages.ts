@@ -1,116 +1,117 @@
 import { translator } from '../../../../main/shared/i18n/translator.ts';
 
 export const t = translator('tableHeading', {
-  add: 'Add a column',
-  menu: 'Menu of { $column }',
-  menuTitle: 'Column menu (Alt+M)',
-  edit: 'Edit the column…',
+  add: 'Add column',
+  menu: 'Options for { $column }',
+  menuTitle: 'Column options (Alt+M)',
+  edit: 'Edit column…',
   commandEdit: 'Edit this column',
   rename: 'Rename…',
-  useAsTitle: 'Use as the title',
-  stopTitle: 'Stop using as the title',
+  useAsTitle: 'Use as title',
+  stopTitle: 'Stop using as title',
   sortUp: 'Sort ascending',
   sortDown: 'Sort descending',
   group: 'Group by this column',
-  ungroup: 'Stop grouping',
-  insertLeft: 'Insert a column on the left…',
-  insertRight: 'Insert a column on the right…',
+  ungroup: 'Remove grouping',
+  insertLeft: 'Insert column left…',
+  insertRight: 'Insert column right…',
   moveLeft: 'Move left',
   moveRight: 'Move right',
   hide: 'Hide',
   restoreColumns: 'Show hidden or deleted columns…',
-  delete: 'Delete the column…',
+  delete: 'Delete column…',
 
-  added: 'Added the column “{ $column }”.',
-  edited: 'Changed the column “{ $column }”.',
+  added: 'Added column “{ $column }”.',
+  edited: 'Updated column “{ $column }”.',
   renamed: 'Renamed “{ $before }” to “{ $column }”.',
-  titled: 'The rows take their titles from “{ $column }”.',
-  untitled: 'The rows show their own names again.',
+  titled: '“{ $column }” is now the title column.',
+  untitled: 'Rows now use their own names as titles.',
   choicesRenamed: `{ $count ->
-     [one] Renamed the choice “{ $from }” to “{ $to }”.
-    *[other] Renamed { $count } choices.
+    [one] Renamed choice “{ $from }” to “{ $to }”.
+   *[other] Renamed { $count } choices.
   }`,
-  renameStopped: 'Renaming was stopped.',
-  rowsNotRenamed: 'Some rows still store the previous name: { $reason }',
-  moved: 'Moved the column “{ $column }”.',
-  hidden: 'The column “{ $column }” is hidden for everybody.',
-  hiddenInView: 'The column “{ $column }” is hidden in this view.',
-  deleted: 'Deleted the column “{ $column }”.',
-  restored: 'The column “{ $column }” is shown again.',
-  undone: 'The change of the column is undone.',
-  changedSince: 'The column has been changed since, so it stays as it is.',
-  changeFailed: 'The column could not be changed: { $reason }',
+  renameStopped: 'Renaming stopped.',
+  rowsNotRenamed: 'Some rows still use the old name. { $reason }',
+  moved: 'Moved column “{ $column }”.',
+  hidden: 'Column “{ $column }” hidden for everyone.',
+  hiddenInView: 'Column “{ $column }” hidden in this view.',
+  deleted: 'Deleted column “{ $column }”.',
+  restored: 'Column “{ $column }” is visible again.',
+  undone: 'Column change undone.',
+  changedSince: "Couldn't undo because the column has changed in the meantime.",
+  changeFailed: "Couldn't update the column. { $reason }",
 
   close: 'Close',
   save: 'Save',
-  addColumn: 'Add the column',
+  addColumn: 'Add column',
   editTitle: 'Edit “{ $column }”',
   renameTitle: 'Rename “{ $column }”',
-  label: 'Name of the column',
-  labelMissing: 'Give the column a name.',
-  labelTaken: 'There already is a column “{ $column }”.',
-  fieldName: 'For programs, the field keeps the name “{ $field }”.',
-  kind: 'Kind',
+  label: 'Column name',
+  labelMissing: 'Enter a column name.',
+  labelTaken: 'A column named “{ $column }” already exists.',
+  fieldName: 'The field name in the API stays “{ $field }”.',
+  kind: 'Type',
   aboutText: 'Any text, such as a name, a note or a serial number.',
-  aboutNumber: 'A measurement or any other number that one types.',
+  aboutNumber: 'Any number, such as a measurement.',
   aboutMoney: 'An amount in one currency, such as a price.',
-  aboutCount: 'A stock with − and +. Changes made apart all add up.',
-  aboutDate: 'A day, with a reminder if you want one.',
-  aboutBoolean: 'A box to tick.',
+  aboutCount: 'A quantity with − and + buttons, such as stock. Changes from different devices add up.',
+  aboutDate: 'A date, with an optional reminder.',
+  aboutBoolean: 'A checkbox for yes or no.',
   aboutChoice: 'One value from a list, such as a status.',
   aboutChoices: 'Any number of values from a list, such as tags.',
-  aboutPerson: 'Somebody in the team.',
-  aboutLink: 'A row in this or another folder. The link survives renaming.',
+  aboutPerson: 'Someone in your team.',
+  aboutLink: 'A link to a row in any table. Links still work if the row is renamed.',
   aboutFile: 'A photo, a manual or another file.',
-  aboutFormula: 'Computed from other columns, as in a spreadsheet.',
+  aboutFormula: 'Calculated from other columns, as in a spreadsheet.',
   decimals: 'Decimal places',
   automatic: 'Automatic',
-  linkedFolder: 'Folder of the linked rows',
+  linkedFolder: 'Linked table',
   choices: 'Choices',
   newChoice: 'New choice',
-  addChoice: 'Add the choice',
+  addChoice: 'Add choice',
   choiceName: 'Choice { $place }',
-  choiceMissing: 'Give each choice a name, or remove it.',
+  choiceMissing: 'Enter a name for each choice, or remove empty ones.',
   choiceReserved:
-    '“{ $name }” remains a name of the choice “{ $choice }”, because older rows may still have it. Pick another name.',
-  choiceTaken: 'There already is a choice “{ $name }”.',
+    '“{ $name }” is a previous name of “{ $choice }” that older rows may still use. Enter a different name.',
+  choiceTaken: 'A choice named “{ $name }” already exists.',
   renameHint: `{ $count ->
-     [0] Views, formulas and reminders follow the new name.
-     [one] 1 row gets the new name. Views, formulas and reminders follow.
-    *[other] { $count } rows get the new name. Views, formulas and reminders follow.
+    [0] Views, formulas and reminders will use the new name.
+    [one] { $count } row will be updated, along with views, formulas and reminders.
+   *[other] { $count } rows will be updated, along with views, formulas and reminders.
   }`,
   choiceUp: 'Move { $name } up',
   choiceDown: 'Move { $name } down',
   choiceRemove: 'Remove { $name }',
-  tooManyValues: 'The column has { $count } different values. Only up to { $max } are proposed as choices.',
+  tooManyValues:
+    'This column has { $count } different values. Choices are suggested only for columns with up to { $max }.',
 
-  stillLoading: 'The rows are still being read…',
+  stillLoading: 'Loading rows…',
   misfits: `{ $count ->
-     [one] 1 value does not fit this kind. It is kept and marked.
-    *[other] { $count } values do not fit this kind. They are kept and marked.
+    [one] { $count } value doesn't match this type and will be kept and flagged.
+   *[other] { $count } values don't match this type and will be kept and flagged.
   }`,
   convert: `{ $count ->
-     [one] Convert the 1 value that can be converted exactly. A preview comes first.
-    *[other] Convert the { $count } that can be converted exactly. A preview comes first.
+    [one] Convert { $count } compatible value (you'll see a preview first)
+   *[other] Convert { $count } compatible values (you'll see a preview first)
   }`,
-  convertTitle: 'Convert the values of “{ $column }”',
+  convertTitle: 'Convert values in “{ $column }”',
   valuesCovered: `{ $count ->
-     [one] 1 stored value stays in its row, but the table shows the result of the formula.
-    *[other] { $count } stored values stay in their rows, but the table shows the results of the formula.
+    [one] { $count } existing value will be kept, but the table will show the formula's result instead.
+   *[other] { $count } existing values will be kept, but the table will show the formula's results instead.
   }`,
 
   deleteTitle: 'Delete “{ $column }”?',
   deleteText:
-    'The column leaves the table, the forms and exported spreadsheets for everybody. Its values stay in the rows, so you can bring it back.',
+    'This removes the column from the table, forms and exported spreadsheets for everyone. Its values are kept, so you can restore it later.',
   clearValues: `{ $count ->
-     [one] Also remove its 1 value from the row
-    *[other] Also remove its { $count } values from the rows
+    [one] Also clear { $count } value in this column
+   *[other] Also clear { $count } values in this column
   }`,
-  deleteColumn: 'Delete the column',
-  clearTitle: 'Remove the values of “{ $column }”',
+  deleteColumn: 'Delete column',
+  clearTitle: 'Clear values in “{ $column }”',
   restoreTitle: 'Hidden and deleted columns',
-  isHidden: 'hidden',
-  isDeleted: 'deleted',
+  isHidden: 'Hidden',
+  isDeleted: 'Deleted',
   show: 'Show',
   showColumn: 'Show { $column }',
 });

@@ -3,8 +3,8 @@ import type { t } from './messages.ts';
 
 export default {
   tablePasting: {
-    title: 'Neues anlegen?',
-    description: 'Die eingefügten Zellen nennen Dinge, die es noch nicht gibt.',
+    title: 'Fehlende Werte erstellen?',
+    description: 'Die eingefügten Zellen verweisen auf Zeilen oder Optionen, die es noch nicht gibt.',
     newRows: `{ $count ->
     [one] 1 neue Zeile in „{ $name }“
    *[other] { $count } neue Zeilen in „{ $name }“
@@ -14,7 +14,7 @@ export default {
    *[other] { $count } neue Optionen für „{ $name }“
   }`,
     more: 'und { $count } weitere',
-    create: 'Anlegen und einfügen',
+    create: 'Erstellen und einfügen',
     skip: 'Nur einfügen',
     namesakes: `{ $count ->
     [one] Eine andere Zeile heißt auch „{ $name }“.

@@ -1,8 +1,8 @@
 import { translator } from '../../../../main/shared/i18n/translator.ts';
 
 export const t = translator('tablePasting', {
-  title: 'Create what is new?',
-  description: 'The pasted cells name things that do not exist yet.',
+  title: 'Create missing values?',
+  description: "The pasted cells refer to rows or choices that don't exist yet.",
   newRows: `{ $count ->
     [one] 1 new row in “{ $name }”
    *[other] { $count } new rows in “{ $name }”
@@ -13,9 +13,9 @@ export const t = translator('tablePasting', {
   }`,
   more: 'and { $count } more',
   create: 'Create and paste',
-  skip: 'Only paste',
+  skip: 'Paste only',
   namesakes: `{ $count ->
-    [one] Another row is also called “{ $name }”.
-   *[other] { $count } new rows share their names with other rows, such as “{ $name }”.
+    [one] Another row is also named “{ $name }”.
+   *[other] { $count } new rows have the same name as another row, such as “{ $name }”.
   }`,
 });

@@ -8,28 +8,28 @@ export default {
      *[other] { $count } Zellen geändert.
     }`,
     cellsSkipped: `{ $count ->
-      [one] 1 Zelle bleibt unverändert: erst zusammenzuführen, berechnet, nur auf der Seite der Zeile bearbeitbar oder von anderen geändert.
-     *[other] { $count } Zellen bleiben unverändert: erst zusammenzuführen, berechnet, nur auf der Seite der Zeile bearbeitbar oder von anderen geändert.
+      [one] { $count } Zelle übersprungen (im Konflikt, berechnet, nur in der geöffneten Zeile bearbeitbar oder von anderen geändert).
+     *[other] { $count } Zellen übersprungen (im Konflikt, berechnet, nur in der geöffneten Zeile bearbeitbar oder von anderen geändert).
     }`,
     cellsChangedByOthers: `{ $count ->
-      [one] 1 Zelle bleibt, da andere sie inzwischen geändert haben: { $records }.
-     *[other] { $count } Zellen bleiben, da andere sie inzwischen geändert haben: { $records }.
+      [one] { $count } von anderen geänderte Zelle übersprungen: { $records }.
+     *[other] { $count } von anderen geänderte Zellen übersprungen: { $records }.
     }`,
     recordsAndMore: `{ $count ->
       [one] { $records } und eine weitere
      *[other] { $records } und { $count } weitere
     }`,
     cellsUndone: `{ $count ->
-      [one] 1 Zelle zurückgenommen.
-     *[other] { $count } Zellen zurückgenommen.
+      [one] { $count } Zelle zurückgesetzt.
+     *[other] { $count } Zellen zurückgesetzt.
     }`,
     cellsRedone: `{ $count ->
-      [one] 1 Zelle erneut geändert.
-     *[other] { $count } Zellen erneut geändert.
+      [one] Änderung in { $count } Zelle wiederholt.
+     *[other] Änderung in { $count } Zellen wiederholt.
     }`,
     cellsNotReverted: `{ $count ->
-      [one] Bei 1 Zelle ging das nicht: inzwischen geändert oder nicht erreichbar.
-     *[other] Bei { $count } Zellen ging das nicht: inzwischen geändert oder nicht erreichbar.
+      [one] { $count } Zelle übersprungen (inzwischen geändert oder nicht verfügbar).
+     *[other] { $count } Zellen übersprungen (inzwischen geändert oder nicht verfügbar).
     }`,
     recordsChanged: `{ $count ->
       [one] 1 Zeile geändert.
@@ -48,28 +48,28 @@ export default {
      *[other] { $count } Zeilen zurückgesetzt.
     }`,
     recordsKept: `{ $count ->
-      [one] 1 Zeile behält, was seitdem geändert wurde.
-     *[other] { $count } Zeilen behalten, was seitdem geändert wurde.
+      [one] Spätere Änderungen in { $count } Zeile bleiben erhalten.
+     *[other] Spätere Änderungen in { $count } Zeilen bleiben erhalten.
     }`,
     recordsFailed: `{ $count ->
-      [one] { $record } wurde übersprungen: { $reason }
-     *[other] { $count } Zeilen wurden übersprungen, etwa { $record }: { $reason }
+      [one] { $record } wurde übersprungen. { $reason }
+     *[other] { $count } Zeilen wurden übersprungen, darunter { $record }. { $reason }
     }`,
-    cellChangedSince: 'Die Zelle wurde inzwischen geändert und bleibt deshalb so.',
+    cellChangedSince: 'Die Zelle wurde übersprungen, da sie inzwischen geändert wurde.',
     nothingToRedo: 'Es gibt nichts zu wiederholen.',
     draftsSaved: `{ $count ->
-      [one] Eine zuletzt nicht gespeicherte Änderung ist jetzt gespeichert.
-     *[other] { $count } zuletzt nicht gespeicherte Änderungen sind jetzt gespeichert.
+      [one] { $count } Änderung aus der letzten Sitzung wiederhergestellt und gespeichert.
+     *[other] { $count } Änderungen aus der letzten Sitzung wiederhergestellt und gespeichert.
     }`,
-    inputNotRestored: '„{ $typed }“ wurde zuletzt für { $column } in { $record } eingegeben und ist nicht gespeichert.',
-    mayOnlyRead: 'Dieses Gerät darf jetzt nur noch lesen.',
+    inputNotRestored: 'Ihre frühere Eingabe „{ $typed }“ für { $column } in { $record } wurde nicht gespeichert.',
+    mayOnlyRead: 'Dieses Gerät hat jetzt nur noch Lesezugriff.',
     unsavedInFolder: `{ $count ->
-      [one] Noch nicht gespeichert in { $folder }: 1 Änderung. { $reason }
-     *[other] Noch nicht gespeichert in { $folder }: { $count } Änderungen. { $reason }
+      [one] { $count } Änderung in { $folder } ist noch nicht gespeichert. { $reason }
+     *[other] { $count } Änderungen in { $folder } sind noch nicht gespeichert. { $reason }
     }`,
     nameTaken: '„{ $record }“ gibt es bereits.',
-    notARecord: '{ $record } wird nicht als Zeile angezeigt.',
-    recordNotRemoved: '{ $record } bleibt: { $reason }',
+    notARecord: '{ $record } kann nicht als Zeile angezeigt werden.',
+    recordNotRemoved: '{ $record } konnte nicht entfernt werden. { $reason }',
     reasonChangedSince: 'Die Zeile wurde inzwischen geändert.',
   },
 } satisfies Translation<typeof t>;

@@ -6,25 +6,25 @@ export const t = translator('tableSaving', {
    *[other] { $count } cells changed.
   }`,
   cellsSkipped: `{ $count ->
-    [one] 1 cell stays: to merge first, computed, edited on the row’s page, or changed by others.
-   *[other] { $count } cells stay: to merge first, computed, edited on the row’s page, or changed by others.
+    [one] Skipped { $count } cell that is in conflict, calculated, editable only in the opened row, or changed by someone else.
+   *[other] Skipped { $count } cells that are in conflict, calculated, editable only in the opened row, or changed by someone else.
   }`,
   cellsChangedByOthers: `{ $count ->
-    [one] 1 cell stays, changed by others since: { $records }.
-   *[other] { $count } cells stay, changed by others since: { $records }.
+    [one] Skipped { $count } cell that someone else changed: { $records }.
+   *[other] Skipped { $count } cells that someone else changed: { $records }.
   }`,
   recordsAndMore: '{ $records } and { $count } more',
   cellsUndone: `{ $count ->
-    [one] 1 cell taken back.
-   *[other] { $count } cells taken back.
+    [one] { $count } cell reverted.
+   *[other] { $count } cells reverted.
   }`,
   cellsRedone: `{ $count ->
-    [one] 1 cell changed again.
-   *[other] { $count } cells changed again.
+    [one] { $count } cell change redone.
+   *[other] { $count } cell changes redone.
   }`,
   cellsNotReverted: `{ $count ->
-    [one] 1 cell could not be: changed since, or out of reach.
-   *[other] { $count } cells could not be: changed since, or out of reach.
+    [one] Skipped { $count } cell that has changed since or is unavailable.
+   *[other] Skipped { $count } cells that have changed since or are unavailable.
   }`,
   recordsChanged: `{ $count ->
     [one] 1 row changed.
@@ -39,31 +39,31 @@ export const t = translator('tableSaving', {
    *[other] { $count } rows deleted.
   }`,
   recordsUndone: `{ $count ->
-    [one] 1 row taken back.
-   *[other] { $count } rows taken back.
+    [one] { $count } row reverted.
+   *[other] { $count } rows reverted.
   }`,
   recordsKept: `{ $count ->
-    [one] 1 row keeps what was changed since.
-   *[other] { $count } rows keep what was changed since.
+    [one] Later edits were kept in { $count } row.
+   *[other] Later edits were kept in { $count } rows.
   }`,
   recordsFailed: `{ $count ->
-    [one] { $record } was skipped: { $reason }
-   *[other] { $count } rows were skipped, such as { $record }: { $reason }
+    [one] Skipped { $record }. { $reason }
+   *[other] Skipped { $count } rows, including { $record }. { $reason }
   }`,
-  cellChangedSince: 'It has been changed since, so it stays.',
-  nothingToRedo: 'There is nothing to do again.',
+  cellChangedSince: 'Skipped this cell because it has changed in the meantime.',
+  nothingToRedo: 'Nothing to redo.',
   draftsSaved: `{ $count ->
-    [one] A change that was not saved last time is now.
-   *[other] { $count } changes that were not saved last time are now.
+    [one] Recovered and saved { $count } change from your last session.
+   *[other] Recovered and saved { $count } changes from your last session.
   }`,
-  inputNotRestored: '“{ $typed }” was typed last time for { $column } of { $record }, and is not saved.',
-  mayOnlyRead: 'This device may now only read.',
+  inputNotRestored: "Your earlier entry “{ $typed }” for { $column } in { $record } wasn't saved.",
+  mayOnlyRead: 'This device now has read-only access.',
   unsavedInFolder: `{ $count ->
-    [one] Not saved yet in { $folder }: 1 change. { $reason }
-   *[other] Not saved yet in { $folder }: { $count } changes. { $reason }
+    [one] { $count } change in { $folder } isn't saved yet. { $reason }
+   *[other] { $count } changes in { $folder } aren't saved yet. { $reason }
   }`,
-  nameTaken: 'There is a “{ $record }” already.',
-  notARecord: '{ $record } is not shown as a row.',
-  recordNotRemoved: '{ $record } stays: { $reason }',
-  reasonChangedSince: 'it has been changed since.',
+  nameTaken: '“{ $record }” already exists.',
+  notARecord: "{ $record } can't be shown as a row.",
+  recordNotRemoved: "Couldn't remove { $record }. { $reason }",
+  reasonChangedSince: 'The row has been edited in the meantime.',
 });

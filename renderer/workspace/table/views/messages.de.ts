@@ -7,28 +7,28 @@ export default {
     views: 'Ansichten',
     all: 'Alle',
     options: 'Ansichtsoptionen',
-    viewMenu: 'Befehle zur Ansicht',
+    viewMenu: 'Aktionen für die Ansicht',
     layout: 'Darstellung',
     table: 'Tabelle',
     board: 'Board',
     calendar: 'Kalender',
     showAs: `{ $layout ->
-    [board] Als Board zeigen
-    [calendar] Als Kalender zeigen
-   *[table] Als Tabelle zeigen
+    [board] Als Board anzeigen
+    [calendar] Als Kalender anzeigen
+   *[table] Als Tabelle anzeigen
   }`,
     columns: 'Spalten',
-    onCards: 'Auf den Karten',
-    lanesBy: 'Bahnen nach',
-    daysBy: 'Tage nach',
+    onCards: 'Felder auf Karten',
+    lanesBy: 'Gruppieren nach',
+    daysBy: 'Datumsspalte',
 
     groupBy: 'Gruppieren nach',
-    noGroups: 'Keine Gruppen',
+    noGroups: 'Keine',
     optionsCommand: 'Zeilen gruppieren oder Spalten wählen…',
-    colourRows: 'Zeilen färben…',
+    colourRows: 'Zeilenfarben…',
     summary: 'Zusammenfassung…',
     summaryOf: 'Zusammenfassung von { $column }',
-    summaryHint: 'Sie steht in jeder Ansicht unter der Spalte und bei jeder Gruppe.',
+    summaryHint: 'Wird in jeder Ansicht unter der Spalte und für jede Gruppe angezeigt.',
     summaryName: `{ $summary ->
     [sum] Summe
     [average] Mittelwert
@@ -56,7 +56,7 @@ export default {
    *[other] { $count } Zeilen
   }`,
 
-    changed: 'Geändert',
+    changed: 'Nicht gespeichert',
     save: 'Speichern',
     reset: 'Zurücksetzen',
     openView: 'Ansicht „{ $name }“ öffnen',
@@ -68,32 +68,32 @@ export default {
     deleteView: 'Ansicht löschen',
     newViewTitle: 'Neue Ansicht',
     renameViewTitle: 'Ansicht umbenennen',
-    savedHintAlone: 'Die Ansicht wird ein Reiter dieser Tabelle.',
+    savedHintAlone: 'Die Ansicht erscheint als Tab in dieser Tabelle.',
     sharedHint: 'Alle im Team sehen diese Ansicht.',
     name: 'Name',
-    nameMissing: 'Eine Ansicht braucht einen Namen.',
-    nameTooLong: 'Ein Name hat höchstens { $count } Zeichen.',
-    nameTaken: 'Eine andere Ansicht hat diesen Namen.',
+    nameMissing: 'Geben Sie einen Namen für die Ansicht ein.',
+    nameTooLong: 'Verwenden Sie höchstens { $count } Zeichen.',
+    nameTaken: 'Es gibt bereits eine Ansicht mit diesem Namen.',
     viewsChanged: 'Ansichten geändert',
-    viewSaved: 'Die Ansicht „{ $name }“ ist gespeichert.',
-    viewDeleted: 'Die Ansicht „{ $name }“ ist gelöscht.',
+    viewSaved: 'Ansicht „{ $name }“ gespeichert.',
+    viewDeleted: 'Ansicht „{ $name }“ gelöscht.',
     viewGone: 'Die Ansicht „{ $name }“ gibt es nicht mehr.',
-    notSaved: 'Die Änderung wurde nicht gespeichert: { $reason }',
+    notSaved: 'Die Änderung konnte nicht gespeichert werden. { $reason }',
     filtersSuspended: `{ $count ->
-    [one] Der Filter auf { $columns } ist aus, weil die Spalte gelöscht wurde oder eine andere Art hat.
-   *[other] Die Filter auf { $columns } sind aus, weil die Spalten gelöscht wurden oder eine andere Art haben.
-  }`,
-    removeFromView: 'Aus der Ansicht entfernen',
+      [one] Der Filter für { $columns } ist deaktiviert, da die Spalte gelöscht wurde oder einen anderen Typ hat.
+     *[other] Die Filter für { $columns } sind deaktiviert, da die Spalten gelöscht wurden oder einen anderen Typ haben.
+    }`,
+    removeFromView: 'Aus Ansicht entfernen',
 
     noChoiceColumn: 'Ein Board braucht eine Auswahlspalte',
     noChoiceText:
-      'Jede Option wird zu einer Bahn. Dafür eignet sich eine neue Spalte oder eine, deren Art im Spaltenkopf auf Auswahl gestellt wird.',
+      'Jede Option wird zu einer Bahn. Fügen Sie eine Spalte hinzu oder ändern Sie im Spaltenkopf den Typ in „Auswahl“.',
     addChoiceColumn: 'Statusspalte hinzufügen',
     noDateColumn: 'Ein Kalender braucht eine Datumsspalte',
     noDateText:
-      'Jede Zeile erscheint an ihrem Tag. Dafür eignet sich eine neue Spalte oder eine, deren Art im Spaltenkopf auf Datum gestellt wird.',
+      'Jede Zeile erscheint an ihrem Datum. Fügen Sie eine Spalte hinzu oder ändern Sie im Spaltenkopf den Typ in „Datum“.',
     addDateColumn: 'Datumsspalte hinzufügen',
-    columnAdded: 'Die Spalte „{ $name }“ ist hinzugefügt.',
+    columnAdded: 'Spalte „{ $name }“ hinzugefügt.',
     statusColumn: 'Status',
     dateColumn: 'Datum',
     toDo: 'Offen',

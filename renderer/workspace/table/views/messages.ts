@@ -5,7 +5,7 @@ export const t = translator('tableViews', {
   views: 'Views',
   all: 'All',
   options: 'View options',
-  viewMenu: 'View commands',
+  viewMenu: 'View actions',
   layout: 'Layout',
   table: 'Table',
   board: 'Board',
@@ -16,17 +16,17 @@ export const t = translator('tableViews', {
    *[table] Show as table
   }`,
   columns: 'Columns',
-  onCards: 'On the cards',
-  lanesBy: 'Lanes by',
-  daysBy: 'Days by',
+  onCards: 'Card fields',
+  lanesBy: 'Group by',
+  daysBy: 'Date column',
 
   groupBy: 'Group by',
-  noGroups: 'No groups',
+  noGroups: 'None',
   optionsCommand: 'Group rows or choose columns…',
-  colourRows: 'Colour rows…',
+  colourRows: 'Row colours…',
   summary: 'Summary…',
   summaryOf: 'Summary of { $column }',
-  summaryHint: 'It appears below the column and for each group, in every view.',
+  summaryHint: 'Shown below the column and for each group, in every view.',
   summaryName: `{ $summary ->
     [sum] Sum
     [average] Average
@@ -45,8 +45,8 @@ export const t = translator('tableViews', {
   }`,
   sum: `{ $leftOut ->
     [0] { $name }: { $sum }
-    [one] { $name }: { $sum }, without 1 value that is not a number
-   *[other] { $name }: { $sum }, without { $leftOut } values that are not numbers
+    [one] { $name }: { $sum }, excluding { $leftOut } non-numeric value
+   *[other] { $name }: { $sum }, excluding { $leftOut } non-numeric values
   }`,
   number: '{ $count }',
   records: `{ $count ->
@@ -54,42 +54,42 @@ export const t = translator('tableViews', {
    *[other] { $count } rows
   }`,
 
-  changed: 'Changed',
+  changed: 'Unsaved changes',
   save: 'Save',
   reset: 'Reset',
-  openView: 'Open the view “{ $name }”',
+  openView: 'Open view “{ $name }”',
   saveAsView: 'Save as new view…',
-  saveView: 'Save the view for everybody',
-  resetView: 'Reset the view',
-  renameView: 'Rename the view…',
-  duplicateView: 'Duplicate the view',
-  deleteView: 'Delete the view',
+  saveView: 'Save view for everyone',
+  resetView: 'Reset view',
+  renameView: 'Rename view…',
+  duplicateView: 'Duplicate view',
+  deleteView: 'Delete view',
   newViewTitle: 'New view',
-  renameViewTitle: 'Rename the view',
-  savedHintAlone: 'The view becomes a tab of this table.',
-  sharedHint: 'Everybody in the team sees this view.',
+  renameViewTitle: 'Rename view',
+  savedHintAlone: 'This view will appear as a tab in the table.',
+  sharedHint: 'Everyone in the team can see this view.',
   name: 'Name',
-  nameMissing: 'A view needs a name.',
-  nameTooLong: 'A name has at most { $count } characters.',
-  nameTaken: 'Another view has this name.',
-  viewsChanged: 'Changed the views',
-  viewSaved: 'The view “{ $name }” is saved.',
-  viewDeleted: 'The view “{ $name }” is deleted.',
+  nameMissing: 'Enter a view name.',
+  nameTooLong: 'Use { $count } characters or fewer.',
+  nameTaken: 'A view with this name already exists.',
+  viewsChanged: 'Updated views',
+  viewSaved: 'Saved view “{ $name }”.',
+  viewDeleted: 'Deleted view “{ $name }”.',
   viewGone: 'The view “{ $name }” no longer exists.',
-  notSaved: 'The change was not saved: { $reason }',
+  notSaved: "Couldn't save the change. { $reason }",
   filtersSuspended: `{ $count ->
-    [one] The filter on { $columns } is off, because the column was deleted or changed its kind.
-   *[other] The filters on { $columns } are off, because the columns were deleted or changed their kind.
+    [one] The filter on { $columns } is turned off because the column was deleted or changed type.
+   *[other] The filters on { $columns } are turned off because the columns were deleted or changed type.
   }`,
-  removeFromView: 'Remove from the view',
+  removeFromView: 'Remove from view',
 
   noChoiceColumn: 'A board needs a choice column',
-  noChoiceText: 'Each choice becomes a lane. Add a column, or change a column’s kind to Choice in its heading.',
-  addChoiceColumn: 'Add a status column',
+  noChoiceText: "Each choice becomes a lane. Add a column, or change a column's type to Choice from its header.",
+  addChoiceColumn: 'Add status column',
   noDateColumn: 'A calendar needs a date column',
-  noDateText: 'Each row appears on its day. Add a column, or change a column’s kind to Date in its heading.',
-  addDateColumn: 'Add a date column',
-  columnAdded: 'The column “{ $name }” is added.',
+  noDateText: "Each row appears on its date. Add a column, or change a column's type to Date from its header.",
+  addDateColumn: 'Add date column',
+  columnAdded: 'Added column “{ $name }”.',
   statusColumn: 'Status',
   dateColumn: 'Date',
   toDo: 'To do',
