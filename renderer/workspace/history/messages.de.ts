@@ -99,7 +99,8 @@ export default {
       [one] { $count } Element in { $folder } wiederhergestellt (Stand: { $time }).
      *[other] { $count } Elemente in { $folder } wiederhergestellt (Stand: { $time }).
     }`,
-    undoNote: 'Sie können das 7 Tage lang auch im Status rückgängig machen. Spätere Änderungen bleiben erhalten.',
+    undoNote:
+      'Sie können das 7 Tage lang auch über den Status in der Seitenleiste rückgängig machen. Spätere Änderungen bleiben erhalten.',
     undoneRecords: `{ $count ->
       [0] Es wurden keine Elemente geändert.
       [one] Wiederherstellung für { $count } Element rückgängig gemacht.

@@ -97,8 +97,8 @@ export const t = translator('history', {
    *[other] Restored { $count } items in { $folder } to { $time }.
   }`,
   undoNote: `{ $count ->
-    [one] You can also undo this from the status panel for 7 days. Later edits to the item are kept.
-   *[other] You can also undo this from the status panel for 7 days. Later edits to these items are kept.
+    [one] For 7 days, you can also undo this from the status in the sidebar. Later edits to the item are kept.
+   *[other] For 7 days, you can also undo this from the status in the sidebar. Later edits to these items are kept.
   }`,
   undoneRecords: `{ $count ->
     [0] No items were changed.

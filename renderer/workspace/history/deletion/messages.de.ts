@@ -4,10 +4,10 @@ import type { t } from './messages.ts';
 export default {
   deletion: {
     deleteOffline:
-      'Das Element konnte nicht gelöscht werden, da die Geräte mit einer Kopie offline sind. Versuchen Sie es erneut, sobald eines online ist.',
+      'Löschen ist nicht möglich, solange die Geräte mit einer Kopie offline sind. Versuchen Sie es später erneut.',
     undeleteFailed: '{ $name } konnte nicht wiederhergestellt werden.',
-    recordStays: '{ $name } konnte nicht gelöscht werden. { $reason }',
-    changedSince: 'Das Element wurde inzwischen bearbeitet.',
+    recordStays: '{ $name } nicht gelöscht. { $reason }',
+    changedSince: 'Das Element wurde seitdem geändert.',
     deleted: '{ $name } gelöscht',
     undo: 'Rückgängig',
     deletedByRule: 'Automatisch durch eine Ordnerregel gelöscht',
