@@ -4,12 +4,12 @@ import type { t } from './messages.ts';
 export default {
   deletion: {
     deleteOffline:
-      'Löschen ist gerade nicht möglich: Die Geräte, die es haben, sind aus oder nicht erreichbar. Versuchen Sie es erneut, wenn eines zurück ist.',
+      'Löschen ist nicht möglich, solange die Geräte mit einer Kopie offline sind. Versuchen Sie es später erneut.',
     undeleteFailed: '{ $name } konnte nicht wiederhergestellt werden.',
-    recordStays: '{ $name } bleibt: { $reason }',
-    changedSince: 'Es wurde seitdem geändert.',
+    recordStays: '{ $name } nicht gelöscht. { $reason }',
+    changedSince: 'Das Element wurde seitdem geändert.',
     deleted: '{ $name } gelöscht',
     undo: 'Rückgängig',
-    deletedByRule: 'Nach der Regel des Ordners automatisch gelöscht',
+    deletedByRule: 'Automatisch durch eine Ordnerregel gelöscht',
   },
 } satisfies Translation<typeof t>;
