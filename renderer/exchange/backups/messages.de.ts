@@ -4,61 +4,61 @@ import type { t } from './messages.ts';
 export default {
   backups: {
     backups: 'Sicherungen',
-    off: 'Sicherungen sind ausgeschaltet.',
-    offHint: 'Ringleaf kann das ganze Team jeden Tag in einen Ordner sichern, etwa auf ein externes Laufwerk.',
+    off: 'Sicherungen sind deaktiviert',
+    offHint: 'Sichern Sie alle Teamdaten täglich in einem Ordner, etwa auf einem externen Laufwerk.',
     setUp: 'Sicherungen einrichten…',
     last: 'Letzte Sicherung: { $time }',
-    none: 'Noch keine Sicherung',
+    none: 'Noch keine Sicherungen',
     running: 'Sicherung läuft…',
     runningCount: `{ $count ->
-      [one] Sicherung läuft: bisher ein Element
-     *[other] Sicherung läuft: bisher { $count } Elemente
+      [one] Sicherung läuft… bisher 1 Element
+     *[other] Sicherung läuft… bisher { $count } Elemente
     }`,
     failed: 'Sicherung fehlgeschlagen',
-    checked: 'Sie wurde zurückgelesen und geprüft.',
+    checked: 'Sicherung überprüft.',
     checkedUntilSignOff: `{ $count ->
-      [one] Sie wurde zurückgelesen und geprüft. Von einem nicht erreichbaren Gerät enthält sie die Änderungen bis zum letzten bekannten Beenden oder Ruhezustand.
-     *[other] Sie wurde zurückgelesen und geprüft. Von { $count } nicht erreichbaren Geräten enthält sie die Änderungen bis zum letzten bekannten Beenden oder Ruhezustand.
+      [one] Sicherung überprüft. 1 Gerät war offline. Seine Änderungen sind bis zum letzten bekannten Beenden oder Ruhezustand enthalten.
+     *[other] Sicherung überprüft. { $count } Geräte waren offline. Ihre Änderungen sind bis zum letzten bekannten Beenden oder Ruhezustand enthalten.
     }`,
-    lastIncomplete: 'Sie ist unvollständig: Geräte, die neuere Änderungen haben können, waren aus.',
+    lastIncomplete: 'Diese Sicherung ist unvollständig. Geräte mit möglicherweise neueren Änderungen waren offline.',
     withoutContents: `{ $count ->
-      [one] Sie ist unvollständig: Kein erreichbares Gerät hatte den Inhalt einer Datei.
-     *[other] Sie ist unvollständig: Kein erreichbares Gerät hatte den Inhalt von { $count } Dateien.
+      [one] Diese Sicherung ist unvollständig. 1 Datei war auf keinem erreichbaren Gerät verfügbar.
+     *[other] Diese Sicherung ist unvollständig. { $count } Dateien waren auf keinem erreichbaren Gerät verfügbar.
     }`,
-    where: 'Jeden Tag nach { $dir }',
-    whereEncrypted: 'Jeden Tag nach { $dir }, mit einer Passphrase geschützt',
+    where: 'Tägliche Sicherung in { $dir }',
+    whereEncrypted: 'Tägliche Sicherung in { $dir }, mit Passphrase geschützt',
     runNow: 'Jetzt sichern',
     change: 'Ändern…',
-    switchOff: 'Ausschalten',
-    switchedOff: 'Sicherungen sind ausgeschaltet. Die vorhandenen bleiben in ihrem Ordner.',
+    switchOff: 'Deaktivieren',
+    switchedOff: 'Sicherungen deaktiviert. Vorhandene Sicherungen bleiben erhalten.',
     folder: 'Sicherungsordner',
     keep: 'Anzahl der Sicherungen',
-    keepHint: 'Zuerst die letzten Tage, dann eine pro Woche, dann eine pro Monat.',
+    keepHint: 'Behält die letzten täglichen Sicherungen, danach wöchentliche und monatliche.',
     keepInvalid: 'Geben Sie eine ganze Zahl von 1 bis { $max } ein.',
     protect: 'Mit einer Passphrase schützen',
     passphrase: 'Passphrase',
     newPassphrase: 'Neue Passphrase',
-    repeatPassphrase: 'Passphrase wiederholen',
-    passphraseHint: 'Schreiben Sie sie auf. Ohne sie kann niemand die Sicherungen öffnen.',
-    passphraseKept: 'Lassen Sie das Feld leer, um die bisherige zu behalten.',
+    repeatPassphrase: 'Passphrase bestätigen',
+    passphraseHint: 'Notieren Sie die Passphrase. Ohne sie lassen sich die Sicherungen nicht öffnen.',
+    passphraseKept: 'Lassen Sie das Feld leer, um die aktuelle Passphrase zu behalten.',
     passphraseShort: 'Geben Sie mindestens { $min } Zeichen ein.',
-    passphrasesDiffer: 'Die beiden Passphrasen sind verschieden.',
-    earlierStay: 'Frühere Sicherungen bleiben unverändert im Ordner, bis Sie sie löschen.',
+    passphrasesDiffer: 'Die Passphrasen stimmen nicht überein.',
+    earlierStay: 'Vorhandene Sicherungen bleiben unverändert in ihrem Ordner, bis Sie sie löschen.',
     folderNeeded: 'Geben Sie den vollständigen Pfad eines Ordners ein.',
     save: 'Speichern und sichern',
     listed: `{ $count ->
-      [one] Eine Sicherung in diesem Ordner
+      [one] 1 Sicherung in diesem Ordner
      *[other] { $count } Sicherungen in diesem Ordner
     }`,
     incomplete: 'Unvollständig',
-    restore: 'Sicherung wiederherstellen…',
-    restoreTitle: 'Sicherung wiederherstellen',
-    restoreHint: 'Sie sehen zuerst eine Vorschau. Beim Wiederherstellen wird nichts gelöscht.',
-    day: 'Sicherung vom',
-    noneFound: 'In diesem Ordner gibt es keine Sicherungen.',
+    restore: 'Aus Sicherung wiederherstellen…',
+    restoreTitle: 'Aus Sicherung wiederherstellen',
+    restoreHint: 'Vor dem Wiederherstellen sehen Sie eine Vorschau.',
+    day: 'Sicherungsdatum',
+    noneFound: 'Keine Sicherungen in diesem Ordner gefunden.',
     proceed: 'Weiter',
     statusHeading: 'Sicherung',
-    noDailyBackup: 'Keine tägliche Sicherung auf diesem Gerät',
+    noDailyBackup: 'Tägliche Sicherungen sind auf diesem Gerät deaktiviert',
     openSettings: 'Einstellungen',
   },
 } satisfies Translation<typeof t>;

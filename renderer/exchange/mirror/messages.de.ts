@@ -3,58 +3,58 @@ import type { t } from './messages.ts';
 
 export default {
   mirrorWindow: {
-    heading: 'Ordner auf diesem Computer',
-    title: '„{ $folder }“ abgleichen',
+    heading: 'Spiegelordner',
+    title: '„{ $folder }“ spiegeln',
     introReader:
-      'Ringleaf hält eine Kopie dieses Ordners als gewöhnliche Dateien auf diesem Computer aktuell. Was Sie in diesen Dateien ändern, erreicht das Team nicht.',
+      'Speichern Sie eine stets aktuelle Kopie dieses Ordners als normale Dateien auf diesem Computer. Änderungen an diesen Dateien werden nicht mit dem Team synchronisiert.',
     intro:
-      'Die Notizen und Dateien liegen dann auch in einem Ordner auf diesem Computer, wo jedes Programm sie nutzen kann. Änderungen gehen in beide Richtungen.',
+      'Spiegeln Sie diese Notizen und Dateien in einen Ordner auf diesem Computer, um sie in jeder App zu nutzen. Änderungen werden in beide Richtungen synchronisiert.',
     joinHint:
-      'Dateien, die schon in diesem Ordner liegen, kommen für das ganze Team zu „{ $folder }“ hinzu. Ausnahmen tragen Sie vorher dort in eine Datei .ringleafignore ein.',
+      'Dateien, die bereits in diesem Ordner liegen, werden zu „{ $folder }“ hinzugefügt und mit dem Team geteilt. Um Dateien auszuschließen, tragen Sie sie vorher dort in eine .ringleafignore-Datei ein.',
     diskFolder: 'Ordner auf diesem Computer',
-    open: 'Abgleichen…',
-    manage: 'Anzeigen oder beenden…',
-    start: 'Abgleichen',
+    open: 'Spiegelordner einrichten…',
+    manage: 'Spiegelordner verwalten…',
+    start: 'Spiegeln',
     shareTitle: 'Alle Dateien mit dem Team teilen?',
     shareAll: 'Alle Dateien teilen',
-    stop: 'Beenden',
-    stopHint: 'Wenn Sie den Abgleich beenden, bleibt alles im Team und in diesem Ordner.',
-    stopped: '„{ $folder }“ wird nicht mehr abgeglichen.',
+    stop: 'Nicht mehr spiegeln',
+    stopHint: 'Wenn Sie das Spiegeln beenden, wird weder im Team noch auf diesem Computer etwas gelöscht.',
+    stopped: '„{ $folder }“ wird nicht mehr gespiegelt',
     cancel: 'Abbrechen',
     done: 'Fertig',
-    syncing: 'Wird abgeglichen…',
-    synced: 'Abgeglichen',
+    syncing: 'Wird synchronisiert…',
+    synced: 'Aktuell',
     partly: `{ $count ->
-      [one] Abgeglichen, bis auf einen Eintrag
-     *[other] Abgeglichen, bis auf { $count } Einträge
+      [one] Aktuell, bis auf 1 Element
+     *[other] Aktuell, bis auf { $count } Elemente
     }`,
-    paused: 'Angehalten',
-    failed: 'Nicht abgeglichen',
+    paused: 'Pausiert',
+    failed: 'Synchronisierung fehlgeschlagen',
     files: `{ $count ->
-      [one] Eine Datei
+      [one] 1 Datei
      *[other] { $count } Dateien
     }`,
     conflicts: `{ $count ->
-      [one] Eine Datei hat „conflict“ im Namen. Löschen Sie die Version, die Sie nicht möchten, oder wählen Sie im Eingang.
-     *[other] { $count } Dateien haben „conflict“ im Namen. Löschen Sie die Versionen, die Sie nicht möchten, oder wählen Sie im Eingang.
+      [one] 1 Datei hat „conflict“ im Namen. Löschen Sie die nicht benötigte Version, oder lösen Sie den Konflikt unter „Konflikte“.
+     *[other] { $count } Dateien haben „conflict“ im Namen. Löschen Sie die nicht benötigten Versionen, oder lösen Sie die Konflikte unter „Konflikte“.
     }`,
-    problems: 'Nicht abgeglichen',
+    problems: 'Synchronisierungsprobleme',
     more: 'und { $count } weitere',
     folderMissing: 'Der Ordner { $dir } fehlt oder wurde ersetzt.',
     folderMissingHint:
-      '„{ $folder }“ ist unverändert. Liegt der Ordner auf einem Laufwerk, schließen Sie es an. Dann geht es von selbst weiter.',
+      '„{ $folder }“ ist unverändert. Liegt der Ordner auf einem externen Laufwerk, schließen Sie es an. Die Synchronisierung wird dann automatisch fortgesetzt.',
     manyDeleted: `{ $count ->
       [one] Eine weitere Datei fehlt in { $dir }.
      *[other] { $count } Dateien fehlen in { $dir }.
     }`,
-    manyDeletedHint: '„{ $folder }“ wird erst wieder abgeglichen, wenn Sie entschieden haben.',
+    manyDeletedHint: 'Die Synchronisierung von „{ $folder }“ pausiert, bis Sie entscheiden, wie es weitergeht.',
     examples: 'Es fehlen: { $names }',
     examplesAndMore: 'Es fehlen: { $names } und { $count } weitere',
-    decide: 'Entscheiden…',
-    restore: 'Dateien zurückholen',
+    decide: 'Prüfen…',
+    restore: 'Dateien wiederherstellen',
     resume: 'Mit diesem Ordner fortfahren',
-    delete: 'Auch im Team löschen',
-    failedBanner: '„{ $folder }“ ist nicht mit { $dir } abgeglichen.',
-    show: 'Anzeigen',
+    delete: 'Für alle löschen',
+    failedBanner: '„{ $folder }“ konnte nicht mit { $dir } synchronisiert werden.',
+    show: 'Details anzeigen',
   },
 } satisfies Translation<typeof t>;

@@ -1,56 +1,56 @@
 import { translator } from '../../../main/shared/i18n/translator.ts';
 
 export const t = translator('mirrorWindow', {
-  heading: 'Folder on this computer',
-  title: 'Keep “{ $folder }” in step',
+  heading: 'Mirror',
+  title: 'Mirror “{ $folder }”',
   introReader:
-    'Ringleaf keeps a copy of this folder as ordinary files on this computer. What you change in those files does not reach the team.',
-  intro:
-    'Its notes and files also stay in a folder on this computer, where any program can use them. Changes go both ways.',
+    'Keep an up-to-date copy of this folder as regular files on this computer. Changes you make to those files don’t sync to the team.',
+  intro: 'Mirror these notes and files to a folder on this computer to use them in any app. Changes sync both ways.',
   joinHint:
-    'Files that are already in that folder are added to “{ $folder }”, for the whole team. To keep some out, first list them there in a file .ringleafignore.',
+    'Any files already in that folder will be added to “{ $folder }” and shared with the team. To exclude files, first list them in a .ringleafignore file in that folder.',
   diskFolder: 'Folder on this computer',
-  open: 'Keep in step…',
-  manage: 'Show or stop…',
-  start: 'Keep in step',
+  open: 'Set up mirror…',
+  manage: 'Manage mirror…',
+  start: 'Start mirroring',
   shareTitle: 'Share all files with the team?',
   shareAll: 'Share all files',
-  stop: 'Stop',
-  stopHint: 'If you stop, everything stays in the team and in that folder.',
-  stopped: '“{ $folder }” is no longer kept in step.',
+  stop: 'Stop mirroring',
+  stopHint: 'If you stop mirroring, nothing is deleted from the team or this computer.',
+  stopped: 'Stopped mirroring “{ $folder }”',
   cancel: 'Cancel',
   done: 'Done',
-  syncing: 'Updating…',
-  synced: 'In step',
+  syncing: 'Syncing…',
+  synced: 'Up to date',
   partly: `{ $count ->
-    [one] In step, except for one item
-   *[other] In step, except for { $count } items
+    [one] Up to date, except for 1 item
+   *[other] Up to date, except for { $count } items
   }`,
   paused: 'Paused',
-  failed: 'Not in step',
+  failed: 'Couldn’t sync',
   files: `{ $count ->
-    [one] One file
+    [one] 1 file
    *[other] { $count } files
   }`,
   conflicts: `{ $count ->
-    [one] One file has “conflict” in its name. Delete the version that you do not want, or choose in the Inbox.
-   *[other] { $count } files have “conflict” in their names. Delete the versions that you do not want, or choose in the Inbox.
+    [one] 1 file has “conflict” in its name. Delete the version you don’t want, or resolve it in Conflicts.
+   *[other] { $count } files have “conflict” in their names. Delete the versions you don’t want, or resolve them in Conflicts.
   }`,
-  problems: 'Not in step',
+  problems: 'Sync issues',
   more: 'and { $count } more',
   folderMissing: 'The folder { $dir } is missing or was replaced.',
-  folderMissingHint: '“{ $folder }” is unchanged. If the folder is on a drive, connect it, and this goes on by itself.',
+  folderMissingHint:
+    '“{ $folder }” hasn’t changed. If the folder is on an external drive, connect the drive and syncing will resume automatically.',
   manyDeleted: `{ $count ->
-    [one] One more file is gone from { $dir }.
-   *[other] { $count } files are gone from { $dir }.
+    [one] 1 more file is missing from { $dir }.
+   *[other] { $count } files are missing from { $dir }.
   }`,
-  manyDeletedHint: '“{ $folder }” is not kept in step until you decide.',
+  manyDeletedHint: 'Syncing of “{ $folder }” is paused until you choose what to do.',
   examples: 'Missing: { $names }',
   examplesAndMore: 'Missing: { $names } and { $count } more',
-  decide: 'Decide…',
-  restore: 'Bring the files back',
+  decide: 'Review…',
+  restore: 'Restore files',
   resume: 'Continue with this folder',
-  delete: 'Delete in the team too',
-  failedBanner: '“{ $folder }” is not in step with { $dir }.',
-  show: 'Show',
+  delete: 'Delete for everyone',
+  failedBanner: 'Couldn’t sync “{ $folder }” with { $dir }.',
+  show: 'View details',
 });

@@ -7,78 +7,84 @@ export default {
     switchTeam: 'Team wechseln oder hinzufügen',
     switchTo: 'Zu „{ $team }“ wechseln',
     noTeam: 'Noch kein Team',
-    shown: 'angezeigt',
-    toMerge: '{ $count } zusammenzuführen',
-    toMergeElsewhere: '{ $count } in anderen Teams zusammenzuführen',
-    oneIsDown: 'Ein anderes Team ist nicht geöffnet und gleicht sich nicht ab',
-    starting: 'Startet…',
-    locked: 'Wartet auf die Passphrase',
-    failed: 'Konnte nicht starten',
-    left: 'Dieses Gerät gehört nicht mehr dazu',
-    addTeam: 'Weiteres Team gründen oder beitreten…',
+    shown: 'aktuelles Team',
+    toMerge: `{ $count ->
+      [one] 1 Konflikt
+     *[other] { $count } Konflikte
+    }`,
+    toMergeElsewhere: `{ $count ->
+      [one] 1 Konflikt in einem anderen Team
+     *[other] { $count } Konflikte in anderen Teams
+    }`,
+    oneIsDown: 'Ein anderes Team wird nicht synchronisiert',
+    starting: 'Wird gestartet…',
+    locked: 'Gesperrt',
+    failed: 'Start fehlgeschlagen',
+    left: 'Dieses Gerät gehört nicht mehr zum Team',
+    addTeam: 'Team erstellen oder beitreten…',
     addOnlyMe: '„Nur ich“ für private Notizen hinzufügen',
     onlyMe: 'Nur ich',
-    waitForUploads: 'Es werden noch Dateien hinzugefügt. Wechseln Sie danach.',
+    waitForUploads: 'Es werden noch Dateien hinzugefügt. Wechseln Sie das Team danach.',
     open: 'Öffnen',
     inTeam: '{ $team }: { $text }',
 
-    remove: 'Aus dieser Liste nehmen…',
-    removeTitle: '„{ $team }“ aus der Liste nehmen?',
-    removeText: 'Nichts wird gelöscht. Die Daten bleiben in diesem Ordner:',
-    removeEmptyText: 'Es war nie in einem Team. Falls sein Ordner Notizen enthält, bleibt er erhalten:',
-    confirmRemove: 'Aus der Liste nehmen',
+    remove: 'Aus Liste entfernen…',
+    removeTitle: '„{ $team }“ aus der Liste entfernen?',
+    removeText: 'Es wird nichts gelöscht. Die Daten des Teams bleiben in diesem Ordner:',
+    removeEmptyText: 'Dieses Team wurde nie eingerichtet. Falls sein Ordner Notizen enthält, bleibt er erhalten:',
+    confirmRemove: 'Entfernen',
     cancel: 'Abbrechen',
     close: 'Schließen',
 
-    othersWork: 'Ihre anderen Teams arbeiten weiter.',
-    lockedText: 'Der Schlüssel dieses Teams ist verschlüsselt.',
-    failedText: 'Dieses Team konnte nicht starten.',
+    othersWork: 'Ihre anderen Teams sind nicht betroffen.',
+    lockedText: 'Dieses Team ist gesperrt. Geben Sie zum Entsperren die Passphrase ein.',
+    failedText: 'Dieses Team konnte nicht gestartet werden.',
     passphrase: 'Passphrase',
     unlockHeading: 'Dieses Gerät entsperren',
-    useWords: 'Entsperrwörter verwenden …',
-    wordsTitle: 'Entsperrwörter dieses Computers',
+    useWords: 'Entsperrwörter verwenden…',
+    wordsTitle: 'Entsperrwörter eingeben',
     wordsText:
-      'Nehmen Sie das Blatt, das diesen Computer und dieses Team nennt. Die Notfallwörter des Teams gelten hier nicht.',
-    twelveWords: 'Die zwölf Entsperrwörter, der Reihe nach',
-    newPassphrase: 'Neue Passphrase mit mindestens 8 Zeichen',
-    repeatPassphrase: 'Noch einmal',
-    passphrasesDiffer: 'Die Eingaben stimmen nicht überein.',
-    noWords: 'Wenn Sie weder Passphrase noch Wörter haben',
+      'Verwenden Sie das Blatt mit den Entsperrwörtern für diesen Computer und dieses Team. Der Wiederherstellungsschlüssel des Teams kann diesen Computer nicht entsperren.',
+    twelveWords: 'Entsperrwörter (12 Wörter, der Reihe nach)',
+    newPassphrase: 'Neue Passphrase (mindestens 8 Zeichen)',
+    repeatPassphrase: 'Passphrase bestätigen',
+    passphrasesDiffer: 'Die Passphrasen stimmen nicht überein.',
+    noWords: 'Passphrase und Entsperrwörter verloren?',
     noWordsText:
-      'Dann kann niemand die Daten dieses Teams auf diesem Computer lesen. { $firstStep } Mit einer neuen Einladung erhalten Sie alles, was die anderen Computer des Teams haben. Entfernen Sie danach unter „Team“ den alten Eintrag dieses Computers.',
+      'Ohne sie lassen sich die Teamdaten auf diesem Computer nicht wiederherstellen. { $firstStep } Treten Sie dann mit einer neuen Einladung bei, um alles von den anderen Computern des Teams zu synchronisieren. Entfernen Sie zuletzt unter „Team“ den alten Eintrag dieses Computers.',
     renameFirst: 'Beenden Sie Ringleaf und benennen Sie den Datenordner um.',
-    unlistFirst: 'Klicken Sie auf den Namen des Teams und nehmen Sie es von der Liste.',
+    unlistFirst: 'Klicken Sie auf den Teamnamen und wählen Sie „Aus Liste entfernen“.',
     unlock: 'Entsperren',
     tryAgain: 'Erneut versuchen',
-    dataFolder: 'Die Daten liegen in { $path }.',
+    dataFolder: 'Datenordner: { $path }',
 
-    copyTitle: '„{ $name }“ in ein anderes Team',
-    copyManyTitle: '{ $count } Einträge in ein anderes Team',
-    toTeam: 'In das Team',
-    toFolder: 'In dessen Ordner',
+    copyTitle: '„{ $name }“ in ein anderes Team kopieren oder verschieben',
+    copyManyTitle: '{ $count } Elemente in ein anderes Team kopieren oder verschieben',
+    toTeam: 'Zielteam',
+    toFolder: 'Zielordner',
     how: 'Kopieren oder verschieben',
     copy: 'Kopieren',
-    copyDetail: 'Beide Teams haben es. Kommentare und spätere Änderungen bleiben in dem Team, in dem sie entstehen.',
+    copyDetail: 'Jedes Team hat eine eigene Kopie. Kommentare und spätere Änderungen werden nicht geteilt.',
     move: 'Verschieben',
-    moveDetail: 'Es wird hier gelöscht, sobald das andere Team es hat. Die Kommentare ziehen mit um.',
+    moveDetail: 'Das Original wird gelöscht, sobald das andere Team eine Kopie hat. Kommentare werden mit verschoben.',
     historyStays:
-      'Der Verlauf bleibt zurück. In „{ $team }“ lässt es sich im Papierkorb und in früheren Versionen weiter lesen, bis der Papierkorb geleert wird.',
+      'Der Versionsverlauf wird nicht verschoben. In „{ $team }“ bleibt der Inhalt im Papierkorb und im Versionsverlauf sichtbar, bis der Papierkorb geleert wird.',
     next: 'Weiter',
     back: 'Zurück',
-    stop: 'Anhalten',
+    stop: 'Stoppen',
     undo: 'Rückgängig',
-    reading: 'Es wird geprüft, was mitkommt…',
+    reading: 'Wird vorbereitet…',
     copying: 'Wird nach „{ $team }“ kopiert…',
-    removing: 'Hier wird gelöscht, was „{ $team }“ hat…',
+    removing: 'Nach „{ $team }“ kopiert. Originale werden gelöscht…',
     undoing: 'Wird rückgängig gemacht…',
-    goesOn: 'Das geht weiter, wenn Sie das Fenster schließen.',
+    goesOn: 'Sie können diesen Dialog schließen. Der Vorgang läuft im Hintergrund weiter.',
     notes: `{ $count ->
       [one] 1 Notiz
      *[other] { $count } Notizen
     }`,
     records: `{ $count ->
-      [one] 1 Eintrag
-     *[other] { $count } Einträge
+      [one] 1 Zeile
+     *[other] { $count } Zeilen
     }`,
     pictures: `{ $count ->
       [one] 1 Bild
@@ -88,31 +94,40 @@ export default {
       [one] 1 Datei
      *[other] { $count } Dateien
     }`,
-    willGo: 'Für „{ $folder }“ in „{ $team }“, insgesamt { $size }:',
+    willGo: 'Diese Elemente ({ $size }) werden zu „{ $folder }“ in „{ $team }“ hinzugefügt:',
     alreadyThere: `{ $count ->
-      [one] Eines ist schon dort, mit demselben Inhalt.
-     *[other] { $count } sind schon dort, mit demselben Inhalt.
+      [one] 1 Element ist bereits mit demselben Inhalt vorhanden.
+     *[other] { $count } Elemente sind bereits mit demselben Inhalt vorhanden.
     }`,
     staying: `{ $count ->
-      [one] Eines braucht Ihren Blick:
-     *[other] { $count } brauchen Ihren Blick:
+      [one] Bei 1 Element gibt es ein Problem:
+     *[other] Bei { $count } Elementen gibt es Probleme:
     }`,
     andMore: 'und { $count } weitere',
-    maybeStale: 'Einige Geräte sind offline. Was nur sie haben, bleibt in diesem Team.',
+    maybeStale: 'Einige Geräte sind offline. Inhalte, die nur dort gespeichert sind, bleiben in diesem Team.',
     sharedFiles: `{ $count ->
-      [one] Eine Datei bleibt auch hier, weil andere Notizen sie verwenden könnten.
-     *[other] { $count } Dateien bleiben auch hier, weil andere Notizen sie verwenden könnten.
+      [one] 1 Datei bleibt auch in diesem Team, weil andere Notizen sie verwenden könnten.
+     *[other] { $count } Dateien bleiben auch in diesem Team, weil andere Notizen sie verwenden könnten.
     }`,
-    copied: 'Nach „{ $team }“ kopiert: { $count }.',
-    moved: 'Nach „{ $team }“ verschoben: { $count }.',
-    stopped: 'Angehalten. Bisher nach „{ $team }“ kopiert: { $count }.',
-    undone: 'Rückgängig gemacht.',
-    partlyUndone: 'Nicht alles ließ sich rückgängig machen.',
-    partlyFailed: 'Nicht alles hat geklappt.',
-    nothingCopied: 'Nichts ließ sich nach „{ $team }“ kopieren.',
+    copied: `{ $count ->
+      [one] 1 Element nach „{ $team }“ kopiert.
+     *[other] { $count } Elemente nach „{ $team }“ kopiert.
+    }`,
+    moved: `{ $count ->
+      [one] 1 Element nach „{ $team }“ verschoben.
+     *[other] { $count } Elemente nach „{ $team }“ verschoben.
+    }`,
+    stopped: `{ $count ->
+      [one] Gestoppt. 1 Element wurde nach „{ $team }“ kopiert.
+     *[other] Gestoppt. { $count } Elemente wurden nach „{ $team }“ kopiert.
+    }`,
+    undone: 'Änderungen rückgängig gemacht.',
+    partlyUndone: 'Nicht alle Änderungen konnten rückgängig gemacht werden.',
+    partlyFailed: 'Mit Fehlern abgeschlossen.',
+    nothingCopied: 'Es konnten keine Elemente nach „{ $team }“ kopiert werden.',
     keptThere: `{ $count ->
-      [one] Eines bleibt in „{ $team }“, weil es dort geändert wurde oder hier fehlt.
-     *[other] { $count } bleiben in „{ $team }“, weil sie dort geändert wurden oder hier fehlen.
+      [one] 1 Element bleibt in „{ $team }“, weil es dort bearbeitet wurde oder in diesem Team fehlt.
+     *[other] { $count } Elemente bleiben in „{ $team }“, weil sie dort bearbeitet wurden oder in diesem Team fehlen.
     }`,
     plainTarget:
       '„{ $team }“ ist auf diesem Computer nicht verschlüsselt. Was Sie dorthin kopieren oder verschieben, wird unverschlüsselt gespeichert.',

@@ -5,111 +5,128 @@ export const t = translator('switcher', {
   switchTeam: 'Switch or add a team',
   switchTo: 'Switch to “{ $team }”',
   noTeam: 'No team yet',
-  shown: 'shown',
-  toMerge: '{ $count } to merge',
-  toMergeElsewhere: '{ $count } to merge in other teams',
-  oneIsDown: 'Another team is not open, and does not sync',
+  shown: 'current team',
+  toMerge: `{ $count ->
+    [one] 1 conflict
+   *[other] { $count } conflicts
+  }`,
+  toMergeElsewhere: `{ $count ->
+    [one] 1 conflict in another team
+   *[other] { $count } conflicts in other teams
+  }`,
+  oneIsDown: 'Another team isn’t syncing',
   starting: 'Starting…',
-  locked: 'Waits for its passphrase',
-  failed: 'Could not start',
-  left: 'This device is no longer in it',
-  addTeam: 'Start or join another team…',
-  addOnlyMe: 'Add “Only me”, for private notes',
+  locked: 'Locked',
+  failed: 'Couldn’t start',
+  left: 'This device is no longer in the team',
+  addTeam: 'Create or join a team…',
+  addOnlyMe: 'Add “Only me” for private notes',
   onlyMe: 'Only me',
-  waitForUploads: 'Files are still being added. Switch when they are done.',
+  waitForUploads: 'Files are still being added. Switch teams when they’re done.',
   open: 'Open',
   inTeam: '{ $team }: { $text }',
 
-  remove: 'Take off this list…',
-  removeTitle: 'Take “{ $team }” off the list?',
-  removeText: 'Nothing is deleted. Its data stays in this folder:',
-  removeEmptyText: 'It was never in a team. If its folder holds any notes, the folder stays:',
-  confirmRemove: 'Take off the list',
+  remove: 'Remove from list…',
+  removeTitle: 'Remove “{ $team }” from the list?',
+  removeText: 'Nothing will be deleted. The team’s data stays in this folder:',
+  removeEmptyText: 'This team was never set up. If its folder contains notes, the folder will be kept:',
+  confirmRemove: 'Remove',
   cancel: 'Cancel',
   close: 'Close',
 
-  othersWork: 'Your other teams keep working.',
-  lockedText: 'The key of this team is encrypted.',
-  failedText: 'This team could not start.',
+  othersWork: 'Your other teams aren’t affected.',
+  lockedText: 'This team is locked. Enter the passphrase to unlock it.',
+  failedText: 'Couldn’t start this team.',
   passphrase: 'Passphrase',
   unlockHeading: 'Unlock this device',
-  useWords: 'Use the unlock words…',
-  wordsTitle: 'This computer’s unlock words',
-  wordsText: 'Take the sheet that names this computer and this team. The team’s recovery words do not work here.',
-  twelveWords: 'The twelve unlock words, in order',
-  newPassphrase: 'New passphrase, of at least 8 characters',
-  repeatPassphrase: 'The same again',
-  passphrasesDiffer: 'These two differ.',
-  noWords: 'If you have neither passphrase nor words',
+  useWords: 'Use unlock words…',
+  wordsTitle: 'Enter unlock words',
+  wordsText:
+    'Use the sheet of unlock words for this computer and team. The team’s recovery key can’t unlock this computer.',
+  twelveWords: 'Unlock words (12 words, in order)',
+  newPassphrase: 'New passphrase (at least 8 characters)',
+  repeatPassphrase: 'Confirm passphrase',
+  passphrasesDiffer: 'Passphrases don’t match.',
+  noWords: 'Lost your passphrase and unlock words?',
   noWordsText:
-    'Nobody can read this team’s data on this computer then. { $firstStep } A new invitation then gets you everything that the team’s other computers have. Afterwards, remove this computer’s old entry in Team.',
-  renameFirst: 'Quit Ringleaf and give the data folder another name.',
-  unlistFirst: 'Click the team’s name and take it off the list.',
+    'Without them, the team’s data on this computer can’t be recovered. { $firstStep } Then rejoin with a new invite to sync everything from the team’s other computers. Finally, remove this computer’s old entry in Team.',
+  renameFirst: 'Quit Ringleaf and rename the data folder.',
+  unlistFirst: 'Click the team name and choose “Remove from list”.',
   unlock: 'Unlock',
   tryAgain: 'Try again',
-  dataFolder: 'Its data is in { $path }.',
+  dataFolder: 'Data folder: { $path }',
 
-  copyTitle: '“{ $name }” to another team',
-  copyManyTitle: '{ $count } items to another team',
-  toTeam: 'To the team',
-  toFolder: 'Into its folder',
+  copyTitle: 'Copy or move “{ $name }” to another team',
+  copyManyTitle: 'Copy or move { $count } items to another team',
+  toTeam: 'Destination team',
+  toFolder: 'Destination folder',
   how: 'Copy or move',
   copy: 'Copy',
-  copyDetail: 'Both teams have it. Comments and later changes stay in the team where they are made.',
+  copyDetail: 'Each team has its own copy. Comments and later changes aren’t shared.',
   move: 'Move',
-  moveDetail: 'It is deleted here once the other team has it. Its comments go along.',
+  moveDetail: 'The original is deleted once the other team has a copy. Comments are moved too.',
   historyStays:
-    'The history stays behind. People in “{ $team }” can still read it in the Trash and in earlier versions, until the Trash is emptied.',
+    'Version history isn’t moved. People in “{ $team }” can still see the content in the Trash and in version history until the Trash is emptied.',
   next: 'Next',
   back: 'Back',
   stop: 'Stop',
   undo: 'Undo',
-  reading: 'Looking at what goes along…',
+  reading: 'Preparing…',
   copying: 'Copying to “{ $team }”…',
-  removing: 'Deleting here what “{ $team }” has…',
+  removing: 'Copied to “{ $team }”. Deleting originals…',
   undoing: 'Undoing…',
-  goesOn: 'This goes on when you close the window.',
+  goesOn: 'You can close this dialog. Ringleaf will continue in the background.',
   notes: `{ $count ->
     [one] 1 note
    *[other] { $count } notes
   }`,
   records: `{ $count ->
-    [one] 1 record
-   *[other] { $count } records
+    [one] 1 row
+   *[other] { $count } rows
   }`,
   pictures: `{ $count ->
-    [one] 1 picture
-   *[other] { $count } pictures
+    [one] 1 image
+   *[other] { $count } images
   }`,
   files: `{ $count ->
     [one] 1 file
    *[other] { $count } files
   }`,
-  willGo: 'For “{ $folder }” in “{ $team }”, { $size } in all:',
+  willGo: 'These items ({ $size }) will be added to “{ $folder }” in “{ $team }”:',
   alreadyThere: `{ $count ->
-    [one] One is there already, with the same content.
-   *[other] { $count } are there already, with the same content.
+    [one] 1 item already exists with the same content.
+   *[other] { $count } items already exist with the same content.
   }`,
   staying: `{ $count ->
-    [one] One needs a look:
-   *[other] { $count } need a look:
+    [one] 1 item needs attention:
+   *[other] { $count } items need attention:
   }`,
   andMore: 'and { $count } more',
-  maybeStale: 'Some devices are offline. What only they have stays in this team.',
+  maybeStale: 'Some devices are offline. Anything stored only on those devices stays in this team.',
   sharedFiles: `{ $count ->
-    [one] One file stays here too, because other notes may use it.
-   *[other] { $count } files stay here too, because other notes may use them.
+    [one] 1 file also stays in this team because other notes may use it.
+   *[other] { $count } files also stay in this team because other notes may use them.
   }`,
-  copied: 'Copied to “{ $team }”: { $count }.',
-  moved: 'Moved to “{ $team }”: { $count }.',
-  stopped: 'Stopped. Copied to “{ $team }” so far: { $count }.',
-  undone: 'Undone.',
-  partlyUndone: 'Not everything could be undone.',
-  partlyFailed: 'Not everything worked.',
-  nothingCopied: 'Nothing could be copied to “{ $team }”.',
+  copied: `{ $count ->
+    [one] Copied 1 item to “{ $team }”.
+   *[other] Copied { $count } items to “{ $team }”.
+  }`,
+  moved: `{ $count ->
+    [one] Moved 1 item to “{ $team }”.
+   *[other] Moved { $count } items to “{ $team }”.
+  }`,
+  stopped: `{ $count ->
+    [one] Stopped after copying 1 item to “{ $team }”.
+   *[other] Stopped after copying { $count } items to “{ $team }”.
+  }`,
+  undone: 'Changes undone.',
+  partlyUndone: 'Couldn’t undo all changes.',
+  partlyFailed: 'Finished with errors.',
+  nothingCopied: 'Couldn’t copy any items to “{ $team }”.',
   keptThere: `{ $count ->
-    [one] One stays in “{ $team }”, because it was changed there or is missing here.
-   *[other] { $count } stay in “{ $team }”, because they were changed there or are missing here.
+    [one] 1 item was kept in “{ $team }” because it was edited there or is missing from this team.
+   *[other] { $count } items were kept in “{ $team }” because they were edited there or are missing from this team.
   }`,
-  plainTarget: '“{ $team }” is not encrypted on this computer. Anything you copy or move there is stored unencrypted.',
+  plainTarget:
+    '“{ $team }” isn’t encrypted on this computer. Anything you copy or move there will be stored unencrypted.',
 });

@@ -5,150 +5,150 @@ export default {
   transfer: {
     cancel: 'Abbrechen',
     close: 'Schließen',
-    stop: 'Anhalten',
-    stopped: 'Angehalten',
-    failed: 'Das hat nicht geklappt',
+    stop: 'Stoppen',
+    stopped: 'Gestoppt',
+    failed: 'Ein Fehler ist aufgetreten',
     andMore: 'und { $count } weitere',
 
     exportTitle: 'Exportieren',
-    exportWhat: 'Was exportiert wird',
-    openFolder: 'Der geöffnete Ordner',
-    wholeTeam: 'Das ganze Team',
+    exportWhat: 'Umfang',
+    openFolder: 'Aktueller Ordner',
+    wholeTeam: 'Gesamtes Team',
     wholeTeamDetail: 'Alle Ordner',
-    exportAs: 'In welcher Form',
-    asBackup: 'Eine Sicherung',
-    asBackupDetail: 'Eine Datei für Ringleaf selbst',
-    asZip: 'Eine ZIP-Datei',
-    asZipDetail: 'Gewöhnliche Dateien, verpackt zum Versenden oder Aufheben',
-    asFolder: 'Ein Ordner auf diesem Computer',
-    asFolderDetail: 'Gewöhnliche Dateien für Obsidian, Excel und andere Programme',
-    exportInto: 'Neuen Ordner anlegen in',
-    exportNeedsFolder: 'Geben Sie an, wohin der neue Ordner soll.',
-    plainHint: 'Kommentare und frühere Versionen sind nicht dabei. Wer die Dateien hat, kann sie lesen.',
+    exportAs: 'Format',
+    asBackup: 'Sicherung',
+    asBackupDetail: 'Eine einzelne Datei, die sich in Ringleaf importieren lässt',
+    asZip: 'ZIP-Datei',
+    asZipDetail: 'Normale Dateien, komprimiert zum Teilen oder Archivieren',
+    asFolder: 'Ordner auf diesem Computer',
+    asFolderDetail: 'Normale Dateien für Obsidian, Excel und andere Apps',
+    exportInto: 'Ordner erstellen in',
+    exportNeedsFolder: 'Wählen Sie einen Speicherort für den neuen Ordner.',
+    plainHint: 'Kommentare und Versionsverlauf sind nicht enthalten. Jeder, der die Dateien hat, kann sie lesen.',
     exportShare: 'Bisher { $done } von { $total }, { $size }',
-    exportGoesOn: 'Der Export läuft weiter, wenn Sie dies schließen.',
+    exportGoesOn: 'Sie können diesen Dialog schließen. Der Export läuft im Hintergrund weiter.',
     exportFiles: `{ $count ->
        [one] 1 Datei, { $size }
       *[other] { $count } Dateien, { $size }
     }`,
-    exportHasGaps: 'Exportiert, aber vielleicht fehlt etwas',
-    exportDetails: 'Einzelheiten',
+    exportHasGaps: 'Export möglicherweise unvollständig',
+    exportDetails: 'Details',
     exportedTo: 'Exportiert nach { $dir }',
     exportConflicts: `{ $count ->
-       [one] 1 Eintrag hat mehrere Versionen.
-      *[other] { $count } Einträge haben mehrere Versionen.
-    } Die älteren tragen „(conflict)“ im Namen.`,
+      [one] 1 Element hat einen Konflikt.
+     *[other] { $count } Elemente haben Konflikte.
+    } Ältere Versionen haben „(conflict)“ im Namen.`,
     exportMissing: `{ $count ->
-       [one] 1 Datei fehlt.
-      *[other] { $count } Dateien fehlen.
-    } „Not exported.txt“ im Export sagt, welche und warum.`,
+      [one] 1 Datei fehlt.
+     *[other] { $count } Dateien fehlen.
+    } Details finden Sie im Export in „Not exported.txt“.`,
     exportHint:
-      'Eine Datei, die Ringleaf wieder einlesen kann, mit allen Kommentaren, Konflikten und Löschungen. Frühere Versionen enthält sie nicht. Wer die Datei hat, kann sie lesen.',
+      'Enthält Kommentare, Konflikte und Löschungen, aber keinen Versionsverlauf. Jeder, der die Datei hat, kann sie lesen.',
     export: 'Exportieren',
     exportAgain: 'Erneut exportieren',
     exporting: 'Export läuft',
-    exported: 'Exportiert',
-    notExported: 'Nicht exportiert',
-    notSaved: 'Nicht gespeichert',
+    exported: 'Export abgeschlossen',
+    notExported: 'Export fehlgeschlagen',
+    notSaved: 'Export nicht gespeichert',
     save: 'Speichern…',
     saveAgain: 'Erneut speichern…',
     exportProgress: `{ $count ->
-       [one] Bisher 1 Eintrag, { $size }
-      *[other] Bisher { $count } Einträge, { $size }
+      [one] Bisher 1 Element, { $size }
+     *[other] Bisher { $count } Elemente, { $size }
     }`,
     exportDone: `{ $count ->
-       [one] 1 Eintrag, { $size } in { $file }
-      *[other] { $count } Einträge, { $size } in { $file }
+      [one] 1 Element ({ $size }) nach { $file } exportiert
+     *[other] { $count } Elemente ({ $size }) nach { $file } exportiert
     }`,
     exportChoosePlace: `{ $count ->
-       [one] 1 Eintrag, { $size }: Wählen Sie einen Speicherort
-      *[other] { $count } Einträge, { $size }: Wählen Sie einen Speicherort
+      [one] Wählen Sie einen Speicherort für 1 Element ({ $size })
+     *[other] Wählen Sie einen Speicherort für { $count } Elemente ({ $size })
     }`,
     exportNoPlace: `{ $count ->
-       [one] Kein Speicherort gewählt: 1 Eintrag ({ $size }) ist bereit zum Speichern.
-      *[other] Kein Speicherort gewählt: { $count } Einträge ({ $size }) sind bereit zum Speichern.
+      [one] Kein Speicherort gewählt. 1 Element ({ $size }) ist bereit zum Speichern.
+     *[other] Kein Speicherort gewählt. { $count } Elemente ({ $size }) sind bereit zum Speichern.
     }`,
-    exportInDownloads: 'Die Datei liegt in Ihren Downloads oder am gewählten Ort.',
+    exportInDownloads: 'Die Datei liegt im Download-Ordner oder am gewählten Speicherort.',
     nothingSaved: 'Es wurde nichts gespeichert.',
-    unreachableTitle: 'Zu wenige Geräte sind erreichbar',
+    unreachableTitle: 'Zu wenige Geräte sind online',
     unreachableText:
-      'Ein Export muss vollständig sein, und einige Einträge lassen sich gerade nicht ganz lesen. Schalten Sie weitere Geräte ein oder warten Sie auf sie, und exportieren Sie dann erneut.',
+      'Einige Elemente sind nicht verfügbar, daher wäre der Export unvollständig. Versuchen Sie es erneut, wenn mehr Geräte online sind.',
     engineStoppedTitle: 'Ringleaf wurde auf diesem Computer beendet',
     engineStoppedText:
-      'Der Export war unvollständig und wurde nicht gespeichert. Exportieren Sie erneut, sobald Ringleaf wieder läuft.',
-    expiredTitle: 'Der Export wurde abgebrochen',
-    expiredText:
-      'Ringleaf wurde neu gestartet oder hat eine Minute lang keine Anfrage erhalten. Exportieren Sie erneut.',
+      'Der Export wurde nicht abgeschlossen und nicht gespeichert. Versuchen Sie es erneut, sobald Ringleaf wieder läuft.',
+    expiredTitle: 'Export unterbrochen',
+    expiredText: 'Ringleaf wurde neu gestartet, oder das Zeitlimit wurde überschritten. Versuchen Sie es erneut.',
 
     otherFile: 'Andere Datei…',
     checkingFile: 'Datei wird geprüft',
     checkAgain: 'Erneut prüfen',
     importConfirm: 'Diese Datei importieren?',
-    nothingWrittenYet: 'Noch wurde nichts geschrieben.',
-    nothingToWrite: 'Es gibt darin nichts zu schreiben.',
-    bringBack: 'Wiederherstellen, was seitdem geändert oder gelöscht wurde. Der jetzige Stand bleibt im Verlauf.',
+    nothingWrittenYet: 'Es wurde noch nichts importiert.',
+    nothingToWrite: 'Es gibt nichts zu importieren.',
+    bringBack:
+      'Auch Elemente wiederherstellen, die seitdem geändert oder gelöscht wurden. Die aktuellen Versionen bleiben im Versionsverlauf.',
     import: 'Importieren',
     importing: 'Import läuft',
     importRead: '{ $sent } von { $size }',
-    undoInChanges: 'Sie können das sieben Tage lang im Status unten in der Seitenleiste rückgängig machen.',
-    importWritten: '{ $count } geschrieben',
-    imported: 'Importiert',
-    importRepeatable: 'Dieselbe Datei erneut zu importieren ändert nichts.',
-    notImported: 'Nicht importiert',
-    partlyImported: 'Nur teilweise importiert',
-    linesUntilStopped: '{ $lines } bis zum Anhalten',
+    undoInChanges: 'Sie können dies 7 Tage lang über den Status unten in der Seitenleiste rückgängig machen.',
+    importWritten: '{ $count } importiert',
+    imported: 'Import abgeschlossen',
+    importRepeatable: 'Ein erneuter Import derselben Datei ändert nichts.',
+    notImported: 'Import fehlgeschlagen',
+    partlyImported: 'Teilweise importiert',
+    linesUntilStopped: 'Nach { $lines } gestoppt',
     recordsToChange: `{ $count ->
-      [one] Ein Eintrag ändert sich
-     *[other] { $count } Einträge ändern sich
+      [one] 1 Element wird geändert
+     *[other] { $count } Elemente werden geändert
     }`,
-    recordAdded: 'kommt hinzu',
-    recordChanged: 'erhält die Änderungen aus der Sicherung',
-    recordRenamed: 'wird von { $name } hierher verschoben',
+    recordAdded: 'wird hinzugefügt',
+    recordChanged: 'wird aus der Sicherung aktualisiert',
+    recordRenamed: 'wird von { $name } verschoben',
     recordDeleted: 'wird gelöscht, wie in der Sicherung',
-    recordEarlier: 'erhält wieder den gesicherten Stand',
-    recordBack: 'kehrt zurück',
-    failedLines: 'Unbrauchbare Zeilen',
+    recordEarlier: 'wird auf die gesicherte Version zurückgesetzt',
+    recordBack: 'wird wiederhergestellt',
+    failedLines: 'Fehlerhafte Zeilen',
     line: 'Zeile { $line }',
-    unreadableTitle: 'Die Datei lässt sich nicht lesen',
-    unreadableText: 'Sie wurde inzwischen verschoben, geändert oder gesperrt. Wählen Sie sie erneut.',
-    checkingArchive: 'Einträge werden geprüft',
-    archiveConfirm: 'Diese Einträge wiederherstellen?',
-    archivePreview: 'Noch wurde nichts geschrieben. Was das Team seitdem geändert hat, bleibt erhalten.',
-    archiveRestoring: 'Einträge werden wiederhergestellt',
-    archiveRestored: 'Wiederhergestellt',
+    unreadableTitle: 'Datei konnte nicht gelesen werden',
+    unreadableText: 'Die Datei wurde verschoben, geändert oder gesperrt. Wählen Sie sie erneut aus.',
+    checkingArchive: 'Elemente werden geprüft',
+    archiveConfirm: 'Diese Elemente wiederherstellen?',
+    archivePreview: 'Es wurde noch nichts wiederhergestellt. Neuere Änderungen des Teams bleiben erhalten.',
+    archiveRestoring: 'Elemente werden wiederhergestellt',
+    archiveRestored: 'Elemente wiederhergestellt',
 
     sheetConfirm: 'Diese Tabellendatei importieren?',
-    sheetPreview: 'Noch wurde nichts geschrieben. Jede Zeile wird ein Eintrag mit einem Feld je Spalte.',
-    unusable: 'Diese Datei lässt sich nicht verwenden',
+    sheetPreview: 'Prüfen Sie vor dem Import die Zeilen und Spalten.',
+    unusable: 'Datei konnte nicht importiert werden',
     rows: `{ $count ->
        [one] 1 Zeile
       *[other] { $count } Zeilen
     }`,
-    targetFolder: 'In den Ordner',
-    charset: 'Die Zeichen stimmen mit',
+    targetFolder: 'Importieren in',
+    charset: 'Zeichenkodierung',
     sheet: 'Blatt',
-    headings: 'Überschriften',
+    headings: 'Spaltenüberschriften',
     headingRow: 'in Zeile',
-    keyColumn: 'Name jedes Eintrags',
-    keyFirstCell: 'erste Zelle der Zeile',
+    keyColumn: 'Zeilen benennen nach',
+    keyFirstCell: 'Erste Zelle der Zeile',
     columns: 'Spalten',
-    columnKind: 'Art von { $name }',
+    columnKind: 'Spaltentyp für { $name }',
     moneyIn: '{ $kind } ({ $currency })',
     linkTo: 'Link zu { $folder }',
-    formulaColumn: 'Berechnet, daher nicht importiert',
-    deletedColumn: 'Gelöscht, daher nicht importiert',
-    columnsLeftOut: 'Spalten, die in diesem Ordner gelöscht wurden, werden ausgelassen: { $names }',
-    dayFirst: 'Datum: Tag, Monat, Jahr',
-    monthFirst: 'Datum: Monat, Tag, Jahr',
-    dayOrderUnknown: 'Welche Zahl ist der Tag? Ohne Ihre Angabe bleibt es Text.',
+    formulaColumn: 'Übersprungen (Formelspalte)',
+    deletedColumn: 'Übersprungen (gelöschte Spalte)',
+    columnsLeftOut: 'Übersprungene Spalten, die aus dieser Tabelle gelöscht wurden: { $names }',
+    dayFirst: 'Datum (Tag/Monat/Jahr)',
+    monthFirst: 'Datum (Monat/Tag/Jahr)',
+    dayOrderUnknown: 'Wählen Sie ein Datumsformat, sonst werden diese Werte als Text importiert.',
     rowsAbove: `{ $count ->
-       [one] Zeile { $rows } steht über den Spaltennamen und wird ausgelassen.
-      *[other] Die Zeilen { $rows } stehen über den Spaltennamen und werden ausgelassen.
+      [one] Zeile { $rows } steht über den Überschriften und wird übersprungen.
+     *[other] Die Zeilen { $rows } stehen über den Überschriften und werden übersprungen.
     }`,
-    totalRow: 'Zeile { $row } ist eine Summenzeile und wird kein Eintrag.',
-    sheetsLeftOut: 'Es wird jeweils ein Blatt importiert. Ausgelassen: { $names }',
-    linksLeftOut: 'Linkadressen werden ausgelassen: { $cells }',
-    commentsLeftOut: 'Kommentare werden ausgelassen: { $cells }',
+    totalRow: 'Zeile { $row } ist eine Summenzeile und wurde übersprungen.',
+    sheetsLeftOut: 'Sie können jeweils ein Blatt importieren. Übersprungen: { $names }',
+    linksLeftOut: 'Linkadressen werden nicht importiert: { $cells }',
+    commentsLeftOut: 'Kommentare werden nicht importiert: { $cells }',
     listAndMore: '{ $list } und weitere',
     rowMessage: 'Zeile { $row }: { $message }',
     moreWarnings: `{ $count ->
@@ -156,11 +156,11 @@ export default {
       *[other] und { $count } weitere Warnungen
     }`,
     rowsFailed: `{ $count ->
-       [one] 1 Zeile lässt sich nicht importieren:
-      *[other] { $count } Zeilen lassen sich nicht importieren:
+      [one] 1 Zeile kann nicht importiert werden:
+     *[other] { $count } Zeilen können nicht importiert werden:
     }`,
-    comparing: 'Vergleich mit den vorhandenen Einträgen',
-    noChanges: 'Nichts zu ändern',
+    comparing: 'Vergleich mit vorhandenen Zeilen',
+    noChanges: 'Keine Änderungen',
     rowsAdded: `{ $count ->
        [one] 1 neue Zeile
       *[other] { $count } neue Zeilen
@@ -170,10 +170,10 @@ export default {
       *[other] { $count } Zeilen werden geändert
     }`,
     rowsUnchanged: '{ $count } unverändert',
-    existingRows: 'Was soll mit Zeilen geschehen, deren Name schon in der Tabelle steht?',
+    existingRows: 'Einige Zeilennamen gibt es in der Tabelle bereits. Wie möchten Sie fortfahren?',
     updateRows: 'Vorhandene Zeilen aktualisieren',
     addAsNew: 'Als neue Zeilen hinzufügen',
-    asNewHint: 'Jede Zeile der Datei kommt hinzu. Die vorhandenen Zeilen bleiben, wie sie sind.',
+    asNewHint: 'Alle Zeilen der Datei werden hinzugefügt. Vorhandene Zeilen bleiben unverändert.',
     cellConflicts: `{ $count ->
        [one] 1 Wert der Datei steht im Konflikt mit der Tabelle. Welche Version soll gelten?
       *[other] { $count } Werte der Datei stehen im Konflikt mit der Tabelle. Welche Versionen sollen gelten?
@@ -199,17 +199,17 @@ export default {
       *[other] { $count } weitere Zeilen werden geändert.
     }`,
     totalQuestion: 'Zeile { $row } sieht aus wie die Summe der Zeilen darüber.',
-    skipTotal: 'Auslassen',
-    keepTotal: 'Als Zeile importieren',
+    skipTotal: 'Zeile überspringen',
+    keepTotal: 'Zeile importieren',
     quotedQuestion: `{ $count ->
        [one] Zeile { $row } steht als Ganzes in Anführungszeichen.
       *[other] Mehrere Zeilen stehen als Ganzes in Anführungszeichen, etwa Zeile { $row }.
     }`,
     splitQuoted: 'Auf die Spalten verteilen',
     keepQuoted: 'In einer Zelle lassen',
-    numbersQuestion: 'Wie sind die Zahlen in „{ $name }“ geschrieben?',
-    decimalPoint: 'Wie 1,234.56',
-    decimalComma: 'Wie 1.234,56',
+    numbersQuestion: 'Welches Zahlenformat hat „{ $name }“?',
+    decimalPoint: '1,234.56',
+    decimalComma: '1.234,56',
     separator: 'Trennzeichen',
     comma: 'Komma',
     semicolon: 'Semikolon',
@@ -217,37 +217,37 @@ export default {
     verticalBar: 'Senkrechter Strich',
     space: 'Leerzeichen',
     namesNormalized:
-      'Eine Tabellenkalkulation hat offenbar Namen von Einträgen umgeschrieben, etwa { $name } statt { $key }.',
-    matchNormalized: 'Diese Zeilen gehören zu den vorhandenen Einträgen',
+      'Ihre Tabellenkalkulation hat möglicherweise Zeilennamen umformatiert, etwa { $key } zu { $name }.',
+    matchNormalized: 'Den vorhandenen Zeilen zuordnen',
     changedSince: `{ $count ->
-       [one] Für 1 Eintrag enthält die Datei frühere Werte. Die jetzigen Werte bleiben, und Gelöschtes bleibt gelöscht.
-      *[other] Für { $count } Einträge enthält die Datei frühere Werte. Die jetzigen Werte bleiben, und Gelöschtes bleibt gelöscht.
+      [one] 1 Zeile wurde nach dem Speichern dieser Datei geändert oder gelöscht. Diese Änderung bleibt erhalten.
+     *[other] { $count } Zeilen wurden nach dem Speichern dieser Datei geändert oder gelöscht. Diese Änderungen bleiben erhalten.
     }`,
     overwrite: 'Alle Änderungen mit den Werten der Datei überschreiben',
-    keepFile: 'Als Datei ablegen',
-    keepFileTitle: 'In { $folder }, mit Formeln und Blättern',
+    keepFile: 'Als Datei behalten',
+    keepFileTitle: 'Datei mit Formeln und Blättern zu { $folder } hinzufügen',
     rowsProgress: `{ $count ->
        [one] { $done } von 1 Zeile
       *[other] { $done } von { $count } Zeilen
     }`,
     sheetStopped: `{ $count ->
-       [one] 1 Zeile wurde übernommen und bleibt. Importieren Sie die Datei erneut für die übrigen.
-      *[other] { $count } Zeilen wurden übernommen und bleiben. Importieren Sie die Datei erneut für die übrigen.
+      [one] 1 Zeile wurde importiert. Importieren Sie die Datei erneut, um den Rest hinzuzufügen.
+     *[other] { $count } Zeilen wurden importiert. Importieren Sie die Datei erneut, um den Rest hinzuzufügen.
     }`,
     written: `{ $count ->
-       [one] 1 Eintrag geschrieben.
-      *[other] { $count } Einträge geschrieben.
+      [one] 1 Zeile importiert
+     *[other] { $count } Zeilen importiert
     }`,
     writtenAndSame: `{ $count ->
-       [one] 1 Eintrag geschrieben, { $same } unverändert.
-      *[other] { $count } Einträge geschrieben, { $same } unverändert.
+      [one] 1 Zeile importiert, { $same } unverändert
+     *[other] { $count } Zeilen importiert, { $same } unverändert
     }`,
-    showTable: 'Zur Tabelle',
+    showTable: 'Tabelle öffnen',
     undoImport: 'Import rückgängig machen',
     asExcel: 'Excel',
-    asExcelDetail: 'Die Zeilen, mit genauen Zahlen',
+    asExcelDetail: 'Zeilen mit exakten Zahlen',
     asCsv: 'CSV',
-    asCsvDetail: 'Die Zeilen, als reiner Text',
-    mirrorInstead: 'Stattdessen laufend abgleichen…',
+    asCsvDetail: 'Zeilen als reiner Text',
+    mirrorInstead: 'Stattdessen Spiegelordner einrichten…',
   },
 } satisfies Translation<typeof t>;

@@ -5,147 +5,146 @@ export const t = translator('transfer', {
   close: 'Close',
   stop: 'Stop',
   stopped: 'Stopped',
-  failed: 'It did not work',
+  failed: 'Something went wrong',
   andMore: 'and { $count } more',
 
   exportTitle: 'Export',
-  exportWhat: 'What to export',
-  openFolder: 'The folder that is open',
-  wholeTeam: 'The whole team',
+  exportWhat: 'Include',
+  openFolder: 'Current folder',
+  wholeTeam: 'Entire team',
   wholeTeamDetail: 'Every folder',
-  exportAs: 'In which form',
-  asBackup: 'A backup',
-  asBackupDetail: 'One file for Ringleaf itself',
-  asZip: 'A zip file',
-  asZipDetail: 'Ordinary files, packed to send or keep',
-  asFolder: 'A folder on this computer',
-  asFolderDetail: 'Ordinary files for Obsidian, Excel and other programs',
-  exportInto: 'Make the new folder in',
-  exportNeedsFolder: 'Say where the new folder should go.',
-  plainHint: 'Comments and earlier versions are not in it. Whoever has the files can read them.',
+  exportAs: 'Format',
+  asBackup: 'Backup',
+  asBackupDetail: 'A single file you can import into Ringleaf',
+  asZip: 'ZIP file',
+  asZipDetail: 'Regular files, compressed for sharing or archiving',
+  asFolder: 'Folder on this computer',
+  asFolderDetail: 'Regular files for Obsidian, Excel and other apps',
+  exportInto: 'Create folder in',
+  exportNeedsFolder: 'Choose a location for the new folder.',
+  plainHint: 'Comments and version history aren’t included. Anyone with the files can read them.',
   exportShare: '{ $done } of { $total }, { $size } so far',
-  exportGoesOn: 'The export goes on if you close this.',
+  exportGoesOn: 'You can close this dialog. The export will continue in the background.',
   exportFiles: `{ $count ->
      [one] 1 file, { $size }
     *[other] { $count } files, { $size }
   }`,
-  exportHasGaps: 'Exported, but something may be missing',
+  exportHasGaps: 'Export may be incomplete',
   exportDetails: 'Details',
   exportedTo: 'Exported to { $dir }',
   exportConflicts: `{ $count ->
-     [one] 1 thing waits to be merged.
-    *[other] { $count } things wait to be merged.
-  } The older versions have “(conflict)” in their names.`,
+    [one] 1 item has a conflict.
+   *[other] { $count } items have conflicts.
+  } Older versions have “(conflict)” in their names.`,
   exportMissing: `{ $count ->
-     [one] 1 file is missing.
-    *[other] { $count } files are missing.
-  } “Not exported.txt” in the export says which, and why.`,
-  exportHint:
-    'One file that Ringleaf can read again, with comments, all that waits to be merged and every deletion. Earlier versions are not in it. Whoever has the file can read it.',
+    [one] 1 file is missing.
+   *[other] { $count } files are missing.
+  } See “Not exported.txt” in the export for details.`,
+  exportHint: 'Includes comments, conflicts and deletions, but not version history. Anyone with the file can read it.',
   export: 'Export',
   exportAgain: 'Export again',
   exporting: 'Exporting',
-  exported: 'Exported',
-  notExported: 'Not exported',
-  notSaved: 'Not saved',
+  exported: 'Export complete',
+  notExported: 'Export failed',
+  notSaved: 'Export not saved',
   save: 'Save…',
   saveAgain: 'Save again…',
   exportProgress: `{ $count ->
-     [one] 1 record, { $size } so far
-    *[other] { $count } records, { $size } so far
+    [one] 1 item, { $size } so far
+   *[other] { $count } items, { $size } so far
   }`,
   exportDone: `{ $count ->
-     [one] 1 record, { $size } in { $file }
-    *[other] { $count } records, { $size } in { $file }
+    [one] Exported 1 item ({ $size }) to { $file }
+   *[other] Exported { $count } items ({ $size }) to { $file }
   }`,
   exportChoosePlace: `{ $count ->
-     [one] 1 record, { $size }: say where to save them
-    *[other] { $count } records, { $size }: say where to save them
+    [one] Choose where to save 1 item ({ $size })
+   *[other] Choose where to save { $count } items ({ $size })
   }`,
   exportNoPlace: `{ $count ->
-     [one] Nobody said where to: 1 record, { $size } are ready to be saved.
-    *[other] Nobody said where to: { $count } records, { $size } are ready to be saved.
+    [one] No location was chosen. 1 item ({ $size }) is ready to save.
+   *[other] No location was chosen. { $count } items ({ $size }) are ready to save.
   }`,
-  exportInDownloads: 'It is with your downloads, or where you said.',
+  exportInDownloads: 'The file is in your Downloads folder or the location you chose.',
   nothingSaved: 'Nothing was saved.',
-  unreachableTitle: 'Too few devices are reachable',
+  unreachableTitle: 'Not enough devices are online',
   unreachableText:
-    'An export has everything or is none, and some records cannot be read whole now. Bring more devices on, or wait until they are back, and export again.',
+    'Some items aren’t available, so the export would be incomplete. Try again when more devices are online.',
   engineStoppedTitle: 'Ringleaf stopped on this computer',
-  engineStoppedText: 'Nothing was saved: half an export must not look like a whole one. Export again once it is back.',
-  expiredTitle: 'It was given up',
-  expiredText: 'Ringleaf has started anew, or was not asked for a minute. Export again.',
+  engineStoppedText: 'The export didn’t finish, so nothing was saved. Try again when Ringleaf is running.',
+  expiredTitle: 'Export interrupted',
+  expiredText: 'Ringleaf restarted or the export timed out. Try again.',
 
-  otherFile: 'Another file…',
-  checkingFile: 'Looking through the file',
-  checkAgain: 'Check it again',
+  otherFile: 'Change file…',
+  checkingFile: 'Checking file',
+  checkAgain: 'Check again',
   importConfirm: 'Import this file?',
-  nothingWrittenYet: 'Nothing is written yet.',
-  nothingToWrite: 'There is nothing in it to write.',
-  bringBack: 'Bring back what was changed or deleted since. What is there now stays in the history.',
+  nothingWrittenYet: 'Nothing has been imported yet.',
+  nothingToWrite: 'Nothing to import.',
+  bringBack: 'Also restore items that have since been changed or deleted. Current versions stay in version history.',
   import: 'Import',
   importing: 'Importing',
   importRead: '{ $sent } of { $size }',
-  undoInChanges: 'For seven days, you can undo this in the status at the foot of the sidebar.',
-  importWritten: '{ $count } written',
-  imported: 'Imported',
-  importRepeatable: 'Importing the same file again changes nothing.',
-  notImported: 'Not imported',
-  partlyImported: 'Not wholly imported',
-  linesUntilStopped: '{ $lines } until it was stopped',
+  undoInChanges: 'You can undo this within 7 days from the status at the bottom of the sidebar.',
+  importWritten: '{ $count } imported',
+  imported: 'Import complete',
+  importRepeatable: 'Importing the same file again won’t change anything.',
+  notImported: 'Import failed',
+  partlyImported: 'Partially imported',
+  linesUntilStopped: 'Stopped after { $lines }',
   recordsToChange: `{ $count ->
-    [one] One item will change
+    [one] 1 item will change
    *[other] { $count } items will change
   }`,
-  recordAdded: 'is added',
-  recordChanged: 'gets the changes in the backup',
-  recordRenamed: 'is moved here from { $name }',
-  recordDeleted: 'is deleted, as in the backup',
-  recordEarlier: 'goes back to its backed-up version',
-  recordBack: 'returns',
-  failedLines: 'Lines that cannot be used',
+  recordAdded: 'will be added',
+  recordChanged: 'will be updated from the backup',
+  recordRenamed: 'will be moved from { $name }',
+  recordDeleted: 'will be deleted to match the backup',
+  recordEarlier: 'will revert to the version in the backup',
+  recordBack: 'will be restored',
+  failedLines: 'Lines with errors',
   line: 'Line { $line }',
-  unreadableTitle: 'The file cannot be read',
-  unreadableText: 'It was moved, changed or locked meanwhile. Choose it again.',
-  checkingArchive: 'Looking through the records',
-  archiveConfirm: 'Bring these records back?',
-  archivePreview: 'Nothing is written yet. What the team has changed since stays as it is.',
-  archiveRestoring: 'Bringing them back',
-  archiveRestored: 'They are back',
+  unreadableTitle: 'Couldn’t read the file',
+  unreadableText: 'The file was moved, changed or locked. Choose it again.',
+  checkingArchive: 'Checking items',
+  archiveConfirm: 'Restore these items?',
+  archivePreview: 'Nothing has been restored yet. The team’s newer changes will be kept.',
+  archiveRestoring: 'Restoring items',
+  archiveRestored: 'Items restored',
 
   sheetConfirm: 'Import this spreadsheet?',
-  sheetPreview: 'Nothing is written yet. Each row becomes a record with a field for each column.',
-  unusable: 'This file cannot be used',
+  sheetPreview: 'Check the rows and columns before you import.',
+  unusable: 'Couldn’t import this file',
   rows: `{ $count ->
      [one] 1 row
     *[other] { $count } rows
   }`,
-  targetFolder: 'Into the folder',
-  charset: 'Letters look right as',
+  targetFolder: 'Import into',
+  charset: 'Text encoding',
   sheet: 'Sheet',
-  headings: 'Headings',
-  // Follows the checkbox "Headings", before a row number.
+  headings: 'Column headers',
+  // Follows the checkbox "Column headers", before a row number.
   headingRow: 'in row',
-  keyColumn: 'Each record is named by',
-  keyFirstCell: 'what stands first in its row',
+  keyColumn: 'Name rows by',
+  keyFirstCell: 'First cell in the row',
   columns: 'Columns',
-  columnKind: 'Kind of { $name }',
+  columnKind: 'Column type for { $name }',
   moneyIn: '{ $kind } ({ $currency })',
   linkTo: 'Link to { $folder }',
-  formulaColumn: 'Computed, so not imported',
-  deletedColumn: 'Deleted, so not imported',
-  columnsLeftOut: 'Columns that were deleted in this folder are left out: { $names }',
-  dayFirst: 'Date: day, month, year',
-  monthFirst: 'Date: month, day, year',
-  dayOrderUnknown: 'Which number is the day? Until you say so it stays text.',
+  formulaColumn: 'Skipped (formula column)',
+  deletedColumn: 'Skipped (deleted column)',
+  columnsLeftOut: 'Skipped columns that were deleted from this table: { $names }',
+  dayFirst: 'Date (day/month/year)',
+  monthFirst: 'Date (month/day/year)',
+  dayOrderUnknown: 'Choose a date format, or these values will be imported as text.',
   rowsAbove: `{ $count ->
-     [one] Row { $rows }: above the names of the columns, so left out.
-    *[other] Rows { $rows }: above the names of the columns, so left out.
+    [one] Row { $rows } is skipped because it’s above the headers.
+   *[other] Rows { $rows } are skipped because they’re above the headers.
   }`,
-  totalRow: 'Row { $row } adds up those above it, so it is no record.',
-  sheetsLeftOut: 'One sheet is imported at a time. Left out: { $names }',
-  linksLeftOut: 'Link addresses are left out: { $cells }',
-  commentsLeftOut: 'Comments are left out: { $cells }',
+  totalRow: 'Row { $row } was skipped because it’s a total row.',
+  sheetsLeftOut: 'You can import one sheet at a time. Skipped: { $names }',
+  linksLeftOut: 'Link URLs aren’t imported: { $cells }',
+  commentsLeftOut: 'Comments aren’t imported: { $cells }',
   listAndMore: '{ $list } and more',
   rowMessage: 'Row { $row }: { $message }',
   moreWarnings: `{ $count ->
@@ -153,11 +152,11 @@ export const t = translator('transfer', {
     *[other] and { $count } more warnings
   }`,
   rowsFailed: `{ $count ->
-     [one] 1 row cannot be imported:
-    *[other] { $count } rows cannot be imported:
+    [one] 1 row can’t be imported:
+   *[other] { $count } rows can’t be imported:
   }`,
-  comparing: 'Comparing with the records that are there',
-  noChanges: 'Nothing to change',
+  comparing: 'Comparing with existing rows',
+  noChanges: 'No changes',
   rowsAdded: `{ $count ->
      [one] 1 new row
     *[other] { $count } new rows
@@ -167,10 +166,10 @@ export const t = translator('transfer', {
     *[other] { $count } rows will change
   }`,
   rowsUnchanged: '{ $count } unchanged',
-  existingRows: 'What about rows whose name is already in the table?',
-  updateRows: 'Update the existing rows',
+  existingRows: 'Some row names already exist in the table. What do you want to do?',
+  updateRows: 'Update existing rows',
   addAsNew: 'Add as new rows',
-  asNewHint: 'Every row of the file is added. The existing rows stay as they are.',
+  asNewHint: 'Every row in the file will be added. Existing rows won’t change.',
   cellConflicts: `{ $count ->
      [one] 1 value in the file conflicts with the table. Which version do you want?
     *[other] { $count } values in the file conflict with the table. Which versions do you want?
@@ -184,8 +183,8 @@ export const t = translator('transfer', {
   conflictingValues: 'Conflicting values',
   inTable: 'In the table',
   inFile: 'In the file',
-  moreKept: 'Not listed: { $count } more, where the table’s values are kept.',
-  moreOverwritten: 'Not listed: { $count } more, where the file’s values are used.',
+  moreKept: 'The table’s values will be kept for { $count } more not shown.',
+  moreOverwritten: 'The file’s values will be used for { $count } more not shown.',
   replacedValues: 'Values that will be replaced',
   row: 'Row',
   column: 'Column',
@@ -196,53 +195,53 @@ export const t = translator('transfer', {
     *[other] { $count } more rows will change.
   }`,
   totalQuestion: 'Row { $row } looks like the total of the rows above it.',
-  skipTotal: 'Leave it out',
-  keepTotal: 'Import it as a row',
+  skipTotal: 'Skip row',
+  keepTotal: 'Import row',
   quotedQuestion: `{ $count ->
-     [one] All of row { $row } is inside one pair of quotes.
-    *[other] Several whole rows are inside quotes, such as row { $row }.
+    [one] All of row { $row } is enclosed in quotes.
+   *[other] Several entire rows, such as row { $row }, are enclosed in quotes.
   }`,
   splitQuoted: 'Split into columns',
   keepQuoted: 'Keep in one cell',
-  numbersQuestion: 'How are the numbers in “{ $name }” written?',
-  decimalPoint: 'Like 1,234.56',
-  decimalComma: 'Like 1.234,56',
+  numbersQuestion: 'Which number format does “{ $name }” use?',
+  decimalPoint: '1,234.56',
+  decimalComma: '1.234,56',
   separator: 'Separator',
   comma: 'Comma',
   semicolon: 'Semicolon',
   tab: 'Tab',
   verticalBar: 'Vertical bar',
   space: 'Space',
-  namesNormalized: 'A spreadsheet seems to have written names of records otherwise, such as { $name } for { $key }.',
-  matchNormalized: 'These rows are about the records that are there',
+  namesNormalized: 'Your spreadsheet app may have reformatted some row names, such as { $key } to { $name }.',
+  matchNormalized: 'Match these to existing rows',
   changedSince: `{ $count ->
-     [one] 1 row has changed or was deleted since this file was saved. That change is kept.
-    *[other] { $count } rows have changed or were deleted since this file was saved. Those changes are kept.
+    [one] 1 row was changed or deleted after this file was saved. That change will be kept.
+   *[other] { $count } rows were changed or deleted after this file was saved. Those changes will be kept.
   }`,
   overwrite: 'Overwrite all changes with the file’s values',
-  keepFile: 'Keep it as a file',
-  keepFileTitle: 'Into { $folder }, with its formulas and sheets',
+  keepFile: 'Keep as file',
+  keepFileTitle: 'Add the file to { $folder } with its formulas and sheets',
   rowsProgress: `{ $count ->
      [one] { $done } of 1 row
     *[other] { $done } of { $count } rows
   }`,
   sheetStopped: `{ $count ->
-     [one] 1 row was imported, and stays. Import the file again for the others.
-    *[other] { $count } rows were imported, and stay. Import the file again for the others.
+    [one] 1 row was imported. Import the file again to add the rest.
+   *[other] { $count } rows were imported. Import the file again to add the rest.
   }`,
   written: `{ $count ->
-     [one] 1 record written.
-    *[other] { $count } records written.
+    [one] 1 row imported
+   *[other] { $count } rows imported
   }`,
   writtenAndSame: `{ $count ->
-     [one] 1 record written, { $same } were the same already.
-    *[other] { $count } records written, { $same } were the same already.
+    [one] 1 row imported, { $same } unchanged
+   *[other] { $count } rows imported, { $same } unchanged
   }`,
-  showTable: 'See the table',
+  showTable: 'Open table',
   undoImport: 'Undo import',
   asExcel: 'Excel',
-  asExcelDetail: 'The rows, with exact numbers',
+  asExcelDetail: 'Rows with exact numbers',
   asCsv: 'CSV',
-  asCsvDetail: 'The rows, as plain text',
-  mirrorInstead: 'Keep a folder in step instead…',
+  asCsvDetail: 'Rows as plain text',
+  mirrorInstead: 'Set up a mirror instead…',
 });

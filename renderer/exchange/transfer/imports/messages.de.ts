@@ -5,7 +5,7 @@ export default {
   importing: {
     title: 'Importieren',
     chooseHint:
-      'Wählen Sie Dateien oder einen Ordner, oder legen Sie sie hier ab. Sie sehen eine Vorschau, bevor etwas geschrieben wird.',
+      'Wählen Sie Dateien oder einen Ordner, oder legen Sie sie hier ab. Vor dem Import sehen Sie eine Vorschau.',
     sourceName: `{ $source ->
       [notion] Notion
       [evernote] Evernote
@@ -17,19 +17,19 @@ export default {
      *[markdown] Obsidian, Logseq
     }`,
     sourceFile: `{ $source ->
-      [notion] Die ZIP-Datei von „Markdown & CSV“
+      [notion] Export „Markdown & CSV“ (ZIP)
       [evernote] .enex-Dateien
-      [joplin] Eine .jex-Datei
-      [keep] Die ZIP-Datei von Google Takeout
+      [joplin] .jex-Datei
+      [keep] Export aus Google Takeout (ZIP)
       [word] .docx-Dokumente
       [sheets] CSV, Excel oder ODS
-      [backup] Ein Export oder eine Sicherung
+      [backup] Export oder Sicherung
      *[markdown] Jeder Ordner mit Notizen und Dateien, auch als ZIP
     }`,
     howToExport: 'Anleitung',
     chooseFiles: 'Dateien wählen…',
     chooseFolder: 'Ordner wählen…',
-    chooseAgain: 'Anderes wählen…',
+    chooseAgain: 'Andere Dateien…',
     cancel: 'Abbrechen',
     close: 'Schließen',
 
@@ -37,7 +37,7 @@ export default {
     askWord:
       'Beim Import wird ein Word-Dokument zu einer Notiz mit Text, Tabellen und Bildern. Schriften und Seitenlayout werden nicht übernommen.',
     askArchive: 'Der Import übernimmt die enthaltenen Notizen, Bilder und Dateien. Sie sehen zuerst eine Vorschau.',
-    askKeep: 'Eine Datei, die Sie behalten, kommt unverändert in „{ $folder }“.',
+    askKeep: 'Dateien, die Sie behalten, werden unverändert zu „{ $folder }“ hinzugefügt.',
     keepFiles: `{ $count ->
       [one] Als Datei behalten
      *[other] Als Dateien behalten
@@ -45,10 +45,10 @@ export default {
     importContent: 'Importieren…',
 
     lookingThrough: 'Dateien werden geprüft',
-    nothingWrittenYet: 'Noch wurde nichts geschrieben.',
+    nothingWrittenYet: 'Es wurde noch nichts importiert.',
     sent: `{ $count ->
-      [one] { $size } gelesen, 1 Datei
-     *[other] { $size } gelesen, { $count } Dateien
+      [one] 1 Datei gelesen ({ $size })
+     *[other] { $count } Dateien gelesen ({ $size })
     }`,
     read: `{ $count ->
       [one] 1 Element geprüft
@@ -64,13 +64,13 @@ export default {
       [ringleaf] Aus Ringleaf
      *[files] Notizen und Dateien
     }`,
-    confirm: 'Das importieren?',
+    confirm: 'Bereit zum Importieren',
     target: 'Ziel',
     ownFolder: 'Eigener Ordner',
-    ownFolderDetail: 'Erscheint im Menü',
-    openFolder: 'Dieser Ordner',
-    newFolder: 'In den neuen Ordner',
-    existingFolder: 'In den vorhandenen Ordner',
+    ownFolderDetail: 'Erscheint in der Seitenleiste',
+    openFolder: 'Aktueller Ordner',
+    newFolder: 'In neuen Ordner importieren',
+    existingFolder: 'In vorhandenen Ordner importieren',
     notes: `{ $count ->
       [one] 1 Notiz
      *[other] { $count } Notizen
@@ -84,8 +84,8 @@ export default {
      *[other] { $count } Dateien
     }`,
     records: `{ $count ->
-      [one] 1 Eintrag
-     *[other] { $count } Einträge
+      [one] 1 Zeile
+     *[other] { $count } Zeilen
     }`,
     tables: `{ $count ->
       [one] 1 Tabelle
@@ -93,28 +93,28 @@ export default {
     }`,
     size: 'insgesamt { $size }',
     tableFolders: `{ $count ->
-      [one] Die Tabelle ist der Ordner { $names }.
-     *[other] Jede Tabelle ist ein Ordner: { $names }.
+      [one] Tabelle: { $names }
+     *[other] Tabellen: { $names }
     }`,
     otherFolders: `{ $count ->
-      [one] Elemente kommen zurück in den Ordner, aus dem sie stammen: { $names }.
-     *[other] Elemente kommen zurück in die Ordner, aus denen sie stammen: { $names }.
+      [one] Elemente werden in ihren ursprünglichen Ordner importiert: { $names }
+     *[other] Elemente werden in ihre ursprünglichen Ordner importiert: { $names }
     }`,
     willReplace: `{ $count ->
-      [one] 1 Element ersetzt ein gleichnamiges. Die frühere Version bleibt im Verlauf.
-     *[other] { $count } Elemente ersetzen gleichnamige. Die früheren Versionen bleiben im Verlauf.
+      [one] 1 gleichnamiges Element wird ersetzt. Die aktuelle Version bleibt im Versionsverlauf.
+     *[other] { $count } gleichnamige Elemente werden ersetzt. Die aktuellen Versionen bleiben im Versionsverlauf.
     }`,
     thereAlready: `{ $count ->
       [one] 1 Element ist schon vorhanden und bleibt unverändert.
      *[other] { $count } Elemente sind schon vorhanden und bleiben unverändert.
     }`,
     editedSince: `{ $count ->
-      [one] 1 Element wurde hier seitdem bearbeitet und behält seine Änderungen.
-     *[other] { $count } Elemente wurden hier seitdem bearbeitet und behalten ihre Änderungen.
+      [one] 1 Element wurde seitdem in Ringleaf bearbeitet. Diese Änderungen bleiben erhalten.
+     *[other] { $count } Elemente wurden seitdem in Ringleaf bearbeitet. Diese Änderungen bleiben erhalten.
     }`,
-    bringBack: 'Spätere Änderungen durch diese Dateien ersetzen',
-    allThere: 'Alles ist schon vorhanden. Es gibt nichts zu importieren.',
-    empty: 'Darin gibt es nichts zu importieren.',
+    bringBack: 'Neuere Änderungen mit diesen Dateien überschreiben',
+    allThere: 'Es gibt nichts zu importieren. Alle Elemente sind bereits vorhanden.',
+    empty: 'Es gibt nichts zu importieren.',
     import: 'Importieren',
 
     nameLanguage: 'Sprache der Dateinamen',
@@ -129,18 +129,18 @@ export default {
       [cp949] Koreanisch
      *[cp950] Chinesisch (traditionell)
     }`,
-    leftOut: 'Nicht übernommen',
+    leftOut: 'Übersprungen oder nicht umgewandelt',
     leftOut_truncated: `{ $count ->
-      [one] 1 Datei endet zu früh, ihre letzten Notizen fehlen. Exportieren Sie sie erneut.
-     *[other] { $count } Dateien enden zu früh, ihre letzten Notizen fehlen. Exportieren Sie sie erneut.
+      [one] 1 Datei ist unvollständig, ihre letzten Notizen fehlen. Exportieren Sie sie erneut.
+     *[other] { $count } Dateien sind unvollständig, ihre letzten Notizen fehlen. Exportieren Sie sie erneut.
     }`,
     leftOut_damaged: `{ $count ->
-      [one] 1 Element ist nicht lesbar: beschädigt, gesperrt oder ohne Zugriffsrecht
-     *[other] { $count } Elemente sind nicht lesbar: beschädigt, gesperrt oder ohne Zugriffsrecht
+      [one] 1 Element ist beschädigt, gesperrt oder nicht zugänglich
+     *[other] { $count } Elemente sind beschädigt, gesperrt oder nicht zugänglich
     }`,
     leftOut_encrypted: `{ $count ->
-      [one] 1 Element ist mit einem Passwort geschützt
-     *[other] { $count } Elemente sind mit einem Passwort geschützt
+      [one] 1 Element ist passwortgeschützt
+     *[other] { $count } Elemente sind passwortgeschützt
     }`,
     leftOut_missing: `{ $count ->
       [one] 1 Bild, Anhang oder verlinkte Notiz fehlt im Export
@@ -155,61 +155,60 @@ export default {
      *[other] { $count } Elemente haben zu lange oder unzulässige Namen
     }`,
     leftOut_unsupported: `{ $count ->
-      [one] Für 1 Element hat Ringleaf keine Entsprechung
-     *[other] Für { $count } Elemente hat Ringleaf keine Entsprechung
+      [one] 1 Element wird nicht unterstützt
+     *[other] { $count } Elemente werden nicht unterstützt
     }`,
     leftOut_placeholder: `{ $count ->
       [one] 1 Datei liegt nur in der Cloud. Laden Sie sie zuerst herunter.
      *[other] { $count } Dateien liegen nur in der Cloud. Laden Sie sie zuerst herunter.
     }`,
     leftOut_format: `{ $count ->
-      [one] 1 Datei bleibt unverändert, weil ihr Format nicht gelesen wird
-     *[other] { $count } Dateien bleiben unverändert, weil ihr Format nicht gelesen wird
+      [one] 1 Datei lässt sich nicht umwandeln und bleibt im Originalformat
+     *[other] { $count } Dateien lassen sich nicht umwandeln und bleiben im Originalformat
     }`,
     leftOut_text: `{ $count ->
-      [one] 1 Notiz hat Teile, die reiner Text bleiben
-     *[other] { $count } Notizen haben Teile, die reiner Text bleiben
+      [one] 1 Notiz hat Inhalte, die als reiner Text importiert werden
+     *[other] { $count } Notizen haben Inhalte, die als reiner Text importiert werden
     }`,
     leftOut_view: `{ $count ->
-      [one] 1 Ansicht wird zu einer Liste mit Links auf die Zeilen ihrer Tabelle
-     *[other] { $count } Ansichten werden zu Listen mit Links auf die Zeilen ihrer Tabellen
+      [one] 1 Ansicht wird als Liste mit Links zu ihren Zeilen importiert
+     *[other] { $count } Ansichten werden als Listen mit Links zu ihren Zeilen importiert
     }`,
     leftOut_link: `{ $count ->
-      [one] 1 Verknüpfung verweist nur auf einen anderen Speicherort
-     *[other] { $count } Verknüpfungen verweisen nur auf andere Speicherorte
+      [one] 1 Element ist eine Verknüpfung zu einem anderen Speicherort
+     *[other] { $count } Elemente sind Verknüpfungen zu anderen Speicherorten
     }`,
     leftOut_deleted: `{ $count ->
       [one] 1 Element lag im Papierkorb der anderen App
      *[other] { $count } Elemente lagen im Papierkorb der anderen App
     }`,
     leftOut_system: `{ $count ->
-      [one] 1 Element gehört zum System oder zu App-Einstellungen
-     *[other] { $count } Elemente gehören zum System oder zu App-Einstellungen
+      [one] 1 Element enthält Systemdaten oder App-Einstellungen
+     *[other] { $count } Elemente enthalten Systemdaten oder App-Einstellungen
     }`,
     failures: `{ $count ->
-      [one] 1 Element lässt sich nicht importieren
-     *[other] { $count } Elemente lassen sich nicht importieren
+      [one] 1 Element kann nicht importiert werden
+     *[other] { $count } Elemente können nicht importiert werden
     }`,
     undoFailures: `{ $count ->
-      [one] 1 Element ließ sich nicht zurücksetzen
-     *[other] { $count } Elemente ließen sich nicht zurücksetzen
+      [one] 1 Element konnte nicht zurückgesetzt werden
+     *[other] { $count } Elemente konnten nicht zurückgesetzt werden
     }`,
     failure: '{ $name }: { $cause }',
     andMore: 'und { $count } weitere',
 
-    notImported: 'Nicht importiert',
-    failed: 'Das hat nicht geklappt',
+    notImported: 'Import fehlgeschlagen',
+    failed: 'Ein Fehler ist aufgetreten',
     unreadable:
-      '„{ $name }“ lässt sich nicht lesen: gesperrt, oder inzwischen verschoben oder geändert. Wählen Sie die Dateien erneut.',
-    interrupted:
-      'Ringleaf wurde neu gestartet, oder die Vorschau war zu lange geöffnet. Wählen Sie die Dateien erneut.',
+      '„{ $name }“ konnte nicht gelesen werden. Die Datei ist gesperrt oder wurde verschoben oder geändert. Wählen Sie die Dateien erneut aus.',
+    interrupted: 'Ringleaf wurde neu gestartet, oder die Vorschau ist abgelaufen. Wählen Sie die Dateien erneut aus.',
 
     state: `{ $state ->
       [importing] Import läuft
-      [done] Importiert
+      [done] Import abgeschlossen
       [undoing] Import wird rückgängig gemacht
       [undone] Import rückgängig gemacht
-      [stopped] Import angehalten
+      [stopped] Import gestoppt
      *[failed] Import fehlgeschlagen
     }`,
     partlyImported: 'Teilweise importiert',
@@ -222,29 +221,29 @@ export default {
      *[other] { $count } Elemente wurden in „{ $folder }“ importiert.
     }`,
     partlyImportedInto: `{ $count ->
-      [one] 1 Element wurde in „{ $folder }“ importiert, { $failed } nicht.
-     *[other] { $count } Elemente wurden in „{ $folder }“ importiert, { $failed } nicht.
+      [one] 1 Element wurde in „{ $folder }“ importiert, { $failed } fehlgeschlagen.
+     *[other] { $count } Elemente wurden in „{ $folder }“ importiert, { $failed } fehlgeschlagen.
     }`,
     stoppedIn: `{ $count ->
-      [one] Der Import in „{ $folder }“ endete nach 1 Element.
-     *[other] Der Import in „{ $folder }“ endete nach { $count } Elementen.
+      [one] Der Import in „{ $folder }“ wurde nach 1 Element gestoppt.
+     *[other] Der Import in „{ $folder }“ wurde nach { $count } Elementen gestoppt.
     }`,
     undoneIn: 'Der Import in „{ $folder }“ wurde rückgängig gemacht.',
     partlyUndoneIn:
-      'Der Import in „{ $folder }“ wurde nur teilweise rückgängig gemacht. Versuchen Sie es für den Rest erneut.',
+      'Der Import in „{ $folder }“ konnte nicht vollständig rückgängig gemacht werden. Versuchen Sie es erneut.',
     replaced: `{ $count ->
-      [one] 1 Element hat ein gleichnamiges ersetzt.
-     *[other] { $count } Elemente haben gleichnamige ersetzt.
+      [one] 1 gleichnamiges Element wurde ersetzt.
+     *[other] { $count } gleichnamige Elemente wurden ersetzt.
     }`,
     wereThere: `{ $count ->
       [one] 1 Element war schon vorhanden.
      *[other] { $count } Elemente waren schon vorhanden.
     }`,
     kept: `{ $count ->
-      [one] 1 Element bleibt, weil es nach dem Import geändert wurde.
-     *[other] { $count } Elemente bleiben, weil sie nach dem Import geändert wurden.
+      [one] 1 Element bleibt erhalten, weil es nach dem Import bearbeitet wurde.
+     *[other] { $count } Elemente bleiben erhalten, weil sie nach dem Import bearbeitet wurden.
     }`,
-    stop: 'Anhalten',
+    stop: 'Stoppen',
     resume: 'Fortsetzen',
     undo: 'Rückgängig',
     open: 'Öffnen',

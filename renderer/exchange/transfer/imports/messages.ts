@@ -2,7 +2,7 @@ import { translator } from '../../../../main/shared/i18n/translator.ts';
 
 export const t = translator('importing', {
   title: 'Import',
-  chooseHint: 'Choose files or a folder, or drop them here. You see what will come before anything is written.',
+  chooseHint: 'Choose files or a folder, or drop them here. You’ll see a preview before anything is imported.',
   sourceName: `{ $source ->
     [notion] Notion
     [evernote] Evernote
@@ -14,38 +14,38 @@ export const t = translator('importing', {
    *[markdown] Obsidian, Logseq
   }`,
   sourceFile: `{ $source ->
-    [notion] The zip of “Markdown & CSV”
+    [notion] “Markdown & CSV” export (ZIP)
     [evernote] .enex files
-    [joplin] A .jex file
-    [keep] The zip from Google Takeout
+    [joplin] .jex file
+    [keep] Google Takeout export (ZIP)
     [word] .docx documents
     [sheets] CSV, Excel or ODS
-    [backup] An export or a backup
-   *[markdown] Any folder of notes and files, or its zip
+    [backup] Export or backup
+   *[markdown] Any folder or ZIP of notes and files
   }`,
   howToExport: 'How to export',
   chooseFiles: 'Choose files…',
-  chooseFolder: 'Choose a folder…',
-  chooseAgain: 'Choose another…',
+  chooseFolder: 'Choose folder…',
+  chooseAgain: 'Change files…',
   cancel: 'Cancel',
   close: 'Close',
 
-  askTitle: 'Import, or keep as a file?',
+  askTitle: 'Import or keep as a file?',
   askWord:
-    'Importing turns a Word document into a note with its text, tables and pictures. Fonts and page layout do not come along.',
-  askArchive: 'Importing brings in the notes, pictures and files that are inside. You see a preview first.',
-  askKeep: 'A file that you keep goes into “{ $folder }” unchanged.',
+    'Importing converts a Word document to a note with its text, tables and images. Fonts and page layout aren’t kept.',
+  askArchive: 'Importing extracts the notes, images and files. You’ll see a preview first.',
+  askKeep: 'Files you keep are added to “{ $folder }” unchanged.',
   keepFiles: `{ $count ->
-    [one] Keep as a file
+    [one] Keep as file
    *[other] Keep as files
   }`,
   importContent: 'Import…',
 
-  lookingThrough: 'Looking through the files',
-  nothingWrittenYet: 'Nothing is written yet.',
+  lookingThrough: 'Checking files',
+  nothingWrittenYet: 'Nothing has been imported yet.',
   sent: `{ $count ->
-    [one] { $size } read, 1 file
-   *[other] { $size } read, { $count } files
+    [one] 1 file read ({ $size })
+   *[other] { $count } files read ({ $size })
   }`,
   read: `{ $count ->
     [one] 1 item checked
@@ -61,60 +61,60 @@ export const t = translator('importing', {
     [ringleaf] From Ringleaf
    *[files] Notes and files
   }`,
-  confirm: 'Import this?',
-  target: 'Where it goes',
-  ownFolder: 'Its own folder',
-  ownFolderDetail: 'Listed in the menu',
-  openFolder: 'This folder',
-  newFolder: 'Into the new folder',
-  existingFolder: 'Into the existing folder',
+  confirm: 'Ready to import',
+  target: 'Destination',
+  ownFolder: 'Separate folder',
+  ownFolderDetail: 'Shown in the sidebar',
+  openFolder: 'Current folder',
+  newFolder: 'Import into new folder',
+  existingFolder: 'Import into existing folder',
   notes: `{ $count ->
     [one] 1 note
    *[other] { $count } notes
   }`,
   pictures: `{ $count ->
-    [one] 1 picture
-   *[other] { $count } pictures
+    [one] 1 image
+   *[other] { $count } images
   }`,
   files: `{ $count ->
     [one] 1 file
    *[other] { $count } files
   }`,
   records: `{ $count ->
-    [one] 1 record
-   *[other] { $count } records
+    [one] 1 row
+   *[other] { $count } rows
   }`,
   tables: `{ $count ->
     [one] 1 table
    *[other] { $count } tables
   }`,
-  size: '{ $size } in all',
+  size: '{ $size } total',
   tableFolders: `{ $count ->
-    [one] The table is the folder { $names }.
-   *[other] Each table is a folder: { $names }.
+    [one] Table: { $names }
+   *[other] Tables: { $names }
   }`,
   otherFolders: `{ $count ->
-    [one] Items go back into the folder that they came from: { $names }.
-   *[other] Items go back into the folders that they came from: { $names }.
+    [one] Items are imported into their original folder: { $names }
+   *[other] Items are imported into their original folders: { $names }
   }`,
   willReplace: `{ $count ->
-    [one] 1 item replaces one with the same name. The earlier version stays in its history.
-   *[other] { $count } items replace others with the same name. The earlier versions stay in their history.
+    [one] 1 item with the same name will be replaced. The current version stays in version history.
+   *[other] { $count } items with the same names will be replaced. The current versions stay in version history.
   }`,
   thereAlready: `{ $count ->
-    [one] 1 item is there already, and stays as it is.
-   *[other] { $count } items are there already, and stay as they are.
+    [one] 1 item already exists and won’t change.
+   *[other] { $count } items already exist and won’t change.
   }`,
   editedSince: `{ $count ->
-    [one] 1 item was edited here since, and keeps its changes.
-   *[other] { $count } items were edited here since, and keep their changes.
+    [one] 1 item has since been edited in Ringleaf. Those edits will be kept.
+   *[other] { $count } items have since been edited in Ringleaf. Those edits will be kept.
   }`,
-  bringBack: 'Replace later changes with these files',
-  allThere: 'All of it is there already. There is nothing to import.',
-  empty: 'There is nothing in it to import.',
+  bringBack: 'Overwrite newer edits with these files',
+  allThere: 'Nothing to import. All items already exist.',
+  empty: 'Nothing to import.',
   import: 'Import',
 
-  nameLanguage: 'Language of the file names',
+  nameLanguage: 'File name language',
   nameExamples: 'If these names look wrong, choose another language: { $names }',
   codePage: `{ $page ->
     [cp850] Western European
@@ -126,22 +126,22 @@ export const t = translator('importing', {
     [cp949] Korean
    *[cp950] Chinese (traditional)
   }`,
-  leftOut: 'Left out',
+  leftOut: 'Skipped or not converted',
   leftOut_truncated: `{ $count ->
-    [one] 1 file ends too early, so its last notes are missing. Export it again.
-   *[other] { $count } files end too early, so their last notes are missing. Export them again.
+    [one] 1 file is incomplete, so its last notes are missing. Export it again.
+   *[other] { $count } files are incomplete, so their last notes are missing. Export them again.
   }`,
   leftOut_damaged: `{ $count ->
-    [one] 1 item cannot be read: it is damaged or locked, or access is denied
-   *[other] { $count } items cannot be read: they are damaged or locked, or access is denied
+    [one] 1 item is damaged, locked or inaccessible
+   *[other] { $count } items are damaged, locked or inaccessible
   }`,
   leftOut_encrypted: `{ $count ->
-    [one] 1 item is locked with a password
-   *[other] { $count } items are locked with a password
+    [one] 1 item is password-protected
+   *[other] { $count } items are password-protected
   }`,
   leftOut_missing: `{ $count ->
-    [one] 1 picture, attachment or linked note is missing from the export
-   *[other] { $count } pictures, attachments or linked notes are missing from the export
+    [one] 1 image, attachment or linked note is missing from the export
+   *[other] { $count } images, attachments or linked notes are missing from the export
   }`,
   leftOut_size: `{ $count ->
     [one] 1 file is too large
@@ -152,95 +152,95 @@ export const t = translator('importing', {
    *[other] { $count } items have names that are too long or not allowed
   }`,
   leftOut_unsupported: `{ $count ->
-    [one] 1 item is of a kind that Ringleaf does not have
-   *[other] { $count } items are of kinds that Ringleaf does not have
+    [one] 1 item isn’t supported
+   *[other] { $count } items aren’t supported
   }`,
   leftOut_placeholder: `{ $count ->
     [one] 1 file is only in the cloud. Download it first.
    *[other] { $count } files are only in the cloud. Download them first.
   }`,
   leftOut_format: `{ $count ->
-    [one] 1 file is kept as it is, because its format is not read
-   *[other] { $count } files are kept as they are, because their format is not read
+    [one] 1 file can’t be converted and is kept in its original format
+   *[other] { $count } files can’t be converted and are kept in their original format
   }`,
   leftOut_text: `{ $count ->
-    [one] 1 note has parts that stay plain text
-   *[other] { $count } notes have parts that stay plain text
+    [one] 1 note has content that’s imported as plain text
+   *[other] { $count } notes have content that’s imported as plain text
   }`,
   leftOut_view: `{ $count ->
-    [one] 1 view becomes a list of links to the rows of its table
-   *[other] { $count } views become lists of links to the rows of their tables
+    [one] 1 view is imported as a list of links to its rows
+   *[other] { $count } views are imported as lists of links to their rows
   }`,
   leftOut_link: `{ $count ->
-    [one] 1 shortcut only points to another place on the disk
-   *[other] { $count } shortcuts only point to other places on the disk
+    [one] 1 item is a shortcut to another location
+   *[other] { $count } items are shortcuts to other locations
   }`,
   leftOut_deleted: `{ $count ->
     [one] 1 item was in the other app’s trash
    *[other] { $count } items were in the other app’s trash
   }`,
   leftOut_system: `{ $count ->
-    [one] 1 item belongs to the system or to an app’s settings
-   *[other] { $count } items belong to the system or to an app’s settings
+    [one] 1 item contains system data or app settings
+   *[other] { $count } items contain system data or app settings
   }`,
   failures: `{ $count ->
-    [one] 1 item cannot be imported
-   *[other] { $count } items cannot be imported
+    [one] 1 item can’t be imported
+   *[other] { $count } items can’t be imported
   }`,
   undoFailures: `{ $count ->
-    [one] 1 item could not be put back
-   *[other] { $count } items could not be put back
+    [one] Couldn’t revert 1 item
+   *[other] Couldn’t revert { $count } items
   }`,
   failure: '{ $name }: { $cause }',
   andMore: 'and { $count } more',
 
-  notImported: 'Not imported',
-  failed: 'It did not work',
-  unreadable: '“{ $name }” cannot be read. It is locked, or was moved or changed meanwhile. Choose the files again.',
-  interrupted: 'Ringleaf was restarted, or the preview was open for too long. Choose the files again.',
+  notImported: 'Import failed',
+  failed: 'Something went wrong',
+  unreadable: 'Couldn’t read “{ $name }” because it’s locked or was moved or changed. Choose the files again.',
+  interrupted: 'Ringleaf restarted or the preview expired. Choose the files again.',
 
   state: `{ $state ->
     [importing] Importing
-    [done] Imported
-    [undoing] Undoing the import
+    [done] Import complete
+    [undoing] Undoing import
     [undone] Import undone
     [stopped] Import stopped
    *[failed] Import failed
   }`,
-  partlyImported: 'Partly imported',
-  partlyUndone: 'Partly undone',
+  partlyImported: 'Partially imported',
+  partlyUndone: 'Partially undone',
   importingInto: 'Importing into “{ $folder }”: { $done } of { $total }',
-  undoingIn: 'Undoing the import into “{ $folder }”: { $done } of { $total }',
-  goesOn: 'You can close this and keep working. It goes on in the background.',
+  undoingIn: 'Undoing import into “{ $folder }”: { $done } of { $total }',
+  goesOn: 'You can close this dialog and keep working. Ringleaf will continue in the background.',
   importedInto: `{ $count ->
-    [one] 1 item was imported into “{ $folder }”.
-   *[other] { $count } items were imported into “{ $folder }”.
+    [one] Imported 1 item into “{ $folder }”.
+   *[other] Imported { $count } items into “{ $folder }”.
   }`,
   partlyImportedInto: `{ $count ->
-    [one] 1 item was imported into “{ $folder }”, and { $failed } could not be.
-   *[other] { $count } items were imported into “{ $folder }”, and { $failed } could not be.
+    [one] Imported 1 item into “{ $folder }”. { $failed } couldn’t be imported.
+   *[other] Imported { $count } items into “{ $folder }”. { $failed } couldn’t be imported.
   }`,
   stoppedIn: `{ $count ->
-    [one] The import into “{ $folder }” stopped after 1 item.
-   *[other] The import into “{ $folder }” stopped after { $count } items.
+    [one] Import into “{ $folder }” stopped after 1 item.
+   *[other] Import into “{ $folder }” stopped after { $count } items.
   }`,
-  undoneIn: 'The import into “{ $folder }” is undone.',
-  partlyUndoneIn: 'The import into “{ $folder }” is only partly undone. Undo it again for the rest.',
+  undoneIn: 'Import into “{ $folder }” undone.',
+  partlyUndoneIn: 'Couldn’t fully undo the import into “{ $folder }”. Try again.',
   replaced: `{ $count ->
-    [one] 1 item replaced one with the same name.
-   *[other] { $count } items replaced others with the same name.
+    [one] 1 item with the same name was replaced.
+   *[other] { $count } items with the same names were replaced.
   }`,
   wereThere: `{ $count ->
-    [one] 1 item was there already.
-   *[other] { $count } items were there already.
+    [one] 1 item already existed.
+   *[other] { $count } items already existed.
   }`,
   kept: `{ $count ->
-    [one] 1 item stays, because somebody changed it after the import.
-   *[other] { $count } items stay, because somebody changed them after the import.
+    [one] 1 item was kept because it was edited after the import.
+   *[other] { $count } items were kept because they were edited after the import.
   }`,
   stop: 'Stop',
-  resume: 'Go on',
+  resume: 'Resume',
   undo: 'Undo',
   open: 'Open',
-  show: 'Show',
+  show: 'View',
 });

@@ -4,21 +4,22 @@ import type { t } from './messages.ts';
 export default {
   kept: {
     banner: `{ $count ->
-      [one] Eine Änderung auf diesem Gerät hat das Team nicht erreicht.
-     *[other] { $count } Änderungen auf diesem Gerät haben das Team nicht erreicht.
+      [one] 1 Änderung auf diesem Gerät konnte nicht mit dem Team synchronisiert werden.
+     *[other] { $count } Änderungen auf diesem Gerät konnten nicht mit dem Team synchronisiert werden.
     }`,
-    show: 'Anzeigen',
-    title: 'Auf diesem Gerät behaltene Änderungen',
-    text: 'Sie entstanden, bevor dieses Gerät erfuhr, dass es nur lesen darf. Speichern Sie sie als Datei und geben Sie diese jemandem, der schreiben darf. Mit „Importieren“ kommen sie dort hinein.',
-    deleted: 'gelöscht',
+    show: 'Prüfen',
+    title: 'Nicht synchronisierte Änderungen',
+    text: 'Diese Änderungen entstanden, bevor dieses Gerät erfuhr, dass es nur Lesezugriff hat. Speichern Sie sie als Datei und bitten Sie einen Bearbeiter oder Administrator, die Datei zu importieren.',
+    deleted: 'Gelöscht',
     more: 'und { $count } weitere',
-    loading: 'Änderungen werden gelesen …',
+    loading: 'Änderungen werden geladen…',
     save: 'Als Datei speichern',
-    saved: 'Als { $name } gespeichert. Die Änderungen bleiben hier, bis das Team sie hat oder Sie sie verwerfen.',
-    discard: 'Verwerfen …',
-    discardText: 'Diese Änderungen endgültig verwerfen? Niemand sonst hat sie.',
+    saved:
+      'Als { $name } gespeichert. Die Änderungen bleiben auf diesem Gerät, bis das Team sie hat oder Sie sie verwerfen.',
+    discard: 'Verwerfen…',
+    discardText: 'Diese Änderungen endgültig verwerfen? Sie sind nur auf diesem Gerät gespeichert.',
     discardForGood: 'Endgültig verwerfen',
     keep: 'Behalten',
-    discarded: 'Die Änderungen sind verworfen.',
+    discarded: 'Änderungen verworfen',
   },
 } satisfies Translation<typeof t>;

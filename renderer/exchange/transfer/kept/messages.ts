@@ -2,20 +2,20 @@ import { translator } from '../../../../main/shared/i18n/translator.ts';
 
 export const t = translator('kept', {
   banner: `{ $count ->
-    [one] One change on this device did not reach the team.
-   *[other] { $count } changes on this device did not reach the team.
+    [one] 1 change on this device couldn’t sync to the team.
+   *[other] { $count } changes on this device couldn’t sync to the team.
   }`,
-  show: 'Show',
-  title: 'Changes kept on this device',
-  text: 'They were made before this device heard that it may only read. Save them as a file, and give it to a teammate who may write. “Import” brings them in there.',
-  deleted: 'deleted',
+  show: 'Review',
+  title: 'Unsynced changes',
+  text: 'These changes were made before this device learned it had read-only access. Save them to a file and ask an Editor or Admin to import it.',
+  deleted: 'Deleted',
   more: 'and { $count } more',
-  loading: 'Reading the changes…',
-  save: 'Save as a file',
-  saved: 'Saved as { $name }. The changes stay here until the team has them or you discard them.',
+  loading: 'Loading changes…',
+  save: 'Save to file',
+  saved: 'Saved as { $name }. The changes stay on this device until the team has them or you discard them.',
   discard: 'Discard…',
-  discardText: 'Discard these changes for good? Nobody else has them.',
-  discardForGood: 'Discard for good',
+  discardText: 'Permanently discard these changes? They exist only on this device.',
+  discardForGood: 'Discard permanently',
   keep: 'Keep',
-  discarded: 'The changes are discarded.',
+  discarded: 'Changes discarded',
 });
