@@ -175,12 +175,12 @@ export type LineCommand = ImportCommand & {
 export function importCommand(line: FileLine, dryRun: boolean): LineCommand {
   const parsed = parseLine(line, LINE_STRUCTURE);
   if (typeof parsed !== 'object' || parsed === null || Array.isArray(parsed)) {
-    throw new ApiError('BAD_REQUEST', 'The line is no JSON object: it has a bucket, a key and a value.');
+    throw new ApiError('BAD_REQUEST', 'The line must be a JSON object with a bucket, key and value.');
   }
   if (Object.hasOwn(parsed, STORED_PART_FIELD))
     throw new ApiError(
       'BAD_REQUEST',
-      'The contents of this file are in the backup folder. Restore the backup from there, as "ringleaf import FILE" does.',
+      'This file’s contents are stored in the backup folder. Restore from that folder, for example with "ringleaf import FILE".',
     );
   if (Object.hasOwn(parsed, 'settings')) {
     const { bucket, settings, ...others } = checkParams(SETTINGS_LINE, parsed);

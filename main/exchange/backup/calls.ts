@@ -89,7 +89,7 @@ export const BACKUP_CALLS = defineCalls<BackupHost>()({
           ),
         );
       if (format === 'zip') return exports.add(host.exportZip(engineOf(host), { bucket, reachable }));
-      if (bucket === undefined) throw new ApiError('BAD_REQUEST', 'bucket: a spreadsheet has the records of one');
+      if (bucket === undefined) throw new ApiError('BAD_REQUEST', 'bucket: required for a spreadsheet');
       return exports.add(host.exportSheet(engineOf(host), { bucket, format, keys }));
     },
   },

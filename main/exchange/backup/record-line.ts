@@ -52,10 +52,11 @@ export function recordLine(parsed: object, source: Uint8Array, dryRun: boolean):
   if (stranger !== undefined)
     throw new ApiError(
       'BAD_REQUEST',
-      `${JSON.stringify(stranger.slice(0, 40))} is no field of a line: it has ${FIELDS.join(', ')}.`,
+      `${JSON.stringify(stranger.slice(0, 40))} is not a valid field. Valid fields: ${FIELDS.join(', ')}.`,
     );
   const { bucket, key, value, contentType, encoding = 'utf8' } = checkParams(RECORD, parsed);
-  if (value === null) throw new ApiError('BAD_REQUEST', 'value: null is none. To delete a record, use "ringleaf del".');
+  if (value === null)
+    throw new ApiError('BAD_REQUEST', 'value: must not be null. To delete a record, use "ringleaf del".');
   const bytes = decodeValue(
     typeof value === 'string' ? value : memberSource(source, 'value'),
     typeof value === 'string' ? encoding : 'utf8',

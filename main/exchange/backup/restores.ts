@@ -290,12 +290,12 @@ function importChoice(
 
 function withLosses(report: ImportReport, source: SourceRecords): ImportReport {
   if (source.lacksSome?.() === true)
-    return withFailure(report, 'Some records are damaged on this disk, and cannot be read.');
+    return withFailure(report, 'Some records are damaged on this disk and can’t be read.');
   const damage = source.damage?.();
   if (damage === undefined) return report;
   const names = damage.first.slice(0, NAMES_IN_MESSAGE).map(({ bucket, key = '' }) => `${bucket}/${key}`);
   if (damage.count > names.length) names.push(`and ${damage.count - names.length} more`);
-  const message = `The backup is damaged.${names.length > 0 ? ` It has lost ${names.join(', ')}.` : ''}`;
+  const message = `The backup is damaged.${names.length > 0 ? ` Lost: ${names.join(', ')}.` : ''}`;
   return { ...withFailure(withoutLostFiles(report, damage), message), damage };
 }
 

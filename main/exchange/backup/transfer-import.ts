@@ -50,7 +50,7 @@ import { keyId } from '../../shared/same-key.ts';
 
 /** An edited line keeps its original timestamp, so it cannot win in a last-write-wins bucket. */
 const CHANGED =
-  'The value was changed in the file, and not written: in this bucket the latest write counts, and the line has the time of the one that is there. A line with bucket, key and value alone is a new write.';
+  'The edited value was skipped. This bucket keeps the latest write, and the line has the same timestamp as the stored value. To import it as a new write, keep only bucket, key and value.';
 const FAILURES_MAX = 100;
 const RECORDS_MAX = 100;
 /** Lines finish out of order, so more failures are kept than reported. */

@@ -36,12 +36,12 @@ type Values = Readonly<Record<string, unknown>>;
 
 const GAPS_NAME = 'Not exported.txt';
 const REASONS = {
-  offline: 'it is on devices that were offline',
-  moved: 'it was moved during the export, and could not be found',
-  'too-large': 'the table is too large for one CSV file; its records are here as JSON',
+  offline: 'stored on devices that were offline',
+  moved: 'moved during the export and not found',
+  'too-large': 'too large for one CSV file, so its rows were exported as JSON',
 } as const;
 const MAYBE_STALE =
-  'Some devices were offline. They may have further files, and newer versions of these. Export again when they are online.';
+  'Some devices were offline. They may have more files or newer versions. Export again when they are online.';
 
 export class PlainExport {
   readonly #source: ExportSource;

@@ -148,7 +148,7 @@ export async function appendSheetUpload(
   bytes: Uint8Array,
   isLast: boolean,
 ): Promise<void> {
-  if (job.status !== 'open') throw new ApiError('BAD_REQUEST', 'id: this job has its file already');
+  if (job.status !== 'open') throw new ApiError('BAD_REQUEST', 'id: this job already has a file');
   const path = join(job.scratch, INPUT_FILE);
   try {
     await mkdir(job.scratch, { recursive: true, mode: 0o700 });

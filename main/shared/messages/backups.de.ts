@@ -3,37 +3,38 @@ import type { t } from './backups.ts';
 
 export default {
   'daily-backups': {
-    failed: 'Die Sicherung ist fehlgeschlagen. { $reason }',
-    old: 'Seit { $days } Tagen gibt es keine Sicherung.',
+    failed: 'Sicherung fehlgeschlagen. { $reason }',
+    old: 'Seit { $days } Tagen keine Sicherung.',
     incomplete:
-      'Seit { $days } Tagen gibt es keine vollständige Sicherung. Schalten Sie die anderen Geräte des Teams ein und sichern Sie erneut.',
-    notSetUp: 'Sicherungen sind ausgeschaltet. Wählen Sie zuerst einen Sicherungsordner.',
-    noSuchFolder: 'Den Ordner { $dir } gibt es nicht. Schließen Sie sein Laufwerk an oder legen Sie ihn an.',
+      'Seit { $days } Tagen keine vollständige Sicherung. Sichern Sie erneut, wenn die anderen Geräte des Teams online sind.',
+    notSetUp: 'Sicherungen sind deaktiviert. Wählen Sie zuerst einen Sicherungsordner.',
+    noSuchFolder:
+      'Der Ordner { $dir } wurde nicht gefunden. Schließen Sie das Laufwerk an oder erstellen Sie den Ordner.',
     insideDataFolder: 'Der Sicherungsordner muss außerhalb des Datenordners von Ringleaf liegen.',
     folderMissing:
-      'Die Sicherungen in { $dir } sind nicht da. Schließen Sie das Laufwerk an oder wählen Sie den Ordner erneut.',
+      'Die Sicherungen in { $dir } wurden nicht gefunden. Schließen Sie das Laufwerk an oder wählen Sie den Ordner erneut.',
     diskFull:
-      'Der Datenträger von { $dir } ist voll. Frühere Sicherungen sind unversehrt. Schaffen Sie Platz oder wählen Sie einen anderen Ordner.',
-    notWritable: 'Ringleaf darf nicht in { $dir } schreiben.',
-    diskFailed: 'Das Laufwerk von { $dir } hat einen Fehler gemeldet ({ $reason }).',
-    notVerified: 'Das Laufwerk hat nicht zurückgegeben, was darauf geschrieben wurde. Es ist vielleicht defekt.',
-    unexpected: 'Etwas Unerwartetes ist geschehen. Einzelheiten stehen im Protokoll.',
+      'Der Datenträger mit { $dir } ist voll. Frühere Sicherungen sind intakt. Geben Sie Speicherplatz frei oder wählen Sie einen anderen Ordner.',
+    notWritable: 'Ringleaf hat keine Schreibberechtigung für { $dir }.',
+    diskFailed: 'Das Laufwerk mit { $dir } hat einen Fehler gemeldet ({ $reason }).',
+    notVerified: 'Die Überprüfung der Sicherung ist fehlgeschlagen. Das Laufwerk ist möglicherweise defekt.',
+    unexpected: 'Ein unerwarteter Fehler ist aufgetreten. Details finden Sie im Protokoll.',
     otherTeam:
       'Die Sicherungen wurden eingerichtet, bevor dieses Gerät seinem jetzigen Team beitrat. Wählen Sie den Sicherungsordner erneut.',
     settingsUnreadable:
-      'Die Einstellungen der Sicherung lassen sich nicht lesen. Wählen Sie den Sicherungsordner erneut.',
+      'Die Sicherungseinstellungen konnten nicht gelesen werden. Wählen Sie den Sicherungsordner erneut.',
     laterFormat:
-      'Eine neuere Version von Ringleaf hat die Sicherungen in { $dir } geschrieben. Aktualisieren Sie Ringleaf.',
-    noSuchBackup: 'Die Sicherung { $file } gibt es nicht.',
-    unreadable: 'Die Sicherung { $file } lässt sich nicht lesen ({ $reason }).',
-    damaged: 'Die Sicherung { $file } ist beschädigt oder wurde verändert. Wählen Sie einen anderen Tag.',
+      'Die Sicherungen in { $dir } stammen von einer neueren Version von Ringleaf. Aktualisieren Sie Ringleaf.',
+    noSuchBackup: 'Die Sicherung { $file } wurde nicht gefunden.',
+    unreadable: 'Die Sicherung { $file } konnte nicht gelesen werden ({ $reason }).',
+    damaged: 'Die Sicherung { $file } ist beschädigt oder wurde verändert. Wählen Sie eine andere Sicherung.',
     salvageable:
-      'Die Sicherung { $file } ist beschädigt oder wurde verändert. Wählen Sie einen anderen Tag, oder stellen Sie den Rest mit --salvage wieder her ("salvage": true über HTTP). Ein Probelauf damit nennt, was verloren ist.',
+      'Die Sicherung { $file } ist beschädigt oder wurde verändert. Wählen Sie eine andere Sicherung, oder stellen Sie die intakten Daten mit --salvage wieder her ("salvage": true über HTTP). Ein Probelauf mit dieser Option zeigt, was verloren ist.',
     passphraseNeeded: 'Diese Sicherung ist verschlüsselt. Geben Sie ihre Passphrase ein.',
-    wrongPassphrase: 'Das ist nicht die Passphrase dieser Sicherung.',
+    wrongPassphrase: 'Falsche Passphrase für diese Sicherung.',
     keyUnreadable:
       'Die Schlüsseldatei { $file } fehlt oder ist beschädigt. Ohne sie lässt sich die Sicherung nicht öffnen.',
-    finding: 'Die Sicherungen brauchen Aufmerksamkeit',
+    finding: 'Problem mit den Sicherungen',
     findingTodo:
       'Öffnen Sie die Einstellungen und wählen Sie „Jetzt sichern“, oder führen Sie "ringleaf backups run" aus.',
   },

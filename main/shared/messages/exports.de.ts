@@ -3,14 +3,15 @@ import type { t } from './exports.ts';
 
 export default {
   exports: {
-    notAbsolute: 'Geben Sie den ganzen Pfad des Ordners an.',
-    notEmpty: '{ $dir } ist nicht leer, und ein Export überschreibt nichts. Wählen Sie einen neuen oder leeren Ordner.',
-    noFolder: 'Den Ordner { $dir } gibt es nicht.',
-    unwritable: '{ $path } lässt sich nicht schreiben: { $cause }',
-    diskFull: 'Der Datenträger von { $dir } ist voll.',
-    unknownExport: 'Diesen Export gibt es nicht. Vielleicht wurde Ringleaf neu gestartet.',
-    laterManifest: 'Dieser Export stammt von einer neueren Version von Ringleaf. Aktualisieren Sie dieses Gerät.',
+    notAbsolute: 'Geben Sie den vollständigen Pfad des Ordners ein.',
+    notEmpty: '{ $dir } ist nicht leer. Wählen Sie einen neuen oder leeren Ordner.',
+    noFolder: 'Der Ordner { $dir } existiert nicht.',
+    unwritable: '{ $path } konnte nicht geschrieben werden: { $cause }',
+    diskFull: 'Der Datenträger mit { $dir } ist voll.',
+    unknownExport: 'Dieser Export wurde nicht gefunden. Möglicherweise wurde Ringleaf neu gestartet.',
+    laterManifest:
+      'Dieser Export stammt von einer neueren Version von Ringleaf. Aktualisieren Sie Ringleaf auf diesem Gerät.',
     damagedManifest:
-      'Die Datei { $name } dieses Exports ist beschädigt ({ $cause }). Ohne diese Datei werden die anderen unter ihren Dateinamen importiert.',
+      'Die Datei { $name } in diesem Export ist beschädigt ({ $cause }). Entfernen Sie sie, um die anderen Dateien unter ihren Dateinamen zu importieren.',
   },
 } satisfies Translation<typeof t>;

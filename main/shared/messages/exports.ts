@@ -1,13 +1,13 @@
 import { translator } from '../i18n/translator.ts';
 
 export const t = translator('exports', {
-  notAbsolute: 'Give the folder’s whole path, from the top of its disk.',
-  notEmpty: '{ $dir } is not empty, and an export overwrites nothing. Choose a new or an empty folder.',
-  noFolder: 'There is no folder { $dir }.',
-  unwritable: '{ $path } cannot be written: { $cause }',
-  diskFull: 'The disk of { $dir } is full.',
-  unknownExport: 'There is no such export. Ringleaf may have started anew.',
-  laterManifest: 'A later release of Ringleaf made this export. Update this device.',
+  notAbsolute: 'Enter the full path to the folder.',
+  notEmpty: '{ $dir } isn’t empty. Choose a new or empty folder.',
+  noFolder: 'The folder { $dir } doesn’t exist.',
+  unwritable: 'Couldn’t write { $path }: { $cause }',
+  diskFull: 'The disk containing { $dir } is full.',
+  unknownExport: 'Couldn’t find this export. Ringleaf may have restarted.',
+  laterManifest: 'This export was created by a newer version of Ringleaf. Update Ringleaf on this device.',
   damagedManifest:
-    'The file { $name } of this export is damaged ({ $cause }). Without that file, the others are imported under their file names.',
+    'The file { $name } in this export is damaged ({ $cause }). Remove it to import the other files under their file names.',
 });

@@ -1,38 +1,38 @@
 import { translator } from '../i18n/translator.ts';
 
 export const t = translator('mirroring', {
-  notAbsolute: 'Give the full path of a folder.',
-  notAFolder: '{ $dir } is not a folder, and cannot be created.',
-  dataFolder: 'This folder contains the data of Ringleaf, or is a part of it. Choose another one.',
-  overlaps: 'This folder overlaps { $dir }, which is already kept in step.',
-  hasOther: '“{ $bucket }” is already kept in step with { $dir }. Stop that first.',
-  none: '“{ $bucket }” is not kept in step with a folder on this computer.',
-  noQuestion: 'There is no question to answer.',
-  lastWriterWins: 'In “{ $bucket }” the last save replaces all others, so changes could be lost.',
-  notAFile: 'Links and special files are left out.',
+  notAbsolute: 'Enter the full path to a folder.',
+  notAFolder: '{ $dir } isn’t a folder and couldn’t be created.',
+  dataFolder: 'This folder overlaps Ringleaf’s data folder. Choose a different folder.',
+  overlaps: 'This folder overlaps the mirror at { $dir }. Choose a different folder.',
+  hasOther: '“{ $bucket }” is already mirrored to { $dir }. Stop that mirror first.',
+  none: '“{ $bucket }” isn’t mirrored on this computer.',
+  noQuestion: 'This mirror has no matching question to answer. Check its current status.',
+  lastWriterWins: 'Can’t mirror “{ $bucket }” because it keeps only the latest save, so changes could be lost.',
+  notAFile: 'Links and special files are skipped.',
   strayCopy: 'This is a copy from an earlier conflict. Rename it to add it to the team.',
-  unknownToTeam: 'The devices that are online do not have this version. Save the file again to add it.',
+  unknownToTeam: 'No online device has this version. Save the file again to add it.',
   departed:
-    'This was moved to another team, so the save stays on this computer. Move the file out of the folder, or rename it to share it with this team.',
+    'This item was moved to another team, so your changes are only on this computer. Move the file out of the folder, or rename it to share it with this team.',
   bucketMoved:
-    'The folder is moving or has moved to { $to }. The files stay as they are. Start the mirror again to continue with the old folder.',
-  notReadable: 'The devices that have this are offline.',
-  listIncomplete: 'Some files may be missing, because the devices that have them are offline.',
-  notUnicode: 'The name has characters that cannot be read. Rename it.',
-  hasBackups: 'This folder holds backups of Ringleaf, which are left out.',
-  locked: 'This file is open in another program. It is brought into step once you close it there.',
-  evicted: 'iCloud has removed this file from this computer. Download it there to keep it in step.',
+    'The folder is moving or has moved to { $to }. Your files are unchanged. Restart the mirror to keep using the old folder.',
+  notReadable: 'The devices that have this item are offline.',
+  listIncomplete: 'Some files may be missing because the devices that have them are offline.',
+  notUnicode: 'The name contains invalid characters. Rename the item.',
+  hasBackups: 'Ringleaf backups in this folder are skipped.',
+  locked: 'This file is open in another app. Close it to sync.',
+  evicted: 'iCloud removed this file from this computer. Download it from iCloud to resume syncing.',
   maybeEvicted:
-    'This file stays in the team, because it may have been moved. Download the item with the same name from iCloud.',
+    'This file wasn’t deleted from the team because it may have been moved. Download the item with the same name from iCloud.',
   temporary:
-    'This file is left out, because temporary files have such names. To share it, rename it, or list its name after a ! in .ringleafignore.',
+    'Skipped because the name looks like a temporary file. To share the file, rename it or add ! followed by its name to .ringleafignore.',
   repository:
-    'This is a git checkout. Files that git ignores, such as .env and node_modules, also go to the team. List them in a file .ringleafignore at the top of the folder.',
-  rulesUnreadable: 'The file .ringleafignore cannot be read. It must be an ordinary file on this computer.',
-  noRoom: 'The disk has no room for this file.',
+    'This folder is a Git checkout. Files that Git ignores, such as .env and node_modules, are also shared with the team. To exclude them, list them in a .ringleafignore file at the top level of the folder.',
+  rulesUnreadable: 'Couldn’t read .ringleafignore. Make sure it’s a regular file stored on this computer.',
+  noRoom: 'Not enough disk space for this file.',
   changesFailed: `{ $count ->
-    [one] One change failed.
-   *[other] { $count } changes failed.
+    [one] Couldn’t sync 1 change.
+   *[other] Couldn’t sync { $count } changes.
   }`,
   diskError: 'The disk reported an error: { $reason }',
 });

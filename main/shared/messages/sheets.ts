@@ -2,90 +2,92 @@
 import { translator } from '../i18n/translator.ts';
 
 export const t = translator('sheets', {
-  fileTooLarge: 'A spreadsheet has at most { $bytes } bytes.',
+  fileTooLarge: 'This spreadsheet is too large. The limit is { $bytes } bytes.',
   tableEmpty: 'This table is empty.',
-  notText: 'This file is no text: save the table as CSV or XLSX.',
-  isWebPage: 'This file is a web page, whatever its name says: open it in a spreadsheet, and save it as XLSX or CSV.',
-  isPdf: 'This file is a PDF: open it in a spreadsheet, and save it as XLSX or CSV.',
-  isJson: 'This file is JSON, and this format is not read: export it from its app as CSV or XLSX.',
-  isRtf: 'This file is a text document: open it in a spreadsheet, and save it as XLSX or CSV.',
-  isOtherArchive: 'This file is no XLSX or ODS workbook, such as one of Numbers: save it as XLSX or CSV.',
-  isXlsb: 'This file is no XLSX workbook, such as a binary workbook (XLSB): save it as XLSX or CSV.',
-  isDocument: 'This file is no workbook, such as a text document or a presentation: save it as XLSX or CSV.',
-  oldOrProtected: 'This workbook is protected by a password, or of Excel 2003 or older: save it as XLSX or CSV.',
-  protected: 'This workbook is protected by a password: save it without one.',
-  outOfMemory: 'Reading this workbook takes more than { $mib } MiB of memory: split it into smaller files.',
-  outOfTime: 'Reading this workbook takes more than { $seconds } seconds: split it into smaller files.',
+  notText: 'This isn’t a text file. Save the table as CSV or XLSX.',
+  isWebPage: 'This file is a web page, not a spreadsheet. Open it in a spreadsheet app and save it as XLSX or CSV.',
+  isPdf: 'This file is a PDF. Copy its data into a spreadsheet app and save it as XLSX or CSV.',
+  isJson: 'This file is JSON, not a spreadsheet. Export the data from its app as CSV or XLSX.',
+  isRtf: 'This file is a text document. Copy its data into a spreadsheet app and save it as XLSX or CSV.',
+  isOtherArchive: 'This isn’t an XLSX or ODS workbook. It may be a Numbers file. Save it as XLSX or CSV.',
+  isXlsb: 'This isn’t an XLSX workbook. It may be a binary workbook (XLSB). Save it as XLSX or CSV.',
+  isDocument: 'This isn’t a workbook. It may be a document or presentation. Save the data as XLSX or CSV.',
+  oldOrProtected:
+    'This workbook is password-protected or from Excel 2003 or earlier. Save it as XLSX or CSV without a password.',
+  protected: 'This workbook is password-protected. Remove the password and try again.',
+  outOfMemory: 'This workbook needs more than { $mib } MiB of memory to read. Split it into smaller files.',
+  outOfTime: 'This workbook takes more than { $seconds } seconds to read. Split it into smaller files.',
   compressionBomb:
-    '{ $part } of this workbook unpacks to { $mib } MiB, more than { $ratio } times its size in the file.',
-  unpackedTooLarge: 'Unpacked, this workbook is larger than { $mib } MiB.',
-  sheetTooManyCells: 'This sheet has more than { $max } cells: at least { $rows } rows of { $columns } columns.',
-  sheetTooManyCharacters: 'The cells of this sheet have more than { $max } characters.',
+    'Couldn’t read this workbook. { $part } expands to { $mib } MiB, more than { $ratio } times its compressed size.',
+  unpackedTooLarge: 'This workbook is larger than { $mib } MiB when uncompressed. Split it into smaller files.',
+  sheetTooManyCells:
+    'This sheet exceeds the limit of { $max } cells. It has at least { $rows } rows and { $columns } columns.',
+  sheetTooManyCharacters: 'This sheet exceeds the limit of { $max } characters.',
 
-  damaged: 'This workbook cannot be read, because it is damaged: { $cause }.',
-  causeZip: 'its zip directory is missing or invalid, as after an incomplete download',
+  damaged: 'This workbook is damaged: { $cause }.',
+  causeZip: 'its ZIP directory is missing or invalid, possibly due to an incomplete download',
   causePartMissing: '{ $part } is missing',
   causeSheetMissing: 'the sheet "{ $sheet }" is missing',
   causeTextMissing: 'the text of cell { $cell } is missing',
-  causeInflate: '{ $part } cannot be unpacked ({ $reason })',
-  causeChecksum: 'the checksum of { $part } is wrong',
-  causeDepth: '{ $part } nests more than { $depth } elements',
-  causeToken: '{ $part } has a tag or a text of more than { $mib } MiB',
+  causeInflate: '{ $part } can’t be extracted ({ $reason })',
+  causeChecksum: '{ $part } has an incorrect checksum',
+  causeDepth: '{ $part } is nested more than { $depth } levels deep',
+  causeToken: '{ $part } has a tag or text larger than { $mib } MiB',
   causeNotXml: '{ $part } is not XML',
   causeTruncated: '{ $part } ends inside { $tag }',
   causeMerges: 'its merged cells overlap',
 
-  noSheets: 'There is no sheet "{ $sheet }": only an XLSX or ODS workbook has sheets.',
-  noSuchSheet: 'There is no sheet "{ $sheet }"; there are { $names }.',
-  noWorksheets: 'There is no sheet "{ $sheet }"; there are none.',
-  noSuchColumn: 'There is no column "{ $column }"; there are { $names }.',
-  noColumns: 'There is no column "{ $column }"; there are none.',
-  headingEmpty: 'Row { $row } is empty, so it cannot have the headings.',
-  headingEmptyNext:
-    'Row { $row } is empty, so it cannot have the headings. Row { $nearest } is the next one with values.',
-  headingEmptyLast:
-    'Row { $row } is empty, so it cannot have the headings. Row { $nearest } is the last one with values.',
+  noSheets: 'Couldn’t find the sheet "{ $sheet }". Only XLSX and ODS workbooks have sheets.',
+  noSuchSheet: 'Couldn’t find the sheet "{ $sheet }". Available sheets: { $names }.',
+  noWorksheets: 'Couldn’t find the sheet "{ $sheet }". This workbook has no sheets.',
+  noSuchColumn: 'Couldn’t find the column "{ $column }". Available columns: { $names }.',
+  noColumns: 'Couldn’t find the column "{ $column }". This file has no columns.',
+  headingEmpty: 'Row { $row } is empty and can’t be the header row.',
+  headingEmptyNext: 'Row { $row } is empty and can’t be the header row. The next row with data is row { $nearest }.',
+  headingEmptyLast: 'Row { $row } is empty and can’t be the header row. The last row with data is row { $nearest }.',
 
-  linkNotFound: '"{ $column }" names "{ $title }", but there is no such record to link to.',
-  linkAmbiguous: '"{ $column }" names "{ $title }", but several records have that title. Choose the link in the table.',
+  linkNotFound: '"{ $column }" links to "{ $title }", which doesn’t exist.',
+  linkAmbiguous: '"{ $column }" links to "{ $title }", but several rows have that title. Choose the link in the table.',
   titleAmbiguous:
-    'Several rows have the title "{ $title }", so it is unclear which one to change. Export the table and edit that file, or add the rows as new rows.',
+    'Several rows are titled "{ $title }", so it’s unclear which to update. Export the table and edit that file, or add these as new rows.',
   copyAmbiguous:
-    'Several rows have the key of "{ $title }", and it is unclear which is the original. Clear the column "key" in the copies.',
-  titlesIncomplete: 'Some existing rows cannot be read now, so their titles were not compared.',
-  rowCopied: 'This row has the same key as row { $row }, and is added as a new row.',
-  sameTitle: 'This row is added, although the table already has "{ $title }".',
+    'Several rows have the same key as "{ $title }", so it’s unclear which is the original. Clear the "key" column in the copies.',
+  titlesIncomplete: 'Some existing rows are unavailable, so their titles weren’t compared.',
+  rowCopied: 'This row has the same key as row { $row }, so it’s added as a new row.',
+  sameTitle: 'This row is added even though "{ $title }" already exists in the table.',
   sameTitleOption:
-    'This row is added, although the table already has "{ $title }". To change that row instead, use titles=true or --titles.',
-  rowMoved: 'This row was moved to another folder since the export. Change it there, or move it back first.',
-  renamedLinksStale: 'After the renaming, some links may still have the old name.',
+    'This row is added even though "{ $title }" already exists in the table. To update that row instead, use titles=true or --titles.',
+  rowMoved: 'This row was moved to another table after the export. Edit it there, or move it back first.',
+  renamedLinksStale: 'Some links may still use the old name.',
   rowTitleTaken: 'Another row has the title "{ $title }". Choose a different title, or rename that row first.',
   rowsReplaced: `{ $count ->
     [one] The file replaces values in the existing row "{ $title }". To add its rows instead, use asNew=true or --as-new.
    *[other] The file replaces values in { $count } existing rows, such as "{ $title }". To add its rows instead, use asNew=true or --as-new.
   }`,
-  keptAsText: '"{ $column }" is a column of numbers, but "{ $cell }" is no plain number and stays text.',
-  textNotNumber: 'New records get "{ $column }" as text, because "{ $cell }" is not a plain number.',
+  keptAsText: '"{ $column }" is a number column, but "{ $cell }" isn’t a plain number, so it’s imported as text.',
+  textNotNumber: '"{ $column }" is imported as text in new rows because "{ $cell }" isn’t a plain number.',
   textNotDate:
-    'New records get "{ $column }" as text, because "{ $cell }" is not a clear date with a full year and no time zone.',
-  textInWorkbook: 'New records get "{ $column }" as text, because the workbook stores "{ $cell }" as text.',
-  textAmbiguous: 'New records get "{ $column }" as text, because "{ $cell }" may be { $first } or { $second }.',
-  textAmount: 'New records get "{ $column }" as text because of "{ $cell }". The option "amounts" reads it as numbers.',
+    '"{ $column }" is imported as text in new rows because of "{ $cell }". Dates must be unambiguous, with a full year and no time zone.',
+  textInWorkbook: '"{ $column }" is imported as text in new rows because the workbook stores "{ $cell }" as text.',
+  textAmbiguous:
+    '"{ $column }" is imported as text in new rows because "{ $cell }" could be { $first } or { $second }.',
+  textAmount:
+    '"{ $column }" is imported as text in new rows because of "{ $cell }". Use the "amounts" option to import it as numbers.',
   textColumn:
-    '"{ $column }" is a text column, so amounts such as "{ $cell }" stay text. Change its kind to read them as numbers.',
+    '"{ $column }" is a text column, so amounts such as "{ $cell }" are imported as text. Change the column type to import them as numbers.',
   numbersInDates:
-    '"{ $column }" is a date column, but the file has numbers such as "{ $cell }", which stay numbers. Format them as dates, and save the file again.',
+    '"{ $column }" is a date column, but values such as "{ $cell }" are imported as numbers. Format them as dates and save the file again.',
   textInChosen: `{ $count ->
-    [one] "{ $cell }" does not fit the kind of "{ $column }", and stays text.
-   *[other] { $count } cells, such as "{ $cell }", do not fit the kind of "{ $column }", and stay text.
+    [one] "{ $cell }" doesn’t match the column type of "{ $column }" and is imported as text.
+   *[other] { $count } cells, such as "{ $cell }", don’t match the column type of "{ $column }" and are imported as text.
   }`,
-  markAssumed: '"{ $cell }" in "{ $column }" is read as { $number }, by the decimal mark of the other columns.',
-  keyColumnKept: 'The rows are named by "{ $column }", like the existing records.',
-  editKept: 'The record keeps its later edit of: { $columns }. Use bringBack=true or --bring-back to overwrite it.',
+  markAssumed: '"{ $cell }" in "{ $column }" is read as { $number }, based on the decimal separator in other columns.',
+  keyColumnKept: 'Rows are named by "{ $column }" to match the existing rows.',
+  editKept: 'Newer edits are kept in: { $columns }. Use bringBack=true or --bring-back to overwrite them.',
   rowKept:
-    'The row is skipped: its record has left the team, or another has its key. Use bringBack=true or --bring-back to write it.',
+    'This row is skipped because its record is no longer in this team, or another record has its key. Use bringBack=true or --bring-back to import it.',
   rowDeleted:
-    'The row is skipped, because its record was deleted or moved after the export. Use bringBack=true or --bring-back to write it.',
+    'This row is skipped because it was deleted or moved after the export. Use bringBack=true or --bring-back to import it.',
   cellConflict:
     '"{ $column }" has a conflict: the file has "{ $cell }", and the table keeps "{ $stored }". Use onConflict or --on-conflict with keep or overwrite.',
   noBase:
@@ -93,41 +95,40 @@ export const t = translator('sheets', {
   readAsNumber:
     '"{ $column }" is read as numbers, so "{ $cell }" becomes { $number }. Use keepText=true or --keep-text to keep the text.',
   readAsChoice:
-    '"{ $cell }" in "{ $column }" is read as the choice "{ $choice }". If they differ, add "{ $cell }" to the choices first.',
+    '"{ $cell }" in "{ $column }" is matched to the option "{ $choice }". To keep them separate, add "{ $cell }" as an option first.',
   countKept:
-    '"{ $column }" stays { $stored }, because the { $cell } in the file equals an earlier count. If you counted { $cell }, enter it in the table.',
-  separatorAmbiguous: 'The cells may be separated by another character. Check the columns.',
-  mayBeHeadings: 'This row looks like headings, but is read as a record.',
-  mayBeRecord: 'This row is read as the headings, but looks like a record.',
-  mayBeTotal: 'This row looks like a total, but is read as a record, so sums include it.',
+    '"{ $column }" stays at { $stored } because { $cell } in the file matches an earlier count. If { $cell } is a new count, enter it in the table.',
+  separatorAmbiguous: 'This file may use a different separator. Check the columns.',
+  mayBeHeadings: 'This row looks like a header row but is imported as data.',
+  mayBeRecord: 'This row is used as the header row but looks like data.',
+  mayBeTotal: 'This row looks like a total but is imported as data, so sums will include it.',
   quotedRow: 'This whole row is in quotes, so it is read as one cell.',
-  strayQuote: 'A quote is never closed, and is read as a character.',
+  strayQuote: 'An unclosed quotation mark is imported as text.',
   tooManyCells:
-    'This row has { $count } cells instead of { $expected }, so its values may be in the wrong columns. A value that contains the separator needs quotes.',
-  damagedCharacter: 'A letter in this row is damaged (a byte that is not UTF-8): save the file as CSV UTF-8 or XLSX.',
+    'This row has { $count } cells instead of { $expected }, so its values may be in the wrong columns. Put quotes around values that contain the separator.',
+  damagedCharacter: 'This row contains a character that isn’t valid UTF-8. Save the file as CSV UTF-8 or XLSX.',
   keyMissing: 'The column "{ $column }" is empty in this row.',
   duplicateKey: 'Row { $row } has the same "{ $column }": { $key }',
-  recordInConflict: '"{ $key }" has { $count } versions: merge them first.',
-  notARecord: '"{ $key }" is there already, and is no record.',
+  recordInConflict: '"{ $key }" has { $count } conflicting versions. Resolve the conflict first.',
+  notARecord: '"{ $key }" already exists and isn’t a row.',
   ambiguousName:
-    'Several rows begin with the same value, so "{ $key }" may be a different row. Add the rows as new rows, or choose a column with unique names.',
+    'Several rows start with the same value, so "{ $key }" may be a different row. Add these as new rows, or choose a column with unique names.',
   ambiguousNameOption:
-    'Several rows begin with the same value, so "{ $key }" may be a different record. To add the rows, use asNew=true or --as-new. To update records, name a unique column with key or --key.',
+    'Several rows start with the same value, so "{ $key }" may be a different record. To add the rows, use asNew=true or --as-new. To update records, specify a unique column with key or --key.',
   nameMatchesSome:
-    '"{ $name }" may be the record { $records }, as spreadsheets write such names: save the file as XLSX, or write the whole name.',
+    '"{ $name }" may be the row { $records }, reformatted by a spreadsheet app. Save the file as XLSX, or enter the full name.',
   nameMatchesMany:
-    '"{ $name }" may be the record { $records } or another one, as spreadsheets write such names: save the file as XLSX, or write the whole name.',
+    '"{ $name }" may be the row { $records } or another row, reformatted by a spreadsheet app. Save the file as XLSX, or enter the full name.',
   quoted: '"{ $name }"',
   either: '{ $first } or { $second }',
-  formulaError: '"{ $column }" could not be calculated ({ $error }): mend it in the spreadsheet.',
-  cellNotJson: '"{ $column }" is a list or an object here, and its cell is no JSON.',
+  formulaError: '"{ $column }" has a formula error ({ $error }). Fix it in the spreadsheet.',
+  cellNotJson: '"{ $column }" expects a list or object, but the cell isn’t valid JSON.',
   ambiguousDate:
-    '"{ $column }" is a date here, and "{ $cell }" may be { $first } or { $second }: say which number is the day, or save the file as XLSX.',
-  ambiguousNumber:
-    '"{ $column }" is a number here, and "{ $cell }" may be { $first } or { $second }: save the file as XLSX.',
-  inexactNumber: '"{ $column }" is a number here, and "{ $cell }" is no exact one: save the file as XLSX.',
+    'The date "{ $cell }" in "{ $column }" could be { $first } or { $second }. Choose a date format, or save the file as XLSX.',
+  ambiguousNumber: 'The number "{ $cell }" in "{ $column }" could be { $first } or { $second }. Save the file as XLSX.',
+  inexactNumber: 'The number "{ $cell }" in "{ $column }" isn’t exact. Save the file as XLSX.',
 
-  exportTooLarge: 'The records come to more than { $mib } MiB: export them as a backup.',
-  exportTooManyCells: 'A sheet holds { $rows } rows and { $columns } columns, and this is more.',
-  cellTooLong: 'A cell of a workbook holds { $max } characters, and one has { $count }: export as CSV.',
+  exportTooLarge: 'These rows exceed { $mib } MiB. Export them as a backup instead.',
+  exportTooManyCells: 'This table exceeds the sheet limit of { $rows } rows and { $columns } columns.',
+  cellTooLong: 'A cell has { $count } characters, but the workbook limit is { $max }. Export as CSV instead.',
 });

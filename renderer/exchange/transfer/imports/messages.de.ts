@@ -64,7 +64,7 @@ export default {
       [ringleaf] Aus Ringleaf
      *[files] Notizen und Dateien
     }`,
-    confirm: 'Bereit zum Importieren',
+    confirm: 'Importvorschau',
     target: 'Ziel',
     ownFolder: 'Eigener Ordner',
     ownFolderDetail: 'Erscheint in der Seitenleiste',

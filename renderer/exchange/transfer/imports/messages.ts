@@ -61,7 +61,7 @@ export const t = translator('importing', {
     [ringleaf] From Ringleaf
    *[files] Notes and files
   }`,
-  confirm: 'Ready to import',
+  confirm: 'Import preview',
   target: 'Destination',
   ownFolder: 'Separate folder',
   ownFolderDetail: 'Shown in the sidebar',
