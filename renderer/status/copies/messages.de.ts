@@ -3,7 +3,7 @@ import type { t } from './messages.ts';
 
 export default {
   copies: {
-    savedState: 'Speicherstand',
+    savedState: 'Speicherstatus',
     saving: 'Speichert…',
     saveFailed: 'Nicht gespeichert',
     unsaved: 'Noch nicht gespeichert',
@@ -14,29 +14,29 @@ export default {
     onDevices: 'Auf { $count } Geräten',
     onSomeDevices: 'Auf { $count } von { $wanted } Geräten',
     mayHaveNewer: `{ $count ->
-      [one] { $names } ist nicht erreichbar und hat vielleicht neuere Änderungen.
-     *[other] { $names } sind nicht erreichbar und haben vielleicht neuere Änderungen.
+      [one] { $names } ist offline und hat vielleicht neuere Änderungen.
+     *[other] { $names } sind offline und haben vielleicht neuere Änderungen.
     }`,
     unreadTitle: `{ $count ->
-      [one] Das liegt auf einem anderen Gerät
-     *[other] Das liegt auf anderen Geräten
+      [one] Dieses Element liegt auf einem anderen Gerät
+     *[other] Dieses Element liegt auf anderen Geräten
     }`,
     unreadText: `{ $count ->
-      [one] Es liegt auf { $names }. Das Gerät ist aus oder nicht erreichbar. Sobald es zurück ist, öffnet sich der Eintrag von selbst.
-     *[other] Es liegt auf { $names }. Die Geräte sind aus oder nicht erreichbar. Sobald eines zurück ist, öffnet sich der Eintrag von selbst.
+      [one] { $names } ist offline. Das Element wird automatisch geöffnet, sobald das Gerät wieder online ist.
+     *[other] { $names } sind offline. Das Element wird automatisch geöffnet, sobald eines der Geräte wieder online ist.
     }`,
 
-    copiesTitle: 'Wo die Kopien liegen',
-    copiesOf: 'Wo die Kopien von { $key } liegen',
+    copiesTitle: 'Kopien',
+    copiesOf: 'Kopien von { $key }',
     refresh: 'Aktualisieren',
     retry: 'Erneut versuchen',
-    lookingUp: 'Die Geräte werden gefragt…',
-    lookupFailed: 'Das lässt sich gerade nicht feststellen. { $error }',
-    lookupStale: 'Das ist vielleicht veraltet. { $error }',
-    showOnRing: 'Warum auf diesen Geräten',
+    lookingUp: 'Geräte werden geprüft…',
+    lookupFailed: 'Die Kopien konnten nicht geprüft werden. { $error }',
+    lookupStale: 'Diese Liste ist möglicherweise veraltet. { $error }',
+    showOnRing: 'Im Ring anzeigen',
     thisDevice: 'dieses Gerät',
     suspect: 'antwortet nicht',
-    offlineFor: '{ $span } nicht erreichbar',
+    offlineFor: 'offline ({ $span })',
     zone: 'Zone { $zone }',
     summary: `{ $held } von { $wanted ->
       [one] 1 Kopie
@@ -54,27 +54,27 @@ export default {
      *[other] { $count } Geräte ließen sich nicht abfragen.
     }`,
     held: `{ $role ->
-      [fallback] Hat eine Kopie, als Vertretung für ein nicht erreichbares Gerät
-     *[primary] Hat eine Kopie
+      [fallback] Stellvertretend für ein Offline-Gerät gespeichert
+     *[primary] Gespeichert
     }`,
     older: `{ $role ->
-      [fallback] Hat eine ältere Version, als Vertretung für ein nicht erreichbares Gerät.
+      [fallback] Hat eine ältere Version, stellvertretend für ein Offline-Gerät.
      *[primary] Hat eine ältere Version.
     }`,
-    missing: 'Hat noch keine Kopie.',
-    silent: 'Keine Antwort: Stand unbekannt.',
-    offline: 'Nicht erreichbar: Stand unbekannt.',
-    repairLocal: 'Sie kommt von selbst.',
-    repairNow: 'Es holt Fehlendes von selbst.',
-    repairLater: 'Sobald es zurück ist, holt es Fehlendes von den anderen.',
+    missing: 'Noch keine Kopie.',
+    silent: 'Antwortet nicht. Status unbekannt.',
+    offline: 'Offline. Status unbekannt.',
+    repairLocal: 'Wird automatisch synchronisiert.',
+    repairNow: 'Wird automatisch synchronisiert.',
+    repairLater: 'Wird synchronisiert, sobald das Gerät wieder online ist.',
     twoNames: '{ $first } und { $second }',
     handoffNow: `{ $count ->
-      [one] Die Kopie übergibt { $names }.
-     *[other] Die Kopie übergeben { $names }.
+      [one] { $names } sendet die aktuelle Version.
+     *[other] { $names } senden die aktuelle Version.
     }`,
     handoffLater: `{ $count ->
-      [one] Sobald es zurück ist, übergibt { $names } die Kopie.
-     *[other] Sobald es zurück ist, übergeben { $names } die Kopie.
+      [one] { $names } sendet die aktuelle Version, sobald das Gerät wieder online ist.
+     *[other] { $names } senden die aktuelle Version, sobald das Gerät wieder online ist.
     }`,
   },
 } satisfies Translation<typeof t>;

@@ -1,77 +1,77 @@
 import { translator } from '../../../main/shared/i18n/translator.ts';
 
 export const t = translator('copies', {
-  savedState: 'Saved state',
+  savedState: 'Save status',
   saving: 'Saving…',
   saveFailed: 'Not saved',
   unsaved: 'Not saved yet',
   new: 'New',
   saved: 'Saved',
   onThisDevice: 'On this device',
-  onOneDevice: 'On one device',
+  onOneDevice: 'On 1 device',
   onDevices: 'On { $count } devices',
   onSomeDevices: 'On { $count } of { $wanted } devices',
   mayHaveNewer: `{ $count ->
-    [one] { $names } is away and may have newer changes.
-   *[other] { $names } are away and may have newer changes.
+    [one] { $names } is offline and may have newer changes.
+   *[other] { $names } are offline and may have newer changes.
   }`,
   unreadTitle: `{ $count ->
-    [one] This is on another device
-   *[other] This is on other devices
+    [one] This item is on another device
+   *[other] This item is on other devices
   }`,
   unreadText: `{ $count ->
-    [one] It is kept on { $names }, which is off or out of reach. It opens by itself when that device is back.
-   *[other] It is kept on { $names }, which are off or out of reach. It opens by itself when one of them is back.
+    [one] { $names } is offline. The item will open automatically when that device is back online.
+   *[other] { $names } are offline. The item will open automatically when one of them is back online.
   }`,
 
-  copiesTitle: 'Where the copies are',
-  copiesOf: 'Where the copies of { $key } are',
-  refresh: 'Ask again',
+  copiesTitle: 'Copies',
+  copiesOf: 'Copies of { $key }',
+  refresh: 'Refresh',
   retry: 'Try again',
-  lookingUp: 'Asking those who keep it…',
-  lookupFailed: 'That cannot be found out now. { $error }',
-  lookupStale: 'This may be old. { $error }',
-  showOnRing: 'Why on these devices',
+  lookingUp: 'Checking devices…',
+  lookupFailed: 'Couldn’t check copies. { $error }',
+  lookupStale: 'This list may be out of date. { $error }',
+  showOnRing: 'Show in Ring',
   thisDevice: 'this device',
-  suspect: 'in doubt',
-  offlineFor: 'away for { $span }',
+  suspect: 'not responding',
+  offlineFor: 'offline for { $span }',
   zone: 'zone { $zone }',
   summary: `{ $held } of { $wanted ->
     [one] 1 copy
    *[other] { $wanted } copies
-  } on disk.`,
+  } saved.`,
   summaryWithZones: `{ $held } of { $wanted ->
     [one] 1 copy
    *[other] { $wanted } copies
-  } on disk, in { $zones ->
-    [one] one zone
+  } saved in { $zones ->
+    [one] 1 zone
    *[other] { $zones } zones
   }.`,
   summaryUnknown: `{ $count ->
-    [one] One device could not be asked.
-   *[other] { $count } devices could not be asked.
+    [one] Couldn’t check 1 device.
+   *[other] Couldn’t check { $count } devices.
   }`,
   held: `{ $role ->
-    [fallback] Has it on disk, standing in for one that is away
-   *[primary] Has it on disk
+    [fallback] Saved on behalf of an offline device
+   *[primary] Saved
   }`,
   older: `{ $role ->
-    [fallback] Has an older version, standing in for one that is away.
+    [fallback] Has an older version on behalf of an offline device.
    *[primary] Has an older version.
   }`,
-  missing: 'Has no copy yet.',
-  silent: 'Did not answer: not known.',
-  offline: 'Away: not known.',
-  repairLocal: 'It comes by itself.',
-  repairNow: 'It gets what it lacks by itself.',
-  repairLater: 'When it returns, it gets what it lacks from the others.',
+  missing: 'No copy yet.',
+  silent: 'Not responding. Status unknown.',
+  offline: 'Offline. Status unknown.',
+  repairLocal: 'Will sync automatically.',
+  repairNow: 'Will sync automatically.',
+  repairLater: 'Will sync when it’s back online.',
   twoNames: '{ $first } and { $second }',
   handoffNow: `{ $count ->
-    [one] { $names } hands it over.
-   *[other] { $names } hand it over.
+    [one] { $names } is sending the latest version.
+   *[other] { $names } are sending the latest version.
   }`,
   handoffLater: `{ $count ->
-    [one] When it returns, { $names } hands it over.
-   *[other] When it returns, { $names } hand it over.
+    [one] { $names } will send the latest version once connected.
+   *[other] { $names } will send the latest version once connected.
   }`,
 });

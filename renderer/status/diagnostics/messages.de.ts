@@ -7,7 +7,7 @@ export default {
     thisDevice: 'dieses Gerät',
 
     changes: 'Änderungen',
-    activityIntro: 'Was dieses Gerät zuletzt gesehen hat. Ältere Änderungen stehen im Verlauf jeder Notiz.',
+    activityIntro: 'Die letzten Änderungen, die dieses Gerät kennt. Ältere finden Sie im Versionsverlauf des Elements.',
     export: 'Exportieren',
     exportAction: 'Änderungen exportieren',
     exportHint: 'Alle bekannten Ereignisse als Textdatei, eines pro Zeile',
@@ -17,29 +17,29 @@ export default {
     showOnly: 'Nur anzeigen',
     showAll: 'Alle anzeigen',
     topic: `{ $topic ->
-      [writes] Geschrieben
+      [writes] Bearbeitungen
       [conflicts] Konflikte
       [members] Geräte
       [copies] Kopien
      *[trouble] Probleme
     }`,
-    activityStale: 'Das ist der letzte bekannte Stand: { $error }',
+    activityStale: 'Die Änderungen konnten nicht aktualisiert werden. { $error }',
     activityLoading: 'Änderungen werden geladen…',
-    activityUnknown: 'Die Änderungen sind nicht bekannt',
+    activityUnknown: 'Die Änderungen konnten nicht geladen werden',
     noMatches: 'Keine Treffer',
     noMatchesText: 'Keine der letzten Änderungen passt zu Ihrer Suche.',
-    noActivity: 'Bisher ist es ruhig',
-    noActivityText: 'Was Ihr Team schreibt, zusammenführt und löscht, erscheint hier.',
+    noActivity: 'Noch keine Änderungen',
+    noActivityText: 'Hier erscheinen Bearbeitungen, Zusammenführungen und Löschungen Ihres Teams.',
     today: 'Heute',
     yesterday: 'Gestern',
     moreKeys: 'und { $count } weitere',
 
-    somebody: 'Unbekannt',
+    somebody: 'Jemand',
     records: `{ $count ->
-      [one] 1 Eintrag
-     *[other] { $count } Einträge
+      [one] 1 Element
+     *[other] { $count } Elemente
     }`,
-    recordsIn: '{ $count } Einträge in { $folder }',
+    recordsIn: '{ $count } Elemente in { $folder }',
     repeated: '{ $event } ({ $count }-mal)',
     youChanged: `{ $kind ->
       [delete] Sie haben { $what } gelöscht
@@ -65,12 +65,12 @@ export default {
      *[other] { $name } hat { $from } umbenannt oder verschoben
     }`,
     movedFolder: `{ $who ->
-      [you] Sie haben { $count } Einträge von { $from } nach { $to } verschoben
-     *[other] { $name } hat { $count } Einträge von { $from } nach { $to } verschoben
+      [you] Sie haben { $count } Elemente von { $from } nach { $to } verschoben
+     *[other] { $name } hat { $count } Elemente von { $from } nach { $to } verschoben
     }`,
     movedMany: `{ $who ->
-      [you] Sie haben { $count } Einträge aus { $folder } umbenannt oder verschoben
-     *[other] { $name } hat { $count } Einträge aus { $folder } umbenannt oder verschoben
+      [you] Sie haben { $count } Elemente aus { $folder } umbenannt oder verschoben
+     *[other] { $name } hat { $count } Elemente aus { $folder } umbenannt oder verschoben
     }`,
     columnsChanged: `{ $who ->
     [you] Sie haben Spalten oder Ansichten von { $folder } geändert
@@ -89,53 +89,53 @@ export default {
    *[other] { $name } ist jetzt Leser
   }`,
     renamedTwice: 'Eine Notiz wurde sowohl in { $to } als auch in { $from } umbenannt',
-    renamedTwiceDetail: 'Es bleibt eine Notiz. Sie fragt nach ihrem Titel, bis jemand gewählt hat.',
+    renamedTwiceDetail: 'Die Notiz wurde nicht dupliziert. Öffnen Sie sie, um einen Titel zu wählen.',
     saves: '{ $count }-mal gespeichert.',
     arrived: `{ $kind ->
-      [delete] { $what } als gelöscht angekommen ({ $name })
-     *[put] { $what } angekommen ({ $name })
+      [delete] { $name } hat { $what } gelöscht
+     *[put] { $name } hat { $what } gespeichert
     }`,
-    arrivedDetail: 'Früher geschrieben, als dieses Gerät nicht erreichbar war.',
-    conflict: '{ $what } hat getrennt bearbeitete Versionen',
-    conflictDetail: 'Zuletzt geschrieben hat { $name }. Alle Versionen bleiben erhalten, bis jemand sie zusammenführt.',
+    arrivedDetail: 'Früher geändert und synchronisiert, als die Geräte wieder verbunden waren.',
+    conflict: 'Konflikt in { $what }',
+    conflictDetail: 'Zuletzt von { $name } bearbeitet. Alle Versionen bleiben erhalten, bis der Konflikt gelöst ist.',
     autoMerged: `{ $count ->
       [one] { $key } wurde automatisch zusammengeführt
-     *[other] { $count } Einträge wurden automatisch zusammengeführt
+     *[other] { $count } Elemente wurden automatisch zusammengeführt
     }`,
-    autoMergedDetail: 'Es wurden verschiedene Stellen geändert. Im Verlauf lassen sie sich wieder trennen.',
-    wentOffline: '{ $name } ist nicht mehr erreichbar',
-    wentOfflineDetail: 'Änderungen für dieses Mitglied warten auf anderen Geräten.',
-    cameBack: '{ $name } ist zurück',
+    autoMergedDetail: 'Die Änderungen haben sich nicht überschnitten. Im Versionsverlauf lässt sich das rückgängig machen.',
+    wentOffline: '{ $name } ist offline gegangen',
+    wentOfflineDetail: 'Änderungen werden synchronisiert, sobald das Gerät wieder online ist.',
+    cameBack: '{ $name } ist wieder online',
     status: `{ $status ->
       [joining] { $name } tritt bei
       [leaving] { $name } tritt aus
       [left] { $name } hat das Team verlassen
       [removed] { $name } wurde aus dem Team entfernt
-     *[up] { $name } ist im Team
+     *[up] { $name } ist dem Team beigetreten
     }`,
     statusDetail: `{ $status ->
-      [joining] Das Gerät holt seine Daten.
-      [leaving] Das Gerät übergibt seine Daten.
-     *[up] Das Gerät hat alle seine Daten.
+      [joining] Das Gerät lädt seinen Anteil der Daten herunter.
+      [leaving] Das Gerät überträgt seine Daten an das Team.
+     *[up] Das Gerät ist auf dem neuesten Stand.
     }`,
-    diskError: 'Der Datenträger hat das Schreiben verweigert',
-    hints: '{ $records } an { $name } übergeben',
-    hintsDetail: 'Geschrieben, während { $name } nicht erreichbar war, und bis jetzt hier aufbewahrt.',
-    repair: '{ $records } mit { $name } abgeglichen',
+    diskError: 'Schreiben auf den Datenträger fehlgeschlagen',
+    hints: '{ $records } an { $name } übertragen',
+    hintsDetail: 'Diese Änderungen entstanden, während { $name } offline war.',
+    repair: '{ $records } mit { $name } synchronisiert',
     repairDetail: 'Die Kopien waren verschieden und sind jetzt gleich.',
     transfer: '{ $records } mit { $name } ausgetauscht',
-    transferDetail: 'Das Team hat sich geändert und damit auch, wer was speichert.',
-    dropped: '{ $records } hier freigegeben',
-    droppedDetail: 'Andere speichern sie jetzt und haben das bestätigt.',
+    transferDetail: 'Die Daten wurden neu verteilt, weil sich das Team geändert hat.',
+    dropped: '{ $records } von diesem Gerät ausgelagert',
+    droppedDetail: 'Andere Geräte haben bestätigt, dass sie diese Daten jetzt speichern.',
     damaged: '{ $records } auf diesem Datenträger beschädigt',
-    damagedDetail: 'Beschädigtes wird nie angezeigt, sondern von anderen Geräten geholt.',
+    damagedDetail: 'Beschädigte Daten werden nie angezeigt. Ringleaf stellt sie von anderen Geräten wieder her.',
     mended: '{ $records } auf diesem Datenträger repariert',
-    mendedDetail: 'Hier beschädigt und aus den Kopien anderer Geräte neu geschrieben.',
+    mendedDetail: 'Aus den Kopien anderer Geräte wiederhergestellt.',
     reaped: `{ $count ->
-      [one] 1 Löschung hier bereinigt
-     *[other] { $count } Löschungen hier bereinigt
+      [one] 1 Löschmarkierung bereinigt
+     *[other] { $count } Löschmarkierungen bereinigt
     }`,
-    reapedDetail: 'Sie waren alt genug, und alle Geräte des Teams haben zugestimmt.',
+    reapedDetail: 'Alte Markierungen werden entfernt, sobald alle Geräte die Löschung bestätigt haben.',
 
     connectionHelp: 'Verbindungshilfe',
     doctorIntro: 'Prüft dieses Gerät, sein Netzwerk und sein Team.',
@@ -145,42 +145,42 @@ export default {
      *[other] { $title }, und { $more } weitere Befunde.
     }`,
     findingsRegion: 'Ergebnis der Prüfung',
-    findings: 'Befunde',
+    findings: 'Ergebnisse',
     checking: 'Wird geprüft',
     advice: 'Was zu tun ist',
     connectByAddress: 'Über Adresse verbinden',
     addressHint:
-      'Das andere Gerät zeigt sie unter „Erweiterte Einstellungen“. Sie wird sofort und später automatisch versucht, auch nach einem Neustart.',
+      'Die Adresse steht auf dem anderen Gerät unter „Einstellungen“, „Erweitert“. Ringleaf speichert sie und verbindet sich automatisch erneut.',
     connect: 'Verbinden',
     connecting: 'Verbindet…',
-    memberReached: '{ $name } wurde erreicht.',
+    memberReached: 'Mit { $name } verbunden.',
     savedAddresses: 'Gespeicherte Adressen',
     forgetAddress: '{ $address } entfernen',
 
     ring: 'Ring',
-    ringToggleAction: 'Ring als Zeichnung oder Tabelle',
-    ringToggleHint: 'Dasselbe als Tabellen (t)',
-    drawing: 'Zeichnung',
+    ringToggleAction: 'Zwischen Diagramm und Tabelle wechseln',
+    ringToggleHint: 'Ansicht wechseln (t)',
+    drawing: 'Diagramm',
     table: 'Tabelle',
-    ringStale: 'Das ist der letzte bekannte Stand des Rings: { $error }',
+    ringStale: 'Der Ring konnte nicht aktualisiert werden. { $error }',
     ringLoading: 'Ring wird geladen…',
-    ringUnknown: 'Der Ring ist nicht bekannt',
+    ringUnknown: 'Der Ring konnte nicht geladen werden',
     aboutRing: 'Über den Ring',
     ringSlider: 'Partitionen des Rings',
     ringHint:
       '{ $count } Partitionen. Zeigen Sie auf den Ring oder nutzen Sie die Pfeiltasten, um zu sehen, wer was speichert.',
     ringKey:
-      'Außen: erste Kopien. Weiter innen: zweite und dritte. Schraffiert: nicht erreichbar. Gepunktet: antwortet nicht.',
+      'Außen: erste Kopien. Weiter innen: zweite und dritte. Schraffiert: offline. Gepunktet: antwortet nicht.',
     partitionOwners: 'Partition { $partition } von { $count }: { $owners }',
     owners: '{ $first }, dann { $others }',
-    nobody: 'niemand',
+    nobody: 'keine Mitglieder',
     allAvailable: `{ $copies ->
-      [one] Von jeder Partition ist die einzige Kopie erreichbar.
-     *[other] Von jeder Partition sind alle { $copies } Kopien erreichbar.
+      [one] Von jeder Partition ist die einzige Kopie verfügbar.
+     *[other] Von jeder Partition sind alle { $copies } Kopien verfügbar.
     }`,
     available: `{ $count ->
-      [0] keine Kopie in Reichweite
-     *[other] { $count } von { $copies } Kopien in Reichweite
+      [0] keine verfügbare Kopie
+     *[other] { $count } von { $copies } Kopien verfügbar
     }`,
     allLacking: 'Alle { $partitions } Partitionen haben { $available }.',
     someLacking: 'Von { $partitions } Partitionen: { $groups }.',
@@ -190,12 +190,12 @@ export default {
     }`,
     tooFewDevices: 'Die Geräte reichen für { $copies } der { $wanted } gewünschten Kopien.',
     members: 'Mitglieder',
-    selectMember: 'Nur seine Partitionen zeigen',
+    selectMember: 'Nur Partitionen dieses Mitglieds anzeigen',
     ownMember: '{ $name } (dieses Gerät)',
     liveness: `{ $liveness ->
-      [alive] Erreichbar
+      [alive] Online
       [suspect] Antwortet nicht
-     *[down] Nicht erreichbar
+     *[down] Offline
     }`,
     memberState: `{ $status ->
       [joining] { $liveness }, tritt bei
@@ -204,32 +204,32 @@ export default {
     }`,
     share: '{ $percent } % der ersten Kopien, insgesamt { $count } Partitionen',
     traffic: 'Hints und Übertragungen',
-    hintsMeaning: 'Ein Hint ist eine Änderung, die dieses Gerät für ein abwesendes aufbewahrt und ihm später übergibt.',
+    hintsMeaning: 'Ein Hint ist eine Änderung, die für ein Offline-Mitglied gespeichert und später zugestellt wird.',
     hintsQueued: `{ $count ->
-      [one] 1 Änderung wartet hier auf { $name }
-     *[other] { $count } Änderungen warten hier auf { $name }
+      [one] 1 ausstehende Änderung für { $name }
+     *[other] { $count } ausstehende Änderungen für { $name }
     }`,
-    fetchingFrom: `Holt { $count ->
+    fetchingFrom: `Empfängt { $count ->
       [one] 1 Partition
      *[other] { $count } Partitionen
     } von { $name }`,
-    handingTo: `Übergibt { $count ->
+    handingTo: `Sendet { $count ->
       [one] 1 Partition
      *[other] { $count } Partitionen
     } an { $name }`,
     toFetch: `Noch { $count ->
       [one] 1 Partition
      *[other] { $count } Partitionen
-    } vollständig zu holen`,
-    noTraffic: 'Nichts wartet, und nichts wird übertragen.',
+    } herunterzuladen`,
+    noTraffic: 'Keine ausstehenden Hints oder Übertragungen',
 
     membersCaption: 'Mitglieder des Rings',
     memberColumn: 'Mitglied',
-    stateColumn: 'Zustand',
+    stateColumn: 'Status',
     firstCopiesColumn: 'Erste Kopien',
     allCopiesColumn: 'Alle Kopien',
-    hintsColumn: 'Wartende Änderungen',
-    movingColumn: 'Partitionen unterwegs',
+    hintsColumn: 'Ausstehende Änderungen',
+    movingColumn: 'Partitionen in Übertragung',
     moving: `{ $direction ->
       [in] { $count } eingehend
      *[out] { $count } ausgehend
@@ -237,7 +237,7 @@ export default {
     groupsCaption: 'Partitionen nach Geräten, die mit den wenigsten erreichbaren Kopien zuerst',
     ownersColumn: 'Gespeichert auf (erste Kopie zuerst)',
     partitionsColumn: 'Partitionen',
-    availableColumn: 'Erreichbare Kopien',
+    availableColumn: 'Verfügbare Kopien',
     countOf: '{ $count } von { $total }',
     moreGroups: 'Dazu { $count } weitere Kombinationen mit mindestens ebenso vielen erreichbaren Kopien.',
     ringParameters:
@@ -248,21 +248,21 @@ export default {
     lookupPlaceholder: 'Ordner/Schlüssel suchen',
     lookUp: 'Suchen',
     lookupInvalid: 'Geben Sie einen Ordner, einen Schrägstrich und einen Schlüssel ein.',
-    lookupClear: 'Keinen Schlüssel zeigen',
-    lookingUp: 'Die Geräte werden gefragt…',
+    lookupClear: 'Suche zurücksetzen',
+    lookingUp: 'Schlüssel wird gesucht…',
     position: 'Partition { $partition }, Position <code>{ $position }</code>.',
-    noCopies: 'Kein Gerät hat ihn: Er wurde nie geschrieben oder vor langer Zeit gelöscht.',
+    noCopies: 'Keine Kopien gefunden. Der Schlüssel wurde nie geschrieben oder vor langer Zeit gelöscht.',
     copiesOnDisk: `{ $count ->
       [one] 1 Kopie gespeichert.
      *[other] { $count } Kopien gespeichert.
     }`,
-    maybeNewer: 'Ein nicht erreichbares Gerät kann Neueres haben.',
+    maybeNewer: 'Ein nicht erreichbares Gerät hat möglicherweise eine neuere Version.',
     copyState: `{ $state ->
       [kept] Aktuell
       [behind] Veraltet
       [concurrent] Parallel
       [unsynced] Speichert gerade
-      [missing] Hat noch keine
+      [missing] Noch keine Kopie
      *[unreachable] Nicht erreichbar
     }`,
     fallback: 'Vertretung',
@@ -270,7 +270,7 @@ export default {
     vectors: 'Versionsvektoren',
     holderColumn: 'Replikat auf',
     vectorColumns: 'Versionsvektor: letzte bekannte Änderung von',
-    versionColumns: 'Was sie kannte → ihre eigene Nummer',
+    versionColumns: 'Bekannte Änderungen → eigener Zähler',
     unknownWriter: 'Unbekannt',
     without: 'ohne { $counters }',
     holdsVersion: 'Hat Version { $letter }',
@@ -280,7 +280,7 @@ export default {
      *[other] { $count } parallele Versionen
     }`,
     concurrentVersions: 'Jede Version entstand ohne Kenntnis der anderen.',
-    compareVersions: 'Vergleichen',
+    compareVersions: 'Versionen vergleichen',
     actorsOmitted: `Ein Gerät beginnt bei jedem Start eine neue Spalte. { $count ->
       [one] 1 weitere Spalte wird
      *[other] { $count } weitere Spalten werden
@@ -290,8 +290,8 @@ export default {
     lastRepair: 'Letzte Reparatur',
     comparedWith: 'Verglichen mit',
     repairResult: 'Ergebnis',
-    noRepairYet: 'Dieses Gerät hat seine Kopien seit dem Start noch mit keinem anderen verglichen.',
-    readerRepair: 'Dieses Gerät liest nur. Es holt laufend, was seiner Kopie fehlt.',
+    noRepairYet: 'Seit dem Start von Ringleaf gab es keine Reparatur.',
+    readerRepair: 'Dieses Gerät hat nur Lesezugriff und lädt fehlende Daten automatisch herunter.',
     repairNow: 'Jetzt reparieren',
     noDifferences: 'Keine Unterschiede gefunden.',
     repairedCount: `{ $differing ->
@@ -300,6 +300,6 @@ export default {
     } gefunden, { $repaired } behoben.`,
     repairIncomplete: 'Der Vergleich wurde nicht abgeschlossen.',
     notCompared: 'Noch zu vergleichen: { $names }.',
-    nobodyToCompare: 'Es ist kein Gerät zum Vergleichen der Kopien erreichbar.',
+    nobodyToCompare: 'Kein anderes Gerät ist zum Vergleichen online.',
   },
 } satisfies Translation<typeof t>;

@@ -1,50 +1,50 @@
 import { translator } from '../../../main/shared/i18n/translator.ts';
 
 export const t = translator('diagnostics', {
-  refresh: 'Ask again',
+  refresh: 'Refresh',
   thisDevice: 'this device',
 
   changes: 'Changes',
-  activityIntro: 'What this device has seen lately. Older changes are in the history of each note.',
+  activityIntro: 'Recent changes seen by this device. For older changes, open an item’s version history.',
   export: 'Export',
-  exportAction: 'Export the changes',
-  exportHint: 'All that is known, as a text file with a line each',
-  filterLabel: 'Filter the changes',
-  filterField: 'Words to find',
+  exportAction: 'Export changes',
+  exportHint: 'Export all events as a text file, one per line',
+  filterLabel: 'Filter changes',
+  filterField: 'Search terms',
   filter: 'Filter',
   showOnly: 'Show only',
   showAll: 'Show all',
   topic: `{ $topic ->
-    [writes] Written
-    [conflicts] To merge
+    [writes] Edits
+    [conflicts] Conflicts
     [members] Devices
     [copies] Copies
-   *[trouble] Trouble
+   *[trouble] Problems
   }`,
-  activityStale: 'This is what was known last: { $error }',
-  activityLoading: 'Asking what happened…',
-  activityUnknown: 'What happened is not known',
-  noMatches: 'Nothing like that',
-  noMatchesText: 'Nothing that happened lately is like what you look for.',
-  noActivity: 'Quiet so far',
-  noActivityText: 'What your team writes, merges and deletes appears here.',
+  activityStale: 'Couldn’t refresh changes. { $error }',
+  activityLoading: 'Loading changes…',
+  activityUnknown: 'Couldn’t load changes',
+  noMatches: 'No results',
+  noMatchesText: 'No recent changes match your filters.',
+  noActivity: 'No changes yet',
+  noActivityText: 'Your team’s edits, merges and deletions will appear here.',
   today: 'Today',
   yesterday: 'Yesterday',
   moreKeys: 'and { $count } more',
 
-  somebody: 'Somebody',
+  somebody: 'Someone',
   records: `{ $count ->
-    [one] 1 record
-   *[other] { $count } records
+    [one] 1 item
+   *[other] { $count } items
   }`,
-  recordsIn: '{ $count } records in { $folder }',
+  recordsIn: '{ $count } items in { $folder }',
   repeated: '{ $event } ({ $count } times)',
   youChanged: `{ $kind ->
     [delete] You deleted { $what }
     [resolved] You merged { $what }
    *[put] You saved { $what }
   }`,
-  expired: 'The folder’s rule deleted { $what } automatically',
+  expired: 'A folder rule automatically deleted { $what }',
   otherChanged: `{ $kind ->
     [delete] { $name } deleted { $what }
     [resolved] { $name } merged { $what }
@@ -63,222 +63,222 @@ export const t = translator('diagnostics', {
    *[other] { $name } renamed or moved { $from }
   }`,
   movedFolder: `{ $who ->
-    [you] You moved { $count } records from { $from } to { $to }
-   *[other] { $name } moved { $count } records from { $from } to { $to }
+    [you] You moved { $count } items from { $from } to { $to }
+   *[other] { $name } moved { $count } items from { $from } to { $to }
   }`,
   movedMany: `{ $who ->
-    [you] You renamed or moved { $count } records of { $folder }
-   *[other] { $name } renamed or moved { $count } records of { $folder }
+    [you] You renamed or moved { $count } items in { $folder }
+   *[other] { $name } renamed or moved { $count } items in { $folder }
   }`,
   columnsChanged: `{ $who ->
     [you] You changed the columns or views of { $folder }
    *[other] { $name } changed the columns or views of { $folder }
   }`,
   adminNow: `{ $who ->
-    [you] You are now an administrator
-   *[other] { $name } is now an administrator
+    [you] You’re now an admin
+   *[other] { $name } is now an admin
   }`,
   editorNow: `{ $who ->
-    [you] You are now an editor
+    [you] You’re now an editor
    *[other] { $name } is now an editor
   }`,
   readerNow: `{ $who ->
-    [you] You are now a reader
+    [you] You’re now a reader
    *[other] { $name } is now a reader
   }`,
-  renamedTwice: 'One note was renamed to both { $to } and { $from }',
-  renamedTwiceDetail: 'It is still one note. It asks for its title until somebody has chosen.',
-  saves: '{ $count } saves.',
+  renamedTwice: 'A note was renamed to both { $to } and { $from }',
+  renamedTwiceDetail: 'The note wasn’t duplicated. Open it to choose a title.',
+  saves: 'Saved { $count } times.',
   arrived: `{ $kind ->
-    [delete] { $what } arrived as deleted from { $name }
-   *[put] { $what } arrived from { $name }
+    [delete] { $name } deleted { $what }
+   *[put] { $name } saved { $what }
   }`,
-  arrivedDetail: 'Written earlier, while it could not reach this device.',
-  conflict: '{ $what } has versions that were edited apart',
-  conflictDetail: 'The latest is from { $name }. All are kept until somebody merges.',
+  arrivedDetail: 'Changed earlier and synced when the devices reconnected.',
+  conflict: 'Conflict in { $what }',
+  conflictDetail: 'Last edited by { $name }. All versions are kept until the conflict is resolved.',
   autoMerged: `{ $count ->
-    [one] { $key } was merged by itself
-   *[other] { $count } records were merged by themselves
+    [one] { $key } was merged automatically
+   *[other] { $count } items were merged automatically
   }`,
-  autoMergedDetail: 'People had changed different places. The history takes it apart again.',
-  wentOffline: '{ $name } went away',
-  wentOfflineDetail: 'What is written for it waits with others.',
-  cameBack: '{ $name } is back',
+  autoMergedDetail: 'The edits didn’t overlap. You can undo the merge in version history.',
+  wentOffline: '{ $name } went offline',
+  wentOfflineDetail: 'Changes will sync when the device is back online.',
+  cameBack: '{ $name } is back online',
   status: `{ $status ->
     [joining] { $name } is joining
     [leaving] { $name } is leaving
-    [left] { $name } has left the team
+    [left] { $name } left the team
     [removed] { $name } was removed from the team
-   *[up] { $name } is in the team
+   *[up] { $name } joined the team
   }`,
   statusDetail: `{ $status ->
-    [joining] It fetches what it is to keep.
-    [leaving] It hands over what it keeps.
-   *[up] It has all that it is to keep.
+    [joining] The device is downloading its share of the data.
+    [leaving] The device is transferring its data to the team.
+   *[up] The device is up to date.
   }`,
-  diskError: 'The disk refused',
+  diskError: 'Couldn’t write to disk',
   // These ids are the kinds of `ActivityEntry`.
-  hints: '{ $records } handed to { $name }',
-  hintsDetail: 'Written while { $name } was away, and kept here until now.',
-  repair: '{ $records } mended with { $name }',
-  repairDetail: 'The copies were not the same; now they are.',
-  transfer: '{ $records } moved with { $name }',
-  transferDetail: 'The team has changed, so who keeps what has changed.',
-  dropped: '{ $records } let go here',
-  droppedDetail: 'Others keep them now, and have confirmed it.',
+  hints: '{ $records } synced to { $name }',
+  hintsDetail: 'These changes were made while { $name } was offline.',
+  repair: '{ $records } synced with { $name }',
+  repairDetail: 'The copies differed and now match.',
+  transfer: '{ $records } exchanged with { $name }',
+  transferDetail: 'Data was redistributed because the team changed.',
+  dropped: '{ $records } offloaded from this device',
+  droppedDetail: 'Other devices confirmed that they now store this data.',
   damaged: '{ $records } damaged on this disk',
-  damagedDetail: 'Damage is never shown as a value. It is fetched from other devices.',
-  mended: '{ $records } of this disk mended',
-  mendedDetail: 'Damaged here, and written anew from the copies of other devices.',
+  damagedDetail: 'Damaged data is never shown. Ringleaf restores it from other devices.',
+  mended: '{ $records } repaired on this disk',
+  mendedDetail: 'Restored from copies on other devices.',
   reaped: `{ $count ->
-    [one] 1 deletion forgotten here
-   *[other] { $count } deletions forgotten here
+    [one] 1 deletion marker cleaned up
+   *[other] { $count } deletion markers cleaned up
   }`,
-  reapedDetail: 'They were old enough, and every device of the team agreed.',
+  reapedDetail: 'Old markers are removed once every device has confirmed the deletion.',
 
   connectionHelp: 'Connection help',
-  doctorIntro: 'Looks at this device, its network and its team.',
+  doctorIntro: 'Checks this device, its network and its team.',
   doctorSummary: `{ $more ->
     [0] { $title }.
    *[other] { $title }, and { $more } more.
   }`,
-  findingsRegion: 'What was found',
-  findings: 'Findings',
-  checking: 'Looking',
+  findingsRegion: 'Check results',
+  findings: 'Results',
+  checking: 'Checking',
   advice: 'What to do',
   connectByAddress: 'Connect by address',
   addressHint:
-    'The other device shows it under Settings, Advanced. Tried at once, and again by itself, also after a start.',
+    'Find the address in Settings, Advanced on the other device. Ringleaf saves it and reconnects automatically.',
   connect: 'Connect',
   connecting: 'Connecting…',
-  memberReached: '{ $name } is reached.',
-  savedAddresses: 'Addresses that are tried',
-  forgetAddress: 'Take out { $address }',
+  memberReached: 'Connected to { $name }.',
+  savedAddresses: 'Saved addresses',
+  forgetAddress: 'Remove { $address }',
 
   ring: 'Ring',
-  ringToggleAction: 'Ring as drawing or table',
-  ringToggleHint: 'The same as tables (t)',
-  drawing: 'Drawing',
+  ringToggleAction: 'Switch between diagram and table',
+  ringToggleHint: 'Switch view (t)',
+  drawing: 'Diagram',
   table: 'Table',
-  ringStale: 'This is the ring as last known: { $error }',
-  ringLoading: 'Asking for the ring…',
-  ringUnknown: 'The ring is not known',
+  ringStale: 'Couldn’t refresh the ring. { $error }',
+  ringLoading: 'Loading the ring…',
+  ringUnknown: 'Couldn’t load the ring',
   aboutRing: 'About the ring',
-  ringSlider: 'Partitions of the ring',
-  ringHint: '{ $count } partitions. Point at the ring, or use the arrow keys, to see who keeps what.',
-  ringKey: 'Outermost: first copies. Further in: second and third. Hatched: away. Dotted: not answering.',
+  ringSlider: 'Ring partitions',
+  ringHint: '{ $count } partitions. Hover over the ring or use the arrow keys to see where each is stored.',
+  ringKey: 'Outer ring: first copies. Inner rings: second and third copies. Hatched: offline. Dotted: not responding.',
   partitionOwners: 'Partition { $partition } of { $count }: { $owners }',
   owners: '{ $first }, then { $others }',
-  nobody: 'nobody',
+  nobody: 'no members',
   allAvailable: `{ $copies ->
-    [one] Every partition has its one copy at hand.
-   *[other] Every partition has all { $copies } copies at hand.
+    [one] Every partition’s only copy is available.
+   *[other] All { $copies } copies of every partition are available.
   }`,
   available: `{ $count ->
-    [0] no copy at hand
-   *[other] { $count } of { $copies } copies at hand
+    [0] no copies available
+   *[other] { $count } of { $copies } copies available
   }`,
   allLacking: 'All { $partitions } partitions have { $available }.',
-  someLacking: 'Of { $partitions } partitions { $groups }.',
+  someLacking: 'Of { $partitions } partitions, { $groups }.',
   lackingGroup: `{ $count ->
     [one] 1 has { $available }
    *[other] { $count } have { $available }
   }`,
-  tooFewDevices: 'There are devices for { $copies } of the { $wanted } copies that are wanted.',
+  tooFewDevices: 'There are only enough devices for { $copies } of { $wanted } copies.',
   members: 'Members',
-  selectMember: 'Show its partitions alone',
+  selectMember: 'Show only this member’s partitions',
   ownMember: '{ $name } (this device)',
   liveness: `{ $liveness ->
-    [alive] Here
-    [suspect] Not answering
-   *[down] Away
+    [alive] Online
+    [suspect] Not responding
+   *[down] Offline
   }`,
   memberState: `{ $status ->
     [joining] { $liveness }, joining
     [leaving] { $liveness }, leaving
    *[other] { $liveness }
   }`,
-  share: '{ $percent } % of first copies, { $count } partitions in all',
+  share: '{ $percent }% of first copies, { $count } partitions in total',
   traffic: 'Hints and transfers',
-  hintsMeaning: 'A hint is a write that this device keeps for an absent one, and hands over when it returns.',
+  hintsMeaning: 'A hint is a write stored for an offline member and delivered when that member is back online.',
   hintsQueued: `{ $count ->
-    [one] 1 write waits here for { $name }
-   *[other] { $count } writes wait here for { $name }
+    [one] 1 write queued for { $name }
+   *[other] { $count } writes queued for { $name }
   }`,
-  fetchingFrom: `Fetching { $count ->
+  fetchingFrom: `Receiving { $count ->
     [one] 1 partition
    *[other] { $count } partitions
   } from { $name }`,
-  handingTo: `Handing { $count ->
+  handingTo: `Sending { $count ->
     [one] 1 partition
    *[other] { $count } partitions
   } to { $name }`,
   toFetch: `{ $count ->
     [one] 1 partition
    *[other] { $count } partitions
-  } still to be fetched whole`,
-  noTraffic: 'Nothing waits and nothing is under way.',
+  } left to download`,
+  noTraffic: 'No pending hints or transfers',
 
-  membersCaption: 'Members of the ring',
+  membersCaption: 'Ring members',
   memberColumn: 'Member',
-  stateColumn: 'State',
+  stateColumn: 'Status',
   firstCopiesColumn: 'First copies',
   allCopiesColumn: 'All copies',
-  hintsColumn: 'Writes kept for it',
-  movingColumn: 'Partitions moving',
+  hintsColumn: 'Queued writes',
+  movingColumn: 'Partitions in transfer',
   moving: `{ $direction ->
     [in] { $count } in
    *[out] { $count } out
   }`,
-  groupsCaption: 'Partitions by who keeps them, fewest copies at hand first',
-  ownersColumn: 'Kept by, first copy first',
+  groupsCaption: 'Partitions by member, fewest available copies first',
+  ownersColumn: 'Stored on (in order)',
   partitionsColumn: 'Partitions',
-  availableColumn: 'Copies at hand',
+  availableColumn: 'Available copies',
   countOf: '{ $count } of { $total }',
-  moreGroups: 'And { $count } more combinations, with no fewer copies at hand than these.',
+  moreGroups: '{ $count } more combinations have at least as many copies available.',
   ringParameters:
-    '{ $count } partitions, { $tokens } virtual nodes for each unit of weight, version <code>{ $version }</code>.',
+    '{ $count } partitions, { $tokens } virtual nodes per unit of weight, version <code>{ $version }</code>.',
 
   lookupForm: 'Look up a key on the ring',
   lookupField: 'Bucket and key',
   lookupPlaceholder: 'Look up bucket/key',
   lookUp: 'Look up',
-  lookupInvalid: 'Type a bucket, a slash and a key.',
-  lookupClear: 'Show no key',
-  lookingUp: 'Asking who has it…',
+  lookupInvalid: 'Enter a bucket and key, separated by a slash.',
+  lookupClear: 'Clear lookup',
+  lookingUp: 'Looking up key…',
   position: 'Partition { $partition }, position <code>{ $position }</code>.',
-  noCopies: 'Nobody has it: it was never written, or long ago deleted.',
+  noCopies: 'No copies found. This key was never written, or was deleted long ago.',
   copiesOnDisk: `{ $count ->
     [one] 1 copy on disk.
    *[other] { $count } copies on disk.
   }`,
-  maybeNewer: 'A device that cannot be asked may have something newer.',
+  maybeNewer: 'An unreachable device may have a newer version.',
   copyState: `{ $state ->
     [kept] Up to date
-    [behind] Behind
+    [behind] Out of date
     [concurrent] Concurrent
-    [unsynced] Is writing it
-    [missing] Has none yet
-   *[unreachable] Cannot be asked
+    [unsynced] Saving
+    [missing] No copy yet
+   *[unreachable] Unreachable
   }`,
-  fallback: 'Standing in',
+  fallback: 'Fallback',
   // Screen readers read this after a device's name.
   copyRank: ', copy { $rank }',
   vectors: 'Version vectors',
   holderColumn: 'Replica on',
   vectorColumns: 'Version vector: last write seen from',
-  versionColumns: 'What it had seen → its own number',
+  versionColumns: 'Writes seen → own counter',
   unknownWriter: 'Unknown',
   without: 'without { $counters }',
-  holdsVersion: 'Holds version { $letter }',
+  holdsVersion: 'Has version { $letter }',
   deletion: 'Deleted',
   currentVersions: `{ $count ->
     [one] Current version
    *[other] { $count } concurrent versions
   }`,
-  concurrentVersions: 'Each version was written without seeing the others.',
-  compareVersions: 'Compare them',
-  actorsOmitted: `A device begins a new column each time it starts. { $count ->
+  concurrentVersions: 'These versions were written independently of each other.',
+  compareVersions: 'Compare versions',
+  actorsOmitted: `Each device restart adds a column. { $count ->
     [one] 1 more column is
    *[other] { $count } more columns are
   } compared, but not shown.`,
@@ -287,15 +287,15 @@ export const t = translator('diagnostics', {
   lastRepair: 'Last repair',
   comparedWith: 'Compared with',
   repairResult: 'Result',
-  noRepairYet: 'This device has not compared its copies with another since it started.',
-  readerRepair: 'This device only reads. It keeps fetching what its copy lacks.',
+  noRepairYet: 'No repairs since Ringleaf started.',
+  readerRepair: 'This device is read-only and downloads missing data automatically.',
   repairNow: 'Repair now',
   noDifferences: 'No differences found.',
   repairedCount: `{ $differing ->
     [one] 1 difference
    *[other] { $differing } differences
   } found, { $repaired } repaired.`,
-  repairIncomplete: 'The comparison did not finish.',
-  notCompared: 'Still to compare: { $names }.',
-  nobodyToCompare: 'No device can be reached to compare copies with.',
+  repairIncomplete: 'The comparison didn’t finish.',
+  notCompared: 'Not compared yet: { $names }.',
+  nobodyToCompare: 'No other device is online to compare with.',
 });

@@ -14,24 +14,24 @@ export default {
     meaning: `{ $state ->
       [data] Ringleaf verschlüsselt die Daten dieses Teams auf dem Computer. Solange er ausgeschaltet ist, lassen sie sich nur mit seiner Passphrase, seinem Schlüsselbund oder seinen Entsperrwörtern lesen.
       [on] Solange der Computer ausgeschaltet ist, lässt sich seine Festplatte nur mit Passwort oder Schlüssel lesen.
-      [off] Das System schützt die Festplatte nicht. Rechnen Sie damit, dass ein Finder die Einträge des Teams lesen kann.
-     *[unknown] Ringleaf kann nicht feststellen, ob das System die Festplatte mit den Einträgen des Teams verschlüsselt.
+      [off] Die Festplatte ist nicht verschlüsselt. Wer den Computer findet, kann die Daten des Teams möglicherweise lesen.
+     *[unknown] Ringleaf kann nicht feststellen, ob die Festplatte mit den Daten des Teams verschlüsselt ist.
     }`,
     otherFiles: `{ $disk ->
       [on] Das System verschlüsselt außerdem die ganze Festplatte.
-      [off] Die Festplatte selbst ist nicht verschlüsselt. Exporte, andere Dateien und Spuren von früher können lesbar sein.
-     *[unknown] Exporte, andere Dateien und Spuren von früher können lesbar sein, falls das System die Festplatte nicht verschlüsselt.
+      [off] Die Festplatte selbst ist nicht verschlüsselt. Exporte, andere Dateien und Reste älterer Daten können lesbar sein.
+     *[unknown] Exporte, andere Dateien und Reste älterer Daten können lesbar sein, falls das System die Festplatte nicht verschlüsselt.
     }`,
-    dataPlain: 'Die Verschlüsselung von Ringleaf ist ausgeschaltet.',
-    dataAdvice: 'Schalten Sie sie auf dem Computer in den Einstellungen ein. Ringleaf 0.4 braucht zuvor ein Update.',
+    dataPlain: 'Die Ringleaf-Verschlüsselung ist deaktiviert.',
+    dataAdvice: 'Aktivieren Sie sie in den Einstellungen des Computers. Ringleaf 0.4 muss zuvor aktualisiert werden.',
     converting: `{ $to ->
       [encrypted] Die Daten auf { $name } werden verschlüsselt …
-     *[plain] Die Verschlüsselung auf { $name } wird entfernt …
+     *[plain] Die Daten auf { $name } werden entschlüsselt …
     }`,
-    convertingHint: 'Lassen Sie dieses Fenster offen: Ihre Eingaben werden danach gespeichert.',
+    convertingHint: 'Lassen Sie dieses Fenster geöffnet. Ihre Änderungen werden danach gespeichert.',
     dismiss: 'Schließen',
-    reported: 'Vom Computer gemeldet am { $time }.',
-    notReported: 'Es liegt keine Meldung vor. Ein Computer sendet sie, wenn auf ihm Ringleaf 0.4 oder neuer läuft.',
+    reported: 'Zuletzt gemeldet am { $time }.',
+    notReported: 'Noch kein Status gemeldet. Auf dem Computer muss Ringleaf 0.4 oder neuer laufen.',
     steps: `{ $system ->
       [windows] Oder unter Windows die ganze Festplatte verschlüsseln
       [macos] Oder unter macOS die ganze Festplatte verschlüsseln

@@ -10,26 +10,26 @@ export const t = translator('encryption', {
   }`,
   stateOf: '{ $state }: { $name }',
   meaning: `{ $state ->
-    [data] Ringleaf encrypts this team’s data on the computer. While it is shut down, reading the data takes its passphrase, its keychain or its unlock words.
-    [on] While the computer is shut down, its disk cannot be read without a password or key.
-    [off] The system does not protect the disk. Assume that whoever finds the computer can read the team’s records.
-   *[unknown] Ringleaf cannot tell whether the system encrypts the disk with the team’s records.
+    [data] Ringleaf encrypts this team’s data on the computer. While it’s shut down, the data can’t be read without its passphrase, keychain or unlock words.
+    [on] While the computer is shut down, its disk can’t be read without a password or key.
+    [off] The disk isn’t encrypted. Anyone who finds the computer may be able to read the team’s data.
+   *[unknown] Ringleaf can’t tell whether the disk that stores the team’s data is encrypted.
   }`,
   otherFiles: `{ $disk ->
-    [on] The system encrypts the whole disk too.
-    [off] The disk itself is not encrypted, so exports, other files and traces from before may be readable.
-   *[unknown] Exports, other files and traces from before may be readable, unless the system encrypts the disk.
+    [on] The whole disk is also encrypted.
+    [off] The disk itself isn’t encrypted, so exports, other files and traces of older data may be readable.
+   *[unknown] Unless the disk is encrypted, exports, other files and traces of older data may be readable.
   }`,
-  dataPlain: 'Ringleaf’s own encryption is off.',
-  dataAdvice: 'Switch it on in Settings on that computer. Ringleaf 0.4 needs an update first.',
+  dataPlain: 'Ringleaf encryption is off.',
+  dataAdvice: 'Turn it on in Settings on that computer. If it runs Ringleaf 0.4, update it first.',
   converting: `{ $to ->
-    [encrypted] Encrypting the data on { $name }…
-   *[plain] Removing the encryption on { $name }…
+    [encrypted] Encrypting data on { $name }…
+   *[plain] Decrypting data on { $name }…
   }`,
-  convertingHint: 'Keep this window open: what you type is saved afterwards.',
+  convertingHint: 'Keep this window open. Your edits will be saved when this finishes.',
   dismiss: 'Close',
-  reported: 'Reported by the computer on { $time }.',
-  notReported: 'No report has arrived. A computer sends one while it runs Ringleaf 0.4 or later.',
+  reported: 'Last reported on { $time }.',
+  notReported: 'No status reported yet. The computer must be running Ringleaf 0.4 or later.',
   steps: `{ $system ->
     [windows] Or encrypt the whole disk in Windows
     [macos] Or encrypt the whole disk in macOS
@@ -41,10 +41,10 @@ export const t = translator('encryption', {
    *[linux] Quit Ringleaf. Back up your files and Ringleaf’s data folder.
   }`,
   secondStep: `{ $system ->
-    [windows] Turn it on, or resume it, for the drive with Ringleaf’s data folder, and let it finish.
-    [macos] Turn FileVault on. For an external disk, Control-click it in the Finder and choose Encrypt.
+    [windows] Turn on or resume encryption for the drive with Ringleaf’s data folder, and wait for it to finish.
+    [macos] Turn on FileVault. For an external disk, Control-click it in the Finder and choose Encrypt.
    *[linux] Reinstall the system with disk encryption (LUKS), or move the data folder to an encrypted disk.
   }`,
   lastStep: 'Keep the disk’s recovery key or passphrase away from the computer.',
-  checksAgain: 'Ringleaf checks at each start and every hour.',
+  checksAgain: 'Ringleaf checks at startup and every hour.',
 });

@@ -1,28 +1,28 @@
 import { translator } from '../../../main/shared/i18n/translator.ts';
 
 export const t = translator('expiryRule', {
-  noRule: 'Nothing here is deleted automatically.',
-  byDate: 'A row goes to the trash after the date in “{ $column }” has passed. If you bring it back, it stays.',
+  noRule: 'Automatic deletion is off.',
+  byDate: 'Rows move to the Trash after the date in “{ $column }”. Restored rows aren’t deleted again.',
   byDays: `{ $count ->
-    [one] Everything in this folder goes to the trash after one day without a change.
-   *[other] Everything in this folder goes to the trash after { $count } days without a change.
+    [one] Items in this folder move to the Trash after one day without changes.
+   *[other] Items in this folder move to the Trash after { $count } days without changes.
   }`,
   bySeconds: `{ $count ->
-    [one] Everything in this folder goes to the trash after one second without a change.
-   *[other] Everything in this folder goes to the trash after { $count } seconds without a change.
+    [one] Items in this folder move to the Trash after one second without changes.
+   *[other] Items in this folder move to the Trash after { $count } seconds without changes.
   }`,
   paused: `{ $reason ->
     [alone] Paused on this device until another device is online to confirm the time.
-    [column] Stopped, because this column was deleted or no longer holds dates. An administrator can change the rule in the folder’s settings.
-    [lww] Paused, because the last write wins in this folder.
-    [imported] Paused, because this rule came with a backup of another team. An administrator can apply it again.
-   *[clocks] Paused on this device, because its clock may be wrong.
+    [column] Stopped because the column was deleted or is no longer a date column. An admin can change the rule in the folder’s settings.
+    [lww] Paused because this folder keeps only the latest change in a conflict.
+    [imported] Paused because this rule came from another team’s backup. An admin can apply it again.
+   *[clocks] Paused because this device’s clock may be wrong.
   }`,
-  oldRowsGo: 'Rows that arrive with an old date go to the trash at once.',
-  leavesDisk: 'The files are then also removed from the folder on this computer.',
+  oldRowsGo: 'Rows added with a past date move to the Trash immediately.',
+  leavesDisk: 'The files are also removed from the folder on this computer.',
   isLabel:
-    'This rule finds no dates, because it names the column by its heading. Choose the column in the folder’s settings.',
-  noField: 'This rule finds no dates, because none of the checked rows has such a column.',
-  milliseconds: 'Some rows give their time in milliseconds instead of seconds. They are never deleted.',
-  noTime: 'Some rows have something other than a date there. They are never deleted.',
+    'This rule can’t find its date column. Select the column again in the folder’s settings.',
+  noField: 'This rule can’t find any dates. None of the rows checked has this column.',
+  milliseconds: 'Some rows won’t be deleted because their time is in milliseconds instead of seconds.',
+  noTime: 'Some rows won’t be deleted because they don’t have a valid date.',
 });

@@ -4,14 +4,14 @@ import type { t } from './messages.ts';
 export default {
   statusPanel: {
     devices: 'Andere Geräte',
-    here: 'online',
-    away: 'offline',
-    awayFor: 'offline ({ $span })',
-    shouldBeHere: 'Eingeschaltet, aber nicht erreichbar?',
-    findOutWhy: 'Ursache finden',
+    here: 'Online',
+    away: 'Offline',
+    awayFor: 'Offline ({ $span })',
+    shouldBeHere: 'Keine Verbindung zu einem Gerät?',
+    findOutWhy: 'Verbindungshilfe',
     showAll: 'Alle { $count } anzeigen',
     showFewer: 'Weniger anzeigen',
-    recent: 'Zuletzt auf diesem Gerät',
+    recent: 'Letzte Vorgänge',
     jobState: `{ $state ->
       [done] Fertig.
       [stopped] Angehalten nach { $done } von { $total }.
@@ -21,38 +21,38 @@ export default {
      *[running] { $done } von { $total }.
     }`,
     relinking: 'Links werden aktualisiert…',
-    jobFailed: 'Fehler: { $count }.',
-    jobKept: 'Wegen späterer Arbeit behalten: { $count }.',
+    jobFailed: '{ $count } fehlgeschlagen.',
+    jobKept: '{ $count } wegen neuerer Änderungen übersprungen.',
     show: 'Anzeigen',
     stop: 'Anhalten',
     undo: 'Rückgängig',
-    notOwn: 'Aus einem früheren Fenster oder einem anderen Programm',
+    notOwn: 'In einer früheren Sitzung oder einer anderen App gestartet',
 
     closingTitle: `{ $verdict ->
-      [saving] Gleich
-      [waiting] Lassen Sie dieses Gerät besser an
-      [here-only] Nein: Manche Einträge sind nur hier
-      [one-copy] Manche Einträge haben keine zweite Kopie
-      [alone] Beenden ändert nichts
-      [unstored] Nein: Eine gespeicherte Datei ist nur hier
-      [read-only] Dieses Gerät kann nichts speichern
-     *[other] Ja, dieses Gerät kann beendet werden
+      [saving] Gleich fertig …
+      [waiting] Gerät zum Synchronisieren eingeschaltet lassen
+      [here-only] Einige Änderungen sind nur auf diesem Gerät
+      [one-copy] Einige Elemente haben keine zweite Kopie
+      [alone] Nichts zu synchronisieren
+      [unstored] Eine gespeicherte Datei ist nur auf diesem Gerät
+      [read-only] Dieses Gerät kann keine Änderungen speichern
+     *[other] Kann beendet werden
     }`,
-    inFlight: 'Wird gerade kopiert',
-    unconfirmed: 'Einträge, die auf weitere Geräte warten',
-    localOnly: 'Einträge auf keinem anderen Gerät',
-    hintsFor: `Wartet hier auf { $name } ({ $liveness ->
-      [alive] erreichbar
+    inFlight: 'Wird synchronisiert',
+    unconfirmed: 'Elemente mit zu wenigen Kopien',
+    localOnly: 'Elemente nur auf diesem Gerät',
+    hintsFor: `Ausstehende Änderungen für { $name } ({ $liveness ->
+      [alive] online
       [suspect] antwortet nicht
-     *[down] nicht erreichbar
+     *[down] offline
     })`,
-    handingOver: 'Wird an { $name } übergeben',
+    handingOver: 'Wird an { $name } übertragen',
     partitions: `{ $count ->
-      [one] 1 Teil der Einträge
-     *[other] { $count } Teile der Einträge
+      [one] 1 Partition
+     *[other] { $count } Partitionen
     }`,
-    partitionsToFetch: 'Teile der Einträge, die dieses Gerät noch holt',
-    closingScope: 'Gezählt wird, was seit dem Start auf diesem Gerät geschrieben wurde.',
-    closingFigures: 'Einzelheiten',
+    partitionsToFetch: 'Noch zu ladende Partitionen',
+    closingScope: 'Gezählt werden Änderungen auf diesem Gerät seit dem Start von Ringleaf.',
+    closingFigures: 'Details',
   },
 } satisfies Translation<typeof t>;

@@ -2,14 +2,14 @@ import { translator } from '../../../main/shared/i18n/translator.ts';
 
 export const t = translator('statusPanel', {
   devices: 'Other devices',
-  here: 'here',
-  away: 'away',
-  awayFor: 'away for { $span }',
-  shouldBeHere: 'Switched on, but not here?',
-  findOutWhy: 'Find out why',
+  here: 'Online',
+  away: 'Offline',
+  awayFor: 'Offline for { $span }',
+  shouldBeHere: 'Can’t connect to a device?',
+  findOutWhy: 'Connection help',
   showAll: 'Show all { $count }',
   showFewer: 'Show fewer',
-  recent: 'Recent on this device',
+  recent: 'Recent tasks',
   jobState: `{ $state ->
     [done] Done.
     [stopped] Stopped after { $done } of { $total }.
@@ -19,37 +19,37 @@ export const t = translator('statusPanel', {
    *[running] { $done } of { $total }.
   }`,
   relinking: 'Updating links…',
-  jobFailed: 'Failures: { $count }.',
-  jobKept: 'Kept because of later work: { $count }.',
+  jobFailed: '{ $count } failed.',
+  jobKept: '{ $count } skipped because of newer edits.',
   show: 'Show',
   stop: 'Stop',
   undo: 'Undo',
-  notOwn: 'From an earlier window or another program',
+  notOwn: 'Started in an earlier session or another app',
 
   closingTitle: `{ $verdict ->
-    [saving] In a moment
-    [waiting] Better leave this device on
-    [here-only] No: some records are only here
-    [one-copy] Some records have no second copy
-    [alone] Closing changes nothing
-    [unstored] No: a saved file is only here
-    [read-only] This device cannot save anything
-   *[other] Yes, this device can be closed
+    [saving] Finishing up…
+    [waiting] Keep this device on to finish syncing
+    [here-only] Some changes are only on this device
+    [one-copy] Some items have no second copy
+    [alone] Nothing to sync
+    [unstored] A saved file is only on this device
+    [read-only] This device can’t save changes
+   *[other] Safe to close
   }`,
-  inFlight: 'Being copied now',
-  unconfirmed: 'Records that wait for more devices',
-  localOnly: 'Records on no other device',
-  hintsFor: `Waiting here for { $name }, { $liveness ->
-    [alive] here now
-    [suspect] in doubt
-   *[down] away
-  }`,
-  handingOver: 'Being handed over to { $name }',
+  inFlight: 'Syncing now',
+  unconfirmed: 'Items that need more copies',
+  localOnly: 'Items only on this device',
+  hintsFor: `Changes to sync to { $name } ({ $liveness ->
+    [alive] online
+    [suspect] not responding
+   *[down] offline
+  })`,
+  handingOver: 'Transferring to { $name }',
   partitions: `{ $count ->
-    [one] 1 part of the records
-   *[other] { $count } parts of the records
+    [one] 1 partition
+   *[other] { $count } partitions
   }`,
-  partitionsToFetch: 'Parts of the records that this device still fetches',
-  closingScope: 'This counts what was written on this device since it started.',
+  partitionsToFetch: 'Partitions left to download',
+  closingScope: 'Includes changes made on this device since Ringleaf started.',
   closingFigures: 'Details',
 });

@@ -8,15 +8,15 @@ export default {
     thisDevice: 'Auf diesem Gerät',
     used: 'Ringleaf belegt { $used }.',
     usedAndFree: 'Ringleaf belegt { $used }. Auf dem Datenträger sind { $free } frei.',
-    records: 'Notizen, Datensätze und kleine Dateien',
+    records: 'Notizen, Zeilen und kleine Dateien',
     fileParts: 'Anteil dieses Geräts an den großen Dateien des Teams',
     localCopies: 'Lokale Kopien von Dateien',
     searchIndex: 'Suchindex',
     archives: 'Archivierte Daten',
-    teamFiles: 'Die Dateien des Teams',
+    teamFiles: 'Teamdateien',
     teamFilesHint: 'Die Größen gelten für eine Kopie. Inhalt, den mehrere Versionen teilen, zählt einmal.',
-    maybeStale: 'Dateien, die nur auf nicht erreichbaren Geräten liegen, sind nicht mitgezählt.',
-    noFiles: 'Das Team hat noch keine Dateien.',
+    maybeStale: 'Dateien, die nur auf Offline-Geräten liegen, sind nicht enthalten.',
+    noFiles: 'Noch keine Dateien',
     folder: 'Ordner',
     current: 'Aktuell',
     earlier: 'Frühere Versionen',
@@ -26,8 +26,8 @@ export default {
     size: 'Größe',
     trashTotal: `{ $count ->
       [0] Der Papierkorb ist leer.
-      [one] Im Papierkorb liegt ein Element mit { $size }.
-     *[other] Im Papierkorb liegen { $count } Elemente mit insgesamt { $size }.
+      [one] 1 Element im Papierkorb ({ $size })
+     *[other] { $count } Elemente im Papierkorb ({ $size })
     }`,
     emptyTrash: 'Papierkorb leeren …',
     deleteItem: '{ $name } endgültig löschen …',
@@ -36,7 +36,7 @@ export default {
     emptyFolderTitle: 'Papierkorb von „{ $folder }“ leeren?',
     deleteItemTitle: '„{ $name }“ endgültig löschen?',
     counting: 'Der Inhalt des Papierkorbs wird gezählt …',
-    nothingToEmpty: 'Hier gibt es nichts zu löschen.',
+    nothingToEmpty: 'Es gibt nichts zu löschen.',
     emptyAmount: `{ $count ->
       [one] Ein Element und seine früheren Versionen, insgesamt { $size }, werden auf allen Geräten des Teams gelöscht.
      *[other] { $count } Elemente und ihre früheren Versionen, insgesamt { $size }, werden auf allen Geräten des Teams gelöscht.
@@ -46,32 +46,32 @@ export default {
       'Der Speicherplatz wird frei, sobald jedes Gerät online war. Kopien unter anderen Namen bleiben erhalten.',
     deleteForGood: 'Endgültig löschen',
     emptied: `{ $count ->
-      [one] Ein Element wurde endgültig gelöscht
-     *[other] { $count } Elemente wurden endgültig gelöscht
+      [one] 1 Element endgültig gelöscht
+     *[other] { $count } Elemente endgültig gelöscht
     }`,
-    absentDevice: '{ $name } wurde seit { $days } Tagen nicht gesehen.',
+    absentDevice: '{ $name } ist seit { $days } Tagen offline.',
     absentMore: `{ $count ->
-      [one] Ein weiteres Gerät fehlt seit Langem.
-     *[other] { $count } weitere Geräte fehlen seit Langem.
+      [one] Ein weiteres Gerät ist seit Langem offline.
+     *[other] { $count } weitere Geräte sind seit Langem offline.
     }`,
     absentAdvice: `{ $count ->
       [one] Gelöschte Dateien belegen weiter Speicherplatz, bis Ringleaf dort wieder läuft oder das Gerät entfernt wird.
      *[other] Gelöschte Dateien belegen weiter Speicherplatz, bis Ringleaf dort wieder läuft oder die Geräte entfernt werden.
     }`,
     absentAskAdmin: 'Ein Administrator kann Geräte entfernen.',
-    absentRemoved: '{ $name } ist nicht mehr im Team',
+    absentRemoved: '{ $name } aus dem Team entfernt',
     removeAbsentNamed: '{ $name } entfernen…',
     removeAbsent: 'Entfernen…',
     removeAbsentTitle: '{ $name } entfernen?',
     removeAbsentText:
-      'Das Team wartet nicht mehr auf dieses Gerät und weist es ab sofort ab. Das lässt sich nicht rückgängig machen: Für die Rückkehr braucht es eine neue Einladung. Was nur auf ihm geändert wurde, bleibt bis dahin dort.',
+      'Das Gerät verliert den Zugriff auf das Team und wird nicht mehr synchronisiert. Das lässt sich nicht rückgängig machen. Für einen erneuten Beitritt braucht es eine neue Einladung. Nicht synchronisierte Änderungen bleiben bis dahin auf dem Gerät.',
     removeAbsentRisk:
-      'Manche Dateien liegen vielleicht nur auf den fehlenden Geräten. Starten Sie dort möglichst zuerst Ringleaf.',
+      'Manche Dateien liegen vielleicht nur auf den Offline-Geräten. Starten Sie dort möglichst zuerst Ringleaf.',
     removeAbsentConfirm: 'Entfernen',
     emptyingProgress: `{ $count ->
       [0] Bis zu { $size } aus dem geleerten Papierkorb werden gerade freigegeben.
-      [one] Bis zu { $size } aus dem geleerten Papierkorb werden frei, sobald { $devices } davon erfahren hat. Das Gerät muss dazu online sein.
-     *[other] Bis zu { $size } aus dem geleerten Papierkorb werden frei, sobald { $devices } davon erfahren haben. Die Geräte müssen dazu online sein.
+      [one] Bis zu { $size } aus dem Papierkorb werden frei, sobald { $devices } online und synchronisiert ist.
+     *[other] Bis zu { $size } aus dem Papierkorb werden frei, sobald { $devices } online und synchronisiert sind.
     }`,
   },
 } satisfies Translation<typeof t>;

@@ -1,73 +1,73 @@
 import { translator } from '../../../main/shared/i18n/translator.ts';
 
 export const t = translator('space', {
-  measuring: 'Measuring what takes the space…',
-  notMeasured: 'The space could not be measured',
+  measuring: 'Calculating disk usage…',
+  notMeasured: 'Couldn’t calculate disk usage',
   thisDevice: 'On this device',
   used: 'Ringleaf uses { $used }.',
-  usedAndFree: 'Ringleaf uses { $used }. The disk has { $free } free.',
-  records: 'Notes, records and small files',
+  usedAndFree: 'Ringleaf uses { $used }. { $free } is available on this disk.',
+  records: 'Notes, rows and small files',
   fileParts: 'This device’s share of the team’s large files',
   localCopies: 'Local copies of files',
   searchIndex: 'Search index',
   archives: 'Archived data',
-  teamFiles: 'The team’s files',
-  teamFilesHint: 'Sizes are those of one copy. Content that several versions share counts once.',
-  maybeStale: 'Files that are only on offline devices are not counted.',
-  noFiles: 'The team has no files yet.',
+  teamFiles: 'Team files',
+  teamFilesHint: 'Sizes are per copy. Content shared between versions is counted once.',
+  maybeStale: 'Files stored only on offline devices aren’t included.',
+  noFiles: 'No files yet',
   folder: 'Folder',
   current: 'Current',
   earlier: 'Earlier versions',
-  inTrash: 'In the trash',
+  inTrash: 'In Trash',
   largest: 'Largest files',
   file: 'File',
   size: 'Size',
   trashTotal: `{ $count ->
-    [0] The trash is empty.
-    [one] The trash holds one item, { $size }.
-   *[other] The trash holds { $count } items, { $size } in all.
+    [0] The Trash is empty.
+    [one] 1 item in the Trash ({ $size })
+   *[other] { $count } items in the Trash ({ $size })
   }`,
-  emptyTrash: 'Empty trash…',
-  deleteItem: 'Delete { $name } for good…',
-  deleteSelected: 'Delete the selected item for good…',
-  emptyAllTitle: 'Empty the trash?',
-  emptyFolderTitle: 'Empty the trash of “{ $folder }”?',
-  deleteItemTitle: 'Delete “{ $name }” for good?',
-  counting: 'Counting what is in the trash…',
-  nothingToEmpty: 'There is nothing here to delete.',
+  emptyTrash: 'Empty Trash…',
+  deleteItem: 'Delete { $name } permanently…',
+  deleteSelected: 'Delete selected item permanently…',
+  emptyAllTitle: 'Empty the Trash?',
+  emptyFolderTitle: 'Empty the Trash for “{ $folder }”?',
+  deleteItemTitle: 'Delete “{ $name }” permanently?',
+  counting: 'Counting items in the Trash…',
+  nothingToEmpty: 'There’s nothing to delete.',
   emptyAmount: `{ $count ->
-    [one] One item and its earlier versions, { $size } in all, will be deleted on every device of the team.
-   *[other] { $count } items and their earlier versions, { $size } in all, will be deleted on every device of the team.
+    [one] 1 item and its version history ({ $size }) will be deleted from every device in the team.
+   *[other] { $count } items and their version history ({ $size }) will be deleted from every device in the team.
   }`,
-  cannotBeUndone: 'This cannot be undone.',
-  emptyHint: 'The space is freed once every device has been online. Copies under other names stay.',
-  deleteForGood: 'Delete for good',
+  cannotBeUndone: 'This can’t be undone.',
+  emptyHint: 'Space is freed once every device has synced. Copies with other names aren’t deleted.',
+  deleteForGood: 'Delete permanently',
   emptied: `{ $count ->
-    [one] One item was deleted for good
-   *[other] { $count } items were deleted for good
+    [one] 1 item permanently deleted
+   *[other] { $count } items permanently deleted
   }`,
-  absentDevice: '{ $name } has not been seen for { $days } days.',
+  absentDevice: '{ $name } has been offline for { $days } days.',
   absentMore: `{ $count ->
-    [one] One more device has been offline for a long time.
+    [one] 1 more device has been offline for a long time.
    *[other] { $count } more devices have been offline for a long time.
   }`,
   absentAdvice: `{ $count ->
-    [one] Deleted files keep taking space until that device runs Ringleaf again or is removed.
-   *[other] Deleted files keep taking space until these devices run Ringleaf again or are removed.
+    [one] Deleted files take up space until that device is back online or removed.
+   *[other] Deleted files take up space until those devices are back online or removed.
   }`,
-  absentAskAdmin: 'An administrator can remove devices.',
-  absentRemoved: '{ $name } is no longer in the team',
+  absentAskAdmin: 'Ask an admin to remove devices.',
+  absentRemoved: '{ $name } removed from the team',
   removeAbsentNamed: 'Remove { $name }…',
   removeAbsent: 'Remove…',
   removeAbsentTitle: 'Remove { $name }?',
   removeAbsentText:
-    'The team stops waiting for this device and refuses it from now on. This cannot be undone: to come back, it needs a new invitation. Changes that never left it stay there until then.',
+    'This device will lose access to the team and stop syncing. This can’t be undone, and it will need a new invite to rejoin. Until then, any unsynced changes stay on the device.',
   removeAbsentRisk:
-    'The absent devices may hold the only copies of some files. If you can, start Ringleaf on them first.',
+    'The offline devices may have the only copies of some files. If possible, start Ringleaf on them first.',
   removeAbsentConfirm: 'Remove',
   emptyingProgress: `{ $count ->
-    [0] Up to { $size } from the emptied trash are being freed.
-    [one] Up to { $size } from the emptied trash will be freed once { $devices } has heard of it. That device has to be online.
-   *[other] Up to { $size } from the emptied trash will be freed once { $devices } have heard of it. These devices have to be online.
+    [0] Freeing up to { $size } from the Trash…
+    [one] Up to { $size } from the Trash will be freed once { $devices } is online and has synced.
+   *[other] Up to { $size } from the Trash will be freed once { $devices } are online and have synced.
   }`,
 });
