@@ -9,20 +9,20 @@ import { CloneDetector, CLONE_SILENCE_MS } from './clone-detector.ts';
 import { CollectionEpoch } from './collection-epoch.ts';
 
 const COPIED =
-  "Another device is running with a copy of this one's data folder, so neither takes changes nor exchanges any. " +
-  'Stop one of the two; the other goes on by itself about a minute and a half later. To keep both, start one of ' +
-  'them with --new-identity and join it with an invite: what was written on either is kept.';
+  'Another device is running with a copy of this device’s data folder, so editing and syncing are paused on both. ' +
+  'Stop one, and the other resumes automatically after about 90 seconds. To keep both, start one with ' +
+  '--new-identity and join it with an invite. Changes made on either device are kept.';
 
 const STALE =
-  'The data folder of this device is older than what its team remembers of it, as after restoring a backup. ' +
-  'It fetches what it missed before it hands anything on.';
+  'This device’s data folder is out of date, possibly because it was restored from a backup. ' +
+  'Ringleaf will download the missing changes before sending any.';
 
 const UNSURE =
-  'The data folder of this device was copied or put back from a backup, and it is not known yet whether the team has ' +
-  'forgotten deletions since. It takes no changes and exchanges none until it has met a device of the team that was not, ' +
-  'or all of them. Remove devices that will never come back.';
+  'This device’s data folder was copied or restored from a backup, and may contain items that the team has since ' +
+  'deleted. Editing and syncing are paused until it connects to a device that wasn’t restored, or to every device ' +
+  'in the team. Remove any devices that are no longer in use.';
 
-const BLANK = 'This device has not met any other device of its team yet. It takes changes as soon as it has.';
+const BLANK = 'You can make changes once this device has connected to another device in the team.';
 
 const BEHIND =
   'The data folder of this device is from before deletions that the team has forgotten since. It is being set aside, ' +
@@ -61,7 +61,7 @@ export class Fencing {
       .filter(([, seenMs]) => nowMs - seenMs < CLONE_SILENCE_MS)
       .map(([member]) => {
         const name = this.#team.roster.get(member)?.name ?? member;
-        return `Two devices are running with the data folder of "${name}", so neither is let in. Stop one of them.`;
+        return `Two devices are running with the data folder of "${name}", so both are blocked. Stop one of them.`;
       });
     return [...(this.clones.isStale ? [STALE] : []), ...cloned];
   }

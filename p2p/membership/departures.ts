@@ -62,7 +62,7 @@ export class Departures {
     if (this.#on.grants.isLastAdmin) return LAST_ADMIN;
     if (!force && !this.hasSuccessors) {
       const message =
-        "No member stays that could take over what this device keeps. Leaving by force keeps it in this device's data folder only.";
+        'No remaining device can take over this device’s data. If you leave anyway, the data stays only in this device’s data folder.';
       return badRequest(message);
     }
     if (force) this.#depart();
@@ -106,12 +106,12 @@ export class Departures {
   #refusal(member: MemberId): Outcome | undefined {
     if (this.#team.departed !== undefined) return outOfTeam(this.#team.departed);
     const record = this.#team.roster.get(member);
-    if (record === undefined) return { kind: 'not-found', message: 'No member of the team has this id.' };
+    if (record === undefined) return { kind: 'not-found', message: 'No team member has this ID.' };
     if (member === this.#team.self) {
       return {
         kind: 'bad-request',
         code: 'BAD_REQUEST',
-        message: 'A device does not remove itself: it leaves the team.',
+        message: 'A device can’t remove itself. Leave the team instead.',
       };
     }
     return undefined;
@@ -219,7 +219,7 @@ export class Departures {
 export const GOING: MemberRefusal = {
   kind: 'no-team',
   message:
-    'This device is just leaving the team and takes no more writes. Write on another device, or try again if it does not leave.',
+    'This device is leaving the team and can’t save changes. Use another device, or try again if it stays in the team.',
 };
 
 /** The refusal for commands that need a team, after leaving or removal. */
@@ -227,6 +227,6 @@ export function outOfTeam(why: 'left' | 'removed'): MemberRefusal {
   const message =
     why === 'left'
       ? 'This device has left the team.'
-      : 'This device was removed from the team. It keeps what it has, to be read and exported, and takes no writes.';
+      : 'This device was removed from the team. You can still read and export its data, but not make changes.';
   return { kind: 'no-team', message };
 }

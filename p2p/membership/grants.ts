@@ -26,14 +26,12 @@ export interface GrantParts {
 
 type AccessCommand = Extract<Command, { readonly kind: 'enable-access' | 'grant' | 'admit' | 'set-recovery-key' }>;
 
-export const NOT_ADMIN: Refusal = { kind: 'forbidden', message: 'Only an administrator of the team may do this.' };
-export const LAST_ADMIN: Refusal = badRequest(
-  'A team always keeps an administrator. Make another device an administrator first.',
-);
+export const NOT_ADMIN: Refusal = { kind: 'forbidden', message: 'Only a team admin can do this.' };
+export const LAST_ADMIN: Refusal = badRequest('A team needs at least one admin. Make another device an admin first.');
 
-const ACCESS_OFF: Refusal = badRequest('Access is off, so every member may do everything. Switch it on first.');
+const ACCESS_OFF: Refusal = badRequest('Permissions are off, so every device has full access. Turn them on first.');
 const NO_SUCCESSOR: Refusal = badRequest(
-  'No other device has heard yet that it is an administrator. Try again when one is online.',
+  'No other admin has synced its new permissions yet. Try again when one is online.',
 );
 /** How long stepping down waits for the confirmation of a device that has just been promoted. */
 const SUCCESSOR_WAIT = { everyMs: 250, times: 12 } as const;
@@ -167,7 +165,8 @@ export class Grants {
     const prepare = (): DurableChange | undefined => {
       const claim = access.of(signer.member) === 'admin' ? make() : NOT_ADMIN;
       if (claim === undefined || !isClaim(claim) || access.isFull) {
-        refusal = claim && (isClaim(claim) ? badRequest('The team keeps no more changes of access.') : claim);
+        refusal =
+          claim && (isClaim(claim) ? badRequest('The team has reached its limit of permission changes.') : claim);
         return undefined;
       }
       const statement = access.sign(claim, signer);
@@ -205,7 +204,7 @@ export class Grants {
       return { kind: 'grant', member, access: wanted, force: true };
     }
     if (!access.isOn) return ACCESS_OFF;
-    if (!roster.isMember(member)) return { kind: 'not-found', message: 'No member of the team has this id.' };
+    if (!roster.isMember(member)) return { kind: 'not-found', message: 'No team member has this ID.' };
     const force = command.force === true && wanted === 'reader';
     if (access.of(member) === wanted && !(force && access.isHandingOver(member))) return undefined;
     const first = member === self ? (this.#refuseStepDown() ?? this.#revocations()[0]) : undefined;
@@ -235,7 +234,9 @@ export class Grants {
     const removed = records.filter(({ status }) => status === 'removed').map(({ member }) => member);
     const known = new Set([...records.map(({ member }) => member), ...this.#arriving]);
     if (known.size > STATEMENT_MEMBERS_MAX)
-      return badRequest(`Access is for teams that have had up to ${STATEMENT_MEMBERS_MAX} devices.`);
+      return badRequest(
+        `Permissions are only available in teams that have had up to ${STATEMENT_MEMBERS_MAX} devices.`,
+      );
     return { kind: 'enable', members: [...known].filter((member) => !removed.includes(member)), removed };
   }
 

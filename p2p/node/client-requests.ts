@@ -125,10 +125,10 @@ const NEEDS_TEAM: ReadonlySet<Command['kind']> = new Set([...WRITES, ...GRANTS, 
 /** Reads of the team's data. A member that has left refuses them, even those that began earlier. */
 const READS: ReadonlySet<Command['kind']> = new Set(['get', 'history', 'export', 'list', 'conflicts', 'buckets']);
 
-const READER: Refusal = { kind: 'forbidden', message: 'This device may only read.' };
+const READER: Refusal = { kind: 'forbidden', message: 'This device has read-only access.' };
 const PROMOTED: Refusal = {
   kind: 'quarantined',
-  message: 'This device could only read until now. It takes changes once it has caught up with the team.',
+  message: 'This device was read-only until now. You can make changes once it’s up to date.',
 };
 const OVERLOADED: Refusal = { kind: 'overloaded', message: 'too many requests are under way; try again' };
 /** So many of the largest values fit in a peer's send queue, which drops what exceeds 24 MiB. */

@@ -131,13 +131,13 @@ function callsKey(formula: string): boolean {
 function withinBounds({ schema, registers }: SchemaDraft, before: Registers): Registers {
   const old = tableSchemaOf(before);
   if (schema.columns.length > Math.max(COLUMNS_MAX, old.columns.length))
-    throw new ApiError('BAD_REQUEST', `A folder has at most ${COLUMNS_MAX} declared columns.`);
+    throw new ApiError('BAD_REQUEST', `A table can have up to ${COLUMNS_MAX} columns.`);
   if (schema.views.length > Math.max(VIEWS_MAX, old.views.length))
-    throw new ApiError('BAD_REQUEST', `A folder has at most ${VIEWS_MAX} views.`);
+    throw new ApiError('BAD_REQUEST', `A table can have up to ${VIEWS_MAX} views.`);
   const bytesOf = (some: Registers): number => Buffer.byteLength(encode(some));
   if (bytesOf(registers) <= BYTES_MAX) return registers;
   const pruned = withoutRemoved(registers);
   if (bytesOf(pruned) > Math.max(BYTES_MAX, bytesOf(withoutRemoved(before))))
-    throw new ApiError('BAD_REQUEST', `A folder's columns and views take at most ${BYTES_MAX / 1_024} KiB.`);
+    throw new ApiError('BAD_REQUEST', `A table’s columns and views can use up to ${BYTES_MAX / 1_024} KiB.`);
   return pruned;
 }

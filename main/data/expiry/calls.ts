@@ -79,7 +79,7 @@ export const EXPIRY_CALLS = defineCalls<ExpiryHost>()({
     },
     async handle({ session: { expiry } }, { bucket: name, dryRun = false, trustWriteTimes = false }) {
       const rule = await readRule(expiry.engine, name, QUORUM);
-      if (rule === null) throw new ApiError('NOT_FOUND', 'This bucket has no rule of expiry.');
+      if (rule === null) throw new ApiError('NOT_FOUND', 'This bucket has no expiry rule.');
       const { counts, findings } = await scanTeam(expiry, name, rule, { dryRun, trustWriteTimes });
       const { paused, warnings } = await describeExpiryRule(expiry, name, rule, findings);
       return { dryRun, ...counts, ...(paused && { paused }), ...(warnings && { warnings }) };
@@ -94,5 +94,5 @@ async function toRule({ engine, team }: ExpiryPorts, name: string, given: Expiry
     return { field: given.field, team, ...(isDate && { isDate }) };
   }
   if (given.afterS !== undefined && given.field === undefined) return { afterS: given.afterS, team };
-  throw new ApiError('BAD_REQUEST', 'A rule of expiry has either "field" or "afterS".');
+  throw new ApiError('BAD_REQUEST', 'An expiry rule needs either "field" or "afterS".');
 }

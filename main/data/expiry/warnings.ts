@@ -62,7 +62,7 @@ function* ruleWarnings(field: string, columns: readonly ColumnSpec[], findings: 
   if (findings.has('no-time'))
     yield {
       code: 'NO_TIME',
-      message: `Some values of "${field}" are no times, and never expire. Write ISO 8601, or Unix seconds as a number.`,
+      message: `Some values of "${field}" aren’t valid times and never expire. Use ISO 8601, or Unix seconds as a number.`,
     };
   if (columns.some((one) => one.field === field) || [...findings].some((one) => one !== 'missing')) return;
   const meant = columnsNamed(field, columns).map((column) => `"${column.field}"`);

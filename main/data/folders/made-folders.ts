@@ -35,7 +35,7 @@ export async function keepFolder(engine: KeyEngine, bucket: string, isKept: bool
   if (Buffer.byteLength(bucket) > MADE_NAME_BYTES_MAX)
     throw new ApiError(
       'BAD_REQUEST',
-      `The name of a folder without notes has at most ${MADE_NAME_BYTES_MAX} bytes of UTF-8.`,
+      `An empty folder’s name can be up to ${MADE_NAME_BYTES_MAX} bytes long in UTF-8.`,
     );
   if (isKept) await beginBucket(engine, bucket);
   expect(await engine.execute({ kind: 'set-bucket', bucket: MARK + bucket, settings: { sloppy: isKept } }), 'settings');

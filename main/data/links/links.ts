@@ -88,7 +88,7 @@ export class Links {
     const isVisible = ({ bucket }: { readonly bucket: string }): boolean => grant?.mayRead(bucket) ?? true;
     const index = this.#search.linkIndex();
     const values = await this.#readValues(name);
-    if (values.length === 0) throw new ApiError('NOT_FOUND', 'There is no record with this key.');
+    if (values.length === 0) throw new ApiError('NOT_FOUND', 'Couldn’t find this item.');
     const scanned = await this.scan(name.bucket, values);
     const entry = { ...name, ...scanned };
     const folders = (await listTitles(this.#engine)).filter(isVisible);

@@ -52,7 +52,9 @@ export async function stageFolders(staging: Staging, onProgress: (share: number)
       await disk.convertStore({ from, to, ...options }).catch(async (cause: unknown) => {
         // LevelDB has no error code for a full disk, and its messages are localized. The failed copy is deleted by now.
         if ((await disk.freeBytes(dataDir)) >= bytes) throw cause;
-        throw Object.assign(new Error('There is no room for the converted store.', { cause }), { code: 'ENOSPC' });
+        throw Object.assign(new Error('There isn’t enough disk space for the converted data.', { cause }), {
+          code: 'ENOSPC',
+        });
       });
     doneBytes += bytes;
   }

@@ -36,7 +36,7 @@ export interface LocalStateInit {
 const RETRY_MS = 1_000;
 /** Recovery instructions, because an archived store may hold the only copy of some writes. */
 const HOW_TO_READ =
-  'Its records can be brought back: the window offers it, and "ringleaf export --from" with that folder makes a file to import.';
+  'Restore its items in the app, or run "ringleaf export --from" with that folder to create a file to import.';
 
 export class LocalState {
   /** Archived stores whose records the team may lack. */
@@ -210,7 +210,10 @@ export class LocalState {
     const kept = bytes && parts.readCredentials(bytes, this.identity);
     if (kept === undefined) return;
     await this.take(parts.reenter(kept, this.identity));
-    this.#warnings = [...this.#warnings, 'The store is new: this device fetches what it keeps from the others.'];
+    this.#warnings = [
+      ...this.#warnings,
+      'This device has a new database and is downloading its data from other devices.',
+    ];
     log('warn', 'The store is new; the team is known from the charter file.', { team: kept.team.name });
   }
 

@@ -185,7 +185,7 @@ async function enterTeam(
   const isOut = backend.membership()?.status === 'removed';
   if (present !== undefined && !isOut) {
     if (options.createTeam !== undefined && options.createTeam !== present.name) {
-      throw new StartError(1, `This device is in the team "${present.name}" already.`);
+      throw new StartError(1, `This device is already in the team "${present.name}".`);
     }
     const reading = options.join === undefined ? undefined : readInvite(options.join);
     const isOther = reading?.ok === true && reading.teamId !== present.teamId;

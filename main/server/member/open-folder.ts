@@ -61,5 +61,5 @@ export async function openFolder(
 }
 
 export function inUse(dataDir: string): StartError {
-  return new StartError(5, `Another Ringleaf runs on ${dataDir} already. Stop it first, or use another --data-dir.`);
+  return new StartError(5, `Ringleaf is already running on ${dataDir}. Stop it first, or use another --data-dir.`);
 }

@@ -43,7 +43,7 @@ export async function start(
       askAtTerminal(standardInput(), (text) => process.stderr.write(text)),
     );
     const stopped = stopAsked.then(() =>
-      Promise.reject(new StartError(5, 'It was stopped before its key was opened.')),
+      Promise.reject(new StartError(5, 'Ringleaf was stopped before the team was unlocked.')),
     );
     stopped.catch(() => undefined);
     const recovery = options.recover ? await Promise.race([askRecovery(options.dataDir, given), stopped]) : undefined;

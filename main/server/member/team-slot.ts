@@ -216,6 +216,6 @@ export class TeamSlot implements ListedTeam {
 export function offer(passphrase: string | undefined): AskPassphrase {
   return (wasWrong) =>
     passphrase === undefined || wasWrong
-      ? Promise.reject(new StartError(5, 'The key of this team needs its passphrase.'))
+      ? Promise.reject(new StartError(5, 'Enter the passphrase to unlock this team.'))
       : Promise.resolve(passphrase);
 }

@@ -98,10 +98,9 @@ class Recent {
 
 /** Errors that affect the whole data folder. */
 const TROUBLES = {
-  copied: 'Another device is running with a copy of the data folder of this one.',
-  stale: 'The data folder is older than what the team remembers of it; what it missed is being fetched.',
-  behind:
-    'The data folder is from before deletions that the team has forgotten since. It is set aside, and what is kept here is fetched anew.',
+  copied: 'Another device is running with a copy of this device’s data folder.',
+  stale: 'The data folder is out of date. Downloading the missing changes.',
+  behind: 'The data folder is too old to sync. Ringleaf is archiving it and downloading the team’s data again.',
 } as const;
 
 function isTrouble(event: TraceEvent): event is Extract<TraceEvent, { readonly kind: keyof typeof TROUBLES }> {

@@ -7,33 +7,32 @@ import { bySeverity, type Finding } from '../../contract/status/doctor-report.ts
 const DISK_FULL_BYTES = 16_000_000;
 /** Advice for each kind of key protection. */
 const HOW_TO_START: Readonly<Record<'nothing' | 'passphrase' | 'keychain', string>> = {
-  nothing: 'Start it: "ringleaf start", or the desktop app.',
-  passphrase: 'Start it: the desktop app, or "ringleaf start" in a terminal. Both ask for the passphrase of its key.',
-  keychain:
-    'Start the desktop app: the key is protected by this computer’s keychain, which "ringleaf start" cannot ask.',
+  nothing: 'Open the desktop app or run "ringleaf start".',
+  passphrase: 'Open the desktop app or run "ringleaf start" in a terminal, then enter your passphrase.',
+  keychain: 'Open the desktop app. The key is in this computer’s keychain, which "ringleaf start" can’t access.',
 };
 
 /** The id, the title and the advice for each state of a folder that cannot be used. */
 const FOLDER_PROBLEMS = {
   missing: [
     'folder-missing',
-    'There is no data folder',
-    'Start Ringleaf, which makes one, or name the right one with "--data-dir".',
+    'The data folder doesn’t exist',
+    'Start Ringleaf to create it, or specify another folder with "--data-dir".',
   ],
   'no-folder': [
     'folder-is-none',
-    'Where the data folder should be is no folder',
-    'Move that file away, or name another folder with "--data-dir".',
+    'The data folder path points to a file',
+    'Move the file, or specify another folder with "--data-dir".',
   ],
   denied: [
     'folder-denied',
-    'This user may not use the data folder',
-    'Run Ringleaf as the user whose folder it is, or give that user the right to read and write it.',
+    'You don’t have permission to use the data folder',
+    'Run Ringleaf as the folder’s owner, or give your user read and write access.',
   ],
   'read-only': [
     'folder-read-only',
-    'The data folder cannot be written to',
-    'Its disk is read-only: have it checked, or mount it for writing.',
+    'The data folder is read-only',
+    'Check the disk for errors, or remount it with write access.',
   ],
 } as const;
 
@@ -49,7 +48,7 @@ export function placeFindings(facts: Pick<FolderFacts, 'dataDir' | 'folder' | 'f
 function folder({ dataDir, folder: state }: Pick<FolderFacts, 'dataDir' | 'folder'>): readonly Finding[] {
   if (state === 'there') return [];
   const [id, title, advice] = FOLDER_PROBLEMS[state];
-  const rescue = `Its records can be saved on another disk: "ringleaf export --from ${shellWord(dataDir)} --file FILE".`;
+  const rescue = `To save your data to another disk, run "ringleaf export --from ${shellWord(dataDir)} --file FILE".`;
   const todo = state === 'read-only' ? [advice, rescue] : [advice];
   return [{ id, severity: 'problem', layer: 'folder', title, seen: [dataDir], todo }];
 }
@@ -62,8 +61,8 @@ function disk({ freeBytes }: Pick<FolderFacts, 'freeBytes'>): readonly Finding[]
       severity: 'problem',
       layer: 'disk',
       title: 'The disk is full',
-      seen: [`${Math.floor(freeBytes / 1_000_000)} MB are left.`],
-      todo: ['Make room on the disk that holds the data folder.'],
+      seen: [`${Math.floor(freeBytes / 1_000_000)} MB of disk space is available.`],
+      todo: ['Free up space on the disk with the data folder.'],
     },
   ];
 }
@@ -78,39 +77,39 @@ function process({ dataDir, socket, lock, lockedBy, hasStore, keyBy }: FolderFac
     seen,
     todo: [todo],
   });
-  const holder = lockedBy === null ? 'Another process' : `The process ${lockedBy}`;
+  const holder = lockedBy === null ? 'Another process' : `Process ${lockedBy}`;
   if (socket === 'silent')
     return problem(
       'member-silent',
-      'Ringleaf runs, and does not answer',
-      lock === 'held' ? [`${holder} holds its store.`] : [],
-      'Give it a moment. If it stays so, quit it and start it again: nothing that was saved is lost.',
+      'Ringleaf is running but not responding',
+      lock === 'held' ? [`${holder} has locked the database.`] : [],
+      'Wait a moment. If Ringleaf still doesn’t respond, restart it. Saved data won’t be lost.',
     );
   if (socket === 'denied')
     return problem(
       'socket-denied',
-      'This user may not talk to Ringleaf',
+      'You don’t have permission to connect to Ringleaf',
       [dataDir],
       'Run the command as the user who runs Ringleaf.',
     );
   if (lock === 'held')
     return problem(
       'store-locked',
-      'Something holds the store, and no command line is served there',
-      [`${holder} holds it.`],
-      'It may be starting or ending: try again in a moment. If not, quit it.',
+      'The database is locked by a process that isn’t accepting commands',
+      [`${holder} has locked the database.`],
+      'Ringleaf may be starting or quitting. Try again in a moment, or quit that process.',
     );
   if (socket === 'too-long')
     return problem(
       'path-too-long',
-      'The path of the data folder is too long for the command line',
+      'The data folder path is too long for the command line',
       [dataDir],
-      'Use a shorter one with "--data-dir".',
+      'Use a shorter path with "--data-dir".',
     );
   return problem(
     'not-running',
-    'Ringleaf does not run on this data folder',
-    hasStore ? [dataDir] : ['It has never been started here.', dataDir],
+    'Ringleaf isn’t running with this data folder',
+    hasStore ? [dataDir] : ['Ringleaf has never been started with this folder.', dataDir],
     HOW_TO_START[keyBy ?? 'nothing'],
   );
 }

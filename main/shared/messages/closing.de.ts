@@ -3,34 +3,34 @@ import type { t } from './closing.ts';
 
 export default {
   closing: {
-    readOnly: 'Nur lesen',
-    noTeam: 'In keinem Team',
-    noTeamDetail: 'Dieses Gerät ist in keinem Team und übergibt deshalb nichts.',
+    readOnly: 'Schreibgeschützt',
+    noTeam: 'Kein Team',
+    noTeamDetail: 'Dieses Gerät ist in keinem Team. Es gibt nichts zu synchronisieren.',
     alone: 'Nur auf diesem Gerät',
-    aloneDetail: 'Noch ist niemand sonst im Team, deshalb hat kein anderes Gerät eine Kopie.',
+    aloneDetail: 'Dies ist das einzige Gerät im Team, deshalb gibt es keine weiteren Kopien.',
     onlyReadersDetail: 'Die anderen Geräte dürfen nur lesen, daher zählen ihre Kopien nicht.',
-    readerDetail: 'Dieses Gerät liest nur, daher muss es nichts übergeben.',
+    readerDetail: 'Dieses Gerät hat nur Lesezugriff und muss keine Änderungen synchronisieren.',
     keptDetail: `{ $count ->
       [one] Eine frühere Änderung liegt nur auf diesem Gerät.
      *[other] { $digits } frühere Änderungen liegen nur auf diesem Gerät.
     }`,
-    handingOver: 'Übergabe läuft…',
+    handingOver: 'Übertragung läuft…',
     handingOverDetail:
-      'Dieses Gerät darf jetzt nur lesen und übergibt die Änderungen der anderen noch an die übrigen Geräte.',
+      'Dieses Gerät hat jetzt nur Lesezugriff und überträgt noch Änderungen des Teams an andere Geräte.',
     localOnly: `{ $amount ->
-      [atLeast] Mindestens { $digits } nur hier
-     *[other] { $digits } nur hier
+      [atLeast] { $digits }+ nicht synchronisiert
+     *[other] { $digits } nicht synchronisiert
     }`,
     localOnlyDetail: `{ $amount ->
-      [one] Ein hier geänderter Eintrag ist noch auf keinem anderen Gerät.
-      [atLeast] Mindestens { $digits } hier geänderte Einträge sind noch auf keinem anderen Gerät.
-     *[other] { $digits } hier geänderte Einträge sind noch auf keinem anderen Gerät.
+      [one] Änderungen an 1 Element sind nur auf diesem Gerät.
+      [atLeast] Änderungen an mindestens { $digits } Elementen sind nur auf diesem Gerät.
+     *[other] Änderungen an { $digits } Elementen sind nur auf diesem Gerät.
     }`,
-    keepOn: 'Lassen Sie dieses Gerät so lange eingeschaltet.',
-    copying: 'Kopiert { $digits }…',
+    keepOn: 'Lassen Sie dieses Gerät eingeschaltet, bis die Synchronisierung abgeschlossen ist.',
+    copying: 'Synchronisiert { $digits }…',
     copyingDetail: `{ $count ->
-      [one] Eine Änderung ist auf dem Weg zu anderen Geräten.
-     *[other] { $digits } Änderungen sind auf dem Weg zu anderen Geräten.
+      [one] 1 Änderung wird mit anderen Geräten synchronisiert.
+     *[other] { $digits } Änderungen werden mit anderen Geräten synchronisiert.
     } Das dauert einen Moment.`,
     storing: 'Datei wird gespeichert …',
     storingDetail: 'Eine Datei, die in einem anderen Programm gespeichert wurde, wird übernommen.',
@@ -47,42 +47,42 @@ export default {
     } Die Änderungen bleiben auf diesem Gerät.`,
     unstoredFile: '{ $path }: { $reason }',
     copied: 'Auch auf anderem Gerät',
-    waiting: 'Wartet auf andere Geräte',
+    waiting: 'Synchronisierung ausstehend',
     waitingDetail: `{ $amount ->
-      [one] Ein hier geänderter Eintrag ist auch auf einem anderen Gerät und muss noch weitere erreichen.
-      [atLeast] Mindestens { $digits } hier geänderte Einträge müssen noch weitere Geräte erreichen.
-     *[other] { $digits } hier geänderte Einträge sind auch auf einem anderen Gerät und müssen noch weitere erreichen.
+      [one] 1 geändertes Element ist auf einem anderen Gerät, muss aber noch mit weiteren synchronisiert werden.
+      [atLeast] Mindestens { $digits } geänderte Elemente müssen noch mit weiteren Geräten synchronisiert werden.
+     *[other] { $digits } geänderte Elemente sind auf einem anderen Gerät, müssen aber noch mit weiteren synchronisiert werden.
     }`,
     stillJoining: `{ $count ->
-      [one] { $names } holt noch die Daten von hier.
-     *[other] { $names } holen noch die Daten von hier.
+      [one] { $names } lädt noch Daten von diesem Gerät.
+     *[other] { $names } laden noch Daten von diesem Gerät.
     }`,
     inheritedHints: `{ $count ->
-      [one] Hier wartet eine Kopie aus der Zeit vor dem letzten Start; wie viele andere sie haben, ist unbekannt.
-     *[other] Hier warten { $digits } Kopien aus der Zeit vor dem letzten Start; wie viele andere sie haben, ist unbekannt.
+      [one] 1 Änderung von vor dem letzten Neustart muss noch synchronisiert werden und fehlt möglicherweise auf anderen Geräten.
+     *[other] { $digits } Änderungen von vor dem letzten Neustart müssen noch synchronisiert werden und fehlen möglicherweise auf anderen Geräten.
     }`,
     hintsForOne: `{ $count ->
-      [one] Eine Kopie wartet hier auf { $names } und wird übergeben, sobald das Gerät erreichbar ist.
-     *[other] { $digits } Kopien warten hier auf { $names } und werden übergeben, sobald das Gerät erreichbar ist.
+      [one] 1 Änderung wird mit { $names } synchronisiert, sobald das Gerät online ist.
+     *[other] { $digits } Änderungen werden mit { $names } synchronisiert, sobald das Gerät online ist.
     }`,
-    hintsForSeveral:
-      '{ $digits } Kopien warten hier auf { $names } und werden übergeben, sobald die Geräte erreichbar sind.',
+    hintsForSeveral: '{ $digits } Änderungen werden mit { $names } synchronisiert, sobald die Geräte online sind.',
     oneCopy: 'Keine zweite Kopie',
     sharedCopyDetail:
-      'Dieses Gerät und { $names } haben dieselbe Rechner-ID und teilen sich deshalb eine Kopie. Hier gespeicherte Einträge sind nicht verfügbar, solange dieses Gerät aus ist.',
+      'Dieses Gerät und { $names } haben dieselbe Rechner-ID und teilen sich deshalb eine Kopie. Elemente auf diesem Gerät sind nicht verfügbar, solange es aus ist.',
     singleCopyDetail: `{ $count ->
       [one] Der Ordner { $names } speichert
      *[other] Die Ordner { $names } speichern
-    } jeden Eintrag nur einmal. Hier gespeicherte Einträge sind nicht verfügbar, solange dieses Gerät aus ist.`,
-    noKeepersDetail: 'Kein anderes Gerät speichert Einträge. Sie sind nicht verfügbar, solange dieses Gerät aus ist.',
-    uncheckedDetail: 'Andere Geräte haben noch nicht bestätigt, dass sie alles haben, was hier gespeichert ist.',
+    } jedes Element nur einmal. Elemente auf diesem Gerät sind nicht verfügbar, solange es aus ist.`,
+    noKeepersDetail: 'Kein anderes Gerät speichert Elemente. Sie sind nicht verfügbar, solange dieses Gerät aus ist.',
+    uncheckedDetail:
+      'Andere Geräte haben noch nicht bestätigt, dass sie alles haben, was auf diesem Gerät gespeichert ist.',
     copiedDetail: 'Ihre Änderungen sind auf einem anderen Gerät.',
     catchUp: `{ $count ->
       [one] { $names } wird synchronisiert, sobald das Gerät wieder online ist.
      *[other] { $names } werden synchronisiert, sobald die Geräte wieder online sind.
     }`,
     safe: 'Kann beendet werden',
-    coveredDetail: 'Was hier geschrieben wurde, ist auf genug anderen Geräten.',
-    safeDetail: 'Was hier geschrieben wurde, ist auf genug anderen Geräten, und nichts wartet auf die Übergabe.',
+    coveredDetail: 'Ihre Änderungen sind mit genügend anderen Geräten synchronisiert.',
+    safeDetail: 'Ihre Änderungen sind auf genügend anderen Geräten, und es gibt nichts mehr zu synchronisieren.',
   },
 } satisfies Translation<typeof t>;

@@ -1,82 +1,83 @@
 import { translator } from '../i18n/translator.ts';
 
 export const t = translator('closing', {
-  readOnly: 'Read only',
-  noTeam: 'In no team',
-  noTeamDetail: 'This device is in no team, so it hands nothing over.',
+  readOnly: 'Read-only',
+  noTeam: 'No team',
+  noTeamDetail: 'This device isn’t in a team, so there’s nothing to sync.',
   alone: 'On this device only',
-  aloneDetail: 'Nobody else is in the team yet, so no other device has a copy.',
-  onlyReadersDetail: 'The other devices may only read, so their copies do not count.',
-  readerDetail: 'This device only reads, so nothing waits to be handed over.',
+  aloneDetail: 'This is the only device in the team, so there are no other copies.',
+  onlyReadersDetail: 'All other devices are read-only, so their copies don’t count.',
+  readerDetail: 'This device is read-only, so it has no changes to sync.',
   keptDetail: `{ $count ->
-    [one] One earlier change is kept on this device only.
-   *[other] { $digits } earlier changes are kept on this device only.
+    [one] 1 earlier change is only on this device.
+   *[other] { $digits } earlier changes are only on this device.
   }`,
-  handingOver: 'Handing over…',
-  handingOverDetail: 'This device may only read now, and still hands its teammates’ changes to the other devices.',
+  handingOver: 'Transferring data…',
+  handingOverDetail: 'This device is now read-only and is still syncing teammates’ changes to other devices.',
   localOnly: `{ $amount ->
-    [atLeast] { $digits } or more only here
-   *[other] { $digits } only here
+    [atLeast] { $digits }+ not synced
+   *[other] { $digits } not synced
   }`,
   localOnlyDetail: `{ $amount ->
-    [one] One record changed here is on no other device yet.
-    [atLeast] { $digits } or more records changed here are on no other device yet.
-   *[other] { $digits } records changed here are on no other device yet.
+    [one] Changes to 1 item are only on this device.
+    [atLeast] Changes to at least { $digits } items are only on this device.
+   *[other] Changes to { $digits } items are only on this device.
   }`,
-  keepOn: 'Keep this device on until then.',
-  copying: 'Copying { $digits }…',
+  keepOn: 'Keep this device on until syncing finishes.',
+  copying: 'Syncing { $digits }…',
   copyingDetail: `{ $count ->
-    [one] One write is on the way to other devices.
-   *[other] { $digits } writes are on the way to other devices.
-  } That takes a moment.`,
-  storing: 'Storing a file…',
-  storingDetail: 'A file that was saved in another program is being stored.',
+    [one] Syncing 1 change to other devices.
+   *[other] Syncing { $digits } changes to other devices.
+  } This should only take a moment.`,
+  storing: 'Saving file…',
+  storingDetail: 'Saving changes made to a file in another app.',
   converting: `{ $to ->
     [encrypted] Encrypting…
    *[plain] Decrypting…
   }`,
-  convertingDetail: 'Closing now loses no saved data, but you may have to change the encryption again.',
-  unstored: 'File not stored',
+  convertingDetail:
+    'If you close now, your saved data is safe, but you may need to change the encryption setting again.',
+  unstored: 'File not saved',
   unstoredDetail: `{ $count ->
-    [one] The team does not have the last save of a file.
-   *[other] The team does not have the last save of { $count } files.
-  } The changes stay on this device.`,
+    [one] The latest changes to 1 file weren’t saved to the team.
+   *[other] The latest changes to { $count } files weren’t saved to the team.
+  } They’re still on this device.`,
   unstoredFile: '{ $path }: { $reason }',
   copied: 'Also on another device',
-  waiting: 'Waiting for other devices',
+  waiting: 'Sync pending',
   waitingDetail: `{ $amount ->
-    [one] One record changed here is on another device too, and still has to reach more.
-    [atLeast] { $digits } or more records changed here still have to reach more devices.
-   *[other] { $digits } records changed here are on another device too, and still have to reach more.
+    [one] 1 changed item is on another device but needs to sync to more.
+    [atLeast] At least { $digits } changed items need to sync to more devices.
+   *[other] { $digits } changed items are on another device but need to sync to more.
   }`,
   stillJoining: `{ $count ->
-    [one] { $names } is still fetching what is here.
-   *[other] { $names } are still fetching what is here.
+    [one] { $names } is still downloading data from this device.
+   *[other] { $names } are still downloading data from this device.
   }`,
   inheritedHints: `{ $count ->
-    [one] A copy from before the last start waits here; how many others have it is not known.
-   *[other] { $digits } copies from before the last start wait here; how many others have them is not known.
+    [one] 1 change from before the last restart still needs to sync, and may not be on other devices.
+   *[other] { $digits } changes from before the last restart still need to sync, and may not be on other devices.
   }`,
   hintsForOne: `{ $count ->
-    [one] A copy waits here for { $names }, and goes there as soon as it is reachable.
-   *[other] { $digits } copies wait here for { $names }, and go there as soon as it is reachable.
+    [one] 1 change will sync to { $names } when that device is online.
+   *[other] { $digits } changes will sync to { $names } when that device is online.
   }`,
-  hintsForSeveral: '{ $digits } copies wait here for { $names }, and go there as soon as they are reachable.',
+  hintsForSeveral: '{ $digits } changes will sync to { $names } when they’re online.',
   oneCopy: 'No second copy',
   sharedCopyDetail:
-    'This device and { $names } have the same machine ID, so they share one copy. Records stored here are unavailable while this device is off.',
+    'This device and { $names } have the same machine ID, so they share one copy. Items stored on this device are unavailable while it’s off.',
   singleCopyDetail: `{ $count ->
     [one] The folder { $names } keeps
    *[other] The folders { $names } keep
-  } only one copy of each record. Records stored here are unavailable while this device is off.`,
-  noKeepersDetail: 'No other device stores records, so they are unavailable while this device is off.',
-  uncheckedDetail: 'Other devices haven’t yet confirmed that they have everything stored here.',
+  } only one copy of each item. Items stored on this device are unavailable while it’s off.`,
+  noKeepersDetail: 'No other device stores the team’s items, so they’re unavailable while this device is off.',
+  uncheckedDetail: 'Other devices haven’t yet confirmed that they have everything on this device.',
   copiedDetail: 'Your changes are on another device.',
   catchUp: `{ $count ->
-    [one] { $names } will catch up when it’s back online.
-   *[other] { $names } will catch up when they’re back online.
+    [one] { $names } will sync when it’s back online.
+   *[other] { $names } will sync when they’re back online.
   }`,
   safe: 'Safe to close',
-  coveredDetail: 'What was written here is on enough other devices.',
-  safeDetail: 'What was written here is on enough other devices, and nothing waits to be handed over.',
+  coveredDetail: 'Your changes are synced to enough other devices.',
+  safeDetail: 'Your changes are on enough other devices, and there’s nothing left to sync.',
 });

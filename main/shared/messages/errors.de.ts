@@ -3,8 +3,9 @@ import type { t } from './errors.ts';
 
 export default {
   memberErrors: {
-    tooManyPhones: 'Es gibt zu viele Handys. Entfernen Sie die, die nicht mehr benutzt werden.',
-    noSuchPhone: 'Dieses Handy gibt es nicht.',
+    tooManyPhones:
+      'Die Höchstzahl verbundener Handys ist erreicht. Widerrufen Sie den Zugriff für nicht mehr verwendete Handys.',
+    noSuchPhone: 'Das Handy wurde nicht gefunden.',
     phoneRemovalNotSaved:
       'Das Handy ist entfernt, aber das konnte nicht für den nächsten Start gespeichert werden. Schaffen Sie Platz auf dem Datenträger und entfernen Sie dann ein anderes Handy oder fügen Sie eines hinzu.',
     phoneChangeNotSaved:
@@ -13,54 +14,55 @@ export default {
       'Dieser Computer ist in keinem Netzwerk, das ein Handy mitbenutzen kann. Verbinden Sie ihn mit dem Netzwerk des Handys.',
     cannotListenForPhones: 'Unter { $host } können keine Verbindungen angenommen werden: { $why }',
     phoneRemoved: 'Dieses Handy hat keinen Zugang mehr.',
-    notOnPhones: 'Das geht auf einem Handy nicht. Erledigen Sie es am Computer.',
-    notInTrash: 'Das liegt nicht im Papierkorb.',
-    trashChanged: 'Der Inhalt des Papierkorbs hat sich inzwischen geändert. Es wurde nichts geleert.',
+    notOnPhones: 'Diese Funktion ist auf dem Handy nicht verfügbar. Verwenden Sie den Computer.',
+    notInTrash: 'Dieses Element liegt nicht im Papierkorb.',
+    trashChanged:
+      'Der Papierkorb hat sich geändert, daher wurde nichts gelöscht. Prüfen Sie ihn und versuchen Sie es erneut.',
     accessNeedsUpdate: `{ $count ->
-    [0] Die Rechte lassen sich nicht einschalten, während ein Gerät mit einem älteren Ringleaf beitritt.
-    [one] Die Rechte lassen sich noch nicht einschalten. Ringleaf muss auf { $names } aktualisiert werden, und das Gerät muss einmal online sein.
-   *[other] Die Rechte lassen sich noch nicht einschalten. Ringleaf muss auf { $names } aktualisiert werden, und die Geräte müssen einmal online sein.
+    [0] Berechtigungen lassen sich nicht aktivieren, während ein Gerät mit einer älteren Ringleaf-Version beitritt.
+    [one] Berechtigungen lassen sich noch nicht aktivieren. Ringleaf muss auf { $names } aktualisiert werden, und das Gerät muss einmal online sein.
+   *[other] Berechtigungen lassen sich noch nicht aktivieren. Ringleaf muss auf { $names } aktualisiert werden, und die Geräte müssen einmal online sein.
   }`,
     peopleNeedUpdate: `{ $count ->
-    [0] Frühere Namen lassen sich nicht ändern, während ein Gerät mit einem älteren Ringleaf beitritt.
+    [0] Frühere Namen lassen sich nicht ändern, während ein Gerät mit einer älteren Ringleaf-Version beitritt.
    *[other] Frühere Namen lassen sich noch nicht ändern. Aktualisieren Sie Ringleaf auf { $names }, und gehen Sie dort einmal online.
   }`,
     commentsNeedUpdate: `{ $count ->
-    [0] Kommentare sind nicht möglich, während ein Gerät mit einem älteren Ringleaf beitritt.
+    [0] Kommentare sind nicht möglich, während ein Gerät mit einer älteren Ringleaf-Version beitritt.
    *[other] Kommentare sind noch nicht möglich. Aktualisieren Sie Ringleaf auf { $names }, und gehen Sie dort einmal online.
   }`,
     commentTooLong: 'Ein Kommentar kann bis zu { $max } Zeichen haben. Dieser hat { $length }.',
     quoteTooLong: 'Ein Zitat kann bis zu { $max } Zeichen haben. Dieses hat { $length }.',
     noSuchComment: 'Diesen Kommentar gibt es nicht. Vielleicht wurde er gelöscht.',
-    noRecordToComment: 'Den Eintrag zu diesem Kommentar gibt es nicht. Vielleicht wurde er verschoben oder gelöscht.',
+    noRecordToComment: 'Das Element wurde nicht gefunden. Vielleicht wurde es verschoben oder gelöscht.',
     trashNeedsUpdate: `{ $count ->
-    [0] Der Papierkorb lässt sich nicht leeren, während ein Gerät mit einem älteren Ringleaf beitritt.
+    [0] Der Papierkorb lässt sich nicht leeren, während ein Gerät mit einer älteren Ringleaf-Version beitritt.
     [one] Der Papierkorb lässt sich noch nicht leeren. Ringleaf muss auf { $names } aktualisiert werden, und das Gerät muss einmal online sein.
    *[other] Der Papierkorb lässt sich noch nicht leeren. Ringleaf muss auf { $names } aktualisiert werden, und die Geräte müssen einmal online sein.
   }`,
-    notAnArchive: '{ $folder } ist kein Ordner mit archivierten Einträgen.',
-    archiveInUse: 'Diese Einträge werden bereits gelesen.',
-    archiveEmpty: 'In { $folder } gibt es keine Einträge.',
+    notAnArchive: '{ $folder } ist kein Archivordner von Ringleaf.',
+    archiveInUse: 'Dieses Archiv wird bereits gelesen.',
+    archiveEmpty: 'Das Archiv in { $folder } ist leer.',
     exportLacksMoved: `{ $count ->
-      [one] „{ $key }“ in „{ $bucket }“ wurde während des Exports verschoben und nicht gefunden. Versuchen Sie es noch einmal.
-     *[other] „{ $key }“ in „{ $bucket }“ und weitere Einträge, insgesamt { $count }, wurden während des Exports verschoben und nicht gefunden. Versuchen Sie es noch einmal.
+      [one] „{ $key }“ in „{ $bucket }“ wurde während des Exports verschoben und nicht gefunden. Versuchen Sie es erneut.
+     *[other] „{ $key }“ in „{ $bucket }“ und weitere Elemente, insgesamt { $count }, wurden während des Exports verschoben und nicht gefunden. Versuchen Sie es erneut.
     }`,
     exportLacksPart: 'Ein Teil der Datei „{ $key }“ liegt auf keinem der erreichbaren Geräte.',
     importedPartDamaged: 'Dieser Teil einer Datei ist beschädigt: Seine Bytes passen nicht zu seiner Prüfsumme.',
     importNeedsUpdate: `{ $count ->
-      [0] Die Datei „{ $key }“ hat ein neueres Format. Sie lässt sich nicht importieren, solange ein Gerät mit älterem Ringleaf beitritt.
+      [0] Die Datei „{ $key }“ hat ein neueres Format. Sie lässt sich nicht importieren, solange ein Gerät mit einer älteren Ringleaf-Version beitritt.
       [one] Die Datei „{ $key }“ hat ein neueres Format. Aktualisieren Sie Ringleaf auf { $names }, lassen Sie das Gerät einmal online sein, und importieren Sie erneut.
      *[other] Die Datei „{ $key }“ hat ein neueres Format. Aktualisieren Sie Ringleaf auf { $names }, lassen Sie die Geräte einmal online sein, und importieren Sie erneut.
     }`,
     ownersWentOffline: 'Geräte, die vielleicht als einzige bestimmte Daten haben, sind nicht mehr erreichbar.',
     partitionsUnreachable: 'Nicht erreichbare Partitionen: { $count }.',
-    listMayBeIncomplete: 'Es sind zu wenige Geräte erreichbar, um sicher zu sein, dass kein Eintrag fehlt.',
-    tooManyTransfers: 'Es laufen zu viele Exporte und Importe. Versuchen Sie es noch einmal.',
+    listMayBeIncomplete: 'Möglicherweise fehlen Elemente, weil zu wenige Geräte online sind.',
+    tooManyTransfers: 'Es laufen zu viele Exporte und Importe. Versuchen Sie es erneut.',
     transferEnded: 'Dieser Export oder Import ist beendet.',
     tooManyKept:
       'Dieses Gerät behält schon { $max } Dateien und Ordner. Behalten Sie einen ganzen Ordner statt seiner Dateien.',
     noSuchFileVersion: 'Diese Version gibt es nicht, oder sie ist keine Datei.',
-    uploadExpired: 'Das Hochladen wurde nicht begonnen oder ist abgelaufen. Beginnen Sie von vorn.',
+    uploadExpired: 'Dieser Upload ist abgelaufen oder existiert nicht. Starten Sie ihn erneut.',
     diskFullDuringUpload: 'Auf diesem Gerät ist kein Platz für den Rest der Datei.',
     fileExceedsDisk: 'Die Datei braucht { $size } MiB. Auf diesem Gerät ist Platz für { $room } MiB.',
     partLacksCopies:
@@ -71,22 +73,23 @@ export default {
     versionUnreachable:
       'Kein erreichbares Gerät hat diese Version. Nicht erreichbare Geräte, die sie haben könnten: { $count }.',
     partGone: 'Teil { $part } von { $parts } dieser Datei ist nicht mehr vorhanden.',
-    invalidAddress: 'Das ist keine Geräteadresse. Sie sieht aus wie 192.168.1.20:4001 oder /ip4/192.168.1.20/tcp/4001.',
+    invalidAddress: 'Geben Sie eine Adresse wie 192.168.1.20:4001 oder /ip4/192.168.1.20/tcp/4001 ein.',
     wrongCharset:
       'Die Datei ist nicht durchgehend in { $charset } kodiert. Sie ist vielleicht abgeschnitten oder beschädigt.',
     invalidContentType: 'Ein Inhaltstyp hat 1 bis 255 druckbare ASCII-Zeichen.',
     malformedValue: 'Der Wert ist kein gültiges Unicode.',
-    moveSourceMissing: 'Diesen Eintrag gibt es nicht.',
-    moveSourceOffline: 'Die Geräte, die diesen Eintrag haben könnten, sind offline.',
+    moveSourceMissing: 'Das zu verschiebende Element wurde nicht gefunden.',
+    moveSourceOffline: 'Die Geräte, die dieses Element haben könnten, sind offline.',
     moveTargetTaken: 'Dieser Titel ist schon vergeben.',
     moveWouldDropSiblings:
-      'Dieser Eintrag hat mehrere Versionen, und der neue Ordner behält nur eine. Führen Sie sie zuerst zusammen.',
+      'Dieses Element hat einen Konflikt, und der Zielordner behält nur eine Version. Lösen Sie zuerst den Konflikt.',
     contextOffline:
-      'Diese Version wurde auf einem Gerät gelesen, das gerade nicht erreichbar ist. Laden Sie den Eintrag neu, oder versuchen Sie es später.',
-    moveStillArriving: 'Eine andere Verschiebung dieses Eintrags kommt gerade an. Versuchen Sie es gleich noch einmal.',
-    noSuchRecord: 'Unter diesem Schlüssel gibt es keinen Datensatz.',
-    recordOffline: 'Die Geräte, die diesen Datensatz haben könnten, sind offline.',
-    mergeFirst: 'Dieser Eintrag hat mehrere Fassungen. Führen Sie sie zuerst zusammen.',
+      'Diese Version wurde auf einem Gerät gelesen, das gerade nicht erreichbar ist. Laden Sie das Element neu, oder versuchen Sie es später.',
+    moveStillArriving:
+      'Eine frühere Verschiebung dieses Elements wird noch synchronisiert. Versuchen Sie es gleich erneut.',
+    noSuchRecord: 'Das Element wurde nicht gefunden.',
+    recordOffline: 'Die Geräte, die dieses Element haben könnten, sind offline.',
+    mergeFirst: 'Dieses Element hat einen Konflikt. Lösen Sie ihn zuerst.',
     fieldsDisputed: 'Lösen Sie zuerst den Konflikt in { $fields }. Die anderen Felder können Sie weiter bearbeiten.',
     notARecord: 'Der Wert ist kein JSON-Objekt mit eindeutigen Feldnamen.',
     noReminder: 'Die Spalte „{ $field }“ hat keine Erinnerung.',
@@ -98,28 +101,28 @@ export default {
    *[other] Ein Export mit Basis erfordert eine neuere Ringleaf-Version auf { $names }. Aktualisieren Sie dort, und gehen Sie einmal online.
   }`,
     countsNeedUpdate: `{ $count ->
-    [0] Zähler lassen sich nicht ändern, während ein Gerät mit einem älteren Ringleaf beitritt.
-   *[other] Zähler würden noch nicht stimmen. Aktualisieren Sie Ringleaf auf { $names }, und gehen Sie dort einmal online.
+    [0] Zähler lassen sich nicht ändern, während ein Gerät mit einer älteren Ringleaf-Version beitritt.
+   *[other] Zähler lassen sich noch nicht ändern. Aktualisieren Sie Ringleaf auf { $names }, und gehen Sie dort einmal online.
   }`,
     expiryNeedsUpdate: `{ $count ->
-    [0] Einträge können nicht ablaufen, während ein Gerät mit einem älteren Ringleaf beitritt.
-   *[other] Noch weiß nicht jedes Gerät, dass Einträge ablaufen können. Aktualisieren Sie Ringleaf auf { $names }, und gehen Sie dort einmal online.
+    [0] Automatisches Löschen lässt sich nicht aktivieren, während ein Gerät mit einer älteren Ringleaf-Version beitritt.
+   *[other] Noch unterstützt nicht jedes Gerät automatisches Löschen. Aktualisieren Sie Ringleaf auf { $names }, und gehen Sie dort einmal online.
   }`,
     expiryWithLww:
-      'In einem Ordner, in dem die letzte Änderung gewinnt (resolution „lww“), können Einträge nicht ablaufen.',
+      'In einem Ordner, in dem die letzte Änderung gewinnt (resolution „lww“), ist automatisches Löschen nicht verfügbar.',
     lwwWithExpiry:
-      'In diesem Ordner laufen Einträge ab, daher kann nicht die letzte Änderung gewinnen (resolution „lww“). Entfernen Sie zuerst diese Regel.',
+      'In diesem Ordner ist automatisches Löschen aktiviert, daher kann nicht die letzte Änderung gewinnen (resolution „lww“). Entfernen Sie zuerst diese Regel.',
     titlesNeedUpdate: `{ $count ->
-    [0] Ordner können keinen Titel erhalten, während ein Gerät mit einem älteren Ringleaf beitritt.
+    [0] Ordner können keinen Titel erhalten, während ein Gerät mit einer älteren Ringleaf-Version beitritt.
    *[other] Noch kann nicht jedes Gerät die Titel von Ordnern anzeigen. Aktualisieren Sie Ringleaf auf { $names }, und gehen Sie dort einmal online.
   }`,
     keyFormulasNeedUpdate: `{ $count ->
-    [0] Eine Formel mit KEY() lässt sich nicht speichern, während ein Gerät mit einem älteren Ringleaf beitritt.
+    [0] Eine Formel mit KEY() lässt sich nicht speichern, während ein Gerät mit einer älteren Ringleaf-Version beitritt.
    *[other] Noch unterstützt nicht jedes Gerät KEY() in Formeln. Aktualisieren Sie Ringleaf auf { $names }, und gehen Sie dort einmal online.
   }`,
     reminderRulesNeedUpdate: `{ $count ->
-    [0] Eine Erinnerung kann nicht von anderen Spalten abhängen, während ein Gerät mit einem älteren Ringleaf beitritt.
-   *[other] Noch kennt nicht jedes Gerät Erinnerungen, die von anderen Spalten abhängen. Aktualisieren Sie Ringleaf auf { $names }, und gehen Sie dort einmal online.
+    [0] Eine Erinnerung kann nicht von anderen Spalten abhängen, während ein Gerät mit einer älteren Ringleaf-Version beitritt.
+   *[other] Noch unterstützt nicht jedes Gerät Erinnerungen, die von anderen Spalten abhängen. Aktualisieren Sie Ringleaf auf { $names }, und gehen Sie dort einmal online.
   }`,
     noChoiceColumn: 'Es gibt keine Spalte „{ $field }“ mit Auswahlwerten.',
     noSuchChoice: 'Die Spalte hat keinen Auswahlwert „{ $name }“. Vielleicht wurde er umbenannt oder entfernt.',
@@ -130,29 +133,29 @@ export default {
       '„{ $key }“ hat schon den Wert „{ $name }“. Ändern Sie zuerst diesen Wert, oder wählen Sie einen anderen Namen.',
     moveToItself: 'Der alte und der neue Name sind gleich.',
     moveIntoItself: 'Ein Ordner lässt sich nicht in sich selbst verschieben.',
-    folderEmpty: 'In diesem Ordner ist nichts.',
-    changedMeanwhile: 'Es wurde inzwischen geändert oder verschoben.',
-    noEarlierVersion: 'Von diesem Eintrag wird keine frühere Version aufbewahrt.',
+    folderEmpty: 'Dieser Ordner ist leer.',
+    changedMeanwhile: 'Das Element wurde inzwischen geändert oder verschoben.',
+    noEarlierVersion: 'Für dieses Element ist keine frühere Version verfügbar.',
     laterRegisters: 'Eine neuere Version von Ringleaf hat dies geändert. Aktualisieren Sie dieses Gerät.',
-    jobInputLost: 'Die Eingabe dieses Auftrags liegt nicht mehr auf diesem Gerät.',
+    jobInputLost: 'Die Daten für diesen Vorgang liegen nicht mehr auf diesem Gerät.',
     backupNotSaved:
       'Für diese Sicherung war kein Platz auf dem Datenträger, daher hat der Neustart ihre Wiederherstellung beendet. Importieren Sie sie erneut.',
     previewExpired: 'Diese Vorschau ist abgelaufen. Beginnen Sie von vorn.',
-    noSuchJob: 'Dieser Auftrag ist unbekannt. Beendete Aufträge werden nach sieben Tagen vergessen.',
-    jobHasNoUndo: 'Dieser Auftrag hat nichts geändert, was sich rückgängig machen ließe.',
-    mergeBeforeDuplicate: 'Dieser Eintrag hat mehrere Versionen. Führen Sie sie zuerst zusammen.',
-    keyWasMoved: 'Dieser Eintrag wurde verschoben, nicht gelöscht.',
+    noSuchJob: 'Der Vorgang wurde nicht gefunden. Beendete Vorgänge werden nach 7 Tagen entfernt.',
+    jobHasNoUndo: 'Dieser Vorgang hat nichts geändert, was sich rückgängig machen ließe.',
+    mergeBeforeDuplicate: 'Dieses Element hat einen Konflikt. Lösen Sie ihn zuerst.',
+    keyWasMoved: 'Dieses Element wurde verschoben, nicht gelöscht.',
     alreadyInTeam: 'Dieses Gerät ist bereits in einem Team.',
     machineNotSaved:
       'Die Rechner-ID konnte nicht gespeichert werden. Prüfen Sie den freien Speicherplatz und versuchen Sie es erneut.',
     nameNotSaved: 'Der Name gilt jetzt, konnte aber nicht für den nächsten Start gespeichert werden.',
-    pairingWhileLeaving: 'Dieses Gerät lässt niemanden mehr herein, weil es sein Team verlässt.',
+    pairingWhileLeaving: 'Dieses Gerät kann keine Geräte hinzufügen, während es das Team verlässt.',
     pairingWithoutMdns:
       'Geräte in der Nähe können dieses Gerät nicht finden, weil es mit --no-mdns gestartet wurde. Verwenden Sie einen Einladungslink.',
-    tooManyDials: 'Gerade werden andere Adressen geprüft. Versuchen Sie es gleich noch einmal.',
+    tooManyDials: 'Gerade werden andere Adressen geprüft. Versuchen Sie es gleich erneut.',
     addressNotForgotten:
       'Der Datenträger nimmt keine Änderungen an. Beim nächsten Start wird die Adresse wieder versucht.',
-    noSuchMember: 'Kein Mitglied des Teams hat diese Kennung.',
+    noSuchMember: 'Kein Mitglied des Teams hat diese ID.',
     malformedName: `{ $kind ->
     [bucket] Der Name des Ordners ist kein gültiges Unicode.
     [prefix] Der Anfang des Namens ist kein gültiges Unicode.
@@ -183,15 +186,15 @@ export default {
     partOnNoDevice: 'Teil { $part } von { $parts } dieser Datei liegt auf keinem der erreichbaren Geräte.',
     invalidAdmission: 'Die Antwort des einladenden Geräts ist ungültig.',
     importUnreadable:
-      'Ein Import lässt sich weder fortsetzen noch rückgängig machen, weil sein Protokoll unlesbar ist oder von einem neueren Ringleaf stammt. Es bleibt in { $path }. Aktualisieren Sie Ringleaf, oder löschen Sie diesen Ordner, wenn Sie ihn nicht brauchen.',
+      'Ein Import lässt sich weder fortsetzen noch rückgängig machen, weil sein Protokoll unlesbar ist oder von einer neueren Ringleaf-Version stammt. Es bleibt in { $path }. Aktualisieren Sie Ringleaf, oder löschen Sie diesen Ordner, wenn Sie ihn nicht brauchen.',
     jobUnreadable:
-      'Ein Auftrag lässt sich weder fortsetzen noch rückgängig machen, weil sein Protokoll unlesbar ist oder von einem neueren Ringleaf stammt. Es bleibt in { $path }. Aktualisieren Sie Ringleaf, oder löschen Sie diesen Ordner, wenn Sie ihn nicht brauchen.',
+      'Ein Vorgang lässt sich weder fortsetzen noch rückgängig machen, weil sein Protokoll unlesbar ist oder von einer neueren Ringleaf-Version stammt. Es bleibt in { $path }. Aktualisieren Sie Ringleaf, oder löschen Sie diesen Ordner, wenn Sie ihn nicht brauchen.',
     teamCopyUnreadable:
-      'Eine Kopie in ein anderes Team lässt sich weder fortsetzen noch rückgängig machen, weil ihr Protokoll unlesbar ist oder von einem neueren Ringleaf stammt. Es bleibt in { $path }. Aktualisieren Sie Ringleaf, oder löschen Sie diesen Ordner, wenn Sie ihn nicht brauchen.',
+      'Eine Kopie in ein anderes Team lässt sich weder fortsetzen noch rückgängig machen, weil ihr Protokoll unlesbar ist oder von einer neueren Ringleaf-Version stammt. Es bleibt in { $path }. Aktualisieren Sie Ringleaf, oder löschen Sie diesen Ordner, wenn Sie ihn nicht brauchen.',
     workingCopyUnreadable:
-      'Änderungen an den Dateien in { $path } erreichen das Team nicht, weil ihr Protokoll unlesbar ist oder von einem neueren Ringleaf stammt. Aktualisieren Sie Ringleaf, oder fügen Sie die Dateien erneut hinzu und löschen Sie diesen Ordner.',
+      'Änderungen an den Dateien in { $path } erreichen das Team nicht, weil ihr Protokoll unlesbar ist oder von einer neueren Ringleaf-Version stammt. Aktualisieren Sie Ringleaf, oder fügen Sie die Dateien erneut hinzu und löschen Sie diesen Ordner.',
     settingsUnreadable:
-      'Die Einstellungen in { $path } gelten nicht, weil die Datei unlesbar ist oder von einem neueren Ringleaf stammt. Sie bleibt erhalten. Aktualisieren Sie Ringleaf, oder nehmen Sie die Einstellungen erneut vor und löschen Sie diese Datei.',
+      'Die Einstellungen in { $path } gelten nicht, weil die Datei unlesbar ist oder von einer neueren Ringleaf-Version stammt. Sie bleibt erhalten. Aktualisieren Sie Ringleaf, oder nehmen Sie die Einstellungen erneut vor und löschen Sie diese Datei.',
     hintsFull:
       'Dieses Gerät bewahrt { $size } MiB für nicht erreichbare Geräte auf und nimmt für sie keine weiteren Änderungen anderer an. Was hier geschrieben wird, bleibt trotzdem erhalten. Es hat wieder Platz, sobald eines der Geräte zurück ist oder aus dem Team entfernt wurde.',
     writeTooLarge: 'Das ist zu groß zum Speichern ({ $reason })',

@@ -5,170 +5,173 @@
 import { translator } from '../i18n/translator.ts';
 
 export const t = translator('memberErrors', {
-  tooManyPhones: 'There are too many phones. Take back the keys of those that are not used.',
-  noSuchPhone: 'There is no such phone.',
+  tooManyPhones: 'You’ve reached the limit for connected phones. Revoke access for any you no longer use.',
+  noSuchPhone: 'Couldn’t find this phone.',
   phoneRemovalNotSaved:
-    'The phone is out now, but the disk did not keep that for the next start. Make room on it, then take back or add any other phone.',
+    'Access was revoked, but the change couldn’t be saved and won’t survive a restart. Free up disk space, then add or revoke any other phone to save it.',
   phoneChangeNotSaved:
-    'The change applies now, but the disk did not keep it for the next start. Make room on it, then repeat the change.',
+    'Couldn’t save this change, so it only applies until Ringleaf restarts. Free up disk space and try again.',
   noNetworkForPhones:
-    'This computer is in no network that a phone could share. Connect it to the Wi-Fi or the cable that the phone uses.',
-  cannotListenForPhones: 'Nothing can listen at { $host }: { $why }',
-  phoneRemoved: 'This phone is no longer let in.',
-  notOnPhones: 'This cannot be done on a phone. Do it on the computer.',
-  notInTrash: 'This is not in the Trash.',
-  trashChanged: 'The contents of the Trash have changed meanwhile. Nothing was emptied.',
+    'This computer isn’t on a network that a phone can reach. Connect it to the same network as the phone.',
+  cannotListenForPhones: 'Couldn’t accept connections on { $host }: { $why }',
+  phoneRemoved: 'This phone no longer has access.',
+  notOnPhones: 'This isn’t available on a phone. Use your computer instead.',
+  notInTrash: 'This item isn’t in the Trash.',
+  trashChanged: 'The Trash has changed, so nothing was deleted. Review it and try again.',
   accessNeedsUpdate: `{ $count ->
-    [0] Access cannot be switched on while a device with an older Ringleaf is joining.
-    [one] Access cannot be switched on yet. Update Ringleaf on { $names }, and let that device be online once.
-   *[other] Access cannot be switched on yet. Update Ringleaf on { $names }, and let those devices be online once.
+    [0] Permissions can’t be turned on while a device with an older version of Ringleaf is joining.
+    [one] Permissions can’t be turned on yet. Update Ringleaf on { $names } and bring that device online.
+   *[other] Permissions can’t be turned on yet. Update Ringleaf on { $names } and bring those devices online.
   }`,
   peopleNeedUpdate: `{ $count ->
-    [0] Former names cannot be changed while a device with an older Ringleaf is joining.
-   *[other] Former names cannot be changed yet. Update Ringleaf on { $names }, and go online there once.
+    [0] Former names can’t be changed while a device with an older version of Ringleaf is joining.
+   *[other] Former names can’t be changed yet. Update Ringleaf on { $names }, then reconnect.
   }`,
   commentsNeedUpdate: `{ $count ->
-    [0] Comments cannot be written while a device with an older Ringleaf is joining.
-    [one] Comments cannot be written yet. Update Ringleaf on { $names }, and let that device be online once.
-   *[other] Comments cannot be written yet. Update Ringleaf on { $names }, and let those devices be online once.
+    [0] Comments can’t be added while a device with an older version of Ringleaf is joining.
+    [one] Comments can’t be added yet. Update Ringleaf on { $names } and bring that device online.
+   *[other] Comments can’t be added yet. Update Ringleaf on { $names } and bring those devices online.
   }`,
   commentTooLong: 'A comment can have up to { $max } characters. This one has { $length }.',
   quoteTooLong: 'A quote can have up to { $max } characters. This one has { $length }.',
-  noSuchComment: 'There is no such comment. It may have been deleted.',
-  noRecordToComment: 'There is no such record to comment on. It may have been moved or deleted.',
+  noSuchComment: 'Couldn’t find this comment. It may have been deleted.',
+  noRecordToComment: 'Couldn’t find the item to comment on. It may have been moved or deleted.',
   trashNeedsUpdate: `{ $count ->
-    [0] The Trash cannot be emptied while a device with an older Ringleaf is joining.
-    [one] The Trash cannot be emptied yet. Update Ringleaf on { $names }, and let that device be online once.
-   *[other] The Trash cannot be emptied yet. Update Ringleaf on { $names }, and let those devices be online once.
+    [0] The Trash can’t be emptied while a device with an older version of Ringleaf is joining.
+    [one] The Trash can’t be emptied yet. Update Ringleaf on { $names } and bring that device online.
+   *[other] The Trash can’t be emptied yet. Update Ringleaf on { $names } and bring those devices online.
   }`,
-  notAnArchive: '{ $folder } is no folder of records that were set aside.',
-  archiveInUse: 'These records are being read already.',
-  archiveEmpty: 'There are no records in { $folder }.',
+  notAnArchive: '{ $folder } isn’t a Ringleaf archive folder.',
+  archiveInUse: 'This archive is already being read.',
+  archiveEmpty: 'The archive in { $folder } is empty.',
   exportLacksMoved: `{ $count ->
-    [one] "{ $key }" in "{ $bucket }" was moved during the export and could not be found. Try again.
-   *[other] "{ $key }" in "{ $bucket }" and other items, { $count } in all, were moved during the export and could not be found. Try again.
+    [one] "{ $key }" in "{ $bucket }" was moved during the export and couldn’t be found. Try again.
+   *[other] "{ $key }" in "{ $bucket }" and other items ({ $count } in total) were moved during the export and couldn’t be found. Try again.
   }`,
-  exportLacksPart: 'A part of the file "{ $key }" is on none of the devices that can be reached now.',
-  importedPartDamaged: 'This part of a file is damaged: its bytes do not match its hash.',
+  exportLacksPart: 'Part of the file "{ $key }" isn’t on any online device.',
+  importedPartDamaged: 'Part of a file is damaged and doesn’t match its checksum.',
   importNeedsUpdate: `{ $count ->
-    [0] The file "{ $key }" has a newer format. It cannot be imported while a device with an older Ringleaf is joining.
-    [one] The file "{ $key }" has a newer format. Update Ringleaf on { $names }, let that device be online once, and import again.
-   *[other] The file "{ $key }" has a newer format. Update Ringleaf on { $names }, let those devices be online once, and import again.
+    [0] The file "{ $key }" has a newer format. It can’t be imported while a device with an older version of Ringleaf is joining.
+    [one] The file "{ $key }" has a newer format. Update Ringleaf on { $names }, bring that device online and try again.
+   *[other] The file "{ $key }" has a newer format. Update Ringleaf on { $names }, bring those devices online and try again.
   }`,
-  ownersWentOffline: 'Devices have gone that may have something which nobody else has.',
-  partitionsUnreachable: '{ $count } partitions cannot be reached now.',
-  listMayBeIncomplete: 'Too few devices are there to be sure that no record is missing.',
-  tooManyTransfers: 'Too many exports and imports at once; try again.',
-  transferEnded: 'This export or import is over.',
-  tooManyKept: 'This device keeps { $max } files and folders already. Keep a whole folder instead of its files.',
-  noSuchFileVersion: 'There is no such version, or it is no file.',
-  uploadExpired: 'Nobody has begun this upload, or it has expired: begin it again.',
-  diskFullDuringUpload: 'The disk of this device has no room for the rest of the file.',
-  fileExceedsDisk: 'The file needs { $size } MiB. The disk of this device has room for { $room } MiB.',
+  ownersWentOffline: 'Some devices went offline and may have data that no other device has.',
+  partitionsUnreachable: 'Some data is unavailable right now (unreachable partitions: { $count }).',
+  listMayBeIncomplete: 'Some items may be missing because too few devices are online.',
+  tooManyTransfers: 'Too many exports and imports are running. Try again in a moment.',
+  transferEnded: 'This export or import has already ended.',
+  tooManyKept:
+    'You can keep up to { $max } files and folders on this device. Keep a whole folder instead of individual files.',
+  noSuchFileVersion: 'This version doesn’t exist or isn’t a file.',
+  uploadExpired: 'This upload has expired or doesn’t exist. Start it again.',
+  diskFullDuringUpload: 'There isn’t enough disk space on this device for the rest of the file.',
+  fileExceedsDisk: 'This file needs { $size } MiB, but only { $room } MiB is available on this device.',
   partLacksCopies:
-    'Part { $part } of { $parts } of this file has { $copies } of { $needed } copies so far. Another attempt goes on from there.',
-  fileTooLarge: 'A file has at most { $max } bytes (2 GiB).',
-  fileExceedsQuota:
-    '"{ $folder }" may have { $max } MB of files. There is room for { $room } MB, and this file has { $size } MB.',
-  versionUnreachable: 'Nobody who answered has this version. Devices that may have it did not answer: { $count }.',
-  partGone: 'Part { $part } of { $parts } of this file is no longer there.',
-  invalidAddress: 'This is no address of a device. It looks like 192.168.1.20:4001 or /ip4/192.168.1.20/tcp/4001.',
-  wrongCharset: 'The file is not wholly in { $charset }, as it claims to be: it may be cut off or damaged.',
-  invalidContentType: 'A content type has 1 to 255 printable ASCII characters.',
+    'Part { $part } of { $parts } of this file has only { $copies } of { $needed } copies. Try again to resume the upload.',
+  fileTooLarge: 'Files can be up to 2 GiB ({ $max } bytes).',
+  fileExceedsQuota: 'This file is { $size } MB, but "{ $folder }" has only { $room } MB left of its { $max } MB limit.',
+  versionUnreachable:
+    'This version isn’t on any online device. Devices that may have it but didn’t respond: { $count }.',
+  partGone: 'Part { $part } of { $parts } of this file no longer exists.',
+  invalidAddress: 'Enter an address such as 192.168.1.20:4001 or /ip4/192.168.1.20/tcp/4001.',
+  wrongCharset: 'This file isn’t valid { $charset }. It may be incomplete or damaged.',
+  invalidContentType: 'A content type must have 1 to 255 printable ASCII characters.',
   malformedValue: 'The value is not well-formed Unicode.',
-  moveSourceMissing: 'There is no record with this key.',
-  moveSourceOffline: 'The devices that may have this record are offline.',
+  moveSourceMissing: 'Couldn’t find the item to move.',
+  moveSourceOffline: 'The devices that may have this item are offline.',
   moveTargetTaken: 'This title is already taken.',
-  moveWouldDropSiblings: 'This record has several versions, and the new folder keeps only one. Merge them first.',
-  contextOffline: 'This version was read on a device that cannot be reached now. Read the record again, or try later.',
-  moveStillArriving: 'Another move of this record is still arriving. Try again in a moment.',
-  noSuchRecord: 'There is no record with this key.',
-  recordOffline: 'The devices that may have this record are offline.',
-  mergeFirst: 'This key has several versions. Merge them first.',
+  moveWouldDropSiblings:
+    'This item has a conflict, and the destination folder keeps only one version. Resolve the conflict first.',
+  contextOffline: 'This version came from a device that’s now unreachable. Reload the item or try again later.',
+  moveStillArriving: 'An earlier move of this item is still syncing. Try again in a moment.',
+  noSuchRecord: 'Couldn’t find this item.',
+  recordOffline: 'The devices that may have this item are offline.',
+  mergeFirst: 'This item has conflicting versions. Resolve the conflict first.',
   fieldsDisputed: 'Resolve the conflict in { $fields } first. You can still edit the other fields.',
   notARecord: 'The value is not a JSON object with unique field names.',
   noReminder: 'The column "{ $field }" has no reminder.',
   noNextDate: 'The next date would be after the year 9999.',
-  notACount: 'The field "{ $field }" is not a number, so nothing can be added to it.',
-  badAmount: 'The amount for "{ $field }" must be a number with at most 15 digits and 9 decimals.',
+  notACount: 'Can’t add to "{ $field }" because it isn’t a number.',
+  badAmount: 'The amount for "{ $field }" must be a number with at most 15 digits and 9 decimal places.',
   basesNeedUpdate: `{ $count ->
-    [0] An editor has to make the team's first export with a base, while no device with an older version of Ringleaf is joining.
-   *[other] An export with a base needs a newer version of Ringleaf on { $names }. Update it there, and go online once.
+    [0] An editor must create the team’s first export with a base, at a time when no device with an older version of Ringleaf is joining.
+   *[other] To export with a base, update Ringleaf on { $names }, then reconnect.
   }`,
   countsNeedUpdate: `{ $count ->
-    [0] Counts cannot be changed while a device with an older Ringleaf is joining.
-   *[other] Counts would not add up yet. Update Ringleaf on { $names }, and go online there once.
+    [0] Counts can’t be changed while a device with an older version of Ringleaf is joining.
+   *[other] Counts can’t be changed yet. Update Ringleaf on { $names }, then reconnect.
   }`,
   expiryNeedsUpdate: `{ $count ->
-    [0] Records cannot expire while a device with an older Ringleaf is joining.
-   *[other] Not every device knows that records can expire. Update Ringleaf on { $names }, and go online there once.
+    [0] Automatic deletion can’t be turned on while a device with an older version of Ringleaf is joining.
+   *[other] Not every device supports automatic deletion yet. Update Ringleaf on { $names }, then reconnect.
   }`,
-  expiryWithLww: 'Records cannot expire in a folder where the last write wins (resolution "lww").',
-  lwwWithExpiry:
-    'Records expire in this folder, so the last write cannot win (resolution "lww"). Remove that rule first.',
+  expiryWithLww: 'Automatic deletion isn’t available in a folder where the last write wins (resolution "lww").',
+  lwwWithExpiry: 'Turn off automatic deletion in this folder before switching to last write wins (resolution "lww").',
   titlesNeedUpdate: `{ $count ->
-    [0] Folders cannot get a title while a device with an older Ringleaf is joining.
-   *[other] Not every device can show the titles of folders yet. Update Ringleaf on { $names }, and go online there once.
+    [0] Folders can’t be given a title while a device with an older version of Ringleaf is joining.
+   *[other] Not every device supports folder titles yet. Update Ringleaf on { $names }, then reconnect.
   }`,
   keyFormulasNeedUpdate: `{ $count ->
-    [0] A formula with KEY() cannot be saved while a device with an older Ringleaf is joining.
-   *[other] Not every device supports KEY() in formulas yet. Update Ringleaf on { $names }, and go online there once.
+    [0] A formula with KEY() can’t be saved while a device with an older version of Ringleaf is joining.
+   *[other] Not every device supports KEY() in formulas yet. Update Ringleaf on { $names }, then reconnect.
   }`,
   reminderRulesNeedUpdate: `{ $count ->
-    [0] A reminder cannot depend on other columns while a device with an older Ringleaf is joining.
-   *[other] Not every device knows reminders that depend on other columns yet. Update Ringleaf on { $names }, and go online there once.
+    [0] A reminder can’t depend on other columns while a device with an older version of Ringleaf is joining.
+   *[other] Not every device supports reminders that depend on other columns yet. Update Ringleaf on { $names }, then reconnect.
   }`,
-  noChoiceColumn: 'There is no column “{ $field }” with choices.',
-  noSuchChoice: 'The column has no choice “{ $name }”. It may have been renamed or removed.',
-  choiceTaken: 'There already is a choice “{ $name }”.',
+  noChoiceColumn: 'Couldn’t find a choice column named “{ $field }”.',
+  noSuchChoice: 'Couldn’t find the choice “{ $name }”. It may have been renamed or removed.',
+  choiceTaken: 'A choice named “{ $name }” already exists.',
   formerChoiceName:
-    '“{ $name }” remains a name of the choice “{ $choice }”, because older rows may still have it. Pick another name.',
-  choiceNameStored: '“{ $key }” already has the value “{ $name }”. Change that value first, or pick another name.',
-  moveToItself: 'The old and the new name are the same.',
-  moveIntoItself: 'A folder cannot be moved into itself.',
-  folderEmpty: 'There is nothing in this folder.',
-  changedMeanwhile: 'It has been changed or moved since.',
-  noEarlierVersion: 'No earlier version of this key is kept.',
-  laterRegisters: 'A later release of Ringleaf has changed this. Update this device.',
-  jobInputLost: 'The input of this job is no longer on this device.',
-  backupNotSaved: 'The disk had no room to save this backup, so the restart has ended its restore. Import it again.',
+    '“{ $name }” is a former name of “{ $choice }”, and older rows may still use it. Choose another name.',
+  choiceNameStored: '“{ $key }” already has the value “{ $name }”. Change that value first or choose another name.',
+  moveToItself: 'The new name is the same as the current name.',
+  moveIntoItself: 'A folder can’t be moved into itself.',
+  folderEmpty: 'This folder is empty.',
+  changedMeanwhile: 'This item has since been changed or moved.',
+  noEarlierVersion: 'No earlier version of this item is available.',
+  laterRegisters: 'This was changed in a newer version of Ringleaf. Update Ringleaf on this device.',
+  jobInputLost: 'The data for this task is no longer on this device.',
+  backupNotSaved:
+    'Couldn’t resume the restore after restarting because there wasn’t enough disk space to save the backup. Import it again.',
   previewExpired: 'This preview has expired. Start again.',
-  noSuchJob: 'This job is unknown. Jobs that have ended are forgotten after seven days.',
-  jobHasNoUndo: 'This job has changed nothing that could be undone.',
-  mergeBeforeDuplicate: 'This record has several versions. Merge them first.',
-  keyWasMoved: 'This key was moved, not deleted.',
-  alreadyInTeam: 'This device is in a team already.',
+  noSuchJob: 'Couldn’t find this task. Finished tasks are removed after 7 days.',
+  jobHasNoUndo: 'This task has no changes to undo.',
+  mergeBeforeDuplicate: 'This item has conflicting versions. Resolve the conflict first.',
+  keyWasMoved: 'This item was moved, not deleted.',
+  alreadyInTeam: 'This device is already in a team.',
   machineNotSaved: 'Couldn’t save the machine ID. Check that the disk has free space, and try again.',
-  nameNotSaved: 'The name counts now, but the disk did not keep it for the next start.',
-  pairingWhileLeaving: 'This device lets nobody in any more: it is on its way out of its team.',
-  pairingWithoutMdns: 'Nobody nearby can find this device: it was started with --no-mdns. Use an invitation link.',
-  tooManyDials: 'Other addresses are being tried; try this one in a moment.',
-  addressNotForgotten: 'The disk refuses: at the next start the address is dialled again.',
-  noSuchMember: 'No member of the team has this id.',
+  nameNotSaved: 'Couldn’t save the name, so it only applies until Ringleaf restarts.',
+  pairingWhileLeaving: 'This device can’t add devices while it’s leaving the team.',
+  pairingWithoutMdns:
+    'Nearby devices can’t find this device because Ringleaf was started with --no-mdns. Use an invite link instead.',
+  tooManyDials: 'Ringleaf is still connecting to other addresses. Try again in a moment.',
+  addressNotForgotten: 'Couldn’t save this change to disk. The address will be used again after Ringleaf restarts.',
+  noSuchMember: 'No team member has this ID.',
   malformedName: 'The { $kind } is not well-formed Unicode.',
   controlCharacterInName: 'The { $kind } contains a control character.',
-  nameLength: 'A { $kind } has { $min } to { $max } bytes of UTF-8.',
-  tooLarge: 'A { $kind } has at most { $max } bytes.',
-  noTeam: 'This device is in no team yet: create one, or join with an invite.',
-  tooFewAnswers: '{ $needed } answers were needed, { $acks } came.',
-  tooFewAnswersButStored: '{ $needed } answers were needed, { $acks } came; { $durable } on disk, so it may survive.',
-  partUnreachable: 'Part { $part } of { $parts } of this file cannot be fetched now.',
-  partOnOfflineDevices:
-    'Part { $part } of { $parts } of this file is on devices that cannot be reached now: { $names }.',
-  partOnNoDevice: 'Part { $part } of { $parts } of this file is on none of the devices that can be reached now.',
-  invalidAdmission: 'The answer of the inviter is not sound.',
+  nameLength: 'The { $kind } must be { $min } to { $max } bytes long in UTF-8.',
+  tooLarge: 'The { $kind } must be at most { $max } bytes.',
+  noTeam: 'This device isn’t in a team yet. Create one or join with an invite.',
+  tooFewAnswers: 'Not enough devices responded ({ $acks } of { $needed } needed).',
+  tooFewAnswersButStored:
+    'Not enough devices responded ({ $acks } of { $needed } needed). The change was saved on { $durable } and may still take effect.',
+  partUnreachable: 'Couldn’t download part { $part } of { $parts } of this file. Try again later.',
+  partOnOfflineDevices: 'Part { $part } of { $parts } of this file is on devices that are offline: { $names }.',
+  partOnNoDevice: 'Part { $part } of { $parts } of this file isn’t on any online device.',
+  invalidAdmission: 'The inviting device sent an invalid response.',
   importUnreadable:
-    'An import cannot be continued or undone, because its record is unreadable or from a newer Ringleaf. It is kept in { $path }. Update Ringleaf, or delete that folder if you do not need it.',
+    'Couldn’t resume or undo an import because its data in { $path } is unreadable or from a newer version of Ringleaf. Update Ringleaf, or delete that folder if you don’t need it.',
   jobUnreadable:
-    'A job cannot be continued or undone, because its record is unreadable or from a newer Ringleaf. It is kept in { $path }. Update Ringleaf, or delete that folder if you do not need it.',
+    'Couldn’t resume or undo a task because its data in { $path } is unreadable or from a newer version of Ringleaf. Update Ringleaf, or delete that folder if you don’t need it.',
   teamCopyUnreadable:
-    'A copy to another team cannot be continued or undone, because its record is unreadable or from a newer Ringleaf. It is kept in { $path }. Update Ringleaf, or delete that folder if you do not need it.',
+    'Couldn’t resume or undo a copy to another team because its data in { $path } is unreadable or from a newer version of Ringleaf. Update Ringleaf, or delete that folder if you don’t need it.',
   workingCopyUnreadable:
-    'Changes to the files in { $path } do not reach the team, because their record is unreadable or from a newer Ringleaf. Update Ringleaf, or add those files again and delete that folder.',
+    'Changes to the files in { $path } aren’t syncing because their sync data is unreadable or from a newer version of Ringleaf. Update Ringleaf, or add the files again and delete that folder.',
   settingsUnreadable:
-    'The settings in { $path } do not apply, because the file is unreadable or from a newer Ringleaf. It is kept. Update Ringleaf, or make those settings again and delete that file.',
+    'Couldn’t load the settings in { $path } because the file is unreadable or from a newer version of Ringleaf. Update Ringleaf, or reapply the settings and delete that file.',
   hintsFull:
-    "This device keeps { $size } MiB for devices that are away, as much as it may, and takes no more of others' changes for them. What is written here is kept all the same. It has room again once one of them is back, or was removed from the team.",
+    'This device has reached its { $size } MiB limit for changes queued for offline devices, and won’t queue more from teammates. Your own changes are still saved. Space is freed when an offline device reconnects or is removed from the team.',
 
   // The engine and the network give their reasons in English. Translations add a summary.
   writeTooLarge: '{ $reason }',

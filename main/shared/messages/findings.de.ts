@@ -3,51 +3,52 @@ import type { t } from './findings.ts';
 
 export default {
   findings: {
-    allWell: 'Alles in Ordnung',
-    allWellSeen: `Erreicht: { $reached } von { $count ->
+    allWell: 'Keine Probleme gefunden',
+    allWellSeen: `Online: { $reached } von { $count ->
       [one] 1 anderen Gerät
      *[other] { $count } anderen Geräten
     }.`,
     noTeam: 'Dieses Gerät ist noch in keinem Team',
-    noTeamTodo: 'Gründen Sie ein Team oder treten Sie mit einer Einladung einem bei.',
+    noTeamTodo: 'Erstellen Sie ein Team oder treten Sie mit einer Einladung bei.',
     removed: 'Dieses Gerät ist nicht mehr in seinem Team',
-    removedSeen: 'Es wurde aus dem Team entfernt.',
-    removedBySeen: 'Es wurde von { $name } aus dem Team entfernt.',
-    removedTodo: 'Bitten Sie im Team um eine neue Einladung. Die Daten hier lassen sich weiter lesen und exportieren.',
-    alone: 'Niemand sonst ist im Team',
-    aloneSeen: 'Deshalb liegt nichts auf einem zweiten Gerät, und es gibt niemanden zu erreichen.',
+    removedSeen: 'Dieses Gerät wurde aus dem Team entfernt.',
+    removedBySeen: '{ $name } hat dieses Gerät aus dem Team entfernt.',
+    removedTodo:
+      'Bitten Sie im Team um eine neue Einladung. Die Daten auf diesem Gerät lassen sich weiter lesen und exportieren.',
+    alone: 'Dies ist das einzige Gerät im Team',
+    aloneSeen: 'Kein anderes Gerät hat eine Kopie Ihrer Daten.',
     aloneTodo: 'Laden Sie unter „Team“ oder mit „ringleaf invite“ ein weiteres Gerät ein.',
-    quarantined: 'Dieses Gerät nimmt vorerst nicht am Team teil',
+    quarantined: 'Die Synchronisierung ist auf diesem Gerät angehalten',
     quarantinedCopyTodo:
-      'Läuft der Ordner zweimal, beenden Sie eines der Geräte; um beide zu behalten, starten Sie eines mit „ringleaf start --new-identity --join INVITE“.',
-    quarantinedBackupTodo:
-      'Stammt er aus einer Sicherung, sorgen Sie dafür, dass ein anderes Gerät des Teams erreichbar ist.',
+      'Nutzen zwei Geräte Kopien dieses Datenordners, beenden Sie eines. Um beide zu behalten, starten Sie eines mit „ringleaf start --new-identity --join INVITE“.',
+    quarantinedBackupTodo: 'Stammt der Datenordner aus einer Sicherung, muss ein anderes Gerät des Teams online sein.',
 
-    diskFull: 'Der Datenträger ist voll: Dieses Gerät speichert nichts',
-    diskReadOnly: 'Der Datenträger verweigert das Schreiben: Dieses Gerät speichert nichts',
+    diskFull: 'Speichern nicht möglich, weil der Datenträger voll ist',
+    diskReadOnly: 'Speichern auf dem Datenträger nicht möglich',
     diskReadOnlyTodo:
-      'Schaffen Sie Platz auf dem Datenträger mit dem Datenordner oder prüfen Sie, warum er das Schreiben verweigert. Danach geht es von selbst weiter.',
+      'Geben Sie Platz auf dem Datenträger mit dem Datenordner frei oder prüfen Sie ihn auf Fehler. Das Speichern wird automatisch fortgesetzt.',
     diskSpaceSeen: 'Auf dem Datenträger sind noch { $megabytes } MB frei.',
     diskLow: 'Der Datenträger ist fast voll',
-    diskLowSeen: 'Dieses Gerät speichert keine Dateien oder großen Werte für andere.',
+    diskLowSeen: 'Dieses Gerät speichert keine Dateien und großen Elemente mehr für andere.',
     diskLowTodo: 'Schaffen Sie Platz auf dem Datenträger mit dem Datenordner, bevor er voll ist.',
     peerDiskLow: `{ $count ->
       [one] 1 anderes Gerät hat wenig Speicherplatz
      *[other] { $count } andere Geräte haben wenig Speicherplatz
     }`,
-    peerDiskLowTodo: 'Schaffen Sie dort Platz. Was abgelehnt wurde, wird dann automatisch kopiert.',
+    peerDiskLowTodo:
+      'Geben Sie auf den betroffenen Geräten Speicherplatz frei. Die Synchronisierung wird automatisch fortgesetzt.',
     damaged: `{ $count ->
-      [one] 1 Eintrag auf diesem Datenträger ist beschädigt
-     *[other] { $digits } Einträge auf diesem Datenträger sind beschädigt
+      [one] 1 Element auf diesem Datenträger ist beschädigt
+     *[other] { $digits } Elemente auf diesem Datenträger sind beschädigt
     }`,
-    damagedSeen: 'Beschädigtes wird nie angezeigt; kein erreichbares Gerät hat eine intakte Kopie.',
-    damagedTodo: 'Schalten Sie die Geräte ein, die eine Kopie haben: Sie wird automatisch von dort geholt.',
+    damagedSeen: 'Beschädigte Daten werden nie angezeigt. Kein erreichbares Gerät hat eine intakte Kopie.',
+    damagedTodo: 'Schalten Sie die Geräte ein, die eine Kopie haben. Ringleaf stellt die Daten automatisch wieder her.',
     checkDiskTodo: 'Wenn das wieder vorkommt, lassen Sie den Datenträger prüfen.',
     repaired: `{ $count ->
-      [one] 1 Zeile auf diesem Datenträger war beschädigt
-     *[other] { $digits } Zeilen auf diesem Datenträger waren beschädigt
+      [one] 1 beschädigter Eintrag auf diesem Datenträger gefunden
+     *[other] { $digits } beschädigte Einträge auf diesem Datenträger gefunden
     }`,
-    repairedSeen: 'Was beschädigt war, wird von den anderen neu geholt.',
+    repairedSeen: 'Beschädigte Daten werden automatisch von anderen Geräten wiederhergestellt.',
 
     clockSeen: `{ $direction ->
       [ahead] Die Uhr von { $name } geht gegenüber dieser { $span } vor.
@@ -63,13 +64,13 @@ export default {
      *[other] Die Uhren von { $names } gehen falsch
     }`,
     clockTodo: `{ $whose ->
-      [own] Lassen Sie dieses Gerät die Zeit aus dem Netzwerk beziehen.
-      [unknown] Lassen Sie das Gerät mit der falschen Uhr die Zeit aus dem Netzwerk beziehen.
-     *[other] Lassen Sie { $names } die Zeit aus dem Netzwerk beziehen.
-    } Durch eine falsche Uhr geht nichts verloren, aber Zeiten werden falsch angezeigt, und in Ordnern, in denen die letzte Änderung gilt, kann die falsche gewinnen.`,
+      [own] Aktivieren Sie auf diesem Gerät die automatische Zeiteinstellung.
+      [unknown] Aktivieren Sie auf dem Gerät mit der falschen Uhr die automatische Zeiteinstellung.
+     *[other] Aktivieren Sie auf { $names } die automatische Zeiteinstellung.
+    } Eine falsche Uhr führt zu falschen Zeitangaben. In Ordnern, die nur die letzte Änderung behalten, kann eine ältere eine neuere ersetzen. In anderen Ordnern geht nichts verloren.`,
     sameMachine: '{ $names } zählen als ein Computer und teilen sich eine Kopie',
     sameMachineHostSeen: '{ $name } ist unter { $hosts } erreichbar.',
-    sameMachineSeen: 'Sie haben dieselbe Rechner-ID. Jeder Eintrag liegt deshalb nur auf einem von ihnen.',
+    sameMachineSeen: 'Die Geräte haben dieselbe Rechner-ID. Jedes Element liegt deshalb nur auf einem von ihnen.',
     sameMachineTodo:
       'Sind es getrennte Computer, etwa Klone eines Abbilds, öffnen Sie auf allen bis auf einen „Team“ und wählen Sie „Als eigenen Computer zählen“, oder führen Sie dort „ringleaf machine own“ aus.',
     sameComputerTodo:
@@ -80,7 +81,7 @@ export default {
       'Laufen die Container auf verschiedenen Hosts, geben Sie jedem Host einen eigenen Wert für RINGLEAF_MACHINE.',
     otherRelease: 'Nicht alle Geräte haben dieselbe Version',
     otherReleaseSeen: '{ $name } hat { $release }, dieses Gerät { $own }.',
-    otherReleaseTodo: 'Sie arbeiten trotzdem zusammen. Aktualisieren Sie die älteren bei Gelegenheit.',
+    otherReleaseTodo: 'Die Versionen sind kompatibel. Aktualisieren Sie die älteren Geräte bei Gelegenheit.',
     updateNeeded: `{ $count ->
       [one] { $names } braucht ein Update
      *[other] { $names } brauchen ein Update
@@ -110,39 +111,39 @@ export default {
      *[other] Diese Geräte zeigen umbenannte Ordner unter ihrem alten Namen und können Elemente verwechseln, die denselben Titel hatten.
     }`,
     updateNeededTodo:
-      'Installieren Sie dort Ringleaf { $release }, und lassen Sie es einmal verbinden. Entfernen Sie ein Gerät, das es nicht mehr gibt.',
+      'Installieren Sie Ringleaf { $release } auf diesen Geräten und gehen Sie damit online. Entfernen Sie Geräte, die nicht mehr verwendet werden.',
     joinerTooOld: 'Ein Gerät konnte nicht beitreten',
-    joinerTooOldSeen: 'Sein Ringleaf ist zu alt für dieses Team.',
+    joinerTooOldSeen: 'Seine Ringleaf-Version ist zu alt für dieses Team.',
     joinerTooOldTodo:
-      'Installieren Sie dort Ringleaf { $release }, und versuchen Sie es erneut. Die Einladung ist nicht verbraucht.',
+      'Installieren Sie dort Ringleaf { $release }, und versuchen Sie es erneut. Sie können dieselbe Einladung verwenden.',
 
-    firstSync: 'Der erste Abgleich läuft',
+    firstSync: 'Die erste Synchronisierung läuft',
     leaving: 'Dieses Gerät verlässt das Team und übergibt seine Daten',
-    fetching: 'Dieses Gerät holt die Daten, für die es neu zuständig ist',
+    fetching: 'Dieses Gerät lädt seinen Anteil der Daten herunter',
     syncSeen: `Noch { $count ->
       [one] 1 Partition
      *[other] { $digits } Partitionen
-    } zu holen, { $keys ->
+    } herunterzuladen, { $keys ->
       [one] 1 Schlüssel
      *[other] { $keyDigits } Schlüssel
     } seit dem Start übertragen.`,
-    syncTodo: 'Das läuft von selbst; lassen Sie dieses Gerät und ein weiteres eingeschaltet.',
-    syncIsolatedTodo: 'Es geht weiter, sobald ein anderes Gerät erreichbar ist.',
+    syncTodo: 'Lassen Sie dieses und mindestens ein weiteres Gerät online, bis die Synchronisierung abgeschlossen ist.',
+    syncIsolatedTodo: 'Die Synchronisierung wird fortgesetzt, sobald ein anderes Gerät online ist.',
 
-    noNetwork: 'Dieses Gerät ist in keinem Netzwerk',
-    noNetworkSeen: 'Kein Kabel, kein WLAN: Es hat nur seine interne Adresse.',
-    noNetworkTodo: 'Verbinden Sie es mit dem Netzwerk der anderen.',
-    portTaken: 'Ein anderes Programm belegt den Port dieses Geräts',
-    portTakenSeen: 'Andere kannten es unter Port { $ports }. Jetzt ist es unter { $addresses } erreichbar.',
+    noNetwork: 'Dieses Gerät ist mit keinem Netzwerk verbunden',
+    noNetworkSeen: 'Es wurde keine WLAN- oder Kabelverbindung gefunden.',
+    noNetworkTodo: 'Verbinden Sie das Gerät mit demselben Netzwerk wie die anderen Geräte des Teams.',
+    portTaken: 'Ein anderes Programm belegt den Port von Ringleaf',
+    portTakenSeen: 'Ringleaf hat bisher Port { $ports } verwendet und ist jetzt unter { $addresses } erreichbar.',
     portTakenTodo:
       'Die anderen erfahren die neue Adresse voneinander oder per mDNS. Falls nicht, geben Sie sie dort ein oder beenden Sie das andere Programm und starten Sie Ringleaf neu.',
     notListening: 'Dieses Gerät nimmt keine Verbindungen an',
     notListeningSeen: 'Andere können sich nicht mit ihm verbinden; umgekehrt geht es.',
-    notListeningTodo: 'Starten Sie es mit „--listen /ip4/0.0.0.0/tcp/0“ oder ohne „--listen“.',
+    notListeningTodo: 'Starten Sie Ringleaf mit „--listen /ip4/0.0.0.0/tcp/0“ oder ohne „--listen“.',
     loopbackOnly: 'Dieses Gerät ist nur von sich selbst aus erreichbar',
-    loopbackOnlySeen: 'Es nimmt Verbindungen unter { $addresses } an.',
+    loopbackOnlySeen: 'Ringleaf nimmt Verbindungen unter { $addresses } an.',
     loopbackOnlyTodo:
-      'Starten Sie es ohne „--listen“ oder mit „--listen /ip4/0.0.0.0/tcp/0“, damit die anderen es erreichen.',
+      'Starten Sie Ringleaf ohne „--listen“ oder mit „--listen /ip4/0.0.0.0/tcp/0“, damit die anderen es erreichen.',
     looking: 'Die anderen Geräte werden gesucht',
     lookingSeen: 'Ringleaf wurde vor { $span } gestartet.',
     lookingTodo: 'Sehen Sie gleich noch einmal nach.',
@@ -150,42 +151,43 @@ export default {
     nobodyReachedTodo:
       'Sorgen Sie dafür, dass ein anderes Gerät eingeschaltet ist, Ringleaf ausführt und im selben Netzwerk ist.',
     nobodyReachedDialTodo:
-      'Oder geben Sie die Adresse ein, die es unter „Erweiterte Einstellungen“ zeigt: im Fenster oder mit „ringleaf dial ADDRESS“.',
+      'Oder geben Sie die Adresse, die das Gerät unter „Einstellungen“, „Erweitert“ zeigt, in der Verbindungshilfe oder mit „ringleaf dial ADDRESS“ ein.',
     refusedAsRemoved: `{ $count ->
-      [one] { $names } weist dieses Gerät ab: Es wurde entfernt
-     *[other] { $names } weisen dieses Gerät ab: Es wurde entfernt
+      [one] { $names } meldet, dass dieses Gerät entfernt wurde
+     *[other] { $names } melden, dass dieses Gerät entfernt wurde
     }`,
     refusedAsRemovedSeen: 'Ein signierter Nachweis der Entfernung liegt vor.',
     refusedAsRemovedTodo: 'Bitten Sie im Team um eine neue Einladung.',
     refusedAsCopy: `{ $count ->
-      [one] { $names } weist dieses Gerät ab: Es scheint doppelt zu laufen
-     *[other] { $names } weisen dieses Gerät ab: Es scheint doppelt zu laufen
+      [one] { $names } blockiert dieses Gerät als mögliches Duplikat
+     *[other] { $names } blockieren dieses Gerät als mögliches Duplikat
     }`,
     refusedAsCopySeen: 'Ein anderes Gerät mit einer Kopie dieses Datenordners wurde gesehen.',
     refusedAsCopyTodo:
       'Beenden Sie eines der beiden. Um beide zu behalten, starten Sie eines mit „ringleaf start --new-identity --join INVITE“.',
 
-    dialRefused: 'An der letzten Adresse von { $names } nimmt nichts Verbindungen an',
+    dialRefused: 'Die Verbindung zu { $names } wurde abgelehnt',
     dialRefusedTodo:
-      'Starten Sie dort Ringleaf. Läuft es schon, hat sich der Port geändert: Geben Sie die Adresse ein, die es unter „Erweiterte Einstellungen“ zeigt.',
-    dialTimedOut: 'Keine Antwort von der letzten Adresse von { $names }',
+      'Starten Sie dort Ringleaf. Läuft es schon, hat sich der Port geändert. Geben Sie die Adresse ein, die es unter „Einstellungen“, „Erweitert“ zeigt.',
+    dialTimedOut: 'Zeitüberschreitung bei der Verbindung zu { $names }',
     dialTimedOutTodo:
-      'Läuft das Gerät, verwirft eine Firewall die Verbindung: Erlauben Sie Ringleaf in der Firewall, hier und dort.',
+      'Ist das Gerät eingeschaltet, blockiert vermutlich eine Firewall die Verbindung. Erlauben Sie Ringleaf in der Firewall beider Geräte.',
     guestWifiTodo:
-      'Ein Gast-WLAN trennt Geräte oft voneinander (Client- oder AP-Isolation): Verwenden Sie ein anderes Netzwerk oder ein Kabel.',
-    dialUnreachable: 'Kein Weg führt zu { $names }',
+      'Ein Gast-WLAN trennt Geräte oft voneinander (Client- oder AP-Isolation). Verwenden Sie ein anderes Netzwerk oder ein Kabel.',
+    dialUnreachable: 'Keine Verbindung zu { $names }',
     dialUnreachableTodo:
       'Schalten Sie das Gerät ein und bringen Sie beide ins selbe Netzwerk oder verbinden Sie die Netzwerke über einen Router.',
-    dialUnreachableFirewallTodo: 'Läuft es und ist es in diesem Netzwerk, erlauben Sie Ringleaf in seiner Firewall.',
-    dialNoSuchName: 'Die Adresse von { $names } ist ein Name, der hier unbekannt ist',
+    dialUnreachableFirewallTodo:
+      'Ist das Gerät eingeschaltet und in diesem Netzwerk, erlauben Sie Ringleaf in seiner Firewall.',
+    dialNoSuchName: 'Der Hostname von { $names } konnte nicht aufgelöst werden',
     dialNoSuchNameTodo: 'Geben Sie stattdessen die IP-Adresse ein.',
     dialOtherPeer: 'An der letzten Adresse von { $names } ist ein anderes Gerät',
-    dialNotRingleaf: 'An der letzten Adresse von { $names } antwortet etwas anderes',
+    dialNotRingleaf: 'An der letzten Adresse von { $names } antwortet ein anderes Programm',
     addressChangedTodo:
-      'Die Adresse hat sich geändert: Geben Sie die ein, die das Gerät unter „Erweiterte Einstellungen“ zeigt.',
+      'Die Adresse hat sich geändert. Geben Sie die Adresse ein, die das Gerät unter „Einstellungen“, „Erweitert“ zeigt.',
     dialTurnedAway: `{ $count ->
-      [one] { $names } antwortet, lässt dieses Gerät aber nicht herein
-     *[other] { $names } antworten, lassen dieses Gerät aber nicht herein
+      [one] { $names } ist online, weist dieses Gerät aber ab
+     *[other] { $names } sind online, weisen dieses Gerät aber ab
     }`,
     dialTurnedAwayTodo:
       'Sehen Sie dort unter „Team“ nach, ob dieses Gerät noch Mitglied ist. Falls nicht, bitten Sie um eine neue Einladung.',
@@ -193,26 +195,25 @@ export default {
       [one] { $names } ist verbunden, antwortet aber nicht
      *[other] { $names } sind verbunden, antworten aber nicht
     }`,
-    dialSilentTodo: 'Vielleicht hängt Ringleaf dort: Starten Sie es neu.',
+    dialSilentTodo: 'Starten Sie Ringleaf auf dem Gerät neu.',
     dialNoAddress: 'Von { $names } ist keine Adresse bekannt',
-    dialNoAddressTodo: 'Geben Sie die ein, die das Gerät unter „Erweiterte Einstellungen“ zeigt.',
-    dialFailed: 'Die Verbindung zu { $names } schlägt fehl',
-    dialFailedTodo:
-      'Geben Sie die Adresse ein, die das Gerät unter „Erweiterte Einstellungen“ zeigt, und sehen Sie sich das Ergebnis an.',
+    dialNoAddressTodo: 'Geben Sie die Adresse ein, die das Gerät unter „Einstellungen“, „Erweitert“ zeigt.',
+    dialFailed: 'Die Verbindung zu { $names } ist fehlgeschlagen',
+    dialFailedTodo: 'Versuchen Sie es mit der Adresse, die das Gerät unter „Einstellungen“, „Erweitert“ zeigt.',
     outcome: `{ $outcome ->
-      [reached] wurde erreicht
+      [reached] ist erreichbar
       [knocking] ist verbunden und hat noch nicht geantwortet
-      [turned-away] antwortet, lässt dieses Gerät aber nicht herein
+      [turned-away] weist dieses Gerät ab
       [silent] ist verbunden, antwortet aber nicht
-      [other-peer] ist nicht da: Unter der Adresse antwortet ein anderes Gerät
-      [not-ringleaf] ist nicht da: Unter der Adresse antwortet etwas anderes als Ringleaf
+      [other-peer] wurde nicht gefunden (ein anderes Gerät antwortet)
+      [not-ringleaf] wurde nicht gefunden (ein anderes Programm als Ringleaf antwortet)
       [self] ist dieses Gerät selbst
-      [refused] nimmt nichts an: Die Verbindung wurde abgelehnt
-      [unreachable] ist nicht erreichbar: Kein Weg führt zu der Adresse
-      [no-such-name] ist nicht zu finden: Der Name ist in diesem Netzwerk unbekannt
+      [refused] hat die Verbindung abgelehnt
+      [unreachable] ist aus diesem Netzwerk nicht erreichbar
+      [no-such-name] wurde nicht gefunden (unbekannter Hostname)
       [timed-out] hat nicht rechtzeitig geantwortet
-      [no-address] hat keine hier bekannte Adresse
-     *[failed] ließ sich nicht verbinden
+      [no-address] hat keine bekannte Adresse
+     *[failed] konnte nicht erreicht werden
     }`,
     dialSeen: '{ $subject }.',
     dialAtSeen: '{ $subject } ({ $addresses }).',
@@ -221,7 +222,7 @@ export default {
     absentDialSeen: '{ $name }: { $contact }; { $outcome }.',
     noContact: 'noch kein Kontakt',
     noContactSinceStart: 'kein Kontakt seit dem Start',
-    lastContact: 'vor { $span } zuletzt gehört',
+    lastContact: 'zuletzt vor { $span } gesehen',
 
     windowsFirewall: 'Prüfen Sie die Windows-Firewall, wenn sich andere nicht verbinden können',
     windowsFirewallSeen: 'Windows blockiert Verbindungen zu Ringleaf, bis ein Administrator sie erlaubt.',
@@ -234,62 +235,64 @@ export default {
     macNetwork: 'Prüfen Sie die Berechtigungen dieses Macs, wenn sich Geräte nicht verbinden können',
     macNetworkSeen: 'Seit macOS 15 braucht eine App Ihre Erlaubnis für das lokale Netzwerk.',
     macRestartTodo:
-      'Ist es schon erlaubt, schalten Sie es aus und wieder ein. Beenden Sie dann Ringleaf und öffnen Sie es erneut.',
+      'Ist Ringleaf schon erlaubt, deaktivieren Sie die Berechtigung und aktivieren Sie sie wieder. Starten Sie dann Ringleaf neu.',
     macFirewallTodo:
       'Ist die Firewall eingeschaltet, öffnen Sie Systemeinstellungen, Netzwerk, Firewall, Optionen. Schalten Sie „Alle eingehenden Verbindungen blockieren“ aus und erlauben Sie Ringleaf.',
 
-    mdnsOff: 'Dieses Gerät sucht nicht per mDNS nach anderen',
-    mdnsOffSeen: 'Es wurde mit „--no-mdns“ gestartet und findet andere nur über bekannte Adressen.',
-    mdnsOffTodo: 'Starten Sie es ohne „--no-mdns“ oder geben Sie eine Adresse ein.',
-    mdnsDeaf: 'Dieses Gerät empfängt kein mDNS',
-    mdnsDeafSeen: 'Über { $addresses } kommen nicht einmal seine eigenen Anfragen zurück.',
+    mdnsOff: 'Die Gerätesuche (mDNS) ist deaktiviert',
+    mdnsOffSeen: 'Ringleaf wurde mit „--no-mdns“ gestartet und findet andere nur über bekannte Adressen.',
+    mdnsOffTodo: 'Starten Sie Ringleaf ohne „--no-mdns“ oder geben Sie eine Adresse ein.',
+    mdnsDeaf: 'Die Gerätesuche (mDNS) ist auf diesem Gerät blockiert',
+    mdnsDeafSeen: 'Dieses Gerät empfängt über { $addresses } seine eigenen mDNS-Anfragen nicht.',
     mdnsDeafTodo:
       'Erlauben Sie UDP-Port 5353 in der Firewall dieses Geräts, in beide Richtungen. Geben Sie bis dahin eine Adresse ein.',
-    mdnsSilent: 'Per mDNS meldet sich niemand',
+    mdnsSilent: 'Keine Geräte in diesem Netzwerk gefunden (mDNS)',
     mdnsNeverSeen: 'Seit dem Start vor { $span } hat sich kein Gerät gemeldet.',
     mdnsLastSeen: 'Zuletzt hat sich vor { $span } ein Gerät gemeldet.',
     mdnsSilentTodo:
-      'Erlauben Sie UDP-Port 5353 in der Firewall. Gast-WLANs, VPNs und viele Router leiten ihn nicht weiter (AP-Isolation): Geben Sie dann eine Adresse ein.',
-    discoveredOnly: 'Andere Geräte melden sich, lassen sich aber nicht verbinden',
+      'Erlauben Sie UDP-Port 5353 in der Firewall. Gast-WLANs, VPNs und viele Router leiten ihn nicht weiter (AP-Isolation). Geben Sie dann eine Adresse ein.',
+    discoveredOnly: 'Andere Geräte gefunden, aber keine Verbindung möglich',
     discoveredOnlySeen: `{ $count ->
       [one] 1 Gerät des Teams hat sich per mDNS gemeldet.
      *[other] { $count } Geräte des Teams haben sich per mDNS gemeldet.
     }`,
-    discoveredOnlyTodo:
-      'Die Suche funktioniert, also blockiert etwas die Verbindungen: Erlauben Sie Ringleaf in der Firewall, hier und dort.',
-    vpn: 'Ein VPN könnte an den anderen vorbeiführen',
-    vpnSeen: 'Hier ist ein Tunnel aktiv: { $tunnels }.',
-    vpnTodo: 'Schalten Sie das VPN aus oder erlauben Sie ihm das lokale Netzwerk, auf beiden Geräten.',
+    discoveredOnlyTodo: 'Etwas blockiert die Verbindung. Erlauben Sie Ringleaf in der Firewall beider Geräte.',
+    vpn: 'Ein VPN blockiert möglicherweise andere Geräte',
+    vpnSeen: 'Aktive VPN-Verbindung auf diesem Gerät: { $tunnels }.',
+    vpnTodo: 'Deaktivieren Sie auf beiden Geräten das VPN oder erlauben Sie darin den Zugriff auf das lokale Netzwerk.',
     otherNetwork: `{ $count ->
       [one] { $names } war zuletzt in einem anderen Netzwerk
      *[other] { $names } waren zuletzt in einem anderen Netzwerk
     }`,
     otherNetworkSeen: '{ $name } war zuletzt unter { $addresses }, außerhalb der Netzwerke dieses Geräts.',
-    otherNetworkTodo: 'Bringen Sie beide ins selbe Netzwerk. Auch ein VPN auf dem anderen Gerät kann so aussehen.',
+    otherNetworkTodo:
+      'Verbinden Sie beide Geräte mit demselben Netzwerk. Auch ein VPN auf dem anderen Gerät kann die Ursache sein.',
     blocked: `{ $count ->
-      [one] { $names } läuft, ist aber von hier nicht erreichbar
-     *[other] { $names } laufen, sind aber von hier nicht erreichbar
+      [one] { $names } ist online, aber von diesem Gerät nicht erreichbar
+     *[other] { $names } sind online, aber von diesem Gerät nicht erreichbar
     }`,
     blockedSeen: 'Andere Geräte hatten eben noch Kontakt.',
     blockedTodo:
-      'Erlauben Sie Ringleaf in der Firewall beider Geräte. Bis dahin kommen Änderungen über die anderen an.',
+      'Erlauben Sie Ringleaf in der Firewall beider Geräte. Bis dahin werden Änderungen über andere Geräte synchronisiert.',
     offline: `{ $count ->
-      [one] { $names } ist nicht erreichbar
-     *[other] { $names } sind nicht erreichbar
+      [one] { $names } ist offline
+     *[other] { $names } sind offline
     }`,
-    offlineTodo: 'Nichts, falls das Gerät aus ist: Änderungen werden für es aufbewahrt.',
+    offlineTodo:
+      'Ist das Gerät ausgeschaltet, müssen Sie nichts tun. Änderungen werden synchronisiert, sobald es wieder online ist.',
     badAddress: `{ $count ->
-      [one] Eine eingegebene Adresse führt ins Leere
-     *[other] { $count } eingegebene Adressen führen ins Leere
+      [one] Keine Verbindung zu einer gespeicherten Adresse
+     *[other] Keine Verbindung zu { $count } gespeicherten Adressen
     }`,
-    badAddressSeen: 'Das Ziel { $address } { $outcome }.',
+    badAddressSeen: '{ $address } { $outcome }.',
     badAddressTodo:
-      'Prüfen oder entfernen Sie sie: unter „Verbindungshilfe“, mit „ringleaf dial ADDRESS --forget“ oder aus „--peer“.',
+      'Prüfen oder entfernen Sie die Adresse unter „Verbindungshilfe“, mit „ringleaf dial ADDRESS --forget“ oder aus „--peer“.',
     otherTeam: `{ $count ->
-      [one] 1 Gerät eines anderen Teams hat angefragt
-     *[other] { $count } Geräte eines anderen Teams haben angefragt
+      [one] 1 Gerät eines anderen Teams wollte sich verbinden
+     *[other] { $count } Geräte eines anderen Teams wollten sich verbinden
     }`,
-    otherTeamSeen: 'Das letzte hat vor { $span } angefragt und nichts erfahren.',
-    otherTeamTodo: 'Soll es in dieses Team, laden Sie es ein; es muss zuerst sein eigenes verlassen.',
+    otherTeamSeen: 'Der letzte Versuch war vor { $span }. Es wurden keine Daten geteilt.',
+    otherTeamTodo:
+      'Laden Sie das Gerät ein, um es diesem Team hinzuzufügen. Es muss zuerst sein bisheriges Team verlassen.',
   },
 } satisfies Translation<typeof t>;

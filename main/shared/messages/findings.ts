@@ -2,295 +2,299 @@ import { translator } from '../i18n/translator.ts';
 
 export const t = translator('findings', {
   // Each finding has a title, observations (`…Seen`) and advice (`…Todo`).
-  allWell: 'Nothing is wrong',
+  allWell: 'No problems found',
   allWellSeen: `{ $reached } of { $count ->
     [one] 1 other device
    *[other] { $count } other devices
   } { $reached ->
     [one] is
    *[other] are
-  } reached.`,
-  noTeam: 'This device is in no team yet',
-  noTeamTodo: 'Start a team, or join one with an invitation from a teammate.',
+  } online.`,
+  noTeam: 'This device isn’t in a team yet',
+  noTeamTodo: 'Create a team, or join one with an invite from a teammate.',
   removed: 'This device is no longer in its team',
-  removedSeen: 'It was removed from the team.',
-  removedBySeen: 'It was removed from the team by { $name }.',
-  removedTodo: 'Ask a teammate for a new invitation. What is here can still be read and exported.',
-  alone: 'Nobody else is in the team',
-  aloneSeen: 'So nothing is kept on a second device, and there is nobody to reach.',
-  aloneTodo: 'Invite another device under Team, or with "ringleaf invite".',
-  quarantined: 'This device takes no part in its team for now',
+  removedSeen: 'This device was removed from the team.',
+  removedBySeen: '{ $name } removed this device from the team.',
+  removedTodo: 'Ask a teammate for a new invite. You can still read and export the data on this device.',
+  alone: 'This is the only device in the team',
+  aloneSeen: 'No other device has a copy of your data.',
+  aloneTodo: 'Invite another device from Team, or run "ringleaf invite".',
+  quarantined: 'Sync is paused on this device',
   quarantinedCopyTodo:
-    'If the folder runs twice, stop one of the two; to keep both, start one with "ringleaf start --new-identity --join INVITE".',
-  quarantinedBackupTodo: 'If it was put back from a backup, see that another device of the team is reached.',
+    'If two devices use copies of this data folder, stop one. To keep both, start one with "ringleaf start --new-identity --join INVITE".',
+  quarantinedBackupTodo:
+    'If the data folder was restored from a backup, make sure another device in the team is online.',
 
-  diskFull: 'The disk is full: this device takes no writes',
-  diskReadOnly: 'The disk refuses: this device takes no writes',
-  diskReadOnlyTodo: 'Make room on the disk that holds the data folder, or see why it refuses. It goes on by itself.',
-  diskSpaceSeen: '{ $megabytes } MB are left on its disk.',
+  diskFull: 'Can’t save changes because the disk is full',
+  diskReadOnly: 'Can’t save changes to the disk',
+  diskReadOnlyTodo:
+    'Free up space on the disk with the data folder, or check it for errors. Saving resumes automatically.',
+  diskSpaceSeen: '{ $megabytes } MB of disk space is available.',
   diskLow: 'The disk is almost full',
-  diskLowSeen: 'This device stores no files or large values for its teammates.',
-  diskLowTodo: 'Make room on the disk that holds the data folder, before it refuses.',
+  diskLowSeen: 'This device has stopped storing files and large items for teammates.',
+  diskLowTodo: 'Free up space on the disk with the data folder.',
   peerDiskLow: `{ $count ->
     [one] 1 other device is low on disk space
    *[other] { $count } other devices are low on disk space
   }`,
-  peerDiskLowTodo: 'Free space there. What was refused is then copied automatically.',
+  peerDiskLowTodo: 'Free up space on the affected devices. Syncing resumes automatically.',
   damaged: `{ $count ->
-    [one] 1 record on this disk is damaged
-   *[other] { $digits } records on this disk are damaged
+    [one] 1 item on this disk is damaged
+   *[other] { $digits } items on this disk are damaged
   }`,
-  damagedSeen: 'What is damaged is never shown; nobody who is reached has it whole.',
-  damagedTodo: 'Bring the devices back that keep it: it is fetched from them by itself.',
-  checkDiskTodo: 'If it happens again, have the disk checked.',
+  damagedSeen: 'Damaged data is never shown. No online device has an intact copy.',
+  damagedTodo: 'Turn on the devices that have a copy. Ringleaf will restore the data automatically.',
+  checkDiskTodo: 'If this happens again, check the disk for errors.',
   repaired: `{ $count ->
-    [one] 1 row on this disk was found damaged
-   *[other] { $digits } rows on this disk were found damaged
+    [one] 1 damaged entry was found on this disk
+   *[other] { $digits } damaged entries were found on this disk
   }`,
-  repairedSeen: 'What was damaged is fetched again from the others.',
+  repairedSeen: 'Damaged data is restored from other devices automatically.',
 
   clockSeen: `{ $direction ->
-    [ahead] The clock of { $name } is { $span } ahead of this one.
-   *[behind] The clock of { $name } is { $span } behind this one.
+    [ahead] The clock on { $name } is { $span } ahead of this device.
+   *[behind] The clock on { $name } is { $span } behind this device.
   }`,
   ownClock: `{ $direction ->
-    [ahead] The clock of this device is { $span } ahead of the others
-   *[behind] The clock of this device is { $span } behind the others
+    [ahead] This device’s clock is { $span } ahead of the others
+   *[behind] This device’s clock is { $span } behind the others
   }`,
-  clocksDiffer: 'The clocks of this device and { $names } differ by { $span }',
+  clocksDiffer: 'The clocks on this device and { $names } differ by { $span }',
   clocksWrong: `{ $count ->
-    [one] The clock of { $names } is wrong
-   *[other] The clocks of { $names } are wrong
+    [one] The clock on { $names } is wrong
+   *[other] The clocks on { $names } are wrong
   }`,
   clockTodo: `{ $whose ->
-    [own] Let this device set its time from the network.
-    [unknown] Let the device that is wrong set its time from the network.
-   *[other] Let { $names } set its time from the network.
-  } Nothing is lost by a wrong clock, but times are shown wrong, and in buckets that keep the latest write it may win wrongly.`,
+    [own] Set the time automatically in this device’s system settings.
+    [unknown] Set the time automatically on the device with the wrong clock.
+   *[other] Set the time automatically on { $names }.
+  } A wrong clock shows incorrect times. In folders that keep only the latest change, an older change may replace a newer one. Other folders lose no data.`,
   sameMachine: '{ $names } count as one computer and share one copy',
   sameMachineHostSeen: '{ $name } is at { $hosts }.',
-  sameMachineSeen: 'They have the same machine ID, so each record is stored on only one of them.',
+  sameMachineSeen: 'These devices have the same machine ID, so each item is stored on only one of them.',
   sameMachineTodo:
-    'If they are separate computers, such as clones of one disk image, open Team on all but one and choose “Count as a separate computer”, or run “ringleaf machine own” there.',
+    'If they are separate computers, such as clones of one disk image, open Team on all but one and choose “Count as a separate computer”, or run “ringleaf machine own” on them.',
   sameComputerTodo: 'If they run on the same computer, keep the ID. For a second copy, add another computer.',
   sameHostContainersTodo:
     'Containers on one host share its disk, so keep the ID. For a second copy, run a member on another host.',
   otherHostContainersTodo: 'If the containers run on different hosts, give each host its own RINGLEAF_MACHINE.',
-  otherRelease: 'Not all devices run the same release',
-  otherReleaseSeen: '{ $name } runs { $release }, this device { $own }.',
-  otherReleaseTodo: 'They work together. Bring the older ones up to date when it suits.',
+  otherRelease: 'Devices are running different versions of Ringleaf',
+  otherReleaseSeen: '{ $name } is running { $release }. This device is running { $own }.',
+  otherReleaseTodo: 'These versions work together. Update the older devices when you can.',
   updateNeeded: `{ $count ->
     [one] { $names } needs an update
    *[other] { $names } need an update
   }`,
-  updateAwaitedSeen: 'Until then, a changed file is sent and stored whole, and the Trash cannot be emptied.',
+  updateAwaitedSeen: 'Until then, changed files are synced and stored in full, and the Trash can’t be emptied.',
   tooOldSeen: `{ $count ->
-    [one] The team uses a newer format for large files, which that device cannot open or back up.
-   *[other] The team uses a newer format for large files, which those devices cannot open or back up.
+    [one] The team uses a newer format for large files, which that device can’t open or back up.
+   *[other] The team uses a newer format for large files, which those devices can’t open or back up.
   }`,
-  actsAwaited: 'Until then, an item that was moved or deleted offline can come back, or end up in another folder.',
+  actsAwaited: 'Until then, items moved or deleted offline may reappear or end up in another folder.',
   tooOldForActs: `{ $count ->
-    [one] That device can revert a move or a deletion that was made offline.
-   *[other] Those devices can revert a move or a deletion that was made offline.
+    [one] That device may revert moves and deletions made offline.
+   *[other] Those devices may revert moves and deletions made offline.
   }`,
   basesAwaited:
-    'Until then, importing an exported spreadsheet can revert newer edits, and saved formulas cannot use KEY().',
+    'Until then, importing an exported spreadsheet can revert newer edits, and saved formulas can’t use KEY().',
   tooOldForBases: `{ $count ->
-    [one] That device can misread exported spreadsheets, and cannot calculate formulas with KEY().
-   *[other] Those devices can misread exported spreadsheets, and cannot calculate formulas with KEY().
+    [one] That device may misread exported spreadsheets and can’t calculate formulas with KEY().
+   *[other] Those devices may misread exported spreadsheets and can’t calculate formulas with KEY().
   }`,
   identityAwaited:
-    'Until then, renaming a folder moves each item, and a new item under a deleted title continues the deleted one.',
+    'Until then, renaming a folder moves its items one by one, and a new item with a deleted item’s title takes over its history.',
   tooOldForIdentity: `{ $count ->
-    [one] That device shows renamed folders under their old names, and can confuse items that have had the same title.
-   *[other] Those devices show renamed folders under their old names, and can confuse items that have had the same title.
+    [one] That device shows renamed folders under their old names and may mix up items that once had the same title.
+   *[other] Those devices show renamed folders under their old names and may mix up items that once had the same title.
   }`,
   updateNeededTodo:
-    'Install Ringleaf { $release } there, and let it connect once. Remove a device that is gone for good.',
-  joinerTooOld: 'A device could not join',
-  joinerTooOldSeen: 'Its Ringleaf is too old for this team.',
-  joinerTooOldTodo: 'Install Ringleaf { $release } there and try again. The invite is not used up.',
+    'Install Ringleaf { $release } on each of these devices and bring it online. Remove any that are no longer in use.',
+  joinerTooOld: 'A device couldn’t join',
+  joinerTooOldSeen: 'Its version of Ringleaf is too old for this team.',
+  joinerTooOldTodo: 'Install Ringleaf { $release } on that device and try again. You can use the same invite.',
 
-  firstSync: 'The first sync is under way',
-  leaving: 'This device is leaving: it hands over what it keeps',
-  fetching: 'This device is fetching what it newly keeps',
+  firstSync: 'First sync in progress',
+  leaving: 'This device is transferring its data before leaving the team',
+  fetching: 'This device is downloading its share of the data',
   syncSeen: `{ $count ->
     [one] 1 partition
    *[other] { $digits } partitions
-  } to fetch, { $keys ->
+  } left to download, { $keys ->
     [one] 1 key
    *[other] { $keyDigits } keys
-  } moved since the start.`,
-  syncTodo: 'It goes on by itself; keep this device and one other on.',
-  syncIsolatedTodo: 'It goes on as soon as another device is reached.',
+  } transferred since startup.`,
+  syncTodo: 'Keep this device and at least one other online until syncing finishes.',
+  syncIsolatedTodo: 'Syncing will resume when another device is online.',
 
-  noNetwork: 'This device is in no network',
-  noNetworkSeen: 'No cable, no Wi-Fi: it has no address but its own.',
-  noNetworkTodo: 'Connect it to the network that the others are in.',
-  portTaken: 'Another program has taken the port of this device',
-  portTakenSeen: 'Others knew it at port { $ports }. It listens on { $addresses } now.',
+  noNetwork: 'This device isn’t connected to a network',
+  noNetworkSeen: 'No Wi-Fi or wired connection was found.',
+  noNetworkTodo: 'Connect to the same network as your team’s other devices.',
+  portTaken: 'Another app is using Ringleaf’s port',
+  portTakenSeen: 'Ringleaf previously used port { $ports } and is now listening on { $addresses }.',
   portTakenTodo:
-    'Others learn the new address from each other or by mDNS. If they do not, enter it there, or end the other program and start Ringleaf again.',
-  notListening: 'This device listens nowhere',
-  notListeningSeen: 'Others cannot connect to it; it can connect to them.',
-  notListeningTodo: 'Start it with "--listen /ip4/0.0.0.0/tcp/0", or without "--listen".',
-  loopbackOnly: 'Only this device itself can connect to it',
-  loopbackOnlySeen: 'It listens on { $addresses }.',
+    'Other devices usually find the new address automatically. If they don’t, enter it on those devices, or quit the other app and restart Ringleaf.',
+  notListening: 'This device isn’t accepting connections',
+  notListeningSeen: 'This device can connect to others, but they can’t connect to it.',
+  notListeningTodo: 'Start Ringleaf with "--listen /ip4/0.0.0.0/tcp/0", or without "--listen".',
+  loopbackOnly: 'This device only accepts connections from itself',
+  loopbackOnlySeen: 'Ringleaf is listening on { $addresses }.',
   loopbackOnlyTodo:
-    'Start it without "--listen", or with "--listen /ip4/0.0.0.0/tcp/0", so that the others can reach it.',
-  looking: 'Looking for the others',
-  lookingSeen: 'It started { $span } ago.',
-  lookingTodo: 'Ask again in a moment.',
-  nobodyReached: 'No other device of the team is reached',
-  nobodyReachedTodo: 'See that another device is on, runs Ringleaf and is in the same network.',
+    'To let other devices connect, start Ringleaf without "--listen", or with "--listen /ip4/0.0.0.0/tcp/0".',
+  looking: 'Looking for other devices',
+  lookingSeen: 'Ringleaf started { $span } ago.',
+  lookingTodo: 'Check again in a moment.',
+  nobodyReached: 'Can’t reach any other device in the team',
+  nobodyReachedTodo: 'Make sure another device is on, running Ringleaf and on the same network.',
   nobodyReachedDialTodo:
-    'Or enter the address that it shows under Settings, Advanced, in the window or with "ringleaf dial ADDRESS".',
+    'Or find that device’s address under Settings, Advanced, then enter it in Connection help or run "ringleaf dial ADDRESS".',
   refusedAsRemoved: `{ $count ->
-    [one] { $names } refuses this device: it was removed
-   *[other] { $names } refuse this device: it was removed
+    [one] { $names } reports that this device was removed
+   *[other] { $names } report that this device was removed
   }`,
-  refusedAsRemovedSeen: 'A signed removal was shown.',
-  refusedAsRemovedTodo: 'Ask a teammate for a new invitation.',
+  refusedAsRemovedSeen: 'The connection was refused with signed proof of the removal.',
+  refusedAsRemovedTodo: 'Ask a teammate for a new invite.',
   refusedAsCopy: `{ $count ->
-    [one] { $names } refuses this device: it seems to run twice
-   *[other] { $names } refuse this device: it seems to run twice
+    [one] { $names } blocked this device as a possible duplicate
+   *[other] { $names } blocked this device as a possible duplicate
   }`,
-  refusedAsCopySeen: 'Another device with a copy of this data folder was seen.',
-  refusedAsCopyTodo: 'Stop one of the two. To keep both, start one with "ringleaf start --new-identity --join INVITE".',
+  refusedAsCopySeen: 'Another device was found using a copy of this data folder.',
+  refusedAsCopyTodo:
+    'Stop one of the two devices. To keep both, start one with "ringleaf start --new-identity --join INVITE".',
 
-  dialRefused: `Nothing listens where { $names } { $count ->
-    [one] was
-   *[other] were
-  } last`,
+  dialRefused: `{ $count ->
+    [one] The connection to { $names } was refused
+   *[other] Connections to { $names } were refused
+  }`,
   dialRefusedTodo:
-    'Start Ringleaf there. If it runs, its port has changed: enter the address that it shows under Settings, Advanced.',
-  dialTimedOut: `No answer from where { $names } { $count ->
-    [one] was
-   *[other] were
-  } last`,
+    'Start Ringleaf on the other device. If it’s already running, its port has changed. Enter the address shown under Settings, Advanced on that device.',
+  dialTimedOut: `{ $count ->
+    [one] The connection to { $names } timed out
+   *[other] Connections to { $names } timed out
+  }`,
   dialTimedOutTodo:
-    'If the device is on, a firewall drops the connection: let Ringleaf through the firewall, here and there.',
+    'If the device is on, a firewall may be blocking the connection. Allow Ringleaf through the firewall on both devices.',
   guestWifiTodo:
-    'On a guest Wi-Fi, devices are often kept apart (client or AP isolation): use another network, or a cable.',
-  dialUnreachable: 'No way leads to { $names }',
+    'Guest Wi-Fi often blocks connections between devices (client or AP isolation). Use another network or a cable.',
+  dialUnreachable: 'Can’t reach { $names }',
   dialUnreachableTodo:
-    'Switch the device on, and bring both into the same network or join the two networks by a router.',
-  dialUnreachableFirewallTodo: 'If it is on and in this network, let Ringleaf through its firewall.',
-  dialNoSuchName: 'The address of { $names } is a name that nobody here knows',
-  dialNoSuchNameTodo: 'Enter its number address instead.',
-  dialOtherPeer: `Somebody else is where { $names } { $count ->
-    [one] was
-   *[other] were
-  } last`,
-  dialNotRingleaf: `Where { $names } { $count ->
-    [one] was
-   *[other] were
-  } last, something else answers`,
-  addressChangedTodo: 'Its address has changed: enter the one that it shows under Settings, Advanced.',
+    'Turn on the device and connect both devices to the same network, or link their networks with a router.',
+  dialUnreachableFirewallTodo: 'If the device is on and on this network, allow Ringleaf through its firewall.',
+  dialNoSuchName: 'Couldn’t resolve the hostname of { $names }',
+  dialNoSuchNameTodo: 'Enter the IP address instead.',
+  dialOtherPeer: `{ $count ->
+    [one] A different device is using the last known address of { $names }
+   *[other] Different devices are using the last known addresses of { $names }
+  }`,
+  dialNotRingleaf: `{ $count ->
+    [one] Another app is using the last known address of { $names }
+   *[other] Other apps are using the last known addresses of { $names }
+  }`,
+  addressChangedTodo:
+    'The device’s address has changed. Enter the address shown under Settings, Advanced on that device.',
   dialTurnedAway: `{ $count ->
-    [one] { $names } answers, and does not let this device in
-   *[other] { $names } answer, and do not let this device in
+    [one] { $names } is online but denied access to this device
+   *[other] { $names } are online but denied access to this device
   }`,
-  dialTurnedAwayTodo: 'See there, under Team, whether this device is still a member. If not, ask for a new invitation.',
+  dialTurnedAwayTodo:
+    'Open Team on the other device and check that this device is still listed. If it isn’t, ask for a new invite.',
   dialSilent: `{ $count ->
-    [one] { $names } is connected, and says nothing
-   *[other] { $names } are connected, and say nothing
+    [one] { $names } is connected but not responding
+   *[other] { $names } are connected but not responding
   }`,
-  dialSilentTodo: 'Ringleaf may hang there: start it again.',
-  dialNoAddress: 'No address of { $names } is known',
-  dialNoAddressTodo: 'Enter the one that it shows under Settings, Advanced.',
-  dialFailed: 'The connection to { $names } fails',
-  dialFailedTodo: 'Enter the address that it shows under Settings, Advanced, and see what comes of it.',
+  dialSilentTodo: 'Restart Ringleaf on that device.',
+  dialNoAddress: 'No known address for { $names }',
+  dialNoAddressTodo: 'Enter the address shown under Settings, Advanced on that device.',
+  dialFailed: 'Couldn’t connect to { $names }',
+  dialFailedTodo: 'Try connecting with the address shown under Settings, Advanced on that device.',
   // A predicate. Its subject is a device's name or an address.
   outcome: `{ $outcome ->
-    [reached] was reached
-    [knocking] is connected and has not answered yet
-    [turned-away] answers, and does not let this device in
-    [silent] is connected, and says nothing
-    [other-peer] is not there: another device answers at its address
-    [not-ringleaf] is not there: something that is not Ringleaf answers at its address
-    [self] is this very device
-    [refused] is not listening: the connection was refused
-    [unreachable] cannot be reached: no way leads to its address
-    [no-such-name] cannot be found: its name is not known on this network
-    [timed-out] did not answer in time
-    [no-address] has no address that is known here
-   *[failed] could not be connected to
+    [reached] is reachable
+    [knocking] is connected but hasn’t responded yet
+    [turned-away] denied access to this device
+    [silent] is connected but not responding
+    [other-peer] wasn’t found (a different device responded)
+    [not-ringleaf] wasn’t found (an app other than Ringleaf responded)
+    [self] is this device
+    [refused] refused the connection
+    [unreachable] is unreachable from this network
+    [no-such-name] wasn’t found (unknown hostname)
+    [timed-out] didn’t respond in time
+    [no-address] has no known address
+   *[failed] couldn’t be reached
   }`,
   dialSeen: '{ $subject }.',
   dialAtSeen: '{ $subject } ({ $addresses }).',
   nameAndOutcome: '{ $name } { $outcome }',
   absentSeen: '{ $name }: { $contact }.',
   absentDialSeen: '{ $name }: { $contact }; { $outcome }.',
-  noContact: 'not heard of yet',
-  noContactSinceStart: 'not heard since the start',
-  lastContact: 'last heard { $span } ago',
+  noContact: 'not seen yet',
+  noContactSinceStart: 'not seen since Ringleaf started',
+  lastContact: 'last seen { $span } ago',
 
-  windowsFirewall: 'If others cannot connect, check the Windows firewall',
+  windowsFirewall: 'If other devices can’t connect, check Windows Firewall',
   windowsFirewallSeen: 'Windows blocks connections to Ringleaf until an administrator allows them.',
   windowsProfileTodo:
-    'In the Windows settings, open Network & internet, then the properties of your office network. If it is set to Public, choose Private.',
+    'In Windows Settings, open Network & internet, then your office network’s properties. If it’s set to Public, choose Private.',
   windowsRuleTodo:
-    'Type "cmd" in the Start menu, choose "Run as administrator", and enter these two lines. They replace the rules for this program.',
+    'Type "cmd" in the Start menu, choose "Run as administrator", and enter these two commands. They replace the firewall rules for Ringleaf.',
   windowsManagedTodo:
-    'If your company manages this computer, or it has another firewall, have the program allowed there.',
-  macNetwork: 'If devices cannot connect, check the permissions of this Mac',
-  macNetworkSeen: 'Since macOS 15, an app needs your permission to use the local network.',
-  macRestartTodo: 'If it is already allowed, switch it off and on. Then quit Ringleaf and open it again.',
+    'If your company manages this computer or it uses another firewall, ask your IT team to allow Ringleaf.',
+  macNetwork: 'If devices can’t connect, check this Mac’s permissions',
+  macNetworkSeen: 'In macOS 15 and later, apps need your permission to use the local network.',
+  macRestartTodo:
+    'If Ringleaf is already allowed, turn the permission off and on again. Then quit and reopen Ringleaf.',
   macFirewallTodo:
-    'If the firewall is on, open System Settings, Network, Firewall, Options. Switch off "Block all incoming connections", and allow Ringleaf.',
+    'If the firewall is on, open System Settings, Network, Firewall, Options. Turn off "Block all incoming connections", and allow Ringleaf.',
 
-  mdnsOff: 'This device does not look for others by mDNS',
-  mdnsOffSeen: 'It was started with "--no-mdns": it finds others by the addresses that it knows.',
-  mdnsOffTodo: 'Start it without "--no-mdns", or enter an address.',
-  mdnsDeaf: 'This device is deaf to mDNS',
-  mdnsDeafSeen: 'Not even its own questions come back by { $addresses }.',
+  mdnsOff: 'Device discovery (mDNS) is off',
+  mdnsOffSeen: 'Ringleaf was started with "--no-mdns", so it only finds devices at known addresses.',
+  mdnsOffTodo: 'Start Ringleaf without "--no-mdns", or enter an address.',
+  mdnsDeaf: 'Device discovery (mDNS) is blocked on this device',
+  mdnsDeafSeen: 'This device isn’t receiving its own mDNS queries on { $addresses }.',
   mdnsDeafTodo:
-    'Let UDP port 5353 through the firewall of this device, in both directions. Until then, enter an address.',
-  mdnsSilent: 'Nobody is heard by mDNS',
-  mdnsNeverSeen: 'None has been since it started { $span } ago.',
-  mdnsLastSeen: 'The last one was heard { $span } ago.',
+    'Allow incoming and outgoing traffic on UDP port 5353 in this device’s firewall. Until then, connect by address.',
+  mdnsSilent: 'No devices discovered on this network (mDNS)',
+  mdnsNeverSeen: 'No device has been discovered since Ringleaf started { $span } ago.',
+  mdnsLastSeen: 'A device was last discovered { $span } ago.',
   mdnsSilentTodo:
-    'Let UDP port 5353 through the firewall. Guest Wi-Fi, VPNs and many routers do not pass it on (AP isolation): then enter an address.',
-  discoveredOnly: 'Others are heard, and cannot be connected to',
+    'Allow UDP port 5353 through the firewall. If guest Wi-Fi, a VPN or your router blocks discovery (AP isolation), connect by address.',
+  discoveredOnly: 'Found other devices but can’t connect to them',
   discoveredOnlySeen: `{ $count ->
-    [one] 1 device of the team was heard by mDNS.
-   *[other] { $count } devices of the team were heard by mDNS.
+    [one] 1 device in the team was discovered with mDNS.
+   *[other] { $count } devices in the team were discovered with mDNS.
   }`,
-  discoveredOnlyTodo:
-    'Discovery works, so something keeps connections out: let Ringleaf through the firewall, here and there.',
-  vpn: 'A VPN may lead past the others',
-  vpnSeen: 'A tunnel is up here: { $tunnels }.',
-  vpnTodo: 'Switch the VPN off, or allow it to reach the local network; on both devices.',
+  discoveredOnlyTodo: 'Something is blocking the connection. Allow Ringleaf through the firewall on both devices.',
+  vpn: 'A VPN may be blocking other devices',
+  vpnSeen: 'Active VPN connection on this device: { $tunnels }.',
+  vpnTodo: 'On both devices, turn off the VPN or allow local network access in its settings.',
   otherNetwork: `{ $count ->
-    [one] { $names } was last in another network
-   *[other] { $names } were last in another network
+    [one] { $names } was last seen on another network
+   *[other] { $names } were last seen on another network
   }`,
-  otherNetworkSeen: '{ $name } was last at { $addresses }, which is in no network of this device.',
-  otherNetworkTodo: 'Bring both into the same network. A VPN on the other device can look like this too.',
+  otherNetworkSeen: '{ $name } was last seen at { $addresses }, outside this device’s networks.',
+  otherNetworkTodo: 'Connect both devices to the same network. A VPN on the other device can also cause this.',
   blocked: `{ $count ->
-    [one] { $names } is on, and not reached from here
-   *[other] { $names } are on, and not reached from here
+    [one] { $names } is online, but this device can’t reach it
+   *[other] { $names } are online, but this device can’t reach them
   }`,
-  blockedSeen: 'Others have heard of it just now.',
-  blockedTodo:
-    'Let Ringleaf through the firewall of both devices. What it writes arrives by way of the others meanwhile.',
+  blockedSeen: 'Other devices in the team had contact moments ago.',
+  blockedTodo: 'Allow Ringleaf through the firewall on both devices. Until then, changes sync through other devices.',
   offline: `{ $count ->
-    [one] { $names } is away
-   *[other] { $names } are away
+    [one] { $names } is offline
+   *[other] { $names } are offline
   }`,
-  offlineTodo: 'Nothing, if switched off: what is written meanwhile is kept for it.',
+  offlineTodo: 'If the device is turned off, no action is needed. Changes will sync when it’s back online.',
   badAddress: `{ $count ->
-    [one] An address that was entered leads nowhere
-   *[other] { $count } addresses that were entered lead nowhere
+    [one] Can’t connect to a saved address
+   *[other] Can’t connect to { $count } saved addresses
   }`,
-  badAddressSeen: 'What is at { $address } { $outcome }.',
+  badAddressSeen: '{ $address } { $outcome }.',
   badAddressTodo:
-    'Check it, or take it out: under Connection help, with "ringleaf dial ADDRESS --forget", or from "--peer".',
+    'Check the address, or remove it in Connection help, with "ringleaf dial ADDRESS --forget" or from "--peer".',
   otherTeam: `{ $count ->
-    [one] 1 device of another team knocked
-   *[other] { $count } devices of another team knocked
+    [one] 1 device from another team tried to connect
+   *[other] { $count } devices from another team tried to connect
   }`,
-  otherTeamSeen: 'The last one { $span } ago. It was told nothing.',
-  otherTeamTodo: 'If it should be in this team, invite it; it has to leave its own first.',
+  otherTeamSeen: 'The last attempt was { $span } ago. No data was shared.',
+  otherTeamTodo: 'To add the device to this team, invite it. It must leave its current team first.',
 });

@@ -7,7 +7,7 @@ export default {
     diskHungSeen:
       'Ein Schreibvorgang dauert schon länger als { $span }. Auf diesem Datenträger kann nichts gespeichert werden.',
     diskHungTodo:
-      'Prüfen Sie den Datenträger mit dem Datenordner und Netzlaufwerke für abgeglichene Ordner oder Sicherungen. Das Speichern wird automatisch fortgesetzt.',
+      'Prüfen Sie den Datenträger mit dem Datenordner und Netzlaufwerke für Spiegelordner oder Sicherungen. Das Speichern wird automatisch fortgesetzt.',
     diskSlow: 'Der Datenträger ist langsam',
     diskSlowSeen: 'Schreibvorgänge dauerten zuletzt länger als { $span }.',
     diskSlowTodo:

@@ -115,7 +115,7 @@ function isKnownVersion(version: number): boolean {
 function decodeBody(reader: ByteReader, mayEnd: (bytesLeft: number) => boolean): Invite {
   const version = reader.u8();
   if (!isKnownVersion(version))
-    throw new InviteInvalidError('The invite was made by another version of Ringleaf. Update this device.');
+    throw new InviteInvalidError('The invite was created by another version of Ringleaf. Update this device.');
   const level = version - FIRST_VERSION;
   const teamId = reader.text(MEMBER_BYTES_MAX);
   const teamName = reader.text(TEAM_NAME_BYTES_MAX);

@@ -79,7 +79,7 @@ export async function joinTeam(request: JoinRequest): Promise<Uint8Array> {
   const invite = decodeInvite(request.invite);
   if (request.payload.byteLength > JOIN_PAYLOAD_MAX_BYTES) throw new RangeError('The payload is too large.');
   if (memberMultiaddrs(invite.inviter, invite.addresses).length === 0)
-    throw new InviteInvalidError('The invite names no address of its maker.');
+    throw new InviteInvalidError('This invite has no device address. Ask for a new one.');
   const signal = AbortSignal.timeout(request.timeoutMs);
   const node = await createGuestNode(request.identity);
   let connection: Connection | undefined;
@@ -93,7 +93,7 @@ export async function joinTeam(request: JoinRequest): Promise<Uint8Array> {
     request.log.info({ inviter: invite.inviter, reason: reasonOf(error) }, 'The inviter did not answer.');
     throw new JoinError(
       'INVITER_UNREACHABLE',
-      'The device that made the invite cannot be reached.',
+      'Couldn’t reach the device that created the invite.',
       connection === undefined ? classifyDialFailure(error) : 'reached',
     );
   } finally {
@@ -119,7 +119,10 @@ async function askToJoin(
 }
 
 function refused(): JoinError {
-  return new JoinError('INVITE_REFUSED', 'The invite was refused: it may be used up, expired or withdrawn.');
+  return new JoinError(
+    'INVITE_REFUSED',
+    'This invite was refused. It may have expired, been revoked or already been used.',
+  );
 }
 
 export interface InviterSide {

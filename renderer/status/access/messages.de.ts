@@ -9,8 +9,7 @@ export default {
     enableTitle: 'Berechtigungen aktivieren?',
     enableSelf:
       'Dieses Gerät wird Administrator. Nur Administratoren können Geräte einladen und entfernen sowie Berechtigungen und Ordnereinstellungen ändern.',
-    enableOthers:
-      'Alle anderen Geräte werden Bearbeiter. Sie können sie später zu Lesern oder Administratoren machen.',
+    enableOthers: 'Alle anderen Geräte werden Bearbeiter. Sie können sie später zu Lesern oder Administratoren machen.',
     enableFinal: 'Berechtigungen lassen sich später nicht deaktivieren.',
     enableUpdate: 'Aktualisieren Sie Ringleaf zuerst auf diesen Geräten: { $names }.',
     enable: 'Aktivieren',
@@ -29,42 +28,43 @@ export default {
     askAboutTeam: 'Um ein Gerät einzuladen oder zu entfernen, fragen Sie { $names }.',
     askAboutSettings: 'Um diese Einstellungen zu ändern, fragen Sie { $names }.',
     onlyAdmin:
-      'Dieses Gerät ist der einzige Administrator. Geht es verloren, kann niemand mehr Geräte einladen oder entfernen. Erstellen Sie Notfallwörter oder ernennen Sie einen weiteren Administrator.',
-    words: 'Notfallwörter',
+      'Dieses Gerät ist der einzige Administrator. Geht es verloren, kann niemand mehr Geräte einladen oder entfernen. Erstellen Sie einen Wiederherstellungsschlüssel oder ernennen Sie einen weiteren Administrator.',
+    words: 'Wiederherstellungsschlüssel',
     hasWords: 'Erstellt auf { $names }. Damit kann jeder Computer des Teams Administrator werden.',
-    noWords: 'Noch keine Notfallwörter. Ein Administrator kann sie für den Fall erstellen, dass sein Computer verloren geht.',
-    createWords: 'Notfallwörter erstellen …',
-    replaceWords: 'Wörter ersetzen …',
-    checkWords: 'Wörter prüfen …',
-    enterWords: 'Notfallwörter eingeben …',
+    noWords:
+      'Noch kein Wiederherstellungsschlüssel. Ein Administrator kann einen für den Fall erstellen, dass sein Computer verloren geht.',
+    createWords: 'Wiederherstellungsschlüssel erstellen …',
+    replaceWords: 'Schlüssel ersetzen …',
+    checkWords: 'Schlüssel prüfen …',
+    enterWords: 'Wiederherstellungsschlüssel eingeben …',
     wordsOffer:
-      'Geht dieser Computer verloren, können Sie mit 12 Notfallwörtern einen anderen Computer des Teams zum Administrator machen.',
-    wordsReplace: 'Die bisherigen Wörter gelten dann nicht mehr.',
+      'Geht dieser Computer verloren, können Sie mit einem Wiederherstellungsschlüssel aus 12 Wörtern einen anderen Computer des Teams zum Administrator machen.',
+    wordsReplace: 'Der bisherige Schlüssel wird ungültig.',
     notNow: 'Nicht jetzt',
-    create: 'Wörter erstellen',
-    wordsOnce: 'Drucken oder notieren Sie sie jetzt. Ringleaf speichert sie nicht.',
+    create: 'Schlüssel erstellen',
+    wordsOnce: 'Drucken oder notieren Sie den Schlüssel jetzt. Ringleaf speichert ihn nicht.',
     wordsKeep:
-      'Wer diese Wörter hat, kann das Team übernehmen. Bewahren Sie sie verschlossen und getrennt vom Computer auf.',
-    wordsUnsaved: 'Nach dem Schließen lassen sich die Wörter nicht mehr anzeigen.',
-    wordsDone: 'Ich habe die Wörter notiert',
+      'Wer diesen Schlüssel hat, kann das Team übernehmen. Bewahren Sie ihn sicher und getrennt vom Computer auf.',
+    wordsUnsaved: 'Nach dem Schließen lässt sich der Schlüssel nicht mehr anzeigen.',
+    wordsDone: 'Ich habe den Schlüssel notiert',
     print: 'Drucken …',
-    sheetTitle: 'Ringleaf-Notfallwörter für { $team }',
+    sheetTitle: 'Ringleaf-Wiederherstellungsschlüssel für { $team }',
     sheetLost: 'Wenn der Computer des Administrators verloren ist',
     sheetSteps:
-      'Schalten Sie die anderen Computer des Teams ein. Öffnen Sie auf einem davon „Team“ und wählen Sie „Notfallwörter eingeben …“. Entfernen Sie dann den verlorenen Computer, und erstellen Sie neue Wörter.',
+      'Schalten Sie die anderen Computer des Teams ein. Öffnen Sie auf einem davon „Team“ und wählen Sie „Wiederherstellungsschlüssel eingeben …“. Entfernen Sie dann den verlorenen Computer, und erstellen Sie einen neuen Schlüssel.',
     sheetLimits:
-      'Die Wörter sind keine Sicherung Ihrer Daten. Sie gelten nicht mehr, wenn sie ersetzt werden oder wenn ein Computer, der sie erstellt oder benutzt hat, nicht mehr Administrator ist.',
+      'Der Schlüssel ist keine Sicherung Ihrer Daten. Er wird ungültig, wenn er ersetzt wird oder wenn ein Computer, der ihn erstellt oder verwendet hat, nicht mehr Administrator ist.',
     enterText:
-      'Geben Sie die Notfallwörter ein, um diesen Computer zum Administrator zu machen. Schalten Sie möglichst zuerst die anderen Computer des Teams ein.',
-    checkText: 'Prüfen Sie, ob Ihre Notfallwörter noch gültig sind. Dabei wird nichts geändert.',
+      'Geben Sie den Wiederherstellungsschlüssel ein, um diesen Computer zum Administrator zu machen. Schalten Sie möglichst zuerst die anderen Computer des Teams ein.',
+    checkText: 'Prüfen Sie, ob Ihr Wiederherstellungsschlüssel noch gültig ist. Dabei wird nichts geändert.',
     twelveWords: 'Alle 12 Wörter in der richtigen Reihenfolge',
     recover: 'Administrator werden',
     check: 'Prüfen',
     recovered:
-      'Sie sind jetzt Administrator. Entfernen Sie den verlorenen Computer, und erstellen Sie dann neue Wörter.',
-    wordsValid: 'Die Notfallwörter sind gültig',
+      'Sie sind jetzt Administrator. Entfernen Sie den verlorenen Computer, und erstellen Sie dann einen neuen Wiederherstellungsschlüssel.',
+    wordsValid: 'Der Wiederherstellungsschlüssel ist gültig',
     revokesWords:
-      'Auch die Notfallwörter gelten dann nicht mehr, weil sie auf jenem Computer angezeigt oder eingegeben wurden. Ein Administrator kann neue erstellen.',
+      'Auch der Wiederherstellungsschlüssel wird ungültig, weil er auf diesem Computer angezeigt oder eingegeben wurde. Ein Administrator kann einen neuen erstellen.',
     archived:
       'Auf diesem Computer liegen archivierte Elemente, die es vielleicht auf keinem anderen Gerät gibt. Sie lassen sich wiederherstellen, sobald er Schreibzugriff hat.',
     fetchingCopy: 'Teamdaten werden zum Offline-Lesen heruntergeladen …',
@@ -80,8 +80,7 @@ export default {
     forceText:
       'Für ein Gerät, das verloren ist oder dem Sie nicht mehr vertrauen. Änderungen anderer, die nur dieses Gerät hat, erreichen das Team dann nicht. Sie bleiben dort und lassen sich dort als Datei speichern.',
     force: 'Überspringen',
-    removalAsked:
-      '{ $name } möchte dieses Gerät entfernen. Das kann nur ein Administrator.',
+    removalAsked: '{ $name } möchte dieses Gerät entfernen. Das kann nur ein Administrator.',
     newDevice: 'Berechtigungen des neuen Geräts',
     likeEverybody: 'Vollzugriff, wie alle anderen',
     needsEnabling: 'Aktivieren Sie Berechtigungen für Ihr Team, um den Zugriff einzuschränken.',

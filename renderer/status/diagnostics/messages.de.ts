@@ -102,7 +102,8 @@ export default {
       [one] { $key } wurde automatisch zusammengeführt
      *[other] { $count } Elemente wurden automatisch zusammengeführt
     }`,
-    autoMergedDetail: 'Die Änderungen haben sich nicht überschnitten. Im Versionsverlauf lässt sich das rückgängig machen.',
+    autoMergedDetail:
+      'Die Änderungen haben sich nicht überschnitten. Im Versionsverlauf lässt sich das rückgängig machen.',
     wentOffline: '{ $name } ist offline gegangen',
     wentOfflineDetail: 'Änderungen werden synchronisiert, sobald das Gerät wieder online ist.',
     cameBack: '{ $name } ist wieder online',
@@ -169,8 +170,7 @@ export default {
     ringSlider: 'Partitionen des Rings',
     ringHint:
       '{ $count } Partitionen. Zeigen Sie auf den Ring oder nutzen Sie die Pfeiltasten, um zu sehen, wer was speichert.',
-    ringKey:
-      'Außen: erste Kopien. Weiter innen: zweite und dritte. Schraffiert: offline. Gepunktet: antwortet nicht.',
+    ringKey: 'Außen: erste Kopien. Weiter innen: zweite und dritte. Schraffiert: offline. Gepunktet: antwortet nicht.',
     partitionOwners: 'Partition { $partition } von { $count }: { $owners }',
     owners: '{ $first }, dann { $others }',
     nobody: 'keine Mitglieder',

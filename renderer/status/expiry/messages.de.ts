@@ -23,8 +23,7 @@ export default {
   }`,
     oldRowsGo: 'Neue Zeilen mit vergangenem Datum werden sofort in den Papierkorb verschoben.',
     leavesDisk: 'Die Dateien werden dann auch aus dem Ordner auf diesem Computer entfernt.',
-    isLabel:
-      'Diese Regel findet ihre Datumsspalte nicht. Wählen Sie die Spalte in den Ordnereinstellungen erneut aus.',
+    isLabel: 'Diese Regel findet ihre Datumsspalte nicht. Wählen Sie die Spalte in den Ordnereinstellungen erneut aus.',
     noField: 'Diese Regel findet kein Datum, weil keine der geprüften Zeilen eine solche Spalte hat.',
     milliseconds: 'Manche Zeilen geben ihre Zeit in Millisekunden statt Sekunden an. Sie werden nie gelöscht.',
     noTime: 'Einige Zeilen werden nicht gelöscht, weil sie kein gültiges Datum enthalten.',

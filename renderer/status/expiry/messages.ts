@@ -20,8 +20,7 @@ export const t = translator('expiryRule', {
   }`,
   oldRowsGo: 'Rows added with a past date move to the Trash immediately.',
   leavesDisk: 'The files are also removed from the folder on this computer.',
-  isLabel:
-    'This rule can’t find its date column. Select the column again in the folder’s settings.',
+  isLabel: 'This rule can’t find its date column. Select the column again in the folder’s settings.',
   noField: 'This rule can’t find any dates. None of the rows checked has this column.',
   milliseconds: 'Some rows won’t be deleted because their time is in milliseconds instead of seconds.',
   noTime: 'Some rows won’t be deleted because they don’t have a valid date.',

@@ -34,7 +34,8 @@ export default {
     usage: 'Behalten: { $kept }. Im Cache: { $other }.',
     limit: 'Cache-Limit (GB)',
     saveLimit: 'Limit speichern',
-    nothingKept: 'Noch keine Dateien ausgewählt. Wählen Sie „Auf diesem Gerät behalten“ im Menü einer Datei oder eines Ordners.',
+    nothingKept:
+      'Noch keine Dateien ausgewählt. Wählen Sie „Auf diesem Gerät behalten“ im Menü einer Datei oder eines Ordners.',
     stop: 'Nicht mehr behalten',
     stopNamed: 'Nicht mehr behalten: { $name }',
     waiting: `{ $count ->

@@ -28,7 +28,7 @@ export function linkRoute(own: Dispatch, teams?: WindowTeams): Route {
     const dispatch = [own, ...(teams?.all.running() ?? [])].find(({ links }) => links.find(id) !== undefined);
     const link = dispatch?.links.find(id);
     if (dispatch === undefined || link === undefined)
-      throw new ApiError('NOT_FOUND', 'This address of a file has expired. Open the file again in Ringleaf.');
+      throw new ApiError('NOT_FOUND', 'This download link has expired. Open the file again in Ringleaf.');
     const transfers = transfersByTeam.get(dispatch) ?? new FileTransfers(dispatch);
     transfersByTeam.set(dispatch, transfers);
     // Force a download: untrusted HTML must not render on this member's origin.

@@ -17,5 +17,5 @@ export function refuseForm(contentType = ''): void {
 export function refuseOneLine(contentType = '', body: Uint8Array): void {
   const isOneLine = !body.includes(0x0a) && !body.includes(0x0d);
   if (isOneLine && essenceOf(contentType) === 'application/x-www-form-urlencoded')
-    throw new ApiError('BAD_REQUEST', `The table has come without its line ends. ${HOW}`);
+    throw new ApiError('BAD_REQUEST', `The table was sent without line breaks. ${HOW}`);
 }

@@ -486,5 +486,5 @@ export class OwnPhones implements PhoneRegistry {
 }
 
 function elsewhereWords(host: string): string {
-  return `Phones come in at ${host}, which is not an address of this computer now. They find it again once it is back in that network.`;
+  return `Phones connect to ${host}, which is no longer this computer’s address. They can reconnect when it’s back on that network.`;
 }

@@ -49,7 +49,7 @@ export interface Entered {
 }
 
 /** The page recognizes this close code and asks for a new QR code. */
-export const NO_KEY: Dismissal = { code: 4_401, words: 'This phone is not let in.' };
+export const NO_KEY: Dismissal = { code: 4_401, words: 'This phone doesn’t have access.' };
 
 /** A browser opens about six connections for files, and one for each open page. */
 const CONNECTIONS_OF_ONE_MAX = 24;
@@ -70,7 +70,7 @@ export async function startPhoneServer(init: PhoneServerInit): Promise<PhoneServ
     attempt: () => T | undefined,
   ): T | undefined => {
     if (tries.isOver(remoteAddress))
-      throw new ApiError('OVERLOADED', 'Too many wrong keys came from here. Try again in a minute.');
+      throw new ApiError('OVERLOADED', 'Too many failed attempts. Try again in a minute.');
     const found = attempt();
     if (found === undefined) tries.count(remoteAddress);
     return found;
@@ -98,7 +98,7 @@ export async function startPhoneServer(init: PhoneServerInit): Promise<PhoneServ
         const body = v.safeParse(codeBody, await readJsonBody(request, CODE_BODY_BYTES_MAX));
         if (!body.success) throw new ApiError('BAD_REQUEST', 'The body is {"code": "…"}.');
         const key = inTries(request, () => redeem(body.output.code));
-        if (key === undefined) throw new ApiError('UNAUTHORIZED', 'This code was used already, or is too old.');
+        if (key === undefined) throw new ApiError('UNAUTHORIZED', 'This code has expired or was already used.');
         response.setHeader('Set-Cookie', cookie.set(key));
         sendJson(response, 200, {});
       };
