@@ -51,7 +51,7 @@ export class DurableChanges {
       answer = undefined;
     };
     const timer = this.#kernel.after(this.#kernel.config.requestTimeoutMs, () => {
-      end({ kind: 'read-only', message: 'the disk has not answered in time; what was asked for may still come' });
+      end({ kind: 'read-only', message: 'The disk didn’t respond in time. The change may still be saved.' });
     });
     const run = this.#kernel.reservations.held(() => {
       this.#run(make, 1, (refusal) => {
@@ -78,7 +78,7 @@ export class DurableChanges {
         fact.apply();
         end(undefined);
       } else if (attempt < TRIES_MAX) this.#run(make, attempt + 1, end);
-      else end({ kind: 'overloaded', message: 'others change the same thing again and again' });
+      else end({ kind: 'overloaded', message: 'Other devices keep changing the same setting. Try again.' });
     });
   }
 }

@@ -298,10 +298,7 @@ export class LocalMember {
 
   #changeProfile(change: Partial<OwnProfile>): Outcome {
     if (this.#renamings >= RENAMES_PER_BOOT)
-      return {
-        kind: 'overloaded',
-        message: 'the name was changed too often since the start; start this member again first',
-      };
+      return { kind: 'overloaded', message: 'The name was changed too many times. Restart Ringleaf and try again.' };
     this.#renamings += 1;
     this.#profile = { ...this.#profile, ...change };
     if (this.#team.departed === undefined) this.#declare(this.#status);

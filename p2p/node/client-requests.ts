@@ -130,7 +130,7 @@ const PROMOTED: Refusal = {
   kind: 'quarantined',
   message: 'This device was read-only until now. You can make changes once it’s up to date.',
 };
-const OVERLOADED: Refusal = { kind: 'overloaded', message: 'too many requests are under way; try again' };
+const OVERLOADED: Refusal = { kind: 'overloaded', message: 'Too many requests are in progress. Try again.' };
 /** So many of the largest values fit in a peer's send queue, which drops what exceeds 24 MiB. */
 export const WHOLE_READS_PER_PEER = 16;
 

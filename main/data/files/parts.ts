@@ -346,7 +346,7 @@ export class Parts {
   }
 
   #whereabouts(position: { readonly part: string; readonly parts: string }, silent: readonly string[]): Phrase {
-    const names = silent.map((member) => this.#engine.nameOf(member) || 'a device without a name');
+    const names = silent.map((member) => this.#engine.nameOf(member) || 'an unnamed device');
     if (names.length === 0) return t.phrase('partUnreachable', position);
     return t.phrase('partOnOfflineDevices', { ...position, names: names.join(', ') });
   }

@@ -137,7 +137,7 @@ export class LocalState {
     this.#warnings = [];
     this.#departure = {
       team: team?.id,
-      warning: `This device has left the team "${team?.name ?? ''}". What it kept is in ${aside}.`,
+      warning: `This device has left the team "${team?.name ?? ''}". Its data is archived in ${aside}.`,
     };
     return aside;
   }
@@ -149,7 +149,7 @@ export class LocalState {
     const keyAside = await this.#init.key.replace(identity, 'removed');
     this.#credentials = undefined;
     this.#warnings = [
-      `This device was removed from the team "${team?.name ?? ''}" and is another member now. What it kept is in ${aside}, its former key in ${keyAside}. ${HOW_TO_READ}`,
+      `This device was removed from the team "${team?.name ?? ''}" and now has a new identity. Its data is archived in ${aside}, and its previous key in ${keyAside}. ${HOW_TO_READ}`,
     ];
   }
 
@@ -164,11 +164,9 @@ export class LocalState {
     await this.#find();
     this.#warnings = [
       ...this.#warnings,
-      `The data folder was from before deletions that the team has forgotten since, as after restoring a backup. What it held is in ${aside}. ` +
-        (writes.length === 0
-          ? ''
-          : 'What was written on this device alone since then can be brought back: the window offers it. ') +
-        '"ringleaf export --from" with that folder makes a file of everything, deleted values too.',
+      `The data folder was too old to sync, possibly because it was restored from a backup. Its data is archived in ${aside}. ` +
+        (writes.length === 0 ? '' : 'You can restore changes made only on this device in the app. ') +
+        'To export everything, including deleted values, run "ringleaf export --from" with that folder.',
     ];
   }
 
@@ -198,9 +196,7 @@ export class LocalState {
       this.#credentials = parts.readCredentials(row.bytes, this.identity);
       if (this.#credentials !== undefined) return;
       const aside = await this.#offerStore('foreign', parts.teamOf(row.bytes).name);
-      this.#warnings = [
-        `The store belonged to another key than this device's. It was set aside: ${aside}. ${HOW_TO_READ}`,
-      ];
+      this.#warnings = [`The database belonged to a different device key and was archived in ${aside}. ${HOW_TO_READ}`];
     }
     const bytes = await unlessMissing(this.#init.files.read(this.#credentialsPath)).catch((error: unknown) => {
       if (!(error instanceof DamagedFileError)) throw error;
@@ -256,7 +252,7 @@ export class LocalState {
         return result;
       } catch (error) {
         if (!this.#isOpen || this.#stopped.signal.aborted) throw error;
-        this.#obstacle = `This device has no store for now, and tries to begin a new one: ${messageOf(error)}`;
+        this.#obstacle = `This device has no database and is trying to create one: ${messageOf(error)}`;
         this.#init.log('warn', 'A new store could not be begun yet.', { err: error });
         await this.#init.parts.clock.sleep(RETRY_MS, this.#stopped.signal);
       }

@@ -243,7 +243,7 @@ function decodeKey(bytes: Uint8Array, path: string): Ed25519PrivateKey {
 
 function noKeyIn(path: string): Error {
   return new Error(
-    `${path} holds no Ed25519 key. Restore it from a backup. Without one, give the file another name: Ringleaf then makes a new key, and offers to bring back the records that are here.`,
+    `${path} doesn’t contain an Ed25519 key. Restore it from a backup. If you have no backup, rename the file. Ringleaf will then create a new key and offer to restore this device’s data.`,
   );
 }
 

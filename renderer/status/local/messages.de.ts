@@ -7,7 +7,7 @@ export default {
     kept: 'Immer verfügbar',
     keptFolder: 'Immer verfügbar',
     fetching: 'Wird geladen',
-    partly: 'Teilweise geladen',
+    partly: 'Unvollständig',
     elsewhere: 'Nur online',
     hereText: 'Auf dieses Gerät heruntergeladen und offline verfügbar.',
     keptText: 'Bleibt auf diesem Gerät und wird automatisch aktualisiert.',

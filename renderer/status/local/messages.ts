@@ -2,10 +2,10 @@ import { translator } from '../../../main/shared/i18n/translator.ts';
 
 export const t = translator('localFiles', {
   here: 'Downloaded',
-  kept: 'Always available',
-  keptFolder: 'Always available',
+  kept: 'Kept offline',
+  keptFolder: 'Kept offline',
   fetching: 'Downloading',
-  partly: 'Partly downloaded',
+  partly: 'Incomplete',
   elsewhere: 'Online only',
   hereText: 'Downloaded to this device and available offline.',
   keptText: 'Kept on this device and updated automatically.',
