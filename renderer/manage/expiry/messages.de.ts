@@ -9,21 +9,21 @@ export default {
     afterDate: 'Nach dem Datum in „{ $column }“',
     days: 'Tagen',
     apply: 'Regel anwenden',
-    confirmTitle: 'Automatisch löschen, für das ganze Team?',
-    confirm: 'Automatisch löschen',
+    confirmTitle: 'Automatisches Löschen für das ganze Team aktivieren?',
+    confirm: 'Aktivieren',
     dueNow: `{ $count ->
-    [0] Jetzt kommt nichts in den Papierkorb.
-    [one] Ein Eintrag kommt jetzt in den Papierkorb.
-   *[other] { $count } Einträge kommen jetzt in den Papierkorb.
+    [0] Derzeit wird nichts in den Papierkorb verschoben.
+    [one] 1 Element wird jetzt in den Papierkorb verschoben.
+   *[other] { $count } Elemente werden jetzt in den Papierkorb verschoben.
   }`,
     waiting: `{ $count ->
-    [one] Ein Eintrag ist schon älter. Seine Frist zählt ab dem Tag, an dem der Ordner eine solche Regel erhalten hat.
-   *[other] { $count } Einträge sind schon älter. Ihre Frist zählt ab dem Tag, an dem der Ordner eine solche Regel erhalten hat.
+    [one] 1 Element ist schon älter. Seine Frist zählt ab dem Tag, an dem das automatische Löschen für diesen Ordner aktiviert wurde.
+   *[other] { $count } Elemente sind schon älter. Ihre Frist zählt ab dem Tag, an dem das automatische Löschen für diesen Ordner aktiviert wurde.
   }`,
     erased:
-      'Dieser Ordner bewahrt keine früheren Versionen auf. Aus dem Papierkorb lässt sich daher nichts zurückholen.',
+      'Der Versionsverlauf ist für diesen Ordner deaktiviert. Elemente lassen sich daher nicht aus dem Papierkorb wiederherstellen.',
     pictures: 'Bilder und Anhänge bleiben, solange eine Notiz oder Zeile auf sie verweist.',
-    mirrors: 'Hält jemand diesen Ordner auf seiner Festplatte, werden die Dateien auch dort entfernt.',
-    incomplete: 'Nicht alle Einträge konnten geprüft werden; es können mehr sein.',
+    mirrors: 'Die Dateien werden auch aus allen Spiegelordnern dieses Ordners entfernt.',
+    incomplete: 'Einige Elemente konnten nicht geprüft werden. Es können mehr betroffen sein.',
   },
 } satisfies Translation<typeof t>;

@@ -7,19 +7,19 @@ export const t = translator('expiry', {
   afterDate: 'After the date in “{ $column }”',
   days: 'days',
   apply: 'Apply rule',
-  confirmTitle: 'Delete automatically, for the whole team?',
-  confirm: 'Delete automatically',
+  confirmTitle: 'Turn on automatic deletion for the whole team?',
+  confirm: 'Turn on',
   dueNow: `{ $count ->
-    [0] Nothing goes to the trash now.
-    [one] One record goes to the trash now.
-   *[other] { $count } records go to the trash now.
+    [0] No items will move to the Trash now.
+    [one] 1 item will move to the Trash now.
+   *[other] { $count } items will move to the Trash now.
   }`,
   waiting: `{ $count ->
-    [one] One record is already older. Its time counts from the day on which the folder got such a rule.
-   *[other] { $count } records are already older. Their time counts from the day on which the folder got such a rule.
+    [one] 1 item is already past the limit. Its age is counted from the day automatic deletion was turned on for this folder.
+   *[other] { $count } items are already past the limit. Their age is counted from the day automatic deletion was turned on for this folder.
   }`,
-  erased: 'This folder keeps no earlier versions, so nothing can be brought back from the trash.',
-  pictures: 'Pictures and attachments stay as long as a note or row links to them.',
-  mirrors: 'If somebody keeps this folder on their disk, the files are removed there too.',
-  incomplete: 'Not all records could be checked, so there may be more.',
+  erased: 'Version history is off for this folder, so items can’t be restored from the Trash.',
+  pictures: 'Images and attachments are kept as long as a note or row links to them.',
+  mirrors: 'The files will also be removed from any mirrors of this folder.',
+  incomplete: 'Some items couldn’t be checked, so more may be affected.',
 });

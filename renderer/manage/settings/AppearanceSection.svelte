@@ -13,13 +13,13 @@
     ...(Object.keys(LANGUAGE_NAMES) as LanguageTag[]).map((value) => ({
       value,
       words: LANGUAGE_NAMES[value],
-      detail: t(value === 'en' ? 'originalLanguage' : 'modelTranslated'),
+      detail: value === 'en' ? undefined : t('modelTranslated'),
     })),
   ]);
   const themes = $derived([
     { value: 'system', icon: Monitor, words: t('systemTheme'), detail: t('systemThemeHint') },
-    { value: 'light', icon: Sun, words: t('lightTheme'), detail: t('fixedThemeHint') },
-    { value: 'dark', icon: Moon, words: t('darkTheme'), detail: t('fixedThemeHint') },
+    { value: 'light', icon: Sun, words: t('lightTheme'), detail: undefined },
+    { value: 'dark', icon: Moon, words: t('darkTheme'), detail: undefined },
   ] as const);
 </script>
 

@@ -5,29 +5,27 @@ export default {
   settings: {
     settings: 'Einstellungen',
     advanced: 'Erweitert',
-    spaceHint: 'Sehen, was den Platz belegt, und den Papierkorb leeren.',
-    advancedHint: 'Kopien, Ordner, Adressen und der Schlüssel dieses Geräts. Für die tägliche Arbeit nicht nötig.',
+    spaceHint: 'Speicherbelegung ansehen und den Papierkorb leeren.',
+    advancedHint: 'Kopien, Ordner, Netzwerkadressen und den Geräteschlüssel verwalten.',
 
     theme: 'Design',
-    systemTheme: 'Wie das System',
-    systemThemeHint: 'Folgt diesem Gerät, bei Tag und bei Nacht',
+    systemTheme: 'System',
+    systemThemeHint: 'Folgt der Systemeinstellung',
     lightTheme: 'Hell',
     darkTheme: 'Dunkel',
-    fixedThemeHint: 'Immer',
     language: 'Sprache',
     systemLanguage: 'Automatisch',
-    systemLanguageHint: 'Die Sprache des Systems, sonst Englisch',
-    originalLanguage: 'Das Original',
-    modelTranslated: 'Von einem Sprachmodell übersetzt',
+    systemLanguageHint: 'Verwendet die Systemsprache, falls verfügbar',
+    modelTranslated: 'Mit KI übersetzt',
 
-    namesSaved: 'Ihr Team sieht das ab jetzt',
-    names: 'Sie und dieses Gerät',
+    namesSaved: 'Änderungen gespeichert',
+    names: 'Profil',
     personName: 'Ihr Name',
     personNameExample: 'Anna Berg',
     personNameCorrected:
-      'Auf einem anderen Computer korrigiert. Speichern Sie, damit auch der Verlauf diesen Namen zeigt.',
-    personNameHint: 'Freiwillig. Steht neben dem, was Sie schreiben.',
-    samePersonTitle: 'Dieselbe Person, oder gehört der Computer jetzt jemand anderem?',
+      'Ihr Name wurde auf einem anderen Computer geändert. Speichern Sie, um ihn auch im Versionsverlauf zu aktualisieren.',
+    personNameHint: 'Optional. Wird neben Ihren Änderungen angezeigt.',
+    samePersonTitle: 'Ist das dieselbe Person?',
     samePerson: 'Dieselbe Person',
     samePersonText: 'Zuweisungen, Erinnerungen und Erwähnungen von { $from } gehen an { $to }.',
     otherPerson: 'Jemand anderes',
@@ -35,30 +33,30 @@ export default {
     othersFollow:
       'Der neue Name gilt auch für { $devices }. Arbeitet dort eine andere Person namens { $from }, wählen Sie „Jemand anderes“.',
     renameOthers:
-      'Ändern Sie den Namen auch auf { $devices }. Bis dahin bleibt { $from } eine eigene Person und behält all das.',
+      'Ändern Sie den Namen auch auf { $devices }. Bis dahin bleibt { $from } eine eigene Person und behält alle Zuweisungen, Erinnerungen und Erwähnungen.',
     handedOn:
-      'Verlassen Sie besser auf diesem Computer das Team und treten Sie neu bei. Sonst erscheinen seine früheren Änderungen unter { $to }, und er behält seine Rechte.',
+      'Wir empfehlen, das Team auf diesem Computer zu verlassen und neu beizutreten. Sonst erscheinen seine früheren Änderungen unter { $to }, und er behält seine Berechtigungen.',
     teammatesName:
       'In diesem Team steht dieser Name für { $name }. Wenn Sie eine andere Person meinen, brechen Sie ab und wählen Sie einen anderen Namen.',
-    deviceName: 'Name dieses Geräts',
+    deviceName: 'Gerätename',
     deviceNameExample: 'Laptop am Empfang',
-    deviceNameHint: 'Damit das Team seine Geräte unterscheiden kann.',
-    shownAs: 'Ihr Team sieht <strong>{ $name }</strong>.',
+    deviceNameHint: 'Hilft Ihrem Team, Geräte zu unterscheiden.',
+    shownAs: 'Sie werden als <strong>{ $name }</strong> angezeigt.',
     save: 'Speichern',
-    relayTitle: 'Von zu Hause arbeiten',
-    relaySwitch: 'Für das Team vermitteln',
+    relayTitle: 'Fernzugriff',
+    relaySwitch: 'Dieses Gerät als Vermittler verwenden',
     relayHint:
-      'Verbindet Geräte in verschiedenen Netzwerken. Wählen Sie ein Gerät, das immer läuft, etwa eines im Büro.',
-    relayElsewhere: '{ $name } vermittelt schon für das Team, dieses Gerät muss es also nicht.',
+      'Ein Vermittler verbindet Geräte in verschiedenen Netzwerken. Verwenden Sie ein Gerät, das immer läuft, etwa einen Bürocomputer.',
+    relayElsewhere: '{ $name } ist bereits Vermittler für dieses Team. Ein weiterer ist nicht nötig.',
     relayForward: 'Leiten Sie im Router den <strong>TCP-Port { $port }</strong> an dieses Gerät weiter.',
     relayForwardTo: 'Leiten Sie im Router den <strong>TCP-Port { $port }</strong> an dieses Gerät weiter ({ $hosts }).',
     relayAddress: 'Öffentliche Adresse',
     relayAddressExample: 'buero.example.org',
     relayAddressHint:
-      'Name oder IP-Adresse des Routers im Internet. Ergänzen Sie :PORT, wenn er außen einen anderen Port nutzt.',
-    relayAddressSaved: 'Die öffentliche Adresse ist gespeichert.',
+      'Öffentlicher Hostname oder IP-Adresse Ihres Routers. Ergänzen Sie :PORT, wenn der externe Port abweicht.',
+    relayAddressSaved: 'Öffentliche Adresse gespeichert',
     relayNoAddress:
-      'Es ist keine öffentliche Adresse eingetragen. Hinter einem Router finden Geräte zu Hause dieses Gerät nur damit.',
+      'Wenn dieses Gerät hinter einem Router steht, geben Sie eine öffentliche Adresse ein, damit Geräte von außerhalb es finden.',
     relayCircuits: `{ $count ->
       [0] Zurzeit läuft keine Verbindung über dieses Gerät.
       [one] Zurzeit läuft eine Verbindung über dieses Gerät.
@@ -68,111 +66,115 @@ export default {
     desktop: 'Desktop',
     startAtLogin: 'Bei der Anmeldung starten',
     startsInTray: 'Startet im Infobereich, ohne Fenster.',
-    startsWithWindow: 'Startet mit Fenster.',
+    startsWithWindow: 'Öffnet das Ringleaf-Fenster bei der Anmeldung.',
     closeToTray: 'Nach dem Schließen des Fensters im Infobereich weiterlaufen',
-    closeToTrayHint: 'Änderungen Ihres Teams kommen weiter an, und Ihre erreichen die anderen.',
+    closeToTrayHint: 'Ringleaf synchronisiert im Hintergrund weiter.',
     noTray: 'Dieser Desktop hat keinen Infobereich.',
     notifications: 'Bei fälligen Terminen und Konflikten benachrichtigen',
-    notificationsHint: 'Mehrere zugleich ergeben eine Benachrichtigung.',
-    notificationTitles: 'Titel in Benachrichtigungen zeigen',
-    notificationTitlesHint: 'Andere könnten Ihren Bildschirm sehen. Ausgeschaltet wird nur die Anzahl genannt.',
+    notificationsHint: 'Gleichzeitige Benachrichtigungen werden zusammengefasst.',
+    notificationTitles: 'Titel in Benachrichtigungen anzeigen',
+    notificationTitlesHint:
+      'Deaktivieren Sie dies, wenn andere Ihren Bildschirm sehen können. Dann wird nur die Anzahl angezeigt.',
     spelling: 'Rechtschreibung prüfen',
     spellingHint:
-      'Ab dem nächsten Start. Unter Windows und Linux lädt Chromium dann das Wörterbuch Ihrer Sprache von Google, das dabei Ihre Adresse und Sprache sieht; was Sie schreiben, wird nicht gesendet.',
+      'Gilt nach einem Neustart. Unter Windows und Linux wird das Wörterbuch von Google geladen, das dabei Ihre IP-Adresse und Sprache sieht. Ihre Eingaben werden nicht gesendet.',
     diagnosticsHint:
-      'Die Diagnose enthält Versionen, Zähler und das Ende des Protokolls: keine Titel, Texte, Einladungen oder Namen.',
-    showLog: 'Protokoll zeigen',
+      'Die Diagnose enthält Versionsnummern, Zähler und die letzten Protokolleinträge, aber keine Titel, Inhalte, Einladungen oder Namen.',
+    showLog: 'Protokoll anzeigen',
     saveDiagnostics: 'Diagnose speichern…',
     inBrowser:
-      'Das ist Ringleaf im Browser. Nur die Desktop-App kann mit dem Computer starten, Sie benachrichtigen und eine Diagnosedatei speichern.',
+      'Sie verwenden Ringleaf im Browser. Autostart, Benachrichtigungen und Diagnosedateien gibt es nur in der Desktop-App.',
 
-    ringHint: 'Welches Gerät was aufbewahrt und was unterwegs ist',
+    ringHint: 'Sehen, wo Kopien liegen und was gerade synchronisiert wird.',
     folders: 'Ordner',
-    noFolderYet: 'Mit der ersten Notiz gibt es einen Ordner zum Einrichten.',
-    foldersHint: 'Wie viele Kopien jeder erhält und wer entscheidet, wenn zwei dasselbe ändern',
+    noFolderYet: 'Noch keine Ordner. Erstellen Sie zuerst eine Notiz.',
+    foldersHint: 'Anzahl der Kopien und Umgang mit Konflikten festlegen.',
 
     devices: 'Geräte',
     allDevices: 'Alle Geräte',
     device: 'Gerät',
     machine: 'Rechner',
     partitions: 'Partitionen',
-    roundTrip: 'Antwortzeit',
+    roundTrip: 'Latenz',
     clock: 'Uhr',
     version: 'Version',
     address: 'Adresse',
     ownDevice: 'dieses Gerät',
-    ownAddress: 'hier',
+    ownAddress: 'lokal',
     unknownAddress: 'unbekannt',
 
     thisDevice: 'Dieses Gerät',
-    machineHint: 'Kopien kommen auf verschiedene Rechner. Zwei Mitglieder auf einem Rechner zählen als eines.',
+    machineHint:
+      'Kopien werden auf verschiedenen Rechnern gespeichert. Mitglieder auf demselben Rechner zählen als eines.',
     team: 'Team',
     dataFolder: 'Datenordner',
-    dataFolderHint: 'Alles, was dieses Gerät aufbewahrt, samt Schlüssel. Starten Sie nie zwei Kopien davon.',
-    key: 'Schlüssel',
+    dataFolderHint:
+      'Enthält die Daten und den Schlüssel dieses Geräts. Starten Sie Ringleaf nie mit zwei Kopien dieses Ordners.',
+    key: 'Geräteschlüssel',
     httpAccess: 'HTTP-Zugriff',
     deviceId: 'Geräte-ID',
-    sixWords: 'Wörter',
-    sixWordsHint: 'Sie gehören zum Schlüssel dieses Geräts. Wer anderswo dieselben Wörter sieht, sieht dieses Gerät.',
+    sixWords: 'Prüfwörter',
+    sixWordsHint: 'Diese Wörter kennzeichnen den Geräteschlüssel. Teammitglieder können damit dieses Gerät überprüfen.',
     addresses: 'Adressen',
-    noAddresses: 'Andere können dieses Gerät zurzeit nicht erreichen.',
-    copy: 'Kopieren: { $label }',
+    noAddresses: 'Andere Geräte können dieses Gerät derzeit nicht erreichen.',
+    copy: '{ $label } kopieren',
     copied: '{ $label } kopiert',
-    copyFailed: 'Das System hat das Kopieren nicht erlaubt. Markieren Sie stattdessen den Text.',
+    copyFailed: 'Kopieren fehlgeschlagen. Markieren und kopieren Sie den Text manuell.',
 
     httpOff: 'Aus',
     httpOffHint:
-      'Außer diesem Fenster erreicht nur die Kommandozeile dieses Computers Ringleaf. Um Programmen HTTP anzubieten, starten Sie es mit { $option }.',
-    httpHint: 'Für Programme, die das Token aus { $file } senden.',
-    httpLoopback: 'Nur auf diesem Computer.',
-    httpExposed: 'Auch andere Computer erreichen es, und die Übertragung ist unverschlüsselt.',
-    keyIsFile: 'Der Schlüssel dieses Geräts ist eine Datei.',
-    keyModeUnknown: 'Wer sie öffnen darf, bestimmen die Rechte ihres Ordners.',
+      'Nur dieses Fenster und die Kommandozeile dieses Computers können auf Ringleaf zugreifen. Für den HTTP-Zugriff durch Programme starten Sie Ringleaf mit { $option }.',
+    httpHint: 'Programme authentifizieren sich mit dem Token in { $file }.',
+    httpLoopback: 'Nur dieser Computer kann sich verbinden.',
+    httpExposed: 'Andere Computer können sich verbinden, und die Übertragung ist unverschlüsselt.',
+    keyIsFile: 'Der Geräteschlüssel ist in dieser Datei gespeichert.',
+    keyModeUnknown: 'Wer sie öffnen darf, bestimmen die Berechtigungen des Ordners.',
     keyModePrivate: 'Nur Ihr Konto auf diesem Computer darf sie öffnen (Modus 0{ $mode }).',
-    keyModeOpen: 'Andere auf diesem Computer dürfen sie öffnen (Modus 0{ $mode }): Entziehen Sie ihnen dieses Recht.',
+    keyModeOpen:
+      'Andere Konten auf diesem Computer können sie öffnen (Modus 0{ $mode }). Schränken Sie die Berechtigungen der Datei ein.',
     keyFileProtection: `{ $protection ->
       [keychain] Sie ist verschlüsselt, und der Schlüsselbund dieses Computers öffnet sie.
       [passphrase] Sie ist mit einer Passphrase verschlüsselt.
      *[nothing] Sie ist unverschlüsselt: Wer sie lesen kann, kann sich als dieses Gerät ausgeben.
     }`,
-    noProtection: 'Nichts',
-    noProtectionHint: 'Wer die Datei lesen kann, kann sich als dieses Gerät ausgeben.',
-    keychainProtection: 'Schlüsselbund dieses Computers',
-    passphraseProtection: 'Eine Passphrase',
-    passphraseProtectionHint: 'Jemand gibt sie bei jedem Start ein.',
-    keychainNeedsDesktop: 'Nur die Desktop-App kann ihn verwenden.',
-    keychainUsable: 'Keine Eingabe nötig: { $keychain } öffnet den Schlüssel.',
-    keychainUnusable: '{ $reason } Der Ersatz dafür bietet keinen Schutz: Verwenden Sie eine Passphrase.',
+    noProtection: 'Kein Schutz',
+    noProtectionHint: 'Wer die Schlüsseldatei lesen kann, kann sich als dieses Gerät ausgeben.',
+    keychainProtection: 'Schlüsselbund des Systems',
+    passphraseProtection: 'Passphrase',
+    passphraseProtectionHint: 'Wird bei jedem Start von Ringleaf abgefragt.',
+    keychainNeedsDesktop: 'Nur in der Desktop-App verfügbar.',
+    keychainUsable: 'Keine Eingabe nötig: { $keychain } entsperrt den Schlüssel.',
+    keychainUnusable: '{ $reason } Verwenden Sie stattdessen eine Passphrase.',
 
     keyProtection: 'Schutz des Schlüssels',
     keyState: `{ $protection ->
-      [keychain] Der Schlüssel dieses Geräts ist verschlüsselt, und der Schlüsselbund dieses Computers öffnet ihn bei jedem Start.
+      [keychain] Der Schlüssel dieses Geräts ist verschlüsselt, und der Schlüsselbund dieses Computers entsperrt ihn bei jedem Start.
       [passphrase] Der Schlüssel dieses Geräts ist mit einer Passphrase verschlüsselt. Ringleaf fragt bei jedem Start danach.
-     *[nothing] Der Schlüssel dieses Geräts ist unverschlüsselt: Wer an die Festplatte dieses Computers kommt, kann sich als dieses Gerät ausgeben.
+     *[nothing] Der Schlüssel dieses Geräts ist unverschlüsselt. Wer Zugriff auf die Festplatte dieses Computers hat, kann sich als dieses Gerät ausgeben.
     }`,
-    protectKeyWith: 'Den Schlüssel dieses Geräts schützen mit',
+    protectKeyWith: 'Schutzmethode',
     removeProtection: 'Schutz entfernen',
     useKeychain: 'Schlüsselbund verwenden',
     changePassphrase: 'Passphrase ändern',
     encryptKey: 'Schlüssel verschlüsseln',
     newPassphrase: 'Neue Passphrase',
     passphrase: 'Passphrase',
-    repeatPassphrase: 'Noch einmal',
-    passphrasesDiffer: 'Die Eingaben stimmen nicht überein.',
+    repeatPassphrase: 'Passphrase bestätigen',
+    passphrasesDiffer: 'Die Passphrasen stimmen nicht überein.',
     keychainWarning:
-      'Wird der Schlüsselbund zurückgesetzt oder der Datenordner auf ein anderes Konto oder einen anderen Computer übertragen, lässt sich der Schlüssel nicht mehr öffnen: Dieses Gerät muss dem Team dann mit einer Einladung neu beitreten. Die Einträge des Teams liegen auf dessen anderen Geräten. Mit dem Schlüsselbund kann nur die Desktop-App Ringleaf in diesem Ordner starten.',
+      'Wird der Schlüsselbund zurückgesetzt oder der Datenordner auf ein anderes Konto oder einen anderen Computer übertragen, lässt sich der Schlüssel nicht mehr entsperren. Dieses Gerät muss dem Team dann mit einer Einladung neu beitreten. Die Daten des Teams bleiben auf den anderen Geräten. Mit dem Schlüsselbund kann nur die Desktop-App Ringleaf in diesem Ordner starten.',
     passphraseWarning:
-      'Eine verlorene Passphrase lässt sich nicht wiederherstellen. Dieses Gerät muss dem Team dann mit einer Einladung neu beitreten; die Einträge des Teams liegen auf dessen anderen Geräten. Solange Ringleaf noch läuft, können Sie hier eine andere Passphrase setzen oder sie entfernen.',
+      'Eine verlorene Passphrase lässt sich nicht wiederherstellen. Dieses Gerät muss dem Team dann mit einer Einladung neu beitreten. Die Daten des Teams bleiben auf den anderen Geräten. Solange Ringleaf noch läuft, können Sie die Passphrase ändern oder entfernen.',
     protectionNeeded:
-      'Dann könnte jeder die verschlüsselten Daten öffnen. Schalten Sie zuerst in den Einstellungen die Verschlüsselung aus.',
+      'Verschlüsselte Daten benötigen einen geschützten Schlüssel. Deaktivieren Sie zuerst die Verschlüsselung in den Einstellungen.',
     unlocksData:
       'Dies entsperrt auch die verschlüsselten Daten. Geht die Passphrase verloren oder wird der Schlüsselbund zurückgesetzt, brauchen Sie die Entsperrwörter dieses Computers. Sie bleiben gleich, wenn Sie den Schutz ändern.',
     afterLeak:
       'Eine neue Passphrase ersetzt den Datenschlüssel nicht. Falls andere die alte Passphrase oder die Entsperrwörter kennen, ändern Sie die Passphrase und schalten Sie danach in den Einstellungen die Verschlüsselung aus und wieder ein.',
-    protectionLimits: 'Einträge werden dadurch nicht verschlüsselt, frühere Kopien des Schlüssels auch nicht.',
+    protectionLimits: 'Ihre Daten und vorhandene Kopien des Schlüssels werden dadurch nicht verschlüsselt.',
 
     protectionChanged: `{ $protection ->
-      [keychain] Der Schlüssel ist verschlüsselt. Ab jetzt öffnet ihn der Schlüsselbund dieses Computers.
+      [keychain] Der Schlüssel ist verschlüsselt. Ab jetzt entsperrt ihn der Schlüsselbund dieses Computers.
       [passphrase] Der Schlüssel ist verschlüsselt. Ringleaf fragt beim nächsten Start nach der Passphrase.
      *[nothing] Der Schlüssel ist nicht mehr verschlüsselt. Ringleaf startet ohne Nachfrage.
     }`,
@@ -180,87 +182,88 @@ export default {
     settingsOf: 'Einstellungen für { $name }',
     settingsFor: 'Tabelle oder Ordner',
     folderSettings: 'Konflikte und Verlauf',
-    folderSettingsSaved: 'Einstellungen von { $folder } gespeichert. Sie gelten auf jedem Gerät.',
-    folderSettingsLoading: 'Einstellungen werden abgefragt…',
-    folderSettingsFailed: 'Die Einstellungen sind nicht bekannt',
+    folderSettingsSaved: 'Einstellungen für { $folder } für das ganze Team gespeichert',
+    folderSettingsLoading: 'Einstellungen werden geladen…',
+    folderSettingsFailed: 'Einstellungen konnten nicht geladen werden',
     meaning: 'Was das bedeutet',
-    changesWait: 'Zurzeit nicht erreichbar: Ihre Änderungen warten.',
+    changesWait: 'Nicht verbunden. Sie können speichern, sobald die Verbindung wiederhergestellt ist.',
     discardChanges: 'Änderungen verwerfen',
-    saveForTeam: 'Für das Team speichern',
+    saveForTeam: 'Für alle speichern',
 
     replication: 'Erweitert: Kopien und Quoren',
     copies: 'Kopien',
     deviceCount: `{ $count ->
-      [one] Ein Gerät
+      [one] 1 Gerät
      *[other] { $count } Geräte
     }`,
-    everyDevice: 'Jedes Gerät',
+    everyDevice: 'Alle Geräte',
     writeQuorum: 'Schreibquorum',
     readQuorum: 'Lesequorum',
-    quorumAny: 'Irgendein Gerät, auch nur dieses',
+    quorumAny: 'Beliebiges Gerät, auch dieses',
     quorumOne: 'Eine Kopie',
-    quorumMajority: 'Die Mehrheit der Kopien',
+    quorumMajority: 'Mehrheit der Kopien',
     quorumAll: 'Alle Kopien',
     quorumExact: `{ $count ->
       [one] Genau 1 Kopie
      *[other] Genau { $count } Kopien
     }`,
-    whileOffline: 'Wenn ein Gerät nicht erreichbar ist',
-    sloppy: 'Ein anderes springt ein',
-    strict: 'Keines springt ein (strikt)',
+    whileOffline: 'Wenn ein Gerät offline ist',
+    sloppy: 'Ersatzgerät verwenden',
+    strict: 'Kein Ersatzgerät (strikt)',
     concurrentEdits: 'Gleichzeitige Änderungen',
-    mergeAutomatically: 'Zusammenführen, bei Widerspruch fragen',
-    mergeByHand: 'Beide behalten, von Hand zusammenführen',
-    lastWriteWins: 'Die spätere gewinnt',
-    historyVersions: 'Frühere Versionen',
+    mergeAutomatically: 'Automatisch zusammenführen',
+    mergeByHand: 'Beide behalten, manuell zusammenführen',
+    lastWriteWins: 'Neueste Änderung behalten',
+    historyVersions: 'Anzahl der Versionen',
     historyDays: 'Aufbewahrung in Tagen',
 
-    keptEverywhere: 'Jedes Gerät bewahrt jeden Eintrag auf, derzeit sind es { $copies }.',
-    keptOnFewer: `Jeder Eintrag soll auf { $wanted } Geräten liegen. Das Team hat { $machines }, daher liegt er vorerst auf { $machines ->
+    keptEverywhere: 'Jedes Element wird auf allen Geräten gespeichert (derzeit { $copies }).',
+    keptOnFewer: `Jedes Element soll auf { $wanted } Geräten liegen. Das Team hat nur { $machines }, daher liegt es vorerst auf { $machines ->
       [one] diesem einen
      *[other] allen
     }.`,
     keptOn: `{ $copies ->
-      [one] Jeder Eintrag liegt auf 1 Gerät.
-     *[other] Jeder Eintrag liegt auf { $copies } verschiedenen Geräten.
+      [one] Jedes Element liegt auf 1 Gerät.
+     *[other] Jedes Element liegt auf { $copies } verschiedenen Geräten.
     }`,
-    savesAnywhere: 'Das Speichern ist fertig, sobald irgendein Gerät den Eintrag hat, auch wenn es nur dieses ist.',
+    savesAnywhere:
+      'Eine Änderung gilt als gespeichert, sobald ein beliebiges Gerät sie hat, auch wenn es nur dieses ist.',
     savesOnAll: `{ $copies ->
-      [one] Das Speichern ist fertig, wenn das eine Gerät den Eintrag auf der Festplatte hat.
-     *[other] Das Speichern ist fertig, wenn alle { $copies } Geräte den Eintrag auf der Festplatte haben.
+      [one] Eine Änderung gilt als gespeichert, sobald 1 Gerät sie auf die Festplatte geschrieben hat.
+     *[other] Eine Änderung gilt als gespeichert, sobald alle { $copies } Geräte sie auf die Festplatte geschrieben haben.
     }`,
     savesOnSome: `{ $needed ->
-      [one] Das Speichern ist fertig, wenn 1 von { $copies } Geräten den Eintrag auf der Festplatte hat.
-     *[other] Das Speichern ist fertig, wenn { $needed } von { $copies } Geräten den Eintrag auf der Festplatte haben.
+      [one] Eine Änderung gilt als gespeichert, sobald 1 von { $copies } Geräten sie auf die Festplatte geschrieben hat.
+     *[other] Eine Änderung gilt als gespeichert, sobald { $needed } von { $copies } Geräten sie auf die Festplatte geschrieben haben.
     }`,
-    openingWaits: `Das Öffnen wartet auf { $needed } von { $copies ->
+    openingWaits: `Zum Öffnen liest Ringleaf { $needed } von { $copies ->
       [one] 1 Kopie
      *[other] { $copies } Kopien
     }.`,
     toleratesOffline: `{ $count ->
-      [one] Das geht auch, wenn ein Gerät nicht erreichbar ist.
-     *[other] Das geht auch, wenn { $count } Geräte nicht erreichbar sind.
+      [one] Das funktioniert auch, wenn ein Gerät offline ist.
+     *[other] Das funktioniert auch, wenn { $count } Geräte offline sind.
     }`,
     savingFails: `{ $copies ->
-      [one] Ist das Gerät nicht erreichbar, schlägt das Speichern fehl.
-     *[other] Ist eines der Geräte nicht erreichbar, schlägt das Speichern fehl.
+      [one] Ist das Gerät offline, schlägt das Speichern fehl.
+     *[other] Ist eines der Geräte offline, schlägt das Speichern fehl.
     }`,
     openingFails: `{ $copies ->
-      [one] Ist das Gerät nicht erreichbar, schlägt das Öffnen fehl.
-     *[other] Ist eines der Geräte nicht erreichbar, schlägt das Öffnen fehl.
+      [one] Ist das Gerät offline, schlägt das Öffnen fehl.
+     *[other] Ist eines der Geräte offline, schlägt das Öffnen fehl.
     }`,
-    sloppyMeaning: 'Ist ein Gerät nicht erreichbar, springt ein anderes ein und übergibt später.',
-    strictMeaning: 'Kein Gerät springt ein: Beteiligt sind nur die Geräte, die den Eintrag aufbewahren.',
-    lastWriteWinsMeaning: 'Ändern zwei Personen gleichzeitig, gewinnt die später gespeicherte Änderung.',
+    sloppyMeaning: 'Ist ein Gerät offline, speichert ein Ersatzgerät die Änderungen und synchronisiert sie später.',
+    strictMeaning: 'Für das Quorum zählen nur die Geräte, die das Element speichern.',
+    lastWriteWinsMeaning: 'Ändern zwei Personen gleichzeitig, bleibt nur die neueste Änderung erhalten.',
     mergeByHandMeaning:
       'Ändern zwei Personen gleichzeitig, bleiben beide Versionen erhalten, bis jemand sie zusammenführt.',
     mergeAutomaticallyMeaning:
-      'Ändern zwei Personen gleichzeitig, werden ihre Änderungen zusammengeführt. Nur wenn beide dieselbe Zeile oder dasselbe Feld geändert haben, bleiben beide Versionen erhalten, bis jemand entscheidet.',
-    readsMayBeStale: 'Wer einen Eintrag direkt nach dem Speichern öffnet, sieht vielleicht noch die vorige Version.',
+      'Ändern zwei Personen gleichzeitig, werden ihre Änderungen zusammengeführt. Nur wenn beide dieselbe Zeile oder dasselbe Feld geändert haben, bleiben beide Versionen erhalten, bis jemand den Konflikt löst.',
+    readsMayBeStale: 'Direkt nach dem Speichern wird beim Öffnen eventuell noch die vorige Version angezeigt.',
     readsUsuallyFresh:
-      'Wer einen Eintrag nach dem Speichern öffnet, sieht die Änderung, außer wenn andere Geräte einspringen mussten.',
-    readsFresh: 'Wer einen Eintrag nach dem Speichern öffnet, sieht die Änderung.',
-    noHistory: 'Frühere Versionen werden nicht aufbewahrt.',
+      'Beim Öffnen wird die zuletzt gespeicherte Version angezeigt, außer sie wurde auf Ersatzgeräten gespeichert.',
+    readsFresh: 'Beim Öffnen wird immer die zuletzt gespeicherte Version angezeigt.',
+    noHistory: 'Der Versionsverlauf ist deaktiviert.',
     historyMeaning: `{ $versions ->
       [one] Die vorige Version lässt
      *[other] Die letzten { $versions } Versionen lassen
@@ -268,22 +271,22 @@ export default {
       [one] einen Tag
      *[other] { $days } Tage
     } lang wiederherstellen.`,
-    singleCopyWarning: 'Bei nur einer Kopie geht mit dem Gerät auch der Eintrag verloren.',
+    singleCopyWarning: 'Bei nur einer Kopie geht mit dem Gerät auch das Element verloren.',
     singleWriteWarning:
-      'Eine Änderung liegt vielleicht kurz auf nur einem Gerät. Fällt es vor der Übergabe aus, ist sie verloren.',
-    strictWarning: 'Ein ausgeschaltetes Gerät hält die anderen auf.',
+      'Eine Änderung liegt vielleicht kurz auf nur einem Gerät. Fällt es vor der Synchronisierung aus, ist sie verloren.',
+    strictWarning: 'Ist ein Gerät offline, können die anderen Elemente eventuell nicht öffnen oder speichern.',
     lastWriteWinsWarning:
-      'Die frühere von zwei gleichzeitigen Änderungen wird ohne Nachfrage verworfen. Welche früher ist, entscheiden die Uhren.',
-    noHistoryWarning: 'Ohne frühere Versionen lässt sich eine verworfene Änderung nicht wiederherstellen.',
-    readQuorumTooLarge: 'So viele Kopien gibt es nicht, nur { $copies }.',
-    writeQuorumTooLarge: 'So viele Kopien gibt es nicht, nur { $copies }.',
-    outOfRange: 'Eine ganze Zahl von { $min } bis { $max }.',
+      'Die frühere von zwei gleichzeitigen Änderungen wird ohne Nachfrage verworfen. Welche früher ist, entscheiden die Uhren der Geräte.',
+    noHistoryWarning: 'Ohne Versionsverlauf lassen sich verworfene Änderungen nicht wiederherstellen.',
+    readQuorumTooLarge: 'Das Lesequorum darf die Anzahl der Kopien ({ $copies }) nicht überschreiten.',
+    writeQuorumTooLarge: 'Das Schreibquorum darf die Anzahl der Kopien ({ $copies }) nicht überschreiten.',
+    outOfRange: 'Geben Sie eine ganze Zahl von { $min } bis { $max } ein.',
 
     files: 'Dateien',
-    filesSize: 'Seine Notizen und Dateien belegen { $size }.',
-    filesCounted: 'Für die Grenze zählen nur Dateien über 1 MB; sie belegen { $size }.',
-    filesLimit: 'Höchstens, in MB',
-    noLimit: 'unbegrenzt',
-    limitFiles: 'Dateien begrenzen',
+    filesSize: 'Notizen und Dateien belegen { $size }.',
+    filesCounted: 'Für das Limit zählen nur Dateien über 1 MB. Sie belegen { $size }.',
+    filesLimit: 'Speicherlimit (MB)',
+    noLimit: 'Kein Limit',
+    limitFiles: 'Limit speichern',
   },
 } satisfies Translation<typeof t>;

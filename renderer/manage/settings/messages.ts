@@ -3,275 +3,275 @@ import { translator } from '../../../main/shared/i18n/translator.ts';
 export const t = translator('settings', {
   settings: 'Settings',
   advanced: 'Advanced',
-  spaceHint: 'See what takes the space, and empty the trash.',
-  advancedHint: 'Copies, folders, addresses and the key of this device. Nobody needs it for everyday work.',
+  spaceHint: 'See what’s using space and empty the Trash.',
+  advancedHint: 'Manage copies, folders, network addresses and the device key.',
 
   theme: 'Theme',
-  systemTheme: 'As the system',
-  systemThemeHint: 'Follows this device, by day and by night',
+  systemTheme: 'System',
+  systemThemeHint: 'Matches your system setting',
   lightTheme: 'Light',
   darkTheme: 'Dark',
-  fixedThemeHint: 'Always',
   language: 'Language',
   systemLanguage: 'Automatic',
-  systemLanguageHint: 'The system’s language, or else English',
-  originalLanguage: 'The original',
-  modelTranslated: 'Translated by a language model',
+  systemLanguageHint: 'Uses your system language if available',
+  modelTranslated: 'Translated by AI',
 
-  namesSaved: 'Your team sees it from now on',
-  names: 'You and this device',
+  namesSaved: 'Changes saved',
+  names: 'Profile',
   personName: 'Your name',
   personNameExample: 'Anna Berg',
-  personNameCorrected: 'Corrected on another computer. Save to show this name in History too.',
-  personNameHint: 'Optional. Stands beside what you write.',
-  samePersonTitle: 'Same person, or somebody else’s computer now?',
+  personNameCorrected: 'Your name was changed on another computer. Save to update it in version history too.',
+  personNameHint: 'Optional. Shown next to your changes.',
+  samePersonTitle: 'Is this the same person?',
   samePerson: 'Same person',
-  samePersonText: 'Assignments, reminders and mentions of { $from } go to { $to }.',
-  otherPerson: 'Somebody else',
+  samePersonText: '{ $from }’s assignments, reminders and mentions will move to { $to }.',
+  otherPerson: 'Someone else',
   otherPersonText: '{ $from } keeps their assignments, reminders and mentions.',
-  othersFollow: 'The new name also applies to { $devices }. If another { $from } works there, choose “Somebody else”.',
-  renameOthers: 'Change the name on { $devices } too. Until then, { $from } stays a separate person and keeps these.',
+  othersFollow: 'The new name also applies to { $devices }. If that’s a different { $from }, choose “Someone else”.',
+  renameOthers:
+    'Change the name on { $devices } too. Until then, { $from } remains a separate person and keeps their assignments, reminders and mentions.',
   handedOn:
-    'It is better to leave the team on this computer and join again. Otherwise its earlier changes appear under { $to }, and it keeps its access.',
+    'We recommend leaving the team on this computer and joining again. Otherwise, its earlier changes will appear under { $to } and it will keep its permissions.',
   teammatesName:
-    'In this team, that name means { $name }. If you mean another person, cancel and choose a name that differs.',
-  deviceName: 'Name of this device',
+    'This name belongs to { $name } in this team. If you mean someone else, cancel and choose a different name.',
+  deviceName: 'Device name',
   deviceNameExample: 'Front desk laptop',
-  deviceNameHint: 'So that the team can tell its devices apart.',
-  shownAs: 'Your team sees <strong>{ $name }</strong>.',
+  deviceNameHint: 'Helps your team tell devices apart.',
+  shownAs: 'You appear as <strong>{ $name }</strong>.',
   save: 'Save',
-  relayTitle: 'Working from home',
-  relaySwitch: 'Relay for the team',
+  relayTitle: 'Remote access',
+  relaySwitch: 'Use this device as a relay',
   relayHint:
-    'Connects teammates who are in different networks. Choose a device that stays on, such as one in the office.',
-  relayElsewhere: '{ $name } already relays for the team, so this device does not need to.',
-  relayForward: 'In the router, forward <strong>TCP port { $port }</strong> to this device.',
-  relayForwardTo: 'In the router, forward <strong>TCP port { $port }</strong> to this device ({ $hosts }).',
+    'A relay connects teammates on different networks. Use a device that stays on, such as an office computer.',
+  relayElsewhere: '{ $name } is already a relay for this team, so you don’t need another.',
+  relayForward: 'On your router, forward <strong>TCP port { $port }</strong> to this device.',
+  relayForwardTo: 'On your router, forward <strong>TCP port { $port }</strong> to this device ({ $hosts }).',
   relayAddress: 'Public address',
   relayAddressExample: 'office.example.org',
-  relayAddressHint: 'The name or IP address of the router on the internet. Add :PORT if it uses another port outside.',
-  relayAddressSaved: 'The public address is saved.',
-  relayNoAddress: 'No public address is entered. Behind a router, devices at home need it to find this one.',
+  relayAddressHint: 'Your router’s public hostname or IP address. Add :PORT if the external port is different.',
+  relayAddressSaved: 'Public address saved',
+  relayNoAddress: 'If this device is behind a router, enter a public address so remote devices can find it.',
   relayCircuits: `{ $count ->
-    [0] No connection runs through this device now.
-    [one] One connection runs through this device now.
-   *[other] { $count } connections run through this device now.
+    [0] Not relaying any connections.
+    [one] Relaying 1 connection.
+   *[other] Relaying { $count } connections.
   }`,
 
   desktop: 'Desktop',
   startAtLogin: 'Start at login',
-  startsInTray: 'Comes up in the tray, without a window.',
-  startsWithWindow: 'Comes up with its window.',
+  startsInTray: 'Starts in the system tray without opening a window.',
+  startsWithWindow: 'Opens the Ringleaf window when you log in.',
   closeToTray: 'Keep running in the tray when the window is closed',
-  closeToTrayHint: 'Your team’s changes keep arriving, and yours reach the others.',
-  noTray: 'This desktop has no tray to stay in.',
-  notifications: 'Notify me when something is due or to merge',
-  notificationsHint: 'Several at once become one notification.',
+  closeToTrayHint: 'Ringleaf keeps syncing in the background.',
+  noTray: 'This desktop doesn’t have a system tray.',
+  notifications: 'Notify me about due dates and conflicts',
+  notificationsHint: 'Notifications that occur together are grouped.',
   notificationTitles: 'Show titles in notifications',
-  notificationTitlesHint: 'Others may see your screen. Off, they are only counted.',
+  notificationTitlesHint: 'Turn off to show only a count, in case others can see your screen.',
   spelling: 'Check spelling',
   spellingHint:
-    'From the next start on. On Windows and Linux, Chromium then fetches the dictionary of your language from Google, which sees your address and language; no word that you write is sent.',
-  diagnosticsHint: 'Diagnostics hold versions, counts and the end of the log: no titles, texts, invitations or names.',
+    'Takes effect after a restart. On Windows and Linux, the dictionary is downloaded from Google, which sees your IP address and language. Nothing you type is sent.',
+  diagnosticsHint:
+    'Diagnostics include version numbers, counts and recent log entries. They don’t include titles, content, invites or names.',
   showLog: 'Show log',
   saveDiagnostics: 'Save diagnostics…',
   inBrowser:
-    'This is Ringleaf in a browser. Only the desktop app can start with the computer, notify you, and save a file for whoever helps you with a problem.',
+    'You’re using Ringleaf in a browser. Use the desktop app to start at login, get notifications and save diagnostics.',
 
-  ringHint: 'Which device keeps what, and what is under way',
+  ringHint: 'See where copies are stored and what’s syncing.',
   folders: 'Folders',
-  noFolderYet: 'With the first note there is a folder to set up.',
-  foldersHint: 'How many copies each gets, and who decides when two people change the same',
+  noFolderYet: 'No folders yet. Create a note to get started.',
+  foldersHint: 'Set the number of copies and how conflicts are resolved.',
 
   devices: 'Devices',
   allDevices: 'All devices',
   device: 'Device',
   machine: 'Machine',
   partitions: 'Partitions',
-  roundTrip: 'Round trip',
+  roundTrip: 'Latency',
   clock: 'Clock',
   version: 'Version',
   address: 'Address',
   ownDevice: 'this device',
-  ownAddress: 'here',
+  ownAddress: 'local',
   unknownAddress: 'unknown',
 
   thisDevice: 'This device',
-  machineHint: 'Copies go to different machines. Two members on one machine count as one.',
+  machineHint: 'Copies are stored on different machines. Members on the same machine count as one.',
   team: 'Team',
   dataFolder: 'Data folder',
-  dataFolderHint: 'Everything that this device keeps, with its key. Do not run two copies of it.',
-  key: 'Key',
+  dataFolderHint: 'Contains this device’s data and key. Don’t run Ringleaf from two copies of this folder.',
+  key: 'Device key',
   httpAccess: 'HTTP access',
-  deviceId: 'Device id',
-  sixWords: 'Words',
-  sixWordsHint: 'Of this device’s key. Whoever sees the same words elsewhere sees this device.',
+  deviceId: 'Device ID',
+  sixWords: 'Verification words',
+  sixWordsHint: 'These words identify this device’s key. Teammates can compare them to verify this device.',
   addresses: 'Addresses',
-  noAddresses: 'Others cannot reach this device now.',
-  copy: 'Copy: { $label }',
+  noAddresses: 'Other devices can’t connect to this device right now.',
+  copy: 'Copy { $label }',
   copied: '{ $label } copied',
-  copyFailed: 'The system did not let it be copied. Select the text instead.',
+  copyFailed: 'Couldn’t copy. Select the text and copy it manually.',
 
   httpOff: 'Off',
   httpOffHint:
-    'Beside this window only the command line on this computer reaches Ringleaf. To serve HTTP to programs, start it with { $option }.',
-  httpHint: 'For programs that send the token in { $file }.',
-  httpLoopback: 'This computer only.',
-  httpExposed: 'Other computers reach it, too, and what is sent is not encrypted.',
-  keyIsFile: 'This device’s key is a file.',
-  keyModeUnknown: 'Who may open it is set by the permissions of its folder.',
-  keyModePrivate: 'Only your account on this computer may open it (mode 0{ $mode }).',
-  keyModeOpen: 'Others on this computer may open it (mode 0{ $mode }): take that right away.',
+    'Only this window and this computer’s command line can access Ringleaf. To let programs connect over HTTP, start Ringleaf with { $option }.',
+  httpHint: 'Programs authenticate with the token in { $file }.',
+  httpLoopback: 'Only this computer can connect.',
+  httpExposed: 'Other computers can connect, and traffic isn’t encrypted.',
+  keyIsFile: 'The device key is stored in this file.',
+  keyModeUnknown: 'The folder’s permissions control who can open it.',
+  keyModePrivate: 'Only your account on this computer can open it (mode 0{ $mode }).',
+  keyModeOpen: 'Other accounts on this computer can open it (mode 0{ $mode }). Restrict the file’s permissions.',
   keyFileProtection: `{ $protection ->
-    [keychain] It is encrypted, and this computer’s keychain opens it.
-    [passphrase] It is encrypted by a passphrase.
-   *[nothing] It is not encrypted: whoever can read it can be this device.
+    [keychain] The key is encrypted with this computer’s keychain.
+    [passphrase] The key is encrypted with a passphrase.
+   *[nothing] The key isn’t encrypted, so anyone who can read it can impersonate this device.
   }`,
-  noProtection: 'Nothing',
-  noProtectionHint: 'Whoever can read its file can be this device.',
-  keychainProtection: 'This computer’s keychain',
-  passphraseProtection: 'A passphrase',
-  passphraseProtectionHint: 'Somebody types it at each start.',
-  keychainNeedsDesktop: 'Only the desktop app can use it.',
-  keychainUsable: 'Nobody types anything: { $keychain } opens it.',
-  keychainUnusable: '{ $reason } What could stand in for it is no protection: take a passphrase.',
+  noProtection: 'No protection',
+  noProtectionHint: 'Anyone who can read the key file can impersonate this device.',
+  keychainProtection: 'System keychain',
+  passphraseProtection: 'Passphrase',
+  passphraseProtectionHint: 'Required each time Ringleaf starts.',
+  keychainNeedsDesktop: 'Only available in the desktop app.',
+  keychainUsable: 'Unlocks automatically with { $keychain }.',
+  keychainUnusable: '{ $reason } Use a passphrase instead.',
 
   keyProtection: 'Key protection',
   keyState: `{ $protection ->
-    [keychain] This device’s key is encrypted, and this computer’s keychain opens it at each start.
-    [passphrase] This device’s key is encrypted by a passphrase. Ringleaf asks for it at each start.
-   *[nothing] This device’s key is not encrypted: whoever gets at the disk of this computer can be this device.
+    [keychain] This device’s key is encrypted. The system keychain unlocks it when Ringleaf starts.
+    [passphrase] This device’s key is encrypted with a passphrase, which you enter when Ringleaf starts.
+   *[nothing] This device’s key isn’t encrypted. Anyone with access to this computer’s disk can impersonate this device.
   }`,
-  protectKeyWith: 'Protect this device’s key with',
-  removeProtection: 'Take the protection off',
-  useKeychain: 'Use the keychain',
-  changePassphrase: 'Change the passphrase',
-  encryptKey: 'Encrypt the key',
+  protectKeyWith: 'Protection method',
+  removeProtection: 'Remove protection',
+  useKeychain: 'Use keychain',
+  changePassphrase: 'Change passphrase',
+  encryptKey: 'Encrypt key',
   newPassphrase: 'New passphrase',
   passphrase: 'Passphrase',
-  repeatPassphrase: 'The same again',
-  passphrasesDiffer: 'These two differ.',
+  repeatPassphrase: 'Confirm passphrase',
+  passphrasesDiffer: 'Passphrases don’t match.',
   keychainWarning:
-    'Where the keychain is reset, or the data folder goes to another account or computer, the key opens no more: this device then has to join the team anew, with an invitation. The team’s records are on its other devices. Only the desktop app starts Ringleaf on this folder then.',
+    'If the keychain is reset or the data folder is moved to another account or computer, the key can’t be unlocked and this device will need a new invite to rejoin. The team’s data stays on its other devices. With the keychain, only the desktop app can open this data folder.',
   passphraseWarning:
-    'Nobody can bring a lost passphrase back. This device then has to join the team anew, with an invitation; the team’s records are on its other devices. While Ringleaf still runs, you can set another passphrase here or take it off.',
-  protectionNeeded: 'Anybody could then open the encrypted data. Switch encryption off in Settings first.',
+    'A lost passphrase can’t be recovered, and this device would need a new invite to rejoin. The team’s data stays on its other devices. You can change or remove the passphrase as long as Ringleaf is still running.',
+  protectionNeeded: 'Encrypted data needs a protected key. Turn off encryption in Settings first.',
   unlocksData:
-    'This also unlocks the encrypted data. If the passphrase is lost or the keychain is reset, you need this computer’s unlock words. They stay the same when you change the protection.',
+    'This also unlocks your encrypted data. If you lose the passphrase or the keychain is reset, you’ll need this computer’s unlock words. Changing the protection method doesn’t change them.',
   afterLeak:
-    'A new passphrase does not replace the encryption key. If the old passphrase or the unlock words have leaked, change the passphrase, then switch encryption off and on again in Settings.',
-  protectionLimits: 'Records are not encrypted by this, nor are copies of the key that were made before.',
+    'Changing the passphrase doesn’t replace the encryption key. If the old passphrase or the unlock words were exposed, change the passphrase, then turn encryption off and on again in Settings.',
+  protectionLimits: 'This doesn’t encrypt your data or any existing copies of the key.',
 
   protectionChanged: `{ $protection ->
-    [keychain] The key is encrypted. This computer’s keychain opens it from now on.
-    [passphrase] The key is encrypted. Ringleaf asks for the passphrase at its next start.
-   *[nothing] The key is no longer encrypted. Ringleaf starts without asking.
+    [keychain] Key encrypted. The system keychain will unlock it automatically.
+    [passphrase] Key encrypted. You’ll need the passphrase the next time Ringleaf starts.
+   *[nothing] Protection removed. The key is no longer encrypted.
   }`,
 
   settingsOf: 'Settings for { $name }',
   settingsFor: 'Table or folder',
   folderSettings: 'Conflicts and history',
-  folderSettingsSaved: 'Settings of { $folder } saved. Every device follows them.',
-  folderSettingsLoading: 'Asking for the settings…',
-  folderSettingsFailed: 'The settings are not known',
-  meaning: 'What that means',
-  changesWait: 'Not reachable now: what you change here waits.',
+  folderSettingsSaved: 'Settings for { $folder } saved for the whole team',
+  folderSettingsLoading: 'Loading settings…',
+  folderSettingsFailed: 'Couldn’t load settings',
+  meaning: 'What this means',
+  changesWait: 'Not connected. You can save when Ringleaf reconnects.',
   discardChanges: 'Discard changes',
-  saveForTeam: 'Save for the team',
+  saveForTeam: 'Save for everyone',
 
   replication: 'Advanced: copies and quorums',
   copies: 'Copies',
   deviceCount: `{ $count ->
-    [one] One device
+    [one] 1 device
    *[other] { $count } devices
   }`,
-  everyDevice: 'Every device',
+  everyDevice: 'All devices',
   writeQuorum: 'Write quorum',
   readQuorum: 'Read quorum',
-  quorumAny: 'Any one device, even this one alone',
+  quorumAny: 'Any device, including this one',
   quorumOne: 'One copy',
-  quorumMajority: 'A majority of the copies',
+  quorumMajority: 'Majority of copies',
   quorumAll: 'All copies',
   quorumExact: `{ $count ->
     [one] Exactly 1 copy
    *[other] Exactly { $count } copies
   }`,
-  whileOffline: 'While a device is away',
-  sloppy: 'Another stands in for it',
-  strict: 'Nobody stands in (strict)',
-  concurrentEdits: 'Edits at the same time',
-  mergeAutomatically: 'Join them, ask where they contradict',
-  mergeByHand: 'Keep both, people merge',
-  lastWriteWins: 'The later save wins',
-  historyVersions: 'Earlier versions',
-  historyDays: 'Kept for, in days',
+  whileOffline: 'When a device is offline',
+  sloppy: 'Use a fallback device',
+  strict: 'No fallback (strict)',
+  concurrentEdits: 'Simultaneous edits',
+  mergeAutomatically: 'Merge automatically',
+  mergeByHand: 'Keep both and merge manually',
+  lastWriteWins: 'Keep the latest edit',
+  historyVersions: 'Versions to keep',
+  historyDays: 'Days to keep versions',
 
-  keptEverywhere: 'Every device keeps every record: { $copies } now.',
-  keptOnFewer: `Each record is to be on { $wanted } devices. The team has { $machines }, so on { $machines ->
-    [one] that one
+  keptEverywhere: 'Each item is stored on every device (currently { $copies }).',
+  keptOnFewer: `Each item should be stored on { $wanted } devices. The team only has { $machines }, so items are stored on { $machines ->
+    [one] that device
    *[other] all of them
   } for now.`,
   keptOn: `{ $copies ->
-    [one] Each record is kept on 1 device.
-   *[other] Each record is kept on { $copies } different devices.
+    [one] Each item is stored on 1 device.
+   *[other] Each item is stored on { $copies } different devices.
   }`,
-  savesAnywhere: 'Saving is done as soon as any one device has it, even if that is this one alone.',
+  savesAnywhere: 'A change is saved as soon as any device stores it, including this one.',
   savesOnAll: `{ $copies ->
-    [one] Saving is done when its one device has it on disk.
-   *[other] Saving is done when all { $copies } of its devices have it on disk.
+    [one] A change is saved once 1 device has written it to disk.
+   *[other] A change is saved once all { $copies } devices have written it to disk.
   }`,
   savesOnSome: `{ $needed ->
-    [one] Saving is done when 1 of its { $copies } devices has it on disk.
-   *[other] Saving is done when { $needed } of its { $copies } devices have it on disk.
+    [one] A change is saved once 1 of { $copies } devices has written it to disk.
+   *[other] A change is saved once { $needed } of { $copies } devices have written it to disk.
   }`,
-  openingWaits: `Opening waits for { $needed } of { $copies ->
+  openingWaits: `Opening an item reads { $needed } of { $copies ->
     [one] 1 copy
    *[other] { $copies } copies
   }.`,
   toleratesOffline: `{ $count ->
-    [one] That works while one of them is away.
-   *[other] That works while { $count } of them are away.
+    [one] This still works with 1 device offline.
+   *[other] This still works with { $count } devices offline.
   }`,
   savingFails: `{ $copies ->
-    [one] While it is away, saving fails.
-   *[other] While one of them is away, saving fails.
+    [one] Saving fails if that device is offline.
+   *[other] Saving fails if any of those devices is offline.
   }`,
   openingFails: `{ $copies ->
-    [one] While it is away, opening fails.
-   *[other] While one of them is away, opening fails.
+    [one] Opening fails if that device is offline.
+   *[other] Opening fails if any device with a copy is offline.
   }`,
-  sloppyMeaning: 'While a device is away, another stands in for it and hands over later.',
-  strictMeaning: 'Nobody stands in: only the devices that keep a record take part.',
-  lastWriteWinsMeaning: 'When two people edit at the same time, the later save wins.',
-  mergeByHandMeaning: 'When two people edit at the same time, both versions are kept until somebody merges them.',
+  sloppyMeaning: 'When a device is offline, a fallback device stores its changes and syncs them later.',
+  strictMeaning: 'Only the devices that store an item count towards its quorum.',
+  lastWriteWinsMeaning: 'When two people edit at the same time, only the latest edit is kept.',
+  mergeByHandMeaning: 'When two people edit at the same time, both versions are kept until someone merges them.',
   mergeAutomaticallyMeaning:
-    'When two people edit at the same time, their edits are joined. Only where both changed the same line or field, both versions are kept until somebody merges them.',
-  readsMayBeStale: 'Who opens a record right after a save may still see the version before.',
-  readsUsuallyFresh: 'Who opens a record after a save sees it, unless stand-ins had to take it.',
-  readsFresh: 'Who opens a record after a save sees it.',
-  noHistory: 'Earlier versions are not kept.',
+    'When two people edit at the same time, their edits are merged. If they change the same line or field, both versions are kept until someone resolves the conflict.',
+  readsMayBeStale: 'Opening an item right after a save may show the previous version.',
+  readsUsuallyFresh: 'Opening an item shows the latest saved version, unless it was saved to fallback devices.',
+  readsFresh: 'Opening an item always shows the latest saved version.',
+  noHistory: 'Version history is off.',
   historyMeaning: `{ $versions ->
-    [one] The version before
-   *[other] The last { $versions } versions before
-  } can be brought back, for { $days ->
-    [one] a day
+    [one] The previous version
+   *[other] The previous { $versions } versions
+  } can be restored for { $days ->
+    [one] 1 day
    *[other] { $days } days
   }.`,
-  singleCopyWarning: 'With one copy, losing that device loses the record.',
+  singleCopyWarning: 'With only one copy, an item is lost if its device is lost.',
   singleWriteWarning:
-    'A save may be on one device only for a moment. If that device breaks before it has handed it over, the save is lost.',
-  strictWarning: 'One device that is switched off stops the others.',
+    'A change may briefly exist on only one device. If that device fails before it syncs, the change is lost.',
+  strictWarning: 'If one device is offline, the others may be unable to open or save items.',
   lastWriteWinsWarning:
-    'The earlier of two edits at the same time is dropped, and nobody is asked. Clocks decide which one is earlier.',
-  noHistoryWarning: 'Without earlier versions a dropped edit cannot be brought back.',
-  readQuorumTooLarge: 'There are only { $copies } copies to ask.',
-  writeQuorumTooLarge: 'There are only { $copies } copies to wait for.',
-  outOfRange: 'A whole number from { $min } to { $max }.',
+    'When two edits conflict, the earlier one is discarded without warning. Device clocks determine which is earlier.',
+  noHistoryWarning: 'Without version history, discarded edits can’t be restored.',
+  readQuorumTooLarge: 'The read quorum can’t exceed the number of copies ({ $copies }).',
+  writeQuorumTooLarge: 'The write quorum can’t exceed the number of copies ({ $copies }).',
+  outOfRange: 'Enter a whole number from { $min } to { $max }.',
 
   files: 'Files',
-  filesSize: 'Its notes and files take { $size }.',
-  filesCounted: 'The limit counts only files above 1 MB, which take { $size }.',
-  filesLimit: 'At most, in MB',
-  noLimit: 'no limit',
-  limitFiles: 'Limit its files',
+  filesSize: 'Notes and files use { $size }.',
+  filesCounted: 'Only files over 1 MB count towards the limit. These use { $size }.',
+  filesLimit: 'Storage limit (MB)',
+  noLimit: 'No limit',
+  limitFiles: 'Save limit',
 });

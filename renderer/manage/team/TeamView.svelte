@@ -109,7 +109,7 @@
                 tone="info"
                 data-testid="invitations-open"
               >
-                {t('openInvitations', { count: open })}
+                {open}
               </Badge>{/if}
           </Button>
           <Button variant="primary" data-testid="invite" onclick={() => app.overlays.show('invite')}>

@@ -7,93 +7,94 @@ export default {
     theTeam: 'das Team',
     back: 'Zurück',
     no: 'Nein',
-    stop: 'Beenden',
+    stop: 'Abbrechen',
     close: 'Schließen',
     done: 'Fertig',
-    showRing: 'Ring: wo Kopien liegen',
+    showRing: 'Ring',
     connectionHelp: 'Verbindungshilfe',
     yourTeammate: 'Ihr Teammitglied',
 
     welcome: 'Willkommen bei Ringleaf',
-    tagline: 'Die Daten Ihres Teams auf den eigenen Geräten. Kein Server, kein Konto, keine verlorene Änderung.',
-    howToBegin: 'Wie möchten Sie beginnen?',
-    createMode: 'Team gründen',
-    createModeText: 'Sie fangen an und laden dann die anderen ein.',
-    joinMode: 'Einem Team beitreten',
-    joinModeText: 'Mit einem Link oder Bild aus dem Team.',
+    tagline:
+      'Notizen, Tabellen und Dateien Ihres Teams auf Ihren eigenen Geräten. Ohne Server, ohne Konto, ohne verlorene Änderungen.',
+    howToBegin: 'Erste Schritte',
+    createMode: 'Team erstellen',
+    createModeText: 'Starten Sie ein neues Team und laden Sie andere ein.',
+    joinMode: 'Team beitreten',
+    joinModeText: 'Verwenden Sie einen Einladungslink oder QR-Code.',
     joinNamedTeam: '{ $team } beitreten',
-    deviceName: 'Dieses Gerät heißt <strong>{ $name }</strong>.',
-    teamName: 'Name des Teams',
+    deviceName: 'Gerätename: <strong>{ $name }</strong>',
+    teamName: 'Teamname',
     teamNameExample: 'Obstgarten',
     personName: 'Ihr Name',
     personNameExample: 'Anna Berg',
-    personNameHint: 'Optional. Ihr Team sieht ihn neben dem, was Sie schreiben.',
-    inviteField: 'Einladungslink oder Code',
-    inviteFieldHint: 'Ein Teammitglied erstellt ihn unter „Team“, „Einladen“.',
-    inviteTooLong: 'Das ist keine Ringleaf-Einladung: Der Text ist zu lang.',
-    fromPicture: 'Aus einem Bild des QR-Codes…',
+    personNameHint: 'Optional. Wird neben Ihren Änderungen angezeigt.',
+    inviteField: 'Einladungslink oder -code',
+    inviteFieldHint: 'Bitten Sie ein Teammitglied, unter „Team“ auf „Einladen“ zu klicken.',
+    inviteTooLong: 'Dieser Text ist zu lang für eine Ringleaf-Einladung.',
+    fromPicture: 'Bild mit QR-Code auswählen…',
     orPaste: 'oder ein Bild einfügen',
-    submitCreate: 'Team gründen',
-    submitJoin: 'Dem Team beitreten',
+    submitCreate: 'Team erstellen',
+    submitJoin: 'Team beitreten',
     creating: 'Team wird erstellt…',
-    reachingInviter: 'Verbindung zum einladenden Gerät…',
-    inviteContent: 'Inhalt der Einladung',
-    inviteInto: 'In das Team <team>{ $team }</team>, vom Gerät mit diesen Wörtern:',
-    compareWithInviter:
-      'Vergleichen Sie mit den Wörtern auf dem einladenden Gerät. Weicht eines ab, treten Sie nicht bei.',
-    inviteExpired: 'Nach der Uhr dieses Geräts ist sie abgelaufen (<time/>). Bitten Sie um eine neue.',
-    inviteExpires: 'Sie läuft <time/> ab.',
+    reachingInviter: 'Verbindung zum einladenden Gerät wird hergestellt…',
+    inviteContent: 'Details der Einladung',
+    inviteInto: 'Sie wurden zu <team>{ $team }</team> eingeladen. Prüfwörter:',
+    compareWithInviter: 'Treten Sie nur bei, wenn das einladende Gerät dieselben Wörter anzeigt.',
+    inviteExpired:
+      'Diese Einladung ist abgelaufen (<time/>). Bitten Sie um eine neue oder prüfen Sie die Uhrzeit dieses Geräts.',
+    inviteExpires: 'Diese Einladung läuft <time/> ab.',
     linkTitle: 'Mit diesem Link einem Team beitreten?',
     linkText:
-      'Ein Link lädt dieses Gerät in ein Team ein. Treten Sie nur bei, wenn er von einem Teammitglied stammt: Alle Mitglieder können lesen und ändern, was im Team geschrieben wird.',
-    linkToOwnTeamTitle: 'Dieses Gerät ist schon in diesem Team',
-    linkToOwnTeam: 'Der Link führt zu „{ $team }“. Öffnen Sie ihn auf dem Gerät, das beitreten soll.',
+      'Dieser Link fügt Ihr Gerät einem Team hinzu. Treten Sie nur bei, wenn er von einem Teammitglied stammt. Alle im Team können Ihre Inhalte sehen und je nach Berechtigung bearbeiten.',
+    linkToOwnTeamTitle: 'Sie sind bereits in diesem Team',
+    linkToOwnTeam: 'Diese Einladung gilt für „{ $team }“. Öffnen Sie sie auf dem Gerät, das Sie hinzufügen möchten.',
     linkToOtherTeamTitle: 'Einem weiteren Team beitreten?',
-    joinFurther: 'Als weiterem Team beitreten',
-    openOtherTeam: 'Dieses Team öffnen',
+    joinFurther: 'Team beitreten',
+    openOtherTeam: 'Team öffnen',
     linkToOtherTeam:
-      'Dieses Gerät bleibt in „{ $team }“. Die Teams sehen nichts voneinander. Treten Sie nur bei, wenn Sie wissen, von wem der Link stammt.',
+      'Dieses Gerät bleibt auch in „{ $team }“. Die Daten der Teams bleiben getrennt. Treten Sie nur bei, wenn Sie wissen, von wem der Link stammt.',
     notNow: 'Nicht jetzt',
     rejoinText:
-      'Dieses Gerät wird ein neues Mitglied. Seine jetzigen Daten werden im Datenordner archiviert und hier nicht mehr angezeigt.',
+      'Dieses Gerät tritt als neues Gerät bei. Seine bisherigen Daten werden im Datenordner archiviert und in Ringleaf nicht mehr angezeigt.',
 
     teamsNearby: 'Teams in der Nähe',
     noTeamsNearby:
-      'Noch keine. Bitten Sie ein Teammitglied, <strong>Einladen</strong> und dann <strong>Gerät in der Nähe hinzufügen</strong> zu wählen.',
-    letsYouIn: '<name>{ $person }</name> lässt Sie herein',
-    duplicateTeam: 'Zwei Geräte melden dasselbe. Vergleichen Sie die Wörter genau.',
+      'Noch keine Teams gefunden. Bitten Sie ein Teammitglied, <strong>Einladen</strong> und dann <strong>Gerät in der Nähe hinzufügen</strong> zu wählen.',
+    letsYouIn: '<name>{ $person }</name> kann Ihre Anfrage annehmen',
+    duplicateTeam: 'Zwei Teams haben diesen Namen. Prüfen Sie, ob die Wörter übereinstimmen.',
     askToJoin: 'Beitritt anfragen',
     askingToJoin: 'Beitrittsanfrage',
-    askingHost: '<name>{ $person }</name> wird gefragt…',
+    askingHost: 'Anfrage wird an <name>{ $person }</name> gesendet…',
     compareWithHost: 'Sieht <name>{ $person }</name> dieselben sechs Wörter?',
     compareHint:
-      'Lesen Sie sie einander vor. Weicht eines ab oder zeigt der Bildschirm keine, wählen Sie „Nein“: Dann hat jemand anderes geantwortet.',
-    waitingForHost: 'Warten, bis <name>{ $person }</name> Sie hereinlässt…',
-    admitted: '<name>{ $person }</name> hat Sie hereingelassen. Beitritt läuft…',
-    askAgain: 'Erneut anfragen',
-    sameWordsJoin: 'Gleiche Wörter: beitreten',
+      'Lesen Sie einander die Wörter vor. Wenn sie abweichen oder der andere Bildschirm keine zeigt, wählen Sie „Nein“. Sie sind dann womöglich mit jemand anderem verbunden.',
+    waitingForHost: 'Warten auf Bestätigung durch <name>{ $person }</name>…',
+    admitted: '<name>{ $person }</name> hat Ihre Anfrage angenommen. Beitritt läuft…',
+    askAgain: 'Erneut versuchen',
+    sameWordsJoin: 'Ja, beitreten',
 
     addNearby: 'Gerät in der Nähe hinzufügen',
-    nearbyHint: 'Ein Computer im selben Netzwerk braucht keinen Link.',
-    pairingOpen: 'Warten auf einen Computer in der Nähe',
-    pairingOpenText: `Er findet „{ $team }“ unter „Teams in der Nähe“, wenn Ringleaf dort startet. { $minutes ->
-      [one] Noch 1 Minute offen.
-     *[other] Noch { $minutes } Minuten offen.
+    nearbyHint: 'Computer im selben Netzwerk können ohne Link beitreten.',
+    pairingOpen: 'Warten auf ein Gerät in der Nähe',
+    pairingOpenText: `Öffnen Sie Ringleaf auf dem anderen Computer und wählen Sie „{ $team }“ unter „Teams in der Nähe“. { $minutes ->
+      [one] Noch 1 Minute sichtbar.
+     *[other] Noch { $minutes } Minuten sichtbar.
     }`,
     wantsToJoin: '<name>{ $who }</name>{ $where } möchte beitreten',
-    compareWithGuest: 'Sehen Sie auf den anderen Bildschirm. Zeigt er dieselben sechs Wörter?',
-    refuseGuestHint: 'Weicht ein Wort ab oder fragt niemand, den Sie kennen, wählen Sie „Nein“.',
-    sameWordsAdmit: 'Gleiche Wörter: hereinlassen',
-    guestAdmitted: '{ $name } wurde hereingelassen.',
+    compareWithGuest: 'Zeigt das andere Gerät dieselben sechs Wörter?',
+    refuseGuestHint: 'Wenn die Wörter abweichen oder Sie die Person nicht kennen, wählen Sie „Nein“.',
+    sameWordsAdmit: 'Ja, Gerät hinzufügen',
+    guestAdmitted: 'Anfrage von { $name } angenommen',
 
     joined: '{ $team } beigetreten',
-    firstSync: 'Erster Abgleich',
-    syncIntro: 'Dieses Gerät holt die Daten Ihres Teams.',
-    syncIsolated: 'Noch ist kein anderes Gerät erreichbar, deshalb lässt sich nichts holen.',
+    firstSync: 'Erste Synchronisierung',
+    syncIntro: 'Die Daten Ihres Teams werden mit diesem Gerät synchronisiert.',
+    syncIsolated: 'Die Synchronisierung beginnt, sobald ein anderes Gerät des Teams verbunden ist.',
     syncReceived: `{ $count ->
-      [0] Noch ist nichts da.
-      [one] Eine Notiz ist da.
-     *[other] { $count } Notizen und Einträge sind da.
+      [0] Noch nichts synchronisiert.
+      [one] 1 Element synchronisiert.
+     *[other] { $count } Elemente synchronisiert.
     }`,
     syncSources: `{ $sources ->
       [0] Die anderen Geräte werden gesucht
@@ -119,31 +120,31 @@ export default {
       [one] eine Minute
      *[other] { $minutes } Minuten
     }.`,
-    skipSync: 'Ringleaf schon öffnen',
+    skipSync: 'Im Hintergrund fortsetzen',
 
     devicesOnline: `{ $alive } von { $count ->
       [one] 1 Gerät
      *[other] { $count } Geräten
-    } erreichbar`,
-    membersLoading: 'Mitglieder werden geladen…',
-    membersUnknown: 'Die Mitglieder sind nicht bekannt',
+    } online`,
+    membersLoading: 'Team wird geladen…',
+    membersUnknown: 'Team konnte nicht geladen werden',
     members: 'Personen und Geräte',
     filesKept:
-      '{ $name } behält alles: Solange das Gerät läuft, lassen sich alle Dateien auch bei zugeklappten Laptops öffnen.',
-    filesNeedUpdate: 'Das gilt nicht auf Geräten, die ein Update brauchen.',
-    filesBeingKept: '{ $name } holt noch die Dateien des Teams. Die anderen Geräte müssen so lange eingeschaltet sein.',
+      '{ $name } speichert alle Dateien. Solange das Gerät online ist, können Sie sie öffnen, auch wenn andere Geräte offline sind.',
+    filesNeedUpdate: 'Das gilt nicht für Geräte, die ein Update benötigen.',
+    filesBeingKept:
+      '{ $name } lädt noch die Dateien des Teams herunter. Lassen Sie die anderen Geräte so lange online.',
     filesKeeperFull:
-      'Bei zugeklappten Laptops können Dateien fehlen, weil der Datenträger von { $name } zu voll ist. Schaffen Sie dort Platz.',
-    filesEverywhere:
-      'Jedes Gerät speichert alle Dateien. Sie lassen sich auch öffnen, wenn die anderen Laptops zugeklappt sind.',
+      '{ $name } hat zu wenig Speicherplatz. Manche Dateien sind daher eventuell nicht verfügbar, wenn andere Geräte offline sind. Geben Sie dort Speicherplatz frei.',
+    filesEverywhere: 'Jedes Gerät speichert alle Dateien. Sie können sie auch öffnen, wenn andere Geräte offline sind.',
     filesNotKept:
-      'Bei zugeklappten Laptops können Dateien fehlen, weil kein laufendes Gerät alles behält. Wählen Sie „Alles auf diesem Gerät behalten“ auf einem Computer, der eingeschaltet bleibt.',
-    filesKeepHere: 'Diese Einstellung öffnen',
+      'Manche Dateien sind eventuell nicht verfügbar, wenn andere Geräte offline sind. Aktivieren Sie „Alles auf diesem Gerät behalten“ auf einem Computer, der eingeschaltet bleibt.',
+    filesKeepHere: 'Einstellung öffnen',
     detailsOf: 'Details zu { $name }',
-    deviceWords: 'Prüfwörter des Geräts',
-    alone: 'Noch sind Sie allein',
+    deviceWords: 'Prüfwörter',
+    alone: 'Noch keine weiteren Geräte',
     aloneText:
-      'Mit einem zweiten Gerät hat alles eine Kopie, die dieses überlebt. Laden Sie ein Teammitglied oder Ihren zweiten Computer ein.',
+      'Laden Sie ein Teammitglied ein oder fügen Sie einen weiteren Computer hinzu. So bleiben Ihre Daten erhalten, falls dieser verloren geht.',
     founder: 'Gründer',
     relay: 'Vermittler',
     symptom: `{ $symptom ->
@@ -164,122 +165,123 @@ export default {
      *[up] Mitglied
     }`,
     liveness: `{ $liveness ->
-      [alive] Erreichbar
+      [alive] Online
       [suspect] Antwortet nicht
-     *[down] Nicht erreichbar
+     *[down] Offline
     }`,
-    connecting: 'Verbindet sich',
-    neverSeen: 'Noch nie gesehen',
-    lastSeen: 'Zuletzt gesehen: { $when }',
+    connecting: 'Wird verbunden',
+    neverSeen: 'Noch nicht verbunden',
+    lastSeen: 'Zuletzt online: { $when }',
     hintsQueued: `{ $count ->
-      [one] 1 Änderung wartet
-     *[other] { $count } Änderungen warten
+      [one] 1 Änderung zu synchronisieren
+     *[other] { $count } Änderungen zu synchronisieren
     }`,
-    needsUpdate: 'Braucht ein Update',
+    needsUpdate: 'Update erforderlich',
     updateAwaited: `{ $count ->
-      [one] Ein Gerät braucht Ringleaf { $release } und muss damit einmal online sein. Bis dahin wird eine geänderte Datei ganz übertragen und gespeichert, und der Papierkorb lässt sich nicht leeren.
-     *[other] { $count } Geräte brauchen Ringleaf { $release } und müssen damit einmal online sein. Bis dahin wird eine geänderte Datei ganz übertragen und gespeichert, und der Papierkorb lässt sich nicht leeren.
+      [one] Ein Gerät muss auf Ringleaf { $release } aktualisiert werden und online gehen. Bis dahin werden geänderte Dateien vollständig übertragen und gespeichert, und der Papierkorb lässt sich nicht leeren.
+     *[other] { $count } Geräte müssen auf Ringleaf { $release } aktualisiert werden und online gehen. Bis dahin werden geänderte Dateien vollständig übertragen und gespeichert, und der Papierkorb lässt sich nicht leeren.
     }`,
     devicesTooOld: `{ $count ->
       [one] Ein Gerät braucht Ringleaf { $release }. Bis zum Update kann es die neueren großen Dateien des Teams weder öffnen noch sichern.
      *[other] { $count } Geräte brauchen Ringleaf { $release }. Bis zum Update können sie die neueren großen Dateien des Teams weder öffnen noch sichern.
     }`,
     actsAwaited: `{ $count ->
-      [one] Ein Gerät braucht Ringleaf { $release } und muss damit einmal online sein. Bis dahin kann ein offline verschobenes oder gelöschtes Element zurückkehren oder in einem anderen Ordner landen.
-     *[other] { $count } Geräte brauchen Ringleaf { $release } und müssen damit einmal online sein. Bis dahin kann ein offline verschobenes oder gelöschtes Element zurückkehren oder in einem anderen Ordner landen.
+      [one] Ein Gerät muss auf Ringleaf { $release } aktualisiert werden und online gehen. Bis dahin kann ein offline verschobenes oder gelöschtes Element wieder auftauchen oder in einem anderen Ordner landen.
+     *[other] { $count } Geräte müssen auf Ringleaf { $release } aktualisiert werden und online gehen. Bis dahin kann ein offline verschobenes oder gelöschtes Element wieder auftauchen oder in einem anderen Ordner landen.
     }`,
     basesAwaited: `{ $count ->
-      [one] Ein Gerät braucht Ringleaf { $release } und muss damit einmal online sein. Bis dahin kann der Import einer exportierten Tabelle neuere Änderungen überschreiben, und gespeicherte Formeln können KEY() nicht verwenden.
-     *[other] { $count } Geräte brauchen Ringleaf { $release } und müssen damit einmal online sein. Bis dahin kann der Import einer exportierten Tabelle neuere Änderungen überschreiben, und gespeicherte Formeln können KEY() nicht verwenden.
+      [one] Ein Gerät muss auf Ringleaf { $release } aktualisiert werden und online gehen. Bis dahin kann der Import einer exportierten Tabelle neuere Änderungen überschreiben, und gespeicherte Formeln können KEY() nicht verwenden.
+     *[other] { $count } Geräte müssen auf Ringleaf { $release } aktualisiert werden und online gehen. Bis dahin kann der Import einer exportierten Tabelle neuere Änderungen überschreiben, und gespeicherte Formeln können KEY() nicht verwenden.
     }`,
     tooOldForBases: `{ $count ->
       [one] Ein Gerät braucht Ringleaf { $release }. Es liest exportierte Tabellen womöglich falsch ein und kann Formeln mit KEY() nicht berechnen.
      *[other] { $count } Geräte brauchen Ringleaf { $release }. Sie lesen exportierte Tabellen womöglich falsch ein und können Formeln mit KEY() nicht berechnen.
     }`,
     identityAwaited: `{ $count ->
-      [one] Ein Gerät braucht Ringleaf { $release } und muss damit einmal online sein. Bis dahin wird beim Umbenennen eines Ordners jedes Element verschoben, und ein neues Element mit dem Titel eines gelöschten setzt dieses fort.
-     *[other] { $count } Geräte brauchen Ringleaf { $release } und müssen damit einmal online sein. Bis dahin wird beim Umbenennen eines Ordners jedes Element verschoben, und ein neues Element mit dem Titel eines gelöschten setzt dieses fort.
+      [one] Ein Gerät muss auf Ringleaf { $release } aktualisiert werden und online gehen. Bis dahin wird beim Umbenennen eines Ordners jedes Element verschoben, und ein neues Element mit dem Titel eines gelöschten gilt als dasselbe Element.
+     *[other] { $count } Geräte müssen auf Ringleaf { $release } aktualisiert werden und online gehen. Bis dahin wird beim Umbenennen eines Ordners jedes Element verschoben, und ein neues Element mit dem Titel eines gelöschten gilt als dasselbe Element.
     }`,
     tooOldForIdentity: `{ $count ->
       [one] Ein Gerät braucht Ringleaf { $release }. Es zeigt umbenannte Ordner unter ihrem alten Namen und kann Elemente verwechseln, die denselben Titel hatten.
      *[other] { $count } Geräte brauchen Ringleaf { $release }. Sie zeigen umbenannte Ordner unter ihrem alten Namen und können Elemente verwechseln, die denselben Titel hatten.
     }`,
     joinerTooOld:
-      'Ein Gerät konnte nicht beitreten, weil sein Ringleaf zu alt für dieses Team ist. Installieren Sie dort Ringleaf { $release }, und versuchen Sie es erneut.',
+      'Ein Gerät konnte nicht beitreten, weil seine Ringleaf-Version zu alt ist. Aktualisieren Sie es auf Ringleaf { $release } und versuchen Sie es erneut.',
     inviteNeedsRelease:
-      'Das andere Gerät sollte Ringleaf { $release } haben. Zu alte Versionen können diesem Team nicht beitreten.',
-    invitationTooOld: 'Gerät abgewiesen, weil sein Ringleaf zu alt ist: <time/>',
-    formerMembers: 'Nicht mehr im Team',
+      'Verwenden Sie auf dem anderen Gerät Ringleaf { $release }. Ältere Versionen können eventuell nicht beitreten.',
+    invitationTooOld: 'Beitritt wegen veralteter Ringleaf-Version abgelehnt: <time/>',
+    formerMembers: 'Ehemalige Geräte',
     formerLeft: 'ausgetreten',
     formerRemoved: 'entfernt',
     formerRemovedBy: 'entfernt von { $name }, <time/>',
     rejoin: 'Erneut beitreten…',
 
     leaveButton: 'Team verlassen…',
-    leaveAction: 'Das Team verlassen…',
+    leaveAction: 'Team verlassen…',
     leaveTitle: '{ $team } verlassen?',
     leaveText:
-      'Dieses Gerät übergibt zuerst seine Daten und arbeitet so lange weiter mit. Danach werden seine Einträge im Datenordner archiviert und hier nicht mehr angezeigt.',
+      'Dieses Gerät bleibt im Team, bis seine Daten mit den anderen Geräten synchronisiert sind. Danach wird seine Kopie im Datenordner archiviert und in Ringleaf nicht mehr angezeigt.',
     leaveKept:
-      'Einige Änderungen auf diesem Gerät haben das Team nicht erreicht. Um sie weiterzugeben, speichern Sie sie vorher als Datei.',
+      'Einige Änderungen auf diesem Gerät wurden nicht synchronisiert. Speichern Sie sie vor dem Verlassen als Datei, um sie weiterzugeben.',
     leaveAloneText:
-      'Niemand sonst ist im Team. Die Einträge bleiben auf diesem Gerät und lassen sich in Ihr nächstes Team übernehmen.',
+      'Dies ist das einzige Gerät im Team. Die Daten bleiben auf diesem Gerät und lassen sich in Ihr nächstes Team importieren.',
     leave: 'Verlassen',
     leftTeam: 'Sie haben das Team verlassen. Die Daten dieses Geräts liegen in seinem Datenordner.',
     leftTeamInto: 'Sie haben das Team verlassen. Die Daten dieses Geräts liegen in { $path }.',
-    leaving: 'Austritt: Die Daten gehen an die anderen, sobald sie erreichbar sind und Platz haben.',
-    leavingTo: 'Austritt: Die Daten gehen an { $names }, sobald die Geräte erreichbar sind und Platz haben.',
+    leaving:
+      'Sie verlassen das Team. Ihre Daten werden synchronisiert, sobald die anderen Geräte online sind und genug Speicherplatz haben.',
+    leavingTo:
+      'Sie verlassen das Team. Ihre Daten werden mit { $names } synchronisiert, sobald die Geräte online sind und genug Speicherplatz haben.',
     removeButton: 'Entfernen…',
     removeMember: '{ $name } entfernen…',
     removeTitle: '{ $name } entfernen?',
     removeText:
-      'Für ein Gerät, das nicht wiederkommt. Alle anderen weisen es ab sofort ab und übernehmen seine Kopien. Das lässt sich nicht rückgängig machen: Für die Rückkehr braucht es eine neue Einladung und ist dann ein neues Mitglied. Was nur auf ihm geschrieben wurde, bleibt bis dahin dort.',
+      'Das Gerät verliert den Zugriff auf das Team, und die anderen Geräte übernehmen seine Kopien. Nicht synchronisierte Änderungen bleiben auf dem entfernten Gerät. Das lässt sich nicht rückgängig machen. Mit einer neuen Einladung kann es als neues Gerät beitreten.',
     remove: 'Entfernen',
     removePersonText:
-      'Das Team weist diese Geräte ab sofort ab, ebenso die Handys, die sich über sie verbinden. Das lässt sich nicht rückgängig machen. Änderungen, die nur auf ihnen liegen, bleiben dort.',
+      'Diese Geräte und alle darüber verbundenen Handys verlieren den Zugriff auf das Team. Nicht synchronisierte Änderungen bleiben auf den entfernten Geräten. Das lässt sich nicht rückgängig machen.',
     personRemoved: '{ $name } wurde aus dem Team entfernt',
-    personRemovalPending: '{ $name } ist entfernt, sobald der Computer jedes Handys davon erfahren hat',
-    memberRemoved: '{ $name } ist nicht mehr im Team',
+    personRemovalPending: '{ $name } wird entfernt, sobald die Computer aller Handys synchronisiert sind',
+    memberRemoved: '{ $name } wurde aus dem Team entfernt',
 
     invite: 'Einladen',
     inviteTitle: 'In { $team } einladen',
-    inviteText:
-      'Senden Sie diesen Link an eine Person, in einer Nachricht, die nur sie lesen kann. Wer ihn hat, kann beitreten.',
-    inviteReplaced: 'Wenn Sie ändern, was das Gerät darf, wird der Link ersetzt.',
+    inviteText: 'Senden Sie diesen Link vertraulich an eine Person. Wer den Link hat, kann damit beitreten.',
+    inviteReplaced: 'Wenn Sie die Berechtigungen ändern, wird dieser Link ersetzt.',
     joinsWith: `{ $access ->
-      [reader] Sie werden alles lesen, aber nichts ändern können.
-      [editor] Sie werden lesen und schreiben können.
-     *[admin] Sie werden Administrator sein.
+      [reader] Sie können alles ansehen, aber nichts bearbeiten.
+      [editor] Sie können Inhalte ansehen und bearbeiten.
+     *[admin] Sie treten als Administrator bei.
     }`,
     invitationGrants: `{ $access ->
-      [reader] Für einen Leser
-      [editor] Für einen Bearbeiter
-     *[admin] Für einen Administrator
+      [reader] Beitritt als Leser
+      [editor] Beitritt als Bearbeiter
+     *[admin] Beitritt als Administrator
     }`,
     inviteLink: 'Einladungslink',
     inviteQrCode: 'QR-Code des Einladungslinks',
-    inviteByPicture: 'Oder zeigen Sie diesen QR-Code. Ein Foto oder Screenshot davon genügt.',
+    inviteByPicture: 'Oder teilen Sie diesen QR-Code. Ein Foto oder Screenshot genügt.',
     ownWords: 'Eingeladene sollten diese Wörter sehen',
-    inviteExpiry: 'Der Link läuft <time/> ab. Lassen Sie dieses Gerät an, bis die Person beigetreten ist.',
-    inviteUsedBy: '<strong>{ $name }</strong> ist damit beigetreten.',
+    inviteExpiry: 'Der Link läuft <time/> ab. Lassen Sie dieses Gerät online, bis die Person beigetreten ist.',
+    inviteUsedBy: '<strong>{ $name }</strong> ist mit dieser Einladung beigetreten.',
     creatingInvite: 'Link wird erstellt…',
     inviteAnother: 'Weitere Person einladen',
     copy: 'Kopieren',
     copied: 'Kopiert',
-    noClipboard: 'Die Zwischenablage ist nicht verfügbar. Markieren Sie den Link und kopieren Sie ihn.',
-    invitations: 'Einladungen',
-    openInvitations: '{ $count } offen',
-    invitationsText: 'Auf diesem Gerät erstellt und noch nicht abgelaufen. Andere Geräte zeigen ihre eigenen.',
+    noClipboard: 'Der Link konnte nicht kopiert werden. Markieren und kopieren Sie ihn manuell.',
+    invitations: 'Offene Einladungen',
+    invitationsText:
+      'Auf diesem Gerät erstellte Einladungen werden bis zu ihrem Ablauf angezeigt. Andere Geräte zeigen ihre eigenen.',
     invitationsLoading: 'Wird geladen…',
-    noInvitations: 'Keine offene Einladung',
-    noInvitationsText: 'Zurzeit kann niemand mit einer Einladung dieses Geräts beitreten.',
-    invitationOpen: 'Offen: Wer sie hat, kann beitreten, bis sie <time/> abläuft.',
+    noInvitations: 'Keine offenen Einladungen',
+    noInvitationsText: 'Einladungen, die Sie auf diesem Gerät erstellen, erscheinen hier.',
+    invitationOpen: 'Wer diese Einladung hat, kann beitreten. Sie läuft <time/> ab.',
     invitationMade: 'Erstellt: <time/>',
     usedBy: 'Verwendet von <strong>{ $name }</strong>',
     usedByAt: 'Verwendet von <strong>{ $name }</strong>, <time/>',
-    unknownDevice: 'einem Gerät, das sich seitdem nicht gemeldet hat',
-    withdraw: 'Zurückziehen',
-    withdrawn: 'Einladung zurückgezogen. Niemand kann damit beitreten.',
+    unknownDevice: 'einem unbekannten Gerät',
+    withdraw: 'Widerrufen',
+    withdrawn: 'Einladung widerrufen',
 
     nobody: 'Weitere Geräte',
     formerly: 'Früher { $names }',
@@ -287,24 +289,24 @@ export default {
     removeAll: 'Alle entfernen…',
     removeAllOf: 'Alle entfernen: Geräte von { $name }…',
     allAccess: 'Alle: { $access }',
-    mixedAccess: 'Verschiedene Rechte',
+    mixedAccess: 'Verschiedene Berechtigungen',
     changeAll: 'Alle ändern',
-    checkDevices: 'Jedes Gerät kann jeden Namen annehmen. Prüfen Sie, ob Sie jedes davon kennen.',
-    phoneOnReader: 'Es darf nur lesen, solange { $device } Leser ist.',
+    checkDevices: 'Namen sind frei wählbar. Prüfen Sie, ob Sie jedes dieser Geräte kennen.',
+    phoneOnReader: 'Dieses Handy hat nur Lesezugriff, solange { $device } Leser ist.',
     phoneChangesLater: 'Die Änderung gilt, sobald { $device } wieder online ist.',
     phonePending: `{ $change ->
-      [removed] Entfernen wartet auf seinen Computer
-      [reader] Schreibsperre wartet auf seinen Computer
-     *[editor] Schreibrecht wartet auf seinen Computer
+      [removed] Entfernen ausstehend
+      [reader] Lesezugriff ausstehend
+     *[editor] Schreibzugriff ausstehend
     }`,
     mergeInto: 'Anderen Namen mit { $name } zusammenführen…',
-    mergeTitle: 'Zwei Namen zusammenführen',
+    mergeTitle: 'Namen zusammenführen',
     mergeText: '{ $name } erhält die Zuweisungen, Erinnerungen und Erwähnungen des anderen Namens.',
-    otherName: 'Der andere Name',
+    otherName: 'Anderer Name',
     otherNameHint:
-      'Ein früherer Name oder eine Schreibweise aus Ihren Tabellen. Verwendet ihn noch ein Computer, ändern Sie ihn dort in den Einstellungen.',
+      'Geben Sie einen früheren Namen oder eine andere Schreibweise aus Ihren Tabellen ein. Verwendet ein Computer den Namen noch, ändern Sie ihn dort in den Einstellungen.',
     merge: 'Zusammenführen',
-    merged: '{ $from } ist jetzt { $to }',
+    merged: '{ $from } mit { $to } zusammengeführt',
     separate: 'Trennen',
     separateName: '{ $name } trennen',
     changePhonePerson: 'Ändern, wer { $name } benutzt…',
@@ -316,45 +318,45 @@ export default {
     thatIsMe: 'Das bin ich',
     notMe: 'Jemand anderes…',
     notNamesake: 'Sie sind nicht { $name }?',
-    whoHint: 'Geräte derselben Person teilen Erinnerungen und Erwähnungen.',
+    whoHint: 'Ihre Erinnerungen und Erwähnungen erscheinen auf all Ihren Geräten.',
     whoTitle: 'Wer benutzt diesen Computer?',
     yourName: 'Ihr Name',
-    knownPeople: 'Oder wählen Sie sich aus, wenn Sie schon im Team sind',
+    knownPeople: 'Schon im Team? Wählen Sie Ihren Namen',
     nameTaken:
       '{ $name } ist schon im Team. Ergänzen Sie eine Initiale oder einen Spitznamen, damit Erinnerungen die richtige Person erreichen.',
     save: 'Speichern',
 
     phones: 'Handys',
-    noPhonesText: 'Ein Handy in diesem Netzwerk kann im Browser Listen abhaken und Fotos hinzufügen.',
-    phonesText: 'Sie greifen über dieses Gerät zu, solange es läuft.',
-    usePhone: 'Handy verwenden…',
-    phoneOnline: 'Verbunden',
-    phoneNotScanned: 'Der Code wurde noch nicht gescannt',
-    phoneLastSeen: 'Zuletzt verbunden: <time/>',
-    revokePhoneButton: 'Schlüssel entziehen',
-    revokePhone: 'Schlüssel entziehen: { $name }',
-    phoneTitle: 'Handy verwenden',
+    noPhonesText: 'Nutzen Sie Checklisten und fügen Sie Fotos hinzu, im Browser eines Handys in diesem Netzwerk.',
+    phonesText: 'Handys verbinden sich über dieses Gerät, solange es online ist.',
+    usePhone: 'Handy verbinden…',
+    phoneOnline: 'Online',
+    phoneNotScanned: 'QR-Code noch nicht gescannt',
+    phoneLastSeen: 'Zuletzt online: <time/>',
+    revokePhoneButton: 'Zugriff widerrufen',
+    revokePhone: 'Zugriff widerrufen: { $name }',
+    phoneTitle: 'Handy verbinden',
     phoneText:
-      'Sein Browser öffnet Ihre Notizen und Listen. Es kann im Namen dieses Geräts lesen, schreiben, zusammenführen und Fotos hinzufügen. Team und Einstellungen kann es nicht ändern.',
-    phoneTextReadOnly: 'Sein Browser öffnet Ihre Notizen und Listen. Es kann sie lesen und nichts ändern.',
-    phoneReadOnly: 'Darf nur lesen',
-    phoneReadOnlyOf: 'Darf nur lesen: { $name }',
-    phonesOfReader: 'Ein Handy in diesem Netz kann in seinem Browser lesen, über dieses Gerät, solange es an ist.',
+      'Öffnen Sie Ihre Notizen und Checklisten im Browser Ihres Handys. Es kann im Namen dieses Geräts Inhalte ansehen und bearbeiten, Konflikte lösen und Fotos hinzufügen. Team und Einstellungen kann es nicht ändern.',
+    phoneTextReadOnly: 'Sehen Sie Ihre Notizen und Checklisten im Browser Ihres Handys an. Es kann nichts ändern.',
+    phoneReadOnly: 'Nur Lesezugriff',
+    phoneReadOnlyOf: 'Nur Lesezugriff für { $name }',
+    phonesOfReader: 'Handys in diesem Netzwerk erhalten im Browser Lesezugriff, solange dieses Gerät online ist.',
     phoneWarning:
-      '<strong>Nur in einem Netzwerk, dem Sie vertrauen.</strong> Zwischen Handy und Computer ist nichts verschlüsselt: Andere im selben WLAN könnten mitlesen und seinen Schlüssel verwenden.',
-    phonePerson: 'Wer es benutzt',
+      '<strong>Verwenden Sie nur vertrauenswürdige Netzwerke.</strong> Die Verbindung ist nicht verschlüsselt. Andere im selben WLAN könnten mitlesen und den Zugang des Handys nutzen.',
+    phonePerson: 'Verwendet von',
     phonePersonHint: 'Das Handy zeigt die Erinnerungen dieser Person und kommentiert in ihrem Namen.',
     phoneName: 'Name des Handys',
     phone: 'Handy',
     personsPhone: 'Handy von { $person }',
-    phoneHost: 'Dieser Computer im Netzwerk des Handys',
-    likelyHost: '{ $host } (wahrscheinlich)',
-    showCode: 'Code anzeigen',
+    phoneHost: 'Netzwerkadresse dieses Computers',
+    likelyHost: '{ $host } (vorgeschlagen)',
+    showCode: 'QR-Code anzeigen',
     scanCode:
-      'Richten Sie die Handykamera auf dieses Bild und öffnen Sie die erkannte Adresse. Das Handy muss im selben Netzwerk sein.',
-    phoneQrCode: 'QR-Code mit der Adresse für das Handy',
-    phoneAddress: 'Adresse für das Handy',
+      'Scannen Sie diesen Code mit der Handykamera und öffnen Sie den Link. Das Handy muss im selben Netzwerk sein.',
+    phoneQrCode: 'QR-Code zum Verbinden eines Handys',
+    phoneAddress: 'Link für das Handy',
     phoneCodeExpiry: 'Der Code gilt für ein Handy und läuft <time/> ab.',
-    phoneAdded: '<strong>{ $name }</strong> ist verbunden. Unter „Team“ können Sie ihm den Schlüssel wieder entziehen.',
+    phoneAdded: '<strong>{ $name }</strong> ist verbunden. Unter „Team“ können Sie den Zugriff widerrufen.',
   },
 } satisfies Translation<typeof t>;

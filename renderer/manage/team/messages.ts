@@ -5,141 +5,139 @@ export const t = translator('team', {
   theTeam: 'the team',
   back: 'Back',
   no: 'No',
-  stop: 'Stop',
+  stop: 'Cancel',
   close: 'Close',
   done: 'Done',
-  showRing: 'Ring: where copies are',
+  showRing: 'Ring',
   connectionHelp: 'Connection help',
   yourTeammate: 'Your teammate',
 
   welcome: 'Welcome to Ringleaf',
-  tagline: "Your team's records, on your team's own devices. No server, no account, no lost edit.",
-  howToBegin: 'How do you want to begin?',
-  createMode: 'Start a team',
-  createModeText: 'You are the first; invite the others next.',
+  tagline: 'Your team’s notes, tables and files, on your own devices. No server, no account, no lost edits.',
+  howToBegin: 'Get started',
+  createMode: 'Create a team',
+  createModeText: 'Start a new team and invite others.',
   joinMode: 'Join a team',
-  joinModeText: 'With a link or picture from a teammate.',
+  joinModeText: 'Use an invite link or QR code.',
   joinNamedTeam: 'Join { $team }',
-  deviceName: 'This device is called <strong>{ $name }</strong>.',
-  teamName: 'Name of the team',
+  deviceName: 'Device name: <strong>{ $name }</strong>',
+  teamName: 'Team name',
   teamNameExample: 'Orchard',
   personName: 'Your name',
   personNameExample: 'Anna Berg',
-  personNameHint: 'Optional. Your team sees it beside what you write.',
-  inviteField: 'Invitation link or code',
-  inviteFieldHint: 'A teammate makes one under Team, Invite.',
-  inviteTooLong: 'This is not a Ringleaf invite: it is too long.',
-  fromPicture: 'From a picture of the QR code…',
-  orPaste: 'or paste one',
-  submitCreate: 'Start the team',
-  submitJoin: 'Join the team',
-  creating: 'Making the team…',
-  reachingInviter: 'Reaching the inviting device…',
-  inviteContent: 'What the invitation says',
-  inviteInto: 'Into the team <team>{ $team }</team>, by the device with these words:',
-  compareWithInviter: 'Compare with the words on the inviting device. If one differs, do not join.',
-  inviteExpired: 'It stopped working <time/>, by this device’s clock. Ask for a new one.',
-  inviteExpires: 'It stops working <time/>.',
+  personNameHint: 'Optional. Shown next to your changes.',
+  inviteField: 'Invite link or code',
+  inviteFieldHint: 'Ask a teammate to open Team and choose Invite.',
+  inviteTooLong: 'This text is too long to be a Ringleaf invite.',
+  fromPicture: 'Choose QR code image…',
+  orPaste: 'or paste an image',
+  submitCreate: 'Create team',
+  submitJoin: 'Join team',
+  creating: 'Creating team…',
+  reachingInviter: 'Connecting to the inviting device…',
+  inviteContent: 'Invite details',
+  inviteInto: 'You’re invited to <team>{ $team }</team>. Verification words:',
+  compareWithInviter: 'Join only if these words match the ones on the inviting device.',
+  inviteExpired: 'This invite expired <time/>. Ask for a new one, or check this device’s clock.',
+  inviteExpires: 'This invite expires <time/>.',
   linkTitle: 'Join a team with this link?',
   linkText:
-    'A link asks this device to become a member of a team. Join only if a teammate gave it to you: all members can read and change what is written in a team.',
-  linkToOwnTeamTitle: 'This device is in that team already',
-  linkToOwnTeam: 'The link leads into “{ $team }”. Open it on a device that is to join.',
-  linkToOtherTeamTitle: 'Join a further team?',
-  joinFurther: 'Join as a further team',
-  openOtherTeam: 'Open that team',
+    'This link adds your device to a team. Join only if you got it from a teammate. Everyone in the team can see what you add, and may be able to edit it.',
+  linkToOwnTeamTitle: 'You’re already in this team',
+  linkToOwnTeam: 'This invite is for “{ $team }”. Open it on the device you want to add.',
+  linkToOtherTeamTitle: 'Join another team?',
+  joinFurther: 'Join team',
+  openOtherTeam: 'Open team',
   linkToOtherTeam:
-    'This device stays in “{ $team }”. The teams see nothing of each other. Join only if you know who sent this link.',
+    'This device will also stay in “{ $team }”. Teams can’t see each other’s data. Join only if you know who sent this link.',
   notNow: 'Not now',
   rejoinText:
-    'This device becomes a new member. What it keeps now is set aside in its data folder, and no longer shown here.',
+    'This device will join as a new device. Its current data will be archived in its data folder and no longer appear in Ringleaf.',
 
-  teamsNearby: 'Teams near you',
+  teamsNearby: 'Nearby teams',
   noTeamsNearby:
-    'None yet. Ask a teammate to choose <strong>Invite</strong>, then <strong>Add a nearby device</strong>.',
-  letsYouIn: '<name>{ $person }</name> lets you in',
-  duplicateTeam: 'Two devices say this. Compare the words well.',
+    'No teams found yet. Ask a teammate to choose <strong>Invite</strong>, then <strong>Add a nearby device</strong>.',
+  letsYouIn: '<name>{ $person }</name> can approve your request',
+  duplicateTeam: 'Two teams have this name. Check that the words match.',
   askToJoin: 'Ask to join',
-  askingToJoin: 'Asking to join',
-  askingHost: 'Asking <name>{ $person }</name>…',
-  compareWithHost: 'Does the screen of <name>{ $person }</name> show the same six words?',
+  askingToJoin: 'Join request',
+  askingHost: 'Sending your request to <name>{ $person }</name>…',
+  compareWithHost: 'Does <name>{ $person }</name> see the same six words?',
   compareHint:
-    'Read them to each other. If one differs, or that screen shows none, choose “No”: somebody else has answered.',
-  waitingForHost: 'Waiting until <name>{ $person }</name> has let you in…',
-  admitted: '<name>{ $person }</name> has let you in. Joining…',
-  askAgain: 'Ask again',
-  sameWordsJoin: 'Same words: join',
+    'Read the words to each other. If they don’t match, or the other screen shows none, choose “No”. You may be connected to someone else.',
+  waitingForHost: 'Waiting for <name>{ $person }</name> to approve…',
+  admitted: '<name>{ $person }</name> approved your request. Joining…',
+  askAgain: 'Try again',
+  sameWordsJoin: 'Yes, join',
 
   addNearby: 'Add a nearby device',
-  nearbyHint: 'A computer on the same network needs no link.',
-  pairingOpen: 'Waiting for a computer nearby',
-  pairingOpenText: `It finds “{ $team }” under “Teams near you” when Ringleaf starts there. { $minutes ->
-    [one] Open for 1 more minute.
-   *[other] Open for { $minutes } more minutes.
+  nearbyHint: 'Computers on the same network can join without a link.',
+  pairingOpen: 'Waiting for a nearby device',
+  pairingOpenText: `Open Ringleaf on the other computer and choose “{ $team }” under “Nearby teams”. { $minutes ->
+    [one] Visible for 1 more minute.
+   *[other] Visible for { $minutes } more minutes.
   }`,
   wantsToJoin: '<name>{ $who }</name>{ $where } wants to join',
-  compareWithGuest: 'Look at that screen. Does it show the same six words?',
-  refuseGuestHint: 'If one word differs, or nobody you know is asking, choose “No”.',
-  sameWordsAdmit: 'Same words: let in',
-  guestAdmitted: '{ $name } is let in.',
+  compareWithGuest: 'Does the other device show the same six words?',
+  refuseGuestHint: 'If the words don’t match or you don’t know who’s asking, choose “No”.',
+  sameWordsAdmit: 'Yes, add device',
+  guestAdmitted: 'Approved { $name }',
 
   joined: 'Joined { $team }',
   firstSync: 'First sync',
-  syncIntro: 'This device is fetching what your team has written.',
-  syncIsolated: 'No other device is reached yet, so nothing can be fetched.',
+  syncIntro: 'Syncing your team’s data to this device.',
+  syncIsolated: 'Syncing will start when this device connects to another device in the team.',
   syncReceived: `{ $count ->
-    [0] Nothing is here yet.
-    [one] One note is here.
-   *[other] { $count } notes and records are here.
+    [0] Nothing synced yet.
+    [one] 1 item synced.
+   *[other] { $count } items synced.
   }`,
   syncSources: `{ $sources ->
-    [0] Looking for the others
+    [0] Looking for other devices
    *[other] { $received ->
-      [0] It
-     *[other] The rest
-    } comes from { $sources ->
-      [one] one device
+      [0] Downloading
+     *[other] Downloading the rest
+    } from { $sources ->
+      [one] 1 device
      *[other] { $sources } devices
     }
   }.`,
   syncSourcesWithEstimate: `{ $sources ->
-    [0] Looking for the others
+    [0] Looking for other devices
    *[other] { $received ->
-      [0] It
-     *[other] The rest
-    } comes from { $sources ->
-      [one] one device
+      [0] Downloading
+     *[other] Downloading the rest
+    } from { $sources ->
+      [one] 1 device
      *[other] { $sources } devices
     }
-  }, in about { $minutes ->
+  }. About { $minutes ->
     [0] a minute
     [one] a minute
    *[other] { $minutes } minutes
-  }.`,
-  skipSync: 'Open Ringleaf meanwhile',
+  } left.`,
+  skipSync: 'Continue in background',
 
   devicesOnline: `{ $alive } of { $count ->
     [one] 1 device
    *[other] { $count } devices
-  } here now`,
-  membersLoading: 'Reading who is in the team…',
-  membersUnknown: 'Who is in the team is not known',
+  } online`,
+  membersLoading: 'Loading team…',
+  membersUnknown: 'Couldn’t load the team',
   members: 'People and devices',
-  filesKept: '{ $name } keeps everything: while it is on, all files open even when the laptops are closed.',
-  filesNeedUpdate: 'This does not apply on devices that need an update.',
-  filesBeingKept:
-    '{ $name } is still fetching the team’s files. The other devices need to be on until it has them all.',
+  filesKept: '{ $name } stores all files. While it’s online, you can open them even if other devices are offline.',
+  filesNeedUpdate: 'This doesn’t apply to devices that need an update.',
+  filesBeingKept: '{ $name } is still downloading the team’s files. Keep the other devices online until it finishes.',
   filesKeeperFull:
-    'Some files may not open when the laptops are closed, because the disk of { $name } is too full. Free up space there.',
-  filesEverywhere: 'Every device stores all files, so they open even when the other laptops are closed.',
+    '{ $name } is low on disk space, so some files may be unavailable when other devices are offline. Free up space on that device.',
+  filesEverywhere: 'Every device stores all files, so you can open them even when other devices are offline.',
   filesNotKept:
-    'Some files may not open when the laptops are closed, because no running device keeps everything. On a computer that stays on, switch on “Keep everything on this device”.',
-  filesKeepHere: 'Open this setting',
-  detailsOf: 'Details of { $name }',
-  deviceWords: 'Verification words of the device',
-  alone: 'You are alone so far',
-  aloneText:
-    'With a second device, everything has a copy that survives this one. Invite a teammate, or your own other computer.',
+    'Some files may be unavailable when other devices are offline. To prevent this, turn on “Keep everything on this device” on a computer that stays on.',
+  filesKeepHere: 'Open setting',
+  detailsOf: 'Details for { $name }',
+  deviceWords: 'Verification words',
+  alone: 'No other devices yet',
+  aloneText: 'Invite a teammate or add another computer, so your data is safe if you lose this one.',
   founder: 'Founder',
   relay: 'Relay',
   symptom: `{ $symptom ->
@@ -160,195 +158,191 @@ export const t = translator('team', {
    *[up] Member
   }`,
   liveness: `{ $liveness ->
-    [alive] Here
-    [suspect] Not answering
-   *[down] Away
+    [alive] Online
+    [suspect] Not responding
+   *[down] Offline
   }`,
   connecting: 'Connecting',
-  neverSeen: 'Not seen yet',
+  neverSeen: 'Not connected yet',
   lastSeen: 'Last seen { $when }',
   hintsQueued: `{ $count ->
     [one] 1 change to sync
    *[other] { $count } changes to sync
   }`,
-  needsUpdate: 'Needs an update',
+  needsUpdate: 'Update needed',
   updateAwaited: `{ $count ->
-    [one] One device needs Ringleaf { $release }, and has to be online once with it. Until then, a changed file is sent and stored whole, and the Trash cannot be emptied.
-   *[other] { $count } devices need Ringleaf { $release }, and have to be online once with it. Until then, a changed file is sent and stored whole, and the Trash cannot be emptied.
+    [one] 1 device needs to update to Ringleaf { $release } and go online. Until then, changed files are synced and stored in full, and the Trash can’t be emptied.
+   *[other] { $count } devices need to update to Ringleaf { $release } and go online. Until then, changed files are synced and stored in full, and the Trash can’t be emptied.
   }`,
   devicesTooOld: `{ $count ->
-    [one] One device needs Ringleaf { $release }. Until it is updated, it cannot open or back up the team’s newer large files.
-   *[other] { $count } devices need Ringleaf { $release }. Until they are updated, they cannot open or back up the team’s newer large files.
+    [one] 1 device needs to update to Ringleaf { $release }. Until then, it can’t open or back up the team’s newer large files.
+   *[other] { $count } devices need to update to Ringleaf { $release }. Until then, they can’t open or back up the team’s newer large files.
   }`,
   actsAwaited: `{ $count ->
-    [one] One device needs Ringleaf { $release }, and has to be online once with it. Until then, an item that was moved or deleted offline can come back, or end up in another folder.
-   *[other] { $count } devices need Ringleaf { $release }, and have to be online once with it. Until then, an item that was moved or deleted offline can come back, or end up in another folder.
+    [one] 1 device needs to update to Ringleaf { $release } and go online. Until then, items moved or deleted offline may reappear or end up in another folder.
+   *[other] { $count } devices need to update to Ringleaf { $release } and go online. Until then, items moved or deleted offline may reappear or end up in another folder.
   }`,
   basesAwaited: `{ $count ->
-    [one] One device needs Ringleaf { $release }, and has to be online once with it. Until then, importing an exported spreadsheet can revert newer edits, and saved formulas cannot use KEY().
-   *[other] { $count } devices need Ringleaf { $release }, and have to be online once with it. Until then, importing an exported spreadsheet can revert newer edits, and saved formulas cannot use KEY().
+    [one] 1 device needs to update to Ringleaf { $release } and go online. Until then, importing an exported spreadsheet can revert newer edits, and saved formulas can’t use KEY().
+   *[other] { $count } devices need to update to Ringleaf { $release } and go online. Until then, importing an exported spreadsheet can revert newer edits, and saved formulas can’t use KEY().
   }`,
   tooOldForBases: `{ $count ->
-    [one] One device needs Ringleaf { $release }. It can misread exported spreadsheets, and cannot calculate formulas with KEY().
-   *[other] { $count } devices need Ringleaf { $release }. They can misread exported spreadsheets, and cannot calculate formulas with KEY().
+    [one] 1 device needs to update to Ringleaf { $release }. Until then, it may misread exported spreadsheets and can’t calculate formulas with KEY().
+   *[other] { $count } devices need to update to Ringleaf { $release }. Until then, they may misread exported spreadsheets and can’t calculate formulas with KEY().
   }`,
   identityAwaited: `{ $count ->
-    [one] One device needs Ringleaf { $release }, and has to be online once with it. Until then, renaming a folder moves each item, and a new item under a deleted title continues the deleted one.
-   *[other] { $count } devices need Ringleaf { $release }, and have to be online once with it. Until then, renaming a folder moves each item, and a new item under a deleted title continues the deleted one.
+    [one] 1 device needs to update to Ringleaf { $release } and go online. Until then, renaming a folder moves its items one by one, and a new item with a deleted item’s title is treated as the same item.
+   *[other] { $count } devices need to update to Ringleaf { $release } and go online. Until then, renaming a folder moves its items one by one, and a new item with a deleted item’s title is treated as the same item.
   }`,
   tooOldForIdentity: `{ $count ->
-    [one] One device needs Ringleaf { $release }. It shows renamed folders under their old names, and can confuse items that have had the same title.
-   *[other] { $count } devices need Ringleaf { $release }. They show renamed folders under their old names, and can confuse items that have had the same title.
+    [one] 1 device needs to update to Ringleaf { $release }. Until then, it shows renamed folders under their old names and may mix up items that have had the same title.
+   *[other] { $count } devices need to update to Ringleaf { $release }. Until then, they show renamed folders under their old names and may mix up items that have had the same title.
   }`,
   joinerTooOld:
-    'A device could not join, because its Ringleaf is too old for this team. Install Ringleaf { $release } there and try again.',
-  inviteNeedsRelease:
-    'The other device should run Ringleaf { $release }. Versions that are too old cannot join this team.',
-  invitationTooOld: 'Refused a device <time/>: its Ringleaf is too old',
-  formerMembers: 'No longer in the team',
+    'A device couldn’t join because its version of Ringleaf is too old. Update it to Ringleaf { $release } and try again.',
+  inviteNeedsRelease: 'Use Ringleaf { $release } on the other device. Older versions may not be able to join.',
+  invitationTooOld: 'A device with an outdated version of Ringleaf couldn’t join <time/>',
+  formerMembers: 'Former devices',
   formerLeft: 'left',
   formerRemoved: 'removed',
-  formerRemovedBy: 'removed by { $name }, <time/>',
-  rejoin: 'Join again…',
+  formerRemovedBy: 'removed by { $name } <time/>',
+  rejoin: 'Rejoin team…',
 
   leaveButton: 'Leave team…',
-  leaveAction: 'Leave the team…',
+  leaveAction: 'Leave team…',
   leaveTitle: 'Leave { $team }?',
   leaveText:
-    'This device first hands over what it keeps, and serves until that is done. Then its records are set aside in its data folder, and no longer shown here.',
+    'This device will stay in the team until its data has synced to the other devices. Its copy will then be archived in its data folder and no longer appear in Ringleaf.',
   leaveKept:
-    'Some changes on this device did not reach the team. To pass them on, save them as a file before you leave.',
+    'Some changes on this device haven’t synced. To share them with the team, save them to a file before you leave.',
   leaveAloneText:
-    'Nobody else is in the team. Its records are kept on this device, and can be brought into the next team that you start or join.',
+    'This is the only device in the team. The data will stay on this device, and you can import it into the next team you create or join.',
   leave: 'Leave',
-  leftTeam: 'You left the team. What this device kept is in its data folder.',
-  leftTeamInto: 'You left the team. What this device kept is in { $path }.',
-  leaving: 'Leaving: handing over to the others, as soon as they are here and have room.',
-  leavingTo: 'Leaving: handing over to { $names }, as soon as they are here and have room.',
+  leftTeam: 'You left the team. This device’s data is archived in its data folder.',
+  leftTeamInto: 'You left the team. This device’s data is archived in { $path }.',
+  leaving: 'Leaving the team. Your data will sync to the other devices when they’re online and have enough space.',
+  leavingTo: 'Leaving the team. Your data will sync to { $names } when they’re online and have enough space.',
   removeButton: 'Remove…',
   removeMember: 'Remove { $name }…',
   removeTitle: 'Remove { $name }?',
   removeText:
-    'For a device that will not come back. Every other device refuses it from now on, and keeps its share of the copies. It cannot be undone: to come back it needs a new invitation, and is then a new member. What was written on it alone stays there until then.',
+    'This device will lose access to the team, and the other devices will take over its copies. Unsynced changes will stay on the removed device. This can’t be undone. To rejoin as a new device, it will need a new invite.',
   remove: 'Remove',
   removePersonText:
-    'The team refuses these devices from now on, and the phones that connect through them. This cannot be undone. Changes that never left them stay there.',
+    'These devices, and any phones connected through them, will lose access to the team. Unsynced changes will stay on the removed devices. This can’t be undone.',
   personRemoved: '{ $name } was removed from the team',
-  personRemovalPending: '{ $name } is removed once each phone’s computer has heard of it',
-  memberRemoved: '{ $name } is no longer in the team',
+  personRemovalPending: '{ $name } will be removed once each phone’s computer has synced',
+  memberRemoved: '{ $name } was removed from the team',
 
   invite: 'Invite',
   inviteTitle: 'Invite to { $team }',
-  inviteText: 'Send this link to one teammate, in a message that only they can read. Whoever has it can join.',
-  inviteReplaced: 'Changing what the device may do replaces the link.',
+  inviteText: 'Send this link privately to one teammate. Anyone with the link can use it to join.',
+  inviteReplaced: 'Changing permissions replaces this link.',
   joinsWith: `{ $access ->
-    [reader] You will be able to read everything, but not change it.
-    [editor] You will be able to read and write.
-   *[admin] You will be an administrator.
+    [reader] You’ll be able to view everything, but not edit.
+    [editor] You’ll be able to view and edit.
+   *[admin] You’ll join as an admin.
   }`,
   invitationGrants: `{ $access ->
-    [reader] For a reader
-    [editor] For an editor
-   *[admin] For an administrator
+    [reader] Joins as a reader
+    [editor] Joins as an editor
+   *[admin] Joins as an admin
   }`,
-  inviteLink: 'Invitation link',
-  inviteQrCode: 'QR code of the invitation link',
-  inviteByPicture: 'Or show this QR code. A photo or screenshot of it works too.',
+  inviteLink: 'Invite link',
+  inviteQrCode: 'QR code for the invite link',
+  inviteByPicture: 'Or share this QR code. A photo or screenshot works too.',
   ownWords: 'People you invite should see these words',
-  inviteExpiry: 'It stops working <time/>. Keep this device on until your teammate is in.',
+  inviteExpiry: 'This link expires <time/>. Keep this device online until your teammate has joined.',
   inviteUsedBy: '<strong>{ $name }</strong> joined with this invite.',
-  creatingInvite: 'Making a link…',
-  inviteAnother: 'Invite another',
+  creatingInvite: 'Creating link…',
+  inviteAnother: 'Invite someone else',
   copy: 'Copy',
   copied: 'Copied',
-  noClipboard: 'The clipboard is not available. Select the link and copy it.',
-  invitations: 'Invitations',
-  openInvitations: '{ $count } open',
-  invitationsText: 'Made on this device, until they stop working. Those of other devices are listed there.',
-  invitationsLoading: 'Asking…',
-  noInvitations: 'No invitation is open',
-  noInvitationsText: 'Nobody can join by an invitation of this device now.',
-  invitationOpen: 'Open: whoever has it can join, until it stops working <time/>.',
-  invitationMade: 'Made <time/>',
+  noClipboard: 'Couldn’t copy the link. Select it and copy it manually.',
+  invitations: 'Pending invites',
+  invitationsText: 'Invites created on this device are listed until they expire. Other devices list their own.',
+  invitationsLoading: 'Loading…',
+  noInvitations: 'No pending invites',
+  noInvitationsText: 'Invites you create on this device will appear here.',
+  invitationOpen: 'Anyone with this invite can join. Expires <time/>.',
+  invitationMade: 'Created <time/>',
   usedBy: 'Used by <strong>{ $name }</strong>',
-  usedByAt: 'Used by <strong>{ $name }</strong>, <time/>',
-  unknownDevice: 'a device that has not been heard of since',
-  withdraw: 'Withdraw',
-  withdrawn: 'Invitation withdrawn. Nobody gets in by it.',
+  usedByAt: 'Used by <strong>{ $name }</strong> <time/>',
+  unknownDevice: 'an unknown device',
+  withdraw: 'Revoke',
+  withdrawn: 'Invite revoked',
 
   nobody: 'Other devices',
   formerly: 'Formerly { $names }',
   through: 'Connects through { $device }',
   removeAll: 'Remove all…',
-  removeAllOf: 'Remove all devices of { $name }…',
+  removeAllOf: 'Remove all of { $name }’s devices…',
   allAccess: 'All: { $access }',
-  mixedAccess: 'Mixed access',
+  mixedAccess: 'Mixed permissions',
   changeAll: 'Change all',
-  checkDevices: 'Any device can take any name. Check that you know each of these.',
-  phoneOnReader: 'It can only read while { $device } is a reader.',
+  checkDevices: 'Anyone can use any name on their device. Make sure you recognise each device.',
+  phoneOnReader: 'This phone is read-only while { $device } is a reader.',
   phoneChangesLater: 'The change applies when { $device } is back online.',
   phonePending: `{ $change ->
-    [removed] Removal waits for its computer
-    [reader] Read-only access waits for its computer
-   *[editor] Write access waits for its computer
+    [removed] Removal pending
+    [reader] Read-only access pending
+   *[editor] Edit access pending
   }`,
   mergeInto: 'Merge another name into { $name }…',
-  mergeTitle: 'Merge two names',
-  mergeText: '{ $name } gets the assignments, reminders and mentions of the other name.',
-  otherName: 'The other name',
+  mergeTitle: 'Merge names',
+  mergeText: 'The other name’s assignments, reminders and mentions will move to { $name }.',
+  otherName: 'Name to merge',
   otherNameHint:
-    'A former name, or a spelling in your tables. If a computer still uses it, change it in Settings there.',
+    'Enter a former name or a different spelling from your tables. If a computer still uses it, change it in that computer’s settings.',
   merge: 'Merge',
-  merged: '{ $from } is now { $to }',
+  merged: 'Merged { $from } into { $to }',
   separate: 'Separate',
   separateName: 'Separate { $name }',
   changePhonePerson: 'Change who uses { $name }…',
   samePerson: 'Same person as { $name }',
   alreadyKnown: 'Are you already in this team on another device?',
   chooseName: 'Choose your name…',
-  keepName: 'No, I am new',
-  namesake: '{ $name } is already in this team, on { $devices }. Is that you?',
+  keepName: 'No, I’m new',
+  namesake: '{ $name } is already in this team on { $devices }. Is that you?',
   thatIsMe: 'That’s me',
-  notMe: 'Somebody else…',
+  notMe: 'I’m someone else…',
   notNamesake: 'Not { $name }?',
-  whoHint: 'Devices of the same person share reminders and mentions.',
+  whoHint: 'Your reminders and mentions are shared across your devices.',
   whoTitle: 'Who uses this computer?',
   yourName: 'Your name',
-  knownPeople: 'Or choose yourself, if you are already in the team',
-  nameTaken:
-    '{ $name } is already in the team. Add an initial or a nickname, so that you do not get each other’s reminders.',
+  knownPeople: 'Already in the team? Select your name',
+  nameTaken: '{ $name } is already in the team. Add an initial or a nickname so you don’t get each other’s reminders.',
   save: 'Save',
 
   phones: 'Phones',
-  noPhonesText: 'A phone in this network can tick a list and add a photo, in its browser.',
-  phonesText: 'They come in through this device while it is on.',
-  usePhone: 'Use a phone…',
-  phoneOnline: 'Here',
-  phoneNotScanned: 'Its code has not been scanned yet',
-  phoneLastSeen: 'Last there <time/>',
-  revokePhoneButton: 'Take back its key',
-  revokePhone: 'Take back its key: { $name }',
-  phoneTitle: 'Use a phone',
+  noPhonesText: 'Use checklists and add photos from the browser of a phone on this network.',
+  phonesText: 'Phones connect through this device while it’s online.',
+  usePhone: 'Connect a phone…',
+  phoneOnline: 'Online',
+  phoneNotScanned: 'QR code not scanned yet',
+  phoneLastSeen: 'Last seen <time/>',
+  revokePhoneButton: 'Revoke access',
+  revokePhone: 'Revoke access for { $name }',
+  phoneTitle: 'Connect a phone',
   phoneText:
-    'Its browser opens your notes and lists. It can read, write, merge and add photos, under the name of this device. It cannot change the team or any settings.',
-  phoneTextReadOnly: 'Its browser opens your notes and lists. It can read them, and change nothing.',
-  phoneReadOnly: 'May only read',
-  phoneReadOnlyOf: 'May only read: { $name }',
-  phonesOfReader: 'A phone in this network can read in its browser, through this device while it is on.',
+    'Open your notes and checklists in your phone’s browser. The phone can view, edit, resolve conflicts and add photos under this device’s name. It can’t manage the team or change settings.',
+  phoneTextReadOnly: 'View your notes and checklists in your phone’s browser. The phone can’t make changes.',
+  phoneReadOnly: 'Read-only',
+  phoneReadOnlyOf: 'Read-only access for { $name }',
+  phonesOfReader: 'Phones on this network get read-only access in their browser while this device is online.',
   phoneWarning:
-    '<strong>Only in a network that you trust.</strong> Between phone and computer nothing is encrypted: others in the same Wi-Fi could read along, and use its key.',
-  phonePerson: 'Who uses it',
-  phonePersonHint: 'The phone shows this person’s reminders, and comments in their name.',
-  phoneName: 'Name of the phone',
+    '<strong>Only use a network you trust.</strong> The connection isn’t encrypted, so others on the same Wi-Fi could see your data and gain the phone’s access.',
+  phonePerson: 'Used by',
+  phonePersonHint: 'The phone shows this person’s reminders and posts comments in their name.',
+  phoneName: 'Phone name',
   phone: 'Phone',
   personsPhone: '{ $person }’s phone',
-  phoneHost: 'This computer in the phone’s network',
-  likelyHost: '{ $host } (likely)',
-  showCode: 'Show the code',
-  scanCode:
-    'Point the phone’s camera at this picture, and open the address that it finds. The phone has to be in the same network.',
-  phoneQrCode: 'QR code with the address for the phone',
-  phoneAddress: 'Address for the phone',
-  phoneCodeExpiry: 'It lets one phone in, and stops working <time/>.',
-  phoneAdded: '<strong>{ $name }</strong> is in. Its key is listed under Team, where you can take it back.',
+  phoneHost: 'This computer’s network address',
+  likelyHost: '{ $host } (suggested)',
+  showCode: 'Show QR code',
+  scanCode: 'Scan this code with your phone’s camera and open the link. The phone must be on the same network.',
+  phoneQrCode: 'QR code to connect a phone',
+  phoneAddress: 'Link for the phone',
+  phoneCodeExpiry: 'This code works for one phone and expires <time/>.',
+  phoneAdded: '<strong>{ $name }</strong> is connected. You can revoke its access in Team.',
 });

@@ -9,7 +9,7 @@
     checked: boolean;
     disabled?: boolean;
     words: string;
-    detail: string;
+    detail: string | undefined;
     testid: string;
     onChoose: () => void;
     icon?: Snippet;
@@ -20,7 +20,9 @@
 <label class={{ chosen: checked, disabled }}>
   <input type="radio" {name} {value} {checked} {disabled} data-testid={testid} onchange={onChoose} />
   {@render icon?.()}
-  <span class="text"><span class="words">{words}</span><span class="fine-print">{detail}</span></span>
+  <span class="text">
+    <span class="words">{words}</span>{#if detail !== undefined}<span class="fine-print">{detail}</span>{/if}
+  </span>
 </label>
 
 <style>

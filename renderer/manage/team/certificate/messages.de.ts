@@ -6,24 +6,24 @@ export default {
     open: 'Verschlüsselung…',
     title: 'Verschlüsselung für Handys',
     intro:
-      'Dafür brauchen Sie ein Zertifikat, dem die Handys vertrauen. Name und Dateien kennt, wer Ihr Netzwerk betreut.',
-    encrypted: 'Die Verbindung zu Handys ist verschlüsselt, unter dem Namen { $name }.',
+      'Sie benötigen ein Zertifikat, dem die Handys vertrauen. Hostname und Dateien erhalten Sie von Ihrer Netzwerkadministration.',
+    encrypted: 'Handys verbinden sich verschlüsselt mit { $name }.',
     validUntil: 'Das Zertifikat gilt bis { $time }. Erneuerte Dateien werden innerhalb einer Minute übernommen.',
-    name: 'Name im Zertifikat',
-    nameHint: 'Er muss in Ihrem Netzwerk zu diesem Computer führen ({ $hosts }).',
+    name: 'Hostname',
+    nameHint: 'Der Name im Zertifikat. Er muss in Ihrem Netzwerk auf diesen Computer verweisen ({ $hosts }).',
     certFile: 'Zertifikatsdatei',
-    certFileHint: 'Der vollständige Pfad auf diesem Computer. Die Datei muss dort bleiben.',
+    certFileHint: 'Geben Sie den vollständigen Pfad auf diesem Computer ein. Verschieben Sie die Datei danach nicht.',
     keyFile: 'Schlüsseldatei',
     keyFileHint: 'Lassen Sie das Feld leer, wenn der Schlüssel in der Zertifikatsdatei steht.',
-    switchOn: 'Einschalten',
+    switchOn: 'Aktivieren',
     save: 'Speichern',
-    askOff: 'Ausschalten…',
-    switchOff: 'Ausschalten',
-    offTitle: 'Verschlüsselung ausschalten?',
+    askOff: 'Deaktivieren…',
+    switchOff: 'Deaktivieren',
+    offTitle: 'Verschlüsselung deaktivieren?',
     offText: 'Andere im selben WLAN könnten dann mitlesen.',
     newAddress: `{ $count ->
-      [one] Ein Handy verliert den Zugang und muss einen neuen Code scannen. Lassen Sie es vorher fertig speichern: Ungespeicherte Änderungen werden nicht übernommen.
-     *[other] { $count } Handys verlieren den Zugang und müssen einen neuen Code scannen. Lassen Sie alle vorher fertig speichern: Ungespeicherte Änderungen werden nicht übernommen.
+      [one] Ein Handy verliert den Zugang und muss einen neuen Code scannen. Lassen Sie es vorher fertig speichern, sonst gehen ungespeicherte Änderungen verloren.
+     *[other] { $count } Handys verlieren den Zugang und müssen einen neuen Code scannen. Lassen Sie alle vorher fertig speichern, sonst gehen ungespeicherte Änderungen verloren.
     }`,
   },
 } satisfies Translation<typeof t>;

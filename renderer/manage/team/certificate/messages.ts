@@ -2,24 +2,24 @@ import { translator } from '../../../../main/shared/i18n/translator.ts';
 
 export const t = translator('phoneCertificate', {
   open: 'Encryption…',
-  title: 'Encryption for phones',
-  intro: 'This needs a certificate that the phones trust. Ask whoever looks after your network for its name and files.',
-  encrypted: 'The connection to phones is encrypted, under the name { $name }.',
+  title: 'Phone encryption',
+  intro: 'You need a certificate that the phones trust. Ask your network administrator for the hostname and files.',
+  encrypted: 'Phones use an encrypted connection to { $name }.',
   validUntil: 'The certificate is valid until { $time }. Renewed files are picked up within a minute.',
-  name: 'Name in the certificate',
-  nameHint: 'In your network, it must lead to this computer ({ $hosts }).',
+  name: 'Hostname',
+  nameHint: 'The name on the certificate. It must point to this computer ({ $hosts }) on your network.',
   certFile: 'Certificate file',
-  certFileHint: 'The full path on this computer. The file has to stay there.',
+  certFileHint: 'Enter the full path on this computer. Don’t move the file afterwards.',
   keyFile: 'Key file',
   keyFileHint: 'Leave this empty if the key is in the certificate file.',
-  switchOn: 'Switch on',
+  switchOn: 'Turn on',
   save: 'Save',
-  askOff: 'Switch off…',
-  switchOff: 'Switch off',
-  offTitle: 'Switch encryption off?',
-  offText: 'Others in the same Wi-Fi could then read along.',
+  askOff: 'Turn off…',
+  switchOff: 'Turn off',
+  offTitle: 'Turn off encryption?',
+  offText: 'Others on the same Wi-Fi could see the data that phones send and receive.',
   newAddress: `{ $count ->
-    [one] One phone loses its access and has to scan a new code. Open it first and let it finish saving: unsaved changes do not come along.
-   *[other] { $count } phones lose their access and have to scan a new code. Open each first and let it finish saving: unsaved changes do not come along.
+    [one] 1 phone will lose access and need to scan a new code. Open Ringleaf on the phone and let it finish saving first, or unsaved changes will be lost.
+   *[other] { $count } phones will lose access and need to scan a new code. Open Ringleaf on each phone and let it finish saving first, or unsaved changes will be lost.
   }`,
 });
