@@ -1,20 +1,18 @@
 import { translator } from '../i18n/translator.ts';
 
 export const t = translator('accessErrors', {
-  needsEditor: 'This device may only read. An administrator can change that: { $names }.',
-  needsAdmin: 'Only an administrator can do this: { $names }.',
-  phoneReadOnly: 'This phone may only read. That can be changed on the computer.',
-  forbidden: 'This device may not do this: { $reason }',
-  accessOff: 'Everybody in this team may do everything. Switch access on first.',
-  accessStaysOn: 'Access cannot be switched off. To let everybody do everything, make every device an administrator.',
-  wordCount: 'There are 12 recovery words, and you entered { $count }.',
-  wordUnknown: 'Word { $position } is not a recovery word. Check its spelling.',
-  unlockWordCount: 'There are 12 unlock words, and you entered { $count }.',
-  unlockWordUnknown: 'Word { $position } is not an unlock word. Check its spelling.',
-  notRecoveryWords:
-    'These look like the unlock words of a computer. Enter the recovery words of the team. If you did, a word is wrong.',
-  notUnlockWords:
-    'These look like the recovery words of a team. Enter the unlock words of this computer. If you did, a word is wrong.',
-  wordsMistyped: 'A word is wrong, or the order is. Compare them with the sheet.',
-  wordsRefused: 'These words are not valid here. They were revoked, belong to another team, or are mistyped.',
+  needsEditor: 'This device has read-only access. To edit, ask an admin ({ $names }).',
+  needsAdmin: 'Only an admin can do this. Ask { $names }.',
+  phoneReadOnly: 'This phone has read-only access. You can change this on the computer it connects to.',
+  forbidden: 'This device doesn’t have permission to do this: { $reason }',
+  accessOff: 'Everyone in this team has full access. Turn on permissions first.',
+  accessStaysOn: 'Permissions can’t be turned off. To give everyone full access, make every device an admin.',
+  wordCount: 'A recovery key has 12 words. You entered { $count }.',
+  wordUnknown: 'Word { $position } isn’t valid. Check the spelling.',
+  unlockWordCount: 'Enter exactly 12 unlock words. You entered { $count }.',
+  unlockWordUnknown: 'Word { $position } isn’t a valid unlock word. Check the spelling.',
+  notRecoveryWords: 'These look like a computer’s unlock words. Enter the team’s recovery key, or check for a typo.',
+  notUnlockWords: 'This looks like a team’s recovery key. Enter this computer’s unlock words, or check for a typo.',
+  wordsMistyped: 'A word is incorrect or out of order. Check the words against your saved copy.',
+  wordsRefused: 'This recovery key isn’t valid. It may be mistyped, revoked or for another team.',
 });

@@ -4,20 +4,21 @@ import type { t } from './encryption.ts';
 export default {
   conversion: {
     converting: 'Dieser Computer ver- oder entschlüsselt gerade seine Daten. Versuchen Sie es danach noch einmal.',
-    keyUnprotected: 'Schützen Sie zuerst den Schlüssel dieses Computers mit einer Passphrase oder dem Schlüsselbund.',
-    noSpace: 'Der Datenträger braucht Platz für eine zweite Kopie der Daten. Geben Sie weitere { $megabytes } MB frei.',
+    keyUnprotected: 'Schützen Sie zuerst den Geräteschlüssel mit einer Passphrase oder dem Schlüsselbund.',
+    noSpace:
+      'Der Speicherplatz reicht nicht für eine vorübergehende Kopie Ihrer Daten. Geben Sie { $megabytes } MB frei und versuchen Sie es erneut.',
     jobRunning: 'Ein Import, eine Sicherung oder eine andere große Aufgabe läuft. Versuchen Sie es danach noch einmal.',
     busy: 'Dieser Computer tritt gerade einem Team bei oder verlässt es. Versuchen Sie es danach noch einmal.',
     wordsDiffer: 'Das sind nicht die Entsperrwörter dieses Computers. Prüfen Sie jedes Wort und die Reihenfolge.',
     wordsOutdated:
-      'Diese Entsperrwörter gelten nicht. Werfen Sie sie weg und beginnen Sie von vorn, um neue zu erhalten.',
-    diskFull: 'Der Datenträger ist voll oder nimmt keine Änderungen an.',
+      'Diese Entsperrwörter sind ungültig. Verwerfen Sie sie und beginnen Sie von vorn, um neue zu erhalten.',
+    diskFull: 'Der Datenträger ist voll oder nicht beschreibbar.',
     failed: 'Die Verschlüsselung wurde nicht umgestellt, und alle Daten sind unverändert. { $reason }',
     delayed: 'Die Umstellung der Verschlüsselung kommt nicht zum Abschluss. Ringleaf versucht es weiter. { $reason }',
     leftovers:
-      'Von der Umstellung der Verschlüsselung sind Dateien übrig, die unverschlüsselt sein können. Der nächste Start löscht sie. { $reason }',
+      'Von der Umstellung der Verschlüsselung sind Dateien übrig, die unverschlüsselt sein können. Ringleaf löscht sie beim nächsten Start. { $reason }',
     interrupted: `{ $to ->
-    [encrypted] Das Verschlüsseln wurde unterbrochen. Nichts ist verloren, aber die Daten sind nicht verschlüsselt. Schalten Sie die Verschlüsselung noch einmal ein.
+    [encrypted] Das Verschlüsseln wurde unterbrochen. Nichts ist verloren, aber die Daten sind nicht verschlüsselt. Aktivieren Sie die Verschlüsselung erneut.
    *[plain] Das Entschlüsseln wurde unterbrochen. Nichts ist verloren, und die Daten sind weiterhin verschlüsselt.
   }`,
   },

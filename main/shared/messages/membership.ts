@@ -2,43 +2,44 @@ import { translator } from '../i18n/translator.ts';
 
 export const t = translator('membership', {
   joinAdvice: `{ $outcome ->
-    [timed-out] If it is on and in this network, a firewall drops the connection: allow Ringleaf in the firewall of both devices. Guest Wi-Fi often blocks it too. From another network, the team needs a relay that is on, or a VPN.
-    [unreachable] It is off or in another network, or its firewall rejects the connection. From another network, the team needs a relay that is on, or a VPN.
-    [refused] It refuses the connection: start Ringleaf there, or allow Ringleaf in its firewall.
-   *[other] It has to be on, with Ringleaf running, and in a network that leads here.
+    [timed-out] If the device is on and on this network, a firewall is blocking the connection. Allow Ringleaf through the firewall on both devices. Guest Wi-Fi often blocks connections too. To connect from another network, you need an online relay or a VPN.
+    [unreachable] The device is off or on another network, or its firewall rejected the connection. To connect from another network, you need an online relay or a VPN.
+    [refused] The connection was refused. Start Ringleaf on that device, or allow Ringleaf through its firewall.
+   *[other] Make sure the device is on, running Ringleaf and reachable from this network.
   }`,
   removedBy:
-    'This device is no longer in the team: removed from the team by { $name }. It keeps what it has, to be read and exported; join again with a new invite.',
+    'This device was removed from the team by { $name }. You can still read and export its data. To rejoin, ask for a new invite.',
   removedWithInviter:
-    'This device is no longer in the team: the device that let it in had been removed before. It keeps what it has, to be read and exported; join again with a new invite.',
+    'This device is no longer in the team because the device that invited it had already been removed. You can still read and export its data. To rejoin, ask for a new invite.',
   foreignRecords:
-    'This data folder holds records of the team "{ $team }". Join that team again, or start with an empty folder and import what "ringleaf export --from" makes of this one.',
+    'This data folder contains data from the team "{ $team }". Rejoin that team, or export the data with "ringleaf export --from" and import it using an empty data folder.',
 
-  inviteNotFound: 'There is no open invitation with this id: it expired, or was withdrawn.',
-  inviteUsed: 'This invitation was used already: who came by it can only be removed from the team.',
-  tooManyInvites: '{ $max } invitations are open: withdraw some first.',
+  inviteNotFound: 'Couldn’t find this invite. It may have expired or been revoked.',
+  inviteUsed: 'This invite has already been used. To revoke access, remove the device from the team.',
+  tooManyInvites: 'You’ve reached the limit of { $max } pending invites. Revoke one and try again.',
 
-  guestGone: 'This device does not ask any more. It can ask again.',
-  hostNotFound: 'Nobody nearby lets you in under this id now. Look at the list again.',
-  hostUnreachable: 'The other device cannot be reached. { $advice }',
-  hostClosed: 'The other device does not answer, or lets nobody in any more.',
-  hostUnattended: 'Nobody has answered on the other device. Ask again when somebody is there.',
-  hostBusy: 'Another device is asking just now. Try again in a moment.',
-  hostRefused: 'The other device does not let you in. It hears you again after two minutes; a link works at once.',
-  hostAnswerInvalid: 'The answer of the other device is not sound.',
-  pairingFailed: 'Something went wrong. Ask again, or use a link.',
+  guestGone: 'This join request is no longer active. Try again from the other device.',
+  hostNotFound: 'This team is no longer available nearby. Check the list and try again.',
+  hostUnreachable: 'Couldn’t reach the other device. { $advice }',
+  hostClosed: 'The other device isn’t responding or is no longer accepting requests.',
+  hostUnattended: 'No one responded to your request. Try again when someone is at the other device.',
+  hostBusy: 'Another device is asking to join. Try again in a moment.',
+  hostRefused: 'Your request was declined. Try again in two minutes, or use an invite link.',
+  hostAnswerInvalid: 'The other device sent an invalid response.',
+  pairingFailed: 'Couldn’t join the team. Try again, or use an invite link.',
 
   portInUse:
-    'This device cannot listen on { $address }: something else listens there. Stop it, or start Ringleaf with another --listen.',
+    'Couldn’t listen on { $address } because another program is using it. Quit that program, or start Ringleaf with a different --listen address.',
   cannotListen:
-    'This device cannot listen on { $address }: { $reason }. Mend that, or start Ringleaf with another --listen.',
-  protectionNeeded: 'Encrypted data needs a passphrase or the keychain. To go without, switch encryption off first.',
+    'Couldn’t listen on { $address }: { $reason }. Fix the problem, or start Ringleaf with a different --listen address.',
+  protectionNeeded:
+    'Encrypted data needs a passphrase or the keychain. To remove protection, turn off encryption first.',
   archiveNeedsProtection:
-    'The folder { $folder } in the data folder is still encrypted, and needs a passphrase or the keychain. Bring its records back and delete it first.',
+    'The folder { $folder } in the data folder is still encrypted and needs a passphrase or the keychain. Restore its data and delete the folder first.',
   otherUnlockWords:
-    'These unlock words do not open this data. They are for another computer or team, are from an earlier sheet, or are mistyped.',
-  newPassphraseShort: 'The new passphrase needs at least { $min } characters.',
+    'These words don’t unlock this data. They may be mistyped, out of date, or for another computer or team.',
+  newPassphraseShort: 'The new passphrase must be at least { $min } characters.',
   archiveLocked:
-    'The folder { $folder } is encrypted with other unlock words. "ringleaf export --from" reads it with those words.',
-  keychainNeedsDesktop: 'Only the desktop app can use the keychain of this computer. A passphrase works everywhere.',
+    'The folder { $folder } was encrypted with different unlock words. Use those words with "ringleaf export --from" to read it.',
+  keychainNeedsDesktop: 'The keychain is only available in the desktop app. Use a passphrase instead.',
 });

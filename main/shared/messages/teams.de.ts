@@ -3,19 +3,20 @@ import type { t } from './teams.ts';
 
 export default {
   teams: {
-    unknownTeam: 'Dieses Gerät hat kein Team „{ $team }“.',
-    ambiguousTeam: 'Mehrere Teams heißen „{ $team }“. Geben Sie die Kennung an.',
+    unknownTeam: 'Das Team „{ $team }“ wurde auf diesem Gerät nicht gefunden.',
+    ambiguousTeam: 'Mehrere Teams heißen „{ $team }“. Geben Sie die ID des Teams an.',
     unavailable: 'Das Team „{ $team }“ ist auf diesem Gerät nicht geöffnet.',
-    tooManyTeams: 'Ein Gerät kann { $max } Teams haben.',
+    tooManyTeams: 'Ein Gerät kann in höchstens { $max } Teams sein.',
     alreadyAdded: 'Dieses Gerät ist schon im Team „{ $team }“.',
     listUnreadable: 'Die weiteren Teams lassen sich nicht öffnen. { $reason }',
     notAdded: 'Das Team ließ sich nicht hinzufügen. { $reason }',
-    wrongPassphrase: 'Das ist nicht die Passphrase.',
-    firstStays: 'Das erste Team bleibt in der Liste, ebenso das Team, mit dem Ringleaf gestartet wurde.',
+    wrongPassphrase: 'Die Passphrase ist falsch. Versuchen Sie es erneut.',
+    firstStays:
+      'Das erste Team und das Team, mit dem Ringleaf gestartet wurde, lassen sich nicht aus der Liste entfernen.',
     leaveFirst: 'Dieses Gerät ist noch im Team „{ $team }“. Verlassen Sie es zuerst.',
     ambiguousTitle: 'Mehrere Ordner von { $team } heißen „{ $title }“. Benennen Sie zuerst einen davon um.',
-    sameTeam: 'Wählen Sie ein anderes Team als dieses.',
-    readOnly: 'Dieses Gerät darf in „{ $team }“ nur lesen. Nichts wurde geändert.',
+    sameTeam: 'Wählen Sie ein anderes Team.',
+    readOnly: 'Dieses Gerät hat in „{ $team }“ nur Lesezugriff. Es wurde nichts geändert.',
     plainTarget:
       '„{ $team }“ ist auf diesem Computer nicht verschlüsselt. Was Sie dorthin kopieren oder verschieben, wird unverschlüsselt gespeichert.',
     unknownCopy:
@@ -23,18 +24,18 @@ export default {
     tooManyCopies: '{ $max } Kopiervorgänge laufen. Warten Sie, bis einer beendet ist.',
     wrongState: 'Das geht nicht, solange der Kopiervorgang im Zustand „{ $state }“ ist.',
     nothingToCopy: 'Es gibt nichts zu kopieren.',
-    taken: 'Das andere Team hat unter diesem Namen etwas anderes. Nichts wurde überschrieben.',
-    mergeFirst: 'Es gibt mehrere Versionen. Führen Sie sie zuerst zusammen.',
-    movedMeanwhile: 'Es wurde während des Kopierens verschoben und nicht kopiert.',
-    offline: 'Es liegt auf Geräten, die offline sind.',
-    changed: 'Es wurde nach dem Kopieren geändert und bleibt deshalb auch in diesem Team.',
+    taken: 'Im anderen Team gibt es bereits ein Element mit diesem Namen. Es wurde nichts überschrieben.',
+    mergeFirst: 'Dieses Element hat einen Konflikt. Lösen Sie ihn zuerst.',
+    movedMeanwhile: 'Dieses Element wurde übersprungen, weil es während des Kopierens verschoben wurde.',
+    offline: 'Die Geräte, die dieses Element speichern, sind offline.',
+    changed: 'Dieses Element wurde nach dem Kopieren geändert und bleibt deshalb auch in diesem Team.',
     commentsNotImported:
-      'Die Kommentare wurden ausgelassen. Ein erneuter Import bringt sie mit, sobald Ringleaf auf allen Geräten des Teams aktualisiert ist.',
+      'Die Kommentare wurden übersprungen. Ein erneuter Import bringt sie mit, sobald Ringleaf auf allen Geräten des Teams aktualisiert ist.',
     peopleNotImported:
-      'Frühere Namen von Personen wurden ausgelassen. Ein erneuter Import bringt sie mit, sobald Ringleaf auf allen Geräten des Teams aktualisiert ist.',
+      'Frühere Namen von Personen wurden übersprungen. Ein erneuter Import bringt sie mit, sobald Ringleaf auf allen Geräten des Teams aktualisiert ist.',
     commentsNotMoved:
-      'Es hat Kommentare, und „{ $team }“ kann sie erst übernehmen, wenn Ringleaf dort auf allen Geräten aktualisiert ist.',
-    notRemoved: 'Es wurde kopiert, bleibt aber auch in diesem Team. { $reason }',
+      'Dieses Element hat Kommentare. Um es zu verschieben, aktualisieren Sie Ringleaf auf allen Geräten in „{ $team }“.',
+    notRemoved: 'Dieses Element wurde kopiert, ließ sich aber nicht aus diesem Team entfernen. { $reason }',
     notRestored: '„{ $key }“ ließ sich nicht wiederherstellen, deshalb behält das andere Team alles. { $reason }',
   },
 } satisfies Translation<typeof t>;
