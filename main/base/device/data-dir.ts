@@ -82,7 +82,7 @@ export async function removeStaleSocket(path: string): Promise<void> {
   if (process.platform === 'win32') return;
   const found = await lstat(path).catch(() => undefined);
   if (found === undefined) return;
-  if (!found.isSocket()) throw new StartError(5, `${path} is in the way: it is no socket.`);
+  if (!found.isSocket()) throw new StartError(5, `${path} exists but isn't a socket. Move or delete it and try again.`);
   await rm(path);
 }
 

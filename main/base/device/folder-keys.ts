@@ -49,9 +49,9 @@ export class FolderLockedError extends StartError {
   constructor(why: string, dataDir: string) {
     const paragraphs = [
       why,
-      "The data folder is encrypted, and is unchanged. This computer's 12 unlock words open it. Enter them in the desktop app, or run:",
+      "The data folder is encrypted and hasn't been changed. To unlock it, enter this computer's 12 unlock words in the desktop app, or run:",
       `ringleaf start --recover --data-dir ${shellWord(dataDir)}`,
-      'Without the words, give the data folder another name, and join the team again with an invite.',
+      "If you don't have the words, rename the data folder and rejoin the team with a new invite.",
     ];
     super(5, paragraphs.join('\n\n'));
     this.reason = why.replaceAll('\n\n', ' ');
@@ -168,7 +168,7 @@ export class FolderKeys {
     this.#releaseLock = await takeLock(join(this.#dataDir, LOCK_DIR));
     try {
       if ((await readKeyFileFingerprint(this.#dataDir)) !== before)
-        throw new StartError(5, `${IDENTITY_KEY_FILE} changed while it was being unlocked. Start again.`);
+        throw new StartError(5, `${IDENTITY_KEY_FILE} changed while it was being unlocked. Try again.`);
       await step();
       return this;
     } catch (error) {
@@ -269,7 +269,7 @@ async function unlock(dataDir: string, openers: KeyOpeners, check: string): Prom
   } catch (error) {
     throw new FolderLockedError(messageOf(error), dataDir);
   }
-  throw new FolderLockedError(`${IDENTITY_KEY_FILE} is missing, is damaged, or does not belong to this data.`, dataDir);
+  throw new FolderLockedError(`${IDENTITY_KEY_FILE} is missing, damaged or doesn't match this data.`, dataDir);
 }
 
 /** Returns the name of an archived store that may need one of the keys. */

@@ -68,17 +68,17 @@ export async function createKeyProtection(
 }
 
 function onlyTheDesktop(dataDir: string): string {
-  return `This device's key is protected by this computer's keychain, which only the desktop app can ask. Start the desktop app on ${dataDir}. To go on without it, choose a passphrase or nothing there, under Settings, Key protection.`;
+  return `This device's key is protected by this computer's keychain, which only the desktop app can use. Open ${dataDir} in the desktop app. To stop using the keychain, change Key protection in Settings > Advanced.`;
 }
 
 /** The message has paragraphs because the safe mode page shows it. */
 function refused(why: string, dataDir: string, isEncrypted: boolean): string {
   const cause = [
-    `This computer's keychain does not open this device's key. ${why}`,
-    'Nothing was changed. Once the keychain is as it was when it was chosen, quit Ringleaf and start it again: what a keychain refused once is remembered until then.',
+    `Couldn't unlock this device's key with the keychain. ${why}`,
+    'Nothing was changed. Unlock or restore the keychain, then quit and reopen Ringleaf. Access stays denied until Ringleaf restarts.',
   ];
   const rejoin = [
-    'If it is lost, this device joins its team anew, and its records come along. Quit Ringleaf, and run, with an invite from another device:',
+    "If the keychain can't be restored, this device can rejoin the team and keep its data. Get an invite from another device, quit Ringleaf and run:",
     `ringleaf start --new-identity --data-dir ${shellWord(dataDir)} --join INVITE`,
   ];
   return (isEncrypted ? cause : [...cause, ...rejoin]).join('\n\n');

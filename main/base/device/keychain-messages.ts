@@ -20,7 +20,7 @@ export type KeychainResponse = { readonly type: 'keychain'; readonly id: number 
 
 /** The error for a keychain that returns the wrong key. Shared, because both processes can detect this failure. */
 export const KEYCHAIN_FORGOT =
-  'It opens another key than this one: it was reset, or this data folder comes from another account or computer.';
+  'The keychain has a different key. It may have been reset, or this data folder may be from another account or computer.';
 
 const REFUSAL_CHARS_MAX = 500;
 

@@ -114,7 +114,7 @@ export function parseStartOptions(argv: readonly string[], env: Env): StartOptio
     recover: given.has('recover'),
   };
   if (options.createTeam !== undefined && options.join !== undefined) {
-    throw new StartError(1, '--create-team and --join exclude each other');
+    throw new StartError(1, "--create-team and --join can't be used together");
   }
   if (options.tls !== undefined && options.http === undefined) throw new StartError(1, '--tls-cert needs --http');
   return options;
@@ -205,12 +205,15 @@ function toListenAddress(text: string): string {
   const [, address = '', family, host = '', port] =
     /^(\/ip([46])\/([^/]+)\/tcp\/(\d{1,5}))(?:\/p2p\/\w+)?$/.exec(text) ?? [];
   if (isIP(host) === Number(family) && Number(port) <= PORT_MAX) return address;
-  throw new StartError(1, `--listen: "${text}" is no address to listen on, such as /ip4/0.0.0.0/tcp/24001`);
+  throw new StartError(1, `--listen: "${text}" is not a valid listen address; use one such as /ip4/0.0.0.0/tcp/24001`);
 }
 
 function toMultiaddr(option: string, text: string): string {
   if (text.length <= ADDRESS_BYTES_MAX && /^(\/[^/\s]+)+$/.test(text)) return text;
-  throw new StartError(1, `--${option}: "${text}" is no multiaddr such as /ip4/192.168.1.20/tcp/4001`);
+  throw new StartError(
+    1,
+    `--${option}: "${text}" is not a valid multiaddr; use one such as /ip4/192.168.1.20/tcp/4001`,
+  );
 }
 
 function toAnnounced(texts: readonly string[]): readonly string[] {
@@ -218,7 +221,10 @@ function toAnnounced(texts: readonly string[]): readonly string[] {
   return texts.map((text) => {
     const address = tcpMultiaddr(text);
     if (address !== undefined) return address;
-    throw new StartError(1, `--announce: "${text}" is no address to dial, such as /dns4/office.example.org/tcp/24001`);
+    throw new StartError(
+      1,
+      `--announce: "${text}" is not a dialable address; use one such as /dns4/office.example.org/tcp/24001`,
+    );
   });
 }
 
@@ -226,7 +232,7 @@ function toAnnounced(texts: readonly string[]): readonly string[] {
 function toPhonesPlace(text: string | undefined): StartOptions['phones'] {
   const place = toHostPort('phones', text);
   if (place?.host === '0.0.0.0' || place?.host === '::')
-    throw new StartError(1, `--phones: "${text}" is no single address of this computer`);
+    throw new StartError(1, `--phones: "${text}" must be one specific address of this computer`);
   return place;
 }
 
@@ -236,7 +242,7 @@ function toHostPort(option: string, text: string | undefined): StartOptions['htt
   const host = parts?.[1] ?? parts?.[2] ?? '';
   const port = Number(parts?.[3] ?? Number.NaN);
   if (port <= PORT_MAX && (host === 'localhost' || isIP(host) !== 0)) return { host, port };
-  throw new StartError(1, `--${option}: "${text}" is no HOST:PORT such as 127.0.0.1:0`);
+  throw new StartError(1, `--${option}: "${text}" must be HOST:PORT, such as 127.0.0.1:0`);
 }
 
 /** Normalizes the name as clients do for their `Host` header. */
@@ -244,7 +250,7 @@ function toHttpHost(text: string): string {
   const [, name = '', port] = /^(\[[\da-f:.]+\]|[\p{L}\p{M}\p{N}_.-]+)(?::([1-9]\d{0,4}))?$/iu.exec(text) ?? [];
   const host = domainToASCII(name);
   if (host !== '' && Number(port ?? 0) <= PORT_MAX) return port === undefined ? host : `${host}:${port}`;
-  throw new StartError(1, `--http-host: "${text}" is no NAME or NAME:PORT such as nas.example.org:9400`);
+  throw new StartError(1, `--http-host: "${text}" must be NAME or NAME:PORT, such as nas.example.org:9400`);
 }
 
 /** Without `--tls-key`, the certificate's file also holds the key. */

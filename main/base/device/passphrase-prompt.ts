@@ -19,7 +19,8 @@ export class PassphrasePrompt {
   receive(message: { readonly type: unknown; readonly passphrase?: unknown }): void {
     if (message.type === 'unlock' && typeof message.passphrase === 'string') this.#asked?.resolve(message.passphrase);
     if (message.type === 'unlock' && message.passphrase === null)
-      this.#asked?.reject(new StartError(5, 'No passphrase was given.'));
-    if (message.type === 'stop') this.#asked?.reject(new StartError(5, 'It was stopped before its key was opened.'));
+      this.#asked?.reject(new StartError(5, 'No passphrase was entered.'));
+    if (message.type === 'stop')
+      this.#asked?.reject(new StartError(5, 'Ringleaf was stopped before its key was unlocked.'));
   }
 }

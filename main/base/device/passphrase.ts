@@ -37,7 +37,7 @@ function readPassphrase(file: string): string {
   try {
     return new TextDecoder().decode(readFileSync(file)).replace(/\r?\n$/, '');
   } catch (error) {
-    process.stderr.write(`ringleaf: ${FILE_VARIABLE} cannot be read: ${messageOf(error)}\n`);
+    process.stderr.write(`ringleaf: couldn't read ${FILE_VARIABLE}: ${messageOf(error)}\n`);
     return '';
   }
 }
@@ -46,7 +46,7 @@ function readPassphrase(file: string): string {
 export function askGiven(given: string | undefined, otherwise: AskPassphrase): AskPassphrase {
   if (given === undefined) return otherwise;
   return (wasWrong) => {
-    if (wasWrong) return Promise.reject(new StartError(5, `${VARIABLE} is not the passphrase of this device's key.`));
+    if (wasWrong) return Promise.reject(new StartError(5, `The passphrase in ${VARIABLE} is incorrect.`));
     return Promise.resolve(given);
   };
 }
@@ -57,12 +57,12 @@ export function askAtTerminal(terminal: Terminal, say: (text: string) => void): 
     if (terminal.isTTY !== true) {
       throw new StartError(
         5,
-        `This device's key is encrypted: give its passphrase in ${VARIABLE}, or start in a terminal. A service can name a file in ${FILE_VARIABLE}.`,
+        `This device's key is encrypted. Set ${VARIABLE} to its passphrase, or start Ringleaf in a terminal. For a service, set ${FILE_VARIABLE} to a file that contains the passphrase.`,
       );
     }
     tries += 1;
-    if (tries > TRIES_MAX) throw new StartError(5, `${TRIES_MAX} times a wrong passphrase. Nothing was changed.`);
-    say(`${wasWrong ? 'That is not it. ' : ''}Passphrase of this device's key: `);
+    if (tries > TRIES_MAX) throw new StartError(5, `${TRIES_MAX} incorrect passphrase attempts. Nothing was changed.`);
+    say(`${wasWrong ? 'Incorrect passphrase. ' : ''}Passphrase for this device's key: `);
     try {
       return await hiddenLine(terminal);
     } finally {
@@ -85,7 +85,7 @@ export function hiddenLine(terminal: Terminal): Promise<string> {
       for (const letter of text) {
         if (letter === '\r' || letter === '\n') return end(() => resolve(line.join('')));
         if (letter === INTERRUPT || letter === END)
-          return end(() => reject(new StartError(5, 'No passphrase was given.')));
+          return end(() => reject(new StartError(5, 'No passphrase was entered.')));
         if (BACKSPACES.includes(letter)) line = line.slice(0, -1);
         else if (line.length < PASSPHRASE_CHARS_MAX) line = [...line, letter];
       }

@@ -20,6 +20,6 @@ export function peerWarnings(addresses: readonly string[]): readonly string[] {
     .filter((address) => !canBeDialled(address))
     .map(
       (address) =>
-        `--peer: "${address}" is no address with a TCP port, such as /ip4/192.168.1.20/tcp/4001, and never connects.`,
+        `--peer: "${address}" will never connect. Use an address with a TCP port, such as /ip4/192.168.1.20/tcp/4001.`,
     );
 }

@@ -11,7 +11,7 @@ import { assertOpens, folderKeyCheck, FolderLockedError, readDataKeys, requireKe
 import { askGiven, hiddenLine, takePassphrase } from './passphrase.ts';
 import { standardInput } from './standard-input.ts';
 
-const WORDS_PROMPT = 'The 12 unlock words, on one line';
+const WORDS_PROMPT = 'Enter the 12 unlock words on one line';
 
 /** @param given The value of `RINGLEAF_PASSPHRASE`. @throws StartError */
 export async function askRecovery(dataDir: string, given: string | undefined): Promise<Recovery> {
@@ -22,7 +22,7 @@ export async function askRecovery(dataDir: string, given: string | undefined): P
   await assertOpens(dataDir, key);
   const passphrase = given ?? (await askNewPassphrase());
   if (passphrase.length < PASSPHRASE_CHARS_MIN || passphrase.length > PASSPHRASE_CHARS_MAX)
-    throw unchanged(`The new passphrase needs ${PASSPHRASE_CHARS_MIN} to ${PASSPHRASE_CHARS_MAX} characters.`);
+    throw unchanged(`The new passphrase must be ${PASSPHRASE_CHARS_MIN} to ${PASSPHRASE_CHARS_MAX} characters.`);
   return { key, passphrase };
 }
 
@@ -37,10 +37,10 @@ export async function askDataKey(check: string, dataDir: string): Promise<DataKe
         : { passphrase: askGiven(given, noPassphrase), keychain: noPassphrase };
     const key = (await readDataKeys(dataDir, by)).find((one) => one.check === check);
     if (key !== undefined) return key;
-    throw new Error(given === undefined ? t('otherUnlockWords') : 'identity.key does not hold the key of this data.');
+    throw new Error(given === undefined ? t('otherUnlockWords') : "identity.key doesn't match this data.");
   } catch (error) {
     throw unchanged(
-      `The store is encrypted. ${messageOf(error)} Give either the unlock words on standard input, or the passphrase in RINGLEAF_PASSPHRASE.`,
+      `The store is encrypted. ${messageOf(error)} Pass the unlock words on standard input, or set RINGLEAF_PASSPHRASE.`,
     );
   }
 }
@@ -71,9 +71,10 @@ async function readSecret(prompt: string): Promise<string> {
 
 /** @throws StartError */
 export async function askNewPassphrase(): Promise<string> {
-  if (!standardInput().isTTY) throw unchanged('Give a new passphrase in RINGLEAF_PASSPHRASE, or start in a terminal.');
+  if (!standardInput().isTTY)
+    throw unchanged('Set RINGLEAF_PASSPHRASE to a new passphrase, or start Ringleaf in a terminal.');
   const passphrase = await readSecret('New passphrase');
-  if (passphrase !== (await readSecret('New passphrase again'))) throw unchanged('The passphrases differ.');
+  if (passphrase !== (await readSecret('Confirm new passphrase'))) throw unchanged("The passphrases don't match.");
   return passphrase;
 }
 

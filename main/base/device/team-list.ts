@@ -66,7 +66,7 @@ export function readTeamList(firstDir: string): readonly ListedTeam[] {
   } catch (error) {
     const { code = '', message } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT' || code === 'ENOTDIR') return [];
-    throw new Error(`${path} cannot be read: ${message}`, { cause: error });
+    throw new Error(`Couldn't read ${path}: ${message}`, { cause: error });
   }
 }
 
@@ -87,8 +87,8 @@ export function chosenTeamDir(
   const [found, ...others] = teamsNamed(teams, wanted);
   if (found !== undefined && others.length === 0) return teamDirOf(firstDir, found.id);
   const known = teams.map(({ id, name }) => `"${name ?? ''}" (${id})`).join(', ');
-  if (found !== undefined) throw new Error(`--team: several teams are called "${wanted}"; give an id: ${known}`);
-  throw new Error(`--team: there is no team "${wanted}"; this device has ${known || 'no further teams'}`);
+  if (found !== undefined) throw new Error(`--team: more than one team is named "${wanted}"; use an ID: ${known}`);
+  throw new Error(`--team: there is no team "${wanted}"; this device has ${known || 'no other teams'}`);
 }
 
 function folded(name: string): string {

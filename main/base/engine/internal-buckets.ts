@@ -35,7 +35,7 @@ export function guardBuckets(command: Command, next: Engine): Promise<Outcome> {
 }
 
 async function refuseChanges(engine: Engine, command: Command, holds: string): Promise<Outcome> {
-  const refusal = { kind: 'forbidden', message: `Only an administrator may change ${holds}.` } as const;
+  const refusal = { kind: 'forbidden', message: `Only an admin can change ${holds}.` } as const;
   if (command.kind === 'put' || command.kind === 'set-bucket') return refusal;
   if (command.kind !== 'import' && command.kind !== 'import-bucket') return engine.execute(command);
   // An editor may restore a backup whose lines change nothing here.

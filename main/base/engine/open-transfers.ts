@@ -42,7 +42,8 @@ export class WindowTransfers {
   async use<P extends { readonly isDone: boolean }>(id: string, ask: (transfer: Export) => Promise<P>): Promise<P> {
     const found = this.#all.get(id);
     if (found === undefined) throw gone();
-    if (found.isBusy) throw new ApiError('BAD_REQUEST', 'One piece at a time.');
+    if (found.isBusy)
+      throw new ApiError('BAD_REQUEST', 'Another part of this transfer is in progress. Wait for it to finish.');
     found.isBusy = true;
     found.cancelExpiry();
     try {

@@ -23,5 +23,5 @@ export function fromCursor(text: string): RowName {
 }
 
 function notOurs(): ApiError {
-  return new ApiError('BAD_REQUEST', 'after: not the end of a page.');
+  return new ApiError('BAD_REQUEST', 'after: not a valid page cursor.');
 }

@@ -67,7 +67,7 @@ export const INTERNAL_BUCKETS = {
     inBucketBackup: false,
   },
   [EXPIRY_BUCKET]: {
-    holds: 'rules of expiry',
+    holds: 'automatic deletion rules',
     settings: REGISTERS,
     needs: 'admin',
     level: null,

@@ -129,7 +129,7 @@ function checkStructure(bytes: Buffer, { depthMax, tokensMax }: Structure): void
       tokens += 1;
     }
     if (depth > depthMax || tokens > tokensMax)
-      throw new ApiError('BAD_REQUEST', 'The line is nested too deep or holds too much.');
+      throw new ApiError('BAD_REQUEST', 'The line is nested too deeply or contains too many values.');
   }
 }
 
@@ -151,6 +151,6 @@ export async function* unbroken(body: AsyncIterable<Buffer>): AsyncGenerator<Buf
   try {
     yield* body;
   } catch (error) {
-    throw error instanceof ApiError ? error : new ApiError('BAD_REQUEST', 'The body broke off.');
+    throw error instanceof ApiError ? error : new ApiError('BAD_REQUEST', 'The request body ended unexpectedly.');
   }
 }

@@ -19,9 +19,9 @@ export function toBucket(text: string): string {
       `The bucket "${PARTS_BUCKET}" holds the parts of files: read or write the files.`,
     );
   if (internalBucket(bucket)?.needs === null)
-    throw new ApiError('BAD_REQUEST', `The bucket "${bucket}" is reserved for Ringleaf itself.`);
+    throw new ApiError('BAD_REQUEST', `The bucket "${bucket}" is reserved for Ringleaf.`);
   if (bucket.startsWith(LEVEL_BUCKETS))
-    throw new ApiError('BAD_REQUEST', `Buckets that begin with "${LEVEL_BUCKETS}" are reserved for Ringleaf itself.`);
+    throw new ApiError('BAD_REQUEST', `Buckets that start with "${LEVEL_BUCKETS}" are reserved for Ringleaf.`);
   return bucket;
 }
 
@@ -57,7 +57,7 @@ export function titleError(bytesMax: number): string {
 }
 
 /** The error message for an invalid user name. */
-export const PERSON_ERROR = `1 to ${PERSON_BYTES_MAX} bytes of UTF-8 on one line, without characters that control or turn round`;
+export const PERSON_ERROR = `1 to ${PERSON_BYTES_MAX} bytes of UTF-8 on one line, without control or text direction characters`;
 
 function toName(text: string, kind: string, bytesMin: number, bytesMax: number): string {
   if (text.length > bytesMax) throw lengthError(kind, bytesMin, bytesMax);

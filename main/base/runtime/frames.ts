@@ -21,7 +21,7 @@ export class DamagedFileError extends Error {
   readonly code = 'FILE_DAMAGED';
 
   constructor(name: string) {
-    super(`The file ${name} is damaged, or was written with another key or by a later release.`);
+    super(`The file ${name} is damaged, or was written with a different key or by a newer version of Ringleaf.`);
   }
 }
 
