@@ -11,14 +11,14 @@ export const t = translator('conflicts', {
    *[other] At least { $count } items have conflicting changes.
   }`,
   versionsKept: 'All versions are kept until someone resolves the conflict.',
-  listPartial: "Some items couldn't be checked yet, so there may be more conflicts.",
+  listPartial: 'Some items couldn’t be checked yet, so there may be more conflicts.',
   listLoading: 'Loading conflicts…',
-  listFailed: "Couldn't load conflicts",
+  listFailed: 'Couldn’t load conflicts',
   listEmpty: 'No conflicts',
   listEmptyText: 'When two people edit the same text at the same time, both versions appear here for review.',
   mergedLately: `{ $count ->
-    [one] { $count } item was merged automatically because the changes didn't overlap.
-   *[other] { $count } items were merged automatically because the changes didn't overlap.
+    [one] { $count } item was merged automatically because the changes didn’t overlap.
+   *[other] { $count } items were merged automatically because the changes didn’t overlap.
   }`,
   seeMerged: `{ $count ->
     [one] View item
@@ -37,10 +37,10 @@ export const t = translator('conflicts', {
   or: 'or',
   quoted: '“{ $text }”',
   bulkOpen: 'Merge automatically…',
-  bulkOpenTitle: "Preview and merge changes that don't overlap (a)",
+  bulkOpenTitle: 'Preview and merge changes that don’t overlap (a)',
   bulkTitle: 'Merge automatically',
   bulkSearching: 'Checking conflicts… { $checked } checked, { $found } ready to merge.',
-  bulkNothing: "These conflicts can't be merged automatically. Open each one to resolve it.",
+  bulkNothing: 'These conflicts can’t be merged automatically. Open each one to resolve it.',
   bulkReview: `{ $count ->
     [one] { $count } item can be merged automatically. Review the result before merging.
    *[other] { $count } items can be merged automatically. Review the results before merging.
@@ -72,7 +72,7 @@ export const t = translator('conflicts', {
     [one] { $count } item was edited during the merge and still has a conflict.
    *[other] { $count } items were edited during the merge and still have conflicts.
   }`,
-  bulkFailed: "Couldn't finish for { $names }. Nothing was lost.",
+  bulkFailed: 'Couldn’t finish for { $names }. Nothing was lost.',
   bulkRestorable: 'You can restore any replaced version.',
   bulkUndo: 'Undo all',
   bulkUndoing: 'Restoring previous versions…',
@@ -83,13 +83,13 @@ export const t = translator('conflicts', {
   }`,
   stop: 'Stop',
   bulkUndoFailed: `{ $count ->
-    [one] Couldn't undo the merge for { $count } item.
-   *[other] Couldn't undo the merge for { $count } items.
+    [one] Couldn’t undo the merge for { $count } item.
+   *[other] Couldn’t undo the merge for { $count } items.
   }`,
   tryAgain: 'Try again',
   done: 'Done',
   mergeLoading: 'Loading versions…',
-  mergeFailed: "Couldn't load versions",
+  mergeFailed: 'Couldn’t load versions',
   readerVersions: 'These versions conflict. An Editor or Admin can merge them.',
   noConflict: 'No conflict',
   noConflictText: 'This item has only one version. Someone may have already resolved the conflict.',
@@ -105,10 +105,10 @@ export const t = translator('conflicts', {
   previousWithKey: 'Previous conflict ( [ )',
   nextWithKey: 'Next conflict ( ] )',
   oneAuthor: '{ $name } saved these versions separately, before they synced.',
-  severalAuthors: "{ $names } edited this item without seeing each other's changes.",
-  noBaseNothingChosen: "The original version isn't available, so nothing is preselected.",
+  severalAuthors: '{ $names } edited this item without seeing each other’s changes.',
+  noBaseNothingChosen: 'The original version isn’t available, so nothing is preselected.',
   nothingLost: 'Nothing was lost. Your choices are kept as a draft.',
-  draftStorageFull: "Couldn't save a draft because this device's storage is full. Save the merge before you leave.",
+  draftStorageFull: 'Couldn’t save a draft because this device’s storage is full. Save the merge before you leave.',
   othersMerging: `{ $count ->
     [one] { $names } is also resolving this conflict. Saving different results will create a new conflict.
    *[other] { $names } are also resolving this conflict. Saving different results will create a new conflict.
@@ -138,7 +138,7 @@ export const t = translator('conflicts', {
   takeAllTitle: 'Use this entire version (Shift+{ $number })',
   takeAllBefore: 'Use all<hidden> from the original</hidden>',
   takeAllOf: 'Use all<hidden> from { $name }</hidden>',
-  clockOwn: "this device's clock",
+  clockOwn: 'this device’s clock',
   clockUnknown: 'clock accuracy unknown',
   clockAgrees: 'clock in sync',
   clockOff: 'clock currently { $offset }',
@@ -214,7 +214,7 @@ export const t = translator('conflicts', {
   resultOf: 'Result for { $label }',
   resultOfAsJson: 'Result for { $label }, as JSON',
   editResult: 'Edit result for { $label }:',
-  cannotAdd: "You can't add or subtract while merging. Enter the final number.",
+  cannotAdd: 'You can’t add or subtract while merging. Enter the final number.',
   invalidJson: 'Enter valid JSON. Put text in "double quotes".',
   preview: 'Result preview',
   previewDelete: 'This item will be deleted. You can undo this after saving.',
@@ -227,8 +227,8 @@ export const t = translator('conflicts', {
   undecided: '⟨unresolved⟩',
   versionKeepsTitle: 'The version by { $name } keeps this title.',
   othersGetTitles: `{ $count ->
-    [one] The other version is saved separately, with the author's name in the title.
-   *[other] The other { $count } versions are saved separately, with the author's name in the title.
+    [one] The other version is saved separately, with the author’s name in the title.
+   *[other] The other { $count } versions are saved separately, with the author’s name in the title.
   }`,
   decided: 'Resolved',
   allAlike: 'All versions are identical',
@@ -252,7 +252,7 @@ export const t = translator('conflicts', {
   saved: 'Saved.',
   savedLocally: 'Saved on this device only.',
   othersGetItLater: 'Your changes will sync when other devices are online.',
-  newVersionWaits: "A new version was saved while you were merging, so there's still a conflict.",
+  newVersionWaits: 'A new version was saved while you were merging, so there’s still a conflict.',
   keptAsWell: 'Also kept: { $names }.',
   openMerged: 'Open',
   mergeAgain: 'Merge now',

@@ -8,7 +8,7 @@ export const t = translator('table', {
 
   recordsIn: 'Rows in { $folder }',
   loading: 'Loading rows…',
-  loadFailed: "Couldn't load rows",
+  loadFailed: 'Couldn’t load rows',
   noRecords: 'No rows yet',
   noRecordsText: 'Add a row or a column, or paste cells from a spreadsheet.',
   noRecordsBesideNotes: 'Notes and files in this folder appear in the list view.',
@@ -30,8 +30,8 @@ export const t = translator('table', {
   }`,
   rowsShown: '{ $shown } of { $count }',
   firstRows: 'First { $shown } of { $count } rows',
-  tableGone: "This table was deleted or hasn't synced to this device yet.",
-  viewGone: "This view was deleted or hasn't synced to this device yet.",
+  tableGone: 'This table was deleted or hasn’t synced to this device yet.',
+  viewGone: 'This view was deleted or hasn’t synced to this device yet.',
   rows: `{ $count ->
      [one] 1 row
     *[other] { $count } rows
@@ -95,8 +95,8 @@ export const t = translator('table', {
   newRecordTitle: 'New row (n)',
   newRecordName: '{ $column } for new row',
   cellsAfterLastColumn: `{ $count ->
-    [one] { $count } cell doesn't fit in the existing columns. Import a spreadsheet to add columns.
-   *[other] { $count } cells don't fit in the existing columns. Import a spreadsheet to add columns.
+    [one] { $count } cell doesn’t fit in the existing columns. Import a spreadsheet to add columns.
+   *[other] { $count } cells don’t fit in the existing columns. Import a spreadsheet to add columns.
   }`,
   addWithoutCell: `{ $count ->
     [one] Add { $count } row without this cell
@@ -111,8 +111,8 @@ export const t = translator('table', {
     *[other] { $count } rows added.
   }`,
   recordsPartlyAdded: `{ $count ->
-    [one] { $count } row added. Couldn't add { $failed } more. { $reason }
-   *[other] { $count } rows added. Couldn't add { $failed } more. { $reason }
+    [one] { $count } row added. Couldn’t add { $failed } more. { $reason }
+   *[other] { $count } rows added. Couldn’t add { $failed } more. { $reason }
   }`,
 
   cellLabel: '{ $column } of { $record }',
@@ -121,8 +121,8 @@ export const t = translator('table', {
   editConflict: 'This row has a conflict. Press Enter to resolve it.',
   editInRecord: 'Press Enter to open the row and edit this field.',
   unsaved: `{ $count ->
-    [one] { $count } change isn't saved yet. { $reason }
-   *[other] { $count } changes aren't saved yet. { $reason }
+    [one] { $count } change isn’t saved yet. { $reason }
+   *[other] { $count } changes aren’t saved yet. { $reason }
   }`,
 
   selected: `{ $count ->
@@ -158,8 +158,8 @@ export const t = translator('table', {
   andMore: 'and { $count } more',
   nothingChanges: 'No cells will change.',
   cellsSkipped: `{ $count ->
-    [one] { $count } cell will be skipped because it's in conflict, calculated, or editable only in the opened row.
-   *[other] { $count } cells will be skipped because they're in conflict, calculated, or editable only in the opened row.
+    [one] { $count } cell will be skipped because it’s in conflict, calculated, or editable only in the opened row.
+   *[other] { $count } cells will be skipped because they’re in conflict, calculated, or editable only in the opened row.
   }`,
   cellsOutside: `{ $count ->
     [one] { $count } cell outside the table or in the name column will be skipped. Import a spreadsheet to add rows.

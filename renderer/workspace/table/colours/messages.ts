@@ -14,7 +14,7 @@ export const t = translator('tableColours', {
   }`,
   name: 'Label',
   nameMissing: 'Enter a label for this colour, such as “Low”.',
-  conditionMissing: "Complete this rule's condition.",
+  conditionMissing: 'Complete this rule’s condition.',
   colour: 'Colour',
   red: 'Red',
   amber: 'Amber',

@@ -38,8 +38,8 @@ export const t = translator('tableHeading', {
   deleted: 'Deleted column “{ $column }”.',
   restored: 'Column “{ $column }” is visible again.',
   undone: 'Column change undone.',
-  changedSince: "Couldn't undo because the column has changed in the meantime.",
-  changeFailed: "Couldn't update the column. { $reason }",
+  changedSince: 'Couldn’t undo because the column has changed in the meantime.',
+  changeFailed: 'Couldn’t update the column. { $reason }',
 
   close: 'Close',
   save: 'Save',
@@ -87,17 +87,17 @@ export const t = translator('tableHeading', {
 
   stillLoading: 'Loading rows…',
   misfits: `{ $count ->
-    [one] { $count } value doesn't match this type and will be kept and flagged.
-   *[other] { $count } values don't match this type and will be kept and flagged.
+    [one] { $count } value doesn’t match this type and will be kept and flagged.
+   *[other] { $count } values don’t match this type and will be kept and flagged.
   }`,
   convert: `{ $count ->
-    [one] Convert { $count } compatible value (you'll see a preview first)
-   *[other] Convert { $count } compatible values (you'll see a preview first)
+    [one] Convert { $count } compatible value (you’ll see a preview first)
+   *[other] Convert { $count } compatible values (you’ll see a preview first)
   }`,
   convertTitle: 'Convert values in “{ $column }”',
   valuesCovered: `{ $count ->
-    [one] { $count } existing value will be kept, but the table will show the formula's result instead.
-   *[other] { $count } existing values will be kept, but the table will show the formula's results instead.
+    [one] { $count } existing value will be kept, but the table will show the formula’s result instead.
+   *[other] { $count } existing values will be kept, but the table will show the formula’s results instead.
   }`,
 
   deleteTitle: 'Delete “{ $column }”?',

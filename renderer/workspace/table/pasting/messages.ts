@@ -2,7 +2,7 @@ import { translator } from '../../../../main/shared/i18n/translator.ts';
 
 export const t = translator('tablePasting', {
   title: 'Create missing values?',
-  description: "The pasted cells refer to rows or choices that don't exist yet.",
+  description: 'The pasted cells refer to rows or choices that don’t exist yet.',
   newRows: `{ $count ->
     [one] 1 new row in “{ $name }”
    *[other] { $count } new rows in “{ $name }”

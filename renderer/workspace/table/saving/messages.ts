@@ -56,14 +56,14 @@ export const t = translator('tableSaving', {
     [one] Recovered and saved { $count } change from your last session.
    *[other] Recovered and saved { $count } changes from your last session.
   }`,
-  inputNotRestored: "Your earlier entry “{ $typed }” for { $column } in { $record } wasn't saved.",
+  inputNotRestored: 'Your earlier entry “{ $typed }” for { $column } in { $record } wasn’t saved.',
   mayOnlyRead: 'This device now has read-only access.',
   unsavedInFolder: `{ $count ->
-    [one] { $count } change in { $folder } isn't saved yet. { $reason }
-   *[other] { $count } changes in { $folder } aren't saved yet. { $reason }
+    [one] { $count } change in { $folder } isn’t saved yet. { $reason }
+   *[other] { $count } changes in { $folder } aren’t saved yet. { $reason }
   }`,
   nameTaken: '“{ $record }” already exists.',
-  notARecord: "{ $record } can't be shown as a row.",
-  recordNotRemoved: "Couldn't remove { $record }. { $reason }",
+  notARecord: '{ $record } can’t be shown as a row.',
+  recordNotRemoved: 'Couldn’t remove { $record }. { $reason }',
   reasonChangedSince: 'The row has been edited in the meantime.',
 });

@@ -76,7 +76,7 @@ export const t = translator('tableViews', {
   viewSaved: 'Saved view “{ $name }”.',
   viewDeleted: 'Deleted view “{ $name }”.',
   viewGone: 'The view “{ $name }” no longer exists.',
-  notSaved: "Couldn't save the change. { $reason }",
+  notSaved: 'Couldn’t save the change. { $reason }',
   filtersSuspended: `{ $count ->
     [one] The filter on { $columns } is turned off because the column was deleted or changed type.
    *[other] The filters on { $columns } are turned off because the columns were deleted or changed type.
@@ -84,10 +84,10 @@ export const t = translator('tableViews', {
   removeFromView: 'Remove from view',
 
   noChoiceColumn: 'A board needs a choice column',
-  noChoiceText: "Each choice becomes a lane. Add a column, or change a column's type to Choice from its header.",
+  noChoiceText: 'Each choice becomes a lane. Add a column, or change a column’s type to Choice from its header.',
   addChoiceColumn: 'Add status column',
   noDateColumn: 'A calendar needs a date column',
-  noDateText: "Each row appears on its date. Add a column, or change a column's type to Date from its header.",
+  noDateText: 'Each row appears on its date. Add a column, or change a column’s type to Date from its header.',
   addDateColumn: 'Add date column',
   columnAdded: 'Added column “{ $name }”.',
   statusColumn: 'Status',
