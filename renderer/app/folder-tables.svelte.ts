@@ -5,7 +5,7 @@ import { eachLimit } from '../../main/shared/each-limit.ts';
 import { viewsWithTabs } from '../../main/shared/table/colour-rules.ts';
 import { liveQuery } from '../client/live-query.svelte.ts';
 import type { App } from '../context/app.svelte.ts';
-import { readViewSettings } from '../workspace/table/view-settings.ts';
+import { readViewSettings } from '../context/view-settings.ts';
 import { windowStorage } from '../client/window-storage.ts';
 
 export const [getFolderTables, setFolderTables] = createContext<FolderTables>();

@@ -13,27 +13,18 @@ import {
   parsedString,
   prefix,
   text,
-  userBucket,
 } from '../../base/formats/schemas.ts';
 import { decodeValue } from '../../base/formats/values.ts';
 import type { Jobs } from '../../base/runtime/jobs.ts';
 import type { ExpiryPorts } from '../../data/expiry/scan.ts';
 import { expiryWarnings } from '../../data/expiry/warnings.ts';
-import { MADE_NAME_BYTES_MAX } from '../../data/folders/made-folders.ts';
-import { folderTitleSchema } from '../../data/folders/validation.ts';
 import { withoutPhrases } from '../../data/jobs/calls.ts';
 import { CODE_PAGES } from '../../shared/code-pages.ts';
-import type { Duplicates } from './duplicates.ts';
 import type { ImportJob } from './import-job.ts';
 import type { Imports } from './imports.ts';
 
 export interface ImportsHost {
-  readonly session: {
-    readonly imports: Imports;
-    readonly duplicates: Duplicates;
-    readonly jobs: Jobs;
-    readonly expiry: ExpiryPorts;
-  };
+  readonly session: { readonly imports: Imports; readonly jobs: Jobs; readonly expiry: ExpiryPorts };
 }
 
 const PATHS_MAX = 10_000;
@@ -70,25 +61,6 @@ function start({ session: { imports } }: ImportsHost, id: string, work: (job: Im
 }
 
 export const IMPORT_CALLS = defineCalls<ImportsHost>()({
-  duplicateFolder: {
-    needs: 'editor',
-    params: v.strictObject({
-      bucket: userBucket,
-      title: optional(
-        v.pipe(folderTitleSchema, v.maxBytes(MADE_NAME_BYTES_MAX, `at most ${MADE_NAME_BYTES_MAX} bytes`)),
-      ),
-    }),
-    http: {
-      method: 'POST',
-      path: '/v1/buckets/:bucket/duplicate',
-      summary: 'Start copying a table or folder to a new one',
-      query: { title: 'text' },
-      isBulk: true,
-      errors: ['NOT_FOUND', 'KEY_EXISTS'],
-      body: withoutPhrases,
-    },
-    handle: async ({ session }, params) => session.jobs.use(await session.duplicates.start(params)),
-  },
   openFileImport: {
     needs: 'editor',
     params: v.strictObject({ ...target, paths: optional(paths) }),

@@ -20,6 +20,7 @@ import { EXPIRY_CALLS, type ExpiryHost } from '../../data/expiry/calls.ts';
 import { FOLDER_CALLS, type FoldersHost } from '../../data/folders/calls.ts';
 import { HISTORY_CALLS, type RestoresHost } from '../../data/history/calls.ts';
 import { ID_CALLS } from '../../data/ids/calls.ts';
+import { DUPLICATE_CALLS, type DuplicatesHost } from '../../exchange/duplicates/calls.ts';
 import { IMPORT_CALLS, type ImportsHost } from '../../exchange/imports/calls.ts';
 import { LINK_CALLS, type LinksHost } from '../../data/links/calls.ts';
 import { BULK_CALLS, type BulkHost } from '../../data/bulk/calls.ts';
@@ -54,6 +55,7 @@ export type CallHost = AccessHost &
   FileTextHost &
   FoldersHost &
   ExpiryHost &
+  DuplicatesHost &
   ImportsHost &
   LinksHost &
   LocalHost &
@@ -101,6 +103,7 @@ const DECLARED = {
   ...DAILY_BACKUP_CALLS,
   ...EXPORT_CALLS,
   ...SHEET_CALLS,
+  ...DUPLICATE_CALLS,
   ...IMPORT_CALLS,
   ...TEAM_CALLS,
   ...PEOPLE_CALLS,

@@ -24,7 +24,7 @@ import { type ChoiceRenames, openChoiceRenames } from '../../data/bulk/choice-re
 import { tableChangeKind, type TableChangeState } from '../../data/bulk/table-change.ts';
 import { sheetImportKind, type SheetState } from '../../exchange/sheets/sheet-job.ts';
 import { type FolderExports, startFolderExports } from '../../exchange/exports/folder-exports.ts';
-import { type Duplicates, openDuplicates } from '../../exchange/imports/duplicates.ts';
+import { type Duplicates, openDuplicates } from '../../exchange/duplicates/duplicates.ts';
 import { type Imports, startImports } from '../../exchange/imports/imports.ts';
 import { type Bulk, startBulk } from '../../data/bulk/bulk.ts';
 import { repairReturnedRows } from '../../exchange/import-bases/returned-rows.ts';

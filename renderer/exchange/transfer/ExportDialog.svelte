@@ -1,6 +1,6 @@
 <script lang="ts" module>
   import { FolderExporting } from './folder-export.svelte.ts';
-  import { readViewSettings } from '../../workspace/table/view-settings.ts';
+  import { readViewSettings } from '../../context/view-settings.ts';
 
   /** An export that a closed dialog left running. The next dialog shows it again. */
   let unwatched: FolderExporting | undefined;

@@ -13,7 +13,7 @@
   import { notify } from '../../ui/feedback/notices.ts';
   import { followJob } from '../../client/follow-job.ts';
   import { SheetImport } from './sheet-import.svelte.ts';
-  import { saveViewSettings } from '../../workspace/table/view-settings.ts';
+  import { saveViewSettings } from '../../context/view-settings.ts';
   import SheetColumns from './SheetColumns.svelte';
   import SheetQuestions from './SheetQuestions.svelte';
   import ExpiryNotice from '../../status/expiry/ExpiryNotice.svelte';

@@ -9,7 +9,7 @@ import { firstFailureText } from '../../context/job-text.ts';
 import { hrefOf } from '../../context/router.svelte.ts';
 import { t as undoText } from '../../context/undo/messages.ts';
 import { notify } from '../../ui/feedback/notices.ts';
-import { saveViewSettings } from '../table/view-settings.ts';
+import { saveViewSettings } from '../../context/view-settings.ts';
 import { t } from './messages.ts';
 
 /** Resolves when the member's job has started, and is an undo step. */

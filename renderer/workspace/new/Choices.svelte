@@ -23,7 +23,7 @@
   import { isAmongRecords } from '../../content/forms/record-template.ts';
   import { findTemplates } from '../../content/templates/find-templates.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { readViewSettings } from '../table/view-settings.ts';
+  import { readViewSettings } from '../../context/view-settings.ts';
   import { t } from './messages.ts';
   import { READY_TABLES, type TableChoice } from './new-commands.ts';
   import { windowStorage } from '../../client/window-storage.ts';

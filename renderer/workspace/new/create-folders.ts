@@ -4,7 +4,7 @@ import { withPlainReminders } from '../../../main/shared/ready-tables/schemas.ts
 import { hasCode } from '../../../main/shared/reads.ts';
 import { visibleFolder } from '../../client/folder-names.ts';
 import type { App } from '../../context/app.svelte.ts';
-import { saveViewSettings } from '../table/view-settings.ts';
+import { saveViewSettings } from '../../context/view-settings.ts';
 import { notify } from '../../ui/feedback/notices.ts';
 import { t } from './messages.ts';
 import { windowStorage } from '../../client/window-storage.ts';

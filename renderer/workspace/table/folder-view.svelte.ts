@@ -3,7 +3,12 @@
  * of mostly records is a table.
  */
 import type { TableSchema } from '../../../main/contract/index.ts';
-import { saveViewSettings, readViewSettings, type ViewSettings, type ViewStorage } from './view-settings.ts';
+import {
+  saveViewSettings,
+  readViewSettings,
+  type ViewSettings,
+  type ViewStorage,
+} from '../../context/view-settings.ts';
 import type { Order } from '../../../main/shared/table/rows.ts';
 import { languageOf } from '../../../main/shared/content-type.ts';
 import { isFolder, type ListEntry } from '../../client/key-tree.ts';

@@ -6,7 +6,7 @@ import { untrack } from 'svelte';
 import type { ApiEvent, ColourRule, RecordPage, SchemaChange } from '../../../main/contract/index.ts';
 import { filterFor, passes, type ColumnFilter } from '../../../main/shared/table/column-filter.ts';
 import { clampWidth, fittingWidth, type Column } from './columns.ts';
-import type { ViewSettings } from './view-settings.ts';
+import type { ViewSettings } from '../../context/view-settings.ts';
 import type { FieldValues } from '../editor/saving/field-values.ts';
 import { isRowLocked, withContextOf, withRowFields } from './saving/save-field.ts';
 import {

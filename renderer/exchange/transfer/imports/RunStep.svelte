@@ -7,7 +7,7 @@
   import Button from '../../../ui/controls/Button.svelte';
   import Dialog from '../../../ui/dialogs/Dialog.svelte';
   import Progress from '../../../ui/feedback/Progress.svelte';
-  import { saveViewSettings } from '../../../workspace/table/view-settings.ts';
+  import { saveViewSettings } from '../../../context/view-settings.ts';
   import ErrorCard from '../ErrorCard.svelte';
   import Contents from './Contents.svelte';
   import LeftOut from './LeftOut.svelte';

@@ -16,7 +16,7 @@ import { columnKind, KIND_SAMPLE_ROWS, titledColumn, undeclaredColumn } from '..
 import { t } from '../messages.ts';
 import { computedTextOf, declaredColumn } from '../../../../main/shared/table/declared-columns.ts';
 import { NAME_COLUMN, repeatsNames, type TableRow } from '../../../../main/shared/table/rows.ts';
-import type { ViewSettings } from '../view-settings.ts';
+import type { ViewSettings } from '../../../context/view-settings.ts';
 import type { ComputedCells } from './computed-cells.svelte.ts';
 import { titleColumn } from '../../../../main/shared/columns/roles.ts';
 import { bodyFieldOf } from '../../../../main/shared/merge/body-field.ts';

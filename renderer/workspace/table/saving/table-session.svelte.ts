@@ -9,7 +9,7 @@ import type { App } from '../../../context/app.svelte.ts';
 import { DraftSlot } from '../../editor/drafts/draft-slot.svelte.ts';
 import { cellsPrefix, type DraftStorage } from '../../editor/drafts/drafts.ts';
 import { openRowsOf } from '../../editor/saving/open-rows.ts';
-import type { ViewSettings } from '../view-settings.ts';
+import type { ViewSettings } from '../../../context/view-settings.ts';
 import { RecordTable } from '../record-table.svelte.ts';
 import type { FieldChange } from './save-field.ts';
 import { CELLS_FORMAT } from './cell-drafts.ts';

@@ -13,7 +13,7 @@ import {
 } from '../../../../../renderer/workspace/table/columns.ts';
 import { columnKind, sumNumericCells, undeclaredColumn } from '../../../../../main/shared/table/columns.ts';
 import { inserted, rowComparator } from '../../../../../main/shared/table/row-order.ts';
-import { saveViewSettings, readViewSettings } from '../../../../../renderer/workspace/table/view-settings.ts';
+import { saveViewSettings, readViewSettings } from '../../../../../renderer/context/view-settings.ts';
 import { matcherOf, repeatsNames, toTableRow, type TableRow } from '../../../../../main/shared/table/rows.ts';
 
 const row = (key: string, record: object = {}): TableRow =>

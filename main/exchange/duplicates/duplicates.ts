@@ -17,11 +17,11 @@ import { keepFolder, MADE_NAME_BYTES_MAX } from '../../data/folders/made-folders
 import { initializeTitle, readTitle } from '../../data/folders/titles.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { undoImport } from '../import-bases/bases.ts';
-import { ImportJob } from './import-job.ts';
-import type { ImportTeam } from './ports.ts';
-import type { Item } from './reader.ts';
-import type { ImportState } from './record.ts';
-import { NO_IMPORT_TALLY } from './tally.ts';
+import { ImportJob } from '../imports/import-job.ts';
+import type { ImportTeam } from '../imports/ports.ts';
+import type { Item } from '../imports/reader.ts';
+import type { ImportState } from '../imports/record.ts';
+import { NO_IMPORT_TALLY } from '../imports/tally.ts';
 
 export interface Duplicates {
   /** Returns the job's id. @throws ApiError `NOT_FOUND`, `KEY_EXISTS`, `OVERLOADED`. */

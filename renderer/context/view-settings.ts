@@ -1,5 +1,5 @@
 /** A folder's view settings on this device: list or table, the open view, sort order, column order and widths. */
-import type { Order } from '../../../main/shared/table/rows.ts';
+import type { Order } from '../../main/shared/table/rows.ts';
 
 export interface ViewSettings {
   readonly view?: 'list' | 'table';
