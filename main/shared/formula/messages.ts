@@ -42,7 +42,7 @@ export const t = translator('formula', {
   dateRange: 'The date is outside the years 1 to 9999.',
   argumentRange: '“{ $text }” is out of range for this argument.',
 
-  unknownTable: 'There is no table “{ $name }” with a link column.',
+  unknownTable: 'Couldn’t find a table named “{ $name }” that has a link column.',
   rollupColumn: 'Add a dot and a column name, as in Stock[Supplier].Price.',
   rollupAlone:
     'Close the parenthesis here. To calculate a value for each linked row, add a formula column to that table.',

@@ -10,8 +10,7 @@ export default {
     departed:
       'Ihre Änderungen konnten nicht gespeichert werden, weil die Datei nach dem Öffnen in ein anderes Team verschoben wurde.',
     incomplete: 'Die andere App hat die Datei nicht vollständig geschrieben. Speichern Sie sie erneut.',
-    notAFile:
-      'Nur Dateien können gespeichert werden. Verschieben Sie diesen Ordner oder diese Verknüpfung an einen anderen Ort.',
+    notAFile: 'Die Datei wurde durch einen Ordner oder Link ersetzt. Verschieben Sie ihn und speichern Sie erneut.',
     locked: 'Die Datei ist von einer anderen App gesperrt. Schließen Sie sie dort.',
     unreadable: 'Die Arbeitskopie konnte nicht gelesen werden: { $reason }',
   },

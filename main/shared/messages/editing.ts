@@ -7,7 +7,7 @@ export const t = translator('editing', {
   otherTeam: 'This device is no longer in the team that the file belongs to.',
   departed: 'Couldn’t save your changes because the file was moved to another team after you opened it.',
   incomplete: 'The other app didn’t finish writing the file. Save it again.',
-  notAFile: 'Only files can be saved. Move this folder or link somewhere else.',
+  notAFile: 'Couldn’t save because a folder or link has replaced the file. Move it, then save again.',
   locked: 'The file is locked by another app. Close it in that app.',
   unreadable: 'Couldn’t read the working copy: { $reason }',
 });

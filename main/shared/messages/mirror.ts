@@ -23,7 +23,7 @@ export const t = translator('mirroring', {
   locked: 'This file is open in another app. Close it to sync.',
   evicted: 'iCloud removed this file from this computer. Download it from iCloud to resume syncing.',
   maybeEvicted:
-    'This file wasn’t deleted from the team because it may have been moved. Download the item with the same name from iCloud.',
+    'This file may have been moved, so the team’s copy was kept. To resume syncing, download the item with this name from iCloud.',
   temporary:
     'Skipped because the name looks like a temporary file. To share the file, rename it or add ! followed by its name to .ringleafignore.',
   repository:

@@ -95,7 +95,7 @@ export const t = translator('sheets', {
   readAsNumber:
     '"{ $column }" is read as numbers, so "{ $cell }" becomes { $number }. Use keepText=true or --keep-text to keep the text.',
   readAsChoice:
-    '"{ $cell }" in "{ $column }" is matched to the option "{ $choice }". To keep them separate, add "{ $cell }" as an option first.',
+    '"{ $cell }" in "{ $column }" is matched to the choice "{ $choice }". To keep them separate, add "{ $cell }" as a choice first.',
   countKept:
     '"{ $column }" stays at { $stored } because { $cell } in the file matches an earlier count. If { $cell } is a new count, enter it in the table.',
   separatorAmbiguous: 'This file may use a different separator. Check the columns.',

@@ -121,7 +121,7 @@ async function* streamRequestBody(request: IncomingMessage, head: readonly Buffe
 }
 
 function brokenOff(): ApiError {
-  return new ApiError('BAD_REQUEST', 'The body broke off.');
+  return new ApiError('BAD_REQUEST', 'The request body ended unexpectedly.');
 }
 
 /** @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`. */
