@@ -241,8 +241,8 @@ export const WRITE_KINDS = {
   erase: { prefix: 'erased-', forms: [UUID], traits: EDIT },
   /** An addition to a count. */
   count: { prefix: 'counted-', forms: [HASH], traits: EDIT },
-  /** A change of undisputed fields in one sibling of a conflict. It keeps that sibling's last change. */
-  amend: { prefix: 'field-', forms: [HASH], traits: EDIT },
+  /** A change of undisputed fields in one sibling of a conflict. Its id always has that sibling's last change. */
+  amend: { prefix: 'field-', forms: [], traits: EDIT },
   /** An entry in a count's ledger. */
   ledger: { prefix: 'ledger-', forms: [HASH], traits: EDIT },
   /** An entry in the log of moves. */
@@ -267,7 +267,7 @@ export type WriteKind = keyof typeof WRITE_KINDS;
 const SHAPES = /* @__PURE__ */ Object.entries<KindRow>(WRITE_KINDS).map(([kind, { prefix, forms }]) => ({
   kind: kind as WriteKind,
   prefix,
-  shape: new RegExp(`^${prefix}(?:(?:${forms.join('|')})$|[\\w-]+ )`),
+  shape: new RegExp(`^${prefix}(?:${[...forms.map((form) => `${form}$`), '[\\w-]+ '].join('|')})`),
 }));
 const IMPORT_UNDO = /^import-[0-9a-f]+-undo(?:-\d+)?$/;
 
@@ -289,7 +289,7 @@ export function writeTraits(write: Write): WriteTraits {
   return WRITE_KINDS[writeKind(write)].traits;
 }
 
-/** @param rest Must have one of the kind's `forms`, or the write counts as an edit. */
+/** @param rest Must have one of the kind's `forms` or get a last change, or the write counts as an edit. */
 export function createWriteId(kind: WriteKind, rest: string): string {
   return WRITE_KINDS[kind].prefix + rest;
 }

@@ -8,7 +8,7 @@ const UUID = '40e170a8-7dad-4003-a180-0d5bf266306f';
 const JOB = '0123456789abcdef';
 
 /** Every form that a release has written. */
-const RELEASED: Record<Exclude<WriteKind, 'edit'>, readonly string[]> = {
+const RELEASED: Record<Exclude<WriteKind, 'edit' | 'amend'>, readonly string[]> = {
   merge: ['merged-B15w-bTzUTicNKo1rPe0MG64r1zWU6fJ9iZNQNmwyoI'],
   apart: [
     'apart-0123456789abcdef01234567',
@@ -38,7 +38,6 @@ const RELEASED: Record<Exclude<WriteKind, 'edit'>, readonly string[]> = {
   undo: [`undo-${JOB}`, `undo-${JOB}-0`],
   erase: [`erased-${UUID}`],
   count: [`counted-${HASH}`],
-  amend: [`field-${HASH}`],
   ledger: [`ledger-${HASH}`],
   moveLog: [`log-${HASH}`],
   expire: [`expired-${HASH}`],
@@ -68,6 +67,13 @@ test("a program's key that only begins like Ringleaf's ids is an edit", () => {
   const withUuid = ['merged', 'apart', 'moved', 'import', 'undo'].map((word) => `${word}-${UUID}`);
   for (const writeId of [...keys, ...withUuid, ...ids.map((id) => `${id}x`), UUID, ''])
     assert.equal(writeKind({ writeId }), 'edit', writeId);
+});
+
+test("an amendment is known by its last change, which no program's key has", () => {
+  for (const writeId of ['field-', 'field-20260105110000', `field-${HASH}`])
+    assert.equal(writeKind({ writeId }), 'edit', writeId);
+  const writeId = withLastChange(`field-${HASH}`, { writeId: '', writtenBy: 'ada', writtenAt: Date.UTC(2026, 0, 1) });
+  assert.equal(writeKind({ writeId }), 'amend');
 });
 
 test('an undo recognizes only its own writes', () => {

@@ -35,6 +35,7 @@ import {
   beyond,
   type Dispute,
   hasFieldMarks,
+  isRepetition,
   oldestFirst,
   storeSides,
   textOf,
@@ -220,8 +221,9 @@ function sidesSeen({ sides, base }: Dispute, context: CausalContext): number {
   return sides.filter(({ siblings }) => beyond(intersection(covering(siblings), context), base).upper.size > 0).length;
 }
 
-function isPartOf({ writeId }: ReadSibling, patchId: string): boolean {
-  return writeId.startsWith(createWriteId('amend', patchId)) || writeId.startsWith(createWriteId('apart', patchId));
+function isPartOf(version: ReadSibling, patchId: string): boolean {
+  const prefixes = [createWriteId('amend', patchId), createWriteId('apart', patchId)];
+  return isRepetition(version) && prefixes.some((prefix) => version.writeId.startsWith(prefix));
 }
 
 async function hasAmendment(ports: MovePorts, name: KeyName, read: ReadOutcome, patchId: string): Promise<boolean> {
