@@ -301,6 +301,35 @@ test('a row beside a deletion or without a base is locked', TIMEOUT, async (t) =
   for (const name of [NAME, other]) await assert.rejects(amend(ada, { hours: 1 }, name), { code: 'HAS_SIBLINGS' });
 });
 
+for (const isAuto of [true, false])
+  test(
+    `keeping both rows, and its undo, keep edits made apart, ${isAuto ? 'with' : 'without'} merging`,
+    TIMEOUT,
+    async (t) => {
+      const { team, ada, ben, meet, expect, storedSiblings } = await setUp(t, { isAuto });
+      await team.separate([ada], [ben]);
+      await amend(ada, { hours: 4 });
+      await amend(ben, { remarks: 'oak' });
+      await (isAuto ? take(ben) : amend(ben, { stock: 9 }));
+      await team.heal();
+      await team.until(async () => assert.equal(await storedSiblings(), 4));
+      const { dot } = (await read(ada)).siblings.find(({ value }) => parse(value)['price'] === 435)!;
+      const { job } = await ada.call('keepBoth', { ...NAME, dot });
+      await meet();
+      const edited = { ...MERGED, remarks: 'oak', hours: 4, stock: 9 };
+      assert.deepEqual(
+        (await ben.call('rows', { bucket })).rows.map(({ key, text, siblings }) => [key, parse(text), siblings]),
+        [
+          ['Bench', { ...edited, price: 435 }, 1],
+          ['Bench (ben)', { ...edited, price: 460, status: 'Quoted' }, 1],
+        ],
+      );
+      await ada.call('awaitJob', { id: (await ada.call('undoJob', { id: job })).id });
+      await meet();
+      await expect(edited);
+    },
+  );
+
 const MOVED = { bucket, key: 'Table' };
 
 test('a move takes the dispute and its edits along', TIMEOUT, async (t) => {

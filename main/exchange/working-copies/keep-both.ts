@@ -7,6 +7,7 @@ import { splitExtension } from '../../base/formats/name-type.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
 import { unusedKey } from '../../data/moves/moving/unused-key.ts';
 import { alignedApart } from '../../data/moves/record/counted.ts';
+import { readSides } from '../../data/moves/disputes/dispute.ts';
 import { followAndSeparate, separateRecord } from '../../data/moves/moving/move-key.ts';
 import { covering, isLive } from '../../base/formats/versions.ts';
 import type { MovePorts } from '../../data/moves/ports.ts';
@@ -44,7 +45,8 @@ export async function keepBoth(
   observer?: KeepBothObserver,
 ): Promise<readonly string[]> {
   const read = await ports.keys.read(name);
-  const { siblings } = read;
+  const sides = await readSides(ports, name, read);
+  const siblings = sides ?? read.siblings;
   const kept = siblings.find((one) => one.dot === dot && isLive(one));
   const rest = siblings.filter((one) => one !== kept && (others?.includes(one.dot) ?? true));
   if (kept === undefined || others?.some((other) => !siblings.some((one) => one.dot === other)) === true)
@@ -53,12 +55,13 @@ export async function keepBoth(
   await observer?.begin(rest.map((one) => one.dot));
   const [stem, extension] = splitExtension(name.key);
   const keys: string[] = [];
-  const own = await alignedApart(ports, name, read, kept);
+  const aligned = async (one: ReadSibling) => (sides === undefined ? alignedApart(ports, name, read, one) : one);
+  const own = await aligned(kept);
   const copied = [own];
   const moved: ReadSibling[] = [];
   for (const sibling of rest.filter(isLive)) {
     if (moved.includes(sibling)) continue;
-    const version = await alignedApart(ports, name, read, sibling);
+    const version = await aligned(sibling);
     if (copied.some((one) => hasSameValue(one, version))) continue;
     const writer = writerOf(asLastChanged(version).writtenBy).replaceAll('/', '-');
     const wanted = { bucket: name.bucket, key: writer === '' ? name.key : `${stem} (${writer})${extension}` };

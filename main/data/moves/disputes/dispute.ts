@@ -82,15 +82,36 @@ export async function withSides(
 ): Promise<CountedRead | undefined> {
   const dispute = hasAmendments(stored) ? await unlessRefused(readDispute(ports, name, stored)) : undefined;
   if (dispute === undefined) return undefined;
-  // A side without a sibling has no dot that a client could refer to.
-  if (dispute === 'unclear' || dispute.sides.some(({ siblings }) => siblings.length === 0))
-    return { ...shown, isBaseOld: true };
+  if (!isShown(dispute)) return { ...shown, isBaseOld: true };
   const { rounds: _, isBaseOld: __, ...rest } = stored;
   const siblings = dispute.sides.map(({ head, text }) => ({ ...head, value: Buffer.from(text) }));
   const read = { ...rest, siblings, withHidden: contextOf(stored) };
   return siblings.length > 1
     ? { ...read, base: sharedBaseOf(dispute) }
     : { ...read, base: undefined, summed: stored.siblings.map(({ dot }) => dot) };
+}
+
+/**
+ * The sides that reads show in place of the stored siblings, each with a context that covers all that it includes.
+ * Returns `undefined` if reads show the siblings.
+ */
+export async function readSides(
+  ports: MovePorts,
+  name: KeyName,
+  stored: ReadOutcome,
+): Promise<readonly ReadSibling[] | undefined> {
+  const dispute = hasAmendments(stored) ? await readDispute(ports, name, stored) : undefined;
+  if (dispute === undefined || !isShown(dispute)) return undefined;
+  return dispute.sides.map(({ head, siblings, text, marks }) => ({
+    ...head,
+    value: Buffer.from(text),
+    past: unionOf([head.past, covering(siblings.filter((one) => one !== head)), marks, dispute.countMarks]),
+  }));
+}
+
+/** A side without a sibling has no dot that a client could refer to. */
+function isShown(dispute: Dispute | 'unclear'): dispute is Dispute {
+  return dispute !== 'unclear' && dispute.sides.every(({ siblings }) => siblings.length > 0);
 }
 
 /** The base with the movements and amendments of all sides. */
