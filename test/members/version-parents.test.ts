@@ -2,10 +2,11 @@
 /** A version is compared with the versions that its author saw. */
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
+import type { Params } from '../../main/contract/index.ts';
 import { readRowChanges } from '../../renderer/app/home/row-changes.ts';
 import { buildActivityLines } from '../../renderer/status/diagnostics/activity-lines.ts';
 import type { SavedField } from '../../renderer/workspace/history/record-saves.ts';
-import { recordSaves } from '../../renderer/workspace/history/record-saves.ts';
+import { currentSaves, recordSaves } from '../../renderer/workspace/history/record-saves.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
@@ -35,6 +36,38 @@ async function setUp(t: TestContext) {
     await team.pass(30_000);
   };
   return { team, ada, ben, save, apart };
+}
+
+/** Ada and Ben dispute the price, and Ben has also changed the status. */
+async function setUpConflict(t: TestContext) {
+  const { team, ada, ben, save, apart } = await setUp(t);
+  const patch = async (device: Device, changes: Pick<Params<'patch'>, 'fields' | 'add'>) => {
+    await device.call('patch', { ...ROW, ...changes, inConflict: true });
+    await team.pass(2_000);
+  };
+  await apart(async () => {
+    await save(ada, 435, 'Quoted');
+    await save(ben, 460, 'Confirmed');
+  });
+  return {
+    ada,
+    ben,
+    set: (device: Device, status: string) => patch(device, { fields: [{ field: 'status', to: `"${status}"` }] }),
+    add: (device: Device) => patch(device, { fields: [], add: [{ field: 'hours', amount: '1' }] }),
+  };
+}
+
+/** The edits that History lists, oldest first, with their authors. */
+async function edits(device: Device) {
+  const { current = [], versions } = await device.call('history', { ...ROW, withOlder: true, parents: true });
+  const all = [...current, ...versions];
+  const saves = recordSaves(all);
+  return all
+    .toSorted((a, b) => a.writtenAt.localeCompare(b.writtenAt))
+    .flatMap(({ dot, writtenByName }) => {
+      const save = saves.get(dot);
+      return save === undefined || save.isRepeat ? [] : `${writtenByName}: ${save.fields.map(textOf).join(', ')}`;
+    });
 }
 
 async function history(device: Device, name = ROW) {
@@ -130,4 +163,39 @@ test('each addition to a count follows the one before it', TIMEOUT, async (t) =>
     await team.pass(2_000);
   }
   assert.deepEqual(await history(ben), ['price 422 → 423', 'price 421 → 422', 'price 420 → 421']);
+});
+
+test('each edit of a row in conflict is listed once, also if it is made again', TIMEOUT, async (t) => {
+  const { ada, set } = await setUpConflict(t);
+  for (const status of ['Done', 'Paid', 'Done', 'Paid']) await set(ada, status);
+  assert.deepEqual((await edits(ada)).slice(2), [
+    'ada: status "Confirmed" → "Done"',
+    'ada: status "Done" → "Paid"',
+    'ada: status "Paid" → "Done"',
+    'ada: status "Done" → "Paid"',
+  ]);
+});
+
+test("an addition in a conflict does not include somebody else's", TIMEOUT, async (t) => {
+  const { ada, ben, set, add } = await setUpConflict(t);
+  await add(ada);
+  // The two edits rewrite the siblings in different orders.
+  for (const [at, status] of ['Quoted', 'Done'].entries()) {
+    await set(ada, status);
+    await add(ben);
+    assert.equal((await edits(ada)).at(-1), `ben: hours ${at + 1} → ${at + 2}`);
+  }
+});
+
+test('an edit of the current versions is shown under its own author', TIMEOUT, async (t) => {
+  const { ada, set } = await setUpConflict(t);
+  const shown = async () => {
+    const { siblings } = await ada.call('get', ROW);
+    const { current = [], versions } = await ada.call('history', { ...ROW, parents: true });
+    const { own, later } = currentSaves(siblings, current, recordSaves([...current, ...versions]));
+    return [own.size, later.map(({ version, save }) => `${version.writtenByName}: ${save.fields.map(textOf).join()}`)];
+  };
+  assert.deepEqual(await shown(), [2, []]);
+  await set(ada, 'Done');
+  assert.deepEqual(await shown(), [0, ['ada: status "Confirmed" → "Done"']]);
 });

@@ -6,6 +6,7 @@
  * The last step can be repeated by any member that has the entry.
  */
 import {
+  asLastChanged,
   contextOfToken,
   COUNTS_BUCKET,
   difference,
@@ -157,7 +158,9 @@ async function findMovementTarget(
   const records = siblings.filter(
     ({ version, origins }) => isLive(version) && (origin === undefined || origins.includes(origin)),
   );
-  const record = sum ?? records.toSorted((a, b) => b.version.writtenAt - a.version.writtenAt)[0];
+  const changedAt = ({ version }: Counted): number => asLastChanged(version).writtenAt;
+  const record =
+    sum ?? records.toSorted((a, b) => changedAt(b) - changedAt(a) || b.version.writtenAt - a.version.writtenAt)[0];
   const text = record && utf8TextOf(record.version);
   if (record === undefined || record.origins.length === 0 || text === undefined || fieldsOfText(text) === undefined)
     throw new ApiError('BAD_REQUEST', t.phrase('notARecord'));

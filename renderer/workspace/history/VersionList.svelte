@@ -15,7 +15,7 @@
   }
   let { history }: Props = $props();
   const app = getApp();
-  const saveNow = $derived(history.saves.get(history.current?.dot ?? ''));
+  const saveNow = $derived(history.currentSaves.own.get(history.current?.dot ?? ''));
 </script>
 
 {#snippet move(dot: string)}
@@ -39,6 +39,12 @@
       </span>
       {@render move(history.current.dot)}
       {#if saveNow !== undefined}<ChangedFields save={saveNow} />{/if}
+      {#each history.currentSaves.later as { version, save } (version.dot)}
+        <span class="later">
+          {writerText(writerOf(version))}, {formatTimestamp(version.writtenAt, app.clock.nowMs)}
+        </span>
+        <ChangedFields {save} />
+      {/each}
     </div>
   {/if}
   <div
@@ -108,6 +114,10 @@
   }
   .now strong {
     color: var(--text);
+  }
+  .later {
+    grid-column: 2;
+    margin-top: var(--space-2);
   }
   .version {
     display: grid;

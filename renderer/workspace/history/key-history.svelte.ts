@@ -12,7 +12,7 @@ import type {
 import { LiveQuery, type QueryEvents } from '../../client/live-query.svelte.ts';
 import { compareWithCurrent } from './compare.ts';
 import { moveLabels } from './earlier-names.ts';
-import { recordSaves } from './record-saves.ts';
+import { currentSaves, recordSaves } from './record-saves.ts';
 import { formatTimestampInline } from '../../client/timestamps.ts';
 import { runUndo, type UndoApi, deleteAgain, undoOfWrite } from './undo.ts';
 import { undoOf, type Undo } from '../conflicts/model/saving.ts';
@@ -86,6 +86,9 @@ export class KeyHistory {
   /** The fields changed by each save. Empty unless the key holds a record. */
   readonly saves = $derived(
     recordSaves([...(this.loaded?.history.current ?? []), ...(this.loaded?.history.versions ?? [])]),
+  );
+  readonly currentSaves = $derived(
+    currentSaves(this.loaded?.current.siblings ?? [], this.loaded?.history.current ?? [], this.saves),
   );
   readonly moves = $derived.by(() =>
     moveLabels(this.name, [...(this.current === null ? [] : [this.current]), ...this.versions]),

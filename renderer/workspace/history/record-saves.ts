@@ -24,9 +24,10 @@ export interface RecordSave extends FieldDiff {
 export function recordSaves(versions: readonly Sibling[]): ReadonlyMap<string, RecordSave> {
   const live = new Map(versions.filter(({ deleted }) => !deleted).map((version) => [version.dot, version]));
   const saves = new Map<string, RecordSave>();
-  /** The newest version so far that has each edit. */
-  const edits = new Map<string, Sibling>();
-  for (const version of [...live.values()].reverse()) {
+  /** The versions that got each edit when it was last made. */
+  const edits = new Map<string, readonly Sibling[]>();
+  // An edit goes first to the sibling whose value its author saw.
+  for (const version of [...live.values()].sort(byTime)) {
     // Such a write only gives one sibling the changes of another.
     if (version.origin === 'merged' && version.parents?.length === 1) continue;
     const diffs = (version.parents ?? [])
@@ -38,14 +39,53 @@ export function recordSaves(versions: readonly Sibling[]): ReadonlyMap<string, R
     const fields = joinFields(diffs);
     const cut = Math.max(0, ...diffs.map((diff) => diff.cut));
     if (fields.length === 0) continue;
-    const changes = fields.map(({ path, before, after }) => [path, textOf(before), textOf(after)]);
+    const changes = fields.map(({ path, after }) => [path, textOf(after)]);
     const edit = JSON.stringify([version.writtenBy, version.at, changes]);
-    const twin = edits.get(edit);
-    const isRepeat = twin !== undefined && areSiblings(version, twin, live);
-    edits.set(edit, version);
+    const twins = edits.get(edit) ?? [];
+    const isRepeat = twins.length > 0 && twins.every((twin) => areSiblings(version, twin, live));
+    edits.set(edit, isRepeat ? [...twins, version] : [version]);
     saves.set(version.dot, { fields, cut, isOfMany: version.skipsVersions === true, ...(isRepeat && { isRepeat }) });
   }
-  return new Map([...saves].reverse());
+  return new Map(
+    [...live.keys()].flatMap((dot) => {
+      const save = saves.get(dot);
+      return save === undefined ? [] : [[dot, save]];
+    }),
+  );
+}
+
+export interface CurrentSaves {
+  /** By dot, the saves of the versions that the read shows under their writer. */
+  readonly own: ReadonlyMap<string, RecordSave>;
+  /** The other saves, each with its version as it was written. */
+  readonly later: readonly { readonly version: Sibling; readonly save: RecordSave }[];
+}
+
+/**
+ * After an edit in a conflict, a read still names the authors of the disputed values, who have not made that edit.
+ * @param shown The siblings of a read.
+ * @param written The same versions in a history.
+ */
+export function currentSaves(
+  shown: readonly Sibling[],
+  written: readonly Sibling[],
+  saves: ReadonlyMap<string, RecordSave>,
+): CurrentSaves {
+  const saved = written.flatMap((version) => {
+    const save = saves.get(version.dot);
+    return save === undefined ? [] : { version, save };
+  });
+  const isOwn = ({ dot, writtenBy, writtenAt }: Sibling): boolean =>
+    shown.some((one) => one.dot === dot && one.writtenBy === writtenBy && one.writtenAt === writtenAt);
+  return {
+    own: new Map(saved.filter(({ version }) => isOwn(version)).map(({ version, save }) => [version.dot, save])),
+    later: saved.filter(({ version, save }) => !isOwn(version) && version.origin !== 'merged' && !save.isRepeat),
+  };
+}
+
+/** A device numbers its writes, which orders those of one millisecond. */
+function byTime(a: Sibling, b: Sibling): number {
+  return a.writtenAt.localeCompare(b.writtenAt) || a.dot.localeCompare(b.dot, 'en', { numeric: true });
 }
 
 /** Whether both versions have a common ancestor, and neither descends from the other. */
