@@ -1,4 +1,5 @@
 /** Two things that come to one place apart, and the person who then resolves their conflict. */
+import type { Result } from '../../../main/contract/index.ts';
 import { readKey } from '../../../main/shared/reads.ts';
 import { demand } from '../checkers/violation.ts';
 import type { Choices } from './choices.ts';
@@ -30,15 +31,29 @@ export const COLLISION_OPERATIONS: Readonly<Record<string, Operation>> = {
     draw: sharingThing,
     async run(person, thing) {
       const [item, other] = pairOf(person, thing);
-      const name = nameOf(item.place);
-      const { siblings } = await readKey(person.api, name);
-      const { dot } = siblings.find((one) => thingIn(textsOf([one]).join()) === thing)!;
-      const { keys } = await person.api.keepBoth({ ...name, dot });
-      const places = keys.map((key) => `${name.bucket}/${key}`);
+      const { keys } = await keepBoth(person, item);
+      const places = keys.map((key) => `${nameOf(item.place).bucket}/${key}`);
       const view = await person.review(() => undefined, {
         places: (one) => (one === other.thing ? places : undefined),
       });
       demand(!itemOf(view, thing)!.isConflict, 'effect', () => `${thing} still has a conflict`);
+    },
+  },
+  /** Keeps both things and undoes that, which restores their conflict. */
+  'keep-both-and-undo': {
+    weight: 3,
+    isBasic: true,
+    draw: sharingThing,
+    async run(person, thing) {
+      const { api, world } = person;
+      const [item] = pairOf(person, thing);
+      const { job } = await keepBoth(person, item);
+      await world.settle();
+      const { state, kept = 0 } = await api.awaitJob({ id: (await api.undoJob({ id: job })).id });
+      demand(state === 'undone' && kept === 0, 'calls', () => `the undo is ${state}, and has kept ${kept} keys`);
+      await world.settle();
+      const view = await person.review(() => undefined);
+      demand(itemOf(view, thing)!.isConflict, 'effect', () => `${thing} has no conflict`);
     },
   },
   /** The thing's version replaces the other thing. */
@@ -53,6 +68,13 @@ export const COLLISION_OPERATIONS: Readonly<Record<string, Operation>> = {
     },
   },
 };
+
+async function keepBoth({ api }: Person, { thing, place }: Item): Promise<Result<'keepBoth'>> {
+  const name = nameOf(place);
+  const { siblings } = await readKey(api, name);
+  const { dot } = siblings.find((one) => thingIn(textsOf([one]).join()) === thing)!;
+  return api.keepBoth({ ...name, dot });
+}
 
 function sharingThing(choose: Choices): string[] {
   const { person } = choose;

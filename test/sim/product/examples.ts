@@ -18,6 +18,10 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
     '4 ada create shop/N4.json; 5 ben separate; 6 ada quote t4; 7 ben quote t4; 8 ada heal; 9 ben separate; 10 ada edit-in-conflict t4; 11 ben edit-in-conflict t4; 12 ben take-in-conflict t4; 13 ada heal; 14 cleo take-in-conflict t4; 15 cleo edit-in-conflict t4; 16 ada resolve t4',
   'edits of a disputed row follow its move and its resolution':
     '4 ada create shop/N4.json; 5 ben separate; 6 ada quote t4; 7 ben quote t4; 8 ada heal; 9 ben separate; 10 ada move t4 shop/A.json; 11 ben edit-in-conflict t4; 12 ben take-in-conflict t4; 13 ada resolve t4',
+  'the undo of keeping both restores the conflict':
+    '4 ada create shop/N4.md; 5 ben separate; 6 ada create shop/X.json; 7 ben create-at-same shop/X.json; 8 ben comment t7; 9 ben label t7; 10 ada heal; 11 ada keep-both-and-undo t6; 12 ben keep-both t7',
+  'a duplicate and its undo leave the original as it is':
+    '4 ada create shop/N4.json; 5 ada create shop/N5.md; 6 ada link t5 t4; 7 ben label t4; 8 ben take t4; 9 ben comment t4; 10 ada duplicate-and-undo shop; 11 ben take t4',
   'deleted rows return with an undo': '4 ada create shop/N4.json; 5 ada delete-rows shop/; 6 ada undo 5',
   'a stopped job reports what it has changed':
     '4 ada create shop/a/N4.md; 5 ada create shop/a/N5.md; 6 ada link t4 t5; 7 ada stop-move shop/a/ shop/b/ 2; 8 ada stop-deletion shop/ 1',
