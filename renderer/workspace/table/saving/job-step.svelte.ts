@@ -73,8 +73,10 @@ export class JobStep implements RecordStep {
     this.stop();
     const disputed = this.#plan.writeDisputed?.(true);
     return this.#pass(true, async () => {
-      if (this.job?.canUndo !== true) return null;
-      return undoNotice(await this.#follow(await this.#ports.undoJob({ id: this.job.id })), await disputed);
+      if (this.job?.canUndo === true)
+        return undoNotice(await this.#follow(await this.#ports.undoJob({ id: this.job.id })), await disputed);
+      const count = (await disputed) ?? 0;
+      return count === 0 ? null : { tone: 'success', text: t('recordsUndone', { count }) };
     });
   }
 

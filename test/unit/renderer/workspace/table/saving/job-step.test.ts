@@ -11,6 +11,7 @@ import { undoableEditing, undoLast } from './undo-last.ts';
 
 const { RecordTable } = await import('../../../../../../renderer/workspace/table/record-table.svelte.ts');
 const { CellSelection } = await import('../../../../../../renderer/workspace/table/saving/cell-selection.svelte.ts');
+const { JobStep } = await import('../../../../../../renderer/workspace/table/saving/job-step.svelte.ts');
 
 const member = await loneMember();
 const COUNT = 40;
@@ -86,5 +87,16 @@ test('a job supersedes an unsaved cell, and can be undone while it runs', async 
   await table.reload();
   await Promise.all([clearAll(), undoLast(editing)]);
   assert.deepEqual([editing.isSettled, await stored()], [true, [record('B12'), record('B12')]]);
+  table.close();
+});
+
+test('an undo reports the rows in conflict, also if the job itself has changed nothing', async () => {
+  const { table } = await open('disputed');
+  const records = [{ key: 'r10', fields: [{ field: 'place', to: '"A1"', ifOneOf: ['"elsewhere"'] }] }];
+  const plan = { message: 'recordsChanged', records: () => records, writeDisputed: async () => 2 } as const;
+  const step = new JobStep(table, { alone: (work) => work() }, jobs, plan);
+  await step.redo();
+  assert.equal(step.job?.canUndo, false);
+  assert.equal((await step.undo())?.text, '2 rows reverted.');
   table.close();
 });
