@@ -8,9 +8,9 @@
   import { t } from './messages.ts';
 
   interface Props {
-    /** Shown while loading: "Reading the notes…". */
+    /** Shown while loading: "Loading notes…". */
     waiting: string;
-    /** Shown on failure: "The notes could not be read". */
+    /** Shown on failure: "Couldn’t load notes". */
     title: string;
     /** The error message, or `null` while loading. */
     trouble: string | null;

@@ -64,7 +64,7 @@ export interface DialResult {
   readonly kept: boolean;
 }
 
-/** "Nothing is wrong" sorts before notes. */
+/** "No problems found" sorts before notes. */
 const SEVERITY_ORDER: readonly Severity[] = ['problem', 'warning', 'ok', 'note'];
 
 export function bySeverity(findings: readonly Finding[]): readonly Finding[] {

@@ -50,7 +50,7 @@ const DELAYS_MS = [2_000, 5_000, 15_000, 60_000, 600_000] as const;
 const TURN_MS = 10_000;
 const WAITING_MAX = 10_000;
 const PASS = { firstMs: 120_000, restMs: 86_400_000 };
-/** The author that "keep all" adds to a key, as in `report (Bo).pdf`. */
+/** The author that "Keep all" adds to a key, as in `report (Bo).pdf`. */
 const KEPT_BY = / \((?:[^/()]|\([^/()]*\))+\)(?=(?:\.[^./]*)?$)/;
 
 export function separateRivalFiles(scope: Scope, init: RivalFilesInit): void {
@@ -80,7 +80,7 @@ export function separateRivalFiles(scope: Scope, init: RivalFilesInit): void {
   scope.onStop(
     engine.onNotice((notice) => {
       if (notice.kind === 'conflict' || notice.kind === 'resolved') add(notice.bucket, notice.key);
-      // A device that was off during the conflict receives only the result of "keep all".
+      // A device that was off during the conflict receives only the result of "Keep all".
       else if (notice.kind === 'put' && KEPT_BY.test(notice.key)) add(notice.bucket, notice.key.replace(KEPT_BY, ''));
     }),
   );
@@ -96,7 +96,7 @@ export function separateRivalFiles(scope: Scope, init: RivalFilesInit): void {
   });
 }
 
-/** Searches all keys of a bucket for the results of "keep all". Returns false if the links are still being indexed. */
+/** Searches all keys of a bucket for the results of "Keep all". Returns false if the links are still being indexed. */
 async function separateKept(init: RivalFilesInit, bucket: string): Promise<boolean> {
   const rows = await storedRows(init.store, bucket, '', { liveOnly: true });
   const files = new Set(rows.filter(({ contentType }) => isFile(contentType)).map(({ key }) => key));
@@ -179,7 +179,7 @@ async function wasKept({ engine, ports }: RivalFilesInit, name: KeyName, rival: 
 }
 
 /**
- * Points `sources` to a copy of the rival. They cannot use the key from "keep all", because an undo deletes that key.
+ * Points `sources` to a copy of the rival. They cannot use the key from "Keep all", because an undo deletes that key.
  * @returns Whether the copy exists and every source links to it.
  */
 async function detach(

@@ -3,7 +3,7 @@
 /** The table of contents. */
 export const CONTENTS = 'README';
 
-/** The page name in a link target such as `joining.md#invite-somebody`, or `null` for a link out of the guide. */
+/** The page name in a link target such as `joining.md#invite-someone`, or `null` for a link out of the guide. */
 export function guidePageNameOf(target: string): string | null {
   return /^([\w-]+)\.md(?:#.*)?$/.exec(target)?.[1] ?? null;
 }

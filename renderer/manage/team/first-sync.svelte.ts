@@ -39,7 +39,7 @@ export class FirstSync {
       [this.total, this.remaining, this.minutesLeft] = [0, 0, null];
       return;
     }
-    // A reader that has used the recovery words stays `joining` until it removes the lost device in Team.
+    // A reader that has used the recovery key stays `joining` until it removes the lost device in Team.
     if (status.teamAccess.promoted && status.teamAccess.own === 'admin') this.skip();
     const { owed, underWay } = status.transfers;
     // Restart the clock until the first partition arrives, so that time spent connecting does not count.

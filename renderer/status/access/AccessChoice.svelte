@@ -16,7 +16,7 @@
   const app = getApp();
   const isOn = $derived(app.status?.teamAccess.enabled === true);
   let select = $state<HTMLElement>();
-  /** Recovery words are offered once access has been switched on here. */
+  /** A recovery key is offered once access has been switched on here. */
   let words = $state<'offered' | 'creating' | null>(null);
 
   function showOffer(isOffered: boolean): void {

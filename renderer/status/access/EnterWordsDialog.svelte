@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Takes the recovery words, and makes this device an administrator. An administrator only checks them. */
+  /** Takes the recovery key, and makes this device an administrator. An administrator only checks it. */
   import { action } from '../../client/action.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';

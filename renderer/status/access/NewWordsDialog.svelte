@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Offers new recovery words, and shows them once. Only this component's state holds them. */
+  /** Offers a new recovery key, and shows it once. Only this component's state holds it. */
   import { untrack } from 'svelte';
   import { action } from '../../client/action.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Says whether the team has recovery words, and offers to create or enter them. */
+  /** Says whether the team has a recovery key, and offers to create or enter it. */
   import { formatNames } from '../../client/format-names.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Warns if the recovery words are revoked once these devices stop being administrators. */
+  /** Warns if the recovery key is revoked once these devices stop being administrators. */
   import { t } from './messages.ts';
   import { recoveryQuery } from './recovery-query.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Answers "Safe to close this device?" and shows the counts behind the answer. */
+  /** Answers "Safe to close?" and shows the counts behind the answer. */
   import { getApp } from '../../context/app.svelte.ts';
   import type { Safety } from '../../../main/contract/index.ts';
   import { closingText } from '../../../main/shared/phrases.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A version's header: author, device and time, any clock warning, and a "Take all" button. */
+  /** A version's header: author, device and time, any clock warning, and a "Use all" button. */
   import { ClockAlert, Trash2 } from '@lucide/svelte';
   import type { MemberInfo } from '../../../main/contract/index.ts';
   import Avatar from '../../ui/people/Avatar.svelte';
@@ -31,7 +31,7 @@
   const first = $derived(column.authors[0]);
   const device = $derived(devicesText(column.authors));
   const name = $derived(merge.names[number] ?? '');
-  /** "Take all" is only useful with several decisions. */
+  /** "Use all" is only useful with several decisions. */
   const canTakeAll = $derived(merge.phase === 'merging' && (merge.model?.decisions.length ?? 0) > 1);
   const takeAllLabel = $derived(number === 0 ? t.rich('takeAllBefore') : t.rich('takeAllOf', { name }));
   const clock = $derived(

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The Inbox's section "To merge": all keys that have more than one version. */
+  /** The Inbox's section "Conflicts": all keys that have more than one version. */
   import { CircleCheck, Sparkles } from '@lucide/svelte';
   import { onDestroy } from 'svelte';
   import Banner from '../../ui/feedback/Banner.svelte';

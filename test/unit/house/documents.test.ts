@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { test } from 'node:test';
+import { pathToFileURL } from 'node:url';
 import { helpOf } from '../../../main/cli/output/help.ts';
 import { blocksOf, pageAt, pages, proseOf, ROOT, type Page } from './documents.ts';
 
@@ -143,15 +144,45 @@ test('the reference has every start option and finding', () => {
   assert.deepEqual(missingIn(pageAt('docs/reference/connection-help.md'), findings), []);
 });
 
-test('buttons that the guide names exist in the window', () => {
-  const window = readAll('{renderer,main}/**/*.{ts,svelte}');
-  const guide = pages.filter(({ path }) => path.startsWith('docs/guide/'));
-  // In the guide, bold text is either a question or a label of the window.
-  const words = unique(
-    guide.flatMap((page) => [...proseOf(page).matchAll(/\*\*([^*]+)\*\*/g)].map(([, word = '']) => word)),
+/** The English messages of all catalogues, without tags and hidden text, split into their variants and sentences. */
+async function labelsOfWindow(): Promise<ReadonlySet<string>> {
+  const files = globSync('{renderer,main}/**/*.ts', { cwd: ROOT }).filter((path) => /= translator\('/.test(read(path)));
+  const modules = (await Promise.all(files.map((path) => import(pathToFileURL(join(ROOT, path)).href)))) as Readonly<
+    Record<string, { readonly english?: Readonly<Record<string, string>> }>
+  >[];
+  return new Set(
+    modules
+      .flatMap((module) => Object.values(module).flatMap(({ english = {} }) => Object.values(english)))
+      .flatMap((message) => message.replaceAll(/<hidden>.*?<\/hidden>|<[^>]+>/g, '').split(/\n\s*\*?\[\w+\] |\n|\. /))
+      .map((label) => label.replace(/:?\s*\{ \$\w+ \}$|:$/, '')),
   );
-  assert.deepEqual(
-    words.filter((word) => !word.endsWith('?') && !window.includes(word)),
-    [],
-  );
+}
+
+/** In no catalogue: icons, the names of languages, a stored heading, a switch of the demo and settings of macOS. */
+const OTHER_LABELS = new Set([
+  '+',
+  '−',
+  '…',
+  'English',
+  'Deutsch',
+  'Original values (Ringleaf)',
+  'Power',
+  'System Settings',
+  'Privacy & Security',
+  'Local Network',
+]);
+
+test('each bold text of the guide is a whole label of the window', async () => {
+  const labels = await labelsOfWindow();
+  const unknown = pages
+    .filter(({ path }) => path.startsWith('docs/guide/'))
+    .flatMap((page) =>
+      [...proseOf(page).matchAll(/\*\*([^*]+)\*\*/g)]
+        .map(([, text = '']) => text)
+        .filter((text) => !labels.has(text) && !OTHER_LABELS.has(text))
+        // A bold question that begins a paragraph is the guide's own.
+        .filter((text) => !(text.endsWith('?') && page.text.includes(`\n\n**${text}**`)))
+        .map((text) => `${page.path}: ${text}`),
+    );
+  assert.deepEqual(unknown, []);
 });

@@ -1,4 +1,4 @@
-/** Computes the result of "keep both". */
+/** Computes the result of "Keep both". */
 import { isEmptyValue } from '../../../../main/shared/fields/column-types.ts';
 import { fieldKindOfValue } from '../../../../main/shared/fields/kinds.ts';
 import {

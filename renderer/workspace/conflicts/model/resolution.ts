@@ -215,7 +215,7 @@ export function stillAnswered(answers: ReadonlyMap<string, Answer>, after: Merge
   return { choices: Object.fromEntries(kept), past: [], typing: null };
 }
 
-/** A stored "keep both" or choice of phrases no longer applies if the field's kind does not offer it. */
+/** A stored "Keep both" or choice of phrases no longer applies if the field's kind does not offer it. */
 export function isOffered(decision: Decision, choice: Choice | undefined): boolean {
   if (choice?.take === 'phrases') return phrasingOf(decision)?.phrases.length === choice.picks.length;
   return choice?.take !== 'both' || bothOf(decision) !== undefined;

@@ -29,7 +29,7 @@ export interface Saved {
   readonly hereOnly: boolean;
   /** The number of siblings that arrived during the merge and were kept. */
   readonly others: number;
-  /** Keys created by "keep all". */
+  /** Keys created by "Keep all". */
   readonly newKeys: readonly NewKey[];
   /** The content that was written. */
   readonly value: Content;

@@ -32,7 +32,7 @@ test('a page of the guide has a title, and text without pictures', () => {
     assert.match(title, /^[A-Z][^#]+$/, name);
     assert.doesNotMatch(body.replaceAll(/`[^`]*`/g, ''), /!\[/, name);
   }
-  assert.equal(guidePageNameOf('joining.md#invite-somebody'), 'joining');
+  assert.equal(guidePageNameOf('joining.md#invite-someone'), 'joining');
   assert.equal(guidePageNameOf('../limits.md'), null);
   assert.equal(guidePageNameOf('https://example.org/joining.md'), null);
 });
