@@ -1,16 +1,25 @@
-/** Declares a command. Parsing, `--help` and the reference all read this declaration. */
+/** Declares a command. Parsing, `--help`, completions and the reference all read this declaration. */
 import type { ExitCode } from './exit-codes.ts';
 import type { Invocation } from './invocation.ts';
-import { GLOBAL_OPTIONS, type OptionName } from './options.ts';
+import { GLOBAL_OPTIONS, OPTIONS, type Option, type OptionName } from './options.ts';
 
-interface Declaration {
+interface Description {
   /** The positional arguments, such as `BUCKET [KEY]`. A final `…` allows any number. */
   readonly words?: string;
-  /** One line of help. */
+  /** The summary: an imperative that fits one line of the overview. */
   readonly does: string;
-  readonly options?: readonly OptionName[];
-  /** Notes and examples for `--help`. */
+  /** The summary of each subcommand, by its usage, such as `set DIR`. */
+  readonly actions?: Readonly<Record<string, string>>;
+  /** Paragraphs for `--help`, which wraps them unless they are indented. */
   readonly more?: string;
+  /** Command lines for a POSIX shell. `test/cluster/api/help-examples.test.ts` runs them. */
+  readonly examples: readonly [string, ...string[]];
+}
+
+interface Declaration extends Description {
+  readonly options?: readonly OptionName[];
+  /** Replaces an option's general description in this command's help. */
+  readonly optionHelp?: Readonly<Partial<Record<OptionName, string>>>;
   /**
    * Whether the command changes, discloses or grants access to more than one key. It then refuses an option that it
    * does not have, which may have been meant to limit it.
@@ -22,13 +31,30 @@ interface Declaration {
   readonly load: () => Promise<(call: Invocation) => Promise<ExitCode>>;
 }
 
-export interface Command extends Declaration {
+/** What help and completions know of a command. */
+export interface CommandHelp extends Description {
   readonly name: string;
+  readonly words: string;
+  /** Includes the global options. */
+  readonly describedOptions: Readonly<Record<string, Option>>;
+}
+
+export interface CommandGroup {
+  readonly title: string;
+  readonly commands: readonly (Command | CommandHelp)[];
+}
+
+export interface Command extends Declaration, CommandHelp {
   readonly words: string;
   /** Includes the global options. */
   readonly options: readonly OptionName[];
 }
 
 export function defineCommand(name: string, declaration: Declaration): Command {
-  return { words: '', ...declaration, name, options: [...(declaration.options ?? []), ...GLOBAL_OPTIONS] };
+  const options = [...(declaration.options ?? []), ...GLOBAL_OPTIONS];
+  const described = options.map((option): [string, Option] => [
+    option,
+    { ...OPTIONS[option], help: declaration.optionHelp?.[option] ?? OPTIONS[option].help },
+  ]);
+  return { words: '', ...declaration, name, options, describedOptions: Object.fromEntries(described) };
 }

@@ -1,10 +1,12 @@
 /** `ringleaf COMMAND …`: runs one command and ends with its exit code. */
 import { readFileSync } from 'node:fs';
 import { messageOf } from '../shared/message-of.ts';
-import type { Command } from './command.ts';
+import type { Command, CommandHelp } from './command.ts';
 import { commandNamed } from './commands.ts';
+import { COMPLETION } from './declarations/built-in.ts';
 import { CliError } from './exit-codes.ts';
-import { closestCommand, helpOf, helpTopic, OVERVIEW, usageOf, wordsMax } from './output/help.ts';
+import { helpOf, helpTopic, overview, usageOf, wordsMax } from './output/help.ts';
+import { closestCommands } from './output/suggestions.ts';
 import { unitHint } from './output/unit-hint.ts';
 
 /** The options that are sent as headers, by header name. */
@@ -21,6 +23,7 @@ async function main([name = '', ...rest]: readonly string[]): Promise<number> {
   if (topic !== undefined) return help(topic);
   if (name === '--version' || name === '-v') return version();
   if (name === 'start') return start(rest);
+  if (name === 'completion') return completion(rest);
   const command = commandNamed(name);
   if (command === undefined) return noCommand(name);
   try {
@@ -65,7 +68,7 @@ async function flushed(stream: NodeJS.WriteStream): Promise<void> {
 }
 
 function help(topic: string): number {
-  const text = topic === '' ? OVERVIEW : helpOf(topic);
+  const text = topic === '' ? overview() : helpOf(topic);
   if (text === undefined) return noCommand(topic);
   process.stdout.write(text);
   return 0;
@@ -80,13 +83,27 @@ function version(): number {
 }
 
 function noCommand(name: string): number {
-  const close = closestCommand(name);
-  const hint =
-    close === undefined
-      ? '"ringleaf --help" lists them'
-      : `did you mean "ringleaf ${close}"? "ringleaf --help" lists all`;
-  process.stderr.write(name === '' ? OVERVIEW : `ringleaf: there is no command "${name}"; ${hint}\n`);
+  const close = closestCommands(name).map((command) => `"ringleaf ${command}"`);
+  const hint = close.length === 0 ? '' : `; did you mean ${close.join(' or ')}?`;
+  process.stderr.write(
+    name === ''
+      ? overview()
+      : `ringleaf: unknown command "${name}"${hint}\nRun "ringleaf --help" to list all commands.\n`,
+  );
   return 1;
+}
+
+async function completion(argv: readonly string[]): Promise<number> {
+  const { completionScript } = await import('./completion/scripts.ts');
+  const script = completionScript(argv.join(' '));
+  if (script === undefined)
+    process.stderr.write(`ringleaf: specify a shell: bash, zsh or fish\n${usageHint(COMPLETION)}`);
+  else process.stdout.write(script);
+  return script === undefined ? 1 : 0;
+}
+
+function usageHint(command: CommandHelp): string {
+  return `Usage: ${usageOf(command)}\nRun "ringleaf ${command.name} --help" for details.\n`;
 }
 
 /** Prints an error and returns its exit code. With `--json`, the API's error body also goes to stdout. */
@@ -100,8 +117,7 @@ function report(error: unknown, command: Command, given: readonly string[]): num
     process.stderr.write(
       '"ringleaf join INVITE" joins a team. To create one, stop this member and start it with --create-team NAME\n',
     );
-  if (isCommandLine)
-    process.stderr.write(`usage: ${usageOf(command)}   ("ringleaf ${command.name} --help" says more)\n`);
+  if (isCommandLine) process.stderr.write(usageHint(command));
   return error instanceof CliError ? error.exitCode : 5;
 }
 

@@ -1,6 +1,7 @@
 /** Fills the tables of the manual from the declarations of routes, commands, options, writes and internal buckets. */
 import { WRITE_KINDS } from '../../p2p/write-id.ts';
-import { COMMANDS } from '../cli/commands.ts';
+import type { Command, CommandHelp } from '../cli/command.ts';
+import { GROUPS } from '../cli/commands.ts';
 import { GLOBAL_OPTIONS, OPTIONS, type Option } from '../cli/options.ts';
 import type { Route } from '../server/api/http/router.ts';
 import type { ContractSchemas } from '../server/api/openapi/contract.ts';
@@ -28,16 +29,20 @@ export function withRoutes(page: string, routes: readonly Route[], calls: Contra
 }
 
 export function withCommands(page: string): string {
-  const commands = COMMANDS.map(({ name, words, does, options }) => {
-    const own = options.filter((option) => !COMMON.includes(option)).map((option) => `[--${option}]`);
-    return [code(name, words, ...own), does];
-  });
+  const commands = GROUPS.flatMap((group) => [[`**${group.title}**`, ''], ...group.commands.map(commandRow)]);
   const options = Object.entries<Option>(OPTIONS)
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
     .map(([name, { value = '', help }]) => [code(`--${name}`, value), help]);
   return filled(page, ([name]) =>
     name === 'commands' ? [['command', 'action'], ...commands] : [['option', 'meaning'], ...options],
   );
+}
+
+function commandRow(command: Command | CommandHelp): readonly string[] {
+  // The options of `start` have a table of their own.
+  const options = 'options' in command ? command.options : [];
+  const own = options.filter((option) => !COMMON.includes(option)).map((option) => `[--${option}]`);
+  return [code(command.name, command.words, ...own), command.does];
 }
 
 /** @param kindsSource The text of `p2p/write-id.ts`, whose comments describe the kinds of write. */

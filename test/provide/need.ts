@@ -1,7 +1,18 @@
 /** Names what a test can need besides Node. A test declares it in a `@needs` comment: see CONTRIBUTING.md. */
 import { findProgram, installAdvice } from './programs.ts';
 
-export const NEEDS = ['browser', 'electron', 'namespaces', 'history', 'curl', 'git', 'dpkg', 'nginx', 'root'] as const;
+export const NEEDS = [
+  'browser',
+  'electron',
+  'namespaces',
+  'history',
+  'curl',
+  'git',
+  'dpkg',
+  'nginx',
+  'shells',
+  'root',
+] as const;
 export type Need = (typeof NEEDS)[number];
 
 /** The runner sets this variable to the declared needs of the tests in a process. */

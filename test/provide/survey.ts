@@ -44,6 +44,7 @@ async function checkNeeds(needs: Iterable<Need>): Promise<Survey> {
     git: () => checkPrograms('git'),
     dpkg: () => checkPrograms('dpkg'),
     nginx: findNginx,
+    shells: checkShells,
     root: checkRoot,
   };
   const unmet = new Map<Need, Unavailable>();
@@ -61,6 +62,11 @@ async function checkNeeds(needs: Iterable<Need>): Promise<Survey> {
 function checkCurl(): void {
   if (process.platform === 'win32') throw new Unavailable('these tests run commands for a POSIX shell');
   checkPrograms('bash', 'curl');
+}
+
+function checkShells(): void {
+  if (process.platform === 'win32') throw new Unavailable('these tests run bash, zsh and fish on a POSIX system');
+  checkPrograms('bash', 'zsh', 'fish');
 }
 
 function checkRoot(): void {

@@ -98,8 +98,16 @@ interface Tool {
 
 /** Reduce a long answer to the names that programs rely on. Objects hold the names, so that new ones are additions. */
 export const SUMMARIES: Readonly<Record<string, (bytes: Uint8Array) => Json>> = {
-  options: (bytes) => setOf(strFromU8(bytes).match(/--[a-z][a-z-]*/g) ?? []),
-  commands: (bytes) => setOf(strFromU8(bytes).match(/(?<=^ringleaf )[a-z-]+/gm) ?? []),
+  // An option counts only if it appears above the examples.
+  options: (bytes) =>
+    setOf(
+      strFromU8(bytes)
+        .replace(/^EXAMPLES$.*/ms, '')
+        .match(/--[a-z][a-z-]*/g) ?? [],
+    ),
+  // Up to 0.5 the overview has usage lines; later releases list each name beside its summary.
+  commands: (bytes) =>
+    setOf(strFromU8(bytes).match(/(?<=^ringleaf )[a-z-]+|(?<=^ {2})[a-z][a-z-]*(?= {2,}[A-Z])/gm) ?? []),
   fields: (bytes) => setOf([JSON.parse(strFromU8(bytes)) as object].flat().flatMap(Object.keys)),
   rows: (bytes) => setOf(strFromU8(bytes).match(/^\S.*?(?= {2})/gm) ?? []),
   metrics: (bytes) => setOf(strFromU8(bytes).match(/(?<=^# TYPE )ringleaf.*/gm) ?? []),

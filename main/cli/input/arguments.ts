@@ -4,7 +4,7 @@ import { memberDataDir } from '../../base/device/data-dir-name.ts';
 import { messageOf } from '../../shared/message-of.ts';
 import type { Command } from '../command.ts';
 import { CliError } from '../exit-codes.ts';
-import { closestOption } from '../output/help.ts';
+import { closestOption } from '../output/suggestions.ts';
 import { memberAt, type Invocation } from '../invocation.ts';
 import { OPTIONS, type Option, type OptionName, type ValueOption } from '../options.ts';
 

@@ -1,62 +1,20 @@
 /** The texts that `--help` prints. */
-import type { Command } from '../command.ts';
-import { commandNamed, COMMANDS } from '../commands.ts';
-import { OPTIONS, type Option } from '../options.ts';
+import type { Command, CommandHelp } from '../command.ts';
+import { ALL_COMMANDS, GROUPS } from '../commands.ts';
+import { GLOBAL_OPTIONS, OPTIONS, type Option } from '../options.ts';
 
-const START = `ringleaf start [options]: run a member in the foreground
+type Row = readonly [term: string, description: string];
 
-  --data-dir DIR       the data folder
-  --team NAME          the team that these options are for; the device's other teams start too
-  --name NAME          what this device is called
-  --person NAME        who works at it; "" for nobody
-  --create-team NAME   create a team (--partitions Q: a power of two up to 4,096)
-  --join INVITE        join a team
-  --listen MULTIADDR   listen here; repeatable
-  --peer MULTIADDR     dial this address too; repeatable
-  --relay              relay for members that cannot reach each other
-  --keep-everything    fetch and serve every file of the team from now on
-  --announce MULTIADDR name this public address too, such as /dns4/HOST/tcp/PORT; repeatable
-  --no-mdns, --no-dht  do not search for members in this way
-  --http HOST:PORT     serve HTTP; port 0 picks a free one
-  --http-host NAME     accept this NAME or NAME:PORT as the Host too; repeatable
-  --tls-cert FILE      serve --http as HTTPS with this certificate chain
-  --tls-key FILE       its private key, if that is in another file
-  --hide-token         omit the token from the ready line, for output that is logged
-  --phones HOST:PORT   where phones come in, once somebody has added one in the window
-  --open               open the window in a browser
-  --zone NAME          copies are spread over zones, such as rooms; saved, "" for none
-  --weight X           how much this device keeps compared to others, 0 to 64; saved
-  --machine ID         machine id, for several members on one machine
-  --wait-if-locked     without the right passphrase, wait and run the other teams instead of exiting
-  --new-identity       join as another member with the records that are here
-  --recover            read the unlock words from standard input, and set a new passphrase
-
-Each but the last two is an environment variable too: --data-dir is RINGLEAF_DATA_DIR.
-`;
-
-const COLUMN = 36;
-const OTHER_NAMES: Readonly<Record<string, string>> = {
-  add: 'put',
-  set: 'put',
-  write: 'put',
-  read: 'get',
-  cat: 'get',
-  show: 'get',
-  delete: 'del',
-  rm: 'del',
-  list: 'ls',
-  keys: 'ls',
-  find: 'search',
-  merge: 'resolve',
-  backup: 'backups',
-};
-
-/** Suggests the option for an abbreviated or mistyped `--typed`. */
-export function closestOption({ options }: Command, typed: string): string | undefined {
-  return options.find(
-    (option) => option.startsWith(`${typed}-`) || isOneTypo(typed, option) || isOneTypo(option, typed),
-  );
-}
+const WIDTH = 80;
+const EXIT_CODES: readonly Row[] = [
+  ['0', 'Success'],
+  ['1', 'Usage error'],
+  ['2', 'Not found'],
+  ['3', 'The key has siblings'],
+  ['4', 'Temporary failure, such as no quorum'],
+  ['5', 'No member is running, or it has no team'],
+  ['6', "The write's condition wasn't met"],
+];
 
 /** The maximum number of positional arguments. */
 export function wordsMax({ words }: Command): number {
@@ -67,45 +25,49 @@ export function wordsMax({ words }: Command): number {
 export const usageOf = ({ name, words }: Pick<Command, 'name' | 'words'>): string =>
   `ringleaf ${name} ${words}`.trimEnd();
 
-export const OVERVIEW = `${usageOf({ name: 'start', words: '[options]' }).padEnd(COLUMN)}run a member
-${COMMANDS.map((command) => `${usageOf(command).padEnd(COLUMN - 1)} ${command.does}\n`).join('')}
-Everywhere: --data-dir DIR, --team NAME, --json. "ringleaf COMMAND --help" has the options of a command.
-Exit codes: 0 done, 1 wrong use, 2 not found, 3 several siblings, 4 not possible now, 5 no member runs there,
-6 the condition of a write is false.
-`;
-
-/** Suggests the command for a common synonym or a typo. */
-export function closestCommand(name: string): string | undefined {
-  if (Object.hasOwn(OTHER_NAMES, name)) return OTHER_NAMES[name];
-  return ['start', ...COMMANDS.map((command) => command.name)].find(
-    (command) => isOneTypo(name, command) || isOneTypo(command, name),
-  );
-}
-
-/** Detects one inserted letter, one replaced letter or two transposed letters. */
-function isOneTypo(typed: string, meant: string): boolean {
-  const at = [...typed].findIndex((letter, index) => letter !== meant[index]);
-  if (at < 0) return false;
-  const rest = typed.slice(at);
-  const wanted = meant.slice(at);
-  return [
-    rest.slice(1),
-    (wanted[0] ?? '') + rest.slice(1),
-    `${rest[1] ?? ''}${rest[0] ?? ''}${rest.slice(2)}`,
-  ].includes(wanted);
+export function overview(): string {
+  const nameWidth = Math.max(...ALL_COMMANDS.map(({ name }) => name.length));
+  return joinParts([
+    "Work with your team's Ringleaf data from the command line.",
+    section('Usage', '  ringleaf COMMAND [ARGUMENTS] [OPTIONS]'),
+    ...GROUPS.map(({ title, commands }) =>
+      section(
+        title,
+        columns(
+          commands.map(({ name, does }) => [name, does]),
+          nameWidth,
+        ),
+      ),
+    ),
+    section(
+      'Global options',
+      columns([
+        ...GLOBAL_OPTIONS.map((name) => optionRow([name, OPTIONS[name]])),
+        ['-h, --help', 'Show help'],
+        ['-v, --version', 'Show the version'],
+      ]),
+    ),
+    section('Exit codes', columns(EXIT_CODES)),
+    'Run "ringleaf COMMAND --help" for a command\'s options and examples.',
+  ]);
 }
 
 /** Returns `undefined` for an unknown command. */
 export function helpOf(name: string): string | undefined {
-  if (name === 'start') return START;
-  const command = commandNamed(name);
+  const command = ALL_COMMANDS.find((one) => one.name === name);
   if (command === undefined) return undefined;
-  const { does, options, more } = command;
-  const rows = options.map((option) => {
-    const { value = '', help }: Option = OPTIONS[option];
-    return `  ${`--${option} ${value}`.padEnd(22)}${help}\n`;
-  });
-  return `${usageOf(command)}: ${does}\n\n${rows.join('')}${more === undefined ? '' : `\n${more}\n`}`;
+  const { does, more, actions = {}, describedOptions, examples } = command;
+  const options = Object.entries(describedOptions);
+  const isGlobal = ([option]: readonly [string, Option]): boolean => GLOBAL_OPTIONS.some((one) => one === option);
+  return joinParts([
+    `${does}.`,
+    ...(more?.split('\n\n') ?? []).map((text) => (text.startsWith(' ') ? text : wrap(text, WIDTH).join('\n'))),
+    section('Usage', `  ${usageOf(command)}${options.length > 0 ? ' [OPTIONS]' : ''}`),
+    section('Actions', columns(Object.entries(actions))),
+    section('Options', columns(options.filter((one) => !isGlobal(one)).map(optionRow))),
+    section('Global options', columns(options.filter(isGlobal).map(optionRow))),
+    section('Examples', examples.map((example) => `  $ ${example}`).join('\n')),
+  ]);
 }
 
 /** Returns the command that help was requested for, `''` for the overview, or `undefined` if help was not requested. */
@@ -113,4 +75,36 @@ export function helpTopic(name: string, rest: readonly string[]): string | undef
   if (['--help', '-h', 'help'].includes(name)) return rest[0] ?? '';
   const end = rest.indexOf('--');
   return rest.slice(0, end < 0 ? undefined : end).some((word) => word === '--help' || word === '-h') ? name : undefined;
+}
+
+function joinParts(parts: readonly string[]): string {
+  return `${parts.filter((part) => part !== '').join('\n\n')}\n`;
+}
+
+function section(title: string, body: string): string {
+  return body === '' ? '' : `${title.toUpperCase()}\n${body}`;
+}
+
+function optionRow([name, { value, help }]: readonly [string, Option]): Row {
+  return [value === undefined ? `--${name}` : `--${name} ${value}`, help];
+}
+
+function columns(rows: readonly Row[], termWidth = Math.max(...rows.map(([term]) => term.length))): string {
+  return rows
+    .map(([term, description]) => {
+      const start = `  ${term.padEnd(termWidth)}  `;
+      return start + wrap(description, WIDTH - start.length).join(`\n${' '.repeat(start.length)}`);
+    })
+    .join('\n');
+}
+
+/** Never breaks inside quotes, so that a quoted command can be copied. */
+function wrap(text: string, width: number): readonly string[] {
+  const lines: string[] = [];
+  for (const word of text.replaceAll('\n', ' ').match(/(?:"[^"]*"|\S)+/g) ?? []) {
+    const last = lines.at(-1);
+    if (last !== undefined && last.length + 1 + word.length <= width) lines[lines.length - 1] = `${last} ${word}`;
+    else lines.push(word);
+  }
+  return lines;
 }

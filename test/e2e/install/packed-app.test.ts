@@ -288,7 +288,7 @@ async function commandLineWorks(program: string): Promise<void> {
   const dataDir = mkdtempSync(join(tmpdir(), 'ringleaf-installed-'));
   const said = (...args: string[]): Promise<{ stdout: string }> =>
     run(program, [...args, '--data-dir', dataDir], { env, timeout: WAIT_MS });
-  assert.match((await run(program, ['--help'], { env, timeout: WAIT_MS })).stdout, /^ringleaf start/);
+  assert.match((await run(program, ['--help'], { env, timeout: WAIT_MS })).stdout, /^ {2}start +Run a member/m);
   const options = [
     '--create-team',
     'Lab',

@@ -42,13 +42,16 @@ test('a wrong command line says what would be right', async () => {
     ['statu', 'status'],
     ['expport', 'export'],
     ['strat', 'start'],
+    ['STATUS', 'status'],
+    ['conflcit', 'conflicts'],
+    ['hist', 'history'],
   ] as const) {
     const { code, out, err } = await run(dir, typed);
-    assert.deepEqual([code, out, err.split('\n').length], [1, '', 2], typed);
+    assert.deepEqual([code, out, err.split('\n').length], [1, '', 3], typed);
     assert.ok(err.includes(`did you mean "ringleaf ${meant}"?`), err);
   }
-  assert.match((await run(dir, 'fly')).err, /no command "fly"; "ringleaf --help"/);
-  assert.match((await run(dir, 'put')).err, /^ringleaf: BUCKET is missing\nusage: ringleaf put BUCKET KEY VALUE/);
+  assert.match((await run(dir, 'fly')).err, /unknown command "fly"\nRun "ringleaf --help"/);
+  assert.match((await run(dir, 'put')).err, /^ringleaf: BUCKET is missing\nUsage: ringleaf put BUCKET KEY VALUE/);
   assert.match((await run(dir, 'put', 'b', 'k')).err, /VALUE.*is missing/);
   const { version } = JSON.parse(await readFile(new URL('../../../../package.json', import.meta.url), 'utf8')) as {
     readonly version: string;
@@ -688,7 +691,7 @@ test('a command with an extra argument does nothing', async () => {
       ]) {
         const { code, out, err } = await run(dir, ...words);
         assert.deepEqual([code, out], [1, ''], words.join(' '));
-        assert.match(err, new RegExp(`"${words.at(-1)}" is one word too many.*\\nusage: ringleaf ${words[0]}`));
+        assert.match(err, new RegExp(`"${words.at(-1)}" is one word too many.*\\nUsage: ringleaf ${words[0]}`));
       }
       assert.deepEqual(asked, []);
       assert.equal((await run(dir, 'ls', 'notes', 'May', '--json')).code, 0);
@@ -794,10 +797,10 @@ test('a large text gets no charset', async () => {
 test('each command has help, and starts nothing', async () => {
   const dir = join(tmpdir(), 'ringleaf-nobody-here');
   const all = await run(dir, '--help');
-  const names = [...all.out.matchAll(/^ringleaf ([\w-]+)/gm)].map(([, name = '']) => name);
+  const names = [...all.out.matchAll(/^ {2}([a-z][\w-]*) {2}/gm)].map(([, name = '']) => name);
   assert.ok(names.length > 20);
   assert.deepEqual(
-    names.map((name) => helpOf(name)?.startsWith(`ringleaf ${name}`)),
+    names.map((name) => helpOf(name)?.includes(`USAGE\n  ringleaf ${name} `)),
     names.map(() => true),
   );
   for (const words of [

@@ -19,7 +19,7 @@ function modulesOf(args: readonly string[]): readonly string[] {
     encoding: 'utf8',
     stdio: ['ignore', 'ignore', 'pipe', 'pipe'],
   });
-  assert.doesNotMatch(ended.stderr, /Error:|there is no command/);
+  assert.doesNotMatch(ended.stderr, /Error:|unknown command/);
   return (ended.output[3] ?? '').split('\n').filter((url) => url.startsWith('file:'));
 }
 
@@ -29,6 +29,7 @@ test('a command loads neither the member nor a package', () => {
     const data = ['--data-dir', folder];
     for (const args of [
       ['--help'],
+      ['completion', 'bash'],
       ['put', 'notes', 'a', 'b', ...data],
       ['ls', ...data],
       ['status', ...data],
