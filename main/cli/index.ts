@@ -37,7 +37,10 @@ async function main([name = '', ...rest]: readonly string[]): Promise<number> {
     const call = invocationOf(command, rest, process.env);
     const surplus = call.words[wordsMax(command)];
     if (surplus !== undefined)
-      throw new CliError(1, `"${surplus}" is one word too many. A name or value of several words stands in quotes`);
+      throw new CliError(
+        1,
+        `"${surplus}" is an unexpected argument. Put quotes around names and values that contain spaces`,
+      );
     checkStrayOptions(command, call);
     // `mcp` resolves its team and titles once the member runs.
     return await run(name === 'mcp' ? call : await withBucketNames(command, await inChosenTeam(call)));
@@ -56,7 +59,7 @@ function unwritten(error: NodeJS.ErrnoException): void {
   if (line[0] === 'start') return;
   // The reader closed the pipe, as `head` does.
   if (error.code === 'EPIPE') process.exit(0);
-  process.stderr.write(`ringleaf: the output is not complete: ${error.message}\n`);
+  process.stderr.write(`ringleaf: couldn't write all output: ${error.message}\n`);
   process.exit(1);
 }
 
@@ -115,7 +118,7 @@ function report(error: unknown, command: Command, given: readonly string[]): num
   process.stderr.write(`ringleaf: ${message}\n${unitHint(message, given)}`);
   if (api?.code === 'NO_TEAM')
     process.stderr.write(
-      '"ringleaf join INVITE" joins a team. To create one, stop this member and start it with --create-team NAME\n',
+      'To join a team, run "ringleaf join INVITE". To create one, restart this member with --create-team NAME\n',
     );
   if (isCommandLine) process.stderr.write(usageHint(command));
   return error instanceof CliError ? error.exitCode : 5;

@@ -55,7 +55,7 @@ export function memberClient(dataDir: string, scope?: RequestScope): MemberClien
     if ((answer.statusCode ?? 500) >= 400) throw await readErrorResponse(answer);
     if (scope !== undefined && answer.headers['x-scope'] !== 'applied') {
       answer.destroy();
-      throw new CliError(5, `the member on ${dataDir} runs a release without scopes: update and restart it`);
+      throw new CliError(5, `the member on ${dataDir} is too old to support scopes. Update and restart it`);
     }
     return answer;
   };
@@ -103,13 +103,13 @@ function lost(error: Error, dataDir: string): CliError {
   if (error instanceof CliError) return error;
   const code = codeOf(error);
   if (['ENOENT', 'ECONNREFUSED', 'ENOTDIR', 'ENOTSOCK'].includes(code))
-    return new CliError(5, `no member runs on ${dataDir}: start one with "ringleaf start"`);
+    return new CliError(5, `no member is running on ${dataDir}. Start one with "ringleaf start"`);
   if (['EACCES', 'EPERM'].includes(code))
     return new CliError(5, `the member on ${dataDir} belongs to another user of this computer`);
-  if (code === 'ETIMEDOUT') return new CliError(5, `the member on ${dataDir} does not answer`);
+  if (code === 'ETIMEDOUT') return new CliError(5, `the member on ${dataDir} isn't responding`);
   return new ConnectionLost(
     5,
-    `the member on ${dataDir} stopped before it had answered: what it was asked to do may be done`,
+    `the member on ${dataDir} stopped before responding. The request may have been completed`,
   );
 }
 
@@ -124,6 +124,6 @@ async function readErrorResponse(answer: IncomingMessage): Promise<CliError> {
     const code = String(failure.code);
     return new CliError(exitCodeOf(code), String(failure.message), { code, body });
   } catch {
-    return new CliError(5, `the member answered ${answer.statusCode ?? 0}`);
+    return new CliError(5, `the member responded with status ${answer.statusCode ?? 0}`);
   }
 }

@@ -83,6 +83,6 @@ export async function keyTexts(
       for (const { key, title } of found?.rows ?? []) titles.set(keyId({ bucket, key }), title);
     }
   }
-  if (titles.size > 0) call.warn('some keys are shown as titles: --json has the keys');
+  if (titles.size > 0) call.warn('some keys are shown as titles; use --json to see the keys');
   return (name) => titles.get(keyId(name)) ?? name.key;
 }

@@ -15,7 +15,7 @@ const VARIABLE = 'RINGLEAF_BACKUP_PASSPHRASE';
 export async function backups(call: Invocation): Promise<ExitCode> {
   const [action, path] = call.words;
   if (path !== undefined && (action === 'run' || action === 'off'))
-    throw new CliError(1, `"${path}" is one word too many`);
+    throw new CliError(1, `"${path}" is an unexpected argument`);
   switch (action) {
     case undefined:
       return showState(call, await call.api.backups({}));
@@ -30,7 +30,10 @@ export async function backups(call: Invocation): Promise<ExitCode> {
     case 'list':
       return list(call, path);
     default:
-      throw new CliError(1, `"${action}" is none of set, run, list and off. "ringleaf import FILE" restores a backup`);
+      throw new CliError(
+        1,
+        `"${action}" is not a valid action; use set, run, list or off. To restore a backup, run "ringleaf import FILE"`,
+      );
   }
 }
 
@@ -47,16 +50,16 @@ export async function restoreParams(call: Invocation, file: string): Promise<Par
     bringBack: call.has('bring-back'),
     ...(call.has('salvage') && { salvage: true }),
     ...(call.has('fallback') && { fallback: true }),
-    ...(file.endsWith(AGE_EXTENSION) && { passphrase: await readBackupPassphrase('Passphrase of the backup: ') }),
+    ...(file.endsWith(AGE_EXTENSION) && { passphrase: await readBackupPassphrase('Backup passphrase: ') }),
   };
 }
 
 async function readBackupOptions(call: Invocation, dir: string | undefined): Promise<Params<'setBackups'>> {
   const keep = call.option('keep');
   if (dir === '') throw new CliError(1, 'DIR is empty');
-  if (keep !== undefined && !/^\d+$/.test(keep)) throw new CliError(1, '--keep: a whole number');
+  if (keep !== undefined && !/^\d+$/.test(keep)) throw new CliError(1, '--keep must be a whole number');
   const encrypt = call.option('encrypt');
-  if (![undefined, 'true', 'false'].includes(encrypt)) throw new CliError(1, '--encrypt: true or false');
+  if (![undefined, 'true', 'false'].includes(encrypt)) throw new CliError(1, '--encrypt must be true or false');
   return {
     ...(dir !== undefined && { dir: resolve(dir) }),
     ...(keep !== undefined && { keep: Number(keep) }),
@@ -65,8 +68,9 @@ async function readBackupOptions(call: Invocation, dir: string | undefined): Pro
 }
 
 async function newPassphrase(): Promise<string> {
-  const passphrase = await readBackupPassphrase('New passphrase for the backups: ');
-  if (passphrase !== (await readBackupPassphrase('Repeat it: '))) throw new CliError(1, 'the two passphrases differ');
+  const passphrase = await readBackupPassphrase('New backup passphrase: ');
+  if (passphrase !== (await readBackupPassphrase('Confirm passphrase: ')))
+    throw new CliError(1, "the passphrases don't match");
   return passphrase;
 }
 
@@ -84,11 +88,9 @@ async function readBackupPassphrase(prompt: string): Promise<string> {
 async function showState(call: Invocation, state: BackupState): Promise<ExitCode> {
   const { last, error } = state;
   call.print(state, described);
-  await warnOfAbsent(call, 'the last backup may be old', last?.away);
+  await warnOfAbsent(call, 'the last backup may be out of date', last?.away);
   if (last?.withoutContents !== undefined)
-    call.warn(
-      `${last.withoutContents} files are in the last backup by name alone: no reachable device had their contents`,
-    );
+    call.warn(`${last.withoutContents} files were backed up without their contents, which no online device had`);
   if (error === undefined) return 0;
   call.warn(`the backup failed: ${error.message}`);
   return 4;

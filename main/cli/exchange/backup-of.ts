@@ -19,7 +19,7 @@ export async function* requireBackupBucket(
     if (named === undefined || named === own || named === PARTS_BUCKET) return;
     throw new CliError(
       1,
-      `a backup goes into the buckets that its lines name, and line ${number} names ${JSON.stringify(named)}, not ${JSON.stringify(own)}; ${ending}`,
+      `a backup is restored to its original buckets, but line ${number} names ${JSON.stringify(named)}, not ${JSON.stringify(own)}; ${ending}`,
     );
   };
   for await (const piece of body) {

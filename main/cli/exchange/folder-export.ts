@@ -6,14 +6,14 @@ import { followJobInTerminal } from '../output/follow-job.ts';
 import type { Invocation } from '../invocation.ts';
 import { warnOfNoBucket } from '../output/no-bucket.ts';
 
-export const USE_REACHABLE = '--reachable exports what can be read now, and lists the rest';
+export const USE_REACHABLE = 'use --reachable to export the available data and list what is missing';
 export const USE_TITLES =
-  'this export names rows and files by their keys: --titles uses their titles, and adds bodies as Markdown files';
+  'this export names rows and files by their keys. Add --titles to use their titles and include bodies as Markdown files';
 
 export async function exportFolder(call: Invocation, bucket: string | undefined): Promise<ExitCode> {
   const dir = call.option('dir');
   if (dir === undefined || dir === '' || call.option('file') !== undefined)
-    throw new CliError(1, '--format files writes into --dir DIR, and --format zip into --file F');
+    throw new CliError(1, 'use --dir DIR with --format files, and --file FILE with --format zip');
   const { id } = await call.api.startFolderExport({
     bucket,
     dir: resolve(dir),
@@ -31,14 +31,14 @@ export async function exportFolder(call: Invocation, bucket: string | undefined)
   call.print(run, () => `exported to ${dir}: ${ofKeys} keys as ${ofFiles} files, ${ofBytes} bytes\n`);
   if (bucket !== undefined && run.total === 0) await warnOfNoBucket(call, bucket);
   if (inConflict > 0)
-    call.warn(`${inConflict} keys have several versions: the older ones have "(conflict)" in their names`);
-  if (away !== undefined) await warnOfAbsent(call, 'this export may be old', away);
-  else if (maybeStale === true) call.warn('this export may be old or incomplete: too few devices could be asked');
+    call.warn(`${inConflict} keys have conflicts; the older versions have "(conflict)" in their names`);
+  if (away !== undefined) await warnOfAbsent(call, 'this export may be out of date', away);
+  else if (maybeStale === true) call.warn('this export may be out of date or incomplete: too few devices responded');
   if (run.storedNames === true) call.warn(USE_TITLES);
   warnOfMissing(call, missing);
   return 0;
 }
 
 export function warnOfMissing(call: Invocation, missing: number): void {
-  if (missing > 0) call.warn(`${missing} files are not in the export: its "Not exported.txt" lists them`);
+  if (missing > 0) call.warn(`${missing} files weren't exported; see "Not exported.txt"`);
 }

@@ -43,14 +43,14 @@ export async function refuseForeignJson(path: string): Promise<void> {
     .catch(() => undefined);
   if (typeof document !== 'object' || document === null || 'bucket' in document) return;
   if (Object.values(document).some((value) => Array.isArray(value)))
-    throw new CliError(1, `${show(path)} is JSON, but no backup, and this format is not read; export it as CSV`);
+    throw new CliError(1, `${show(path)} is JSON, but not a backup. Export the data as CSV and import that`);
 }
 
 export async function importFiles(call: Invocation, path: string, bucket: string): Promise<ExitCode> {
   const { dryRun } = call;
   const codePage = call.option('code-page');
   for (const option of ['key', 'sheet', 'header-row'] as const)
-    if (call.has(option)) call.warn(`--${option} is for spreadsheets, and these are files`);
+    if (call.has(option)) call.warn(`--${option} only applies to spreadsheets, so it was ignored`);
   const { id } = await call.api.startFileImport({
     bucket,
     prefix: call.option('prefix'),
@@ -101,14 +101,16 @@ export function printReport(call: Invocation, report: FileImportReport): ExitCod
     return formatTerminalTable([...head, 'of them replacing', 'unchanged', 'failed'], [row]) + textOfLines(lines);
   });
   if (report.app === 'notion' && counts.records > 0 && !call.has('titles'))
-    call.warn('any text of a row is a separate note: with --titles, a first import makes it the body of the row');
+    call.warn(
+      "each row's text is imported as a separate note. To make it the row's body, use --titles on the first import",
+    );
   if (report.stopped !== true) return failureCode(failures.map(({ code }) => code));
-  call.warn('the import was stopped; the same command writes the rest');
+  call.warn('the import was stopped; run the same command to resume');
   return 1;
 }
 
 export async function undoImportCommand(call: Invocation, id: string): Promise<ExitCode> {
-  if (call.dryRun) throw new CliError(1, '--undo has no --dry-run');
+  if (call.dryRun) throw new CliError(1, "--undo doesn't support --dry-run");
   await call.api.undoFileImport({ id });
   const { details: ended } = await followJobInTerminal<'import'>(call, id);
   const { error, done, kept = 0, failed, failures } = ended;

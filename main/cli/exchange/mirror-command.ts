@@ -11,7 +11,7 @@ export async function mirror(call: Invocation): Promise<ExitCode> {
   const isStop = call.has('stop');
   const answer = call.option('answer');
   if ([dir !== undefined, isStop, answer !== undefined].filter(Boolean).length > 1)
-    throw new CliError(1, 'give only one of DIR, --stop and --answer');
+    throw new CliError(1, 'specify only one of DIR, --stop and --answer');
   if (dir === '') throw new CliError(1, 'DIR is empty');
   if (dir === undefined && !isStop && answer === undefined) return list(call, bucket);
   const name = { bucket: call.word(0, 'BUCKET') };
@@ -39,11 +39,12 @@ async function list(call: Invocation, bucket: string | undefined): Promise<ExitC
 
 function warn(call: Invocation, { bucket, dir, error, question, problems, problemCount }: Mirror): void {
   for (const { name, message } of problems) call.warn(`${showName(name || bucket)}: ${message}`);
-  if (problemCount > problems.length) call.warn(`${problemCount - problems.length} more are not in step`);
+  if (problemCount > problems.length) call.warn(`${problemCount - problems.length} more couldn't be synced`);
   if (error !== undefined) call.warn(`${dir}: ${error.message}`);
   if (question === undefined) return;
-  const cause = question.reason === 'folder-missing' ? `${dir} or its marker is missing` : `files are gone from ${dir}`;
+  const cause =
+    question.reason === 'folder-missing' ? `${dir} or its marker is missing` : `files are missing from ${dir}`;
   call.warn(
-    `${showName(bucket)} is paused: ${cause}. "--answer restore" brings the files back, and "--answer delete" deletes ${question.files} in the team too`,
+    `${showName(bucket)} is paused: ${cause}. Use "--answer restore" to restore the files, or "--answer delete" to delete ${question.files} for the whole team`,
   );
 }

@@ -14,7 +14,7 @@ import type { Invocation } from '../invocation.ts';
 export async function exportStored(call: Invocation, folder: string): Promise<ExitCode> {
   const isPart = call.words.length > 0 || call.option('bucket') !== undefined || call.option('format') !== undefined;
   if (isPart || call.has('reachable'))
-    throw new CliError(1, '--from is for a backup of all records in a folder: only --file goes with it');
+    throw new CliError(1, '--from backs up all records in a folder, and can only be combined with --file');
   const records = await opened(folder);
   try {
     for (const warning of records.warnings) call.warn(warning);
@@ -26,7 +26,7 @@ export async function exportStored(call: Invocation, folder: string): Promise<Ex
       const bytes = await saveTo(file, lines);
       call.print({ file, bytes }, () => `exported to ${file}: ${bytes.toLocaleString('en')} bytes\n`);
     }
-    if (records.lacksSome()) call.warn('some records are damaged on this disk, and not in the backup');
+    if (records.lacksSome()) call.warn('some records were skipped because they are damaged on this disk');
     return 0;
   } finally {
     await records.close();
@@ -40,12 +40,11 @@ async function opened(folder: string): Promise<StoredRecords> {
     throw new CliError(
       5,
       isInUse
-        ? `Ringleaf runs on ${folder}: close it first, or export without --from`
-        : `${folder} cannot be read: ${await explainFolderError(folder, error)}`,
+        ? `Ringleaf is using ${folder}. Close it first, or export without --from`
+        : `couldn't read ${folder}: ${await explainFolderError(folder, error)}`,
     );
   });
-  if (records === undefined)
-    throw new CliError(1, `${folder} is no data folder of Ringleaf, and no store that was set aside in one`);
+  if (records === undefined) throw new CliError(1, `${folder} is not a Ringleaf data folder or archived store`);
   return records;
 }
 

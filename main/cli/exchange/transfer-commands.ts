@@ -22,7 +22,7 @@ import { shellWord } from '../../base/formats/shell-word.ts';
 import { show as printable, showName, formatTerminalTable, summaryTable, textOfLines } from '../output/table.ts';
 
 const HALF_IMPORTED =
-  'the member stopped in the middle of the import, and a part was written. Start it and import the same file again: that finishes it, and writes nothing twice';
+  'the member stopped during the import, which is incomplete. Start the member and import the same file again; this creates no duplicates';
 /** With `--bucket`, any file counts as a spreadsheet unless it looks like a backup. These names always do. */
 const SHEET_NAME = /\.(?:csv|tsv|tab|xlsx?|xlsm|ods)$/i;
 const BACKUP_NAME = /\.(?:jsonl|ndjson|json)$/i;
@@ -35,13 +35,14 @@ export async function exportAll(call: Invocation): Promise<ExitCode> {
   const format = call.option('format');
   for (const option of ['view', 'base'] as const)
     if (call.has(option) && ((format !== 'csv' && format !== 'xlsx') || call.has('from')))
-      throw new CliError(1, `--${option} goes with --format csv or xlsx; nothing was done`);
+      throw new CliError(1, `--${option} requires --format csv or xlsx; nothing was done`);
   if (call.option('from') !== undefined)
     return (await import('./stored-export.ts')).exportStored(call, call.option('from') ?? '');
   const bucket = call.either(call.words[0], call.option('bucket'));
   if (format === 'files') return exportFolder(call, bucket);
   const file = call.option('file') ?? '-';
-  if (format === 'zip' && file === '-' && process.stdout.isTTY) throw new CliError(1, 'a zip goes into --file F');
+  if (format === 'zip' && file === '-' && process.stdout.isTTY)
+    throw new CliError(1, "can't write a zip to the terminal; use --file FILE");
   const answer = await call.client.stream(exportRequest(call, bucket, format));
   const advice = format === 'zip' && !call.has('reachable') ? `. If devices are offline, ${USE_REACHABLE}` : '';
   const brokeOff = (error: unknown): never => {
@@ -49,7 +50,7 @@ export async function exportAll(call: Invocation): Promise<ExitCode> {
       ? error
       : new CliError(
           4,
-          `the export broke off: it is not complete${file === '-' ? '' : `, and ${file} is as it was`}${advice}`,
+          `the export was interrupted and is incomplete${file === '-' ? '' : `, and ${file} is unchanged`}${advice}`,
         );
   };
   const isRewritten = process.platform === 'win32' && format === undefined;
@@ -73,14 +74,15 @@ export async function exportAll(call: Invocation): Promise<ExitCode> {
 
 /** @throws CliError if the options do not go together. */
 function exportRequest(call: Invocation, bucket: string | undefined, format: string | undefined): MemberRequest {
-  if (call.option('dir') !== undefined) throw new CliError(1, '--dir goes with --format files');
+  if (call.option('dir') !== undefined) throw new CliError(1, '--dir requires --format files');
   const titles = call.has('titles') && { titles: true };
-  if (titles && format === undefined) throw new CliError(1, '--titles goes with --format: a backup keeps the keys');
+  if (titles && format === undefined)
+    throw new CliError(1, '--titles requires --format, because a backup always uses keys');
   if (format === undefined || format === 'zip')
     return { path: at('export'), query: { bucket, format, reachable: call.has('reachable'), ...titles } };
-  if (bucket === undefined) throw new CliError(1, `a table is of one bucket: export BUCKET --format ${format}`);
+  if (bucket === undefined) throw new CliError(1, `a table export needs a bucket: export BUCKET --format ${format}`);
   if (call.has('reachable'))
-    throw new CliError(1, '--reachable is for backups and plain files: a table has the records that a majority knows');
+    throw new CliError(1, '--reachable only applies to backups and plain files; a table export needs a quorum');
   const base = call.has('base') && { base: true };
   return { path: at('buckets', bucket, 'export'), query: { format, view: call.option('view'), ...titles, ...base } };
 }
@@ -91,29 +93,27 @@ async function warnOfOther(call: Invocation, bucket: string | undefined, file: s
   if (bucket !== undefined && bytes <= (format === undefined ? 0 : EMPTY_TABLE_BYTES_MAX))
     await warnOfNoBucket(call, bucket);
   if (format === undefined && /\.zip$/i.test(file))
-    call.warn(`${file} is a backup and no zip: --format zip writes plain files`);
+    call.warn(`${file} is a backup, not a zip. To export plain files, use --format zip`);
   if (format === undefined && SHEET_NAME.test(file))
     call.warn(
-      `${file} is a backup, which no spreadsheet reads: "ringleaf export ${shellWord(bucket ?? 'BUCKET')} --format ${/\.xl\w*$/i.test(file) ? 'xlsx' : 'csv'}" writes a table`,
+      `${file} is a backup, not a spreadsheet. To export a table, run "ringleaf export ${shellWord(bucket ?? 'BUCKET')} --format ${/\.xl\w*$/i.test(file) ? 'xlsx' : 'csv'}"`,
     );
 }
 
 /** Warns if the export may be incomplete. Call this after the body is read, when the trailers are available. */
 async function warnOfGaps(call: Invocation, answer: IncomingMessage): Promise<void> {
   const away = answer.headers['x-away'];
-  if (typeof away === 'string') await warnOfAbsent(call, 'this export may be old', away.split(', '));
+  if (typeof away === 'string') await warnOfAbsent(call, 'this export may be out of date', away.split(', '));
   else if (answer.headers['x-maybe-stale'] === 'true')
-    call.warn(
-      'this export may be old: it has what this device holds, and too few others could be asked for later writes',
-    );
+    call.warn("this export may be out of date: it contains this device's data, but too few other devices responded");
   const withoutContents = Number(answer.trailers['x-without-contents'] ?? 0);
   if (withoutContents > 0)
-    call.warn(`${withoutContents} files are in it by name alone: their contents are on devices that are away`);
+    call.warn(`${withoutContents} files were exported without their contents, which are on offline devices`);
   warnOfMissing(call, Number(answer.trailers['x-missing'] ?? 0));
   const [leftOut, inConflict] = ['x-left-out', 'x-in-conflict'].map((name) => Number(answer.headers[name] ?? 0));
   if (answer.headers['x-stored-names'] === 'true') call.warn(USE_TITLES);
-  if (leftOut) call.warn(`${leftOut} keys are no records, and not in the table`);
-  if (inConflict) call.warn(`${inConflict} records have several versions, and the newest is in the table`);
+  if (leftOut) call.warn(`${leftOut} keys were skipped because they aren't records`);
+  if (inConflict) call.warn(`${inConflict} records have conflicts; the newest versions were exported`);
 }
 
 export async function importAll(call: Invocation): Promise<ExitCode> {
@@ -121,7 +121,7 @@ export async function importAll(call: Invocation): Promise<ExitCode> {
   if (undone !== undefined) {
     const part = call.given.find((option) => option === 'key' || option === 'prefix');
     if (part !== undefined)
-      throw new CliError(1, `--undo takes back a whole import, and has no --${part}; nothing was done`);
+      throw new CliError(1, `--undo reverts a whole import and doesn't support --${part}; nothing was done`);
     return undoImportCommand(call, undone);
   }
   const file = call.either(call.option('file'), call.words[0]) ?? call.word(0, 'FILE (or -)');
@@ -134,16 +134,16 @@ export async function importAll(call: Invocation): Promise<ExitCode> {
   if (file !== '-' && (await holdsFiles(file))) {
     refuseAsNew(call);
     if (bucket !== undefined) return importFiles(call, file, bucket);
-    throw new CliError(1, `files go into a bucket: import ${shellWord(file)} --bucket BUCKET`);
+    throw new CliError(1, `importing files needs a bucket: import ${shellWord(file)} --bucket BUCKET`);
   }
   await refuseForeignJson(file);
   if (SHEET_NAME.test(file) && bucket === undefined)
-    throw new CliError(1, `a table goes into a bucket: import ${file} --bucket BUCKET`);
+    throw new CliError(1, `importing a table needs a bucket: import ${file} --bucket BUCKET`);
   const body = file === '-' ? standardInput() : await openInputFile(file);
   if (bucket === undefined) return importBackup(call, body);
   if (!BACKUP_NAME.test(file) && !(await beginsAsJson(body))) return importSheet(call, body, bucket);
   if (file === '-')
-    return importBackup(call, Readable.from(requireBackupBucket(bucket, body, 'what stands before it may be written')));
+    return importBackup(call, Readable.from(requireBackupBucket(bucket, body, 'earlier lines may have been imported')));
   for await (const piece of requireBackupBucket(bucket, body, 'nothing was written')) void piece;
   return importBackup(call, await openInputFile(file));
 }
@@ -155,7 +155,7 @@ function requireWholeBackup(call: Invocation): void {
   if (hasKey || call.option('prefix'))
     throw new CliError(
       1,
-      `the lines of a backup name their keys, so it takes no --${hasKey ? 'key' : 'prefix'}; nothing was written`,
+      `a backup names its own keys, so you can't use --${hasKey ? 'key' : 'prefix'}; nothing was written`,
     );
 }
 
@@ -188,10 +188,10 @@ async function importBackup(call: Invocation, body: Readable): Promise<ExitCode>
     throw error;
   }
   for (const option of ['separator', 'total-row', 'quoted-rows', 'on-conflict', 'titles'] as const)
-    if (call.has(option)) call.warn(`--${option} is for spreadsheets, and this is a backup`);
-  if (call.has('respelled')) call.warn('--respelled is for spreadsheets: a backup has the names as they are');
+    if (call.has(option)) call.warn(`--${option} only applies to spreadsheets, so it was ignored`);
+  if (call.has('respelled')) call.warn('--respelled only applies to spreadsheets, so it was ignored');
   if ((call.option('sheet') ?? call.option('header-row')) !== undefined)
-    call.warn('--sheet and --header-row are for spreadsheets, and this is a backup');
+    call.warn('--sheet and --header-row only apply to spreadsheets, so they were ignored');
   const query = { dryRun: call.dryRun, bringBack: call.has('bring-back'), fallback: call.has('fallback') };
   const headers = { 'content-type': call.option('type') };
   return showImport(call, call.client.json({ method: 'POST', path: at('import'), query, headers, body }));
@@ -217,7 +217,7 @@ async function showImport(call: Invocation, request: Promise<ImportReport>): Pro
   });
   // Scripts read the last line of stdout as the counts.
   if (report.records !== undefined && !call.has('json')) call.warn(changesOf(report.records));
-  await warnOfAbsent(call, 'later versions may stand beside what was written', report.away);
+  await warnOfAbsent(call, 'imported values may conflict with newer versions', report.away);
   return failureCode(report.failed.map(({ error }) => error.code));
 }
 
@@ -287,9 +287,9 @@ async function importSheet(call: Invocation, body: Readable, bucket: string): Pr
   if (!call.has('respelled')) warnOfRespelled(call, report, `ringleaf restore ${shellWord(bucket)} --at ${before}`);
   if (report.isGuess === true)
     call.warn(
-      `the letters were read as ${report.charset ?? ''}, which is a guess. If they are wrong, name the encoding, as with --type "text/csv; charset=macintosh"`,
+      `guessed the encoding ${report.charset ?? ''}. If characters look wrong, specify the encoding, such as --type "text/csv; charset=macintosh"`,
     );
-  await warnOfAbsent(call, 'later versions may stand beside what was written', report.away);
+  await warnOfAbsent(call, 'imported values may conflict with newer versions', report.away);
   return failureCode(report.failures.map(({ code }) => code));
 }
 
@@ -349,10 +349,10 @@ function warnOfRespelled(call: Invocation, { dryRun, respelled = [] }: SheetRepo
     respelled.length === 1
       ? '1 row seems'
       : `${respelled.length < REPORTED_ROWS_MAX ? '' : 'at least '}${respelled.length} rows seem`;
-  const seem = `${rows} to be about records that are there, whose names a spreadsheet has written otherwise, such as ${showName(first.keys[0] ?? '')} as ${showName(first.name)}`;
+  const seem = `${rows} to match existing records whose keys a spreadsheet reformatted, such as ${showName(first.keys[0] ?? '')} as ${showName(first.name)}`;
   call.warn(
     dryRun
-      ? `${seem}. With --respelled they are`
-      : `${seem}. They are new records now. If that is wrong, "${undo}" takes back all that was written there since: then import the file again with --respelled`,
+      ? `${seem}. Add --respelled to update those records`
+      : `${seem}. They were added as new records. If that is wrong, run "${undo}" to revert all changes to the bucket since the import started, then import the file again with --respelled`,
   );
 }

@@ -41,7 +41,7 @@ export function invocationOf(command: Command, argv: readonly string[], env: Nod
     },
     either(first, second) {
       if (first !== undefined && second !== undefined && first !== second)
-        warn(`"${first}" and "${second}" are both given: "${command.name}" goes on with "${first}" alone`);
+        warn(`"${first}" and "${second}" were both given; "${command.name}" uses only "${first}"`);
       return first ?? second;
     },
     out,

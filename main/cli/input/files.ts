@@ -10,15 +10,15 @@ import { CliError } from '../exit-codes.ts';
 import { renameWithRetry } from '../../base/disk/rename.ts';
 
 const CAUSES: Readonly<Record<string, string>> = {
-  ENOENT: 'there is no such file or folder',
+  ENOENT: 'no such file or folder',
   EISDIR: 'it is a folder',
-  ENOTDIR: 'a part of its path is no folder',
-  EACCES: 'you may not',
-  EPERM: 'you may not',
+  ENOTDIR: 'part of its path is not a folder',
+  EACCES: 'permission denied',
+  EPERM: 'permission denied',
   EROFS: 'the disk is read-only',
   ENOSPC: 'the disk is full',
-  EDQUOT: 'your share of the disk is full',
-  EBUSY: 'another program uses it',
+  EDQUOT: 'disk quota exceeded',
+  EBUSY: 'another program is using it',
   ERR_FS_FILE_TOO_LARGE: 'it is larger than 2 GiB',
 };
 
@@ -56,7 +56,7 @@ export async function saveTo(file: string, source: Readable | Uint8Array): Promi
     () => true,
   );
   // The source may have failed during the awaits above.
-  if (body.destroyed && !body.readableEnded) throw sourceFailure ?? new Error('It broke off.');
+  if (body.destroyed && !body.readableEnded) throw sourceFailure ?? new Error('The transfer was interrupted.');
   // A random suffix keeps concurrent exports from sharing a temporary file.
   const written = isFile ? `${target}.${randomUUID().slice(0, 8)}.part` : target;
   const out = createWriteStream(written, { flush: isFile, flags: isFile ? 'wx' : 'w' });
@@ -66,12 +66,12 @@ export async function saveTo(file: string, source: Readable | Uint8Array): Promi
     return out.bytesWritten;
   } catch (error) {
     if (isFile) await rm(written, { force: true });
-    throw error === sourceFailure ? error : new CliError(1, `${file} cannot be written: ${causeOf(error)}`);
+    throw error === sourceFailure ? error : new CliError(1, `couldn't write ${file}: ${causeOf(error)}`);
   }
 }
 
 function unread(file: string, error: unknown): CliError {
-  return new CliError(1, `${file} cannot be read: ${causeOf(error)}`);
+  return new CliError(1, `couldn't read ${file}: ${causeOf(error)}`);
 }
 
 function causeOf(error: unknown): string {

@@ -39,9 +39,9 @@ export function checkStrayOptions(command: Command, call: Invocation): void {
   const isHarmless = (option: OptionName): boolean =>
     HARMLESS.has(option) || harmless.includes(option) || repeatsWord(command, call, option);
   const narrowing = stray.find((option) => BINDING.has(option) || (isBulk && !isHarmless(option)));
-  if (narrowing !== undefined) throw new CliError(1, `"${name}" has no --${narrowing}; nothing was done`);
+  if (narrowing !== undefined) throw new CliError(1, `"${name}" doesn't support --${narrowing}; nothing was done`);
   for (const option of stray)
-    call.warn(`"${name}" has no --${option}, and goes on without it${hintOf(command, option)}`);
+    call.warn(`"${name}" doesn't support --${option}, so it was ignored${hintOf(command, option)}`);
 }
 
 /** True for `--bucket notes` if the argument BUCKET is `notes`. */

@@ -22,7 +22,8 @@ const ANSWER_CHARS_MAX = 100_000;
 /** `--team` and the titles in `call` are unresolved, because an assistant may start before the member. */
 export async function mcp(call: Invocation): Promise<ExitCode> {
   const folders = [...new Set(call.all('bucket').map((name) => name.normalize('NFC')))];
-  if (folders.length === 0) throw new CliError(1, '--bucket is missing: name each folder that the assistant may read');
+  if (folders.length === 0)
+    throw new CliError(1, '--bucket is missing. Specify each folder that the assistant may read');
   const open = sessionOpener(call, folders);
   let exitCode: ExitCode = 0;
   const session = await open().catch((error: unknown) => {

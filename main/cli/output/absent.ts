@@ -22,16 +22,14 @@ export async function formatMemberNames(call: Invocation, members: readonly stri
 /** @param what The start of the warning, saying what may be stale or incomplete. */
 export async function warnOfAbsent(call: Invocation, what: string, away: readonly string[] | undefined): Promise<void> {
   if (away !== undefined && away.length > 0)
-    call.warn(
-      `${what}: it was made without ${await formatMemberNames(call, away)}, which may have what nobody else has`,
-    );
+    call.warn(`${what}: couldn't reach ${await formatMemberNames(call, away)}, which may have unsynced changes`);
 }
 
 /** Warns of the gaps in an answer from the member's own index. */
 export function warnOfIndexGaps(call: Invocation, found: Pick<Indexed, 'partial' | 'maybeStale'>): void {
-  if (found.partial === true) call.warn('this device keeps only a part of this bucket: there may be more');
+  if (found.partial === true) call.warn('this device stores only part of this bucket, so results may be incomplete');
   if (found.maybeStale === true)
-    call.warn('this device was removed from the team: the result may be old or incomplete');
+    call.warn('this device was removed from the team: results may be out of date or incomplete');
 }
 
 /** Rewrites the query parameter that a refused read recommends as an option. */
@@ -44,6 +42,8 @@ export async function refusedWithNames(call: Invocation, error: unknown): Promis
   if (!(error instanceof CliError) || error.api?.code !== 'QUORUM_UNREACHABLE') throw error;
   const { silent = [] } = JSON.parse(error.api.body) as Partial<ApiErrorBody>;
   const names =
-    silent.length === 0 ? '' : ` Without an answer, and may have it: ${await formatMemberNames(call, silent)}`;
+    silent.length === 0
+      ? ''
+      : ` No response from devices that may have the key: ${await formatMemberNames(call, silent)}`;
   throw new CliError(error.exitCode, inOptionSpelling(error.message) + names, error.api);
 }

@@ -27,7 +27,7 @@ export async function followJobInTerminal<Kind extends Job['kind'] = Job['kind']
         // The member forgets a job that is stopped before it has changed anything.
         if (stopping !== undefined) throw new CliError(1, 'the job was stopped, and has changed nothing');
         // The caller has just received the id, so the member lacks the route. Exit code 2 would say that nothing happened.
-        const restart = 'but the running member is of an earlier release and cannot report on it: restart the member';
+        const restart = 'but the running member is too old to report progress. Restart the member';
         throw job === undefined ? new CliError(4, `job ${id} has started, ${restart} once it is done`) : error;
       });
       if (!isRunning(job)) return job as JobOf<Kind>;
@@ -37,9 +37,9 @@ export async function followJobInTerminal<Kind extends Job['kind'] = Job['kind']
     const isLost = error instanceof ConnectionLost || (error instanceof CliError && error.exitCode === 5);
     if (!isLost) throw error;
     // The last known state may be half a second old, so a job that was reading may have been saved since.
-    const condition = job !== undefined && isSaved(job) ? ', and' : '. If it had begun to write, it';
-    const stopped = `the member stopped in the middle of the ${job?.kind ?? 'job'}`;
-    throw new CliError(5, `${stopped}${condition} continues it when it starts again`);
+    const condition = job !== undefined && isSaved(job) ? ', and' : '. If it had started writing, it';
+    const stopped = `the member stopped during the ${job?.kind ?? 'job'}`;
+    throw new CliError(5, `${stopped}${condition} resumes the job at its next start`);
   } finally {
     process.off('SIGINT', interrupt);
     showProgress('');

@@ -13,7 +13,7 @@ export async function warnOfNoBucket(call: Invocation, bucket: string): Promise<
   const more = buckets.length > NAMED_MAX ? ', …' : '';
   const others =
     buckets.length === 0
-      ? 'there is none yet'
-      : `there are ${buckets.slice(0, NAMED_MAX).map(showName).join(', ')}${more}`;
-  call.warn(`there is no bucket "${showName(bucket)}"; ${others}`);
+      ? 'there are no buckets yet'
+      : `available buckets: ${buckets.slice(0, NAMED_MAX).map(showName).join(', ')}${more}`;
+  call.warn(`bucket "${showName(bucket)}" not found; ${others}`);
 }

@@ -15,7 +15,7 @@ const WORST_FIRST: readonly ExitCode[] = [5, 1, 4, 6, 3, 2];
 const VALUE_CHARS_MAX = 60;
 
 export async function batch(call: Invocation): Promise<ExitCode> {
-  const path = at('buckets', call.word(0, 'the bucket'), 'batch');
+  const path = at('buckets', call.word(0, 'BUCKET'), 'batch');
   const lists = await readJsonInput(call.either(call.option('file'), call.words[1]) ?? '-');
   const result = await call.client.json<BatchResult>({
     method: 'POST',

@@ -6,7 +6,7 @@ import { showName, formatTerminalTable } from '../output/table.ts';
 
 export async function edit(call: Invocation): Promise<ExitCode> {
   const copy = await call.api.edit(keyNamed(call));
-  if (copy.state === 'fetching') throw new CliError(4, 'the file is still being fetched');
+  if (copy.state === 'fetching') throw new CliError(4, 'the file is still downloading; try again later');
   call.print(copy, () => `${copy.path}\n`);
   warnOfFailures(call, [copy]);
   return 0;

@@ -20,7 +20,7 @@ export async function expiry(call: Invocation): Promise<ExitCode> {
   const { api, dryRun } = call;
   const bucket = call.word(0, 'BUCKET');
   const [action, other] = ACTIONS.filter((name) => call.has(name));
-  if (other !== undefined) throw new CliError(1, `--${action} and --${other} exclude each other`);
+  if (other !== undefined) throw new CliError(1, `--${action} and --${other} can't be used together`);
   const trustWriteTimes = call.has('trust-write-times');
   if (trustWriteTimes && action !== 'run') throw new CliError(1, '--trust-write-times needs --run');
   if (action === undefined) return print(call, await api.expiry({ bucket }), ruleText);

@@ -71,7 +71,7 @@ export async function jobs(call: Invocation): Promise<ExitCode> {
   if (action === 'stop' || action === 'undo')
     return awaitJob(call, await call.api[`${action}Job`]({ id: call.word(1, 'JOB') }));
   if (action === 'wait') return awaitJob(call, { id: call.word(1, 'JOB') });
-  if (action !== undefined) throw new CliError(1, `"${action}" is neither "stop" nor "undo"`);
+  if (action !== undefined) throw new CliError(1, `"${action}" is not a valid action; use stop, undo or wait`);
   const result = await call.api.jobs(call.has('all') ? { all: true } : {});
   const rows = result.jobs.map(({ id, kind, state, done, total, failed, canUndo }) => [
     id,

@@ -36,7 +36,7 @@ const PREVIEW_CHARS = 40;
 /** Options that apply only to a single key. */
 const OF_ONE_KEY: readonly string[] = ['context', 'r', 'w', 'fallback', 'sloppy', 'timeout-ms', 'write-id'];
 const HALF_RESTORED =
-  'the member stopped in the middle of the restore. If it has written anything, it goes on at its next start: "ringleaf jobs --all" shows it';
+  'the member stopped during the restore. If it had started writing, it resumes at the next start. Check with "ringleaf jobs --all"';
 /** The longest UTF-8 sequence. */
 const LETTER_BYTES_MAX = 4;
 
@@ -56,7 +56,7 @@ export async function get(call: Invocation): Promise<ExitCode> {
   else call.out(process.stdout.isTTY ? forTerminal(only) : bytesOf(only));
   if (more.length === 0) return 0;
   if (target !== '-')
-    call.warn(`${target} was not written, because there are several values: "ringleaf resolve" replaces them by one`);
+    call.warn(`${target} was not written, because the key has siblings. Run "ringleaf resolve" first`);
   return 3;
 }
 
@@ -136,7 +136,7 @@ export async function del(call: Invocation): Promise<ExitCode> {
   if (isConditional(call)) return remove(call, call.option('context'));
   const context = await seenContext(
     call,
-    'nothing was deleted, because there are several values: "ringleaf resolve" replaces them by one, --context CONTEXT deletes them all',
+    'nothing was deleted, because the key has siblings. Run "ringleaf resolve" first, or add --context CONTEXT to delete them all',
   );
   return context === undefined ? 3 : remove(call, context);
 }
@@ -164,12 +164,12 @@ export async function resolveCommand(call: Invocation): Promise<ExitCode> {
   if (take !== undefined && taken === undefined) throw new CliError(2, `no sibling has the dot ${take}`);
   const value = await givenValue(call, 2);
   if (taken !== undefined && value !== undefined)
-    throw new CliError(1, 'a new value and --take are both given: one of them is written');
+    throw new CliError(1, 'specify either a new value or --take, not both');
   if (taken?.deleted === true) return remove(call, context);
   if (taken !== undefined) return writeAgain(call, taken, context, call.option('type'));
   if (value === undefined) {
     printSiblings(call, result);
-    call.warn('nothing was written: add --take DOT for the one that stays, or a new value');
+    call.warn('nothing was written. Specify a new value, or add --take DOT to keep a sibling');
     return 3;
   }
   const replaced = result.siblings.find(({ deleted }) => !deleted);
@@ -188,25 +188,19 @@ export async function history(call: Invocation): Promise<ExitCode> {
 export async function restoreCommand(call: Invocation): Promise<ExitCode> {
   const time = call.option('at');
   if (time !== undefined) return restoreBucket(call, time);
-  const dot = call.word(2, 'DOT (the version, as "history" names it)');
+  const dot = call.word(2, 'DOT (a version from "ringleaf history")');
   if (call.dryRun)
-    throw new CliError(
-      1,
-      '--dry-run goes with --at; "ringleaf history" shows what the version holds. Nothing was done',
-    );
-  if (call.option('prefix') !== undefined) call.warn('--prefix is for --at TIME: this one key is restored without it');
+    throw new CliError(1, '--dry-run requires --at; nothing was done. To preview a version, run "ringleaf history"');
+  if (call.option('prefix') !== undefined) call.warn('--prefix requires --at, so it was ignored');
   const { versions, context: known, partial } = await beforeWrite(call, earlier);
   const version = versions.find((candidate) => candidate.dot === dot);
   const silent = partial?.silent.length ?? 0;
   if (version === undefined && silent > 0)
-    throw new CliError(
-      4,
-      `no version that was found has the dot ${dot}, but replicas that may have it did not answer: ${silent}`,
-    );
+    throw new CliError(4, `couldn't find version ${dot}. Replicas that may have it but didn't respond: ${silent}`);
   if (version === undefined) throw new CliError(2, `no earlier version has the dot ${dot}`);
   const context = await seenContext(
     call,
-    'nothing was written, because there are several values: "ringleaf resolve" replaces them by one, --context CONTEXT by the earlier version',
+    'nothing was written, because the key has siblings. Run "ringleaf resolve" first, or add --context CONTEXT to replace them all',
   ).catch((error: unknown) => contextOfDeleted(error) ?? known);
   return context === undefined ? 3 : writeAgain(call, version, context);
 }
@@ -222,10 +216,10 @@ async function restoreBucket(call: Invocation, time: string): Promise<ExitCode> 
   if (call.words.length > 1)
     throw new CliError(
       1,
-      `--at brings back all of a bucket. For one key, look at "ringleaf history ${shellWord(bucket)} ${shellWord(call.words[1] ?? '')}"; for keys that begin alike, use --prefix`,
+      `--at restores a whole bucket. For one key, see "ringleaf history ${shellWord(bucket)} ${shellWord(call.words[1] ?? '')}"; for keys with a common prefix, use --prefix`,
     );
   for (const option of call.given.filter((name) => OF_ONE_KEY.includes(name)))
-    call.warn(`--${option} is for one key: --at goes on without it`);
+    call.warn(`--${option} doesn't apply with --at, so it was ignored`);
   const query = { at: time, prefix: call.option('prefix'), dryRun: call.dryRun };
   const request = withProgress(call, 'restore', call.api.restoreBucket({ bucket, ...query }));
   const report = await orAdvice(request, call.dryRun, HALF_RESTORED);
@@ -292,8 +286,9 @@ async function read(call: Invocation, { r }: ReadChoice = {}): Promise<ReadResul
   const result = await call.client
     .json<ReadResult>({ path: keyPath(call), query, headers: { accept: 'application/json' } })
     .catch((error: unknown) => refusedWithNames(call, error));
-  if (result.away !== undefined) await warnOfAbsent(call, 'this may be old', result.away);
-  else if (result.maybeStale === true) call.warn('this may be old: too few of the devices that keep it could be asked');
+  if (result.away !== undefined) await warnOfAbsent(call, 'this value may be out of date', result.away);
+  else if (result.maybeStale === true)
+    call.warn('this value may be out of date: too few of the devices that store it responded');
   return result;
 }
 
@@ -319,7 +314,8 @@ async function writeAgain(call: Invocation, version: Sibling, context: string, t
   const retyped = { ...file, contentType: type };
   const record = encodeManifest(retyped);
   const storedType = storedTypeOf(retyped);
-  if (decodeManifest(record, storedType) === undefined) throw new CliError(1, `--type: "${type}" is no content type`);
+  if (decodeManifest(record, storedType) === undefined)
+    throw new CliError(1, `--type: "${type}" is not a valid content type`);
   return write(call, record, context, storedType);
 }
 
@@ -347,7 +343,7 @@ async function sendWrite(
     const isInDoubt =
       error instanceof ConnectionLost || (error instanceof CliError && error.api?.code === 'QUORUM_UNREACHABLE');
     if (isInDoubt)
-      call.warn(`some devices may have it all the same. To try again, add --write-id ${id}: then it is one write`);
+      call.warn(`the write may have reached some devices. To retry without duplicating it, add --write-id ${id}`);
     throw error;
   }
 }
@@ -426,8 +422,7 @@ export function writeQuery(call: Invocation): NonNullable<MemberRequest['query']
 async function givenValue(call: Invocation, index: number): Promise<Uint8Array | LargeBody | undefined> {
   const file = call.option('file');
   const word = call.words[index];
-  if (word !== undefined && file !== undefined)
-    throw new CliError(1, `VALUE and --file are both given: one of them is written`);
+  if (word !== undefined && file !== undefined) throw new CliError(1, `specify either VALUE or --file, not both`);
   if (file !== undefined && file !== '-') return givenBody(file);
   if (file === '-' || word === '-') return givenBody(undefined);
   return word === undefined ? undefined : Buffer.from(word);

@@ -66,7 +66,7 @@ export async function sendLarge(call: Invocation, { rest, file }: LargeBody, ask
     throw error instanceof ConnectionLost
       ? new ConnectionLost(
           5,
-          'the member stopped in the middle of the file. Start it and write the same file again: that goes on where it stopped',
+          'the member stopped during the file. Start it and write the same file again: that goes on where it stopped',
         )
       : error;
   } finally {
@@ -108,7 +108,7 @@ export async function* receiveLarge(
       if (received >= size) return;
       await systemClock.sleep(BREAK_MS);
     }
-    throw new CliError(4, `the file broke off after ${received} of ${size} bytes`);
+    throw new CliError(4, `the download was interrupted after ${received} of ${size} bytes`);
   } finally {
     progress.end();
   }
@@ -190,7 +190,7 @@ async function* unchanged(
   if (now.size !== size || now.mtimeMs !== modified)
     throw new CliError(
       1,
-      'the file changed while it was sent, so it was not stored. Write it again, or give what it holds on standard input',
+      'the file changed during the upload, so it was not stored. Try again, or pipe it to standard input',
     );
   if (last !== undefined) yield last;
 }

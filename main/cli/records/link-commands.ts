@@ -7,7 +7,7 @@ import { warnOfIndexGaps } from '../output/absent.ts';
 import { showName, formatTerminalTable } from '../output/table.ts';
 
 export async function links(call: Invocation): Promise<ExitCode> {
-  const name = { bucket: call.word(0, 'the bucket'), key: call.word(1, 'the key') };
+  const name = { bucket: call.word(0, 'BUCKET'), key: call.word(1, 'KEY') };
   const result = await call.api.links(name);
   const textOf = await keyTexts(call, [...result.links.flatMap(({ to }) => to ?? []), ...result.backlinks]);
   const cells = (to: KeyName | null): readonly string[] =>
@@ -60,7 +60,7 @@ async function showTitles(call: Invocation, page: TitlePage): Promise<ExitCode> 
 
 function show<T extends Indexed>(call: Invocation, found: T, format: (found: T) => string): ExitCode {
   call.print(found, format);
-  if (!found.complete) call.warn('the index is being made: there may be more');
+  if (!found.complete) call.warn('indexing is in progress, so results may be incomplete');
   warnOfIndexGaps(call, found);
   return 0;
 }

@@ -23,7 +23,7 @@ export async function keepEverything(call: Invocation): Promise<ExitCode> {
   const [action] = call.words;
   if (action === 'on' || action === 'off')
     return showReport(call, await call.api.keepEverything({ enabled: action === 'on' }));
-  if (action !== undefined) throw new CliError(1, `"${action}" is neither on nor off`);
+  if (action !== undefined) throw new CliError(1, `"${action}" is not a valid action; use on or off`);
   return call.print(await call.api.keepers({}), ({ keepers, isEverywhere }) => {
     const rows = keepers.map(({ name, state }) => [showName(name), state]);
     if (rows.length > 0) return formatTerminalTable(['device', 'state'], rows);

@@ -31,7 +31,7 @@ export async function queryCommand(call: Invocation): Promise<ExitCode> {
   });
   for (const { message } of warnings) call.warn(show(message));
   const inConflict = records.filter(({ siblings }) => siblings > 1).length;
-  if (inConflict > 0) call.warn(`${inConflict} records have several versions, and the newest is shown`);
+  if (inConflict > 0) call.warn(`${inConflict} records have conflicts; showing the newest versions`);
   if (partial !== undefined) call.warn(`${partial.length} partitions cannot be reached: records may be missing`);
   else if (records.length === 0) await warnOfNoBucket(call, bucket);
   return 0;

@@ -28,9 +28,10 @@ export async function due(call: Invocation): Promise<ExitCode> {
       rows,
     ),
   );
-  if (total > items.length) call.warn(`${total - items.length} more: raise --limit`);
-  if (!complete) call.warn('the index is being made: there may be more');
-  for (const bucket of partial) call.warn(`this device keeps only a part of ${showName(bucket)}: there may be more`);
+  if (total > items.length) call.warn(`${total - items.length} more not shown; increase --limit`);
+  if (!complete) call.warn('indexing is in progress, so results may be incomplete');
+  for (const bucket of partial)
+    call.warn(`this device stores only part of ${showName(bucket)}, so results may be incomplete`);
   warnOfIndexGaps(call, { ...(maybeStale && { maybeStale }) });
   return 0;
 }
@@ -44,8 +45,8 @@ export function undoneCommand(call: Invocation): Promise<ExitCode> {
 }
 
 async function change(call: Invocation, action: 'done' | 'undone'): Promise<ExitCode> {
-  const given = { bucket: call.word(0, 'the bucket'), key: call.word(1, 'the key') };
-  const cell = { field: call.word(2, 'the field'), date: call.word(3, 'the date') };
+  const given = { bucket: call.word(0, 'BUCKET'), key: call.word(1, 'KEY') };
+  const cell = { field: call.word(2, 'FIELD'), date: call.word(3, 'DATE') };
   const send = call.api[action === 'done' ? 'markDone' : 'undoDone'];
   const result = await byKeyOrTitle(call, given, (name) => send({ ...name, ...cell }));
   const outcome = `${result.changed ? action : 'nothing changed'}; the date is ${result.date ?? 'empty'}`;

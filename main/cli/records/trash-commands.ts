@@ -71,7 +71,7 @@ async function confirmed(call: Invocation): Promise<string> {
   const contents = await call.api.trashContents(scopeOf(call));
   if (contents.items === 0) return contents.token;
   const warning = `this deletes ${amount(contents)} on every device, and cannot be undone`;
-  if (!standardInput().isTTY || !process.stderr.isTTY) throw new CliError(1, `${warning}; add --yes to do it`);
+  if (!standardInput().isTTY || !process.stderr.isTTY) throw new CliError(1, `${warning}; add --yes to confirm`);
   call.warn(warning);
   if (!(await saysYes('Empty the Trash? [y/N] '))) throw new CliError(1, 'nothing was emptied');
   return contents.token;
@@ -83,7 +83,7 @@ function scopeOf(call: Invocation): Readonly<Record<'bucket' | 'key' | 'version'
     const word = call.words[index];
     const option = call.option(name);
     if (word !== undefined && option !== undefined && word !== option)
-      throw new CliError(1, `"${word}" and --${name} ${option} are both given; nothing was done`);
+      throw new CliError(1, `"${word}" and --${name} ${option} conflict; nothing was done`);
     return word ?? option;
   });
   return { bucket, key, version: call.option('version') };

@@ -16,7 +16,7 @@ export async function accessCommand(call: Invocation): Promise<ExitCode> {
       await call.api.enableAccess({ enabled: true }),
       () => 'access is on; this device is an administrator\n',
     );
-  if (granted === undefined) throw new CliError(1, `say what ${wanted} may do: admin, editor or reader`);
+  if (granted === undefined) throw new CliError(1, `specify the access for ${wanted}: admin, editor or reader`);
   const change = { memberId: await resolveMemberId(call, wanted), access: granted, force: call.has('force') };
   return call.print(await call.api.setAccess(change), (one) => `${showName(one.name)}: ${accessText(one)}\n`);
 }

@@ -35,7 +35,7 @@ export async function follow(call: Invocation, file: string, filter: object): Pr
 
 function withAdvice(error: CliError, file: string): CliError {
   const { code, exitCode, message, api } = error;
-  if (code === 'NOT_FOUND') return new CliError(5, 'the member runs a release without cursors: update and restart it');
+  if (code === 'NOT_FOUND') return new CliError(5, 'the member is too old to support cursors. Update and restart it');
   if (code === 'PARTIAL_FEED') return new CliError(exitCode, message.replace('partial=true', '--partial'), api);
   if (code !== 'CURSOR_EXPIRED') return error;
   return new CliError(exitCode, `the cursor has expired: delete ${file}, watch again, and then list the keys`, api);

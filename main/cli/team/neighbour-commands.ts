@@ -26,7 +26,7 @@ export async function near(call: Invocation): Promise<ExitCode> {
 export async function admitCommand(call: Invocation): Promise<ExitCode> {
   let info = await call.api.openDoor({});
   call.warn(
-    'this team is listed now on devices nearby that are in none: "ringleaf near", or "Teams near you" in the window',
+    'this team is now visible to nearby devices without a team. On the new device, open the app or run "ringleaf near"',
   );
   const terminal = createInterface({ input: standardInput(), output: process.stderr });
   process.once('SIGINT', () => terminal.close());
@@ -41,7 +41,7 @@ export async function admitCommand(call: Invocation): Promise<ExitCode> {
         const who = asking.person === null ? asking.name : `${asking.person} on ${asking.name}`;
         const said = await Promise.race([
           terminal.question(
-            `${show(who)} asks to be let in. Does that screen show these words?\n\n  ${asking.words.join(' ')}\n\n[y/N] `,
+            `${show(who)} wants to join. Does their screen show these words?\n\n  ${asking.words.join(' ')}\n\n[y/N] `,
           ),
           gone,
         ]);
@@ -66,7 +66,7 @@ export async function admitCommand(call: Invocation): Promise<ExitCode> {
 async function warnOfLevel(call: Invocation): Promise<void> {
   const { level } = await call.api.status({});
   if (level !== undefined && level.current > 0)
-    call.warn('a release that is too old for this team is still refused: "ringleaf status" then says so');
+    call.warn('the device can\'t join if its version is too old for this team. Check with "ringleaf status"');
 }
 
 async function search(call: Invocation, wanted: string | undefined): Promise<NeighboursInfo> {
@@ -74,7 +74,10 @@ async function search(call: Invocation, wanted: string | undefined): Promise<Nei
   for (;;) {
     const info = await call.api.neighbours({});
     if (!info.isLooking)
-      throw new CliError(4, 'this member was started with --no-mdns, so it finds nobody nearby: join with an invite');
+      throw new CliError(
+        4,
+        "this member was started with --no-mdns, so it can't find nearby teams. Join with an invite instead",
+      );
     const isThere = info.neighbours.some((one) => wanted === undefined || isCalled(one, wanted));
     if (isThere || systemClock.nowMs() > untilMs) return info;
     await systemClock.sleep(LOOK_EVERY_MS);
@@ -87,11 +90,12 @@ function isCalled({ id, team, person }: NeighbourInfo, wanted: string): boolean 
 
 async function ask(call: Invocation, { neighbours }: NeighboursInfo, wanted: string): Promise<ExitCode> {
   const [neighbour, ...others] = neighbours.filter((one) => isCalled(one, wanted));
-  if (neighbour === undefined) throw new CliError(2, `nobody nearby is called ${wanted} and lets somebody in`);
+  if (neighbour === undefined)
+    throw new CliError(2, `couldn't find ${wanted} nearby. Run "ringleaf admit" on one of the team's devices`);
   if (others.length > 0)
     throw new CliError(
       1,
-      `${others.length + 1} devices nearby say that they are ${wanted}: give the id, and compare the words well`,
+      `${others.length + 1} nearby devices match ${wanted}. Use an id instead, and check that the words match`,
     );
   const confirms = standardInput().isTTY && process.stderr.isTTY && !call.json;
   const { asked } = await call.api.askNeighbour({
@@ -102,11 +106,11 @@ async function ask(call: Invocation, { neighbours }: NeighboursInfo, wanted: str
   const words = `\n\n  ${asked?.words.join(' ') ?? ''}\n`;
   const stopAsking = (): Promise<unknown> => call.api.stopAsking({}).catch(() => undefined);
   process.once('SIGINT', () => void stopAsking().finally(() => process.exit(4)));
-  if (!confirms) call.warn(`if the other screen shows other words than these, press Ctrl-C:${words}`);
+  if (!confirms) call.warn(`if the other screen doesn't show these words, press Ctrl-C:${words}`);
   else if (await saysYes(`Does the other screen show these words?${words}\n[y/N] `)) await call.api.confirmWords({});
   else {
     await stopAsking();
-    throw new CliError(4, 'not joined: only the same words mean that nobody is in between');
+    throw new CliError(4, "didn't join. The words must match to rule out an intercepted connection");
   }
   for (;;) {
     const { team } = await call.api.status({});

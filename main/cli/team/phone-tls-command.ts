@@ -39,7 +39,7 @@ async function confirmNewAddress(call: Invocation): Promise<void> {
   const warning = `every phone (${phones.length}) must scan a new code, and loses what it has not saved`;
   const mustAsk = !call.has('yes');
   if (mustAsk && !(standardInput().isTTY && process.stderr.isTTY))
-    throw new CliError(1, `${warning}; add --yes to do it`);
+    throw new CliError(1, `${warning}; add --yes to confirm`);
   call.warn(warning);
   if (mustAsk && !(await saysYes('Continue? [y/N] '))) throw new CliError(1, 'nothing was changed');
 }

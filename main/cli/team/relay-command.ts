@@ -7,7 +7,7 @@ import { show } from '../output/table.ts';
 export async function relay(call: Invocation): Promise<ExitCode> {
   const [action, address] = call.words;
   if (action !== undefined && action !== 'on' && action !== 'off')
-    throw new CliError(1, `"${action}" is neither on nor off`);
+    throw new CliError(1, `"${action}" is not a valid action; use on or off`);
   const change = { enabled: action === 'on', address };
   return call.print(await (action === undefined ? call.api.relay({}) : call.api.setRelay(change)), describe);
 }

@@ -16,7 +16,7 @@ import { follow } from './follow.ts';
 
 /** The member's default page size. */
 const ROWS = 100;
-const STALE_LIST = 'this list may be old: too few of the devices that keep these records could be asked';
+const STALE_LIST = 'this list may be out of date: too few of the devices that store these records responded';
 
 export async function ls(call: Invocation): Promise<ExitCode> {
   const bucket = call.words[0];
@@ -47,7 +47,7 @@ export async function ls(call: Invocation): Promise<ExitCode> {
 }
 
 export async function search(call: Invocation): Promise<ExitCode> {
-  call.word(0, 'a word to look for');
+  call.word(0, 'a search term');
   const query = { q: call.words.join(' '), loose: call.has('loose'), bucket: call.option('bucket') };
   const page = await call.api.search({ ...query, ...pagingOptionsOf(call) });
   const textOf = await keyTexts(call, page.hits);
@@ -60,8 +60,8 @@ export async function search(call: Invocation): Promise<ExitCode> {
     ]);
     return formatTerminalTable(['bucket', 'key', 'field', 'line'], rows) + nextPage(page);
   });
-  if (page.cut === true) call.warn('too many words match loosely: a longer word may find more');
-  else if (!page.complete) call.warn('the index is being made: there may be more');
+  if (page.cut === true) call.warn('too many loose matches; try a longer word');
+  else if (!page.complete) call.warn('indexing is in progress, so results may be incomplete');
   warnOfIndexGaps(call, page);
   return page.hits.length === 0 ? 2 : 0;
 }
@@ -256,7 +256,9 @@ export async function repair(call: Invocation): Promise<ExitCode> {
   const row = [partitions, exchanged, differing, repaired];
   call.print(report, () => formatTerminalTable(['partitions', 'comparisons', 'keys that differed', 'repaired'], [row]));
   if (leftOut.length > 0)
-    call.warn(`busy, and not wholly compared with: ${await formatMemberNames(call, leftOut)}. Repair again later`);
+    call.warn(
+      `couldn't finish comparing with busy members: ${await formatMemberNames(call, leftOut)}. Try again later`,
+    );
   return 0;
 }
 
@@ -292,7 +294,7 @@ export async function joinCommand(call: Invocation): Promise<ExitCode> {
 export async function names(call: Invocation): Promise<ExitCode> {
   const same = call.option('same-person');
   if (same !== undefined && same !== 'true' && same !== 'false')
-    throw new CliError(1, '--same-person is true or false');
+    throw new CliError(1, '--same-person must be true or false');
   const change = { name: call.option('name'), ...personGiven(call), ...(same && { samePerson: same === 'true' }) };
   return call.print(await call.api.rename(change), (now) =>
     formatTerminalTable(
@@ -331,7 +333,7 @@ export async function resolveMemberId(call: Invocation, wanted: string): Promise
     ({ memberId, name, status: now }) =>
       memberId === wanted || (name === wanted && now !== 'removed' && now !== 'left'),
   );
-  if (named.length > 1) throw new CliError(1, `${named.length} members are called ${wanted}: give the id`);
+  if (named.length > 1) throw new CliError(1, `${named.length} members are named ${wanted}; use an id instead`);
   return named[0]?.memberId ?? wanted;
 }
 

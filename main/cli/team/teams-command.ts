@@ -13,7 +13,7 @@ export async function teams(call: Invocation): Promise<ExitCode> {
   if (action === 'create') return add(call, { name: call.word(1, 'NAME') });
   if (action === 'join') return add(call, { invite: call.word(1, 'INVITE') });
   if (action === 'open') return open(call, call.word(1, 'TEAM'));
-  if (action !== 'remove') throw new CliError(1, `"${action}" is none of create, join, open and remove`);
+  if (action !== 'remove') throw new CliError(1, `"${action}" is not a valid action; use create, join, open or remove`);
   const result = await call.api.removeTeam({ team: call.word(1, 'TEAM') });
   const words = result.keptAt === null ? 'removed' : `removed; its data stays in ${result.keptAt}`;
   return call.print(result, () => `${words}\n`);
@@ -31,7 +31,7 @@ export async function copies(call: Invocation): Promise<ExitCode> {
   const [action] = call.words;
   if (action === 'stop' || action === 'undo')
     return report(call, await ended(call, await call.api[`${action}TeamCopy`]({ id: call.word(1, 'ID') })));
-  if (action !== undefined) throw new CliError(1, `"${action}" is neither "stop" nor "undo"`);
+  if (action !== undefined) throw new CliError(1, `"${action}" is not a valid action; use stop or undo`);
   const result = await call.api.teamCopies({});
   const rows = result.copies.map(({ id, move, bucket, teamName, state, done, total, written, unchanged, failed }) => [
     id,
@@ -84,7 +84,9 @@ function tableOf(all: readonly LocalTeam[]): string {
     String(conflicts),
     dataDir,
   ]);
-  return formatTerminalTable(['ID', 'TEAM', 'STATE', 'TO MERGE', 'DATA FOLDER'], rows);
+  // Scripts may rely on the released heading.
+  const conflictsHeading = process.stdout.isTTY ? 'CONFLICTS' : 'TO MERGE';
+  return formatTerminalTable(['ID', 'TEAM', 'STATE', conflictsHeading, 'DATA FOLDER'], rows);
 }
 
 async function start(call: Invocation, move: boolean): Promise<ExitCode> {
@@ -92,7 +94,7 @@ async function start(call: Invocation, move: boolean): Promise<ExitCode> {
   const bucket = call.word(1, 'BUCKET');
   const key = call.words[2];
   const isFolder = call.has('folder');
-  if (key === undefined && !isFolder) throw new CliError(1, 'KEY is missing; --folder alone takes the whole bucket');
+  if (key === undefined && !isFolder) throw new CliError(1, 'KEY is missing; for the whole bucket, use --folder');
   const selected = isFolder ? { folders: [key ?? ''] } : { keys: [key ?? ''] };
   const body = { team, bucket, ...selected, toBucket: call.option('bucket'), move, dryRun: call.dryRun };
   const started = await call.api.startTeamCopy(body);
@@ -114,7 +116,7 @@ function report(call: Invocation, copy: TeamCopy): ExitCode {
   call.print(copy, () => `${summaryOf(copy)}\n`);
   for (const { key, message } of copy.failures) call.warn(`${showName(key)}: ${message}`);
   if (copy.failed > copy.failures.length) call.warn(`and ${copy.failed - copy.failures.length} more`);
-  if (copy.maybeStale === true) call.warn('devices are offline that may have further keys, or newer versions');
+  if (copy.maybeStale === true) call.warn('offline devices may have more keys or newer versions');
   if (copy.removed > 0) call.warn('the history stays in this team, whose members can still read the keys in the Trash');
   if (copy.error === undefined) return failureCode(copy.failures.map(({ code }) => code));
   call.warn(copy.error.message);

@@ -55,7 +55,10 @@ async function run(line: string, pattern = /^/, code = 0): Promise<string> {
   const result = await product.command({ argv: argumentsOf(line), cwd, dataDir, stdin: new Uint8Array() });
   const output = Buffer.concat([result.stdout, result.stderr]).toString();
   const match = pattern.exec(output);
-  assert.ok(result.exit === code && match !== null, `${line} exited with ${result.exit}; expected ${pattern}\n${output}`);
+  assert.ok(
+    result.exit === code && match !== null,
+    `${line} exited with ${result.exit}; expected ${pattern}\n${output}`,
+  );
   assert.doesNotMatch(output, /support --/, line);
   for (const [name, value] of Object.entries(match.groups ?? {})) variables.set(name, value);
   return output;
@@ -153,7 +156,13 @@ async function notesAndFiles(): Promise<void> {
   await examples('edits', /files +budget\.csv/);
   await examples('edit-done', /^$/);
   await examples('mirror', /[1-9]\d* files in /, /^$/);
-  await examples('export', /^exported to team\.jsonl/, /^exported to stock\.xlsx/, /^exported to /, /^exported to team\.zip/);
+  await examples(
+    'export',
+    /^exported to team\.jsonl/,
+    /^exported to stock\.xlsx/,
+    /^exported to /,
+    /^exported to team\.zip/,
+  );
   await examples('import', /would be written/, /^1 +1 +0 +0$/m, /there already/);
   await examples('backups', /^keep +14$/m, /verified/);
   await examples('space', /LARGEST FILES/);

@@ -28,7 +28,7 @@ test('an assistant that starts first gets its tools, errors, and answers once th
   for (const tool of ['folders', 'list']) {
     const { text, isError } = await assistant.attempt(tool, { bucket: 'Spare parts' });
     assert.equal(isError, true);
-    assert.match(text, /no member runs/);
+    assert.match(text, /no member is running/);
   }
 
   // Calls during the start must not settle on a wrong team or folder.

@@ -165,7 +165,7 @@ test('the command needs a bucket, and ends with its input', () => {
   assert.match(String(refused.stderr), /--bucket is missing/);
   const ended = run('--bucket', 'stok');
   assert.deepEqual([ended.status, String(ended.stdout)], [0, '']);
-  assert.match(String(ended.stderr), /there is no bucket "stok"/);
+  assert.match(String(ended.stderr), /bucket "stok" not found/);
 });
 
 test('the command refuses a member that ignores scopes', async (t) => {
@@ -183,5 +183,5 @@ test('the command refuses a member that ignores scopes', async (t) => {
   });
   const [message, [code]] = await Promise.all([textOf(child.stderr), once(child, 'exit')]);
   assert.equal(code, 5);
-  assert.match(message, /update and restart it/);
+  assert.match(message, /Update and restart it/);
 });

@@ -184,7 +184,7 @@ test('random views have the same rows in the window, over HTTP and in an export'
 test('an export has the columns of its view, and only a spreadsheet takes a view', TIMEOUT, async () => {
   const { stdout } = await run('export', 'Stock', '--format', 'csv', '--view', 'narrow');
   assert.equal(stdout.split('\r\n')[0], '\uFEFFkey,Title,Price,Stock,cost');
-  await assert.rejects(run('export', 'Stock', '--view', 'narrow'), /--view goes with --format csv or xlsx/);
+  await assert.rejects(run('export', 'Stock', '--view', 'narrow'), /--view requires --format csv or xlsx/);
   for (const [search, message] of [
     ['format=zip&view=narrow', /only for csv and xlsx/],
     ['format=xlsx&view=Typo', /“Typo”/],

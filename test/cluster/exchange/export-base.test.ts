@@ -36,5 +36,5 @@ test('base and onConflict work over HTTP and on the command line', TIMEOUT, asyn
 
   assert.equal((await send(edited, '?onConflict=merge')).status, 400);
   assert.equal((await member.ask('GET', `${URL}/export?format=zip&base=true`)).status, 400);
-  assert.match(ringleaf('export', 'stock', '--base').stderr, /--base goes with --format csv or xlsx/);
+  assert.match(ringleaf('export', 'stock', '--base').stderr, /--base requires --format csv or xlsx/);
 });

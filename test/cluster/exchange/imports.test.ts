@@ -82,7 +82,7 @@ test('Ctrl-C stops the command, a restart continues it, and --undo takes it back
 
   const killed = await begin('killed');
   await anna.kill();
-  assert.match((await killed.ended).err, /continues it when it starts again/);
+  assert.match((await killed.ended).err, /resumes the job at its next start/);
   anna = await startMember(anna.dataDir, 'anna');
   await until('the import has ended', async () => (await latest()).state === 'done');
   assert.deepEqual([(await latest()).written, (await latest()).unchanged], [6_000, 0]);

@@ -55,7 +55,7 @@ test('a slow reader gets all output and the exit code', TIMEOUT, async () => {
   assert.deepEqual([siblings.code, (JSON.parse(siblings.stdout) as { siblings: unknown[] }).siblings.length], [3, 2]);
   assert.deepEqual([backup.code, backup.stdout.length], [0, (await member.ask('GET', '/v1/export')).text.length]);
   assert.equal(misuse.code, 1);
-  assert.match(misuse.stderr.slice(100_000), /is one word too many[^]*says more\)\n$/);
+  assert.match(misuse.stderr.slice(100_000), /is an unexpected argument[^]*for details\.\n$/);
 });
 
 test('a reader closing the pipe early is not an error', TIMEOUT, async () => {
@@ -72,7 +72,7 @@ test('output to a full disk is an error', TIMEOUT, async () => {
   });
   const { code, stderr } = await readSlowly(child);
   assert.equal(code, 1);
-  assert.match(stderr, /the output is not complete: ENOSPC/);
+  assert.match(stderr, /couldn't write all output: ENOSPC/);
 });
 
 test('values and errors follow the swapped descriptors of the Windows command', TIMEOUT, async () => {
@@ -81,7 +81,7 @@ test('values and errors follow the swapped descriptors of the Windows command', 
   const [value, misuse] = await Promise.all([swapped('get', 'notes', 'one'), swapped('get', 'notes', 'one', 'more')]);
   assert.deepEqual([value.code, value.stderr.length, value.stdout], [0, VALUE.length, '']);
   assert.deepEqual([misuse.code, misuse.stderr], [1, '']);
-  assert.match(misuse.stdout, /is one word too many/);
+  assert.match(misuse.stdout, /is an unexpected argument/);
 });
 
 test('a command killed by a signal does not report success', TIMEOUT, async () => {

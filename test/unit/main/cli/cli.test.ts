@@ -76,7 +76,7 @@ test('a refusal names the option that was typed, and what to do', async () => {
         (await run(dir, 'get', 'b', 'k', '--timeout-ms', 'soon')).err,
         'ringleaf: --timeout-ms: not a number\n',
       );
-      assert.match((await run(dir, 'ls')).err, /^ringleaf: no team\n"ringleaf join INVITE".*--create-team/);
+      assert.match((await run(dir, 'ls')).err, /^ringleaf: no team\nTo join a team, run "ringleaf join INVITE".*--create-team/);
       assert.equal(
         (await run(dir, 'put', 'b', 'k', 'v', '--write-id', 'long')).err,
         'ringleaf: --write-id: too long\n',
@@ -120,7 +120,7 @@ test('a conflicting argument and option cause a warning', async () => {
         const { code, err } = await run(dir, ...words);
         assert.deepEqual(
           [code, err],
-          [0, `ringleaf: "meant" and "other" are both given: "${words[0]}" goes on with "meant" alone\n`],
+          [0, `ringleaf: "meant" and "other" were both given; "${words[0]}" uses only "meant"\n`],
         );
       }
       assert.deepEqual(
@@ -154,7 +154,7 @@ test('an empty result warns if the bucket does not exist', async () => {
       else response.end(url?.startsWith('/v1/export') === true ? '' : JSON.stringify({ keys: [] }));
     },
     async (dir) => {
-      const words = 'ringleaf: there is no bucket "nots"; there are notes, stock\n';
+      const words = 'ringleaf: bucket "nots" not found; available buckets: notes, stock\n';
       assert.equal((await run(dir, 'ls', 'nots')).err, words);
       assert.equal((await run(dir, 'export', 'nots', '--file', join(dir, 'nots.jsonl'))).err, words);
       assert.equal((await run(dir, 'export', 'nots')).err, words);
@@ -219,7 +219,7 @@ test('QP-101 possibly stale output is marked on stderr', async () => {
         const { code, out, err } = await run(dir, ...words);
         assert.equal(code, 0);
         if (words[0] !== 'ls') assert.equal(out, 'x');
-        assert.equal(err.includes('may be old'), 'maybeStale' in stale, words[0]);
+        assert.equal(err.includes('may be out of date'), 'maybeStale' in stale, words[0]);
       }
     });
   }
@@ -243,11 +243,11 @@ test('QP-104 offline devices are named on stderr', async () => {
     const read = await run(dir, 'get', 'b', 'k');
     assert.deepEqual(
       [read.code, read.err],
-      [4, 'ringleaf: 4 answers were needed, 3 came. Without an answer, and may have it: Attic\n'],
+      [4, 'ringleaf: 4 answers were needed, 3 came. No response from devices that may have the key: Attic\n'],
     );
     const backup = await run(dir, 'export', '--reachable');
     assert.deepEqual([backup.code, backup.out], [0, 'x']);
-    assert.match(backup.err, /without Attic, m3, which.*\n.*2 files are in it by name alone/);
+    assert.match(backup.err, /couldn't reach Attic, m3, which.*\n.*2 files were exported without their contents/);
   });
 });
 
@@ -306,7 +306,7 @@ test('a file that changes while it is sent is not stored', async () => {
     writeFileSync(path, 'a'.repeat(BYTES));
     const { code, err } = await run(dir, 'put', 'b', 'k', '--file', path);
     assert.equal(code, 1, err);
-    assert.match(err, /changed while it was sent/);
+    assert.match(err, /changed during the upload/);
   });
   assert.deepEqual(taken, [false]);
 });
@@ -318,7 +318,7 @@ test('restore does not report a version missing while replicas are silent', asyn
     async (dir) => {
       const { code, err } = await run(dir, 'restore', 'b', 'k', 'a:2');
       assert.equal(code, 4);
-      assert.match(err, /did not answer: 1/);
+      assert.match(err, /didn't respond: 1/);
     },
   );
 });
@@ -415,7 +415,7 @@ test('a bucket is imported and exported as a spreadsheet', async () => {
       assert.match(imported.out, /Due +text: day or month first\?[^]*3 +2 +0 +1\nrow 4: BAD_REQUEST m/);
       const exported = await run(dir, 'export', 'tools', '--format', 'csv');
       assert.deepEqual([exported.code, exported.out], [0, 'key,a']);
-      assert.match(exported.err, /2 keys are no records/);
+      assert.match(exported.err, /2 keys were skipped because they aren't records/);
     },
   );
   assert.deepEqual(
@@ -609,7 +609,7 @@ test('near lists neighbours, and pairs with a unique match', async () => {
     assert.match(joined.err, /apple river/);
     const two = await run(dir, 'near', 'Orchard');
     assert.deepEqual([two.code, two.out], [1, '']);
-    assert.match(two.err, /give the id/);
+    assert.match(two.err, /Use an id instead/);
   });
 });
 
@@ -645,10 +645,10 @@ test('a value that begins with a dash is a value', async () => {
 test('put rejects ambiguous or unreadable input and writes nothing', async () => {
   const { answer, puts } = keeping();
   await withMember(answer, async (dir) => {
-    assert.match((await run(dir, 'put', 'b', 'k', 'two', 'words')).err, /"words" is one word too many.*quotes/);
-    assert.match((await run(dir, 'put', 'b', 'k', 'v', '--file', CLI)).err, /both given/);
+    assert.match((await run(dir, 'put', 'b', 'k', 'two', 'words')).err, /"words" is an unexpected argument.*quotes/);
+    assert.match((await run(dir, 'put', 'b', 'k', 'v', '--file', CLI)).err, /not both/);
     assert.match((await run(dir, 'put', 'b', 'k', '--file', dir)).err, /cannot be read: it is a folder/);
-    assert.match((await run(dir, 'import', join(dir, 'none'))).err, /cannot be read: there is no such file/);
+    assert.match((await run(dir, 'import', join(dir, 'none'))).err, /couldn't read .*: no such file/);
   });
   assert.deepEqual(puts, []);
 });
@@ -691,7 +691,7 @@ test('a command with an extra argument does nothing', async () => {
       ]) {
         const { code, out, err } = await run(dir, ...words);
         assert.deepEqual([code, out], [1, ''], words.join(' '));
-        assert.match(err, new RegExp(`"${words.at(-1)}" is one word too many.*\\nUsage: ringleaf ${words[0]}`));
+        assert.match(err, new RegExp(`"${words.at(-1)}" is an unexpected argument.*\\nUsage: ringleaf ${words[0]}`));
       }
       assert.deepEqual(asked, []);
       assert.equal((await run(dir, 'ls', 'notes', 'May', '--json')).code, 0);
@@ -709,8 +709,8 @@ test('an inapplicable option causes a warning and is ignored', async () => {
       const { err, ...done } = await run(dir, 'get', 'b', 'k', '--json', '--w', '2', '--force');
       assert.deepEqual(done, { code: plain.code, out: plain.out });
       assert.deepEqual(err.split('\n'), [
-        'ringleaf: "get" has no --w, and goes on without it; did you mean --r?',
-        'ringleaf: "get" has no --force, and goes on without it',
+        'ringleaf: "get" doesn\'t support --w, so it was ignored; did you mean --r?',
+        'ringleaf: "get" doesn\'t support --force, so it was ignored',
         '',
       ]);
       assert.match(
@@ -840,7 +840,7 @@ test('an export replaces its file whole or not at all', async () => {
       );
       assert.match(
         (await run(dir, 'export', '--file', join(dir, 'no', 'x'))).err,
-        /cannot be written: there is no such/,
+        /couldn't write .*: no such/,
       );
     },
   );
@@ -860,7 +860,7 @@ test('output that the disk refuses is an error', async () => {
       const ended = new Promise((resolve) => child.once('close', resolve));
       assert.match(
         await text(child.stderr ?? Readable.from([])),
-        isFull ? /not complete: ENOSPC/ : /not complete: E(?:BADF|PERM)/,
+        isFull ? /couldn't write all output: ENOSPC/ : /couldn't write all output: E(?:BADF|PERM)/,
       );
       assert.equal(await ended, 1);
       await output.close();
@@ -874,8 +874,8 @@ test('a member that stops midway says how to finish importing', async () => {
     async (dir) => {
       const { code, err } = await run(dir, 'import', CLI);
       assert.equal(code, 5);
-      assert.match(err, /a part was written.*import the same file again/);
-      assert.match((await run(dir, 'import', CLI, '--dry-run')).err, /stopped before it had answered/);
+      assert.match(err, /is incomplete.*import the same file again/);
+      assert.match((await run(dir, 'import', CLI, '--dry-run')).err, /stopped before responding/);
     },
   );
 });

@@ -74,18 +74,21 @@ async function assertTyped(t: TestContext, shell: string, options: string, setup
 
 function assertCompleted(output: string): void {
   const words = [...output.matchAll(/<(.*?)\/?>/g)].map(([, word]) => word);
-  assert.deepEqual(CASES.map(([typed], at) => [typed, words[at]]), CASES);
+  assert.deepEqual(
+    CASES.map(([typed], at) => [typed, words[at]]),
+    CASES,
+  );
 }
 
 test('bash completes commands, actions, options, choices and files', (t) =>
   assertTyped(t, 'bash', '--norc --noprofile -i', 'eval "$(cat _ringleaf)"'));
 
 test('zsh completes them with the evaluated script', (t) =>
-  assertTyped(t, 'zsh', '-fi', 'autoload compinit; compinit -uD; eval "$(cat _ringleaf)"'));
+  assertTyped(t, 'zsh', '-fi', 'autoload compinit; compinit -u -D; eval "$(cat _ringleaf)"'));
 
 // @tier ci
 test('zsh completes them with the script in its fpath', (t) =>
-  assertTyped(t, 'zsh', '-fi', 'fpath=($PWD $fpath); autoload compinit; compinit -uD'));
+  assertTyped(t, 'zsh', '-fi', 'fpath=($PWD $fpath); autoload compinit; compinit -u -D'));
 
 test('fish completes them', async (t) => {
   // `complete -C` also lists fuzzy matches, which Tab would use only as a last resort.

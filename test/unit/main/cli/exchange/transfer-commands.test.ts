@@ -44,9 +44,9 @@ test('a backup is refused where another bucket or a column is named', async () =
       await writeFile(join(dir, name), line('old', 'plan') + line('notes', 'plan'));
       const { code, err } = await run(dir, 'import', join(dir, name), '--bucket', 'old', '--bring-back');
       assert.equal(code, 1);
-      assert.match(err, /buckets that its lines name.* line 2 names "notes", not "old"; nothing was written/);
+      assert.match(err, /original buckets.* line 2 names "notes", not "old"; nothing was written/);
     }
-    assert.match((await run(dir, 'import', join(dir, 'notes.jsonl'), '--key', 'Number')).err, /no --key/);
+    assert.match((await run(dir, 'import', join(dir, 'notes.jsonl'), '--key', 'Number')).err, /can't use --key/);
   });
   assert.deepEqual(came, []);
 });
@@ -95,7 +95,7 @@ test('an import reports its guesses and omissions', async () => {
       await writeFile(join(dir, 'tools.csv'), 'Name\nSaw\n');
       const { code, out, err } = await run(dir, 'import', join(dir, 'tools.csv'), '--bucket', 'tools');
       assert.equal(code, 0);
-      assert.match(err, /read as windows-1252, which is a guess.*--type/);
+      assert.match(err, /guessed the encoding windows-1252.*--type/);
       assert.match(
         out,
         /\nrow 1 stands above.*\nrow 2 stands above.*left out\nrow 9 adds up.*\nsheet Legend is left out\n$/,
@@ -141,12 +141,12 @@ test('an import reports how many names look reformatted, and the command to matc
       assert.match(
         done.err,
         new RegExp(
-          String.raw`^ringleaf: 2 rows seem .* such as 007 as 7\. They are new records now\. .*"ringleaf restore ${QUOTE}my tools${QUOTE} --at 2\S+Z" takes back all that was written there since: then import the file again with --respelled\n$`,
+          String.raw`^ringleaf: 2 rows seem .* such as 007 as 7\. They were added as new records\. .*"ringleaf restore ${QUOTE}my tools${QUOTE} --at 2\S+Z" to revert all changes to the bucket since the import started, then import the file again with --respelled\n$`,
         ),
       );
       assert.match(
         (await run(dir, ...words, '--dry-run')).err,
-        /^ringleaf: 2 rows seem .*With --respelled they are\n$/,
+        /^ringleaf: 2 rows seem .*Add --respelled to update those records\n$/,
       );
       assert.equal((await run(dir, ...words, '--respelled')).err, '');
     },
@@ -165,7 +165,7 @@ test('an option for the other file format causes a warning', async () => {
     const backup = await run(dir, 'import', join(dir, 'notes.jsonl'), '--respelled');
     assert.deepEqual(
       [backup.code, backup.err],
-      [0, 'ringleaf: --respelled is for spreadsheets: a backup has the names as they are\n'],
+      [0, 'ringleaf: --respelled only applies to spreadsheets, so it was ignored\n'],
     );
   });
 });
@@ -201,7 +201,7 @@ test('exporting a backup to a spreadsheet name causes a warning', async () => {
         assert.match(
           err,
           new RegExp(
-            `${name} is a backup, .*"ringleaf export ${PLAIN_QUOTE}notes${PLAIN_QUOTE} --format ${format}" writes a table\\n$`,
+            `${name} is a backup, .*"ringleaf export ${PLAIN_QUOTE}notes${PLAIN_QUOTE} --format ${format}"\\n$`,
           ),
         );
       }

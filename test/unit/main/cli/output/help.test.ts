@@ -6,12 +6,17 @@ import { closestCommands } from '../../../../../main/cli/output/suggestions.ts';
 
 test('all help fits into 80 columns', () => {
   const lines = [overview(), ...ALL_COMMANDS.map(({ name }) => helpOf(name))].join('').split('\n');
-  assert.deepEqual(lines.filter((line) => line.length > 80), []);
+  assert.deepEqual(
+    lines.filter((line) => line.length > 80),
+    [],
+  );
 });
 
 test('the overview aligns each command on one line, and starts with the basic ones', () => {
   const lines = overview().split('\n');
-  const starts = ALL_COMMANDS.map(({ name, does }) => lines.find((line) => line.startsWith(`  ${name} `))?.indexOf(does));
+  const starts = ALL_COMMANDS.map(({ name, does }) =>
+    lines.find((line) => line.startsWith(`  ${name} `))?.indexOf(does),
+  );
   assert.deepEqual([...new Set(starts)], [20]);
   assert.match(overview(), /\nBASIC COMMANDS\n {2}start .*\n {2}get .*\n {2}put .*\n {2}del /);
 });

@@ -88,7 +88,7 @@ test('a read-only command warns about --context and ignores it', async () => {
   const { answer } = keyWith([sibling('a:1', 'A')]);
   await withMember(answer, async (dir) => {
     const { code, err } = await run(dir, 'get', 'b', 'k', '--json', '--context', 'seen');
-    assert.deepEqual([code, /"get" has no --context, and goes on without it/.test(err)], [0, true], err);
+    assert.deepEqual([code, /"get" doesn't support --context, so it was ignored/.test(err)], [0, true], err);
   });
 });
 
@@ -130,16 +130,16 @@ test('the Trash commands obey --bucket and --key, and harmless options stay warn
     async (dir) => {
       for (const [line, request, warning] of [
         ['empty-trash --bucket scratch --yes', 'DELETE /v1/trash?bucket=scratch', ''],
-        ['empty-trash scratch --key a --yes --w all', 'DELETE /v1/trash?bucket=scratch&key=a', 'has no --w'],
+        ['empty-trash scratch --key a --yes --w all', 'DELETE /v1/trash?bucket=scratch&key=a', 'doesn\'t support --w'],
         ['trash --bucket scratch', 'GET /v1/trash?bucket=scratch', ''],
-        ['del-all notes a --bucket notes', 'POST /v1/deletions', 'has no --bucket'],
-        ['invite --json --name Laptop', 'POST /v1/invites', 'has no --name'],
-        ['export --deleted', 'GET /v1/export', 'has no --deleted'],
-        ['jobs undo 1 --yes', 'POST /v1/jobs/1/undo', 'has no --yes'],
+        ['del-all notes a --bucket notes', 'POST /v1/deletions', 'doesn\'t support --bucket'],
+        ['invite --json --name Laptop', 'POST /v1/invites', 'doesn\'t support --name'],
+        ['export --deleted', 'GET /v1/export', 'doesn\'t support --deleted'],
+        ['jobs undo 1 --yes', 'POST /v1/jobs/1/undo', 'doesn\'t support --yes'],
       ] as const) {
         asked.length = 0;
         const { code, err } = await run(dir, ...line.split(' '));
-        assert.deepEqual([code, asked[0], /has no --\w+/.exec(err)?.[0] ?? err], [0, request, warning]);
+        assert.deepEqual([code, asked[0], /doesn't support --\w+/.exec(err)?.[0] ?? err], [0, request, warning]);
       }
     },
   );
@@ -162,7 +162,7 @@ test('restore warns of options that belong to its other mode', async () => {
         [code, err],
         [
           0,
-          'ringleaf: --w is for one key: --at goes on without it\nringleaf: --context is for one key: --at goes on without it\nringleaf: there is no bucket "nots"; there are notes\n',
+          'ringleaf: --w doesn\'t apply with --at, so it was ignored\nringleaf: --context doesn\'t apply with --at, so it was ignored\nringleaf: bucket "nots" not found; available buckets: notes\n',
         ],
       );
     },
@@ -170,10 +170,7 @@ test('restore warns of options that belong to its other mode', async () => {
   const { answer, writes } = keyWith([sibling('a:1', 'A')], [sibling('z:1', 'old')]);
   await withMember(answer, async (dir) => {
     const { code, err } = await run(dir, 'restore', 'b', 'k', 'z:1', '--prefix', 'p');
-    assert.deepEqual(
-      [code, err, writes.length],
-      [0, 'ringleaf: --prefix is for --at TIME: this one key is restored without it\n', 1],
-    );
+    assert.deepEqual([code, err, writes.length], [0, 'ringleaf: --prefix requires --at, so it was ignored\n', 1]);
   });
 });
 
@@ -182,7 +179,7 @@ test('get does not write siblings to a file, and says so', async () => {
   await withMember(answer, async (dir) => {
     const { code, err } = await run(dir, 'get', 'b', 'k', '--file', 'lamp.txt');
     assert.equal(code, 3);
-    assert.match(err, /^ringleaf: lamp\.txt was not written, because there are several values/);
+    assert.match(err, /^ringleaf: lamp\.txt was not written, because the key has siblings/);
     assert.match((await run(dir, 'get', 'b', 'k', '--file', '')).err, /^ringleaf: --file is empty\n/);
   });
 });
@@ -192,7 +189,7 @@ test('an import refuses --context', async () => {
   await withMember(answer, async (dir) => {
     const { code, err } = await run(dir, 'import', 'plan.jsonl', '--context', 'seen');
     assert.equal(code, 1);
-    assert.match(err, /"import" has no --context; nothing was done/);
+    assert.match(err, /"import" doesn't support --context; nothing was done/);
   });
   assert.deepEqual(writes, []);
 });

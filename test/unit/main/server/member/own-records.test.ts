@@ -115,11 +115,11 @@ test('records are exported from a folder whose key is locked', async () => {
   const before = await started(locked, '--create-team', 'Alone', '--partitions', '8');
   await put(before, 'a week of work');
   await before.dispatch.call('setBucket', { bucket: 'notes', merging: 'people' });
-  assert.match(await exported('--from', locked), /close it first/);
+  assert.match(await exported('--from', locked), /Close it first/);
   await before.stop();
   writeFileSync(join(locked, 'identity.key'), 'nobody can read this');
   assert.equal(await exported('--from', locked, '--file', backup), '');
-  assert.match(await exported('--from', root), /is no data folder/);
+  assert.match(await exported('--from', root), /is not a Ringleaf data folder/);
   const member = await started(join(root, 'fresh'), '--create-team', 'Anew', '--partitions', '16');
   const { written, failures, settings } = await imported(member, backup);
   assert.deepEqual([written, failures, settings.written], [1, 0, 1]);
@@ -242,7 +242,7 @@ test('an export of a folder says what it leaves out', async () => {
   await spoilRow(join(dataDir, 'store'), objectKey(keyRef(RECORD.bucket, RECORD.key, 8)));
   assert.match(
     await exported('--from', dataDir, '--file', backup),
-    /some records are damaged on this disk, and not in the backup/,
+    /some records were skipped because they are damaged on this disk/,
   );
   assert.match(readFileSync(backup, 'utf8'), /^[^\n]*"key":"other"[^\n]*\n$/);
 });
@@ -273,7 +273,7 @@ test('records lost with part of a file are reported every time', async () => {
   for (const _ of ['first', 'second'])
     assert.match(
       await exported('--from', aside, '--file', backup),
-      /some records are damaged on this disk, and not in the backup/,
+      /some records were skipped because they are damaged on this disk/,
     );
   assert.ok(readFileSync(backup, 'utf8').split('\n').length <= 30);
   cpSync(aside, join(root, 'gaps-now', from), { recursive: true });
