@@ -11,7 +11,7 @@ export type Offer = 'files' | 'folders' | readonly Candidate[];
  * empty until one is typed. SLOT is the option that awaits its value, `-` within an option's name, or else the number
  * of arguments before the cursor. ACTION is the command's first argument.
  */
-export interface Rule {
+interface Rule {
   /** A shell pattern whose only special character is `*`. */
   readonly pattern: string;
   readonly offer: Offer;

@@ -1,5 +1,5 @@
 /** The texts that `--help` prints. */
-import type { Command, CommandHelp } from '../command.ts';
+import type { Command } from '../command.ts';
 import { ALL_COMMANDS, GROUPS } from '../commands.ts';
 import { GLOBAL_OPTIONS, OPTIONS, type Option } from '../options.ts';
 

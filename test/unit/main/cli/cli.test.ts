@@ -76,7 +76,10 @@ test('a refusal names the option that was typed, and what to do', async () => {
         (await run(dir, 'get', 'b', 'k', '--timeout-ms', 'soon')).err,
         'ringleaf: --timeout-ms: not a number\n',
       );
-      assert.match((await run(dir, 'ls')).err, /^ringleaf: no team\nTo join a team, run "ringleaf join INVITE".*--create-team/);
+      assert.match(
+        (await run(dir, 'ls')).err,
+        /^ringleaf: no team\nTo join a team, run "ringleaf join INVITE".*--create-team/,
+      );
       assert.equal(
         (await run(dir, 'put', 'b', 'k', 'v', '--write-id', 'long')).err,
         'ringleaf: --write-id: too long\n',
@@ -647,7 +650,7 @@ test('put rejects ambiguous or unreadable input and writes nothing', async () =>
   await withMember(answer, async (dir) => {
     assert.match((await run(dir, 'put', 'b', 'k', 'two', 'words')).err, /"words" is an unexpected argument.*quotes/);
     assert.match((await run(dir, 'put', 'b', 'k', 'v', '--file', CLI)).err, /not both/);
-    assert.match((await run(dir, 'put', 'b', 'k', '--file', dir)).err, /cannot be read: it is a folder/);
+    assert.match((await run(dir, 'put', 'b', 'k', '--file', dir)).err, /couldn't read .*: it is a folder/);
     assert.match((await run(dir, 'import', join(dir, 'none'))).err, /couldn't read .*: no such file/);
   });
   assert.deepEqual(puts, []);
@@ -838,10 +841,7 @@ test('an export replaces its file whole or not at all', async () => {
         [await readFile(file, 'utf8'), (await readdir(dir)).filter((name) => name !== 'ringleaf.sock')],
         ['{"bucket":"b"}\n', ['team.jsonl']],
       );
-      assert.match(
-        (await run(dir, 'export', '--file', join(dir, 'no', 'x'))).err,
-        /couldn't write .*: no such/,
-      );
+      assert.match((await run(dir, 'export', '--file', join(dir, 'no', 'x'))).err, /couldn't write .*: no such/);
     },
   );
 });

@@ -130,12 +130,12 @@ test('the Trash commands obey --bucket and --key, and harmless options stay warn
     async (dir) => {
       for (const [line, request, warning] of [
         ['empty-trash --bucket scratch --yes', 'DELETE /v1/trash?bucket=scratch', ''],
-        ['empty-trash scratch --key a --yes --w all', 'DELETE /v1/trash?bucket=scratch&key=a', 'doesn\'t support --w'],
+        ['empty-trash scratch --key a --yes --w all', 'DELETE /v1/trash?bucket=scratch&key=a', "doesn't support --w"],
         ['trash --bucket scratch', 'GET /v1/trash?bucket=scratch', ''],
-        ['del-all notes a --bucket notes', 'POST /v1/deletions', 'doesn\'t support --bucket'],
-        ['invite --json --name Laptop', 'POST /v1/invites', 'doesn\'t support --name'],
-        ['export --deleted', 'GET /v1/export', 'doesn\'t support --deleted'],
-        ['jobs undo 1 --yes', 'POST /v1/jobs/1/undo', 'doesn\'t support --yes'],
+        ['del-all notes a --bucket notes', 'POST /v1/deletions', "doesn't support --bucket"],
+        ['invite --json --name Laptop', 'POST /v1/invites', "doesn't support --name"],
+        ['export --deleted', 'GET /v1/export', "doesn't support --deleted"],
+        ['jobs undo 1 --yes', 'POST /v1/jobs/1/undo', "doesn't support --yes"],
       ] as const) {
         asked.length = 0;
         const { code, err } = await run(dir, ...line.split(' '));
