@@ -97,13 +97,13 @@ test('the list of reported conflicts is bounded', () => {
 test('a notification opens one conflict directly, several as a list', () => {
   const one: KeyName = { bucket: 'no/tes', key: 'a b' };
   assert.deepEqual(notificationText([one], true), {
-    title: 'A record was changed by two people',
+    title: '1 new conflict',
     body: 'no/tes / a b',
     route: '#/conflicts/no%2Ftes/a%20b',
   });
   const many = Array.from({ length: 5 }, (_, nth) => ({ bucket: 'notes', key: `secret-${nth}` }));
   const named = notificationText(many, true);
-  assert.equal(named.title, '5 records were changed by two people');
+  assert.equal(named.title, '5 new conflicts');
   assert.equal(named.body, 'notes / secret-0\nnotes / secret-1\nnotes / secret-2\nand 2 more');
   assert.equal(named.route, '#/conflicts');
   for (const keys of [[one], many]) {

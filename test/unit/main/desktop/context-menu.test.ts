@@ -25,7 +25,7 @@ test('a misspelled word has suggestions and can be learned', () => {
 });
 
 test('the context menu offers only actions that apply', () => {
-  assert.deepEqual(shown({}), ['Cut', 'Copy', 'Paste', 'Paste without format', '–', 'Select all']);
+  assert.deepEqual(shown({}), ['Cut', 'Copy', 'Paste', 'Paste as plain text', '–', 'Select all']);
   assert.deepEqual(shown({ isEditable: false }), []);
   assert.deepEqual(shown({ isEditable: false, selectionText: 'word' }), ['Copy']);
   assert.deepEqual(shown({ isEditable: false, selectionText: 'word' }, 'darwin'), ['Look up “word”', '–', 'Copy']);

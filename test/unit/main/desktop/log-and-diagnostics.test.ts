@@ -108,13 +108,13 @@ test('the diagnostics hold no key, value, name or secret', () => {
     doctor: {
       at: 'then',
       verdict: 'problem',
-      summary: `${device} is away`,
+      summary: `${device} is offline`,
       findings: [
         {
           id: 'away',
           severity: 'note',
           layer: 'network',
-          title: `${device} is away`,
+          title: `${device} is offline`,
           seen: [`${device} at ${home}`],
           todo: [value],
         },

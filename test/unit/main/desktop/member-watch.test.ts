@@ -110,7 +110,7 @@ test('the tray and quitting report a conversion, during which other calls are re
   const waiting = await watch.waiting();
   context.mock.timers.tick(1_000);
   await new Promise((resolve) => setImmediate(resolve));
-  assert.equal(trayStateText(watch.facts), 'The encryption is being changed');
+  assert.equal(trayStateText(watch.facts), 'Updating encryption');
   const run = forConversion(beginQuit(0, true), SILENT_MS, waiting);
   assert.partialDeepStrictEqual(quitAction(run, waiting, QUIT_DEADLINE_MS), { words: trayStateText(watch.facts) });
   assert.deepEqual(forConversion(run, QUIT_DEADLINE_MS, waiting), run);

@@ -22,7 +22,7 @@ test('the tray has a line for each team, and shows the most urgent state', () =>
     items.flatMap((item) => (item.kind === 'action' && item.team === OWNERS ? [[item.action, item.label]] : [])),
     [
       ['open', 'Owners: 1 only here'],
-      ['conflicts', 'Owners: 2 to merge'],
+      ['conflicts', 'Owners: 2 conflicts'],
     ],
   );
 });

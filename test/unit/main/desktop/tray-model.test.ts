@@ -29,7 +29,7 @@ test('the menu opens, counts, pauses and quits', () => {
   const labels = items.map((item) => (item.kind === 'separator' ? '-' : item.label));
   assert.deepEqual(labels, [
     'Open Ringleaf',
-    '1 to merge',
+    '1 conflicts',
     'Safe to close. 2 changes to sync',
     '-',
     'Pause notifications',
@@ -47,9 +47,9 @@ test('the menu opens, counts, pauses and quits', () => {
 });
 
 test("the tray's text follows the member's state", () => {
-  assert.equal(trayStateText(FINE), 'In step with 2 other devices');
-  assert.equal(trayStateText({ ...FINE, alive: 2 }), 'In step with 1 other device');
-  assert.equal(trayStateText({ ...FINE, alive: 1 }), 'No other device is here');
+  assert.equal(trayStateText(FINE), 'Synced with 2 other devices');
+  assert.equal(trayStateText({ ...FINE, alive: 2 }), 'Synced with 1 other device');
+  assert.equal(trayStateText({ ...FINE, alive: 1 }), 'No other devices online');
   assert.equal(trayStateText({ ...FINE, team: null }), 'Not in a team yet');
   assert.equal(trayStateText({ ...FINE, isFetching: true }), 'Fetching what the team has written');
   assert.equal(trayStateText({ ...FINE, notSafe: '2 only here' }), '2 only here');
@@ -149,7 +149,7 @@ test('the tray follows the system language, including the member’s phrases', (
 
 test('the tray names unsaved typing, and closing the window waits for it', () => {
   for (const facts of [FINE, { ...FINE, members: 1, alive: 1 }])
-    assert.equal(trayStateText({ ...facts, hasUnsavedTyping: true }), 'Your typing is not saved yet');
+    assert.equal(trayStateText({ ...facts, hasUnsavedTyping: true }), 'Your changes aren’t saved yet');
   const facts = { hasTray: false, closeToTray: null, quitting: false, isAdding: false };
   assert.equal(closeAction({ ...facts, hasUnsavedTyping: true }), 'quit');
 });

@@ -49,7 +49,7 @@ test('"nothing found" appears only after a successful search', async () => {
   );
   await says(
     'Heizkeller',
-    () => Promise.reject(new CallError('ENGINE_UNREACHABLE', 'Ringleaf is not reached.')),
+    () => Promise.reject(new CallError('ENGINE_UNREACHABLE', 'Can’t connect to Ringleaf.')),
     /^Your notes could not be searched\. .*not reached/,
   );
   await says('Heizkeller', () => Promise.resolve({ hits: [], complete: false }), /^The index is being made/);

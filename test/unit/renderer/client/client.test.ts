@@ -24,7 +24,7 @@ test('calls reach the member and fail when it is lost', async (t) => {
   port1.close();
   await assert.rejects(unanswered, { code: 'ENGINE_UNREACHABLE', message: 'Ringleaf has stopped on this computer.' });
   client.setLossMessage(() => connectionLostText({ phone: { name: 'Ada’s phone' }, name: 'Front desk' }));
-  await assert.rejects(client.members({}), { message: 'Front desk is not reached.' });
+  await assert.rejects(client.members({}), { message: 'Can’t connect to Front desk.' });
 });
 
 test('screens reload when an unresponsive member responds again', async (t) => {
@@ -69,7 +69,7 @@ test('an oversized call is rejected and the connection stays open', async (t) =>
     client.put({ bucket: 'b', key: 'k', value, encoding: 'utf8', contentType: 'text/plain' });
   await assert.rejects(put('€'.repeat(3_000_000)), {
     code: 'VALUE_TOO_LARGE',
-    message: 'A text has at most 1 MB. Take it apart, or add it to the folder as a file.',
+    message: 'Text can’t exceed 1 MB. Split it up or add it to the folder as a file.',
   });
   // The largest value must fit even if every character is escaped.
   await put('\u0001'.repeat(1024 * 1024));
@@ -84,7 +84,7 @@ test('a phone without a status reports the computer as unreachable', () => {
   }
   assert.equal(
     connectionLostText(null, page('http://192.168.1.20:40001')),
-    'The computer with your notes is not reached.',
+    'Can’t connect to your computer.',
   );
 });
 

@@ -8,13 +8,13 @@ test('a backup names the devices whose work it may lack', () => {
   assert.equal(exportGapsText({}, nameOf), '');
   assert.equal(
     exportGapsText({ maybeStale: true, away: ['a', 'b'] }, nameOf),
-    'It may lack the latest work from Attic and Barn, which are off or out of reach.',
+    'Attic and Barn are offline, so their recent changes may be missing.',
   );
   assert.equal(
     exportGapsText({ maybeStale: true, withoutContents: 2 }, nameOf),
-    'It may lack the latest work from devices that are off. Of 2 files it has the names alone.',
+    'Recent changes from offline devices may be missing. 2 files were exported without their contents.',
   );
-  assert.equal(exportGapsText({ withoutContents: 1 }, nameOf), 'Of one file it has the name alone.');
+  assert.equal(exportGapsText({ withoutContents: 1 }, nameOf), '1 file was exported without its contents.');
 });
 
 test('an import names the devices that it was not compared with', () => {

@@ -94,7 +94,7 @@ test('the open note stays open through a rename and its undo', async () => {
   await end();
   assert.deepEqual([router.route, moves.jobs.canUndo('j0')], [{ screen: 'keys', ...name('a') }, false]);
   assert.deepEqual(texts(), [
-    'success: a is now B\u00fcro. The links in 2 notes follow.',
+    'success: Renamed a to B\u00fcro Updated links in 2 notes.',
     'success: Undone: Rename · a',
   ]);
 });
@@ -142,7 +142,7 @@ test('a large move closes only its own dialog, and reports what stayed', async (
   );
   moves.openDialog(note('other'));
   await end({ state: 'stopped', done: 3, failed: 1, failures: [TAKEN] });
-  assert.deepEqual([moves.dialog?.items, texts()], [[note('other')], ['info: 3 moved, 2 stayed. Taken.']]);
+  assert.deepEqual([moves.dialog?.items, texts()], [[note('other')], ['info: 3 moved, 2 not moved. Taken.']]);
 });
 
 test('a reloaded window takes over a running job, and can undo one that has ended', async () => {
@@ -154,7 +154,7 @@ test('a reloaded window takes over a running job, and can undo one that has ende
   await reloaded.refresh();
   assert.deepEqual([reloaded.jobs.running.length, reloaded.isMoving(name('f/1'))], [1, true]);
   await end({}, reloaded);
-  assert.deepEqual(texts(), ['success: f/ is now g/.']);
+  assert.deepEqual(texts(), ['success: Renamed f/ to g/']);
   const later = openWindow();
   await later.refresh();
   assert.deepEqual([later.jobs.canUndo('j0'), texts().length], [true, 1]);
@@ -218,7 +218,7 @@ test("the undo stack skips a script's job, and undoes the window's own once", as
     member.jobs.flatMap(({ undoes }) => undoes ?? []),
     ['j0'],
   );
-  assert.equal(texts().at(-1), 'info: Nothing to undo.');
+  assert.equal(texts().at(-1), 'info: Nothing to undo');
 });
 
 test('an undo right after a drag stops and reverts that move', async () => {

@@ -43,7 +43,7 @@ test('a failed undo can be repeated, and blocks no earlier step', async () => {
   assert.equal(stack.last?.label, 'a');
   buttons[0]?.();
   await settle();
-  assert.deepEqual(texts, ['Could not take it back: Away.', 'Undone: b']);
+  assert.deepEqual(texts, ['Couldn’t undo. Away.', 'Undone: b']);
 });
 
 test('a ninth editor drops the first one and all steps before it', async () => {
@@ -51,7 +51,7 @@ test('a ninth editor drops the first one and all steps before it', async () => {
   stack.push({ label: 'before', undo });
   for (let at = 1; at <= 9; at += 1) stack.push({ label: `table ${at}`, undo, editor: {} });
   for (let at = 1; at <= 9; at += 1) await stack.undoLast();
-  assert.deepEqual(texts.slice(-2), ['Undone: table 2', 'Nothing to undo.']);
+  assert.deepEqual(texts.slice(-2), ['Undone: table 2', 'Nothing to undo']);
 });
 
 test('steps are redone in reverse order, until a new step is done', async () => {

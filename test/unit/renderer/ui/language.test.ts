@@ -73,7 +73,7 @@ test('an error is shown by its phrase, or else by its code', async (context) => 
   assert.equal(personError(), 'Is too long.');
   await language.set('de');
   assert.deepEqual(errors.map(errorText), [
-    'Dieses Gerät ist in keinem Team.',
+    'Dieses Gerät gehört zu keinem Team.',
     'Die Eingabe ist ungültig. person: is too long',
     'Etwas ist schiefgegangen.',
   ]);

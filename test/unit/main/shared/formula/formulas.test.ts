@@ -172,8 +172,8 @@ test('an empty cell counts as zero or no text, but an empty date stays empty', (
 test('each failure is a named error with a message', () => {
   const cases: readonly (readonly [string, Values, string, string])[] = [
     ['Prise * 2', {}, '#NAME?', 'There is no column “Prise”.'],
-    ['WENN(1, 2)', {}, '#NAME?', 'There is no function WENN.'],
-    ['IFERROR(ROUND(), 0)', {}, '#ARGS!', 'The number of arguments is wrong. Write ROUND(number, [decimals]).'],
+    ['WENN(1, 2)', {}, '#NAME?', 'Unknown function WENN.'],
+    ['IFERROR(ROUND(), 0)', {}, '#ARGS!', 'Wrong number of arguments. Use ROUND(number, [decimals]).'],
     ['price / stock', { price: 1 }, '#DIV/0!', 'The formula divides by zero.'],
     ['price * 2', { price: 'ask' }, '#VALUE!', '“ask” is not a number.'],
     ['price * 2', { price: '1.000' }, '#VALUE!', '“1.000” is not a number.'],
@@ -182,8 +182,8 @@ test('each failure is a named error with a message', () => {
     ['price', { price: { net: 1 } }, '#VALUE!', '“Unit price” contains nested data, which a formula cannot use.'],
     ['TODAY() + 1e9', {}, '#NUM!', 'The date is outside the years 1 to 9999.'],
     ['old + 1', { old: 1 }, '#REF!', 'The column “Old” was deleted.'],
-    ['Supplier.Phone', { supplier: 'gone' }, '#REF!', 'The record that “Supplier” links to was deleted.'],
-    ['Supplier', { supplier: 'later' }, '#N/A', 'The record that “Supplier” links to is not available yet.'],
+    ['Supplier.Phone', { supplier: 'gone' }, '#REF!', 'The row linked in “Supplier” was deleted.'],
+    ['Supplier', { supplier: 'later' }, '#N/A', 'The row linked in “Supplier” isn’t available yet.'],
     ['Supplier.Mail', { supplier: 'acme' }, '#NAME?', 'There is no column “Mail”.'],
   ];
   for (const [formula, values, short, message] of cases) {
@@ -203,13 +203,13 @@ test('an error in the text has its place', () => {
   const cases = [
     ['1 +', 3, 'A value is missing here.'],
     ['SUM(1,,2)', 6, 'A value is missing here.'],
-    ['SUM(1 2)', 6, '“2” is not expected here.'],
-    ['2 * (1 + 3', 4, 'This parenthesis is not closed.'],
-    ['1 & "a""', 4, 'The text needs a closing quotation mark.'],
-    ['[In stock', 0, 'The column’s name needs a closing square bracket.'],
-    ['price * 1,19', 9, 'Write decimals with a point, as in 1.5.'],
-    ['SUM(1,5; 2)', 5, 'Separate arguments with either commas or semicolons, and write decimals with a point.'],
-    ['1 + price.net', 4, '“Unit price” is not a link to a record.'],
+    ['SUM(1 2)', 6, 'Unexpected “2”.'],
+    ['2 * (1 + 3', 4, 'Missing closing parenthesis.'],
+    ['1 & "a""', 4, 'Missing closing quotation mark.'],
+    ['[In stock', 0, 'Missing closing bracket after the column name.'],
+    ['price * 1,19', 9, 'Use a decimal point, as in 1.5.'],
+    ['SUM(1,5; 2)', 5, 'Separate arguments with either commas or semicolons, and use a decimal point in numbers.'],
+    ['1 + price.net', 4, '“Unit price” isn’t a link column.'],
   ] as const;
   for (const [formula, from, message] of cases) {
     const error = errorOf(formula);
@@ -219,7 +219,7 @@ test('an error in the text has its place', () => {
 
 test('a cycle is named, also through links, and IFERROR does not hide it', () => {
   const others = [formulaColumn('a', 'IFERROR(b, 0)'), formulaColumn('b', 'result + 1')];
-  assert.equal(errorOf('1 + a', {}, others).message(), 'The formula depends on itself: result → a → b → result.');
+  assert.equal(errorOf('1 + a', {}, others).message(), 'Circular reference: result → a → b → result.');
   assert.equal(errorOf('a', {}, [formulaColumn('a', 'a')]).code, 'cycle');
   assert.equal(errorOf('Supplier.path', { supplier: 'loop' }).code, 'cycle');
 });

@@ -37,7 +37,7 @@ test('all distinct pictures with the same name are shown', async () => {
   } as unknown as Client;
   const shown = await fetchPictures(client, { bucket: 'b', key: 'IMG_0001.jpg' });
   assert.deepEqual(await Promise.all(shown.map(async (one) => (one instanceof Error ? one.message : one.text()))), [
-    'It is too large for a page: open it in its folder.',
+    'The image is too large to show in a note. Open it from its folder.',
     'boiler',
     'alarm!',
   ]);

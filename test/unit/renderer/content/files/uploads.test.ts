@@ -72,7 +72,7 @@ test('an undo cancels waiting uploads and discards the unchanged ones', async ()
   answered.resolve();
   await undone;
   assert.deepEqual([...contexts.keys()], ['scans/edited']);
-  assert.deepEqual(notices, ['Not undone: scans/edited has changed since.']);
+  assert.deepEqual(notices, ['Couldn’t undo because scans/edited has since changed.']);
   assert.deepEqual(uploads.all, []);
 });
 

@@ -257,7 +257,7 @@ test('an item moves past visible ones, up to the ends', () => {
   assert.deepEqual(keys(shift(LIST, items, items, '1', 1)), ['2', '1', '3']);
   assert.deepEqual(keys(shift(LIST, items, shown, '3', -1)), ['3', '1', '2']);
   assert.equal(shift(LIST, items, shown, '3', 1), undefined);
-  assert.equal(positionText(items, '3'), 'Place 3 of 3');
+  assert.equal(positionText(items, '3'), 'Position 3 of 3');
 });
 
 test('a checklist stays a checklist after a paste from an office program', () => {

@@ -54,7 +54,7 @@ test('pictures are pasted, linked or counted as missing', () => {
   assert.deepEqual([pasted.linked, pasted.missing], [1, 1]);
   assert.equal(
     skippedPicturesText(pasted),
-    'One picture stays on its web page, with a link in the note. One picture did not come along with the text. To keep one here, copy the picture by itself.',
+    '1 web image was pasted as a link. Couldn’t paste 1 image. To add the images, copy and paste them one at a time.',
   );
   assert.equal(skippedPicturesText({ linked: 0, missing: 0 }), '');
 });

@@ -28,9 +28,9 @@ test('the window says that a copy or its undo failed, wholly or in part', () => 
   assert.deepEqual(
     changes.map((change) => copyOutcomeText({ ...COPY, ...change })),
     [
-      'Nothing could be copied to “Mine”.',
-      'Not everything worked. Copied to “Mine”: 2.',
-      'Not everything could be undone.',
+      'Couldn’t copy any items to “Mine”.',
+      'Finished with errors. Copied 2 items to “Mine”.',
+      'Couldn’t undo all changes.',
     ],
   );
 });

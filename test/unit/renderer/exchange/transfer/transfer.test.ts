@@ -167,7 +167,7 @@ test('a stop or failure says what was written', async () => {
   await foreign.state.check(fileOf(new Uint8Array(10)));
   assert.deepEqual(
     [foreign.state.stage, foreign.state.trouble?.title, foreign.isStopped()],
-    ['failed', 'This is no export of Ringleaf', true],
+    ['failed', 'This file isn’t a Ringleaf export', true],
   );
 });
 
@@ -179,7 +179,7 @@ test('a file that cannot be read says so', async () => {
     slice: () => ({ arrayBuffer: () => Promise.reject(new Error('NotReadableError')) }),
   } as unknown as File;
   await state.check(file);
-  assert.deepEqual([state.stage, state.trouble?.title, isStopped()], ['failed', 'The file cannot be read', true]);
+  assert.deepEqual([state.stage, state.trouble?.title, isStopped()], ['failed', 'Couldn’t read the file', true]);
 });
 
 interface Exporter {
@@ -247,7 +247,7 @@ test('an unsaved file can be saved again', async () => {
   assert.deepEqual([state.stage, state.path], ['done', '/home/ada/x.jsonl'], 'it is still where it was saved before');
   outcomes.push({ outcome: 'failed', path: '/mnt/stick/x.jsonl' });
   await state.save();
-  assert.deepEqual([state.stage, state.trouble?.title], ['unsaved', 'The file could not be written']);
+  assert.deepEqual([state.stage, state.trouble?.title], ['unsaved', 'Couldn’t save the file']);
   assert.deepEqual(
     await Promise.all(saved.map(([, text]) => text)),
     Array.from({ length: 5 }, () => 'a\né\n'),

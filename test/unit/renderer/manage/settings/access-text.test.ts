@@ -14,7 +14,7 @@ test('HTTP is described by who can reach it', () => {
   for (const address of ['http://127.0.0.1:80', 'http://localhost:80', 'http://[::1]:80', 'http://127.1.2.3:9']) {
     assert.deepEqual(httpText(access('600', address)), {
       value: address,
-      hint: 'For programs that send the token in /data/http-token. This computer only.',
+      hint: 'Programs authenticate with the token in /data/http-token. Only this computer can connect.',
     });
   }
   for (const address of ['http://192.168.1.2:80', 'http://[fd00::1]:80', 'http://0.0.0.0:80'])
@@ -46,7 +46,7 @@ test('an unavailable protection gives the reason', () => {
   const detail = (keychain: Parameters<typeof protectionChoices>[0]) =>
     protectionChoices(keychain).find(({ value }) => value === 'keychain')?.detail;
   assert.deepEqual(choosable(null), ['nothing', 'passphrase']);
-  assert.equal(detail(null), 'Only the desktop app can use it.');
+  assert.equal(detail(null), 'Only available in the desktop app.');
   assert.deepEqual(choosable({ isUsable: false, words: 'There is none.' }), ['nothing', 'passphrase']);
   assert.match(
     detail({ isUsable: false, words: 'There is none.' }) ?? '',

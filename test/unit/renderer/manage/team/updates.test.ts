@@ -8,7 +8,7 @@ const at = (release: string | null, status: 'up' | 'left' = 'up') => ({ release,
 test('newer releases are counted, except on devices that left', () => {
   assert.deepEqual(newerRelease([at('0.2.0'), at('0.10.1'), at('0.2.0'), at(null), at('9.0.0', 'left')], '0.2.0'), {
     release: '0.10.1',
-    words: '1 of 4 devices runs a newer Ringleaf',
+    words: '1 of 4 devices has a newer version of Ringleaf',
   });
   assert.equal(newerRelease([at('0.2.0'), at('0.1.9')], '0.2.0'), null);
   assert.equal(newerRelease([at('0.2.0-beta.1'), at('nonsense')], '0.2.0'), null);

@@ -86,13 +86,13 @@ test("an offline device's row says how it gets its copy", () => {
       rows.map((row) => [row.member, copyStateText(row, (id) => (id === 'ada' ? 'this device' : id))]),
     );
   const standing = words(rowsOf(placed([holds('ada', 'x:2'), holds('ben', 'x:2'), holds('dan', 'x:2')], ['cleo'])));
-  assert.equal(standing['dan'], 'Has it on disk, standing in for one that is away');
-  assert.equal(standing['cleo'], 'Away: not known. When it returns, dan hands it over.');
+  assert.equal(standing['dan'], 'Saved on behalf of an offline device');
+  assert.equal(standing['cleo'], 'Offline. Status unknown. dan will send the latest version once connected.');
   const hinted = words(rowsOf(placed([holds('ada', 'x:2'), holds('ben', 'x:2')], ['cleo']), { hints: { cleo: 1 } }));
-  assert.equal(hinted['cleo'], 'Away: not known. When it returns, this device hands it over.');
+  assert.equal(hinted['cleo'], 'Offline. Status unknown. this device will send the latest version once connected.');
   const none = words(rowsOf(placed([holds('ada', 'x:2')], ['cleo'])));
-  assert.equal(none['cleo'], 'Away: not known. When it returns, it gets what it lacks from the others.');
-  assert.equal(none['ben'], 'Has no copy yet. It gets what it lacks by itself.');
+  assert.equal(none['cleo'], 'Offline. Status unknown. Will sync when it’s back online.');
+  assert.equal(none['ben'], 'No copy yet. Will sync automatically.');
   assert.match(words(rowsOf(placed([holds('ada', 'x:2')], ['ben'])))['ben'] ?? '', /^Did not answer: not known/);
 });
 
@@ -100,18 +100,18 @@ test('the summary counts copies on disk and zones', () => {
   const sum = (...given: Parameters<typeof rowsOf>): string => summaryText(copySummary(rowsOf(...given)));
   assert.equal(
     sum(placed([holds('ada', 'x:2'), holds('ben', 'x:2')], ['cleo'])),
-    '2 of 3 copies on disk. One device could not be asked.',
+    '2 of 3 copies saved. Couldn’t check 1 device.',
   );
   const zoned = [info('ada', { zone: 'lab' }), info('ben', { zone: 'lab' }), info('cleo', { zone: 'office' })];
   assert.equal(
     sum(placed([holds('ada', 'x:2'), holds('ben', 'x:2'), holds('cleo', 'x:2')]), { members: zoned }),
-    '3 of 3 copies on disk, in 2 zones.',
+    '3 of 3 copies saved in 2 zones.',
   );
   assert.equal(
     sum(placed([holds('ada', 'x:2'), holds('ben', 'x:2')]), { members: zoned }),
-    '2 of 3 copies on disk, in one zone.',
+    '2 of 3 copies saved in 1 zone.',
   );
-  assert.equal(summaryText({ held: 1, wanted: 1, unknown: 0, zones: 1, isZoned: false }), '1 of 1 copy on disk.');
+  assert.equal(summaryText({ held: 1, wanted: 1, unknown: 0, zones: 1, isZoned: false }), '1 of 1 copy saved.');
 });
 
 test('copies are refetched after changes, and failures keep old results', async () => {

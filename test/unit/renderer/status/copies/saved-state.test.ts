@@ -33,7 +33,7 @@ test('three copies are enough where all devices keep one', () => {
     [badge(1, 1), badge(1, 1, 'away')],
     [
       ['safe', 'On this device'],
-      ['safe', 'On one device'],
+      ['safe', 'On 1 device'],
     ],
   );
 });

@@ -11,11 +11,11 @@ const wordsFor = (silent?: readonly string[]) =>
 
 test('the devices that keep a record are named', () => {
   assert.deepEqual(wordsFor(['b']), {
-    title: 'This is on another device',
-    text: 'It is kept on Workshop, which is off or out of reach. It opens by itself when that device is back.',
+    title: 'This item is on another device',
+    text: 'Workshop is offline. The item will open automatically when that device is back online.',
   });
   assert.deepEqual(wordsFor(['a', 'b']), {
-    title: 'This is on other devices',
+    title: 'This item is on other devices',
     text: 'It is kept on Front desk and Workshop, which are off or out of reach. It opens by itself when one of them is back.',
   });
   assert.deepEqual([wordsFor([]), wordsFor(), unreadableText(null, () => '')], [undefined, undefined, undefined]);

@@ -55,7 +55,7 @@ test('successive writes of one person are one line', () => {
     put('z', 'ada', 40),
   ];
   assert.deepEqual(said(entries), [
-    'ada on ADA saved 3 records in b',
+    'ada on ADA saved 3 items in b',
     'You saved b/x',
     'ada on ADA saved b/y',
     'ada on ADA saved b/z',
@@ -82,11 +82,11 @@ test('automatic merges share one line without an author', () => {
     entry(fact('conflict', 'z', 'ada'), 3),
   ];
   assert.deepEqual(said(entries), [
-    '2 records were merged by themselves',
-    '2 records handed to BEN',
-    'b/z has versions that were edited apart',
+    '2 items were merged automatically',
+    '2 records synced to BEN',
+    'Conflict in b/z',
   ]);
-  assert.deepEqual(said(entries.slice(0, 1)), ['b/x was merged by itself']);
+  assert.deepEqual(said(entries.slice(0, 1)), ['b/x was merged automatically']);
   assert.equal(countAutoMerged(entries), 2);
   assert.deepEqual(
     buildActivityLines(entries, NAMES, new Set(['conflicts'])).map(({ keys }) => keys.map(({ key }) => key)),
@@ -100,7 +100,7 @@ test('several saves of one record are one line', () => {
 });
 
 test('a delayed write is shown as having arrived', () => {
-  assert.deepEqual(said([put('a', 'ada', 0, 600)]), ['b/a arrived from ada on ADA']);
+  assert.deepEqual(said([put('a', 'ada', 0, 600)]), ['ada on ADA saved b/a']);
 });
 
 test('every kind of entry has a text that names its member', () => {

@@ -111,27 +111,27 @@ test('the first sync says what is here and how long it takes', () => {
   );
   sync.update(statusOf(), 0);
   assert.equal(sync.isShown, false);
-  assert.equal(at({ owed: 10 }, 0), 'Nothing is here yet. Looking for the others.');
-  assert.equal(at({ owed: 64, sources: 2 }, 90_000), 'Nothing is here yet. It comes from 2 devices.');
+  assert.equal(at({ owed: 10 }, 0), 'Nothing synced yet. Looking for other devices.');
+  assert.equal(at({ owed: 64, sources: 2 }, 90_000), 'Nothing synced yet. Downloading from 2 devices.');
   assert.equal(
     at({ owed: 63, sources: 2, keys: 20 }, 91_000),
-    '20 notes and records are here. The rest comes from 2 devices.',
+    '20 items synced. Downloading the rest from 2 devices.',
     'too early to tell',
   );
   assert.equal(
     at({ owed: 48, sources: 1, keys: 320 }, 150_000),
-    '320 notes and records are here. The rest comes from one device, in about 3 minutes.',
+    '320 items synced. Downloading the rest from 1 device. About 3 minutes left.',
   );
   assert.deepEqual([sync.isShown, sync.done, sync.total], [true, 16, 64]);
   assert.equal(
     at({ owed: 48, sources: 1, keys: 320 }, 170_000),
-    '320 notes and records are here. The rest comes from one device.',
+    '320 items synced. Downloading the rest from 1 device.',
     'nothing comes',
   );
   sync.skip();
   assert.equal(sync.isShown, false);
   sync.update(statusOf(), 171_000);
-  assert.equal(at({ owed: 3 }, 172_000), 'Nothing is here yet. Looking for the others.');
+  assert.equal(at({ owed: 3 }, 172_000), 'Nothing synced yet. Looking for other devices.');
   assert.deepEqual([sync.isShown, sync.total], [true, 3], 'another team, another sync');
 });
 

@@ -10,7 +10,7 @@ const text = (report: Partial<RepairReport>, liveness = 'alive'): string =>
 
 test('the result of a repair claims no more than was compared', () => {
   assert.equal(text({ differing: 3, repaired: 2 }), '3 differences found, 2 repaired.');
-  assert.equal(text({}, 'down'), 'No differences found. Still to compare: Workshop.');
-  assert.equal(text({ leftOut: ['b'] }), 'The comparison did not finish. Still to compare: Workshop.');
-  assert.equal(text({ exchanged: 0 }, 'down'), 'No device can be reached to compare copies with.');
+  assert.equal(text({}, 'down'), 'No differences found. Not compared yet: Workshop.');
+  assert.equal(text({ leftOut: ['b'] }), 'The comparison didn’t finish. Not compared yet: Workshop.');
+  assert.equal(text({ exchanged: 0 }, 'down'), 'No other device is online to compare with.');
 });

@@ -89,9 +89,9 @@ test('members have a stable order, and former members are omitted', () => {
 test('coverage says how many partitions lack how many copies', () => {
   const words = (here: string, wanted: number | 'all' = 2): string =>
     coverageText(coverageOf(groupPartitionsByOwners(OWNERS, (id) => here.includes(id))), wanted);
-  assert.equal(words('abc'), 'Every partition has all 2 copies at hand.');
-  assert.equal(words('ab'), 'Of 4 partitions 2 have 1 of 2 copies at hand.');
-  assert.equal(words('c'), 'Of 4 partitions 2 have no copy at hand, 2 have 1 of 2 copies at hand.');
+  assert.equal(words('abc'), 'All 2 copies of every partition are available.');
+  assert.equal(words('ab'), 'Of 4 partitions, 2 have 1 of 2 copies at hand.');
+  assert.equal(words('c'), 'Of 4 partitions, 2 have no copy at hand, 2 have 1 of 2 copies at hand.');
   assert.equal(words('z'), 'All 4 partitions have no copy at hand.');
   assert.match(words('abc', 3), /devices for 2 of the 3 copies/);
   assert.deepEqual(

@@ -144,7 +144,7 @@ test('redo deletes again, but skips a changed record', async () => {
   const { context } = of({ key: 'c' }).read;
   const put = { bucket: 'b', key: 'k', encoding: 'utf8', contentType: 'text/plain', context } as const;
   await of({ key: 'c' }).put({ ...put, value: 'c, by Ben' });
-  assert.deepEqual(await step.redo(), { tone: 'info', text: 'c stays: it has been changed since.' });
+  assert.deepEqual(await step.redo(), { tone: 'info', text: 'Couldn’t delete c. it has been changed since.' });
   await step.undo();
   assert.deepEqual(values()[2], ['c, by Ben']);
 });
@@ -186,7 +186,7 @@ test('invalid unsaved input does not recreate a deleted record', async (context)
     there: [sibling('ada:1', '{"price":1}', { contentType: 'application/json' })],
   });
   entry.edit('{"price":12}', 'price', true);
-  entry.invalidReason = 'This is no number.';
+  entry.invalidReason = 'Enter a number.';
   const deletion = new Deletion({ ...app, undo, client: withMemberCalls(app.client) } as unknown as App);
   deletion.ask(NAME);
   await deletion.confirm(() => entry.close());

@@ -224,7 +224,7 @@ test('a restore that fails says so and leaves everything', async () => {
   assert.equal(await history.restore(), false);
   assert.deepEqual(
     said.map(({ kind, words }) => [kind, words]),
-    [['error', 'Not restored: The disk is full.']],
+    [['error', 'Couldn’t restore this version. The disk is full.']],
   );
   assert.equal(world.written, 0);
   assert.equal(history.restoring, false);
@@ -265,14 +265,14 @@ test('a history reports which versions may be missing', () => {
     historyNotes(answer, KEPT, nameOf).map(({ kind, text: said }) => `${kind}: ${said}`);
   assert.deepEqual(words({ versions: [] }), []);
   assert.deepEqual(words({ versions: OLD }), [
-    'bounded: What was before these may be gone: each device keeps the last 2 versions that it saw replaced, and older ones further and further apart, for 30 days.',
+    'bounded: Older versions may have been removed. Each device keeps the previous 2 versions, plus a selection of older ones, for 30 days.',
   ]);
   assert.deepEqual(words({ versions: [], partial: { silent: ['a'], cut: true } }), [
-    'silent: A could not be asked. It may keep versions that are not listed here.',
-    'cut: There are older versions than one answer holds.',
+    'silent: Couldn’t reach A, which may have more versions.',
+    'cut: There are too many older versions to show them all.',
   ]);
   assert.deepEqual(words({ versions: [], partial: { silent: ['a', 'b'], cut: false }, away: ['a', 'b'] }), [
-    'silent: A and B could not be asked. They may have newer changes, and keep versions that are not listed here.',
+    'silent: Couldn’t reach A and B. They may have newer changes and more versions.',
   ]);
   assert.match(
     words({ versions: [], partial: { silent: ['a', 'b', 'c', 'd'], cut: false } })[0] ?? '',

@@ -117,7 +117,7 @@ test('undelete restores the last value and can be undone', async () => {
   await trash.undelete('k');
   assert.deepEqual(fake.values(), ['last']);
   assert.equal(fake.writes[0]?.context, 'c0');
-  assert.deepEqual([listed(trash), said[0]?.words], [[], 'Brought k back']);
+  assert.deepEqual([listed(trash), said[0]?.words], [[], 'Restored k']);
   said[0]?.undo?.();
   await settle();
   assert.deepEqual(fake.values(), [null]);
@@ -127,10 +127,10 @@ test('undelete names devices that may have a newer version', async () => {
   const partial = { silent: ['ben', 'cleo'], cut: false };
   const { trash, said } = await setUp([row('k', true)], [sibling('ada:1', 'old')], 10, { partial, gap: true });
   await trash.undelete('k');
-  assert.equal(said[0]?.words, 'Brought k back as this device last had it. ben and cleo may keep a newer version');
+  assert.equal(said[0]?.words, 'Restored k from this device’s latest copy. ben and cleo may have a newer version.');
   const last = await setUp([row('k', true)], [sibling('ada:1', 'last')], 10, { partial });
   await last.trash.undelete('k');
-  assert.equal(last.said[0]?.words, 'Brought k back');
+  assert.equal(last.said[0]?.words, 'Restored k');
 });
 
 test('undeleting a key without history explains why it fails', async () => {

@@ -55,7 +55,7 @@ test('input fills all selected cells as one step', async () => {
       ],
     ],
   );
-  assert.deepEqual(await undoLast(editing), { tone: 'success', text: '3 cells taken back.' });
+  assert.deepEqual(await undoLast(editing), { tone: 'success', text: '3 cells reverted.' });
   assert.deepEqual(values(), Object.values(THREE));
   await editing.redo();
   assert.deepEqual(values()[2], { place: 'Attic', n: 3 });

@@ -90,13 +90,13 @@ test('the preview has the result for the sample, or the error’s place in the t
 
 test('the preview suggests what was meant, with labels and in the window’s language', (context) => {
   const hints = (text: string) => computeFormulaPreview(text, 'total', SCOPE).hints;
-  assert.deepEqual(hints('in stock != 0 and Cost == 1'), ['You probably mean: AND([in stock] <> 0, Cost = 1)']);
+  assert.deepEqual(hints('in stock != 0 and Cost == 1'), ['Suggested formula: AND([in stock] <> 0, Cost = 1)']);
   assert.deepEqual(hints('Cost > 1'), []);
   context.after(() => useLanguage(() => ENGLISH));
   useLanguage(() => ({ tag: 'de', translations: german }));
   assert.deepEqual(hints('=IF(1 < Cost < 3; 1; 0)'), [
-    'Ein Vergleich hat nur zwei Seiten. Verbinden Sie mehrere mit AND.',
-    'Vermutlich meinen Sie: =IF(AND(1 < Cost; Cost < 3); 1; 0)',
+    'Vergleiche lassen sich nicht verketten. Verbinden Sie sie mit AND.',
+    'Vorschlag: =IF(AND(1 < Cost; Cost < 3); 1; 0)',
   ]);
 });
 

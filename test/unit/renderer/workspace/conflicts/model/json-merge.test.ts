@@ -42,7 +42,7 @@ const EXAMPLES: readonly Example[] = [
     siblings: [[{ id: 1, text: 'b', done: false }], [{ id: 1, text: 'a', done: true }]],
     rows: ['a › text: interdependent', 'a › done: interdependent'],
   },
-  { what: 'changed differently', base: { a: 1 }, siblings: [{ a: 2 }, { a: 3 }], rows: ['a: changed-differently'] },
+  { what: 'conflicting changes', base: { a: 1 }, siblings: [{ a: 2 }, { a: 3 }], rows: ['a: changed-differently'] },
   { what: 'edited against removed', base: { a: 1 }, siblings: [{ a: 2 }, {}], rows: ['a: edited-removed'] },
   {
     what: 'removed by one',

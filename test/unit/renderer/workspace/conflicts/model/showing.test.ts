@@ -37,10 +37,10 @@ test('clock offsets are always described, and flagged if large', () => {
   const words = (clockOffsetMs: number | null, self = false): string => clockOffsetText({ clockOffsetMs, self });
   assert.deepEqual(
     [words(null, true), words(null), words(900), words(-4_000)],
-    ['own clock', 'clock not known', 'clock agrees', 'clock agrees'],
+    ['this device’s clock', 'clock accuracy unknown', 'clock in sync', 'clock in sync'],
   );
-  assert.deepEqual([words(180_000), words(-7_200_000)], ['clock 3 min ahead now', 'clock 2 h behind now']);
-  assert.equal(clockOffsetText(undefined), 'clock not known');
+  assert.deepEqual([words(180_000), words(-7_200_000)], ['clock currently 3 min ahead', 'clock currently 2 h behind']);
+  assert.equal(clockOffsetText(undefined), 'clock accuracy unknown');
   assert.deepEqual(
     [isClockOff({ clockOffsetMs: 4_000 }), isClockOff({ clockOffsetMs: -6_000 }), isClockOff(undefined)],
     [false, true, false],

@@ -21,7 +21,7 @@ test('undoing a discard never replaces unsaved edits', async (context) => {
 });
 
 test('invalid input survives a remote save', async (context) => {
-  const held = [{ field: 'count', part: 'value', typed: '12 pieces', why: 'This is no number.' }];
+  const held = [{ field: 'count', part: 'value', typed: '12 pieces', why: 'Enter a number.' }];
   const { entry, drafts, after, theirs } = await open(context, {
     draft: { text: TEXT, contentType: 'text/plain', context: 'c0', held },
   });

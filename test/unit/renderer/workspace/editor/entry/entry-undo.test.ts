@@ -108,7 +108,7 @@ test('an edit that others also made is not undone', async (context) => {
   entry.edit(setField(entry.text, 'price', '200'), 'price', false);
   await theirs(entry.text, JSON_TYPE);
   await app.undo.undoLast();
-  assert.deepEqual(told, ['Not undone: k has changed since.']);
+  assert.deepEqual(told, ['Couldn’t undo because k has since changed.']);
   entry.undo();
   assert.equal(entry.text, RECORD.replace('100', '200'));
   assert.equal(app.undo.last, undefined);
@@ -126,7 +126,7 @@ test('an older step can be undone after others changed the latest', async (conte
   await theirs(setField(entry.text, 'price', '300'), JSON_TYPE);
   assert.equal(entry.undo(), undefined);
   await app.undo.undoLast();
-  assert.deepEqual(told, ['Not undone: k has changed since.']);
+  assert.deepEqual(told, ['Couldn’t undo because k has since changed.']);
   entry.undo();
   assert.deepEqual([entry.text, app.undo.last], [RECORD.replace('100', '300'), undefined]);
 });
@@ -167,7 +167,7 @@ test('the undo of a closed key leaves another record that has taken the key', as
   await theirs(`${TEXT}four`);
   context.mock.method(app.client, 'followRecord', async () => ({}));
   await app.undo.undoLast();
-  assert.deepEqual([api.values(), told], [[`${TEXT}four`], ['Not undone: k has changed since.']]);
+  assert.deepEqual([api.values(), told], [[`${TEXT}four`], ['Couldn’t undo because k has since changed.']]);
 });
 
 test('typing after a save is undone although others edited the line', async (context) => {

@@ -112,7 +112,7 @@ test('a discarded text can be brought back', async (context) => {
 
 test('undoing a discard restores invalid input too', async (context) => {
   const { entry, theirs } = await open(context);
-  const held = [{ field: 'price', part: 'value', typed: '12 pieces', why: 'This is no number.' }];
+  const held = [{ field: 'price', part: 'value', typed: '12 pieces', why: 'Enter a number.' }];
   entry.edit(TEXT.replace('two', 'mine'), 'source', true);
   entry.storeInvalidInputs(held);
   await theirs(TEXT.replace('two', 'theirs'));
@@ -377,7 +377,7 @@ test('a note that an old release renamed stays open with its edits', async (cont
     for (const step of isDeletedFirst ? renaming.toReversed() : renaming) await step();
     assert.deepEqual(
       [router.route, told],
-      [{ screen: 'keys', bucket: 'b', key: 'new' }, ['me renamed k: it is new now.']],
+      [{ screen: 'keys', bucket: 'b', key: 'new' }, ['me renamed k to new.']],
     );
     assert.deepEqual([entry.key, entry.remoteVersion, drafts.size], ['new', null, 1]);
     entry.edit(`${TEXT}four\nfive\n`, 'source', true);
@@ -492,8 +492,8 @@ test('a pending edit is saved even if its key reopens in conflict', async (conte
 
 test('invalid input survives closing the record', async (context) => {
   const { entry, api, after, again } = await open(context);
-  const held = [{ field: 'count', part: 'value', typed: '12 pieces', why: 'This is no number.' }];
-  entry.invalidReason = 'This is no number.';
+  const held = [{ field: 'count', part: 'value', typed: '12 pieces', why: 'Enter a number.' }];
+  entry.invalidReason = 'Enter a number.';
   entry.storeInvalidInputs(held);
   entry.edit(`${TEXT}a`, 'source', true);
   await after(10_000);
@@ -509,7 +509,7 @@ test('invalid input survives closing the record', async (context) => {
 });
 
 test('invalid input waits until two siblings are merged', async (context) => {
-  const held = [{ field: 'price', part: 'value', typed: '12,', why: 'This is no number.' }];
+  const held = [{ field: 'price', part: 'value', typed: '12,', why: 'Enter a number.' }];
   const { entry, api, drafts, after, theirs } = await open(context, {
     draft: { ...draftOf('ONE\n'), held },
     there: [sibling('ada:1', TEXT), sibling('bo:1', 'two\n')],

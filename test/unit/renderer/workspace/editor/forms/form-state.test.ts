@@ -76,9 +76,9 @@ test('a remotely removed field stays while it has the focus', () => {
 test('an invalid value is kept, delays saving, keeps the form', () => {
   const { entry, form } = setUp('{"a":1}');
   assert.equal(form.view, 'form');
-  form.setInvalid('value of a', '1,', 'This is no number.');
-  assert.equal(entry.invalidReason, 'This is no number.');
-  assert.deepEqual(form.invalidAt('value of a'), { typed: '1,', why: 'This is no number.' });
+  form.setInvalid('value of a', '1,', 'Enter a number.');
+  assert.equal(entry.invalidReason, 'Enter a number.');
+  assert.deepEqual(form.invalidAt('value of a'), { typed: '1,', why: 'Enter a number.' });
   assert.equal(form.show('source'), false);
   form.setInvalid('name of b', '', 'Give it a name.');
   form.clearInvalid('value of a');
@@ -90,9 +90,9 @@ test('an invalid value is kept, delays saving, keeps the form', () => {
 
 test('invalid input is restored to its field', () => {
   const before = setUp('{"a":1}');
-  before.form.setInvalid('value of field-7', '12 pieces', 'This is no number.', 'a');
+  before.form.setInvalid('value of field-7', '12 pieces', 'Enter a number.', 'a');
   const held = before.entry.invalidInputs;
-  assert.deepEqual(held, [{ field: 'a', part: 'value', typed: '12 pieces', why: 'This is no number.' }]);
+  assert.deepEqual(held, [{ field: 'a', part: 'value', typed: '12 pieces', why: 'Enter a number.' }]);
   const { entry, form } = setUp('{"a":1}');
   entry.storeInvalidInputs(held);
   const [field] = form.shownFields([{ name: 'a', kind: 'number', text: '1', written: '1' }]);
@@ -100,7 +100,7 @@ test('invalid input is restored to its field', () => {
   form.restoreInvalid([field]);
   assert.deepEqual(
     [form.invalidAt(`value of ${field.key}`)?.typed, entry.invalidReason],
-    ['12 pieces', 'This is no number.'],
+    ['12 pieces', 'Enter a number.'],
   );
   form.clearInvalid(`value of ${field.key}`);
   assert.deepEqual([entry.invalidInputs, entry.invalidReason], [[], null]);
@@ -112,7 +112,7 @@ test('invalid text follows its field, and delays no save once that is gone', () 
     form.shownFields(names.map((name) => ({ name, kind: 'number', text: '1', written: '1' })));
   const [a] = fields('a', 'b');
   assert.ok(a);
-  const held = { part: 'value', typed: '12 pieces', why: 'This is no number.' };
+  const held = { part: 'value', typed: '12 pieces', why: 'Enter a number.' };
   form.setInvalid(`value of ${a.key}`, held.typed, held.why, 'a');
   form.renameField(`name of ${a.key}`, 'a', 'pieces');
   assert.deepEqual(form.restoreInvalid(fields('pieces', 'b')), []);
@@ -133,7 +133,7 @@ test('invalid text follows its field, and delays no save once that is gone', () 
 
 test('opening another version clears invalid input', () => {
   const { entry, form } = setUp('{"a":1}');
-  form.setInvalid('value of a', '1,', 'This is no number.');
+  form.setInvalid('value of a', '1,', 'Enter a number.');
   entry.invalidReason = null;
   assert.equal(form.invalidAt('value of a'), undefined);
   form.setInvalid('value of b', 'x', 'No.');
@@ -143,7 +143,7 @@ test('opening another version clears invalid input', () => {
 test('undo first removes invalid text', () => {
   const { entry, form } = setUp('{"a":1}');
   form.edit('a', () => '{"a":2}');
-  form.setInvalid('value of a', '2,', 'This is no number.');
+  form.setInvalid('value of a', '2,', 'Enter a number.');
   assert.equal(form.undo(), true);
   assert.deepEqual([entry.text, entry.invalidReason], ['{"a":2}', null]);
   assert.equal(form.undo(), true);

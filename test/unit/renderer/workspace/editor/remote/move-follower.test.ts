@@ -32,7 +32,7 @@ test('unsaved typing is merged with the note at its new key', async (context) =>
   const { entry, router, told, after, move, written } = await setUp(context);
   entry.edit(`${TEXT}four\n`, 'source', true);
   await move(`zero\n\n${TEXT}`);
-  assert.deepEqual([router.route.key, told], ['new', ['bo renamed k: it is new now.']]);
+  assert.deepEqual([router.route.key, told], ['new', ['bo renamed k to new.']]);
   assert.deepEqual([entry.text, entry.remoteVersion], [`zero\n\n${TEXT}four\n`, null]);
   await after(1_000);
   assert.deepEqual(written(), ['new']);

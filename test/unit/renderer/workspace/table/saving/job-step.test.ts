@@ -68,7 +68,7 @@ test('clearing many records is one job, in order with the edits before and after
   await editing.written();
   assert.deepEqual(await stored(), [record('after'), record('')]);
   await undoLast(editing);
-  assert.equal((await undoLast(editing))?.text, `${COUNT} rows taken back.`);
+  assert.equal((await undoLast(editing))?.text, `${COUNT} rows reverted.`);
   assert.deepEqual(await stored(), [record('before'), record('B12')]);
   await editing.redo();
   assert.deepEqual(await stored(), [record(''), record('')]);

@@ -33,7 +33,7 @@ test('a new record gets the fields of its neighbours', async () => {
   );
   assert.deepEqual([rows.length, errors], [2, []]);
   const unlisted = await addRecords(ports, table, { records: [{ key: 'Lamp 2', text: '{}' }], errors: [] });
-  assert.deepEqual(unlisted.errors, ['There is a “Lamp 2” already.']);
+  assert.deepEqual(unlisted.errors, ['“Lamp 2” already exists.']);
   assert.equal(JSON.parse(planRecords(table, [['Lamp 2']]).records[0]!.text).Item, 'Lamp 2');
   assert.deepEqual(
     [...written].map(([key, value]) => [key, JSON.parse(value)]),
@@ -104,7 +104,7 @@ test('rows that are pasted while others are added wait for them', async () => {
   const slow = Promise.withResolvers<null>();
   const answers: Promise<string | null>[] = [
     slow.promise,
-    Promise.resolve('There is a “c” already.'),
+    Promise.resolve('“c” already exists.'),
     Promise.resolve(null),
   ];
   const added: string[] = [];
@@ -121,7 +121,7 @@ test('rows that are pasted while others are added wait for them', async () => {
   row.name = 'ef';
   slow.resolve(null);
   await Promise.all([...pasted, ...named]);
-  assert.deepEqual([added, row.error, row.name], [['a', 'b', 'c', 'd', 'e'], 'There is a “c” already.', 'f']);
+  assert.deepEqual([added, row.error, row.name], [['a', 'b', 'c', 'd', 'e'], '“c” already exists.', 'f']);
 });
 
 const AS_BEGUN = '{"count":null}';
@@ -154,7 +154,7 @@ async function begun(...later: readonly string[]) {
 test('undo deletes a new record unless it has changed', async () => {
   for (const [last, values, words] of [
     [AS_BEGUN, [null], undefined],
-    ['{"count":6}', ['{"count":6}'], 'k stays: it has been changed since.'],
+    ['{"count":6}', ['{"count":6}'], 'Couldn’t remove k. it has been changed since.'],
   ] as const) {
     const { api, step } = await begun('{"count":5}', last);
     assert.deepEqual([(await step.undo())?.text, api.values()], [words, values]);
@@ -179,7 +179,7 @@ test('redo creates an undone record again', async () => {
   });
   assert.deepEqual(
     [await step.redo(), api.values()],
-    [{ tone: 'info', text: 'There is a “k” already.' }, ['{"count":9}']],
+    [{ tone: 'info', text: '“k” already exists.' }, ['{"count":9}']],
     'somebody else has begun one',
   );
 });

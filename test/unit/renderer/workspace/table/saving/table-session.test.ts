@@ -247,7 +247,7 @@ test('a late save reports the cells that others have changed', async () => {
     await soon(async () =>
       assert.deepEqual(
         [told, values()],
-        [['2 cells stay, changed by others since: a, b.'], [{ place: 'theirs' }, { place: 'theirs' }]],
+        [['Skipped 2 cells that someone else changed: a, b.'], [{ place: 'theirs' }, { place: 'theirs' }]],
       ),
     );
     session.leave(later);
@@ -298,7 +298,7 @@ test('invalid input is reported if its cell is gone', async () => {
   } as unknown as App;
   const again = open(later);
   await soon(async () =>
-    assert.deepEqual(told, ['“31.2.2026” was typed last time for bought of b, and is not saved.']),
+    assert.deepEqual(told, ['Your earlier entry “31.2.2026” for bought in b wasn’t saved.']),
   );
   again.leave(later);
 });
