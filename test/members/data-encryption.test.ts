@@ -47,13 +47,13 @@ async function slowConversion(t: TestContext) {
 
 test('only the words that were shown start a conversion', TIMEOUT, async (t) => {
   const ada = await new VirtualTeam(t).add('ada');
-  await assert.rejects(offer(ada), /Protect the key/);
+  await assert.rejects(offer(ada), /Protect the device key/);
   await ada.call('protectKey', { keychain: true });
   const before = readdirSync(ada.dataDir);
   const [first, second] = await Promise.all([offer(ada), offer(ada)]);
   assert.match(first, /^(?:[a-z]+ ){11}[a-z]+$/);
   assert.equal(second, first);
-  await assert.rejects(confirm(ada, unlockWordsOf(await newDataKey())), /not the unlock words/);
+  await assert.rejects(confirm(ada, unlockWordsOf(await newDataKey())), /don’t match this computer’s unlock words/);
   assert.deepEqual(readdirSync(ada.dataDir), before);
   await ada.stop();
   await ada.start();
@@ -62,7 +62,7 @@ test('only the words that were shown start a conversion', TIMEOUT, async (t) => 
   const words = (await ada.setEncryption(true))!;
   assert.equal(await offer(ada), undefined);
   assert.equal((await confirm(ada, words)).enabled, true);
-  await assert.rejects(confirm(ada, first), /not the unlock words/);
+  await assert.rejects(confirm(ada, first), /don’t match this computer’s unlock words/);
   await assert.rejects(ada.call('protectKey', { passphrase: null }), { code: 'BAD_REQUEST' });
   await ada.setEncryption(false);
   assert.notEqual(await offer(ada), words);
@@ -199,7 +199,7 @@ test('a stop aborts a conversion, and the next start reports it and accepts the 
   await ada.stop();
   assert.ok(team.clock.nowMs() - startMs < 1_000);
   await ada.start();
-  assert.match((await ada.call('status', {})).warnings.join(), /Encrypting was interrupted/);
+  assert.match((await ada.call('status', {})).warnings.join(), /Encryption was interrupted/);
   assert.equal(await ada.setEncryption(true), words);
   assert.deepEqual((await ada.call('status', {})).warnings, []);
 });
@@ -212,7 +212,7 @@ test('a conversion needs free space and no running job', TIMEOUT, async (t) => {
   });
   const { ada } = await formTeam(t, ['ada'], { adapt });
   await ada.call('protectKey', { keychain: true });
-  await assert.rejects(offer(ada), { code: 'STORE_READ_ONLY', message: /Free another \d+ MB/ });
+  await assert.rejects(offer(ada), { code: 'STORE_READ_ONLY', message: /Free up \d+ MB/ });
   free = Infinity;
   const words = await offer(ada);
   t.mock.method(ada.member.backend.activeSession.jobs, 'list', () => [{ state: 'running' }]);

@@ -36,7 +36,7 @@ async function stock(t: TestContext, columns = COLUMNS) {
   return { team, ada, query };
 }
 
-const meantIn = (message = ''): string | undefined => message.split('You probably mean: ')[1];
+const meantIn = (message = ''): string | undefined => message.split('Suggested formula: ')[1];
 
 for (const columns of [COLUMNS, []])
   test(`a doubtful filter keeps its result and warns, with ${columns.length} declared columns`, TIMEOUT, async (t) => {

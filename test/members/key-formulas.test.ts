@@ -52,7 +52,7 @@ test('KEY follows the rename, the move and the deletion of a linked record', TIM
   for (const where of ['KEY() = "j1"', 'KEY(Firm) = "C-1"', 'LEFT(KEY(firm)) = "C"'])
     assert.deepEqual(await found(ada, where), ['j1'], where);
   assert.deepEqual([await found(ada, 'KEY(Firm) = "Acme"'), await found(ada, 'ISBLANK(KEY(Firm))')], [[], ['j3']]);
-  await assert.rejects(found(ada, 'KEY(Name) = "j1"'), { code: 'BAD_REQUEST', message: /not a link/ });
+  await assert.rejects(found(ada, 'KEY(Name) = "j1"'), { code: 'BAD_REQUEST', message: /isn’t a link/ });
   assert.ok((await levelAt(ada))!.current < 4, 'a filter raises no level');
 
   await ada.call('setColumns', { bucket, columns: [...COLUMNS, CODE] });

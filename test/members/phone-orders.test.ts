@@ -163,7 +163,7 @@ test('an administrator steps down only after another has taken its order over', 
   await ben.stop();
   await cleo.stop();
   const change = { members: [idOf(ada)], phones, access: 'reader' } as const;
-  await assert.rejects(ada.call('setMembersAccess', change), /stays an administrator/);
+  await assert.rejects(ada.call('setMembersAccess', change), /is still an admin/);
   await cleo.start();
   await team.until(
     async () => assert.equal((await ada.call('setMembersAccess', change))[0]?.access, 'reader'),

@@ -5,7 +5,7 @@ import { newRecoveryWords } from '../../main/team/access/recovery-words.ts';
 import type { Access } from '../../main/contract/index.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
-const REFUSED = { code: 'FORBIDDEN', message: /not valid here/ };
+const REFUSED = { code: 'FORBIDDEN', message: /recovery key isn’t valid/ };
 
 /** Ada is the administrator, and has created words. */
 async function withWords(t: TestContext, benIs: Access = 'editor', cleoIs: Access = 'editor') {
@@ -100,8 +100,8 @@ test('demoting a device that has seen the words revokes them', async (t) => {
 // @tier ci
 test('the words are no successor for the last administrator', async (t) => {
   const { ada, grant } = await withWords(t);
-  await assert.rejects(grant(ada, ada, 'editor'), /keeps an administrator/);
-  await assert.rejects(ada.call('leave', { force: true }), /keeps an administrator/);
+  await assert.rejects(grant(ada, ada, 'editor'), /needs at least one admin/);
+  await assert.rejects(ada.call('leave', { force: true }), /needs at least one admin/);
   assert.equal((await ada.call('recovery', {})).exists, true);
 });
 

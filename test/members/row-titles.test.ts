@@ -53,7 +53,7 @@ test('formulas and filters read the current titles of a row and of its links', T
 test('a filter on keys finds the rows with those keys, and namesakes stay apart', TIMEOUT, async (t) => {
   const { ada, put, idOf, found } = await stock(t);
   const { warnings } = await ada.call('queryRecords', { bucket: 'Parts', where: 'LEN(TITLE()) = 4' });
-  assert.match(warnings[0]?.message ?? '', /read as its key/);
+  assert.match(warnings[0]?.message ?? '', /evaluates to its key/);
   await put('Shops', NAMESAKE, { t: 'Acme' });
   await put('Parts', 'p-2', { t: 'Nut', shop: await idOf(NAMESAKE), maker: await idOf(ACME) });
   for (const where of [`Shop = "${ACME}"`, `TITLE() = "${BOLT}"`, 'Name <> "p-2"', 'Shop = Maker'])

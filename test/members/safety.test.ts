@@ -39,7 +39,7 @@ test('HH-32 with one of three devices off, a write on both other disks is safe, 
   await becomes(team, ada, 'covered');
   const { safety, closing } = await ada.call('status', {});
   assert.deepEqual([safety.isSafe, safety.words], [true, 'Safe to close']);
-  assert.match(safety.detail, /cleo will catch up/);
+  assert.match(safety.detail, /cleo will sync/);
   assert.deepEqual([closing.verdict, closing.isSafe, closing.unconfirmed > 0], ['waiting', false, true]);
 
   await ada.crash();

@@ -22,7 +22,7 @@ test('RP-6 a store that is found stale while the member starts is archived', asy
 
   assert.ok(readdirSync(ben.dataDir).includes('store.behind-1'));
   await team.until(async () => assert.equal((await ben.call('status', {})).membership?.status, 'up'));
-  assert.match((await ben.call('status', {})).warnings.join(), /What it held is in .*store\.behind-1/);
+  assert.match((await ben.call('status', {})).warnings.join(), /Its data is archived in .*store\.behind-1/);
   assert.deepEqual(ben.errors, []);
 });
 

@@ -49,7 +49,7 @@ test('SC-17 the asynchronous calls open a synchronously sealed secret', async ()
   assert.deepEqual(await started(current).open(sealed), SECRET);
   assert.deepEqual(await started(keyring).open(await started(current).seal(SECRET)), SECRET);
   keyring.isAvailable = false;
-  await assert.rejects(started(current).open(sealed), /No access .*is locked/);
+  await assert.rejects(started(current).open(sealed), /Couldn’t access .*It’s locked/);
 });
 
 test('Electron’s own fallback does not count as a keychain', async () => {
@@ -69,7 +69,7 @@ test('checking availability does not access the keychain', () => {
   const storage = new FakeSafeStorage();
   assert.deepEqual(new SystemKeychain('linux', storage).status, {
     isUsable: true,
-    words: 'the keyring of this session',
+    words: 'the system keyring',
   });
   assert.equal(storage.asked, 0);
 });
@@ -78,7 +78,7 @@ test('a locked keychain and a reset one give different errors', async () => {
   const storage = new FakeSafeStorage();
   const sealed = await started(storage).seal(SECRET);
   storage.isAvailable = false;
-  const denied = { name: 'KeychainError', message: /No access .*does not run, is locked/ };
+  const denied = { name: 'KeychainError', message: /Couldn’t access .*locked or not running/ };
   await assert.rejects(started(storage).open(sealed), denied);
   await assert.rejects(started(storage).seal(SECRET), denied);
   storage.isAvailable = true;
@@ -100,7 +100,7 @@ test('a keychain that loses secrets is not used', async () => {
   })();
   const plain = Object.assign(new FakeSafeStorage(), { mark: 'v10' });
   for (const storage of [forgetful, plain])
-    await assert.rejects(started(storage).seal(SECRET), /did not keep what it was given/);
+    await assert.rejects(started(storage).seal(SECRET), /didn’t store the key correctly/);
   await assert.rejects(
     started(forgetful).open(SECRET),
     /opens another key/,
@@ -114,7 +114,7 @@ test('a keychain that loses secrets is not used', async () => {
   await assert.rejects(
     started(failing).seal(SECRET),
     ({ message }: Error) =>
-      !message.includes(Buffer.from(SECRET).toString('base64url')) && /took nothing/.test(message),
+      !message.includes(Buffer.from(SECRET).toString('base64url')) && /Couldn’t save the key/.test(message),
   );
 });
 

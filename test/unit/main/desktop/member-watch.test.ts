@@ -96,7 +96,7 @@ test('the tray and quitting report a conversion, during which other calls are re
       }),
       converting,
     );
-  assert.equal(closingWith(2).words, '2 only here');
+  assert.equal(closingWith(2).words, '2 not synced');
   const status = {
     memberId: 'a',
     team: { name: 'Orchard' },

@@ -28,7 +28,7 @@ const HINTS: Waiting = {
   isSafe: false,
   hints: 2,
   reachable: true,
-  words: '2 only here',
+  words: '2 not synced',
   detail: 'On no other device yet.',
 };
 const GONE: Waiting = { ...HINTS, reachable: false };
@@ -62,7 +62,7 @@ test('pending copies delay quitting, at first without a window', () => {
     assert.equal(shown.words, waiting.words);
     assert.match(
       shown.detail,
-      /^(On no other device yet|All is well)\. .* within 20 seconds; what is left is kept here/,
+      /^(On no other device yet|All is well)\. .* within 20 seconds\. Any remaining changes stay on this device/,
     );
     assert.deepEqual(quitAction(run, waiting, SILENT_MS + 5_000), shown, 'the page is drawn anew only for news');
   }
@@ -94,7 +94,7 @@ test('file transfers delay quitting and are shown', () => {
     assert.equal(quitAction(run, waiting, 0, true).kind, 'wait');
     const move = quitAction(run, waiting, ANSWER_MAX_MS, true);
     assert.ok(move.kind === 'show');
-    assert.match(`${move.words}: ${move.detail}`, /^Files are still on their way: .* within 10 minutes/);
+    assert.match(`${move.words}: ${move.detail}`, /^Files are still transferring: .* in 10 minutes at the latest/);
     assert.equal(quitAction(run, waiting, WAIT_DEADLINE_MS, true).kind, 'quit');
   }
   assert.equal(quitAction(beginQuit(0, false, true), SAFE, 0, true).kind, 'quit', 'nobody looks on');
@@ -105,7 +105,7 @@ test('quitting waits for unsaved typing, and says why', () => {
   assert.equal(quitAction(run, SAFE, 0, false, true).kind, 'wait');
   const move = quitAction(run, SAFE, SILENT_MS, false, true);
   assert.ok(move.kind === 'show');
-  assert.match(`${move.words}: ${move.detail}`, /^Your typing is not saved yet: .* within 20 seconds/);
+  assert.match(`${move.words}: ${move.detail}`, /^Your changes aren’t saved yet: .* in 20 seconds at the latest/);
   assert.equal(quitAction(run, SAFE, QUIT_DEADLINE_MS, false, true).kind, 'quit');
   assert.equal(quitAction(beginQuit(0, false), SAFE, SILENT_MS, false, true).kind, 'wait', 'after SIGTERM');
 });

@@ -12,16 +12,16 @@ test('the tray has a line for each team, and shows the most urgent state', () =>
   const { state, tooltip, items } = trayModelOfTeams(
     [
       { id: 'first', facts: { ...running, team: 'Office' } },
-      { id: OWNERS, facts: { ...running, team: 'Owners', conflicts: 2, notSafe: '1 only here' } },
+      { id: OWNERS, facts: { ...running, team: 'Owners', conflicts: 2, notSafe: '1 not synced' } },
     ],
     false,
   );
   assert.equal(state, 'conflicts');
-  assert.match(tooltip, /^Ringleaf\nOwners: 1 only here\nOffice: /);
+  assert.match(tooltip, /^Ringleaf\nOwners: 1 not synced\nOffice: /);
   assert.deepEqual(
     items.flatMap((item) => (item.kind === 'action' && item.team === OWNERS ? [[item.action, item.label]] : [])),
     [
-      ['open', 'Owners: 1 only here'],
+      ['open', 'Owners: 1 not synced'],
       ['conflicts', 'Owners: 2 conflicts'],
     ],
   );

@@ -29,7 +29,7 @@ test('the menu opens, counts, pauses and quits', () => {
   const labels = items.map((item) => (item.kind === 'separator' ? '-' : item.label));
   assert.deepEqual(labels, [
     'Open Ringleaf',
-    '1 conflicts',
+    '1 conflict',
     'Safe to close. 2 changes to sync',
     '-',
     'Pause notifications',
@@ -51,8 +51,8 @@ test("the tray's text follows the member's state", () => {
   assert.equal(trayStateText({ ...FINE, alive: 2 }), 'Synced with 1 other device');
   assert.equal(trayStateText({ ...FINE, alive: 1 }), 'No other devices online');
   assert.equal(trayStateText({ ...FINE, team: null }), 'Not in a team yet');
-  assert.equal(trayStateText({ ...FINE, isFetching: true }), 'Fetching what the team has written');
-  assert.equal(trayStateText({ ...FINE, notSafe: '2 only here' }), '2 only here');
+  assert.equal(trayStateText({ ...FINE, isFetching: true }), 'Syncing team data…');
+  assert.equal(trayStateText({ ...FINE, notSafe: '2 not synced' }), '2 not synced');
   assert.equal(trayStateText(FACTS_UNKNOWN), 'Starting…');
 });
 
@@ -106,10 +106,10 @@ test('an invalid status gives no facts', () => {
     assert.equal(parseStatus(bad), null);
   const problemOf = (status: unknown, reason: string | null = null): string | null =>
     toDesktopFacts({ phase: 'running', status: parseStatus(status), conflicts: 0, safeModeReason: reason }).problem;
-  assert.match(problemOf({ ...STATUS, disk: { readOnly: 'full' } }) ?? '', /takes no writes/);
-  assert.match(problemOf({ ...STATUS, quarantine: 'This data folder runs twice.' }) ?? '', /takes no writes/);
+  assert.match(problemOf({ ...STATUS, disk: { readOnly: 'full' } }) ?? '', /can’t save changes/);
+  assert.match(problemOf({ ...STATUS, quarantine: 'This data folder runs twice.' }) ?? '', /can’t save changes/);
   assert.match(problemOf({ ...STATUS, membership: { status: 'removed' } }) ?? '', /was removed/);
-  assert.match(problemOf(STATUS, 'secret path') ?? '', /cannot start/);
+  assert.match(problemOf(STATUS, 'secret path') ?? '', /can’t start/);
 });
 
 test('hints count as deliverable only if their target is online', () => {
@@ -144,7 +144,7 @@ test('the tray follows the system language, including the member’s phrases', (
   });
   const status = parseStatus({ ...STATUS, hints: {}, safety: closing });
   const facts = toDesktopFacts({ phase: 'running', status, conflicts: 1, safeModeReason: null });
-  assert.equal(trayModel(facts, false).tooltip, 'Ringleaf: Orchard\n1 Konflikt. 2 nur hier');
+  assert.equal(trayModel(facts, false).tooltip, 'Ringleaf: Orchard\n1 Konflikt. 2 nicht synchronisiert');
 });
 
 test('the tray names unsaved typing, and closing the window waits for it', () => {

@@ -47,7 +47,7 @@ test('the page has no script and explains a lost passphrase', () => {
   const pages = (['asking', 'wrong', 'trying'] as const).map((phase) => unlockPage({ phase, nonce: NONCE }));
   for (const page of pages) {
     assert.doesNotMatch(page, /<script/);
-    assert.match(page, /records on this device can be read without it.*identity\.key.*Show the data folder/s);
+    assert.match(page, /can still restore the data on this device.*identity\.key.*Show data folder/s);
   }
   const [asking = '', wrong = '', trying = ''] = pages;
   assert.match(asking, /<form method="post"/);

@@ -31,5 +31,5 @@ test('a missing library is reported by name', () => {
     ),
     /the library libnss3\.so;/,
   );
-  assert.match(diagnoseCrash('', '/s'), /^Electron could not start here/);
+  assert.match(diagnoseCrash('', '/s'), /^Electron failed to start/);
 });

@@ -22,10 +22,10 @@ afterEach(() => useLanguage(() => ENGLISH));
 test('the receiver translates nested phrases, and the sent text stays English', () => {
   useLanguage(() => GERMAN);
   const sent = structuredClone(closingOf(FACTS));
-  assert.equal(sent.words, 'Waiting for other devices');
+  assert.equal(sent.words, 'Sync pending');
   assert.deepEqual(closingText(sent), {
-    words: 'Wartet auf andere Geräte',
-    detail: 'Ben und Cleo holen noch die Daten von hier. Lassen Sie dieses Gerät so lange eingeschaltet.',
+    words: 'Synchronisierung ausstehend',
+    detail: 'Ben und Cleo laden noch Daten von diesem Gerät. Lassen Sie dieses Gerät eingeschaltet, bis die Synchronisierung abgeschlossen ist.',
   });
 });
 

@@ -72,7 +72,7 @@ test('SC-14 a damaged or oversized file is an error, and is left untouched', asy
     Buffer.alloc(5_000),
   ]) {
     await writeFile(join(home, 'identity.key'), bytes);
-    await assert.rejects(DeviceKey.open(home, answering(PASSPHRASE)), /no Ed25519 key/);
+    await assert.rejects(DeviceKey.open(home, answering(PASSPHRASE)), /doesn’t contain an Ed25519 key/);
     assert.deepEqual(await fileIn(home), Buffer.from(bytes));
   }
 });

@@ -37,6 +37,6 @@ test('an identity is made once, kept private, and signs verifiably', async (t) =
 test('a damaged identity file is never replaced by a new identity', async () => {
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-identity-'));
   await writeFile(join(dir, 'identity.key'), 'garbage');
-  await assert.rejects(loadIdentity(dir), /no Ed25519 key/);
+  await assert.rejects(loadIdentity(dir), /doesn’t contain an Ed25519 key/);
   await rm(dir, { recursive: true });
 });

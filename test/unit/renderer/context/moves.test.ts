@@ -94,7 +94,7 @@ test('the open note stays open through a rename and its undo', async () => {
   await end();
   assert.deepEqual([router.route, moves.jobs.canUndo('j0')], [{ screen: 'keys', ...name('a') }, false]);
   assert.deepEqual(texts(), [
-    'success: Renamed a to B\u00fcro Updated links in 2 notes.',
+    'success: Renamed a to B\u00fcro. Updated links in 2 notes.',
     'success: Undone: Rename · a',
   ]);
 });
@@ -105,14 +105,14 @@ test('nothing moves or moves back while typing cannot be saved', async () => {
   for (const key of ['f/1', 'g/1'])
     moves.hold({ ...name(key), settle: () => Promise.resolve(isSaved), abandon: () => undefined });
   assert.equal(await moves.move(folder('f/'), name('g/')), false);
-  assert.match(moves.error ?? '', /f\/1 is not saved yet/);
+  assert.match(moves.error ?? '', /f\/1 has unsaved changes/);
   isSaved = true;
   void moves.move(folder('f/'), name('g/'));
   await end();
   isSaved = false;
   notices[0]?.undo?.();
   await settle();
-  assert.match(notices[1]?.text ?? '', /^error: .*g\/1 is not saved yet/);
+  assert.match(notices[1]?.text ?? '', /^error: .*g\/1 has unsaved changes/);
   assert.equal(member.jobs.length, 1);
 });
 

@@ -55,7 +55,7 @@ test('archives open after encryption is switched off and on again', async (t) =>
     for (const folder of ['store.left-1', 'store.left-2']) await (await archives.open(folder)).close();
     if (next !== undefined) assert.equal((await readDataKeys(dir, next)).at(-1)?.check, key.check);
   }
-  await assert.rejects(new ArchivedStores(dir, { dataKeys: [] }).open('store.left-2'), /other unlock words/);
+  await assert.rejects(new ArchivedStores(dir, { dataKeys: [] }).open('store.left-2'), /different unlock words/);
   const keys = await reopen();
   await assert.rejects(keys.protect(null), /store\.left-2/);
   rmSync(join(dir, 'store.left-2'), { recursive: true });

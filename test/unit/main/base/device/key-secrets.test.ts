@@ -19,7 +19,7 @@ test('a key in the keychain needs the desktop, exit 5', async () => {
   await assert.rejects(keychain(SEALED, false), ({ message, exitCode }: Error & { exitCode: number }) => {
     assert.match(
       message,
-      /keychain, which only the desktop app can ask\. Start the desktop app on \/data\. .*choose a passphrase or nothing there/,
+      /keychain, which only the desktop app can use\. Open \/data in the desktop app\. .*change Key protection in Settings/,
     );
     assert.equal(message.includes('\n'), false);
     return exitCode === 5;
@@ -27,11 +27,11 @@ test('a key in the keychain needs the desktop, exit 5', async () => {
 });
 
 test('a failing keychain explains how to recover, exit 5', async () => {
-  const way = /its records come along\. [^]*\n\nringleaf start --new-identity --data-dir "?\/data"? --join INVITE$/;
+  const way = /rejoin the team and keep its data\. [^]*\n\nringleaf start --new-identity --data-dir "?\/data"? --join INVITE$/;
   const refusing = openersOf({ passphrase, keychain: failing(new KeychainError('It is locked.')) }, '/data');
   await assert.rejects(refusing.keychain(SEALED, false), {
     exitCode: 5,
-    message: /does not open this device's key\. It is locked\.\n\nNothing was changed/,
+    message: /Couldn't unlock this device's key with the keychain\. It is locked\.\n\nNothing was changed/,
   });
   await assert.rejects(refusing.keychain(SEALED, false), { message: way });
   const other = openersOf(
@@ -69,7 +69,7 @@ test('SC-17 each choice of a keychain has its own secret', async () => {
   assert.equal(await createKeyProtection({ passphrase: null }, keychain), null);
   await assert.rejects(createKeyProtection({ keychain: true }, undefined), {
     code: 'KEYCHAIN_UNAVAILABLE',
-    message: /Only the desktop app/,
+    message: /only available in the desktop app/,
   });
   await assert.rejects(createKeyProtection({ keychain: true }, failing(new KeychainError('It is locked.'))), {
     code: 'KEYCHAIN_UNAVAILABLE',

@@ -17,7 +17,7 @@ test('RINGLEAF_PASSPHRASE is removed from the environment and tried once', async
   const ask = askGiven(takePassphrase(env), () => assert.fail('nobody else is asked'));
   assert.deepEqual(env, { PATH: '/bin' });
   assert.equal(await ask(false), 'correct horse');
-  await assert.rejects(ask(true), { exitCode: 5, message: /RINGLEAF_PASSPHRASE is not the passphrase/ });
+  await assert.rejects(ask(true), { exitCode: 5, message: /passphrase in RINGLEAF_PASSPHRASE is incorrect/ });
   assert.equal(takePassphrase({ RINGLEAF_PASSPHRASE: '' }), undefined);
 });
 
@@ -26,7 +26,7 @@ test('without a terminal the error names the variable', async () => {
   Object.assign(nothing, { isTTY: false });
   await assert.rejects(askAtTerminal(nothing, assert.fail)(false), {
     exitCode: 5,
-    message: /give its passphrase in RINGLEAF_PASSPHRASE/,
+    message: /Set RINGLEAF_PASSPHRASE to its passphrase/,
   });
 });
 
@@ -43,11 +43,11 @@ test('a terminal hides typing and is restored', async () => {
   assert.equal(await typed('next\n', true), 'next');
   assert.deepEqual(terminal.modes, [true, false, true, false]);
   assert.equal(terminal.listenerCount('data'), 0);
-  assert.equal(shown, "Passphrase of this device's key: \nThat is not it. Passphrase of this device's key: \n");
+  assert.equal(shown, "Passphrase for this device's key: \nIncorrect passphrase. Passphrase for this device's key: \n");
   for (const end of ['\u0003', '\u0004'])
-    await assert.rejects(typed(`abc${end}`, true), { exitCode: 5, message: 'No passphrase was given.' });
+    await assert.rejects(typed(`abc${end}`, true), { exitCode: 5, message: 'No passphrase was entered.' });
   await typed('fifth\r', true);
-  await assert.rejects(typed('sixth\r', true), { exitCode: 5, message: /5 times a wrong passphrase/ });
+  await assert.rejects(typed('sixth\r', true), { exitCode: 5, message: /5 incorrect passphrase attempts/ });
   assert.deepEqual(terminal.modes.length % 2, 0);
 });
 

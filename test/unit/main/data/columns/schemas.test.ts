@@ -61,7 +61,7 @@ test('invalid columns and views are refused with the cause', async () => {
     [one({ reminder: { repeat: { every: 0, unit: 'day' } } }), /reminder\.repeat\.every: at least 1/],
     [one({ extra: JSON.parse('{"__proto__":{"x":1}}') }), /"__proto__" is not allowed/],
     [one({ extra: JSON.parse(`${'['.repeat(20)}${']'.repeat(20)}`) }), /nested more than 8/],
-    [one({ extra: 'x'.repeat(600_000) }), /at most 512 KiB/],
+    [one({ extra: 'x'.repeat(600_000) }), /up to 512 KiB/],
     [{ columns: [{ field: 'a' }, { field: 'a' }] }, /^columns: "a" occurs twice/],
     [{ columns: Array.from({ length: 1_001 }, (_, at) => ({ field: `f${at}` })) }, /at most 1,000/],
     [{ views: [{ id: 'v' }] }, /^views\.0\.name is missing/],
@@ -83,7 +83,7 @@ test('the largest list of columns can be replaced again and again', async () => 
     const columns = Array.from({ length: 1_000 }, (_, at) => ({ field: `${prefix}${at}`, label: 'L', kind: 'text' }));
     assert.deepEqual(await member.call('setColumns', { bucket: 'wide', columns }), { columns });
   }
-  await assert.rejects(change('wide', { column: 'more', set: {} }), /at most 1000 declared columns/);
+  await assert.rejects(change('wide', { column: 'more', set: {} }), /up to 1000 columns/);
 });
 
 test('the backup of one bucket has its schema and no other, and merges with that of another team', async () => {

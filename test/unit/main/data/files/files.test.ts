@@ -345,7 +345,7 @@ test('a folder accepts files up to its quota', async () => {
   assert.equal((await send('a')).status, 200, 'it replaces the one that is there');
   const refused = await send('c');
   assert.deepEqual([refused.status, refused.json().code], [413, 'VALUE_TOO_LARGE']);
-  assert.match(refused.json().message, /"bounded" may have 2\.1 MB of files\. There is room for 0\.0 MB/);
+  assert.match(refused.json().message, /"bounded" has only 0\.0 MB left of its 2\.1 MB limit/);
   assert.equal((await send('c', { 'transfer-encoding': 'chunked' })).status, 413, 'nor one of unknown size');
   assert.equal((await send('c', {}, Buffer.from('small'))).status, 200, 'a small value is no file');
   assert.deepEqual((await http('GET', `${folder}/files`)).json(), {

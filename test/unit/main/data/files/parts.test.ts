@@ -50,7 +50,7 @@ test('a missing part names the devices that may have it', async () => {
   const { files, asked } = filesWith(() => undefined);
   await assert.rejects(buffer(files.read(MANIFEST)), {
     code: 'QUORUM_UNREACHABLE',
-    message: 'Part 1 of 3 of this file is on devices that cannot be reached now: Front desk, NAS.',
+    message: 'Part 1 of 3 of this file is on devices that are offline: Front desk, NAS.',
   });
   assert.deepEqual(asked, [0], 'nothing else is asked for before the first part is there');
 });

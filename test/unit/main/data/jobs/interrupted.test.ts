@@ -128,6 +128,6 @@ test('a backup that did not fit on the disk fails after a crash, says why, and c
   await held.crash();
   const { id, state, error } = await ended('backup-restore');
   assert.equal(state, 'failed');
-  assert.match(error?.message ?? '', /no room/);
+  assert.match(error?.message ?? '', /wasn’t enough disk space/);
   assert.deepEqual([(await undo(id)).state, await texts()], ['undone', []]);
 });

@@ -123,7 +123,7 @@ test('a non-string value keeps its JSON spelling', async () => {
 test('an unusable line says what is wrong', async () => {
   const cases: readonly (readonly [string | Buffer, RegExp])[] = [
     ['Number;Name', /not JSON/],
-    ['[1]', /no JSON object/],
+    ['[1]', /must be a JSON object/],
     ['{"bucket":"b","key":"k"}', /value is missing/],
     ['{"bucket":"b","key":"k","value":null}', /ringleaf del/],
     ['{"bucket":"b","key":"k","value":"v","type":"x"}', /"type" is no field/],

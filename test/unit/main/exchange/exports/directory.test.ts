@@ -38,10 +38,10 @@ test('a directory receives the files with their times, and must be empty', async
   await (await ExportDirectory.open(dir)).write(files('a/b/c.md', 'a/d.md'));
   assert.equal(readFileSync(join(dir, 'a/b/c.md'), 'utf8'), 'a/b/c.md');
   assert.equal(statSync(join(dir, 'a/d.md')).mtimeMs, AT);
-  await assert.rejects(ExportDirectory.open(dir), /is not empty/);
+  await assert.rejects(ExportDirectory.open(dir), /isn’t empty/);
   await assert.rejects(ExportDirectory.open(join(dir, 'a/d.md')), { code: 'BAD_REQUEST' });
   assert.equal((await ExportDirectory.create(dir, 'a')).path, join(dir, 'a (2)'));
-  await assert.rejects(ExportDirectory.create(join(dir, 'unplugged'), 'a'), /There is no folder/);
+  await assert.rejects(ExportDirectory.create(join(dir, 'unplugged'), 'a'), /The folder .* doesn’t exist/);
 });
 
 test('a file or a directory that appears meanwhile fails the export, and stays as it is', async (t) => {
@@ -51,7 +51,7 @@ test('a file or a directory that appears meanwhile fails the export, and stays a
       writeFileSync(join(dir, 'theirs.md'), 'theirs');
       mkdirSync(join(dir, 'theirs'));
     };
-    await assert.rejects((await ExportDirectory.open(dir)).write(files('x/y.md', appear, path)), /cannot be written/);
+    await assert.rejects((await ExportDirectory.open(dir)).write(files('x/y.md', appear, path)), /Couldn’t write/);
     assert.deepEqual(readdirSync(dir, { recursive: true }).sort(), ['theirs', 'theirs.md']);
     assert.equal(readFileSync(join(dir, 'theirs.md'), 'utf8'), 'theirs');
   }
@@ -75,7 +75,7 @@ test('an export that begins again removes its unfinished file, but nothing if a 
     const later = new Date(Date.now() + 60_000);
     if (edited !== undefined) utimesSync(join(dir, edited), later, later);
     const reopened = ExportDirectory.reopen(dir, log);
-    await (edited === undefined ? reopened : assert.rejects(reopened, /is not empty/));
+    await (edited === undefined ? reopened : assert.rejects(reopened, /isn’t empty/));
     const left = [readdirSync(dir).sort(), readdirSync(dir, { recursive: true }).length];
     assert.deepEqual(left, edited === undefined ? [[], 0] : [['a', 'unfinished.md'], 3]);
   }

@@ -61,7 +61,7 @@ test('every sibling goes out, and comes back as a sibling', async () => {
 
 test('a file on offline devices is listed in the export', async () => {
   const tree = await exported([{ ...value('film.mp4', '', 'video/mp4'), isOffline: true }, value('a.md', '')], 'shed');
-  assert.deepEqual(texts(tree), { 'a.md': '', 'Not exported.txt': 'film.mp4: it is on devices that were offline\n' });
+  assert.deepEqual(texts(tree), { 'a.md': '', 'Not exported.txt': 'film.mp4: stored on devices that were offline\n' });
   assert.deepEqual((await imported(tree, 'shed')).values, [value('a.md', '')]);
 });
 
@@ -113,7 +113,7 @@ test('a damaged or later manifest is refused with its cause', async () => {
   for (const [text, message] of [
     ['{"version":', /damaged/],
     ['null', /damaged/],
-    [manifest({ version: 2 }), /later release/],
+    [manifest({ version: 2 }), /newer version of Ringleaf/],
     [manifest({ buckets: [{ bucket: '.ringleaf-columns', path: 'x' }] }), /reserved/],
     [manifest({ buckets: [{ bucket: 'b', columns: [{ field: '__proto__' }] }] }), /__proto__/],
     [manifest({ files: [{ path: 'a.md', key: 'a\u0000' }] }), /damaged/],

@@ -102,22 +102,22 @@ test('a damaged, encrypted or exploding archive is refused with its cause', asyn
   const zeros = { name: 'zeros', content: Buffer.alloc(65 * 1024 ** 2) };
   const inner = (content: Buffer): Buffer => zipOf([{ name: 'inner.zip', content }]);
   const cases: readonly (readonly [Buffer, RegExp])[] = [
-    [zipOf([note]).subarray(0, -10), /zip directory is missing/],
-    [Buffer.from('<html>Please sign in</html>'), /zip directory is missing/],
-    [zipOf([{ ...note, flags: 1 }]), /protected by a password/],
-    [zipOf([{ ...note, method: 14 }]), /unsupported method/],
+    [zipOf([note]).subarray(0, -10), /ZIP directory is missing/],
+    [Buffer.from('<html>Please sign in</html>'), /ZIP directory is missing/],
+    [zipOf([{ ...note, flags: 1 }]), /password-protected/],
+    [zipOf([{ ...note, method: 14 }]), /unsupported compression method/],
     [zipOf([note, { ...note, name: 'b.md', overlaps: true }]), /entries overlap/],
     [zipOf([{ ...note, checksum: 1 }]), /checksum of a\.md/],
-    [zipOf([{ ...note, declaredSize: 5 }]), /declared size/],
-    [zipOf([{ ...note, declaredSize: 5_000 }]), /declared size/],
-    [zipOf([{ ...zeros, declaredSize: 1024 ** 2 }]), /declared size/],
+    [zipOf([{ ...note, declaredSize: 5 }]), /isn’t the expected size/],
+    [zipOf([{ ...note, declaredSize: 5_000 }]), /isn’t the expected size/],
+    [zipOf([{ ...zeros, declaredSize: 1024 ** 2 }]), /isn’t the expected size/],
     [zipOf([{ ...note, declaredSize: 2 ** 31 }]), /more than 200 times/],
     [zipOf(['a', 'b', 'c'].map((name) => ({ name, declaredSize: 2 ** 25 }))), /more than 200 times/],
     [inner(zipOf(['a', 'b', 'c'].map((name) => ({ name, declaredSize: 2 ** 25 })))), /more than 200 times/],
-    [inner(inner(zipOf([note]))), /archives within archives/],
+    [inner(inner(zipOf([note]))), /only nested archives/],
     [gzipSync(Buffer.concat([await tarOf({}), zeros.content])), /more than 200 times/],
-    [(await tarOf({ 'a.md': note.content })).subarray(0, 700), /ends too early/],
-    [(await tarOf({ 'a.md': 'a', 'b.md': 'b' })).subarray(0, 1_024), /ends too early/],
+    [(await tarOf({ 'a.md': note.content })).subarray(0, 700), /truncated/],
+    [(await tarOf({ 'a.md': 'a', 'b.md': 'b' })).subarray(0, 1_024), /truncated/],
   ];
   for (const [bytes, message] of cases) await assert.rejects(readFile(t, bytes), { message });
 });
@@ -155,7 +155,7 @@ test('unreadable folders, placeholders and lock files are named, and the rest is
     files: { 'a.md': 'a', 'z/c.md': 'c' },
     leftOut: ['damaged closed', 'placeholder z/d.md', 'system site.dwl'],
   });
-  await assert.rejects(read(t, [join(folder, 'closed')]), { message: /cannot be read/ });
+  await assert.rejects(read(t, [join(folder, 'closed')]), { message: /Couldn’t read/ });
 });
 
 test('the command line refuses the JSON of another app, but no backup', async (t) => {

@@ -168,7 +168,7 @@ test('an open document is reported, and each of its new versions is staged once'
     await mirrored.benWrites('a.md', text);
     await mirrored.run(20_000);
   }
-  assert.match(mirrored.report.problems?.[0]?.message ?? '', /open in another program/);
+  assert.match(mirrored.report.problems?.[0]?.message ?? '', /open in another app/);
   isOpen = false;
   await mirrored.run(11_000);
   assert.deepEqual([mirrored.disk.texts, staged, problemsOf(mirrored)], [{ 'a.md': 'third' }, 2, []]);

@@ -69,7 +69,7 @@ test('a locked or failing team leaves the others running, and can be opened late
   assert.deepEqual(await states(device), ['Office: locked', 'Owners: failed', 'Only me: running']);
   await device.window(mine.id)('put', NOTE);
   await assert.rejects(office('status', {}), { code: 'TEAM_UNAVAILABLE' });
-  await assert.rejects(office('openTeam', { team: 'office', passphrase: 'wrong' }), /not the passphrase/);
+  await assert.rejects(office('openTeam', { team: 'office', passphrase: 'wrong' }), /Incorrect passphrase/);
   await office('openTeam', { team: 'office', passphrase: PASSPHRASE });
   renameSync(join(device.root, 'away'), owners.dataDir);
   await office('openTeam', { team: owners.id });
@@ -82,7 +82,7 @@ test('an unreadable list is reported and never overwritten', async (t) => {
   mkdirSync(join(device.root, 'data-teams'));
   writeFileSync(path, later);
   await device.restart();
-  assert.match((await device.window()('teams', {})).error?.message ?? '', /teams\.json cannot be read: its version/);
+  assert.match((await device.window()('teams', {})).error?.message ?? '', /Couldn't read .*teams\.json: its version/);
   await assert.rejects(device.window()('addTeam', { name: 'Only me' }), { code: 'TEAM_UNAVAILABLE' });
   await device.stop();
   assert.equal(readFileSync(path, 'utf8'), later);
@@ -116,7 +116,7 @@ test('no import or mirror takes in another team’s data folder', async (t) => {
   const device = await Device.start(t);
   const office = device.window();
   const { dataDir } = await office('addTeam', { name: 'Only me' });
-  await assert.rejects(office('startMirror', { bucket: 'notes', dir: dataDir }), /contains the data of Ringleaf/);
+  await assert.rejects(office('startMirror', { bucket: 'notes', dir: dataDir }), /overlaps Ringleaf’s data folder/);
   writeFileSync(join(device.root, 'Plan.md'), 'Plan');
   const { id } = await office('startFileImport', { bucket: 'notes', paths: [device.root], dryRun: true });
   await soon(async () => assert.equal((await office('awaitFileImport', { id })).state, 'preview'));

@@ -160,7 +160,7 @@ test('a file with reordered columns finds its records, and another table does no
 test('a JSON document is refused by name', async () => {
   const board = { name: 'Shop', cards: [{ id: 'c1', name: 'Paint' }] };
   for (const file of [JSON.stringify(board), JSON.stringify([board], null, 2)])
-    await assert.rejects(take(file), /JSON, and this format is not read/);
+    await assert.rejects(take(file), /JSON, not a spreadsheet/);
 });
 
 test('a mostly empty first column still gives its keys when the file is imported again', async () => {

@@ -96,13 +96,13 @@ test('invalid rows are reported and the others imported', async () => {
     [
       [3, 'The column "Id" is empty in this row.'],
       [4, 'Row 2 has the same "Id": x'],
-      [5, '"note" is there already, and is no record.'],
-      [6, '"two" has 2 versions: merge them first.'],
+      [5, '"note" already exists and isn’t a row.'],
+      [6, '"two" has 2 conflicting versions. Resolve the conflict first.'],
     ],
   );
   await assert.rejects(take(bucket, 'a,b\n1,2\n', { keyColumn: 'c' }), {
     code: 'BAD_REQUEST',
-    message: 'There is no column "c"; there are "a", "b".',
+    message: 'Couldn’t find the column "c". Available columns: "a", "b".',
   });
 });
 
@@ -111,7 +111,7 @@ test('a file that is not a table is refused', async () => {
   const files: [string | Uint8Array, RegExp][] = [
     ['', /empty/],
     [Buffer.from([0xd0, 0xcf, 0x11, 0xe0, 0, 0]), /XLSX or CSV/],
-    [Buffer.from([0x50, 0x4b, 3, 4, 9, 9]), /cannot be read/],
+    [Buffer.from([0x50, 0x4b, 3, 4, 9, 9]), /workbook is damaged/],
     [Buffer.from([0, 1, 2, 0, 5, 0, 0, 0xff]), /no text/],
     [zipSync({ 'Index/Document.iwa': strToU8('x') }), /Numbers: save it as XLSX/],
     ['\uFEFF<html xmlns:x="urn:schemas-microsoft-com:office:excel"><table><tr><td>a</td></tr></table>', /web page/],
@@ -166,7 +166,7 @@ test('an array in a cell is imported whole or refused', async () => {
   const bucket = new OneBucket().put('a', '{"tags": ["x", "y"]}');
   await take(bucket, 'key,tags\na,"[""x"", ""z""]"\n');
   assert.deepEqual(bucket.json('a'), { tags: ['x', 'z'] });
-  assert.match((await take(bucket, 'key,tags\na,x and z\n')).failures[0]?.message ?? '', /no JSON/);
+  assert.match((await take(bucket, 'key,tags\na,x and z\n')).failures[0]?.message ?? '', /isn’t valid JSON/);
 });
 
 test('a title page before the list is left out', async () => {
@@ -336,11 +336,11 @@ test('a changed number is written, or its row is reported', async () => {
   assert.deepEqual(numbersIn(bucket), [118_000, 1_250_000]);
   const why = async (there: readonly unknown[], ...cells: readonly string[]): Promise<readonly string[]> =>
     (await take(bucketOf(...there), columnOf(...cells))).failures.map(({ row, message }) => `${row}: ${message}`);
-  const unclear = ['2: "n" is a number here, and "118.000" may be 118 or 118000: save the file as XLSX.'];
+  const unclear = ['2: The number "118.000" in "n" could be 118 or 118000. Save the file as XLSX.'];
   assert.deepEqual(await why([117_000], '118.000'), unclear);
   assert.deepEqual(await why([118_000, '12.5'], '118.000', '12.5'), unclear, 'beside a text with a point');
   assert.deepEqual(await why([5], '9,78316E+12'), [
-    '2: "n" is a number here, and "9,78316E+12" is no exact one: save the file as XLSX.',
+    '2: The number "9,78316E+12" in "n" isn’t exact. Save the file as XLSX.',
   ]);
   assert.deepEqual(await why([118, 3], '118.000', '2,5'), unclear, 'in place of 118');
   const plain = bucketOf(12.54, 12, 0.5, 12, 1, '12345678901234567');
@@ -513,7 +513,7 @@ test('a formula error never overwrites a value', async () => {
   ]) {
     const bucket = new OneBucket().put('a', '{"id":"a","price":1,"sum":2}');
     const report = await take(bucket, file, { keyColumn: 'id' });
-    assert.match(report.failures[0]?.message ?? '', /"sum" could not be calculated \(#DIV\/0!\)/);
+    assert.match(report.failures[0]?.message ?? '', /"sum" has a formula error \(#DIV\/0!\)/);
     assert.equal(bucket.text('a'), '{"id":"a","price":1,"sum":2}');
     assert.deepEqual(bucket.json('b'), { id: 'b', price: 2.5, sum: 5 });
     const fresh = new OneBucket();

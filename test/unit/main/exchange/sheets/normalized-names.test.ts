@@ -145,7 +145,7 @@ test('a row with its own record, or two candidates, is not rematched', async () 
   assert.deepEqual([own.json('7'), own.keys.size], [{ No: '7', Place: 'C3' }, 4]);
   const two = await take(stock('007', '07'), ['No,Place', '7,C3', '5,A1'], options);
   assert.deepEqual([two.written, two.failures.map(({ row }) => row)], [1, [2]]);
-  assert.match(two.failures[0]?.message ?? '', /"7" may be the record "007" or "07"/);
+  assert.match(two.failures[0]?.message ?? '', /"7" may be the row "007" or "07"/);
   const books = await take(stock('4006381333931'), ['No,Place', '4.00638E+12,C3', '4.00638E+12,A1'], options);
   assert.deepEqual([books.written, books.failed], [0, 2], 'two rows about one record');
 });

@@ -93,7 +93,7 @@ test('the default sheet is the first visible list, and a name selects another', 
   );
   assert.deepEqual((await readWorkbook(file)).workbook, { sheet: 'Tools', sheets: ['Title', 'Hidden', 'Tools'] });
   assert.equal((await readWorkbook(file, 'hidden')).workbook?.sheet, 'Hidden');
-  await assert.rejects(readWorkbook(file, 'Other'), /no sheet "Other"; there are "Title"/);
+  await assert.rejects(readWorkbook(file, 'Other'), /find the sheet "Other"\. Available sheets: "Title"/);
 });
 
 test('repeated empty cells are skipped, and repeated values are bounded', async () => {

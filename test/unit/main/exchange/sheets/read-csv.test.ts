@@ -241,5 +241,5 @@ test('the caller chooses the heading row', async () => {
     [headerRow, leftOut, bucket.json('saw')],
     [4, { above: [2] }, { item: 'saw', room: 'shed', count: 2, price: 10.5 }],
   );
-  await assert.rejects(take(3), { code: 'BAD_REQUEST', message: /Row 3 is empty.*Row 4 is the next/ });
+  await assert.rejects(take(3), { code: 'BAD_REQUEST', message: /Row 3 is empty.*next row with data is row 4/ });
 });

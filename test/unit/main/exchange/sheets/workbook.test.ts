@@ -143,7 +143,7 @@ test('damaged workbooks and zip bombs are refused with their cause', async () =>
     { parts: { 'xl/sharedStrings.xml': `<sst><si><t>${'x'.repeat(30_000)}</t></si></sst>` } },
   );
   const files = [
-    [whole.subarray(0, -30), /zip directory/],
+    [whole.subarray(0, -30), /ZIP directory/],
     [declaring(2 ** 28), /more than 200 times/],
     [declaring(10), /too many bytes/],
     [workbook({ One: '' }, { parts: { [SHEET]: '<worksheet><sheetData><row>' } }), /ends inside <row>/],
@@ -178,7 +178,7 @@ test('a worker that runs out of memory or time fails only its import', async () 
   });
   await assert.rejects(readWorkbookInWorker({ bytes, sheet: undefined }, { totalMs: 0 }), {
     code: 'VALUE_TOO_LARGE',
-    message: /more than 0 seconds: split it/,
+    message: /more than 0 seconds to read\. Split it/,
   });
 });
 
@@ -202,6 +202,6 @@ test('the caller chooses the sheet, and the report lists all sheets', async () =
   assert.deepEqual([sheet, sheets, [...bucket.keys.keys()]], ['People', ['Tools', 'People'], ['Ada']]);
   await assert.rejects(readWorkbook(file, 'Rooms'), {
     code: 'BAD_REQUEST',
-    message: 'There is no sheet "Rooms"; there are "Tools", "People".',
+    message: 'Couldn’t find the sheet "Rooms". Available sheets: "Tools", "People".',
   });
 });

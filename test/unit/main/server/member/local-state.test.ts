@@ -115,10 +115,10 @@ test('RP-13 a stale store offers only its local-only writes', async (context) =>
   await localState.take(realParts.foundTeam({ identity: localState.identity, name: 'Orchard', partitions: 8 }));
   await localState.replaceStaleStore([]);
   assert.deepEqual(localState.setAside.all, [], 'there are none');
-  assert.doesNotMatch(localState.warnings.join(), /the window offers it/);
+  assert.doesNotMatch(localState.warnings.join(), /in the app/);
   await localState.replaceStaleStore([{ actor: 'k3J', after: 7 }]);
   assert.deepEqual(localState.setAside.all, [{ folder: 'store.behind-2', team: 'Orchard' }]);
-  assert.match(localState.warnings.join(), /written on this device alone.*the window offers it/);
+  assert.match(localState.warnings.join(), /restore changes made only on this device in the app/);
   await rm(join(dataDir, 'store.behind-2', 'ringleaf.json'));
   await localState.setAside.refresh();
   assert.deepEqual(localState.setAside.all, [], 'an earlier release noted nothing');

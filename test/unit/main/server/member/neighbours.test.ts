@@ -170,9 +170,9 @@ test('a cancelled request does not join', async () => {
 
 test('an invalid or foreign invite is reported and not used', async () => {
   const cases = [
-    [INVITED, 'eve', /not sound/],
-    [{ kind: 'refused', why: 'no' }, 'anna', /does not let you in/],
-    [{ kind: 'unanswered' }, 'anna', /Nobody has answered/],
+    [INVITED, 'eve', /invalid response/],
+    [{ kind: 'refused', why: 'no' }, 'anna', /request was declined/],
+    [{ kind: 'unanswered' }, 'anna', /No one responded/],
   ] as const;
   for (const [end, inviter, words] of cases) {
     const { pairingGuest, joined } = guestAt(end, {}, inviter);

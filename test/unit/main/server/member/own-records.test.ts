@@ -408,7 +408,7 @@ test('MB-114 leaving with a full disk completes once there is space', async () =
   disk.isFull = true;
   const status = () => member.dispatch.call('status', {});
   assert.equal((await member.dispatch.call('leave', { force: true, timeoutMs: 1_000 })).status, 'leaving');
-  while (!/no store for now.*no space left/.test((await status()).warnings.join())) await delay(20);
+  while (!/has no database.*no space left/.test((await status()).warnings.join())) await delay(20);
   disk.isFull = false;
   while ((await status()).setAside === undefined) await delay(20);
   assert.doesNotMatch((await status()).warnings.join(), /no space left/);

@@ -49,7 +49,7 @@ test('a moved folder takes few entries and few reads', async () => {
   assert.equal(lookups.length, 0);
   const { entries, lines } = await finish();
   assert.deepEqual([entries.length, lookups.length], [18, 9]);
-  assert.deepEqual(lines, ['ada moved 1,000 records from b/draft to b/final']);
+  assert.deepEqual(lines, ['ada moved 1,000 items from b/draft to b/final']);
 });
 
 test('a new key that cannot be found is looked up six times', async () => {

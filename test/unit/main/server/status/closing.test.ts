@@ -34,7 +34,7 @@ test('a removed device is safe to close at once', () => {
   const removed = about({ isMember: false, hints: HINTS }, { hereOnly: 1, unconfirmed: 1 });
   assert.deepEqual(
     [removed.verdict, removed.isSafe, removed.detail],
-    ['alone', true, 'This device is in no team, so it hands nothing over.'],
+    ['alone', true, 'This device isn’t in a team, so there’s nothing to sync.'],
   );
 });
 
@@ -42,7 +42,7 @@ test('a joining member does not count as a copy', () => {
   assert.equal(verdictOf({ members: 2, joining: ['Workshop'] }), 'waiting false');
   assert.equal(
     about({ members: 2, joining: ['Workshop'] }).detail,
-    'Workshop is still fetching what is here. Keep this device on until then.',
+    'Workshop is still downloading data from this device. Keep this device on until syncing finishes.',
   );
   assert.equal(verdictOf({ members: 3, joining: ['Workshop'] }), 'safe true');
 });
@@ -51,19 +51,19 @@ test('the texts match the counts', () => {
   const { detail } = about({ hints: HINTS }, { hereOnly: 1, unconfirmed: 1 });
   assert.equal(
     detail,
-    'One record changed here is on no other device yet. 2 copies wait here for Cleo, and go there as soon as it is reachable. Keep this device on until then.',
+    'Changes to 1 item are only on this device. 2 changes will sync to Cleo when that device is online. Keep this device on until syncing finishes.',
   );
-  assert.equal(about({}, { hereOnly: 3, unconfirmed: 5 }).words, '3 only here');
+  assert.equal(about({}, { hereOnly: 3, unconfirmed: 5 }).words, '3 not synced');
   assert.match(
     about({}, { unconfirmed: 10_000, isWhole: false }).detail,
-    /^10000 or more records changed here still have to reach more devices/,
+    /^At least 10000 changed items need to sync to more devices/,
   );
   assert.match(
     about({ hints: HINTS }, { inherited: 1 }).detail,
-    /^A copy from before the last start waits here; how many others have it is not known\./,
+    /^1 change from before the last restart still needs to sync, and may not be on other devices\./,
   );
   const many = [1, 2, 3, 4, 5].map((number) => ({ name: `m${number}`, count: number }));
-  assert.match(about({ hints: many }).detail, /15 copies wait here for m1, m2, m3 and 2 more/);
+  assert.match(about({ hints: many }).detail, /15 changes will sync to m1, m2, m3 and 2 more/);
   assert.match(
     about({
       hints: [
@@ -71,7 +71,7 @@ test('the texts match the counts', () => {
         { name: 'Ben', count: 0 },
       ],
     }).detail,
-    /A copy waits here for Cleo, and goes there/,
+    /1 change will sync to Cleo when that device is online/,
   );
   assert.equal(about({ readOnly: 'The disk is full.' }).detail, 'The disk is full.');
 });
@@ -81,12 +81,12 @@ test('a reader is safe to close once it has handed over, and its copies count fo
   const stale = { ...QUIET.writes, hereOnly: 2, unconfirmed: 2 };
   const reader = { ...QUIET, members: 2, readers: 1, writes: stale };
   assert.equal(closingOf({ ...reader, access }).verdict, 'safe');
-  assert.match(closingOf({ ...reader, access: { ...access, kept: 2 } }).detail, /only reads.*2 earlier changes/);
+  assert.match(closingOf({ ...reader, access: { ...access, kept: 2 } }).detail, /is read-only.*2 earlier changes/);
   const handing = closingOf({ ...reader, access: { ...access, handingOver: true } });
-  assert.deepEqual([handing.isSafe, handing.words], [false, 'Handing over…']);
+  assert.deepEqual([handing.isSafe, handing.words], [false, 'Transferring data…']);
   const only = closingOf({ ...QUIET, members: 2, readers: 1, access: { ...access, own: 'admin' } });
   assert.deepEqual(
     [only.verdict, only.detail],
-    ['alone', 'The other devices may only read, so their copies do not count.'],
+    ['alone', 'All other devices are read-only, so their copies don’t count.'],
   );
 });

@@ -34,7 +34,7 @@ const CASES: readonly Case[] = [
     id: 'no-team',
     severity: 'note',
     layer: 'team',
-    says: /no team yet/,
+    says: /isn’t in a team yet/,
   },
   {
     facts: changed({ team: { standing: 'removed', removedBy: 'Ben' } }),
@@ -84,23 +84,23 @@ const CASES: readonly Case[] = [
     id: 'dial-unreachable',
     severity: 'warning',
     layer: 'network',
-    says: /No way leads/,
+    says: /Can’t reach/,
   },
   {
     facts: apart(ALL, 'other-peer'),
     id: 'dial-other-peer',
     severity: 'warning',
     layer: 'address',
-    says: /Somebody else/,
+    says: /A different device/,
   },
   {
     facts: apart(ALL, 'turned-away'),
     id: 'dial-turned-away',
     severity: 'warning',
     layer: 'admission',
-    says: /still a member/,
+    says: /still listed/,
   },
-  { facts: apart(ALL, 'knocking'), id: 'dial-silent', severity: 'warning', layer: 'process', says: /may hang/ },
+  { facts: apart(ALL, 'knocking'), id: 'dial-silent', severity: 'warning', layer: 'process', says: /Restart Ringleaf on that device/ },
   { facts: apart(['ben'], 'silent'), id: 'dial-silent', severity: 'warning', layer: 'process', says: /BEN is conn/ },
   {
     facts: changed({
@@ -165,7 +165,7 @@ const CASES: readonly Case[] = [
     id: 'heard-not-connected',
     severity: 'warning',
     layer: 'firewall',
-    says: /2 devices of the team were heard/,
+    says: /2 devices in the team were discovered/,
   },
   {
     facts: changed({ ...nobody, interfaces: wifi('10.0.0.7') }),
@@ -193,7 +193,7 @@ const CASES: readonly Case[] = [
     id: 'not-reached-from-here',
     severity: 'warning',
     layer: 'firewall',
-    says: /heard of it just now/,
+    says: /had contact moments ago/,
   },
   {
     facts: apart(ALL, 'turned-away', {}, { refusals: [{ member: 'ben', reason: 'removed', agoMs: 1 }] }),
@@ -207,28 +207,28 @@ const CASES: readonly Case[] = [
     id: 'refused-as-copy',
     severity: 'problem',
     layer: 'admission',
-    says: /run twice/,
+    says: /possible duplicate/,
   },
   {
     facts: changed({}, { otherTeams: { devices: 1, lastAgoMs: 5_000 } }),
     id: 'other-team',
     severity: 'note',
     layer: 'admission',
-    says: /1 device of another team/,
+    says: /1 device from another team/,
   },
   {
     facts: apart(ALL, 'refused', {}, { otherTeams: { devices: 2, lastAgoMs: 5_000 } }),
     id: 'other-team',
     severity: 'warning',
     layer: 'admission',
-    says: /2 devices of another team/,
+    says: /2 devices from another team/,
   },
   {
     facts: changed({}, { dials: [dialFact(null, 'turned-away', { byHand: true })] }),
     id: 'address-by-hand',
     severity: 'warning',
     layer: 'address',
-    says: /does not let this device in[^]*Connection help[^]*--forget/,
+    says: /denied access to this device[^]*Connection help[^]*--forget/,
   },
   {
     facts: changed({}, { dials: [dialFact(null, 'refused', { byHand: true })] }),
@@ -242,7 +242,7 @@ const CASES: readonly Case[] = [
     id: 'clock-off',
     severity: 'warning',
     layer: 'clock',
-    says: /The clock of BEN is wrong[^]*3 min ahead/,
+    says: /The clock on BEN is wrong[^]*3 min ahead/,
   },
   {
     facts: changed({ members: WELL.members.map((one) => ({ ...one, clockOffsetMs: -7_200_000 })) }),
@@ -263,7 +263,7 @@ const CASES: readonly Case[] = [
     id: 'disk-full',
     severity: 'problem',
     layer: 'disk',
-    says: /0 MB are left/,
+    says: /0 MB of disk space is available/,
   },
   {
     facts: changed({ disk: { readOnly: 'It refuses.', corruptRecords: 0, refusedRecords: 0, freeBytes: null } }),
@@ -291,7 +291,7 @@ const CASES: readonly Case[] = [
     id: 'mended-records',
     severity: 'note',
     layer: 'disk',
-    says: /1 row on this disk was found damaged/,
+    says: /1 damaged entry was found on this disk/,
   },
   {
     facts: changed({ team: { standing: 'joining', removedBy: null }, sync: { owed: 40, keysMoved: 7 } }),
@@ -312,7 +312,7 @@ const CASES: readonly Case[] = [
     id: 'leaving',
     severity: 'note',
     layer: 'sync',
-    says: /hands over/,
+    says: /transferring its data/,
   },
   {
     facts: changed({ listen: ['/ip4/127.0.0.1/tcp/1'] }),
@@ -333,7 +333,7 @@ const CASES: readonly Case[] = [
     id: 'not-listening',
     severity: 'problem',
     layer: 'address',
-    says: /listens nowhere/,
+    says: /isn’t accepting connections/,
   },
   { facts: { ...nobody, interfaces: [] }, id: 'no-network', severity: 'problem', layer: 'network', says: /no network/ },
   {
@@ -350,7 +350,7 @@ const CASES: readonly Case[] = [
     id: 'update-awaited',
     severity: 'note',
     layer: 'release',
-    says: /Trash cannot be emptied/,
+    says: /Trash can’t be emptied/,
   },
   {
     facts: changed({
@@ -359,7 +359,7 @@ const CASES: readonly Case[] = [
     id: 'too-old',
     severity: 'warning',
     layer: 'release',
-    says: /cannot open/,
+    says: /can’t open/,
   },
   {
     facts: changed({
@@ -386,7 +386,7 @@ const CASES: readonly Case[] = [
     id: 'update-awaited',
     severity: 'note',
     layer: 'release',
-    says: /cannot use KEY/,
+    says: /can’t use KEY/,
   },
   {
     facts: changed({
@@ -441,9 +441,9 @@ test('the most severe finding gives the verdict', () => {
   const gravity = findings.map(({ severity }) => ['problem', 'warning', 'ok', 'note'].indexOf(severity));
   assert.deepEqual(gravity, gravity.toSorted());
   const report = reportOf(findings, facts, 'now');
-  assert.deepEqual([report.verdict, report.summary], ['problem', 'No other device of the team is reached']);
+  assert.deepEqual([report.verdict, report.summary], ['problem', 'Can’t reach any other device in the team']);
   const two = { ...nobody, listen: [] };
-  assert.match(reportOf(diagnose(two), two, '').summary, /^This device listens nowhere, and 1 more$/);
+  assert.match(reportOf(diagnose(two), two, '').summary, /^This device isn’t accepting connections, and 1 more$/);
   assert.equal(reportOf(diagnose(WELL), WELL, '').verdict, 'ok');
 });
 
@@ -460,9 +460,9 @@ test('an absent member is no problem, a refusing one is', () => {
 
 test('a contact time from startup is no sign of life', () => {
   const seen = (lastHeardMs: number | null) => found(apart(ALL, 'refused', { lastHeardMs }), 'nobody-reached')?.seen[0];
-  assert.match(seen(600_050) ?? '', /^BEN: not heard since the start; is not listening/);
+  assert.match(seen(600_050) ?? '', /^BEN: not seen since Ringleaf started; is not listening/);
   assert.match(seen(590_000) ?? '', /^BEN: last heard 10 min ago; /);
-  assert.match(seen(null) ?? '', /^BEN: not heard of yet; /);
+  assert.match(seen(null) ?? '', /^BEN: not seen yet; /);
 });
 
 test('all-well is not reported during discovery', () => {

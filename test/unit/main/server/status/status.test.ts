@@ -28,7 +28,7 @@ test('HH-6 the status says how much room hints take', () => {
   ]);
   const full = hintRoomFrom({ hintBytes }, { hintRoom: () => ({ bytesMax: 3_000_000, refused: 2, isFull: true }) });
   assert.deepEqual(full, { bytes: 3 * 1024 * 1024 + 1, bytesMax: 3_000_000, refused: 2, isFull: true });
-  assert.match(roomWarning(full).map(english).join(), /keeps 4 MiB for devices that are away, as much as it may/);
+  assert.match(roomWarning(full).map(english).join(), /reached its 4 MiB limit for changes queued for offline devices/);
   assert.deepEqual(roomWarning({ ...full, isFull: false }), []);
   assert.equal(hintRoomFrom({ hintBytes: new Map() }, undefined).isFull, false, 'without a team nobody asks');
 });

@@ -267,8 +267,8 @@ test('length, depth, chains, steps and text are bounded', () => {
     /steps/,
   );
   assert.match(limitOf('LEN(note)', { note: 'a'.repeat(1e6) }), /steps/);
-  assert.match(limitOf('SUBSTITUTE(note, "a", note)', { note: 'a'.repeat(50_000) }), /build a text/);
-  assert.match(limitOf('note & note', { note: 'a'.repeat(6_000) }), /build a text/);
+  assert.match(limitOf('SUBSTITUTE(note, "a", note)', { note: 'a'.repeat(50_000) }), /Text in a formula is limited/);
+  assert.match(limitOf('note & note', { note: 'a'.repeat(6_000) }), /Text in a formula is limited/);
 });
 
 test('the reference lists exactly the functions, with their parameters', async () => {

@@ -25,9 +25,9 @@ test('case, numbering, columns and line breaks do not count', async () => {
 
 test('an error names the mistake, and quotes no word', async () => {
   for (const [typed, message] of [
-    ['legal winner', 'There are 12 recovery words, and you entered 2.'],
-    [SHEET.replace('sausage', 'sosage'), 'Word 6 is not a recovery word. Check its spelling.'],
-    [SHEET.replace('yellow', 'you'), 'A word is wrong, or the order is. Compare them with the sheet.'],
+    ['legal winner', 'A recovery key has 12 words. You entered 2.'],
+    [SHEET.replace('sausage', 'sosage'), 'Word 6 isn’t valid. Check the spelling.'],
+    [SHEET.replace('yellow', 'you'), 'A word is incorrect or out of order. Check the words against your saved copy.'],
   ] as const)
     await assert.rejects(keyOf(typed), { code: 'BAD_REQUEST', message });
 });

@@ -145,7 +145,7 @@ test('a missing drive is reported everywhere, and no folder is created', async (
   await team.send('PUT', '/v1/backups', { keep: 5 });
   assert.deepEqual((await team.run()).last, last);
   assert.deepEqual(await readdir(team.dir), []);
-  assert.match((await team.http('GET', '/v1/status')).json().warnings.join(), /The backup failed.*Connect the drive/);
+  assert.match((await team.http('GET', '/v1/status')).json().warnings.join(), /Backup failed.*Connect the drive/);
   assert.match((await team.http('GET', '/v1/doctor')).text, /"id":"backups"/);
   assert.match((await team.http('GET', '/metrics')).text, /^ringleaf_backup_problem 1$/m);
   await assert.rejects(team.cli(['backups', 'run']), { code: 4 });
@@ -212,7 +212,7 @@ test('an encrypted set reveals nothing, and opens as age files with the passphra
   assert.ok(!(await readFile(join(team.dataDir, 'backups.json'))).includes(PASSPHRASE));
   const restore = async (passphrase?: string): Promise<string> =>
     (await team.send('POST', '/v1/backups/restore', { file, passphrase })).json().message;
-  assert.match(await restore('the first one'), /not the passphrase/);
+  assert.match(await restore('the first one'), /Incorrect passphrase/);
   assert.match(await restore(), /Enter its passphrase/);
 
   const [ofKey, ofBackup] = [new Decrypter(), new Decrypter()];

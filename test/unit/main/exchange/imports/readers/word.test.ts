@@ -119,7 +119,7 @@ test('an unreadable document is refused with its cause, or left out among others
   const whole = docx(line('a'));
   const cases = [
     [whole.subarray(0, 100), /a\.docx is damaged/, 'damaged'],
-    [zipSync({ 'other.xml': strToU8('<a/>') }), /is no Word document/, 'damaged'],
+    [zipSync({ 'other.xml': strToU8('<a/>') }), /isn’t a Word document/, 'damaged'],
     [Uint8Array.of(0xd0, 0xcf, 0x11, 0xe0, 0), /password/, 'encrypted'],
     [docx('<w:p/>'.repeat(500_001)), /Unpacked, a\.docx is too large/, 'size'],
   ] as const;

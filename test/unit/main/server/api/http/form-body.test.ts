@@ -14,7 +14,7 @@ test('a table without line breaks is rejected with advice', () => {
   const form = 'application/x-www-form-urlencoded';
   assert.throws(() => refuseOneLine(form, Buffer.from('id,name7,Lamp')), {
     code: 'BAD_REQUEST',
-    message: /without its line ends.*--data-binary/,
+    message: /without line breaks.*--data-binary/,
   });
   refuseOneLine(form, Buffer.from('id,name\r7,Lamp'));
   refuseOneLine('text/csv', Buffer.from('id,name'));

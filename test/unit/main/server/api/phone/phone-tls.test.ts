@@ -139,7 +139,7 @@ test('the reload each minute warns of expiry, survives half a renewal, and serve
   const renewed = issueCertificate(otherRoot, { names: [name] });
   writeFileSync(choice.certFile, renewed.cert);
   await clock.advance(0);
-  await soon(async () => assert.match(logged().join(), /does not belong.*stays in use/));
+  await soon(async () => assert.match(logged().join(), /doesn’t match.*still in use/));
   assert.ok(await accepts(phones, key));
 
   writeFileSync(choice.keyFile, renewed.key);
@@ -156,8 +156,8 @@ test('after a start without the files, nothing listens until they are back', TIM
   const key = await pair(phones);
   renameSync(choice.keyFile, `${choice.keyFile}.moved`);
   phones = await restart();
-  assert.match(phones.tls().warnings.join(), /no file.*Phones cannot connect/);
-  await assert.rejects(phones.add({ name: 'Another' }), /no file/);
+  assert.match(phones.tls().warnings.join(), /Couldn’t find.*Phones can’t connect/);
+  await assert.rejects(phones.add({ name: 'Another' }), /Couldn’t find/);
   assert.equal(phones.list().address, null);
 
   renameSync(`${choice.keyFile}.moved`, choice.keyFile);

@@ -65,20 +65,20 @@ test('an unusable file is refused with its cause', async () => {
     [{ cert: fixture('office.pfx') }, /is a PFX/],
     [{ cert: fixture('office.p7b') }, /is a P7B.*DER/],
     [{ cert: `-----BEGIN CERTIFICATE-----\n${fixture('office.p7b').toString('base64')}` }, /is a P7B.*PEM/],
-    [{ cert: fixture('office.csr') }, /is a request/],
-    [{ cert: key, key: cert }, /contains no certificate/],
-    [{ cert: '' }, /contains no certificate/],
+    [{ cert: fixture('office.csr') }, /is a certificate signing request/],
+    [{ cert: key, key: cert }, /doesn’t contain a certificate/],
+    [{ cert: '' }, /doesn’t contain a certificate/],
     [{ cert: cert + intermediate.cert.slice(0, 200) }, /damaged or incomplete/],
     [{ cert: cert + intermediate.cert.slice(0, 15) }, /damaged or incomplete/],
-    [{ cert: Buffer.alloc(1_000_001) }, /at most 1 MB/],
-    [{ key: cert }, /no readable private key/],
-    [{ key: '' }, /no readable private key/],
-    [{ key: root.key }, /does not belong/],
+    [{ cert: Buffer.alloc(1_000_001) }, /no larger than 1 MB/],
+    [{ key: cert }, /doesn’t contain a readable private key/],
+    [{ key: '' }, /doesn’t contain a readable private key/],
+    [{ key: root.key }, /doesn’t match the certificate/],
   ] as const)
     await assert.rejects(read(content), { code: 'BAD_REQUEST', message });
   for (const [file, message] of [
     [dir, /must be a file/],
-    [join(dir, 'none'), /no file/],
+    [join(dir, 'none'), /Couldn’t find/],
     ['cert.pem', /full path/],
   ] as const)
     await assert.rejects(readCredentials({ certFile: file, keyFile: file }), { message });
@@ -95,7 +95,7 @@ test('a certificate must cover the name and the present', async () => {
   await assert.rejects(load('office.test', { names: ['*.office.test'] }), /only for \*\.office\.test/);
   await assert.rejects(load('localhost', { names: [] }), /no subject alternative name/);
   await assert.rejects(load('localhost', { untilMs: Date.now() - 60_000 }), /expired on/);
-  await assert.rejects(load('localhost', { fromMs: Date.now() + 86_400_000 }), /not valid before/);
+  await assert.rejects(load('localhost', { fromMs: Date.now() + 86_400_000 }), /isn’t valid until/);
   for (const typed of ['', 'https://localhost', 'localhost:443', 'localhost/a', '*.office.test', '.office.test'])
-    await assert.rejects(load(typed), /Give only the name/, typed);
+    await assert.rejects(load(typed), /Enter only the hostname/, typed);
 });
