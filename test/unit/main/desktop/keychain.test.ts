@@ -87,7 +87,7 @@ test('a locked keychain and a reset one give different errors', async () => {
     storage.keyring = keyring;
     await assert.rejects(started(storage).open(sealed), {
       name: 'KeychainError',
-      message: /opens another key .*was reset.*another account/,
+      message: /has a different key\. .*been reset.*another account/,
     });
   }
 });
@@ -103,7 +103,7 @@ test('a keychain that loses secrets is not used', async () => {
     await assert.rejects(started(storage).seal(SECRET), /didn’t store the key correctly/);
   await assert.rejects(
     started(forgetful).open(SECRET),
-    /opens another key/,
+    /has a different key/,
     'no secret of another length goes to the member',
   );
   const failing = Object.assign(new FakeSafeStorage(), {

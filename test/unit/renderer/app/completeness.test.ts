@@ -22,11 +22,11 @@ const sources = new Map(
 
 /** The help groups that must list the keys a file handles. The longest matching path prefix applies. */
 const GROUPS_BY_PATH: Readonly<Record<string, readonly string[]>> = {
-  'context/shortcuts.ts': ['Everywhere'],
-  'ui/dialogs/Drawer.svelte': ['Everywhere'],
+  'context/shortcuts.ts': ['General'],
+  'ui/dialogs/Drawer.svelte': ['General'],
   'ui/': ['Editor'],
   'app/PaletteDialog.svelte': [],
-  'app/LinkMenu.svelte': ['Everywhere'],
+  'app/LinkMenu.svelte': ['General'],
   'app/tree/': ['Sidebar'],
   'workspace/editor/': ['Editor'],
   'workspace/editor/text/typed-ahead.ts': [],
@@ -101,10 +101,10 @@ function keysIn(text: string): readonly string[] {
   return [...compared, ...cases, ...tables, ...bound].map(([, key]) => key ?? '');
 }
 
-/** The keys that a help group lists, including alternatives after "also". */
+/** The keys that a help group lists, including alternatives in "(or …)". */
 function toldIn(title: string): readonly string[] {
   const rows = SHORTCUTS.find((group) => group.title === title)?.rows ?? assert.fail(title);
-  return rows.flatMap(({ keys, description }) => [...keys, ...(/also (.+)$/.exec(description)?.[1]?.split(' ') ?? [])]);
+  return rows.flatMap(({ keys, description }) => [...keys, ...(/\(or (.+)\)$/.exec(description)?.[1]?.split(/,? /) ?? [])]);
 }
 
 test('every key that a view handles is in the help', () => {

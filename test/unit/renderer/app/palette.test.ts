@@ -45,14 +45,14 @@ test('"nothing found" appears only after a successful search', async () => {
   await says(
     'Heizkeller',
     () => Promise.resolve({ hits: [], complete: true }),
-    /^Nothing on this device has “Heizkeller” in it\.$/,
+    /^No results for “Heizkeller” on this device\.$/,
   );
   await says(
     'Heizkeller',
     () => Promise.reject(new CallError('ENGINE_UNREACHABLE', 'Can’t connect to Ringleaf.')),
-    /^Your notes could not be searched\. .*not reached/,
+    /^Couldn’t search your notes\. Can’t connect to Ringleaf/,
   );
-  await says('Heizkeller', () => Promise.resolve({ hits: [], complete: false }), /^The index is being made/);
+  await says('Heizkeller', () => Promise.resolve({ hits: [], complete: false }), /^Still indexing/);
   const asked = Promise.withResolvers<undefined>();
   const palette = await ask('Heizkeller', () => (asked.resolve(undefined), new Promise(() => undefined)));
   await asked.promise;
@@ -65,7 +65,7 @@ test('a long query is truncated', async () => {
   await says(
     'Der Mieter meldet Schäden. '.repeat(20),
     ({ q }) => (asked.push(q), Promise.resolve({ hits: [], complete: true })),
-    /^Nothing/,
+    /^No results/,
   );
   assert.deepEqual(
     asked.map((q) => q.length),

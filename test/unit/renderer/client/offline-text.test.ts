@@ -21,7 +21,7 @@ test('an import names the devices that it was not compared with', () => {
   assert.equal(notComparedText(undefined, nameOf), '');
   assert.match(
     notComparedText(['a'], nameOf),
-    /^The latest work from Attic, which is off or out of reach, is not known here/,
+    /^Attic is offline\. Unsynced changes will be kept and may cause conflicts/,
   );
 });
 
@@ -29,7 +29,7 @@ test('a failed import line names the offline devices that hold it', () => {
   const refused = { code: 'QUORUM_UNREACHABLE', message: '1 answers were needed, 0 came.' } as const;
   assert.equal(
     failedLineText({ ...refused, silent: ['a', 'b'] }, nameOf),
-    'It is kept on Attic and Barn, which are off or out of reach. Import the file again when one of them is back.',
+    'This item is stored on Attic and Barn. Import the file again when one of them is online.',
   );
   assert.equal(failedLineText(refused, nameOf), refused.message);
 });

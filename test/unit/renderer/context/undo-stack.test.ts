@@ -74,5 +74,5 @@ test('steps are redone in reverse order, until a new step is done', async () => 
   await stack.redoLast();
   stack.push({ label: 'new', undo });
   await stack.redoLast();
-  assert.deepEqual(texts.slice(3), ['Redone: a', 'Redone: b', 'Nothing to redo.']);
+  assert.deepEqual(texts.slice(3), ['Redone: a', 'Redone: b', 'Nothing to redo']);
 });

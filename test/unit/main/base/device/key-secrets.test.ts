@@ -39,7 +39,7 @@ test('a failing keychain explains how to recover, exit 5', async () => {
     '/data',
   );
   assert.equal(await other.keychain(SEALED, false), SEALED);
-  await assert.rejects(other.keychain(SEALED, true), { exitCode: 5, message: /was reset/ });
+  await assert.rejects(other.keychain(SEALED, true), { exitCode: 5, message: /may have been reset/ });
   await assert.rejects(other.keychain(SEALED, true), { message: way });
 });
 

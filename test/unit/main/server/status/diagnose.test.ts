@@ -270,7 +270,7 @@ const CASES: readonly Case[] = [
     id: 'read-only',
     severity: 'problem',
     layer: 'disk',
-    says: /It refuses/,
+    says: /Can’t save changes to the disk/,
   },
   {
     facts: changed({ disk: { readOnly: null, corruptRecords: 0, refusedRecords: 0, freeBytes: 90_000_000 } }),
@@ -460,7 +460,7 @@ test('an absent member is no problem, a refusing one is', () => {
 
 test('a contact time from startup is no sign of life', () => {
   const seen = (lastHeardMs: number | null) => found(apart(ALL, 'refused', { lastHeardMs }), 'nobody-reached')?.seen[0];
-  assert.match(seen(600_050) ?? '', /^BEN: not seen since Ringleaf started; is not listening/);
+  assert.match(seen(600_050) ?? '', /^BEN: not seen since Ringleaf started; refused the connection/);
   assert.match(seen(590_000) ?? '', /^BEN: last heard 10 min ago; /);
   assert.match(seen(null) ?? '', /^BEN: not seen yet; /);
 });

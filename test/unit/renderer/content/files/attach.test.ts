@@ -50,7 +50,7 @@ test('a refused file moves to the upload list', async () => {
   const file = photo('meter.jpg');
   assert.equal(await attachOrQueue(ports, NOTE, file), null);
   assert.deepEqual(added, [[{ bucket: 'b', folder: 'house/' }, [{ file, path: 'meter.jpg' }]]]);
-  assert.match(told.join(), /^meter\.jpg is not in house\/Meter\. The disk is full\./);
+  assert.match(told.join(), /^Couldn’t add meter\.jpg to house\/Meter\. The disk is full\./);
 });
 
 test('a field receives all dropped files in order', async () => {

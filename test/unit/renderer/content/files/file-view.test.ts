@@ -157,7 +157,7 @@ test('an interrupted video resumes at the same position', async () => {
   await holds(() => assert.equal(given.length, 1));
   given[0]?.end(SAVED);
   await saved;
-  assert.match(file.previewError, /cannot be shown here/, 'saving it elsewhere changes nothing about that');
+  assert.match(file.previewError, /Couldn’t preview/, 'saving it elsewhere changes nothing about that');
   isThere = true;
   await file.retry();
   assert.deepEqual([file.url, file.resumeAtSeconds, file.previewError, file.isMissing], [ADDRESS, 312, '', false]);

@@ -201,7 +201,7 @@ test('a window lists the unfinished uploads of a closed window', async (context)
       ['meter.jpg', 'lost'],
     ],
   );
-  assert.match(third.all[0]?.error ?? '', /closed before all of it was there/);
+  assert.match(third.all[0]?.error ?? '', /closed before the upload finished/);
   assert.equal(items.size, 1, 'until it is there, or given up');
   isStuck = false;
   third.dismiss(third.all[1]?.id ?? 0);

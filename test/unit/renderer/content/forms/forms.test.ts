@@ -63,17 +63,17 @@ test('an array that loses its last item stays a checklist', () => {
 
 test('a parse error gives its line and column', () => {
   const faults: readonly (readonly [string, RegExp])[] = [
-    ['{\n  "a": 1,\n}', /^Line 2, column 9: this comma is one too many/],
-    ['[1 2]', /column 4: a comma or \] is missing before this/],
-    ['{"a" 1}', /column 6: a colon is missing after “a”/],
+    ['{\n  "a": 1,\n}', /^Line 2, column 9: remove the trailing comma/],
+    ['[1 2]', /column 4: expected a comma or \]/],
+    ['{"a" 1}', /column 6: expected a colon after “a”/],
     ["{'a': 1}", /column 2: a name in double quotes is missing/],
     ["['a']", /column 2: “'a'” is no value; text stands in double quotes/],
-    ['[01]', /“01” is no number/],
+    ['[01]', /“01” isn’t a valid number/],
     ['["a\nb"]', /column 2: this text has no closing quote on its line/],
     ['["\\x"]', /column 3: this escape is unknown/],
     ['["\t"]', /control character/],
     ['{"a": ', /column 7: a value is missing at the end/],
-    ['[1', /column 3: \] is missing at the end/],
+    ['[1', /column 3: missing closing \]/],
     ['{} {}', /column 4: the value has ended before this/],
     ['\r\n\r\n[True]', /^Line 3, column 2: “True” is no value/],
     ['['.repeat(300) + ']'.repeat(300), /nested more than 200 deep/],
@@ -172,9 +172,9 @@ test('each kind of field accepts its own values', () => {
   for (const number of ['0', '-1.50', '2e3', ' 7 ', '12345678901234567890'])
     assert.equal(inputError('number', number), null, number);
   assert.match(inputError('number', '1,5') ?? '', /point/);
-  assert.match(inputError('number', '') ?? '', /Write a number/);
+  assert.match(inputError('number', '') ?? '', /Enter a number/);
   for (const typed of ['01', '1.', '.5', '+1', 'NaN', '5 kg', '0x1'])
-    assert.match(inputError('number', typed) ?? '', /no number/, typed);
+    assert.match(inputError('number', typed) ?? '', /Enter a number such as/, typed);
   assert.match(fieldNameError(' ', []) ?? '', /name/);
   assert.match(fieldNameError('a', ['a']) ?? '', /Another/);
   assert.equal(fieldNameError('b', ['a']), null);

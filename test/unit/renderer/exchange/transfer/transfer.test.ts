@@ -39,10 +39,10 @@ const failing = (count: number, code: ErrorCode = 'BAD_REQUEST'): ImportReport =
 
 test('the import of an unusable file stops early', () => {
   assert.equal(fatalImportError(failing(19), false), null, 'too early to say');
-  assert.match(fatalImportError(failing(20), false)?.title ?? '', /no export/);
+  assert.match(fatalImportError(failing(20), false)?.title ?? '', /isn’t a Ringleaf export/);
   assert.match(fatalImportError(failing(1), true)?.text ?? '', /only line/);
-  assert.match(fatalImportError(failing(40, 'QUORUM_UNREACHABLE'), false)?.title ?? '', /Too few devices/);
-  assert.match(fatalImportError(failing(3, 'QUORUM_UNREACHABLE'), true)?.title ?? '', /Too few devices/);
+  assert.match(fatalImportError(failing(40, 'QUORUM_UNREACHABLE'), false)?.title ?? '', /Not enough devices/);
+  assert.match(fatalImportError(failing(3, 'QUORUM_UNREACHABLE'), true)?.title ?? '', /Not enough devices/);
   assert.match(fatalImportError({ ...NOTHING }, true)?.title ?? '', /empty/);
   assert.equal(fatalImportError({ ...NOTHING }, false), null);
   for (const good of [
@@ -225,7 +225,7 @@ test('an export is saved whole or not at all', async () => {
   script.push({ text: 'a\n', keys: 1, isDone: false }, new CallError('QUORUM_UNREACHABLE', 'm'));
   await state.run(null);
   assert.deepEqual([state.stage, saved.length], ['failed', 2]);
-  assert.match(state.trouble?.text ?? '', /everything or is none/);
+  assert.match(state.trouble?.text ?? '', /export would be incomplete/);
 });
 
 test('an unsaved file can be saved again', async () => {
@@ -239,7 +239,7 @@ test('an unsaved file can be saved again', async () => {
   assert.deepEqual([state.stage, state.trouble, state.path], ['unsaved', null, '']);
   await state.save();
   assert.equal(state.stage, 'unsaved');
-  assert.match(state.trouble?.text ?? '', /at \/mnt\/stick\/x\.jsonl\. .*save it somewhere else/);
+  assert.match(state.trouble?.text ?? '', /to \/mnt\/stick\/x\.jsonl\. .*Choose another location/);
   await state.save();
   assert.deepEqual([state.stage, state.trouble, state.path], ['done', null, '/home/ada/x.jsonl']);
   outcomes.push({ outcome: 'cancelled', path: '' });

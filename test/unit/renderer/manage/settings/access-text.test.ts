@@ -9,7 +9,7 @@ const access = (mode: string | null, address?: string, protectedBy: 'passphrase'
 });
 
 test('HTTP is described by who can reach it', () => {
-  assert.match(httpText(access('600')).hint, /start it with --http 127\.0\.0\.1:0/);
+  assert.match(httpText(access('600')).hint, /start Ringleaf with --http 127\.0\.0\.1:0/);
   assert.equal(httpText(access('600')).value, 'Off');
   for (const address of ['http://127.0.0.1:80', 'http://localhost:80', 'http://[::1]:80', 'http://127.1.2.3:9']) {
     assert.deepEqual(httpText(access('600', address)), {
@@ -18,24 +18,24 @@ test('HTTP is described by who can reach it', () => {
     });
   }
   for (const address of ['http://192.168.1.2:80', 'http://[fd00::1]:80', 'http://0.0.0.0:80'])
-    assert.match(httpText(access('600', address)).hint, /Other computers reach it/);
+    assert.match(httpText(access('600', address)).hint, /Other computers can connect/);
 });
 
 test('the key’s protection is described as it is', () => {
-  assert.match(keyText(access('600')).hint, /Only your account .*mode 0600.*not encrypted/);
+  assert.match(keyText(access('600')).hint, /Only your account .*mode 0600.*isn’t encrypted/);
   assert.match(keyText(access('400')).hint, /Only your account/);
   for (const mode of ['644', '640', '606', '660'])
-    assert.match(keyText(access(mode)).hint, /Others on this computer may open it/);
+    assert.match(keyText(access(mode)).hint, /Other accounts on this computer can open it/);
   assert.match(
     keyText(access('600', undefined, 'passphrase')).hint,
-    /Only your account .*It is encrypted by a passphrase/,
+    /Only your account .*The key is encrypted with a passphrase/,
   );
   assert.doesNotMatch(keyText(access('600', undefined, 'passphrase')).hint, /not encrypted/);
   assert.match(
     keyText(access('600', undefined, 'keychain')).hint,
-    /Only your account .*It is encrypted, and this computer’s keychain opens it/,
+    /Only your account .*The key is encrypted with this computer’s keychain/,
   );
-  assert.match(keyText(access(null)).hint, /permissions of its folder.*not encrypted/);
+  assert.match(keyText(access(null)).hint, /folder’s permissions.*isn’t encrypted/);
 });
 
 test('an unavailable protection gives the reason', () => {
@@ -50,7 +50,7 @@ test('an unavailable protection gives the reason', () => {
   assert.deepEqual(choosable({ isUsable: false, words: 'There is none.' }), ['nothing', 'passphrase']);
   assert.match(
     detail({ isUsable: false, words: 'There is none.' }) ?? '',
-    /^There is none\. .*no protection: take a passphrase/,
+    /^There is none\. Use a passphrase instead/,
   );
   assert.deepEqual(choosable({ isUsable: true, words: 'KWallet' }), ['nothing', 'keychain', 'passphrase']);
   assert.match(detail({ isUsable: true, words: 'KWallet' }) ?? '', /KWallet opens it/);

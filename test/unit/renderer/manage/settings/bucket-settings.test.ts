@@ -43,13 +43,13 @@ test("quorum sizes match the engine's", () => {
 test('the defaults are explained and cause no warning', () => {
   const words = said({});
   for (const part of [
-    'kept on 3 different devices',
-    'done when 2 of its 3 devices have it',
-    'while one of them is away',
-    'Opening waits for 2 of 3 copies',
-    'sees it, unless stand-ins',
+    'stored on 3 different devices',
+    'saved once 2 of 3 devices have written it',
+    'still works with 1 device offline',
+    'Opening an item reads 2 of 3 copies',
+    'latest saved version, unless it was saved to fallback devices',
     'both versions are kept',
-    'last 10 versions',
+    'previous 10 versions',
     'for 30 days',
   ]) {
     assert.ok(words.includes(part), `${part} in:\n${words}`);
@@ -58,28 +58,28 @@ test('the defaults are explained and cause no warning', () => {
 });
 
 test('the explanation accounts for a team smaller than N', () => {
-  assert.match(said({}, 2), /to be on 3 devices\. The team has 2, so on all of them/);
-  assert.match(said({ w: 'all' }, 2), /all 2 of its devices/);
-  assert.match(said({}, 1), /The team has 1, so on that one/);
-  assert.match(said({ n: 'all' }, 4), /Every device keeps every record: 4 now/);
+  assert.match(said({}, 2), /should be stored on 3 devices\. The team only has 2, so items are stored on all of them/);
+  assert.match(said({ w: 'all' }, 2), /all 2 devices/);
+  assert.match(said({}, 1), /The team only has 1, so items are stored on that device/);
+  assert.match(said({ n: 'all' }, 4), /stored on every device \(currently 4\)/);
 });
 
 test('risky settings cause warnings', () => {
-  assert.match(warned({ n: 1 }), /losing that device/);
-  assert.match(warned({ w: 'any' }), /one device only/);
-  assert.match(warned({ w: 1 }), /one device only/);
-  assert.match(warned({ w: 'all', sloppy: false }), /switched off stops/);
+  assert.match(warned({ n: 1 }), /lost if its device is lost/);
+  assert.match(warned({ w: 'any' }), /on only one device/);
+  assert.match(warned({ w: 1 }), /on only one device/);
+  assert.match(warned({ w: 'all', sloppy: false }), /one device is offline, the others may be unable/);
   assert.equal(warned({ w: 'all', sloppy: true }), '');
-  assert.match(warned({ resolution: 'lww' }), /dropped, and nobody is asked/);
-  assert.match(warned({ resolution: 'lww', historyVersions: 0 }), /cannot be brought back/);
+  assert.match(warned({ resolution: 'lww' }), /discarded without warning/);
+  assert.match(warned({ resolution: 'lww', historyVersions: 0 }), /can’t be restored/);
 });
 
 test('r and w decide whether readers see the last save', () => {
-  assert.match(said({ r: 'one', w: 'quorum' }), /may still see the version before/);
-  assert.match(said({ r: 'one', w: 'one' }), /may still see the version before/);
-  assert.match(said({ r: 'all', w: 'any' }), /may still see the version before/);
-  assert.match(said({ sloppy: false }), /after a save sees it\.\n/);
-  assert.match(said({ n: 'all', w: 2 }, 7), /Opening waits for 6 of 7 copies\..*\n.*after a save sees it/);
+  assert.match(said({ r: 'one', w: 'quorum' }), /may show the previous version/);
+  assert.match(said({ r: 'one', w: 'one' }), /may show the previous version/);
+  assert.match(said({ r: 'all', w: 'any' }), /may show the previous version/);
+  assert.match(said({ sloppy: false }), /always shows the latest saved version\.\n/);
+  assert.match(said({ n: 'all', w: 2 }, 7), /Opening an item reads 6 of 7 copies\..*\n.*shows the latest saved version/);
 });
 
 test('impossible numbers cannot be saved', () => {

@@ -93,7 +93,7 @@ test("an offline device's row says how it gets its copy", () => {
   const none = words(rowsOf(placed([holds('ada', 'x:2')], ['cleo'])));
   assert.equal(none['cleo'], 'Offline. Status unknown. Will sync when it’s back online.');
   assert.equal(none['ben'], 'No copy yet. Will sync automatically.');
-  assert.match(words(rowsOf(placed([holds('ada', 'x:2')], ['ben'])))['ben'] ?? '', /^Did not answer: not known/);
+  assert.match(words(rowsOf(placed([holds('ada', 'x:2')], ['ben'])))['ben'] ?? '', /^Not responding\. Status unknown/);
 });
 
 test('the summary counts copies on disk and zones', () => {

@@ -16,7 +16,7 @@ test('the devices that keep a record are named', () => {
   });
   assert.deepEqual(wordsFor(['a', 'b']), {
     title: 'This item is on other devices',
-    text: 'It is kept on Front desk and Workshop, which are off or out of reach. It opens by itself when one of them is back.',
+    text: 'Front desk and Workshop are offline. The item will open automatically when one of them is back online.',
   });
   assert.deepEqual([wordsFor([]), wordsFor(), unreadableText(null, () => '')], [undefined, undefined, undefined]);
 });

@@ -83,7 +83,7 @@ test('automatic merges share one line without an author', () => {
   ];
   assert.deepEqual(said(entries), [
     '2 items were merged automatically',
-    '2 records synced to BEN',
+    '2 items synced to BEN',
     'Conflict in b/z',
   ]);
   assert.deepEqual(said(entries.slice(0, 1)), ['b/x was merged automatically']);
@@ -96,7 +96,7 @@ test('automatic merges share one line without an author', () => {
 
 test('several saves of one record are one line', () => {
   const [line] = buildActivityLines([put('a', 'ada', 0, 0, { count: 4 })], NAMES, ALL);
-  assert.deepEqual([line?.words, line?.detail], ['ada on ADA saved b/a', '4 saves.']);
+  assert.deepEqual([line?.words, line?.detail], ['ada on ADA saved b/a', 'Saved 4 times.']);
 });
 
 test('a delayed write is shown as having arrived', () => {
@@ -112,7 +112,7 @@ test('every kind of entry has a text that names its member', () => {
     ],
     [
       { kind: 'conflict', bucket: 'b', key: 'k', by: 'ada', writtenAt: new Date(NOON).toISOString() },
-      /^b\/k has versions that were edited apart$/,
+      /^Conflict in b\/k$/,
     ],
     [
       { kind: 'resolved', bucket: 'b', key: 'k', by: 'ada', writtenAt: new Date(NOON).toISOString() },
@@ -125,9 +125,9 @@ test('every kind of entry has a text that names its member', () => {
     [{ kind: 'transfer', member, keys: 2 }, /^2 records moved with BEN$/],
     [{ kind: 'dropped', keys: 2 }, /^2 records let go here$/],
     [{ kind: 'damaged', keys: 1 }, /^1 record damaged on this disk$/],
-    [{ kind: 'mended', keys: 3 }, /^3 records of this disk mended$/],
-    [{ kind: 'reaped', keys: 1_200 }, /^1,200 deletions forgotten here$/],
-    [{ kind: 'trouble', message: 'no space' }, /^The disk refused$/],
+    [{ kind: 'mended', keys: 3 }, /^3 items repaired on this disk$/],
+    [{ kind: 'reaped', keys: 1_200 }, /^1,200 deletion markers cleaned up$/],
+    [{ kind: 'trouble', message: 'no space' }, /^Couldn’t write to disk$/],
   ];
   for (const [fact, words] of facts) assert.match(said([entry(fact)])[0] ?? '', words);
   for (const status of ['joining', 'up', 'leaving', 'left', 'removed'] as const)

@@ -55,15 +55,15 @@ test('a clock over a minute off is named', () => {
   ]);
   assert.deepEqual([null, 0, -900, 4_000, -4_000, 180_000].map(formatClockOffset), [
     '–',
-    'agrees',
-    'agrees',
+    'in sync',
+    'in sync',
     '4 s ahead',
     '4 s behind',
     '3 min ahead',
   ]);
   const ben = (clockOffsetMs: number | null) => clockWarning({ name: 'Ben', clockOffsetMs });
   assert.deepEqual([null, 0, 60_000, -60_000].map(ben), [null, null, null, null]);
-  assert.match(ben(61_000) ?? '', /^The clock of Ben is 1 min ahead of this one/);
+  assert.match(ben(61_000) ?? '', /^The clock on Ben is 1 min ahead of this device/);
   assert.match(ben(-7_200_000) ?? '', /is 2 h behind this one/);
   assert.equal(layerName('mdns'), 'Discovery (mDNS)');
 });

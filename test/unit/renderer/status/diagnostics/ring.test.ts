@@ -90,9 +90,9 @@ test('coverage says how many partitions lack how many copies', () => {
   const words = (here: string, wanted: number | 'all' = 2): string =>
     coverageText(coverageOf(groupPartitionsByOwners(OWNERS, (id) => here.includes(id))), wanted);
   assert.equal(words('abc'), 'All 2 copies of every partition are available.');
-  assert.equal(words('ab'), 'Of 4 partitions, 2 have 1 of 2 copies at hand.');
-  assert.equal(words('c'), 'Of 4 partitions, 2 have no copy at hand, 2 have 1 of 2 copies at hand.');
-  assert.equal(words('z'), 'All 4 partitions have no copy at hand.');
+  assert.equal(words('ab'), 'Of 4 partitions, 2 have 1 of 2 copies available.');
+  assert.equal(words('c'), 'Of 4 partitions, 2 have no copies available, 2 have 1 of 2 copies available.');
+  assert.equal(words('z'), 'All 4 partitions have no copies available.');
   assert.match(words('abc', 3), /devices for 2 of the 3 copies/);
   assert.deepEqual(
     groupPartitionsByOwners(OWNERS, (id) => id !== 'c').map(({ atHand }) => atHand),

@@ -71,10 +71,10 @@ test('an image is measured and rejected from its header', () => {
   assert.deepEqual(pictureSize(jpeg(4_000, 3_000, 65_535)), { width: 4_000, height: 3_000 });
   assert.equal(pictureProblem(1_000, png(5_000, 10_000)), undefined);
   for (const head of [png(60_000, 60_000), png(0xffffffff, 0xffffffff), png(0, 10), jpeg(65_535, 65_535)])
-    assert.match(pictureProblem(1_000, head) ?? '', /too many pixels/);
+    assert.match(pictureProblem(1_000, head) ?? '', /image is too large/);
   assert.match(pictureProblem(QR_PICTURE_BYTES_MAX + 1, png(10, 10)) ?? '', /too large/);
   for (const text of ['', 'GIF89a', '<svg xmlns="http://www.w3.org/2000/svg"/>', 'RIFF....WEBP'])
-    assert.match(pictureProblem(10, Buffer.from(text)) ?? '', /no PNG or JPEG/);
+    assert.match(pictureProblem(10, Buffer.from(text)) ?? '', /Choose a PNG or JPEG/);
 });
 
 test('arbitrary bytes never make the header parser throw or hang', () => {

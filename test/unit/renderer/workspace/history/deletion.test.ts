@@ -35,7 +35,7 @@ test('QP-105 a deletion that would replace nothing fails', async () => {
   const deletion = new Deletion({ undo, moves, client: withMemberCalls(client) } as unknown as App);
   deletion.ask({ bucket: 'b', key: 'k' });
   await deletion.confirm(() => assert.fail('it is gone'));
-  assert.match(deletion.error ?? '', /off or out of reach/);
+  assert.match(deletion.error ?? '', /devices that store it are offline/);
 });
 
 test('deleting a record on offline devices explains the failure', async () => {
@@ -43,7 +43,7 @@ test('deleting a record on offline devices explains the failure', async () => {
   const deletion = new Deletion({ undo, moves, client: withMemberCalls(client) } as unknown as App);
   deletion.ask({ bucket: 'b', key: 'k' });
   await deletion.confirm(() => assert.fail('it is gone'));
-  assert.match(deletion.error ?? '', /off or out of reach. Try again when one of them is back/);
+  assert.match(deletion.error ?? '', /devices that store it are offline\. Try again later/);
 });
 
 test('an isolated device deletes its local copy', async () => {
@@ -144,7 +144,7 @@ test('redo deletes again, but skips a changed record', async () => {
   const { context } = of({ key: 'c' }).read;
   const put = { bucket: 'b', key: 'k', encoding: 'utf8', contentType: 'text/plain', context } as const;
   await of({ key: 'c' }).put({ ...put, value: 'c, by Ben' });
-  assert.deepEqual(await step.redo(), { tone: 'info', text: 'Couldn’t delete c. it has been changed since.' });
+  assert.deepEqual(await step.redo(), { tone: 'info', text: 'Couldn’t delete c. The item has since been edited.' });
   await step.undo();
   assert.deepEqual(values()[2], ['c, by Ben']);
 });

@@ -167,7 +167,7 @@ test('an interrupted undo of a merge loses nothing and resumes', async () => {
     assert.deepEqual([history.unfinished !== null, world.written], [writes > 0, 0]);
     assert.deepEqual(
       said.map(({ words }) => words),
-      [`${writes === 0 ? 'Nothing was brought back' : 'Not all versions are back'}: Too much to do.`],
+      [`${writes === 0 ? 'Couldn’t restore any versions' : 'Some versions weren’t restored'}. Too much to do.`],
     );
     await (writes === 0 ? history.undoMerge() : history.resume());
     assert.deepEqual(fake.values(), ['A\n\nb\n', 'a\n\nB\n']);
@@ -184,7 +184,7 @@ test('a concurrent write survives a restore as a sibling', async () => {
   fake.intrude('meanwhile');
   await history.restore();
   assert.deepEqual(fake.values().sort(), ['meanwhile', 'two']);
-  assert.match(said[0]?.words ?? '', /beside a newer version/);
+  assert.match(said[0]?.words ?? '', /A newer version also exists/);
 });
 
 test('a deleted key is restored and deleted again', async () => {
@@ -276,18 +276,18 @@ test('a history reports which versions may be missing', () => {
   ]);
   assert.match(
     words({ versions: [], partial: { silent: ['a', 'b', 'c', 'd'], cut: false } })[0] ?? '',
-    /A, B and 2 more could not be asked\. They may/,
+    /Couldn’t reach A, B and 2 more\. They may/,
   );
 });
 
 test('an empty history says why', () => {
   assert.match(
     emptyHistoryText({ versions: [] }, { historyVersions: 0, historyDays: 30 }, false).title,
-    /keeps no earlier versions/,
+    /Version history is off/,
   );
   assert.match(
     emptyHistoryText({ versions: [], partial: { silent: ['a'], cut: false } }, KEPT, true).text,
-    /once they are back/,
+    /offline may have earlier versions/,
   );
   assert.match(
     emptyHistoryText({ versions: [] }, KEPT, true).text,
@@ -295,11 +295,11 @@ test('an empty history says why', () => {
   );
   assert.match(
     emptyHistoryText({ versions: [] }, { historyVersions: 1, historyDays: 1 }, false).text,
-    /the last version that it saw replaced, and older ones further and further apart, for one day/,
+    /the previous version, plus a selection of older ones, for 1 day/,
   );
   assert.match(
     emptyHistoryText({ versions: [] }, null, false).text,
-    /Nothing was replaced yet, or it is too long ago\.$/,
+    /hasn’t been edited, or its earlier versions have expired\.$/,
   );
 });
 

@@ -126,7 +126,7 @@ test('a day without a time means the end of that day', () => {
 
 test('invalid and future times are refused with a reason', () => {
   for (const wrong of ['', 'soon', 'someday 16:40', 'next monday', '10 apples ago'])
-    assert.match(String(parsePastTime(wrong, NOW)), /Type it like/, wrong);
+    assert.match(String(parsePastTime(wrong, NOW)), /Enter a time such as/, wrong);
   for (const wrong of [
     'yesterday 16:40 pm',
     'yesterday 25:00',
@@ -135,10 +135,10 @@ test('invalid and future times are refused with a reason', () => {
     '2026-12-20 24:00',
     '31.2. 10:00',
   ])
-    assert.match(String(parsePastTime(wrong, NOW)), /no such time/, wrong);
+    assert.match(String(parsePastTime(wrong, NOW)), /valid date and time/, wrong);
   for (const wrong of ['today 16:40', '21.12. 16:40', '2026-12-22 10:00'])
-    assert.match(String(parsePastTime(wrong, NOW)), /still to come/, wrong);
-  assert.match(String(parsePastTime('today', NOW)), /type a time as well/);
+    assert.match(String(parsePastTime(wrong, NOW)), /time in the past/, wrong);
+  assert.match(String(parsePastTime('today', NOW)), /Include a time/);
 });
 
 /** Records written one second apart. */
@@ -263,7 +263,7 @@ test('a preview says what becomes of each record', async () => {
   );
   assert.equal(
     describeChange(was('one\ntwo\nthree', 'text/plain'), now('one\nfour', 'text/plain')),
-    '2 lines back, 1 line gone',
+    '2 lines restored, 1 line removed',
   );
   const calls = {
     ...api(),

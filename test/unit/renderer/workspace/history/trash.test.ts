@@ -136,11 +136,11 @@ test('undelete names devices that may have a newer version', async () => {
 test('undeleting a key without history explains why it fails', async () => {
   const { trash, fake } = await setUp([row('k', true)], [sibling('ada:2', null)]);
   await trash.undelete('k');
-  assert.match(trash.refusal?.words ?? '', /^No earlier version is left\. .*nowhere any more.*last 10 versions/);
+  assert.match(trash.refusal?.words ?? '', /^No earlier versions left\. .*no longer stored on any device.*previous 10 versions/);
   assert.deepEqual(fake.writes, []);
   const off = await setUp([row('k', true)], [], 0);
   await off.trash.undelete('k');
-  assert.match(off.trash.refusal?.words ?? '', /keeps no earlier versions/);
+  assert.match(off.trash.refusal?.words ?? '', /Version history is off/);
 });
 
 test('a key that somebody wrote again is left alone', async () => {
@@ -148,7 +148,7 @@ test('a key that somebody wrote again is left alone', async () => {
   fake.read = { ...fake.read, siblings: [sibling('cy:1', 'new')] };
   await trash.undelete('k');
   assert.deepEqual([fake.writes, listed(trash)], [[], []]);
-  assert.match(said[0]?.words ?? '', /there again/);
+  assert.match(said[0]?.words ?? '', /already restored or recreated/);
 });
 
 test('a failed list says why and can be repeated', async () => {

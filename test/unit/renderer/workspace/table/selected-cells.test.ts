@@ -263,7 +263,7 @@ test('a remotely changed field is skipped and the others are saved', async () =>
   const { table, mark, editing, changeElsewhere, values } = await choose();
   await changeElsewhere('b', { place: 'theirs' });
   mark.selectAll();
-  assert.match((await editing.clear())?.text ?? '', /^5 cells changed\. 1 cell stays/);
+  assert.match((await editing.clear())?.text ?? '', /^5 cells changed\. Skipped 1 cell/);
   assert.deepEqual(values()[1], { place: 'theirs', n: null });
   await undoLast(editing);
   assert.deepEqual(values(), [THREE.a, { place: 'theirs', n: 2 }, THREE.c]);
@@ -299,7 +299,7 @@ test('records and cells share one undo history', async () => {
   await change('Hall');
   assert.match(
     (await editing.redo())?.text ?? '',
-    /nothing to do again/,
+    /Nothing to redo/,
     'after something new there is nothing to repeat',
   );
   assert.deepEqual(turned.length, 3);

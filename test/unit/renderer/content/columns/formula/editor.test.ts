@@ -106,7 +106,7 @@ test('any text can be previewed, and a suggestion needs no further one', () => {
     ' ',
   );
   const suggested = (text: string) =>
-    computeFormulaPreview(text, 'total', SCOPE).hints.at(-1)?.split('probably mean: ')[1];
+    computeFormulaPreview(text, 'total', SCOPE).hints.at(-1)?.split('Suggested formula: ')[1];
   fc.assert(
     fc.property(fc.array(piece), (pieces) => suggested(suggested(pieces.join('')) ?? '1') === undefined),
     { numRuns: 1_000 },

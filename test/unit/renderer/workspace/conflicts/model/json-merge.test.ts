@@ -64,7 +64,7 @@ const EXAMPLES: readonly Example[] = [
     what: 'edited against deleted',
     base: { a: 1 },
     siblings: [{ a: 2 }, undefined],
-    rows: ['keep or delete: edited-deleted', 'a: one-changed'],
+    rows: ['Keep or delete: edited-deleted', 'a: one-changed'],
   },
   {
     what: 'nested',
@@ -105,14 +105,14 @@ const EXAMPLES: readonly Example[] = [
       [{ id: 2 }, { id: 1 }],
       [{ id: 1 }, { id: 2 }, { id: 3 }],
     ],
-    rows: ['order of rows: one-changed', '#3: one-changed'],
+    rows: ['Row order: one-changed', '#3: one-changed'],
     result: '[{"id":2},{"id":3},{"id":1}]',
   },
   {
     what: 'two ids alike are no ids',
     base: [],
     siblings: [[{ id: 1 }, { id: 1 }], [{ id: 2 }]],
-    rows: ['the whole value: parts-changed'],
+    rows: ['Entire value: parts-changed'],
     result: '[{"id":1},{"id":1},{"id":2}]',
   },
   {

@@ -13,7 +13,7 @@ test('undoing a discard never replaces unsaved edits', async (context) => {
   const since = `${entry.text}since`;
   entry.edit(since, 'source', true);
   api.failures = [FULL_DISK];
-  await assert.rejects(haveBack ?? assert.fail(), /not saved yet/);
+  await assert.rejects(haveBack ?? assert.fail(), /aren’t saved yet/);
   assert.equal(entry.text, since);
   await after(2_000);
   await haveBack?.();

@@ -139,7 +139,7 @@ test('the editor does not skip another change between two runs of typing', async
   entry.undo();
   assert.equal(entry.undo(), undefined);
   await app.undo.undoLast();
-  assert.match(told.join(), /^This cannot be undone: Emptying the trash/);
+  assert.match(told.join(), /^Emptying the Trash can’t be undone/);
   assert.equal(entry.text, `${TEXT}a`);
   entry.undo();
   assert.equal(entry.text, TEXT);

@@ -16,7 +16,7 @@ function errorOf(names: string, typed = ''): string | undefined {
 
 test('the column dialog gives no name to another choice', () => {
   for (const error of [errorOf('BA'), errorOf('AZ'), errorOf('ABZ'), errorOf('XBA'), errorOf('XB', 'A')])
-    assert.match(error ?? '', /remains a name/);
-  assert.match(errorOf('B') ?? '', /already is/);
+    assert.match(error ?? '', /is a previous name/);
+  assert.match(errorOf('B') ?? '', /already exists/);
   for (const error of [errorOf('ZB'), errorOf('XY', 'C'), errorOf('A', 'B')]) assert.equal(error, undefined);
 });

@@ -200,7 +200,7 @@ test('a step that is undone early is reported once', async () => {
   mark.set(1, 1, true);
   editing.begin('Attic');
   const told = await Promise.all([editing.commitToAll(), undoLast(editing)]);
-  assert.deepEqual([told[0], told[1]?.text.endsWith('taken back.')], [null, true]);
+  assert.deepEqual([told[0], told[1]?.text.endsWith('reverted.')], [null, true]);
   await soon(async () => assert.deepEqual(values(), [{ place: 'B12' }, { place: 'C3' }]));
   table.close();
 });

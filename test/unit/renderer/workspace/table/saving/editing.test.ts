@@ -40,7 +40,7 @@ test('typed text keeps the kind of its cell', () => {
     ['perhaps', 'lent', 'boolean', /yes or no/],
     ['2026-12-01', 'bought', 'date', '"2026-12-01"'],
     ['1.12.2026', 'bought', 'date', '"2026-12-01"'],
-    ['31.2.2026', 'bought', 'date', /year, month and day/],
+    ['31.2.2026', 'bought', 'date', /Enter a date such as/],
     ['12', 'note', 'number', '12'],
     ['12', 'note', 'empty', '12'],
     ['007', 'new', 'empty', '"007"'],
@@ -184,7 +184,7 @@ test('undo takes back one’s own change only', async () => {
     contentType: 'application/json',
     context: api.read.context,
   });
-  assert.match((await undoLast(editing))?.text ?? '', /has been changed since/);
+  assert.match((await undoLast(editing))?.text ?? '', /has changed in the meantime/);
   assert.deepEqual(api.values(), ['{"place":"Roof","count":1}']);
   assert.equal(await undoLast(editing), undefined);
   table.close();
@@ -199,7 +199,7 @@ test('many cells are one step, even if some are skipped', async () => {
   const bulk = placeTo('Roof', changedSince);
   await editing.run(bulk);
   assert.deepEqual([bulk.saved, bulk.skipped, api.values()], [1, ['l'], ['{"place":"Roof","count":1}']]);
-  assert.deepEqual(await undoLast(editing), { tone: 'success', text: '1 cell taken back.' });
+  assert.deepEqual(await undoLast(editing), { tone: 'success', text: '1 cell reverted.' });
   assert.deepEqual(api.values(), ['{"place":"Attic","count":1}']);
   assert.equal(await editing.undoStep(bulk), null, 'the notice has an undo, too, and it is done');
   table.close();

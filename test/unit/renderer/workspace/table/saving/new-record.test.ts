@@ -154,7 +154,7 @@ async function begun(...later: readonly string[]) {
 test('undo deletes a new record unless it has changed', async () => {
   for (const [last, values, words] of [
     [AS_BEGUN, [null], undefined],
-    ['{"count":6}', ['{"count":6}'], 'Couldn’t remove k. it has been changed since.'],
+    ['{"count":6}', ['{"count":6}'], 'Couldn’t remove k. The row has been edited in the meantime.'],
   ] as const) {
     const { api, step } = await begun('{"count":5}', last);
     assert.deepEqual([(await step.undo())?.text, api.values()], [words, values]);

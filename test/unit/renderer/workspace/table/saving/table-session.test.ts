@@ -111,7 +111,7 @@ test('unsaved cells are still there when the user returns', async () => {
   first.selection.set(0, 1);
   first.editing.begin('Attic');
   first.leave(app);
-  await soon(async () => assert.deepEqual(told, ['Not saved yet in b: 1 change. Ringleaf has stopped.']));
+  await soon(async () => assert.deepEqual(told, ['1 change in b isn’t saved yet. Ringleaf has stopped.']));
   const again = open();
   assert.deepEqual([again.table.shown[0]?.fields.get('place')?.text, again.editing.failed], ['Attic', 1]);
   again.leave(app);
@@ -221,7 +221,7 @@ test("a closed window's cells do not overwrite later remote changes", async () =
           { place: '', n: 1 },
           { place: 'theirs', n: 2 },
         ],
-        ['A change that was not saved last time is now. 1 cell stays, changed by others since: b.'],
+        ['Recovered and saved 1 change from your last session. Skipped 1 cell that someone else changed: b.'],
       ],
     ),
   );

@@ -48,7 +48,7 @@ test('a sum has the format of its column, and skips values that are no numbers',
   const plain = undeclaredColumn({ name: 'n', isNumeric: true, widthPx: 100 });
   const type = columnTypeOf({ field: 'n', label: 'n', kind: 'money', currency: 'EUR' });
   assert.equal(printedSummaryText({ ...plain, type }, rowsOf([1.1, 2.2, null])), type.format(3.3));
-  assert.equal(printedSummaryText(plain, rowsOf([1, 'ask', 2])), 'Sum: 3, without 1 value that is not a number');
+  assert.equal(printedSummaryText(plain, rowsOf([1, 'ask', 2])), 'Sum: 3, excluding 1 non-numeric value');
   assert.equal(printedSummaryText(plain, rowsOf(['ask'])), '');
   assert.equal(printedSummaryText({ ...plain, isNumeric: false }, rowsOf([1])), '');
 });
