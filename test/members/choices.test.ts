@@ -102,7 +102,7 @@ test('an old name set apart follows, and passes to no other choice', TIMEOUT, as
   await team.separate([ada], [ben]);
   await assert.rejects(rename(ada, { Open: 'Done', Done: 'Open' }), { code: 'BAD_REQUEST' });
   await rename(ada, { Done: 'Closed' });
-  await assert.rejects(rename(ada, { Open: 'Done' }), /remains a name of the choice “Closed”/);
+  await assert.rejects(rename(ada, { Open: 'Done' }), /is a former name of “Closed”/);
   await change(ada, { column: 'state', set: { choices: ['Open', 'Closed', 'Done'] } });
   await set(ben, 'a', 'state', 'Done');
   await set(ben, 'b', 'state', 'Open');

@@ -131,7 +131,7 @@ for (const enabled of [true, false]) {
           };
           const state = await intercepting(ada.dataDir, fail, convert);
           if (state.enabled !== enabled)
-            assert.match(state.error?.message ?? '', /all data is as it was. The disk is full/);
+            assert.match(state.error?.message ?? '', /Your data is unchanged\. The disk is full/);
           assert.equal(await assertWhole(), state.enabled);
           await ada.stop();
           await ada.start();

@@ -65,7 +65,7 @@ test('a value is judged by the kind of its column, and an ambiguous one gets no 
     ['Next = "25.3.2027"', /Next = "2027-03-25"$/],
     ['State = "Open "', /State = "Open"$/],
     ['"In stock" = 5', /\[In stock\] = 5$/],
-    ['State = "Closed"', /Its choices are: Open, Done\.$/],
+    ['State = "Closed"', /Valid choices: Open, Done\.$/],
     ['Due = "03/04/2027"', /is a date.*"2027-12-31"\.$/],
     ['Due = 2027', /is a date.*"2027-12-31"\.$/],
     ['Price = "1.000"', /is a number.*1234\.5\.$/],

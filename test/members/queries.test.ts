@@ -49,7 +49,7 @@ test('bad input is refused with its name', TIMEOUT, async (t) => {
   const view = (id: string, field: string) =>
     ({ id, name: 'Twice', layout: 'table', filters: [{ field, kind: 'values', values: ['1'] }] }) as const;
   await ada.call('setViews', { bucket, views: [view('deleted', 'old'), view('absent', 'lost'), view('kind', 'n')] });
-  await assert.rejects(query(ada, { where: 'NOPE(n)' }), /no function NOPE/, 'even without records');
+  await assert.rejects(query(ada, { where: 'NOPE(n)' }), /Unknown function NOPE/, 'even without records');
   assert.deepEqual(await query(ada, { where: 'lost' }), { records: [], warnings: [] });
   await put(ada, { a: { n: 1 }, b: { n: 2 } });
   const { next = '' } = await query(ada, { sort: 'n', limit: 1 });
@@ -58,7 +58,7 @@ test('bad input is refused with its name', TIMEOUT, async (t) => {
     [{ where: '' }, /^where: A value is missing/],
     [{ where: 'IFERROR(Typo, TRUE)' }, /^where: .*“Typo”/],
     [{ where: 'IF(n > 1, COUNT(Nowhere[x]))' }, /^where: .*“Nowhere”/],
-    [{ where: 'n.x' }, /“n” is not a link/],
+    [{ where: 'n.x' }, /“n” isn’t a link/],
     [{ where: 'old' }, /^where: .*“old”/],
     [{ sort: 'n,-Typo' }, /^sort: .*“Typo”/],
     [{ sort: 'n,n,n,n,n,n' }, /^sort: At most 5/],

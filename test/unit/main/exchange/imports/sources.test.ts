@@ -39,7 +39,7 @@ test('the paths below a folder are its files, without litter', async (t) => {
     leftOut: ['system .DS_Store', 'system .obsidian', 'system data'],
   });
   assert.deepEqual(Object.keys((await read(t, [join(folder, 'a'), join(folder, 'x.zip')])).files), ['a/b.md', 'x.zip']);
-  await assert.rejects(read(t, [join(folder, 'absent')]), { code: 'BAD_REQUEST', message: /absent cannot be read/ });
+  await assert.rejects(read(t, [join(folder, 'absent')]), { code: 'BAD_REQUEST', message: /Couldn’t read .*absent/ });
 });
 
 test('a link below a folder is left out', { skip: SKIP.withoutLinks }, async (t) => {
@@ -160,6 +160,6 @@ test('unreadable folders, placeholders and lock files are named, and the rest is
 
 test('the command line refuses the JSON of another app, but no backup', async (t) => {
   const folder = folderWith(t, { 'board.json': '{"cards":[]}', 'backup.json': '{"bucket":"b","siblings":[]}' });
-  await assert.rejects(refuseForeignJson(join(folder, 'board.json')), { message: /can’t import/ });
+  await assert.rejects(refuseForeignJson(join(folder, 'board.json')), { message: /this format is not read/ });
   await refuseForeignJson(join(folder, 'backup.json'));
 });

@@ -168,7 +168,7 @@ test('a reader’s move is refused and loses nothing, and a reader can copy out'
 
   const late = await ended(await office('runTeamCopy', { id: preview.id }));
   assert.equal((late.error ?? late.failures[0])?.code, 'FORBIDDEN');
-  await assert.rejects(copy({ team, keys: ['Ours.md'] }), /may only read in “Owners”/);
+  await assert.rejects(copy({ team, keys: ['Ours.md'] }), /read-only access to “Owners”/);
   const out = { team: 'first', bucket: 'notes', keys: ['Theirs.md'] };
   await assert.rejects(owners('startTeamCopy', { ...out, move: true }), { code: 'FORBIDDEN' });
   await owners('startTeamCopy', out);

@@ -179,7 +179,7 @@ const CASES: readonly Case[] = [
     id: 'vpn',
     severity: 'warning',
     layer: 'vpn',
-    says: /tunnel is up here: wg0/,
+    says: /VPN connection on this device: wg0/,
   },
   {
     facts: apart(['cleo'], 'timed-out'),
@@ -284,7 +284,7 @@ const CASES: readonly Case[] = [
     id: 'damaged-records',
     severity: 'warning',
     layer: 'disk',
-    says: /2 records[^]*nobody who is reached/,
+    says: /2 items[^]*No online device has an intact copy/,
   },
   {
     facts: changed({ disk: { readOnly: null, corruptRecords: 1, refusedRecords: 0, freeBytes: null } }),
@@ -335,7 +335,7 @@ const CASES: readonly Case[] = [
     layer: 'address',
     says: /isn’t accepting connections/,
   },
-  { facts: { ...nobody, interfaces: [] }, id: 'no-network', severity: 'problem', layer: 'network', says: /no network/ },
+  { facts: { ...nobody, interfaces: [] }, id: 'no-network', severity: 'problem', layer: 'network', says: /isn’t connected to a network/ },
   {
     facts: changed({ members: member('ben', { release: '0.2.0' }) }),
     id: 'other-release',

@@ -166,7 +166,7 @@ test('a cancelled upload is discarded; an unreadable file is named', async () =>
   });
   const failing = new ImportDraft(member().api, pickedIn([gone]), null);
   await failing.start(UPLOADED);
-  assert.match(failing.error ?? '', /“gone\.enex” cannot be read/);
+  assert.match(failing.error ?? '', /Couldn’t read “gone\.enex”/);
 });
 
 test('a later window shows a result until it is seen', async () => {

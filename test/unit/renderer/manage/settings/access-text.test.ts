@@ -30,7 +30,7 @@ test('the key’s protection is described as it is', () => {
     keyText(access('600', undefined, 'passphrase')).hint,
     /Only your account .*The key is encrypted with a passphrase/,
   );
-  assert.doesNotMatch(keyText(access('600', undefined, 'passphrase')).hint, /not encrypted/);
+  assert.doesNotMatch(keyText(access('600', undefined, 'passphrase')).hint, /isn’t encrypted/);
   assert.match(
     keyText(access('600', undefined, 'keychain')).hint,
     /Only your account .*The key is encrypted with this computer’s keychain/,
@@ -53,5 +53,5 @@ test('an unavailable protection gives the reason', () => {
     /^There is none\. Use a passphrase instead/,
   );
   assert.deepEqual(choosable({ isUsable: true, words: 'KWallet' }), ['nothing', 'keychain', 'passphrase']);
-  assert.match(detail({ isUsable: true, words: 'KWallet' }) ?? '', /KWallet opens it/);
+  assert.match(detail({ isUsable: true, words: 'KWallet' }) ?? '', /Unlocks automatically with KWallet/);
 });

@@ -52,7 +52,7 @@ test('invalid input shows an error message', async () => {
     reading.read(text);
     mock.timers.tick(300);
     await settle();
-    assert.match(reading.error ?? '', /not a Ringleaf invite/);
+    assert.match(reading.error ?? '', /too long to be a Ringleaf invite/);
     assert.equal(reading.facts, null);
   }
 });

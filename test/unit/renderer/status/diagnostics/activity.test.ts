@@ -118,12 +118,12 @@ test('every kind of entry has a text that names its member', () => {
       { kind: 'resolved', bucket: 'b', key: 'k', by: 'ada', writtenAt: new Date(NOON).toISOString() },
       /^ada on ADA merged b\/k$/,
     ],
-    [{ kind: 'away', member }, /^BEN went away$/],
+    [{ kind: 'away', member }, /^BEN went offline$/],
     [{ kind: 'back', member }, /^BEN is back$/],
     [{ kind: 'hints', member, keys: 1 }, /^1 record handed to BEN$/],
     [{ kind: 'repair', member, keys: 2_000 }, /^2,000 records mended with BEN$/],
     [{ kind: 'transfer', member, keys: 2 }, /^2 records moved with BEN$/],
-    [{ kind: 'dropped', keys: 2 }, /^2 records let go here$/],
+    [{ kind: 'dropped', keys: 2 }, /^2 items offloaded from this device$/],
     [{ kind: 'damaged', keys: 1 }, /^1 record damaged on this disk$/],
     [{ kind: 'mended', keys: 3 }, /^3 items repaired on this disk$/],
     [{ kind: 'reaped', keys: 1_200 }, /^1,200 deletion markers cleaned up$/],
@@ -132,7 +132,7 @@ test('every kind of entry has a text that names its member', () => {
   for (const [fact, words] of facts) assert.match(said([entry(fact)])[0] ?? '', words);
   for (const status of ['joining', 'up', 'leaving', 'left', 'removed'] as const)
     assert.match(said([entry({ kind: 'status', member, status })])[0] ?? '', /^BEN /);
-  assert.deepEqual(said([entry({ kind: 'away', member }, 0, { count: 3 })]), ['BEN went away (3 times)']);
+  assert.deepEqual(said([entry({ kind: 'away', member }, 0, { count: 3 })]), ['BEN went offline (3 times)']);
 });
 
 test('a conflict opens the merge view, a write the editor', () => {

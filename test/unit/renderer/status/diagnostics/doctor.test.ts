@@ -64,7 +64,7 @@ test('a clock over a minute off is named', () => {
   const ben = (clockOffsetMs: number | null) => clockWarning({ name: 'Ben', clockOffsetMs });
   assert.deepEqual([null, 0, 60_000, -60_000].map(ben), [null, null, null, null]);
   assert.match(ben(61_000) ?? '', /^The clock on Ben is 1 min ahead of this device/);
-  assert.match(ben(-7_200_000) ?? '', /is 2 h behind this one/);
+  assert.match(ben(-7_200_000) ?? '', /is 2 h behind this device/);
   assert.equal(layerName('mdns'), 'Discovery (mDNS)');
 });
 

@@ -93,7 +93,7 @@ test('coverage says how many partitions lack how many copies', () => {
   assert.equal(words('ab'), 'Of 4 partitions, 2 have 1 of 2 copies available.');
   assert.equal(words('c'), 'Of 4 partitions, 2 have no copies available, 2 have 1 of 2 copies available.');
   assert.equal(words('z'), 'All 4 partitions have no copies available.');
-  assert.match(words('abc', 3), /devices for 2 of the 3 copies/);
+  assert.match(words('abc', 3), /devices for 2 of 3 copies/);
   assert.deepEqual(
     groupPartitionsByOwners(OWNERS, (id) => id !== 'c').map(({ atHand }) => atHand),
     [1, 1, 2, 2],

@@ -110,7 +110,7 @@ test('encrypted text and a truncated file are reported', async () => {
     assert.deepEqual([values.size, text('A.md'), leftOut], [1, 'a🔒\n', ['truncated a.enex', 'encrypted A']]);
   }
   await assert.rejects(read({ 'a.enex': whole.slice(0, whole.indexOf('</note>')) }), /a\.enex is truncated/);
-  await assert.rejects(read({ 'a.enex': '<html></html>' }), /a\.enex is no export of Evernote/);
+  await assert.rejects(read({ 'a.enex': '<html></html>' }), /a\.enex isn’t an Evernote export/);
   assert.deepEqual((await read({ 'a.enex': enex(note('A')), 'b.enex': '' })).leftOut, ['damaged b.enex']);
 });
 

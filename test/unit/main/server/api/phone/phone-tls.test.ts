@@ -83,7 +83,7 @@ test('a key of release 0.4 works until HTTPS is switched on, and no key is valid
     (await openSettings(new DataFiles(dir), 'phones.json', v.unknown())).value !== undefined;
   copyFileSync(new URL('../../../../../fixtures/phones-d6e6b334.json', import.meta.url), join(dir, 'phones.json'));
   let phones = await restart();
-  await assert.rejects(phones.setTls({ ...choice, name: 'other.test' }), /not valid for the name other.test/);
+  await assert.rejects(phones.setTls({ ...choice, name: 'other.test' }), /isn’t valid for other.test/);
   disk.isFull = true;
   await assert.rejects(phones.setTls(choice), { code: 'STORE_READ_ONLY' });
   disk.isFull = false;

@@ -19,14 +19,14 @@ function shown(note: string): string {
 
 test('a passage is formatted, and named after its heading', () => {
   assert.equal(shown('# A\r\n## *B*\r\n**an** old one\r\n# C\r\n'), 'B: p(strong(an) ins(new) one)');
-  assert.equal(shown('a\n\nan old\n\nb\n'), 'in the text: p(an ins(new))');
+  assert.equal(shown('a\n\nan old\n\nb\n'), 'Within text: p(an ins(new))');
 });
 
 test('a passage keeps the format of the block around it', () => {
   assert.equal(shown('# A\n```\n# b\n*c* old\n```\n'), 'A: pre(*c* ins(new)\n)');
   assert.equal(shown('# A\n|h|i|\n|-|-|\n|a|b|\n|c|old|\n'), 'A: table(tr(th(h)th(i))tr(td(c)td(ins(new))))');
   assert.equal(shown('# A\n- a\n    - b old\n'), 'A: ul(li(b ins(new)))');
-  assert.equal(shown('---\nby: old\n---\n'), 'in the text: p(by: ins(new))');
+  assert.equal(shown('---\nby: old\n---\n'), 'Within text: p(by: ins(new))');
 });
 
 test('a change that formatting hides is shown as source', () => {
