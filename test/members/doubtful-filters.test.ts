@@ -76,7 +76,7 @@ test('a value is judged by the kind of its column, and an ambiguous one gets no 
     assert.deepEqual((await query({ where })).said, new Map(), where);
   const filters = [{ field: 'price', kind: 'numbers', from: 3, to: 1 }] as const;
   await ada.call('setViews', { bucket, views: [{ id: 'v', name: 'V', layout: 'table', filters }] });
-  assert.match((await query({ view: 'V' })).said.get('DOUBTFUL_FILTER') ?? '', /“Price” ends before it begins/);
+  assert.match((await query({ view: 'V' })).said.get('DOUBTFUL_FILTER') ?? '', /“Price” ends before it starts/);
 });
 
 test('a filter reads a time with a zone as a date', TIMEOUT, async (t) => {

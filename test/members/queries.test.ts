@@ -111,7 +111,7 @@ test('the steps of all formulas in a request are bounded', TIMEOUT, async (t) =>
     ada,
     numbered(300, () => ({})),
   );
-  await assert.rejects(query(ada, { limit: 300 }), /more than 100,000,000 steps/);
+  await assert.rejects(query(ada, { limit: 300 }), /exceed the limit of 100,000,000 steps/);
 });
 
 // @tier ci

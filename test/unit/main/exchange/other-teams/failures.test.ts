@@ -72,7 +72,7 @@ test('a reader’s mirror has failed until its refused changes are gone', async 
   writeFileSync(join(dir, 'Mine.md'), 'mine');
   const { code, out, err } = await run(reader.dataDir, 'mirror', 'notes', dir, '--team', id);
   assert.deepEqual([code, out.split(':')[0]], [1, 'failed']);
-  assert.match(err, /Mine\.md: [^]*One change failed/);
+  assert.match(err, /Mine\.md: [^]*Couldn’t sync 1 change/);
   rmSync(join(dir, 'Mine.md'));
   const { state, error } = await reader.window(id)('startMirror', { bucket: 'notes', dir });
   assert.deepEqual([state, error], ['synced', undefined]);

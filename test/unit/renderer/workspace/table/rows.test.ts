@@ -131,7 +131,7 @@ test('a column filter passes only the matching values', () => {
     { words: '', count: 1 },
   ]);
   assert.equal(filterLabel({ kind: 'values', values: new Set(['B12', '']) }), 'B12, empty');
-  assert.match(filterLabel({ kind: 'days', from: '', to: '2026-12-21' }), /^until .*21/);
+  assert.match(filterLabel({ kind: 'days', from: '', to: '2026-12-21' }), /^up to .*21/);
   const due = ['2026-12-21T14:30', '2026-12-22', 'soon', '01.12.2026'].map(
     (day) => toTableRow({ key: day, text: JSON.stringify({ due: day }), context: '', siblings: 1 }) ?? assert.fail(),
   );

@@ -46,7 +46,7 @@ test('an undo keeps later changes, and does not overwrite one of the same settin
   await undoNotice(0);
   assert.deepEqual([labels(), specOf('a').kind], [['a', 'Second', 'c'], 'count']);
   await table.schema.change([{ column: 'b', set: { label: 'Theirs' } }]);
-  assert.match((await undoNotice(1))?.text ?? '', /changed since/);
+  assert.match((await undoNotice(1))?.text ?? '', /has changed in the meantime/);
   assert.deepEqual(labels(), ['a', 'Theirs', 'c']);
 });
 
