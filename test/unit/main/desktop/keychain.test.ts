@@ -67,10 +67,7 @@ test('Electron’s own fallback does not count as a keychain', async () => {
 
 test('checking availability does not access the keychain', () => {
   const storage = new FakeSafeStorage();
-  assert.deepEqual(new SystemKeychain('linux', storage).status, {
-    isUsable: true,
-    words: 'the system keyring',
-  });
+  assert.deepEqual(new SystemKeychain('linux', storage).status, { isUsable: true, words: 'the system keyring' });
   assert.equal(storage.asked, 0);
 });
 

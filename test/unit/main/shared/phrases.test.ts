@@ -25,7 +25,8 @@ test('the receiver translates nested phrases, and the sent text stays English', 
   assert.equal(sent.words, 'Sync pending');
   assert.deepEqual(closingText(sent), {
     words: 'Synchronisierung ausstehend',
-    detail: 'Ben und Cleo laden noch Daten von diesem Gerät. Lassen Sie dieses Gerät eingeschaltet, bis die Synchronisierung abgeschlossen ist.',
+    detail:
+      'Ben und Cleo laden noch Daten von diesem Gerät. Lassen Sie dieses Gerät eingeschaltet, bis die Synchronisierung abgeschlossen ist.',
   });
 });
 

@@ -104,7 +104,10 @@ function keysIn(text: string): readonly string[] {
 /** The keys that a help group lists, including alternatives in "(or …)". */
 function toldIn(title: string): readonly string[] {
   const rows = SHORTCUTS.find((group) => group.title === title)?.rows ?? assert.fail(title);
-  return rows.flatMap(({ keys, description }) => [...keys, ...(/\(or (.+)\)$/.exec(description)?.[1]?.split(/,? /) ?? [])]);
+  return rows.flatMap(({ keys, description }) => [
+    ...keys,
+    ...(/\(or (.+)\)$/.exec(description)?.[1]?.split(/,? /) ?? []),
+  ]);
 }
 
 test('every key that a view handles is in the help', () => {

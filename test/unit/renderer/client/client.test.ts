@@ -82,10 +82,7 @@ test('a phone without a status reports the computer as unreachable', () => {
     assert.equal(isRemotePage(page(here)), false, here);
     assert.equal(connectionLostText(null, page(here)), 'Ringleaf has stopped on this computer.');
   }
-  assert.equal(
-    connectionLostText(null, page('http://192.168.1.20:40001')),
-    'Can’t connect to your computer.',
-  );
+  assert.equal(connectionLostText(null, page('http://192.168.1.20:40001')), 'Can’t connect to your computer.');
 });
 
 test('calls other than announcements outlast a conversion, and then arrive once and in order', async (t) => {

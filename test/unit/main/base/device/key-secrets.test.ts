@@ -27,7 +27,8 @@ test('a key in the keychain needs the desktop, exit 5', async () => {
 });
 
 test('a failing keychain explains how to recover, exit 5', async () => {
-  const way = /rejoin the team and keep its data\. [^]*\n\nringleaf start --new-identity --data-dir "?\/data"? --join INVITE$/;
+  const way =
+    /rejoin the team and keep its data\. [^]*\n\nringleaf start --new-identity --data-dir "?\/data"? --join INVITE$/;
   const refusing = openersOf({ passphrase, keychain: failing(new KeychainError('It is locked.')) }, '/data');
   await assert.rejects(refusing.keychain(SEALED, false), {
     exitCode: 5,

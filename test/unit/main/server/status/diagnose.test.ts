@@ -100,7 +100,13 @@ const CASES: readonly Case[] = [
     layer: 'admission',
     says: /still listed/,
   },
-  { facts: apart(ALL, 'knocking'), id: 'dial-silent', severity: 'warning', layer: 'process', says: /Restart Ringleaf on that device/ },
+  {
+    facts: apart(ALL, 'knocking'),
+    id: 'dial-silent',
+    severity: 'warning',
+    layer: 'process',
+    says: /Restart Ringleaf on that device/,
+  },
   { facts: apart(['ben'], 'silent'), id: 'dial-silent', severity: 'warning', layer: 'process', says: /BEN is conn/ },
   {
     facts: changed({
@@ -335,7 +341,13 @@ const CASES: readonly Case[] = [
     layer: 'address',
     says: /isn’t accepting connections/,
   },
-  { facts: { ...nobody, interfaces: [] }, id: 'no-network', severity: 'problem', layer: 'network', says: /isn’t connected to a network/ },
+  {
+    facts: { ...nobody, interfaces: [] },
+    id: 'no-network',
+    severity: 'problem',
+    layer: 'network',
+    says: /isn’t connected to a network/,
+  },
   {
     facts: changed({ members: member('ben', { release: '0.2.0' }) }),
     id: 'other-release',

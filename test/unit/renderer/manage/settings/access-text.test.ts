@@ -48,10 +48,7 @@ test('an unavailable protection gives the reason', () => {
   assert.deepEqual(choosable(null), ['nothing', 'passphrase']);
   assert.equal(detail(null), 'Only available in the desktop app.');
   assert.deepEqual(choosable({ isUsable: false, words: 'There is none.' }), ['nothing', 'passphrase']);
-  assert.match(
-    detail({ isUsable: false, words: 'There is none.' }) ?? '',
-    /^There is none\. Use a passphrase instead/,
-  );
+  assert.match(detail({ isUsable: false, words: 'There is none.' }) ?? '', /^There is none\. Use a passphrase instead/);
   assert.deepEqual(choosable({ isUsable: true, words: 'KWallet' }), ['nothing', 'keychain', 'passphrase']);
   assert.match(detail({ isUsable: true, words: 'KWallet' }) ?? '', /Unlocks automatically with KWallet/);
 });

@@ -79,7 +79,10 @@ test('r and w decide whether readers see the last save', () => {
   assert.match(said({ r: 'one', w: 'one' }), /may show the previous version/);
   assert.match(said({ r: 'all', w: 'any' }), /may show the previous version/);
   assert.match(said({ sloppy: false }), /always shows the latest saved version\.\n/);
-  assert.match(said({ n: 'all', w: 2 }, 7), /Opening an item reads 6 of 7 copies\..*\n.*shows the latest saved version/);
+  assert.match(
+    said({ n: 'all', w: 2 }, 7),
+    /Opening an item reads 6 of 7 copies\..*\n.*shows the latest saved version/,
+  );
 });
 
 test('impossible numbers cannot be saved', () => {

@@ -81,11 +81,7 @@ test('automatic merges share one line without an author', () => {
     entry(fact('conflict', 'x', 'ada'), 2),
     entry(fact('conflict', 'z', 'ada'), 3),
   ];
-  assert.deepEqual(said(entries), [
-    '2 items were merged automatically',
-    '2 items synced to BEN',
-    'Conflict in b/z',
-  ]);
+  assert.deepEqual(said(entries), ['2 items were merged automatically', '2 items synced to BEN', 'Conflict in b/z']);
   assert.deepEqual(said(entries.slice(0, 1)), ['b/x was merged automatically']);
   assert.equal(countAutoMerged(entries), 2);
   assert.deepEqual(

@@ -136,7 +136,10 @@ test('undelete names devices that may have a newer version', async () => {
 test('undeleting a key without history explains why it fails', async () => {
   const { trash, fake } = await setUp([row('k', true)], [sibling('ada:2', null)]);
   await trash.undelete('k');
-  assert.match(trash.refusal?.words ?? '', /^No earlier versions left\. .*no longer stored on any device.*previous 10 versions/);
+  assert.match(
+    trash.refusal?.words ?? '',
+    /^No earlier versions left\. .*no longer stored on any device.*previous 10 versions/,
+  );
   assert.deepEqual(fake.writes, []);
   const off = await setUp([row('k', true)], [], 0);
   await off.trash.undelete('k');

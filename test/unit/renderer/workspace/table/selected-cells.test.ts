@@ -297,11 +297,7 @@ test('records and cells share one undo history', async () => {
   await undoLast(editing);
   await undoLast(editing);
   await change('Hall');
-  assert.match(
-    (await editing.redo())?.text ?? '',
-    /Nothing to redo/,
-    'after something new there is nothing to repeat',
-  );
+  assert.match((await editing.redo())?.text ?? '', /Nothing to redo/, 'after something new there is nothing to repeat');
   assert.deepEqual(turned.length, 3);
   table.close();
 });

@@ -97,7 +97,10 @@ test('a file that reads back differently never gets its name', async (context) =
   context.after(() => removeDir(dir));
   const cipher = { ...(await loadSetCipher(undefined)), decrypt: () => [Buffer.from('other')] };
   const writing = { cipher, signal: new AbortController().signal, onBytes: () => undefined };
-  await assert.rejects(writeVerified(join(dir, 'backup'), [Buffer.from('lines')], writing), /Couldn’t verify the backup/);
+  await assert.rejects(
+    writeVerified(join(dir, 'backup'), [Buffer.from('lines')], writing),
+    /Couldn’t verify the backup/,
+  );
   assert.deepEqual(await readdir(dir), []);
 });
 

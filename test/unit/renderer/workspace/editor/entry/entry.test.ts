@@ -375,10 +375,7 @@ test('a note that an old release renamed stays open with its edits', async (cont
       () => api.delete({ ...NAME, context: api.read.context }).then(() => tell()),
     ];
     for (const step of isDeletedFirst ? renaming.toReversed() : renaming) await step();
-    assert.deepEqual(
-      [router.route, told],
-      [{ screen: 'keys', bucket: 'b', key: 'new' }, ['me renamed k to new.']],
-    );
+    assert.deepEqual([router.route, told], [{ screen: 'keys', bucket: 'b', key: 'new' }, ['me renamed k to new.']]);
     assert.deepEqual([entry.key, entry.remoteVersion, drafts.size], ['new', null, 1]);
     entry.edit(`${TEXT}four\nfive\n`, 'source', true);
     await after(10_000);

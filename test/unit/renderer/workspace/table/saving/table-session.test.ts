@@ -297,9 +297,7 @@ test('invalid input is reported if its cell is gone', async () => {
     },
   } as unknown as App;
   const again = open(later);
-  await soon(async () =>
-    assert.deepEqual(told, ['Your earlier entry “31.2.2026” for bought in b wasn’t saved.']),
-  );
+  await soon(async () => assert.deepEqual(told, ['Your earlier entry “31.2.2026” for bought in b wasn’t saved.']));
   again.leave(later);
 });
 
