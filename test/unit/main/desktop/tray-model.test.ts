@@ -41,7 +41,7 @@ test('the menu opens, counts, pauses and quits', () => {
     ['open', 'conflicts', 'notifications', 'quit'],
   );
   assert.ok(items.some((item) => item.kind === 'action' && item.checked === true));
-  assert.equal(tooltip, 'Ringleaf: Orchard\n1 to merge. Safe to close. 2 changes to sync');
+  assert.equal(tooltip, 'Ringleaf: Orchard\n1 conflict. Safe to close. 2 changes to sync');
   assert.equal(trayModel(FINE, false).items.length, 6, 'no conflict, no line for it');
   assert.ok(trayModel({ ...FINE, team: 'x'.repeat(500) }, false).tooltip.length <= 120);
 });

@@ -52,7 +52,7 @@ test('the page has no script and explains a lost passphrase', () => {
   const [asking = '', wrong = '', trying = ''] = pages;
   assert.match(asking, /<form method="post"/);
   assert.doesNotMatch(asking, /role="alert"/);
-  assert.match(wrong, /role="alert">That is not the passphrase/);
+  assert.match(wrong, /role="alert">Incorrect passphrase/);
   assert.doesNotMatch(trying, /<form/);
   assert.match(contentSecurityPolicy(NONCE, 'forms'), /form-action 'self'/);
   assert.match(contentSecurityPolicy(NONCE), /form-action 'none'/);

@@ -107,7 +107,7 @@ test('a damaged, encrypted or exploding archive is refused with its cause', asyn
     [zipOf([{ ...note, flags: 1 }]), /password-protected/],
     [zipOf([{ ...note, method: 14 }]), /unsupported compression method/],
     [zipOf([note, { ...note, name: 'b.md', overlaps: true }]), /entries overlap/],
-    [zipOf([{ ...note, checksum: 1 }]), /checksum of a\.md/],
+    [zipOf([{ ...note, checksum: 1 }]), /a\.md has an incorrect checksum/],
     [zipOf([{ ...note, declaredSize: 5 }]), /isn’t the expected size/],
     [zipOf([{ ...note, declaredSize: 5_000 }]), /isn’t the expected size/],
     [zipOf([{ ...zeros, declaredSize: 1024 ** 2 }]), /isn’t the expected size/],

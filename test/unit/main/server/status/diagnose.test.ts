@@ -62,7 +62,7 @@ const CASES: readonly Case[] = [
     id: 'nobody-reached',
     severity: 'problem',
     layer: 'network',
-    says: /BEN: last heard 5 min ago; did not answer in time/,
+    says: /BEN: last seen 5 min ago; did not answer in time/,
   },
   {
     facts: apart(ALL, 'timed-out', {}, { sinceMs: 4_000 }),
@@ -436,7 +436,7 @@ test('each finding has facts, layer, evidence and advice', () => {
 test('a member in another network is shown with each of its routable addresses once', () => {
   const addresses = ['/dns/a.test/tcp/1', '/ip4/10.8.0.1/tcp/1', '/ip4/127.0.0.1/tcp/1', '/ip4/10.8.0.1/tcp/2'];
   const members = nobody.members.map((one) => ({ ...one, addresses }));
-  assert.match(text(found({ ...nobody, members }, 'other-network')), /last at 10\.8\.0\.1, which/);
+  assert.match(text(found({ ...nobody, members }, 'other-network')), /last seen at 10\.8\.0\.1, outside/);
 });
 
 test('a healthy member has only the all-well finding', () => {
@@ -473,7 +473,7 @@ test('an absent member is no problem, a refusing one is', () => {
 test('a contact time from startup is no sign of life', () => {
   const seen = (lastHeardMs: number | null) => found(apart(ALL, 'refused', { lastHeardMs }), 'nobody-reached')?.seen[0];
   assert.match(seen(600_050) ?? '', /^BEN: not seen since Ringleaf started; refused the connection/);
-  assert.match(seen(590_000) ?? '', /^BEN: last heard 10 min ago; /);
+  assert.match(seen(590_000) ?? '', /^BEN: last seen 10 min ago; /);
   assert.match(seen(null) ?? '', /^BEN: not seen yet; /);
 });
 

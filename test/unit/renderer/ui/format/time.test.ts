@@ -4,6 +4,7 @@ import { dateLocale } from '../../../../../renderer/ui/format/date-format.ts';
 import { relativeTime } from '../../../../../renderer/ui/format/time.ts';
 
 const intl = new Intl.RelativeTimeFormat('en', { numeric: 'auto', style: 'narrow' });
+const spelledOut = new Intl.RelativeTimeFormat('en', { numeric: 'auto', style: 'long' });
 const UNITS = [
   ['year', 365 * 86_400],
   ['month', 30 * 86_400],
@@ -17,7 +18,10 @@ test('relative times match those of Intl', () => {
   for (let seconds = 45; seconds < 20 * 365 * 86_400; seconds = Math.ceil(seconds * 1.01)) {
     for (const from of [-seconds, seconds]) {
       const [unit, size] = UNITS.find(([, length]) => seconds >= length) ?? ['minute', 60];
-      assert.equal(relativeTime(from * 1_000, 0), intl.format(Math.round(from / size), unit), `${from} s`);
+      const count = Math.round(from / size);
+      // "last week" rather than "last wk."
+      const format = Math.abs(count) === 1 && size > 86_400 ? spelledOut : intl;
+      assert.equal(relativeTime(from * 1_000, 0), format.format(count, unit), `${from} s`);
     }
   }
 });

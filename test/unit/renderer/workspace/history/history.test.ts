@@ -167,7 +167,7 @@ test('an interrupted undo of a merge loses nothing and resumes', async () => {
     assert.deepEqual([history.unfinished !== null, world.written], [writes > 0, 0]);
     assert.deepEqual(
       said.map(({ words }) => words),
-      [`${writes === 0 ? 'Couldn’t restore any versions' : 'Some versions weren’t restored'}. Too much to do.`],
+      [`${writes === 0 ? 'Couldn’t restore any versions' : 'Couldn’t restore all versions'}. Too much to do.`],
     );
     await (writes === 0 ? history.undoMerge() : history.resume());
     assert.deepEqual(fake.values(), ['A\n\nb\n', 'a\n\nB\n']);
@@ -291,7 +291,7 @@ test('an empty history says why', () => {
   );
   assert.match(
     emptyHistoryText({ versions: [] }, KEPT, true).text,
-    /nowhere any more\. Each device keeps the last 2 versions/,
+    /no longer stored on any device\. Each device keeps the previous 2 versions/,
   );
   assert.match(
     emptyHistoryText({ versions: [] }, { historyVersions: 1, historyDays: 1 }, false).text,

@@ -92,7 +92,7 @@ test('a certificate must cover the name and the present', async () => {
   await load('127.0.0.1');
   await load(' Büro.Office.test. ', { names: ['xn--bro-hoa.office.test'] });
   await load('nas.office.test', { names: ['*.office.test'] });
-  await assert.rejects(load('office.test', { names: ['*.office.test'] }), /only for \*\.office\.test/);
+  await assert.rejects(load('office.test', { names: ['*.office.test'] }), /only covers \*\.office\.test/);
   await assert.rejects(load('localhost', { names: [] }), /no subject alternative name/);
   await assert.rejects(load('localhost', { untilMs: Date.now() - 60_000 }), /expired on/);
   await assert.rejects(load('localhost', { fromMs: Date.now() + 86_400_000 }), /isn’t valid until/);
