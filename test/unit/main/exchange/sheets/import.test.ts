@@ -112,7 +112,7 @@ test('a file that is not a table is refused', async () => {
     ['', /empty/],
     [Buffer.from([0xd0, 0xcf, 0x11, 0xe0, 0, 0]), /XLSX or CSV/],
     [Buffer.from([0x50, 0x4b, 3, 4, 9, 9]), /workbook is damaged/],
-    [Buffer.from([0, 1, 2, 0, 5, 0, 0, 0xff]), /no text/],
+    [Buffer.from([0, 1, 2, 0, 5, 0, 0, 0xff]), /isn’t a text file/],
     [zipSync({ 'Index/Document.iwa': strToU8('x') }), /Numbers file\. Save it as XLSX/],
     ['\uFEFF<html xmlns:x="urn:schemas-microsoft-com:office:excel"><table><tr><td>a</td></tr></table>', /web page/],
     ['<?xml version="1.0"?>\n<Workbook/>', /web page/],

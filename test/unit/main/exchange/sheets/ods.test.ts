@@ -111,7 +111,7 @@ test('repeated empty cells are skipped, and repeated values are bounded', async 
     ],
   );
   const full = row(text('x', 'table:number-columns-repeated="16384"'), 1_048_576);
-  await assert.rejects(readWorkbook(ods(table('One', full))), /1048576 rows of 16384 columns/);
+  await assert.rejects(readWorkbook(ods(table('One', full))), /1048576 rows and 16384 columns/);
   assert.equal((await textsOf(ods(table('One', LIST) + table('Two', full)))).length, 2);
   await assert.rejects(readWorkbook(ods(table('One', row(text('<text:s text:c="2000000000"/>'))))), /characters/);
 });
@@ -139,7 +139,7 @@ test('an unreadable OpenDocument file is refused with its cause', async () => {
   const whole = content(table('One', LIST));
   const cases = [
     [{ 'content.xml': whole.slice(0, whole.indexOf('</table:table-row>')) }, /damaged: content.xml ends inside/],
-    [{ 'content.xml': whole.replaceAll('spreadsheet', 'text') }, /text document/],
+    [{ 'content.xml': whole.replaceAll('spreadsheet', 'text') }, /may be a document/],
     [{ mimetype: 'x', 'META-INF/manifest.xml': '<m:manifest><m:encryption-data/></m:manifest>' }, /password/],
     [{ mimetype: 'x', 'META-INF/manifest.xml': '<m:manifest/>' }, /content.xml is missing/],
   ] as const;

@@ -28,7 +28,7 @@ const tunnel = { name: 'wg0', address: '10.8.0.2', prefix: 24, internal: false }
 const nobody = apart(ALL, 'timed-out');
 
 const CASES: readonly Case[] = [
-  { facts: WELL, id: 'all-well', severity: 'ok', layer: 'team', says: /2 of 2 other devices are reached/ },
+  { facts: WELL, id: 'all-well', severity: 'ok', layer: 'team', says: /2 of 2 other devices are online/ },
   {
     facts: changed({ team: null, members: [], listen: [] }),
     id: 'no-team',
@@ -41,7 +41,7 @@ const CASES: readonly Case[] = [
     id: 'removed',
     severity: 'problem',
     layer: 'team',
-    says: /by Ben/,
+    says: /Ben removed this device/,
   },
   {
     facts: changed({ members: WELL.members.slice(0, 1) }),
@@ -62,7 +62,7 @@ const CASES: readonly Case[] = [
     id: 'nobody-reached',
     severity: 'problem',
     layer: 'network',
-    says: /BEN: last seen 5 min ago; did not answer in time/,
+    says: /BEN: last seen 5 min ago; didn’t respond in time/,
   },
   {
     facts: apart(ALL, 'timed-out', {}, { sinceMs: 4_000 }),
@@ -76,7 +76,7 @@ const CASES: readonly Case[] = [
     id: 'dial-refused',
     severity: 'warning',
     layer: 'address',
-    says: /BEN and CLEO were last[^]*192\.168\.1\.20[^]*port has changed/,
+    says: /BEN and CLEO were refused[^]*192\.168\.1\.20[^]*port has changed/,
   },
   { facts: nobody, id: 'dial-timed-out', severity: 'warning', layer: 'firewall', says: /firewall[^]*AP isolation/ },
   {
@@ -91,7 +91,7 @@ const CASES: readonly Case[] = [
     id: 'dial-other-peer',
     severity: 'warning',
     layer: 'address',
-    says: /A different device/,
+    says: /Different devices are using/,
   },
   {
     facts: apart(ALL, 'turned-away'),
@@ -178,7 +178,7 @@ const CASES: readonly Case[] = [
     id: 'other-network',
     severity: 'warning',
     layer: 'network',
-    says: /last at 192\.168\.1\.13/,
+    says: /last seen at 192\.168\.1\.13/,
   },
   {
     facts: changed({ ...nobody, interfaces: [...wifi('10.0.0.7'), tunnel] }),
@@ -192,7 +192,7 @@ const CASES: readonly Case[] = [
     id: 'away',
     severity: 'note',
     layer: 'network',
-    says: /CLEO is away[^]*kept for it/,
+    says: /CLEO is offline[^]*will sync when it’s back/,
   },
   {
     facts: apart(['cleo'], 'timed-out', { lastHeardMs: 3_000 }),
@@ -206,7 +206,7 @@ const CASES: readonly Case[] = [
     id: 'refused-as-removed',
     severity: 'problem',
     layer: 'admission',
-    says: /BEN refuses[^]*new invitation/,
+    says: /BEN reports that this device was removed[^]*new invite/,
   },
   {
     facts: apart(['ben'], 'turned-away', {}, { refusals: [{ member: 'ben', reason: 'copy', agoMs: 1 }] }),
@@ -255,7 +255,7 @@ const CASES: readonly Case[] = [
     id: 'own-clock-off',
     severity: 'warning',
     layer: 'clock',
-    says: /this device is 2 h ahead/,
+    says: /This device’s clock is 2 h ahead/,
   },
   {
     facts: changed({ members: [WELL.members[0] ?? assert.fail(), memberFact('ben', { clockOffsetMs: -90_000 })] }),
@@ -304,7 +304,7 @@ const CASES: readonly Case[] = [
     id: 'first-sync',
     severity: 'note',
     layer: 'sync',
-    says: /40 partitions to fetch, 7 keys/,
+    says: /40 partitions left to download, 7 keys/,
   },
   {
     facts: changed({ sync: { owed: 3, keysMoved: 7 } }),
@@ -353,7 +353,7 @@ const CASES: readonly Case[] = [
     id: 'other-release',
     severity: 'note',
     layer: 'release',
-    says: /BEN runs 0\.2\.0, this device 0\.1\.0/,
+    says: /BEN is running 0\.2\.0\. This device is running 0\.1\.0/,
   },
   {
     facts: changed({

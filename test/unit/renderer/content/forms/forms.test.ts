@@ -75,7 +75,7 @@ test('a parse error gives its line and column', () => {
     ['{"a": ', /column 7: expected a value at the end/],
     ['[1', /column 3: missing closing \]/],
     ['{} {}', /column 4: unexpected text after the value/],
-    ['\r\n\r\n[True]', /^Line 3, column 2: “True” is no value/],
+    ['\r\n\r\n[True]', /^Line 3, column 2: “True” isn’t a valid value/],
     ['['.repeat(300) + ']'.repeat(300), /nested more than 200 deep/],
   ];
   for (const [source, words] of faults) {
@@ -176,7 +176,7 @@ test('each kind of field accepts its own values', () => {
   for (const typed of ['01', '1.', '.5', '+1', 'NaN', '5 kg', '0x1'])
     assert.match(inputError('number', typed) ?? '', /Enter a number such as/, typed);
   assert.match(fieldNameError(' ', []) ?? '', /name/);
-  assert.match(fieldNameError('a', ['a']) ?? '', /Another/);
+  assert.match(fieldNameError('a', ['a']) ?? '', /field with this name already exists/);
   assert.equal(fieldNameError('b', ['a']), null);
 });
 
