@@ -116,7 +116,7 @@ test('a refused filter is answered with the formula that was probably meant', TI
     assert.equal(meantIn(message), meant, where);
     if (meant !== undefined) assert.deepEqual(await query({ where: meant }), { keys: 'bolt', said: new Map() });
   }
-  await assert.rejects(query({ where: 'State == "Closed"' }), /mean: State = "Closed"$/);
+  await assert.rejects(query({ where: 'State == "Closed"' }), /Suggested formula: State = "Closed"$/);
 });
 
 test('a name that several columns have is reported with their fields', TIMEOUT, async (t) => {

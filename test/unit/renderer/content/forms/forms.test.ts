@@ -76,7 +76,7 @@ test('a parse error gives its line and column', () => {
     ['[1', /column 3: missing closing \]/],
     ['{} {}', /column 4: unexpected text after the value/],
     ['\r\n\r\n[True]', /^Line 3, column 2: “True” isn’t a valid value/],
-    ['['.repeat(300) + ']'.repeat(300), /nested more than 200 deep/],
+    ['['.repeat(300) + ']'.repeat(300), /nested more than 200 levels deep/],
   ];
   for (const [source, words] of faults) {
     const parsed = parseSource(source);
