@@ -36,7 +36,7 @@ async function stock(t: TestContext, columns = COLUMNS) {
   return { team, ada, query };
 }
 
-const meantIn = (message = ''): string | undefined => message.split('You probably mean: ')[1];
+const meantIn = (message = ''): string | undefined => message.split('Suggested formula: ')[1];
 
 for (const columns of [COLUMNS, []])
   test(`a doubtful filter keeps its result and warns, with ${columns.length} declared columns`, TIMEOUT, async (t) => {
@@ -65,7 +65,7 @@ test('a value is judged by the kind of its column, and an ambiguous one gets no 
     ['Next = "25.3.2027"', /Next = "2027-03-25"$/],
     ['State = "Open "', /State = "Open"$/],
     ['"In stock" = 5', /\[In stock\] = 5$/],
-    ['State = "Closed"', /Its choices are: Open, Done\.$/],
+    ['State = "Closed"', /Valid choices: Open, Done\.$/],
     ['Due = "03/04/2027"', /is a date.*"2027-12-31"\.$/],
     ['Due = 2027', /is a date.*"2027-12-31"\.$/],
     ['Price = "1.000"', /is a number.*1234\.5\.$/],
@@ -76,7 +76,7 @@ test('a value is judged by the kind of its column, and an ambiguous one gets no 
     assert.deepEqual((await query({ where })).said, new Map(), where);
   const filters = [{ field: 'price', kind: 'numbers', from: 3, to: 1 }] as const;
   await ada.call('setViews', { bucket, views: [{ id: 'v', name: 'V', layout: 'table', filters }] });
-  assert.match((await query({ view: 'V' })).said.get('DOUBTFUL_FILTER') ?? '', /“Price” ends before it begins/);
+  assert.match((await query({ view: 'V' })).said.get('DOUBTFUL_FILTER') ?? '', /“Price” ends before it starts/);
 });
 
 test('a filter reads a time with a zone as a date', TIMEOUT, async (t) => {
@@ -116,7 +116,7 @@ test('a refused filter is answered with the formula that was probably meant', TI
     assert.equal(meantIn(message), meant, where);
     if (meant !== undefined) assert.deepEqual(await query({ where: meant }), { keys: 'bolt', said: new Map() });
   }
-  await assert.rejects(query({ where: 'State == "Closed"' }), /mean: State = "Closed"$/);
+  await assert.rejects(query({ where: 'State == "Closed"' }), /Suggested formula: State = "Closed"$/);
 });
 
 test('a name that several columns have is reported with their fields', TIMEOUT, async (t) => {

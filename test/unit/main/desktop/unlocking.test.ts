@@ -47,12 +47,12 @@ test('the page has no script and explains a lost passphrase', () => {
   const pages = (['asking', 'wrong', 'trying'] as const).map((phase) => unlockPage({ phase, nonce: NONCE }));
   for (const page of pages) {
     assert.doesNotMatch(page, /<script/);
-    assert.match(page, /records on this device can be read without it.*identity\.key.*Show the data folder/s);
+    assert.match(page, /can still restore the data on this device.*identity\.key.*Show data folder/s);
   }
   const [asking = '', wrong = '', trying = ''] = pages;
   assert.match(asking, /<form method="post"/);
   assert.doesNotMatch(asking, /role="alert"/);
-  assert.match(wrong, /role="alert">That is not the passphrase/);
+  assert.match(wrong, /role="alert">Incorrect passphrase/);
   assert.doesNotMatch(trying, /<form/);
   assert.match(contentSecurityPolicy(NONCE, 'forms'), /form-action 'self'/);
   assert.match(contentSecurityPolicy(NONCE), /form-action 'none'/);

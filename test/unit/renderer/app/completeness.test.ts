@@ -22,11 +22,11 @@ const sources = new Map(
 
 /** The help groups that must list the keys a file handles. The longest matching path prefix applies. */
 const GROUPS_BY_PATH: Readonly<Record<string, readonly string[]>> = {
-  'context/shortcuts.ts': ['Everywhere'],
-  'ui/dialogs/Drawer.svelte': ['Everywhere'],
+  'context/shortcuts.ts': ['General'],
+  'ui/dialogs/Drawer.svelte': ['General'],
   'ui/': ['Editor'],
   'app/PaletteDialog.svelte': [],
-  'app/LinkMenu.svelte': ['Everywhere'],
+  'app/LinkMenu.svelte': ['General'],
   'app/tree/': ['Sidebar'],
   'workspace/editor/': ['Editor'],
   'workspace/editor/text/typed-ahead.ts': [],
@@ -37,14 +37,14 @@ const GROUPS_BY_PATH: Readonly<Record<string, readonly string[]>> = {
   'content/columns/': [],
   'content/columns/controls/ValuePicker.svelte': ['Table'],
   'content/labels/': [],
-  'workspace/folders/': ['Notes & lists'],
+  'workspace/folders/': ['Notes'],
   'workspace/new/': [],
   'workspace/table/': ['Table'],
   'workspace/table/views/cards/': ['Board and calendar'],
-  'workspace/history/': ['History and trash'],
+  'workspace/history/': ['Version history and Trash'],
   'workspace/conflicts/': ['Merging'],
   'workspace/conflicts/Conflict': ['Inbox'],
-  'status/diagnostics/': ['Where copies are'],
+  'status/diagnostics/': ['Ring'],
   'status/diagnostics/ActivityView.svelte': ['Home'],
   'manage/team/': ['Team'],
 };
@@ -101,10 +101,13 @@ function keysIn(text: string): readonly string[] {
   return [...compared, ...cases, ...tables, ...bound].map(([, key]) => key ?? '');
 }
 
-/** The keys that a help group lists, including alternatives after "also". */
+/** The keys that a help group lists, including alternatives in "(or …)". */
 function toldIn(title: string): readonly string[] {
   const rows = SHORTCUTS.find((group) => group.title === title)?.rows ?? assert.fail(title);
-  return rows.flatMap(({ keys, description }) => [...keys, ...(/also (.+)$/.exec(description)?.[1]?.split(' ') ?? [])]);
+  return rows.flatMap(({ keys, description }) => [
+    ...keys,
+    ...(/\(or (.+)\)$/.exec(description)?.[1]?.split(/,? /) ?? []),
+  ]);
 }
 
 test('every key that a view handles is in the help', () => {

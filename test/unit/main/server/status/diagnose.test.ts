@@ -28,20 +28,20 @@ const tunnel = { name: 'wg0', address: '10.8.0.2', prefix: 24, internal: false }
 const nobody = apart(ALL, 'timed-out');
 
 const CASES: readonly Case[] = [
-  { facts: WELL, id: 'all-well', severity: 'ok', layer: 'team', says: /2 of 2 other devices are reached/ },
+  { facts: WELL, id: 'all-well', severity: 'ok', layer: 'team', says: /2 of 2 other devices are online/ },
   {
     facts: changed({ team: null, members: [], listen: [] }),
     id: 'no-team',
     severity: 'note',
     layer: 'team',
-    says: /no team yet/,
+    says: /isn’t in a team yet/,
   },
   {
     facts: changed({ team: { standing: 'removed', removedBy: 'Ben' } }),
     id: 'removed',
     severity: 'problem',
     layer: 'team',
-    says: /by Ben/,
+    says: /Ben removed this device/,
   },
   {
     facts: changed({ members: WELL.members.slice(0, 1) }),
@@ -62,7 +62,7 @@ const CASES: readonly Case[] = [
     id: 'nobody-reached',
     severity: 'problem',
     layer: 'network',
-    says: /BEN: last heard 5 min ago; did not answer in time/,
+    says: /BEN: last seen 5 min ago; didn’t respond in time/,
   },
   {
     facts: apart(ALL, 'timed-out', {}, { sinceMs: 4_000 }),
@@ -76,7 +76,7 @@ const CASES: readonly Case[] = [
     id: 'dial-refused',
     severity: 'warning',
     layer: 'address',
-    says: /BEN and CLEO were last[^]*192\.168\.1\.20[^]*port has changed/,
+    says: /BEN and CLEO were refused[^]*192\.168\.1\.20[^]*port has changed/,
   },
   { facts: nobody, id: 'dial-timed-out', severity: 'warning', layer: 'firewall', says: /firewall[^]*AP isolation/ },
   {
@@ -84,23 +84,29 @@ const CASES: readonly Case[] = [
     id: 'dial-unreachable',
     severity: 'warning',
     layer: 'network',
-    says: /No way leads/,
+    says: /Can’t reach/,
   },
   {
     facts: apart(ALL, 'other-peer'),
     id: 'dial-other-peer',
     severity: 'warning',
     layer: 'address',
-    says: /Somebody else/,
+    says: /Different devices are using/,
   },
   {
     facts: apart(ALL, 'turned-away'),
     id: 'dial-turned-away',
     severity: 'warning',
     layer: 'admission',
-    says: /still a member/,
+    says: /still listed/,
   },
-  { facts: apart(ALL, 'knocking'), id: 'dial-silent', severity: 'warning', layer: 'process', says: /may hang/ },
+  {
+    facts: apart(ALL, 'knocking'),
+    id: 'dial-silent',
+    severity: 'warning',
+    layer: 'process',
+    says: /Restart Ringleaf on that device/,
+  },
   { facts: apart(['ben'], 'silent'), id: 'dial-silent', severity: 'warning', layer: 'process', says: /BEN is conn/ },
   {
     facts: changed({
@@ -165,70 +171,70 @@ const CASES: readonly Case[] = [
     id: 'heard-not-connected',
     severity: 'warning',
     layer: 'firewall',
-    says: /2 devices of the team were heard/,
+    says: /2 devices in the team were discovered/,
   },
   {
     facts: changed({ ...nobody, interfaces: wifi('10.0.0.7') }),
     id: 'other-network',
     severity: 'warning',
     layer: 'network',
-    says: /last at 192\.168\.1\.13/,
+    says: /last seen at 192\.168\.1\.13/,
   },
   {
     facts: changed({ ...nobody, interfaces: [...wifi('10.0.0.7'), tunnel] }),
     id: 'vpn',
     severity: 'warning',
     layer: 'vpn',
-    says: /tunnel is up here: wg0/,
+    says: /VPN connection on this device: wg0/,
   },
   {
     facts: apart(['cleo'], 'timed-out'),
     id: 'away',
     severity: 'note',
     layer: 'network',
-    says: /CLEO is away[^]*kept for it/,
+    says: /CLEO is offline[^]*will sync when it’s back/,
   },
   {
     facts: apart(['cleo'], 'timed-out', { lastHeardMs: 3_000 }),
     id: 'not-reached-from-here',
     severity: 'warning',
     layer: 'firewall',
-    says: /heard of it just now/,
+    says: /had contact moments ago/,
   },
   {
     facts: apart(ALL, 'turned-away', {}, { refusals: [{ member: 'ben', reason: 'removed', agoMs: 1 }] }),
     id: 'refused-as-removed',
     severity: 'problem',
     layer: 'admission',
-    says: /BEN refuses[^]*new invitation/,
+    says: /BEN reports that this device was removed[^]*new invite/,
   },
   {
     facts: apart(['ben'], 'turned-away', {}, { refusals: [{ member: 'ben', reason: 'copy', agoMs: 1 }] }),
     id: 'refused-as-copy',
     severity: 'problem',
     layer: 'admission',
-    says: /run twice/,
+    says: /possible duplicate/,
   },
   {
     facts: changed({}, { otherTeams: { devices: 1, lastAgoMs: 5_000 } }),
     id: 'other-team',
     severity: 'note',
     layer: 'admission',
-    says: /1 device of another team/,
+    says: /1 device from another team/,
   },
   {
     facts: apart(ALL, 'refused', {}, { otherTeams: { devices: 2, lastAgoMs: 5_000 } }),
     id: 'other-team',
     severity: 'warning',
     layer: 'admission',
-    says: /2 devices of another team/,
+    says: /2 devices from another team/,
   },
   {
     facts: changed({}, { dials: [dialFact(null, 'turned-away', { byHand: true })] }),
     id: 'address-by-hand',
     severity: 'warning',
     layer: 'address',
-    says: /does not let this device in[^]*Connection help[^]*--forget/,
+    says: /denied access to this device[^]*Connection help[^]*--forget/,
   },
   {
     facts: changed({}, { dials: [dialFact(null, 'refused', { byHand: true })] }),
@@ -242,14 +248,14 @@ const CASES: readonly Case[] = [
     id: 'clock-off',
     severity: 'warning',
     layer: 'clock',
-    says: /The clock of BEN is wrong[^]*3 min ahead/,
+    says: /The clock on BEN is wrong[^]*3 min ahead/,
   },
   {
     facts: changed({ members: WELL.members.map((one) => ({ ...one, clockOffsetMs: -7_200_000 })) }),
     id: 'own-clock-off',
     severity: 'warning',
     layer: 'clock',
-    says: /this device is 2 h ahead/,
+    says: /This device’s clock is 2 h ahead/,
   },
   {
     facts: changed({ members: [WELL.members[0] ?? assert.fail(), memberFact('ben', { clockOffsetMs: -90_000 })] }),
@@ -263,14 +269,14 @@ const CASES: readonly Case[] = [
     id: 'disk-full',
     severity: 'problem',
     layer: 'disk',
-    says: /0 MB are left/,
+    says: /0 MB of disk space is available/,
   },
   {
     facts: changed({ disk: { readOnly: 'It refuses.', corruptRecords: 0, refusedRecords: 0, freeBytes: null } }),
     id: 'read-only',
     severity: 'problem',
     layer: 'disk',
-    says: /It refuses/,
+    says: /Can’t save changes to the disk/,
   },
   {
     facts: changed({ disk: { readOnly: null, corruptRecords: 0, refusedRecords: 0, freeBytes: 90_000_000 } }),
@@ -284,21 +290,21 @@ const CASES: readonly Case[] = [
     id: 'damaged-records',
     severity: 'warning',
     layer: 'disk',
-    says: /2 records[^]*nobody who is reached/,
+    says: /2 items[^]*No online device has an intact copy/,
   },
   {
     facts: changed({ disk: { readOnly: null, corruptRecords: 1, refusedRecords: 0, freeBytes: null } }),
     id: 'mended-records',
     severity: 'note',
     layer: 'disk',
-    says: /1 row on this disk was found damaged/,
+    says: /1 damaged entry was found on this disk/,
   },
   {
     facts: changed({ team: { standing: 'joining', removedBy: null }, sync: { owed: 40, keysMoved: 7 } }),
     id: 'first-sync',
     severity: 'note',
     layer: 'sync',
-    says: /40 partitions to fetch, 7 keys/,
+    says: /40 partitions left to download, 7 keys/,
   },
   {
     facts: changed({ sync: { owed: 3, keysMoved: 7 } }),
@@ -312,7 +318,7 @@ const CASES: readonly Case[] = [
     id: 'leaving',
     severity: 'note',
     layer: 'sync',
-    says: /hands over/,
+    says: /transferring its data/,
   },
   {
     facts: changed({ listen: ['/ip4/127.0.0.1/tcp/1'] }),
@@ -333,15 +339,21 @@ const CASES: readonly Case[] = [
     id: 'not-listening',
     severity: 'problem',
     layer: 'address',
-    says: /listens nowhere/,
+    says: /isn’t accepting connections/,
   },
-  { facts: { ...nobody, interfaces: [] }, id: 'no-network', severity: 'problem', layer: 'network', says: /no network/ },
+  {
+    facts: { ...nobody, interfaces: [] },
+    id: 'no-network',
+    severity: 'problem',
+    layer: 'network',
+    says: /isn’t connected to a network/,
+  },
   {
     facts: changed({ members: member('ben', { release: '0.2.0' }) }),
     id: 'other-release',
     severity: 'note',
     layer: 'release',
-    says: /BEN runs 0\.2\.0, this device 0\.1\.0/,
+    says: /BEN is running 0\.2\.0\. This device is running 0\.1\.0/,
   },
   {
     facts: changed({
@@ -350,7 +362,7 @@ const CASES: readonly Case[] = [
     id: 'update-awaited',
     severity: 'note',
     layer: 'release',
-    says: /Trash cannot be emptied/,
+    says: /Trash can’t be emptied/,
   },
   {
     facts: changed({
@@ -359,7 +371,7 @@ const CASES: readonly Case[] = [
     id: 'too-old',
     severity: 'warning',
     layer: 'release',
-    says: /cannot open/,
+    says: /can’t open/,
   },
   {
     facts: changed({
@@ -386,7 +398,7 @@ const CASES: readonly Case[] = [
     id: 'update-awaited',
     severity: 'note',
     layer: 'release',
-    says: /cannot use KEY/,
+    says: /can’t use KEY/,
   },
   {
     facts: changed({
@@ -424,7 +436,7 @@ test('each finding has facts, layer, evidence and advice', () => {
 test('a member in another network is shown with each of its routable addresses once', () => {
   const addresses = ['/dns/a.test/tcp/1', '/ip4/10.8.0.1/tcp/1', '/ip4/127.0.0.1/tcp/1', '/ip4/10.8.0.1/tcp/2'];
   const members = nobody.members.map((one) => ({ ...one, addresses }));
-  assert.match(text(found({ ...nobody, members }, 'other-network')), /last at 10\.8\.0\.1, which/);
+  assert.match(text(found({ ...nobody, members }, 'other-network')), /last seen at 10\.8\.0\.1, outside/);
 });
 
 test('a healthy member has only the all-well finding', () => {
@@ -441,9 +453,9 @@ test('the most severe finding gives the verdict', () => {
   const gravity = findings.map(({ severity }) => ['problem', 'warning', 'ok', 'note'].indexOf(severity));
   assert.deepEqual(gravity, gravity.toSorted());
   const report = reportOf(findings, facts, 'now');
-  assert.deepEqual([report.verdict, report.summary], ['problem', 'No other device of the team is reached']);
+  assert.deepEqual([report.verdict, report.summary], ['problem', 'Can’t reach any other device in the team']);
   const two = { ...nobody, listen: [] };
-  assert.match(reportOf(diagnose(two), two, '').summary, /^This device listens nowhere, and 1 more$/);
+  assert.match(reportOf(diagnose(two), two, '').summary, /^This device isn’t accepting connections, and 1 more$/);
   assert.equal(reportOf(diagnose(WELL), WELL, '').verdict, 'ok');
 });
 
@@ -460,9 +472,9 @@ test('an absent member is no problem, a refusing one is', () => {
 
 test('a contact time from startup is no sign of life', () => {
   const seen = (lastHeardMs: number | null) => found(apart(ALL, 'refused', { lastHeardMs }), 'nobody-reached')?.seen[0];
-  assert.match(seen(600_050) ?? '', /^BEN: not heard since the start; is not listening/);
-  assert.match(seen(590_000) ?? '', /^BEN: last heard 10 min ago; /);
-  assert.match(seen(null) ?? '', /^BEN: not heard of yet; /);
+  assert.match(seen(600_050) ?? '', /^BEN: not seen since Ringleaf started; refused the connection/);
+  assert.match(seen(590_000) ?? '', /^BEN: last seen 10 min ago; /);
+  assert.match(seen(null) ?? '', /^BEN: not seen yet; /);
 });
 
 test('all-well is not reported during discovery', () => {

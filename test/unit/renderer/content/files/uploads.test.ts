@@ -72,7 +72,7 @@ test('an undo cancels waiting uploads and discards the unchanged ones', async ()
   answered.resolve();
   await undone;
   assert.deepEqual([...contexts.keys()], ['scans/edited']);
-  assert.deepEqual(notices, ['Not undone: scans/edited has changed since.']);
+  assert.deepEqual(notices, ['Couldn’t undo because scans/edited has since changed.']);
   assert.deepEqual(uploads.all, []);
 });
 
@@ -201,7 +201,7 @@ test('a window lists the unfinished uploads of a closed window', async (context)
       ['meter.jpg', 'lost'],
     ],
   );
-  assert.match(third.all[0]?.error ?? '', /closed before all of it was there/);
+  assert.match(third.all[0]?.error ?? '', /closed before the upload finished/);
   assert.equal(items.size, 1, 'until it is there, or given up');
   isStuck = false;
   third.dismiss(third.all[1]?.id ?? 0);

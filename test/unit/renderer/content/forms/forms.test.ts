@@ -63,20 +63,20 @@ test('an array that loses its last item stays a checklist', () => {
 
 test('a parse error gives its line and column', () => {
   const faults: readonly (readonly [string, RegExp])[] = [
-    ['{\n  "a": 1,\n}', /^Line 2, column 9: this comma is one too many/],
-    ['[1 2]', /column 4: a comma or \] is missing before this/],
-    ['{"a" 1}', /column 6: a colon is missing after “a”/],
-    ["{'a': 1}", /column 2: a name in double quotes is missing/],
-    ["['a']", /column 2: “'a'” is no value; text stands in double quotes/],
-    ['[01]', /“01” is no number/],
-    ['["a\nb"]', /column 2: this text has no closing quote on its line/],
-    ['["\\x"]', /column 3: this escape is unknown/],
+    ['{\n  "a": 1,\n}', /^Line 2, column 9: remove the trailing comma/],
+    ['[1 2]', /column 4: expected a comma or \]/],
+    ['{"a" 1}', /column 6: expected a colon after “a”/],
+    ["{'a': 1}", /column 2: expected a name in double quotes/],
+    ["['a']", /column 2: “'a'” isn’t a valid value\. Put text in double quotes/],
+    ['[01]', /“01” isn’t a valid number/],
+    ['["a\nb"]', /column 2: missing closing quote/],
+    ['["\\x"]', /column 3: invalid escape sequence/],
     ['["\t"]', /control character/],
-    ['{"a": ', /column 7: a value is missing at the end/],
-    ['[1', /column 3: \] is missing at the end/],
-    ['{} {}', /column 4: the value has ended before this/],
-    ['\r\n\r\n[True]', /^Line 3, column 2: “True” is no value/],
-    ['['.repeat(300) + ']'.repeat(300), /nested more than 200 deep/],
+    ['{"a": ', /column 7: expected a value at the end/],
+    ['[1', /column 3: missing closing \]/],
+    ['{} {}', /column 4: unexpected text after the value/],
+    ['\r\n\r\n[True]', /^Line 3, column 2: “True” isn’t a valid value/],
+    ['['.repeat(300) + ']'.repeat(300), /nested more than 200 levels deep/],
   ];
   for (const [source, words] of faults) {
     const parsed = parseSource(source);
@@ -172,11 +172,11 @@ test('each kind of field accepts its own values', () => {
   for (const number of ['0', '-1.50', '2e3', ' 7 ', '12345678901234567890'])
     assert.equal(inputError('number', number), null, number);
   assert.match(inputError('number', '1,5') ?? '', /point/);
-  assert.match(inputError('number', '') ?? '', /Write a number/);
+  assert.match(inputError('number', '') ?? '', /Enter a number/);
   for (const typed of ['01', '1.', '.5', '+1', 'NaN', '5 kg', '0x1'])
-    assert.match(inputError('number', typed) ?? '', /no number/, typed);
+    assert.match(inputError('number', typed) ?? '', /Enter a number such as/, typed);
   assert.match(fieldNameError(' ', []) ?? '', /name/);
-  assert.match(fieldNameError('a', ['a']) ?? '', /Another/);
+  assert.match(fieldNameError('a', ['a']) ?? '', /field with this name already exists/);
   assert.equal(fieldNameError('b', ['a']), null);
 });
 
@@ -257,7 +257,7 @@ test('an item moves past visible ones, up to the ends', () => {
   assert.deepEqual(keys(shift(LIST, items, items, '1', 1)), ['2', '1', '3']);
   assert.deepEqual(keys(shift(LIST, items, shown, '3', -1)), ['3', '1', '2']);
   assert.equal(shift(LIST, items, shown, '3', 1), undefined);
-  assert.equal(positionText(items, '3'), 'Place 3 of 3');
+  assert.equal(positionText(items, '3'), 'Position 3 of 3');
 });
 
 test('a checklist stays a checklist after a paste from an office program', () => {

@@ -55,7 +55,7 @@ test('successive writes of one person are one line', () => {
     put('z', 'ada', 40),
   ];
   assert.deepEqual(said(entries), [
-    'ada on ADA saved 3 records in b',
+    'ada on ADA saved 3 items in b',
     'You saved b/x',
     'ada on ADA saved b/y',
     'ada on ADA saved b/z',
@@ -81,12 +81,8 @@ test('automatic merges share one line without an author', () => {
     entry(fact('conflict', 'x', 'ada'), 2),
     entry(fact('conflict', 'z', 'ada'), 3),
   ];
-  assert.deepEqual(said(entries), [
-    '2 records were merged by themselves',
-    '2 records handed to BEN',
-    'b/z has versions that were edited apart',
-  ]);
-  assert.deepEqual(said(entries.slice(0, 1)), ['b/x was merged by itself']);
+  assert.deepEqual(said(entries), ['2 items were merged automatically', '2 items synced to BEN', 'Conflict in b/z']);
+  assert.deepEqual(said(entries.slice(0, 1)), ['b/x was merged automatically']);
   assert.equal(countAutoMerged(entries), 2);
   assert.deepEqual(
     buildActivityLines(entries, NAMES, new Set(['conflicts'])).map(({ keys }) => keys.map(({ key }) => key)),
@@ -96,11 +92,11 @@ test('automatic merges share one line without an author', () => {
 
 test('several saves of one record are one line', () => {
   const [line] = buildActivityLines([put('a', 'ada', 0, 0, { count: 4 })], NAMES, ALL);
-  assert.deepEqual([line?.words, line?.detail], ['ada on ADA saved b/a', '4 saves.']);
+  assert.deepEqual([line?.words, line?.detail], ['ada on ADA saved b/a', 'Saved 4 times.']);
 });
 
 test('a delayed write is shown as having arrived', () => {
-  assert.deepEqual(said([put('a', 'ada', 0, 600)]), ['b/a arrived from ada on ADA']);
+  assert.deepEqual(said([put('a', 'ada', 0, 600)]), ['ada on ADA saved b/a']);
 });
 
 test('every kind of entry has a text that names its member', () => {
@@ -112,27 +108,27 @@ test('every kind of entry has a text that names its member', () => {
     ],
     [
       { kind: 'conflict', bucket: 'b', key: 'k', by: 'ada', writtenAt: new Date(NOON).toISOString() },
-      /^b\/k has versions that were edited apart$/,
+      /^Conflict in b\/k$/,
     ],
     [
       { kind: 'resolved', bucket: 'b', key: 'k', by: 'ada', writtenAt: new Date(NOON).toISOString() },
       /^ada on ADA merged b\/k$/,
     ],
-    [{ kind: 'away', member }, /^BEN went away$/],
-    [{ kind: 'back', member }, /^BEN is back$/],
-    [{ kind: 'hints', member, keys: 1 }, /^1 record handed to BEN$/],
-    [{ kind: 'repair', member, keys: 2_000 }, /^2,000 records mended with BEN$/],
-    [{ kind: 'transfer', member, keys: 2 }, /^2 records moved with BEN$/],
-    [{ kind: 'dropped', keys: 2 }, /^2 records let go here$/],
-    [{ kind: 'damaged', keys: 1 }, /^1 record damaged on this disk$/],
-    [{ kind: 'mended', keys: 3 }, /^3 records of this disk mended$/],
-    [{ kind: 'reaped', keys: 1_200 }, /^1,200 deletions forgotten here$/],
-    [{ kind: 'trouble', message: 'no space' }, /^The disk refused$/],
+    [{ kind: 'away', member }, /^BEN went offline$/],
+    [{ kind: 'back', member }, /^BEN is back online$/],
+    [{ kind: 'hints', member, keys: 1 }, /^1 item synced to BEN$/],
+    [{ kind: 'repair', member, keys: 2_000 }, /^2,000 items synced with BEN$/],
+    [{ kind: 'transfer', member, keys: 2 }, /^2 items exchanged with BEN$/],
+    [{ kind: 'dropped', keys: 2 }, /^2 items offloaded from this device$/],
+    [{ kind: 'damaged', keys: 1 }, /^1 item damaged on this disk$/],
+    [{ kind: 'mended', keys: 3 }, /^3 items repaired on this disk$/],
+    [{ kind: 'reaped', keys: 1_200 }, /^1,200 deletion markers cleaned up$/],
+    [{ kind: 'trouble', message: 'no space' }, /^Couldn’t write to disk$/],
   ];
   for (const [fact, words] of facts) assert.match(said([entry(fact)])[0] ?? '', words);
   for (const status of ['joining', 'up', 'leaving', 'left', 'removed'] as const)
     assert.match(said([entry({ kind: 'status', member, status })])[0] ?? '', /^BEN /);
-  assert.deepEqual(said([entry({ kind: 'away', member }, 0, { count: 3 })]), ['BEN went away (3 times)']);
+  assert.deepEqual(said([entry({ kind: 'away', member }, 0, { count: 3 })]), ['BEN went offline (3 times)']);
 });
 
 test('a conflict opens the merge view, a write the editor', () => {

@@ -167,7 +167,7 @@ test('an interrupted undo of a merge loses nothing and resumes', async () => {
     assert.deepEqual([history.unfinished !== null, world.written], [writes > 0, 0]);
     assert.deepEqual(
       said.map(({ words }) => words),
-      [`${writes === 0 ? 'Nothing was brought back' : 'Not all versions are back'}: Too much to do.`],
+      [`${writes === 0 ? 'Couldn’t restore any versions' : 'Couldn’t restore all versions'}. Too much to do.`],
     );
     await (writes === 0 ? history.undoMerge() : history.resume());
     assert.deepEqual(fake.values(), ['A\n\nb\n', 'a\n\nB\n']);
@@ -184,7 +184,7 @@ test('a concurrent write survives a restore as a sibling', async () => {
   fake.intrude('meanwhile');
   await history.restore();
   assert.deepEqual(fake.values().sort(), ['meanwhile', 'two']);
-  assert.match(said[0]?.words ?? '', /beside a newer version/);
+  assert.match(said[0]?.words ?? '', /A newer version also exists/);
 });
 
 test('a deleted key is restored and deleted again', async () => {
@@ -224,7 +224,7 @@ test('a restore that fails says so and leaves everything', async () => {
   assert.equal(await history.restore(), false);
   assert.deepEqual(
     said.map(({ kind, words }) => [kind, words]),
-    [['error', 'Not restored: The disk is full.']],
+    [['error', 'Couldn’t restore this version. The disk is full.']],
   );
   assert.equal(world.written, 0);
   assert.equal(history.restoring, false);
@@ -265,41 +265,41 @@ test('a history reports which versions may be missing', () => {
     historyNotes(answer, KEPT, nameOf).map(({ kind, text: said }) => `${kind}: ${said}`);
   assert.deepEqual(words({ versions: [] }), []);
   assert.deepEqual(words({ versions: OLD }), [
-    'bounded: What was before these may be gone: each device keeps the last 2 versions that it saw replaced, and older ones further and further apart, for 30 days.',
+    'bounded: Older versions may have been removed. Each device keeps the previous 2 versions, plus a selection of older ones, for 30 days.',
   ]);
   assert.deepEqual(words({ versions: [], partial: { silent: ['a'], cut: true } }), [
-    'silent: A could not be asked. It may keep versions that are not listed here.',
-    'cut: There are older versions than one answer holds.',
+    'silent: Couldn’t reach A, which may have more versions.',
+    'cut: There are too many older versions to show them all.',
   ]);
   assert.deepEqual(words({ versions: [], partial: { silent: ['a', 'b'], cut: false }, away: ['a', 'b'] }), [
-    'silent: A and B could not be asked. They may have newer changes, and keep versions that are not listed here.',
+    'silent: Couldn’t reach A and B. They may have newer changes and more versions.',
   ]);
   assert.match(
     words({ versions: [], partial: { silent: ['a', 'b', 'c', 'd'], cut: false } })[0] ?? '',
-    /A, B and 2 more could not be asked\. They may/,
+    /Couldn’t reach A, B and 2 more\. They may/,
   );
 });
 
 test('an empty history says why', () => {
   assert.match(
     emptyHistoryText({ versions: [] }, { historyVersions: 0, historyDays: 30 }, false).title,
-    /keeps no earlier versions/,
+    /Version history is off/,
   );
   assert.match(
     emptyHistoryText({ versions: [], partial: { silent: ['a'], cut: false } }, KEPT, true).text,
-    /once they are back/,
+    /offline may have earlier versions/,
   );
   assert.match(
     emptyHistoryText({ versions: [] }, KEPT, true).text,
-    /nowhere any more\. Each device keeps the last 2 versions/,
+    /no longer stored on any device\. Each device keeps the previous 2 versions/,
   );
   assert.match(
     emptyHistoryText({ versions: [] }, { historyVersions: 1, historyDays: 1 }, false).text,
-    /the last version that it saw replaced, and older ones further and further apart, for one day/,
+    /the previous version, plus a selection of older ones, for 1 day/,
   );
   assert.match(
     emptyHistoryText({ versions: [] }, null, false).text,
-    /Nothing was replaced yet, or it is too long ago\.$/,
+    /hasn’t been edited, or its earlier versions have expired\.$/,
   );
 });
 

@@ -117,7 +117,7 @@ test('undelete restores the last value and can be undone', async () => {
   await trash.undelete('k');
   assert.deepEqual(fake.values(), ['last']);
   assert.equal(fake.writes[0]?.context, 'c0');
-  assert.deepEqual([listed(trash), said[0]?.words], [[], 'Brought k back']);
+  assert.deepEqual([listed(trash), said[0]?.words], [[], 'Restored k']);
   said[0]?.undo?.();
   await settle();
   assert.deepEqual(fake.values(), [null]);
@@ -127,20 +127,23 @@ test('undelete names devices that may have a newer version', async () => {
   const partial = { silent: ['ben', 'cleo'], cut: false };
   const { trash, said } = await setUp([row('k', true)], [sibling('ada:1', 'old')], 10, { partial, gap: true });
   await trash.undelete('k');
-  assert.equal(said[0]?.words, 'Brought k back as this device last had it. ben and cleo may keep a newer version');
+  assert.equal(said[0]?.words, 'Restored k from this device’s latest copy. ben and cleo may have a newer version.');
   const last = await setUp([row('k', true)], [sibling('ada:1', 'last')], 10, { partial });
   await last.trash.undelete('k');
-  assert.equal(last.said[0]?.words, 'Brought k back');
+  assert.equal(last.said[0]?.words, 'Restored k');
 });
 
 test('undeleting a key without history explains why it fails', async () => {
   const { trash, fake } = await setUp([row('k', true)], [sibling('ada:2', null)]);
   await trash.undelete('k');
-  assert.match(trash.refusal?.words ?? '', /^No earlier version is left\. .*nowhere any more.*last 10 versions/);
+  assert.match(
+    trash.refusal?.words ?? '',
+    /^No earlier versions left\. .*no longer stored on any device.*previous 10 versions/,
+  );
   assert.deepEqual(fake.writes, []);
   const off = await setUp([row('k', true)], [], 0);
   await off.trash.undelete('k');
-  assert.match(off.trash.refusal?.words ?? '', /keeps no earlier versions/);
+  assert.match(off.trash.refusal?.words ?? '', /Version history is off/);
 });
 
 test('a key that somebody wrote again is left alone', async () => {
@@ -148,7 +151,7 @@ test('a key that somebody wrote again is left alone', async () => {
   fake.read = { ...fake.read, siblings: [sibling('cy:1', 'new')] };
   await trash.undelete('k');
   assert.deepEqual([fake.writes, listed(trash)], [[], []]);
-  assert.match(said[0]?.words ?? '', /there again/);
+  assert.match(said[0]?.words ?? '', /already restored or recreated/);
 });
 
 test('a failed list says why and can be repeated', async () => {

@@ -55,7 +55,7 @@ test('input fills all selected cells as one step', async () => {
       ],
     ],
   );
-  assert.deepEqual(await undoLast(editing), { tone: 'success', text: '3 cells taken back.' });
+  assert.deepEqual(await undoLast(editing), { tone: 'success', text: '3 cells reverted.' });
   assert.deepEqual(values(), Object.values(THREE));
   await editing.redo();
   assert.deepEqual(values()[2], { place: 'Attic', n: 3 });
@@ -263,7 +263,7 @@ test('a remotely changed field is skipped and the others are saved', async () =>
   const { table, mark, editing, changeElsewhere, values } = await choose();
   await changeElsewhere('b', { place: 'theirs' });
   mark.selectAll();
-  assert.match((await editing.clear())?.text ?? '', /^5 cells changed\. 1 cell stays/);
+  assert.match((await editing.clear())?.text ?? '', /^5 cells changed\. Skipped 1 cell/);
   assert.deepEqual(values()[1], { place: 'theirs', n: null });
   await undoLast(editing);
   assert.deepEqual(values(), [THREE.a, { place: 'theirs', n: 2 }, THREE.c]);
@@ -297,11 +297,7 @@ test('records and cells share one undo history', async () => {
   await undoLast(editing);
   await undoLast(editing);
   await change('Hall');
-  assert.match(
-    (await editing.redo())?.text ?? '',
-    /nothing to do again/,
-    'after something new there is nothing to repeat',
-  );
+  assert.match((await editing.redo())?.text ?? '', /Nothing to redo/, 'after something new there is nothing to repeat');
   assert.deepEqual(turned.length, 3);
   table.close();
 });

@@ -42,7 +42,7 @@ const EXAMPLES: readonly Example[] = [
     siblings: [[{ id: 1, text: 'b', done: false }], [{ id: 1, text: 'a', done: true }]],
     rows: ['a › text: interdependent', 'a › done: interdependent'],
   },
-  { what: 'changed differently', base: { a: 1 }, siblings: [{ a: 2 }, { a: 3 }], rows: ['a: changed-differently'] },
+  { what: 'conflicting changes', base: { a: 1 }, siblings: [{ a: 2 }, { a: 3 }], rows: ['a: changed-differently'] },
   { what: 'edited against removed', base: { a: 1 }, siblings: [{ a: 2 }, {}], rows: ['a: edited-removed'] },
   {
     what: 'removed by one',
@@ -64,7 +64,7 @@ const EXAMPLES: readonly Example[] = [
     what: 'edited against deleted',
     base: { a: 1 },
     siblings: [{ a: 2 }, undefined],
-    rows: ['keep or delete: edited-deleted', 'a: one-changed'],
+    rows: ['Keep or delete: edited-deleted', 'a: one-changed'],
   },
   {
     what: 'nested',
@@ -105,14 +105,14 @@ const EXAMPLES: readonly Example[] = [
       [{ id: 2 }, { id: 1 }],
       [{ id: 1 }, { id: 2 }, { id: 3 }],
     ],
-    rows: ['order of rows: one-changed', '#3: one-changed'],
+    rows: ['Row order: one-changed', '#3: one-changed'],
     result: '[{"id":2},{"id":3},{"id":1}]',
   },
   {
     what: 'two ids alike are no ids',
     base: [],
     siblings: [[{ id: 1 }, { id: 1 }], [{ id: 2 }]],
-    rows: ['the whole value: parts-changed'],
+    rows: ['Entire value: parts-changed'],
     result: '[{"id":1},{"id":1},{"id":2}]',
   },
   {

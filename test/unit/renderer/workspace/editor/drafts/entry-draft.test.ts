@@ -13,7 +13,7 @@ test('undoing a discard never replaces unsaved edits', async (context) => {
   const since = `${entry.text}since`;
   entry.edit(since, 'source', true);
   api.failures = [FULL_DISK];
-  await assert.rejects(haveBack ?? assert.fail(), /not saved yet/);
+  await assert.rejects(haveBack ?? assert.fail(), /aren’t saved yet/);
   assert.equal(entry.text, since);
   await after(2_000);
   await haveBack?.();
@@ -21,7 +21,7 @@ test('undoing a discard never replaces unsaved edits', async (context) => {
 });
 
 test('invalid input survives a remote save', async (context) => {
-  const held = [{ field: 'count', part: 'value', typed: '12 pieces', why: 'This is no number.' }];
+  const held = [{ field: 'count', part: 'value', typed: '12 pieces', why: 'Enter a number.' }];
   const { entry, drafts, after, theirs } = await open(context, {
     draft: { text: TEXT, contentType: 'text/plain', context: 'c0', held },
   });

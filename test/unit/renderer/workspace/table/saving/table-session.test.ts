@@ -111,7 +111,7 @@ test('unsaved cells are still there when the user returns', async () => {
   first.selection.set(0, 1);
   first.editing.begin('Attic');
   first.leave(app);
-  await soon(async () => assert.deepEqual(told, ['Not saved yet in b: 1 change. Ringleaf has stopped.']));
+  await soon(async () => assert.deepEqual(told, ['1 change in b isn’t saved yet. Ringleaf has stopped.']));
   const again = open();
   assert.deepEqual([again.table.shown[0]?.fields.get('place')?.text, again.editing.failed], ['Attic', 1]);
   again.leave(app);
@@ -221,7 +221,7 @@ test("a closed window's cells do not overwrite later remote changes", async () =
           { place: '', n: 1 },
           { place: 'theirs', n: 2 },
         ],
-        ['A change that was not saved last time is now. 1 cell stays, changed by others since: b.'],
+        ['Recovered and saved 1 change from your last session. Skipped 1 cell that someone else changed: b.'],
       ],
     ),
   );
@@ -247,7 +247,7 @@ test('a late save reports the cells that others have changed', async () => {
     await soon(async () =>
       assert.deepEqual(
         [told, values()],
-        [['2 cells stay, changed by others since: a, b.'], [{ place: 'theirs' }, { place: 'theirs' }]],
+        [['Skipped 2 cells that someone else changed: a, b.'], [{ place: 'theirs' }, { place: 'theirs' }]],
       ),
     );
     session.leave(later);
@@ -297,9 +297,7 @@ test('invalid input is reported if its cell is gone', async () => {
     },
   } as unknown as App;
   const again = open(later);
-  await soon(async () =>
-    assert.deepEqual(told, ['“31.2.2026” was typed last time for bought of b, and is not saved.']),
-  );
+  await soon(async () => assert.deepEqual(told, ['Your earlier entry “31.2.2026” for bought in b wasn’t saved.']));
   again.leave(later);
 });
 
