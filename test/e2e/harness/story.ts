@@ -111,7 +111,7 @@ async function openConflict(page: Page, key: string): Promise<void> {
       .getByTestId('conflict-row')
       .filter({ hasText: key })
       .getByTestId('conflict-settled')
-      .filter({ hasText: '2 merge by themselves' })
+      .filter({ hasText: '2 can be merged automatically' })
       .waitFor();
   await page.getByTestId('conflict-row').filter({ hasText: key }).click();
 }
