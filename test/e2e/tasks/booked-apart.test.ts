@@ -43,7 +43,7 @@ test('a merge shows its result, and a double booking waits in the Inbox', TIMEOU
   assert.equal(await page.locator('[data-testid="activity-line"][data-kind="conflict"]').count(), 0);
   await screenshotThemes(page, 'merged-home');
   await merged.getByRole('link').click();
-  await page.getByRole('button', { name: 'History' }).click();
+  await page.getByRole('button', { name: 'Version history' }).click();
   const saves = page.getByTestId('history-save');
   await saves.filter({ hasText: /^\s*Price\s+420\s*→\s*460\s*$/ }).waitFor();
   await saves.filter({ hasText: /Price\s+420\s*→\s*435\s*Status\s+Quoted\s*→\s*Confirmed/ }).waitFor();

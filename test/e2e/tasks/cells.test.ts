@@ -80,7 +80,7 @@ test('a row is merged, typed into, printed and listed with the values of its tab
   await page.locator('[data-label=Group] [data-testid=result-cell]:focus').waitFor();
   await edit('Price');
   await page.getByTestId('result-edit').fill('+5');
-  await page.getByText('A merge has no single number to add to.').waitFor();
+  await page.getByText('You can’t add or subtract while merging.').waitFor();
   await page.getByTestId('result-edit').fill('31');
   await page.keyboard.press('Enter');
   await edit('Due');
@@ -99,7 +99,7 @@ test('a row is merged, typed into, printed and listed with the values of its tab
   await goTo(page, '#/keys/stock');
   await page.getByTestId('cell').first().locator('.words').click();
   await page.keyboard.type('-3');
-  await shows('[data-testid=cell-hint]', /^Takes 3, leaves 7$/);
+  await shows('[data-testid=cell-hint]', /^Subtract 3 \(new total: 7\)$/);
   await screenshotThemes(page, 'cells-typing');
   for (const text of ['in 2 Wochen', '+1.5']) {
     await page.keyboard.press('Tab');
@@ -141,7 +141,7 @@ test('a sum continues a count, and a link creates its row', TIMEOUT, async () =>
   await page.keyboard.type('+5');
   await page
     .getByTestId('cell-hint')
-    .filter({ hasText: /^Adds 5, \w+ 2$/ })
+    .filter({ hasText: /^Add 5 \(new total: 2\)$/ })
     .waitFor();
   await page.keyboard.press('Tab');
   await page.keyboard.type('Velo A/S');
@@ -175,7 +175,7 @@ test('a bulk edit adds to each count and price', TIMEOUT, async () => {
   await page.getByTestId('cell').first().locator('.words').click();
   await page.keyboard.press('Shift+ArrowDown');
   await page.getByTestId('many-open').click();
-  await page.getByTestId('many-preview').getByText('Nothing changes').waitFor();
+  await page.getByTestId('many-preview').getByText('No cells will change').waitFor();
   await page.getByTestId('many-value').fill('+5');
   await screenshotThemes(page, 'cells-add-to-many');
   await page.getByTestId('many-run').click();

@@ -55,9 +55,9 @@ test('a choice is corrected, keeps its colour, and one undo takes the dialog bac
   const name = page.getByRole('textbox', { name: 'Choice 1' });
   await name.fill('Done');
   await name.press('Enter');
-  await page.getByText('There already is a choice “Done”.').waitFor();
+  await page.getByText('A choice named “Done” already exists.').waitFor();
   await name.fill('Open');
-  await page.getByText('1 row gets the new name.').waitFor();
+  await page.getByText('1 row will be updated').waitFor();
   await assertUsable(page, 'renaming a choice');
   await screenshotThemes(page, 'rename-choice');
   await name.press('Enter');

@@ -35,7 +35,7 @@ test('a question about a row reaches a colleague, who answers', TIMEOUT, async (
   const [{ page: anna }, { page: ben }] = windows;
   const question = '@Ben Ito <i>brass</i> or **steel**?';
   await anna.getByTestId('add-comment').waitFor();
-  await runCommand(anna, 'Add a comment');
+  await runCommand(anna, 'Add comment');
   await focused(anna, 'comment-input').pressSequentially('@it');
   await anna.getByRole('option', { name: 'Ben Ito' }).waitFor();
   await screenshot(anna, 'comments-picker');
@@ -58,7 +58,7 @@ test('a question about a row reaches a colleague, who answers', TIMEOUT, async (
   await focused(ben, 'comment').waitFor();
   await ben.getByTestId('nav-unread-count').waitFor({ state: 'detached' });
   await toast(ben).waitFor({ state: 'detached' });
-  assert.equal(await ben.getByLabel('Edit the comment').count(), 0);
+  assert.equal(await ben.getByLabel('Edit comment').count(), 0);
   // Del must not open the dialog that deletes the row, which would block the shortcut.
   await ben.keyboard.press('Delete');
   await ben.keyboard.press('Control+Shift+M');
@@ -68,11 +68,11 @@ test('a question about a row reaches a colleague, who answers', TIMEOUT, async (
   await focused(anna, 'comment').getByText('Brass, please.').waitFor();
   await screenshotThemes(anna, 'comments-row');
 
-  await ben.getByLabel('Edit the comment').click();
+  await ben.getByLabel('Edit comment').click();
   await focused(ben, 'comment-input').fill('Steel.');
   await ben.keyboard.press('Control+Enter');
   await shows(anna, question, 'Steel.');
-  await focused(ben, 'comment').getByLabel('Delete the comment').click();
+  await focused(ben, 'comment').getByLabel('Delete comment').click();
   await shows(anna, question);
   await focused(ben, 'add-comment').press('Control+z');
   await shows(anna, question, 'Steel.');
@@ -97,13 +97,13 @@ test('a quoted draft survives a refusal, a rename and a reload', TIMEOUT, async 
   await page.locator('.cm-content').press('Control+Home');
   await page.keyboard.press('Shift+End');
   await page.getByTestId('add-comment').waitFor();
-  await runCommand(page, 'Add a comment');
+  await runCommand(page, 'Add comment');
   await focused(page, 'comment-input').fill('x'.repeat(10_001));
-  await page.getByText('A comment can have 10,000 characters. This one has 10,001.').waitFor();
+  await page.getByText('Comments are limited to 10,000 characters. This one has 10,001.').waitFor();
   assert.ok(await page.getByTestId('comment-send').isDisabled());
   await page.getByTestId('comment-input').fill('Thursday is safer.');
   await page.getByTestId('comment-send').click();
-  await page.getByText('Sending failed').waitFor();
+  await page.getByText('Couldn’t send your comment').waitFor();
   isRefusing = false;
 
   await send('POST', '/v1/move', { from: { bucket: 'Notes', key: 'Monday' }, to: { bucket: 'Notes', key: 'Week' } });
@@ -145,7 +145,7 @@ test('a phone comments on a file, and a reader reads it', TIMEOUT, async () => {
   await phone.getByTestId('save-file').waitFor();
   await phone.getByTestId('add-comment').tap();
   await focused(phone, 'comment-input').fill('For');
-  await phone.getByRole('button', { name: 'Mention somebody' }).tap();
+  await phone.getByRole('button', { name: 'Mention someone' }).tap();
   await phone.getByRole('option', { name: 'Ben Ito' }).tap();
   await phone.getByTestId('comment-send').tap();
   await shows(phone, 'For @Ben Ito');

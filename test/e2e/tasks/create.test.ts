@@ -85,8 +85,8 @@ test('the keyboard starts the other tables, and undoes one', TIMEOUT, async () =
   const { page } = opened;
   for (const [command, name] of [
     ['New task board', 'Status'],
-    ['New table of service dates', 'Interval in months'],
-    ['New table of contacts', 'Company'],
+    ['New service dates table', 'Interval in months'],
+    ['New contacts table', 'Company'],
   ] as const) {
     await runCommand(page, command);
     await focused(page, 'new-folder-name');
@@ -104,7 +104,7 @@ test('the keyboard starts the other tables, and undoes one', TIMEOUT, async () =
   for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
   await focused(page, 'new-folder-name');
   await page.keyboard.type('Stock\n');
-  await page.getByRole('alert').getByText('is in the sidebar already').waitFor();
+  await page.getByRole('alert').getByText('already exists').waitFor();
   await page.keyboard.type(' 2026/27\n');
   await page.getByRole('region', { name: 'Stock 2026/27' }).getByRole('columnheader', { name: 'Remarks' }).waitFor();
   await page.getByTestId('new-record-name').fill('Tube 26/28');

@@ -37,7 +37,7 @@ test("Status and Team show each disk's encryption, also after a removal", TIMEOU
   const row = page.locator(`[data-member="${lost.memberId}"]`);
   await row.getByTestId('member-details').click();
   await row.getByTestId('disk-encryption').press('Enter');
-  await advice.getByText(/Reported by the computer/).waitFor();
+  await advice.getByText(/Last reported on/).waitFor();
   assert.equal(await advice.getByRole('listitem').count(), state === 'on' ? 0 : 3);
   await assertUsable(page, 'the steps to encrypt a disk');
   await page.setViewportSize({ width: 390, height: 780 });
@@ -46,7 +46,7 @@ test("Status and Team show each disk's encryption, also after a removal", TIMEOU
 
   await stage.member().ask('POST', `/v1/members/${lost.memberId}/remove`);
   await page.getByTestId('former-member').getByRole('button', { name: LABELS[state] }).click();
-  await advice.getByText(/Reported by the computer/).waitFor();
+  await advice.getByText(/Last reported on/).waitFor();
   assert.equal(await advice.getByRole('listitem').count(), 0);
   await close(opened);
 });

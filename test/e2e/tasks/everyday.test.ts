@@ -182,7 +182,7 @@ test('a drag across hours books them, and a drag of the end resizes the booking'
   await touches.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
   await assertEnd('14T12:30');
 
-  await page.getByLabel('Month or week').selectOption({ label: 'Month' });
+  await page.getByLabel('Calendar view').selectOption({ label: 'Month' });
   await drag(page, handle, place('16'), 'everyday-month');
   await assertEnd('16T12:30');
   await drag(page, place('20'), place('22'), 'everyday-days');

@@ -94,7 +94,7 @@ test('Home lists recent work, and the Inbox conflicts before dates', TIMEOUT, as
   const opened = await stage.open('#/keys/Office/Opening%20hours.md');
   const { page } = opened;
   await page.locator('.cm-content').waitFor();
-  await page.getByLabel('Close toast').click();
+  await page.getByLabel('Dismiss notification').click();
   await goTo(page, '#/activity');
   for (const hasText of ['Opening hours', 'Machines']) await page.getByTestId('recent').filter({ hasText }).waitFor();
   await page.getByText('You changed the columns or views of Machines').waitFor();
@@ -104,7 +104,7 @@ test('Home lists recent work, and the Inbox conflicts before dates', TIMEOUT, as
   for (const key of ['g', 'c']) await page.keyboard.press(key);
   await page.getByTestId('conflict-list').getByText('Rota').waitFor();
   const sections = page.getByTestId('inbox').getByRole('heading', { level: 2 });
-  assert.deepEqual(await sections.allTextContents(), ['To merge', 'Due']);
+  assert.deepEqual(await sections.allTextContents(), ['Conflicts', 'Due']);
   await page.getByTestId('due-done').click();
   await page.getByTestId('due-undo').press('Control+z');
   await page.getByTestId('due-done').waitFor();
@@ -117,7 +117,7 @@ test('Home lists recent work, and the Inbox conflicts before dates', TIMEOUT, as
   assert.deepEqual(await outOfReach(page), []);
   await screenshot(page, 'frame-narrow');
   await page.getByTestId('nav-keys').click();
-  await item(page, 'Office').getByLabel('Has something to merge').waitFor();
+  await item(page, 'Office').getByLabel('Has conflicts').waitFor();
   await assertAccessible(page, 'the drawer');
   await screenshot(page, 'frame-drawer');
   await item(page, 'Office').click();

@@ -63,10 +63,10 @@ test('a task, a mention and an overruled version reach a colleague who was off',
   await badge.filter({ hasText: '4' }).click();
   await toast.waitFor({ state: 'detached' });
   const link = (name: string) => ben.getByTestId('mention-row').getByRole('link', { name });
-  for (const name of ['Assigned to you', 'about the freezer', 'See your version']) await link(name).waitFor();
+  for (const name of ['Assigned to you', 'about the freezer', 'View your version']) await link(name).waitFor();
   await screenshotThemes(ben, 'inbox-list');
   await assertUsable(ben, 'notices in the Inbox');
-  await link('See your version').press('Enter');
+  await link('View your version').press('Enter');
   await ben.getByTestId('history').getByRole('option', { name: 'Ben Ito', selected: true }).waitFor();
   await screenshot(ben, 'inbox-version');
   await ben.keyboard.press('Escape');

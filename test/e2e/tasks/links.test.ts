@@ -68,7 +68,7 @@ test('a supplier shows what it delivers, and its sum', TIMEOUT, async () => {
 
   await page.getByTestId('editor-menu').click();
   await page.getByTestId('delete-key').click();
-  await page.getByRole('alert').getByText('2 rows in Parts link to this: Chain, Pads.').waitFor();
+  await page.getByRole('alert').getByText('2 rows in Parts link to this item: Chain, Pads.').waitFor();
   await close(opened);
 });
 
@@ -84,11 +84,11 @@ test('a typo in a link creates no row, and choosing Create does', TIMEOUT, async
   for (const key of ['Enter', 'Tab']) {
     await type(`Typo${key}`);
     await page.keyboard.press(key);
-    await page.getByText(`“Typo${key}” was not linked`).waitFor();
+    await page.getByText(`Couldn’t find “Typo${key}”`).waitFor();
     await cell.getByText('North').waitFor();
   }
   await type('Acme');
-  await page.getByText('No row matches.').waitFor();
+  await page.getByText('No matching rows.').waitFor();
   for (const key of ['ArrowDown', 'Enter']) await page.keyboard.press(key);
   await cell.getByText('Acme').waitFor();
   assert.doesNotMatch((await stage.member().ask('GET', '/v1/buckets/Suppliers/keys')).text, /Typo/);

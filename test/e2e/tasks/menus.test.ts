@@ -70,7 +70,7 @@ test('the focus follows a jump, a rename, a deletion and Esc', TIMEOUT, async ()
   await page.getByTestId('title-edit').fill('Method');
   await page.keyboard.press('Enter');
   await hasFocus(named(page, 'title', 'Method'));
-  await runCommand(page, 'Delete this note');
+  await runCommand(page, 'Delete note');
   await page.getByTestId('confirm-delete').press('Enter');
   await hasFocus(page.getByTestId('key-rows'));
   await close(opened);
@@ -151,7 +151,7 @@ test('web addresses are links, and a dropped table says why it stays', TIMEOUT, 
     assert.deepEqual([await link.getAttribute('href'), await link.getAttribute('target')], [ADDRESS, '_blank']);
   await assertAccessible(page, 'web addresses');
   await named(page, 'bucket', 'Stock').dragTo(named(page, 'bucket', 'Notes'));
-  await page.getByText('“Stock” was not moved. A table').waitFor();
+  await page.getByText('Couldn’t move “Stock”. Tables').waitFor();
   await screenshotThemes(page, 'menus-links');
   await page.setViewportSize({ width: 390, height: 844 });
   await page.getByTestId('editor-menu').click();

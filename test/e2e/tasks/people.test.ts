@@ -44,7 +44,7 @@ test('reminders follow a corrected name and a merged spelling', TIMEOUT, async (
   await ben.page.getByTestId('own-person').fill('Ben Itō');
   await ben.page.keyboard.press('Enter');
   await ben.page.getByTestId('other-person').check();
-  await ben.page.getByText(/leave the team on this computer and join again/).waitFor();
+  await ben.page.getByText(/leaving the team on this computer and joining again/).waitFor();
   await screenshot(ben.page, 'same-person');
   await assertUsable(ben.page, 'the question after renaming');
   await ben.page.getByTestId('same-person').check();
@@ -53,7 +53,7 @@ test('reminders follow a corrected name and a merged spelling', TIMEOUT, async (
   const anna = await stage.open('#/team');
   await card(anna.page, 'Ben Itō').getByText('Formerly Ben Ito').waitFor();
   await card(anna.page, 'Ben Itō').getByTestId('merge-person').click();
-  await anna.page.getByLabel('The other name').fill('Benny');
+  await anna.page.getByLabel('Name to merge').fill('Benny');
   await assertAccessible(anna.page, 'merging names');
   await anna.page.keyboard.press('Enter');
   await card(anna.page, 'Ben Itō')
@@ -63,7 +63,7 @@ test('reminders follow a corrected name and a merged spelling', TIMEOUT, async (
   await anna.page.keyboard.press('Control+z');
   await card(anna.page, 'Ben Itō').getByText('Formerly Ben Ito', { exact: true }).waitFor();
   await card(anna.page, 'Ben Itō').getByTestId('merge-person').click();
-  await anna.page.getByLabel('The other name').fill('Benny');
+  await anna.page.getByLabel('Name to merge').fill('Benny');
   await screenshot(anna.page, 'merge-names');
   await anna.page.keyboard.press('Enter');
   await anna.page.getByTestId('merge-people-dialog').waitFor({ state: 'detached' });
@@ -85,8 +85,8 @@ test('a second computer chooses its person, and shares a corrected name', TIMEOU
   await page.getByTestId('invite-input').fill((await stage.member().ask('POST', '/v1/invites')).json().invite);
   await page.getByTestId('welcome-person').fill('Anna Berg');
   await page.getByTestId('welcome-submit').click();
-  await page.getByText('Anna Berg is already in this team, on Front desk. Is that you?').waitFor();
-  await page.getByRole('button', { name: 'Somebody else…' }).click();
+  await page.getByText('Anna Berg is already in this team on Front desk. Is that you?').waitFor();
+  await page.getByRole('button', { name: 'I’m someone else…' }).click();
   const dialog = page.getByTestId('who-dialog');
   await dialog.getByText(/Add an initial/).waitFor();
   assert.ok(await dialog.getByRole('button', { name: 'Save' }).isDisabled());
@@ -178,7 +178,7 @@ test('a phone on a colleague’s computer is changed and removed with its person
   assert.equal(await page.getByTestId('grant-admin').count(), 0);
   await page.getByTestId('grant-reader').click();
   await page.getByTestId('confirm-grant').click();
-  await dana.getByText('May only read').waitFor();
+  await dana.getByText('Read-only').waitFor();
   assert.equal((await office.ask('GET', '/v1/phones')).json().phones[0].readOnly, true);
 
   await office.kill();
@@ -186,7 +186,7 @@ test('a phone on a colleague’s computer is changed and removed with its person
   await page.getByText('The change applies when Office is back online.').waitFor();
   await screenshot(page, 'remove-phone');
   await page.getByTestId('confirm-departure').click();
-  await dana.getByText('Removal waits for its computer').waitFor();
+  await dana.getByText('Removal pending').waitFor();
   await screenshot(page, 'phone-pending');
   await stage.start('office', args);
   await dana.waitFor({ state: 'detached' });

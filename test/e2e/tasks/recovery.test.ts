@@ -31,14 +31,14 @@ test('printed words make a reader the administrator', TIMEOUT, async () => {
   await page.getByTestId('confirm-words').press('Enter');
   await page.getByTestId('has-words').waitFor();
   await page.getByTestId('print-words').press('Escape');
-  await page.getByText('the words cannot be shown again').waitFor();
+  await page.getByText('You won’t be able to see this key again').waitFor();
   const words = await page.getByTestId('recovery-words').getByRole('listitem').allTextContents();
   assert.equal(words.length, 12);
   await assertUsable(page, 'new recovery words');
   await screenshotThemes(page, 'words');
   await page.emulateMedia({ media: 'print' });
   assert.deepEqual(await page.locator('li:visible').allTextContents(), words);
-  await page.getByText('Ringleaf recovery words for Orchard').waitFor();
+  await page.getByText('Ringleaf recovery key for Orchard').waitFor();
   await screenshot(page, 'words-printed');
   await page.emulateMedia({ media: null });
   await page.setViewportSize({ width: 390, height: 760 });
@@ -57,13 +57,13 @@ test('printed words make a reader the administrator', TIMEOUT, async () => {
     });
   const ben = await stage.open('#/team', stage.member(1));
   ({ page } = ben);
-  await page.getByTestId('ask-admin').filter({ hasText: 'but not change it' }).waitFor();
+  await page.getByTestId('ask-admin').filter({ hasText: 'read-only access' }).waitFor();
   await stage.member().kill();
   await page.getByTestId('enter-words').click();
-  const field = page.getByLabel('The twelve words');
+  const field = page.getByLabel('All 12 words');
   await field.fill(words.with(4, 'mispelt').join(' '));
   await page.getByTestId('use-words').click();
-  await page.getByText('Word 5 is not a recovery word.').waitFor();
+  await page.getByText('Word 5 isn’t valid.').waitFor();
   await assertUsable(page, 'entering recovery words');
   await screenshot(page, 'enter-words');
   await field.fill(words.map((word, index) => `${index + 1}. ${word.toUpperCase()}`).join('\n'));
@@ -78,7 +78,7 @@ test('printed words make a reader the administrator', TIMEOUT, async () => {
     .getByRole('dialog')
     .getByRole('button', { name: /^Remove/ })
     .click();
-  await page.getByRole('button', { name: 'Create recovery words…' }).waitFor();
+  await page.getByRole('button', { name: 'Create recovery key…' }).waitFor();
   await page.getByTestId('invite').click();
   await page.getByTestId('invite-link').waitFor();
   await assertForgotten(page, words);

@@ -66,7 +66,7 @@ test("Ctrl+Z takes back one's own steps in order, and no script's", TIMEOUT, asy
   await answered(() => stage.member().ask('POST', '/v1/move', { headers, body }));
 
   await runCommand(page, 'Sync, backups');
-  await page.getByTestId('job').filter({ hasText: 'Script' }).getByText('another program').waitFor();
+  await page.getByTestId('job').filter({ hasText: 'Script' }).getByText('another app').waitFor();
   await screenshotThemes(page, 'status-jobs');
   await assertAccessible(page, 'the status with jobs');
   await page.keyboard.press('Escape');
@@ -75,7 +75,7 @@ test("Ctrl+Z takes back one's own steps in order, and no script's", TIMEOUT, asy
   await page.getByTestId('status-footer').click();
   await page.getByTestId('all-jobs').click();
   await page.getByTestId('job').filter({ hasText: 'Bell' }).getByTestId('job-action').click();
-  await undo(page, 'Nothing to undo.');
+  await undo(page, 'Nothing to undo');
   await holds('desk', ['Bell', 'Chain', 'Old/Saw', 'Scripted']);
   await close(opened);
 });
@@ -141,11 +141,11 @@ test("a colleague's closed laptop is said once, in grey", TIMEOUT, async () => {
   await row(page, 'Monday').click();
   await page.getByTestId('editor-text').click();
   await page.keyboard.type(' and more');
-  await indicator.and(page.locator('[data-safety=here-only]')).getByText('Workshop is away').waitFor();
+  await indicator.and(page.locator('[data-safety=here-only]')).getByText('Workshop is offline').waitFor();
   await screenshotThemes(page, 'status-offline');
   assert.equal(await indicator.getAttribute('data-tone'), 'neutral');
   assert.equal(await page.locator('.banner, .warn').count(), 0);
-  assert.doesNotMatch(await page.getByRole('main').innerText(), /away|reached|this device/i);
+  assert.doesNotMatch(await page.getByRole('main').innerText(), /offline|reach|sync|this device/i);
   await assertUsable(page, 'a note while the other device is off');
 
   await page.setViewportSize({ width: 390, height: 780 });

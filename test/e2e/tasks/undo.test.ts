@@ -70,8 +70,8 @@ test('new pages, files and duplicates are undone unless they have changed', TIME
 
   await undo(page, 'Undone: Created Plan');
   await page.getByTestId('editor').waitFor({ state: 'detached' });
-  await undo(page, 'Not undone: 1.bin has changed since.');
-  await undo(page, `Not undone: ${copy} has changed since.`);
+  await undo(page, 'Couldn’t undo because 1.bin has since changed.');
+  await undo(page, `Couldn’t undo because ${copy} has since changed.`);
   await holds('desk', ['1.bin', 'Old', copy]);
   await close(opened);
 });
@@ -105,8 +105,8 @@ test('merges are undone on their screen and after leaving it', TIMEOUT, async ()
   await page.getByTestId('merge-go-inbox').click();
   await page.getByTestId('inbox').waitFor();
   await write('rota', 'Week', 'Later work');
-  await undo(page, 'Not undone: Week has changed since.');
-  await undo(page, 'Nothing to undo.');
+  await undo(page, 'Couldn’t undo because Week has since changed.');
+  await undo(page, 'Nothing to undo');
 
   await writeApart(stage.members, {
     bucket: 'rota',
@@ -119,7 +119,7 @@ test('merges are undone on their screen and after leaving it', TIMEOUT, async ()
   await page.keyboard.press('a');
   await page.getByTestId('safe-apply').click();
   await page.getByTestId('safe-close').click();
-  await undo(page, 'Undone: Change of many');
+  await undo(page, 'Undone: Bulk edit');
   assert.equal((await siblingsOf(stage.member(), 'rota', 'Day')).length, 2);
   await close(opened);
 });
@@ -158,7 +158,7 @@ test('a title, a column, a view and Done are undone from another screen', TIMEOU
   await toast(page, 'Undone: Renamed').first().waitFor();
   await soon(async () => assert.equal((await get('tools/title')).title, 'Gear'));
   await send('PUT', 'tools/title', { title: 'Theirs' });
-  await undo(page, 'Not undone: Theirs has changed since.');
+  await undo(page, 'Couldn’t undo because Theirs has since changed.');
   await goTo(page, '#/keys/tools');
   await page.getByRole('columnheader', { name: 'Service', exact: true }).waitFor();
   assert.equal(await page.getByTestId('view-tab').count(), 1);
@@ -177,9 +177,9 @@ test('going back returns a deleted column, although no record changes', TIMEOUT,
   await folderMenu(page, 'open-back');
   await page.getByTestId('back-time').fill(new Date(thenMs).toLocaleString('sv-SE'));
   await page.getByTestId('back-look').click();
-  await page.getByText('Deleted columns that come back: Net price').waitFor();
+  await page.getByText('Deleted columns to restore: Net price').waitFor();
   await page.getByTestId('back-run').click();
-  await page.getByText('Columns that are back: Net price').waitFor();
+  await page.getByText('Restored columns: Net price').waitFor();
   assert.deepEqual((await get('parts/columns')).columns, [price]);
   await page.getByTestId('back-undo').click();
   await soon(async () => assert.equal((await get('parts/columns')).columns[0].deleted, true));
@@ -197,7 +197,7 @@ test('a restore is undone, and a deletion is stopped', TIMEOUT, async () => {
   await page.getByTestId('back-time').fill(new Date(thenMs).toLocaleString('sv-SE'));
   for (const testid of ['back-look', 'back-run', 'back-done', 'back-close']) await page.getByTestId(testid).click();
   await holds('shelf', ['Old']);
-  await undo(page, 'Undone: Return to an earlier time');
+  await undo(page, 'Undone: Restore to an earlier time');
   await holds('shelf', ['New', 'Old']);
 
   for (const prefix of 'abc')

@@ -63,11 +63,11 @@ walk('an edit in a mirrored folder reaches the team', async (page) => {
   await click(page, 'bucket-menu', 'open-export', 'export-as-folder', 'open-mirror');
   const dialog = page.getByTestId('mirror-dialog');
   await dialog.getByRole('textbox').fill(dir);
-  await dialog.getByRole('button', { name: 'Keep in step' }).click();
-  await dialog.getByText('In step', { exact: true }).waitFor();
+  await dialog.getByRole('button', { name: 'Start mirroring' }).click();
+  await dialog.getByText('Up to date', { exact: true }).waitFor();
   await appendFile(join(dir, 'Roof.md'), ' no more');
   await assertStored('Building', 'Roof.md', 'Leaks no more');
-  await dialog.getByRole('button', { name: 'Stop', exact: true }).click();
+  await dialog.getByRole('button', { name: 'Stop mirroring', exact: true }).click();
 });
 
 walk('a new computer starts a team, and restores a backup into it', async (page, t) => {
@@ -77,7 +77,7 @@ walk('a new computer starts a team, and restores a backup into it', async (page,
   await click(page, 'backup-change');
   await page.getByTestId('disk-folder').fill(drive);
   await click(page, 'backup-save');
-  await page.getByText('One backup in this folder').waitFor();
+  await page.getByText('1 backup in this folder').waitFor();
 
   const { member, page: fresh } = await startComputer(t, 'Replacement');
   await enter(fresh, 'team-name', 'New orchard');

@@ -73,7 +73,7 @@ walk('renaming a choice of a column changes its rows', async (page) => {
   await openTable(page, 'Repairs', [STATUS], { Gate: { Status: 'Open' } });
   await editColumn(page, 'Status');
   await page.getByRole('textbox', { name: 'Choice 1' }).fill('Waiting');
-  await page.getByText('1 row gets the new name.').waitFor();
+  await page.getByText('1 row will be updated').waitFor();
   await click(page, 'column-save');
   await assertStored('Repairs', 'Gate', { Status: 'Waiting' });
   await assertContains('/v1/buckets/Repairs/columns', { columns: [{ choices: ['Waiting', 'Done'] }] });
@@ -126,7 +126,7 @@ walk('a reminder is due in the Inbox, and Done sets its next date', async (page)
   await page.getByLabel('Every', { exact: true }).fill('26');
   await page.getByTestId('reminder-unit').selectOption('week');
   await click(page, 'column-save', 'nav-inbox-count');
-  await page.getByRole('button', { name: /^Done: Boiler/ }).click();
+  await page.getByRole('button', { name: /^Mark as done: Boiler/ }).click();
   await assertStored('Services', 'Boiler', { Service: addDays(due, 26 * 7) });
 });
 
@@ -134,7 +134,7 @@ walk('scanning a printed label opens its row', async (page) => {
   await openTable(page, 'Tools', [PRICE], { Vice: { Price: 40 } });
   await runCommand(page, 'Print labels');
   await page.getByTestId('labels-format').selectOption('a4-21');
-  await page.getByTestId('labels-count').getByText('One label on one sheet').waitFor();
+  await page.getByTestId('labels-count').getByText('1 label on 1 sheet').waitFor();
   const [sheet] = await printedPages(page);
   const code = sheet?.codeIn(0, 0, 70, 60) ?? assert.fail('the first label has no code');
   await page.keyboard.press('Escape');

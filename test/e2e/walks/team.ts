@@ -88,7 +88,7 @@ walk('connection help reaches a teammate by address', async (page) => {
   await teamMenu(page, 'nav-team');
   await click(page, 'open-doctor');
   await enter(page, 'doctor-address', `127.0.0.1:${port}`);
-  await page.getByTestId('doctor-result').filter({ hasText: 'Workshop is reached.' }).waitFor();
+  await page.getByTestId('doctor-result').filter({ hasText: 'Connected to Workshop.' }).waitFor();
   await page.keyboard.press('Escape');
 });
 
@@ -122,7 +122,7 @@ walk('a note moves out of the team into private notes', async (page) => {
   await click(page, 'editor-menu', 'move-key');
   await page.getByTestId('rename-bucket').selectOption({ label: 'Only me' });
   await click(page, 'confirm-rename', 'team-copy-next', 'team-copy-run');
-  await page.getByTestId('team-copy-report').filter({ hasText: 'Moved to “Only me”' }).waitFor();
+  await page.getByTestId('team-copy-report').filter({ hasText: 'Moved 1 item to “Only me”' }).waitFor();
   await click(page, 'team-copy-close');
   await assertKeys('Staff', []);
   await switchTo('Only me');
@@ -139,6 +139,7 @@ walk('an invited colleague joins, reads a note, and leaves', async (page, t) => 
   await guest.getByTestId('invite-input').fill(await page.getByTestId('invite-link').inputValue());
   await guest.getByTestId('invite-team').getByText(TEAM_NAME).waitFor();
   await enter(guest, 'welcome-person', 'Cleo Diaz');
+  await click(guest, 'newcomer-done');
   await page.getByTestId('invite-used').waitFor();
   await page.keyboard.press('Escape');
   await assertContains('/v1/members', [{ memberId: member.memberId, person: 'Cleo Diaz', status: 'up' }]);

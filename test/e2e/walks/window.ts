@@ -22,7 +22,7 @@ walk('the window stays German after a reload, and opens the guide', async (page)
   await page.locator('html[lang=de]').waitFor();
   await page.reload();
   await teamMenu(page, 'open-guide');
-  await page.getByText('Die Anleitung gibt es nur auf Englisch.').waitFor();
+  await page.getByText('Auch offline verfügbar, nur auf Englisch.').waitFor();
   await page.keyboard.press('Escape');
   await click(page, 'language-en');
   await page.locator('html[lang=en]').waitFor();
