@@ -107,6 +107,18 @@ export async function runCommand(page: Page, words: string): Promise<void> {
   await page.getByTestId('palette').waitFor({ state: 'hidden' });
 }
 
+/**
+ * Clicks an entry of a note's completion list. While the results for the last keystroke are pending, CodeMirror keeps
+ * the previous list on screen, but disables it and ignores clicks.
+ */
+export async function chooseCompletion(page: Page, name: string): Promise<void> {
+  await page
+    .locator('.cm-tooltip-autocomplete:not(.cm-tooltip-autocomplete-disabled)')
+    .getByRole('option', { name })
+    .first()
+    .click();
+}
+
 /** Asserts that axe finds no violations. The dark theme differs only in colours, so only colour rules run there. */
 export async function assertAccessible(page: Page, screen: string): Promise<void> {
   for (const [colorScheme, rules] of [

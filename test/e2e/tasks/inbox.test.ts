@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { soon } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { pathOf, siblingsOf, writeApart, writeInTurn } from '../harness/apart.ts';
-import { assertUsable, close, goTo } from '../harness/browser.ts';
+import { assertUsable, chooseCompletion, close, goTo } from '../harness/browser.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
 
@@ -42,7 +42,7 @@ test('a task, a mention and an overruled version reach a colleague who was off',
   await anna.locator('.cm-content').click();
   await anna.keyboard.press('Control+End');
   await anna.keyboard.type(' @it');
-  await anna.getByRole('option', { name: 'Ben Ito' }).click();
+  await chooseCompletion(anna, 'Ben Ito');
   await anna.keyboard.insertText('about the freezer');
   await saved('Notes', 'Meeting', /@Ben Ito about the freezer/);
   await goTo(anna, '#/keys/Tasks/Order%20tips');

@@ -7,7 +7,7 @@ import { BODY_FIELD } from '../../../main/shared/merge/body-field.ts';
 import { soon } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { pathOf } from '../harness/apart.ts';
-import { assertUsable, close } from '../harness/browser.ts';
+import { assertUsable, chooseCompletion, close } from '../harness/browser.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
 
@@ -53,7 +53,7 @@ test('an embedded view follows its rows and the title of its table', TIMEOUT, as
   const { page } = opened;
   await page.getByTestId('editor-text').click();
   await page.keyboard.type('To order:\n/view\n');
-  await page.getByRole('option', { name: /Running low/ }).click();
+  await chooseCompletion(page, 'Running low');
   const view = page.locator('.note-view');
   await view.getByText('€12.50').first().waitFor();
   assert.equal(await view.getByText('Bell').count(), 0);
@@ -83,7 +83,7 @@ test('the body of a row takes slash commands and a view', TIMEOUT, async () => {
   await page.getByRole('option', { name: 'Divider' }).waitFor();
   await screenshot(page, 'body-commands');
   await page.keyboard.type('todo\nOil\n\n/view\n');
-  await page.getByRole('option', { name: /Running low/ }).click();
+  await chooseCompletion(page, 'Running low');
   const chooser = page.waitForEvent('filechooser');
   await page.keyboard.type('/image\n');
   await (await chooser).setFiles({ name: 'lathe.svg', mimeType: 'image/svg+xml', buffer: Buffer.from(PICTURE) });

@@ -8,7 +8,7 @@ import { BODY_FIELD } from '../../../main/shared/merge/body-field.ts';
 import { soon } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { pathOf, writeApart } from '../harness/apart.ts';
-import { assertUsable, close } from '../harness/browser.ts';
+import { assertUsable, chooseCompletion, close } from '../harness/browser.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
 
@@ -65,10 +65,7 @@ test('a machine is described with a photo, and printed', TIMEOUT, async () => {
 
   await page.getByTestId('page-text').click();
   await page.keyboard.type('## Care\nGrease the piston. Ask [[Velo');
-  await page
-    .getByRole('option', { name: /Velo Trade/ })
-    .first()
-    .click();
+  await chooseCompletion(page, 'Velo Trade');
   await page
     .getByTestId('page-body')
     .locator('input[type=file]')
