@@ -46,7 +46,7 @@ test('three clicks start a stock list with its suppliers', TIMEOUT, async () => 
   await close(other);
 });
 
-test("a folder's short menu imports and exports its rows", TIMEOUT, async () => {
+test("a table's menu imports and exports its rows", TIMEOUT, async () => {
   const opened = await stage.open('#/keys/Suppliers');
   const { page } = opened;
   await page.getByTestId('new-record-name').fill('Velo Trade');
@@ -56,7 +56,7 @@ test("a folder's short menu imports and exports its rows", TIMEOUT, async () => 
   await page.getByRole('columnheader', { name: 'Minimum' }).waitFor();
   await click(page, 'bucket-menu');
   await page.getByTestId('open-import').waitFor();
-  assert.equal(await page.getByRole('menuitem').count(), 7);
+  assert.equal(await page.getByRole('menuitem').count(), 11);
   await screenshot(page, 'folder-menu');
   await click(page, 'open-import');
   const buffer = Buffer.from('Name,In stock,Minimum,Price,Supplier\nBell,4,4,5,Velo Trade\nPads,3,5,12.5,Velo Trade\n');
