@@ -46,7 +46,7 @@ test('three clicks start a stock list with its suppliers', TIMEOUT, async () => 
   await close(other);
 });
 
-test("a folder's short menu imports and exports its rows", TIMEOUT, async () => {
+test("a table's menu imports and exports its rows", TIMEOUT, async () => {
   const opened = await stage.open('#/keys/Suppliers');
   const { page } = opened;
   await page.getByTestId('new-record-name').fill('Velo Trade');
@@ -56,7 +56,7 @@ test("a folder's short menu imports and exports its rows", TIMEOUT, async () => 
   await page.getByRole('columnheader', { name: 'Minimum' }).waitFor();
   await click(page, 'bucket-menu');
   await page.getByTestId('open-import').waitFor();
-  assert.equal(await page.getByRole('menuitem').count(), 7);
+  assert.equal(await page.getByRole('menuitem').count(), 11);
   await screenshot(page, 'folder-menu');
   await click(page, 'open-import');
   const buffer = Buffer.from('Name,In stock,Minimum,Price,Supplier\nBell,4,4,5,Velo Trade\nPads,3,5,12.5,Velo Trade\n');
@@ -85,8 +85,8 @@ test('the keyboard starts the other tables, and undoes one', TIMEOUT, async () =
   const { page } = opened;
   for (const [command, name] of [
     ['New task board', 'Status'],
-    ['New table of service dates', 'Interval in months'],
-    ['New table of contacts', 'Company'],
+    ['New service dates table', 'Interval in months'],
+    ['New contacts table', 'Company'],
   ] as const) {
     await runCommand(page, command);
     await focused(page, 'new-folder-name');
@@ -104,7 +104,7 @@ test('the keyboard starts the other tables, and undoes one', TIMEOUT, async () =
   for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
   await focused(page, 'new-folder-name');
   await page.keyboard.type('Stock\n');
-  await page.getByRole('alert').getByText('is in the sidebar already').waitFor();
+  await page.getByRole('alert').getByText('already exists').waitFor();
   await page.keyboard.type(' 2026/27\n');
   await page.getByRole('region', { name: 'Stock 2026/27' }).getByRole('columnheader', { name: 'Remarks' }).waitFor();
   await page.getByTestId('new-record-name').fill('Tube 26/28');
