@@ -123,7 +123,7 @@ async function importing(page: Page): Promise<void> {
   const seen = performance.now();
   await page.locator('[data-testid=sheet-import]:enabled').click({ timeout: MADE_MS_MAX });
   const asked = performance.now();
-  await page.getByText('records written').waitFor({ timeout: MADE_MS_MAX });
+  await page.getByText('rows imported').waitFor({ timeout: MADE_MS_MAX });
   const seconds = (from: number, to: number): string => `${((to - from) / 1_000).toFixed(1)} s`;
   const frames = await page.evaluate(framesSeen);
   console.log(

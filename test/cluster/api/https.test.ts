@@ -103,7 +103,7 @@ test('a restart serves a certificate outside its dates, with a warning', TIMEOUT
   await (await startMember(dataDir, 'c', TEAM)).stop();
   for (const [dates, code, warning] of [
     [{ untilMs: Date.now() - 60_000 }, 'CERT_HAS_EXPIRED', /expired on/],
-    [{ fromMs: Date.now() + 86_400_000 }, 'CERT_NOT_YET_VALID', /not valid before/],
+    [{ fromMs: Date.now() + 86_400_000 }, 'CERT_NOT_YET_VALID', /isn’t valid until/],
   ] as const) {
     const { certFile, keyFile } = saveCertificate(dir, issueCertificate(root, dates));
     const member = await startMember(dataDir, 'c', ['--tls-cert', certFile, '--tls-key', keyFile]);

@@ -233,7 +233,7 @@ test('HTTP, the client and the command line agree', TIMEOUT, async (t) => {
 });
 
 test('HTTP, the client, the command line and MCP report a doubtful filter', TIMEOUT, async (t) => {
-  const [where, meant] = ['Done = "yes"', /You probably mean: Done = TRUE/];
+  const [where, meant] = ['Done = "yes"', /Suggested formula: Done = TRUE/];
   assert.match((await query({ where })).text, meant);
   assert.match((await run('query', 'Stock', '--where', where)).stderr, meant);
   await assert.rejects(run('query', 'Stock', '--where', 'Done == “yes”'), { code: 1, stderr: meant });

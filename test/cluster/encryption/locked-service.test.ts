@@ -65,7 +65,7 @@ test('the commands warn of a service that cannot start, and of a plain team', TI
   const { words } = await call('setDataEncryption', { enabled: true });
   assert.match((await command(dataDir, ['encrypt', 'on'], words)).stderr, /service.*RINGLEAF_PASSPHRASE_FILE/);
   assert.match((await command(dataDir, ['teams', 'create', 'Mine'])).stderr, /not encrypted.*encrypt on --team/);
-  assert.match((await command(dataDir, ['copy-to', 'Mine', 'b', 'k'])).stderr, /“Mine” is not encrypted/);
+  assert.match((await command(dataDir, ['copy-to', 'Mine', 'b', 'k'])).stderr, /“Mine” isn’t encrypted/);
   const { id, dataDir: path } = (await call('teams', {})).teams[1] ?? assert.fail();
   assert.deepEqual((await call('dataEncryption', {})).staysPlain, [{ kind: 'team', path }]);
   const mine = device.window(id);
@@ -89,10 +89,10 @@ test('a copy between two plain teams warns only if a third team is encrypted', T
   await club('put', { bucket: 'b', key: 'k', value: 'text', encoding: 'utf8', contentType: 'text/plain' });
   assert.equal(await warningOf(club, 'Mine'), undefined);
   await device.encrypt(PASSPHRASE);
-  assert.match((await warningOf(club, 'Mine')) ?? '', /“Mine” is not encrypted/);
+  assert.match((await warningOf(club, 'Mine')) ?? '', /“Mine” isn’t encrypted/);
   await device.restart();
   const { stdout, stderr } = await command(device.dataDir, ['copy-to', 'Mine', 'b', 'k', '--team', id]);
-  assert.match(stderr, /“Mine” is not encrypted/);
+  assert.match(stderr, /“Mine” isn’t encrypted/);
   assert.doesNotMatch(stdout, /encrypted/);
 });
 
@@ -100,7 +100,7 @@ test('a service reads its passphrase from a file', TIMEOUT, async (t) => {
   const { root, dataDir } = await lockedDevice(t);
   const env = { RINGLEAF_PASSPHRASE_FILE: join(root, 'secret') };
   await withService(dataDir, env, 5, (output) =>
-    soon(async () => assert.match(output(), /RINGLEAF_PASSPHRASE_FILE cannot be read: ENOENT/)),
+    soon(async () => assert.match(output(), /couldn't read RINGLEAF_PASSPHRASE_FILE: ENOENT/)),
   );
   writeFileSync(env.RINGLEAF_PASSPHRASE_FILE, `${PASSPHRASE}\n`);
   await withService(dataDir, env, 0, (output) => soon(async () => assert.match(output(), /"event":"ready"/)));

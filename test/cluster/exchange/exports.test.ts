@@ -62,7 +62,7 @@ test('the team goes out as the same files into a directory and a zip', TIMEOUT, 
   assert.equal(String(files['notes/Home.md']), 'See [[Saw.json]].');
   assert.equal(String(files['notes/Plan.md']), 'newer');
   assert.match(String(files['stock/stock.csv']), /Price.*\r\nSaw,12\.50\r\n$/);
-  assert.match(ringleaf('export', '--format', 'files', '--dir', out).stderr, /is not empty/);
+  assert.match(ringleaf('export', '--format', 'files', '--dir', out).stderr, /isn’t empty/);
 
   assert.equal(ringleaf('export', '--format', 'zip', '--file', `${out}.zip`).status, 0);
   const zipped = unzipSync(readFileSync(`${out}.zip`));
@@ -120,7 +120,7 @@ test('without the other devices an export fails, or says what it lacks', TIMEOUT
   assert.equal(status, 0, stderr);
   const zipped = unzipSync(readFileSync(`${out}.zip`));
   const gaps = Buffer.from(zipped['Not exported.txt'] ?? []).toString();
-  assert.match(gaps, /^Some devices were offline[^]*films\/\w\.mp4: it is on devices/);
+  assert.match(gaps, /^Some devices were offline[^]*films\/\w\.mp4: stored on devices/);
   assert.match(stderr, /may be out of date[^]*files weren't exported/);
   for (const [path, bytes] of Object.entries(zipped)) if (path.endsWith('.mp4')) assert.ok(FILM.equals(bytes));
 });

@@ -85,9 +85,9 @@ test('the first pass joins both sides, with large files, and follows no link', T
 test('overlapping folders, the data folder and a second folder are refused', TIMEOUT, async () => {
   for (const [bucket, folder, cause] of [
     ['other', join(root, 'inner'), /overlaps/],
-    ['other', join(anna.dataDir, 'inner'), /data of Ringleaf/],
-    ['other', dir, /data of Ringleaf/],
-    ['other', join(dir, 'no', 'parent'), /cannot be created/],
+    ['other', join(anna.dataDir, 'inner'), /overlaps Ringleaf’s data folder/],
+    ['other', dir, /overlaps Ringleaf’s data folder/],
+    ['other', join(dir, 'no', 'parent'), /couldn’t be created/],
     ['docs', join(dir, 'second'), /already/],
   ] as const) {
     const { code, text } = await ringleaf(bucket, folder);

@@ -100,7 +100,10 @@ test('QP-131 the client reads a file alone with r: one', TIMEOUT, async (t) => {
 test('QP-107 a refused read names the option that reads anyway', TIMEOUT, async () => {
   const { code, needed, acks, message } = (await get('replaced')).json();
   assert.deepEqual([code, needed, acks], ['QUORUM_UNREACHABLE', 2, 1]);
-  assert.equal(message, '2 answers were needed, 1 came. Use r=one to read what the reachable devices have.');
+  assert.equal(
+    message,
+    'Not enough devices responded (1 of 2 needed). Use r=one to read what the reachable devices have.',
+  );
   const batch = await ada().ask('POST', '/v1/buckets/b/batch', { body: '{"gets":["replaced"]}' });
   assert.equal(batch.json().gets[0].message, message);
   assert.equal((await get('replaced?r=one')).text, 'short');

@@ -135,7 +135,7 @@ test('no second process opens the folder while its store is closed', LINUX, asyn
   // Without the socket, only the lock protects the folder.
   rmSync(socketOf(member.dataDir));
   const second = startMember(member.dataDir, 'desk', [], LAUNCHER, UNLOCKING_NODE).then((started) => started.kill());
-  await assert.rejects(second, /Another Ringleaf runs/);
+  await assert.rejects(second, /Ringleaf is already running/);
   member.child.kill('SIGCONT');
   await setEncryption(member, true);
 });

@@ -59,7 +59,7 @@ describe('a copied data folder', TIMEOUT, () => {
       const copies = await Promise.all([start('m2', 'm2'), start('copy', 'm2')]);
       for (const copy of copies) {
         await until('the copy knows', async () =>
-          /copy of this one's data folder.*--new-identity/.test((await quarantineOf(copy)) ?? ''),
+          /copy of this device’s data folder.*--new-identity/.test((await quarantineOf(copy)) ?? ''),
         );
         const refused = await copy.ask('PUT', `${KEYS}/late?w=any`, { body: 'x' });
         assert.deepEqual([refused.status, refused.json().code], [503, 'QUARANTINED']);

@@ -42,7 +42,7 @@ test('ST-142 a member does not fill a small disk, and starts on a full one', LIN
   const full = await start(join(disk, 'd'), 'small');
   assert.equal((await answered(() => full.ask('GET', `${NOTE}?r=one`))).text, 'text');
   assert.match((await full.ask('GET', '/v1/status')).json().disk.readOnly, /ENOSPC/);
-  await assert.rejects(start(join(disk, 'd'), 'small'), /Another Ringleaf runs/);
+  await assert.rejects(start(join(disk, 'd'), 'small'), /Ringleaf is already running/);
   await rm(join(disk, 'filler'));
   await soon(async () => assert.equal((await full.ask('PUT', `${NOTE}2?w=any`, { body: 'more' })).status, 202));
 });

@@ -78,9 +78,7 @@ test('RP-6 an old data folder is refilled and revives nothing', TIMEOUT, async (
     other = await restart();
     await until('it says what became of its store', async () => {
       const { warnings } = (await other.ask('GET', '/v1/status')).json() as { readonly warnings: readonly string[] };
-      return warnings.some((warning) =>
-        /from before deletions that the team has forgotten since.*What it held is in .*store\.behind-/.test(warning),
-      );
+      return warnings.some((warning) => /too old to sync.*Its data is archived in .*store\.behind-/.test(warning));
     });
     const aside = (await readdir(join(dir, 'm3'))).filter((name) => name.startsWith('store.behind-'));
     assert.equal(aside.length, 1);

@@ -79,7 +79,7 @@ test(
     for (const line of [/^ringleaf_ready 0$/m, /^ringleaf_disk_hung 1$/m]) assert.match(text, line);
     const doctor = spawnSync(process.execPath, [LAUNCHER, 'doctor', '--data-dir', hung.dataDir], { encoding: 'utf8' });
     assert.equal(doctor.status, 4);
-    assert.match(doctor.stdout, /^PROBLEM +The disk is not responding/);
+    assert.match(doctor.stdout, /^PROBLEM +The disk isn’t responding/);
     await soon(async () => assert.deepEqual(await symptomsAt(healthy), ['disk-hung']));
 
     const writer = openSync(fifo, 'r+');

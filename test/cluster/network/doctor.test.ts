@@ -80,7 +80,7 @@ test('a healthy team shows round trips, clocks and releases', TIMEOUT, async () 
     );
     const cli = await run('doctor', '--data-dir', member(0).dataDir);
     assert.equal(cli.code, 0);
-    assert.match(cli.out, /^ok +Nothing is wrong[^]*m2 +alive +\d+\.\d ms +same +\d+\.\d+\.\d+/m);
+    assert.match(cli.out, /^ok +No problems found[^]*m2 +alive +\d+\.\d ms +same +\d+\.\d+\.\d+/m);
   });
   assert.deepEqual(JSON.parse((await run('doctor', '--json', '--data-dir', member(0).dataDir)).out).verdict, 'ok');
 });
@@ -93,7 +93,7 @@ test('dialling manually reaches a member only at the right address', TIMEOUT, as
   const report = await doctor(member(0));
   assert.equal(report.verdict, 'problem');
   assert.ok(idsOf(report).includes('mdns-off'));
-  assert.match(JSON.stringify(report.findings), /m2: last heard \d+ (s|min) ago; is not listening/);
+  assert.match(JSON.stringify(report.findings), /m2: last seen \d+ (s|min) ago; refused the connection/);
   assert.equal((await run('doctor', '--data-dir', member(0).dataDir)).code, 4);
 
   const nowhere = `127.0.0.1:${await freePort()}`;

@@ -41,14 +41,14 @@ describe('behind a firewall', { concurrency: true }, () => {
     const { invite } = (await inviter.ask('POST', '/v1/invites')).json();
     const { code, message } = (await guest.ask('POST', '/v1/join', { body: JSON.stringify({ invite }) })).json();
     assert.equal(code, 'INVITER_UNREACHABLE');
-    assert.match(message, /firewall drops/);
+    assert.match(message, /firewall is blocking/);
   });
 
   test('joining by six words names the firewall', TIMEOUT, async () => {
     await untilNearby(guest, inviter);
     const { code, message } = (await guest.ask('POST', `/v1/neighbours/${inviter.memberId}/ask`)).json();
     assert.equal(code, 'INVITER_UNREACHABLE');
-    assert.match(message, /firewall drops/);
+    assert.match(message, /firewall is blocking/);
   });
 
   test('connection help names the firewall', TIMEOUT, async () => {

@@ -93,7 +93,7 @@ test('MB-161 SC-161 pairing through an impostor shows different six words', TIME
   assert.deepEqual([asking?.name, asking?.person, asking?.memberId === ben.memberId], ['m2', 'Ben Ito', false]);
   assert.notDeepEqual(asking?.words, words);
   await answer(false);
-  await soon(async () => assert.match((await nearby()).asked?.message ?? '', /does not let you in/));
+  await soon(async () => assert.match((await nearby()).asked?.message ?? '', /request was declined/));
   assert.equal((await ben.ask('GET', '/v1/status')).json().team, null);
 });
 

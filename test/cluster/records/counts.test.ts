@@ -154,9 +154,9 @@ test('an impossible addition names its cause and changes nothing', TIMEOUT, asyn
   await create('oil', '{"name":"oil","count":1}');
   assert.equal((await patch(ada(), 'oil', { add: { count: 1 } }, 'once')).status, 200);
   const refusals: readonly (readonly [object, RegExp, string?])[] = [
-    [{ add: { count: 1, name: 1 } }, /"name" is not a number/],
+    [{ add: { count: 1, name: 1 } }, /"name" because it isn’t a number/],
     [{ add: { count: '1' } }, /amount for "count"/],
-    [{ add: { count: 1e-12 } }, /9 decimals/],
+    [{ add: { count: 1e-12 } }, /9 decimal places/],
     [{ set: { count: 5 }, add: { count: 1 } }, /only once/],
     [{ add: { count: 2 } }, /another write/, 'once'],
   ];

@@ -89,7 +89,7 @@ test('a released member blocks switching access on until it is removed', TIMEOUT
   await start('old', ['--join', await invite()], join(await provideRelease('8983cfe2'), 'main/ringleaf.js'));
   const early = await invite();
   await soon(async () => assert.equal((await statusOf('ada')).counts.members, 2));
-  assert.match((await send('ada', 'POST /v1/invites', { access: 'reader' }, 400)).text, /Switch access on/);
+  assert.match((await send('ada', 'POST /v1/invites', { access: 'reader' }, 400)).text, /Turn on permissions/);
   await send('ada', `PUT /v1/members/${at('old').memberId}/access`, { access: 'reader' }, 400);
   const { code, behind } = (await send('ada', 'PUT /v1/access', { enabled: true }, 409)).json();
   assert.deepEqual([code, behind], ['NEEDS_UPDATE', [at('old').memberId]]);
@@ -97,7 +97,7 @@ test('a released member blocks switching access on until it is removed', TIMEOUT
   await send('ada', `POST /v1/members/${at('old').memberId}/remove`);
   await at('old').kill();
   assert.match(await cli('ada', 'access', 'on'), /access is on/);
-  assert.match((await send('ada', 'PUT /v1/access', { enabled: false }, 400)).text, /cannot be switched off/);
+  assert.match((await send('ada', 'PUT /v1/access', { enabled: false }, 400)).text, /can’t be turned off/);
   await start('ben', ['--join', early]);
   await settled({ ada: 'admin', ben: 'editor' });
 });
@@ -131,7 +131,7 @@ test('an invite says what it grants, and its reader cannot write', TIMEOUT, asyn
   await send('cleo', `POST ${NOTES}/batch`, { puts: [{ key: 'New.md', value: 'new' }] }, 403);
   assert.equal((await send('cleo', `POST ${NOTES}/batch`, { gets: ['Plan.md'] })).json().gets[0].status, 200);
   assert.deepEqual((await send('cleo', `POST ${STOCK}/ids`, { keys: ['Screws'] })).json().ids, [null]);
-  await assert.rejects(cli('cleo', 'put', 'notes', 'New.md', 'new'), { code: 1, stderr: /may only read.*ada/ });
+  await assert.rejects(cli('cleo', 'put', 'notes', 'New.md', 'new'), { code: 1, stderr: /read-only access.*ada/ });
   assert.match(await cli('cleo', 'access'), /cleo \(this device\) .*reader/);
   const { closing, warnings } = await statusOf('cleo');
   assert.deepEqual([closing.verdict, warnings], ['safe', []]);

@@ -131,7 +131,7 @@ describe('leaving', TIMEOUT, () => {
       assert.equal((await only.ask('PUT', `${KEYS}/k`, { body: 'v' })).status, 200);
       const refused = await cli(only, 'leave');
       assert.deepEqual([refused.code, refused.out], [1, '']);
-      assert.match(refused.err, /No member stays/);
+      assert.match(refused.err, /No remaining device/);
       assert.equal((await only.ask('GET', `${KEYS}/k`)).text, 'v');
       assert.equal((await cli(only, 'leave', '--force')).code, 0);
       assert.ok(existsSync(join(dir, 'm1', 'store.left-1')));
@@ -228,7 +228,7 @@ describe('removal', TIMEOUT, () => {
       assert.equal((await again.ask('POST', '/v1/join', { body: JSON.stringify({ invite }) })).status, 200);
       const now = (await again.ask('GET', '/v1/status')).json();
       assert.notEqual(now.memberId, third.memberId);
-      assert.match(now.warnings.join(), /another member now.*store\.removed-1.*identity\.key\.removed-1/);
+      assert.match(now.warnings.join(), /now has a new identity.*store\.removed-1.*identity\.key\.removed-1/);
       await isListed(first, now.memberId, 'up');
       assert.equal((await again.ask('GET', `${KEYS}/after`)).text, 'v');
       const names = await readdir(join(dir, 'm3'));

@@ -81,13 +81,10 @@ test('an encrypted key opens with its passphrase only', TIMEOUT, async () => {
   assert.deepEqual([without.code, without.said.trim().split('\n').length], [5, 1]);
   assert.match(
     without.said,
-    /^ringleaf: This device's key is encrypted: give its passphrase in RINGLEAF_PASSPHRASE, or start in a terminal\. A service can name a file in RINGLEAF_PASSPHRASE_FILE\.\n$/,
+    /^ringleaf: This device's key is encrypted\. Set RINGLEAF_PASSPHRASE to its passphrase, or start Ringleaf in a terminal\. For a service, set RINGLEAF_PASSPHRASE_FILE to a file that contains the passphrase\.\n$/,
   );
   const wrong = failing(dir, { RINGLEAF_PASSPHRASE: 'incorrect horse' });
-  assert.deepEqual(
-    [wrong.code, wrong.said],
-    [5, "ringleaf: RINGLEAF_PASSPHRASE is not the passphrase of this device's key.\n"],
-  );
+  assert.deepEqual([wrong.code, wrong.said], [5, 'ringleaf: The passphrase in RINGLEAF_PASSPHRASE is incorrect.\n']);
   assert.deepEqual(await readFile(join(dir, 'identity.key')), file, 'a failed start writes nothing into the key');
 
   process.env['RINGLEAF_PASSPHRASE'] = PASSPHRASE;
@@ -118,7 +115,7 @@ test('start and doctor explain a key in the keychain', TIMEOUT, async () => {
     assert.deepEqual([code, said.trim().split('\n').length], [5, 1], said);
     assert.match(
       said,
-      /^ringleaf: This device's key is protected by this computer's keychain, which only the desktop app can ask\. Start the desktop app on /,
+      /^ringleaf: This device's key is protected by this computer's keychain, which only the desktop app can use\. Open .+ in the desktop app\./,
     );
   }
   const doctor = spawnSync(process.execPath, [LAUNCHER, 'doctor', '--data-dir', dir], {
@@ -126,7 +123,7 @@ test('start and doctor explain a key in the keychain', TIMEOUT, async () => {
     timeout: START_TIMEOUT_MS,
   });
   assert.deepEqual(
-    [doctor.status, /Start the desktop app: the key is protected by this computer’s keychain/.test(doctor.stdout)],
+    [doctor.status, /Open the desktop app\. The key is in this computer’s keychain/.test(doctor.stdout)],
     [5, true],
     doctor.stdout,
   );

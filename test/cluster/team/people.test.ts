@@ -24,7 +24,7 @@ test('the command line changes names, members and phones', TIMEOUT, async (t) =>
   assert.match(await run('people'), /Ben\W+desk/);
   await run('access', 'on');
   assert.match(await run('people', 'access', 'admin', member.memberId), /desk\W+Ben\W+up\W+admin/);
-  await assert.rejects(run('people', 'remove', member.memberId), /cannot remove itself/);
+  await assert.rejects(run('people', 'remove', member.memberId), /can’t remove itself/);
 
   const { phoneId, url } = (await member.ask('POST', '/v1/phones', { body: '{"name":"Mobile"}' })).json();
   const [address, code] = url.split('/#phone=');

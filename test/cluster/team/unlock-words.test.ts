@@ -82,16 +82,20 @@ test('a wrong key changes no byte, and the words restore the same member', TIMEO
     assert.equal(code, 5);
     assert.deepEqual(snapshotOf(dir), before);
   };
-  await refused(/not the passphrase[^]*--recover/, [...start, '--new-identity'], 'wrong horse');
-  await refused(/do not open this data/, [...start, '--recover'], NEW, unlockWordsOf(await newDataKey()));
-  await refused(/recovery words of a team/, [...start, '--recover'], NEW, newRecoveryWords());
-  await refused(/Give a new passphrase/, [...start, '--recover'], '', unlockWordsOf(key));
+  await refused(
+    /passphrase in RINGLEAF_PASSPHRASE is incorrect[^]*--recover/,
+    [...start, '--new-identity'],
+    'wrong horse',
+  );
+  await refused(/don’t unlock this data/, [...start, '--recover'], NEW, unlockWordsOf(await newDataKey()));
+  await refused(/a team’s recovery key/, [...start, '--recover'], NEW, newRecoveryWords());
+  await refused(/Set RINGLEAF_PASSPHRASE to a new passphrase/, [...start, '--recover'], '', unlockWordsOf(key));
   await refused(/encrypted.*unlock words on standard input/, ['export', '--from', dir]);
   assert.match((await command(['export', '--from', dir], PASSPHRASE)).output, /diagnosis/);
 
   await encryptEmptyFolder(join(root, 'other'));
   cpSync(join(root, 'other', 'identity.key'), join(dir, 'identity.key'));
-  await refused(/does not belong[^]*--recover/, start, PASSPHRASE);
+  await refused(/doesn't match this data[^]*--recover/, start, PASSPHRASE);
   rmSync(join(dir, 'identity.key'));
   renameSync(join(dir, 'identity.recovery'), join(root, 'copy'));
   await refused(/is missing[^]*--recover/, start);
@@ -163,7 +167,7 @@ test('a locked further team opens with its words while the first runs', TIMEOUT,
   await running(first, { passphrase: 'wrong horse' }, async ({ dispatch }) => {
     assert.partialDeepStrictEqual((await dispatch.call('teams', {})).teams[1], { state: 'locked', isEncrypted: true });
     const open = (words: string, passphrase = NEW) => dispatch.call('openTeam', { team, words, passphrase });
-    await assert.rejects(open(unlockWordsOf(await newDataKey())), /do not open this data/);
+    await assert.rejects(open(unlockWordsOf(await newDataKey())), /don’t unlock this data/);
     await assert.rejects(open(unlockWordsOf(key), 'short'), /at least/);
     assert.equal((await open(unlockWordsOf(key))).state, 'running');
   });
