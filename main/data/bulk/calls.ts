@@ -177,7 +177,7 @@ function enteredBuckets(items: readonly MoveItem[]): readonly string[] {
 
 async function duplicate(ports: MovePorts, name: KeyName): Promise<KeyName> {
   const [original, ...others] = (await ports.keys.read(name)).siblings.filter(isLive);
-  if (original === undefined) throw new ApiError('NOT_FOUND', t.phrase('moveSourceMissing'));
+  if (original === undefined) throw new ApiError('NOT_FOUND', t.phrase('noSuchRecord'));
   if (others.length > 0) throw new ApiError('HAS_SIBLINGS', t.phrase('mergeBeforeDuplicate'));
   const copy = await unusedKey(ports, name);
   await ports.keys.write({ ...copy, value: original.value, contentType: original.contentType });

@@ -131,7 +131,7 @@ async function remove(
   const origin = version && (await resolveRecordOrigin(ports, name, version));
   if (live.length > 0) await journal.append([entryOf(name, siblings, DELETION)]);
   if (live.length > 0) await keys.write({ ...name, ...DELETION, context });
-  else if (!isResumed) throw new ApiError('NOT_FOUND', t.phrase('moveSourceMissing'));
+  else if (!isResumed) throw new ApiError('NOT_FOUND', t.phrase('noSuchRecord'));
   return { from: name, versions: live.map(({ dot }) => dot), ...(origin !== undefined && { origin }) };
 }
 

@@ -223,7 +223,7 @@ function onlyVersionOf({ siblings, away }: ReadOutcome): Checkout['version'] {
   if (siblings.length === 0 && away !== undefined)
     throw new ApiError('QUORUM_UNREACHABLE', errors.phrase('moveSourceOffline'));
   const { value, contentType = '' } = siblings.find((one) => one.value !== undefined) ?? {};
-  if (value === undefined) throw new ApiError('NOT_FOUND', errors.phrase('moveSourceMissing'));
+  if (value === undefined) throw new ApiError('NOT_FOUND', errors.phrase('noSuchRecord'));
   if (siblings.some((one) => one.value === undefined || Buffer.compare(one.value, value) !== 0))
     throw new ApiError('HAS_SIBLINGS', t.phrase('severalVersions'));
   return { value, contentType };
