@@ -5,19 +5,12 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, describe, test } from 'node:test';
-import { differences } from '../../replay/compare.ts';
+import { accepted, differenceLines, paragraphs, SEPARATOR } from '../../replay/accepted.ts';
 import { play, Product, type Answers } from '../../replay/player.ts';
 import { answersPath, readScripts } from '../../replay/script.ts';
 import { LAUNCHER } from '../harness/member-harness.ts';
 
-const SEPARATOR = ' › ';
 const scripts = readScripts();
-/** Each paragraph is a reason in comment lines, followed by the differences that it explains. */
-const paragraphs = readFileSync(join(import.meta.dirname, '../../replay/differences.txt'), 'utf8')
-  .trim()
-  .split(/(?:\r?\n){2,}/)
-  .map((paragraph) => paragraph.split(/\r?\n/));
-const accepted = paragraphs.flat().filter((line) => !line.startsWith('#'));
 
 test('each accepted difference has a reason and names a script', () => {
   assert.deepEqual(
@@ -41,8 +34,7 @@ describe('the answers of earlier releases', { concurrency: 3 }, () => {
       for (const release of script.releases) {
         const recorded = JSON.parse(readFileSync(answersPath(release, script.name), 'utf8')) as Answers;
         assert.deepEqual(Object.keys(today), Object.keys(recorded), `run "npm run record -- ${script.name}"`);
-        for (const [step, answer] of Object.entries(recorded))
-          for (const line of differences(answer, today[step])) found.add([script.name, step, line].join(SEPARATOR));
+        for (const line of differenceLines(script.name, recorded, today)) found.add(line);
       }
       const own = new Set(accepted.filter((line) => line.startsWith(script.name + SEPARATOR)));
       const problems = [

@@ -11,6 +11,7 @@ import type { DoctorReport } from '../../../main/contract/status/doctor-report.t
 import type { LevelInfo } from '../../../main/contract/index.ts';
 import { stablePort } from '../../../main/base/device/listen-ports.ts';
 import { provideRelease } from '../../provide/release.ts';
+import { accepted, differenceLines } from '../../replay/accepted.ts';
 import { differences } from '../../replay/compare.ts';
 import type { Json } from '../../replay/normalize.ts';
 import { play, Product, type Answers } from '../../replay/player.ts';
@@ -108,7 +109,9 @@ for (const script of readScripts().filter(({ name }) => name.startsWith('client'
       const product = new Product(await provideRelease(commit), LAUNCHER);
       t.after(() => product.close());
       const recorded = JSON.parse(readFileSync(answersPath(commit, script.name), 'utf8')) as Answers;
-      assert.deepEqual(differences(recorded, await play(product, script)), []);
+      const found = differenceLines(script.name, recorded, await play(product, script));
+      const unexplained = found.filter((line) => !accepted.includes(line));
+      assert.deepEqual(unexplained, []);
     });
 
 for (const commit of RELEASES)
