@@ -63,10 +63,7 @@ test('programs get a warning for a label, and resolve it with an option', TIMEOU
   await run(command('patch', bucket, 'Bolt', '--add', 'In stock=-2', '--labels'));
   await run(command('change', bucket, 'Bolt.json', '--set', 'Supplier=Nordic A/S', '--labels'));
   assert.match((await run(command('patch', bucket, 'Bolt.json', '--add', 'In stock=-2'))).stderr, /use "qty"/);
-  assert.match(
-    (await run(command('change', bucket, 'Bolt.json', '--set', 'due=soon'))).stderr,
-    /doesn’t match the column type/,
-  );
+  assert.match((await run(command('change', bucket, 'Bolt.json', '--set', 'due=soon'))).stderr, /does not fit/);
   assert.deepEqual(await stored('Bolt.json'), { qty: 7, shop: nordId, 'In stock': -2, due: 'soon' });
 });
 
