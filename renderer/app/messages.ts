@@ -11,7 +11,7 @@ export const t = translator('app', {
   readOnly: 'This device can’t save changes: { $reason }',
   backups: 'Backups',
   backupsDetail: 'Settings',
-  restoreBackup: 'Restore a backup…',
+  restoreBackup: 'Restore from backup…',
   freeSpace: 'Free up space',
   everywhereOffer: 'Keep everything on every device ({ $size })?',
   everywhereOfferAtLeast: 'Keep everything on every device (over { $size })?',

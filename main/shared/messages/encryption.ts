@@ -5,7 +5,7 @@ export const t = translator('conversion', {
   converting: 'This computer is encrypting or decrypting its data. Try again when it has finished.',
   keyUnprotected: 'Protect the device key with a passphrase or the keychain first.',
   noSpace: 'Not enough disk space for a temporary copy of your data. Free up { $megabytes } MB and try again.',
-  jobRunning: 'An import, backup or other large task is running. Try again when it has finished.',
+  jobRunning: 'An import, backup or other large job is running. Try again when it has finished.',
   busy: 'This computer is joining or leaving a team. Try again when it has finished.',
   wordsDiffer: 'These words don’t match this computer’s unlock words. Check the spelling and order.',
   wordsOutdated: 'These unlock words aren’t valid. Discard them and start again to get new ones.',

@@ -131,12 +131,12 @@ export const t = translator('memberErrors', {
   changedMeanwhile: 'This item has since been changed or moved.',
   noEarlierVersion: 'No earlier version of this item is available.',
   laterRegisters: 'This was changed in a newer version of Ringleaf. Update Ringleaf on this device.',
-  jobInputLost: 'The data for this task is no longer on this device.',
+  jobInputLost: 'The data for this job is no longer on this device.',
   backupNotSaved:
     'Couldn’t resume the restore after restarting because there wasn’t enough disk space to save the backup. Import it again.',
   previewExpired: 'This preview has expired. Start again.',
-  noSuchJob: 'Couldn’t find this task. Finished tasks are removed after 7 days.',
-  jobHasNoUndo: 'This task has no changes to undo.',
+  noSuchJob: 'Couldn’t find this job. Finished jobs are removed after 7 days.',
+  jobHasNoUndo: 'This job has no changes to undo.',
   mergeBeforeDuplicate: 'This item has conflicting versions. Resolve the conflict first.',
   keyWasMoved: 'This item was moved, not deleted.',
   alreadyInTeam: 'This device is already in a team.',
@@ -155,7 +155,7 @@ export const t = translator('memberErrors', {
   noTeam: 'This device isn’t in a team yet. Create one or join with an invite.',
   tooFewAnswers: 'Not enough devices responded ({ $acks } of { $needed } needed).',
   tooFewAnswersButStored:
-    'Not enough devices responded ({ $acks } of { $needed } needed). The change was saved on { $durable } and may still take effect.',
+    'Not enough devices responded ({ $acks } of { $needed } needed). The change may still take effect (copies saved: { $durable }).',
   partUnreachable: 'Couldn’t download part { $part } of { $parts } of this file. Try again later.',
   partOnOfflineDevices: 'Part { $part } of { $parts } of this file is on devices that are offline: { $names }.',
   partOnNoDevice: 'Part { $part } of { $parts } of this file isn’t on any online device.',
@@ -163,7 +163,7 @@ export const t = translator('memberErrors', {
   importUnreadable:
     'Couldn’t resume or undo an import because its data in { $path } is unreadable or from a newer version of Ringleaf. Update Ringleaf, or delete that folder if you don’t need it.',
   jobUnreadable:
-    'Couldn’t resume or undo a task because its data in { $path } is unreadable or from a newer version of Ringleaf. Update Ringleaf, or delete that folder if you don’t need it.',
+    'Couldn’t resume or undo a job because its data in { $path } is unreadable or from a newer version of Ringleaf. Update Ringleaf, or delete that folder if you don’t need it.',
   teamCopyUnreadable:
     'Couldn’t resume or undo a copy to another team because its data in { $path } is unreadable or from a newer version of Ringleaf. Update Ringleaf, or delete that folder if you don’t need it.',
   workingCopyUnreadable:

@@ -3,7 +3,7 @@ import type { t } from './messages.ts';
 
 export default {
   indicator: {
-    title: 'Synchronisierung, Sicherungen und Aufträge',
+    title: 'Synchronisierung, Sicherungen und Vorgänge',
     status: 'Status',
     connected: 'Verbunden',
     notConnected: 'Nicht verbunden',
@@ -17,7 +17,7 @@ export default {
      *[other] { $count } Dateien hinzugefügt
     }`,
     undoing: 'Wird rückgängig gemacht',
-    jobsRunning: '{ $count } Aufträge laufen',
+    jobsRunning: '{ $count } Vorgänge laufen',
     progress: `{ $total ->
       [0] { $name }…
      *[other] { $name }: { $done } von { $total }

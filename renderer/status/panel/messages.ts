@@ -9,7 +9,7 @@ export const t = translator('statusPanel', {
   findOutWhy: 'Connection help',
   showAll: 'Show all { $count }',
   showFewer: 'Show fewer',
-  recent: 'Recent tasks',
+  recent: 'Recent jobs',
   jobState: `{ $state ->
     [done] Done.
     [stopped] Stopped after { $done } of { $total }.

@@ -29,7 +29,7 @@ test('a missing library is reported by name', () => {
       '/x/electron: error while loading shared libraries: libnss3.so: cannot open shared object file: No such file or directory\n',
       '/s',
     ),
-    /the library libnss3\.so;/,
+    /the library libnss3\.so\. /,
   );
   assert.match(diagnoseCrash('', '/s'), /^Electron failed to start/);
 });

@@ -79,7 +79,7 @@ test('invalid options exit with 1 and are named', () => {
     [['--listen', '/ip4/0.0.0.0/tcp/99999'], /--listen/],
     [['--name', '\u0007'], /--name/],
     [['--name', 'a', '--name', 'b'], /--name/],
-    [['--create-team', 'a', '--join', 'b'], /exclude/],
+    [['--create-team', 'a', '--join', 'b'], /can't be used together/],
     [['--data-dir'], /data-dir/],
   ];
   for (const [argv, message] of wrong)

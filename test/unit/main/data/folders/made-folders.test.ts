@@ -38,6 +38,6 @@ test('an empty folder exists until it is removed', async () => {
 
 test('a name too long for the marker prefix is refused', async () => {
   const engine = fakeEngine();
-  await assert.rejects(keepFolder(engine, 'ü'.repeat(60), true), { code: 'BAD_REQUEST', message: /at most 111 bytes/ });
+  await assert.rejects(keepFolder(engine, 'ü'.repeat(60), true), { code: 'BAD_REQUEST', message: /up to 111 bytes/ });
   assert.deepEqual(madeFolders(engine), []);
 });

@@ -12,7 +12,7 @@ test('below the level, emptying is refused and names the devices to update', asy
   } as unknown as TrashHost;
   await assert.rejects(async () => TRASH_CALLS.emptyTrash.handle(host, {}), {
     code: 'NEEDS_UPDATE',
-    message: /Update Ringleaf on NAS and DESK,/,
+    message: /Update Ringleaf on NAS and DESK and bring/,
     facts: { behind: ['nas', 'desk'] },
   });
 });

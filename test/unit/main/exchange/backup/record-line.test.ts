@@ -126,7 +126,7 @@ test('an unusable line says what is wrong', async () => {
     ['[1]', /must be a JSON object/],
     ['{"bucket":"b","key":"k"}', /value is missing/],
     ['{"bucket":"b","key":"k","value":null}', /ringleaf del/],
-    ['{"bucket":"b","key":"k","value":"v","type":"x"}', /"type" is no field/],
+    ['{"bucket":"b","key":"k","value":"v","type":"x"}', /"type" is not a valid field/],
     ['{"key":"k","value":"v"}', /bucket is missing/],
     [Buffer.from('{"bucket":"b","key":"k","value":"Caf\xe9"}', 'latin1'), /not in UTF-8.*charset=windows-1252/],
   ];
@@ -179,6 +179,6 @@ test('a file is read in its marked or declared encoding', async () => {
   }
   await assert.rejects(imported(holding([]), Buffer.from(`\ufeff${LAMP}`, 'utf16le').subarray(0, -1)), {
     code: 'BAD_REQUEST',
-    message: /utf-16le.*cut off/,
+    message: /utf-16le.*incomplete/,
   });
 });

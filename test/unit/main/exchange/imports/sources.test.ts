@@ -160,6 +160,6 @@ test('unreadable folders, placeholders and lock files are named, and the rest is
 
 test('the command line refuses the JSON of another app, but no backup', async (t) => {
   const folder = folderWith(t, { 'board.json': '{"cards":[]}', 'backup.json': '{"bucket":"b","siblings":[]}' });
-  await assert.rejects(refuseForeignJson(join(folder, 'board.json')), { message: /this format is not read/ });
+  await assert.rejects(refuseForeignJson(join(folder, 'board.json')), { message: /is JSON, but not a backup/ });
   await refuseForeignJson(join(folder, 'backup.json'));
 });

@@ -304,7 +304,7 @@ test('a count that equals an earlier one is skipped with a warning that has both
     await member.call('patch', { bucket: 'shelf', key: 'bolt', fields: [], add: [{ field: 'n', amount }] });
   const { written, warnings } = await take('shelf', 'item,n\nbolt,98\n', { keepsLater: true });
   assert.deepEqual([written, warnings.map(({ row, code }) => [row, code])], [0, [[2, 'COUNT_KEPT']]]);
-  assert.match(warnings[0]?.message ?? '', /"n" stays 95.* 98/);
+  assert.match(warnings[0]?.message ?? '', /"n" stays at 95.* 98/);
   assert.equal((await take('shelf', 'item,n\nbolt,98\n')).written, 1);
 });
 

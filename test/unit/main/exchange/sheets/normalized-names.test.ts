@@ -54,7 +54,7 @@ test('existing records reveal the order of day and month', async () => {
   const unclear = there(['2026-03-02', 'soon']);
   assert.match(
     (await take(unclear, lines(['4/5/2026', 'soon']))).failures[0]?.message ?? '',
-    /may be 2026-05-04 or 2026-04-05/,
+    /could be 2026-05-04 or 2026-04-05/,
   );
 });
 
@@ -158,7 +158,7 @@ test('thousands of similar long numbers keep candidate lists short', async () =>
     { findsRespelled: true },
   );
   assert.deepEqual([failed, respelled?.[0]?.keys], [3_000, numbers.slice(0, 4)]);
-  assert.match(failures[0]?.message ?? '', /"4006381000000" or "4006381000001" or "4006381000002" or another one/);
+  assert.match(failures[0]?.message ?? '', /"4006381000000" or "4006381000001" or "4006381000002" or another row/);
 });
 
 test('a refused row stays refused even if it matches a record', async () => {

@@ -54,7 +54,7 @@ test('every call and route declares the access that it needs', () => {
 
 test('a call or route that needs more access is refused before it does anything', async () => {
   const [reader, editor] = [memberWith('reader'), memberWith('editor')];
-  const refused = { code: 'FORBIDDEN', message: /administrator.*: Ada\.$/ };
+  const refused = { code: 'FORBIDDEN', message: /ask an admin \(Ada\)\.$|an admin can do this\. Ask Ada\.$/ };
   for (const name of [...needing('editor'), ...needing('admin')])
     await assert.rejects(reader.call(name, {}), refused, name);
   for (const name of needing('admin')) await assert.rejects(editor.call(name, {}), refused, name);

@@ -44,7 +44,7 @@ test('a failed start reports the disk error and a remedy', async () => {
   try {
     await assert.rejects(start(join(dir, 'data')), /cannot be opened: No space left on device\./);
     writeFileSync(join(dir, 'file'), '');
-    await assert.rejects(start(join(dir, 'file')), /cannot be used: EEXIST.* Move that file away/);
+    await assert.rejects(start(join(dir, 'file')), /cannot be used: EEXIST.* Move the file/);
   } finally {
     rmSync(dir, { recursive: true, force: true });
   }

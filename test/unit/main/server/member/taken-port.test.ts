@@ -43,7 +43,7 @@ test('MB-115 a taken port prevents joining without consuming the invite', async 
     const late = await start('ben', port);
     await assert.rejects(late.dispatch.call('join', { invite: invitation.invite }), {
       code: 'CANNOT_LISTEN',
-      message: new RegExp(`tcp/${port}: something else listens there`),
+      message: new RegExp(`tcp/${port} because another program is using it`),
     });
     assert.equal((await late.dispatch.call('status', {})).team, null);
     await assert.rejects(start('cleo', port, '--create-team', 'Lab'), { exitCode: 5 });

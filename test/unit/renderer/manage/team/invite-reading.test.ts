@@ -48,11 +48,14 @@ test('invalid input shows an error message', async () => {
         new CallError(invite.length > 9 ? 'BAD_REQUEST' : 'INVITE_INVALID', 'This is not a Ringleaf invite.'),
       ),
   });
-  for (const text of ['hello', 'x'.repeat(10)]) {
+  for (const [text, error] of [
+    ['hello', /not a Ringleaf invite/],
+    ['x'.repeat(10), /too long to be a Ringleaf invite/],
+  ] as const) {
     reading.read(text);
     mock.timers.tick(300);
     await settle();
-    assert.match(reading.error ?? '', /too long to be a Ringleaf invite/);
+    assert.match(reading.error ?? '', error);
     assert.equal(reading.facts, null);
   }
 });

@@ -92,5 +92,5 @@ test('a typed addition sums numbers, moves counts and spares text', () => {
   const { changes, additions } = plan('count', [1]);
   assert.deepEqual([changes, additions[0]?.amount, additions[0]?.written], [[], 5, '6']);
   assert.match(plan('number', [1, 'ask']).fault ?? '', /r1.*doesn’t contain a number/);
-  assert.match(plan('count', Array(101).fill(1)).fault ?? '', /at most 100/);
+  assert.match(plan('count', Array(101).fill(1)).fault ?? '', /up to 100 counts/);
 });

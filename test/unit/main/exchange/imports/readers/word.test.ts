@@ -121,7 +121,7 @@ test('an unreadable document is refused with its cause, or left out among others
     [whole.subarray(0, 100), /a\.docx is damaged/, 'damaged'],
     [zipSync({ 'other.xml': strToU8('<a/>') }), /isn’t a Word document/, 'damaged'],
     [Uint8Array.of(0xd0, 0xcf, 0x11, 0xe0, 0), /password/, 'encrypted'],
-    [docx('<w:p/>'.repeat(500_001)), /Unpacked, a\.docx is too large/, 'size'],
+    [docx('<w:p/>'.repeat(500_001)), /a\.docx is too large\. Its uncompressed text/, 'size'],
   ] as const;
   for (const [file, message, reason] of cases) {
     await assert.rejects(read({ 'a.docx': file }), message);

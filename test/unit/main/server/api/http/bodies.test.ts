@@ -19,7 +19,7 @@ test('oversized parameters are reported as a body, not as a value', async () => 
   request.end();
   await assert.rejects(readJsonObject(request, 65_536), {
     code: 'VALUE_TOO_LARGE',
-    message: 'A body has at most 65536 bytes.',
+    message: 'The body must be at most 65536 bytes.',
   });
 });
 
