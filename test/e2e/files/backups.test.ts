@@ -28,7 +28,7 @@ test('backups are set up in Settings, report a missing drive, and restore a new 
   await page.getByTestId('backup-protect').check();
   await page.getByTestId('backup-passphrase').fill(PASSPHRASE);
   await page.getByTestId('backup-save').click();
-  await page.getByText('The two passphrases differ.').waitFor();
+  await page.getByText('Passphrases don’t match.').waitFor();
   await page.getByTestId('backup-again').fill(PASSPHRASE);
   await screenshotThemes(page, 'backup-form');
   await assertUsable(page, 'the backup form');
@@ -37,7 +37,7 @@ test('backups are set up in Settings, report a missing drive, and restore a new 
   await page.getByTestId('status-footer').click();
   await page.getByTestId('backup-line').filter({ hasText: 'Last backup: just now' }).waitFor();
   await page.keyboard.press('Escape');
-  await page.getByText('One backup in this folder').click();
+  await page.getByText('1 backup in this folder').click();
   await screenshotThemes(page, 'backups');
   await assertUsable(page, 'the backup settings');
 
@@ -63,13 +63,13 @@ test('backups are set up in Settings, report a missing drive, and restore a new 
   await page.getByTestId('disk-folder').fill(moved);
   await page.getByTestId('restore-passphrase').fill('something else');
   await page.getByTestId('restore-continue').click();
-  await page.getByText('That is not the passphrase').waitFor();
+  await page.getByText('Incorrect passphrase').waitFor();
   await screenshotThemes(page, 'backup-restore');
   await assertUsable(page, 'choosing a backup');
   await page.getByTestId('restore-passphrase').fill(PASSPHRASE);
   await page.keyboard.press('Enter');
   await page.getByTestId('import-now').waitFor();
-  assert.match(await page.getByTestId('import-lost').innerText(), /Long.*Lost: damaged/s);
+  assert.match(await page.getByTestId('import-lost').innerText(), /Long.*Damaged/s);
   await screenshotThemes(page, 'backup-preview');
   await page.getByTestId('import-now').click();
   await page.getByTestId('import-close').click();

@@ -168,7 +168,7 @@ test('pasting 1,200 lines adds 1,200 items as one undo step', TIMEOUT, async () 
   await page.getByTestId('checklist-count').filter({ hasText: '0 of 1200 done' }).waitFor();
   assert.equal(await items.last().inputValue(), '1223. box');
   await page.keyboard.press('Control+z');
-  await page.getByTestId('checklist-count').filter({ hasText: 'Nothing to do yet' }).waitFor();
+  await page.getByTestId('checklist-count').filter({ hasText: 'No items yet' }).waitFor();
   await page.keyboard.press('Control+y');
   await page.getByTestId('checklist-count').filter({ hasText: '0 of 1200 done' }).waitFor();
   await save(page);
@@ -184,7 +184,7 @@ test('a date may be typed as year, month and day', TIMEOUT, async () => {
   await due.click();
   await page.keyboard.press('Control+a');
   await page.keyboard.type('12/01/2026');
-  await page.getByRole('alert').filter({ hasText: 'Write year, month and day' }).waitFor();
+  await page.getByRole('alert').filter({ hasText: 'Enter a date such as' }).waitFor();
   await page.keyboard.press('Control+a');
   await page.keyboard.type('2026-12-01');
   await save(page);

@@ -41,7 +41,7 @@ test('the open folder goes out as a zip, and into a new folder on this computer'
   await page.getByTestId('export-as-folder').check();
   await page.getByTestId('disk-folder').fill(join(stage.dir, 'unplugged'));
   await page.getByTestId('disk-folder').press('Enter');
-  await page.getByText('There is no folder').waitFor(STEP);
+  await page.getByText(/The folder .+ doesn’t exist/).waitFor(STEP);
   await assertAccessible(page, 'export into a folder');
   await screenshotThemes(page, 'export-folder');
   await page.setViewportSize({ width: 390, height: 800 });

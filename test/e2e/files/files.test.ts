@@ -71,7 +71,7 @@ test('a note shows both versions of a conflicting picture', TIMEOUT, async () =>
     });
   const opened = await stage.open('#/keys/garden/Gate.md');
   const text = opened.page.getByTestId('editor-text');
-  await text.getByText('2 different pictures have the name “IMG_1.png”').waitFor();
+  await text.getByText('2 images are named “IMG_1.png”').waitFor();
   await soon(async () => assert.equal(await text.locator('img[src^="blob:"]').count(), 2));
   await close(opened);
 });
@@ -129,7 +129,7 @@ test('a 600 dpi scan is drawn; omitted pictures are reported', TIMEOUT, async ()
   assert.equal(await page.locator('[data-page="1"] figcaption').count(), 0);
   for (const number of [2, 3, 4]) {
     await page.locator(`[data-page="${number}"]`).scrollIntoViewIfNeeded();
-    await page.getByText(`A picture on page ${number} is left out`).waitFor();
+    await page.getByText(`An image on page ${number} is damaged or too large`).waitFor();
   }
   await screenshotThemes(page, 'file-picture-left-out');
   await assertAccessible(page, 'a PDF with a picture left out');
@@ -193,7 +193,7 @@ test('a large PDF shows pages after loading only a few chunks', TIMEOUT, async (
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('save-file').click()]);
   assert.match(download.url(), /\/files\/[\w-]{24}$/, 'the browser reads it by itself');
   assert.equal(download.suggestedFilename(), 'Manual.pdf');
-  await page.getByText('Its list of downloads').waitFor();
+  await page.getByText('Check your browser’s downloads').waitFor();
   assert.ok((await readFile(await download.path())).equals(manual));
   await close(opened);
 });

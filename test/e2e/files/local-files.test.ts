@@ -36,13 +36,13 @@ test('the window shows which files are here, keeps them, and opens them alone', 
   const { page } = opened;
   const row = (key: string) => page.locator(`[data-key="${key}"]`);
   const marked = (key: string, text: string) => row(key).getByTestId('local-mark').filter({ hasText: text }).waitFor();
-  await marked(roof, 'Elsewhere');
+  await marked(roof, 'Online only');
   for (const key of [roof, 'Garden/']) {
     await row(key).click({ button: 'right' });
     await page.getByRole('menuitem', { name: 'Keep on this device' }).click();
-    await marked(key, key === roof ? 'Kept here' : 'Kept');
+    await marked(key, 'Kept offline');
   }
-  await marked(cellar, 'Elsewhere');
+  await marked(cellar, 'Online only');
   await page.getByTestId('bucket-menu').click();
   await page.getByTestId('keep-bucket').filter({ hasText: 'Keep on this device' }).waitFor();
   await page.keyboard.press('Escape');
@@ -55,7 +55,7 @@ test('the window shows which files are here, keeps them, and opens them alone', 
   await page.reload();
   await marked(roof, 'Kept here');
   await page.getByTestId('keep-file').filter({ hasText: 'Stop keeping' }).click();
-  await page.getByTestId('local-line').filter({ hasText: 'It opens without the others' }).waitFor();
+  await page.getByTestId('local-line').filter({ hasText: 'Downloaded to this device and available offline' }).waitFor();
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('save-file').click()]);
   assert.equal(await download.failure(), null);
 
@@ -76,7 +76,7 @@ test('the window shows which files are here, keeps them, and opens them alone', 
   await goTo(page, '#/team');
   // A keeper is complete only once it has listed the keys of all owners.
   await stage.startAgain(1, samePlace(stage.member(1)));
-  await page.getByTestId('file-availability').filter({ hasText: 'keeps everything: while it is on' }).waitFor();
+  await page.getByTestId('file-availability').filter({ hasText: 'stores all files. While it’s online' }).waitFor();
   await screenshotThemes(page, 'file-availability');
   await close(opened);
 });

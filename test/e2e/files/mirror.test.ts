@@ -28,18 +28,18 @@ test('the window starts a mirror, asks when its files are gone, and stops it', T
   for (const testid of ['open-export', 'export-as-folder', 'open-mirror']) await page.getByTestId(testid).click();
   await dialog.getByRole('textbox').fill('Plans');
   await press('Keep in step');
-  await dialog.getByText('Give the full path').waitFor();
+  await dialog.getByText('Enter the full path').waitFor();
   await screenshotThemes(page, 'mirror-start');
   await assertUsable(page, 'starting a mirror');
   await dialog.getByRole('textbox').fill(root);
   await page.keyboard.press('Enter');
-  await dialog.getByText('In step', { exact: true }).waitFor();
+  await dialog.getByText('Up to date', { exact: true }).waitFor();
   assert.equal(readFileSync(join(root, 'Roof.md'), 'utf8'), 'Roof.md');
   await press('Done');
 
   for (const name of names) rmSync(join(root, name));
-  await page.getByTestId('mirror-banner').getByRole('button', { name: 'Decide…' }).click();
-  await dialog.getByText('2 files are gone').waitFor();
+  await page.getByTestId('mirror-banner').getByRole('button', { name: 'Review…' }).click();
+  await dialog.getByText('2 files are missing').waitFor();
   await screenshotThemes(page, 'mirror-question');
   await assertUsable(page, 'a paused mirror');
   await press('Bring the files back');
@@ -54,7 +54,7 @@ test('the window starts a mirror, asks when its files are gone, and stops it', T
   await screenshotThemes(page, 'mirror-settings');
   await section.getByRole('button').click();
   await press('Stop');
-  await section.getByRole('button', { name: 'Keep in step…' }).waitFor();
+  await section.getByRole('button', { name: 'Set up mirror…' }).waitFor();
 
   const checkout = join(stage.dir, 'checkout');
   const warning = page.getByTestId('mirror-warning');
@@ -62,12 +62,12 @@ test('the window starts a mirror, asks when its files are gone, and stops it', T
   await section.getByRole('button').click();
   await dialog.getByRole('textbox').fill(checkout);
   await press('Keep in step');
-  await warning.getByText('This is a git checkout').waitFor();
+  await warning.getByText('This folder is a Git checkout').waitFor();
   await assertUsable(page, 'the warning about a git checkout');
   await warning.getByRole('button', { name: 'Cancel' }).click();
   assert.deepEqual(readdirSync(checkout), ['.git']);
   await press('Keep in step');
   await warning.getByRole('button', { name: 'Share all files' }).click();
-  await dialog.getByText('In step, except for one item').waitFor();
+  await dialog.getByText('Up to date, except for 1 item').waitFor();
   await close(opened);
 });

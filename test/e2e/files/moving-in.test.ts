@@ -71,7 +71,7 @@ test('a dropped folder is previewed, imported and undone', TIMEOUT, async () => 
 
   await dropPaths(page, page.getByTestId('import-first'), [vault]);
   await page.getByTestId('import-now').waitFor();
-  assert.deepEqual(await page.getByTestId('import-count').allInnerTexts(), ['2 notes', '1 picture']);
+  assert.deepEqual(await page.getByTestId('import-count').allInnerTexts(), ['2 notes', '1 image']);
   await page.locator('[data-reason=system] summary').click();
   await page.locator('[data-reason=system]').getByText('.DS_Store').waitFor();
   await checkScreen(page, 'moving-in-preview');
@@ -126,7 +126,7 @@ test('a dropped zip is kept or imported; damage is explained', TIMEOUT, async ()
 
   await drop('Recipes.zip');
   await page.getByTestId('import-into-open').check();
-  await page.getByTestId('import-changed').filter({ hasText: '1 item replaces' }).waitFor();
+  await page.getByTestId('import-changed').filter({ hasText: '1 item with the same name will be replaced' }).waitFor();
   await checkScreen(page, 'moving-in-replacing');
   await page.getByTestId('import-now').click();
   await runIn(page, 'done').waitFor();
@@ -142,7 +142,7 @@ test('the preview reads the names of a zip in the chosen language', TIMEOUT, asy
   const { page } = opened;
   await dropPaths(page, page.getByTestId('key-row'), [join(writeFolder('old', { 'Office.zip': zip }), 'Office.zip')]);
   await page.getByTestId('import-content').click();
-  await page.getByLabel('Language of the file names').selectOption({ label: 'Cyrillic' });
+  await page.getByLabel('File name language').selectOption({ label: 'Cyrillic' });
   await page.getByText('Отчет.md').waitFor();
   await checkScreen(page, 'moving-in-code-page');
   await page.getByTestId('import-now').click();
@@ -164,11 +164,11 @@ test('an import of many files outlasts the window', TIMEOUT, async () => {
     new MutationObserver(reload).observe(document.body, { childList: true, subtree: true });
   });
   await page.getByTestId('import-now').click();
-  const result = '3,000 items were imported into “Archive”';
+  const result = 'Imported 3,000 items into “Archive”';
   const notice = page.getByRole('listitem').filter({ hasText: result });
   await keepNotice(page, result);
   await screenshotThemes(page, 'moving-in-notice');
-  await notice.getByRole('button', { name: 'Show' }).click();
+  await notice.getByRole('button', { name: 'View' }).click();
   await runIn(page, 'done').waitFor();
   await assertUsable(page, 'result of an import');
   await page.getByTestId('import-open').click();

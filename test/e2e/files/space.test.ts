@@ -29,7 +29,7 @@ test('Settings shows what takes the space, and the Trash is emptied', TIMEOUT, a
   const { page } = opened;
   const amount = page.getByTestId('empty-trash-amount');
   await page.getByRole('button', { name: 'Delete Old plan for good' }).click();
-  await amount.filter({ hasText: /One item .* 4 B .*cannot be undone/ }).waitFor();
+  await amount.filter({ hasText: /1 item .* 4 B .*can’t be undone/ }).waitFor();
   assert.doesNotMatch(await page.locator('[role$=dialog]').innerText(), /\.md/);
   assert.equal(await page.evaluate(() => document.activeElement?.textContent.trim()), 'Cancel');
   await page.getByTestId('empty-trash-confirm').click();
@@ -78,7 +78,7 @@ test('notes whose title was reused are read, brought back and erased in the Tras
   );
   const opened = await stage.open('#/trash/Reused');
   const { page } = opened;
-  const rows = page.getByTestId('trash-row').filter({ hasText: 'title was used again' });
+  const rows = page.getByTestId('trash-row').filter({ hasText: 'title since reused' });
   await rows.nth(1).waitFor();
   await screenshotThemes(page, 'trash-reused');
   await rows.nth(1).getByTestId('trash-for-good').click();
@@ -93,8 +93,8 @@ test('notes whose title was reused are read, brought back and erased in the Tras
   await screenshotThemes(page, 'trash-reused-history');
   await page.keyboard.press('Escape');
   await rows.getByTestId('trash-undelete').click();
-  await page.getByText('Brought Plan 2 back').first().waitFor();
-  await page.getByText('The trash is empty').waitFor();
+  await page.getByText('Restored Plan 2').first().waitFor();
+  await page.getByText('Trash is empty').waitFor();
   assert.deepEqual([await textAt('Plan.md'), await textAt('Plan 2.md')], ['third', 'second']);
   await close(opened);
 });
@@ -136,7 +136,7 @@ test('the window and the status name a long absent device, until it is removed',
   for (const [screen, testid] of Object.entries({ team: 'team', trash: 'empty-trash', space: 'device-space' })) {
     await goTo(page, `#/${screen}`);
     await page.getByTestId(testid).waitFor();
-    await page.getByTestId('absent-device').filter({ hasText: 'Laptop (Ben Ito) has not been seen' }).waitFor();
+    await page.getByTestId('absent-device').filter({ hasText: 'Laptop (Ben Ito) has been offline' }).waitFor();
   }
   await screenshotThemes(page, 'absent-device');
   await assertUsable(page, 'the banner about an absent device');

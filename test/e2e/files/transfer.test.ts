@@ -86,7 +86,7 @@ test('a bucket reaches another team by file, after a preview', TIMEOUT, async ()
   const file = join(stage.dir, saved.suggestedFilename());
   assert.match(saved.suggestedFilename(), /^ringleaf-notes-\d{4}-\d\d-\d\d\.jsonl$/);
   await saved.saveAs(file);
-  await out.page.getByTestId('export-done').filter({ hasText: '4 records' }).waitFor(STEP);
+  await out.page.getByTestId('export-done').filter({ hasText: '4 items' }).waitFor(STEP);
   await soon(async () => assert.equal(await focused(out.page), 'export-close'));
   await assertAccessible(out.page, 'exported');
   await out.page.keyboard.press('Escape');
@@ -140,7 +140,7 @@ test('a bucket reaches another team by file, after a preview', TIMEOUT, async ()
         .evaluate(
           (button) => document.getElementById(button.getAttribute('aria-describedby') ?? '')?.textContent ?? '',
         ),
-      /5\s*would be written/,
+      /5\s*to import/,
       'the button says to ears what it is about',
     ),
   );
@@ -176,7 +176,7 @@ test('an invalid, empty or incomparable file is refused with an explanation', TI
   const { page } = opened;
   await command(page, 'other apps', 'import-dialog');
   await choose(page, 'import-choose', picture);
-  await page.getByTestId('import-trouble').filter({ hasText: 'no export of Ringleaf' }).waitFor(STEP);
+  await page.getByTestId('import-trouble').filter({ hasText: 'isn’t a Ringleaf export' }).waitFor(STEP);
   await screenshotThemes(page, 'import-refused');
   await assertAccessible(page, 'import of another kind of file');
   await choose(page, 'import-other', empty);
@@ -205,7 +205,7 @@ test('a stopped import can resume, and reports a stopped member', TIMEOUT, async
   await soon(async () => assert.equal(await focused(page), 'import-stop'));
   await assertAccessible(page, 'import under way');
   await page.keyboard.press('Escape');
-  await page.getByTestId('import-report').filter({ hasText: 'until it was stopped' }).waitFor(STEP);
+  await page.getByTestId('import-report').filter({ hasText: 'Stopped after' }).waitFor(STEP);
   await page.getByTestId('import-again').press('Enter');
   await page
     .getByTestId('import-progress')
@@ -236,8 +236,8 @@ test('an isolated device can import, export and restore', TIMEOUT, async () => {
   await choose(page, 'import-choose', file);
   await page.getByTestId('import-now').waitFor(STEP);
   await soon(async () => assert.deepEqual(await figures(page), { written: 1, present: 5 }));
-  assert.match(await page.getByTestId('import-record').innerText(), /stick\s+is added/);
-  await page.getByTestId('import-beside').filter({ hasText: 'is not known here' }).waitFor(STEP);
+  assert.match(await page.getByTestId('import-record').innerText(), /stick\s+will be added/);
+  await page.getByTestId('import-beside').filter({ hasText: 'Unsynced changes will be kept' }).waitFor(STEP);
   await screenshotThemes(page, 'import-alone');
   await page.getByTestId('import-now').press('Enter');
   await page.locator('[data-testid=import-report][data-dry=false]').waitFor(STEP);
@@ -247,7 +247,7 @@ test('an isolated device can import, export and restore', TIMEOUT, async () => {
   await page.getByTestId('key-row').filter({ hasText: 'stick' }).waitFor(STEP);
   await command(page, 'export', 'export-dialog');
   await page.getByTestId('export-now').press('Enter');
-  await page.getByTestId('export-missed').filter({ hasText: 'may lack the latest work from' }).waitFor(STEP);
+  await page.getByTestId('export-missed').filter({ hasText: 'recent changes may be missing' }).waitFor(STEP);
   await screenshotThemes(page, 'export-alone');
   await assertAccessible(page, 'export of one device');
   await page.keyboard.press('Escape');
@@ -255,13 +255,13 @@ test('an isolated device can import, export and restore', TIMEOUT, async () => {
 
   await goTo(page, '#/trash/drafts');
   await page.getByTestId('trash-row').filter({ hasText: 'letter' }).getByTestId('trash-history').click();
-  await page.getByTestId('history-silent').filter({ hasText: 'could not be asked' }).waitFor(STEP);
+  await page.getByTestId('history-silent').filter({ hasText: 'Couldn’t reach' }).waitFor(STEP);
   await soon(async () => assert.equal(await page.getByTestId('history-version').count(), 2));
   await screenshotThemes(page, 'history-alone');
   await page.keyboard.press('Escape');
   await page.getByTestId('history').waitFor({ state: 'detached' });
   await page.getByTestId('trash-undelete').click();
-  await page.getByText('Brought letter back').waitFor(STEP);
+  await page.getByText('Restored letter').waitFor(STEP);
   await soon(async () =>
     assert.equal((await member(0).ask('GET', '/v1/buckets/drafts/keys/letter.md?r=one')).text, 'Dear Ben'),
   );

@@ -54,9 +54,9 @@ test('links open their note, heading or block', TIMEOUT, async () => {
   await follow('Jumps.md', 'block');
   await isNearTop(page.getByTestId('editor-text').getByText('The last word.'));
   await follow('Jumps.md', 'missing');
-  await page.getByText('This note has no section “Nowhere”.').first().waitFor();
+  await page.getByText('Couldn’t find the section “Nowhere” in this note.').first().waitFor();
   await follow('Links.md', 'Budget');
-  await page.getByText('There is no “Budget” yet.').first().waitFor();
+  await page.getByText('“Budget” doesn’t exist yet.').first().waitFor();
   await close(opened);
 });
 
@@ -70,7 +70,7 @@ test('pictures have their width, and embeds show their note and follow it', TIME
   await screenshotThemes(page, 'pictures');
 
   await goTo(page, '#/keys/Shed/Loop.md');
-  await text.getByText('There is no note “Budget”.').last().waitFor();
+  await text.getByText('Couldn’t find the note “Budget”.').last().waitFor();
   await write('Tools.md', '# Tools\n\n## Saws\n\nThree saws, see [[Release 1.2]].\n\n## Axes\n\nOne axe.');
   // The note embeds itself once, so the section appears twice.
   await soon(async () => assert.equal(await text.getByText('Three saws').count(), 2));

@@ -78,7 +78,7 @@ test('documents are previewed and compared by their text', TIMEOUT, async () => 
     page,
     await conflict('Broken.docx', `${OFFICE}.wordprocessingml.document`, (n) => Uint8Array.of(0, 255, n)),
   );
-  await page.getByText('Ben Ito: no text could be read').waitFor();
+  await page.getByText('Couldn’t read any text (Ben Ito)').waitFor();
   await close(opened);
 });
 

@@ -83,7 +83,7 @@ test('two versions can be merged and the merge undone by keyboard', TIMEOUT, asy
       '{"room":2,"count":5}',
     ]),
   );
-  await page.getByTestId('merge-progress').filter({ hasText: 'Everything is decided' }).waitFor();
+  await page.getByTestId('merge-progress').filter({ hasText: 'All resolved' }).waitFor();
   await screenshotThemes(page, 'merge-undone');
   await page.keyboard.press('x');
   await saved(page);
@@ -141,7 +141,7 @@ test('five versions of twenty fields can be merged by keyboard', TIMEOUT, async 
   await page.keyboard.press('Control+a');
   await page.keyboard.type('typed');
   await page.keyboard.press('Escape');
-  await page.getByTestId('merge-progress').filter({ hasText: 'Everything is decided' }).waitFor();
+  await page.getByTestId('merge-progress').filter({ hasText: 'All resolved' }).waitFor();
   await saved(page);
   const result = await only('five', 'form');
   assert.equal(Object.values(result).filter((value) => value === 'typed').length, 1);
@@ -233,7 +233,7 @@ test('conflicting files are previewed and can all be kept under separate keys', 
   const { page } = opened;
   await page.locator('[data-testid=merge-take] img').nth(1).waitFor();
   await soon(async () =>
-    assert.match(await page.getByTestId('merge-people').innerText(), /We cannot tell what it was before/),
+    assert.match(await page.getByTestId('merge-people').innerText(), /The original version isn’t available/),
   );
   await screenshotThemes(page, 'merge-file');
   await assertUsable(page, 'merge of files');
@@ -277,7 +277,7 @@ test('a draft survives a closed window and a newer version', TIMEOUT, async () =
   await again.goto(`${first().url}/?token=${first().token}`);
   await again.getByTestId('nav-keys').waitFor();
   await goToMerge(again, name);
-  await again.getByTestId('merge-draft').filter({ hasText: 'asked again' }).waitFor();
+  await again.getByTestId('merge-draft').filter({ hasText: 'another review' }).waitFor();
   await context.close();
 });
 

@@ -46,7 +46,7 @@ test('the title is the largest text; list and menu fold away', TIMEOUT, async ()
   await page.getByTestId('key-row').filter({ hasText: 'Boiler' }).click();
   await page.getByTestId('toggle-wide').click();
   await page.getByTestId('key-list').waitFor();
-  await runCommand(page, 'Hide list and menu');
+  await runCommand(page, 'Hide sidebar and list');
   await page.getByTestId('key-list').waitFor({ state: 'hidden' });
   await close(opened);
 });
@@ -128,7 +128,7 @@ test('a note starts from a template, whose picture lists it', TIMEOUT, async () 
   await soon(async () => assert.equal(await links.count(), 2));
   await screenshotThemes(page, 'links-here');
   await links.filter({ hasText: 'Miller' }).click();
-  await page.getByTestId('links-here').filter({ hasText: 'Nothing on this device links here' }).waitFor();
+  await page.getByTestId('links-here').filter({ hasText: 'No backlinks on this device' }).waitFor();
   await write('Shed', 'Plan', 'See [[miller]].');
   await links.filter({ hasText: 'Plan' }).waitFor();
   await close(opened);

@@ -61,7 +61,7 @@ test('pictures stay with their notes, and search matches stay in view', TIMEOUT,
   await write('notes/Week', 'All is well.');
   const opened = await stage.open('#/keys/notes/Week');
   const { page } = opened;
-  await page.getByTestId('keys-in-notes').filter({ hasText: 'One picture is in notes' }).waitFor();
+  await page.getByTestId('keys-in-notes').filter({ hasText: '1 image used in notes' }).waitFor();
   const rows = page.getByTestId('key-row');
   assert.deepEqual(await rows.locator('.name').allInnerTexts(), ['Rounds', 'Week']);
   await page.getByTestId('keys-pictures').click();

@@ -85,7 +85,7 @@ test('attachments and absent devices raise no alarm, and a wide table is printed
   await assertPrinted('calendar-printed-note');
 
   await teamMenu(page, 'nav-team');
-  const away = page.getByTestId('liveness').filter({ hasText: 'Away' }).first();
+  const away = page.getByTestId('liveness').filter({ hasText: 'Offline' }).first();
   const channels = (await away.evaluate((word) => getComputedStyle(word).color)).match(/\d+/g)?.map(Number) ?? [];
   assert.ok(channels.length === 3 && Math.max(...channels) - Math.min(...channels) < 20, 'the word is grey');
   await close(opened);
@@ -145,9 +145,9 @@ async function assertOverlap(page: Page): Promise<void> {
   await screenshotThemes(page, 'calendar-week');
   await assertUsable(page, 'a week');
   await page.getByTestId('table-filter').fill('Staining');
-  await card(page, 'Staining').getByRole('img', { name: 'which a filter hides' }).waitFor();
+  await card(page, 'Staining').getByRole('img', { name: 'hidden by a filter' }).waitFor();
   await page.getByTestId('table-filter').fill('');
-  await page.getByLabel('Month or week').press('ArrowUp');
+  await page.getByLabel('Calendar view').press('ArrowUp');
   await page.getByTestId('calendar').waitFor();
   await page.getByTestId('calendar-overlaps').click();
   await page.getByTestId('calendar-panel').getByText('Overlaps with “Staining”').waitFor();
@@ -159,8 +159,8 @@ async function assertOverlap(page: Page): Promise<void> {
   await screenshotThemes(page, 'calendar-phone');
   await assertAccessible(page, 'an agenda with overlaps');
   await page.getByTestId('view-options').click();
-  await page.getByLabel('Overlaps by').selectOption({ label: 'Do not mark' });
-  await page.getByLabel('Until').selectOption({ label: 'No end' });
+  await page.getByLabel('Flag overlaps by').selectOption({ label: 'Don’t flag' });
+  await page.getByLabel('End date').selectOption({ label: 'None' });
   await screenshot(page, 'calendar-options');
   await soon(async () => assert.equal(await card(page, 'Time lapse').count(), 1));
 }

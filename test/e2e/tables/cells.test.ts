@@ -79,7 +79,7 @@ test('a British date is read as 3 April, and a word among numbers is kept and ma
   await page.keyboard.type('twelve\n');
   await assertStored(2, 'stock', 'twelve');
   assert.equal(await cell(page, 2, 'stock').getByTestId('cell-mark').getAttribute('title'), 'Not a number');
-  await page.getByTestId('total').getByRole('img', { name: 'Sum: 100, without 1 value' }).waitFor();
+  await page.getByTestId('total').getByRole('img', { name: 'Sum: 100, excluding 1 non-numeric value' }).waitFor();
   await context.close();
 });
 

@@ -64,7 +64,7 @@ test('the ready Stock table fits, marks what is low or expired, and takes rules 
   await grid.waitFor();
 
   await click(page, 'view-options', 'view-colours', 'rule-add', 'colours-save');
-  await page.getByText('Type a label').waitFor();
+  await page.getByText('Enter a label').waitFor();
   await page.getByTestId('rule-name').fill('Plenty');
   await page.getByTestId('filter-from').fill('100');
   await page.getByRole('button', { name: 'Plenty 1 row' }).waitFor();
@@ -86,16 +86,16 @@ test('the ready Stock table fits, marks what is low or expired, and takes rules 
   await page.reload();
   await assertMarks(page, ['', 'Expired', 'Low', 'Plenty']);
   await screenshot(page, 'colours-stock-390');
-  await runCommand(page, 'Colour rows');
+  await runCommand(page, 'Row colours');
   await page.getByRole('button', { name: 'Move “Low” up' }).press('Enter');
   await page.locator('[aria-expanded]:focus').getByText('Low').waitFor();
   await page.keyboard.press('Enter');
-  await page.getByTestId('rule-column').selectOption({ label: 'A formula is true' });
+  await page.getByTestId('rule-column').selectOption({ label: 'Formula is true' });
   await page.getByTestId('colours-dialog').locator('textarea').fill('[In stock] < Minimum * 2');
   await page.getByRole('button', { name: 'Low 2 rows' }).waitFor();
   await screenshot(page, 'colours-rules-390');
   await page.getByTestId('rule-name').press('Enter');
-  await page.getByText('The view “All” is saved.').first().waitFor();
+  await page.getByText('Saved view “All”.').first().waitFor();
   await assertMarks(page, ['', 'Low', 'Low', 'Plenty']);
   await grid.waitFor();
   await page.keyboard.press('Control+z');

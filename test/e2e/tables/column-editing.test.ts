@@ -60,7 +60,7 @@ test('headings change the columns for the team, with undo', TIMEOUT, async () =>
   await page.getByTestId('column-rename').click();
   await page.getByTestId('column-label').fill('note');
   await page.keyboard.press('Enter');
-  await page.getByText('There already is a column “Note”.').waitFor();
+  await page.getByText('A column named “Note” already exists.').waitFor();
   await page.getByTestId('column-label').fill('Location');
   await page.keyboard.press('Enter');
   await expectHeadings(page, ['Name', 'Location', 'Note']);
@@ -115,7 +115,7 @@ test('a new kind counts misfits, and converts amounts and titles on request', TI
   const { page } = opened;
   await choose(page, 'Price', 'edit');
   await page.getByTestId('kind-money').check();
-  await page.getByTestId('column-misfits').getByText('2 values do not fit').waitFor();
+  await page.getByTestId('column-misfits').getByText('2 values don’t match').waitFor();
   await page.setViewportSize({ width: 390, height: 844 });
   await assertAccessible(page, 'edit a column');
   await screenshotThemes(page, 'column-edit');
@@ -146,7 +146,7 @@ test('an empty folder gets columns before its first record', TIMEOUT, async () =
   await page.getByTestId('column-label').fill('Taken');
   await page.getByTestId('kind-date').check();
   await saveColumn(page);
-  await runCommand(page, 'Add a column');
+  await runCommand(page, 'Add column');
   await page.getByTestId('column-label').fill('Twice');
   await page.getByTestId('kind-formula').check();
   await assertAccessible(page, 'formula column');
@@ -156,7 +156,7 @@ test('an empty folder gets columns before its first record', TIMEOUT, async () =
   await expectHeadings(page, ['Name', 'Taken', 'Twice']);
   await assertAccessible(page, 'table without records');
   await screenshotThemes(page, 'column-empty');
-  await page.getByLabel('Name of a new row').fill('Soil 1');
+  await page.getByLabel('Name for new row').fill('Soil 1');
   await page.keyboard.press('Enter');
   await page.locator('[data-testid=record][data-key="Soil 1"]').waitFor();
   await close(opened);

@@ -55,9 +55,9 @@ test('a task starts with defaults, Done sets fields, and Home says what changed'
     await page.getByTestId('new-folder-make').click();
     await page.getByTestId('column').filter({ hasText: column }).getByTestId('column-menu').click();
     await page.getByTestId('column-edit').click();
-    await page.getByLabel('Default for new rows').selectOption({ label: 'Today' });
+    await page.getByLabel('Default value').selectOption({ label: 'Today' });
     if (choice === 'service') {
-      await page.getByTestId('done-fields').getByLabel('Responsible').selectOption({ label: 'Me (whoever does it)' });
+      await page.getByTestId('done-fields').getByLabel('Responsible').selectOption({ label: 'Current user' });
       await page.getByTestId('done-fields').scrollIntoViewIfNeeded();
       await inspect('column');
     }

@@ -91,7 +91,7 @@ test('the grid and the board edit the undisputed cells of a row', TIMEOUT, async
 
   await cell(page, 'Stool', 'remarks').click();
   await page.keyboard.type('x');
-  await page.getByText('Two people changed this row.').waitFor();
+  await page.getByText('This row has a conflict.').waitFor();
   await typeInCell(page, 'Shelf', 'price', '1');
   await page.getByTestId('merge-view').waitFor();
 

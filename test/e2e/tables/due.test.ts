@@ -44,8 +44,8 @@ test('the Inbox counts due dates, and marks them as done', TIMEOUT, async () => 
     .getByTestId('column-menu')
     .click();
   await page.getByTestId('column-edit').click();
-  await page.getByLabel('Remind of this date').check();
-  await page.getByLabel('Who is reminded').selectOption({ label: 'The person in “Who”' });
+  await page.getByLabel('Send a reminder').check();
+  await page.getByLabel('Remind', { exact: true }).selectOption({ label: 'Person in “Who”' });
   await page.getByLabel('Days before').fill('3');
   await page.getByLabel('Repeat', { exact: true }).check();
   await page.getByLabel('Every', { exact: true }).fill('26');
@@ -108,7 +108,7 @@ test('an imported time of day stays when its day changes, and orders the dates o
     },
     `Name,Due,Hours\nBoiler,${day(3)} 14:30,2\nRoof,${day(2)} 9:05am,n/a\n`,
   );
-  const warning = page.getByTestId('sheet-dialog').getByText('"n/a" is not a plain number');
+  const warning = page.getByTestId('sheet-dialog').getByText('"n/a" isn’t a plain number');
   const isInSight = (element: Element): boolean => {
     const { x, y, width, height } = element.getBoundingClientRect();
     return document.elementFromPoint(x + width / 2, y + height / 2) === element;

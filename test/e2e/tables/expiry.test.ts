@@ -34,7 +34,7 @@ test('an administrator sets a rule after a preview, and the Trash names the caus
   await page.getByTestId('expiry-save').click();
   await page
     .getByTestId('expiry-dialog')
-    .filter({ hasText: /90 days.*Nothing goes to the trash now\.\s*Pictures/s })
+    .filter({ hasText: /90 days.*No items will move to the Trash now\.\s*Pictures/s })
     .waitFor();
   await screenshotThemes(page, 'expiry-question');
   await assertUsable(page, 'the question before a rule');
@@ -45,7 +45,7 @@ test('an administrator sets a rule after a preview, and the Trash names the caus
   await screenshotThemes(page, 'expiry');
   await page.getByTestId('expiry-choice').selectOption('never');
   await page.getByTestId('expiry-save').click();
-  await rule.filter({ hasText: 'Nothing here is deleted' }).waitFor();
+  await rule.filter({ hasText: 'Automatic deletion is off' }).waitFor();
   await assert.rejects(passes.expiry.run(), { code: 'NOT_FOUND' });
 
   assert.match(await command('--field', 'until'), /"until"/);
@@ -61,7 +61,7 @@ test('an administrator sets a rule after a preview, and the Trash names the caus
   await goTo(page, '#/settings/Passes');
   await page.getByTestId('expiry-choice').selectOption('age');
   await page.getByTestId('expiry-save').click();
-  await page.getByTestId('expiry-dialog').filter({ hasText: 'nothing can be brought back' }).waitFor();
+  await page.getByTestId('expiry-dialog').filter({ hasText: 'items can’t be restored' }).waitFor();
   await close(opened);
 });
 
@@ -87,7 +87,7 @@ test('a folder shows its rule, and a drop, a mirror and a command warn of it', T
 
   await goTo(page, '#/keys/Drafts');
   await page.locator('[role=option][data-key=Plan]').dragTo(page.getByTestId('bucket').filter({ hasText: 'Visits' }));
-  await page.getByTestId('expiry-arrival').filter({ hasText: 'at once' }).waitFor();
+  await page.getByTestId('expiry-arrival').filter({ hasText: 'immediately' }).waitFor();
   await screenshotThemes(page, 'expiry-move');
   await assertUsable(page, 'the question before a move');
   await page.getByTestId('confirm-rename').click();
@@ -99,7 +99,7 @@ test('a folder shows its rule, and a drop, a mirror and a command warn of it', T
   await goTo(page, '#/activity');
   await soon(async () => {
     await visits.expiry.run();
-    assert.match(await page.getByRole('main').innerText(), /The folder’s rule deleted Visits.*Old automatically/);
+    assert.match(await page.getByRole('main').innerText(), /A folder rule automatically deleted Visits.*Old/);
   });
   await close(opened);
 });

@@ -86,7 +86,7 @@ test('a checklist can be created, edited and saved by keyboard', TIMEOUT, async 
   await page.keyboard.press('Escape');
   await begin(page, 'opening', 'checklist');
   await page.getByTestId('checklist').waitFor();
-  await soon(async () => assert.equal(await focused(page), 'Add an item'));
+  await soon(async () => assert.equal(await focused(page), 'Add item'));
   await assertAccessible(page, 'empty checklist');
 
   await page.keyboard.type('Lights on');
@@ -107,7 +107,7 @@ test('a checklist can be created, edited and saved by keyboard', TIMEOUT, async 
   await page.keyboard.press('Alt+ArrowUp');
   await soon(async () => assert.deepEqual(await texts(page), ['Fume hood', 'Lights on']));
   await soon(async () => assert.equal(await focused(page), 'Item 1', 'the focus goes with the item'));
-  await soon(async () => assert.equal(await page.getByTestId('form-said').innerText(), 'Place 1 of 2'));
+  await soon(async () => assert.equal(await page.getByTestId('form-said').innerText(), 'Position 1 of 2'));
   await page.keyboard.press('Control+Enter');
   await soon(async () => assert.equal(await page.getByTestId('item-done').first().isChecked(), true));
   await page.keyboard.press('ArrowDown');
@@ -209,7 +209,7 @@ test('a record can be edited by keyboard; invalid input blocks saving', TIMEOUT,
   await page.getByTestId('record').waitFor();
 
   await field(page, 'lenses').getByTestId('field-value').fill('5,');
-  await page.getByRole('alert').filter({ hasText: 'no number' }).waitFor();
+  await page.getByRole('alert').filter({ hasText: 'Enter a number' }).waitFor();
   await soon(async () => assert.equal(await page.getByTestId('saved-state').getAttribute('data-state'), 'unsaved'));
   await page.keyboard.press('Control+s');
   await soon(async () => assert.equal(await focused(page), 'lenses'));
@@ -237,7 +237,7 @@ test('a record can be edited by keyboard; invalid input blocks saving', TIMEOUT,
   await page.getByRole('alert').filter({ hasText: 'Line 1, column 11' }).waitFor();
   await field(page, 'place').getByTestId('field-value').fill('{ "room": "B14",  "shelf": 1e0 }');
   await field(page, 'name').getByTestId('field-name').fill('lenses');
-  await page.getByRole('alert').filter({ hasText: 'Another field' }).waitFor();
+  await page.getByRole('alert').filter({ hasText: 'A field with this name already exists' }).waitFor();
   await field(page, 'name').getByTestId('field-name').fill('title');
   await soon(async () =>
     assert.equal(
@@ -251,7 +251,7 @@ test('a record can be edited by keyboard; invalid input blocks saving', TIMEOUT,
   await page.keyboard.type('2026-01-02, on loan');
   await page.getByTestId('add-field-name').fill('title');
   await page.keyboard.press('Enter');
-  await page.getByRole('alert').filter({ hasText: 'Another field' }).waitFor();
+  await page.getByRole('alert').filter({ hasText: 'A field with this name already exists' }).waitFor();
   await page.getByTestId('add-field-name').fill('owner');
   await page.keyboard.press('Enter');
   await soon(async () => assert.equal(await focused(page), 'owner'));
@@ -272,11 +272,11 @@ test('a teammate removing a field does not discard other edits', TIMEOUT, async 
   const opened = await openKey('lamp');
   const { page } = opened;
   await field(page, 'price').getByTestId('field-value').fill('12 pieces');
-  await page.getByRole('alert').filter({ hasText: 'no number' }).waitFor();
+  await page.getByRole('alert').filter({ hasText: 'Enter a number' }).waitFor();
   await write('lamp', '{"room": "B12"}', { by: 1, context });
   await page.locator('[data-testid=field].gone').waitFor();
   await field(page, 'room').getByTestId('field-value').fill('B14');
-  await page.getByText('“12 pieces” was typed for price').waitFor();
+  await page.getByText('Couldn’t save “12 pieces” because the field price').waitFor();
   await soon(async () => assert.equal(await valueOf('lamp'), '{"room": "B14"}'));
   await close(opened);
 });
@@ -285,7 +285,7 @@ test('invalid JSON shows the error position; fixing it restores the form', TIMEO
   await write('broken', '{\n  "a": 1,\n}');
   const opened = await openKey('broken');
   const { page } = opened;
-  await page.getByTestId('json-fault').filter({ hasText: 'Line 2, column 9: this comma is one too many.' }).waitFor();
+  await page.getByTestId('json-fault').filter({ hasText: 'Line 2, column 9: remove the trailing comma.' }).waitFor();
   await soon(async () => assert.equal(await page.getByTestId('view-form').isDisabled(), true));
   await screenshotThemes(page, 'json-fault');
   await assertAccessible(page, 'JSON with a fault');
@@ -299,11 +299,11 @@ test('invalid JSON shows the error position; fixing it restores the form', TIMEO
   await field(page, 'a').waitFor();
   await write('list', '[1, 2]');
   await openKey('list', opened);
-  await page.getByTestId('form-why').filter({ hasText: 'another shape' }).waitFor();
+  await page.getByTestId('form-why').filter({ hasText: 'Only checklists and JSON objects' }).waitFor();
   await assertAccessible(page, 'JSON without a form');
   await begin(page, 'list', 'checklist');
   await page.getByTestId('new-key-taken').getByRole('link').click();
-  await page.getByTestId('form-why').filter({ hasText: 'another shape' }).waitFor();
+  await page.getByTestId('form-why').filter({ hasText: 'Only checklists and JSON objects' }).waitFor();
   await soon(async () =>
     assert.equal(
       await page.getByTestId('saved-state').getAttribute('data-state'),
@@ -361,7 +361,7 @@ test('forms handle remote versions and conflicts like the text editor', TIMEOUT,
     by: 1,
     context: String((await stage.member(1).ask('GET', '/v1/buckets/desk/keys/shared')).headers['x-causal-context']),
   });
-  await page.getByTestId('checklist-count').filter({ hasText: 'Nothing to do yet' }).waitFor();
+  await page.getByTestId('checklist-count').filter({ hasText: 'No items yet' }).waitFor();
   await page.getByTestId('add-item').focus();
   await page.keyboard.press('Control+z');
   await soon(async () => assert.deepEqual(await texts(page), [], 'steps back end where somebody else wrote'));
@@ -375,9 +375,9 @@ test('the palette runs page commands, and help lists every shortcut', TIMEOUT, a
   const run = (words: string): Promise<void> => runCommand(page, words);
   // Match the section, since the rows of the adjacent table have the same test id.
   await page.locator('section[data-testid=record]').waitFor();
-  await run('form or source');
+  await run('toggle source view');
   await page.getByTestId('editor-text').waitFor();
-  await run('form or source');
+  await run('toggle source view');
   await field(page, 'a').getByTestId('field-value').fill('2');
   await page.keyboard.press('Control+k');
   await page
@@ -393,7 +393,7 @@ test('the palette runs page commands, and help lists every shortcut', TIMEOUT, a
   await run('new checklist');
   await page.locator('[data-testid=new-key-kind][data-kind=checklist]').waitFor();
   await page.keyboard.press('Escape');
-  await run('delete this note');
+  await run('delete note');
   await page.getByTestId('confirm-delete').waitFor();
   await assertAccessible(page, 'delete from the palette');
   await page.keyboard.press('Escape');
@@ -402,7 +402,7 @@ test('the palette runs page commands, and help lists every shortcut', TIMEOUT, a
   await page.locator('[data-testid=palette-item][data-kind=key]').first().waitFor();
   await page.getByTestId('palette-input').fill('keyboard shortcuts');
   await page.keyboard.press('Enter');
-  await page.getByTestId('help').getByText('Remove an empty item').first().waitFor();
+  await page.getByTestId('help').getByText('Remove empty item').first().waitFor();
   await screenshotThemes(page, 'help');
   await assertAccessible(page, 'help');
   await close(opened);

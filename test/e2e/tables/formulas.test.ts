@@ -52,7 +52,7 @@ test('a formula is written with the keyboard, previewed, and stored with fields'
   await keyboard.press('Tab');
   await keyboard.type(' * in');
   assert.equal(await input.inputValue(), '=ROUND([Unit price] * in');
-  await result.getByText('This parenthesis is not closed.').waitFor();
+  await result.getByText('Missing closing parenthesis.').waitFor();
   await assertUsable(page, 'formula with an error');
   await screenshotThemes(page, 'formula-error');
 
@@ -79,7 +79,7 @@ test('a range that ends before it begins says so, and its ends can be swapped', 
   await page.locator('[data-testid=column-filter][data-column=stock]').click();
   await page.getByTestId('filter-from').fill('4');
   await page.getByTestId('filter-to').fill('2');
-  await page.getByText('This range ends before it begins').waitFor();
+  await page.getByText('the range ends before it starts').waitFor();
   await screenshotThemes(page, 'filter-reversed');
   await page.getByTestId('filter-swap').click();
   await page.getByTestId('table-count').getByText('1 of 2').waitFor();

@@ -38,7 +38,7 @@ test('the window proposes kinds, takes the user’s, and undoes the columns with
         .querySelector('main')
         ?.dispatchEvent(new DragEvent(type, { dataTransfer, bubbles: true, cancelable: true }));
   }, FILE);
-  await page.getByText('Computed, so not imported').waitFor();
+  await page.getByText('Skipped (formula column)').waitFor();
   assert.deepEqual(
     [await kindOf(page, 'Price').inputValue(), await kindOf(page, 'Place').inputValue()],
     ['money', 'choice'],
@@ -54,7 +54,7 @@ test('the window proposes kinds, takes the user’s, and undoes the columns with
   await screenshotThemes(page, 'import-kinds-narrow');
   await page.setViewportSize(wide);
   await page.getByTestId('sheet-import').click();
-  await page.getByText('5 records written').waitFor();
+  await page.getByText('5 items imported').waitFor();
   await page.getByTestId('table-grid').getByText('€12.50').waitFor();
   await screenshotThemes(page, 'import-kinds-table');
   assert.deepEqual(

@@ -55,7 +55,7 @@ test('the preview shows what is replaced, and asks only about what is unclear', 
   await page.getByTestId('sheet-replaced').getByRole('row', { name: '1 Part Fuse → Switch' }).waitFor();
   await assertAccessible(page, 'replaced values');
   await screenshotThemes(page, 'import-replaced');
-  await radio(page, 'Update the existing rows').press('ArrowDown');
+  await radio(page, 'Update existing rows').press('ArrowDown');
   await outcome(page, '2 new rows');
   await radio(page, 'Add as new rows').and(page.locator(':focus')).waitFor();
   const parts = await importInto(page, 'Parts');
@@ -73,9 +73,9 @@ test('the preview shows what is replaced, and asks only about what is unclear', 
   await outcome(page, '3 new rows');
 
   await drop(page, 'Costs.csv', 'Item,Cost\nGlue,2.5\nTape,1.5\nPaint,6\nTotal cost,10');
-  await radio(page, 'Import it as a row').check();
+  await radio(page, 'Import row').check();
   await outcome(page, '4 new rows');
-  await radio(page, 'Leave it out').check();
+  await radio(page, 'Skip row').check();
   await outcome(page, '3 new rows');
   await screenshotThemes(page, 'import-total');
 
@@ -85,15 +85,15 @@ test('the preview shows what is replaced, and asks only about what is unclear', 
   assert.match(await importInto(page, 'Board'), /10k,"R2,R3",2/);
 
   await drop(page, 'Guests.csv', 'Name,Room\nMiller,3');
-  await page.getByTestId('sheet-failures').getByText('Several rows have the title "Miller"').waitFor();
+  await page.getByTestId('sheet-failures').getByText('Several rows are titled "Miller"').waitFor();
   await screenshotThemes(page, 'import-title');
   await radio(page, 'Add as new rows').check();
   await outcome(page, '1 new row');
 
   await drop(page, 'Weights.csv', 'Item;Weight\nAnvil;1,234\nVice;2,500');
-  await radio(page, 'Like 1,234.56').waitFor();
+  await radio(page, '1,234.56').waitFor();
   await screenshotThemes(page, 'import-number');
-  await radio(page, 'Like 1,234.56').check();
+  await radio(page, '1,234.56').check();
   assert.match(await importInto(page, 'Weights'), /Anvil,1234/);
 
   await page.evaluate(() => localStorage.setItem('ringleaf.language', 'de'));

@@ -129,14 +129,14 @@ test('a scanner opens the record from the palette and from both search fields', 
   await goTo(page, '#/keys/notes');
   await page.getByTestId('key-search').focus();
   await scan(page, 'FGHJKLNPRSTVXBTT');
-  await page.getByText('No record has this label').waitFor();
+  await page.getByText('No item matches this label').waitFor();
   // A record in another folder replaces the search field, and the new one takes the focus.
   await scan(page, grinder);
   await page.locator('[data-testid=table-filter]:focus').waitFor();
   await page.getByTestId('form').waitFor();
   await scan(page, vice);
   await page.getByText('“Vice” in tools, which was deleted').waitFor();
-  await page.getByRole('button', { name: 'Show Trash' }).click();
+  await page.getByRole('button', { name: 'Open Trash' }).click();
   await page.waitForURL(/trash\/tools$/);
   await close(opened);
 });

@@ -68,7 +68,7 @@ test('rows may share a name, and a paste creates its suppliers and choices', TIM
 
   await page.getByTestId('merge-keep-rows').waitFor();
   await inspect(page, 'merge');
-  assert.equal(await page.getByText(/cannot tell what it was before/i).count(), 1);
+  assert.equal(await page.getByText(/original version isn’t available/i).count(), 1);
   const keep = page.getByRole('button', { name: 'Keep both rows' });
   const merging = (title: string) => page.getByTestId('merge-key').getByText(title).waitFor();
   const assertAuthors = () =>

@@ -25,7 +25,7 @@ test('a folder shows that it is loading until its store has answered', TIMEOUT, 
   const gate = await LinkGate.before(page);
   for (const call of ['keys', 'rows'] as const) gate.hold(call);
   await page.reload();
-  await page.getByTestId('waiting').getByText('Reading the rows').waitFor();
+  await page.getByTestId('waiting').getByText('Loading rows').waitFor();
   await screenshot(page, 'list-loading');
   gate.release();
   await page.getByText('DE01').first().waitFor();

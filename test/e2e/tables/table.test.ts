@@ -96,7 +96,7 @@ test('a column filter limits the rows until it is removed', TIMEOUT, async () =>
   await page.keyboard.press('Escape');
   await page.getByTestId('table-grid').focus();
   await page.keyboard.press('Control+a');
-  await page.getByTestId('many-count').getByText('5 rows are chosen').waitFor();
+  await page.getByTestId('many-count').getByText('5 rows selected').waitFor();
   for (const left of [1, 0]) {
     await page.getByTestId('filter-chip').first().click();
     await soon(async () => assert.equal(await page.getByTestId('filter-chip').count(), left));
@@ -254,7 +254,7 @@ test('a spreadsheet is checked, imported and opened as a table', TIMEOUT, async 
   await screenshotThemes(page, 'table-import');
   await page.locator('[data-testid=sheet-kind][data-column=Bought]').selectOption('day-first');
   await page.getByTestId('sheet-import').click();
-  await page.getByText('2 records written').waitFor();
+  await page.getByText('2 items imported').waitFor();
   await soon(async () => assert.deepEqual(await names(page), ['Hammer', 'Saw']));
   await page.locator('[data-testid=table-grid]:focus').waitFor();
   const hammer = (await answered(() => stage.member(1).ask('GET', '/v1/buckets/Tools%202026/keys/Hammer'))).json();
@@ -271,7 +271,7 @@ test('a spreadsheet is checked, imported and opened as a table', TIMEOUT, async 
   await page.getByTestId('export-as-csv').click();
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('export-now').click()]);
   assert.match(download.suggestedFilename(), /^ringleaf-Tools-2026-.*\.csv$/);
-  await page.getByText('2 records, ').waitFor();
+  await page.getByText('Exported 2 items').waitFor();
   await page.locator('[data-testid=record]').first().click();
   await page.keyboard.press('Home');
   await page.keyboard.press('Delete');
@@ -284,7 +284,7 @@ test('a spreadsheet is checked, imported and opened as a table', TIMEOUT, async 
       .querySelector('main')
       ?.dispatchEvent(new DragEvent('drop', { dataTransfer: data, bubbles: true, cancelable: true }));
   });
-  await page.getByText('Close what is open first').waitFor();
+  await page.getByText('Close the dialog before dropping files').waitFor();
   await page.keyboard.press('Escape');
   await page.getByTestId('status-footer').click();
   await page
@@ -314,7 +314,7 @@ test('pasting a second table does not overwrite the first one’s records', TIME
   await page.getByTestId('sheet-outcome').getByText('1 new row').waitFor();
   await page.getByTestId('sheet-header-row').fill('2');
   await page.keyboard.press('Enter');
-  await page.getByTestId('sheet-outcome').getByText('Nothing to change').waitFor();
+  await page.getByTestId('sheet-outcome').getByText('No changes').waitFor();
   await page.getByTestId('sheet-headings').uncheck();
   await page.getByTestId('sheet-outcome').getByText('2 new rows').waitFor();
   await paste('Number\tTool\n1\tLamp\n2\tSaw\n3\tNail\n');
@@ -349,8 +349,8 @@ test('the preview says which names a spreadsheet has changed', TIMEOUT, async ()
         ?.dispatchEvent(new DragEvent(type, { dataTransfer: data, bubbles: true, cancelable: true }));
   });
   await page.getByTestId('sheet-outcome').getByText('1 new row · 1 row will change').waitFor();
-  await page.getByTestId('sheet-respelled').getByText('such as 7 for 007').waitFor();
-  await page.getByTestId('sheet-warnings').getByText('Row 4: A quote is never closed').waitFor();
+  await page.getByTestId('sheet-respelled').getByText('such as 007 to 7').waitFor();
+  await page.getByTestId('sheet-warnings').getByText('Row 4: An unclosed quotation mark').waitFor();
   await screenshotThemes(page, 'spreadsheet-warnings');
   await assertAccessible(page, 'spreadsheet with other names');
   await page.getByTestId('sheet-respelled').getByRole('checkbox').uncheck();
@@ -370,7 +370,7 @@ test('typing fills all cells selected by dragging', TIMEOUT, async () => {
   await page.mouse.down();
   await cell('Lamp 12').hover();
   await page.mouse.up();
-  await page.getByTestId('many-count').getByText('3 rows are chosen').waitFor();
+  await page.getByTestId('many-count').getByText('3 rows selected').waitFor();
   await page.keyboard.type('Loft');
   await page.getByTestId('cell-fill').getByText('fills all 3 cells').waitFor();
   await assertAccessible(page, 'typing into many cells');

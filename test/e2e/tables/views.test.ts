@@ -94,7 +94,7 @@ test('a saved view reaches a teammate, and can be changed, reset and deleted', T
   await page.getByTestId('view-name').fill('On order');
   await page.keyboard.press('Enter');
   await theirs.page.getByTestId('view-tab').getByText('On order').waitFor();
-  await runCommand(page, 'Delete the view');
+  await runCommand(page, 'Delete view');
   await theirs.page.getByText('The view “On order” no longer exists.').waitFor();
   await close(ours);
   await close(theirs);
