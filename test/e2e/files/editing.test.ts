@@ -73,7 +73,7 @@ test('a note is read in the chosen encoding', TIMEOUT, async () => {
   await assertAccessible(page, 'a note in another encoding');
   await page.getByTestId('charset').selectOption('windows-1251');
   await page.getByTestId('editor-text').getByText('Привет').waitFor();
-  await page.getByTestId('read-as').filter({ hasText: 'This is windows-1251' }).waitFor();
+  await page.getByTestId('read-as').filter({ hasText: 'This file is encoded as windows-1251' }).waitFor();
   const read = await answered(() => stage.member(1).ask('GET', '/v1/buckets/desk/keys/ansi.txt?r=all'));
   assert.deepEqual(
     [new Uint8Array(read.bytes), read.headers['content-type']],

@@ -41,7 +41,7 @@ test('a photo is added, shown and downloaded unchanged', TIMEOUT, async () => {
   await page.getByTestId('key-row').filter({ hasText: 'Apple tree.png' }).click();
   const picture = page.getByTestId('file-preview').locator('img');
   await picture.waitFor();
-  await page.getByTestId('file-kind').filter({ hasText: 'Picture · 2.5 MB' }).waitFor();
+  await page.getByTestId('file-kind').filter({ hasText: 'Image · 2.5 MB' }).waitFor();
   assert.equal(
     await picture.evaluate((image) =>
       (image as HTMLImageElement).decode().then(() => (image as HTMLImageElement).naturalWidth),

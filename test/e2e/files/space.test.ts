@@ -28,8 +28,8 @@ test('Settings shows what takes the space, and the Trash is emptied', TIMEOUT, a
   const opened = await stage.open('#/trash');
   const { page } = opened;
   const amount = page.getByTestId('empty-trash-amount');
-  await page.getByRole('button', { name: 'Delete Old plan for good' }).click();
-  await amount.filter({ hasText: /1 item .* 4 B .*can’t be undone/ }).waitFor();
+  await page.getByRole('button', { name: 'Delete Old plan permanently' }).click();
+  await amount.filter({ hasText: /1 item .*\(4 B\).*can’t be undone/ }).waitFor();
   assert.doesNotMatch(await page.locator('[role$=dialog]').innerText(), /\.md/);
   assert.equal(await page.evaluate(() => document.activeElement?.textContent.trim()), 'Cancel');
   await page.getByTestId('empty-trash-confirm').click();
@@ -84,7 +84,7 @@ test('notes whose title was reused are read, brought back and erased in the Tras
   await rows.nth(1).getByTestId('trash-for-good').click();
   await page
     .getByTestId('empty-trash-amount')
-    .filter({ hasText: /One item .* 5 B/ })
+    .filter({ hasText: /1 item .*\(5 B\)/ })
     .waitFor();
   await page.getByTestId('empty-trash-confirm').click();
   await rows.nth(1).waitFor({ state: 'detached' });

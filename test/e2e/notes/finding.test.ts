@@ -114,7 +114,7 @@ test('an unavailable record names its device and opens when that returns', TIMEO
   const { page } = opened;
   await page.getByText(`${PEOPLE[1].device} is offline. The item will open automatically`).waitFor();
   assert.equal(
-    await page.getByRole('textbox', { name: /value|text/i }).count(),
+    await page.getByRole('textbox', { name: /contents of/i }).count(),
     0,
     'no empty page that invites to write',
   );

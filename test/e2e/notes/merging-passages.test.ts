@@ -70,7 +70,7 @@ test('passages are formatted under their headings, and each change is taken by a
   assert.doesNotMatch(await page.getByTestId('merge-text').innerText(), /[*#|[]|line \d/);
   await card('Spinning').getByTestId('take-phrase').filter({ hasText: '10' }).click();
   await page.reload();
-  await card('Spinning').getByText('one change still to choose').waitFor();
+  await card('Spinning').getByText('1 unresolved change').waitFor();
   await card('Spinning').getByTestId('take-phrase').filter({ hasText: '20' }).click();
   await card('Storage').locator('td', { hasText: 'Fridge' }).click();
   await check('note');

@@ -204,7 +204,7 @@ test('an edit against a deletion is one question, with the text shown once', TIM
   const { page } = opened;
   await page
     .getByTestId('keep-or-delete')
-    .filter({ hasText: /deleted by Cleo/ })
+    .filter({ hasText: /Cleo Diaz deleted/ })
     .waitFor();
   assert.deepEqual(await page.getByTestId('merge-edited').locator('dt, dd').allInnerTexts(), ['legs', '3']);
   assert.equal((await page.getByTestId('merge-view').innerText()).match(/legs/g)?.length, 1);

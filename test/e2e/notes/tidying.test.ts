@@ -132,7 +132,7 @@ test('taps choose what is duplicated and deleted, and a reload keeps the undo', 
   await page.getByTestId('chosen-duplicate').click();
   await choose('box/', 'a 2.md');
   await page.getByTestId('chosen-delete').click();
-  await page.getByText('3 items go to the trash').waitFor();
+  await page.getByText('3 items will move to the Trash').waitFor();
   await screenshotThemes(page, 'tidying-delete');
   await assertAccessible(page, 'the question before deleting several items');
   await page.getByTestId('confirm-delete').click();
@@ -164,14 +164,14 @@ test('an empty folder is renamed, filled and deleted, each with an undo', TIMEOU
   assert.equal((await stage.member().ask('GET', '/v1/buckets/Drafts/title')).json().title, 'Ideas');
   await undo('Drafts is now Ideas');
   await folder('Ideas').waitFor({ state: 'detached' });
-  await runCommand(page, 'Delete this folder');
+  await runCommand(page, 'Delete folder');
   await page.getByTestId('confirm-delete').click();
   await folder('Drafts').waitFor({ state: 'detached' });
   await undo('Deleted Drafts');
   await folder('Drafts').click();
   await page.getByText(/^Deleted Drafts/).waitFor({ state: 'detached' });
   await write('Drafts', ['a', 'b']);
-  await runCommand(page, 'Delete this folder');
+  await runCommand(page, 'Delete folder');
   await page.getByTestId('confirm-delete').click();
   await folder('Drafts').waitFor({ state: 'detached' });
   await undo('Deleted Drafts');
@@ -216,7 +216,7 @@ test('a folder with a deleted folder’s name is new, and namesakes differ', TIM
   const opened = await stage.open('#/keys/Stock');
   const { page } = opened;
   await row(page, 'old').waitFor();
-  await runCommand(page, 'Delete this folder');
+  await runCommand(page, 'Delete folder');
   await page.getByTestId('confirm-delete').click();
   await listed(page, 'Stock').waitFor({ state: 'detached' });
   await page.getByTestId('new-bucket').click();

@@ -300,7 +300,7 @@ test('a slow lookup of a link changes neither a field that was cleared nor a clo
   await goTo(page, '#/keys/suppliers');
   await input(page, 'from').waitFor({ state: 'detached' });
   gate.release();
-  await page.getByText('The link in Supplier was not set').waitFor();
+  await page.getByText('Couldn’t set the link in Supplier').waitFor();
   assert.equal(await stored('Gasket'), '{"note":"y"}');
   await close(opened);
 });

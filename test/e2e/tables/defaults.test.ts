@@ -70,11 +70,11 @@ test('a task starts with defaults, Done sets fields, and Home says what changed'
   const task = await rowWith('Tasks', { Status: 'To do', Responsible: PEOPLE[0].person });
 
   await goTo(page, '#/due');
-  await page.getByRole('button', { name: /^Done: Order tips/ }).press('Enter');
+  await page.getByRole('button', { name: /^Mark as done: Order tips/ }).press('Enter');
   await rowWith('Tasks', { Status: 'Done' });
   await page.keyboard.press('Control+z');
   await rowWith('Tasks', { Status: 'To do' });
-  await page.getByRole('button', { name: /^Done: Confocal/ }).click();
+  await page.getByRole('button', { name: /^Mark as done: Confocal/ }).click();
   const next = clamped(step(today, { every: 1, unit: 'year' }, 1) ?? assert.fail());
   await rowWith('Service', { 'Last service': today, 'Next service': next, Responsible: PEOPLE[0].person });
 

@@ -73,7 +73,7 @@ test('the Inbox counts due dates, and marks them as done', TIMEOUT, async () => 
   await soon(async () => assert.deepEqual(await titles('overdue'), ['Lathe', 'Forklift']));
 
   const stored = async () => (await stage.member(1).ask('GET', pathOf('Machines', 'Lathe'))).json().service;
-  await page.getByRole('button', { name: /^Done: Lathe/ }).press('Enter');
+  await page.getByRole('button', { name: /^Mark as done: Lathe/ }).press('Enter');
   await count.filter({ hasText: '1' }).waitFor();
   assert.equal(await stored(), day(26 * 7 - 12));
   await screenshotThemes(page, 'due');
@@ -81,7 +81,7 @@ test('the Inbox counts due dates, and marks them as done', TIMEOUT, async () => 
   await count.filter({ hasText: '2' }).waitFor();
   assert.equal(await stored(), day(-12));
 
-  await page.getByRole('button', { name: /^Done: Band saw/ }).click();
+  await page.getByRole('button', { name: /^Mark as done: Band saw/ }).click();
   await page.getByTestId('due-undo').waitFor();
   await assertUsable(page, 'due');
   await page.setViewportSize({ width: 390, height: 760 });

@@ -34,7 +34,7 @@ test('an administrator sets a rule after a preview, and the Trash names the caus
   await page.getByTestId('expiry-save').click();
   await page
     .getByTestId('expiry-dialog')
-    .filter({ hasText: /90 days.*No items will move to the Trash now\.\s*Pictures/s })
+    .filter({ hasText: /90 days.*No items will move to the Trash now\.\s*Images/s })
     .waitFor();
   await screenshotThemes(page, 'expiry-question');
   await assertUsable(page, 'the question before a rule');

@@ -38,7 +38,7 @@ test('a formula is written with the keyboard, previewed, and stored with fields'
   await page.getByTestId('kind-formula').check();
 
   await input.fill('1 < [Unit price] < 3');
-  await result.getByText('You probably mean: AND(1 < [Unit price], [Unit price] < 3)').waitFor();
+  await result.getByText('Suggested formula: AND(1 < [Unit price], [Unit price] < 3)').waitFor();
   await screenshotThemes(page, 'formula-hint');
   await input.fill('');
 

@@ -54,7 +54,7 @@ test('the window proposes kinds, takes the user’s, and undoes the columns with
   await screenshotThemes(page, 'import-kinds-narrow');
   await page.setViewportSize(wide);
   await page.getByTestId('sheet-import').click();
-  await page.getByText('5 items imported').waitFor();
+  await page.getByText('5 rows imported').waitFor();
   await page.getByTestId('table-grid').getByText('€12.50').waitFor();
   await screenshotThemes(page, 'import-kinds-table');
   assert.deepEqual(

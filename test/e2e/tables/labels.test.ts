@@ -135,7 +135,7 @@ test('a scanner opens the record from the palette and from both search fields', 
   await page.locator('[data-testid=table-filter]:focus').waitFor();
   await page.getByTestId('form').waitFor();
   await scan(page, vice);
-  await page.getByText('“Vice” in tools, which was deleted').waitFor();
+  await page.getByText('“Vice”, which was deleted from tools').waitFor();
   await page.getByRole('button', { name: 'Open Trash' }).click();
   await page.waitForURL(/trash\/tools$/);
   await close(opened);

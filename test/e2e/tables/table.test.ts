@@ -254,7 +254,7 @@ test('a spreadsheet is checked, imported and opened as a table', TIMEOUT, async 
   await screenshotThemes(page, 'table-import');
   await page.locator('[data-testid=sheet-kind][data-column=Bought]').selectOption('day-first');
   await page.getByTestId('sheet-import').click();
-  await page.getByText('2 items imported').waitFor();
+  await page.getByText('2 rows imported').waitFor();
   await soon(async () => assert.deepEqual(await names(page), ['Hammer', 'Saw']));
   await page.locator('[data-testid=table-grid]:focus').waitFor();
   const hammer = (await answered(() => stage.member(1).ask('GET', '/v1/buckets/Tools%202026/keys/Hammer'))).json();
