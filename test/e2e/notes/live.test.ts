@@ -236,7 +236,7 @@ test('each sees what the other types in a list, record and table', TIMEOUT, asyn
     .getByTestId('checklist-item')
     .nth(1)
     .getByTestId('people-here')
-    .filter({ hasText: 'Ben Ito is here' })
+    .filter({ hasText: 'Ben Ito is viewing' })
     .waitFor();
   await anna.keyboard.type('Oat ');
   await screenshotThemes(anna, 'two-at-one-list');

@@ -51,7 +51,7 @@ test('each printed label has the code of its record, at its place on the paper',
   await page.keyboard.press('Control+a');
   await screenshotThemes(page, 'labels-selection');
   await page.getByTestId('many-labels').click();
-  await page.getByTestId('labels-count').getByText('4 labels on one sheet').waitFor();
+  await page.getByTestId('labels-count').getByText('4 labels on 1 sheet').waitFor();
   await page.getByTestId('labels-column').selectOption({ label: 'Place' });
   await page.getByTestId('labels-start').fill('99');
   assert.equal(await page.getByTestId('labels-print').isDisabled(), true);
@@ -85,13 +85,13 @@ test('the open record and the palette offer labels too', TIMEOUT, async () => {
   await goTo(page, '#/keys/tools/Vice');
   await page.getByTestId('editor-menu').click();
   await page.getByTestId('print-label').click();
-  await page.getByTestId('labels-count').getByText('One label on one sheet').waitFor();
+  await page.getByTestId('labels-count').getByText('1 label on 1 sheet').waitFor();
   const [printed, ...others] = await printedPages(page);
   assert.deepEqual([printed?.text.replaceAll(' ', ''), others], [`Vice${(await idsOf(['Vice']))[0]}`, []]);
   await page.keyboard.press('Escape');
   await page.getByTestId('labels-dialog').waitFor({ state: 'hidden' });
   await runCommand(page, 'Print labels');
-  await page.getByTestId('labels-count').getByText('4 labels on one sheet').waitFor();
+  await page.getByTestId('labels-count').getByText('4 labels on 1 sheet').waitFor();
   await close(opened);
 });
 
