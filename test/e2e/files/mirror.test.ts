@@ -27,7 +27,7 @@ test('the window starts a mirror, asks when its files are gone, and stops it', T
   await page.getByTestId('bucket-menu').click();
   for (const testid of ['open-export', 'export-as-folder', 'open-mirror']) await page.getByTestId(testid).click();
   await dialog.getByRole('textbox').fill('Plans');
-  await press('Keep in step');
+  await press('Start mirroring');
   await dialog.getByText('Enter the full path').waitFor();
   await screenshotThemes(page, 'mirror-start');
   await assertUsable(page, 'starting a mirror');
@@ -42,7 +42,7 @@ test('the window starts a mirror, asks when its files are gone, and stops it', T
   await dialog.getByText('2 files are missing').waitFor();
   await screenshotThemes(page, 'mirror-question');
   await assertUsable(page, 'a paused mirror');
-  await press('Bring the files back');
+  await press('Restore files');
   await page.getByTestId('mirror-banner').waitFor({ state: 'detached' });
   await soon(async () => assert.ok(names.every((name) => existsSync(join(root, name)))));
   await press('Done');
@@ -53,7 +53,7 @@ test('the window starts a mirror, asks when its files are gone, and stops it', T
   await section.getByText(root).scrollIntoViewIfNeeded();
   await screenshotThemes(page, 'mirror-settings');
   await section.getByRole('button').click();
-  await press('Stop');
+  await press('Stop mirroring');
   await section.getByRole('button', { name: 'Set up mirror…' }).waitFor();
 
   const checkout = join(stage.dir, 'checkout');
@@ -61,12 +61,12 @@ test('the window starts a mirror, asks when its files are gone, and stops it', T
   mkdirSync(join(checkout, '.git'), { recursive: true });
   await section.getByRole('button').click();
   await dialog.getByRole('textbox').fill(checkout);
-  await press('Keep in step');
+  await press('Start mirroring');
   await warning.getByText('This folder is a Git checkout').waitFor();
   await assertUsable(page, 'the warning about a git checkout');
   await warning.getByRole('button', { name: 'Cancel' }).click();
   assert.deepEqual(readdirSync(checkout), ['.git']);
-  await press('Keep in step');
+  await press('Start mirroring');
   await warning.getByRole('button', { name: 'Share all files' }).click();
   await dialog.getByText('Up to date, except for 1 item').waitFor();
   await close(opened);

@@ -133,7 +133,7 @@ test('typing works while the editor or a picture is still loading', TIMEOUT, asy
   await newPage(page);
   await page.keyboard.type('Rounds');
   await page.keyboard.press('Enter');
-  await page.locator('[aria-label="Text of Rounds"]:focus').waitFor();
+  await page.locator('[aria-label="Contents of Rounds"]:focus').waitFor();
   await page.keyboard.type('- boiler');
   await page.keyboard.press('Tab');
   await page.keyboard.type('new valves\n\nPhoto:');
