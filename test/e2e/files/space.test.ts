@@ -47,7 +47,7 @@ test('Settings shows what takes the space, and the Trash is emptied', TIMEOUT, a
 
   await stage.member(1).stop();
   await page.getByTestId('empty-trash').click();
-  await amount.filter({ hasText: /2 items .* 4\.0 MB/ }).waitFor();
+  await amount.filter({ hasText: /2 items .*\(4\.0 MB\)/ }).waitFor();
   await screenshotThemes(page, 'empty-trash');
   await assertUsable(page, 'the question before emptying');
   await page.getByTestId('empty-trash-confirm').click();
