@@ -55,9 +55,9 @@ test('a task starts with defaults, Done sets fields, and Home says what changed'
     await page.getByTestId('new-folder-make').click();
     await page.getByTestId('column').filter({ hasText: column }).getByTestId('column-menu').click();
     await page.getByTestId('column-edit').click();
-    await page.getByLabel('Default for new rows').selectOption({ label: 'Today' });
+    await page.getByLabel('Default value').selectOption({ label: 'Today' });
     if (choice === 'service') {
-      await page.getByTestId('done-fields').getByLabel('Responsible').selectOption({ label: 'Me (whoever does it)' });
+      await page.getByTestId('done-fields').getByLabel('Responsible').selectOption({ label: 'Current user' });
       await page.getByTestId('done-fields').scrollIntoViewIfNeeded();
       await inspect('column');
     }
@@ -70,11 +70,11 @@ test('a task starts with defaults, Done sets fields, and Home says what changed'
   const task = await rowWith('Tasks', { Status: 'To do', Responsible: PEOPLE[0].person });
 
   await goTo(page, '#/due');
-  await page.getByRole('button', { name: /^Done: Order tips/ }).press('Enter');
+  await page.getByRole('button', { name: /^Mark as done: Order tips/ }).press('Enter');
   await rowWith('Tasks', { Status: 'Done' });
   await page.keyboard.press('Control+z');
   await rowWith('Tasks', { Status: 'To do' });
-  await page.getByRole('button', { name: /^Done: Confocal/ }).click();
+  await page.getByRole('button', { name: /^Mark as done: Confocal/ }).click();
   const next = clamped(step(today, { every: 1, unit: 'year' }, 1) ?? assert.fail());
   await rowWith('Service', { 'Last service': today, 'Next service': next, Responsible: PEOPLE[0].person });
 
