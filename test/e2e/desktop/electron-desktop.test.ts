@@ -117,11 +117,11 @@ describe('desktop integration', { concurrency: false }, () => {
     await call(page, 'emit', { type: 'conflict', bucket: 'notes', key: 'a/b', context: '' });
     await untilIn(app, () => globalThis.shownNotifications.length === 1);
     const shown = await app.evaluate(() => globalThis.shownNotifications.map(({ title, body }) => `${title}: ${body}`));
-    assert.deepEqual(shown, ['A record was changed by two people: notes / a/b']);
+    assert.deepEqual(shown, ['1 new conflict: notes / a/b']);
     await app.evaluate(() => globalThis.shownNotifications[0]?.click());
     await untilShown(() => page.url() === 'app://ringleaf/#/conflicts/notes/a%2Fb');
     await app.evaluate(() => globalThis.shownNotifications[0]?.fail('The app is not signed.'));
-    await untilState(page, { said: 'The system did not show a notification. The app is not signed.' });
+    await untilState(page, { said: 'Couldn’t show a notification. The app is not signed.' });
     await desktop.stop();
   });
 
@@ -146,8 +146,8 @@ describe('desktop integration', { concurrency: false }, () => {
     await untilIn(app, () => globalThis.shownNotifications.length === 2);
     const shown = await app.evaluate(() => globalThis.shownNotifications.map(({ title, body }) => `${title}: ${body}`));
     assert.deepEqual(shown, [
-      'One date is due: Lathe: Oil, 2 days overdue',
-      '9 dates are due: Open Ringleaf to see what is due.',
+      '1 reminder: Lathe: Oil, 2 days overdue',
+      '9 reminders: Open Ringleaf to see what’s due.',
     ]);
     await app.evaluate(() => globalThis.shownNotifications[0]?.click());
     await untilShown(() => page.url() === 'app://ringleaf/#/keys/shop/a%2FLathe');

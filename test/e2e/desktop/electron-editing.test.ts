@@ -62,7 +62,7 @@ test('Open hands a working copy to its program, and each save becomes a version'
     assert.deepEqual([action, basename(path), readFileSync(path).equals(first)], ['open', 'Budget.xlsx', true]);
     writeFileSync(path, workbook());
     await holds(path);
-    await page.getByTestId('edit-status').getByText('Your last save is stored.').waitFor();
+    await page.getByTestId('edit-status').getByText('Saved to Ringleaf.').waitFor();
 
     await page.getByTestId('open-history').click();
     await page.getByTestId('history-version').first().click();
@@ -72,7 +72,7 @@ test('Open hands a working copy to its program, and each save becomes a version'
     const theirs: string = (await ben.ask('POST', `${KEY}/edit`)).json().path;
     const lock = join(dirname(theirs), '~$Budget.xlsx');
     writeFileSync(lock, '');
-    await page.getByTestId('open-elsewhere').getByText('Ben has this open.').waitFor();
+    await page.getByTestId('open-elsewhere').getByText('Ben has this file open.').waitFor();
     writeFileSync(path, workbook());
     await holds(path);
     writeFileSync(theirs, workbook());

@@ -112,7 +112,7 @@ test('SC-17 the keychain unlocks the key without a prompt; losing it is explaine
       await page.getByTestId('key-protect').click();
       await page
         .getByTestId('key-state')
-        .filter({ hasText: 'this computer’s keychain opens it at each start' })
+        .filter({ hasText: 'The system keychain unlocks it when Ringleaf starts' })
         .waitFor(WAIT);
       sealed = await app.evaluate(() => globalThis.secretsSealed ?? []);
       assert.equal(keyFileIn(dataDir)[8], BY_KEYCHAIN);
@@ -140,7 +140,7 @@ test('SC-17 the keychain unlocks the key without a prompt; losing it is explaine
       await assertAccessible(page, 'the page of a lost keychain');
       await putKeychain(app, 'ada-2');
       await page.getByRole('link', { name: 'Try again' }).click();
-      await reason.filter({ hasText: 'it was reset' }).waitFor(WAIT);
+      await reason.filter({ hasText: 'may have been reset' }).waitFor(WAIT);
       assert.deepEqual(keyFileIn(dataDir), file);
       await putKeychain(app, 'ada-1');
       await page.getByRole('link', { name: 'Try again' }).click();
@@ -148,7 +148,7 @@ test('SC-17 the keychain unlocks the key without a prompt; losing it is explaine
       await goTo(page, '#/advanced');
       await page.getByTestId('key-by-nothing').check(WAIT);
       await page.getByTestId('key-protect').click();
-      await page.getByTestId('key-state').filter({ hasText: 'is not encrypted' }).waitFor(WAIT);
+      await page.getByTestId('key-state').filter({ hasText: 'isn’t encrypted' }).waitFor(WAIT);
     });
     const log = readFileSync(join(dataDir, 'logs', 'ringleaf.log'), 'utf8');
     for (const secret of sealed) assert.equal(log.includes(secret), false);

@@ -204,7 +204,7 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
 
   test('a crash loop ends in safe mode with the reason', async () => {
     await withFixture({ FIXTURE_MODE: 'crash' }, [], async ({ page, dataDir }) => {
-      await page.getByRole('heading', { name: 'cannot start' }).waitFor();
+      await page.getByRole('heading', { name: 'can’t start' }).waitFor();
       await soon(async () => assert.match(await page.getByRole('alert').innerText(), /stopped 5 times.*code 70/));
       assert.equal(startsIn(dataDir), 5);
     });
@@ -212,14 +212,14 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
 
   test('a permanent failure is shown at once and can be retried', async () => {
     await withFixture({ FIXTURE_MODE: 'locked' }, [], async ({ page, dataDir }) => {
-      await page.getByRole('heading', { name: 'cannot start' }).waitFor();
+      await page.getByRole('heading', { name: 'can’t start' }).waitFor();
       await soon(async () =>
         assert.equal(await page.getByRole('alert').innerText(), 'another <process> holds the data folder'),
       );
       assert.equal(startsIn(dataDir), 1);
       await page.getByRole('link', { name: 'Try again' }).click();
       await untilShown(() => startsIn(dataDir) === 2);
-      await page.getByRole('heading', { name: 'cannot start' }).waitFor();
+      await page.getByRole('heading', { name: 'can’t start' }).waitFor();
     });
   });
 
@@ -269,7 +269,7 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
       const second = await startAgain(app, [fixture.appDir, '--data-dir', unusable], 'pipe');
       let said = '';
       second.stderr?.on('data', (chunk: Buffer) => (said += String(chunk)));
-      await untilShown(() => /The data folder cannot be used: .*Move that file away/.test(said));
+      await untilShown(() => /Couldn’t use the data folder: .*Move the file/.test(said));
       second.kill('SIGTERM');
       await once(second, 'exit');
     });

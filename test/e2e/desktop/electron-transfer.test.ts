@@ -101,7 +101,7 @@ test('an export is saved to the chosen path or reports an error', TIMEOUT, async
   await withDesktop(DESKTOP, async (desktop) => {
     const { app, page } = desktop;
     await page.getByTestId('team-name').waitFor(WAIT);
-    await menu(app, 'Export Records…');
+    await menu(app, 'Export…');
     await makeTeam(page, 'Lab');
     await soon(async () =>
       assert.equal(
@@ -116,11 +116,11 @@ test('an export is saved to the chosen path or reports an error', TIMEOUT, async
 
     const file = join(dir, 'notes.jsonl');
     await answerSaving(app, file);
-    await menu(app, 'Export Records…');
+    await menu(app, 'Export…');
     await page.getByTestId('export-dialog').waitFor(WAIT);
     await soon(async () => assert.equal(await page.getByTestId('export-bucket').isChecked(), true));
     await page.getByTestId('export-now').click();
-    await page.getByTestId('export-done').filter({ hasText: '4 records' }).waitFor(WAIT);
+    await page.getByTestId('export-done').filter({ hasText: '4 items' }).waitFor(WAIT);
     await soon(async () => assert.equal(await page.getByTestId('export-place').innerText(), file));
     await assertAccessible(page, 'exported in the desktop');
     const lines = readFileSync(file, 'utf8')
@@ -141,7 +141,7 @@ test('an export is saved to the chosen path or reports an error', TIMEOUT, async
     await page.getByTestId('open-export').click();
     await page.getByTestId('export-team').check();
     await page.getByTestId('export-now').click();
-    await page.getByTestId('export-unsaved').filter({ hasText: '4 records' }).waitFor(WAIT);
+    await page.getByTestId('export-unsaved').filter({ hasText: '4 items' }).waitFor(WAIT);
     await screenshotThemes(page, 'export-unsaved');
     await assertAccessible(page, 'an export that was saved nowhere');
     // A path below a regular file is unwritable, even for root.
@@ -149,7 +149,7 @@ test('an export is saved to the chosen path or reports an error', TIMEOUT, async
     await page.getByTestId('export-save-again').click();
     await page
       .getByTestId('export-trouble')
-      .filter({ hasText: 'could not be written' })
+      .filter({ hasText: 'Couldn’t save the file' })
       .filter({ hasText: join(file, 'team.jsonl') })
       .waitFor(WAIT);
     await screenshotThemes(page, 'export-unwritable');
@@ -164,7 +164,7 @@ test('an export is saved to the chosen path or reports an error', TIMEOUT, async
     await goTo(page, '#/home');
     await answerSaving(app, join(file, 'activity.jsonl'));
     await page.getByTestId('activity-export').click();
-    await page.getByText('The file could not be written').waitFor(WAIT);
+    await page.getByText('Couldn’t save the file').waitFor(WAIT);
     await answerSaving(app, join(dir, 'activity.jsonl'));
     await page.getByTestId('activity-export').click();
     await untilShown(() => existsSync(join(dir, 'activity.jsonl')));
@@ -224,6 +224,6 @@ test('the member reads a dropped or picked folder from the disk', TIMEOUT, async
     await choose(page, 'import-choose-folder', vault);
     await page.locator('[data-reason=link]').waitFor(WAIT);
     await page.getByTestId('import-now').click();
-    await page.getByTestId('import-run').filter({ hasText: '1 item was imported into “Vault”' }).waitFor(WAIT);
+    await page.getByTestId('import-run').filter({ hasText: 'Imported 1 item into “Vault”' }).waitFor(WAIT);
   });
 });

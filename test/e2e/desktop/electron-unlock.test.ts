@@ -46,7 +46,7 @@ test('startup asks for the passphrase; a restart after a crash does not', TIMEOU
       await page.getByTestId('key-passphrase').fill(PASSPHRASE);
       await page.getByTestId('key-again').fill(PASSPHRASE);
       await page.getByTestId('key-protect').click();
-      await page.getByTestId('key-state').filter({ hasText: 'encrypted by a passphrase' }).waitFor(WAIT);
+      await page.getByTestId('key-state').filter({ hasText: 'encrypted with a passphrase' }).waitFor(WAIT);
     });
     const file = readFileSync(join(dataDir, 'identity.key'));
     assert.equal(file.subarray(0, 7).toString('latin1'), 'RINGKEY');
@@ -56,7 +56,7 @@ test('startup asks for the passphrase; a restart after a crash does not', TIMEOU
       assert.equal(page.url(), 'app://ringleaf/unlock');
       await page.getByLabel('Passphrase').press('Tab');
       await unlock(page, 'incorrect horse');
-      await page.getByRole('alert').filter({ hasText: 'not the passphrase' }).waitFor(WAIT);
+      await page.getByRole('alert').filter({ hasText: 'Incorrect passphrase' }).waitFor(WAIT);
       assert.deepEqual(readFileSync(join(dataDir, 'identity.key')), file);
       await unlock(page, PASSPHRASE);
       await page.getByTestId('team-switcher').waitFor(WAIT);
@@ -73,7 +73,7 @@ test('startup asks for the passphrase; a restart after a crash does not', TIMEOU
       await goTo(page, '#/advanced');
       await page.getByTestId('key-by-nothing').check(WAIT);
       await page.getByTestId('key-protect').click();
-      await page.getByTestId('key-state').filter({ hasText: 'is not encrypted' }).waitFor(WAIT);
+      await page.getByTestId('key-state').filter({ hasText: 'isn’t encrypted' }).waitFor(WAIT);
     });
     const log = join(dataDir, 'logs', 'ringleaf.log');
     assert.ok(existsSync(log));
@@ -109,12 +109,12 @@ for (const by of [PASSPHRASE, KEYCHAIN])
     try {
       const words = unlockWordsOf(await encryptEmptyFolder(dataDir, by));
       await withDesktop({ env: ENV, dataDir }, async ({ page }) => {
-        const name = 'Use the unlock words';
+        const name = 'Use unlock words';
         if (by === PASSPHRASE) await page.getByRole('link', { name }).click({ ...WAIT, noWaitAfter: true });
         await page.getByRole('button', { name }).click(WAIT);
         const dialog = page.getByRole('dialog');
-        await dialog.getByLabel('The twelve unlock words').fill(words);
-        for (const label of ['New passphrase', 'The same again']) await dialog.getByLabel(label).fill('a new one');
+        await dialog.getByLabel('Unlock words (12 words, in order)').fill(words);
+        for (const label of ['New passphrase', 'Confirm passphrase']) await dialog.getByLabel(label).fill('a new one');
         await dialog.getByRole('button', { name: 'Unlock' }).click();
         await page.getByTestId('team-name').waitFor(WAIT);
       });

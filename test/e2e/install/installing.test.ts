@@ -199,7 +199,7 @@ async function teamOfOne(folder: string, env: NodeJS.ProcessEnv): Promise<void> 
       await windowIsServed(ui);
       await ringleaf('put', 'notes', 'hello', 'hi there', '--type', 'text/plain');
       assert.equal(await ringleaf('get', 'notes', 'hello'), 'hi there');
-      assert.match(await ringleaf('doctor'), /Nothing is wrong/);
+      assert.match(await ringleaf('doctor'), /No problems found/);
     } finally {
       process.kill(pid, 'SIGTERM');
     }

@@ -42,7 +42,7 @@ test('if Electron cannot start, the launcher explains and offers the browser', T
     }
     assert.match(
       said,
-      /instead of a window: this system lets programs make no user namespaces.*run: sudo chown root:root '.*chrome-sandbox'/,
+      /instead of a window: Electron's sandbox needs user namespaces, which are disabled.*run: sudo chown root:root '.*chrome-sandbox'/,
     );
     assert.match(said, /no browser could be opened; go to http/);
   } finally {

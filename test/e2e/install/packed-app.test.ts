@@ -332,7 +332,7 @@ async function switchNames({ page, dataDir }: DesktopUnderTest): Promise<void> {
   await page.keyboard.press('Escape');
   await page.getByTestId('invite-link').waitFor({ state: 'hidden' });
   await page.evaluate(() => (window.location.hash = '#/welcome?invite=abc'));
-  await page.getByTestId('join-link-dialog').filter({ hasText: 'Join a further team?' }).waitFor();
+  await page.getByTestId('join-link-dialog').filter({ hasText: 'Join another team?' }).waitFor();
   await page.getByTestId('join-link-cancel').click();
   await page.evaluate(() => (window.location.hash = '#/settings'));
   await page.getByTestId('desktop-keyNames').uncheck({ timeout: WAIT_MS });

@@ -87,11 +87,11 @@ async function readyLine(child: ChildProcess): Promise<{ readonly pid: number; r
 /** Performs one instruction on the current machine. */
 async function follow(word: string, { page }: Machine, carried: { link: string }): Promise<void> {
   const text = word.slice(1, -1);
-  if (word === 'name the team') await page.getByLabel('Name of the team').fill('Orchard');
+  if (word === 'name the team') await page.getByLabel('Team name').fill('Orchard');
   else if (word === 'enter your name') await page.getByLabel('Your name').fill('Anna Berg');
   else if (word === 'copy the link')
-    carried.link = await page.getByLabel('Invitation link', { exact: true }).inputValue();
-  else if (word === 'paste the link') await page.getByLabel('Invitation link or code').fill(carried.link);
+    carried.link = await page.getByLabel('Invite link', { exact: true }).inputValue();
+  else if (word === 'paste the link') await page.getByLabel('Invite link or code').fill(carried.link);
   else if (word === 'enter a title') await nameKey(page);
   else if (word === 'type the text') await page.getByTestId('editor-text').pressSequentially(NOTE);
   else if (word.startsWith('*')) await press(page, text);

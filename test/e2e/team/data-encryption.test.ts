@@ -66,14 +66,14 @@ async function recoverFurtherTeam(): Promise<void> {
   const opened = await stage.open('', await stage.startAgain(1));
   const { page } = opened;
   await page.goto(`${stage.member(1).url}/?team=${id}`);
-  await page.getByText('If you have neither passphrase nor words').click();
+  await page.getByText('Lost your passphrase and unlock words?').click();
   await inspect(page, 'locked');
-  await page.getByRole('button', { name: 'Use the unlock words…' }).press('Enter');
-  await page.getByLabel('The twelve unlock words').fill(words);
+  await page.getByRole('button', { name: 'Use unlock words…' }).press('Enter');
+  await page.getByLabel('Unlock words (12 words, in order)').fill(words);
   await page.getByLabel('New passphrase').fill(PASSPHRASE);
-  await page.getByLabel('The same again').fill(PASSPHRASE);
+  await page.getByLabel('Confirm passphrase').fill(PASSPHRASE);
   await inspect(page, 'recover');
-  await page.getByLabel('The same again').press('Enter');
+  await page.getByLabel('Confirm passphrase').press('Enter');
   await page.getByTestId('nav-keys').waitFor();
   await teamMenu(page, 'nav-team');
   await page.getByRole('button', { name: 'Data encrypted' }).waitFor();
@@ -148,11 +148,11 @@ test('a person switches encryption on and off, a teammate sees it, and words ope
   await inspect(teammate.page, 'team');
   await teammate.page.keyboard.press('Escape');
   await goTo(page, '#/advanced');
-  await page.getByRole('radio', { name: /Switch encryption off/, disabled: true }).waitFor({ state: 'attached' });
+  await page.getByRole('radio', { name: /Turn off encryption/, disabled: true }).waitFor({ state: 'attached' });
 
   await goTo(page, '#/settings');
   await toggle(true).press('Space');
-  await dialog.getByRole('button', { name: 'Switch off' }).click();
+  await dialog.getByRole('button', { name: 'Turn off' }).click();
   await toggle(false).waitFor();
   await report.waitFor({ state: 'detached' });
   for (const opened of [writing, teammate, settings]) await close(opened);

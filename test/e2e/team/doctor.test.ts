@@ -29,7 +29,7 @@ test('the doctor finds nothing wrong, and settings show device details', TIMEOUT
   const { page } = opened;
   const other = page.locator(`[data-testid=device][data-member="${member(1).memberId}"]`);
   await other.getByTestId('round-trip').filter({ hasText: / m?s$/ }).waitFor(AWAY);
-  await other.getByTestId('clock').filter({ hasText: 'agrees' }).waitFor(AWAY);
+  await other.getByTestId('clock').filter({ hasText: 'in sync' }).waitFor(AWAY);
   await soon(async () => assert.match(await other.getByTestId('release').innerText(), /^\d+\.\d+\.\d+/));
   await assertAccessible(page, 'devices with round trips');
   await goTo(page, '#/team');
@@ -116,7 +116,7 @@ test('a stalled first sync explains why and accepts an address', TIMEOUT, async 
   await page.getByTestId('first-sync').waitFor();
   await page
     .getByTestId('first-sync-words')
-    .filter({ hasText: /^Nothing is here yet. Looking for the others/ })
+    .filter({ hasText: /^Nothing synced yet. Looking for other devices/ })
     .waitFor();
   await screenshotThemes(page, 'first-sync');
   await assertAccessible(page, 'first sync');

@@ -25,7 +25,7 @@ test('a team is asked once whether to keep everything on every device', TIMEOUT,
   const { page } = opened;
   await page.getByTestId('status-hint').click();
   const question = page.getByTestId('everywhere');
-  await question.filter({ hasText: 'Keep everything on every device? 11 B' }).waitFor();
+  await question.filter({ hasText: 'Keep everything on every device (11 B)?' }).waitFor();
   await screenshotThemes(page, 'everywhere');
   await assertAccessible(page, 'the question whether to keep everything');
   await page.getByTestId('everywhere-yes').click();
@@ -53,7 +53,7 @@ test('a note edited offline reaches the other devices later', TIMEOUT, async () 
   await page.locator('[data-testid=status-footer][data-safety=here-only]').click();
   await page
     .getByTestId('may-have-newer')
-    .filter({ hasText: 'Office and Workshop are away and may have newer changes.' })
+    .filter({ hasText: 'Office and Workshop are offline and may have newer changes.' })
     .waitFor();
   assert.doesNotMatch(
     await page.getByRole('main').innerText(),

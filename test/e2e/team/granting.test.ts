@@ -66,7 +66,7 @@ test('a read-only phone offers editing once it is allowed to write', TIMEOUT, as
   const phone = await context.newPage();
   await phone.setViewportSize({ width: 390, height: 760 });
   await phone.goto(await desk.page.getByTestId('phone-address').inputValue());
-  await phone.getByText('This phone may only read.').waitFor();
+  await phone.getByText('This phone has read-only access.').waitFor();
   await phone.getByTestId('key-row').waitFor();
   assert.equal(await phone.getByTestId('new-key').count(), 0);
   await screenshot(phone, 'read-only-phone');

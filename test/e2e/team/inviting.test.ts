@@ -94,11 +94,11 @@ test('wrapped codes and QR pictures work; invalid ones are explained', TIMEOUT, 
   await page.getByTestId('invite-over').waitFor();
   await assertAccessible(page, 'welcome with an invitation that is over');
   await page.getByTestId('welcome-submit').click();
-  await page.getByText(/may be used up, expired or withdrawn/).waitFor();
+  await page.getByText(/may have expired, been revoked or already been used/).waitFor();
   await paste(page, 'image/png', pngOfSize(60_000, 60_000));
-  await page.getByTestId('invite-picture-error').filter({ hasText: 'too many pixels' }).waitFor();
+  await page.getByTestId('invite-picture-error').filter({ hasText: 'image is too large' }).waitFor();
   await paste(page, 'image/png', Buffer.from('not a picture'));
-  await page.getByTestId('invite-picture-error').filter({ hasText: 'no PNG or JPEG' }).waitFor();
+  await page.getByTestId('invite-picture-error').filter({ hasText: 'Choose a PNG or JPEG image' }).waitFor();
   await paste(page, 'image/png', pngOfSize(10, 10));
   await page.getByTestId('invite-picture-error').filter({ hasText: 'damaged' }).waitFor();
   await paste(page, 'image/png', await page.getByTestId('welcome').screenshot());
@@ -126,7 +126,7 @@ test('an invite link shows its details before joining', TIMEOUT, async () => {
   await page.getByTestId('nav-keys').waitFor();
   await soon(async () => assert.equal((await member.ask('GET', '/v1/status')).json().team?.name, TEAM_NAME));
   await goTo(page, `#/welcome?invite=${code}`);
-  await dialog.filter({ hasText: 'in that team already' }).waitFor();
+  await dialog.filter({ hasText: 'already in this team' }).waitFor();
   await close(opened);
 });
 

@@ -107,8 +107,8 @@ test('keys, versions and deletions name their writers with their devices', TIMEO
   const opened = await stage.open('#/keys/notes');
   const { page } = opened;
   const row = page.locator('[data-testid=key-row][data-key="plan.md"]');
-  await row.getByTitle(`Written by ${BEN}`).waitFor();
-  await page.locator('[data-testid=key-row][data-key="by-nas.md"]').getByTitle('Written by NAS').waitFor();
+  await row.getByTitle(`Edited by ${BEN}`).waitFor();
+  await page.locator('[data-testid=key-row][data-key="by-nas.md"]').getByTitle('Edited by NAS').waitFor();
   await row.click();
   await page.getByTestId('last-editor').filter({ hasText: BEN }).waitFor();
   await screenshotThemes(page, 'names-editor');
@@ -117,7 +117,7 @@ test('keys, versions and deletions name their writers with their devices', TIMEO
   await page.getByTestId('history-version').filter({ hasText: ANNA }).waitFor();
   await page
     .getByTestId('history-comparison')
-    .filter({ hasText: `then (${ANNA}` })
+    .filter({ hasText: `This version (${ANNA}` })
     .waitFor();
   await screenshotThemes(page, 'names-history');
   await assertAccessible(page, 'history with persons');
@@ -147,7 +147,7 @@ test('keys, versions and deletions name their writers with their devices', TIMEO
   );
   await page
     .getByTestId('changed-elsewhere')
-    .filter({ hasText: `${BEN} deleted this elsewhere` })
+    .filter({ hasText: `${BEN} deleted this item` })
     .waitFor();
   await close(opened);
 });
@@ -169,10 +169,10 @@ test('merges and the inbox name people with their devices', TIMEOUT, async () =>
     .waitFor();
   await row.locator(`[title*="${ANNA}"][title*="${BEN}"]`).waitFor();
   const other = await stage.open('#/conflicts/inventory/lamp', stage.member(1));
-  await page.getByTestId('conflict-merging').filter({ hasText: 'Ben Ōtani merging it' }).waitFor();
+  await page.getByTestId('conflict-merging').filter({ hasText: 'being merged by Ben Ōtani' }).waitFor();
   await soon(async () =>
     assert.equal(
-      await page.getByTestId('conflict-row').filter({ hasText: 'merging it' }).count(),
+      await page.getByTestId('conflict-row').filter({ hasText: 'being merged by' }).count(),
       1,
       'of one key it is said',
     ),
@@ -182,7 +182,7 @@ test('merges and the inbox name people with their devices', TIMEOUT, async () =>
   await goTo(page, '#/conflicts/inventory/lamp');
   await page
     .getByTestId('merge-others')
-    .filter({ hasText: `${BEN} is merging this too` })
+    .filter({ hasText: `${BEN} is also resolving this conflict` })
     .waitFor();
   await close(other);
   const column = (words: string) => page.getByTestId('merge-column').filter({ hasText: words });
@@ -208,7 +208,7 @@ test('Settings renames device and person for the whole team', TIMEOUT, async () 
   const { page } = opened;
   await page
     .getByTestId('own-names-shown')
-    .filter({ hasText: `Your team sees ${BEN}` })
+    .filter({ hasText: `You appear as ${BEN}` })
     .waitFor();
   await page.locator('[data-testid=own-person]:enabled').waitFor();
   await soon(async () => assert.equal(await page.getByTestId('own-person').inputValue(), 'Ben Ōtani'));
@@ -240,7 +240,7 @@ test('Settings renames device and person for the whole team', TIMEOUT, async () 
   await page.getByTestId('save-own-names').click();
   await page
     .getByTestId('own-names-shown')
-    .filter({ hasText: /sees Lathe\./ })
+    .filter({ hasText: /appear as Lathe\./ })
     .waitFor();
   await watching.page
     .locator('[data-testid=trash-row][data-key="gone.md"]')

@@ -31,14 +31,14 @@ test('a phone pairs and edits over wss:', TIMEOUT, async (t) => {
   const { page } = desk;
   await page.getByTestId('phone-tls').click();
   await page.getByTestId('phone-tls-warning').waitFor();
-  await page.getByLabel('Name in the certificate').fill('other.localhost');
+  await page.getByLabel('Hostname').fill('other.localhost');
   await page.getByLabel('Certificate file').fill(`"${certFile}"`);
   await page.getByLabel('Key file').fill(keyFile);
   await page.getByTestId('phone-tls-save').click();
-  await page.getByTestId('phone-tls-dialog').getByText(`only for ${NAME}`).waitFor();
+  await page.getByTestId('phone-tls-dialog').getByText(`only covers ${NAME}`).waitFor();
   await assertAccessible(page, 'encryption for phones');
   await screenshotThemes(page, 'phone-tls');
-  await page.getByLabel('Name in the certificate').fill(NAME);
+  await page.getByLabel('Hostname').fill(NAME);
   await page.getByTestId('phone-tls-save').click();
   await page.getByTestId('phone-tls-on').waitFor();
   await page.getByTestId('use-phone').click();
@@ -74,7 +74,7 @@ test('a phone pairs and edits over wss:', TIMEOUT, async (t) => {
 
   await page.getByTestId('phone-dialog').getByRole('button', { name: 'Done' }).click();
   await page.getByTestId('phone-tls').click();
-  await page.getByRole('button', { name: 'Switch off…' }).click();
+  await page.getByRole('button', { name: 'Turn off…' }).click();
   await page.getByTestId('phone-tls-off').click();
   await page.getByTestId('phone-tls-on').waitFor({ state: 'detached' });
   await phone.getByTestId('not-let-in').waitFor();

@@ -99,7 +99,7 @@ test('a phone ticks a list, adds a photo, and loses access at once when removed'
   });
   await page.getByTestId('checklist-item').nth(2).waitFor();
 
-  await page.getByRole('link', { name: 'Back to the list' }).tap();
+  await page.getByRole('link', { name: 'Back to list' }).tap();
   const chooser = page.waitForEvent('filechooser');
   await page.getByTestId('take-photo').tap();
   await (await chooser).setFiles({ name: 'Apple tree.png', mimeType: 'image/png', buffer: PIXEL });
@@ -111,10 +111,10 @@ test('a phone ticks a list, adds a photo, and loses access at once when removed'
   const columns = [{ field: 'service', label: 'Service', kind: 'date', reminder: {} }];
   await other.ask('PUT', '/v1/buckets/Shed/columns', { body: JSON.stringify({ columns }) });
   await writeToAll(other, '/v1/buckets/Shed/keys/Mower', { headers: JSON_TYPE, body: '{"service":"2020-03-01"}' });
-  await page.getByRole('link', { name: 'Back to the list' }).tap();
+  await page.getByRole('link', { name: 'Back to list' }).tap();
   await page.getByTestId('nav-inbox-count').tap();
   await assertForThumbs(page, 'due', page.getByTestId('due-row'));
-  assert.equal(await page.getByText('Nothing to merge').count(), 0);
+  assert.equal(await page.getByText('No conflicts').count(), 0);
   const reminder = desk.page.getByText('Mower: Service');
   await reminder.waitFor();
   await page.getByTestId('due-done').tap();

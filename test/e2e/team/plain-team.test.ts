@@ -21,7 +21,7 @@ test('the window offers to encrypt a new team, and warns of a copy into it and o
   await setEncryption(office, true);
   const window = await stage.open('#/advanced', office);
   const { page } = window;
-  await page.getByTestId('settings-key').getByText('switch encryption off and on again').waitFor();
+  await page.getByTestId('settings-key').getByText('turn encryption off and on again').waitFor();
 
   await page.getByTestId('team-switcher').click();
   await page.getByRole('menuitem', { name: 'Only me' }).click();
@@ -43,7 +43,7 @@ test('the window offers to encrypt a new team, and warns of a copy into it and o
   await page.getByTestId('rename-bucket').selectOption({ label: 'Only me' });
   await page.getByTestId('confirm-rename').click();
   await page.getByTestId('team-copy-next').click();
-  assert.match(await page.getByTestId('team-copy-plain').innerText(), /“Only me” is not encrypted/);
+  assert.match(await page.getByTestId('team-copy-plain').innerText(), /“Only me” isn’t encrypted/);
   await close(window);
 });
 

@@ -82,14 +82,14 @@ const READING = new Set(
   ]
     .flatMap((line) => line.split(' '))
     .concat(
-      'Place before',
-      'Next place',
-      'Exactly as typed, with case and accents',
+      'Previous match',
+      'Next match',
+      'Match case and accents',
       'Whole words only',
       'Close',
       'Previous month',
       'Next month',
-      'Month or week',
+      'Calendar view',
     ),
 );
 
@@ -160,7 +160,7 @@ async function watchCalls(page: Page): Promise<{ readonly all: string[]; readonl
 
 /** Favourites and a private team belong to the device, so a reader may add them. */
 const WRITING_COMMAND =
-  /^(new|add(?!( this table)? to fav| “Only me”)|delete|rename|move|duplicate|import|restore|bring|go back|empty|merge|invite|let|change|save$|save as a view)/i;
+  /^(new|add(?!( table)? to fav| “Only me”)|delete|rename|move|duplicate|import|restore|empty|merge|resolve|invite|change|create(?! or join)|save$|save as( a| new)? view)/i;
 const visited = new Set<Screen>(['welcome']);
 
 /** Opens a reader's window. `end` fails if it has offered a control or a command that writes, or has sent a write. */
@@ -218,7 +218,7 @@ async function beginWalk() {
 test('a reader reads notes, lists, files and their versions', TIMEOUT, async () => {
   const { page, id, check, probe, visit, menu, palette, end } = await beginWalk();
   await visit('keys', '#/keys/Notes/Opening', 'editor-text');
-  await page.getByText('To write, ask Anna Berg.').waitFor();
+  await page.getByText('Ask Anna Berg for edit access.').waitFor();
   await screenshotThemes(page, 'reader');
   await assertUsable(page, 'the note of a reader');
   await id('reader-dismiss').click();
@@ -227,7 +227,7 @@ test('a reader reads notes, lists, files and their versions', TIMEOUT, async () 
   await id('editor-text').getByText('Lights').click();
   await probe('note');
   await page.locator('.note-link').click();
-  await page.getByText('This link leads nowhere.').waitFor();
+  await page.getByText('Couldn’t find the linked item.').waitFor();
   await palette();
   await page.keyboard.press('Control+f');
   await id('find-bar').waitFor();

@@ -26,11 +26,11 @@ test('with one of three devices off, a restarted device is safe to close, and no
 
   const opened = await stage.open('#/team');
   const { page } = opened;
-  await indicator(page, 'covered').getByText('Office will catch up').waitFor();
+  await indicator(page, 'covered').getByText('Office will sync').waitFor();
   await page.locator('[data-testid=member][data-liveness=down]').getByTestId('hints-for').waitFor();
   assert.equal(await page.locator('.warn').count(), 0);
   await indicator(page, 'covered').click();
-  await page.getByTestId('closing-detail').filter({ hasText: 'Office will catch up' }).waitFor();
+  await page.getByTestId('closing-detail').filter({ hasText: 'Office will sync' }).waitFor();
   await screenshotThemes(page, 'safe-after-restart');
   await close(opened);
 });

@@ -57,7 +57,7 @@ test('a browser adds “Only me”, moves a note there, and keeps each team’s 
   assert.match(page.url(), /Plan\.md$/);
   await page.getByTestId('teams-to-merge').filter({ hasText: '1' }).waitFor();
   await page.getByTestId('team-switcher').click();
-  await page.getByRole('menuitem', { name: /Only me.*1 to merge/ }).waitFor();
+  await page.getByRole('menuitem', { name: /Only me.*1 conflict/ }).waitFor();
   await screenshotThemes(page, 'teams-switcher');
   await assertAccessible(page, 'the switcher');
   await page.keyboard.press('Escape');
@@ -66,18 +66,18 @@ test('a browser adds “Only me”, moves a note there, and keeps each team’s 
   await page.getByTestId('move-key').click();
   await page.getByTestId('rename-bucket').selectOption({ label: 'Only me' });
   await page.getByTestId('confirm-rename').click();
-  await page.getByRole('radio', { name: /It is deleted here once/, checked: true }).waitFor();
+  await page.getByRole('radio', { name: /The original is deleted once/, checked: true }).waitFor();
   await screenshotThemes(page, 'teams-copy');
   await assertUsable(page, 'the choice of a team');
   await page.getByTestId('team-copy-next').click();
   await page
     .getByTestId('team-copy-report')
-    .filter({ hasText: /1 note\s*1 file.*history stays behind/s })
+    .filter({ hasText: /1 note\s*1 file.*history isn’t moved/s })
     .waitFor();
   await screenshotThemes(page, 'teams-preview');
   await assertAccessible(page, 'the preview');
   await page.getByTestId('team-copy-run').click();
-  await page.getByTestId('team-copy-report').filter({ hasText: 'Moved to “Only me”: 2.' }).waitFor();
+  await page.getByTestId('team-copy-report').filter({ hasText: 'Moved 2 items to “Only me”.' }).waitFor();
   await screenshot(page, 'teams-moved');
   await page.getByTestId('team-copy-close').click();
   assert.equal((await office.ask('GET', PLAN)).status, 404);
@@ -88,7 +88,7 @@ test('a browser adds “Only me”, moves a note there, and keeps each team’s 
   await page.getByTestId('save-file').click();
   assert.ok(film.equals(await readFile(await (await download).path())));
 
-  await choose(page, 'Start or join another team', 'No team yet');
+  await choose(page, 'Create or join a team', 'No team yet');
   await page.getByTestId('welcome').waitFor();
   await screenshot(page, 'teams-welcome');
   await assertUsable(page, 'the welcome page of a further team');
@@ -128,7 +128,7 @@ test(
       await owners.ask('PUT', '/v1/buckets/shop/keys/Lathe?w=any', { headers, body: '{"service":"2020-01-01"}' });
       await soon(async () =>
         assert.deepEqual(await app.evaluate(() => globalThis.shownNotifications.map(({ title }) => title)), [
-          'Owners: One date is due',
+          'Owners: 1 reminder',
         ]),
       );
       await app.evaluate(() => globalThis.shownNotifications[0]?.click());

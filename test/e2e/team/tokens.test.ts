@@ -58,7 +58,7 @@ test('the copied configuration starts an assistant, which works until its token 
   assert.equal((await read('Pay')).isError, true);
   await soon(async () => void (await assistant.use('create', { bucket: FOLDER, key: 'b.md', text: 'New' })));
 
-  const row = page.getByTestId('token').filter({ hasText: `May read and change: ${FOLDER}` });
+  const row = page.getByTestId('token').filter({ hasText: `Read and write: ${FOLDER}` });
   await row.getByTestId('token-revoke').press('Enter');
   await page.getByRole('button', { name: 'Cancel' }).and(page.locator(':focus')).waitFor();
   await page.getByTestId('token-revoke-confirm').press('Enter');
@@ -72,7 +72,7 @@ test('the list shows a token for metrics', TIMEOUT, async () => {
   await send('POST', '/v1/tokens', { name: 'Prometheus', metrics: true });
   const opened = await openWindow(stage.browser, stage.member());
   await goTo(opened.page, '#/settings');
-  await opened.page.getByTestId('token').getByText('monitoring figures').first().waitFor();
+  await opened.page.getByTestId('token').getByText('this device’s metrics').first().waitFor();
   await close(opened);
 });
 
@@ -95,7 +95,7 @@ test('a reader creates a read-only token, in German and in a narrow window', TIM
   await assertFits(page, 'token-ready');
   await page.keyboard.press('Escape');
   await page.getByTestId('token-dialog').waitFor({ state: 'detached' });
-  await page.getByText('Darf lesen: Pay').waitFor();
+  await page.getByText('Nur Lesezugriff: Pay').waitFor();
   await assertFits(page, 'token-list');
   await close(opened);
 });

@@ -89,11 +89,11 @@ test('history compares a note’s lines, restores versions and undoes that', TIM
       await lines
         .locator('[data-kind=removed] .text')
         .allInnerTexts()
-        .then((texts) => texts.map((text) => text.replace(/^gone:\s*/, ''))),
+        .then((texts) => texts.map((text) => text.replace(/^removed:\s*/, ''))),
       ['Ask Ben about the freezer.', 'Signed: Ada'],
     ),
   );
-  await soon(async () => assert.match(await lines.innerText(), /equal lines/));
+  await soon(async () => assert.match(await lines.innerText(), /unchanged lines/));
   await screenshotThemes(page, 'history');
   await assertAccessible(page, 'history of a note');
 
@@ -148,7 +148,7 @@ test('a folder can be restored to an earlier time, and the restore undone', TIME
       `${then.getFullYear()}-${two(then.getMonth() + 1)}-${two(then.getDate())} ${two(then.getHours())}:${two(then.getMinutes())}:${two(then.getSeconds())}`,
     );
   await page.getByTestId('back-look').click();
-  await page.getByTestId('back-preview').filter({ hasText: '3 records would change' }).waitFor();
+  await page.getByTestId('back-preview').filter({ hasText: '3 items will change' }).waitFor();
   await screenshotThemes(page, 'go-back');
   await assertAccessible(page, 'a folder before it goes back');
   assert.deepEqual(await shelf(), ['now', '404', 'now']);
@@ -217,11 +217,11 @@ test('a history says if it is limited, off or empty', TIMEOUT, async () => {
   const opened = await open('#/keys/short/k');
   const { page } = opened;
   await page.getByTestId('open-history').click();
-  await page.getByTestId('history-bounded').filter({ hasText: 'the last 2 versions' }).waitFor();
+  await page.getByTestId('history-bounded').filter({ hasText: 'the previous 2 versions' }).waitFor();
   await page.keyboard.press('Escape');
   for (const [route, words] of [
-    ['#/keys/none/k', 'keeps no earlier versions'],
-    ['#/keys/notes/once', 'Nothing was replaced yet'],
+    ['#/keys/none/k', 'Version history is off'],
+    ['#/keys/notes/once', 'hasn’t been edited'],
   ]) {
     await goTo(page, route ?? '');
     await page.locator(`[data-testid=editor][aria-label="${route?.split('/').at(-1)}"]`).waitFor();
@@ -271,17 +271,17 @@ test('the trash shows who deleted what, and undeletes or explains', TIMEOUT, asy
   await page.keyboard.press('Escape');
   await page.getByTestId('history').waitFor({ state: 'detached' });
   await page.keyboard.press('r');
-  await keepNotice(page, 'Brought old back');
+  await keepNotice(page, 'Restored old');
   await until('it is back', async () => (await member(1).ask('GET', '/v1/buckets/drafts/keys/old.md')).text === 'Old');
   await soon(async () => assert.equal(await page.getByTestId('trash-row').count(), 1));
   await page.getByRole('button', { name: 'Undo' }).click();
   await page.getByTestId('trash-row').nth(1).waitFor();
   await goTo(page, '#/trash/none');
   await page.getByTestId('trash-row').filter({ hasText: 'gone' }).getByTestId('trash-undelete').click();
-  await page.getByTestId('trash-refusal').filter({ hasText: 'keeps no earlier versions' }).waitFor();
+  await page.getByTestId('trash-refusal').filter({ hasText: 'Version history is off' }).waitFor();
   await assertAccessible(page, 'trash that cannot bring back');
   await goTo(page, '#/trash/notes');
-  await page.getByTestId('empty-state').filter({ hasText: 'The trash is empty' }).waitFor();
+  await page.getByTestId('empty-state').filter({ hasText: 'Trash is empty' }).waitFor();
   await assertAccessible(page, 'empty trash');
   await page.keyboard.press('Escape');
   await page.getByTestId('key-list').waitFor();
@@ -295,7 +295,7 @@ test('badge and list show where the copies are', TIMEOUT, async () => {
   const opened = await open('#/keys/notes/copied');
   const { page } = opened;
   await page.getByTestId('toggle-copies').click();
-  await page.getByTestId('copies-summary').filter({ hasText: '3 of 3 copies on disk' }).waitFor();
+  await page.getByTestId('copies-summary').filter({ hasText: '3 of 3 copies saved' }).waitFor();
   await soon(async () => assert.equal(await page.locator('[data-testid=copy][data-state=held]').count(), 3));
   await screenshotThemes(page, 'copies');
   await assertAccessible(page, 'copies');
@@ -348,19 +348,19 @@ test('the window shows pending changes and unreachable devices', TIMEOUT, async 
     .filter({ hasText: '2 of 3' })
     .waitFor();
   await page.getByTestId('toggle-copies').click();
-  await page.locator('[data-testid=copy][data-state=unknown]').filter({ hasText: 'When it returns' }).waitFor();
+  await page.locator('[data-testid=copy][data-state=unknown]').filter({ hasText: 'Will sync when it’s back online' }).waitFor();
   await screenshotThemes(page, 'copies-away');
   await assertAccessible(page, 'copies with a member away');
   await page.keyboard.press('Escape');
   await page.getByTestId('copies-popover').waitFor({ state: 'detached' });
   await page.keyboard.press('Control+h');
-  await page.getByTestId('history-silent').filter({ hasText: 'Office could not be asked' }).waitFor();
+  await page.getByTestId('history-silent').filter({ hasText: 'Couldn’t reach Office' }).waitFor();
   await screenshotThemes(page, 'history-silent');
   await assertAccessible(page, 'history with somebody silent');
   await page.keyboard.press('Escape');
   await page.getByTestId('history').waitFor({ state: 'detached' });
   await page.getByTestId('status-footer').click();
-  await page.getByTestId('closing-detail').filter({ hasText: 'Office will catch up' }).waitFor();
+  await page.getByTestId('closing-detail').filter({ hasText: 'Office will sync' }).waitFor();
   await page.getByTestId('closing-figures').locator('summary').click();
   await page.getByTestId('closing-hint').filter({ hasText: 'Office, away' }).waitFor();
   await screenshotThemes(page, 'closing');
@@ -380,7 +380,7 @@ test('a one-device team is safe to close and shows 200+ conflicts', TIMEOUT, asy
   await page.getByTestId('empty-state').waitFor();
   await goTo(page, '#/keys/notes/k');
   await page.getByTestId('status-footer').click();
-  await page.getByTestId('closing-popover').filter({ hasText: 'Closing changes nothing' }).waitFor();
+  await page.getByTestId('closing-popover').filter({ hasText: 'Nothing to sync' }).waitFor();
   await page.keyboard.press('Escape');
   await page.getByTestId('open-history').click();
   await page

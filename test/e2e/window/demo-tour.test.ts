@@ -58,7 +58,7 @@ test('the tour leads through a cut, two edits, a restart and hinted handoff to a
   const done = (steps: number): Promise<void> => page.getByText(`${steps} of 5 done`).waitFor();
 
   await done(0);
-  await page.getByRole('button', { name: 'Cut off Workshop' }).press('Enter');
+  await page.getByRole('button', { name: 'Disconnect Workshop' }).press('Enter');
   await done(1);
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
@@ -91,11 +91,11 @@ test('the tour leads through a cut, two edits, a restart and hinted handoff to a
   await allShow('2 siblings');
   await allShow('None');
 
-  const merge = await follow(page.getByRole('link', { name: 'Open the merge view' }));
+  const merge = await follow(page.getByRole('link', { name: 'Open conflict' }));
   await merge.getByTestId('merge-cell').filter({ hasText: '4,600' }).click();
   await merge.getByTestId('merge-save').click();
   await merge.getByTestId('merge-saved').waitFor();
-  const back = merge.getByRole('button', { name: 'Back to the tour' });
+  const back = merge.getByRole('button', { name: 'Back to tour' });
   await back.waitFor();
   assert.equal(await merge.locator(TOAST).count(), 0);
   await screenshotThemes(merge, 'demo-merged');
@@ -107,7 +107,7 @@ test('the tour leads through a cut, two edits, a restart and hinted handoff to a
   await allShow('€4,600.00');
   await allShow('Confirmed · Oil');
 
-  const ring = await follow(page.getByRole('link', { name: 'Show its holders' }));
+  const ring = await follow(page.getByRole('link', { name: 'Show on the ring' }));
   await ring.getByTestId('ring-keeper').nth(2).waitFor();
   await ring.close();
   await done(5);
@@ -115,7 +115,7 @@ test('the tour leads through a cut, two edits, a restart and hinted handoff to a
   await page.setViewportSize({ width: 390, height: 844 });
   await assertAccessible(page, 'the finished tour at 390 px');
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
-  await page.getByRole('button', { name: 'Take the tour again' }).click();
+  await page.getByRole('button', { name: 'Restart tour' }).click();
   await done(0);
   const network = page.getByRole('switch', { name: 'Network of Office' });
   await network.click();

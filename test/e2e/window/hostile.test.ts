@@ -245,7 +245,7 @@ test('deleted keys and their history show payloads as text', TIMEOUT, async () =
   await calm('history of a deleted key');
   await page.keyboard.press('Escape');
   await page.getByTestId('trash-row').filter({ hasText: 'gone' }).getByTestId('trash-undelete').click();
-  await page.getByText('Brought gone exe.⟨U+202E⟩fdp back').waitFor();
+  await page.getByText('Restored gone exe.⟨U+202E⟩fdp').waitFor();
   await calm('a key that was brought back');
   await close();
 });
@@ -300,7 +300,7 @@ test('the conflict list and every kind of merge show payloads as text', TIMEOUT,
   await page.locator('[data-testid=merge-save]:enabled').click();
   await page
     .getByTestId('merge-saved')
-    .filter({ hasText: /Kept as well: bytes exe \(.+\)\.⟨U\+202E⟩fdp/ })
+    .filter({ hasText: /Also kept: bytes exe \(.+\)\.⟨U\+202E⟩fdp/ })
     .waitFor();
   await calm('versions kept under keys of their own');
   await close();
@@ -366,7 +366,7 @@ test('names in team, ring, activity, settings and palette stay distinct', TIMEOU
   await calm('how a folder is kept');
   await page.getByTestId('setting-history-versions').fill('7');
   await page.getByTestId('settings-save').click();
-  await page.getByText(/Settings of <b onclick/).waitFor();
+  await page.getByText(/Settings for <b onclick/).waitFor();
   await calm('settings that were saved');
 
   await page.keyboard.press('Control+k');
@@ -436,7 +436,7 @@ test('invitations show hostile names as distinct, plain text', TIMEOUT, async ()
   await screenshotThemes(page, 'hostile-invitations');
   await calm('the invitations');
   await page.getByTestId('withdraw-invite').first().click();
-  await page.getByText('Invitation withdrawn').waitFor();
+  await page.getByText('Invite revoked').waitFor();
   await calm('an invitation that was withdrawn');
   await close();
 });

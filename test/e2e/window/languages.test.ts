@@ -54,9 +54,9 @@ async function waitForLanguage(page: Page, tag: string, inbox: string): Promise<
 
 test('a German browser gets German, and an English guide', TIMEOUT, async () => {
   const page = await open(host, 'de-AT');
-  await waitForLanguage(page, 'de', 'Eingang');
+  await waitForLanguage(page, 'de', 'Posteingang');
   await teamMenu(page, 'open-guide');
-  await page.getByText('Die Anleitung gibt es nur auf Englisch.').waitFor();
+  await page.getByText('Auch offline verfügbar, nur auf Englisch.').waitFor();
   assert.equal(await page.getByTestId('guide-page').getAttribute('lang'), 'en');
   await page.context().close();
 });
@@ -66,12 +66,12 @@ test('the choice in Settings applies without a reload and persists', TIMEOUT, as
   await waitForLanguage(page, 'en', 'Inbox');
   await goTo(page, '#/settings');
   await page.getByTestId('own-person').fill('Unsaved');
-  await page.getByText('Translated by a language model').click();
-  await waitForLanguage(page, 'de', 'Eingang');
+  await page.getByText('Translated by AI').click();
+  await waitForLanguage(page, 'de', 'Posteingang');
   assert.equal(await page.getByLabel('Ihr Name').inputValue(), 'Unsaved');
   await screenshotThemes(page, 'german-settings');
   await page.reload();
-  await waitForLanguage(page, 'de', 'Eingang');
+  await waitForLanguage(page, 'de', 'Posteingang');
   await page.getByText('Automatisch').click();
   await waitForLanguage(page, 'en', 'Inbox');
   await page.context().close();

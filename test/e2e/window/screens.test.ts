@@ -47,7 +47,7 @@ test('the ring shows which device holds what, also by keyboard and as a table', 
   const { page } = opened;
   await page.getByTestId('ring-drawing').waitFor();
   await soon(async () =>
-    assert.match(await page.getByTestId('ring-coverage').innerText(), /Every partition has all 3 copies at hand/),
+    assert.match(await page.getByTestId('ring-coverage').innerText(), /All 3 copies of every partition are available/),
   );
   await soon(async () => assert.equal(await page.getByTestId('ring-seat').count(), 3));
   await soon(async () => assert.equal(await page.getByTestId('ring-arcs').count(), 9, 'three tracks of three members'));
@@ -121,23 +121,23 @@ test('the ring tracks member changes and stays visible when its member stops', T
   for (let count = 0; count < 12; count += 1) await write(member(0), `notes/while-away-${count}`, 'x');
   await page
     .locator(`[data-testid=ring-hints][data-member="${gone.memberId}"]`)
-    .or(page.getByTestId('ring-traffic').filter({ hasText: 'here for' }))
+    .or(page.getByTestId('ring-traffic').filter({ hasText: 'queued for' }))
     .first()
     .waitFor();
   await soon(async () =>
-    assert.match(await page.getByTestId('ring-coverage').innerText(), /^All 64 partitions have 2 of 3 copies at hand/),
+    assert.match(await page.getByTestId('ring-coverage').innerText(), /^All 64 partitions have 2 of 3 copies available/),
   );
   await screenshotThemes(page, 'ring-away');
   await assertAccessible(page, 'ring with a member away');
   await stage.startAgain(2, samePlace(gone));
-  await page.getByTestId('ring-coverage').filter({ hasText: 'Every partition' }).waitFor();
-  await page.getByTestId('ring-traffic').filter({ hasText: 'Nothing waits' }).waitFor();
+  await page.getByTestId('ring-coverage').filter({ hasText: 'All 3 copies of every partition' }).waitFor();
+  await page.getByTestId('ring-traffic').filter({ hasText: 'No pending hints or transfers' }).waitFor();
   assert.deepEqual(complaints, []);
   await opened.context.close();
 
   const alone = await stage.start('alone', ALONE);
   const single = await stage.openByKey('r', alone);
-  await single.page.getByTestId('ring-coverage').filter({ hasText: 'its one copy' }).waitFor();
+  await single.page.getByTestId('ring-coverage').filter({ hasText: 'only copy is available' }).waitFor();
   await alone.kill();
   await single.page.getByTestId('engine-lost').waitFor();
   await soon(async () => assert.equal(await single.page.getByTestId('ring-seat').count(), 1));
@@ -161,7 +161,7 @@ test('settings change the theme and the replication settings', TIMEOUT, async ()
   const shown = page.getByTestId('settings-device');
   await soon(async () => assert.match(await shown.innerText(), new RegExp(`m1[^]*${member(0).memberId}`)));
   const device = await shown.innerText();
-  assert.match(device, /identity\.key[^]*mode 0600[^]*not encrypted[^]*http:\/\/127\.0\.0\.1[^]*http-token/);
+  assert.match(device, /identity\.key[^]*mode 0600[^]*isn’t encrypted[^]*http:\/\/127\.0\.0\.1[^]*http-token/);
   assert.equal(device.includes(member(0).token), false);
 
   await screenshotThemes(page, 'settings-advanced');
@@ -169,21 +169,21 @@ test('settings change the theme and the replication settings', TIMEOUT, async ()
   await page.getByTestId('open-folder-settings').click();
   await page.getByTestId('settings-bucket-select').selectOption('notes');
   await page.getByTestId('settings-quorums').click();
-  await page.getByTestId('settings-replication').filter({ hasText: 'done when 2 of its 3 devices' }).waitFor();
+  await page.getByTestId('settings-replication').filter({ hasText: 'saved once 2 of 3 devices' }).waitFor();
   await soon(async () => assert.equal(await page.getByTestId('settings-save').isDisabled(), true));
   await screenshotThemes(page, 'settings-folder');
   await assertAccessible(page, 'settings of a folder');
   await page.getByTestId('setting-w').selectOption('3');
   await page.getByTestId('setting-n').selectOption('2');
-  await page.getByRole('alert').filter({ hasText: 'only 2 copies' }).waitFor();
+  await page.getByRole('alert').filter({ hasText: 'can’t exceed the number of copies (2)' }).waitFor();
   await soon(async () => assert.equal(await page.getByTestId('settings-save').isDisabled(), true));
   await page.getByTestId('setting-w').selectOption('all');
   await page.getByTestId('setting-resolution').selectOption('lww');
   await page.getByTestId('setting-history-versions').fill('3');
-  await page.getByTestId('settings-warning').filter({ hasText: 'nobody is asked' }).waitFor();
+  await page.getByTestId('settings-warning').filter({ hasText: 'discarded without warning' }).waitFor();
   await assertAccessible(page, 'settings with warnings');
   await page.getByTestId('settings-save').click();
-  await page.getByText('Settings of notes saved').waitFor();
+  await page.getByText('Settings for notes saved').waitFor();
   await until('another member follows them', async () => {
     const { n, w, resolution, historyVersions, r } = (await member(1).ask('GET', '/v1/buckets/notes')).json();
     return JSON.stringify([n, w, resolution, historyVersions, r]) === '[2,"all","lww",3,"quorum"]';
@@ -207,7 +207,7 @@ test('settings set and remove a passphrase for the device’s key', TIMEOUT, asy
   ];
   const isEncrypted = async (): Promise<boolean> =>
     (await member(0).ask('GET', '/v1/status')).json().access.key.isProtected;
-  await page.getByTestId('key-state').filter({ hasText: 'is not encrypted' }).waitFor();
+  await page.getByTestId('key-state').filter({ hasText: 'isn’t encrypted' }).waitFor();
   await soon(async () =>
     assert.deepEqual(
       [await page.getByTestId('key-by-nothing').isChecked(), await first.count(), await button.count()],
@@ -218,13 +218,13 @@ test('settings set and remove a passphrase for the device’s key', TIMEOUT, asy
   await soon(async () =>
     assert.match(
       await page.getByTestId('settings-key').innerText(),
-      /This computer’s keychain\s+Only the desktop app can use it/,
+      /System keychain\s+Only available in the desktop app/,
     ),
   );
   await page.getByTestId('key-by-passphrase').check();
   await first.fill('correct horse');
   await again.fill('correct house');
-  await page.getByRole('alert').filter({ hasText: 'These two differ' }).waitFor();
+  await page.getByRole('alert').filter({ hasText: 'Passphrases don’t match' }).waitFor();
   await soon(async () => assert.equal(await button.isDisabled(), true));
   await assertAccessible(page, 'a passphrase that was mistyped');
   for (const field of [first, again]) await field.fill('short');
@@ -233,19 +233,19 @@ test('settings set and remove a passphrase for the device’s key', TIMEOUT, asy
   await soon(async () => assert.equal(await isEncrypted(), false));
   for (const field of [first, again]) await field.fill('correct horse');
   await button.click();
-  await page.getByTestId('key-state').filter({ hasText: 'encrypted by a passphrase' }).waitFor();
-  await page.getByTestId('key-said').filter({ hasText: 'asks for the passphrase at its next start' }).waitFor();
+  await page.getByTestId('key-state').filter({ hasText: 'encrypted with a passphrase' }).waitFor();
+  await page.getByTestId('key-said').filter({ hasText: 'need the passphrase the next time Ringleaf starts' }).waitFor();
   await soon(async () => assert.equal(await isEncrypted(), true));
   await soon(async () => assert.deepEqual([await first.inputValue(), await again.inputValue()], ['', '']));
   await soon(async () =>
-    assert.match(await page.getByTestId('settings-device').innerText(), /mode 0600[^]*It is encrypted by a passphrase/),
+    assert.match(await page.getByTestId('settings-device').innerText(), /mode 0600[^]*The key is encrypted with a passphrase/),
   );
   await assertAccessible(page, 'settings with an encrypted key');
   await soon(async () => assert.equal(await page.getByTestId('key-by-passphrase').isChecked(), true));
-  await soon(async () => assert.equal(await button.innerText(), 'Change the passphrase'));
+  await soon(async () => assert.equal(await button.innerText(), 'Change passphrase'));
   await page.getByTestId('key-by-nothing').check();
   await button.click();
-  await page.getByTestId('key-state').filter({ hasText: 'is not encrypted' }).waitFor();
+  await page.getByTestId('key-state').filter({ hasText: 'isn’t encrypted' }).waitFor();
   await soon(async () => assert.equal(await isEncrypted(), false));
   await close(opened);
 });
@@ -275,26 +275,26 @@ test('activity updates live and can be filtered and exported', TIMEOUT, async ()
   await write(member(1), 'diary/monday', 'a', '?w=all');
   await line(`${writer(1)} saved diary/monday`).waitFor();
   for (let count = 0; count < 7; count += 1) await write(member(0), `diary/day-${count}`, 'x');
-  await line('You saved 7 records in diary').waitFor();
+  await line('You saved 7 items in diary').waitFor();
   await write(member(1), 'diary/monday', 'b', '?w=all');
-  await line('diary/monday has versions').waitFor();
+  await line('Conflict in diary/monday').waitFor();
 
   const gone = member(2);
   await gone.kill();
   await page.getByTestId('activity-search').fill('Office');
-  await line('Office went away').waitFor();
+  await line('Office went offline').waitFor();
   for (let count = 0; count < 5; count += 1) await write(member(0), `diary/away-${count}`, 'x');
   await stage.startAgain(2);
-  await line('Office is back').waitFor();
-  await line('handed to Office').waitFor();
+  await line('Office is back online').waitFor();
+  await line('synced to Office').waitFor();
   await page.getByTestId('activity-search').press('Escape');
-  await line('Office went away').waitFor({ state: 'detached' });
+  await line('Office went offline').waitFor({ state: 'detached' });
   await screenshotThemes(page, 'activity');
   await assertAccessible(page, 'activity');
 
   await page.getByTestId('activity-more').first().click();
   await page.keyboard.press('f');
-  await page.keyboard.type('went away');
+  await page.keyboard.type('went offline');
   await soon(async () =>
     assert.deepEqual(
       await page
@@ -308,7 +308,7 @@ test('activity updates live and can be filtered and exported', TIMEOUT, async ()
   await soon(async () => assert.equal(await page.getByTestId('activity-line').count(), 1));
   await page.keyboard.press('f');
   await page.keyboard.type('nothing is like this');
-  await page.getByTestId('empty-state').filter({ hasText: 'Nothing like that' }).waitFor();
+  await page.getByTestId('empty-state').filter({ hasText: 'No results' }).waitFor();
   await assertAccessible(page, 'activity with nothing found');
   await page.getByTestId('activity-show-all').click();
 
@@ -327,7 +327,7 @@ test('activity updates live and can be filtered and exported', TIMEOUT, async ()
     assert.equal(news.entries.length, 1);
     assert.deepEqual((await member(0).ask('GET', `/v1/activity?after=${news.latest}`)).json().entries, []);
   });
-  await line('diary/monday has versions').getByRole('link').click();
+  await line('Conflict in diary/monday').getByRole('link').click();
   await page.getByTestId('merge-save').waitFor();
   await close(opened);
 });
@@ -335,7 +335,7 @@ test('activity updates live and can be filtered and exported', TIMEOUT, async ()
 test('activity shows an empty state and reports a stopped member', TIMEOUT, async () => {
   const alone = await stage.start('quiet', ALONE);
   const { page, context } = await stage.openByKey('a', alone);
-  await page.getByTestId('empty-state').filter({ hasText: 'Quiet so far' }).waitFor();
+  await page.getByTestId('empty-state').filter({ hasText: 'No changes yet' }).waitFor();
   await assertAccessible(page, 'quiet activity');
   await write(alone, 'notes/first', 'a');
   await page.getByTestId('activity-line').filter({ hasText: 'You saved notes/first' }).waitFor();

@@ -52,56 +52,56 @@ const SCREENS: readonly Screen[] = [
     name: 'keys',
     hash: '#/keys/notes',
     call: 'keys',
-    waiting: 'Reading the notes…',
-    failed: 'The notes could not be read',
+    waiting: 'Loading notes…',
+    failed: 'Couldn’t load notes',
     ready: 'key-row',
   },
   {
     name: 'buckets',
     hash: '#/keys',
     call: 'buckets',
-    waiting: 'Reading the folders…',
-    failed: 'The folders could not be read',
+    waiting: 'Loading folders…',
+    failed: 'Couldn’t load folders',
     ready: 'key-row',
   },
   {
     name: 'editor',
     hash: '#/keys/notes/plan.md',
     call: 'get',
-    waiting: 'Reading…',
-    failed: 'This could not be read',
+    waiting: 'Loading…',
+    failed: 'Couldn’t load this item',
     ready: 'editor-text',
   },
   {
     name: 'trash',
     hash: '#/trash/notes',
     call: 'trashItems',
-    waiting: 'Looking for what was deleted…',
-    failed: 'The trash could not be read',
+    waiting: 'Loading Trash…',
+    failed: 'Couldn’t load Trash',
     ready: 'trash-row',
   },
   {
     name: 'conflicts',
     hash: '#/conflicts',
     call: 'conflicts',
-    waiting: 'Asking the team…',
-    failed: 'What is to merge is not known',
+    waiting: 'Loading conflicts…',
+    failed: 'Couldn’t load conflicts',
     ready: 'conflict-row',
   },
   {
     name: 'merge',
     hash: '#/conflicts/notes/apart',
     call: 'get',
-    waiting: 'Reading every version from the team…',
-    failed: 'The versions could not be read',
+    waiting: 'Loading versions…',
+    failed: 'Couldn’t load versions',
     ready: 'merge-grid',
   },
   {
     name: 'team',
     hash: '#/team',
     call: 'members',
-    waiting: 'Reading who is in the team…',
-    failed: 'Who is in the team is not known',
+    waiting: 'Loading team…',
+    failed: 'Couldn’t load the team',
     ready: 'member',
     asksByItself: true,
   },
@@ -109,24 +109,24 @@ const SCREENS: readonly Screen[] = [
     name: 'ring',
     hash: '#/ring',
     call: 'ring',
-    waiting: 'Asking for the ring…',
-    failed: 'The ring is not known',
+    waiting: 'Loading the ring…',
+    failed: 'Couldn’t load the ring',
     ready: 'ring-drawing',
   },
   {
     name: 'activity',
     hash: '#/activity',
     call: 'activity',
-    waiting: 'Asking what happened…',
-    failed: 'What happened is not known',
+    waiting: 'Loading changes…',
+    failed: 'Couldn’t load changes',
     ready: 'activity-line',
   },
   {
     name: 'settings',
     hash: '#/settings/notes',
     call: 'getBucket',
-    waiting: 'Asking for the settings…',
-    failed: 'The settings are not known',
+    waiting: 'Loading settings…',
+    failed: 'Couldn’t load settings',
     ready: 'settings-editing',
   },
 ];
@@ -283,12 +283,12 @@ test('a listing that fails keeps its loaded rows and can resume', TIMEOUT, async
 
 const EMPTY: readonly (readonly [string, string])[] = [
   ['#/keys', 'Write your first note'],
-  ['#/keys/nothing', 'Nothing here yet'],
-  ['#/trash/nothing', 'The trash is empty'],
-  ['#/conflicts', 'Nothing to merge'],
-  ['#/conflicts/notes/none', 'Nothing to merge here'],
-  ['#/team', 'You are alone so far'],
-  ['#/activity', 'Quiet so far'],
+  ['#/keys/nothing', 'No notes yet'],
+  ['#/trash/nothing', 'Trash is empty'],
+  ['#/conflicts', 'No conflicts'],
+  ['#/conflicts/notes/none', 'No conflict'],
+  ['#/team', 'No other devices yet'],
+  ['#/activity', 'No changes yet'],
 ];
 
 test('every empty screen explains what it will show', TIMEOUT, async () => {
@@ -302,6 +302,6 @@ test('every empty screen explains what it will show', TIMEOUT, async () => {
     await assertAccessible(page, `empty ${hash}`);
   }
   await goTo(page, '#/ring');
-  await page.getByTestId('ring-coverage').filter({ hasText: 'its one copy' }).waitFor();
+  await page.getByTestId('ring-coverage').filter({ hasText: 'only copy is available' }).waitFor();
   await page.context().close();
 });
