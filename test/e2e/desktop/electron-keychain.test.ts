@@ -67,7 +67,7 @@ test('without a keychain Settings says so and offers a passphrase', TIMEOUT, asy
     await section
       .filter({
         hasText:
-          'No keychain was found in this desktop session. What could stand in for it is no protection: take a passphrase',
+          'No keychain was found in this desktop session. Use a passphrase instead.',
       })
       .waitFor(WAIT);
     await soon(async () =>

@@ -86,7 +86,7 @@ test('the status links to help when no device is reachable', TIMEOUT, async () =
   await page.getByTestId('doctor-kept').waitFor({ state: 'detached' });
   await page.getByTestId('doctor-address').fill(hostPort(member(1)));
   await page.keyboard.press('Enter');
-  await result(page, 'reached').filter({ hasText: 'Workshop is reached.' }).waitFor();
+  await result(page, 'reached').filter({ hasText: 'Connected to Workshop.' }).waitFor();
   await finding(page, 'all-well').waitFor(AWAY);
   await page.keyboard.press('Escape');
   await page.getByTestId('doctor').waitFor({ state: 'detached' });

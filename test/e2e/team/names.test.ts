@@ -15,7 +15,7 @@ import { screenshotThemes } from '../harness/story.ts';
 
 const ANNA = 'Anna Berg on Front desk laptop';
 const BEN = 'Ben Ōtani on Workshop';
-const MERGE_WAYS = /to choose|by itself/;
+const MERGE_WAYS = /to resolve|Ready to merge/;
 
 const stage = setStage(0);
 

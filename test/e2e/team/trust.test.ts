@@ -362,7 +362,7 @@ test('the window shows pending changes and unreachable devices', TIMEOUT, async 
   await page.getByTestId('status-footer').click();
   await page.getByTestId('closing-detail').filter({ hasText: 'Office will sync' }).waitFor();
   await page.getByTestId('closing-figures').locator('summary').click();
-  await page.getByTestId('closing-hint').filter({ hasText: 'Office, away' }).waitFor();
+  await page.getByTestId('closing-hint').filter({ hasText: 'Office (offline)' }).waitFor();
   await screenshotThemes(page, 'closing');
   await assertAccessible(page, 'closing');
   await page.keyboard.press('Escape');
@@ -411,9 +411,9 @@ test('a one-device team is safe to close and shows 200+ conflicts', TIMEOUT, asy
   await assertAccessible(page, 'closing without the engine');
   await page.keyboard.press('Escape');
   await page.getByTestId('open-history').click();
-  await page.getByTestId('history').getByTestId('empty-state').filter({ hasText: 'cannot be read now' }).waitFor();
+  await page.getByTestId('history').getByTestId('empty-state').filter({ hasText: 'Couldn’t load version history' }).waitFor();
   await page.keyboard.press('Escape');
   await goTo(page, '#/trash/notes');
-  await page.getByTestId('empty-state').filter({ hasText: 'could not be read' }).waitFor();
+  await page.getByTestId('empty-state').filter({ hasText: 'Couldn’t load Trash' }).waitFor();
   await context.close();
 });
