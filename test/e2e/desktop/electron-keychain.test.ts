@@ -65,10 +65,7 @@ test('without a keychain Settings says so and offers a passphrase', TIMEOUT, asy
     await goTo(page, '#/advanced');
     const section = page.getByTestId('settings-key');
     await section
-      .filter({
-        hasText:
-          'No keychain was found in this desktop session. Use a passphrase instead.',
-      })
+      .filter({ hasText: 'No keychain was found in this desktop session. Use a passphrase instead.' })
       .waitFor(WAIT);
     await soon(async () =>
       assert.deepEqual(

@@ -89,8 +89,7 @@ async function follow(word: string, { page }: Machine, carried: { link: string }
   const text = word.slice(1, -1);
   if (word === 'name the team') await page.getByLabel('Team name').fill('Orchard');
   else if (word === 'enter your name') await page.getByLabel('Your name').fill('Anna Berg');
-  else if (word === 'copy the link')
-    carried.link = await page.getByLabel('Invite link', { exact: true }).inputValue();
+  else if (word === 'copy the link') carried.link = await page.getByLabel('Invite link', { exact: true }).inputValue();
   else if (word === 'paste the link') await page.getByLabel('Invite link or code').fill(carried.link);
   else if (word === 'enter a title') await nameKey(page);
   else if (word === 'type the text') await page.getByTestId('editor-text').pressSequentially(NOTE);

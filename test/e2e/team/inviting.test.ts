@@ -155,7 +155,10 @@ test('the Team screen shows words and founder, and withdraws invitations', TIMEO
     await soon(async () => assert.equal(await row.getByText('Founder').count(), role === 'founder' ? 1 : 0));
   }
   assert.deepEqual(known.map(({ role }) => role).sort(), ['founder', 'member', 'member']);
-  await page.getByTestId('invitations-open').filter({ hasText: /^\s*1\s*$/ }).waitFor();
+  await page
+    .getByTestId('invitations-open')
+    .filter({ hasText: /^\s*1\s*$/ })
+    .waitFor();
   await assertAccessible(page, 'team with words');
   await page.keyboard.press('a');
   await page.locator('[data-testid=invitation][data-state=used]').filter({ hasText: 'Used by ben' }).waitFor();

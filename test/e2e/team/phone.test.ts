@@ -114,7 +114,7 @@ test('a phone ticks a list, adds a photo, and loses access at once when removed'
   await page.getByRole('link', { name: 'Back to list' }).tap();
   await page.getByTestId('nav-inbox-count').tap();
   await assertForThumbs(page, 'due', page.getByTestId('due-row'));
-  assert.equal(await page.getByText('No conflicts').count(), 0);
+  assert.equal(await page.getByText('No conflict').count(), 0);
   const reminder = desk.page.getByText('Mower: Service');
   await reminder.waitFor();
   await page.getByTestId('due-done').tap();

@@ -348,7 +348,10 @@ test('the window shows pending changes and unreachable devices', TIMEOUT, async 
     .filter({ hasText: '2 of 3' })
     .waitFor();
   await page.getByTestId('toggle-copies').click();
-  await page.locator('[data-testid=copy][data-state=unknown]').filter({ hasText: 'Will sync when it’s back online' }).waitFor();
+  await page
+    .locator('[data-testid=copy][data-state=unknown]')
+    .filter({ hasText: 'Will sync when it’s back online' })
+    .waitFor();
   await screenshotThemes(page, 'copies-away');
   await assertAccessible(page, 'copies with a member away');
   await page.keyboard.press('Escape');
@@ -411,7 +414,11 @@ test('a one-device team is safe to close and shows 200+ conflicts', TIMEOUT, asy
   await assertAccessible(page, 'closing without the engine');
   await page.keyboard.press('Escape');
   await page.getByTestId('open-history').click();
-  await page.getByTestId('history').getByTestId('empty-state').filter({ hasText: 'Couldn’t load version history' }).waitFor();
+  await page
+    .getByTestId('history')
+    .getByTestId('empty-state')
+    .filter({ hasText: 'Couldn’t load version history' })
+    .waitFor();
   await page.keyboard.press('Escape');
   await goTo(page, '#/trash/notes');
   await page.getByTestId('empty-state').filter({ hasText: 'Couldn’t load Trash' }).waitFor();

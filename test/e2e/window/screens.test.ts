@@ -125,7 +125,10 @@ test('the ring tracks member changes and stays visible when its member stops', T
     .first()
     .waitFor();
   await soon(async () =>
-    assert.match(await page.getByTestId('ring-coverage').innerText(), /^All 64 partitions have 2 of 3 copies available/),
+    assert.match(
+      await page.getByTestId('ring-coverage').innerText(),
+      /^All 64 partitions have 2 of 3 copies available/,
+    ),
   );
   await screenshotThemes(page, 'ring-away');
   await assertAccessible(page, 'ring with a member away');
@@ -238,7 +241,10 @@ test('settings set and remove a passphrase for the device’s key', TIMEOUT, asy
   await soon(async () => assert.equal(await isEncrypted(), true));
   await soon(async () => assert.deepEqual([await first.inputValue(), await again.inputValue()], ['', '']));
   await soon(async () =>
-    assert.match(await page.getByTestId('settings-device').innerText(), /mode 0600[^]*The key is encrypted with a passphrase/),
+    assert.match(
+      await page.getByTestId('settings-device').innerText(),
+      /mode 0600[^]*The key is encrypted with a passphrase/,
+    ),
   );
   await assertAccessible(page, 'settings with an encrypted key');
   await soon(async () => assert.equal(await page.getByTestId('key-by-passphrase').isChecked(), true));

@@ -150,7 +150,7 @@ async function openGated(
   return { page, gate };
 }
 
-const stateOf = (page: Page, title: string) => page.getByTestId('empty-state').filter({ hasText: title });
+const stateOf = (page: Page, title: string | RegExp) => page.getByTestId('empty-state').filter({ hasText: title });
 
 /** Clicks the button if it still exists. The window's automatic retry may remove it first. */
 async function press(button: Locator): Promise<void> {
@@ -281,12 +281,12 @@ test('a listing that fails keeps its loaded rows and can resume', TIMEOUT, async
   await page.context().close();
 });
 
-const EMPTY: readonly (readonly [string, string])[] = [
+const EMPTY: readonly (readonly [string, string | RegExp])[] = [
   ['#/keys', 'Write your first note'],
   ['#/keys/nothing', 'No notes yet'],
   ['#/trash/nothing', 'Trash is empty'],
   ['#/conflicts', 'No conflicts'],
-  ['#/conflicts/notes/none', 'No conflict'],
+  ['#/conflicts/notes/none', /No conflict(?!s)/],
   ['#/team', 'No other devices yet'],
   ['#/activity', 'No changes yet'],
 ];
