@@ -73,7 +73,7 @@ test('the tour leads through a cut, two edits, a restart and hinted handoff to a
   // The address, the cut, the edit and the hints survive a restart.
   const link = card('Workshop').getByRole('link', { name: 'Ben Demo’s window' });
   const url = (await link.getAttribute('href'))!;
-  const power = page.getByRole('switch', { name: 'Power of Workshop' });
+  const power = page.getByRole('switch', { name: 'Power for Workshop' });
   await power.press('Space');
   await shows('Workshop', /^Off$/);
   await assert.rejects(fetch(url));
@@ -117,7 +117,7 @@ test('the tour leads through a cut, two edits, a restart and hinted handoff to a
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
   await page.getByRole('button', { name: 'Restart tour' }).click();
   await done(0);
-  const network = page.getByRole('switch', { name: 'Network of Office' });
+  const network = page.getByRole('switch', { name: 'Network for Office' });
   await network.click();
   await page.getByRole('button', { name: 'Edit on Office' }).waitFor();
   await network.click();
