@@ -141,6 +141,12 @@
     overflow: hidden;
     white-space: nowrap;
   }
+  /* The first item of a line never wraps, so an empty item precedes the hints. */
+  .keys::before {
+    content: '';
+    height: 100%;
+    margin-right: calc(-1 * var(--space-3));
+  }
   .space {
     flex: 1;
   }
