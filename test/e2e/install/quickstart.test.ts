@@ -13,7 +13,7 @@ import type { Page } from 'playwright-core';
 import { PROJECT_ROOT } from '../../../main/scripts/build.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { goTo, newContext } from '../harness/browser.ts';
-import { setStage } from '../harness/stage.ts';
+import { PEOPLE, setStage } from '../harness/stage.ts';
 
 const START = '`npm ci && npm start`';
 const NOTE = 'Written by somebody who had never seen Ringleaf.';
@@ -88,7 +88,8 @@ async function readyLine(child: ChildProcess): Promise<{ readonly pid: number; r
 async function follow(word: string, { page }: Machine, carried: { link: string }): Promise<void> {
   const text = word.slice(1, -1);
   if (word === 'name the team') await page.getByLabel('Team name').fill('Orchard');
-  else if (word === 'enter your name') await page.getByLabel('Your name').fill('Anna Berg');
+  else if (word === 'enter your name')
+    await page.getByLabel('Your name').fill(PEOPLE[machines.length - 1]?.person ?? '');
   else if (word === 'copy the link') carried.link = await page.getByLabel('Invite link', { exact: true }).inputValue();
   else if (word === 'paste the link') await page.getByLabel('Invite link or code').fill(carried.link);
   else if (word === 'enter a title') await nameKey(page);
